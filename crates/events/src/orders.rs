@@ -213,6 +213,10 @@ pub struct ItemRefundRequested {
     pub reason: String,
     /// Id of the admin who made the refund.
     pub asked_by: UserId,
+    /// Whether the refund of a bank transfer stays due until staff record it, instead of being recorded at once.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(examples(true))]
+    pub record_later: bool,
 }
 event!(ItemRefundRequested, Orders, "order.item_refund_requested", "order", order_id);
 

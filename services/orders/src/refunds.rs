@@ -125,6 +125,7 @@ impl RefundsApi for Refunds {
         let options = RefundOptions {
             shipping: input.refund_shipping,
             restock: input.restock,
+            record_later: input.record_later,
             reason: input.reason,
             expected_amount: input.expected_amount,
             ..RefundOptions::by(admin)
@@ -146,6 +147,7 @@ impl RefundsApi for Refunds {
         let options = RefundOptions {
             shipping: input.refund_shipping,
             restock: input.restock.unwrap_or(true),
+            record_later: input.record_later,
             reason: input.reason,
             expected_amount: input.expected_amount,
             ..RefundOptions::by(admin)

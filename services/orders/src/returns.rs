@@ -12,8 +12,8 @@ use database::{Connection, Transaction};
 use events::{OrderId, ReturnId};
 use model::Effects;
 use orders_client::returns::{
-    DeclineReturn, MAX_ORDERS, OpenReturns, OrderReturns, ReceiveReturn, RefundReturn, RequestReturn, Return,
-    ReturnFilter, ReturnMessage, ReturnReason, ReturnStep, ReturnsApi,
+    ApproveReturn, DeclineReturn, MAX_ORDERS, OpenReturns, OrderReturns, ReceiveReturn, RefundReturn, RequestReturn,
+    Return, ReturnFilter, ReturnMessage, ReturnReason, ReturnStep, ReturnsApi,
 };
 use orders_client::{ItemQuantity, OpenLink, OrderLinksApi, OrdersClient};
 use payments_client::PaymentsApi;
@@ -88,7 +88,7 @@ impl ReturnsApi for Returns {
         .await
     }
 
-    async fn approve_return(&self, caller: &Caller, id: ReturnId, input: ReturnMessage) -> Result<Return, Error> {
+    async fn approve_return(&self, caller: &Caller, id: ReturnId, input: ApproveReturn) -> Result<Return, Error> {
         validate(&input)?;
         self.take_step(caller, id, ReturnStep::Approve(input)).await
     }

@@ -9,6 +9,8 @@ use tokio_util::sync::CancellationToken;
 
 pub(crate) use repository::ALL;
 
+use crate::repository::shown;
+
 /// Matches the usual scrape interval.
 const INTERVAL: Duration = Duration::from_secs(15);
 
@@ -56,7 +58,7 @@ async fn count(database: &Database) -> Result<(), database::Error> {
     metrics::gauge!("payments_open", "state" => "pending").set(open.pending as f64);
     metrics::gauge!("payments_open", "state" => "unknown").set(open.unknown as f64);
     metrics::gauge!("payments_awaited").set(open.awaited as f64);
-    metrics::gauge!("refunds_due").set(repository::refunds_due(&db).await? as f64);
+    metrics::gauge!("refunds_due").set(shown::count_refunds_due(&db).await? as f64);
     metrics::gauge!("payments_oldest_open_age_seconds").set(open.oldest_age_s);
     Ok(())
 }

@@ -50,6 +50,9 @@ impl PaymentsApi for Payments {
         let admin = caller.authenticated()?.user_id;
         let operator = Operator { actor: caller.actor()?, reason: Some(request.reason.clone()) };
         check_reason(&request.reason)?;
+        if request.record_later && request.returned_elsewhere {
+            return Err(Error::invalid("record_later", "invalid", "cannot be combined with returned_elsewhere"));
+        }
         let operation = idempotency::Operation::new(PaymentsClient::REFUND, caller, None, &(payment_id, &request))?;
         let providers = self.worker.providers.clone();
         let refund = idempotency::write(&self.database, operation, move |tx| {
@@ -57,7 +60,12 @@ impl PaymentsApi for Payments {
                 let found = repository::lock_payment(tx, payment_id).await?;
                 let (name, mut payment) = found.filter(|(_, payment)| payment.bill.is_some()).ok_or_else(not_found)?;
                 payment.check_promised(request.expected_refunded).map_err(refused)?;
+                payment.check_due(request.expected_refund_due).map_err(refused)?;
                 let refund = match (request.returned_elsewhere || name == MANUAL_PROVIDER, providers.named(&name)) {
+                    _ if request.record_later && name != MANUAL_PROVIDER => {
+                        return Err(Error::invalid("record_later", "invalid", "is only for a bank transfer"));
+                    }
+                    _ if request.record_later => insert_pending_refund(tx, &mut payment, request, admin).await?,
                     (true, provider) => record_manual_refund(tx, &mut payment, provider, request, admin).await?,
                     (false, Some(_)) => insert_pending_refund(tx, &mut payment, request, admin).await?,
                     (false, None) => return Err(provider_missing(&name)),
@@ -162,16 +170,36 @@ async fn insert_pending_refund(
 }
 
 /// Records a manual refund and publishes its events. A full manual refund also completes pending refunds, but only if
-/// their provider is not configured; otherwise the provider could still pay them out. Returns the last refund.
+/// their provider is not configured; otherwise the provider could still pay them out. For a bank transfer, the amount
+/// covers the refunds that are due first. Returns the last refund.
 async fn record_manual_refund(
     tx: &Transaction,
     payment: &mut model::Payment,
     provider: Option<&Arc<dyn PaymentProvider>>,
-    request: CreateRefund,
+    mut request: CreateRefund,
     admin: UserId,
 ) -> Result<model::Refund, Error> {
     let mut refunds = repository::lock_refunds(tx, payment.id).await?;
-    refunds.retain(|refund| refund.status == RefundStatus::Pending && request.amount.is_none());
+    refunds.retain(|refund| refund.status == RefundStatus::Pending);
+    let has_rest = match request.amount.or(payment.refund_due()) {
+        Some(sent) if payment.is_manual() => {
+            let pending = refunds.len();
+            let (covered, rest) = model::covered_by(sent, refunds).map_err(StoreError::from)?;
+            // Staff mean to pay off what is due, but the rest would become a further refund and leave it due.
+            let is_further = payment.request() == model::Request::Pay || payment.is_all_promised();
+            if request.expected_refund_due.is_some() && covered.len() < pending && !rest.is_zero() && is_further {
+                let message = "a pending refund can only be recorded in full; enter its amount, or all that is due";
+                return Err(Error::conflict("refund_due_not_covered", message));
+            }
+            (refunds, request.amount) = (covered, Some(rest));
+            !rest.is_zero()
+        }
+        Some(_) => {
+            refunds.clear();
+            true
+        }
+        None => !payment.is_all_promised(),
+    };
     if let (Some(provider), false) = (provider, refunds.is_empty()) {
         let name = provider.name();
         let message = format!(
@@ -180,10 +208,10 @@ async fn record_manual_refund(
         return Err(Error::conflict("refund_pending", message));
     }
     for refund in &mut refunds {
-        // The provider may have received it and the response been lost, so a revert must leave it pending.
+        // A revert must leave it pending: it is due again, or the provider may have received it without a response.
         refund.attempts = refund.attempts.max(1);
     }
-    if refunds.is_empty() || !payment.is_all_promised() {
+    if refunds.is_empty() || has_rest {
         refunds.push(insert_pending_refund(tx, payment, request, admin).await?);
     }
     let returned = Ok(ReversalOutcome::Reversed { reference: model::RETURNED_ELSEWHERE.to_owned() });
@@ -234,7 +262,7 @@ fn refused(refusal: RefundRefusal) -> Error {
     match refusal {
         RefundRefusal::NotCaptured => Error::conflict("payment_not_captured", message),
         RefundRefusal::ExceedsCaptured { .. } => Error::conflict("refund_exceeds_captured", message),
-        RefundRefusal::Changed { .. } => Error::conflict("refunds_changed", message),
+        RefundRefusal::Changed { .. } | RefundRefusal::DueChanged => Error::conflict("refunds_changed", message),
         RefundRefusal::NotBooked => Error::conflict("refund_not_booked", message),
         RefundRefusal::NotPositive => Error::invalid("amount", "not_positive", message),
         RefundRefusal::Stored(error) => StoreError::from(error).into(),

@@ -15,13 +15,14 @@ use crate::provider::ReversalOutcome;
 use crate::repository::{self, StoreError};
 use crate::{Providers, announce};
 
-/// Stores a requested refund once: as pending, as made by hand for a bank transfer, or as failed if it is refused.
+/// Stores a requested refund once: as pending, or as failed if it is refused. The refund of a bank transfer is recorded
+/// as made by hand, unless staff will record it later.
 pub(crate) async fn store(
     tx: &Transaction,
     providers: &Providers,
     request: ItemRefundRequested,
 ) -> Result<(), HandlerError> {
-    let ItemRefundRequested { order_id, refund_id, amount, reason, asked_by } = request;
+    let ItemRefundRequested { order_id, refund_id, amount, reason, asked_by, record_later } = request;
     if amount.is_negative() || amount.is_zero() {
         return Err(HandlerError::Reject(format!("{} has no positive amount", ItemRefundRequested::TYPE)));
     }
@@ -44,7 +45,7 @@ pub(crate) async fn store(
         let failed = Refund { status: RefundStatus::Failed, failure_reason: Some(reason), ..refund };
         return Ok(repository::save_refunds(tx, &[failed]).await?);
     }
-    if is_manual {
+    if is_manual && !record_later {
         let returned = Ok(ReversalOutcome::Reversed { reference: RETURNED_ELSEWHERE.to_owned() });
         settle_refund(&mut payment, &mut refund, &returned).map_err(StoreError::from)?;
         outbox::record(tx, &[announce::refunded(&payment, &refund)]).await.map_err(StoreError::from)?;

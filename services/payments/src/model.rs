@@ -243,6 +243,8 @@ pub enum RefundRefusal {
     ExceedsCaptured { left: Money },
     #[error("this payment has changed: pending and completed refunds now total {promised}; reload it and try again")]
     Changed { promised: Money },
+    #[error("the amount that is due has changed; reload the payment and try again")]
+    DueChanged,
     #[error("the amount must be greater than zero")]
     NotPositive,
     #[error("the amount must be in the payment's currency, {0}")]
@@ -314,10 +316,15 @@ impl Payment {
         self.bill.as_ref().is_some_and(|bill| bill.method == BANK_TRANSFER && !bill.amount.is_zero())
     }
 
-    /// Returns the amount that staff must send back by hand, if any.
+    /// Returns the amount that staff must send back by hand, if any: the pending refunds of a bank transfer, or all
+    /// that is not refunded once its order has ended.
     pub fn refund_due(&self) -> Option<Money> {
-        let bill = self.bill.as_ref().filter(|_| self.is_manual() && self.request() == Request::Refund)?;
-        bill.captured.minus(bill.promised).ok().filter(|left| !left.is_zero())
+        let bill = self.bill.as_ref().filter(|_| self.is_manual())?;
+        let owed = match self.request() {
+            Request::Pay => bill.promised,
+            Request::Refund => bill.captured,
+        };
+        owed.minus(bill.refunded).ok().filter(|due| !due.is_zero())
     }
 
     fn note(&mut self, said: &Result<ChargeOutcome, UnknownOutcome>) {
@@ -410,6 +417,12 @@ impl Payment {
     pub fn check_promised(&self, shown: Option<Money>) -> Result<(), RefundRefusal> {
         let Some(Bill { promised, .. }) = self.bill else { return Ok(()) };
         if shown.is_some_and(|shown| shown != promised) { Err(RefundRefusal::Changed { promised }) } else { Ok(()) }
+    }
+
+    /// Checks that [`Payment::refund_due`] is the amount that the admin was shown. Recording a pending refund changes
+    /// it, but not the total that [`Payment::check_promised`] compares.
+    pub fn check_due(&self, shown: Option<Money>) -> Result<(), RefundRefusal> {
+        if shown.is_some() && shown != self.refund_due() { Err(RefundRefusal::DueChanged) } else { Ok(()) }
     }
 
     /// Handles an admin's refund of `amount`, by default the remaining amount, and adds it to `promised`.
@@ -509,6 +522,20 @@ pub fn settle_refund(
 
 /// Stored in place of the provider's reference for a manual refund.
 pub const RETURNED_ELSEWHERE: &str = "returned elsewhere";
+
+/// Divides an amount that staff have sent among a bank transfer's pending refunds: one of exactly that amount, or else
+/// the oldest that fit. Returns those refunds, and the rest of the amount.
+pub fn covered_by(sent: Money, mut due: Vec<Refund>) -> Result<(Vec<Refund>, Money), MoneyError> {
+    due.sort_by_key(|refund| (refund.amount != sent, refund.id));
+    let (mut covered, mut rest) = (Vec::new(), sent);
+    for refund in due.into_iter().filter(|refund| refund.amount.currency() == sent.currency()) {
+        if refund.amount.minor() <= rest.minor() {
+            rest = rest.minus(refund.amount)?;
+            covered.push(refund);
+        }
+    }
+    Ok((covered, rest))
+}
 
 /// Sets a refund that succeeded at the provider back to pending; its amount stays in `promised`. Returns `false` for a
 /// refund that had not succeeded, or a manual one.

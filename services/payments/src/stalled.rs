@@ -36,7 +36,8 @@ impl StalledRefundsApi for Payments {
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let (mut payment, mut refund) = lock_refund(tx, payment_id, refund_id).await?;
-                if !refund.is_stalled() {
+                let is_due = payment.is_manual() && refund.is_in_progress();
+                if !(refund.is_stalled() || is_due && request.resolution == RefundResolution::Abandon) {
                     return Err(Error::conflict(
                         "refund_not_stalled",
                         "this refund is not stalled: it has a result, or is still in progress",
@@ -48,7 +49,8 @@ impl StalledRefundsApi for Payments {
                         RESEND
                     }
                     RefundResolution::Abandon => {
-                        let reason = "abandoned by an admin: the provider never confirmed it".to_owned();
+                        let cause = if is_due { "the money was not sent" } else { "the provider never confirmed it" };
+                        let reason = format!("abandoned by an admin: {cause}");
                         model::settle_refund(&mut payment, &mut refund, &Ok(ReversalOutcome::Refused { reason }))
                             .map_err(StoreError::from)?;
                         ABANDON

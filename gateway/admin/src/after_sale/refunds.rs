@@ -120,6 +120,9 @@ pub struct RefundOrderItemsInput {
     only_shipped: Option<bool>,
     /// The amount of `refundPreview`. If it differs now, nothing changes and the userError is REFUND_AMOUNT_CHANGED.
     expected_amount: Option<MoneyInput>,
+    /// Only for a bank transfer: true leaves the refund PENDING, and in `refundsDue` until `refundPayment` records it.
+    /// By default it is recorded as made at once.
+    record_later: Option<bool>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -139,6 +142,9 @@ pub struct CancelOrderItemsInput {
     reason: Option<String>,
     /// The amount of `refundPreview`. If it differs now, nothing changes and the userError is REFUND_AMOUNT_CHANGED.
     expected_amount: Option<MoneyInput>,
+    /// Only for a bank transfer: true leaves the refund PENDING, and in `refundsDue` until `refundPayment` records it.
+    /// By default it is recorded as made at once.
+    record_later: Option<bool>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -194,6 +200,7 @@ impl RefundMutations {
                 refund_shipping: input.refund_shipping.unwrap_or_default(),
                 only_shipped: input.only_shipped.unwrap_or_default(),
                 reason: input.reason,
+                record_later: input.record_later.unwrap_or_default(),
                 expected_amount: input.expected_amount.map(|amount| amount.money("expected_amount")).transpose()?,
             };
             scope.clients.orders.refund_items(&caller, id, request).await
@@ -219,6 +226,7 @@ impl RefundMutations {
                 restock: input.restock,
                 refund_shipping: input.refund_shipping.unwrap_or_default(),
                 reason: input.reason,
+                record_later: input.record_later.unwrap_or_default(),
                 expected_amount: input.expected_amount.map(|amount| amount.money("expected_amount")).transpose()?,
             };
             scope.clients.orders.cancel_items(&caller, id, request).await

@@ -7,7 +7,9 @@ use gateway_shop::after_sale::quantities::{OrderItemQuantityInput, item_quantiti
 use gateway_shop::after_sale::returns::Return;
 use gateway_shop::scope::Scope;
 use orders_client::OrdersClient;
-use orders_client::returns::{DeclineReturn, ReceiveReturn, RefundReturn, ReturnMessage, ReturnStep, ReturnsApi};
+use orders_client::returns::{
+    ApproveReturn, DeclineReturn, ReceiveReturn, RefundReturn, ReturnMessage, ReturnStep, ReturnsApi,
+};
 use service::{Endpoint, Error};
 
 /// Input for `approveReturn`.
@@ -17,6 +19,9 @@ pub struct ApproveReturnInput {
     id: ID,
     /// A message to the shopper, up to 1,000 characters.
     message: Option<String>,
+    /// Only for a bank transfer: true leaves the refund of a withdrawal's unshipped units PENDING, and in `refundsDue`
+    /// until `refundPayment` records it. By default it is recorded as made at once.
+    record_later: Option<bool>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -56,6 +61,9 @@ pub struct RefundReturnInput {
     refund_shipping: Option<bool>,
     /// The amount that `refundPreview` showed. If the refund would differ, nothing is refunded.
     expected_amount: Option<MoneyInput>,
+    /// Only for a bank transfer: true leaves the refund PENDING, and in `refundsDue` until `refundPayment` records it.
+    /// By default it is recorded as made at once.
+    record_later: Option<bool>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -124,7 +132,8 @@ impl ReturnMutations {
         ctx: &Context<'_>,
         #[graphql(desc = "The return and a message.")] input: ApproveReturnInput,
     ) -> Result<ApproveReturnPayload> {
-        let step = || Ok(ReturnStep::Approve(ReturnMessage { message: input.message }));
+        let record_later = input.record_later.unwrap_or_default();
+        let step = || Ok(ReturnStep::Approve(ApproveReturn { message: input.message, record_later }));
         ApproveReturnPayload::new(
             advance(ctx, OrdersClient::APPROVE_RETURN, &input.id, input.idempotency_key.as_deref(), step).await,
         )
@@ -169,6 +178,7 @@ impl ReturnMutations {
         let step = || {
             Ok(ReturnStep::Refund(RefundReturn {
                 refund_shipping: input.refund_shipping.unwrap_or_default(),
+                record_later: input.record_later.unwrap_or_default(),
                 expected_amount: input.expected_amount.map(|amount| amount.money("expected_amount")).transpose()?,
             }))
         };

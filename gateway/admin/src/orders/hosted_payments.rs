@@ -37,8 +37,8 @@ pub struct TransferQueries;
 
 #[Object]
 impl TransferQueries {
-    /// The oldest 100 bank transfers that staff must send back, because their orders were cancelled or have expired
-    /// (REFUNDS_READ). Record each refund with `refundPayment`.
+    /// The oldest 100 bank transfers with a `refundDue`, which staff must send back (REFUNDS_READ). Record each refund
+    /// with `refundPayment`.
     #[graphql(complexity = "5 + 20 * child_complexity")]
     async fn refunds_due(&self, ctx: &Context<'_>) -> Result<Vec<Payment>> {
         let scope = Scope::of(ctx);

@@ -37,7 +37,8 @@ pub struct DeliverOrderInput {
 pub struct RefundPaymentInput {
     /// The payment's id.
     payment_id: ID,
-    /// The amount to refund. Defaults to the whole remaining amount.
+    /// The amount to refund. Defaults to the whole remaining amount. When recording the refund of a bank transfer, it
+    /// defaults to `refundDue` if there is one, and first covers the PENDING refunds that fit in it.
     amount: Option<MoneyInput>,
     /// The reason for the refund, 1 to 500 characters.
     reason: String,
@@ -48,6 +49,13 @@ pub struct RefundPaymentInput {
     /// changed since, nothing is refunded and the userError is REFUNDS_CHANGED. This prevents duplicate refunds by two
     /// admins.
     expected_refunded: Option<MoneyInput>,
+    /// The `refundDue` that the admin was shown. If it has changed since, the userError is REFUNDS_CHANGED. This
+    /// prevents two admins from recording the same transfer. With it, an amount that covers only a part of a PENDING
+    /// refund gets REFUND_DUE_NOT_COVERED.
+    expected_refund_due: Option<MoneyInput>,
+    /// Only for a bank transfer: true leaves the refund PENDING, and in `refundsDue` until `refundPayment` records it.
+    /// By default it is recorded as made at once.
+    record_later: Option<bool>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -151,7 +159,17 @@ impl StaffOrderMutations {
             let returned_elsewhere = input.returned_elsewhere.unwrap_or_default();
             let expected_refunded =
                 input.expected_refunded.map(|refunded| refunded.money("expected_refunded")).transpose()?;
-            let request = CreateRefund { amount, reason: input.reason, returned_elsewhere, expected_refunded };
+            let expected_refund_due =
+                input.expected_refund_due.map(|due| due.money("expected_refund_due")).transpose()?;
+            let (reason, record_later) = (input.reason, input.record_later.unwrap_or_default());
+            let request = CreateRefund {
+                amount,
+                reason,
+                returned_elsewhere,
+                expected_refunded,
+                expected_refund_due,
+                record_later,
+            };
             scope.clients.payments.refund(&caller, id, request).await?;
             scope.clients.payments.payment(&scope.caller, id).await
         };

@@ -47,8 +47,8 @@ pub struct StalledRefundMutations;
 #[Object]
 impl StalledRefundMutations {
     /// Resends or abandons a stalled refund (REFUNDS_WRITE). Check the provider's records first: if it completes the
-    /// earlier request after all, the customer may be repaid twice. For any other refund, the userError is
-    /// REFUND_NOT_STALLED.
+    /// earlier request after all, the customer may be repaid twice. A PENDING refund of a bank transfer can be abandoned
+    /// too. For any other refund, the userError is REFUND_NOT_STALLED.
     async fn resolve_refund(
         &self,
         ctx: &Context<'_>,

@@ -130,7 +130,8 @@ impl Payment {
         self.0.is_manual()
     }
 
-    /// The amount that staff must send back by hand, because the order of a bank transfer was cancelled or has expired.
+    /// The amount of a bank transfer that staff must send back by hand: its PENDING refunds, or all that is not refunded
+    /// once its order was cancelled or has expired.
     async fn refund_due(&self) -> Option<Money> {
         self.0.refund_due.map(Money)
     }
@@ -189,7 +190,8 @@ impl Refund<'_> {
         Money(self.0.amount)
     }
 
-    /// PENDING until the provider has completed the refund, then SUCCEEDED; FAILED if nothing was refunded.
+    /// PENDING until the provider has completed the refund, or staff have recorded that of a bank transfer; then
+    /// SUCCEEDED. FAILED if nothing was refunded.
     async fn status(&self) -> String {
         self.0.status.as_str().to_uppercase()
     }

@@ -93,6 +93,10 @@ pub struct RefundOrderItems {
     /// The amount of the preview. If the amount differs now, the request fails with 409 `refund_amount_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_amount: Option<Money>,
+    /// Only for a bank transfer: leaves the refund pending and due until staff record it. By default it is recorded as
+    /// made at once.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub record_later: bool,
 }
 
 /// Body of `POST /orders/{id}/cancel-items`.
@@ -116,6 +120,10 @@ pub struct CancelOrderItems {
     /// The amount of the preview. If the amount differs now, the request fails with 409 `refund_amount_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_amount: Option<Money>,
+    /// Only for a bank transfer: leaves the refund pending and due until staff record it. By default it is recorded as
+    /// made at once.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub record_later: bool,
 }
 
 /// Body of `POST /orders/{id}/refund-preview`.

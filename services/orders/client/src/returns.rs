@@ -139,7 +139,23 @@ pub struct RequestReturn {
     pub token: Option<String>,
 }
 
-/// Request to approve or close a return.
+/// Request to approve a return.
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct ApproveReturn {
+    /// A message to the shopper.
+    #[serde(default)]
+    #[garde(inner(length(chars, max = 1000), custom(is_text)))]
+    #[schema(max_length = 1000)]
+    pub message: Option<String>,
+    /// Only for a bank transfer: leaves the refund of a withdrawal's unshipped units pending and due until staff record
+    /// it. By default it is recorded as made at once.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[garde(skip)]
+    pub record_later: bool,
+}
+
+/// Request to close a return.
 #[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct ReturnMessage {
@@ -190,6 +206,10 @@ pub struct RefundReturn {
     /// The previewed amount. If the refund would differ, the request fails with 409.
     #[serde(default)]
     pub expected_amount: Option<Money>,
+    /// Only for a bank transfer: leaves the refund pending and due until staff record it. By default it is recorded as
+    /// made at once.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub record_later: bool,
 }
 
 /// A step that staff take on a return.
@@ -197,7 +217,7 @@ pub struct RefundReturn {
 #[serde(untagged)]
 pub enum ReturnStep {
     /// Approves a requested return. For a withdrawal, also cancels and refunds the unshipped units.
-    Approve(ReturnMessage),
+    Approve(ApproveReturn),
     /// Declines a requested return.
     Decline(DeclineReturn),
     /// Records the arrival of an approved return.
@@ -247,7 +267,7 @@ pub trait ReturnsApi: Send + Sync {
     /// Approve a requested return ({access}). For a withdrawal, this also cancels and refunds the unshipped units.
     #[post("/returns/{id}/approve", staff(OrdersWrite),
         errors(409 = "`return_step_not_allowed`, or a refund is not possible"))]
-    async fn approve_return(&self, caller: &Caller, id: ReturnId, input: ReturnMessage) -> Result<Return, Error>;
+    async fn approve_return(&self, caller: &Caller, id: ReturnId, input: ApproveReturn) -> Result<Return, Error>;
 
     /// Decline a requested return ({access}).
     #[post("/returns/{id}/decline", staff(OrdersWrite), errors(409 = "`return_step_not_allowed`"))]

@@ -4,7 +4,7 @@ use chrono::{DateTime, Utc};
 use events::{
     AppliedRate, ItemRefundRequested, Money, OrderItemsRefunded, ProductId, RefundId, RefundedLine, ReturnId, UserId,
 };
-use orders_client::ItemQuantity;
+use orders_client::{ItemQuantity, PaymentMethodKind};
 use payments_client::RefundStatus;
 use pricing::refunds::{Balance, Share};
 use service::Error;
@@ -46,6 +46,8 @@ pub struct Refund {
     pub return_id: Option<ReturnId>,
     /// The admin who made a refund by line.
     pub asked_by: Option<UserId>,
+    /// Whether a refund by line of a bank transfer stays pending until staff record it.
+    pub record_later: bool,
     /// Why it failed.
     pub failure_reason: Option<String>,
     /// When it was requested.
@@ -84,6 +86,8 @@ pub struct RefundOptions {
     pub shipping: bool,
     /// Whether to put the units back into stock.
     pub restock: bool,
+    /// Whether the refund of a bank transfer stays pending until staff record it.
+    pub record_later: bool,
     /// The reason, at most 500 characters.
     pub reason: Option<String>,
     /// The amount that the admin was shown.
@@ -99,6 +103,7 @@ impl RefundOptions {
             asked_by,
             shipping: false,
             restock: false,
+            record_later: false,
             reason: None,
             expected_amount: None,
             return_id: None,
@@ -187,6 +192,9 @@ impl Sale {
         if reason.as_ref().is_some_and(|reason| reason.chars().count() > MAX_REASON_CHARS) {
             return Err(Error::invalid("reason", "too_long", "reason must be at most 500 characters"));
         }
+        if options.record_later && self.order.payment_method_kind != PaymentMethodKind::BankTransfer {
+            return Err(Error::invalid("record_later", "invalid", "is only for a bank transfer"));
+        }
         if self.refunds.len() >= MAX_REFUNDS {
             let message = "this order has 500 refunds; refund the rest as a plain amount";
             return Err(Error::conflict("too_many_refunds", message));
@@ -196,6 +204,7 @@ impl Sale {
             reason,
             return_id: options.return_id,
             asked_by: Some(options.asked_by),
+            record_later: options.record_later,
             ..self.new_refund(RefundId::new(), RefundKind::Items, shares)
         };
         if refund.parts.is_empty() {
@@ -252,6 +261,7 @@ impl Sale {
             reason: None,
             return_id: None,
             asked_by: None,
+            record_later: false,
             failure_reason: None,
             created_at: self.now,
             succeeded_at: None,
@@ -267,6 +277,7 @@ impl Sale {
             amount: refund.amount,
             reason: refund.reason.clone().unwrap_or_else(|| default_reason.to_owned()),
             asked_by: refund.asked_by.unwrap_or(self.order.user_id),
+            record_later: refund.record_later,
         }
     }
 

@@ -31,7 +31,7 @@ database::statements! {
     /// One statement, so that a refund is never seen without its parts. Every refund has at least one.
     REFUNDS = "SELECT r.order_id, r.id, r.kind, r.status, r.amount, r.tax, r.currency, r.reason, r.return_id, r.asked_by,
                       r.failure_reason, r.created_at, r.succeeded_at, r.failed_at, p.position, p.product_id, p.quantity,
-                      p.gross AS part_gross, p.tax AS part_tax
+                      p.gross AS part_gross, p.tax AS part_tax, r.record_later
         FROM order_refunds r JOIN order_refund_parts p ON p.refund_id = r.id
         WHERE r.order_id = ANY ($1) ORDER BY r.order_id, r.created_at, r.id, p.position";
     REVISIONS = "SELECT id, refunds_revision, (SELECT token FROM sale_checks WHERE order_id = orders.id) AS token
@@ -49,8 +49,8 @@ database::statements! {
         WHERE i.order_id = $1 AND i.product_id = u.product_id";
     SAVE_REFUND = "WITH refund AS (
             INSERT INTO order_refunds (id, order_id, kind, status, amount, tax, currency, reason, return_id, asked_by,
-                                       failure_reason, created_at, succeeded_at, failed_at)
-            VALUES ($1, $2, $3, $4, $5, $6, $7::text, $8, $9, $10, $11, $12, $13, $14)
+                                       failure_reason, created_at, succeeded_at, failed_at, record_later)
+            VALUES ($1, $2, $3, $4, $5, $6, $7::text, $8, $9, $10, $11, $12, $13, $14, $22)
             ON CONFLICT (id) DO UPDATE SET status = excluded.status, failure_reason = excluded.failure_reason,
                 succeeded_at = excluded.succeeded_at, failed_at = excluded.failed_at)
         INSERT INTO order_refund_parts (refund_id, currency, position, product_id, quantity, gross, tax, tax_percent,
@@ -61,6 +61,8 @@ database::statements! {
     BEGIN_CHECK = "INSERT INTO sale_checks (order_id, due_at) VALUES ($1, now() + interval '1 second')
         ON CONFLICT (order_id) DO UPDATE
         SET token = excluded.token, due_at = least(sale_checks.due_at, excluded.due_at), attempts = 0";
+    /// The age of a check measures how long the services take, so it restarts while only staff can act.
+    RESTART_CHECK = "UPDATE sale_checks SET created_at = now() WHERE order_id = $1";
     END_CHECK = "DELETE FROM sale_checks WHERE order_id = $1 AND token = $2";
     CONFIRM_RESTOCKS = "UPDATE order_items i SET restock_confirmed = r.quantity
         FROM (SELECT order_id, product_id, max(quantity) AS quantity
@@ -174,6 +176,7 @@ impl Sale {
         } else if let Some(token) = changes.finished_check {
             commands.push(Command::new(END_CHECK).with(order_id).with(token));
         }
+        commands.extend(changes.waits_for_staff.then(|| Command::new(RESTART_CHECK).with(order_id)));
         if !commands.is_empty() {
             tx.all(&commands).await?;
         }
@@ -227,6 +230,7 @@ impl Sale {
             .column(&refund.parts, |part| part.share.tax.decimal())
             .column(&refund.parts, |part| self.rate_at(part.position).map(|rate| rate.percent.decimal()))
             .column(&refund.parts, |part| self.rate_at(part.position).map(|rate| rate.category.code()))
+            .with(refund.record_later)
     }
 }
 
@@ -269,6 +273,7 @@ fn refunds_from(rows: &[Row]) -> Result<HashMap<OrderId, Vec<Refund>>, Error> {
             reason: row.get("reason"),
             return_id: row.get("return_id"),
             asked_by: row.get("asked_by"),
+            record_later: row.get("record_later"),
             failure_reason: row.get("failure_reason"),
             created_at: row.get("created_at"),
             succeeded_at: row.get("succeeded_at"),

@@ -60,6 +60,8 @@ pub(super) struct Changes {
     pub needs_check: bool,
     /// The token of the check that [`Sale::sync`] has completed.
     pub finished_check: Option<Uuid>,
+    /// Whether [`Sale::sync`] found nothing left to wait for but refunds of a bank transfer that staff must send.
+    pub waits_for_staff: bool,
     /// Pending refunds by line that [`Sale::sync`] did not find in payments.
     pub unknown_refunds: Vec<RefundId>,
     pub refunds: BTreeSet<RefundId>,

@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use database::Database;
 use events::{OrderId, RestockRequested};
+use orders_client::PaymentMethodKind;
 use payments_client::{PaymentsApi, RefundStatus};
 use service::{Caller, Error};
 use uuid::Uuid;
@@ -72,6 +73,8 @@ impl Sale {
         } else {
             // A refund that fails has no event.
             self.changes.needs_check |= view.check.is_none();
+            let is_transfer = self.order.payment_method_kind == PaymentMethodKind::BankTransfer;
+            self.changes.waits_for_staff = is_transfer && is_complete && !self.has_pending_requests();
         }
         true
     }

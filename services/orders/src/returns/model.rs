@@ -108,7 +108,10 @@ pub fn advance(sale: &mut Sale, changed: &mut Return, step: &ReturnStep, admin: 
     };
     sale.note(event, Some(changed.number.clone()));
     match step {
-        ReturnStep::Approve(_) if changed.withdrawal_id.is_some() => effects = withdraw(sale, changed, admin)?,
+        ReturnStep::Approve(input) if changed.withdrawal_id.is_some() => {
+            let options = RefundOptions { record_later: input.record_later, ..RefundOptions::by(admin) };
+            effects = withdraw(sale, changed, options)?;
+        }
         ReturnStep::Decline(_) | ReturnStep::Close(_) if before != ReturnStatus::Received => {
             sale.release_return(&quantities(changed, |item| item.quantity))?;
         }
@@ -119,6 +122,7 @@ pub fn advance(sale: &mut Sale, changed: &mut Return, step: &ReturnStep, admin: 
                 expected_amount: input.expected_amount,
                 reason: Some(format!("Return {}", changed.number)),
                 return_id: Some(changed.id),
+                record_later: input.record_later,
                 ..RefundOptions::by(admin)
             };
             let refund = sale.refund_returned(&quantities(changed, |item| item.received_quantity), options)?;
@@ -143,7 +147,7 @@ pub fn quantities(of: &Return, count: impl Fn(&ReturnItem) -> u32) -> Vec<ItemQu
 }
 
 /// Extends a withdrawal's return to the units that shipped since it was opened, and cancels the unshipped ones.
-fn withdraw(sale: &mut Sale, changed: &mut Return, admin: UserId) -> Result<Effects, Error> {
+fn withdraw(sale: &mut Sale, changed: &mut Return, options: RefundOptions) -> Result<Effects, Error> {
     let (returnable, unshipped) = (sale.returnable(), sale.unshipped());
     add_units(sale, changed, &returnable)?;
     if changed.items.is_empty() {
@@ -153,7 +157,7 @@ fn withdraw(sale: &mut Sale, changed: &mut Return, admin: UserId) -> Result<Effe
     let mut effects = Effects { cancels_order, ..Effects::default() };
     if !cancels_order && !unshipped.is_empty() {
         let reason = Some(format!("Withdrawal {}", changed.number));
-        let options = RefundOptions { restock: true, reason, ..RefundOptions::by(admin) };
+        let options = RefundOptions { restock: true, reason, ..options };
         effects.refunded = Some(sale.cancel_units(&unshipped, options)?.amount);
     }
     Ok(effects)
@@ -206,7 +210,7 @@ fn require_within(
 
 #[cfg(test)]
 mod tests {
-    use orders_client::returns::{DeclineReturn, RefundReturn, ReturnMessage};
+    use orders_client::returns::{ApproveReturn, DeclineReturn, RefundReturn, ReturnMessage};
 
     use super::*;
 
@@ -214,7 +218,7 @@ mod tests {
     fn each_status_allows_only_its_own_steps() {
         use ReturnStatus::{Approved, Closed, Declined, Received, Requested};
         let steps = [
-            ReturnStep::Approve(ReturnMessage::default()),
+            ReturnStep::Approve(ApproveReturn::default()),
             ReturnStep::Decline(DeclineReturn { message: "Opened".to_owned() }),
             ReturnStep::Receive(ReceiveReturn::default()),
             ReturnStep::Refund(RefundReturn::default()),

@@ -119,12 +119,40 @@ async fn a_refund_matches_its_preview_and_is_made_once_per_key() {
 }
 
 #[tokio::test]
+async fn a_refund_to_record_later_waits_for_staff_without_looking_unsettled() {
+    let sale = Fixture::with(|shop| {
+        let mut it = discounted(shop, "10", "4.90");
+        it.0.payment_method = events::payment_method::BANK_TRANSFER.to_owned();
+        it
+    })
+    .await;
+    sale.refund(RefundOrderItems { record_later: true, ..sale.input(&[1]) }).await;
+    let is_old_after_a_check = async || {
+        let age = "UPDATE orders.sale_checks SET attempts = 10, created_at = now() - interval '2 hours'";
+        sale.shop.owner.batch_execute(age).await.unwrap();
+        sale.run_worker().await;
+        sale.shop.number("SELECT count(*) FROM orders.sale_checks WHERE created_at < now() - interval '1 hour'").await
+            == 1
+    };
+    assert!(is_old_after_a_check().await, "payments has not answered");
+    let requests = sale.published("ItemRefundRequested").await;
+    assert_eq!(requests.iter().map(|request| request["record_later"] == true).collect::<Vec<_>>(), [true, true]);
+
+    sale.payments.receive(&sale.shop, &sale.it).await;
+    assert!(!is_old_after_a_check().await);
+    assert_eq!((sale.ledger().await[0].status, sale.open_checks().await), (OrderRefundStatus::Pending, 1));
+    sale.payments.settle(&sale.shop, &sale.it).await;
+    assert_eq!(sale.ledger().await[0].status, OrderRefundStatus::Succeeded);
+}
+
+#[tokio::test]
 async fn a_refused_refund_changes_nothing() {
     let sale = Fixture::discounted().await;
     for (input, code) in [
         (sale.input(&[]), "validation_failed"),
         (sale.input(&[4]), "quantity_unavailable"),
         (RefundOrderItems { only_shipped: true, ..sale.input(&[1]) }, "quantity_unavailable"),
+        (RefundOrderItems { record_later: true, ..sale.input(&[1]) }, "validation_failed"),
         (RefundOrderItems { items: sale.units(&[1]).repeat(2), ..sale.input(&[]) }, "validation_failed"),
         (RefundOrderItems { reason: Some("x".repeat(501)), ..sale.input(&[1]) }, "validation_failed"),
         (RefundOrderItems { expected_amount: Some(eur("9.99")), ..sale.input(&[1]) }, "refund_amount_changed"),

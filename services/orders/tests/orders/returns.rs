@@ -104,7 +104,7 @@ fn request(it: &Checkout, quantity: u32) -> RequestReturn {
 }
 
 fn approve() -> ReturnStep {
-    ReturnStep::Approve(ReturnMessage::default())
+    ReturnStep::Approve(orders_client::returns::ApproveReturn::default())
 }
 
 #[tokio::test]
@@ -119,7 +119,7 @@ async fn a_return_refunds_and_restocks_the_units_that_arrive() {
     assert_eq!(refusal(desk.request(&ada, &it, 1).await), "quantity_unavailable");
 
     let id = requested.id;
-    let refund = || ReturnStep::Refund(RefundReturn { refund_shipping: false, expected_amount: Some(eur("9.99")) });
+    let refund = || ReturnStep::Refund(RefundReturn { expected_amount: Some(eur("9.99")), ..RefundReturn::default() });
     let receive = |count| {
         ReturnStep::Receive(ReceiveReturn { items: Some(coffee(&it, count)), restock: true, restock_items: None })
     };

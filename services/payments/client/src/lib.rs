@@ -204,7 +204,8 @@ pub struct Payment {
     /// gateway.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub payment_url: Option<String>,
-    /// Amount that staff must send back by hand, because the order of a bank transfer was cancelled or has expired.
+    /// Amount of a bank transfer that staff must send back by hand: its pending refunds, or all that is not refunded
+    /// once its order was cancelled or has expired.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub refund_due: Option<Money>,
     /// When the payment was requested.
@@ -217,7 +218,7 @@ pub struct Payment {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum RefundStatus {
-    /// In progress; retried until the provider returns a result.
+    /// In progress; retried until the provider returns a result. For a bank transfer: due until staff record it.
     Pending,
     /// The money was returned to the customer.
     Succeeded,
@@ -282,7 +283,8 @@ pub struct Refund {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CreateRefund {
-    /// Amount to refund. Defaults to the captured amount not yet refunded.
+    /// Amount to refund. Defaults to the captured amount not yet refunded. When recording the refund of a bank
+    /// transfer, it defaults to `refund_due` if there is one, and first covers the pending refunds that fit in it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub amount: Option<Money>,
     /// Reason for the refund, 1 to 500 characters.
@@ -296,6 +298,14 @@ pub struct CreateRefund {
     /// with 409 `refunds_changed`, so that two admins do not issue the same refund.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_refunded: Option<Money>,
+    /// The `refund_due` that the admin was shown. If it differs now, the request fails with 409 `refunds_changed`, so
+    /// that two admins do not record the same transfer. With it, an amount that covers only a part of a pending refund
+    /// fails with 409 `refund_due_not_covered`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub expected_refund_due: Option<Money>,
+    /// Only for a bank transfer: leaves the refund pending and due, until a request without this field records it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub record_later: bool,
 }
 
 /// Body of `POST /payments/{id}/refunds/{refund_id}/take-back`.

@@ -11,7 +11,7 @@ use crate::{PaymentsClient, Refund};
 #[service::api(client = PaymentsClient)]
 pub trait StalledRefundsApi: Send + Sync {
     /// Resend or abandon a stalled refund ({access}). Check the provider's records first: it may still complete the
-    /// refund.
+    /// refund. A pending refund of a bank transfer can be abandoned too.
     // If the provider completes the earlier request after all, that is recorded as a further refund. Errors: 401; 403
     // without REFUNDS_WRITE; 404 `refund_not_found`; 409 `refund_not_stalled`; 422 for an invalid reason.
     #[post("/payments/{id}/refunds/{refund_id}/resolve", staff(RefundsWrite),

@@ -11,10 +11,10 @@ database::statements! {
                 AS oldest_age_s
         FROM (SELECT attempts, created_at, attempts = 0 AND (provider = 'manual' OR payment_url IS NOT NULL) AS is_awaited
               FROM payments WHERE status IN ('pending', 'authorized')) AS open";
-    COUNT_REFUNDS_DUE = "SELECT count(*) FROM payments
-        WHERE provider = 'manual' AND refund_requested_by IS NOT NULL AND promised < captured";
+    /// The refund of a bank transfer waits for staff, and is counted as due instead.
     OLDEST_REFUND = "SELECT coalesce(extract(epoch FROM now() - min(created_at)), 0)::float8 AS age_s
-        FROM refunds WHERE status = 'pending'";
+        FROM refunds
+        WHERE status = 'pending' AND (SELECT provider FROM payments WHERE id = refunds.payment_id) <> 'manual'";
     STALLED_REFUNDS = "SELECT count(*) FROM refunds
         WHERE status = 'pending' AND origin = 'shop' AND attempts >= $1::bigint AND coalesce(provider_ref, $2) = $2";
     OPEN_DISPUTES = "SELECT count(*) FROM disputes WHERE status IN ('inquiry', 'open')";
@@ -57,11 +57,6 @@ pub(super) async fn oldest_refund(db: &Connection) -> Result<f64, Error> {
 /// Counts the refunds for which [`crate::model::Refund::is_stalled`] holds.
 pub(super) async fn stalled_refunds(db: &Connection) -> Result<i64, Error> {
     Ok(db.query_one(STALLED_REFUNDS, &[&i64::from(STALLED_AFTER), &RETURNED_ELSEWHERE]).await?.get("count"))
-}
-
-/// Counts the bank transfers that staff must send back.
-pub(super) async fn refunds_due(db: &Connection) -> Result<i64, Error> {
-    Ok(db.query_one(COUNT_REFUNDS_DUE, &[]).await?.get("count"))
 }
 
 /// Counts undecided disputes.

@@ -8,16 +8,25 @@ use payments_client::{Dispute, RefundStatus};
 use super::{StoreError, payment, refund};
 use crate::checks::disputes_of;
 
+/// SQL condition for the payments for which [`crate::model::Payment::refund_due`] returns an amount. Each half of the
+/// union has a partial index.
+macro_rules! has_refund_due {
+    () => {
+        "provider = 'manual' AND id = ANY(ARRAY(
+             SELECT id FROM payments WHERE provider = 'manual' AND refund_requested_by IS NOT NULL AND promised < captured
+             UNION SELECT payment_id FROM refunds WHERE status = 'pending'))"
+    };
+}
+
 database::statements! {
     PAYMENTS_OF_ORDERS = concat!("SELECT ", payment_columns!(), ", provider, order_number, payment_url, created_at,
              updated_at
          FROM payments WHERE order_id = ANY($1) AND amount IS NOT NULL AND ($2::uuid IS NULL OR user_id = $2)");
     PAYMENT = concat!("SELECT ", payment_columns!(), ", provider, order_number, payment_url, created_at, updated_at
          FROM payments WHERE id = $1 AND amount IS NOT NULL AND ($2::uuid IS NULL OR user_id = $2)");
-    /// The payments for which [`crate::model::Payment::refund_due`] returns an amount.
+    COUNT_REFUNDS_DUE = concat!("SELECT count(*) FROM payments WHERE ", has_refund_due!());
     REFUNDS_DUE = concat!("SELECT ", payment_columns!(), ", provider, order_number, payment_url, created_at, updated_at
-         FROM payments WHERE provider = 'manual' AND refund_requested_by IS NOT NULL AND promised < captured
-         ORDER BY id LIMIT $1");
+         FROM payments WHERE ", has_refund_due!(), " ORDER BY id LIMIT $1");
     REFUNDS_OF_PAYMENTS = concat!("SELECT ", refund_columns!(), ", created_at, updated_at
          FROM refunds WHERE payment_id = ANY($1) ORDER BY id");
     REFUND = concat!("SELECT ", refund_columns!(), ", created_at, updated_at FROM refunds WHERE id = $1");
@@ -45,6 +54,11 @@ pub(crate) async fn payment_by_id(
 pub(crate) async fn refunds_due(db: &Connection) -> Result<Vec<payments_client::Payment>, StoreError> {
     let limit = i64::try_from(MAX_REFUNDS_DUE).unwrap_or(i64::MAX);
     all(db, &db.query(REFUNDS_DUE, &[&limit]).await?).await
+}
+
+/// Counts the bank transfers that staff must send back.
+pub(crate) async fn count_refunds_due(db: &Connection) -> Result<i64, database::Error> {
+    Ok(db.query_one(COUNT_REFUNDS_DUE, &[]).await?.get("count"))
 }
 
 async fn all(db: &Connection, rows: &[Row]) -> Result<Vec<payments_client::Payment>, StoreError> {

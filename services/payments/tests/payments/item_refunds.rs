@@ -7,8 +7,8 @@ use payments_client::hosted::{HostedPaymentsApi, MarkPaid};
 use crate::support::{Order, Shop, admin, euro};
 
 fn request(order: &Order, refund_id: RefundId, amount: &str) -> Draft {
-    let (amount, reason) = (euro(amount), "damaged".to_owned());
-    let event = ItemRefundRequested { order_id: order.id, refund_id, amount, reason, asked_by: UserId::new() };
+    let (amount, reason, asked_by) = (euro(amount), "damaged".to_owned(), UserId::new());
+    let event = ItemRefundRequested { order_id: order.id, refund_id, amount, reason, asked_by, record_later: false };
     Draft::new(&event, 2, order.correlation, "orders")
 }
 

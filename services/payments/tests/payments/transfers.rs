@@ -1,7 +1,11 @@
 //! Bank transfers: marking them as paid, and refunds made by hand.
 
+use events::{Draft, ItemRefundRequested, RefundId, UserId};
 use payments_client::hosted::{HostedPaymentsApi, MarkPaid};
-use payments_client::{CreateRefund, Payment, PaymentStatus, PaymentsApi};
+use payments_client::{
+    CreateRefund, Payment, PaymentStatus, PaymentsApi, RefundResolution, RefundStatus, ResolveRefund,
+    StalledRefundsApi, TakeBackRefund,
+};
 
 use crate::support::{Order, Shop, admin, euro};
 
@@ -14,6 +18,72 @@ async fn awaited(shop: &Shop) -> Order {
 
 async fn mark_paid(shop: &Shop, order: &Order) -> Payment {
     shop.service.mark_paid(&admin(), order.id, MarkPaid { note: Some("statement 14".to_owned()) }).await.unwrap()
+}
+
+fn refund_of(amount: &str) -> CreateRefund {
+    CreateRefund { amount: Some(euro(amount)), reason: "damaged".to_owned(), ..CreateRefund::default() }
+}
+
+/// Returns the amounts in the list of refunds to make.
+async fn amounts_due(shop: &Shop) -> Vec<String> {
+    let due = shop.service.refunds_due(&admin()).await.unwrap();
+    due.iter().map(|payment| payment.refund_due.unwrap().amount()).collect()
+}
+
+#[tokio::test]
+async fn a_refund_to_record_later_is_due_until_staff_record_or_abandon_it() {
+    let shop = Shop::open().await;
+    let order = awaited(&shop).await;
+    let id = mark_paid(&shop, &order).await.id;
+    let refund = async |request: CreateRefund| shop.service.refund(&admin(), id, request).await;
+    let later = |amount: &str| CreateRefund { record_later: true, ..refund_of(amount) };
+
+    let by_item = ItemRefundRequested {
+        order_id: order.id,
+        refund_id: RefundId::new(),
+        amount: euro("3.00"),
+        reason: "Return".to_owned(),
+        asked_by: UserId::new(),
+        record_later: true,
+    };
+    shop.send(vec![Draft::new(&by_item, 2, order.correlation, "orders")]).await;
+    shop.wait_until_idle().await;
+    let goodwill = refund(later("5.00")).await.unwrap();
+    assert_eq!((goodwill.status, shop.shown(&order).await.refunded), (RefundStatus::Pending, euro("0.00")));
+    assert_eq!(amounts_due(&shop).await, ["8.00"]);
+    assert_eq!(shop.events_of(&order).await.len(), 1, "no refund is published yet");
+    assert_eq!(refund(later("12.01")).await.unwrap_err().code, "refund_exceeds_captured");
+
+    // An amount that covers no due refund is a refund of its own.
+    refund(refund_of("1.00")).await.unwrap();
+    assert_eq!(amounts_due(&shop).await, ["8.00"]);
+    for part in ["2.00", "4.00", "7.99"] {
+        let part = CreateRefund { expected_refund_due: Some(euro("8.00")), ..refund_of(part) };
+        assert_eq!(refund(part).await.unwrap_err().code, "refund_due_not_covered");
+    }
+    let as_shown = CreateRefund { expected_refund_due: Some(euro("8.00")), ..refund_of("5.00") };
+    let recorded = refund(as_shown.clone()).await.unwrap();
+    assert_eq!(refund(as_shown).await.unwrap_err().code, "refunds_changed", "a second admin");
+    assert_eq!((recorded.id, recorded.status), (goodwill.id, RefundStatus::Succeeded));
+    assert_eq!(amounts_due(&shop).await, ["3.00"]);
+    let mistake = TakeBackRefund { reason: "not sent".to_owned() };
+    shop.service.take_back_refund(&admin(), id, goodwill.id, mistake).await.unwrap();
+    assert_eq!(amounts_due(&shop).await, ["8.00"]);
+    let abandon = ResolveRefund { resolution: RefundResolution::Abandon, reason: "wrong order".to_owned() };
+    shop.service.resolve_refund(&admin(), id, goodwill.id, abandon).await.unwrap();
+    assert_eq!(amounts_due(&shop).await, ["3.00"]);
+    refund(CreateRefund { amount: None, ..refund_of("0") }).await.unwrap();
+    assert_eq!((amounts_due(&shop).await.len(), shop.shown(&order).await.refunded), (0, euro("4.00")));
+
+    // A cancellation adds the rest, even if that is nothing.
+    refund(later("16.00")).await.unwrap();
+    shop.request_refund(&order).await;
+    shop.wait_until_idle().await;
+    assert_eq!(shop.wait_for_event(&order, "PaymentRefunded", 4).await["complete"], true);
+    assert_eq!(amounts_due(&shop).await, ["16.00"]);
+    refund(refund_of("16.00")).await.unwrap();
+    assert_eq!((amounts_due(&shop).await.len(), shop.status(&order).await.as_str()), (0, "refunded"));
+    shop.close().await;
 }
 
 #[tokio::test]
@@ -51,6 +121,9 @@ async fn staff_mark_a_transfer_as_paid_once_and_record_its_refunds() {
     shop.wait_for_event(&card, "PaymentProcessed", 1).await;
     let refused = shop.service.mark_paid(&admin(), card.id, MarkPaid::default()).await.unwrap_err();
     assert_eq!(refused.code, "payment_not_manual");
+    let later = CreateRefund { record_later: true, ..refund_of("1.00") };
+    let refused = shop.service.refund(&admin(), shop.shown(&card).await.id, later).await.unwrap_err();
+    assert_eq!(refused.fields[0].field, "record_later");
     shop.close().await;
 }
 

@@ -21,13 +21,16 @@ const LOST_NOTICE_DELAY_MS = 1_000
 /** How long after a confirmation or a refund its invoice or credit note is expected. */
 const INVOICE_DELAY_MS = 4_000
 
-/** Staff refund a bank transfer by hand, which takes too long to watch. */
-const isRefunding = ({ method, refunds }: NonNullable<Order['payments']>[number]) =>
-  method !== 'bank_transfer' && refunds.some(({ status }) => status === 'PENDING')
-
-/** A refund by line is known to the order before it reaches the payment. */
-const mayHavePendingRefund = ({ payments, refunds }: Order) =>
-  payments === null || payments.some(isRefunding) || refunds.some(({ byItem, status }) => byItem && status === 'PENDING')
+/**
+ * A refund by line is known to the order before it reaches the payment. Staff refund a bank transfer by hand, which takes
+ * too long to watch.
+ */
+function mayHavePendingRefund({ payments, refunds }: Order) {
+  if (payments === null) return true
+  if (payments.some(({ method }) => method === 'bank_transfer')) return false
+  const all = [...payments.flatMap((payment) => payment.refunds), ...refunds.filter(({ byItem }) => byItem)]
+  return all.some(({ status }) => status === 'PENDING')
+}
 
 /**
  * A live order. It is subscribed to while it changes, and polled while the socket is down. Each reconnect starts with

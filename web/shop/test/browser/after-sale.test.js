@@ -128,7 +128,7 @@ test('one unit is returned through the link in an email', async () => {
   await act('Refund return', (refund) => refund.getByText('€9.99').first().waitFor())
   await until(async () => (await readOrder('invoices { id }')).invoices.length === 3)
   await page.reload()
-  await region(page, 'Returns').getByText(/-R1: refund issued/).waitFor()
+  await region(page, 'Returns').getByText(/-R1: refund initiated/).waitFor()
   await page.getByText('1 returned', { exact: true }).waitFor()
   await assertAccessible(page)
 })

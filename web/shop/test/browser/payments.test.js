@@ -36,6 +36,16 @@ async function cancel(page) {
 }
 
 /** Returns the path of the order in the console. */
+async function recordRefund(staff) {
+  const notice = staff.getByText(/^Refund due: /)
+  await notice.waitFor()
+  await press(staff, 'Record refund')
+  await staff.getByRole('dialog').getByText(/will be recorded as refunded/).waitFor()
+  await staff.getByRole('dialog').getByLabel('Reason').fill('Sent back')
+  await press(staff.getByRole('dialog'), 'Record refund')
+  await notice.waitFor({ state: 'detached' })
+}
+
 async function orderByTransfer(page) {
   await beginCheckout(page)
   await enterDetails(page, 'Bank transfer')
@@ -90,7 +100,7 @@ test('a shopper leaves the payment page, cancels and has the cart again', async 
   await leave()
 })
 
-test('a bank transfer shows its instructions until staff mark it as paid', async () => {
+test('a bank transfer shows its instructions until staff mark it as paid, and its refund is due until they record it', async () => {
   const { page, complaints, leave } = await visitor(shop, { device: 'phone' })
   await orderByTransfer(page)
   const reference = await page.getByText(/^P-\d+$/).innerText()
@@ -101,8 +111,13 @@ test('a bank transfer shows its instructions until staff mark it as paid', async
     await staff.getByRole('link', { name: reference }).click()
     await markAsPaid(staff)
     await staff.getByRole('button', { name: 'Mark as shipped' }).waitFor()
+    await heading(page, 'Order confirmed')
+    await press(staff, 'Refund items')
+    await staff.getByRole('dialog').getByRole('spinbutton').first().fill('1')
+    await staff.getByRole('dialog').getByText(/stays due until you send it/).waitFor()
+    await press(staff.getByRole('dialog'), 'Refund items')
+    await recordRefund(staff)
   })
-  await heading(page, 'Order confirmed')
   assert.deepEqual(complaints, [])
   await leave()
 })
@@ -115,12 +130,6 @@ test('a transfer that arrives after the cancellation is due as a refund', async 
 
   await visitConsole(shop, path, async (staff) => {
     await markAsPaid(staff)
-    const notice = staff.getByText(/^Refund due: /)
-    await notice.waitFor()
-    await press(staff, 'Record refund')
-    await staff.getByRole('dialog').getByText('This only records the refund.').waitFor()
-    await staff.getByRole('dialog').getByLabel('Reason').fill('Sent back')
-    await press(staff.getByRole('dialog'), 'Record refund')
-    await notice.waitFor({ state: 'detached' })
+    await recordRefund(staff)
   })
 })

@@ -50,7 +50,8 @@ const { pending, userErrors, fault: actionFault } = isCancelling ? cancel : refu
 async function confirm() {
   if (!selection.value || !preview.value) return
   const { amount, currencyCode } = preview.value.amount
-  const input = { ...selection.value, reason: reason.value.trim() || null, expectedAmount: { amount, currencyCode } }
+  const recordLater = isPaidByTransfer(props.order)
+  const input = { ...selection.value, reason: reason.value.trim() || null, expectedAmount: { amount, currencyCode }, recordLater }
   const payload = await (isCancelling ? cancel.run(input) : refund.run({ ...input, onlyShipped: onlyShipped.value }))
   if (userErrors.value.length > 0) void reload()
   finish(payload, `consoleAfterSale.${props.mode}.done`)

@@ -52,7 +52,7 @@ const returnNumber = (returnId: string | null) => props.order.returns.find(({ id
         <template v-if="refund.status === 'FAILED'">
           <p v-if="refund.failureReason" lang="en" class="text-error">{{ refund.failureReason }}</p>
         </template>
-        <p v-else-if="isPaidByTransfer(order) && !isZero(refund.amount.amount)" class="border-l-2 border-warning pl-3">
+        <p v-else-if="isPaidByTransfer(order) && refund.status === 'PENDING'" class="border-l-2 border-warning pl-3">
           {{ $t('consoleAfterSale.refunds.manual') }}
         </p>
       </li>

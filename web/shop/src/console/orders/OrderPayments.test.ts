@@ -106,6 +106,23 @@ describe('a refund', () => {
     expect(sent()[0]).toMatchObject({ expectedRefunded: euros('4.50') })
   })
 
+  it('of a bank transfer stays due, and is then recorded with the amount that is due', async () => {
+    executeMutation.mockResolvedValue(DONE)
+    const transfer = { ...paid('0.00'), manual: true }
+    const page = show([transfer])
+    await open(page)
+    await enter(page, '4', 'A broken bottle')
+    await confirm(page)
+    await page.setProps({ payments: [{ ...transfer, refundDue: euros('4.00') }] })
+    await open(page)
+    await page.findAll('form input')[1]?.setValue('Sent back')
+    await confirm(page)
+    expect(sent()).toMatchObject([
+      { amount: euros('4.00'), recordLater: true, returnedElsewhere: false },
+      { amount: euros('4.00'), recordLater: false, returnedElsewhere: true, expectedRefundDue: euros('4.00') },
+    ])
+  })
+
   it('gets a new idempotency key after a response', async () => {
     executeMutation.mockResolvedValue(DONE)
     const page = show([paid('0.00')])

@@ -16,7 +16,7 @@ import RefundDialog from './RefundDialog.vue'
 import ResolveRefundDialog from './ResolveRefundDialog.vue'
 import TakeBackDialog from './TakeBackDialog.vue'
 import { useFailures } from './useFailures'
-import type { ConsolePayment, ConsoleRefund, RefundInput } from './useOrders'
+import type { ConsolePayment, ConsoleRefund, RefundInput, Resolution } from './useOrders'
 
 /** An order's charges and refunds; null while the payments service is unavailable. */
 defineProps<{ payments: readonly ConsolePayment[] | null }>()
@@ -30,8 +30,12 @@ const refunding = shallowRef<ConsolePayment | null>(null)
 /** The recorded refund that is about to be reversed. */
 const takingBack = shallowRef<{ paymentId: string; refund: ConsoleRefund } | null>(null)
 const NAMED_METHODS = ['hosted', 'bank_transfer', 'none']
-const RESOLUTIONS = ['RESEND', 'ABANDON'] as const
-const resolving = shallowRef<{ paymentId: string; refund: ConsoleRefund; resolution: 'RESEND' | 'ABANDON' } | null>(null)
+const resolving = shallowRef<{ paymentId: string; refund: ConsoleRefund; resolution: Resolution } | null>(null)
+function resolutionsOf(payment: ConsolePayment, refund: ConsoleRefund): Resolution[] {
+  if (!can('REFUNDS_WRITE')) return []
+  if (refund.stalled) return ['RESEND', 'ABANDON']
+  return payment.manual && refund.status === 'PENDING' ? ['DISCARD'] : []
+}
 const isRefundable = ({ captured, refunded }: ConsolePayment) => !isZero(remaining(captured.amount, refunded.amount))
 
 /** Outlives the dialog, so that retrying a refund after a lost response reuses its idempotency key. */
@@ -46,12 +50,11 @@ function open(payment: ConsolePayment) {
 }
 
 async function giveBack(input: RefundInput) {
-  const isRecorded = input.returnedElsewhere || refunding.value?.manual
   const isDone = await run(input)
   // It may have succeeded without a response.
   emit('tried')
   if (!isDone) return
-  const title = t(`consoleOrders.refund.${isRecorded ? 'isBooked' : 'done'}`)
+  const title = t(`consoleOrders.refund.${input.returnedElsewhere ? 'isBooked' : input.recordLater ? 'isDue' : 'done'}`)
   toast.add({ title, icon: 'i-lucide-check' })
   refunding.value = null
 }
@@ -86,7 +89,7 @@ async function giveBack(input: RefundInput) {
             icon="i-lucide-undo-2"
             @click="open(payment)"
           >
-            {{ $t(`consoleOrders.refund.${payment.manual ? 'record' : 'action'}`) }}
+            {{ $t(`consoleOrders.refund.${payment.refundDue ? 'record' : 'action'}`) }}
           </UButton>
         </div>
         <p v-if="payment.failureCode" class="mt-1 text-muted">
@@ -108,7 +111,7 @@ async function giveBack(input: RefundInput) {
             </span>
             <span>{{ refund.origin === 'SHOP' ? refund.reason : $t(`consoleOrders.refund.origin.${refund.origin}`) }}</span>
             <UButton
-              v-for="resolution in refund.stalled && can('REFUNDS_WRITE') ? RESOLUTIONS : []"
+              v-for="resolution in resolutionsOf(payment, refund)"
               :key="resolution"
               class="p-0"
               variant="link"

@@ -33,17 +33,21 @@ const expectedRefunded = sent?.expectedRefunded ?? {
   amount: sumOf(props.payment.refunds.filter(({ status }) => status !== 'FAILED').map(({ amount }) => amount.amount)),
   currencyCode: currencyCode.value,
 }
-const suggested = sent?.amount?.amount ?? left.value
+const due = props.payment.refundDue
+const expectedRefundDue = sent ? sent.expectedRefundDue : due && { amount: due.amount, currencyCode: due.currencyCode }
+const suggested = sent?.amount?.amount ?? due?.amount ?? left.value
 const typed = ref(locale.value === 'de' ? suggested.replace('.', ',') : suggested)
 const reason = ref(sent?.reason ?? '')
 /** The money was refunded outside the shop, so the refund is only recorded. */
-const isElsewhere = ref(sent?.returnedElsewhere ?? false)
+const isElsewhere = ref(sent?.returnedElsewhere ?? Boolean(due))
+/** Staff have yet to send the refund of a bank transfer. */
+const recordLater = computed(() => props.payment.manual && !isElsewhere.value)
 const amount = computed(() => parseAmount(typed.value, left.value))
 const inCurrency = (sum: string) => money({ amount: sum, currencyCode: currencyCode.value })
 const text = computed(() => {
   const rest = t('consoleOrders.refund.rest')
   if (amount.value === null) return rest
-  if (props.payment.manual) return `${t('consoleOrders.refund.manual', { amount: inCurrency(amount.value) })} ${rest}`
+  if (recordLater.value) return `${t('consoleOrders.refund.manual', { amount: inCurrency(amount.value) })} ${rest}`
   const what = isElsewhere.value ? 'consoleOrders.refund.booked' : 'consoleOrders.refund.text'
   return `${t(what, { amount: inCurrency(amount.value) })} ${rest}`
 })
@@ -54,14 +58,16 @@ const mistake = computed(() =>
 function confirm() {
   if (amount.value === null) return
   // A full refund sends no amount, so that it also covers pending refunds. A retry repeats its amount, even if that is
-  // the whole remainder by now.
-  const isRest = amount.value === left.value && amount.value !== sent?.amount?.amount
+  // the whole remainder by now. Without an amount, a bank transfer would record only what is due.
+  const isRest = !props.payment.manual && amount.value === left.value && amount.value !== sent?.amount?.amount
   emit('confirm', {
     paymentId: props.payment.id,
     amount: isRest ? null : { amount: amount.value, currencyCode: currencyCode.value },
     reason: reason.value.trim(),
     returnedElsewhere: isElsewhere.value,
+    recordLater: recordLater.value,
     expectedRefunded,
+    expectedRefundDue,
   })
 }
 </script>
@@ -71,7 +77,7 @@ function confirm() {
     open
     :title="$t('consoleOrders.refund.title')"
     :text="text"
-    :confirm="$t(`consoleOrders.refund.${payment.manual ? 'record' : 'action'}`)"
+    :confirm="$t(`consoleOrders.refund.${payment.manual && isElsewhere ? 'record' : 'action'}`)"
     :disabled="amount === null || reason.trim() === ''"
     destructive
     :pending="pending"
@@ -87,10 +93,9 @@ function confirm() {
       <UInput v-model="reason" maxlength="500" class="w-full" />
     </UFormField>
     <UCheckbox
-      v-if="!payment.manual"
       v-model="isElsewhere"
-      :label="$t('consoleOrders.refund.elsewhere')"
-      :description="$t('consoleOrders.refund.elsewhereText')"
+      :label="$t(`consoleOrders.refund.${payment.manual ? 'sent' : 'elsewhere'}`)"
+      :description="$t(`consoleOrders.refund.${payment.manual ? 'sentText' : 'elsewhereText'}`)"
     />
   </ActionDialog>
 </template>

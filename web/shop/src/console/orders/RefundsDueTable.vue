@@ -8,7 +8,7 @@ import DataTable from '../parts/DataTable.vue'
 import TimeText from '../parts/TimeText.vue'
 import { MAX_REFUNDS_DUE, useRefundsDue } from './useRefundsDue'
 
-/** Cancelled and expired orders whose bank transfer staff must send back. */
+/** Orders whose bank transfer staff must send back, in full or in part. */
 const { t } = useI18n()
 const { payments, error, fetching, retry } = useRefundsDue()
 const rows = computed(() => payments.value ?? [])

@@ -6,10 +6,10 @@ import { useAction } from '@/graphql/useAction'
 import { useFormat } from '@/ui/useFormat'
 import ActionDialog from '../parts/ActionDialog.vue'
 import { ResolveRefundMutation } from '../payments/documents'
-import type { ConsoleRefund } from './useOrders'
+import type { ConsoleRefund, Resolution } from './useOrders'
 
-/** Resends or abandons a stalled refund, after warning that the provider may still complete it. */
-const props = defineProps<{ paymentId: string; refund: ConsoleRefund; resolution: 'RESEND' | 'ABANDON' }>()
+/** Resends or abandons a stalled refund, or discards one that is due, after a warning about the consequences. */
+const props = defineProps<{ paymentId: string; refund: ConsoleRefund; resolution: Resolution }>()
 const emit = defineEmits<{ tried: []; close: [] }>()
 const { t } = useI18n()
 const { money } = useFormat()
@@ -19,7 +19,8 @@ const reason = ref('')
 
 async function resolve() {
   const { paymentId, refund, resolution } = props
-  const isDone = await run({ paymentId, refundId: refund.id, resolution, reason: reason.value.trim() })
+  const sent = resolution === 'DISCARD' ? 'ABANDON' : resolution
+  const isDone = await run({ paymentId, refundId: refund.id, resolution: sent, reason: reason.value.trim() })
   // It may have taken effect even without a response.
   emit('tried')
   if (!isDone) return

@@ -17,6 +17,8 @@ export type ConsoleItem = ConsoleOrder['items'][number]
 export type ConsoleParcel = ConsoleOrder['fulfillments'][number]
 export type ConsolePayment = ResultOf<typeof PaymentFields>
 export type ConsoleRefund = ConsolePayment['refunds'][number]
+/** `DISCARD` abandons the refund of a bank transfer that is due, which needs no warning about a provider. */
+export type Resolution = 'RESEND' | 'ABANDON' | 'DISCARD'
 export type RefundInput = Omit<VariablesOf<typeof RefundPaymentMutation>['input'], 'idempotencyKey'>
 export type ConsoleSaga = NonNullable<ResultOf<typeof OrderQuery>['saga']>
 export type SagaEvent = NonNullable<ConsoleSaga['events']>[number]
@@ -75,13 +77,16 @@ export function useOrder(id: MaybeRefOrGetter<string>) {
   const afterChange = useTimeoutFn(() => undefined, AFTER_CHANGE_MS, { immediate: false })
   const isSettled = computed(() => {
     if (afterChange.isPending.value) return false
-    if (order.value && (!order.value.refunds.every(isDecided) || awaitsCreditNote(order.value))) return false
+    // Staff may take days to send the refund of a bank transfer.
+    const isDue = order.value?.payments?.some(({ refundDue }) => refundDue) ?? false
+    const areDecided = (refunds: readonly { status: string }[]) => isDue || refunds.every(isDecided)
+    if (order.value && (!areDecided(order.value.refunds) || awaitsCreditNote(order.value))) return false
     // The shopper may take days.
     if (order.value?.awaitingPayment) return order.value.payments?.every(({ status }) => status === 'PENDING') ?? false
     const deliveries = data.value?.saga?.events?.flatMap((event) => event.deliveries) ?? []
     return (
       isAtRest(order.value?.status ?? '') &&
-      (order.value?.payments?.every((payment) => [payment, ...payment.refunds].every(isDecided)) ?? false) &&
+      (order.value?.payments?.every((payment) => isDecided(payment) && areDecided(payment.refunds)) ?? false) &&
       deliveries.every((delivery) => delivery.handledAt !== null)
     )
   })

@@ -31,11 +31,13 @@ const cancelled = computed(() => {
 async function confirm() {
   const { step, request } = props
   const text = message.value.trim()
-  const payload =
-    step === 'decline'
-      ? await actions.decline.run({ id: request.id, message: text })
-      : await actions[step].run({ id: request.id, message: text || null })
-  finish(payload, `consoleReturns.${step}.done`)
+  const input = { id: request.id, message: text || null }
+  const run = {
+    approve: () => actions.approve.run({ ...input, recordLater: isPaidByTransfer(props.order) }),
+    decline: () => actions.decline.run({ ...input, message: text }),
+    close: () => actions.close.run(input),
+  }
+  finish(await run[step](), `consoleReturns.${step}.done`)
 }
 </script>
 

@@ -29,7 +29,12 @@ const { preview, errors, fault, loading, reload } = useRefundPreview(() => ({
 async function confirm() {
   if (!preview.value) return
   const { amount, currencyCode } = preview.value.amount
-  const payload = await run({ id: props.request.id, refundShipping: refundShipping.value, expectedAmount: { amount, currencyCode } })
+  const payload = await run({
+    id: props.request.id,
+    refundShipping: refundShipping.value,
+    expectedAmount: { amount, currencyCode },
+    recordLater: isPaidByTransfer(props.order),
+  })
   if (userErrors.value.length > 0) void reload()
   finish(payload, 'consoleReturns.refund.done')
 }
