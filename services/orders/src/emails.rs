@@ -6,18 +6,21 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use chrono::Utc;
 use events::payment_method::BANK_TRANSFER;
-use events::{OrderId, UserId};
+use events::{Money, OrderId, UserId};
 use mail::{Attachment, Due, Mail, Mailer, Recipient, Recipients};
+use orders_client::{Order, PaymentMethodKind};
+use payments_client::PaymentsApi;
 use serde_json::{Value, json};
-use service::Error;
+use service::{Caller, Error, TokenKeys};
 use shop_settings::Shop;
 use tokio_util::sync::CancellationToken;
 
-use crate::SERVICE;
 use crate::links::{self, Links};
 use crate::model::Stored;
 use crate::saga::{Command, Compensation, State};
+use crate::{Orders, SERVICE};
 
+const CANCELLED: &str = "order_cancelled";
 const INSTRUCTIONS: &str = "order_bank_transfer";
 const FAILED: &str = "order_failed";
 const STAFF: &str = "staff_new_order";
@@ -47,7 +50,7 @@ fn to_shopper(saga: &Stored, command: &Command, shop: &Shop, is_transfer: bool) 
         Command::RequestPayment => is_transfer.then(|| email(INSTRUCTIONS)),
         Command::Confirm => Some(email("order_confirmed")),
         Command::EndCancelled => {
-            let mut cancelled = email("order_cancelled");
+            let mut cancelled = email(CANCELLED);
             // The last compensation reopens the cart, unless the order was paid.
             cancelled.data["was_paid"] = json!(!saga.state.pending().contains(&Compensation::Reopen));
             Some(cancelled)
@@ -66,10 +69,29 @@ fn has_expired_unpaid(saga: &Stored) -> bool {
         && saga.failure.as_ref().is_some_and(|failure| failure.code == "EXPIRED")
 }
 
+/// Looks up the recipient and the data of an email when it is sent.
+struct Sources {
+    orders: Arc<Orders>,
+    keys: TokenKeys,
+    links: Arc<Links>,
+    payments: Arc<dyn PaymentsApi>,
+}
+
+impl Sources {
+    /// Returns what staff still have to send back of a bank transfer. The order's own ledger can lag behind this.
+    async fn refund_due(&self, order: &Order) -> Result<Option<Money>, Error> {
+        if order.payment_method_kind != PaymentMethodKind::BankTransfer {
+            return Ok(None);
+        }
+        let caller = Caller::of_service(SERVICE, &self.keys)?;
+        Ok(self.payments.payments_of_orders(&caller, &[order.id]).await?.pop().and_then(|payment| payment.refund_due))
+    }
+}
+
 #[async_trait]
-impl Recipients for Links {
+impl Recipients for Sources {
     async fn recipient(&self, user: UserId) -> Result<Option<Recipient>, Error> {
-        Ok(self.customer(user).await?.map(|user| Recipient { name: user.called().to_owned(), email: user.email }))
+        Ok(self.links.customer(user).await?.map(|user| Recipient { name: user.called().to_owned(), email: user.email }))
     }
 
     async fn data(&self, email: &Due) -> Result<Option<Value>, Error> {
@@ -89,12 +111,15 @@ impl Recipients for Links {
             // Paid or cancelled in the meantime.
             return Ok(None);
         }
-        let Some(customer) = self.customer(order.user_id).await? else { return Ok(None) };
+        let Some(customer) = self.links.customer(order.user_id).await? else { return Ok(None) };
         // Browsers send a fragment neither to the server nor in `Referer`.
         let path = format!("/orders/{id}/view#token={}", links::sign(&self.keys, id, &customer.email, Utc::now()));
         let was_paid = email.data["was_paid"].as_bool().unwrap_or(true);
         let mut data =
             json!({ "number": order.number_or_short(), "order_path": path, "was_paid": was_paid, "order": order });
+        if email.template == CANCELLED {
+            data["refund_due"] = json!(self.refund_due(&order).await?);
+        }
         crate::refunds::add_email_data(&self.orders, email, &order, &mut data).await?;
         crate::returns::emails::add_data(&self.orders, email, &mut data).await?;
         if let Some(invoice) = email.data.get("invoice") {
@@ -109,7 +134,13 @@ impl Recipients for Links {
 }
 
 /// Sends queued order emails until `shutdown`.
-pub async fn deliver_emails(links: Arc<Links>, mailer: Arc<Mailer>, shutdown: CancellationToken) {
+pub async fn deliver_emails(
+    links: Arc<Links>,
+    payments: Arc<dyn PaymentsApi>,
+    mailer: Arc<Mailer>,
+    shutdown: CancellationToken,
+) {
     let database = links.orders.database.clone();
-    mail::deliver(SERVICE, database, links, mailer, shutdown).await;
+    let sources = Sources { orders: Arc::clone(&links.orders), keys: links.keys.clone(), links, payments };
+    mail::deliver(SERVICE, database, Arc::new(sources), mailer, shutdown).await;
 }

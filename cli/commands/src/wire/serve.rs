@@ -362,7 +362,7 @@ impl<'a> Process<'a> {
                 self.tasks.spawn("refund sync", orders::refunds::sync_with_payments(refunds, token.clone()));
                 self.tasks.spawn("invoices", orders::invoices::issue_invoices(orders.clone(), token.clone()));
                 if let Some(mailer) = self.mailer.clone() {
-                    let delivery = orders::deliver_emails(links.clone(), mailer, token.clone());
+                    let delivery = orders::deliver_emails(links.clone(), payments.clone(), mailer, token.clone());
                     self.tasks.spawn("email delivery of orders", delivery);
                 }
                 self.tasks.spawn("orders", orders::background(orders.clone(), transport.clone(), token.clone()));

@@ -6,7 +6,10 @@ use events::{Language, OrderStatus};
 use mail::{Email, EmailFilter};
 use orders::OrdersConfig;
 use shop_settings::CurrentShop;
+use testkit::MailServer;
+use tokio_util::sync::CancellationToken;
 
+use crate::payments::FakePayments;
 use crate::support::{Checkout, Shop};
 
 async fn shop_with_mail() -> Shop {
@@ -90,6 +93,39 @@ async fn staff_are_notified_of_an_order_once_and_an_unpaid_order_expires_with_on
         let mut templates: Vec<&str> = queued.iter().map(|email| email.template.as_str()).collect();
         templates.sort_unstable();
         assert_eq!(templates, expected, "{method}, paid: {is_paid}");
+    }
+}
+
+#[tokio::test]
+async fn the_cancellation_of_a_transfer_promises_only_what_is_still_owed() {
+    let (shop, mut server) = (shop_with_mail().await, MailServer::start().await);
+    let variables = [("SMTP_URL", server.url()), ("MAIL_FROM", "tea@shop.test"), ("SHOP_URL", "https://shop.test")];
+    let config = mail::MailConfig::from_env(&service::Env::map(variables), &[&orders::EMAIL_TEMPLATES]);
+    let settings = CurrentShop::default();
+    settings.set(shop_settings::Shop::default());
+    let mailer = mail::Mailer::new(config.unwrap().unwrap(), settings);
+    let (links, payments) = (crate::returns::links(&shop).await, FakePayments::of(&shop));
+    tokio::spawn(orders::deliver_emails(links, payments.clone(), mailer, CancellationToken::new()));
+    for (refunded, expected) in [
+        (None, "We will send your payment of €43.12 back"),
+        (Some("3.12"), "We will send the remaining €40.00 back"),
+        (Some("43.12"), "Your payment has already been refunded in full."),
+    ] {
+        let mut it = crate::prices::discounted(&shop, "10", "4.90");
+        it.0.payment_method = BANK_TRANSFER.to_owned();
+        crate::prices::confirm(&shop, &it).await;
+        if let Some(amount) = refunded {
+            payments.record_amount(&it, amount).await;
+        }
+        shop.cancel(&it, None).await.unwrap();
+        for event in [it.refunded(), it.released()] {
+            shop.deliver_events(vec![event]).await;
+        }
+        let mut email = server.next_email().await;
+        while !email.subject.contains("cancelled") {
+            email = server.next_email().await;
+        }
+        assert!(email.text.contains(expected), "{}", email.text);
     }
 }
 

@@ -364,7 +364,12 @@ async fn the_buyer_gets_the_pdf_by_email_and_with_the_order_link() {
     let env = Env::map([("SMTP_URL", server.url()), ("MAIL_FROM", "tea@shop.test"), ("SHOP_URL", "https://shop.test")]);
     let config = mail::MailConfig::from_env(&env, &[&orders::EMAIL_TEMPLATES]).unwrap().unwrap();
     let mailer = mail::Mailer::new(config, f.settings.clone());
-    tokio::spawn(orders::deliver_emails(Arc::clone(&f.links), mailer, CancellationToken::new()));
+    tokio::spawn(orders::deliver_emails(
+        Arc::clone(&f.links),
+        FakePayments::of(&f.shop),
+        mailer,
+        CancellationToken::new(),
+    ));
     assert!(server.next_email().await.attachments.is_empty(), "the confirmation");
     let email = server.next_email().await;
     assert_eq!(email.subject, "Rechnung INV-2031-000001 zu Ihrer Bestellung P-100001");

@@ -15,7 +15,7 @@ use chrono::Utc;
 use events::{Draft, ItemRefundRequested, Money, OrderId, PaymentId, PaymentRefunded, RefundId};
 use orders::Orders;
 use orders::refunds::Refunds;
-use orders_client::OrdersApi;
+use orders_client::{OrdersApi, PaymentMethodKind};
 use payments_client::{
     CreateRefund, Payment, PaymentStatus, PaymentsApi, Refund, RefundOrigin, RefundStatus, TakeBackRefund,
 };
@@ -50,6 +50,12 @@ impl FakePayments {
         let id = RefundId::new();
         self.add(it.id(), id, eur(amount)).await;
         id
+    }
+
+    /// Records a refund in euros that staff have sent, without an event.
+    pub async fn record_amount(&self, it: &Checkout, amount: &str) {
+        let id = self.refund_amount(it, amount).await;
+        self.change(it, |refund| refund.id == id, RefundStatus::Succeeded);
     }
 
     /// Stores the refunds that the order has requested, as pending. One that exceeds what is left fails.
@@ -134,6 +140,7 @@ impl FakePayments {
         } else {
             PaymentStatus::PartiallyRefunded
         };
+        let is_due = order.payment_method_kind == PaymentMethodKind::BankTransfer && order.cancelled_at.is_some();
         Some(Payment {
             id: PaymentId(order_id.uuid()),
             order_id,
@@ -151,7 +158,7 @@ impl FakePayments {
             disputes: Vec::new(),
             order_number: None,
             payment_url: None,
-            refund_due: None,
+            refund_due: order.total.minus(refunded).ok().filter(|left| is_due && !left.is_zero()),
             created_at: order.created_at,
             updated_at: Utc::now(),
         })
