@@ -168,11 +168,11 @@ impl OrdersApi for Orders {
     }
 
     async fn timeline(&self, caller: &Caller, id: OrderId) -> Result<Vec<TimelineEntry>, Error> {
-        caller.owner_filter(Permission::OrdersRead)?;
+        let owner = caller.owner_filter(Permission::OrdersRead)?;
         let db = self.database.read().await?;
         let order = repository::order(&db, id).await?.ok_or_else(not_found)?;
         own_or(caller, order.user_id, Permission::OrdersRead)?;
-        Ok(repository::timeline(&db, id).await?)
+        Ok(repository::timelines(&db, &[id], owner).await?.pop().map(|found| found.entries).unwrap_or_default())
     }
 
     async fn timelines(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<Timeline>, Error> {
@@ -259,6 +259,9 @@ impl Orders {
                 // No audit entry if nothing changed, or if users cancel their own order.
                 let is_own_cancel = act == CANCEL_ORDER && is_owner(&caller, order.user_id);
                 if before.version != order.version && !is_own_cancel {
+                    if act == CANCEL_ORDER {
+                        repository::mark_cancelled_by_staff(tx, order.id).await?;
+                    }
                     record_audit_entry(tx, &caller, act, &order, step.note).await?;
                 }
                 Ok(order)

@@ -198,7 +198,13 @@ database::statements! {
         WHERE order_id = ANY ($1) ORDER BY order_id, id");
     /// Sorted by arrival rather than by timestamp, because the services' clocks differ.
     TIMELINE = "SELECT event, service, detail, at FROM timeline WHERE order_id = $1 ORDER BY heard";
-    TIMELINES = "SELECT t.order_id, t.event, t.service, t.detail, t.at
+    MARK_CANCELLED_BY_STAFF = "UPDATE orders SET cancelled_by_staff = true WHERE id = $1";
+    /// A shopper does not get the reason of a cancellation by staff. For one that an earlier release made, only the
+    /// audit entry shows that.
+    TIMELINES = "SELECT t.order_id, t.event, t.service, t.at,
+               CASE WHEN $2::uuid IS NULL OR t.event <> 'OrderCancelled' OR NOT o.cancelled_by_staff AND NOT EXISTS (
+                   SELECT FROM operator_acts a WHERE a.subject_id = o.id AND a.action = 'order.cancel' OFFSET 0)
+               THEN t.detail END AS detail
         FROM orders o JOIN timeline t ON t.order_id = o.id
         WHERE o.id = ANY ($1) AND ($2::uuid IS NULL OR o.user_id = $2) ORDER BY t.order_id, t.heard";
 }
@@ -656,6 +662,12 @@ pub fn money(row: &Row, column: &str) -> Result<Money, Error> {
 /// Loads an order's timeline, oldest first.
 pub async fn timeline(db: &Connection, id: OrderId) -> Result<Vec<TimelineEntry>, Error> {
     Ok(db.query(TIMELINE, &[&id]).await?.iter().map(entry).collect())
+}
+
+/// Records that staff cancelled a locked order, so that its shopper cannot read the reason.
+pub async fn mark_cancelled_by_staff(tx: &Transaction, id: OrderId) -> Result<(), Error> {
+    tx.execute(MARK_CANCELLED_BY_STAFF, &[&id]).await?;
+    Ok(())
 }
 
 /// Loads several timelines, each oldest first. If `user` is given, only for that user's orders.

@@ -479,7 +479,7 @@ pub struct TimelineEntry {
     at: DateTime,
     /// The service that reported the event.
     service: String,
-    /// Further details, if any.
+    /// Further details, if any. The reason that staff gave for a cancellation is null without ORDERS_READ.
     detail: Option<String>,
 }
 

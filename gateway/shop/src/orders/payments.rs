@@ -196,12 +196,12 @@ impl Refund<'_> {
         self.0.status.as_str().to_uppercase()
     }
 
-    /// The reason for the refund.
+    /// The reason for the refund; null without ORDERS_READ.
     async fn reason(&self) -> Option<&str> {
-        Some(self.0.reason.as_str())
+        Some(self.0.reason.as_str()).filter(|reason| !reason.is_empty())
     }
 
-    /// Why the refund failed.
+    /// Why the refund failed; null without ORDERS_READ.
     async fn failure_reason(&self) -> Option<&str> {
         self.0.failure_reason.as_deref()
     }

@@ -335,7 +335,7 @@ pub struct TimelineEntry {
     pub at: DateTime<Utc>,
     /// Service that published the event.
     pub service: String,
-    /// Additional detail, such as a failure code or cancellation reason.
+    /// Additional detail, such as a failure code or cancellation reason. A reason that staff gave needs ORDERS_READ.
     pub detail: Option<String>,
 }
 

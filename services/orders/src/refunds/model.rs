@@ -108,7 +108,7 @@ fn cancel(sale: &mut Sale, items: Option<Vec<ItemQuantity>>, options: RefundOpti
         let message = format!("the refund is now {left}; check it and try again");
         return Err(Error::conflict("refund_amount_changed", message));
     }
-    // The reason is for staff, and the shopper can read a saga's. It goes only into the audit log.
+    // The reason goes only into the audit log.
     sale.cancel_order().map(|()| None)
 }
 

@@ -41,6 +41,26 @@ async fn cancelling_compensates_the_completed_steps() {
 }
 
 #[tokio::test]
+async fn a_shopper_reads_their_own_reason_for_cancelling_but_not_that_of_staff() {
+    let shop = Shop::open().await;
+    for (is_staff, expected) in [(false, Some("suspected fraud")), (true, None)] {
+        let it = shop.order_in(OrderStatus::Confirmed).await;
+        let shopper = shop.user(it.0.user_id);
+        let input = CancelOrder { reason: Some("suspected fraud".to_owned()) };
+        shop.orders.cancel(if is_staff { &shop.admin } else { &shopper }, it.id(), input).await.unwrap();
+        for event in [it.refunded(), it.released()] {
+            shop.deliver_events(vec![event]).await;
+        }
+        shop.owner.batch_execute("DELETE FROM orders.operator_acts").await.unwrap();
+        for (reader, expected) in [(&shopper, expected), (&shop.admin, Some("suspected fraud"))] {
+            let entries = shop.orders.timeline(reader, it.id()).await.unwrap();
+            assert_eq!(entries.last().unwrap().detail.as_deref(), expected);
+            assert_eq!(shop.orders.timelines(reader, &[it.id()]).await.unwrap()[0].entries, entries);
+        }
+    }
+}
+
+#[tokio::test]
 async fn failed_and_shipped_orders_cannot_be_cancelled() {
     let shop = Shop::open().await;
     for status in [OrderStatus::Failed, OrderStatus::Compensated, OrderStatus::Shipped, OrderStatus::Delivered] {

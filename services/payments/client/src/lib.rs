@@ -256,11 +256,11 @@ pub struct Refund {
     pub payment_id: PaymentId,
     /// Refund amount.
     pub amount: Money,
-    /// Reason for the refund.
+    /// Reason for the refund; empty without ORDERS_READ.
     pub reason: String,
     /// Current status.
     pub status: RefundStatus,
-    /// Why the refund failed.
+    /// Why the refund failed. Needs ORDERS_READ.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub failure_reason: Option<String>,
     /// Whether this is a manual refund: made outside the shop and recorded by an admin. A manual refund can be

@@ -38,7 +38,7 @@ pub(crate) async fn payments_of_orders(
     orders: &[OrderId],
     owner: Option<UserId>,
 ) -> Result<Vec<payments_client::Payment>, StoreError> {
-    all(db, &db.query(PAYMENTS_OF_ORDERS, &[&orders, &owner]).await?).await
+    all(db, &db.query(PAYMENTS_OF_ORDERS, &[&orders, &owner]).await?, owner).await
 }
 
 /// Loads a payment. If `owner` is given, only if it is that user's.
@@ -47,13 +47,13 @@ pub(crate) async fn payment_by_id(
     id: PaymentId,
     owner: Option<UserId>,
 ) -> Result<Option<payments_client::Payment>, StoreError> {
-    Ok(all(db, &db.query(PAYMENT, &[&id, &owner]).await?).await?.pop())
+    Ok(all(db, &db.query(PAYMENT, &[&id, &owner]).await?, owner).await?.pop())
 }
 
 /// Loads the oldest bank transfers that staff must send back.
 pub(crate) async fn refunds_due(db: &Connection) -> Result<Vec<payments_client::Payment>, StoreError> {
     let limit = i64::try_from(MAX_REFUNDS_DUE).unwrap_or(i64::MAX);
-    all(db, &db.query(REFUNDS_DUE, &[&limit]).await?).await
+    all(db, &db.query(REFUNDS_DUE, &[&limit]).await?, None).await
 }
 
 /// Counts the bank transfers that staff must send back.
@@ -61,13 +61,21 @@ pub(crate) async fn count_refunds_due(db: &Connection) -> Result<i64, database::
     Ok(db.query_one(COUNT_REFUNDS_DUE, &[]).await?.get("count"))
 }
 
-async fn all(db: &Connection, rows: &[Row]) -> Result<Vec<payments_client::Payment>, StoreError> {
+/// Adds refunds and disputes to payments. The reasons of refunds are for staff, so an `owner` does not get them.
+async fn all(
+    db: &Connection,
+    rows: &[Row],
+    owner: Option<UserId>,
+) -> Result<Vec<payments_client::Payment>, StoreError> {
     if rows.is_empty() {
         return Ok(Vec::new());
     }
     let ids: Vec<PaymentId> = rows.iter().map(|row| row.get("id")).collect();
     let refunds = db.query(REFUNDS_OF_PAYMENTS, &[&ids]).await?;
-    let refunds: Vec<payments_client::Refund> = refunds.iter().map(refund_of).collect::<Result<_, _>>()?;
+    let mut refunds: Vec<payments_client::Refund> = refunds.iter().map(refund_of).collect::<Result<_, _>>()?;
+    for refund in refunds.iter_mut().filter(|_| owner.is_some()) {
+        (refund.reason, refund.failure_reason) = (String::new(), None);
+    }
     let disputes = disputes_of(db, &ids).await?;
     rows.iter().filter_map(|row| one(row, &refunds, &disputes).transpose()).collect()
 }

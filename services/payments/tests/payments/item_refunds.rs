@@ -1,10 +1,11 @@
 //! Refunds by line item, which the orders service requests.
 
 use events::{Draft, ItemRefundRequested, RefundId, UserId};
-use payments_client::RefundStatus;
 use payments_client::hosted::{HostedPaymentsApi, MarkPaid};
+use payments_client::{PaymentsApi, RefundStatus};
+use service::Role;
 
-use crate::support::{Order, Shop, admin, euro};
+use crate::support::{Order, Shop, admin, caller, euro};
 
 fn request(order: &Order, refund_id: RefundId, amount: &str) -> Draft {
     let (amount, reason, asked_by) = (euro(amount), "damaged".to_owned(), UserId::new());
@@ -30,6 +31,18 @@ async fn a_refund_by_item_is_made_once_under_its_id_and_never_exceeds_the_captur
     assert_eq!(found, [(first, RefundStatus::Succeeded), (second, RefundStatus::Failed)]);
     assert!(refunds[1].failure_reason.as_ref().unwrap().contains("8.00"), "{refunds:?}");
     assert_eq!(shop.net(&order).await, "8.00");
+
+    // Only staff read the reasons.
+    assert_eq!(refunds[0].reason, "damaged");
+    let shopper = caller(order.user, Role::User);
+    for own in [
+        shop.service.payments_of_order(&shopper, order.id).await.unwrap().items.remove(0),
+        shop.service.payment(&shopper, refunds[0].payment_id).await.unwrap(),
+        shop.service.check_payment(&shopper, order.id).await.unwrap(),
+    ] {
+        let texts: Vec<_> = own.refunds.iter().map(|it| (it.reason.as_str(), it.failure_reason.as_deref())).collect();
+        assert_eq!(texts, [("", None); 2]);
+    }
 
     shop.request_refund(&order).await;
     assert_eq!(shop.wait_for_event(&order, "PaymentRefunded", 2).await["complete"], true);

@@ -1,0 +1,1 @@
+ALTER TABLE orders DROP COLUMN cancelled_by_staff;
