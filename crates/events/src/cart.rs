@@ -189,7 +189,7 @@ impl Charges {
 /// The tax rate of a shipping zone. It applies to goods and shipping together.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct TaxRate {
-    /// The rate in thousandths of a percent: 19 % is 19000.
+    /// The rate in thousandths of a percent: 19 % is 19000. A fourth decimal is rounded, and `breakdown` has it.
     #[schema(examples(19000))]
     pub thousandths: u32,
     /// True if prices include the tax, false if it is added on top.

@@ -72,12 +72,27 @@ pub struct AppliedRate {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(examples("Small business"))]
     pub exemption_reason: Option<String>,
+    /// The separate taxes that add up to `percent`, such as GST and PST. Absent where the shop charges only one tax.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub components: Vec<TaxComponent>,
+}
+
+/// One of the taxes that add up to a rate.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct TaxComponent {
+    /// Name of the tax; absent if the shop gave none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(examples("GST"))]
+    pub name: Option<String>,
+    /// The rate in percent.
+    pub percent: Percent,
 }
 
 impl AppliedRate {
     /// Returns a rate without a name or an exemption.
     pub fn plain(percent: Percent) -> AppliedRate {
-        AppliedRate { percent, category: TaxCategory::of(percent), name: None, exemption_reason: None }
+        let category = TaxCategory::of(percent);
+        AppliedRate { percent, category, name: None, exemption_reason: None, components: Vec::new() }
     }
 }
 
@@ -90,6 +105,37 @@ pub struct TaxLine {
     pub net: Money,
     /// The tax.
     pub amount: Money,
+}
+
+impl TaxLine {
+    /// Returns one line per tax, as people read them: a line with components gives one for each, on its whole net
+    /// amount. Each component is rounded by itself, and the last takes the rest, so the amounts keep their sum. The SQL
+    /// of the tax report repeats this arithmetic.
+    pub fn per_tax(lines: &[TaxLine]) -> Vec<TaxLine> {
+        let money = |minor: i64, like: Money| Money::from_minor(minor, like.currency()).expect("at most the total");
+        let mut taxes: Vec<TaxLine> = Vec::new();
+        for TaxLine { rate, net, amount } in lines {
+            if rate.components.is_empty() {
+                taxes.push(TaxLine { rate: rate.clone(), net: *net, amount: *amount });
+            }
+            let mut left = amount.minor();
+            for (at, TaxComponent { name, percent }) in rate.components.iter().enumerate() {
+                let rounded = (i128::from(net.minor()) * i128::from(percent.millionths()) + 500_000) / 1_000_000;
+                let is_last = at + 1 == rate.components.len();
+                let own = i64::try_from(rounded).ok().filter(|own| !is_last && *own < left).unwrap_or(left);
+                left -= own;
+                let rate = AppliedRate { name: name.clone(), ..AppliedRate::plain(*percent) };
+                match taxes.iter_mut().find(|tax| tax.rate == rate) {
+                    Some(tax) => {
+                        tax.net = money(tax.net.minor() + net.minor(), *net);
+                        tax.amount = money(tax.amount.minor() + own, *net);
+                    }
+                    None => taxes.push(TaxLine { rate, net: *net, amount: money(own, *net) }),
+                }
+            }
+        }
+        taxes
+    }
 }
 
 /// The price of one line item after discounts.
@@ -128,6 +174,9 @@ pub struct ChosenShipping {
     /// True if the shopper collects the order. Absent if false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub pickup: bool,
+    /// The place at which a pickup is taxed; absent if the shipping address decides the tax.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub taxed_at: Option<TaxRegion>,
     /// Text for the shopper, such as the pickup address and opening hours.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(examples("Order by noon for dispatch on the same day."))]
@@ -140,6 +189,18 @@ pub struct ChosenShipping {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(examples(2))]
     pub max_days: Option<u16>,
+}
+
+/// The country and region to which tax is owed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct TaxRegion {
+    /// Two-letter country code.
+    #[schema(examples("US"))]
+    pub country_code: String,
+    /// State or province code, without the country; absent if it is not known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(examples("UT"))]
+    pub region_code: Option<String>,
 }
 
 /// The share of shipping that one tax line covers.

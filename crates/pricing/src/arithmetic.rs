@@ -1,7 +1,7 @@
 //! Rounding and allocation of minor units. No argument may be negative.
 
-/// 100 %, in thousandths of a percent.
-pub const HUNDRED_PERCENT: i64 = 100_000;
+/// 100 %, in parts per million.
+pub const HUNDRED_PERCENT: i64 = 1_000_000;
 
 /// Computes `amount * parts / whole`, rounded half up. `parts` is at most `whole`.
 pub fn share(amount: i64, parts: i64, whole: i64) -> i64 {

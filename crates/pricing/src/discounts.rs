@@ -147,7 +147,7 @@ impl Reductions {
     /// Takes one discount off shipping or off the `eligible` lines, and returns the amount saved.
     pub fn reduce(&mut self, target: DiscountTarget, value: DiscountValue, eligible: &[usize]) -> i64 {
         let saving = |base: i64| match value {
-            DiscountValue::Percent(percent) => share(base, percent.thousandths().into(), HUNDRED_PERCENT),
+            DiscountValue::Percent(percent) => share(base, percent.millionths().into(), HUNDRED_PERCENT),
             DiscountValue::Amount(amount) => amount.minor().clamp(0, base),
         };
         if target == DiscountTarget::Shipping {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use events::{
     AppliedRate, Charges, DiscountTarget, Money, MoneyError, Percent, PriceBreakdown, PricedLine, ShippingPart,
-    TaxCategory, TaxLine,
+    TaxCategory, TaxComponent, TaxLine,
 };
 
 use crate::Line;
@@ -13,10 +13,10 @@ use crate::arithmetic::{HUNDRED_PERCENT, allocate, share};
 use crate::discounts::Reductions;
 
 /// Identifies a tax group, and sorts groups by falling rate.
-type Key = Option<(Reverse<Percent>, TaxCategory)>;
+type Key<'a> = Option<(Reverse<Percent>, TaxCategory, &'a [TaxComponent])>;
 
-fn key(rate: Option<&AppliedRate>) -> Key {
-    rate.map(|rate| (Reverse(rate.percent), rate.category))
+fn key(rate: Option<&AppliedRate>) -> Key<'_> {
+    rate.map(|rate| (Reverse(rate.percent), rate.category, rate.components.as_slice()))
 }
 
 /// The lines and the share of shipping that have one category and rate.
@@ -27,16 +27,22 @@ struct Group<'a> {
     shipping: i64,
 }
 
+/// Added taxes are each rounded by themselves. Included taxes are rounded together, because the price is fixed.
 fn tax_on(base: i64, rate: Option<&AppliedRate>, tax_included: bool) -> i64 {
-    let rate = rate.map_or(0, |rate| i64::from(rate.percent.thousandths()));
-    share(base, rate, if tax_included { HUNDRED_PERCENT + rate } else { HUNDRED_PERCENT })
+    let Some(rate) = rate else { return 0 };
+    let whole = i64::from(rate.percent.millionths());
+    match rate.components.as_slice() {
+        _ if tax_included => share(base, whole, HUNDRED_PERCENT + whole),
+        [] => share(base, whole, HUNDRED_PERCENT),
+        taxes => taxes.iter().map(|tax| share(base, tax.percent.millionths().into(), HUNDRED_PERCENT)).sum(),
+    }
 }
 
 /// Groups the lines, and splits shipping among the groups by their net goods, or by quantity if those are all 0.
-fn groups<'a>(lines: &'a [Line], amounts: &Reductions, tax_included: bool) -> BTreeMap<Key, Group<'a>> {
+fn groups<'a>(lines: &'a [Line], amounts: &Reductions, tax_included: bool) -> BTreeMap<Key<'a>, Group<'a>> {
     let shipping_rate = |at: usize| lines[at].shipping_rate.as_ref().or(lines[at].rate.as_ref());
-    let mut groups: BTreeMap<Key, Group<'a>> = BTreeMap::new();
-    let mut shares: BTreeMap<(Key, Key), Vec<usize>> = BTreeMap::new();
+    let mut groups: BTreeMap<Key<'a>, Group<'a>> = BTreeMap::new();
+    let mut shares: BTreeMap<(Key<'a>, Key<'a>), Vec<usize>> = BTreeMap::new();
     for (at, line) in lines.iter().enumerate() {
         let rate = line.rate.as_ref();
         groups.entry(key(rate)).or_insert_with(|| Group { rate, ..Group::default() }).lines.push(at);

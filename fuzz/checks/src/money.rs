@@ -27,8 +27,8 @@ pub fn check(input: &[u8]) {
     }
 
     let percent = text.parse::<Percent>().ok();
-    let expected = scaled(text, 3).filter(|thousandths| !text.starts_with('-') && *thousandths <= 100_000);
-    assert_eq!(percent.map(|percent| percent.thousandths().into()), expected);
+    let expected = scaled(text, 4).filter(|millionths| !text.starts_with('-') && *millionths <= 1_000_000);
+    assert_eq!(percent.map(|percent| percent.millionths().into()), expected);
     assert_eq!(percent.and_then(|percent| percent.to_string().parse().ok()), percent);
 
     if let Some(price) = imported(text, currency, None) {

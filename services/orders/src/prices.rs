@@ -2,7 +2,7 @@
 
 use events::{
     AppliedDiscount, AppliedRate, CartCheckoutInitiated, Charges, ChosenShipping, DiscountSaving, DiscountTarget,
-    Money, OrderId, OrderItemId, OrderLine, PriceBreakdown, PricedLine, ShippingPart, TaxLine,
+    Money, OrderId, OrderItemId, OrderLine, Percent, PriceBreakdown, PricedLine, ShippingPart, TaxComponent, TaxLine,
 };
 use orders_client::fulfillments::ItemUnits;
 use orders_client::{Order, OrderItem};
@@ -40,6 +40,12 @@ pub struct LineDetails {
     /// Name of the line's tax.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tax_name: Option<String>,
+    /// The line's tax rate, if it has four decimals. The column `tax_percent` rounds it to three.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub exact_percent: Option<Percent>,
+    /// The separate taxes that add up to the line's rate.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub tax_components: Vec<TaxComponent>,
     /// Legal reason for the line's tax exemption.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub exemption_reason: Option<String>,
@@ -59,6 +65,8 @@ impl LineDetails {
     pub fn of(line: &PricedLine) -> LineDetails {
         LineDetails {
             tax_name: line.rate.as_ref().and_then(|rate| rate.name.clone()),
+            exact_percent: line.rate.as_ref().map(|rate| rate.percent).filter(|percent| percent.has_four_decimals()),
+            tax_components: line.rate.as_ref().map(|rate| rate.components.clone()).unwrap_or_default(),
             exemption_reason: line.rate.as_ref().and_then(|rate| rate.exemption_reason.clone()),
             shipping_rate: line.shipping_rate.clone(),
             tax_class: line.tax_class.clone(),
@@ -97,7 +105,7 @@ impl Prices {
         order.discount_total = Money::sum(currency, self.lines.iter().map(|line| line.discount)).ok();
         order.requires_shipping = self.lines.iter().any(|line| !line.needs_no_shipping);
         order.discounts = discounts;
-        order.tax_lines = tax_lines;
+        order.tax_lines = TaxLine::per_tax(&tax_lines);
         order.shipping_method = shipping_method;
         for (item, line) in order.items.iter_mut().zip(self.lines) {
             item.discount = Some(line.discount);

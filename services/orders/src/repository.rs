@@ -637,16 +637,29 @@ fn stored_prices(row: &Row, items: &[&Row]) -> Result<Option<Prices>, Error> {
 
 fn priced_line_from(item: &Row) -> Result<PricedLine, Error> {
     let details = item.try_get::<_, Option<Json<LineDetails>>>("price_details")?.map(|Json(details)| details);
-    let LineDetails { tax_name, exemption_reason, shipping_rate, tax_class, needs_no_shipping } =
-        details.unwrap_or_default();
+    let LineDetails {
+        tax_name,
+        exact_percent,
+        tax_components,
+        exemption_reason,
+        shipping_rate,
+        tax_class,
+        needs_no_shipping,
+    } = details.unwrap_or_default();
     let percent = item.try_get::<_, Option<rust_decimal::Decimal>>("tax_percent")?.and_then(Percent::from_decimal);
     let category = item.try_get::<_, Option<&str>>("tax_category")?.and_then(TaxCategory::from_code);
-    let rate = |(percent, category)| AppliedRate { percent, category, name: tax_name, exemption_reason };
+    let rate = |(percent, category)| AppliedRate {
+        percent,
+        category,
+        name: tax_name,
+        exemption_reason,
+        components: tax_components,
+    };
     Ok(PricedLine {
         discount: money(item, "discount")?,
         gross: money(item, "gross")?,
         tax: money(item, "tax")?,
-        rate: percent.zip(category).map(rate),
+        rate: exact_percent.or(percent).zip(category).map(rate),
         shipping_rate,
         tax_class,
         needs_no_shipping,

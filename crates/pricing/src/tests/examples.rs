@@ -275,3 +275,44 @@ fn a_plain_refund_is_split_by_what_is_left_and_lowers_later_returns() {
     assert_eq!(booked, [["6.25", "1.00"], ["2.61", "0.17"], ["0.78", "0.12"], ["0.36", "0.02"]]);
     assert_eq!(refund(&mut parts[0], 3), ["20.72", "3.31"]);
 }
+
+/// Returns the rate that these named taxes add up to.
+fn taxes(taxes: &[(&str, &str)]) -> Option<AppliedRate> {
+    let component = |(name, percent): &(&str, &str)| TaxComponent {
+        name: Some((*name).to_owned()),
+        percent: percent.parse().unwrap(),
+    };
+    let components: Vec<TaxComponent> = taxes.iter().map(component).collect();
+    let percent = Percent::from_millionths(components.iter().map(|tax| tax.percent.millionths()).sum()).unwrap();
+    Some(AppliedRate { components, ..AppliedRate::plain(percent) })
+}
+
+fn stated_taxes(case: &Case) -> Vec<String> {
+    let stated = |tax: &TaxLine| {
+        format!("{} {} of {}", tax.rate.name.as_deref().unwrap(), tax.amount.amount(), tax.net.amount())
+    };
+    TaxLine::per_tax(&case.price().breakdown.tax_lines).iter().map(stated).collect()
+}
+
+#[test]
+fn each_tax_is_stated_once_with_all_that_it_applies_to() {
+    let (both, federal) = (taxes(&[("GST", "5"), ("PST", "7")]), taxes(&[("GST", "5")]));
+    let added = Case::of(vec![line(1, euros("120"), both.clone()), line(1, euros("20"), federal)]);
+    assert_eq!(stated_taxes(&added), ["GST 7.00 of 140.00", "PST 8.40 of 120.00"]);
+    let included = Case { tax_included: true, ..Case::of(vec![line(1, euros("134.40"), both)]) };
+    assert_eq!(stated_taxes(&included), ["GST 6.00 of 120.00", "PST 8.40 of 120.00"]);
+}
+
+#[test]
+fn added_taxes_are_each_rounded_by_themselves() {
+    let case = Case::of(vec![line(1, euros("10.10"), taxes(&[("GST", "5"), ("QST", "9.975")]))]);
+    assert_eq!(stated_taxes(&case), ["GST 0.51 of 10.10", "QST 1.01 of 10.10"]);
+    assert_eq!(total(&case), "11.62");
+}
+
+#[test]
+fn the_fourth_decimal_of_a_rate_is_charged_and_kept_in_the_checkout() {
+    let case = Case::of(vec![line(1, euros("10000"), rate("8.4375"))]);
+    assert_eq!(total(&case), "10843.75");
+    assert_eq!(breakdown_of(&case.checkout()).unwrap().lines[0].rate, rate("8.4375"));
+}

@@ -128,7 +128,7 @@ impl LinkedOrder {
         self.0.discounts.iter().cloned().map(Into::into).collect()
     }
 
-    /// The tax per category and rate, highest rate first; empty if no rate was recorded.
+    /// One line per tax and rate; empty if no rate was recorded.
     #[graphql(complexity = "1 + 2 * child_complexity")]
     async fn tax_lines(&self) -> Vec<TaxLine> {
         self.0.tax_lines.iter().cloned().map(Into::into).collect()

@@ -59,7 +59,8 @@ impl From<events::AppliedDiscount> for AppliedDiscount {
     }
 }
 
-/// The tax on all goods and shipping with one category and rate.
+/// One tax at one rate, on all goods and shipping that it applies to. Where several taxes apply, such as GST and PST,
+/// each has its own line, and the same goods count in the `net` of each.
 #[derive(Debug, Clone, SimpleObject)]
 pub struct TaxLine {
     /// The rate in percent, e.g. "19".

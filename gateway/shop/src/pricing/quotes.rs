@@ -75,9 +75,10 @@ impl Charges {
         self.quote.breakdown.iter().flat_map(|it| &it.discounts).cloned().map(AppliedDiscount::from).collect()
     }
 
-    /// The tax per rate, highest rate first; empty if the shop has no shipping zones.
+    /// One line per tax and rate; empty if the shop has no shipping zones.
     async fn tax_lines(&self) -> Vec<TaxLine> {
-        self.quote.breakdown.iter().flat_map(|it| &it.tax_lines).cloned().map(TaxLine::from).collect()
+        let taxes = self.quote.breakdown.iter().flat_map(|it| events::TaxLine::per_tax(&it.tax_lines));
+        taxes.map(TaxLine::from).collect()
     }
 
     /// The shipping method; null if nothing is shipped, or for a default method without a name or other details.

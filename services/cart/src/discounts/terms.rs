@@ -35,6 +35,7 @@ pub fn checked(mut terms: DiscountTerms) -> Result<DiscountTerms, Error> {
     match (terms.percent, terms.amount, terms.min_subtotal) {
         (None, None, _) | (Some(_), Some(_), _) => invalid("percent", "give either a percentage or an amount"),
         (Some(percent), _, _) if percent == Percent::ZERO => invalid("percent", "must be above 0"),
+        (Some(percent), _, _) if percent.has_four_decimals() => invalid("percent", "can have at most three decimals"),
         (_, Some(amount), _) if amount.minor() <= 0 => invalid("amount", "must be above 0"),
         (_, _, Some(minimum)) if minimum.is_negative() => invalid("min_subtotal", "must not be negative"),
         (_, Some(amount), Some(minimum)) if amount.currency() != minimum.currency() => {
@@ -125,6 +126,7 @@ mod tests {
             (DiscountTerms { percent: None, ..ten_percent() }, "percent"),
             (DiscountTerms { amount: eur("1"), ..ten_percent() }, "percent"),
             (DiscountTerms { percent: Some(Percent::ZERO), ..ten_percent() }, "percent"),
+            (DiscountTerms { percent: "1.2345".parse().ok(), ..ten_percent() }, "percent"),
             (DiscountTerms { percent: None, amount: eur("0"), ..ten_percent() }, "amount"),
             (DiscountTerms { code: Some(" ".into()), ..ten_percent() }, "code"),
             (DiscountTerms { name: Some("a\0b".into()), ..ten_percent() }, "name"),

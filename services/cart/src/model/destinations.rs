@@ -45,6 +45,7 @@ pub fn for_pricing(method: &ShippingMethod) -> pricing::ShippingMethod {
             id: method.id,
             name: name.clone(),
             pickup: *pickup,
+            taxed_at: None,
             description: description.clone(),
             min_days: days(min_days),
             max_days: days(max_days),

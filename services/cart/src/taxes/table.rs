@@ -179,5 +179,6 @@ fn sum(rates: &[&TaxRate]) -> AppliedRate {
         category: exemption.map_or(TaxCategory::of(percent), |rate| rate.category),
         name: (!names.is_empty()).then(|| names.join(" + ")),
         exemption_reason: exemption.and_then(|rate| rate.exemption_reason.clone()),
+        components: Vec::new(),
     }
 }

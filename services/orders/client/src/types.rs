@@ -187,7 +187,7 @@ pub struct Order {
     /// The discounts, in the order in which they were applied.
     #[serde(default)]
     pub discounts: Vec<AppliedDiscount>,
-    /// The tax per category and rate, highest rate first. Empty if no rate was recorded.
+    /// One line per tax and rate. Empty if no rate was recorded.
     #[serde(default)]
     pub tax_lines: Vec<TaxLine>,
     /// The shipping method; absent if nothing is shipped, or for a zone's default method without any details.

@@ -49,6 +49,7 @@ pub fn discounted(shop: &Shop, percent_off: &str, shipping: &str) -> Checkout {
         id: ShippingMethodId::new(),
         name: Some("Express".to_owned()),
         pickup: false,
+        taxed_at: None,
         description: None,
         min_days: Some(1),
         max_days: Some(2),
