@@ -83,14 +83,14 @@ const LISTS: &[&str] = &["catalog ATTRIBUTES", "catalog FACETS", "catalog LIST",
 const PER_CALL: &[(&str, &[&str])] = &[(
     "orders ORDERS",
     &[
-        "gen_random_uuid(), NULL, NULL, 21, NULL, NULL, NULL, NULL, NULL, NULL",
-        "gen_random_uuid(), 'CONFIRMED', gen_random_uuid(), 21, NULL, NULL, NULL, NULL, NULL, NULL",
-        "NULL, NULL, NULL, 21, NULL, NULL, NULL, NULL, NULL, NULL",
-        "NULL, 'PENDING', NULL, 21, NULL, NULL, NULL, NULL, NULL, NULL",
-        "NULL, 'CONFIRMED', gen_random_uuid(), 21, NULL, NULL, NULL, NULL, NULL, NULL",
-        "NULL, NULL, NULL, 21, ARRAY[gen_random_uuid()], NULL, NULL, NULL, NULL, NULL",
-        "NULL, NULL, NULL, 21, NULL, now() - interval '1 day', now(), gen_random_uuid(), 'ffffffff-ffff-ffff-ffff-ffffffffffff', NULL",
-        "NULL, NULL, NULL, 21, NULL, NULL, NULL, NULL, NULL, true",
+        "gen_random_uuid(), NULL, NULL, 21, NULL, NULL, NULL, NULL, NULL, NULL, NULL",
+        "gen_random_uuid(), 'CONFIRMED', gen_random_uuid(), 21, NULL, NULL, NULL, NULL, NULL, NULL, NULL",
+        "NULL, NULL, NULL, 21, NULL, NULL, NULL, NULL, NULL, NULL, NULL",
+        "NULL, 'PENDING', NULL, 21, NULL, NULL, NULL, NULL, NULL, NULL, NULL",
+        "NULL, 'CONFIRMED', gen_random_uuid(), 21, NULL, NULL, NULL, NULL, NULL, NULL, NULL",
+        "NULL, NULL, NULL, 21, ARRAY[gen_random_uuid()], NULL, NULL, NULL, NULL, NULL, NULL",
+        "NULL, NULL, NULL, 21, NULL, now() - interval '1 day', now(), gen_random_uuid(), 'ffffffff-ffff-ffff-ffff-ffffffffffff', NULL, NULL",
+        "NULL, NULL, NULL, 21, NULL, NULL, NULL, NULL, NULL, true, NULL",
     ],
 )];
 

@@ -76,7 +76,7 @@ fn assert_valid(reference: &str, value: &Value, document: &Value) {
 }
 
 /// Causes every kind of event: shipped, declined, cancelled and out-of-stock orders, a refund that is taken back, a
-/// return, a cleared cart and a deleted order.
+/// return, a cleared cart, a deleted order, and a test order that an older release confirmed.
 async fn cause_every_event(shop: &Shop) {
     let (admin, shopper) = (shop.client().signed_in(Role::Admin), shop.client().signed_in(Role::User));
     let (tea, gone) = (admin.create_product("Oolong", "4.20", 50).await, admin.create_product("Pu-erh", "9", 0).await);
@@ -122,4 +122,5 @@ async fn cause_every_event(shop: &Shop) {
     shopper.order_in(&cancelled, &["CANCELLED"], SOON).await;
     let owner = shop.database.owner().await;
     owner.batch_execute(&pruning::aged(&sold_out)).await.expect("a year passes");
+    owner.batch_execute("UPDATE orders.orders SET test = false").await.expect("the marks can be removed");
 }

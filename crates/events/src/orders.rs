@@ -87,6 +87,10 @@ pub struct OrderConfirmed {
     /// The order's discounts; absent if it has none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub discounts: Vec<DiscountSaving>,
+    /// True if the test provider or a Stripe test key handled the payment, so that no money moved; otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(examples(true))]
+    pub test: bool,
 }
 event!(OrderConfirmed, Orders, "order.confirmed", "order", order_id);
 
@@ -323,6 +327,14 @@ pub struct OrderDelivered {
     pub statuses: Vec<OrderStatus>,
 }
 event!(OrderDelivered, Orders, "order.delivered", "order", order_id);
+
+/// An order turned out to have a test payment, which an older release did not report.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct OrderMarkedAsTest {
+    /// Id of the order.
+    pub order_id: OrderId,
+}
+event!(OrderMarkedAsTest, Orders, "order.marked_as_test", "order", order_id);
 
 /// A finished order was deleted after its retention period. Stock sold to it remains sold.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]

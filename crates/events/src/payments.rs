@@ -15,6 +15,10 @@ pub struct PaymentProcessed {
     pub payment_id: PaymentId,
     /// Amount captured.
     pub amount: Money,
+    /// True if the test provider or a Stripe test key handled the payment, so that no money moved; otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(examples(true))]
+    pub test: bool,
 }
 event!(PaymentProcessed, Payments, "payment.processed", "order", order_id);
 
@@ -31,6 +35,10 @@ pub struct PaymentFailed {
     /// Explanation of the failure, for display to the shopper.
     #[schema(examples("Your card was declined."))]
     pub reason: String,
+    /// True if the test provider or a Stripe test key handled the payment, so that no money moved; otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(examples(true))]
+    pub test: bool,
 }
 event!(PaymentFailed, Payments, "payment.failed", "order", order_id);
 

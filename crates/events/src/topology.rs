@@ -139,6 +139,7 @@ events! {
     OrderShipped,
     OrderDelivered,
     OrderDeleted,
+    OrderMarkedAsTest,
     PaymentProcessed,
     PaymentFailed,
     PaymentRefunded,

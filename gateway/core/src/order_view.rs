@@ -132,6 +132,7 @@ mod tests {
             tracking: None,
             delivered_at: None,
             cancelled_at: None,
+            test: false,
             metadata: Default::default(),
         }
     }

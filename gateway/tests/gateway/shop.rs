@@ -280,6 +280,7 @@ fn order(buyer: &User, products: &[Product]) -> Order {
         tracking: None,
         delivered_at: None,
         cancelled_at: None,
+        test: false,
     }
 }
 

@@ -38,6 +38,7 @@ impl Shop {
             correlation_id: CorrelationId::new(),
             refunds: vec![refund],
             disputes: Vec::new(),
+            test: false,
             order_number: None,
             payment_url: None,
             refund_due: None,

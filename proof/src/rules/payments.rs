@@ -249,6 +249,7 @@ fn payment(row: &PaymentRow, order: u8) -> Payment {
         attempts: 0,
         version: 0,
         is_overdue: row.overdue,
+        test: false,
     }
 }
 

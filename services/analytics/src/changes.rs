@@ -64,12 +64,28 @@ impl BatchChanges {
                 self.order(envelope.decode::<StockReserved>()?.order_id, OrderChange::StockReserved(at));
             }
             PaymentProcessed::TYPE => {
-                self.order(envelope.decode::<PaymentProcessed>()?.order_id, OrderChange::Paid(at));
+                let event: PaymentProcessed = envelope.decode()?;
+                self.order(event.order_id, OrderChange::Paid(at));
+                if event.test {
+                    self.order(event.order_id, OrderChange::MarkedAsTest);
+                }
+            }
+            PaymentFailed::TYPE => {
+                let event: PaymentFailed = envelope.decode()?;
+                if event.test {
+                    self.order(event.order_id, OrderChange::MarkedAsTest);
+                }
+            }
+            OrderMarkedAsTest::TYPE => {
+                self.order(envelope.decode::<OrderMarkedAsTest>()?.order_id, OrderChange::MarkedAsTest);
             }
             OrderConfirmed::TYPE => {
                 let event: OrderConfirmed = envelope.decode()?;
                 let sale = Sale { at, total: event.total, lines: event.lines };
                 self.order(event.order_id, OrderChange::Confirmed(sale));
+                if event.test {
+                    self.order(event.order_id, OrderChange::MarkedAsTest);
+                }
             }
             OrderFailed::TYPE => {
                 let event: OrderFailed = envelope.decode()?;
@@ -130,7 +146,6 @@ fn archive_only(envelope: &Envelope) -> Result<(), DecodeError> {
         ItemRefundRequested::TYPE => envelope.decode::<ItemRefundRequested>().map(drop),
         RestockRequested::TYPE => envelope.decode::<RestockRequested>().map(drop),
         StockRestocked::TYPE => envelope.decode::<StockRestocked>().map(drop),
-        PaymentFailed::TYPE => envelope.decode::<PaymentFailed>().map(drop),
         unknown => Err(DecodeError::UnknownType(unknown.to_owned())),
     }
 }

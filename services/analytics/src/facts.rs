@@ -23,6 +23,8 @@ pub(crate) struct Key {
     pub dimension: String,
     /// Empty where there is no amount.
     pub currency: String,
+    /// Whether the row holds the test orders' share of the row without this flag.
+    pub test: bool,
 }
 
 /// The values of a row.
@@ -52,7 +54,17 @@ impl Tally {
         currency: impl Into<String>,
         more: Figures,
     ) {
-        let key = Key { report, day, dimension: dimension.into(), currency: currency.into() };
+        self.add_to(Key { report, day, dimension: dimension.into(), currency: currency.into(), test: false }, more);
+    }
+
+    /// Repeats every row as the test orders' share.
+    fn mark_as_test(&mut self) {
+        for (key, figures) in self.0.clone() {
+            self.add_to(Key { test: true, ..key }, figures);
+        }
+    }
+
+    fn add_to(&mut self, key: Key, more: Figures) {
         let figures = self.0.entry(key).or_default();
         figures.count += more.count;
         figures.quantity += more.quantity;
@@ -63,12 +75,12 @@ impl Tally {
     /// Subtracts `before` and adds `after`.
     pub(crate) fn replace(&mut self, before: Tally, after: Tally) {
         for (key, figures) in after.0 {
-            self.add(key.report, key.day, key.dimension, key.currency, figures);
+            self.add_to(key, figures);
         }
         for (key, figures) in before.0 {
             let less =
                 Figures { count: -figures.count, quantity: -figures.quantity, amount: -figures.amount, label: None };
-            self.add(key.report, key.day, key.dimension, key.currency, less);
+            self.add_to(key, less);
         }
         self.0.retain(|_, figures| figures.count != 0 || figures.quantity != 0 || !figures.amount.is_zero());
     }
@@ -153,6 +165,8 @@ pub(crate) struct OrderFacts {
     /// False if an older release merged all the refunds: the figures that it stored include a fully refunded order.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     deducts_refunds: bool,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    test: bool,
 }
 
 /// A change to an order's facts.
@@ -161,6 +175,7 @@ pub(crate) enum OrderChange {
     CheckoutStarted(DateTime<Utc>),
     StockReserved(DateTime<Utc>),
     Paid(DateTime<Utc>),
+    MarkedAsTest,
     Confirmed(Sale),
     Failed { code: String },
     RolledBack(DateTime<Utc>),
@@ -179,6 +194,7 @@ impl Facts for OrderFacts {
             OrderChange::CheckoutStarted(at) => earliest(&mut self.checkout_at, at),
             OrderChange::StockReserved(at) => earliest(&mut self.reserved_at, at),
             OrderChange::Paid(at) => earliest(&mut self.paid_at, at),
+            OrderChange::MarkedAsTest => self.test = true,
             OrderChange::Confirmed(sale) => {
                 if self.sale.as_ref().is_none_or(|known| sale.at < known.at) {
                     self.sale = Some(sale);
@@ -220,6 +236,9 @@ impl Facts for OrderFacts {
         }
         self.funnel(zone, &mut tally);
         self.outcome(zone, &mut tally);
+        if self.test {
+            tally.mark_as_test();
+        }
         tally
     }
 }

@@ -24,27 +24,27 @@ impl AnalyticsApi for Analytics {
     }
 
     async fn report(&self, _caller: &Caller, name: ReportName, query: ReportQuery) -> Result<Report, Error> {
-        let now = Utc::now();
-        let range = reports::range(&query, day_of(now, self.config.shop.get().time_zone))?;
+        let (now, shop) = (Utc::now(), self.config.shop.get());
+        let range = reports::range(&query, day_of(now, shop.time_zone))?;
         let (from, to) = (range.from, range.to);
         let db = self.database.read().await?;
         let rows = match name {
             ReportName::TopProducts => {
-                let rows = repository::largest(&db, name, from, to, range.limit).await?;
+                let rows = repository::largest(&db, &shop, name, from, to, range.limit).await?;
                 Rows::TopProducts(reports::products(rows)?)
             }
             ReportName::AbandonedCarts => {
-                let rows = repository::figures(&db, name, from, to.min(self.last_abandoned_day(now))).await?;
+                let rows = repository::figures(&db, &shop, name, from, to.min(self.last_abandoned_day(now))).await?;
                 Rows::AbandonedCarts(reports::abandoned(rows)?)
             }
             ReportName::SalesPerDay => {
-                Rows::SalesPerDay(reports::sales(repository::figures(&db, name, from, to).await?)?)
+                Rows::SalesPerDay(reports::sales(repository::figures(&db, &shop, name, from, to).await?)?)
             }
             ReportName::CheckoutFunnel => {
-                Rows::CheckoutFunnel(reports::funnel(repository::figures(&db, name, from, to).await?)?)
+                Rows::CheckoutFunnel(reports::funnel(repository::figures(&db, &shop, name, from, to).await?)?)
             }
             ReportName::SagaOutcomes => {
-                Rows::SagaOutcomes(reports::outcomes(repository::figures(&db, name, from, to).await?)?)
+                Rows::SagaOutcomes(reports::outcomes(repository::figures(&db, &shop, name, from, to).await?)?)
             }
         };
         Ok(Report { from, to, rows })

@@ -9,12 +9,22 @@ use database::{AsSql, Command, Connection, Database, Error, Transaction};
 use events::{Envelope, EventId};
 use futures_util::future::try_join3;
 use rust_decimal::Decimal;
+use shop_settings::Shop;
 use uuid::Uuid;
 
 use crate::facts::Tally;
 
 /// Key of the transaction-level advisory lock that serialises writers of facts and reports.
 const WRITER: i64 = 0x0061_6e61_6c79; // "analy"
+
+/// Sums the rows of report `$1` from day `$2` to `$3`, less those named `$4`.
+macro_rules! sums {
+    () => {
+        "sum(sign * count)::bigint AS count, sum(sign * quantity)::bigint AS quantity, sum(sign * amount) AS amount
+        FROM reports, LATERAL (SELECT CASE WHEN name = $1 THEN 1 ELSE -1 END AS sign) AS part
+        WHERE generation = (SELECT shown FROM generations) AND name IN ($1, $4) AND day BETWEEN $2 AND $3"
+    };
+}
 
 database::statements! {
     /// Archives each event once. The archive is permanent, so postal and email addresses, tracking information,
@@ -93,17 +103,14 @@ database::statements! {
     UPDATED = "SELECT name, max(updated_at) AS updated_at FROM reports
         WHERE generation = (SELECT shown FROM generations) GROUP BY name";
     /// A report's rows for a date range.
-    FIGURES = "SELECT day, dimension, currency, count, quantity, amount FROM reports
-        WHERE generation = (SELECT shown FROM generations)
-            AND name = $1 AND day BETWEEN $2 AND $3 AND (count <> 0 OR quantity <> 0 OR amount <> 0)
-        ORDER BY day, dimension, currency";
+    FIGURES = concat!("SELECT day, dimension, currency, ", sums!(), "
+        GROUP BY day, dimension, currency
+        HAVING sum(sign * count) <> 0 OR sum(sign * quantity) <> 0 OR sum(sign * amount) <> 0
+        ORDER BY day, dimension, currency");
     /// A report's dimensions with the largest quantities in a date range.
-    LARGEST = "SELECT dimension, currency, (array_agg(label ORDER BY day DESC))[1] AS label,
-            sum(count)::bigint AS count, sum(quantity)::bigint AS quantity, sum(amount) AS amount
-        FROM reports
-        WHERE generation = (SELECT shown FROM generations) AND name = $1 AND day BETWEEN $2 AND $3
-        GROUP BY dimension, currency HAVING sum(quantity) > 0
-        ORDER BY sum(quantity) DESC, sum(amount) DESC, dimension LIMIT $4";
+    LARGEST = concat!("SELECT dimension, currency, (array_agg(label ORDER BY day DESC))[1] AS label, ", sums!(), "
+        GROUP BY dimension, currency HAVING sum(sign * quantity) > 0
+        ORDER BY sum(sign * quantity) DESC, sum(sign * amount) DESC, dimension LIMIT $5");
 }
 
 pub(crate) async fn archive(tx: &Transaction, batch: &[Envelope]) -> Result<(), Error> {
@@ -202,7 +209,7 @@ pub(crate) async fn store(
         .column(facts, |(_, state)| state.as_str())
         .with(generation);
     let figures = Command::new(ADD_FIGURES)
-        .column(tally.rows(), |(key, _)| key.report.as_str())
+        .column(tally.rows(), |(key, _)| if key.test { test_share(key.report) } else { key.report.as_str().to_owned() })
         .column(tally.rows(), |(key, _)| key.day)
         .column(tally.rows(), |(key, _)| key.dimension.as_str())
         .column(tally.rows(), |(key, _)| key.currency.as_str())
@@ -266,14 +273,20 @@ pub(crate) struct Row {
     pub amount: Decimal,
 }
 
-/// Loads a report's rows, sorted by day, dimension and currency.
+/// Returns the name of the rows that hold the test orders' share of a report. Older releases do not read them.
+fn test_share(report: ReportName) -> String {
+    format!("{}:test", report.as_str())
+}
+
+/// Loads a report's rows, sorted by day, dimension and currency. A live shop's leave test orders out.
 pub(crate) async fn figures(
     db: &Connection,
+    shop: &Shop,
     report: ReportName,
     from: NaiveDate,
     to: NaiveDate,
 ) -> Result<Vec<Row>, Error> {
-    let rows = db.query(FIGURES, &[&report.as_str(), &from, &to]).await?;
+    let rows = db.query(FIGURES, &[&report.as_str(), &from, &to, &shop.live.then(|| test_share(report))]).await?;
     Ok(rows
         .iter()
         .map(|row| Row {
@@ -291,12 +304,14 @@ pub(crate) async fn figures(
 /// Loads the dimensions with the largest total quantity in the range, in descending order. `day` is set to `from`.
 pub(crate) async fn largest(
     db: &Connection,
+    shop: &Shop,
     report: ReportName,
     from: NaiveDate,
     to: NaiveDate,
     limit: i64,
 ) -> Result<Vec<Row>, Error> {
-    let rows = db.query(LARGEST, &[&report.as_str(), &from, &to, &limit]).await?;
+    let rows =
+        db.query(LARGEST, &[&report.as_str(), &from, &to, &shop.live.then(|| test_share(report)), &limit]).await?;
     Ok(rows
         .iter()
         .map(|row| Row {

@@ -104,10 +104,13 @@ impl Batch {
                 self.restocks.push(event);
                 step(order_id, Input::Restocked)
             }
-            PaymentProcessed::TYPE => step(envelope.decode::<PaymentProcessed>()?.order_id, Input::PaymentProcessed),
+            PaymentProcessed::TYPE => {
+                let PaymentProcessed { order_id, test, .. } = envelope.decode()?;
+                Step { test, ..step(order_id, Input::PaymentProcessed) }
+            }
             PaymentFailed::TYPE => {
-                let PaymentFailed { order_id, code, reason, .. } = envelope.decode()?;
-                Step { failure: Some(Failure { code, reason }), ..step(order_id, Input::PaymentFailed) }
+                let PaymentFailed { order_id, code, reason, test, .. } = envelope.decode()?;
+                Step { failure: Some(Failure { code, reason }), test, ..step(order_id, Input::PaymentFailed) }
             }
             PaymentRefunded::TYPE => {
                 let event: PaymentRefunded = envelope.decode()?;

@@ -50,12 +50,14 @@ pub struct Step {
     pub note: Option<String>,
     /// Tracking information, if this step ships the order and has any.
     pub tracking: Option<Tracking>,
+    /// Whether this step reports the result of a test payment.
+    pub test: bool,
 }
 
 impl Step {
     /// Creates a step that no event caused.
     pub fn of(order_id: OrderId, input: Input) -> Step {
-        Step { order_id, input, cause: None, failure: None, hold: None, note: None, tracking: None }
+        Step { order_id, input, cause: None, failure: None, hold: None, note: None, tracking: None, test: false }
     }
 }
 
@@ -99,6 +101,8 @@ pub struct Stored {
     pub failure: Option<Failure>,
     /// Cancellation reason, if one was given.
     pub cancel_reason: Option<String>,
+    /// Whether a step has reported a test payment since the order was loaded.
+    pub test: bool,
     /// Snapshot of the cart at checkout.
     pub snapshot: CartCheckoutInitiated,
     /// The order's number. Only loaded for a hosted payment or a bank transfer.
@@ -243,6 +247,7 @@ pub fn placed(checkout: CartCheckoutInitiated, number: Option<String>, at: DateT
         user_id,
         cart_id,
         status: OrderStatus::Pending,
+        test: false,
         cancellable: is_cancellable(OrderStatus::Pending),
         fulfillment_status: Some(FulfillmentStatus::Unfulfilled),
         payment_method_kind,
@@ -388,7 +393,16 @@ pub fn drafts(saga: &Stored, step: &Step, to: &State, commands: &[Command], conf
                 }),
                 Command::Confirm => {
                     let (lines, discounts) = (lines.clone(), prices::savings(&saga.snapshot));
-                    event!(OrderConfirmed { order_id, user_id, cart_id, statuses, lines, total, discounts })
+                    event!(OrderConfirmed {
+                        order_id,
+                        user_id,
+                        cart_id,
+                        statuses,
+                        lines,
+                        total,
+                        discounts,
+                        test: step.test
+                    })
                 }
                 Command::Fail => {
                     let Failure { code, reason } = failure_of(saga, step);

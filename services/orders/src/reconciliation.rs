@@ -2,7 +2,8 @@
 //!
 //! Orders and payments are each consistent on their own, so neither service would notice such a mismatch.
 //! Reconciliation cycles through all orders, a bounded number per round, and rechecks known mismatches in every round.
-//! Matching orders are [deleted](crate::pruning) once they are old enough.
+//! Matching orders are [deleted](crate::pruning) once they are old enough. It also marks the orders whose test payment an
+//! older release did not report.
 
 mod repository;
 
@@ -147,7 +148,7 @@ impl Reconciler {
             drop(db);
             // A missing order was found consistent, and deleted, by another process.
             self.differing.retain(|id, _| !ids.contains(id) || orders.iter().any(|(found, _)| found == id));
-            self.compare(&orders, payments, &caller).await?;
+            self.compare(service, &orders, payments, &caller).await?;
         }
         let a_day_ago = OrderId(first_id_of(Utc::now() - TimeDelta::days(1)));
         self.latest = self.scan(service, payments, &caller, self.latest.or(Some(a_day_ago))).await?;
@@ -178,7 +179,7 @@ impl Reconciler {
             let limit = i64::try_from(MAX_ORDERS).unwrap_or(i64::MAX);
             let orders = repository::ended(&db, after, limit).await?;
             drop(db);
-            let mut settled = self.compare(&orders, payments, caller).await?;
+            let mut settled = self.compare(service, &orders, payments, caller).await?;
             settled.retain(|id| OrderDeleted::may_have_happened(*id));
             let deleted = service.prune(settled).await?;
             if deleted > 0 {
@@ -196,12 +197,17 @@ impl Reconciler {
     /// Records mismatches. Returns the orders whose payments are settled.
     async fn compare(
         &mut self,
+        service: &Orders,
         orders: &[(OrderId, OrderStatus)],
         payments: &dyn PaymentsApi,
         caller: &Caller,
     ) -> Result<Vec<OrderId>, Error> {
         let ids: Vec<OrderId> = orders.iter().map(|(id, _)| *id).collect();
         let found = payments.payments_of_orders(caller, &ids).await?;
+        let tests: Vec<OrderId> = found.iter().filter(|payment| payment.test).map(|payment| payment.order_id).collect();
+        if !tests.is_empty() {
+            service.database.write(move |tx| Box::pin(repository::mark_as_test(tx, tests))).await?;
+        }
         let of_order: HashMap<OrderId, &Payment> = found.iter().map(|payment| (payment.order_id, payment)).collect();
         let mut settled = Vec::new();
         for (order_id, status) in orders {
@@ -278,6 +284,7 @@ mod tests {
             correlation_id: events::CorrelationId::new(),
             refunds: Vec::new(),
             disputes: Vec::new(),
+            test: false,
             order_number: None,
             payment_url: None,
             refund_due: None,

@@ -37,7 +37,7 @@ macro_rules! order_columns {
     () => {
         concat!("payment_method, CASE WHEN ", awaiting_payment!(), "
              THEN (SELECT expires_at FROM saga_states WHERE order_id = orders.id) END AS payment_due_at, \
-         id, user_id, cart_id, currency, status, version, subtotal, shipping_total, tax_total, included_tax, total, \
+         id, user_id, cart_id, currency, status, test, version, subtotal, shipping_total, tax_total, included_tax, total, \
          shipping_address, saga_correlation_id, failure_code, failure_reason, created_at, updated_at, shipped_at, \
          delivered_at, cancelled_at, (SELECT tracking FROM parcels WHERE order_id = orders.id) AS tracking, \
          billing_address, terms_version, (SELECT number FROM order_keys WHERE order_id = orders.id) AS number, \
@@ -137,9 +137,9 @@ database::statements! {
     /// Saves the new saga and order states, and their timeline entries.
     SAVE = "WITH moved AS (
             SELECT * FROM unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::int[], $6::float8[], $7::text[],
-                                 $8::bigint[], $9::text[], $10::text[], $11::text[])
+                                 $8::bigint[], $9::text[], $10::text[], $11::text[], $18::boolean[])
                 AS m (order_id, saga_status, ending, owed, asked, patience_s, status, version, failure_code,
-                      failure_reason, cancel_reason)),
+                      failure_reason, cancel_reason, test)),
         saga AS (
             UPDATE saga_states s
             SET status = m.saga_status, ending = m.ending, compensation_log = string_to_array(m.owed, ','),
@@ -150,7 +150,7 @@ database::statements! {
             SELECT * FROM unnest($12::uuid[], $13::uuid[], $14::text[], $15::text[], $16::text[], $17::timestamptz[])
             ON CONFLICT DO NOTHING)
         UPDATE orders o
-        SET status = m.status, version = m.version, updated_at = now(),
+        SET status = m.status, version = m.version, updated_at = now(), test = o.test OR m.test,
             failure_code = coalesce(o.failure_code, m.failure_code),
             failure_reason = coalesce(o.failure_reason, m.failure_reason),
             cancel_reason = coalesce(o.cancel_reason, m.cancel_reason),
@@ -183,7 +183,7 @@ database::statements! {
           AND ($5::uuid[] IS NULL OR id = ANY ($5))
           AND ($6::timestamptz IS NULL OR created_at >= $6) AND ($7::timestamptz IS NULL OR created_at < $7)
           AND ($8::uuid IS NULL OR id >= $8) AND ($9::uuid IS NULL OR id < $9)
-          AND ($10::boolean IS NULL OR ", awaiting_payment!(), " = $10)
+          AND ($10::boolean IS NULL OR ", awaiting_payment!(), " = $10) AND ($11::boolean IS NULL OR test = $11)
         ORDER BY id DESC LIMIT $4");
     COUNT_AWAITING_PAYMENT = concat!("SELECT count(*) AS orders FROM orders WHERE ", awaiting_payment!());
     ORDERS_OF_USERS = concat!("SELECT of_user.* FROM unnest($1::uuid[]) AS users (id) CROSS JOIN LATERAL (
@@ -333,6 +333,7 @@ fn stored(row: &Row) -> Result<Stored, String> {
             state,
             version: row.try_get("version")?,
             failure: None,
+            test: false,
             cancel_reason: row.try_get("cancel_reason")?,
             number: row.try_get("number")?,
             locked_at: row.try_get("locked_at")?,
@@ -390,6 +391,7 @@ pub fn save<'a>(config: &OrdersConfig, moved: &[&'a Stored], happened: &'a [NewT
         .column(happened, |it| it.cause.service.as_str())
         .column(happened, |it| it.detail.as_deref())
         .column(happened, |it| it.cause.at)
+        .column(moved, |saga| saga.test)
 }
 
 /// Builds the command that replaces an order's prices and amounts with those of this snapshot.
@@ -487,7 +489,7 @@ pub async fn orders(
     let about = search::candidates(db, filter, after, rows).await?;
     let status = filter.status.map(OrderStatus::as_str);
     let (first, last) = id_range(filter.from, filter.to);
-    let parameters: [&(dyn ToSql + Sync); 10] = [
+    let parameters: [&(dyn ToSql + Sync); 11] = [
         &filter.user_id,
         &status,
         &after,
@@ -498,6 +500,7 @@ pub async fn orders(
         &first,
         &last,
         &filter.awaiting_payment,
+        &filter.test,
     ];
     let rows = db.query(ORDERS, &parameters).await?;
     with_items(db, &rows).await
@@ -566,6 +569,7 @@ fn order_from(row: &Row, items: &[&Row]) -> Result<Order, Error> {
         user_id: row.try_get("user_id")?,
         cart_id: row.try_get("cart_id")?,
         status,
+        test: row.try_get("test")?,
         cancellable: is_cancellable(status),
         fulfillment_status: None,
         payment_method_kind: PaymentMethodKind::of(row.try_get("payment_method")?),

@@ -165,6 +165,7 @@ impl Changes {
         if to == saga.state && commands.is_empty() {
             return Outcome::Done;
         }
+        saga.test |= step.test;
         if matches!(step.input, Input::Cancel) {
             saga.cancel_reason.clone_from(&step.note);
         }

@@ -10,7 +10,12 @@ pub(crate) fn reply(payment: &Payment, reply: SagaReply, cause: Option<EventId>)
     let bill = payment.bill.as_ref();
     let draft = match (reply, bill) {
         (SagaReply::Processed, Some(bill)) => {
-            let event = PaymentProcessed { order_id: payment.order_id, payment_id: payment.id, amount: bill.captured };
+            let event = PaymentProcessed {
+                order_id: payment.order_id,
+                payment_id: payment.id,
+                amount: bill.captured,
+                test: payment.test,
+            };
             Draft::new(&event, payment.version, payment.correlation_id, SERVICE)
         }
         (SagaReply::Processed, None) | (SagaReply::Failed, _) => {
@@ -20,6 +25,7 @@ pub(crate) fn reply(payment: &Payment, reply: SagaReply, cause: Option<EventId>)
                 payment_id: payment.id,
                 code: failure.code,
                 reason: failure.reason,
+                test: payment.test,
             };
             Draft::new(&event, payment.version, payment.correlation_id, SERVICE)
         }

@@ -76,6 +76,9 @@ pub(crate) async fn check(
     payment_id: PaymentId,
     currency: Currency,
 ) -> Result<Checked, UnknownOutcome> {
+    if worker.is_left_from_test_mode(provider, payment_id).await? {
+        return Ok(Checked::AtRest);
+    }
     let Some(activity) = provider.activity(payment_id, currency).await? else { return Ok(Checked::AtRest) };
     let recorded = worker.database.write(move |tx| Box::pin(async move { record(tx, payment_id, activity).await }));
     recorded.await.map_err(|error| UnknownOutcome(format!("cannot record the provider's refunds: {error}")))

@@ -29,6 +29,8 @@ pub struct Payment {
     pub version: i64,
     /// Whether the order's payment deadline has passed, by the database's clock.
     pub is_overdue: bool,
+    /// Whether the charge was settled without real money.
+    pub test: bool,
 }
 
 /// Amounts due, captured and refunded.

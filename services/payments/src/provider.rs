@@ -179,7 +179,7 @@ pub trait PaymentProvider: Send + Sync {
         Ok(WebhookSubject::default())
     }
 
-    /// Returns whether this provider's charges are real.
+    /// Returns whether this provider's charges are real. If not, their orders are test orders.
     fn moves_real_money(&self) -> bool {
         false
     }

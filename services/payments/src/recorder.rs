@@ -21,8 +21,8 @@ use crate::{announce, checks, hosted};
 /// Maximum responses per transaction.
 const BATCH: usize = 200;
 
-/// Provider responses to charges, by payment id.
-type Charges = HashMap<PaymentId, (Uuid, Result<ChargeOutcome, UnknownOutcome>)>;
+/// Provider responses to charges, by payment id, and whether each was a test.
+type Charges = HashMap<PaymentId, (Uuid, Result<ChargeOutcome, UnknownOutcome>, bool)>;
 /// Provider responses to refunds, by refund id.
 type Reversals = HashMap<RefundId, (Uuid, Result<ReversalOutcome, UnknownOutcome>)>;
 
@@ -78,8 +78,8 @@ fn split(batch: Vec<ProviderResponse>) -> (Charges, Reversals) {
     let (mut charges, mut reversals) = (Charges::new(), Reversals::new());
     for response in batch {
         match response {
-            ProviderResponse::Charge { payment, lease, said } => {
-                charges.insert(payment, (lease, said));
+            ProviderResponse::Charge { payment, lease, said, test } => {
+                charges.insert(payment, (lease, said, test));
             }
             ProviderResponse::Refund { refund, lease, said } => {
                 reversals.insert(refund, (lease, said));
@@ -115,12 +115,15 @@ async fn record_charges(
     charges: &Charges,
     drafts: &mut Vec<Draft>,
 ) -> Result<(), StoreError> {
-    let held: Vec<(PaymentId, Uuid)> = charges.iter().map(|(id, (lease, _))| (*id, *lease)).collect();
+    let held: Vec<(PaymentId, Uuid)> = charges.iter().map(|(id, (lease, ..))| (*id, *lease)).collect();
     let mut payments = repository::lock_leased_payments(tx, &held).await?;
     let mut refunds: Vec<Refund> = Vec::new();
     let mut waiting: HashMap<PaymentId, &str> = HashMap::new();
     for payment in &mut payments {
-        let Some((_, said)) = charges.get(&payment.id) else { continue };
+        let Some((_, said, test)) = charges.get(&payment.id) else { continue };
+        if !payment.is_settled() {
+            payment.test = *test;
+        }
         let verdict = payment.settle(said);
         trace(payment, verdict, said);
         match verdict {

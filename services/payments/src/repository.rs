@@ -24,6 +24,16 @@ macro_rules! is_overdue {
     };
 }
 
+/// For a payment that an older release captured, the provider, a test card's token or the session's id shows the mode.
+macro_rules! is_test {
+    () => {
+        "coalesce(payments.test, CASE WHEN payments.captured = 0 THEN false
+             WHEN payments.provider <> 'stripe' THEN payments.provider = 'test'
+             ELSE starts_with(payments.payment_method, 'pm_card_') OR (SELECT starts_with(session_id, 'cs_test_')
+                 FROM stripe_sessions WHERE payment_id = payments.id) END, false) AS test, "
+    };
+}
+
 macro_rules! payment_columns {
     () => {
         concat!(
@@ -32,6 +42,7 @@ macro_rules! payment_columns {
          payments.refunded, payments.failure_code, payments.failure_reason, payments.correlation_id,
          payments.requested_by, payments.refund_requested_by, payments.refund_reason, payments.attempts,
          payments.version, payments.traceparent, ",
+            is_test!(),
             is_overdue!()
         )
     };
@@ -99,11 +110,12 @@ database::statements! {
              provider_ref = new.provider_ref, failure_code = new.failure_code, failure_reason = new.failure_reason,
              attempts = new.attempts, version = new.version, lease = NULL,
              email = CASE WHEN new.status = 'pending' THEN payments.email END,
+             test = CASE WHEN new.status <> 'pending' THEN new.test END,
              next_attempt_at = now() + new.wait_s * interval '1 second', updated_at = now()
          FROM unnest($1::uuid[], $2::text[], $3::numeric[], $4::numeric[], $5::numeric[], $6::text[], $7::text[],
-             $8::text[], $9::int[], $10::bigint[], $11::float8[])
+             $8::text[], $9::int[], $10::bigint[], $11::float8[], $12::boolean[])
              AS new (id, status, captured, promised, refunded, provider_ref, failure_code, failure_reason, attempts,
-             version, wait_s)
+             version, wait_s, test)
          WHERE payments.id = new.id";
     INSERT_REFUNDS = "INSERT INTO refunds (id, payment_id, amount, currency, reason, status, asked_by, requested_by,
              origin)
@@ -308,7 +320,8 @@ pub(crate) async fn save_payments(tx: &Transaction, payments: &[&Payment]) -> Re
         .column(payments, |payment| payment.failure.as_ref().map(|failure| failure.reason.as_str()))
         .column(payments, |payment| count(payment.attempts))
         .column(payments, |payment| payment.version)
-        .column(payments, |payment| ask_again_after(payment.attempts).as_secs_f64());
+        .column(payments, |payment| ask_again_after(payment.attempts).as_secs_f64())
+        .column(payments, |payment| payment.test);
     tx.run(&command).await?;
     Ok(())
 }
@@ -407,6 +420,7 @@ fn payment(row: &Row) -> Result<Payment, StoreError> {
         attempts: row.get::<_, i32>("attempts").unsigned_abs(),
         version: row.get("version"),
         is_overdue: row.get("is_overdue"),
+        test: row.get("test"),
     })
 }
 

@@ -70,7 +70,7 @@ pub(crate) enum Call {
 /// A provider's response, with the lease under which the call was made.
 #[derive(Debug, Clone)]
 pub(crate) enum ProviderResponse {
-    Charge { payment: PaymentId, lease: Uuid, said: Result<ChargeOutcome, UnknownOutcome> },
+    Charge { payment: PaymentId, lease: Uuid, said: Result<ChargeOutcome, UnknownOutcome>, test: bool },
     Refund { refund: RefundId, lease: Uuid, said: Result<ReversalOutcome, UnknownOutcome> },
 }
 
@@ -141,15 +141,18 @@ impl Worker {
         let response = match call {
             Call::Charge(charge) if charge.amount.is_zero() => {
                 let said = Ok(ChargeOutcome::Captured { reference: "nothing to pay".to_owned() });
-                ProviderResponse::Charge { payment: charge.key, lease, said }
+                ProviderResponse::Charge { payment: charge.key, lease, said, test: false }
             }
             Call::Charge(charge) => {
                 let said = self.in_time(self.charge(provider, &charge)).await;
-                ProviderResponse::Charge { payment: charge.key, lease, said }
+                // A real shopper whom a live shop turns away has made no test.
+                let test = !provider.moves_real_money() && said != Ok(ChargeOutcome::unavailable());
+                ProviderResponse::Charge { payment: charge.key, lease, said, test }
             }
             Call::Void(charge) => {
                 let said = self.in_time(provider.void(&charge)).await;
-                ProviderResponse::Charge { payment: charge.key, lease, said }
+                let test = !provider.moves_real_money() && !charge.amount.is_zero();
+                ProviderResponse::Charge { payment: charge.key, lease, said, test }
             }
             Call::Refund(reversal) => {
                 let said = self.in_time(self.refund(provider, &reversal)).await;
@@ -186,11 +189,29 @@ impl Worker {
         provider: &Arc<dyn PaymentProvider>,
         reversal: &Reversal,
     ) -> Result<ReversalOutcome, UnknownOutcome> {
+        if self.is_left_from_test_mode(provider, reversal.charge).await? {
+            return Ok(ReversalOutcome::Reversed { reference: "test payment".to_owned() });
+        }
         let outcome = provider.refund(reversal).await?;
         if matches!(outcome, ReversalOutcome::Refused { .. }) {
             checks::check(self, provider, reversal.charge, reversal.amount.currency()).await?;
         }
         Ok(outcome)
+    }
+
+    /// Returns whether a test payment's provider has switched to a live key since. That key cannot find the payment, and
+    /// there is no money to send back.
+    pub async fn is_left_from_test_mode(
+        &self,
+        provider: &Arc<dyn PaymentProvider>,
+        id: PaymentId,
+    ) -> Result<bool, UnknownOutcome> {
+        if !provider.moves_real_money() {
+            return Ok(false);
+        }
+        let unreadable = |error: StoreError| UnknownOutcome(format!("cannot read the payment: {error}"));
+        let db = self.database.read().await.map_err(|error| unreadable(error.into()))?;
+        Ok(repository::find_payment(&db, id).await.map_err(unreadable)?.is_some_and(|payment| payment.test))
     }
 
     /// Limits a provider call to the configured timeout.

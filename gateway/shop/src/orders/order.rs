@@ -90,6 +90,11 @@ impl Order {
         self.order.status.into()
     }
 
+    /// Whether the test provider or a Stripe test key handled the payment, so that no money moved.
+    async fn test(&self) -> bool {
+        self.order.test
+    }
+
     /// How much of the order has been shipped.
     async fn fulfillment_status(&self) -> FulfillmentStatus {
         FulfillmentStatus::of(self.order.status, &self.order.items)
@@ -541,6 +546,7 @@ impl OrderQueries {
         #[graphql(desc = "Only orders placed before this time.")] to: Option<DateTime>,
         #[graphql(desc = "Only orders that wait for a hosted payment or a bank transfer; if false, only the others.")]
         awaiting_payment: Option<bool>,
+        #[graphql(desc = "Only test orders; if false, only the others.")] test: Option<bool>,
         #[graphql(desc = "If true, only the caller's own orders, even with ORDERS_READ.")] own: Option<bool>,
     ) -> Result<Connection<Order>> {
         let scope = Scope::of(ctx);
@@ -550,6 +556,7 @@ impl OrderQueries {
         let filter = OrderFilter {
             status: status.map(Into::into),
             awaiting_payment,
+            test,
             user_id,
             from: from.map(|DateTime(at)| at),
             to: to.map(|DateTime(at)| at),

@@ -6,7 +6,7 @@ use analytics::{Next, Rebuilt};
 use analytics_client::{
     AbandonedDay, FunnelDay, Outcome, OutcomeDay, ProductSales, Rebuild, ReportName, Rows, SalesDay,
 };
-use events::{Draft, ProductId};
+use events::{CorrelationId, Draft, OrderMarkedAsTest, ProductId};
 use testkit::{eventually, prepare_all, publish_to_postgres};
 
 use crate::support::{Story, World, at, eur};
@@ -362,5 +362,36 @@ async fn reports_follow_the_shops_time_zone() {
 
     set_zone(chrono_tz::Tz::UTC);
     shows("2026-03-31", 2).await;
+    world.stop().await;
+}
+
+#[tokio::test]
+async fn test_orders_count_until_the_shop_is_live() {
+    let (world, product) = (World::new().await, ProductId::new());
+    world.start();
+    let (real, reported, earlier) =
+        (Story::new(product, 1), Story::new(product, 2).with_test_payment(), Story::new(product, 4));
+    let marked = Draft::new(&OrderMarkedAsTest { order_id: earlier.order_id }, 4, CorrelationId::new(), "orders");
+    let declined = Story::new(product, 8).with_test_payment().declined();
+    for drafts in [real.confirmed(), reported.confirmed(), earlier.cancelled(), declined, vec![marked]] {
+        world.publish(&drafts).await;
+    }
+    world.idle().await;
+    for (live, expected) in [(true, (1, 0, 1, 1, 1)), (false, (3, 1, 3, 4, 3))] {
+        world.shop.set(shop_settings::Shop { live, ..Default::default() });
+        let reports = world.reports().await;
+        let [
+            Rows::SalesPerDay(sales),
+            Rows::TopProducts(top),
+            Rows::CheckoutFunnel(funnel),
+            _,
+            Rows::SagaOutcomes(ends),
+        ] = &reports[..]
+        else {
+            panic!("{reports:?}")
+        };
+        let found = (sales[0].orders, sales[0].refunds, top[0].units, funnel[0].checkouts, ends.len());
+        assert_eq!(found, expected, "orders, refunds, units, checkouts and outcomes; live: {live}");
+    }
     world.stop().await;
 }

@@ -126,6 +126,7 @@ pub struct Story {
     correlation_id: CorrelationId,
     lines: Vec<OrderLine>,
     total: Money,
+    test: bool,
 }
 
 fn drafted<E: Event>(event: &E, version: i64, correlation_id: CorrelationId, at: DateTime<Utc>) -> Draft {
@@ -151,6 +152,7 @@ impl Story {
             correlation_id: CorrelationId::new(),
             total: line.unit_price.times(quantity).unwrap(),
             lines: vec![line],
+            test: false,
         }
     }
 
@@ -224,6 +226,10 @@ impl Story {
         vec![self.filled(), self.draft(&initiated, 2, 1), self.draft(&placed, 2, 1), self.draft(&reserved, 1, 2)]
     }
 
+    pub fn with_test_payment(self) -> Story {
+        Story { test: true, ..self }
+    }
+
     pub fn payment_requested(&self) -> Draft {
         let event = events::PaymentRequested {
             order_id: self.order_id,
@@ -241,7 +247,7 @@ impl Story {
 
     pub fn confirmed(&self) -> Vec<Draft> {
         let payment_id = PaymentId::new();
-        let processed = PaymentProcessed { order_id: self.order_id, payment_id, amount: self.total };
+        let processed = PaymentProcessed { order_id: self.order_id, payment_id, amount: self.total, test: self.test };
         let confirmed = OrderConfirmed {
             order_id: self.order_id,
             user_id: self.user_id,
@@ -250,6 +256,7 @@ impl Story {
             lines: self.lines.clone(),
             total: self.total,
             discounts: Vec::new(),
+            test: self.test,
         };
         let mut drafts = self.checkout();
         drafts.extend([self.draft(&processed, 1, 3), self.draft(&confirmed, 4, 3)]);
@@ -261,7 +268,8 @@ impl Story {
         let code = "PAYMENT_DECLINED".to_owned();
         let reason = "The card was declined".to_owned();
         let payment_id = PaymentId::new();
-        let declined = PaymentFailed { order_id, payment_id, code: code.clone(), reason: reason.clone() };
+        let declined =
+            PaymentFailed { order_id, payment_id, code: code.clone(), reason: reason.clone(), test: self.test };
         let failed = OrderFailed { order_id, user_id, cart_id, statuses: vec![OrderStatus::Failed], code, reason };
         let released = StockReleased { order_id, reservation_id: None, lines: vec![] };
         let reopened = CartReopened { cart_id, order_id };

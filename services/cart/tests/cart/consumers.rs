@@ -26,6 +26,7 @@ fn confirmed(of: &CartCheckoutInitiated) -> OrderConfirmed {
         lines: of.lines.clone(),
         total: of.total,
         discounts: Vec::new(),
+        test: false,
     }
 }
 

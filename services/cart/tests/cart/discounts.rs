@@ -110,6 +110,7 @@ fn confirmed(of: &CartCheckoutInitiated) -> OrderConfirmed {
         lines: of.lines.clone(),
         total: of.total,
         discounts: applied.iter().map(|one| DiscountSaving { discount_id: one.id, amount: one.amount }).collect(),
+        test: false,
     }
 }
 

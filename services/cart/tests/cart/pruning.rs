@@ -17,6 +17,7 @@ fn confirmed(begun: &CartCheckoutInitiated) -> OrderConfirmed {
         lines: begun.lines.clone(),
         total: begun.total,
         discounts: Vec::new(),
+        test: false,
     }
 }
 

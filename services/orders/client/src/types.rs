@@ -94,6 +94,9 @@ pub struct OrderFilter {
     /// Only orders that wait for a hosted payment or a bank transfer; if false, only the others.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub awaiting_payment: Option<bool>,
+    /// Only test orders; if false, only the others.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub test: Option<bool>,
     /// Only this user's orders. Another user's orders need ORDERS_READ.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub user_id: Option<UserId>,
@@ -153,6 +156,9 @@ pub struct Order {
     pub cart_id: CartId,
     /// Current status.
     pub status: OrderStatus,
+    /// True if the test provider or a Stripe test key handled the payment, so that no money moved; otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub test: bool,
     /// How much of the order has been shipped. Absent only in responses from the previous release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fulfillment_status: Option<FulfillmentStatus>,

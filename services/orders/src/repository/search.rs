@@ -19,11 +19,11 @@ database::statements! {
         FROM (SELECT order_id FROM matches
               WHERE ($2::uuid IS NULL OR order_id < $2) AND ($3::uuid[] IS NULL OR order_id = ANY ($3))
               ORDER BY order_id DESC) AS newest
-        CROSS JOIN LATERAL (SELECT id, user_id, status, created_at, ", awaiting_payment!(), " AS is_awaiting
+        CROSS JOIN LATERAL (SELECT id, user_id, status, test, created_at, ", awaiting_payment!(), " AS is_awaiting
                             FROM orders WHERE id = order_id OFFSET 0) AS wanted
         WHERE ($4::uuid IS NULL OR user_id = $4) AND ($5::text IS NULL OR status = $5)
           AND ($6::timestamptz IS NULL OR created_at >= $6) AND ($7::timestamptz IS NULL OR created_at < $7)
-          AND ($9::boolean IS NULL OR is_awaiting = $9)
+          AND ($9::boolean IS NULL OR is_awaiting = $9) AND ($10::boolean IS NULL OR test = $10)
         ORDER BY order_id DESC LIMIT $8");
 }
 
@@ -46,8 +46,18 @@ pub async fn candidates(
     }
     if let Some(name) = &filter.recipient {
         let status = filter.status.map(OrderStatus::as_str);
-        let parameters: [&(dyn ToSql + Sync); 9] =
-            [name, &after, &found, &filter.user_id, &status, &filter.from, &filter.to, &rows, &filter.awaiting_payment];
+        let parameters: [&(dyn ToSql + Sync); 10] = [
+            name,
+            &after,
+            &found,
+            &filter.user_id,
+            &status,
+            &filter.from,
+            &filter.to,
+            &rows,
+            &filter.awaiting_payment,
+            &filter.test,
+        ];
         return Ok(Some(ids(db.query(ADDRESSED, &parameters).await?)));
     }
     Ok(found)

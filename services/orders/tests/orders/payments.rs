@@ -156,6 +156,7 @@ impl FakePayments {
             correlation_id: order.correlation_id,
             refunds,
             disputes: Vec::new(),
+            test: false,
             order_number: None,
             payment_url: None,
             refund_due: order.total.minus(refunded).ok().filter(|left| is_due && !left.is_zero()),

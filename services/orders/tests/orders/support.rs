@@ -547,14 +547,20 @@ impl Checkout {
         self.draft(&event, "products")
     }
 
+    fn payment(&self) -> PaymentProcessed {
+        PaymentProcessed { order_id: self.id(), payment_id: PaymentId::new(), amount: self.0.total, test: false }
+    }
+
     pub fn processed(&self) -> Draft {
-        let event = PaymentProcessed { order_id: self.id(), payment_id: PaymentId::new(), amount: self.0.total };
-        self.draft(&event, "payments")
+        self.draft(&self.payment(), "payments")
     }
 
     pub fn declined(&self) -> Draft {
         let (code, reason) = ("PAYMENT_DECLINED".to_owned(), "Your card was declined.".to_owned());
-        self.draft(&PaymentFailed { order_id: self.id(), payment_id: PaymentId::new(), code, reason }, "payments")
+        self.draft(
+            &PaymentFailed { order_id: self.id(), payment_id: PaymentId::new(), code, reason, test: false },
+            "payments",
+        )
     }
 
     pub fn refunded(&self) -> Draft {

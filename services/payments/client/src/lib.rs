@@ -178,6 +178,9 @@ pub struct Payment {
     pub payment_method: String,
     /// Payment provider, e.g. `test`.
     pub provider: String,
+    /// True if the test provider or a Stripe test key handled the payment, so that no money moved; otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub test: bool,
     /// Current status.
     pub status: PaymentStatus,
     /// Amount captured.

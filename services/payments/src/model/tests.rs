@@ -27,6 +27,7 @@ fn payment(status: PaymentStatus, captured: i64) -> Payment {
         attempts: 0,
         version: 0,
         is_overdue: false,
+        test: false,
     }
 }
 

@@ -98,6 +98,7 @@ fn one(
         amount: bill.amount,
         payment_method: bill.method,
         provider: row.get("provider"),
+        test: payment.test,
         status: payment.status,
         captured: bill.captured,
         refunded: bill.refunded,

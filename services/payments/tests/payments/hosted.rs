@@ -66,12 +66,14 @@ async fn a_live_shop_refuses_the_test_provider_even_after_a_restart_without_sett
         let order = Order::new(method, "5.00");
         shop.request(&order).await;
         assert_eq!(shop.wait_for_event(&order, "PaymentFailed", 1).await["code"], "PAYMENT_UNAVAILABLE", "{method}");
+        assert!(!shop.shown(&order).await.test, "{method}");
         assert_eq!(shop.net(&order).await, "0.00");
     }
     for method in ["none", "hosted", "bank_transfer", "pm_card_visa"] {
         let free = Order::new(method, "0.00");
         shop.request(&free).await;
         shop.wait_for_event(&free, "PaymentProcessed", 1).await;
+        assert!(!shop.shown(&free).await.test, "a free order is a real one: {method}");
         assert_eq!(shop.shown(&free).await.status, PaymentStatus::Captured, "{method}");
         assert!(shop.provider_charges(&free).await.is_empty(), "no provider is called for {method}");
     }

@@ -260,6 +260,7 @@ impl Order {
             lines: Vec::new(),
             total: euros("0.00"),
             discounts: Vec::new(),
+            test: false,
         })
     }
 

@@ -133,6 +133,7 @@ pub fn drafts(count: usize) -> Vec<Draft> {
                 payment_id: events::PaymentId::new(),
                 code: "PAYMENT_DECLINED".to_owned(),
                 reason: "The card was declined.".to_owned(),
+                test: false,
             };
             Draft::new(&event, 1, CorrelationId::new(), "payments")
         })

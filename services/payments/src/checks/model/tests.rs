@@ -28,6 +28,7 @@ fn paid() -> Books {
         attempts: 0,
         version: 1,
         is_overdue: false,
+        test: false,
     };
     Books::new(payment, Vec::new())
 }

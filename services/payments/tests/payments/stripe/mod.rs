@@ -8,6 +8,7 @@ mod refunds;
 mod sessions;
 mod stalled;
 mod switched;
+mod test_mode;
 mod webhooks;
 
 use std::sync::Arc;

@@ -1,0 +1,2 @@
+ALTER TABLE invoices DROP COLUMN test;
+ALTER TABLE orders DROP COLUMN test;
