@@ -236,6 +236,10 @@ const CORRUPTIONS: &[(&str, &str)] = &[
         "SET LOCAL session_replication_role = replica;
          UPDATE orders.invoices SET net = net + 1, total = total + 1 WHERE kind = 'credit_note'",
     ),
+    (
+        "each order that was confirmed is in the books with its total and its tax, and no other order is",
+        "UPDATE orders.sales SET total = total + 1",
+    ),
     ("every outbox is empty", "INSERT INTO users.outbox (event_id) VALUES (gen_random_uuid())"),
     ("every outbox is empty", "INSERT INTO catalog.outbox (event_id) VALUES (gen_random_uuid())"),
     ("every outbox is empty", "INSERT INTO cart.outbox (event_id) VALUES (gen_random_uuid())"),

@@ -48,6 +48,7 @@ const COLUMNS: &[(&str, &str)] = &[
     ),
     ("orders.fulfillments", "id order_id number tracking created_at cancelled_at"),
     ("orders.order_refunds", "id order_id kind status amount tax currency created_at succeeded_at failed_at"),
+    ("orders.sales", "order_id sold_at test country_code region_code currency tax total tax_lines"),
     ("orders.returns", "id order_id number status reason created_at updated_at"),
     ("orders.invoices", "id kind series sequence number issued_on order_id refund_id currency net tax total document"),
     ("payments.payments", "id order_id status currency"),

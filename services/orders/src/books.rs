@@ -1,6 +1,7 @@
 //! The books: the implementation of [`BooksApi`]. They count the same sales and refunds as the tax report.
+//! See ADR 55 in `docs/adr`.
 
-mod model;
+pub(crate) mod model;
 pub(crate) mod repository;
 
 use std::sync::Arc;
@@ -11,9 +12,9 @@ use orders_client::tax_report::TaxPeriod;
 use service::{Caller, Error};
 
 use crate::Orders;
-use crate::tax_report::model::instants;
+use model::Period;
 
-/// Builds the sales summary and the CSV files from orders, the refund ledger and invoices.
+/// Builds the sales summary and the CSV files from the sales, the refund ledger and invoices.
 pub struct Books {
     orders: Arc<Orders>,
 }
@@ -25,14 +26,12 @@ impl Books {
     }
 
     async fn page(&self, book: Book, query: BookQuery) -> Result<BookPage, Error> {
-        let zone = self.orders.config.shop.get().time_zone;
-        let days = TaxPeriod { from: query.from, to: query.to };
-        let period = instants(days, &zone)?;
+        let period = Period::new(TaxPeriod { from: query.from, to: query.to }, &self.orders.config.shop)?;
         let db = self.orders.database.read().await?;
         let page = match book {
-            Book::Orders => repository::orders(&db, period, &zone, query.after).await?,
-            Book::Refunds => repository::refunds(&db, period, &zone, query.after).await?,
-            Book::Invoices => repository::invoices(&db, days, query.after).await?,
+            Book::Orders => repository::orders(&db, &period, query.after).await?,
+            Book::Refunds => repository::refunds(&db, &period, query.after).await?,
+            Book::Invoices => repository::invoices(&db, &period, query.after).await?,
         };
         let heading = query.after.is_none().then_some(page.columns);
         Ok(BookPage { csv: model::to_csv(heading, &page.entries, query.decimal.unwrap_or_default())?, next: page.next })
@@ -42,9 +41,9 @@ impl Books {
 #[async_trait]
 impl BooksApi for Books {
     async fn sales_summary(&self, _caller: &Caller, period: TaxPeriod) -> Result<Vec<SalesSummary>, Error> {
-        let period = instants(period, &self.orders.config.shop.get().time_zone)?;
+        let period = Period::new(period, &self.orders.config.shop)?;
         let db = self.orders.database.read().await?;
-        let sums = repository::sums(&db, period).await?;
+        let sums = repository::sums(&db, &period).await?;
         sums.iter().map(|sums| sums.summary().map_err(Error::internal)).collect()
     }
 

@@ -76,6 +76,7 @@ pub const TABLES: &[&str] = &[
     "order_notes",
     "order_refunds",
     "order_refund_parts",
+    "sales",
     "sale_checks",
     "returns",
     "return_items",

@@ -1,6 +1,6 @@
 //! Order retention: deletes expired orders with their items, sagas and timelines, and publishes `OrderDeleted` so that
 //! the products service deletes their stock reservations. Candidates come from [`crate::reconciliation`], so an order
-//! is never deleted while money is outstanding.
+//! is never deleted while money is outstanding. Its sale, refunds and invoices stay in the books.
 
 use database::{Row, Transaction, outbox};
 use events::{Draft, OrderDeleted, OrderId};

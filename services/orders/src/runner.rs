@@ -137,8 +137,9 @@ impl Decided {
         let moved: Vec<&Stored> = changes.moved.iter().filter_map(saga).collect();
         let status = |hold: &StockReserved| saga(&hold.order_id).map(|saga| model::reservation_status(&saga.state));
         let holds: Vec<_> = changes.holds.iter().filter_map(|hold| Some((hold, status(hold)?))).collect();
-        let mut commands = vec![repository::save(config, &moved, &changes.happened)];
-        commands.extend(changes.repriced.iter().map(repository::reprice));
+        // Prices first: saving a confirmation copies the order's amounts into the books.
+        let mut commands: Vec<_> = changes.repriced.iter().map(repository::reprice).collect();
+        commands.push(repository::save(config, &moved, &changes.happened));
         commands.extend(repository::begin_compensations(&changes.requested));
         commands.extend(repository::end_compensations(&changes.completed));
         commands.extend(repository::record_reservations(&holds));

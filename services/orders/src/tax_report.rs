@@ -10,11 +10,12 @@ use orders_client::tax_report::{TaxPeriod, TaxReport, TaxReportApi};
 use service::{Caller, Error};
 
 use crate::Orders;
+use crate::books::model::Period;
 
 /// Maximum number of rows in a report.
 const MAX_ROWS: u16 = 10_000;
 
-/// Builds tax reports from the tax lines that orders store, and the refund ledger.
+/// Builds tax reports from the tax lines of the sales, and the refund ledger.
 pub struct TaxReports {
     orders: Arc<Orders>,
 }
@@ -29,9 +30,9 @@ impl TaxReports {
 #[async_trait]
 impl TaxReportApi for TaxReports {
     async fn tax_report(&self, _caller: &Caller, period: TaxPeriod) -> Result<TaxReport, Error> {
-        let placed = model::instants(period, &self.orders.config.shop.get().time_zone)?;
+        let period = Period::new(period, &self.orders.config.shop)?;
         let db = self.orders.database.read().await?;
-        let rows = repository::rows(&db, placed, i64::from(MAX_ROWS) + 1).await?;
+        let rows = repository::rows(&db, &period, i64::from(MAX_ROWS) + 1).await?;
         if rows.len() > usize::from(MAX_ROWS) {
             let rule = format!("the report has more than {MAX_ROWS} rows; choose a shorter period");
             return Err(Error::invalid("to", "invalid", rule));

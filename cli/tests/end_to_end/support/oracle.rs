@@ -169,7 +169,8 @@ const RULES: &[(&str, &str)] = &[
              FROM payments.refunds r JOIN payments.payments p ON p.id = r.payment_id
              WHERE r.status = 'succeeded'
                AND p.order_id IN (SELECT order_id FROM orders.timeline WHERE event = 'OrderConfirmed')),
-         booked AS (SELECT id, order_id, amount, status FROM orders.order_refunds WHERE status <> 'failed' AND amount > 0)
+         booked AS (SELECT id, order_id, amount, status FROM orders.order_refunds
+                    WHERE status <> 'failed' AND amount > 0 AND order_id IN (SELECT id FROM orders.orders))
          SELECT id || ' is not booked' FROM (TABLE made EXCEPT ALL TABLE booked) missing
          UNION ALL SELECT id || ' is only booked' FROM (TABLE booked EXCEPT ALL TABLE made) extra",
     ),
@@ -213,6 +214,13 @@ const RULES: &[(&str, &str)] = &[
          WHERE units.expected <> i.in_return OR units.received <> i.returned",
     ),
     (
+        "each order that was confirmed is in the books with its total and its tax, and no other order is",
+        "SELECT o.id::text FROM orders.orders o LEFT JOIN orders.sales s ON s.order_id = o.id
+         WHERE CASE WHEN EXISTS (SELECT FROM orders.timeline WHERE order_id = o.id AND event = 'OrderConfirmed')
+             THEN (s.total, s.tax) IS DISTINCT FROM (o.total, o.tax_total + o.included_tax)
+             ELSE s.order_id IS NOT NULL END",
+    ),
+    (
         "each series of invoices is numbered from 1 to its counter",
         "WITH due AS (
              SELECT series || '-' || lpad(n::text, 6, '0') AS number, n AS sequence
@@ -237,7 +245,7 @@ const RULES: &[(&str, &str)] = &[
                AND order_id IN (SELECT order_id FROM orders.invoices WHERE kind = 'invoice')),
          issued AS (
              SELECT refund_id AS id, total, tax FROM orders.invoices
-             WHERE kind = 'credit_note' AND order_id IN (SELECT id FROM orders.orders)
+             WHERE kind = 'credit_note' AND order_id IN (SELECT order_id FROM orders.sales)
                AND refund_id NOT IN (SELECT refund_id FROM orders.invoices WHERE kind = 'correction'))
          SELECT id || ' has none' FROM (TABLE due EXCEPT ALL TABLE issued) missing
          UNION ALL SELECT id || ' has a wrong one' FROM (TABLE issued EXCEPT ALL TABLE due) extra",

@@ -14,7 +14,7 @@ pub struct BookQueries;
 
 #[Object]
 impl BookQueries {
-    /// The sales of a period, with one entry per currency (ORDERS_READ). Orders count on the day they were placed, and
+    /// The sales of a period, with one entry per currency (ORDERS_READ). Orders count on the day they were paid, and
     /// refunds on the day they succeeded.
     #[graphql(complexity = "1000 + child_complexity")]
     async fn sales_summary(

@@ -23,7 +23,7 @@ database::statements! {
     SALE = "SELECT s.status, s.ending, s.compensation_log, s.asked, s.payload -> 'language' AS language, o.has_parcels,
                    o.refunds_revision, o.priced_subtotal IS NOT DISTINCT FROM o.subtotal AS is_priced, o.price_details,
                    EXISTS (SELECT FROM timeline WHERE order_id = o.id AND event = 'OrderConfirmed') AS was_confirmed,
-                   now() AS now
+                   (SELECT copied_at FROM sales WHERE order_id = o.id) AS copied_at, now() AS now
         FROM orders o JOIN saga_states s ON s.order_id = o.id WHERE o.id = $1";
     UNITS = "SELECT quantity, shipped, cancelled, in_return, returned, credited, refunded, refund_failed, restocked,
                     restock_confirmed
@@ -131,6 +131,7 @@ impl Sale {
             has_implicit_parcel: is_shipped && !has_parcels,
             now: row.get("now"),
             refunds_revision: row.get("refunds_revision"),
+            copied_at: row.get("copied_at"),
             changes: Changes::default(),
             order,
         })

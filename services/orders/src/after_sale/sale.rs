@@ -46,6 +46,8 @@ pub struct Sale {
     /// The time of the transaction, by the database's clock.
     pub now: DateTime<Utc>,
     pub(super) refunds_revision: i64,
+    /// When the sale was entered in the books, if an older release made it.
+    pub(super) copied_at: Option<DateTime<Utc>>,
     pub(super) changes: Changes,
 }
 

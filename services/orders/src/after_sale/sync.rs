@@ -113,15 +113,17 @@ impl Sale {
             return;
         }
         refund.status = actual.status;
+        // The day of the payments service's time may have ended. Only a refund from before the upgrade keeps that time.
+        let at = if self.copied_at.is_some_and(|at| actual.updated_at < at) { actual.updated_at } else { self.now };
         let had_succeeded = refund.succeeded_at.is_some();
         let is_settled = match actual.status {
             RefundStatus::Pending => false,
             RefundStatus::Succeeded => {
-                refund.succeeded_at.get_or_insert(actual.updated_at);
+                refund.succeeded_at.get_or_insert(at);
                 !had_succeeded
             }
             RefundStatus::Failed => {
-                (refund.failed_at, refund.failure_reason) = (Some(actual.updated_at), actual.failure_reason.clone());
+                (refund.failed_at, refund.failure_reason) = (Some(at), actual.failure_reason.clone());
                 had_succeeded
             }
         };

@@ -1,16 +1,41 @@
-//! The arithmetic of the sales summary, and the CSV format of the books.
+//! The period of a report, the arithmetic of the sales summary, and the CSV format of the books.
 
+use std::ops::Range;
+use std::sync::Arc;
+
+use chrono::{DateTime, Utc};
 use events::{Currency, Money, MoneyError, Percent, TaxCategory, TaxLine};
 use orders_client::books::{DecimalSeparator, SalesSummary};
+use orders_client::tax_report::TaxPeriod;
 use rust_decimal::{Decimal, RoundingStrategy};
 use service::Error;
+use shop_settings::{CurrentShop, Shop};
 
-use crate::tax_report::model::as_text;
+use crate::tax_report::model::{as_text, instants};
 
 /// The last columns of every file.
-const AMOUNT_COLUMNS: [&str; 6] = ["currency", "tax_percent", "vat_category", "net", "tax", "gross"];
+const LAST_COLUMNS: [&str; 7] = ["test", "currency", "tax_percent", "vat_category", "net", "tax", "gross"];
 /// Makes spreadsheets read the file as UTF-8.
 const BYTE_ORDER_MARK: &str = "\u{feff}";
+
+/// The time that a report covers.
+pub struct Period {
+    pub days: TaxPeriod,
+    pub start: DateTime<Utc>,
+    /// Exclusive.
+    pub end: DateTime<Utc>,
+    /// The settings, which give the time zone and decide whether test orders count.
+    pub shop: Arc<Shop>,
+}
+
+impl Period {
+    /// Errors: 422 for invalid days; 503 until the settings are loaded.
+    pub fn new(days: TaxPeriod, settings: &CurrentShop) -> Result<Period, Error> {
+        let shop = settings.loaded().ok_or_else(|| Error::unavailable("the shop settings are not loaded"))?;
+        let Range { start, end } = instants(days, &shop.time_zone)?;
+        Ok(Period { days, start, end, shop })
+    }
+}
 
 /// A period's sums in one currency. Those without tax can have fractions of a cent.
 pub struct Sums {
@@ -56,6 +81,8 @@ pub struct Entry {
     pub cells: Vec<String>,
     /// One row per tax rate.
     pub amounts: Vec<Taxed>,
+    /// Whether it belongs to a test order.
+    pub test: bool,
 }
 
 /// An amount at one tax rate. It is negative if it reduces sales.
@@ -89,7 +116,7 @@ pub fn to_csv(heading: Option<&[&str]>, entries: &[Entry], decimal: DecimalSepar
     let start = heading.map_or("", |_| BYTE_ORDER_MARK);
     let mut file = csv::WriterBuilder::new().delimiter(delimiter).from_writer(start.as_bytes().to_vec());
     if let Some(heading) = heading {
-        file.write_record(heading.iter().copied().chain(AMOUNT_COLUMNS)).map_err(Error::internal)?;
+        file.write_record(heading.iter().copied().chain(LAST_COLUMNS)).map_err(Error::internal)?;
     }
     for entry in entries {
         for Taxed { rate, net, tax } in &entry.amounts {
@@ -101,7 +128,7 @@ pub fn to_csv(heading: Option<&[&str]>, entries: &[Entry], decimal: DecimalSepar
                 tax.amount(),
                 net.plus(*tax).map_err(Error::internal)?.amount(),
             ];
-            let texts = entry.cells.iter().map(|cell| as_text(Some(cell)));
+            let texts = entry.cells.iter().map(|cell| as_text(Some(cell))).chain([entry.test.to_string()]);
             file.write_record(texts.chain(numbers.map(|number| number.replace('.', point))))
                 .map_err(Error::internal)?;
         }
@@ -118,21 +145,21 @@ mod tests {
         let eur = |amount| Money::parse(amount, Currency::EUR).unwrap();
         let rate = Some(("5.5".parse().unwrap(), TaxCategory::Standard));
         let amount = Taxed { rate, net: eur("10.00"), tax: eur("0.55") }.negated().unwrap();
-        [Entry { cells: vec![customer.to_owned()], amounts: vec![amount] }]
+        [Entry { cells: vec![customer.to_owned()], amounts: vec![amount], test: false }]
     }
 
     #[test]
     fn text_is_never_a_formula_and_negative_amounts_stay_numbers() {
         assert_eq!(
             to_csv(Some(&["customer"]), &refund("=1+1, \"李\""), DecimalSeparator::Point).unwrap(),
-            "\u{feff}customer,currency,tax_percent,vat_category,net,tax,gross\n\
-             \"'=1+1, \"\"李\"\"\",EUR,5.5,S,-10.00,-0.55,-10.55\n"
+            "\u{feff}customer,test,currency,tax_percent,vat_category,net,tax,gross\n\
+             \"'=1+1, \"\"李\"\"\",false,EUR,5.5,S,-10.00,-0.55,-10.55\n"
         );
     }
 
     #[test]
     fn decimal_commas_come_with_semicolons() {
         let page = to_csv(None, &refund("A. Smith,=1"), DecimalSeparator::Comma).unwrap();
-        assert_eq!(page, "A. Smith, =1;EUR;5,5;S;-10,00;-0,55;-10,55\n");
+        assert_eq!(page, "A. Smith, =1;false;EUR;5,5;S;-10,00;-0,55;-10,55\n");
     }
 }

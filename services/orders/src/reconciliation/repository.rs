@@ -12,9 +12,12 @@ database::statements! {
         ORDER BY id LIMIT $2";
     AMONG = "SELECT id, status FROM orders WHERE id = ANY ($1)";
     /// Skips locked orders until the next round.
-    MARK_AS_TEST = "UPDATE orders SET test = true WHERE id = ANY (ARRAY(
-            SELECT id FROM orders WHERE id = ANY ($1) AND NOT test FOR NO KEY UPDATE SKIP LOCKED))
-        RETURNING id, version, saga_correlation_id";
+    MARK_AS_TEST = "WITH marked AS (
+            UPDATE orders SET test = true WHERE id = ANY (ARRAY(
+                SELECT id FROM orders WHERE id = ANY ($1) AND NOT test FOR NO KEY UPDATE SKIP LOCKED))
+            RETURNING id, version, saga_correlation_id),
+        sold AS (UPDATE sales SET test = true WHERE order_id = ANY (ARRAY(SELECT id FROM marked)))
+        SELECT id, version, saga_correlation_id FROM marked";
 }
 
 /// Returns up to `limit` confirmed or finished orders with an id greater than `after`.

@@ -1,46 +1,39 @@
 //! SQL of the tax report.
 
-use std::ops::Range;
-
-use chrono::{DateTime, Utc};
 use database::{Connection, Row};
 use events::{Currency, Money, Percent, TaxCategory};
 use orders_client::tax_report::TaxReportRow;
 use rust_decimal::Decimal;
 use service::Error;
 
-use crate::books::repository::{is_sale, refund_movements, tax_place};
-use crate::repository::id_range;
+use crate::books::model::Period;
+use crate::books::repository::{is_counted, refund_movements};
 
 database::statements! {
     /// An order without valid tax lines counts as one line without a rate.
     TAX_REPORT = concat!("SELECT currency::text AS currency, country_code, region_code, percent, category,
                sum(net) AS net, sum(tax) AS tax, sum(orders) AS orders
         FROM (
-            SELECT currency, ", tax_place!(), ", (tax_line #>> '{rate,percent}')::numeric AS percent,
+            SELECT currency, country_code, region_code, (tax_line #>> '{rate,percent}')::numeric AS percent,
                    CASE tax_line #>> '{rate,category}'
                        WHEN 'standard' THEN 'S' WHEN 'zero' THEN 'Z' WHEN 'exempt' THEN 'E' WHEN 'export' THEN 'G' END
                        AS category,
-                   coalesce((tax_line #>> '{net,amount}')::numeric, total - tax_total - included_tax) AS net,
-                   coalesce((tax_line #>> '{amount,amount}')::numeric, tax_total + included_tax) AS tax, 1 AS orders
-            FROM orders LEFT JOIN LATERAL
-                jsonb_array_elements(CASE WHEN priced_subtotal = subtotal THEN price_details -> 'tax_lines' END)
-                    AS tax_lines (tax_line) ON true
-            WHERE ", is_sale!(), "
+                   coalesce((tax_line #>> '{net,amount}')::numeric, total - tax) AS net,
+                   coalesce((tax_line #>> '{amount,amount}')::numeric, tax) AS tax, 1 AS orders
+            FROM sales LEFT JOIN LATERAL jsonb_array_elements(tax_lines) AS lines (tax_line) ON true
+            WHERE sold_at >= $1 AND sold_at < $2 AND ", is_counted!(), "
             UNION ALL
             SELECT currency, country_code, region_code, tax_percent, tax_category, sign * (gross - tax), sign * tax, 0
             FROM ", refund_movements!(), "
-            CROSS JOIN LATERAL (SELECT ", tax_place!(), " FROM orders WHERE id = movement.order_id LIMIT 1) AS sale
             CROSS JOIN LATERAL (
                 SELECT currency, tax_percent, tax_category, gross, tax FROM order_refund_parts
                 WHERE refund_id = movement.id AND gross > 0 OFFSET 0) AS part) AS entry
-        GROUP BY 1, 2, 3, 4, 5 ORDER BY 1, 2, 3, 4 DESC NULLS LAST, 5 LIMIT $5");
+        GROUP BY 1, 2, 3, 4, 5 ORDER BY 1, 2, 3, 4 DESC NULLS LAST, 5 LIMIT $4");
 }
 
 /// Sums the tax lines of a period's sales, minus its refunds, into at most `limit` rows.
-pub async fn rows(db: &Connection, period: Range<DateTime<Utc>>, limit: i64) -> Result<Vec<TaxReportRow>, Error> {
-    let (first, last) = id_range(Some(period.start), Some(period.end));
-    let rows = db.query(TAX_REPORT, &[&first, &last, &period.start, &period.end, &limit]).await?;
+pub async fn rows(db: &Connection, period: &Period, limit: i64) -> Result<Vec<TaxReportRow>, Error> {
+    let rows = db.query(TAX_REPORT, &[&period.start, &period.end, &period.shop.live, &limit]).await?;
     rows.iter().map(row_from).collect()
 }
 

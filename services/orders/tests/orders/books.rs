@@ -2,22 +2,24 @@
 
 use chrono::{Days, NaiveDate, Utc};
 use events::{Money, OrderStatus};
+use orders::OrdersConfig;
 use orders_client::books::{Book, BookQuery, BooksApi};
 use orders_client::tax_report::{TaxPeriod, TaxReportApi};
-use serde_json::json;
+use serde_json::{Value, json};
+use tokio_postgres::SimpleQueryMessage;
 use uuid::Uuid;
 
 use crate::prices::{confirm, discounted};
 use crate::support::{Checkout, Shop, eur};
 
 /// Returns the three days around the day that is `days_ago`.
-fn around(days_ago: u64) -> TaxPeriod {
+pub fn around(days_ago: u64) -> TaxPeriod {
     let day = Utc::now().date_naive() - Days::new(days_ago);
     TaxPeriod { from: day - Days::new(1), to: day + Days::new(1) }
 }
 
 /// Records `count` refunds that have just succeeded, each for one unit of the first line.
-async fn refund_units(shop: &Shop, it: &Checkout, count: i32) {
+pub async fn refund_units(shop: &Shop, it: &Checkout, count: i32) {
     let sql = "WITH refunds AS (
             INSERT INTO orders.order_refunds (id, order_id, kind, status, amount, tax, currency, reason, created_at, succeeded_at)
             SELECT gen_random_uuid(), $1::uuid, 'items', 'succeeded', 8.99, 1.44, 'EUR', '=1+1', now(), now()
@@ -46,7 +48,7 @@ async fn credit(shop: &Shop, it: &Checkout, count: i32, day: NaiveDate) {
 }
 
 /// Reads all pages of a file, and returns these columns of each row, joined by spaces.
-async fn file(shop: &Shop, book: Book, period: TaxPeriod, columns: &[&str]) -> Vec<String> {
+pub async fn file(shop: &Shop, book: Book, period: TaxPeriod, columns: &[&str]) -> Vec<String> {
     let http = shop.client().await;
     let mut query = BookQuery { from: period.from, to: period.to, decimal: None, after: None };
     let mut text = String::new();
@@ -66,7 +68,7 @@ async fn file(shop: &Shop, book: Book, period: TaxPeriod, columns: &[&str]) -> V
 }
 
 /// Returns the number of orders and the amounts from gross sales to the total, after comparing them with the tax report.
-async fn summary(shop: &Shop, period: TaxPeriod) -> (i64, [String; 7]) {
+pub async fn summary(shop: &Shop, period: TaxPeriod) -> (i64, [String; 7]) {
     let http = shop.client().await;
     let it = http.sales_summary(&shop.admin, period).await.unwrap().remove(0);
     let rows = http.tax_report(&shop.admin, period).await.unwrap().rows;
@@ -125,13 +127,67 @@ async fn a_refund_and_its_reversal_count_on_their_own_days() {
 }
 
 #[tokio::test]
-async fn a_cancelled_order_is_a_sale_only_together_with_its_refund() {
+async fn a_sale_counts_from_its_payment_until_its_refund() {
     let shop = Shop::open().await;
-    let it = shop.order_in(OrderStatus::Cancelled).await;
-    assert!(file(&shop, Book::Orders, around(0), &["status"]).await.is_empty());
+    shop.order_in(OrderStatus::Cancelled).await;
+    let it = shop.order_in(OrderStatus::InventoryReserved).await;
+    shop.owner.batch_execute("UPDATE orders.orders SET created_at = now() - interval '5 days'").await.unwrap();
+    shop.deliver_events(vec![it.processed()]).await;
+    shop.cancel(&it, None).await.unwrap();
+    for event in [it.refunded(), it.released()] {
+        shop.deliver_events(vec![event]).await;
+    }
+    assert!(file(&shop, Book::Orders, around(5), &["status"]).await.is_empty());
+    assert_eq!(file(&shop, Book::Orders, around(0), &["status", "gross"]).await, ["cancelled 24.48"]);
+    assert_eq!(summary(&shop, around(0)).await.1[6], "24.48");
     refund_units(&shop, &it, 1).await;
-    assert_eq!(file(&shop, Book::Orders, around(0), &["status"]).await, ["cancelled"]);
-    assert_eq!(summary(&shop, around(0)).await.1[6], shop.order(&it).await.total.minus(eur("8.99")).unwrap().amount());
+    assert_eq!(summary(&shop, around(0)).await.1[6], "15.49");
+}
+
+#[tokio::test]
+async fn the_books_wait_for_the_settings() {
+    let shop = Shop::closed(OrdersConfig::default()).await;
+    assert_eq!(shop.client().await.sales_summary(&shop.admin, around(0)).await.unwrap_err().status, 503);
+}
+
+/// Returns the most rows that one step of an executed plan has read from a table.
+fn most_rows_read(node: &Value) -> f64 {
+    let number = |key: &str| node[key].as_f64().unwrap_or_default();
+    let rows = (number("Actual Rows") + number("Rows Removed by Filter")) * number("Actual Loops");
+    let own = if node["Relation Name"].is_string() { rows } else { 0.0 };
+    node["Plans"].as_array().into_iter().flatten().map(most_rows_read).fold(own, f64::max)
+}
+
+#[tokio::test]
+async fn a_page_reads_only_its_own_rows() {
+    let shop = Shop::open().await;
+    let it = shop.order_in(OrderStatus::Confirmed).await;
+    refund_units(&shop, &it, 5000).await;
+    credit(&shop, &it, 5000, Utc::now().date_naive()).await;
+    let more = "SET search_path = orders;
+        INSERT INTO sales (order_id, sold_at, test, payment_method, currency, goods, discounts, tax, total)
+        SELECT gen_random_uuid(), now(), false, 'card', 'EUR', 1, 0, 0, 1 FROM generate_series(1, 5000);
+        UPDATE order_refunds SET succeeded_at = now() - random() * interval '1 hour'";
+    shop.owner.batch_execute(more).await.unwrap();
+    let (start, end) = (Utc::now() - Days::new(1), Utc::now() + Days::new(1));
+    for statistics in ["", "ANALYZE sales, order_refunds, invoices"] {
+        shop.owner.batch_execute(statistics).await.unwrap();
+        for name in ["BOOK_ORDERS", "BOOK_REFUNDS", "BOOK_INVOICES"] {
+            let (_, sql) = orders::statements().into_iter().find(|(known, _)| *known == name).unwrap();
+            let script = format!(
+                "PREPARE page AS {sql};
+                 EXPLAIN (ANALYZE, FORMAT JSON) EXECUTE page ('{start}', '{end}', true, '{}', 500); DEALLOCATE page",
+                Uuid::nil()
+            );
+            let plan = shop.owner.simple_query(&script).await.unwrap().into_iter().find_map(|message| match message {
+                SimpleQueryMessage::Row(row) => serde_json::from_str::<Value>(row.get(0)?).ok(),
+                _ => None,
+            });
+            let plan = &plan.unwrap()[0]["Plan"];
+            assert!((500.0..600.0).contains(&most_rows_read(plan)), "{name} {statistics}: {plan}");
+        }
+    }
+    assert_eq!(file(&shop, Book::Orders, around(0), &["order_id"]).await.len(), 5001);
 }
 
 #[tokio::test]

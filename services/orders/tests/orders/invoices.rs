@@ -74,15 +74,7 @@ impl Fixture {
     }
 
     fn set(&self, timing: InvoiceTiming) {
-        let text = |text: &str| Some(text.to_owned());
-        let seller = Seller {
-            company: text("Teehaus GmbH"),
-            line1: text("Hafenweg 1"),
-            city: text("Bremen"),
-            country_code: text("DE"),
-            vat_id: text("DE123456789"),
-            ..Seller::default()
-        };
+        let seller = seller();
         let invoices = InvoiceSettings { timing, ..InvoiceSettings::default() };
         let time_zone = "Europe/Berlin".parse().unwrap();
         self.settings.set(shop_settings::Shop { seller, invoices, time_zone, ..shop_settings::Shop::default() });
@@ -126,6 +118,19 @@ impl Fixture {
             if self.shop.number(sql).await >= count { Ok(()) } else { Err("too few workers wait".to_owned()) }
         })
         .await;
+    }
+}
+
+/// Returns the details that turn invoices on.
+pub fn seller() -> Seller {
+    let text = |text: &str| Some(text.to_owned());
+    Seller {
+        company: text("Teehaus GmbH"),
+        line1: text("Hafenweg 1"),
+        city: text("Bremen"),
+        country_code: text("DE"),
+        vat_id: text("DE123456789"),
+        ..Seller::default()
     }
 }
 

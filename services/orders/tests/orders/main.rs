@@ -11,6 +11,7 @@ mod charges;
 mod commands;
 mod disconnects;
 mod emails;
+mod ended_days;
 mod fulfillments;
 mod http;
 mod invoices;

@@ -76,14 +76,26 @@ impl FakePayments {
 
     /// Completes every requested refund, publishes `PaymentRefunded`, and brings the order's ledger up to date.
     pub async fn settle(self: &Arc<Self>, shop: &Shop, it: &Checkout) {
-        self.receive(shop, it).await;
-        self.change(it, |refund| refund.status == RefundStatus::Pending, RefundStatus::Succeeded);
+        self.complete(shop, it).await;
         let payment = self.shown(it.id()).await.unwrap();
         let complete = payment.refunded == payment.captured;
         let amount = payment.refunds.last().map(|refund| refund.amount);
         let event = PaymentRefunded { order_id: it.id(), payment_id: Some(payment.id), amount, complete };
         shop.deliver_events(vec![Draft::new(&event, 2, it.0.correlation_id, "payments")]).await;
         self.feature().sync(it.id()).await.unwrap();
+    }
+
+    /// Completes every requested refund, without the order's knowledge.
+    pub async fn complete(&self, shop: &Shop, it: &Checkout) {
+        self.receive(shop, it).await;
+        self.change(it, |refund| refund.status == RefundStatus::Pending, RefundStatus::Succeeded);
+    }
+
+    /// Makes every refund a day older.
+    pub fn pass_a_day(&self) {
+        for refund in self.refunds.lock().unwrap().values_mut().flatten() {
+            refund.updated_at -= chrono::TimeDelta::days(1);
+        }
     }
 
     /// Fails a refund, or reverses it if it has succeeded, and brings the order's ledger up to date.

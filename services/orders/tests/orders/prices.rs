@@ -202,14 +202,16 @@ async fn an_address_with_other_taxes_is_refused() {
 #[tokio::test]
 async fn the_tax_report_sums_sold_orders_and_outlives_their_addresses() {
     let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..OrdersConfig::default() }).await;
+    shop.load_settings(shop_settings::Shop::default());
     shop.consume(&shop.orders);
     let [shipped, confirmed, unpaid] = [(); 3].map(|()| discounted(&shop, "10", "4.90"));
     let earlier = plain(&shop);
+    shop.place(&earlier).await;
+    reprice_as_released(&shop, &earlier).await;
     for it in [&shipped, &confirmed, &earlier] {
         confirm(&shop, it).await;
     }
     shop.place(&unpaid).await;
-    reprice_as_released(&shop, &earlier).await;
     shop.orders.ship(&shop.admin, shipped.id(), ShipOrder::default()).await.unwrap();
     assert_eq!(shop.orders.forget_addresses().await.unwrap(), 1);
 

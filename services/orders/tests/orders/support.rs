@@ -109,8 +109,13 @@ impl Drop for Shop {
 impl Shop {
     pub async fn open() -> Shop {
         let shop = Shop::closed(OrdersConfig::default()).await;
+        shop.load_settings(shop_settings::Shop::default());
         shop.consume(&shop.orders);
         shop
+    }
+
+    pub fn load_settings(&self, settings: shop_settings::Shop) {
+        self.config.shop.set(settings);
     }
 
     /// Starts a shop with its consumers and a watchdog that polls continuously.

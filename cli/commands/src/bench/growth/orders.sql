@@ -10,6 +10,8 @@ INSERT INTO orders.orders (id, user_id, cart_id, currency, subtotal, total, stat
 -- Triggers are off while loading.
 INSERT INTO orders.order_keys (order_id, recipient)
     SELECT grown.id('005', g), 'load test' FROM grown.orders g;
+INSERT INTO orders.sales (order_id, sold_at, test, payment_method, country_code, currency, goods, discounts, tax, total)
+    SELECT grown.id('005', g), at, false, 'card', 'DE', 'EUR', 19.90, 0, 0, 19.90 FROM grown.orders g;
 INSERT INTO orders.order_items (order_id, product_id, name, quantity, price, currency, created_at)
     SELECT grown.id('005', g), product, 'Late Riesling ' || n, 1, 19.90, 'EUR', at FROM grown.orders g;
 INSERT INTO orders.saga_states (id, correlation_id, status, order_id, payload, created_at, updated_at)

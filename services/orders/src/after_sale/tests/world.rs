@@ -132,6 +132,7 @@ impl World {
             has_implicit_parcel: false,
             now: Utc::now(),
             refunds_revision: 0,
+            copied_at: None,
             changes: Changes::default(),
         };
         let (refund_requests, restock_requests, payment) = Default::default();

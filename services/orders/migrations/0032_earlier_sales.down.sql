@@ -1,0 +1,2 @@
+-- The rows stay until the previous migration is reverted.
+SELECT;
