@@ -188,6 +188,10 @@ const CORRUPTIONS: &[(&str, &str)] = &[
     ),
     ("products has restocked the units that a sold order counts", "UPDATE orders.order_items SET restocked = 0"),
     (
+        "products has restocked the units that a sold order counts",
+        "UPDATE catalog.inventory_reservations SET written_off = 1 WHERE status = 'committed'",
+    ),
+    (
         "the ledger of an order that was confirmed has the refunds of its payment",
         "UPDATE orders.order_refunds SET status = 'pending'",
     ),

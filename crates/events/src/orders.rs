@@ -185,6 +185,9 @@ pub struct ReleaseRequested {
     /// Statuses that the order passed through in this change, oldest first.
     #[schema(examples(json!(["FAILED"])))]
     pub statuses: Vec<OrderStatus>,
+    /// Units that were cancelled without restocking, and stay out of stock; absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub written_off: Vec<StockLine>,
 }
 event!(ReleaseRequested, Orders, "order.release_requested", "order", order_id);
 
@@ -252,7 +255,8 @@ pub struct OrderItemsRefunded {
 }
 event!(OrderItemsRefunded, Orders, "order.items_refunded", "order", order_id);
 
-/// Asks the products service to put some of an order's units back into stock. Repeated until `StockRestocked` answers.
+/// Asks the products service to put some of an order's units back into stock, or to write them off. Repeated until
+/// `StockRestocked` confirms its `lines`.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct RestockRequested {
     /// Id of the order.
@@ -260,6 +264,10 @@ pub struct RestockRequested {
     /// The total number of restocked units per product, including those of earlier requests. So a request that is
     /// repeated or late changes nothing.
     pub lines: Vec<StockLine>,
+    /// The total number of unshipped units per product that were cancelled without restocking; absent if there are
+    /// none. Those that are still on backorder are no longer owed.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub written_off: Vec<StockLine>,
 }
 event!(RestockRequested, Orders, "order.restock_requested", "order", order_id);
 

@@ -195,12 +195,13 @@ pub struct StockReleased {
 }
 event!(StockReleased, Products, "product.stock_released", "order", order_id);
 
-/// Reply to `RestockRequested`: the units are back in stock, or the order's stock was already released.
+/// Reply to `RestockRequested`: the units are back in stock, or the order's stock was already released. A request that
+/// only writes units off gets a reply only if it changes the stock.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct StockRestocked {
     /// Id of the order.
     pub order_id: OrderId,
-    /// The totals of the request.
+    /// The totals of the request. A product whose stock only a write-off changed has the quantity 0.
     pub lines: Vec<StockLine>,
 }
 event!(StockRestocked, Products, "product.stock_restocked", "order", order_id);

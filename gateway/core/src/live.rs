@@ -273,7 +273,7 @@ mod tests {
         let (order_id, user_id, cart_id) = (OrderId::new(), UserId::new(), CartId::new());
         let statuses = vec![OrderStatus::Failed];
         let (code, reason) = ("OUT_OF_STOCK".to_owned(), "Sold out.".to_owned());
-        let release = ReleaseRequested { order_id, user_id, cart_id, statuses: statuses.clone() };
+        let release = ReleaseRequested { order_id, user_id, cart_id, statuses: statuses.clone(), written_off: vec![] };
         let failed = OrderFailed { order_id, user_id, cart_id, statuses, code: code.clone(), reason: reason.clone() };
         let correlation_id = CorrelationId::new();
         assert!(Change::of(&Draft::new(&release, 4, correlation_id, "orders").envelope).is_none());

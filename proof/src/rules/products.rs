@@ -63,7 +63,7 @@ fn request(setup: &Setup, message: Message) -> Option<Request> {
             payment_wait: Default::default(),
         })),
         Kind::OrderConfirmed => Some(Request::Commit(order_id)),
-        Kind::ReleaseRequested => Some(Request::Release(order_id, cart_id)),
+        Kind::ReleaseRequested => Some(Request::Release(order_id, cart_id, Vec::new())),
         _ => None,
     }
 }
@@ -98,6 +98,7 @@ fn order_stock(setup: &Setup, order: u8, row: ReservationRow) -> OrderStock {
         lines: stock_lines(setup, order),
         expires_at: DateTime::<Utc>::UNIX_EPOCH,
         restocked: BTreeMap::new(),
+        written_off: BTreeMap::new(),
     };
     let standing = match row {
         ReservationRow::Held => ReservationState::Held(hold()),

@@ -8,7 +8,7 @@ use chrono::{DateTime, Utc};
 use events::{
     Address, CartCheckoutInitiated, Charges, CorrelationId, DiscountReleaseRequested, Draft, Envelope, EventId,
     OrderCancelled, OrderConfirmed, OrderDelivered, OrderFailed, OrderId, OrderPlaced, OrderRolledBack, OrderShipped,
-    OrderStatus, PaymentRequested, RefundRequested, ReleaseRequested, ReopenRequested, STANDARD_TAX_CLASS,
+    OrderStatus, PaymentRequested, RefundRequested, ReleaseRequested, ReopenRequested, STANDARD_TAX_CLASS, StockLine,
     StockRefusal, StockReservationFailed, StockReserved, Tracking,
 };
 use orders_client::fulfillments::FulfillmentStatus;
@@ -107,6 +107,8 @@ pub struct Stored {
     pub snapshot: CartCheckoutInitiated,
     /// The order's number. Only loaded for a hosted payment or a bank transfer.
     pub number: Option<String>,
+    /// Units that a cancellation must not put back into stock.
+    pub written_off: Vec<StockLine>,
     /// When the row was locked, by the database's clock.
     pub locked_at: DateTime<Utc>,
 }
@@ -412,7 +414,8 @@ pub fn drafts(saga: &Stored, step: &Step, to: &State, commands: &[Command], conf
                     event!(RefundRequested { order_id, user_id, statuses, reason: refund_reason(to) })
                 }
                 Command::Ask(Compensation::Release) => {
-                    event!(ReleaseRequested { order_id, user_id, cart_id, statuses })
+                    let written_off = saga.written_off.clone();
+                    event!(ReleaseRequested { order_id, user_id, cart_id, statuses, written_off })
                 }
                 Command::Ask(Compensation::Reopen) => event!(ReopenRequested { order_id, user_id, cart_id, statuses }),
                 Command::RollBack => event!(OrderRolledBack { order_id, user_id, cart_id, statuses }),

@@ -17,7 +17,7 @@ use chrono::{DateTime, TimeDelta, Utc};
 use database::{Command, Connection, Error, Row, ToSql, Transaction};
 use events::{
     Address, AppliedRate, CartCheckoutInitiated, Charges, Currency, Envelope, EventId, Money, OrderId, OrderLine,
-    OrderStatus, Percent, PricedLine, StockReserved, TaxCategory, Tracking, UserId,
+    OrderStatus, Percent, PricedLine, StockLine, StockReserved, TaxCategory, Tracking, UserId,
 };
 use orders_client::fulfillments::FulfillmentStatus;
 use orders_client::{Order, OrderFilter, PaymentMethodKind, Timeline, TimelineEntry, is_cancellable};
@@ -51,6 +51,16 @@ macro_rules! item_columns {
         "order_id, product_id, name, quantity, price, currency, sku, discount, gross, tax, tax_percent, tax_category, \
          price_details, shipped, cancelled, in_return, returned, credited, refunded, refund_failed, restocked, \
          metadata"
+    };
+}
+
+/// The column for [`Stored::written_off`], of the order `o`. An order that can be cancelled has no parcel, so all its
+/// restocked units are cancelled ones. The counts no longer change once its cancellation has begun.
+macro_rules! written_off {
+    () => {
+        "CASE WHEN o.refunds_revision > 0 THEN (
+            SELECT jsonb_agg(jsonb_build_object('product_id', product_id, 'quantity', cancelled - restocked))
+            FROM order_items WHERE order_id = o.id AND cancelled > restocked) END AS written_off"
     };
 }
 
@@ -92,18 +102,19 @@ database::statements! {
         SELECT id, created_at FROM placed";
     /// Locks in key order to avoid deadlocks between batches. Also locks the order row: if it were only joined, a
     /// transaction that waited for the lock would read a stale version.
-    LOCK = "SELECT s.order_id, s.correlation_id, s.status, s.ending, s.compensation_log, s.asked, o.version,
-                   o.cancel_reason, o.has_parcels, s.payload, now() AS locked_at,
+    LOCK = concat!("SELECT s.order_id, s.correlation_id, s.status, s.ending, s.compensation_log, s.asked, o.version,
+                   o.cancel_reason, o.has_parcels, s.payload, now() AS locked_at, ", written_off!(), ",
                    CASE WHEN o.payment_method IN ('hosted', 'bank_transfer')
                         THEN (SELECT number FROM order_keys WHERE order_id = o.id) END AS number
         FROM saga_states s JOIN orders o ON o.id = s.order_id
-        WHERE s.order_id = ANY ($1) ORDER BY s.order_id FOR NO KEY UPDATE OF s, o";
-    LOCK_EXPIRED = "SELECT s.order_id, s.correlation_id, s.status, s.ending, s.compensation_log, s.asked, o.version,
-                           o.cancel_reason, o.has_parcels, s.payload, now() AS locked_at, NULL::text AS number
+        WHERE s.order_id = ANY ($1) ORDER BY s.order_id FOR NO KEY UPDATE OF s, o");
+    LOCK_EXPIRED = concat!("SELECT s.order_id, s.correlation_id, s.status, s.ending, s.compensation_log, s.asked, o.version,
+                           o.cancel_reason, o.has_parcels, s.payload, now() AS locked_at, NULL::text AS number,
+                           ", written_off!(), "
         FROM saga_states s JOIN orders o ON o.id = s.order_id
         WHERE s.expires_at <= now() AND ($2::text[] IS NULL OR s.status = ANY ($2))
             AND s.status NOT IN ('CONFIRMED', 'SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED') -- as the index has it
-        ORDER BY s.expires_at LIMIT $1 FOR NO KEY UPDATE OF s, o SKIP LOCKED";
+        ORDER BY s.expires_at LIMIT $1 FOR NO KEY UPDATE OF s, o SKIP LOCKED");
     /// Also updates the saga snapshot, so that the old address is not kept. The timeline entry contains no address,
     /// because timelines are retained longer than addresses.
     CORRECT_ADDRESS = "WITH snapshot AS (
@@ -327,7 +338,9 @@ fn stored(row: &Row) -> Result<Stored, String> {
         let is_partly_shipped = state == State::Confirmed && row.try_get("has_parcels")?;
         let state = if is_partly_shipped { State::PartlyShipped } else { state };
         let Json(snapshot) = row.try_get::<_, Json<CartCheckoutInitiated>>("payload")?;
+        let written_off: Option<Json<Vec<StockLine>>> = row.try_get("written_off")?;
         Ok(Some(Stored {
+            written_off: written_off.map(|Json(lines)| lines).unwrap_or_default(),
             order_id: row.try_get("order_id")?,
             correlation_id: row.try_get("correlation_id")?,
             state,

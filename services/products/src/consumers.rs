@@ -64,7 +64,9 @@ impl Handler for OrderEvents {
             ids => stock::lock_products(tx, ids, self.hold_for).await?,
         };
 
-        let mut ledger = Ledger::new(shelf, orders);
+        let later_units = stock::later_units(tx, backordered_write_offs(&requests, &shelf), &order_ids).await?;
+
+        let mut ledger = Ledger::new(shelf, orders).with_later_units(later_units);
         let mut replies = Vec::with_capacity(batch.len());
         for (cause, request) in batch.iter().zip(requests) {
             let reply = ledger.apply(request).map_err(|illegal| HandlerError::Reject(illegal.to_string()))?;
@@ -78,7 +80,8 @@ impl Handler for OrderEvents {
         }
         let write = (!changes.is_empty()).then(|| stock::write(&changes));
         let forget = (!deleted.is_empty()).then(|| stock::forget(&deleted));
-        let commands = write.into_iter().chain(stock::restock(&changes)).chain(forget).collect();
+        let commands =
+            write.into_iter().chain(stock::restock(&changes)).chain(stock::correct(&changes)).chain(forget).collect();
         outbox::record_with(tx, commands, &replies).await.map_err(|error| match error.constraint() {
             Some(stock::DECIDED_ONCE) => HandlerError::Retry("another replica is processing the same order".to_owned()),
             _ => error.into(),
@@ -108,11 +111,10 @@ fn request(envelope: &Envelope) -> Result<Request, DecodeError> {
         return Ok(Request::Commit(envelope.decode::<OrderConfirmed>()?.order_id));
     }
     if envelope.is::<RestockRequested>() {
-        let RestockRequested { order_id, lines } = envelope.decode()?;
-        return Ok(Request::Restock(order_id, lines));
+        return Ok(Request::Restock(envelope.decode()?));
     }
-    let ReleaseRequested { order_id, cart_id, .. } = envelope.decode()?;
-    Ok(Request::Release(order_id, cart_id))
+    let ReleaseRequested { order_id, cart_id, written_off, .. } = envelope.decode()?;
+    Ok(Request::Release(order_id, cart_id, written_off))
 }
 
 /// Rejects the deletion of a compensated order that still has stock, which would otherwise count as sold. This happens
@@ -152,11 +154,25 @@ fn products_of(requests: &[Request], orders: &BTreeMap<OrderId, OrderStock>) -> 
             (Request::Release(..), Some(ReservationState::Held(hold) | ReservationState::Committed(hold))) => {
                 products.extend(hold.lines.iter().map(|line| line.product_id));
             }
-            (Request::Restock(_, lines), _) => products.extend(lines.iter().map(|line| line.product_id)),
+            (Request::Restock(request), _) => {
+                products.extend(request.lines.iter().chain(&request.written_off).map(|line| line.product_id));
+            }
             (Request::Release(..), _) | (Request::Commit(_), _) => {}
         }
     }
     Vec::from_iter(products)
+}
+
+/// Returns the written-off lines of the batch whose product has a negative stock.
+fn backordered_write_offs(requests: &[Request], shelf: &Shelf) -> Vec<(OrderId, ProductId)> {
+    let mut found = Vec::new();
+    for request in requests {
+        if let Request::Release(.., written_off) | Request::Restock(RestockRequested { written_off, .. }) = request {
+            found.extend(written_off.iter().map(|line| (request.order_id(), line.product_id)));
+        }
+    }
+    found.retain(|(_, id)| shelf.products.get(id).is_some_and(|product| product.available < 0));
+    found
 }
 
 fn draft(reply: &StockReply, cause: &Envelope) -> Draft {

@@ -4,7 +4,7 @@
 //! is committed or released ([`consumers`], with the rules in [`model::stock`]). The invariant is available + reserved
 //! + sold = received:
 //!
-//! - Received stock is the sum of `inventory_history.change`.
+//! - Received stock is the sum of `inventory_history.change`, which includes the corrections that orders cause.
 //! - Reserved and sold stock are the open lines of `inventory_reservations` less their restocked units, plus
 //!   `past_sales` for deleted orders.
 //! - Available stock is `stock_quantity`.

@@ -159,7 +159,8 @@ const RULES: &[(&str, &str)] = &[
         "products has restocked the units that a sold order counts",
         "SELECT o.id::text FROM orders.orders o JOIN orders.order_items i ON i.order_id = o.id
          JOIN catalog.inventory_reservations r ON r.order_id = o.id AND r.product_id = i.product_id
-         WHERE o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED') AND r.restocked <> i.restocked",
+         WHERE o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED') AND (r.restocked, r.written_off) <> (i.restocked, i.written_off)
+            OR o.status = 'CANCELLED' AND r.written_off < i.written_off",
     ),
     (
         "the ledger of an order that was confirmed has the refunds of its payment",

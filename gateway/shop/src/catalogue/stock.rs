@@ -15,7 +15,7 @@ pub struct StockChange {
     stock_quantity: i32,
     /// The reason for the adjustment.
     reason: String,
-    /// The actor: a user's id, `key:` followed by the id of an API key, or `seed`.
+    /// The actor: a user's id, `key:` followed by the id of an API key, `seed`, or `orders` after a refund or return.
     actor: Option<String>,
     /// When the adjustment was made.
     at: DateTime,

@@ -155,8 +155,11 @@ impl Sale {
         options: RefundOptions,
     ) -> Result<Refund, Error> {
         self.require_sold()?;
-        let mut counts = Vec::with_capacity(items.len());
+        let (before, mut counts) = (self.lines.clone(), Vec::with_capacity(items.len()));
         self.change(items, "refunded", |units, quantity| units.refund(quantity, source).map(|new| counts.push(new)))?;
+        if !options.restock {
+            self.write_off_since(&before);
+        }
         let new = items.iter().zip(counts).map(|(item, quantity)| ItemQuantity { quantity, ..*item });
         let new: Vec<ItemQuantity> = new.filter(|item| item.quantity > 0).collect();
         self.add_refund(items, &new, options)
@@ -166,7 +169,11 @@ impl Sale {
     pub fn cancel_units(&mut self, items: &[ItemQuantity], options: RefundOptions) -> Result<Refund, Error> {
         self.require_sold()?;
         require_items(items)?;
+        let before = self.lines.clone();
         self.change(items, "cancelled", Units::cancel)?;
+        if !options.restock {
+            self.write_off_since(&before);
+        }
         self.add_refund(items, items, options)
     }
 

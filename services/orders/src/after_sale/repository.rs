@@ -26,7 +26,7 @@ database::statements! {
                    (SELECT copied_at FROM sales WHERE order_id = o.id) AS copied_at, now() AS now
         FROM orders o JOIN saga_states s ON s.order_id = o.id WHERE o.id = $1";
     UNITS = "SELECT quantity, shipped, cancelled, in_return, returned, credited, refunded, refund_failed, restocked,
-                    restock_confirmed
+                    restock_confirmed, written_off
         FROM order_items WHERE order_id = $1 ORDER BY id";
     /// One statement, so that a refund is never seen without its parts. Every refund has at least one.
     REFUNDS = "SELECT r.order_id, r.id, r.kind, r.status, r.amount, r.tax, r.currency, r.reason, r.return_id, r.asked_by,
@@ -43,9 +43,12 @@ database::statements! {
         WHERE id = $1";
     SAVE_UNITS = "UPDATE order_items i
         SET shipped = u.shipped, cancelled = u.cancelled, in_return = u.in_return, returned = u.returned,
-            credited = u.credited, refunded = u.refunded, refund_failed = u.refund_failed, restocked = u.restocked
-        FROM unnest($2::uuid[], $3::int[], $4::int[], $5::int[], $6::int[], $7::int[], $8::int[], $9::int[], $10::int[])
-            AS u (product_id, shipped, cancelled, in_return, returned, credited, refunded, refund_failed, restocked)
+            credited = u.credited, refunded = u.refunded, refund_failed = u.refund_failed, restocked = u.restocked,
+            written_off = u.written_off
+        FROM unnest($2::uuid[], $3::int[], $4::int[], $5::int[], $6::int[], $7::int[], $8::int[], $9::int[], $10::int[],
+                    $11::int[])
+            AS u (product_id, shipped, cancelled, in_return, returned, credited, refunded, refund_failed, restocked,
+                  written_off)
         WHERE i.order_id = $1 AND i.product_id = u.product_id";
     SAVE_REFUND = "WITH refund AS (
             INSERT INTO order_refunds (id, order_id, kind, status, amount, tax, currency, reason, return_id, asked_by,
@@ -118,8 +121,9 @@ impl Sale {
         let is_shipped = matches!(state, State::Shipped | State::Delivered);
         let line = |item: &Row| {
             let units = Units::of_row(item)?;
-            let restock_confirmed = item.get::<_, i32>("restock_confirmed").cast_unsigned();
-            Ok(Line { units: if is_shipped { units.all_shipped() } else { units }, restock_confirmed })
+            let [restock_confirmed, written_off] =
+                ["restock_confirmed", "written_off"].map(|column| item.get::<_, i32>(column).cast_unsigned());
+            Ok(Line { units: if is_shipped { units.all_shipped() } else { units }, restock_confirmed, written_off })
         };
         Ok(Sale {
             was_confirmed: state.is_sold() || row.get("was_confirmed"),
@@ -202,6 +206,7 @@ impl Sale {
         counts
             .iter()
             .fold(command, |command, count| command.column(&self.lines, |line| count(&line.units).cast_signed()))
+            .column(&self.lines, |line| line.written_off.cast_signed())
     }
 
     fn save_refund<'a>(&'a self, refund: &'a Refund) -> Command<'a> {

@@ -22,6 +22,8 @@ pub struct Line {
     pub units: Units,
     /// The highest value of `units.restocked` that the products service has confirmed.
     pub restock_confirmed: u32,
+    /// Cancelled units that were not restocked.
+    pub written_off: u32,
 }
 
 /// An order with everything that happened to it after the sale.
@@ -57,6 +59,7 @@ pub(super) struct Changes {
     pub has_new_units: bool,
     pub has_first_parcel: bool,
     pub has_restock: bool,
+    pub has_write_off: bool,
     pub has_settled_refunds: bool,
     /// Whether a request was made that payments or products has to answer.
     pub needs_check: bool,
@@ -147,7 +150,7 @@ impl Sale {
             && unshipped.iter().all(|it| items.contains(it))
     }
 
-    /// Cancels the whole order: the saga refunds all that is left, and releases all units that are not restocked yet.
+    /// Cancels the whole order: the saga refunds all that is left, and releases the units that were left to ship.
     ///
     /// Errors: `order_not_cancellable`.
     pub fn cancel_order(&mut self) -> Result<(), Error> {
@@ -225,10 +228,31 @@ impl Sale {
         open.map(|(item, line)| StockLine { product_id: item.product_id, quantity: line.units.restocked }).collect()
     }
 
-    /// Publishes one request for all units that this change restocks.
+    /// Records that the units which were cancelled since `before` do not go back into stock.
+    pub(super) fn write_off_since(&mut self, before: &[Line]) {
+        for (line, before) in self.lines.iter_mut().zip(before) {
+            line.written_off += line.units.cancelled - before.units.cancelled;
+            self.changes.has_write_off |= line.written_off > before.written_off;
+        }
+    }
+
+    pub(super) fn restock_request(&self) -> RestockRequested {
+        let lines = self.order.items.iter().zip(&self.lines).filter(|(_, line)| line.written_off > 0);
+        let written_off =
+            lines.map(|(item, line)| StockLine { product_id: item.product_id, quantity: line.written_off });
+        RestockRequested {
+            order_id: self.order.id,
+            lines: self.unconfirmed_restocks(),
+            written_off: written_off.collect(),
+        }
+    }
+
+    /// Publishes one request for all units that this change restocks or writes off.
     pub(super) fn request_restock(&mut self) {
         if self.changes.has_restock {
-            self.publish_and_note(&RestockRequested { order_id: self.order.id, lines: self.unconfirmed_restocks() });
+            self.publish_and_note(&self.restock_request());
+        } else if self.changes.has_write_off {
+            self.publish(&self.restock_request());
         }
     }
 

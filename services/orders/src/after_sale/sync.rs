@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use database::Database;
-use events::{OrderId, RestockRequested};
+use events::OrderId;
 use orders_client::PaymentMethodKind;
 use payments_client::{PaymentsApi, RefundStatus};
 use service::{Caller, Error};
@@ -89,9 +89,9 @@ impl Sale {
         let unknown = self.refunds.iter().filter(|refund| self.changes.unknown_refunds.contains(&refund.id));
         let requests: Vec<_> = unknown.map(|refund| self.request_for(refund)).collect();
         requests.iter().for_each(|request| self.publish(request));
-        let lines = self.unconfirmed_restocks();
-        if !lines.is_empty() {
-            self.publish(&RestockRequested { order_id: self.order.id, lines });
+        let request = self.restock_request();
+        if !request.lines.is_empty() {
+            self.publish(&request);
         }
     }
 

@@ -224,9 +224,21 @@ async fn cancelling_everything_without_restocking_refunds_shipping_and_releases_
     let done = sale.refunds.cancel_items(&sale.shop.admin, sale.it.id(), lost).await.unwrap();
     assert_eq!(done.refund.unwrap().amount, eur("43.12"));
     sale.payments.settle(&sale.shop, &sale.it).await;
-    for event_type in ["RestockRequested", "ReleaseRequested"] {
-        assert!(sale.published(event_type).await.is_empty(), "{event_type}");
-    }
+    assert!(sale.published("ReleaseRequested").await.is_empty());
+    let [request] = &sale.published("RestockRequested").await[..] else { panic!("one write-off") };
+    let all = sale.it.0.lines.iter().map(|line| json!({ "product_id": line.product_id, "quantity": line.quantity }));
+    assert_eq!((&request["lines"], &request["written_off"]), (&json!([]), &all.collect::<Value>()));
+}
+
+#[tokio::test]
+async fn a_cancellation_does_not_release_units_that_were_refunded_without_restocking() {
+    let sale = Fixture::discounted().await;
+    sale.refund(sale.input(&[1])).await;
+    sale.refund(RefundOrderItems { restock: true, ..sale.input(&[1, 1]) }).await;
+    sale.shop.cancel(&sale.it, None).await.unwrap();
+    sale.payments.settle(&sale.shop, &sale.it).await;
+    let [release] = &sale.published("ReleaseRequested").await[..] else { panic!("one release") };
+    assert_eq!(release["written_off"], json!([{ "product_id": sale.it.0.lines[0].product_id, "quantity": 1 }]));
 }
 
 #[tokio::test]

@@ -323,7 +323,7 @@ pub struct StockEntry {
     pub stock_quantity: i32,
     /// Reason for the adjustment.
     pub reason: String,
-    /// Who made the adjustment: a user id, or `seed`.
+    /// Who made the adjustment: a user id, `seed`, or `orders` for a correction after a refund or return.
     pub actor: String,
     /// When the adjustment was made.
     pub created_at: DateTime<Utc>,

@@ -1,21 +1,24 @@
 //! Stock reservation rules: first come first served, all lines of an order or none, and no overselling.
 //!
-//! Invariant, per product: available + reserved + sold = received. [`Ledger::apply`] moves units between the three and
-//! never creates any. The requests of a batch are applied in sequence to the running stock, so a batch has the same
+//! Invariant, per product: available + reserved + sold = received. [`Ledger::apply`] moves units between the three, and
+//! changes what was received only with a [`Correction`]. The requests of a batch are applied in sequence to the running stock, so a batch has the same
 //! effect as its requests one by one.
 //!
 //! The invariant holds under every [`StockPolicy`]. A backorder takes `available` below zero. An untracked product gets
-//! no line in the reservation, so a later change of policy cannot return units that were never taken.
+//! no line in the reservation, so a release after a change of policy cannot return units that were never taken.
+
+mod after_sale;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::{DateTime, TimeDelta, Utc};
 use events::{
-    CartId, Money, OrderId, OrderLine, ProductId, ProductPrice, RefusedLine, ReservationId, StockLine, StockRefusal,
-    StockReleased, StockReservationFailed, StockReserved, StockRestocked,
+    CartId, Money, OrderId, OrderLine, ProductId, ProductPrice, RefusedLine, ReservationId, RestockRequested,
+    StockLine, StockRefusal, StockReleased, StockReservationFailed, StockReserved, StockRestocked,
 };
 use products_client::StockPolicy;
 
+pub use self::after_sale::{Correction, CorrectionKind, LaterUnits};
 use super::entry::MAX_UNITS;
 
 /// A stock request from an order.
@@ -25,10 +28,10 @@ pub enum Request {
     Place(Placement),
     /// The order is paid: turn the reservation into a sale.
     Commit(OrderId),
-    /// Release the order's stock and reject any later reservation for it.
-    Release(OrderId, CartId),
-    /// Put units back into stock, until these totals are restocked.
-    Restock(OrderId, Vec<StockLine>),
+    /// Release the order's stock and reject any later reservation for it. The lines are written off instead.
+    Release(OrderId, CartId, Vec<StockLine>),
+    /// Restock and write off units, until the request's totals are reached.
+    Restock(RestockRequested),
 }
 
 /// An order's request to reserve stock.
@@ -51,7 +54,8 @@ impl Request {
     pub fn order_id(&self) -> OrderId {
         match self {
             Request::Place(placement) => placement.order_id,
-            Request::Commit(order_id) | Request::Release(order_id, _) | Request::Restock(order_id, _) => *order_id,
+            Request::Commit(order_id) | Request::Release(order_id, ..) => *order_id,
+            Request::Restock(request) => request.order_id,
         }
     }
 }
@@ -113,14 +117,23 @@ pub struct Reservation {
     pub lines: Vec<StockLine>,
     /// Expiry time, well after the saga's deadline.
     pub expires_at: DateTime<Utc>,
-    /// Units of `lines` that are back in stock. Products without any are omitted.
+    /// Units that are back in stock, also of products that were sold untracked. Products without any may be omitted,
+    /// here and in `written_off`.
     pub restocked: BTreeMap<ProductId, u32>,
+    /// Units of `lines` that were cancelled without restocking.
+    pub written_off: BTreeMap<ProductId, u32>,
 }
 
 impl Reservation {
-    fn restocked(&self, product_id: ProductId) -> u32 {
-        self.restocked.get(&product_id).copied().unwrap_or(0)
+    /// Returns the quantity of a product's line; `None` if it was sold untracked.
+    pub fn reserved(&self, product_id: ProductId) -> Option<u32> {
+        self.lines.iter().find(|line| line.product_id == product_id).map(|line| line.quantity)
     }
+}
+
+/// Returns a product's entry in one of the maps of a [`Reservation`].
+pub fn units_of(counts: &BTreeMap<ProductId, u32>, product_id: ProductId) -> u32 {
+    counts.get(&product_id).copied().unwrap_or(0)
 }
 
 /// The state of an order's stock reservation.
@@ -174,6 +187,8 @@ pub struct Ledger {
     orders: BTreeMap<OrderId, OrderStock>,
     known_before: BTreeSet<OrderId>,
     moves: BTreeMap<ProductId, i32>,
+    corrections: Vec<Correction>,
+    later_units: LaterUnits,
     touched_orders: BTreeSet<OrderId>,
 }
 
@@ -181,7 +196,15 @@ impl Ledger {
     /// Creates a ledger from the locked rows. `shelf` must contain every product that the batch can touch.
     pub fn new(shelf: Shelf, orders: BTreeMap<OrderId, OrderStock>) -> Ledger {
         let known_before = orders.keys().copied().collect();
-        Ledger { shelf, orders, known_before, moves: BTreeMap::new(), touched_orders: BTreeSet::new() }
+        Ledger {
+            shelf,
+            orders,
+            known_before,
+            moves: BTreeMap::new(),
+            corrections: Vec::new(),
+            later_units: LaterUnits::new(),
+            touched_orders: BTreeSet::new(),
+        }
     }
 
     /// Applies one request and returns its reply event, if it has one.
@@ -215,20 +238,17 @@ impl Ledger {
                 return Err(Illegal::NeverHeld(order_id));
             }
 
-            (standing, Request::Restock(_, lines)) => {
-                self.restock(order_id, standing, &lines)?;
-                return Ok(Some(StockReply::Restocked(StockRestocked { order_id, lines })));
+            (standing, Request::Restock(request)) => {
+                return Ok(self.restock(standing, request)?.map(StockReply::Restocked));
             }
 
-            (None | Some(ReservationState::Refused(_)), Request::Release(_, cart_id)) => {
+            (None | Some(ReservationState::Refused(_)), Request::Release(_, cart_id, _)) => {
                 (cart_id, ReservationState::Released(None))
             }
-            (Some(ReservationState::Held(hold) | ReservationState::Committed(hold)), Request::Release(_, cart_id)) => {
-                for line in &hold.lines {
-                    self.shift(line.product_id, (line.quantity - hold.restocked(line.product_id)).cast_signed());
-                }
-                (cart_id, ReservationState::Released(Some(hold)))
-            }
+            (
+                Some(ReservationState::Held(hold) | ReservationState::Committed(hold)),
+                Request::Release(_, cart_id, lost),
+            ) => (cart_id, ReservationState::Released(Some(self.release(order_id, hold, &lost)))),
             (Some(ReservationState::Released(hold)), Request::Release(..)) => {
                 return Ok(Some(released(order_id, hold.as_ref())));
             }
@@ -248,33 +268,6 @@ impl Ledger {
             order.standing = standing;
             self.touched_orders.insert(order_id);
         }
-    }
-
-    /// Raises the restocked units of each line to its total. A request can overtake the order's confirmation, so a
-    /// reservation that is still held counts too. After a release, all units are back already.
-    fn restock(
-        &mut self,
-        order_id: OrderId,
-        standing: Option<ReservationState>,
-        totals: &[StockLine],
-    ) -> Result<(), Illegal> {
-        let mut standing = standing.ok_or(Illegal::NeverHeld(order_id))?;
-        let hold = match &mut standing {
-            ReservationState::Held(hold) | ReservationState::Committed(hold) => hold,
-            ReservationState::Released(_) => return Ok(()),
-            ReservationState::Refused(_) => return Err(Illegal::NeverHeld(order_id)),
-        };
-        for StockLine { product_id, quantity } in totals {
-            // An untracked product has no line.
-            let taken = hold.lines.iter().find(|line| line.product_id == *product_id).map_or(0, |line| line.quantity);
-            let (before, after) = (hold.restocked(*product_id), taken.min(*quantity));
-            if after > before {
-                self.shift(*product_id, (after - before).cast_signed());
-                hold.restocked.insert(*product_id, after);
-            }
-        }
-        self.set(order_id, standing);
-        Ok(())
     }
 
     /// Reserves all lines or none.
@@ -305,6 +298,7 @@ impl Ledger {
             lines,
             expires_at: self.shelf.hold_until + placement.payment_wait,
             restocked: BTreeMap::new(),
+            written_off: BTreeMap::new(),
         }))
     }
 
@@ -378,7 +372,7 @@ impl Ledger {
 
     /// Returns the changes to write for the batch.
     pub fn changes(self) -> Changes {
-        let mut changes = Changes::default();
+        let mut changes = Changes { corrections: self.corrections, ..Changes::default() };
         changes.moves.extend(self.moves.into_iter().filter(|(_, units)| *units != 0));
         for (order_id, order) in self.orders {
             if !self.touched_orders.contains(&order_id) {
@@ -400,11 +394,13 @@ fn released(order_id: OrderId, hold: Option<&Reservation>) -> StockReply {
     })
 }
 
-/// The changes of a batch. Each list is sorted by id.
+/// The changes of a batch. Products and orders are sorted by id.
 #[derive(Debug, Default, PartialEq)]
 pub struct Changes {
     /// Change in available stock per product. Never zero.
     pub moves: Vec<(ProductId, i32)>,
+    /// Entries for the stock history, oldest first. `moves` includes them.
+    pub corrections: Vec<Correction>,
     /// Orders seen for the first time.
     pub new_orders: Vec<(OrderId, OrderStock)>,
     /// Known orders whose state changed.

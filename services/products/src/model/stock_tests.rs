@@ -57,7 +57,7 @@ fn place(n: u8, lines: Vec<OrderLine>) -> Request {
 }
 
 fn release(n: u8) -> Request {
-    Request::Release(order(n), cart(n))
+    Request::Release(order(n), cart(n), Vec::new())
 }
 
 fn refusals(reply: Option<StockReply>) -> Vec<(ProductId, StockRefusal)> {
@@ -186,6 +186,57 @@ fn an_empty_order_is_illegal() {
         assert_eq!(ledger.apply(place(1, lines)), Err(Illegal::AsksForNothing(order(1))));
     }
     assert!(ledger.changes().is_empty());
+}
+
+fn of_first_product(quantity: u32) -> Vec<StockLine> {
+    Vec::from_iter((quantity > 0).then_some(StockLine { product_id: product(0), quantity }))
+}
+
+fn restock(n: u8, restocked: u32, written_off: u32) -> Request {
+    let (lines, written_off) = (of_first_product(restocked), of_first_product(written_off));
+    Request::Restock(RestockRequested { order_id: order(n), lines, written_off })
+}
+
+/// Sells 3 units of a product with this stock and policy to order 1.
+fn sold(stock: i32, policy: StockPolicy) -> Ledger {
+    let mut ledger = Ledger::new(shelf(&[stock]), BTreeMap::new());
+    ledger.shelf.products.get_mut(&product(0)).unwrap().policy = policy;
+    ledger.apply(place(1, vec![line(0, 3, 500)])).unwrap();
+    ledger
+}
+
+#[test]
+fn written_off_units_stay_out_of_stock_in_any_order_of_requests() {
+    // One unit each is written off, restocked and released.
+    let requests = [restock(1, 0, 1), restock(1, 1, 1), Request::Release(order(1), cart(1), of_first_product(1))];
+    for (stock, policy, expected) in [(10, StockPolicy::Tracked, 9), (0, StockPolicy::Backorder, 0)] {
+        for sequence in [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]] {
+            let mut ledger = sold(stock, policy);
+            for at in sequence.repeat(2) {
+                ledger.apply(requests[at].clone()).unwrap();
+            }
+            assert_eq!(available(&ledger), [expected], "{policy:?} {sequence:?}");
+            let corrected: i32 = ledger.corrections.iter().map(|correction| correction.change).sum();
+            assert_eq!(stock + corrected, expected, "{policy:?} {sequence:?}");
+        }
+    }
+}
+
+#[test]
+fn a_write_off_cancels_only_the_orders_own_open_backorder() {
+    for (stock, arrived, ordered_later, expected) in
+        [(0, 0, 0, 0), (2, 0, 0, 0), (0, 5, 0, 2), (3, 0, 2, -2), (0, 3, 2, -2), (0, 1, 2, -2)]
+    {
+        let mut ledger = sold(stock, StockPolicy::Backorder);
+        ledger.shift(product(0), arrived);
+        if ordered_later > 0 {
+            ledger.apply(place(2, vec![line(0, ordered_later, 500)])).unwrap();
+        }
+        let before = available(&ledger);
+        let reply = ledger.apply(restock(1, 0, 3)).unwrap();
+        assert_eq!(available(&ledger), [expected], "stock {stock}, {arrived} arrived, {ordered_later} ordered later");
+        assert_eq!(reply.is_some(), before != [expected]);
+    }
 }
 
 #[derive(Debug, Clone)]

@@ -1,6 +1,6 @@
 //! SQL for stock reservations (one statement per batch) and the stock history.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use database::{Command, Connection, Row, Transaction};
@@ -13,17 +13,18 @@ use uuid::Uuid;
 
 use super::{price, stock_policy};
 use crate::model::entry::StockChange;
-use crate::model::stock::{Changes, OnShelf, OrderStock, Reservation, ReservationState, Shelf};
+use crate::model::stock::{Changes, LaterUnits, OnShelf, OrderStock, Reservation, ReservationState, Shelf, units_of};
 
 database::statements! {
     /// The reservations of these orders, locked in id order.
     LOCK_ORDERS = "SELECT o.order_id, o.cart_id, o.reservation_id, o.status, o.refusal, o.expires_at,
-            line.product_ids, line.quantities, line.restocked
+            o.untracked_restocks, line.product_ids, line.quantities, line.restocked, line.written_off
         FROM order_holds o
         LEFT JOIN LATERAL (
             SELECT array_agg(r.product_id ORDER BY r.product_id) AS product_ids,
                    array_agg(r.quantity ORDER BY r.product_id) AS quantities,
-                   array_agg(r.restocked ORDER BY r.product_id) AS restocked
+                   array_agg(r.restocked ORDER BY r.product_id) AS restocked,
+                   array_agg(r.written_off ORDER BY r.product_id) AS written_off
             FROM inventory_reservations r WHERE r.order_id = o.order_id) line ON true
         WHERE o.order_id = ANY($1)
         ORDER BY o.order_id
@@ -62,9 +63,25 @@ database::statements! {
             released_at = CASE later.status WHEN 'released' THEN now() END
         FROM unnest($16::uuid[], $17::text[]) AS later (order_id, status)
         WHERE r.order_id = later.order_id AND r.status IN ('held', 'committed')";
-    RESTOCK = "UPDATE inventory_reservations r SET restocked = line.restocked
-        FROM unnest($1::uuid[], $2::uuid[], $3::int[]) AS line (order_id, product_id, restocked)
+    RESTOCK = "WITH untracked AS (
+            UPDATE order_holds o SET untracked_restocks = of_order.totals
+            FROM (SELECT order_id, jsonb_object_agg(product_id::text, restocked) AS totals
+                  FROM unnest($1::uuid[], $2::uuid[], $3::int[], $5::boolean[])
+                      AS line (order_id, product_id, restocked, is_untracked)
+                  WHERE is_untracked GROUP BY order_id) AS of_order
+            WHERE o.order_id = of_order.order_id)
+        UPDATE inventory_reservations r
+        SET restocked = line.restocked, written_off = line.written_off
+        FROM unnest($1::uuid[], $2::uuid[], $3::int[], $4::int[])
+            AS line (order_id, product_id, restocked, written_off)
         WHERE r.order_id = line.order_id AND r.product_id = line.product_id";
+    LATER_UNITS = "SELECT wanted.order_id, wanted.product_id, (
+            SELECT coalesce(sum(quantity - restocked - written_off), 0)::bigint FROM inventory_reservations r
+            WHERE r.product_id = wanted.product_id AND r.order_id > wanted.order_id AND r.order_id <> ALL ($3::uuid[])
+              AND r.status IN ('held', 'committed')) AS units
+        FROM unnest($1::uuid[], $2::uuid[]) AS wanted (order_id, product_id)";
+    CORRECT = "INSERT INTO inventory_history (id, product_id, change, stock_quantity, reason, actor)
+        SELECT entry.*, 'orders' FROM unnest($1::uuid[], $2::uuid[], $3::int[], $4::int[], $5::text[]) AS entry";
     /// Stock that a shipped order still has reserved counts as sold, even if its confirmation event was lost.
     FORGET = "WITH holds AS (DELETE FROM order_holds WHERE order_id = ANY($1)),
         lines AS (DELETE FROM inventory_reservations WHERE order_id = ANY($1)
@@ -133,12 +150,17 @@ fn hold(row: &Row) -> Option<Reservation> {
     // An order of untracked products has no lines.
     let product_ids: Vec<ProductId> = row.get::<_, Option<_>>("product_ids").unwrap_or_default();
     let quantities: Vec<i32> = row.get::<_, Option<_>>("quantities").unwrap_or_default();
-    let restocked: Vec<i32> = row.get::<_, Option<_>>("restocked").unwrap_or_default();
-    let restocked = product_ids.iter().copied().zip(restocked.into_iter().map(i32::cast_unsigned));
-    let restocked = restocked.filter(|(_, units)| *units > 0).collect();
+    let [mut restocked, written_off] = ["restocked", "written_off"].map(|column| {
+        let counts: Vec<i32> = row.get::<_, Option<_>>(column).unwrap_or_default();
+        let counts = product_ids.iter().copied().zip(counts.into_iter().map(i32::cast_unsigned));
+        counts.filter(|(_, units)| *units > 0).collect::<BTreeMap<ProductId, u32>>()
+    });
+    let untracked: Option<Json<BTreeMap<ProductId, u32>>> = row.get("untracked_restocks");
+    restocked.extend(untracked.into_iter().flat_map(|Json(totals)| totals));
     let lines = product_ids.into_iter().zip(quantities);
     Some(Reservation {
         restocked,
+        written_off,
         reservation_id: row.get::<_, Option<_>>("reservation_id")?,
         lines: lines
             .map(|(product_id, quantity)| StockLine { product_id, quantity: quantity.cast_unsigned() })
@@ -173,12 +195,26 @@ pub async fn lock_products(tx: &Transaction, ids: &[ProductId], hold_for: Durati
     Ok(shelf)
 }
 
+/// Reads the [`LaterUnits`] of these lines, whose products must be locked. `batch` has the orders to leave out.
+pub async fn later_units(
+    tx: &Transaction,
+    lines: Vec<(OrderId, ProductId)>,
+    batch: &[OrderId],
+) -> Result<LaterUnits, HandlerError> {
+    if lines.is_empty() {
+        return Ok(LaterUnits::new());
+    }
+    let (orders, products): (Vec<OrderId>, Vec<ProductId>) = lines.into_iter().unzip();
+    let rows = tx.query(LATER_UNITS, &[&orders, &products, &batch]).await?;
+    Ok(rows.iter().map(|row| ((row.get("order_id"), row.get("product_id")), row.get("units"))).collect())
+}
+
 /// The constraint that is violated if two replicas insert the same order concurrently. The later one retries.
 pub const DECIDED_ONCE: &str = "order_holds_pkey";
 
 /// Builds the single statement that writes a batch's changes.
 pub fn write(changes: &Changes) -> Command<'_> {
-    let Changes { moves, new_orders: new, changed_orders: changed } = changes;
+    let Changes { moves, new_orders: new, changed_orders: changed, .. } = changes;
     let lines: Vec<_> = new
         .iter()
         .filter_map(|(order_id, order)| Some((*order_id, status(&order.standing), order.standing.hold()?)))
@@ -204,20 +240,36 @@ pub fn write(changes: &Changes) -> Command<'_> {
         .column(changed, |(_, order)| status(&order.standing))
 }
 
-/// Builds the statement that stores restocked units, if the batch has any. It must follow [`write`].
+/// Builds the statement that stores restocked and written-off units, if the batch has any. It must follow [`write`].
 pub fn restock(changes: &Changes) -> Option<Command<'_>> {
     let orders = changes.new_orders.iter().chain(&changes.changed_orders);
     let lines: Vec<_> = orders
         .filter_map(|(order_id, order)| Some((*order_id, order.standing.hold()?)))
         .flat_map(|(order_id, hold)| {
-            hold.restocked.iter().map(move |(product_id, units)| (order_id, *product_id, *units))
+            let products: BTreeSet<ProductId> = hold.restocked.keys().chain(hold.written_off.keys()).copied().collect();
+            products.into_iter().map(move |product_id| (order_id, product_id, hold))
         })
         .collect();
     (!lines.is_empty()).then(|| {
         Command::new(RESTOCK)
             .column(&lines, |(order_id, ..)| *order_id)
             .column(&lines, |(_, product_id, _)| *product_id)
-            .column(&lines, |(.., units)| units.cast_signed())
+            .column(&lines, |(_, product_id, hold)| units_of(&hold.restocked, *product_id).cast_signed())
+            .column(&lines, |(_, product_id, hold)| units_of(&hold.written_off, *product_id).cast_signed())
+            .column(&lines, |(_, product_id, hold)| hold.reserved(*product_id).is_none())
+    })
+}
+
+/// Builds the statement that adds the batch's corrections to the stock history, if it has any.
+pub fn correct(changes: &Changes) -> Option<Command<'_>> {
+    let corrections = &changes.corrections;
+    (!corrections.is_empty()).then(|| {
+        Command::new(CORRECT)
+            .column(corrections, |_| Uuid::now_v7())
+            .column(corrections, |it| it.product_id)
+            .column(corrections, |it| it.change)
+            .column(corrections, |it| it.available)
+            .column(corrections, |it| it.reason())
     })
 }
 

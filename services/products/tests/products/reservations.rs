@@ -58,6 +58,64 @@ async fn restocked_units_return_once_whatever_follows() {
     assert_eq!((shop.stock_of(tea.id).await, shop.dead_letters().await), (stock(8, 0, 1), 0));
 }
 
+async fn set_policy(shop: &Shop, policy: &str) {
+    shop.owner.execute("UPDATE catalog.products SET stock_policy = $1", &[&policy]).await.unwrap();
+}
+
+/// Handles each event in a batch of its own, so that each reads what the others have stored.
+async fn one_by_one(shop: &Shop, events: impl IntoIterator<Item = Draft>) {
+    for event in events {
+        shop.publish(vec![event]).await;
+        shop.settle().await;
+    }
+}
+
+#[tokio::test]
+async fn a_release_leaves_out_units_that_were_refunded_as_broken() {
+    let shop = Shop::with_consumers(1).await;
+    let (tea, order) = (shop.product("TEA", 10).await, Order::new());
+    one_by_one(&shop, [order.placed(&[(&tea, 3)]), order.confirmed(), order.write_off(&tea, 1)]).await;
+    assert_eq!(shop.stock_of(tea.id).await, stock(7, 0, 3));
+    let release = || order.release_except(vec![events::StockLine { product_id: tea.id, quantity: 1 }]);
+    one_by_one(&shop, [release(), release()]).await;
+    assert_eq!(shop.stock_of(tea.id).await, stock(9, 0, 0));
+}
+
+#[tokio::test]
+async fn a_backorder_that_is_refunded_without_restocking_takes_nothing_from_the_next_delivery() {
+    let shop = Shop::with_consumers(1).await;
+    let (tea, order) = (shop.product("TEA", 0).await, Order::new());
+    set_policy(&shop, "backorder").await;
+    one_by_one(&shop, [order.placed(&[(&tea, 3)]), order.confirmed()]).await;
+    one_by_one(&shop, [1, 1].map(|total| order.write_off(&tea, total))).await;
+    assert_eq!(shop.stock_of(tea.id).await.available, -2);
+    one_by_one(&shop, [order.write_off(&tea, 3)]).await;
+    shop.adjust(tea.id, 5).await.unwrap();
+    assert_eq!(shop.stock_of(tea.id).await.available, 5);
+}
+
+#[tokio::test]
+async fn a_broken_unit_does_not_cancel_the_backorder_of_a_later_order() {
+    let shop = Shop::with_consumers(1).await;
+    let (tea, first, later) = (shop.product("TEA", 0).await, Order::new(), Order::new());
+    set_policy(&shop, "backorder").await;
+    one_by_one(&shop, [first.placed(&[(&tea, 3)])]).await;
+    shop.adjust(tea.id, 3).await.unwrap();
+    one_by_one(&shop, [later.placed(&[(&tea, 2)]), first.write_off(&tea, 1)]).await;
+    assert_eq!(shop.stock_of(tea.id).await.available, -2);
+}
+
+#[tokio::test]
+async fn units_sold_untracked_are_restocked_once_if_the_product_is_tracked_by_then() {
+    let shop = Shop::with_consumers(1).await;
+    let (tea, order) = (shop.product("TEA", 20).await, Order::new());
+    set_policy(&shop, "untracked").await;
+    one_by_one(&shop, [order.placed(&[(&tea, 3)]), order.confirmed(), order.restock(&tea, 1)]).await;
+    set_policy(&shop, "tracked").await;
+    one_by_one(&shop, [1, 3, 3].map(|total| order.restock(&tea, total))).await;
+    assert_eq!(shop.stock_of(tea.id).await, stock(22, 0, 0));
+}
+
 #[tokio::test]
 async fn a_reservation_lasts_as_long_as_its_order_waits_for_payment() {
     let shop = Shop::with_consumers(1).await;

@@ -265,7 +265,12 @@ impl Order {
     }
 
     pub fn release(&self) -> Draft {
+        self.release_except(Vec::new())
+    }
+
+    pub fn release_except(&self, written_off: Vec<events::StockLine>) -> Draft {
         self.draft(&ReleaseRequested {
+            written_off,
             order_id: self.id,
             user_id: self.user_id,
             cart_id: self.cart_id,
@@ -275,7 +280,12 @@ impl Order {
 
     pub fn restock(&self, product: &Product, total: u32) -> Draft {
         let lines = vec![events::StockLine { product_id: product.id, quantity: total }];
-        self.draft(&events::RestockRequested { order_id: self.id, lines })
+        self.draft(&events::RestockRequested { order_id: self.id, lines, written_off: Vec::new() })
+    }
+
+    pub fn write_off(&self, product: &Product, total: u32) -> Draft {
+        let written_off = vec![events::StockLine { product_id: product.id, quantity: total }];
+        self.draft(&events::RestockRequested { order_id: self.id, lines: Vec::new(), written_off })
     }
 
     pub fn deleted_shipped(&self) -> Draft {

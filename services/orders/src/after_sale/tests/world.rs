@@ -22,6 +22,7 @@ pub enum Change {
     Unship,
     Cancel,
     RefundAndRestock,
+    WriteOff,
     RefundShipped,
     RequestReturn,
     ReleaseReturn,
@@ -29,13 +30,14 @@ pub enum Change {
     RefundReturned,
 }
 
-pub const CHANGES: [Change; 9] = {
+pub const CHANGES: [Change; 10] = {
     use Change::*;
     [
         Ship,
         Unship,
         Cancel,
         RefundAndRestock,
+        WriteOff,
         RefundShipped,
         RequestReturn,
         ReleaseReturn,
@@ -120,6 +122,7 @@ impl World {
         let counts = |it: &pricing::Line| Line {
             units: Units { ordered: it.quantity, ..Units::default() },
             restock_confirmed: 0,
+            written_off: 0,
         };
         let sale = Sale {
             order: crate::model::placed(serde_json::from_value(checkout).unwrap(), None, Utc::now()),
@@ -211,7 +214,8 @@ impl World {
             if envelope.is::<ItemRefundRequested>() {
                 self.refund_requests.push(envelope.decode().unwrap());
             } else if envelope.is::<RestockRequested>() {
-                self.restock_requests.push(envelope.decode::<RestockRequested>().unwrap().lines);
+                let lines = envelope.decode::<RestockRequested>().unwrap().lines;
+                self.restock_requests.extend((!lines.is_empty()).then_some(lines));
             }
         }
         Some(())
@@ -227,7 +231,7 @@ impl World {
 
     fn compensate(&mut self) -> Option<()> {
         if *self.sale.state.pending().first()? == Compensation::Release {
-            self.stock = self.sale.lines.iter().map(|line| line.units.ordered).collect();
+            self.stock = self.sale.lines.iter().map(|line| line.units.unshipped() + line.units.restocked).collect();
             return self.step(Input::StockReleased);
         }
         if self.unrefunded() > 0 {
@@ -294,7 +298,8 @@ impl World {
         let booked = self.sale.refunds.iter().filter(|it| it.status != Failed && !it.amount.is_zero());
         assert_eq!(BTreeSet::from_iter(paid_out), booked.map(|it| (it.id, it.amount.minor())).collect());
         for (line, stock) in self.sale.lines.iter().zip(&self.stock) {
-            assert_eq!(*stock, if self.sale.state.is_sold() { line.units.restocked } else { line.units.ordered });
+            let released = line.units.ordered - line.written_off;
+            assert_eq!(*stock, if self.sale.state.is_sold() { line.units.restocked } else { released });
         }
     }
 
@@ -362,6 +367,7 @@ impl Change {
             Change::Cancel if sale.is_emptied_by(items) => sale.cancel_order(),
             Change::Cancel => sale.cancel_units(items, restock).map(drop),
             Change::RefundAndRestock => sale.refund_units(items, RefundSource::UnshippedFirst, restock).map(drop),
+            Change::WriteOff => sale.cancel_units(items, plain).map(drop),
             Change::RefundShipped => sale.refund_units(items, RefundSource::Shipped, plain).map(drop),
             Change::RequestReturn => sale.request_return(items),
             Change::ReleaseReturn => sale.release_return(items),

@@ -109,7 +109,7 @@ async function adjust() {
         </span>
         <span class="[overflow-wrap:anywhere]">
           {{ change.reason }} <span class="figures text-muted">→ {{ change.stockQuantity }}</span>
-          <ActorName v-if="change.actor && change.actor !== 'seed'" :actor="actorOf(change.actor)" class="block w-fit text-muted" />
+          <ActorName v-if="change.actor && !['seed', 'orders'].includes(change.actor)" :actor="actorOf(change.actor)" class="block w-fit text-muted" />
         </span>
         <TimeText :at="change.at" class="text-muted" />
       </li>
