@@ -49,11 +49,20 @@ pub struct Balance {
 
 impl Balance {
     /// Returns the refund for `quantity` of the remaining units, or `None` if fewer remain.
-    pub fn units(&self, quantity: u32) -> Option<Share> {
+    ///
+    /// `granted` is the part of the refunded amount that staff gave for a defect of this line. It comes off the last
+    /// units, so that an intact unit is refunded in full while the customer keeps the defective one.
+    pub fn units(&self, quantity: u32, granted: Money) -> Option<Share> {
         let remaining = self.paid.quantity - self.refunded.quantity;
-        (1..=remaining)
-            .contains(&quantity)
-            .then(|| Share { quantity, ..self.amount(share(self.left(), quantity.into(), remaining.into())) })
+        (1..=remaining).contains(&quantity).then(|| {
+            let gross = share(self.left() + granted.minor(), quantity.into(), remaining.into());
+            Share { quantity, ..self.amount(gross.min(self.left())) }
+        })
+    }
+
+    /// Returns the refund of an amount without units, or `None` if less than that is left.
+    pub fn part(&self, amount: Money) -> Option<Share> {
+        (0..=self.left()).contains(&amount.minor()).then(|| self.amount(amount.minor()))
     }
 
     /// Returns the refund of the whole remaining amount, without units.

@@ -109,7 +109,12 @@ impl RefundsApi for Refunds {
             None => Selection::Units(input.items, RefundSource::UnshippedFirst),
         };
         let restock = input.restock.unwrap_or(input.cancel);
-        let options = RefundOptions { shipping: input.refund_shipping, restock, ..RefundOptions::by(admin) };
+        let options = RefundOptions {
+            amounts: input.amounts,
+            shipping: input.refund_shipping,
+            restock,
+            ..RefundOptions::by(admin)
+        };
         Ok(model::apply(&mut sale, selection, options)?.preview)
     }
 
@@ -124,6 +129,7 @@ impl RefundsApi for Refunds {
         let operation = Operation::new(OrdersClient::REFUND_ITEMS, caller, None, &(id, &input))?;
         let options = RefundOptions {
             shipping: input.refund_shipping,
+            amounts: input.amounts,
             restock: input.restock,
             record_later: input.record_later,
             reason: input.reason,

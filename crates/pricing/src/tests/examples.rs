@@ -241,7 +241,7 @@ fn book(balance: &mut refunds::Balance, share: refunds::Share) -> [String; 2] {
 }
 
 fn refund(balance: &mut refunds::Balance, quantity: u32) -> [String; 2] {
-    let share = balance.units(quantity).unwrap();
+    let share = balance.units(quantity, Money::zero(Currency::EUR)).unwrap();
     book(balance, share)
 }
 
@@ -249,7 +249,7 @@ fn refund(balance: &mut refunds::Balance, quantity: u32) -> [String; 2] {
 fn three_single_returns_of_the_worked_example_add_up() {
     let mut tea = balances(&worked_example())[0];
     assert_eq!([1, 1, 1].map(|units| refund(&mut tea, units)), [["8.99", "1.44"], ["8.99", "1.43"], ["8.99", "1.44"]]);
-    assert_eq!(tea.units(1), None);
+    assert_eq!(tea.units(1, Money::zero(Currency::EUR)), None);
 }
 
 #[test]

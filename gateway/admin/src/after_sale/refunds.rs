@@ -8,9 +8,11 @@ use gateway_shop::after_sale::quantities::{OrderItemQuantityInput, item_quantiti
 use gateway_shop::after_sale::refunds::{OrderRefund, OrderRefundItem};
 use gateway_shop::orders::order::Order;
 use gateway_shop::scope::Scope;
-use orders_client::refunds::{CancelOrderItems, PreviewRefund, RefundOrderItems, RefundedOrder, RefundsApi};
+use orders_client::refunds::{
+    CancelOrderItems, ItemAmount, PreviewRefund, RefundOrderItems, RefundedOrder, RefundsApi,
+};
 use orders_client::{OrdersClient, refunds};
-use service::Caller;
+use service::{Caller, Error};
 
 /// Preview of a refund: its amounts and units.
 #[derive(Debug, SimpleObject)]
@@ -45,6 +47,25 @@ impl From<refunds::RefundPreview> for RefundPreview {
     }
 }
 
+/// An amount to refund on one line item, whose units the customer keeps.
+#[derive(Debug, InputObject)]
+pub struct OrderItemAmountInput {
+    /// The line item's id.
+    item_id: ID,
+    /// The amount, including tax; above 0, and at most what is left of the line.
+    amount: MoneyInput,
+}
+
+fn item_amounts(amounts: Option<Vec<OrderItemAmountInput>>) -> Result<Vec<ItemAmount>, Error> {
+    let convert = |(at, input): (usize, OrderItemAmountInput)| {
+        Ok(ItemAmount {
+            item_id: id_of(&input.item_id, &format!("amounts[{at}].item_id"))?,
+            amount: input.amount.money(&format!("amounts[{at}].amount"))?,
+        })
+    };
+    amounts.into_iter().flatten().enumerate().map(convert).collect()
+}
+
 /// Input for `refundPreview`.
 #[derive(Debug, InputObject)]
 pub struct RefundPreviewInput {
@@ -52,6 +73,8 @@ pub struct RefundPreviewInput {
     order_id: ID,
     /// The units, each line item at most once. Must be empty with `returnId`.
     items: Vec<OrderItemQuantityInput>,
+    /// Amounts to refund on other line items. Not together with `returnId` or `cancel`.
+    amounts: Option<Vec<OrderItemAmountInput>>,
     /// true includes what is left of the shipping cost.
     refund_shipping: Option<bool>,
     /// true takes only shipped units.
@@ -90,6 +113,7 @@ impl RefundQueries {
             let caller = scope.caller_for(OrdersClient::PREVIEW_REFUND, None)?;
             let id = id_of(&input.order_id, "order_id")?;
             let request = PreviewRefund {
+                amounts: item_amounts(input.amounts)?,
                 items: item_quantities(input.items, "items")?,
                 refund_shipping: input.refund_shipping.unwrap_or_default(),
                 only_shipped: input.only_shipped.unwrap_or_default(),
@@ -108,8 +132,10 @@ impl RefundQueries {
 pub struct RefundOrderItemsInput {
     /// The order's id.
     order_id: ID,
-    /// The units to refund, each line item at most once. May be empty with `refundShipping`.
+    /// The units to refund, each line item at most once. May be empty with `amounts` or `refundShipping`.
     items: Vec<OrderItemQuantityInput>,
+    /// Amounts to refund on other line items, such as for a defect. They reduce later refunds of those lines only.
+    amounts: Option<Vec<OrderItemAmountInput>>,
     /// true puts the units back in stock.
     restock: Option<bool>,
     /// true also refunds what is left of the shipping cost.
@@ -195,6 +221,7 @@ impl RefundMutations {
             let caller = scope.caller_for(OrdersClient::REFUND_ITEMS, input.idempotency_key.as_deref())?;
             let id = id_of(&input.order_id, "order_id")?;
             let request = RefundOrderItems {
+                amounts: item_amounts(input.amounts)?,
                 items: item_quantities(input.items, "items")?,
                 restock: input.restock.unwrap_or_default(),
                 refund_shipping: input.refund_shipping.unwrap_or_default(),

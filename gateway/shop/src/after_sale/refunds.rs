@@ -23,7 +23,7 @@ pub struct OrderRefundItem {
     item_id: ID,
     /// The product's name when it was ordered.
     name: String,
-    /// The number of units refunded; 0 for a share of a plain amount.
+    /// The number of units refunded; 0 for an amount without units.
     quantity: u32,
     /// The amount, including tax.
     amount: Money,

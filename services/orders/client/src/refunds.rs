@@ -30,7 +30,7 @@ pub struct OrderRefundItem {
     pub item_id: OrderItemId,
     /// The product's name when it was ordered.
     pub name: String,
-    /// Number of units refunded; 0 for a share of a plain amount.
+    /// Number of units refunded; 0 for an amount without units.
     pub quantity: u32,
     /// Amount, including tax.
     pub amount: Money,
@@ -70,13 +70,27 @@ pub struct OrderRefund {
     pub created_at: DateTime<Utc>,
 }
 
+/// An amount to refund on one line item, whose units the customer keeps.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ItemAmount {
+    /// Id of the line item.
+    pub item_id: OrderItemId,
+    /// The amount, including tax; above 0, and at most what is left of the line.
+    pub amount: Money,
+}
+
 /// Body of `POST /orders/{id}/refunds`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct RefundOrderItems {
-    /// The units to refund, each line item at most once. May be empty with `refund_shipping`.
+    /// The units to refund, each line item at most once. May be empty with `amounts` or `refund_shipping`.
     #[schema(max_items = 100)]
     pub items: Vec<ItemQuantity>,
+    /// Amounts to refund on other line items, such as for a defect. They reduce later refunds of those lines only.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 100)]
+    pub amounts: Vec<ItemAmount>,
     /// Whether to put the units back in stock.
     #[serde(default)]
     pub restock: bool,
@@ -133,6 +147,10 @@ pub struct PreviewRefund {
     /// The units, each line item at most once. Must be empty with `return_id`.
     #[schema(max_items = 100)]
     pub items: Vec<ItemQuantity>,
+    /// Amounts to refund on other line items. Not together with `return_id` or `cancel`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 100)]
+    pub amounts: Vec<ItemAmount>,
     /// Whether to include what is left of the shipping cost.
     #[serde(default)]
     pub refund_shipping: bool,

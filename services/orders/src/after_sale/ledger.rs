@@ -4,6 +4,7 @@ use chrono::{DateTime, Utc};
 use events::{
     AppliedRate, ItemRefundRequested, Money, OrderItemsRefunded, ProductId, RefundId, RefundedLine, ReturnId, UserId,
 };
+use orders_client::refunds::ItemAmount;
 use orders_client::{ItemQuantity, PaymentMethodKind};
 use payments_client::RefundStatus;
 use pricing::refunds::{Balance, Share};
@@ -19,7 +20,7 @@ const MAX_REASON_CHARS: usize = 500;
 /// How a refund got its amount.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RefundKind {
-    /// Computed from units and shipping.
+    /// Made by line: from units, amounts on lines, and shipping.
     Items,
     /// Decided in the payments service, and split among the order's parts.
     Amount,
@@ -82,6 +83,8 @@ impl Refund {
 pub struct RefundOptions {
     /// The admin who makes it.
     pub asked_by: UserId,
+    /// Amounts to refund on lines, without units.
+    pub amounts: Vec<ItemAmount>,
     /// Whether to refund what is left of the shipping cost.
     pub shipping: bool,
     /// Whether to put the units back into stock.
@@ -101,6 +104,7 @@ impl RefundOptions {
     pub fn by(asked_by: UserId) -> RefundOptions {
         RefundOptions {
             asked_by,
+            amounts: Vec::new(),
             shipping: false,
             restock: false,
             record_later: false,
@@ -143,11 +147,11 @@ impl Sale {
         }
     }
 
-    /// Refunds units that are in no return. `items` may be empty if shipping is refunded. Units whose refund failed are
-    /// not restocked again.
+    /// Refunds units that are in no return. `items` may be empty if amounts or shipping are refunded. Units whose
+    /// refund failed are not restocked again.
     ///
     /// Errors: `order_not_refundable`, `quantity_unavailable`, `nothing_to_refund`, `refund_amount_changed`,
-    /// `too_many_refunds`; 422 for invalid `items` or a reason that is too long.
+    /// `too_many_refunds`, `refund_exceeds_captured`; 422 for invalid `items` or amounts, or a reason that is too long.
     pub fn refund_units(
         &mut self,
         items: &[ItemQuantity],
@@ -240,15 +244,40 @@ impl Sale {
         let balances = self.balances();
         let mut shares = vec![Share::zero(self.order.total.currency()); self.lines.len()];
         for (position, quantity) in self.positions(items)? {
-            let share = balances[position].units(quantity);
+            let share = balances[position].units(quantity, self.granted_on(position));
             shares[position] = share.ok_or_else(|| Error::internal("an item's counts contradict its refunds"))?;
+        }
+        for &ItemAmount { item_id, amount } in &options.amounts {
+            let invalid = |problem: &str| Error::invalid("amounts", "invalid", format!("item {item_id} {problem}"));
+            let position = self.order.items.iter().position(|item| item.id == Some(item_id));
+            let position = position.ok_or_else(|| invalid("is not part of this order"))?;
+            if !shares[position].is_empty() {
+                return Err(invalid("is listed twice, or also in items"));
+            }
+            let currency = self.order.total.currency();
+            if amount.currency() != currency || amount.minor() <= 0 {
+                return Err(invalid(&format!("needs an amount above 0 in {currency}")));
+            }
+            shares[position] = balances[position].part(amount).ok_or_else(|| {
+                let (name, left) = (&self.order.items[position].name, balances[position].rest().gross);
+                Error::conflict("refund_exceeds_captured", format!("{name}: only {left} is left to refund"))
+            })?;
         }
         if options.shipping {
             shares.extend(balances[self.lines.len()..].iter().map(Balance::rest));
-        } else {
+        } else if options.amounts.is_empty() {
             require_items(items)?;
         }
         Ok(shares)
+    }
+
+    /// Returns the sum of the amounts that staff refunded on a line without units.
+    fn granted_on(&self, position: usize) -> Money {
+        let by_line =
+            self.refunds.iter().filter(|it| it.kind == RefundKind::Items && it.status != RefundStatus::Failed);
+        let parts =
+            by_line.flat_map(|it| &it.parts).filter(|part| part.position == position && part.share.quantity == 0);
+        Share::sum(self.order.total.currency(), parts.map(|part| part.share)).gross
     }
 
     /// Builds a pending refund from one share per position.

@@ -60,6 +60,7 @@ fn actions() -> impl Strategy<Value = Action> {
         60 => change.prop_map(|(change, line, quantity)| Action::Change(change, line, quantity)),
         1 => Just(Action::CancelOrder),
         3 => (1..=100_i64).prop_map(Action::RefundAmount),
+        4 => (0..3_usize, 1..9_000_i64).prop_map(|(line, cents)| Action::RefundOnLine(line, cents)),
         12 => (0..5_usize).prop_map(Action::RefundRequestArrives),
         4 => (0..5_usize).prop_map(Action::RestockRequestArrives),
         8 => (0..5_usize).prop_map(|at| Action::Provider(at, RefundStatus::Succeeded)),

@@ -55,6 +55,9 @@ pub(super) fn check_preview(input: &PreviewRefund) -> Result<(), Error> {
     if input.return_id.is_some() && has_choices {
         return Err(Error::invalid("return_id", "invalid", "a return can only be combined with refund_shipping"));
     }
+    if !input.amounts.is_empty() && (input.cancel || input.return_id.is_some()) {
+        return Err(Error::invalid("amounts", "invalid", "cannot be combined with cancel or a return"));
+    }
     if input.cancel && input.only_shipped {
         return Err(Error::invalid("only_shipped", "invalid", "shipped units cannot be cancelled"));
     }

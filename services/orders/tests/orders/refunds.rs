@@ -7,7 +7,7 @@ use futures_util::future::join_all;
 use orders::OrdersConfig;
 use orders::refunds::Refunds;
 use orders_client::refunds::{
-    CancelOrderItems, OrderRefund, OrderRefundStatus, PreviewRefund, RefundOrderItems, RefundsApi,
+    CancelOrderItems, ItemAmount, OrderRefund, OrderRefundStatus, PreviewRefund, RefundOrderItems, RefundsApi,
 };
 use orders_client::{ItemQuantity, OrdersApi, ShipOrder};
 use serde_json::{Value, json};
@@ -268,6 +268,29 @@ async fn a_plain_refund_and_then_everything_by_line_add_up_to_the_total() {
     assert_eq!(sale.totals().await, ["32.32", "2.94"]);
     assert_eq!(sale.open_checks().await, 0);
     assert_eq!(sale.refused(RefundOrderItems { refund_shipping: true, ..sale.input(&[]) }).await, "nothing_to_refund");
+}
+
+#[tokio::test]
+async fn an_amount_on_one_line_reduces_only_the_refund_of_its_last_unit() {
+    let sale = Fixture::discounted().await;
+    sale.ship().await;
+    let item_id = sale.units(&[1])[0].item_id;
+    let on_first_line = |amount: &str, units: &[u32]| RefundOrderItems {
+        amounts: vec![ItemAmount { item_id, amount: eur(amount) }],
+        ..sale.input(units)
+    };
+    for (input, code) in [
+        (on_first_line("26.98", &[]), "refund_exceeds_captured"),
+        (on_first_line("0", &[]), "validation_failed"),
+        (on_first_line("1", &[1]), "validation_failed"),
+    ] {
+        assert_eq!(sale.refused(input).await, code);
+    }
+    let scratch = sale.refund(on_first_line("5.00", &[])).await;
+    assert_eq!((scratch.amount, scratch.tax, scratch.items[0].quantity), (eur("5.00"), eur("0.80"), 0));
+    assert_eq!(sale.refund(sale.input(&[0, 1])).await.amount, eur("11.25"));
+    assert_eq!(sale.refund(sale.input(&[2])).await.amount, eur("17.98"));
+    assert_eq!(sale.refund(sale.input(&[1])).await.amount, eur("3.99"));
 }
 
 #[tokio::test]

@@ -9,7 +9,7 @@ const catalogLanguage = useCatalogLanguage()
 <template>
   <ul v-if="items.length > 0" class="mt-1 text-sm text-muted">
     <li v-for="item in items" :key="item.itemId">
-      {{ item.quantity }} × <span :lang="catalogLanguage">{{ item.name }}</span>
+      {{ item.quantity > 0 ? `${item.quantity} × ` : '' }}<span :lang="catalogLanguage">{{ item.name }}</span>
     </li>
   </ul>
 </template>

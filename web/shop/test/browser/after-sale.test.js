@@ -162,6 +162,18 @@ test('the invoice and both credit notes can be downloaded, and add up', async ()
   assert.deepEqual([merchant, shopper, guest].flatMap(({ complaints }) => complaints), [])
 })
 
+test('the price of the unit that the shopper keeps is reduced', async () => {
+  const { page } = merchant
+  await page.goto(`/console/orders/${orderId}`)
+  await page.getByRole('button', { name: 'Reduce an item’s price' }).click()
+  await page.getByRole('dialog').getByLabel(/^Amount/).fill('2')
+  await assertAccessible(page)
+  await page.getByRole('dialog').getByRole('button', { name: 'Refund', exact: true }).click()
+  await page.getByRole('dialog').waitFor({ state: 'detached' })
+  const { refunds } = await readOrder('refunds { items { quantity amount { amount } } }')
+  assert.deepEqual(refunds.at(-1).items, [{ quantity: 0, amount: { amount: '2.00' } }])
+})
+
 test('a guest’s email link shows the order without a login, until the guest deletes the account', async () => {
   const desktop = await visitor(shop)
   const start = 'mutation { continueAsGuest(input: { email: "anna@prost.example" }) { token } }'

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use chrono::Utc;
 use events::*;
 use orders_client::ItemQuantity;
+use orders_client::refunds::ItemAmount;
 use payments_client::RefundStatus::{self, Failed, Pending, Succeeded};
 use pricing::refunds::Share;
 use serde_json::json;
@@ -52,6 +53,8 @@ pub enum Action {
     CancelOrder,
     /// Staff refund this percentage of the total as a plain amount.
     RefundAmount(i64),
+    /// Staff refund these cents on a line, without units.
+    RefundOnLine(usize, i64),
     RefundRequestArrives(usize),
     /// The provider completes or refuses a refund, or sends a completed one back.
     Provider(usize, RefundStatus),
@@ -162,6 +165,11 @@ impl World {
             Action::RefundAmount(percent) => {
                 let amount = self.sale.order.total.minor() * percent / 100;
                 (1..=self.unrefunded()).contains(&amount).then(|| self.store_refund(RefundId::new(), amount))?;
+            }
+            Action::RefundOnLine(line, minor) => {
+                let amounts = vec![ItemAmount { item_id: self.sale.order.items.get(line)?.id?, amount: cents(minor) }];
+                let options = RefundOptions { amounts, ..RefundOptions::by(UserId::new()) };
+                self.transaction(|sale| sale.refund_units(&[], RefundSource::Shipped, options))?;
             }
             Action::RefundRequestArrives(at) => {
                 let ItemRefundRequested { refund_id, amount, .. } = *self.refund_requests.get(at)?;

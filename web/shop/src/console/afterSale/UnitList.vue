@@ -8,6 +8,6 @@ const catalogLanguage = useCatalogLanguage()
 
 <template>
   <ul v-if="items.length > 0" :lang="catalogLanguage" class="text-toned [overflow-wrap:anywhere]">
-    <li v-for="item in items" :key="item.itemId">{{ item.quantity }} × {{ item.name }}</li>
+    <li v-for="item in items" :key="item.itemId">{{ item.quantity > 0 ? `${item.quantity} × ` : '' }}{{ item.name }}</li>
   </ul>
 </template>
