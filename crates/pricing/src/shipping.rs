@@ -39,10 +39,10 @@ pub enum Unavailable {
 /// How a shipping zone taxes shipping.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum ShippingTax {
-    /// Shipping is split among the goods' tax rates, by their net amounts.
+    /// Shipping is split among the shipped goods' tax rates, by their net amounts.
     #[default]
     Proportional,
-    /// All shipping has the highest rate in the cart.
+    /// All shipping has the highest rate of the shipped goods.
     HighestRate,
     /// Shipping is not taxed.
     Untaxed,
@@ -85,7 +85,8 @@ pub(crate) fn with_shipping_rates(lines: &[Line], rule: ShippingTax) -> Lines<'_
     let rate = match rule {
         ShippingTax::Proportional => return lines.into(),
         ShippingTax::HighestRate => {
-            let rates = lines.iter().filter_map(|line| line.shipping_rate.as_ref().or(line.rate.as_ref()));
+            let shipped = lines.iter().filter(|line| line.requires_shipping);
+            let rates = shipped.filter_map(|line| line.shipping_rate.as_ref().or(line.rate.as_ref()));
             rates.max_by_key(|rate| rate.percent).cloned()
         }
         ShippingTax::Untaxed => Some(AppliedRate::plain(Percent::ZERO)),

@@ -38,7 +38,8 @@ fn tax_on(base: i64, rate: Option<&AppliedRate>, tax_included: bool) -> i64 {
     }
 }
 
-/// Groups the lines, and splits shipping among the groups by their net goods, or by quantity if those are all 0.
+/// Groups the lines, and splits shipping among the groups by the net amounts of their shipped lines, or by quantity
+/// if those are all 0.
 fn groups<'a>(lines: &'a [Line], amounts: &Reductions, tax_included: bool) -> BTreeMap<Key<'a>, Group<'a>> {
     let shipping_rate = |at: usize| lines[at].shipping_rate.as_ref().or(lines[at].rate.as_ref());
     let mut groups: BTreeMap<Key<'a>, Group<'a>> = BTreeMap::new();
@@ -46,7 +47,9 @@ fn groups<'a>(lines: &'a [Line], amounts: &Reductions, tax_included: bool) -> BT
     for (at, line) in lines.iter().enumerate() {
         let rate = line.rate.as_ref();
         groups.entry(key(rate)).or_insert_with(|| Group { rate, ..Group::default() }).lines.push(at);
-        shares.entry((key(rate), key(shipping_rate(at)))).or_default().push(at);
+        if line.requires_shipping {
+            shares.entry((key(rate), key(shipping_rate(at)))).or_default().push(at);
+        }
     }
     let net = |members: &Vec<usize>| {
         let goods: i64 = members.iter().map(|at| amounts.left[*at]).sum();

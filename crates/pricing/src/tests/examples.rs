@@ -316,3 +316,13 @@ fn the_fourth_decimal_of_a_rate_is_charged_and_kept_in_the_checkout() {
     assert_eq!(total(&case), "10843.75");
     assert_eq!(breakdown_of(&case.checkout()).unwrap().lines[0].rate, rate("8.4375"));
 }
+
+#[test]
+fn only_shipped_goods_set_the_tax_on_shipping() {
+    let course = Line { requires_shipping: false, ..line(1, euros("80"), rate("19")) };
+    let lines = vec![line(1, euros("20"), rate("7")), course];
+    for shipping_tax in [ShippingTax::Proportional, ShippingTax::HighestRate] {
+        let case = Case { shipping: flat("4.90"), tax_included: true, shipping_tax, ..Case::of(lines.clone()) };
+        assert_eq!(case.price().breakdown.charges.included_tax, euros("14.40"), "{shipping_tax:?}");
+    }
+}

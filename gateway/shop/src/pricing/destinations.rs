@@ -61,9 +61,9 @@ impl Destination {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[graphql(remote = "cart_client::ShippingTax")]
 pub enum ShippingTax {
-    /// Shipping is split among the goods' tax rates, by their net amounts.
+    /// Shipping is split among the shipped goods' tax rates, by their net amounts.
     Proportional,
-    /// All shipping has the highest rate in the cart.
+    /// All shipping has the highest rate of the shipped goods.
     HighestRate,
     /// Shipping is not taxed.
     Untaxed,

@@ -108,10 +108,10 @@ pub struct Rate {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum ShippingTax {
-    /// Shipping is split among the goods' tax rates, by their net amounts.
+    /// Shipping is split among the shipped goods' tax rates, by their net amounts.
     #[default]
     Proportional,
-    /// All shipping has the highest rate in the cart.
+    /// All shipping has the highest rate of the shipped goods.
     HighestRate,
     /// Shipping is not taxed.
     Untaxed,
