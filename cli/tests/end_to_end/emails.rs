@@ -38,12 +38,13 @@ async fn order_emails_are_sent_in_the_shoppers_language() {
     let confirmed = mail.next_email().await;
     assert_eq!(
         (confirmed.subject, &*confirmed.to),
-        (format!("Bestellung {number} bestätigt"), &["ada@reader.test".to_owned()][..])
+        (format!("[Test] Bestellung {number} bestätigt"), &["ada@reader.test".to_owned()][..])
     );
     for expected in ["2 × Ceylon: 2.500,00\u{a0}€", "Gesamt: 2.500,00\u{a0}€", "Hauptstraße 1\n1010 Wien", &link]
     {
         assert!(confirmed.text.contains(expected), "{expected} is missing in {}", confirmed.text);
     }
+    assert!(confirmed.text.starts_with("Dies ist eine Testbestellung."), "{}", confirmed.text);
     assert!(confirmed.html.contains(&format!(r#"<a href="{link}"#)), "{}", confirmed.html);
     assert_metadata_reached_the_order(&admin, &shopper, &order, &confirmed.text).await;
 
@@ -51,7 +52,7 @@ async fn order_emails_are_sent_in_the_shoppers_language() {
     let tracking = json!({"carrier": "Post", "number": "AT1", "url": "https://post.test/AT1"});
     admin.graphql(ship, json!({"input": {"id": order, "tracking": tracking}})).await;
     let shipped = mail.next_email().await;
-    assert_eq!(shipped.subject, format!("Ihre Bestellung {number} ist unterwegs"));
+    assert_eq!(shipped.subject, format!("[Test] Ihre Bestellung {number} ist unterwegs"));
     assert!(shipped.text.contains("\nhttps://post.test/AT1\n"), "{}", shipped.text);
 
     let cart = shopper.cart_with(&product, 1).await;

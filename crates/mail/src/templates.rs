@@ -71,7 +71,7 @@ impl Templates {
     }
 
     /// Renders a template for the named recipient. `None` if the output is empty, which is how a shop disables an
-    /// email.
+    /// email. If `data` has `test: true`, the subject and the first paragraph say so, whatever the template.
     pub fn write(
         &self,
         shop: &Shop,
@@ -81,6 +81,10 @@ impl Templates {
         data: &serde_json::Value,
     ) -> Result<Option<Rendered>, Error> {
         let footer = branding::footer(shop, language);
+        let test_notice = (data["test"] == true).then_some(match language {
+            Language::English => "This is a test order. No money has moved.",
+            Language::German => "Dies ist eine Testbestellung. Es ist kein Geld geflossen.",
+        });
         let shop = Value::from(Serde(&branding::variable(shop, &self.shop_url, language)));
         let (name, language) = (format!("{template}.{}.txt", language.as_str()), language.as_str());
         let context = context! { recipient, language, shop => shop.clone(), ..Value::from(Serde(data)) };
@@ -94,16 +98,21 @@ impl Templates {
             let message = format!("{name} must have a subject on its first line and a body below it");
             return Err(Error::new(ErrorKind::InvalidOperation, message));
         }
+        let (subject, text) = match test_notice {
+            Some(notice) => (format!("[Test] {subject}"), format!("{notice}\n\n{text}")),
+            None => (subject.to_owned(), text.to_owned()),
+        };
         let is_link = |line: &str| (line.starts_with("https://") || line.starts_with("http://")) && !line.contains(' ');
         let line = |text: &str| context! { text, is_link => is_link(text) };
         let paragraphs = text.split("\n\n").map(str::trim).filter(|paragraph| !paragraph.is_empty());
         let paragraphs: Vec<Vec<Value>> = paragraphs.map(|paragraph| paragraph.lines().map(line).collect()).collect();
-        let context = context! { subject, language, paragraphs, shop, footer => Value::from(Serde(&footer)) };
+        let context =
+            context! { subject => subject.as_str(), language, paragraphs, shop, footer => Value::from(Serde(&footer)) };
         let html = self.environment.get_template(LAYOUT)?.render(context)?;
         // Escaping slashes is unnecessary, and spam filters penalise such links.
         let html = html.replace("&#x2f;", "/");
         let signature = if footer.is_empty() { String::new() } else { format!("\n-- \n{}\n", footer.join("\n")) };
-        Ok(Some(Rendered { subject: subject.to_owned(), text: format!("{text}\n{signature}"), html }))
+        Ok(Some(Rendered { subject, text: format!("{text}\n{signature}"), html }))
     }
 }
 

@@ -17,6 +17,7 @@ use orders_client::tax_report::TaxPeriod;
 use serde::Deserialize;
 use service::pagination::MAX_LIMIT;
 use service::{Caller, Error, PageQuery, Path, Query};
+use shop_settings::Shop;
 use tokio::sync::OwnedSemaphorePermit;
 
 use crate::Gateway;
@@ -59,7 +60,11 @@ pub async fn file(
             let query = BookQuery { from, to, decimal, after: None };
             ("text/csv; charset=utf-8", csv(gateway.clients.orders.clone(), caller, book, query).boxed())
         }
-        None => ("application/zip", pdfs(gateway.clients.orders.clone(), caller, period).boxed()),
+        None => {
+            let shop =
+                gateway.config.shop.loaded().ok_or_else(|| Error::unavailable("the shop settings are not loaded"))?;
+            ("application/zip", pdfs(gateway.clients.orders.clone(), caller, period, shop).boxed())
+        }
     };
     let name = file.replace('.', &format!("-{from}-{to}."));
     let disposition = [(CONTENT_DISPOSITION, format!("attachment; filename=\"{name}\""))];
@@ -103,10 +108,12 @@ fn pdfs(
     invoices: OrdersClient,
     caller: Caller,
     period: TaxPeriod,
+    shop: Arc<Shop>,
 ) -> impl Stream<Item = Result<Vec<u8>, Error>> + Send {
     let download = PdfDownload {
         invoices,
         caller,
+        shop,
         filter: InvoiceFilter { from: Some(period.from), to: Some(period.to), search: None },
         next_page: Some(PageQuery::first(MAX_LIMIT)),
         listed: VecDeque::new(),
@@ -121,6 +128,8 @@ fn pdfs(
 struct PdfDownload {
     invoices: OrdersClient,
     caller: Caller,
+    /// A live shop leaves test documents out.
+    shop: Arc<Shop>,
     filter: InvoiceFilter,
     next_page: Option<PageQuery>,
     listed: VecDeque<Invoice>,
@@ -131,13 +140,13 @@ struct PdfDownload {
 impl PdfDownload {
     /// Returns the next PDF as part of the archive, then the archive's end, and then `None`.
     async fn chunk(&mut self) -> Result<Option<Vec<u8>>, Error> {
-        if self.listed.is_empty()
+        while self.listed.is_empty()
             && let Some(page) = self.next_page.take()
         {
             let page = self.invoices.invoices(&self.caller, self.filter.clone(), page).await?;
             self.next_page =
                 page.next_cursor.map(|cursor| PageQuery { cursor: Some(cursor), ..PageQuery::first(MAX_LIMIT) });
-            self.listed = page.items.into();
+            self.listed = page.items.into_iter().filter(|invoice| !(invoice.test && self.shop.live)).collect();
         }
         let Some(invoice) = self.listed.pop_front() else {
             return self.archive.take().map(Archive::finish).transpose().map_err(Error::internal);

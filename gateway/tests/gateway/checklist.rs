@@ -20,10 +20,14 @@ fn warnings_name_the_unfinished_steps() {
         has_zones: Some(false),
         provider: Some(ProviderStatus { stripe: None, return_url_set: false }),
         has_legal_pages: Some(false),
+        has_open_test_orders: Some(true),
         is_demo_process: true,
     };
     let steps = ["SHOP_DETAILS", "PRODUCTS", "SHIPPING", "PAYMENTS", "EMAIL", "LEGAL_PAGES"];
-    assert_eq!(codes(&demo, &Shop::default()), [&steps[..], &["DEMO_PRODUCTS", "NO_OWN_ADMIN"][..]].concat());
+    assert_eq!(
+        codes(&demo, &Shop::default()),
+        [&steps[..], &["DEMO_PRODUCTS", "TEST_ORDERS", "NO_OWN_ADMIN"][..]].concat()
+    );
 
     let given = Some("given".to_owned());
     let seller = Seller { line1: given.clone(), country_code: given.clone(), email: given, ..Seller::default() };
@@ -37,6 +41,7 @@ fn warnings_name_the_unfinished_steps() {
             return_url_set: true,
         }),
         has_legal_pages: Some(true),
+        has_open_test_orders: Some(false),
         ..demo
     };
     assert_eq!(codes(&ready(true), &shop), Vec::<String>::new());

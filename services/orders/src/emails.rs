@@ -104,6 +104,7 @@ impl Recipients for Sources {
         if email.template == STAFF || email.template == crate::returns::emails::STAFF {
             let path = format!("/console/orders/{id}");
             let mut data = json!({ "number": order.number_or_short(), "console_path": path, "order": order });
+            data["test"] = json!(order.test);
             crate::returns::emails::add_data(&self.orders, email, &mut data).await?;
             return Ok(Some(data));
         }
@@ -120,6 +121,7 @@ impl Recipients for Sources {
         if email.template == CANCELLED {
             data["refund_due"] = json!(self.refund_due(&order).await?);
         }
+        data["test"] = json!(order.test);
         crate::refunds::add_email_data(&self.orders, email, &order, &mut data).await?;
         crate::returns::emails::add_data(&self.orders, email, &mut data).await?;
         if let Some(invoice) = email.data.get("invoice") {

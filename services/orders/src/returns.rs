@@ -114,13 +114,14 @@ impl ReturnsApi for Returns {
 
     async fn returns(&self, _caller: &Caller, filter: ReturnFilter, page: PageQuery) -> Result<Page<Return>, Error> {
         let db = self.orders.database.read().await?;
-        let rows = repository::list(&db, filter.status, page.after()?, page.rows()?).await?;
+        let rows =
+            repository::list(&db, &self.orders.config.shop.get(), filter.status, page.after()?, page.rows()?).await?;
         Page::new(&page, rows, |one| one.id)
     }
 
     async fn open_returns(&self, _caller: &Caller) -> Result<OpenReturns, Error> {
         let db = self.orders.database.read().await?;
-        Ok(OpenReturns { count: repository::count_open(&db).await? })
+        Ok(OpenReturns { count: repository::count_open(&db, &self.orders.config.shop.get()).await? })
     }
 
     async fn returns_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<OrderReturns>, Error> {

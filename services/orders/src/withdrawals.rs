@@ -95,13 +95,14 @@ impl WithdrawalsApi for Withdrawals {
         page: PageQuery,
     ) -> Result<Page<Withdrawal>, Error> {
         let db = self.orders.database.read().await?;
-        let rows = repository::list(&db, filter.status, page.after()?, page.rows()?).await?;
+        let rows =
+            repository::list(&db, &self.orders.config.shop.get(), filter.status, page.after()?, page.rows()?).await?;
         Page::new(&page, rows, |withdrawal| withdrawal.id)
     }
 
     async fn open_withdrawals(&self, _caller: &Caller) -> Result<OpenWithdrawals, Error> {
         let db = self.orders.database.read().await?;
-        Ok(OpenWithdrawals { count: repository::count_open(&db).await? })
+        Ok(OpenWithdrawals { count: repository::count_open(&db, &self.orders.config.shop.get()).await? })
     }
 
     async fn own_withdrawals(&self, caller: &Caller) -> Result<OwnWithdrawals, Error> {

@@ -9,7 +9,7 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use service::Role;
-use testkit::connect;
+use testkit::{connect, eventually};
 
 use super::snapshot::Snapshot;
 use super::time_shift::{Ids, shift};
@@ -135,6 +135,23 @@ async fn ship_and_refund(shop: &Shop) {
     }
 }
 
+/// The release's sales keep their day, and those of the test provider become test orders, in the reports too.
+async fn assert_earlier_sales(shop: &Shop) {
+    let (owner, analytics) = (shop.database.owner().await, connect(shop.analytics_url()).await);
+    let wrong = "SELECT count(*) FROM orders.sales s JOIN orders.orders o ON o.id = s.order_id
+        JOIN payments.payments p ON p.order_id = o.id
+        WHERE o.status IN ('SHIPPED', 'DELIVERED')
+          AND (s.sold_at <> o.created_at OR s.test <> o.test OR o.test <> (p.provider = 'test' AND p.amount > 0))";
+    let reported = "SELECT count(*) FROM reports WHERE name LIKE '%:test'";
+    eventually(TIMEOUT, || async {
+        match (oracle::count(&owner, wrong).await, oracle::count(&analytics, reported).await) {
+            (0, 1..) => Ok(()),
+            counts => Err(format!("wrong sales, and test rows in the reports: {counts:?}")),
+        }
+    })
+    .await;
+}
+
 async fn migrate_and_sell(version: &str) {
     let snapshot = Snapshot::of(version);
     let mut shop = Shop::migrated(Transport::Postgres).await;
@@ -147,6 +164,8 @@ async fn migrate_and_sell(version: &str) {
     // The oracle requires empty queues and outboxes, no dead letters, and a final status for every order.
     oracle::holds(&shop, 0, TIMEOUT).await;
     snapshot.assert_compatible(&changed_responses(&shop, &recording).await);
+
+    assert_earlier_sales(&shop).await;
 
     Box::pin(ship_and_refund(&shop)).await;
     buy(&shop, &recording.password).await;

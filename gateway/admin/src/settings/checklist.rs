@@ -3,11 +3,13 @@
 use async_graphql::{Enum, SimpleObject};
 use cart_client::CartApi;
 use cart_client::pages::{PageKind, PagesApi};
+use events::OrderStatus;
 use gateway_shop::scope::Scope;
+use orders_client::{OrderFilter, OrdersApi};
 use payments_client::hosted::{HostedPaymentsApi, ProviderStatus};
 use products_client::demo_data::DemoDataApi;
 use products_client::{ProductFilter, ProductsApi};
-use service::Error;
+use service::{Caller, Error, PageQuery};
 use shop_settings::Shop;
 use users_client::setup::{SetupApi, SetupStatus};
 
@@ -45,7 +47,7 @@ pub struct SetupStep {
 /// A reason not to go live yet.
 #[derive(Debug, Clone, PartialEq, Eq, SimpleObject)]
 pub struct SetupWarning {
-    /// The kind of an open step, or STRIPE_TEST_KEY, NO_SHOP_URL, DEMO_PRODUCTS, NO_OWN_ADMIN or INCOMPLETE.
+    /// The kind of an open step, or STRIPE_TEST_KEY, NO_SHOP_URL, DEMO_PRODUCTS, TEST_ORDERS, NO_OWN_ADMIN or INCOMPLETE.
     pub code: String,
     /// A description in English.
     pub message: String,
@@ -94,6 +96,8 @@ pub struct Facts {
     pub provider: Option<ProviderStatus>,
     /// Whether the legal pages are published.
     pub has_legal_pages: Option<bool>,
+    /// Whether a test order waits to be shipped.
+    pub has_open_test_orders: Option<bool>,
     /// Whether this process runs with demo data.
     pub is_demo_process: bool,
 }
@@ -120,6 +124,7 @@ impl Facts {
             has_legal_pages: known(pages).map(|pages| {
                 LEGAL_PAGES.iter().all(|kind| pages.items.iter().any(|page| page.published && page.kind == *kind))
             }),
+            has_open_test_orders: known(has_open_test_orders(scope, &caller).await),
             is_demo_process: scope.demo.is_some(),
         }
     }
@@ -138,6 +143,7 @@ impl Facts {
             (stripe.is_some_and(|stripe| !stripe.live_key), STRIPE_TEST_KEY),
             (stripe.is_some_and(|stripe| !stripe.shop_url), NO_SHOP_URL),
             (has_demo_products, DEMO_PRODUCTS),
+            (self.has_open_test_orders == Some(true), TEST_ORDERS),
             (needs_own_admin, NO_OWN_ADMIN),
             (self.provider.is_none() || steps.iter().any(|step| step.done.is_none()), INCOMPLETE),
         ];
@@ -176,6 +182,11 @@ impl Facts {
     }
 }
 
+async fn has_open_test_orders(scope: &Scope, caller: &Caller) -> Result<bool, Error> {
+    let filter = OrderFilter { status: Some(OrderStatus::Confirmed), test: Some(true), ..OrderFilter::default() };
+    Ok(!scope.clients.orders.orders(caller, filter, PageQuery::first(1)).await?.items.is_empty())
+}
+
 fn known<T>(result: Result<T, Error>) -> Option<T> {
     result.inspect_err(|error| tracing::warn!(?error, "a part of the setup checklist is unknown")).ok()
 }
@@ -188,6 +199,8 @@ const STRIPE_TEST_KEY: Warning =
 
 const NO_SHOP_URL: Warning = ("NO_SHOP_URL", "SHOP_URL is not set, so shoppers cannot return from Stripe to the shop");
 const DEMO_PRODUCTS: Warning = ("DEMO_PRODUCTS", "the demo's products are still for sale");
+const TEST_ORDERS: Warning =
+    ("TEST_ORDERS", "test orders still hold stock; list them with `orders(test: true)` and cancel them");
 const NO_OWN_ADMIN: Warning = (
     "NO_OWN_ADMIN",
     "a live shop refuses the demo admin, and there is no other admin; create one with `prost users setup-link`",

@@ -24,6 +24,8 @@ pub struct Invoice {
     kind: InvoiceKind,
     /// The document's unique number, e.g. INV-2026-000001.
     number: String,
+    /// Whether the document is marked as a test, and has a number from a test series.
+    test: bool,
     /// The date of issue, in the shop's time zone.
     issued_on: Date,
     /// The id of the order, which may have been deleted since.
@@ -56,6 +58,7 @@ impl From<invoices::Invoice> for Invoice {
             id: id.to_string().into(),
             kind: stored.kind.into(),
             number: stored.number,
+            test: stored.test,
             issued_on: Date(stored.issued_on),
             order_id: stored.order_id.to_string().into(),
             order_number: stored.order_number,

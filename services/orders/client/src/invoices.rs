@@ -57,6 +57,9 @@ pub struct Invoice {
     pub corrects_number: Option<String>,
     /// Whether the document has EN 16931 XML. That standard cannot express some, e.g. those with three decimals.
     pub has_xml: bool,
+    /// True if the document is marked as a test, and has a number from a test series; otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub test: bool,
 }
 
 /// Invoices and credit notes of some orders.

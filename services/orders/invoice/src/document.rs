@@ -16,6 +16,9 @@ pub struct Invoice {
     pub version: u32,
     /// The type of document.
     pub kind: Kind,
+    /// True for a test order, whose documents say that they are not valid.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub test: bool,
     /// The document's number, e.g. `INV-2026-000001`.
     pub number: String,
     /// Date of issue. All dates are in the shop's time zone.

@@ -90,7 +90,7 @@ fn letterhead(pages: &mut Pages<'_, '_>, invoice: &Invoice) {
     let ship_to = invoice.ship_to.iter().map(|it| block(right, invoice.text("Shipping address", "Lieferadresse"), it));
     pages.add([buyer].into_iter().chain(ship_to));
     pages.space(28.0);
-    if let Some(note) = invoice.correction_note() {
+    for note in invoice.test_note().into_iter().chain(invoice.correction_note()) {
         paragraph(pages, BODY, note);
         pages.space(14.0);
     }

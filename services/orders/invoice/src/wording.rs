@@ -32,11 +32,19 @@ impl Invoice {
 
     pub(crate) fn title(&self) -> &'static str {
         match self.kind {
+            Kind::CreditNote if self.test => self.text("Test credit note", "Test-Korrektur"),
+            Kind::Invoice | Kind::Correction if self.test => self.text("Test invoice", "Testrechnung"),
             Kind::Invoice => self.text("Invoice", "Rechnung"),
             // In German tax law, a "Gutschrift" is an invoice that the buyer issues.
             Kind::CreditNote => self.text("Credit note", "Rechnungskorrektur"),
             Kind::Correction => self.text("Correcting invoice", "Korrekturrechnung"),
         }
+    }
+
+    pub(crate) fn test_note(&self) -> Option<String> {
+        let english = "Test order: no money has moved. This document is not valid for tax or accounting.";
+        let german = "Testbestellung: Es ist kein Geld geflossen. Dieser Beleg gilt nicht für Steuer oder Buchhaltung.";
+        self.test.then(|| self.text(english, german).to_owned())
     }
 
     pub(crate) fn shipping_name(&self) -> &'static str {

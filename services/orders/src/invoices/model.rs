@@ -82,7 +82,7 @@ pub struct Draft {
     pub user_id: UserId,
     /// The refund of a credit note or correction.
     pub refund_id: Option<RefundId>,
-    /// Prefix and year.
+    /// Prefix and year. Test documents have series of their own.
     pub series: String,
     /// Position in the series, from 1.
     pub sequence: i64,
@@ -107,7 +107,7 @@ pub fn missing(books: &Books, reasons: &[Reason], shop: &Shop, today: NaiveDate)
         let prefix =
             if document.kind == Kind::CreditNote { &settings.credit_note_prefix } else { &settings.invoice_prefix };
         let (order_id, user_id) = (books.order.id, books.order.user_id);
-        let series = format!("{prefix}-{}", today.year());
+        let series = format!("{}{prefix}-{}", if document.test { "TEST-" } else { "" }, today.year());
         Draft { id: InvoiceId::new(), order_id, user_id, refund_id, series, sequence: 0, document }
     };
     let mut drafts = Vec::new();
@@ -179,6 +179,7 @@ pub fn invoice_of(books: &Books, shop: &Shop, today: NaiveDate) -> Option<Invoic
     Some(Invoice {
         version: invoice::VERSION,
         kind: Kind::Invoice,
+        test: order.test,
         number: String::new(),
         issued_on: today,
         order_number: order.number_or_short(),

@@ -18,7 +18,7 @@ use crate::repository::{by_id, money};
 macro_rules! columns {
     () => {
         "id, kind, number, issued_on, order_id, order_number, buyer_name, currency, net, tax, total, refund_id, \
-         corrects_number, has_xml"
+         corrects_number, has_xml, test"
     };
 }
 
@@ -51,12 +51,13 @@ database::statements! {
         RETURNING series, last_sequence, last_issued_on";
     INSERT_INVOICES = "INSERT INTO invoices (id, kind, series, sequence, number, issued_on, order_id, order_number, user_id,
                                             refund_id, corrects_number, buyer_name, currency, net, tax, total, document,
-                                            has_xml)
+                                            has_xml, test)
         SELECT * FROM unnest($1::uuid[], $2::text[], $3::text[], $4::bigint[], $5::text[], $6::date[], $7::uuid[],
                              $8::text[], $9::uuid[], $10::uuid[], $11::text[], $12::text[], $13::text[], $14::numeric[],
-                             $15::numeric[], $16::numeric[], $17::jsonb[], $18::boolean[])";
+                             $15::numeric[], $16::numeric[], $17::jsonb[], $18::boolean[], $19::boolean[])";
     LIST_INVOICES = concat!("SELECT ", columns!(), " FROM invoices
-        WHERE issued_on >= $1 AND (issued_on, id) < ($2::date, $3::uuid) ORDER BY issued_on DESC, id DESC LIMIT $4");
+        WHERE issued_on >= $1 AND (issued_on, id) < ($2::date, $3::uuid)
+        ORDER BY issued_on DESC, id DESC LIMIT (SELECT $4::bigint)");
     SEARCH_INVOICES = concat!("WITH found AS MATERIALIZED (
             SELECT ", columns!(), " FROM invoices WHERE number = $5 OR order_number = $6)
         SELECT ", columns!(), " FROM found
@@ -169,7 +170,8 @@ pub async fn insert(tx: &Transaction, drafts: &[Draft], emails: &[Mail]) -> Resu
         .column(&totals, |it| it.tax.decimal())
         .column(&totals, |it| it.total.decimal())
         .column(drafts, |it| Json(&it.document))
-        .column(drafts, |it| invoice::xml(&it.document).is_some());
+        .column(drafts, |it| invoice::xml(&it.document).is_some())
+        .column(drafts, |it| it.document.test);
     let mut commands = vec![insert];
     commands.extend(mail::recording(emails));
     tx.all(&commands).await?;
@@ -247,5 +249,6 @@ fn summary(row: &Row) -> Result<Invoice, database::Error> {
         refund_id: row.get("refund_id"),
         corrects_number: row.get("corrects_number"),
         has_xml: row.get("has_xml"),
+        test: row.get("test"),
     })
 }

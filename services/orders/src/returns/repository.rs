@@ -27,8 +27,11 @@ database::statements! {
     RETURNS_OF_ORDERS = concat!(select_returns!(), "WHERE r.order_id = ANY ($1) ORDER BY r.id");
     LIST_RETURNS = concat!(select_returns!(), "
         WHERE ($1::jsonb IS NULL OR r.status = ($1::jsonb #>> '{}')) AND ($2::uuid IS NULL OR r.id < $2)
+          AND NOT ($4 AND (SELECT test FROM orders WHERE id = r.order_id))
         ORDER BY r.id DESC LIMIT $3");
-    COUNT_OPEN_RETURNS = "SELECT count(*)::int FROM returns WHERE status IN ('REQUESTED', 'APPROVED', 'RECEIVED')";
+    COUNT_OPEN_RETURNS = "SELECT count(*)::int FROM returns
+        WHERE status IN ('REQUESTED', 'APPROVED', 'RECEIVED')
+          AND NOT ($1 AND (SELECT test FROM orders WHERE id = returns.order_id))";
     /// The previous release ships an order without counting its units, and without a fulfilment.
     RETURN_ELIGIBILITY = "SELECT o.id, now() AS now,
             coalesce(o.delivered_at,
@@ -73,19 +76,26 @@ pub async fn find(db: &Connection, id: ReturnId) -> Result<Option<Return>, Error
     Ok(db.query_opt(FIND_RETURN, &[&id]).await?.as_ref().map(return_from))
 }
 
-/// Lists the returns before the id `after`, newest first.
+/// Lists the returns before the id `after`, newest first. A live shop's lists of an open status leave test orders out.
 pub async fn list(
     db: &Connection,
+    shop: &Shop,
     status: Option<ReturnStatus>,
     after: Option<ReturnId>,
     rows: i64,
 ) -> Result<Vec<Return>, Error> {
-    Ok(db.query(LIST_RETURNS, &[&status.map(Json), &after, &rows]).await?.iter().map(return_from).collect())
+    let is_open = matches!(status, Some(ReturnStatus::Requested | ReturnStatus::Approved | ReturnStatus::Received));
+    Ok(db
+        .query(LIST_RETURNS, &[&status.map(Json), &after, &rows, &(shop.live && is_open)])
+        .await?
+        .iter()
+        .map(return_from)
+        .collect())
 }
 
-/// Counts the open returns.
-pub async fn count_open(db: &Connection) -> Result<i32, Error> {
-    Ok(db.query_one(COUNT_OPEN_RETURNS, &[]).await?.get(0))
+/// Counts the open returns. A live shop leaves test orders out.
+pub async fn count_open(db: &Connection, shop: &Shop) -> Result<i32, Error> {
+    Ok(db.query_one(COUNT_OPEN_RETURNS, &[&shop.live]).await?.get(0))
 }
 
 /// Lists the returns of an order, oldest first.

@@ -4,6 +4,7 @@ use database::{Connection, Error, OldRows, Row, ToSql, Transaction};
 use events::{OrderId, ReturnId, UserId};
 use orders_client::OrderNumber;
 use orders_client::withdrawals::{SubmitWithdrawal, Withdrawal, WithdrawalStatus};
+use shop_settings::Shop;
 use uuid::Uuid;
 
 use super::model::{Receipt, Recent};
@@ -11,6 +12,19 @@ use super::model::{Receipt, Recent};
 macro_rules! columns {
     () => {
         "id, received_at, name, order_number, email, emailed, order_id, return_id, done_at"
+    };
+}
+
+/// The condition on a withdrawal that it is open. `$live` is a parameter: a live shop leaves test orders out. Without a
+/// return, the order's number may be a typing error, so the withdrawal stays.
+macro_rules! is_to_do {
+    ($live:literal) => {
+        concat!(
+            "done_at IS NULL AND (",
+            $live,
+            " AND return_id IS NOT NULL
+            AND (SELECT test FROM orders WHERE id = withdrawals.order_id)) IS NOT TRUE"
+        )
     };
 }
 
@@ -30,11 +44,12 @@ database::statements! {
         RETURNING ", columns!());
     LIST_WITHDRAWALS = concat!("SELECT ", columns!(), " FROM withdrawals
         WHERE ($1::boolean IS NULL OR (done_at IS NULL) = $1) AND ($2::uuid IS NULL OR id < $2)
+          AND ($1 IS NOT TRUE OR ", is_to_do!("$4"), ")
         ORDER BY id DESC LIMIT $3");
     /// The email address alone does not prove ownership, because anyone can register with any address.
     OWN_WITHDRAWALS = concat!("SELECT ", columns!(), " FROM withdrawals
         WHERE sender_id = $1 OR (customer_id = $1 AND lower(email) = lower($2)) ORDER BY id DESC LIMIT 1000");
-    COUNT_OPEN_WITHDRAWALS = "SELECT count(*)::int FROM withdrawals WHERE done_at IS NULL";
+    COUNT_OPEN_WITHDRAWALS = concat!("SELECT count(*)::int FROM withdrawals WHERE ", is_to_do!("$1"));
     COMPLETE_WITHDRAWAL = "UPDATE withdrawals SET done_at = now() WHERE id = $1 AND done_at IS NULL";
     LINK_WITHDRAWAL = "UPDATE withdrawals SET return_id = $2 WHERE id = $1";
     COMPLETE_WITH_RETURN = "UPDATE withdrawals SET done_at = now() WHERE return_id = $1 AND done_at IS NULL";
@@ -90,12 +105,13 @@ pub async fn insert(
 /// Lists the withdrawals before the id `after`, newest first.
 pub async fn list(
     db: &Connection,
+    shop: &Shop,
     status: Option<WithdrawalStatus>,
     after: Option<Uuid>,
     rows: i64,
 ) -> Result<Vec<Withdrawal>, Error> {
     let is_open = status.map(|status| status == WithdrawalStatus::Open);
-    Ok(db.query(LIST_WITHDRAWALS, &[&is_open, &after, &rows]).await?.iter().map(withdrawal).collect())
+    Ok(db.query(LIST_WITHDRAWALS, &[&is_open, &after, &rows, &shop.live]).await?.iter().map(withdrawal).collect())
 }
 
 /// Lists a user's own withdrawals, newest first.
@@ -104,8 +120,8 @@ pub async fn of_user(db: &Connection, user: UserId, email: &str) -> Result<Vec<W
 }
 
 /// Counts the withdrawals that are not done.
-pub async fn count_open(db: &Connection) -> Result<i32, Error> {
-    Ok(db.query_one(COUNT_OPEN_WITHDRAWALS, &[]).await?.get(0))
+pub async fn count_open(db: &Connection, shop: &Shop) -> Result<i32, Error> {
+    Ok(db.query_one(COUNT_OPEN_WITHDRAWALS, &[&shop.live]).await?.get(0))
 }
 
 /// Marks a withdrawal as done. Returns whether it was open.

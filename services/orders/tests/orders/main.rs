@@ -30,6 +30,7 @@ mod returns;
 mod saga;
 mod search;
 mod support;
+mod test_orders;
 mod tracking;
 mod unexpected_events;
 mod waiting;

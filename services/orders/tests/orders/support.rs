@@ -560,6 +560,10 @@ impl Checkout {
         self.draft(&self.payment(), "payments")
     }
 
+    pub fn processed_as_test(&self) -> Draft {
+        self.draft(&PaymentProcessed { test: true, ..self.payment() }, "payments")
+    }
+
     pub fn declined(&self) -> Draft {
         let (code, reason) = ("PAYMENT_DECLINED".to_owned(), "Your card was declined.".to_owned());
         self.draft(

@@ -135,7 +135,7 @@ test('one unit is returned through the link in an email', async () => {
 
 test('the invoice and both credit notes can be downloaded, and add up', async () => {
   const { invoices, payments } = await readOrder('invoices { number } payments { captured { amount } refunded { amount } }')
-  assert.deepEqual(invoices.map(({ number }) => number.replace(/-\d{4}-/, ' ')), ['INV 000001', 'CN 000001', 'CN 000002'])
+  assert.deepEqual(invoices.map(({ number }) => number.replace(/-\d{4}-/, ' ')), ['TEST-INV 000001', 'TEST-CN 000001', 'TEST-CN 000002'])
   await shopper.page.reload()
   await merchant.page.goto('/console/invoices')
 
@@ -181,7 +181,7 @@ test('a guest’s email link shows the order without a login, until the guest de
   const guest = (query, variables) => ask(desktop.page, query, variables, continueAsGuest.token)
   const id = await placeOrder(guest)
   const number = await numberOf(guest, id)
-  const confirmation = () => mailbox.emails.find((email) => email.includes(`Subject: Order ${number} confirmed`))
+  const confirmation = () => mailbox.emails.find((email) => email.includes(`Subject: [Test] Order ${number} confirmed`))
   await until(confirmation)
   const [link, token] = confirmation().match(/\/orders\/[\w-]+\/view#token=([\w.]+)/)
 

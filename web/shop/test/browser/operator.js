@@ -16,8 +16,8 @@ export async function logIn(page, email, password, next) {
 }
 
 /** Logs in through the API and opens a page of the console. login.test.js covers the form. */
-export async function logInAsOperator(page, next = '/console') {
-  await ask(page, LOGIN, { input: { email: 'admin@prost.example', password: 'admin-password' } })
+export async function logInAsOperator(page, next = '/console', input = { email: 'admin@prost.example', password: 'admin-password' }) {
+  await ask(page, LOGIN, { input })
   await page.goto(next)
   await page.locator('h1').first().waitFor({ state: 'attached' })
 }

@@ -84,8 +84,25 @@ test('the live shop sells on Stripe’s page, and emails the shopper and staff',
   await page.getByRole('heading', { level: 1, name: 'Order confirmed' }).waitFor()
   await leave()
 
-  for (const subject of [/Subject: Order P-\d+ confirmed/, /To: staff@example.com\nSubject: New order P-\d+/]) {
+  for (const subject of [/Subject: \[Test\] Order P-\d+ confirmed/, /To: staff@example.com\nSubject: \[Test\] New order P-\d+/]) {
     await until(() => mailbox.emails.some((email) => subject.test(email)))
     assert.match(mailbox.emails.find((email) => subject.test(email)), /From: "?Acme"? <[^]*Total: \$29\.00/)
   }
+})
+
+test('an order with a Stripe test key is no task in a live shop, and going live cancels it', async () => {
+  const admin = await caller(shop, 'ada@example.com', 'correct horse')
+  const { page, leave } = await visitor(shop)
+  await logInAsOperator(page, '/console', { email: 'ada@example.com', password: 'correct horse' })
+  await page.getByRole('table').getByText('Test', { exact: true }).waitFor()
+  await page.getByRole('link', { name: /^Orders to ship 0/ }).waitFor()
+
+  await admin('mutation { updateShop(input: { live: false }) { userErrors { code } } }')
+  await page.goto('/console/setup')
+  await page.getByRole('button', { name: 'Go live' }).click()
+  assert.ok(await page.getByRole('checkbox', { name: 'Cancel the open test orders' }).isChecked())
+  await page.getByRole('button', { name: 'Go live anyway' }).click()
+  await page.getByRole('button', { name: 'Switch to test mode' }).waitFor()
+  await until(async () => (await admin('{ orders(test: true, status: CANCELLED) { edges { cursor } } }')).orders.edges.length === 1)
+  await leave()
 })

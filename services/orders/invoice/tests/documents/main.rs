@@ -49,6 +49,9 @@ async fn documents_pass_the_official_rules_and_state_what_was_charged() {
         save(&format!("seed-{seed}.xml"), xml(&invoice).unwrap().as_bytes());
         expected.push((format!("seed-{seed}.xml"), json!(amounts)));
     }
+    let test = Invoice { test: true, number: "TEST-INV-2026-000001".to_owned(), ..samples::order() };
+    save("test.pdf", &renderer.pdf(&test).unwrap());
+    expected.push(("test.pdf".to_owned(), json!(["37.44", "5.68", "43.12"])));
     let valid = xml(&samples::order()).unwrap();
     save("wrong-total.xml", valid.replace("GrandTotalAmount>43.12", "GrandTotalAmount>43.13").as_bytes());
     save("wrong-element.xml", valid.replace("ram:CityName", "ram:Town").as_bytes());
@@ -68,6 +71,7 @@ async fn documents_pass_the_official_rules_and_state_what_was_charged() {
         ("included-tax.pdf", &["Invoice INV-2026-000001", "Zoë Müller", "66.55", "12.65", "79.20", "VAT ID"][..]),
         ("german.pdf", &["Rechnung", "02.03.2026", "Steuernummer: 12/345/67890", "9,99", "-3,00", "43,12"]),
         ("credit-note.pdf", &["Rechnungskorrektur CN-2026-000001", "Rechnung INV-2026-000001"]),
+        ("test.pdf", &["Test invoice TEST-INV-2026-000001", "no money has moved"]),
         ("exempt.pdf", &["Education; Postage"]),
         ("scripts.pdf", &["Русский", "山田", "녹차", "<b>A & B</b> ]]> control"]),
         ("dinar.pdf", &["1.100"]),

@@ -36,6 +36,7 @@ pub fn order() -> Invoice {
     Invoice {
         version: invoice::VERSION,
         kind: Kind::Invoice,
+        test: false,
         number: "INV-2026-000001".into(),
         issued_on: "2026-03-02".parse().unwrap(),
         order_number: "P-100001".into(),

@@ -85,6 +85,7 @@ export const PackingSlipQuery = graphql(
         id
         number
         status
+        test
         createdAt
         addressStamp
         metadata {

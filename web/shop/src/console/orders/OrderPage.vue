@@ -25,6 +25,7 @@ import OrderStatusTag from './OrderStatusTag.vue'
 import PaymentFlags from './PaymentFlags.vue'
 import PaymentNotice from './PaymentNotice.vue'
 import SagaGantt from './SagaGantt.vue'
+import TestTag from './TestTag.vue'
 import { isShippable, shownFulfillment } from './outcomes'
 import { useOrder } from './useOrders'
 
@@ -80,6 +81,7 @@ const took = computed(() => {
   <PageHead :title="title" :up="{ to: { name: 'console-orders' }, text: $t('console.orders') }">
     <template #beside>
       <OrderStatusTag v-if="status" :status="status" :pickup="order?.shippingMethod?.pickup" />
+      <TestTag v-if="order?.test" />
       <span v-if="order && shownFulfillment(order)" class="font-medium text-muted">
         {{ $t(`consoleAfterSale.fulfillment.${order.fulfillmentStatus}`) }}
       </span>

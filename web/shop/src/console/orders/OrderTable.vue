@@ -11,6 +11,7 @@ import TimeText from '../parts/TimeText.vue'
 import type { OrderRowFields } from './documents'
 import OrderStatusTag from './OrderStatusTag.vue'
 import { flagsOf, isShippableInBulk, shownFulfillment, shownStatus } from './outcomes'
+import TestTag from './TestTag.vue'
 import { useFailures } from './useFailures'
 
 type OrderRow = ResultOf<typeof OrderRowFields>
@@ -82,6 +83,7 @@ function summary({ items }: OrderRow) {
       >
         {{ row.number }}
       </RouterLink>
+      <p v-if="row.test" class="mt-0.5"><TestTag /></p>
     </template>
     <template #status="{ row }">
       <OrderStatusTag :status="shownStatus(row)" :pickup="row.shippingMethod?.pickup" />

@@ -66,6 +66,7 @@ useEventListener('beforeprint', () => order.value && !parcel.value && notePrinte
   >
     <SlipSender />
     <h2 class="text-heading font-semibold text-highlighted">{{ number }}</h2>
+    <p v-if="order.test" class="mt-1 font-semibold text-highlighted">{{ $t('consoleOrders.test.text') }}</p>
     <p v-if="parcel" class="mt-1 font-semibold text-highlighted">{{ $t('consoleAfterSale.parcels.name', { n: parcel.number }) }}</p>
     <p class="mt-1 font-mono text-xs [overflow-wrap:anywhere]">{{ order.id }}</p>
     <p class="mt-1 text-sm">{{ $t('consoleOrders.placed') }} {{ date(order.createdAt) }}</p>

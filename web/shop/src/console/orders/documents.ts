@@ -8,6 +8,7 @@ export const OrderRowFields = graphql(`
     id
     number
     status
+    test
     fulfillmentStatus
     awaitingPayment
     createdAt
@@ -39,8 +40,9 @@ export const OrdersQuery = graphql(
       $from: DateTime
       $to: DateTime
       $awaitingPayment: Boolean
+      $test: Boolean
     ) {
-      orders(first: $first, after: $after, status: $status, q: $q, from: $from, to: $to, awaitingPayment: $awaitingPayment) {
+      orders(first: $first, after: $after, status: $status, q: $q, from: $from, to: $to, awaitingPayment: $awaitingPayment, test: $test) {
         edges {
           node {
             ...OrderRowFields

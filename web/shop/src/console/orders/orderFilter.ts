@@ -9,6 +9,8 @@ export const filterOf = ({ status, q, from, to, awaitingPayment }: Filters) => (
   status: ORDER_STATUSES.find((candidate) => candidate === status) ?? null,
   q: q || null,
   awaitingPayment: awaitingPayment === 'true' || null,
+  // Confirmed orders are the list of what to ship.
+  test: status === 'CONFIRMED' && !q && useShop().shop.value.live ? false : null,
   ...span(from, to, useShop().shop.value.timeZone),
 })
 

@@ -2,8 +2,8 @@
 import { graphql } from '@/graphql/tada'
 
 export const OrderTasksQuery = graphql(`
-  query OrderTasks {
-    toShip: orders(first: 100, status: CONFIRMED) {
+  query OrderTasks($test: Boolean) {
+    toShip: orders(first: 100, status: CONFIRMED, test: $test) {
       edges {
         cursor
       }

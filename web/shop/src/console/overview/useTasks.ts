@@ -27,7 +27,7 @@ const ordersIn = (status: string) => ({ name: 'console-orders', query: { status 
 export function useTasks() {
   const { shop } = useShop()
   const { can } = useSession()
-  const orders = usePolledQuery({ query: OrderTasksQuery, variables: {} }, EVERY_MS)
+  const orders = usePolledQuery({ query: OrderTasksQuery, variables: computed(() => ({ test: shop.value.live ? false : null })) }, EVERY_MS)
   const refunds = useRefundsDue()
   const filter = computed(() => ({ filter: filterOf({ q: '', category: '', ...LOW_STOCK }, shop.value.lowStockThreshold) }))
   const stock = usePolledQuery({ query: LowStockQuery, variables: filter, pause: useLacks('CATALOGUE_READ') }, EVERY_MS)

@@ -1,27 +1,37 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
 import ActionDialog from '../parts/ActionDialog.vue'
 import { SetLiveMutation } from './documents'
 import OwnAdminNotice from './OwnAdminNotice.vue'
 import type { Setup } from './useSetup'
+import { useTestOrders } from './useTestOrders'
 
 /** Confirms going live, after listing the warnings, or switching back. */
 const props = defineProps<{ setup: Setup; mode: 'live' | 'test' }>()
 const emit = defineEmits<{ done: []; close: [] }>()
 const { t, te } = useI18n()
 const { run, pending, userErrors, fault } = useAction(SetLiveMutation)
+const { can } = useSession()
+const testOrders = useTestOrders()
+
+const offersCancelling = computed(
+  () => props.mode === 'live' && can('ORDERS_READ') && can('REFUNDS_WRITE') && props.setup.warnings.some(({ code }) => code === 'TEST_ORDERS'),
+)
+const cancelsTestOrders = ref(true)
 
 const isLockingOut = computed(() => props.mode === 'live' && props.setup.callerIsDemo)
 const warnings = computed(() =>
   (props.mode === 'live' ? props.setup.warnings : [])
-    // The notice below says this one.
-    .filter(({ code }) => code !== 'NO_OWN_ADMIN')
+    // The notice and the checkbox below say these.
+    .filter(({ code }) => code !== 'NO_OWN_ADMIN' && !(code === 'TEST_ORDERS' && offersCancelling.value))
     .map(({ code, message }) => (te(`consoleSetup.warnings.${code}`) ? t(`consoleSetup.warnings.${code}`) : message)),
 )
 
 async function confirm() {
+  if (offersCancelling.value && cancelsTestOrders.value && !(await testOrders.cancelAll())) return
   if (await run({ live: props.mode === 'live' })) emit('done')
 }
 </script>
@@ -33,9 +43,9 @@ async function confirm() {
     :text="$t(`consoleSetup.${mode}.text`)"
     :confirm="$t(warnings.length > 0 ? 'consoleSetup.live.anyway' : `consoleSetup.${mode}.action`)"
     :disabled="isLockingOut"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
+    :pending="pending || testOrders.pending.value"
+    :errors="[...userErrors, ...testOrders.userErrors.value]"
+    :fault="fault ?? testOrders.fault.value"
     @update:open="emit('close')"
     @confirm="confirm"
   >
@@ -45,6 +55,12 @@ async function confirm() {
         {{ warning }}
       </li>
     </ul>
+    <UCheckbox
+      v-if="offersCancelling"
+      v-model="cancelsTestOrders"
+      :label="$t('consoleSetup.live.cancelTests')"
+      :description="$t('consoleSetup.live.cancelTestsText')"
+    />
     <OwnAdminNotice v-if="isLockingOut" :needs-own-admin="setup.needsOwnAdmin" />
   </ActionDialog>
 </template>

@@ -38,6 +38,35 @@ export const TestConnectionMutation = graphql(`
   }
 `)
 
+export const OpenTestOrdersQuery = graphql(`
+  query OpenTestOrders($after: String) {
+    orders(first: 100, after: $after, status: CONFIRMED, test: true) {
+      edges {
+        node {
+          id
+          cancellable
+        }
+      }
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+    }
+  }
+`)
+
+export const CancelTestOrderMutation = graphql(`
+  mutation CancelTestOrder($input: CancelOrderInput!) {
+    cancelOrder(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
 export const SetLiveMutation = graphql(`
   mutation SetLive($input: UpdateShopInput!) {
     updateShop(input: $input) {
