@@ -48,8 +48,11 @@ pub fn to_csv(rows: &[TaxReportRow]) -> Result<String, Error> {
 /// Keeps a spreadsheet from running a shopper's text as a formula, also one that splits cells at another separator.
 pub fn as_text(text: Option<&str>) -> String {
     let text = text.unwrap_or_default().replace(|it: char| it == ';' || it.is_control(), " ");
-    let text =
-        FORMULA_STARTS.iter().fold(text, |text, start| text.replace(&format!(",{start}"), &format!(", {start}")));
+    // A spreadsheet that splits at this comma would drop the quotes that follow it.
+    let text = FORMULA_STARTS
+        .iter()
+        .chain(&['"'])
+        .fold(text, |text, start| text.replace(&format!(",{start}"), &format!(", {start}")));
     if text.trim_start().starts_with(FORMULA_STARTS) { format!("'{text}") } else { text }
 }
 
@@ -75,6 +78,13 @@ mod tests {
         assert!(instants(period("2028-01-01", "2028-12-31"), &Utc).is_ok());
         for (from, to) in [("2028-01-01", "2029-01-01"), ("2027-01-02", "2027-01-01"), ("0001-01-01", "0001-01-01")] {
             assert!(instants(period(from, to), &Utc).is_err(), "{from} to {to}");
+        }
+    }
+
+    #[test]
+    fn text_starts_no_formula_after_either_separator() {
+        for (typed, written) in [("Example;=3+4;", "Example =3+4 "), ("A,=1", "A, =1"), ("A,\"=1,", "A, \"=1,")] {
+            assert_eq!(as_text(Some(typed)), written);
         }
     }
 

@@ -62,7 +62,7 @@ export const LastAddressQuery = graphql(
 )
 
 /** An order's price breakdown. */
-export const OrderSumFields = graphql(`
+const OrderSumFields = graphql(`
   fragment OrderSumFields on Order @_unmask {
     subtotal {
       amount

@@ -39,20 +39,15 @@ test('an order is found by its recipient, and by the short number in an older em
   })
 })
 
-test('the filtered list is exported as CSV', async () => {
+test('the export is the books’ file of orders', async () => {
   const id = await placeOrder(customer)
-  await visitConsole(shop, `/console/orders?q=${id}`, async (page) => {
+  await visitConsole(shop, '/console/orders', async (page) => {
     const [download] = await Promise.all([
       page.waitForEvent('download'),
       page.getByRole('button', { name: 'Export' }).click(),
     ])
-    assert.equal(download.suggestedFilename(), 'orders.csv')
-    const [columns, order, ...others] = (await readFile(await download.path(), 'utf8')).split('\n')
-    const parts = 'subtotal,shipping,added_tax,included_tax,number'
-    assert.ok(columns.startsWith(`\uFEFForder,placed_at_utc,state,email,total,currency,paid,refunded,payment,${parts},`), columns)
-    const sums = /,CONFIRMED,demo@prost\.example,(\d+\.\d\d),EUR,\1,0\.00,[0-9a-f-]{36},\1,0\.00,0\.00,0\.00,P-\d+,Anna Ohm,,Am Hof 1,/
-    assert.ok(order.startsWith(`${id},20`) && sums.test(order), order)
-    assert.deepEqual(others, [])
+    assert.match(download.suggestedFilename(), /^orders-[\d-]+\.csv$/)
+    assert.match(await readFile(await download.path(), 'utf8'), new RegExp(`,confirmed,P-\\d+,,Anna Ohm,.*,${id},true,EUR,`))
   })
 })
 

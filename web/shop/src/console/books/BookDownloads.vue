@@ -1,11 +1,9 @@
 <script setup lang="ts">
-import { computed } from 'vue'
-import { useDownload } from '@/app/download'
-import { numberFormat } from '@/ui/numberFormat'
 import { useFormat } from '@/ui/useFormat'
+import { pathOf, useBookDownload } from './useBookDownload'
 
-/** The files of a period. Their numbers follow the shop's locale, so that its spreadsheets can open them. */
-const props = defineProps<{ from: string; to: string }>()
+/** The files of a period. */
+defineProps<{ from: string; to: string }>()
 
 const FILES = [
   { id: 'orders', name: 'orders', type: 'csv' },
@@ -13,18 +11,9 @@ const FILES = [
   { id: 'invoices', name: 'invoices', type: 'csv' },
   { id: 'pdfs', name: 'invoices', type: 'zip' },
 ] as const
-type BookFile = (typeof FILES)[number]
 
-const { number, region } = useFormat()
-const { download, pending, receivedBytes, failure } = useDownload()
-const decimal = computed(() => (numberFormat(region.value).format(0.5).includes(',') ? 'comma' : 'point'))
-
-const pathOf = ({ name, type }: BookFile) => `/downloads/books/${name}.${type}`
-
-function start(file: BookFile) {
-  const query = new URLSearchParams({ from: props.from, to: props.to, decimal: decimal.value })
-  void download(`${pathOf(file)}?${query}`, `${file.name}-${props.from}-${props.to}.${file.type}`)
-}
+const { number } = useFormat()
+const { start, pending, receivedBytes, failureText } = useBookDownload()
 </script>
 
 <template>
@@ -42,7 +31,7 @@ function start(file: BookFile) {
         :aria-label="$t('consoleBooks.downloads.action', { file: $t(`consoleBooks.files.${file.id}.title`), type: file.type.toUpperCase() })"
         :loading="pending?.startsWith(pathOf(file)) ?? false"
         :disabled="pending !== null"
-        @click="start(file)"
+        @click="start(file, { from, to })"
       >
         {{ file.type.toUpperCase() }}
       </UButton>
@@ -51,7 +40,5 @@ function start(file: BookFile) {
   <p role="status" class="mt-3 text-sm text-muted">
     {{ pending ? $t('consoleBooks.downloads.progress', { n: number(Math.round(receivedBytes / 1000)) }) : '' }}
   </p>
-  <p v-if="failure" role="alert" class="text-sm text-error">
-    {{ failure.status === 429 ? $t('consoleBooks.downloads.busy') : $t('consoleBooks.downloads.failed') }}
-  </p>
+  <p v-if="failureText" role="alert" class="text-sm text-error">{{ failureText }}</p>
 </template>

@@ -1,42 +1,29 @@
 <script setup lang="ts">
-import { ref } from 'vue'
-import { useI18n } from 'vue-i18n'
-import { useToast } from '@nuxt/ui/composables/useToast'
-import { useShop } from '@/shop/useShop'
+import { computed } from 'vue'
 import { useFormat } from '@/ui/useFormat'
-import { save } from '../parts/download'
-import { toCsv } from './csv'
-import type { OrderFilter } from './orderFilter'
-import { MOST_ORDERS, useOrderExport } from './useOrderExport'
+import { useBookDownload } from '../books/useBookDownload'
+import { usePeriod } from '../parts/usePeriod'
 
-/** Exports all pages of the filtered list as CSV. */
-const props = defineProps<{ filter: OrderFilter }>()
-const { t } = useI18n()
-const { number, region } = useFormat()
-const { shop } = useShop()
-const toast = useToast()
-const { readOrders, count } = useOrderExport()
-const isReading = ref(false)
-
-async function exportCsv() {
-  isReading.value = true
-  try {
-    const orders = await readOrders(props.filter)
-    if (orders) save('orders.csv', 'text/csv', toCsv(orders, region.value, shop.value.timeZone))
-    else toast.add({ title: t('consoleOrders.export.tooMany', { n: number(MOST_ORDERS) }), color: 'error' })
-  } catch {
-    toast.add({ title: t('ui.fault.title'), description: t('ui.fault.text'), color: 'error' })
-  } finally {
-    isReading.value = false
-  }
-}
+/** Downloads the books' file of orders for the list's days. It names them, because no other filter applies. */
+const props = defineProps<{ from: string; to: string }>()
+const { calendarDay } = useFormat()
+const { period, isInvalid } = usePeriod(computed(() => props))
+const { start, pending, failureText } = useBookDownload()
 </script>
 
 <template>
-  <p role="status" class="text-sm text-muted">
-    {{ isReading ? $t('consoleOrders.export.read', { n: number(count) }, count) : '' }}
+  <p v-if="failureText" role="alert" class="text-sm text-error">{{ failureText }}</p>
+  <p v-else class="text-sm text-muted">
+    {{ isInvalid ? $t('consoleOrders.export.wrongPeriod') : $t('consoleOrders.export.period', { from: calendarDay(period.from), to: calendarDay(period.to) }) }}
   </p>
-  <UButton color="neutral" variant="ghost" icon="i-lucide-download" :loading="isReading" @click="exportCsv">
+  <UButton
+    color="neutral"
+    variant="ghost"
+    icon="i-lucide-download"
+    :loading="pending !== null"
+    :disabled="isInvalid"
+    @click="start({ name: 'orders', type: 'csv' }, period)"
+  >
     {{ $t('consoleProducts.export') }}
   </UButton>
 </template>

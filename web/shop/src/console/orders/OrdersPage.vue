@@ -9,7 +9,6 @@ import { useFilters } from '../parts/useFilters'
 import { useHealth } from '../useHealth'
 import DayFilter from './DayFilter.vue'
 import OrderExport from './OrderExport.vue'
-import { filterOf } from './orderFilter'
 import OrderList from './OrderList.vue'
 import { ORDER_STATUSES } from './outcomes'
 import RefundsDueTable from './RefundsDueTable.vue'
@@ -52,7 +51,7 @@ const tabs = computed(() =>
 
 <template>
   <PageHead :title="$t('console.orders')" :text="$t('consoleOrders.lead')">
-    <OrderExport v-if="isFilterable && !isSearchRefused" :filter="filterOf(filters)" />
+    <OrderExport v-if="isFilterable" :from="filters.from" :to="filters.to" />
   </PageHead>
   <div v-if="isFilterable" class="mb-4 flex flex-wrap items-center gap-3">
     <SearchBox

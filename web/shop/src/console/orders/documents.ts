@@ -1,4 +1,4 @@
-import { AddressFields, OrderBreakdownFields, OrderSumFields } from '@/checkout/documents'
+import { AddressFields, OrderBreakdownFields } from '@/checkout/documents'
 import { graphql } from '@/graphql/tada'
 import { AfterSaleFields } from '../afterSale/documents'
 import { ReturnFields } from '../returns/documents'
@@ -81,73 +81,6 @@ export const RefundsDueQuery = graphql(`
     }
   }
 `)
-
-/** The order fields of the CSV export. */
-export const BookedOrdersQuery = graphql(
-  `
-    query BookedOrders(
-      $after: String
-      $status: OrderStatus
-      $q: String
-      $from: DateTime
-      $to: DateTime
-      $awaitingPayment: Boolean
-      $withCustomer: Boolean!
-    ) {
-      orders(first: 100, after: $after, status: $status, q: $q, from: $from, to: $to, awaitingPayment: $awaitingPayment) {
-        edges {
-          node {
-            id
-            number
-            status
-            createdAt
-            ...OrderSumFields
-            discountTotal {
-              amount
-              currencyCode
-            }
-            shippingDiscount {
-              amount
-              currencyCode
-            }
-            discounts {
-              code
-            }
-            shippingMethod {
-              name
-            }
-            shippingAddress {
-              ...AddressFields
-            }
-            billingAddress {
-              ...AddressFields
-            }
-            customer @include(if: $withCustomer) {
-              id
-              email
-            }
-            payments {
-              id
-              captured {
-                amount
-                currencyCode
-              }
-              refunded {
-                amount
-                currencyCode
-              }
-            }
-          }
-        }
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
-      }
-    }
-  `,
-  [OrderSumFields, AddressFields],
-)
 
 /** Stuck orders, which need an admin. */
 export const StuckQuery = graphql(`

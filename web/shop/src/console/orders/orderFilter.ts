@@ -13,5 +13,3 @@ export const filterOf = ({ status, q, from, to, awaitingPayment }: Filters) => (
   test: status === 'CONFIRMED' && !q && useShop().shop.value.live ? false : null,
   ...span(from, to, useShop().shop.value.timeZone),
 })
-
-export type OrderFilter = ReturnType<typeof filterOf>
