@@ -91,6 +91,11 @@ pub(crate) fn with_shipping_rates(lines: &[Line], rule: ShippingTax) -> Lines<'_
         }
         ShippingTax::Untaxed => Some(AppliedRate::plain(Percent::ZERO)),
     };
-    let shipping_rate = |line: &Line| rate.clone().filter(|rate| line.rate.as_ref().is_some_and(|own| own != rate));
+    // Untaxed shipping of untaxed goods has their category and reason.
+    let differs = |own: &AppliedRate, rate: &AppliedRate| {
+        own != rate && (own.percent != Percent::ZERO || rate.percent != Percent::ZERO)
+    };
+    let shipping_rate =
+        |line: &Line| rate.clone().filter(|rate| line.rate.as_ref().is_some_and(|own| differs(own, rate)));
     lines.iter().map(|line| Line { shipping_rate: shipping_rate(line), ..line.clone() }).collect()
 }

@@ -18,6 +18,7 @@ fn warnings_name_the_unfinished_steps() {
         active_variants: Some(200),
         demo_variants: Some(200),
         has_zones: Some(false),
+        lacks_tax_reason: false,
         provider: Some(ProviderStatus { stripe: None, return_url_set: false }),
         has_legal_pages: Some(false),
         has_open_test_orders: Some(true),
@@ -46,5 +47,6 @@ fn warnings_name_the_unfinished_steps() {
     };
     assert_eq!(codes(&ready(true), &shop), Vec::<String>::new());
     assert_eq!(codes(&ready(false), &shop), ["STRIPE_TEST_KEY"]);
+    assert_eq!(codes(&Facts { lacks_tax_reason: true, ..ready(true) }, &shop), ["NO_TAX_REASON"]);
     assert_eq!(codes(&Facts::default(), &shop), ["INCOMPLETE"]);
 }

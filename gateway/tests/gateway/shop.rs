@@ -349,8 +349,15 @@ impl CartApi for Shop {
     async fn destinations(&self, caller: &Caller) -> Result<Vec<Destination>, Error> {
         self.called(caller, "destinations")?;
         let tax_percent = "19".parse().unwrap();
-        let rate =
-            Rate { shipping: euros("4.90"), free_from: None, tax_percent, tax_included: true, shipping_tax: None };
+        let rate = Rate {
+            shipping: euros("4.90"),
+            free_from: None,
+            tax_percent,
+            tax_included: true,
+            shipping_tax: None,
+            tax_category: None,
+            exemption_reason: None,
+        };
         Ok(vec![destination(Region::Country(*b"DE"), rate.clone()), destination(Region::Elsewhere, rate)])
     }
     async fn set_destination(&self, caller: &Caller, region: Region, rate: Rate) -> Result<Destination, Error> {

@@ -207,7 +207,7 @@ impl CartApi for Carts {
     async fn set_destination(&self, caller: &Caller, region: Region, rate: Rate) -> Result<Destination, Error> {
         validate(&rate)?;
         let operation = Operation::new(CartClient::SET_DESTINATION, caller, None, &(region, &rate))?;
-        let region = region.checked()?;
+        let (region, rate) = (region.checked()?, crate::model::with_checked_exemption(rate)?);
         let operator = Operator { actor: caller.actor()?, reason: Some(describe_rate(region, &rate)) };
         let rules = {
             let db = self.database.read().await?;
@@ -252,7 +252,8 @@ fn describe_rate(region: Region, rate: &Rate) -> String {
     let free = rate.free_from.map(|limit| format!(", free shipping from {limit}")).unwrap_or_default();
     let tax = if rate.tax_included { "included" } else { "added" };
     let shipping_tax = rate.shipping_tax.map(|rule| format!(", shipping tax {}", rule.as_str())).unwrap_or_default();
-    format!("{region}: {}{free}, {} % tax {tax}{shipping_tax}", rate.shipping, rate.tax_percent)
+    let category = rate.tax_category.map(|category| format!(", VAT category {}", category.code())).unwrap_or_default();
+    format!("{region}: {}{free}, {} % tax {tax}{shipping_tax}{category}", rate.shipping, rate.tax_percent)
 }
 
 /// Locks a cart that the caller may use and that can be changed now.

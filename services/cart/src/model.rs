@@ -20,7 +20,7 @@ use crate::discounts::code_key;
 use crate::metadata::model as metadata;
 use crate::taxes::TaxTable;
 
-pub use destinations::{Zone, destination_not_found};
+pub use destinations::{Zone, destination_not_found, with_checked_exemption};
 pub use details::ProductDetails;
 pub use payment::{Shopper, with_payment_terms};
 pub use quote::{Delivery, StaleDetails};

@@ -10,6 +10,7 @@ mod table;
 mod tests;
 
 use database::Connection;
+pub(crate) use model::category;
 use service::Error;
 pub use table::TaxTable;
 

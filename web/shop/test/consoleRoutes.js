@@ -265,6 +265,8 @@ async function showDestinations(page) {
     taxIncluded,
     chargesTax: taxPercent !== '0',
     shippingTax: 'PROPORTIONAL',
+    taxCategory: null,
+    exemptionReason: null,
   })
   const destinations = [
     to('DE', '4.90', '50.00', '19', true),

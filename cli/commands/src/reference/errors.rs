@@ -86,13 +86,14 @@ const FAILURE_SOURCES: [&str; 4] = [
 const SAGA_NAMES: [&str; 3] = ["CANCELLATION", "FAILURE", "STUCK"];
 
 /// Codes of the setup checklist's warnings, which are not errors.
-const SETUP_WARNINGS: [&str; 11] = [
+const SETUP_WARNINGS: [&str; 12] = [
     "DEMO_PRODUCTS",
     "EMAIL",
     "INCOMPLETE",
     "LEGAL_PAGES",
     "NO_OWN_ADMIN",
     "NO_SHOP_URL",
+    "NO_TAX_REASON",
     "PAYMENTS",
     "PRODUCTS",
     "SHIPPING",

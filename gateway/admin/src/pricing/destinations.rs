@@ -6,6 +6,7 @@ use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::scalars::{Decimal, MoneyInput};
 use gateway_shop::pricing::destinations::{Destination, ShippingTax, region};
+use gateway_shop::pricing::prices::TaxCategory;
 use gateway_shop::scope::Scope;
 use service::Error;
 
@@ -24,6 +25,10 @@ pub struct SetDestinationInput {
     tax_included: bool,
     /// How shipping is taxed. If omitted, an existing zone keeps its value, and a new one gets PROPORTIONAL.
     shipping_tax: Option<ShippingTax>,
+    /// Why `taxPercent` is 0: ZERO, EXEMPT or EXPORT. If omitted, a zone that stays at 0 keeps its category and reason.
+    tax_category: Option<TaxCategory>,
+    /// The legal reason that invoices state, up to 200 characters. Required for EXEMPT, and optional for EXPORT.
+    exemption_reason: Option<String>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -77,6 +82,8 @@ impl DestinationMutations {
                 tax_percent: input.tax_percent.0.parse().map_err(invalid)?,
                 tax_included: input.tax_included,
                 shipping_tax: input.shipping_tax.map(Into::into),
+                tax_category: input.tax_category.map(Into::into),
+                exemption_reason: input.exemption_reason,
             };
             scope.clients.cart.set_destination(&caller, region(input.country_code.as_deref())?, rate).await
         };

@@ -1,8 +1,8 @@
 //! The setup checklist, computed from the shop settings and one read at each service.
 
 use async_graphql::{Enum, SimpleObject};
-use cart_client::CartApi;
 use cart_client::pages::{PageKind, PagesApi};
+use cart_client::{CartApi, Destination, Percent};
 use events::OrderStatus;
 use gateway_shop::scope::Scope;
 use orders_client::{OrderFilter, OrdersApi};
@@ -47,7 +47,8 @@ pub struct SetupStep {
 /// A reason not to go live yet.
 #[derive(Debug, Clone, PartialEq, Eq, SimpleObject)]
 pub struct SetupWarning {
-    /// The kind of an open step, or STRIPE_TEST_KEY, NO_SHOP_URL, DEMO_PRODUCTS, TEST_ORDERS, NO_OWN_ADMIN or INCOMPLETE.
+    /// The kind of an open step, or STRIPE_TEST_KEY, NO_SHOP_URL, NO_TAX_REASON,
+    /// DEMO_PRODUCTS, TEST_ORDERS, NO_OWN_ADMIN or INCOMPLETE.
     pub code: String,
     /// A description in English.
     pub message: String,
@@ -92,6 +93,8 @@ pub struct Facts {
     pub demo_variants: Option<i32>,
     /// Whether a shipping zone exists.
     pub has_zones: Option<bool>,
+    /// Whether a shipping zone charges no tax and gives no reason.
+    pub lacks_tax_reason: bool,
     /// The provider of card payments.
     pub provider: Option<ProviderStatus>,
     /// Whether the legal pages are published.
@@ -115,7 +118,11 @@ impl Facts {
             clients.payments.provider_status(&caller),
             clients.cart.list_pages(&caller),
         );
+        let is_unexplained = |zone: &Destination| {
+            zone.rate.tax_percent == Percent::ZERO && !zone.taxed_by_rates && zone.rate.tax_category.is_none()
+        };
         Facts {
+            lacks_tax_reason: zones.iter().flatten().any(is_unexplained),
             accounts: known(accounts),
             active_variants: known(facets).map(|facets| facets.total_count),
             demo_variants: known(demo).map(|demo| demo.variants),
@@ -142,6 +149,7 @@ impl Facts {
         let others = [
             (stripe.is_some_and(|stripe| !stripe.live_key), STRIPE_TEST_KEY),
             (stripe.is_some_and(|stripe| !stripe.shop_url), NO_SHOP_URL),
+            (self.lacks_tax_reason, NO_TAX_REASON),
             (has_demo_products, DEMO_PRODUCTS),
             (self.has_open_test_orders == Some(true), TEST_ORDERS),
             (needs_own_admin, NO_OWN_ADMIN),
@@ -198,6 +206,8 @@ const STRIPE_TEST_KEY: Warning =
     ("STRIPE_TEST_KEY", "STRIPE_SECRET_KEY is a Stripe test key, so test cards are accepted and no money is collected");
 
 const NO_SHOP_URL: Warning = ("NO_SHOP_URL", "SHOP_URL is not set, so shoppers cannot return from Stripe to the shop");
+const NO_TAX_REASON: Warning =
+    ("NO_TAX_REASON", "a shipping zone charges no tax and has no `taxCategory`, so its invoices give no reason");
 const DEMO_PRODUCTS: Warning = ("DEMO_PRODUCTS", "the demo's products are still for sale");
 const TEST_ORDERS: Warning =
     ("TEST_ORDERS", "test orders still hold stock; list them with `orders(test: true)` and cancel them");

@@ -6,6 +6,7 @@ use gateway_core::errors::fault;
 use gateway_core::scalars::{DateTime, Decimal, Money};
 use service::Error;
 
+use crate::pricing::prices::TaxCategory;
 use crate::scope::Scope;
 
 /// A shipping zone: the shipping rate and tax for one country, or for the rest of the world, in one currency.
@@ -49,6 +50,16 @@ impl Destination {
     /// How shipping is taxed.
     async fn shipping_tax(&self) -> ShippingTax {
         self.0.rate.shipping_tax.unwrap_or_default().into()
+    }
+
+    /// Why `taxPercent` is 0; null if it is above 0, or no reason is recorded.
+    async fn tax_category(&self) -> Option<TaxCategory> {
+        self.0.rate.tax_category.map(Into::into)
+    }
+
+    /// The legal reason for charging no tax, which invoices state.
+    async fn exemption_reason(&self) -> Option<&str> {
+        self.0.rate.exemption_reason.as_deref()
     }
 
     /// When the zone was last updated.

@@ -4,7 +4,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use chrono::{DateTime, Utc};
-use events::{CartId, CartItemId, Charges, Currency, Money, Percent, PriceBreakdown, ShippingMethodId};
+use events::{CartId, CartItemId, Charges, Currency, Money, Percent, PriceBreakdown, ShippingMethodId, TaxCategory};
 use garde::Validate;
 use serde::{Deserialize, Serialize};
 use service::Error;
@@ -102,6 +102,16 @@ pub struct Rate {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub shipping_tax: Option<ShippingTax>,
+    /// Why `tax_percent` is 0: `zero`, `exempt` or `export`. Absent in a request, it and `exemption_reason` keep their
+    /// values while the rate stays 0. Absent in a response, no reason is recorded.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub tax_category: Option<TaxCategory>,
+    /// The legal reason that invoices state. Required for `exempt`, and optional for `export`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    #[schema(max_length = 200)]
+    pub exemption_reason: Option<String>,
 }
 
 /// How a shipping zone taxes shipping.

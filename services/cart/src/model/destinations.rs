@@ -1,8 +1,8 @@
 //! Shipping zones and their methods.
 
 use cart_client::shipping::{ShippingMethod, ShippingTerms};
-use cart_client::{Destination, Region};
-use events::{ChosenShipping, Currency, TaxRate};
+use cart_client::{Destination, Rate, Region};
+use events::{AppliedRate, ChosenShipping, Currency, TaxCategory, TaxRate};
 use service::Error;
 use uuid::Uuid;
 
@@ -28,11 +28,31 @@ impl Zone {
         to(region).or_else(alias).or_else(|| to(Region::Elsewhere))
     }
 
+    /// Gives a rate of 0 % that has no reason of its own the reason of this zone.
+    pub fn explain(&self, rate: AppliedRate) -> AppliedRate {
+        let own = &self.destination.rate;
+        match own.tax_category.filter(|_| rate.category == TaxCategory::Zero) {
+            Some(category) => AppliedRate { category, exemption_reason: own.exemption_reason.clone(), ..rate },
+            None => rate,
+        }
+    }
+
     /// Returns the zone's own tax rate.
     pub fn tax_rate(&self) -> TaxRate {
         let rate = &self.destination.rate;
         TaxRate { thousandths: rate.tax_percent.thousandths(), included: rate.tax_included }
     }
+}
+
+/// Checks the reason for a zone's rate of 0 %, and trims its text.
+pub fn with_checked_exemption(rate: Rate) -> Result<Rate, Error> {
+    let checked = crate::taxes::category(rate.tax_percent, rate.tax_category, rate.exemption_reason.as_deref());
+    let (_, exemption_reason) = checked.map_err(|error| {
+        let field = if error.field == "category" { "tax_category" } else { "exemption_reason" };
+        Error::invalid(field, "invalid", error.message)
+    })?;
+    let tax_category = rate.tax_category.filter(|category| *category != TaxCategory::Standard);
+    Ok(Rate { tax_category, exemption_reason, ..rate })
 }
 
 /// Converts a method to the input of the pricing function.

@@ -122,6 +122,7 @@ impl StoredCart {
         let rates =
             zone.map(|(zone, to)| to.taxes.rates(to.place, tax_class.as_deref(), zone.destination.rate.tax_percent));
         let (rate, shipping_rate) = rates.unzip();
+        let explained = |rate: Option<events::AppliedRate>| zone.zip(rate).map(|((zone, _), rate)| zone.explain(rate));
         Line {
             product_id,
             group_id: details.group_id,
@@ -131,8 +132,8 @@ impl StoredCart {
             weight_grams: details.weight_grams.unwrap_or(0),
             requires_shipping: !details.needs_no_shipping,
             tax_class,
-            rate,
-            shipping_rate: shipping_rate.flatten(),
+            rate: explained(rate),
+            shipping_rate: explained(shipping_rate.flatten()),
         }
     }
 }

@@ -39,8 +39,15 @@ fn to_london() -> CheckoutCart {
 /// A zone that ships for 4.90 EUR, and for free from 50 EUR.
 fn zone(country_code: Region, tax_percent: Percent, tax_included: bool) -> Zone {
     let euros = |minor| Money::from_minor(minor, Currency::EUR).unwrap();
-    let rate =
-        Rate { shipping: euros(490), free_from: Some(euros(5_000)), tax_percent, tax_included, shipping_tax: None };
+    let rate = Rate {
+        shipping: euros(490),
+        free_from: Some(euros(5_000)),
+        tax_percent,
+        tax_included,
+        shipping_tax: None,
+        tax_category: None,
+        exemption_reason: None,
+    };
     let id = Uuid::now_v7();
     let method = serde_json::json!({"id": id, "country_code": country_code, "is_default": true, "pickup": false,
         "price": rate.shipping, "free_from": rate.free_from});

@@ -3,7 +3,7 @@
 use cart_client::shipping::{ShippingMethod, ShippingTerms};
 use cart_client::{Destination, Percent, Rate, Region, ShippingTax};
 use database::{Connection, Row, Transaction};
-use events::{Currency, Money, ShippingMethodId};
+use events::{Currency, Money, ShippingMethodId, TaxCategory};
 use service::Error;
 use uuid::Uuid;
 
@@ -13,7 +13,7 @@ use crate::rules;
 database::statements! {
     /// One row per method, with its zone. The first branch is each zone's default method, which may have no row.
     READ = "SELECT d.id, country_code, d.currency, shipping, d.free_from, tax_percent, tax_included, shipping_tax, updated_at,
-             listed.method_id, m.name, coalesce(m.pickup, false) AS pickup, m.description,
+             tax_category, exemption_reason, listed.method_id, m.name, coalesce(m.pickup, false) AS pickup, m.description,
              coalesce(m.price, shipping) AS price,
              CASE WHEN listed.method_id = d.id THEN d.free_from ELSE m.free_from END AS method_free_from,
              m.min_weight_grams, m.max_weight_grams, m.min_subtotal, m.max_subtotal, m.min_days, m.max_days
@@ -22,13 +22,19 @@ database::statements! {
          JOIN destinations d ON d.id = listed.zone_id
          LEFT JOIN shipping_methods m ON m.id = listed.method_id
          ORDER BY country_code = '*', country_code COLLATE \"C\", d.currency, listed.method_id <> d.id, listed.method_id";
-    PUT = "INSERT INTO destinations (id, country_code, currency, shipping, free_from, tax_percent, tax_included, shipping_tax)
-         VALUES ($1, $2, $3, $4, $5, $6, $7, coalesce($8::text, 'proportional'))
+    PUT = "INSERT INTO destinations (id, country_code, currency, shipping, free_from, tax_percent, tax_included, shipping_tax,
+                                     tax_category, exemption_reason)
+         VALUES ($1, $2, $3, $4, $5, $6, $7, coalesce($8::text, 'proportional'), $9::text, $10::text)
          ON CONFLICT (country_code, currency) DO UPDATE
          SET shipping = excluded.shipping, free_from = excluded.free_from, tax_percent = excluded.tax_percent,
              tax_included = excluded.tax_included, shipping_tax = coalesce($8::text, destinations.shipping_tax),
+             tax_category = CASE WHEN $9::text IS NULL AND excluded.tax_percent + destinations.tax_percent = 0
+                                 THEN destinations.tax_category ELSE $9::text END,
+             exemption_reason = CASE WHEN $9::text IS NULL AND excluded.tax_percent + destinations.tax_percent = 0
+                                     THEN destinations.exemption_reason ELSE $10::text END,
              updated_at = now()
-         RETURNING id, country_code, currency, shipping, free_from, tax_percent, tax_included, shipping_tax, updated_at";
+         RETURNING id, country_code, currency, shipping, free_from, tax_percent, tax_included, shipping_tax, updated_at,
+             tax_category, exemption_reason";
     RENAME_UK = "UPDATE destinations SET country_code = 'GB' WHERE country_code = 'UK' AND currency = $1
          AND NOT EXISTS (SELECT 1 FROM destinations WHERE country_code = 'GB' AND currency = $1)";
     DELETE = "DELETE FROM destinations WHERE country_code = $1 AND currency = $2 RETURNING id";
@@ -52,7 +58,7 @@ pub async fn read(db: &Connection) -> Result<Vec<Zone>, Error> {
 /// Creates or updates a shipping zone and returns it with its row id. A zone for `GB` replaces one stored as `UK`, and
 /// keeps its methods.
 pub async fn put(tx: &Transaction, region: Region, rate: &Rate) -> Result<(Uuid, Destination), Error> {
-    let Rate { shipping, free_from, tax_percent, tax_included, shipping_tax } = rate;
+    let Rate { shipping, free_from, tax_percent, tax_included, shipping_tax, tax_category, exemption_reason } = rate;
     let (country, currency) = (region.to_string(), shipping.currency().code());
     rules::revise(tx).await?;
     if region == Region::GB {
@@ -61,7 +67,7 @@ pub async fn put(tx: &Transaction, region: Region, rate: &Rate) -> Result<(Uuid,
     }
     let (shipping, free_from) = (shipping.decimal(), free_from.map(Money::decimal));
     let shipping_tax = shipping_tax.map(ShippingTax::as_str);
-    let params: [&(dyn database::ToSql + Sync); 8] = [
+    let params: [&(dyn database::ToSql + Sync); 10] = [
         &Uuid::now_v7(),
         &country,
         &currency,
@@ -70,6 +76,8 @@ pub async fn put(tx: &Transaction, region: Region, rate: &Rate) -> Result<(Uuid,
         &tax_percent.decimal(),
         tax_included,
         &shipping_tax,
+        &tax_category.map(TaxCategory::code),
+        exemption_reason,
     ];
     let row = tx.query_one(PUT, &params).await?;
     Ok((row.get("id"), destination(&row)?))
@@ -87,6 +95,7 @@ fn destination(row: &Row) -> Result<Destination, Error> {
     let money = |amount| Money::from_decimal(amount, currency).map_err(Error::internal);
     let tax_percent = Percent::from_decimal(row.get("tax_percent"));
     let shipping_tax: &str = row.get("shipping_tax");
+    let reason = |column: &str| row.get::<_, Option<String>>(column).filter(|_| tax_percent == Some(Percent::ZERO));
     Ok(Destination {
         country_code: row.get::<_, &str>("country_code").parse().map_err(|error: String| Error::internal(error))?,
         rate: Rate {
@@ -98,6 +107,8 @@ fn destination(row: &Row) -> Result<Destination, Error> {
             shipping_tax: [ShippingTax::HighestRate, ShippingTax::Untaxed]
                 .into_iter()
                 .find(|rule| rule.as_str() == shipping_tax),
+            tax_category: reason("tax_category").as_deref().and_then(TaxCategory::from_code),
+            exemption_reason: reason("exemption_reason"),
         },
         taxed_by_rates: false,
         updated_at: row.get("updated_at"),

@@ -37,7 +37,7 @@ pub fn checked(input: &SetTaxRate, warnings: &mut Vec<String>) -> Result<TaxRate
         ));
     }
     let priority = u16::try_from(input.priority.unwrap_or(1)).ok().filter(|priority| *priority <= MAX_PRIORITY);
-    let (category, exemption_reason) = category(input)?;
+    let (category, exemption_reason) = category(input.percent, input.category, input.exemption_reason.as_deref())?;
     let class = text("tax_class", input.tax_class.as_deref(), MAX_TAX_CLASS_CHARS)?;
     Ok(TaxRate {
         id: input.id.unwrap_or_else(TaxRateId::new),
@@ -231,12 +231,17 @@ fn with_leading_zeros(code: String, country: Option<&Country>, warnings: &mut Ve
     padded
 }
 
-fn category(input: &SetTaxRate) -> Result<(TaxCategory, Option<String>), FieldError> {
-    let category = input.category.unwrap_or(TaxCategory::of(input.percent));
-    if (category == TaxCategory::Standard) == (input.percent == Percent::ZERO) {
+/// Checks the VAT category and exemption reason of a tax rate or a zone, and fills in the default category.
+pub fn category(
+    percent: Percent,
+    category: Option<TaxCategory>,
+    reason: Option<&str>,
+) -> Result<(TaxCategory, Option<String>), FieldError> {
+    let category = category.unwrap_or(TaxCategory::of(percent));
+    if (category == TaxCategory::Standard) == (percent == Percent::ZERO) {
         return Err(invalid("category", "the standard category needs a rate above 0 %, and all others need 0 %"));
     }
-    match (category, text("exemption_reason", input.exemption_reason.as_deref(), MAX_TEXT_CHARS)?) {
+    match (category, text("exemption_reason", reason, MAX_TEXT_CHARS)?) {
         (TaxCategory::Exempt, None) => Err(invalid("exemption_reason", "an exempt rate needs a reason")),
         (TaxCategory::Standard | TaxCategory::Zero, Some(_)) => {
             Err(invalid("exemption_reason", "only the categories exempt and export have a reason"))

@@ -12,7 +12,15 @@ const GERMANY: Region = Region::Country(*b"DE");
 /// A rate with free shipping from 50 EUR.
 fn rate(shipping: &str, tax_percent: &str, tax_included: bool) -> Rate {
     let tax_percent = tax_percent.parse().expect("a percentage");
-    Rate { shipping: eur(shipping), free_from: Some(eur("50.00")), tax_percent, tax_included, shipping_tax: None }
+    Rate {
+        shipping: eur(shipping),
+        free_from: Some(eur("50.00")),
+        tax_percent,
+        tax_included,
+        shipping_tax: None,
+        tax_category: None,
+        exemption_reason: None,
+    }
 }
 
 fn to(country: &str) -> CheckoutCart {

@@ -20,6 +20,8 @@ fn rate() -> Rate {
         tax_percent: "19".parse().expect("a percentage"),
         tax_included: true,
         shipping_tax: None,
+        tax_category: None,
+        exemption_reason: None,
     }
 }
 
@@ -196,6 +198,34 @@ async fn a_zone_keeps_its_rule_for_tax_on_shipping() {
     let cart = shop.cart_with(&ada, shop.product("11.90").await, 1).await.id;
     let begun = shop.carts.checkout(&ada, cart, checkout()).await.expect("begun");
     assert_eq!((begun.total, begun.due().included_tax), (eur("16.80"), eur("1.90")));
+}
+
+#[tokio::test]
+async fn the_reason_for_a_zone_without_tax_applies_to_goods_and_shipping() {
+    use events::TaxCategory::{Exempt, Export};
+
+    let (shop, admin, ada) = open().await;
+    let set = async |rate| shop.carts.set_destination(&admin, Region::GB, rate).await;
+    let untaxed = || Rate { tax_percent: events::Percent::ZERO, ..rate() };
+    let reason = Some("Small business".to_owned());
+    for invalid in [
+        Rate { tax_category: Some(Export), ..rate() },
+        Rate { tax_category: Some(Exempt), ..untaxed() },
+        Rate { exemption_reason: reason.clone(), ..untaxed() },
+    ] {
+        assert_eq!(refusal(set(invalid).await), "validation_failed");
+    }
+    set(Rate { tax_category: Some(Exempt), exemption_reason: reason.clone(), ..untaxed() }).await.expect("set");
+    let product = shop.product("11.90").await;
+    for rule in [ShippingTax::Proportional, ShippingTax::HighestRate, ShippingTax::Untaxed] {
+        set(Rate { shipping_tax: Some(rule), ..untaxed() }).await.expect("keeps the reason");
+        let cart = shop.cart_with(&ada, product, 1).await.id;
+        let price = shop.carts.checkout(&ada, cart, checkout()).await.expect("begun").breakdown.expect("priced");
+        let [tax] = &price.tax_lines[..] else { panic!("{rule:?}: {:?}", price.tax_lines) };
+        assert_eq!((tax.rate.category, &tax.rate.exemption_reason, tax.net), (Exempt, &reason, eur("16.80")));
+    }
+    set(rate()).await.expect("taxed");
+    assert_eq!(set(untaxed()).await.expect("set").rate.tax_category, None);
 }
 
 #[tokio::test]

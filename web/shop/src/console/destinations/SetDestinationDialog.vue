@@ -3,11 +3,13 @@ import { computed, ref, watch, watchEffect } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
+import { isZero } from '@/ui/money'
 import SelectField from '@/ui/SelectField.vue'
 import ActionDialog from '../parts/ActionDialog.vue'
 import { typedIn } from '../parts/numbers'
 import { useCurrencies } from '../products/useProducts'
-import { SHIPPING_TAXES, formOf, keyOf, read, toInput } from './destinationForm'
+import { SHIPPING_TAXES, TAX_CATEGORIES, formOf, keyOf, read, toInput } from './destinationForm'
+import type { DestinationForm } from './destinationForm'
 import { SetDestinationMutation } from './documents'
 import type { Zone } from './methodForm'
 import { useDestinationNames } from './useDestinationNames'
@@ -24,6 +26,12 @@ const form = ref(formOf(props.destination, (amount) => typedIn(locale.value, amo
 const input = computed(() => toInput(form.value))
 
 const shippingTaxes = computed(() => SHIPPING_TAXES.map((value) => ({ value, text: t(`consoleDestinations.shippingTaxes.${value}`) })))
+
+const isUntaxed = computed(() => isZero(read(form.value).taxPercent ?? '1'))
+const taxCategories = computed(() => [
+  ...(props.destination?.taxCategory ? [] : [{ value: '', text: t('consoleDestinations.taxCategories.none') }]),
+  ...TAX_CATEGORIES.map((value) => ({ value, text: t(`consoleDestinations.taxCategories.${value}`) })),
+])
 
 const { currencies, ownCurrency } = useCurrencies()
 const currencyOptions = computed(() => {
@@ -99,6 +107,22 @@ async function confirm() {
     <UFormField :label="$t('consoleDestinations.taxPercent')" :help="$t('consoleDestinations.taxPercentHelp')" required :error="mistakes.taxPercent">
       <UInput v-model="form.taxPercent" inputmode="decimal" class="w-24" autocomplete="off" />
     </UFormField>
+    <template v-if="isUntaxed">
+      <SelectField
+        :model-value="form.taxCategory"
+        :label="$t('consoleDestinations.taxCategory')"
+        :options="taxCategories"
+        @update:model-value="form.taxCategory = $event as DestinationForm['taxCategory']"
+      />
+      <UFormField
+        v-if="form.taxCategory === 'EXEMPT' || form.taxCategory === 'EXPORT'"
+        :label="$t('consoleDestinations.exemptionReason')"
+        :help="$t(`consoleDestinations.exemptionHelp.${form.taxCategory}`)"
+        :required="form.taxCategory === 'EXEMPT'"
+      >
+        <UInput v-model="form.exemptionReason" maxlength="200" class="w-full" autocomplete="off" />
+      </UFormField>
+    </template>
     <UCheckbox
       v-model="form.taxIncluded"
       :label="$t('consoleDestinations.taxIncluded')"

@@ -11,6 +11,8 @@ const form: DestinationForm = {
   taxPercent: '19',
   taxIncluded: true,
   shippingTax: 'PROPORTIONAL',
+  taxCategory: '',
+  exemptionReason: '',
 }
 
 describe('a shipping zone', () => {
@@ -28,7 +30,14 @@ describe('a shipping zone', () => {
   it('round-trips through the form', () => {
     const shipping = { amount: '4.90', currencyCode: 'EUR' }
     const destination = { countryCode: null, shipping, freeFrom: null, taxPercent: '8.25', taxIncluded: false, shippingTax: 'UNTAXED' as const }
-    expect(toInput(formOf({ ...destination, chargesTax: true }, asTyped))).toEqual({ ...destination, taxPercent: '8.250' })
+    expect(toInput(formOf({ ...destination, chargesTax: true, taxCategory: null, exemptionReason: null }, asTyped))).toEqual({ ...destination, taxPercent: '8.250' })
+  })
+
+  it('gives a reason only for a rate of 0, and an exemption needs its text', () => {
+    const exempt = { taxCategory: 'EXEMPT', exemptionReason: 'Small business' } as const
+    expect(toInput({ ...form, ...exempt, taxPercent: '0' })).toMatchObject(exempt)
+    expect(toInput({ ...form, ...exempt })).not.toHaveProperty('taxCategory')
+    expect(toInput({ ...form, ...exempt, taxPercent: '0', exemptionReason: ' ' })).toBeNull()
   })
 
   it.each([

@@ -1,5 +1,6 @@
 import type { Destination } from '@/checkout/destinations'
 import type { VariablesOf } from '@/graphql/tada'
+import { isZero } from '@/ui/money'
 import { readMoney, readPercent } from '../parts/numbers'
 import type { SetDestinationMutation } from './documents'
 import type { Zone } from './methodForm'
@@ -18,6 +19,9 @@ export interface DestinationForm {
   taxPercent: string
   taxIncluded: boolean
   shippingTax: Zone['shippingTax']
+  /** Why the rate is 0; empty until the merchant chooses. */
+  taxCategory: NonNullable<Zone['taxCategory']> | ''
+  exemptionReason: string
 }
 
 /** A zone is identified by its country and currency. */
@@ -25,6 +29,8 @@ export const keyOf = ({ countryCode, shipping }: Pick<Destination, 'countryCode'
   `${countryCode ?? ''} ${shipping.currencyCode}`
 
 export const SHIPPING_TAXES = ['PROPORTIONAL', 'HIGHEST_RATE', 'UNTAXED'] as const
+
+export const TAX_CATEGORIES = ['EXPORT', 'EXEMPT', 'ZERO'] as const
 
 export function formOf(destination: Zone | null, typed: (amount: string) => string): DestinationForm {
   return {
@@ -35,6 +41,8 @@ export function formOf(destination: Zone | null, typed: (amount: string) => stri
     taxPercent: typed(destination?.taxPercent ?? '0'),
     taxIncluded: destination?.taxIncluded ?? true,
     shippingTax: destination?.shippingTax ?? 'PROPORTIONAL',
+    taxCategory: destination?.taxCategory ?? '',
+    exemptionReason: destination?.exemptionReason ?? '',
   }
 }
 
@@ -52,5 +60,8 @@ export function toInput(form: DestinationForm): Input | null {
   const { shipping, freeFrom, taxPercent } = read(form)
   if (!form.currencyCode || !shipping || freeFrom === null || !taxPercent) return null
   const { taxIncluded, shippingTax } = form
-  return { countryCode: form.countryCode || null, shipping, freeFrom: freeFrom ?? null, taxPercent, taxIncluded, shippingTax }
+  const zone = { countryCode: form.countryCode || null, shipping, freeFrom: freeFrom ?? null, taxPercent, taxIncluded, shippingTax }
+  if (!form.taxCategory || !isZero(taxPercent)) return zone
+  const exemptionReason = (form.taxCategory !== 'ZERO' && form.exemptionReason.trim()) || null
+  return form.taxCategory === 'EXEMPT' && !exemptionReason ? null : { ...zone, taxCategory: form.taxCategory, exemptionReason }
 }

@@ -7,6 +7,8 @@ export const DestinationTableQuery = graphql(
       destinations {
         ...DestinationFields
         shippingTax
+        taxCategory
+        exemptionReason
       }
       shippingMethods {
         id
