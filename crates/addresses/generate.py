@@ -60,7 +60,10 @@ def pattern(code: str, rules: Rules) -> str:
 
 
 def regions(code: str, rules: Rules) -> str:
-    """Entries separated by `~`, each as `code=name=text on a parcel=native name`. An empty part equals the name."""
+    """Entries separated by `~`, each as `code=name=text on a parcel=native name=pattern`. An empty name equals the first.
+
+    The pattern matches the beginning of the region's postal codes.
+    """
     if "sub_keys" not in rules:
         return ""
     keys = rules["sub_keys"].split("~")
@@ -68,13 +71,14 @@ def regions(code: str, rules: Rules) -> str:
     if code == "HK":  # The only country with Latin keys and native names.
         names = keys
     iso_codes = rules.get("sub_isoids", "~" * (len(keys) - 1)).split("~")
+    prefixes = rules.get("sub_zips", "~" * (len(keys) - 1)).replace("CP ", "").split("~")
     entries = []
-    for key, name, iso_code in zip(keys, names, iso_codes, strict=True):
+    for key, name, iso_code, prefix in zip(keys, names, iso_codes, prefixes, strict=True):
         name = name or key
         is_code = re.fullmatch("[A-Z]{1,3}", key) is not None
         is_abbreviated = (is_code and code != "ES") or code == "MX"
         parts = [key if is_abbreviated else "", "" if is_code or is_abbreviated or key == name else key]
-        entries.append("=".join([iso_code or (key if is_code else name), name, *parts]).rstrip("="))
+        entries.append("=".join([iso_code or (key if is_code else name), name, *parts, prefix]).rstrip("="))
     return "~".join(entries)
 
 

@@ -2,7 +2,7 @@
 
 use std::sync::{LazyLock, OnceLock};
 
-use regex::{Regex, RegexBuilder};
+use regex::{Regex, RegexBuilder, RegexSet, RegexSetBuilder};
 
 static COUNTRIES: LazyLock<Vec<Country>> = LazyLock::new(|| {
     include_str!("countries.tsv").lines().filter(|line| !line.starts_with('#')).map(Country::parse).collect()
@@ -75,6 +75,7 @@ pub struct Country {
     pattern: &'static str,
     compiled: OnceLock<Regex>,
     regions: &'static str,
+    compiled_regions: OnceLock<RegexSet>,
 }
 
 impl Country {
@@ -93,6 +94,7 @@ impl Country {
             postal_code_example: next(),
             regions: next(),
             compiled: OnceLock::new(),
+            compiled_regions: OnceLock::new(),
         }
     }
 
@@ -140,6 +142,21 @@ impl Country {
         })
     }
 
+    /// Returns the regions in which a postal code can lie: usually one, several near a border, and none if unknown.
+    pub fn regions_at(&self, postal_code: &str) -> Vec<Region> {
+        let pattern = |entry: &str| match entry.split('=').nth(4) {
+            Some(beginning) => format!("^(?:{}|CP)?(?:{beginning})", self.code),
+            // Matches no code, because hyphens are removed.
+            None => "-".to_owned(),
+        };
+        let compile = || {
+            let patterns = self.regions.split_terminator('~').map(pattern);
+            RegexSetBuilder::new(patterns).unicode(false).build().expect("a test compiles every pattern")
+        };
+        let found = self.compiled_regions.get_or_init(compile).matches(&compact(postal_code));
+        self.regions().enumerate().filter(|(at, _)| found.matched(*at)).map(|(_, region)| region).collect()
+    }
+
     /// Returns the pattern that a whole postal code matches, once it is in upper case and has only letters and digits.
     /// `None` if the country has no postal codes.
     pub fn postal_code_pattern(&self) -> Option<String> {
@@ -151,13 +168,17 @@ impl Country {
     /// A country without postal codes accepts any text. Where the code is optional, a placeholder passes, too.
     pub fn accepts_postal_code(&self, text: &str) -> bool {
         let Some(pattern) = self.postal_code_pattern() else { return true };
-        let code: String = text.chars().filter(|c| c.is_alphanumeric()).map(|c| c.to_ascii_uppercase()).collect();
+        let code = compact(text);
         if !self.requires(Field::PostalCode) && is_placeholder(&code) {
             return true;
         }
         let compile = || RegexBuilder::new(&pattern).unicode(false).build().expect("a test compiles every pattern");
         self.compiled.get_or_init(compile).is_match(&code)
     }
+}
+
+fn compact(postal_code: &str) -> String {
+    postal_code.chars().filter(|c| c.is_alphanumeric()).map(|c| c.to_ascii_uppercase()).collect()
 }
 
 /// Recognises what people enter when a form demands a postal code that they do not have.
@@ -191,6 +212,7 @@ mod tests {
             for field in [Field::City, Field::Region, Field::PostalCode] {
                 assert!(!it.requires(field) || it.fields().any(|has| has == field), "{} {field:?}", it.code);
             }
+            assert_eq!(it.regions_at(""), [], "{}", it.code);
             for region in it.regions() {
                 assert_eq!(it.region(region.code), Some(region));
                 assert!(region.code.chars().count() <= 50, "{}", region.code);
@@ -216,6 +238,22 @@ mod tests {
         }
         for (code, text) in [("AU", "hello"), ("AU", ""), ("AU", "20000"), ("DE", "n/a"), ("IE", "hello")] {
             assert!(!known(code).accepts_postal_code(text), "{code} {text}");
+        }
+    }
+
+    #[test]
+    fn a_postal_code_gives_its_regions() {
+        for (code, postal_code, expected) in [
+            ("US", "10001", &["NY"][..]),
+            ("US", "US-97201-1234", &["OR"]),
+            ("US", "06390", &["CT", "NY"]),
+            ("US", "00000", &[]),
+            ("CA", "v6b 1a1", &["BC"]),
+            ("ES", "35001", &["GC"]),
+            ("DE", "80331", &[]),
+        ] {
+            let found = known(code).regions_at(postal_code);
+            assert_eq!(Vec::from_iter(found.iter().map(|region| region.code)), expected, "{postal_code}");
         }
     }
 
