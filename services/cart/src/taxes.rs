@@ -5,12 +5,14 @@ mod handlers;
 mod model;
 mod places;
 pub(crate) mod repository;
+mod review;
 mod table;
 #[cfg(test)]
 mod tests;
 
 use database::Connection;
 pub(crate) use model::category;
+pub use places::{region_key, region_of};
 use service::Error;
 pub use table::TaxTable;
 

@@ -19,7 +19,7 @@ pub struct SetDestinationInput {
     shipping: MoneyInput,
     /// The minimum subtotal for free shipping. If omitted, there is no such threshold.
     free_from: Option<MoneyInput>,
-    /// The tax rate in percent, 0 to 100, with up to three decimal places.
+    /// The tax rate in percent, 0 to 100, with up to four decimal places.
     tax_percent: Decimal,
     /// Whether prices include tax. If false, tax is added to the prices and to shipping.
     tax_included: bool,

@@ -102,7 +102,7 @@ pub struct SetTaxRateInput {
     region_code: Option<String>,
     /// The tax class, up to 100 characters; standard by default.
     tax_class: Option<String>,
-    /// The rate in percent, 0 to 100, with up to three decimal places.
+    /// The rate in percent, 0 to 100, with up to four decimal places.
     percent: Decimal,
     /// The name shown to shoppers, e.g. VAT; up to 200 characters.
     name: Option<String>,
@@ -147,6 +147,9 @@ pub struct ImportTaxRatesInput {
 pub struct SetTaxRatePayload {
     /// The saved rate; null if there are userErrors.
     tax_rate: Option<TaxRate>,
+    /// The sum of all rates that apply in the rate's place, or in the first of its places, e.g. "12"; null if there
+    /// are userErrors.
+    resulting_percent: Option<Decimal>,
     /// Reasons why the rate may not apply as intended, in English.
     warnings: Vec<String>,
     /// Why the mutation failed; empty on success.
@@ -208,8 +211,9 @@ impl TaxMutations {
             scope.clients.cart.set_tax_rate(&caller, rate).await
         };
         let (saved, user_errors) = settle(set.await)?;
+        let resulting_percent = saved.as_ref().and_then(|it| it.resulting_percent).map(|it| Decimal(it.to_string()));
         let (tax_rate, warnings) = saved.map(|saved| (TaxRate::from(saved.tax_rate), saved.warnings)).unzip();
-        Ok(SetTaxRatePayload { tax_rate, warnings: warnings.unwrap_or_default(), user_errors })
+        Ok(SetTaxRatePayload { tax_rate, resulting_percent, warnings: warnings.unwrap_or_default(), user_errors })
     }
 
     /// Removes a tax rate (SETTINGS_WRITE). Error code: TAX_RATE_NOT_FOUND.

@@ -163,6 +163,10 @@ impl SetTaxRate {
 pub struct SavedTaxRate {
     /// The rate.
     pub tax_rate: TaxRate,
+    /// The sum of all rates that apply in the rate's place, or in the first of its places. Absent only in the response
+    /// of an earlier release.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub resulting_percent: Option<Percent>,
     /// Reasons why it may not apply as intended, in English.
     pub warnings: Vec<String>,
 }
@@ -256,8 +260,8 @@ pub trait TaxesApi: Send + Sync {
     #[delete("/tax-rates/{id}", staff(SettingsWrite))]
     async fn remove_tax_rate(&self, caller: &Caller, #[param(Uuid)] id: TaxRateId) -> Result<(), Error>;
 
-    /// Imports all rates of a CSV file in WooCommerce's format, or none ({access}). The body is the file, up to 16
-    /// MB.
+    /// Imports all rates of a CSV or xlsx file in WooCommerce's format, or none ({access}). The body is the file, up
+    /// to 16 MB.
     #[post("/tax-rate-imports", staff(SettingsWrite), timeout = TAX_RATE_UPLOAD.timeout,
         errors(409 = "`too_many_tax_rates`", 422 = "`validation_failed`, with one entry in `fields` per invalid line"))]
     async fn import_tax_rates(

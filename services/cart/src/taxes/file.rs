@@ -1,22 +1,19 @@
-//! Reader of WooCommerce's tax rate CSV: a heading row in any language, and ten columns by position.
+//! Reader of WooCommerce's tax rate file.
 
-use std::borrow::Cow;
+mod layout;
+
 use std::collections::HashMap;
 use std::slice;
 
 use cart_client::taxes::{MAX_TAX_RATES, SetTaxRate, TaxRate};
-use csv::{ReaderBuilder, StringRecord, Trim};
-use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use events::Percent;
+use rust_decimal::Decimal;
 use service::{Error, FieldError};
+use tables::{Record, Table};
 
 use super::model;
+use layout::{Column, Layout};
 
-const COLUMNS: usize = 10;
-const COLUMN_NAMES: &str = "country, state, postal codes, cities, rate, name, priority, compound, shipping, tax class";
-/// A word of each English heading, in the standard order.
-const HEADINGS: [&str; COLUMNS] =
-    ["country", "state", "post", "city", "rate", "name", "priority", "compound", "shipping", "class"];
 /// Maximum number of errors, and of warnings, that are listed.
 const MAX_MESSAGES: usize = 100;
 
@@ -26,7 +23,9 @@ pub struct RateFile {
     /// The rates in file order, each with its own scope.
     pub rates: Vec<TaxRate>,
     /// The line of each rate, from 1.
-    pub lines: Vec<u64>,
+    pub lines: Vec<u32>,
+    /// The line of each rate that is marked as compound, by its scope.
+    pub compound: HashMap<String, u32>,
     /// Things to check.
     pub warnings: Vec<String>,
 }
@@ -39,7 +38,7 @@ struct Messages {
 }
 
 impl Messages {
-    fn add(&mut self, line: u64, message: &str) {
+    fn add(&mut self, line: u32, message: &str) {
         if self.listed.len() < MAX_MESSAGES {
             self.listed.push(format!("line {line}: {message}"));
         } else {
@@ -57,7 +56,8 @@ impl Messages {
 #[derive(Default)]
 struct Collector {
     rates: Vec<TaxRate>,
-    lines: Vec<u64>,
+    lines: Vec<u32>,
+    compound: HashMap<String, u32>,
     /// Position of the rate with each scope.
     by_scope: HashMap<String, usize>,
     /// Position of the first rate that lists each single postal code or city.
@@ -73,17 +73,16 @@ pub fn invalid_file(message: String) -> Error {
 /// Reads a whole file. Errors: 422 with one entry per invalid line.
 pub fn read(bytes: &[u8]) -> Result<RateFile, Error> {
     let (mut collector, mut errors) = (Collector::default(), Messages::default());
-    let text = decode(bytes, &mut collector.warnings)?.replace("\r\n", "\n").replace('\r', "\n");
-    let fits = |delimiter: &u8| records(&text, *delimiter).next().is_some_and(|(_, first)| has_all_columns(&first));
-    let Some(delimiter) = b",;\t|".iter().copied().find(fits) else {
-        let message = format!("this is not a tax rate CSV file; its first row must have ten columns: {COLUMN_NAMES}");
-        return Err(invalid_file(message));
-    };
-    let mut rows = records(&text, delimiter).peekable();
-    let headings = rows.next_if(|(_, first)| is_heading_row(first));
-    let order = headings.and_then(|(_, headings)| order_of(&headings)).unwrap_or(std::array::from_fn(|column| column));
-    for (line, row) in rows {
-        if let Err(message) = rate_of(&row, order).and_then(|input| collector.add(line, &input)) {
+    let table = Table::read(bytes, None, &layout::is_heading).map_err(|error| {
+        invalid_file(error.line.map(|line| format!("line {line}: ")).unwrap_or_default() + &error.message)
+    })?;
+    for notice in &table.notices {
+        collector.warnings.add(notice.line, &notice.message);
+    }
+    let layout = Layout::of(&table, &mut collector.warnings).map_err(invalid_file)?;
+    for row in layout.rows() {
+        let line = row.line();
+        if let Err(message) = rate_of(row, &layout).and_then(|input| collector.add(line, &input)) {
             errors.add(line, &message);
         }
         if collector.rates.len() > MAX_TAX_RATES {
@@ -98,11 +97,18 @@ pub fn read(bytes: &[u8]) -> Result<RateFile, Error> {
     if collector.rates.is_empty() {
         return Err(invalid_file("the file has headings but no rates".to_owned()));
     }
-    Ok(RateFile { rates: collector.rates, lines: collector.lines, warnings: collector.warnings.finish() })
+    let Collector { rates, lines, compound, mut warnings, .. } = collector;
+    let highest = rates.iter().zip(&lines).max_by_key(|(rate, _)| rate.percent);
+    // A spreadsheet stores a cell that shows 19% as 0.19.
+    let is_fraction = |percent: Percent| percent != Percent::ZERO && percent.decimal() < Decimal::ONE;
+    if let Some((rate, line)) = highest.filter(|(rate, _)| is_fraction(rate.percent)) {
+        warnings.add(*line, &format!("the highest rate is only {} %; write 19 for 19 %, not 0.19", rate.percent));
+    }
+    Ok(RateFile { rates, lines, compound, warnings: warnings.finish() })
 }
 
 impl Collector {
-    fn add(&mut self, line: u64, input: &SetTaxRate) -> Result<(), String> {
+    fn add(&mut self, line: u32, (input, is_compound): &(SetTaxRate, bool)) -> Result<(), String> {
         let mut warnings = Vec::new();
         let rate = model::checked(input, &mut warnings).map_err(|error| error.message.into_owned())?;
         let position = self.rates.len();
@@ -137,6 +143,7 @@ impl Collector {
         for warning in warnings {
             self.warnings.add(line, &warning);
         }
+        self.compound.extend(is_compound.then(|| (model::scope(&rate), line)));
         self.rates.push(rate);
         self.lines.push(line);
         Ok(())
@@ -147,115 +154,56 @@ fn charges_alike(one: &TaxRate, other: &TaxRate) -> bool {
     (one.percent, one.taxes_shipping) == (other.percent, other.taxes_shipping)
 }
 
-/// Decodes UTF-8 and UTF-16, with or without a byte order mark, and anything else as Windows-1252.
-fn decode<'a>(bytes: &'a [u8], warnings: &mut Messages) -> Result<Cow<'a, str>, Error> {
-    if bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"\xD0\xCF\x11\xE0") {
-        return Err(invalid_file("the file is a workbook or an archive; save the rates as CSV".to_owned()));
+/// Returns a row's rate, and whether it is marked as compound.
+fn rate_of(row: Record<'_>, layout: &Layout<'_>) -> Result<(SetTaxRate, bool), String> {
+    layout.check_width(row)?;
+    let cell = |column: Column| layout.text(row, column).unwrap_or_default();
+    let (rate, name) = (cell(Column::Rate), cell(Column::Name));
+    if layout.splits_at_commas() && [rate, name].iter().all(|text| text.parse::<u32>().is_ok()) {
+        return Err(format!("the comma in the rate `{rate},{name}` splits it into two cells; write {rate}.{name}"));
     }
-    let (encoding, mark_bytes) = Encoding::for_bom(bytes).unwrap_or(match bytes {
-        [1..=255, 0, 1..=255, 0, ..] => (UTF_16LE, 0),
-        [0, 1..=255, 0, 1..=255, ..] => (UTF_16BE, 0),
-        _ => (UTF_8, 0),
+    let priority = Some(cell(Column::Priority)).filter(|text| !text.is_empty()).map(|text| {
+        let whole = number(text).filter(Decimal::is_integer).and_then(|number| i32::try_from(number).ok());
+        whole.ok_or_else(|| format!("the priority `{}` is not a whole number", shortened(text)))
     });
-    let bytes = &bytes[mark_bytes..];
-    if let Some(text) = encoding.decode_without_bom_handling_and_without_replacement(bytes) {
-        return Ok(text);
-    }
-    if encoding != UTF_8 {
-        return Err(invalid_file("the file is not valid UTF-16; save it as UTF-8".to_owned()));
-    }
-    let valid = &bytes[..Encoding::utf8_valid_up_to(bytes)];
-    let line = valid.split(|byte| *byte == b'\n').count() as u64;
-    warnings.add(line, "the file is not UTF-8, so it was read as Windows-1252; check names and cities with accents");
-    Ok(WINDOWS_1252.decode_without_bom_handling(bytes).0)
-}
-
-/// Returns the rows with their line numbers, without blank rows and Excel's `sep=` line.
-fn records(text: &str, delimiter: u8) -> impl Iterator<Item = (u64, StringRecord)> {
-    let reader = ReaderBuilder::new()
-        .has_headers(false)
-        .flexible(true)
-        .trim(Trim::All)
-        .delimiter(delimiter)
-        .from_reader(text.as_bytes());
-    let rows = reader.into_records().map(move |row| {
-        let row = row.expect("a flexible reader of valid UTF-8 in memory cannot fail");
-        let (line, byte) = row.position().map_or((1, 0), |start| (start.line(), start.byte()));
-        // A row's position is before the empty lines that precede it.
-        let rest = text.as_bytes().get(byte as usize..).unwrap_or_default();
-        (line + rest.iter().take_while(|byte| **byte == b'\n').count() as u64, row)
-    });
-    rows.filter(|(line, row)| {
-        let is_hint = *line == 1 && row.get(0).is_some_and(|cell| cell.starts_with("sep="));
-        !is_hint && row.iter().any(|cell| !cell.is_empty())
-    })
-}
-
-fn has_all_columns(row: &StringRecord) -> bool {
-    row.len() >= COLUMNS && row.iter().skip(COLUMNS).all(str::is_empty)
-}
-
-/// Headings may be translated, so they are recognised by what they are not: a country code, or numbers.
-fn is_heading_row(row: &StringRecord) -> bool {
-    row[0].len() > 2 && !row[4].contains(|c: char| c.is_ascii_digit())
-}
-
-/// Finds the columns by their English headings, in case they were rearranged. `None` for other headings.
-fn order_of(headings: &StringRecord) -> Option<[usize; COLUMNS]> {
-    let mut order = [0; COLUMNS];
-    for (index, word) in HEADINGS.into_iter().enumerate() {
-        let column = headings.iter().position(|it| it.to_lowercase().replace("zip", "post").contains(word))?;
-        if order[..index].contains(&column) {
-            return None;
-        }
-        order[index] = column;
-    }
-    Some(order)
-}
-
-fn rate_of(row: &StringRecord, order: [usize; COLUMNS]) -> Result<SetTaxRate, String> {
-    if !has_all_columns(row) {
-        return Err(format!("the row has {} columns instead of ten: {COLUMN_NAMES}", row.len()));
-    }
-    let [country, region, postal_codes, cities, rate, name, priority, compound, shipping, class] =
-        order.map(|column| &row[column]);
-    if flag("compound", compound)? {
-        return Err(
-            "compound rates are not supported; if no other rate applies in the same place, set Compound to 0, \
-                    and otherwise enter the combined rate"
-                .to_owned(),
-        );
-    }
-    let priority = Some(priority).filter(|text| !text.is_empty()).map(|text| {
-        text.parse::<i32>().map_err(|_| format!("the priority `{}` is not a whole number", shortened(text)))
-    });
-    let list = |cell: &str| cell.split(';').map(str::to_owned).collect::<Vec<_>>();
-    Ok(SetTaxRate {
-        country_code: Some(country.to_owned()),
-        region_code: Some(region.to_owned()),
-        postal_codes: list(postal_codes),
-        cities: list(cities),
-        tax_class: Some(class.to_owned()),
+    // Tools that read a postal code as a number write it back as 6101.0.
+    let list = |text: &str| text.strip_suffix(".0").unwrap_or(text).split([';', '\n']).map(str::to_owned).collect();
+    let input = SetTaxRate {
+        country_code: Some(cell(Column::Country).to_owned()),
+        region_code: Some(cell(Column::Region).to_owned()),
+        postal_codes: list(cell(Column::PostalCodes)),
+        cities: list(cell(Column::Cities)),
+        tax_class: Some(cell(Column::Class).to_owned()),
         priority: priority.transpose()?,
         name: Some(name.to_owned()),
-        taxes_shipping: Some(flag("shipping", shipping)?),
+        taxes_shipping: layout.text(row, Column::Shipping).map(|text| flag("shipping", text)).transpose()?,
         ..SetTaxRate::new(percent(rate)?)
-    })
+    };
+    Ok((input, flag("compound", cell(Column::Compound))?))
+}
+
+/// Reads a number with a decimal point or comma and any percent sign. No column has thousands.
+fn number(cell: &str) -> Option<Decimal> {
+    let text = cell.trim_end_matches('%').trim_end().replace(',', ".");
+    let number = match text.contains(['e', 'E']) {
+        true => Decimal::from_scientific(&text).ok(),
+        false => text.parse::<Decimal>().ok(),
+    };
+    // Further digits are noise from binary floating point, as in 6.3499999999999996.
+    number.filter(|_| !text.contains('_')).map(|number| number.round_dp(9))
 }
 
 fn percent(cell: &str) -> Result<Percent, String> {
-    cell.trim_end_matches('%').trim_end().replace(',', ".").parse().map_err(|_| {
-        format!(
-            "the rate `{}` must be 0 to 100 and need at most three decimals, such as 8.875 or 19.0000",
-            shortened(cell)
-        )
+    number(cell).and_then(Percent::from_decimal).ok_or_else(|| {
+        format!("the rate `{}` must be 0 to 100 with at most four decimals, such as 19 or 8.4375", shortened(cell))
     })
 }
 
 fn flag(column: &str, cell: &str) -> Result<bool, String> {
-    match cell.to_lowercase().as_str() {
-        "1" | "yes" | "true" => Ok(true),
-        "" | "0" | "no" | "false" => Ok(false),
+    match (cell.to_lowercase().as_str(), number(cell)) {
+        ("yes" | "y" | "true" | "ja" | "wahr", _) => Ok(true),
+        ("" | "no" | "n" | "false" | "nein" | "falsch", _) => Ok(false),
+        (_, Some(number)) if number.is_zero() || number == Decimal::ONE => Ok(!number.is_zero()),
         _ => Err(format!("the {column} column must be 1 or 0, not `{}`", shortened(cell))),
     }
 }

@@ -17,10 +17,11 @@ use service::{Caller, Error, Page, PageQuery, validate};
 use uuid::Uuid;
 
 use super::file::{self, RateFile};
-use super::model;
 use super::repository::{self, ListKey};
+use super::{TaxTable, model, review};
 use crate::Carts;
 use crate::model::Zone;
+use crate::repository::destinations;
 use crate::rules::{self, Rules};
 
 const SET: Action = Action::named("tax_rate.set");
@@ -63,10 +64,14 @@ impl TaxesApi for Carts {
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let tax_rate = save(tx, rate, replaced).await?;
-                warnings
-                    .extend(model::zone_warning(slice::from_ref(&tax_rate), &repository::zone_countries(tx).await?));
+                let table = super::load(tx).await?;
+                warnings.extend(review::zone_warnings(
+                    &table,
+                    slice::from_ref(&tax_rate),
+                    &destinations::read(tx).await?,
+                ));
                 publish(tx, &operator, SET, tax_rate.id.uuid()).await?;
-                Ok(SavedTaxRate { tax_rate, warnings })
+                Ok(SavedTaxRate { resulting_percent: review::resulting_percent(&table, &tax_rate), tax_rate, warnings })
             })
         })
         .await
@@ -125,7 +130,10 @@ fn taxes_at(rules: &Rules, place: &Place, class: Option<&str>, currency: Currenc
     let zone = Zone::serving(&rules.zones, place.country_code, currency)?;
     let (goods, shipping) = rules.taxes.rates(place, class, zone.destination.rate.tax_percent);
     let shipping = shipping.unwrap_or_else(|| goods.clone());
-    Some(([goods, shipping].map(|rate| AppliedRate { name: None, ..rate }), zone.destination.rate.tax_included))
+    Some((
+        [goods, shipping].map(|rate| AppliedRate { name: None, components: Vec::new(), ..rate }),
+        zone.destination.rate.tax_included,
+    ))
 }
 
 async fn save(tx: &Transaction, mut rate: TaxRate, replaced: Option<TaxRateId>) -> Result<TaxRate, Error> {
@@ -148,7 +156,7 @@ async fn save(tx: &Transaction, mut rate: TaxRate, replaced: Option<TaxRateId>) 
 }
 
 async fn import(tx: &Transaction, file: RateFile, options: TaxImportOptions) -> Result<TaxImport, Error> {
-    let RateFile { rates, lines, warnings: line_warnings } = file;
+    let RateFile { rates, lines, compound, warnings: line_warnings } = file;
     repository::lock(tx).await?;
     if options.replace {
         repository::delete_all(tx).await?;
@@ -161,13 +169,25 @@ async fn import(tx: &Transaction, file: RateFile, options: TaxImportOptions) -> 
         let line = highest.map(|(_, line)| format!("line {line}: ")).unwrap_or_default();
         return Err(file::invalid_file(format!("{line}{}", area.excess())));
     }
-    let mut warnings = Vec::from_iter(model::zone_warning(&rates, &repository::zone_countries(tx).await?));
+    let imported = u32::try_from(rates.len()).map_err(Error::internal)?;
+    let (all, zones) = (repository::all(tx).await?, destinations::read(tx).await?);
+    let checks = tokio::task::spawn_blocking(move || {
+        let table = TaxTable::new(all);
+        (review::compounded_line(&table, &compound), review::zone_warnings(&table, &rates, &zones))
+    });
+    let (compounded, mut warnings) = checks.await.map_err(Error::internal)?;
+    if let Some(line) = compounded {
+        return Err(file::invalid_file(format!(
+            "line {line}: the rate is compound and applies together with another, but taxes are not charged on taxes; \
+             set Compound to 0, and if need be enter the effective rate"
+        )));
+    }
     if overwritten > 0 {
         warnings
             .push(format!("existing rates with the same place, class and priority were overwritten: {overwritten}"));
     }
     warnings.extend(line_warnings);
-    Ok(TaxImport { imported: u32::try_from(rates.len()).map_err(Error::internal)?, warnings })
+    Ok(TaxImport { imported, warnings })
 }
 
 async fn delete(tx: &Transaction, id: TaxRateId) -> Result<(), Error> {

@@ -1,4 +1,4 @@
-//! Validation of tax rates, and the warnings about rates that cannot apply.
+//! Validation of tax rates.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -7,7 +7,7 @@ use cart_client::taxes::{SetTaxRate, TaxRate};
 use events::{MAX_TAX_CLASS_CHARS, Percent, TaxCategory, TaxRateId, tax_class_key};
 use service::FieldError;
 
-use super::places::{Pattern, city_key, postal_key, region_key};
+use super::places::{Pattern, letters_and_digits, postal_key, region_key};
 
 /// Maximum number of postal codes, and of cities, in one rate.
 const MAX_LIST_ITEMS: usize = 5000;
@@ -23,7 +23,7 @@ pub fn checked(input: &SetTaxRate, warnings: &mut Vec<String>) -> Result<TaxRate
         postal_codes.insert(pattern(text, country, warnings)?.to_string());
     }
     let cities: BTreeMap<String, String> =
-        list("cities", &input.cities)?.into_iter().map(|city| (city_key(city), city.to_owned())).collect();
+        list("cities", &input.cities)?.into_iter().map(|city| (letters_and_digits(city), city.to_owned())).collect();
     if cities.contains_key("") || input.cities.iter().any(|city| city.contains('*') && city.trim() != "*") {
         return Err(invalid("cities", "write each city's full name, without wildcards"));
     }
@@ -35,6 +35,9 @@ pub fn checked(input: &SetTaxRate, warnings: &mut Vec<String>) -> Result<TaxRate
              `{region}`; use postal codes instead",
             country.name
         ));
+    }
+    if input.percent != Percent::ZERO && input.percent.thousandths() == 0 {
+        return Err(invalid("percent", "a rate above 0 % must be at least 0.0005 %"));
     }
     let priority = u16::try_from(input.priority.unwrap_or(1)).ok().filter(|priority| *priority <= MAX_PRIORITY);
     let (category, exemption_reason) = category(input.percent, input.category, input.exemption_reason.as_deref())?;
@@ -62,7 +65,7 @@ pub fn scope(rate: &TaxRate) -> String {
 
 /// Like [`scope`], with other postal codes and cities.
 pub fn scope_with(rate: &TaxRate, postal_codes: &[String], cities: &[String]) -> String {
-    let cities: Vec<String> = cities.iter().map(|city| city_key(city)).collect();
+    let cities: Vec<String> = cities.iter().map(|city| letters_and_digits(city)).collect();
     let (country, region) = (rate.country_code.as_deref(), rate.region_code.as_deref());
     let priority = rate.priority.to_string();
     let (postal_codes, cities) = (postal_codes.join(";"), cities.join(";"));
@@ -116,20 +119,6 @@ pub fn excessive_area(peaks: &Peaks) -> Option<&Area> {
         }
         highest.values().sum::<u32>() > 100_000
     })
-}
-
-/// Warns if some of the rates cannot apply because no shipping zone covers their country.
-pub fn zone_warning(rates: &[TaxRate], zone_countries: &[String]) -> Option<String> {
-    if zone_countries.is_empty() {
-        return Some("the shop has no shipping zones, so it charges no tax; add a zone".to_owned());
-    }
-    let is_served = |country: &str| {
-        zone_countries.iter().any(|zone| zone == "*" || zone == country || (zone == "UK" && country == "GB"))
-    };
-    let countries: BTreeSet<&str> = rates.iter().filter_map(|rate| rate.country_code.as_deref()).collect();
-    let missing: Vec<&str> = countries.into_iter().filter(|country| !is_served(country)).collect();
-    (!missing.is_empty())
-        .then(|| format!("no shipping zone covers {}; rates apply only within a zone", missing.join(", ")))
 }
 
 fn invalid(field: &str, message: impl Into<String>) -> FieldError {

@@ -3,6 +3,8 @@
 use std::fmt;
 
 use addresses::Country;
+use cart_client::taxes::Place;
+use unicode_normalization::UnicodeNormalization;
 
 /// Postal codes that a rate is limited to, in the form of [`postal_key`].
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -34,6 +36,12 @@ impl Pattern {
                 from.get(..shared).unwrap_or_default()
             }
         }
+    }
+
+    /// Returns the lowest code that matches, or its beginning.
+    pub fn first(&self) -> &str {
+        let (Pattern::Exact(code) | Pattern::Prefix(code) | Pattern::Range(code, _)) = self;
+        code
     }
 
     /// Checks a code in the form of [`postal_key`]. A five-digit ZIP code also matches its ZIP+4 codes.
@@ -91,10 +99,63 @@ pub fn region_key(text: &str, country: &Country) -> Option<String> {
     }
     // WooCommerce writes ISO codes as JP13 and TR34. Its numbers for other countries, such as CN2, are its own.
     let number = text.strip_prefix(country.code).filter(|_| matches!(country.code, "JP" | "TR"));
-    country.region(text).or_else(|| country.region(number?)).map(|region| region.code.to_owned())
+    let similar = || {
+        let key = city_key(text);
+        country.regions().find(|region| !key.is_empty() && [region.code, region.name].map(city_key).contains(&key))
+    };
+    country.region(text).or_else(|| country.region(number?)).or_else(similar).map(|region| region.code.to_owned())
 }
 
-/// Reduces a city to upper-case letters and digits, so that `St. Louis` equals `ST LOUIS`.
-pub fn city_key(text: &str) -> String {
+/// Returns the code of a place's region: the one that it names, or else the only one of its postal code.
+pub fn region_of(place: &Place) -> Option<String> {
+    let country = addresses::country(&place.country_code.to_string())?;
+    let derived = || match country.regions_at(place.postal_code.as_deref()?)[..] {
+        [region] => Some(region.code.to_owned()),
+        _ => None,
+    };
+    place.region_code.as_deref().and_then(|text| region_key(text, country)).or_else(derived)
+}
+
+/// Reduces a text to upper-case letters and digits. Stored scopes are hashes of this form, so it must not change.
+pub fn letters_and_digits(text: &str) -> String {
     text.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_uppercase).collect()
+}
+
+/// Returns the forms in which a city is compared: without accents, and with them spelled out as in `Buesingen`.
+pub fn city_keys(text: &str) -> [String; 2] {
+    if text.is_ascii() {
+        let key = city_key(text);
+        return [key.clone(), key];
+    }
+    let upper: String = text.nfc().flat_map(char::to_uppercase).collect();
+    let spelled = upper.replace('Ä', "AE").replace(['Ö', 'Ø'], "OE").replace('Ü', "UE").replace('Å', "AA");
+    [city_key(text), city_key(&spelled)]
+}
+
+/// Ignores case, accents, spaces and punctuation, so that `St. Jérôme` equals `SAINT-JEROME`.
+fn city_key(text: &str) -> String {
+    let is_accent = |c: &char| ('\u{300}'..='\u{36f}').contains(c);
+    let plain: String = text.nfkd().filter(|c| !is_accent(c)).nfc().flat_map(char::to_uppercase).collect();
+    let mut key = String::with_capacity(plain.len());
+    for word in plain.split(|c: char| !c.is_alphanumeric()) {
+        let word = match word {
+            "SAINT" | "SANKT" => "ST",
+            "SAINTE" => "STE",
+            "FORT" => "FT",
+            "MOUNT" => "MT",
+            _ => word,
+        };
+        for letter in word.chars() {
+            match letter {
+                'Ø' => key.push('O'),
+                'Ł' => key.push('L'),
+                'Đ' | 'Ð' => key.push('D'),
+                'Æ' => key.push_str("AE"),
+                'Œ' => key.push_str("OE"),
+                'ẞ' => key.push_str("SS"),
+                _ => key.push(letter),
+            }
+        }
+    }
+    key
 }

@@ -3,6 +3,7 @@
 use cart_client::taxes::TaxRate;
 use database::{Connection, Row, Transaction};
 use events::{Percent, TaxCategory, TaxRateId};
+use rust_decimal::Decimal;
 use serde_json::{Value, json};
 use service::Error;
 use uuid::Uuid;
@@ -17,12 +18,12 @@ pub type ListKey = (String, String, Uuid);
 
 database::statements! {
     ALL_TAX_RATES = "SELECT id, country_code, region_code, postal_codes, cities, tax_class, priority, percent, name,
-            category, exemption_reason, taxes_shipping
+            category, exemption_reason, taxes_shipping, exact_percent
         FROM tax_rates ORDER BY id";
     /// Serialises changes, so that the number of rates and their sums can be checked.
     LOCK_TAX_RATES: WriteSql = "SELECT pg_advisory_xact_lock(hashtext('cart.tax_rates')::bigint)";
     LIST_TAX_RATES = "SELECT id, country_code, region_code, postal_codes, cities, tax_class, priority, percent, name,
-            category, exemption_reason, taxes_shipping
+            category, exemption_reason, taxes_shipping, exact_percent
         FROM tax_rates
         WHERE (country_code, region_code, id) > ($1, $2, $3) AND country_code BETWEEN $4 AND $5
         ORDER BY country_code, region_code, id LIMIT $6";
@@ -31,17 +32,17 @@ database::statements! {
     TAX_RATE_PEAKS = "SELECT tax_class, country_code, region_code, priority, max(percent) AS percent FROM tax_rates
         GROUP BY tax_class, country_code, region_code, priority";
     TAX_RATE_OF_SCOPE = "SELECT id FROM tax_rates WHERE scope = sha256(convert_to($1, 'UTF8'))";
-    ZONE_COUNTRIES = "SELECT DISTINCT country_code FROM destinations";
     PUT_TAX_RATES = "INSERT INTO tax_rates (id, scope, country_code, region_code, postal_codes, cities, tax_class,
-            priority, percent, name, category, exemption_reason, taxes_shipping)
+            priority, percent, name, category, exemption_reason, taxes_shipping, exact_percent)
         SELECT id, sha256(convert_to(scope, 'UTF8')), country_code, region_code, postal_codes, cities, tax_class,
-            priority, percent, name, category, exemption_reason, taxes_shipping
+            priority, percent, name, category, exemption_reason, taxes_shipping, percent
         FROM jsonb_to_recordset($1) AS given (id uuid, scope text, country_code text, region_code text,
             postal_codes text[], cities text[], tax_class text, priority integer, percent numeric, name text,
             category text, exemption_reason text, taxes_shipping boolean)
         ON CONFLICT (scope) DO UPDATE
         SET cities = excluded.cities, percent = excluded.percent, name = excluded.name, category = excluded.category,
-            exemption_reason = excluded.exemption_reason, taxes_shipping = excluded.taxes_shipping";
+            exemption_reason = excluded.exemption_reason, taxes_shipping = excluded.taxes_shipping,
+            exact_percent = excluded.exact_percent";
     DELETE_TAX_RATE = "DELETE FROM tax_rates WHERE id = $1 RETURNING id";
     DELETE_TAX_RATES = "DELETE FROM tax_rates";
 }
@@ -87,11 +88,6 @@ pub async fn peaks(db: &Connection) -> Result<Peaks, Error> {
 /// Finds the stored rate that has the same place, class and priority.
 pub async fn with_same_scope(db: &Connection, rate: &TaxRate) -> Result<Option<TaxRateId>, Error> {
     Ok(db.query_opt(TAX_RATE_OF_SCOPE, &[&scope(rate)]).await?.map(|row| row.get("id")))
-}
-
-/// Lists the country codes of the shipping zones.
-pub async fn zone_countries(db: &Connection) -> Result<Vec<String>, Error> {
-    Ok(db.query(ZONE_COUNTRIES, &[]).await?.iter().map(|row| row.get("country_code")).collect())
 }
 
 /// Stores rates with distinct scopes. A stored rate with the same scope is overwritten, and keeps its id.
@@ -141,6 +137,12 @@ fn percent(row: &Row) -> Result<Percent, Error> {
     Percent::from_decimal(row.get("percent")).ok_or_else(|| Error::internal("a stored tax rate is not a percentage"))
 }
 
+/// Returns a rate with four decimals, unless an earlier release has since changed its `rounded` column.
+pub fn exact_or(exact: Option<Decimal>, rounded: Percent) -> Percent {
+    let exact = exact.and_then(Percent::from_decimal);
+    exact.filter(|exact| exact.thousandths() == rounded.thousandths()).unwrap_or(rounded)
+}
+
 fn tax_rate(row: &Row) -> Result<TaxRate, Error> {
     let Area { tax_class, country_code, region_code } = area(row);
     let category = TaxCategory::from_code(row.get("category"));
@@ -152,7 +154,7 @@ fn tax_rate(row: &Row) -> Result<TaxRate, Error> {
         cities: row.get("cities"),
         tax_class,
         priority: u16::try_from(row.get::<_, i32>("priority")).map_err(Error::internal)?,
-        percent: percent(row)?,
+        percent: exact_or(row.get("exact_percent"), percent(row)?),
         name: row.get("name"),
         category: category.ok_or_else(|| Error::internal("a stored tax category is unknown"))?,
         exemption_reason: row.get("exemption_reason"),

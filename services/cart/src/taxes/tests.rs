@@ -1,9 +1,9 @@
 //! Tests of the file reader and the table, from CSV text to the applied rate.
 
 use cart_client::taxes::Place;
-use events::{Percent, TaxCategory};
+use events::{AppliedRate, Percent, TaxCategory};
 
-use super::{TaxTable, file};
+use super::{TaxTable, file, review};
 
 const HEADINGS: &str =
     "Country code,State code,Postcode / ZIP,City,Rate %,Tax name,Priority,Compound,Shipping,Tax class";
@@ -66,6 +66,12 @@ fn priorities_add_up_and_may_leave_shipping_untaxed() {
     let table = TaxTable::new(read("CA,,,,5,GST,1,0,1,\nCA,QC,,,9.9750,QST,2,0,0,\nUS,,,,6,,1,0,0,").rates);
     let (goods, shipping) = table.rates(&place("CA/QC"), None, Percent::ZERO);
     assert_eq!((goods.percent.thousandths(), goods.name.as_deref()), (14_975, Some("GST + QST")));
+    let taxes = |rate: &AppliedRate| {
+        Vec::from_iter(rate.components.iter().map(|tax| format!("{} {}", tax.name.as_deref().unwrap(), tax.percent)))
+    };
+    assert_eq!(taxes(&goods), ["GST 5", "QST 9.975"]);
+    assert_eq!(taxes(&table.rates(&place("CA/AB"), None, Percent::ZERO).0), ["GST 5"]);
+    assert_eq!(table.rates(&place("US"), None, Percent::ZERO).0.components, []);
     assert_eq!(shipping.unwrap().percent.thousandths(), 5000);
     assert_eq!(table.rates(&place("CA/AB"), None, Percent::ZERO).1, None);
     assert_eq!(table.rates(&place("US"), None, Percent::ZERO).1.unwrap().category, TaxCategory::Zero);
@@ -83,8 +89,8 @@ fn a_class_without_a_rate_gets_the_standard_rate_and_then_the_zones() {
 #[test]
 fn every_invalid_row_is_refused_with_its_line() {
     let rows = [
-        ("DE,,,,19,,1,1,1,", "compound"),
-        ("DE,,,,7.1234,,1,0,1,", "three decimals"),
+        ("DE,,,,7,5,,1,0,1,", "write 7.5"),
+        ("DE,,,,7.12345,,1,0,1,", "four decimals"),
         ("DE,,,,,,1,0,1,", "the rate"),
         ("XX,,,,1,,1,0,1,", "not a country"),
         ("US,ZZ,,,1,,1,0,1,", "not a region"),
@@ -120,8 +126,14 @@ fn spreadsheet_dialects_give_the_same_rate() {
     let row = "DE,,50667;50668,Köln,7.5000,MwSt,1,0,1,";
     let german = "Ländercode;Bundesland;PLZ;Ort;Satz %;Name;Priorität;Zusammengesetzt;Versand;Klasse\r\n\
                   DE;*;\"50667; 50668\";Köln;7,5;MwSt;1;0;1;\r\n;;;;;;;;;\r\n";
-    let files: [Vec<u8>; 7] = [
+    let files: [Vec<u8>; 13] = [
         row.into(),
+        format!("Rates for 2027,,,,,,,,,\n\n{HEADINGS}\n{row}\n{HEADINGS}").into(),
+        format!("Steuersätze\r\n{german}").into(),
+        format!("{HEADINGS},Notes\n{row},checked").into(),
+        format!("{HEADINGS}\nDE,,50668.0,Köln,7.5000000000000009,MwSt,1.0,0.0,1.0").into(),
+        format!("{HEADINGS}\nDE,,50668,Köln,7.5,MwSt,1,1,TRUE,,").into(),
+        "Rate %,Country\n7.5,DE".into(),
         format!("\u{feff}{HEADINGS}\r{row}\r").into(),
         format!("sep=;\r\n{german}").into(),
         encoding_rs::WINDOWS_1252.encode(german).0.into_owned(),
@@ -134,7 +146,57 @@ fn spreadsheet_dialects_give_the_same_rate() {
         let table = TaxTable::new(file::read(bytes).unwrap().rates);
         assert_eq!(percent(&table, "DE//50668/KÖLN", None), "7.5", "file {number}");
     }
-    for other in ["", "sku,price\nA,1", "PK\x03\x04", "\"", "\0\0\0"] {
+    for other in ["", "sku,price\nA,1", "Country,County,Rate\nUS,Kent,1", "PK\x03\x04", "\"", "\0\0\0"] {
         assert_eq!(file::read(other.as_bytes()).unwrap_err().code, "validation_failed");
     }
+}
+
+#[test]
+fn rows_and_columns_that_are_not_read_give_warnings() {
+    let file = file::read(format!("Rates\n{HEADINGS},Notes\nDE,,,,0.19,,1,0,1,,checked").as_bytes()).unwrap();
+    let expected = [
+        "line 1: skipped, because it is above the table",
+        "line 3: column 11 (`Notes`) is not read",
+        "line 3: the highest rate is only 0.19 %; write 19 for 19 %, not 0.19",
+    ];
+    assert_eq!(file.warnings, expected);
+}
+
+#[test]
+fn a_compound_rate_is_refused_only_where_it_meets_another() {
+    let compounded = |rows: &str| {
+        let file = read(rows);
+        review::compounded_line(&TaxTable::new(file.rates), &file.compound)
+    };
+    assert_eq!(compounded("US,CT,06101,,6.35,Tax,1,1,0,\nUS,CT,06102,,1,,2,0,0,\nUS,NY,,,4,,2,0,0,"), None);
+    assert_eq!(compounded("CA,,,,5,GST,1,0,1,\nCA,QC,,,9.5,QST,2,1,1,"), Some(3));
+    assert_eq!(compounded("US,NY,,,4,,2,1,1,\nUS,,10001,,4.5,,1,0,1,"), Some(2));
+}
+
+#[test]
+fn a_city_matches_with_or_without_accents() {
+    let table = TaxTable::new(read("US,,,Cañon City; Saint Paul; Lodz; Büsingen; İzmir,3,,1,0,1,").rates);
+    for city in ["Canon City", "CAN\u{303}ON CITY", "St. Paul", "Łódź", "Buesingen", "Busingen", "izmir"] {
+        assert_eq!(percent(&table, &format!("US///{city}"), None), "3", "{city}");
+    }
+    assert_eq!(percent(&table, "US///Canyon City", None), "99");
+}
+
+#[test]
+fn the_postal_code_gives_the_region_unless_that_leaves_the_tax_open() {
+    let table = TaxTable::new(read("US,NY,,,4,,1,0,1,\nUS,NY,,Albany,8,,1,0,1,\nCA,QC,,,14.975,,1,0,1,").rates);
+    for (at, expected) in [
+        ("US//10001", "4"),
+        ("US/New York State/10001", "4"),
+        ("US/N.Y.", "4"),
+        ("US//12207/Albany", "8"),
+        ("US//97321/Albany", "99"),
+        ("CA/Québec", "14.975"),
+    ] {
+        assert_eq!(percent(&table, at, None), expected, "{at}");
+    }
+    let lacks_region = |at: &str| table.lacks_region(&place(at), &[None], Percent::ZERO);
+    // 06390 can lie in Connecticut or New York, and 83414 in Idaho or Wyoming.
+    assert_eq!(["US//06390", "US//00000"].map(lacks_region), [true; 2]);
+    assert_eq!(["US//10001", "US/CT/06390", "US//83414", "AU//0000"].map(lacks_region), [false; 4]);
 }

@@ -97,3 +97,29 @@ async fn a_table_of_all_zip_codes_is_imported_whole_or_not_at_all() {
     assert!(imported.warnings[0].contains("no shipping zone covers FR"));
     assert!(same("10001", "10002").await);
 }
+
+#[tokio::test]
+async fn saving_a_rate_gives_the_resulting_rate_with_four_decimals() {
+    let shop = Shop::open().await;
+    let (taxes, admin) = (&shop.carts, shop.someone(Role::Admin));
+    let zone =
+        json!({"shipping": {"amount": "5.00", "currency": "EUR"}, "tax_percent": "5.0625", "tax_included": false});
+    let zone = serde_json::from_value(zone).expect("a rate");
+    taxes.set_destination(&admin, "CA".parse().expect("a country"), zone).await.expect("saved");
+    let provincial = SetTaxRate { region_code: Some("BC".to_owned()), priority: Some(2), ..rate("CA", "7.0625") };
+    let alone = taxes.set_tax_rate(&admin, provincial.clone()).await.expect("saved");
+    assert_eq!(alone.resulting_percent, "7.0625".parse().ok());
+    assert!(alone.warnings[0].contains("replaces the shipping zone's 5.0625 %"), "{:?}", alone.warnings);
+
+    taxes.set_tax_rate(&admin, rate("CA", "5")).await.expect("saved");
+    // As an earlier release changes a rate.
+    let change = shop.database.write(|tx| {
+        Box::pin(async move { tx.execute("UPDATE tax_rates SET percent = 6 WHERE priority = 1", &[]).await })
+    });
+    change.await.expect("changed");
+    let added = taxes.set_tax_rate(&admin, provincial).await.expect("saved");
+    assert_eq!((added.resulting_percent, added.warnings), ("13.0625".parse().ok(), vec![]));
+
+    let compound = taxes.import_tax_rates(&admin, "CA,QC,,,9.5,QST,2,1,1,".into(), TaxImportOptions::default()).await;
+    assert!(compound.expect_err("refused").message.contains("line 1: the rate is compound"));
+}
