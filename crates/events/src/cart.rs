@@ -113,6 +113,18 @@ impl Address {
         }
     }
 
+    /// Replaces a missing or unknown region with that of the postal code, if the code lies in only one.
+    #[must_use]
+    pub fn with_derived_region(mut self) -> Address {
+        let Some(country) = addresses::country(&self.country_code) else { return self };
+        if self.region_code.as_deref().and_then(|text| country.region(text)).is_none()
+            && let [region] = country.regions_at(&self.postal_code)[..]
+        {
+            self.region_code = Some(region.code.to_owned());
+        }
+        self
+    }
+
     /// Returns the lines of the address in its country's layout, without the country's name.
     pub fn lines(&self) -> Vec<String> {
         addresses::format(&addresses::Parts {
@@ -253,6 +265,11 @@ pub struct CartCheckoutInitiated {
 }
 
 impl CartCheckoutInitiated {
+    /// Returns where the order is taxed if it is collected; `None` if the shipping address decides the tax.
+    pub fn pickup_region(&self) -> Option<&crate::TaxRegion> {
+        self.breakdown.as_ref()?.shipping_method.as_ref()?.taxed_at.as_ref()
+    }
+
     /// Returns whether the order will wait for the shopper to pay: on a hosted page or by bank transfer.
     pub fn waits_for_shopper(&self) -> bool {
         crate::payment_method::is_deferred(&self.payment_method) && !self.total.is_zero()

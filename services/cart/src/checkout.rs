@@ -14,7 +14,7 @@ use shop_settings::{CurrentShop, Shop};
 
 use crate::SERVICE;
 use crate::discounts::{Customer, Ledger};
-use crate::model::{Checkout, Shopper, StoredCart, at_lower_prices, cart_not_found, with_payment_terms};
+use crate::model::{Checkout, Shopper, StoredCart, at_lower_prices, cart_not_found, seller_place, with_payment_terms};
 use crate::repository::checkouts::NewCheckout;
 use crate::repository::{carts, checkouts, products};
 use crate::rules::{Rules, RulesCache};
@@ -166,7 +166,8 @@ impl Begun<'_> {
         if let Some((_, refusal)) = offers.refused.into_iter().next() {
             return Err(refusal);
         }
-        stored.snapshot(request.user, request.input.clone(), &self.rules.zones, &self.rules.taxes, &offers.discounts)
+        let (Rules { zones, taxes, .. }, seller) = (self.rules, seller_place(&self.shop));
+        stored.snapshot(request.user, request.input.clone(), zones, taxes, seller.as_ref(), &offers.discounts)
     }
 
     /// Finds a checkout started earlier in this batch, for a duplicate request.

@@ -1,5 +1,6 @@
 //! Business rules for carts. No I/O.
 
+mod delivery;
 mod destinations;
 mod details;
 mod payment;
@@ -20,10 +21,11 @@ use crate::discounts::code_key;
 use crate::metadata::model as metadata;
 use crate::taxes::TaxTable;
 
+pub use delivery::{Delivery, seller_place};
 pub use destinations::{Zone, destination_not_found, with_checked_exemption};
 pub use details::ProductDetails;
 pub use payment::{Shopper, with_payment_terms};
-pub use quote::{Delivery, StaleDetails};
+pub use quote::StaleDetails;
 
 /// Maximum number of lines in a cart.
 pub const MAX_LINES: usize = 100;
@@ -263,20 +265,34 @@ impl StoredCart {
 
     /// Builds the snapshot of a new checkout, which is both the response and the event.
     ///
-    /// Errors: as [`StoredCart::price_for_checkout`].
+    /// Errors: as [`StoredCart::price_for_checkout`]; 422 if the tax depends on a region that the address does not give.
     pub fn snapshot(
         &self,
         user: UserId,
         input: CheckoutCart,
         zones: &[Zone],
         taxes: &TaxTable,
+        seller: Option<&Place>,
         discounts: &[&Discount],
     ) -> Result<CartCheckoutInitiated, Error> {
-        let shipping_address = input.shipping_address.tidy();
+        let mut shipping_address = input.shipping_address.tidy();
         let place = Place::of(&shipping_address).ok_or_else(|| Error::internal("a valid address has no country"))?;
-        let delivery = Delivery { zones, taxes, place: &place, method_id: input.shipping_method_id };
+        let delivery = Delivery { zones, taxes, seller, place: &place, method_id: input.shipping_method_id };
         let breakdown = self.price_for_checkout(discounts, delivery)?;
-        let zone = Zone::serving(zones, place.country_code, self.cart.total.currency());
+        let route = self.route(delivery)?;
+        if let Some(route) = route.filter(|route| route.pickup_place.is_none()) {
+            let classes: Vec<Option<&str>> = breakdown.lines.iter().map(|line| line.tax_class.as_deref()).collect();
+            if taxes.lacks_region(&place, &classes, route.zone.destination.rate.tax_percent) {
+                let message =
+                    "the tax depends on the state or province, which the postal code does not settle; give it";
+                return Err(Error::invalid("shipping_address.region_code", "required", message));
+            }
+            // The tax report needs the region that was taxed.
+            if taxes.has_regions(&shipping_address.country_code) {
+                shipping_address = shipping_address.with_derived_region();
+            }
+        }
+        let zone = route.map(|route| route.zone);
         let line = |item: &CartItem| OrderLine {
             product_id: item.product_id,
             name: item.name.clone(),

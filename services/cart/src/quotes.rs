@@ -14,7 +14,7 @@ use service::{Caller, Error};
 
 use crate::Carts;
 use crate::discounts::{Customer, Ledger, Offers};
-use crate::model::{Delivery, StaleDetails, StoredCart};
+use crate::model::{Delivery, StaleDetails, StoredCart, seller_place};
 use crate::repository::{carts, checkouts};
 use crate::rules::Rules;
 
@@ -35,9 +35,15 @@ impl QuotesApi for Carts {
         region: Region,
         cart_ids: &[CartId],
     ) -> Result<Vec<CartShippingOptions>, Error> {
-        let place = SendTo::country(region).place()?;
+        let (place, seller) = (SendTo::country(region).place()?, seller_place(&self.config.shop.get()));
         self.price_each(caller, cart_ids, |stored, rules, offers| {
-            let delivery = Delivery { zones: &rules.zones, taxes: &rules.taxes, place: &place, method_id: None };
+            let delivery = Delivery {
+                zones: &rules.zones,
+                taxes: &rules.taxes,
+                seller: seller.as_ref(),
+                place: &place,
+                method_id: None,
+            };
             model::shipping_options(stored, &offers.discounts, delivery)
         })
         .await
@@ -53,8 +59,15 @@ impl Carts {
         cart_ids: &[CartId],
     ) -> Result<Vec<(CartId, Result<Quote, Error>)>, Error> {
         let (place, method_id) = (to.place()?, to.shipping_method_id);
+        let seller = seller_place(&self.config.shop.get());
         self.price_each(caller, cart_ids, |stored, rules, offers| {
-            let delivery = Delivery { zones: &rules.zones, taxes: &rules.taxes, place: &place, method_id };
+            let delivery = Delivery {
+                zones: &rules.zones,
+                taxes: &rules.taxes,
+                seller: seller.as_ref(),
+                place: &place,
+                method_id,
+            };
             match model::quote(stored, &offers.discounts, delivery) {
                 Err(error) if error.status != StatusCode::CONFLICT => Err(error),
                 quote => Ok((stored.cart.id, quote)),

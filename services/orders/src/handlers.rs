@@ -348,6 +348,13 @@ async fn correct_address(
             "the new address has other tax rates than those paid; cancel this order and place a new one",
         ));
     }
+    // The checkout may have derived the region, which the tax report must not lose.
+    let has_region = order.shipping_address.as_ref().is_some_and(|it| it.region_code.is_some());
+    let address = &if has_region && address.region_code.is_none() {
+        address.clone().with_derived_region()
+    } else {
+        address.clone()
+    };
     let billing = billing.filter(|&billing| order.billing_address.as_ref() != Some(billing));
     if order.shipping_address.as_ref() == Some(address) && billing.is_none() {
         return Ok(order);

@@ -326,10 +326,14 @@ pub fn check_redirectable(status: OrderStatus) -> Result<(), Error> {
     ))
 }
 
-/// Rejects a change of country, because shipping costs and taxes would differ from those paid.
+/// Rejects a change of country, because shipping costs and taxes would differ from those paid. Those of a
+/// pickup do not depend on the address.
 pub fn check_country(checkout: &CartCheckoutInitiated, to: &Address) -> Result<(), Error> {
     let from = &checkout.shipping_address.country_code;
-    if checkout.charges.is_none() || checkout.shipping_address.is_in_country_of(to) {
+    if checkout.charges.is_none()
+        || checkout.pickup_region().is_some()
+        || checkout.shipping_address.is_in_country_of(to)
+    {
         return Ok(());
     }
     let message = format!(
@@ -342,7 +346,10 @@ pub fn check_country(checkout: &CartCheckoutInitiated, to: &Address) -> Result<(
 /// Returns the comparison that a new address must pass. `None` if it cannot change the tax, or if [`check_country`]
 /// rejects it anyway.
 pub fn tax_comparison(checkout: &CartCheckoutInitiated, to: &Address) -> Option<CompareTaxes> {
-    if checkout.charges.is_none() || !checkout.shipping_address.is_in_country_of(to) {
+    if checkout.charges.is_none()
+        || checkout.pickup_region().is_some()
+        || !checkout.shipping_address.is_in_country_of(to)
+    {
         return None;
     }
     let (from, to) = (Place::of(&checkout.shipping_address)?, Place::of(to)?);

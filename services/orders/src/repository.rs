@@ -125,7 +125,8 @@ database::statements! {
             INSERT INTO timeline (order_id, event_id, event, service, at)
             VALUES ($1, $3, 'AddressCorrected', 'orders', now()))
         UPDATE orders SET shipping_address = $2, billing_address = coalesce($4::jsonb, billing_address),
-            tax_country = $2::jsonb ->> 'country_code', tax_region = $2::jsonb ->> 'region_code',
+            tax_country = coalesce(price_details #> '{shipping_method,taxed_at}', $2::jsonb) ->> 'country_code',
+            tax_region = coalesce(price_details #> '{shipping_method,taxed_at}', $2::jsonb) ->> 'region_code',
             version = version + 1, updated_at = now()
         WHERE id = $1";
     REPRICE = "WITH snapshot AS (UPDATE saga_states SET payload = $2::text::jsonb WHERE order_id = $1),
@@ -268,8 +269,12 @@ pub async fn insert(
         .column(checkouts.values(), |it| it.terms_version)
         .column(&breakdowns, Option::is_some)
         .column(&breakdowns, |it| it.as_ref().and_then(|prices| json_unless_default(&prices.details)))
-        .column(checkouts.values(), |it| it.shipping_address.country_code.as_str())
-        .column(checkouts.values(), |it| it.shipping_address.region_code.as_deref());
+        .column(checkouts.values(), |it| {
+            it.pickup_region().map_or(&it.shipping_address.country_code, |at| &at.country_code)
+        })
+        .column(checkouts.values(), |it| {
+            it.pickup_region().map_or(&it.shipping_address.region_code, |at| &at.region_code)
+        });
     let line_metadata = checkouts.values().flat_map(|it| it.lines.iter().map(|line| it.metadata.line(line.product_id)));
     let insert = with_priced_lines(insert, &priced)
         .column(checkouts.values(), |it| it.metadata.entries.non_empty())

@@ -45,6 +45,7 @@ pub const PUBLIC_TYPES: &[&str] = &[
     "ReturnSettings",
     "Seller",
     "ShippingMethod",
+    "PickupPlace",
     "Shop",
     "UnitPrice",
     "UserError",

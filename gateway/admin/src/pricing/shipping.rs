@@ -3,6 +3,7 @@
 use async_graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result, SimpleObject};
 use cart_client::CartClient;
 use cart_client::shipping::{CreateShippingMethod, ShippingApi, UpdateShippingMethod};
+use cart_client::taxes::Place;
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of};
@@ -19,6 +20,8 @@ pub struct CreateShippingMethodInput {
     name: String,
     /// Whether the shopper collects the order; false by default.
     pickup: Option<bool>,
+    /// The place at which a pickup is taxed; the seller's address by default.
+    pickup_place: Option<PickupPlaceInput>,
     /// Text for the shopper, such as the pickup address and opening hours; up to 500 characters.
     description: Option<String>,
     /// The price. Its currency selects the zone.
@@ -50,6 +53,8 @@ pub struct UpdateShippingMethodInput {
     name: MaybeUndefined<String>,
     /// Whether the shopper collects the order.
     pickup: Option<bool>,
+    /// The place at which a pickup is taxed; null for the seller's address.
+    pickup_place: MaybeUndefined<PickupPlaceInput>,
     /// Text for the shopper, such as the pickup address and opening hours; up to 500 characters.
     description: MaybeUndefined<String>,
     /// The price, in the zone's currency.
@@ -70,6 +75,19 @@ pub struct UpdateShippingMethodInput {
     max_days: MaybeUndefined<i32>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
+}
+
+/// The parts of a pickup address that decide its tax.
+#[derive(Debug, InputObject)]
+pub struct PickupPlaceInput {
+    /// ISO 3166-1 alpha-2 country code.
+    country_code: String,
+    /// State or province: its code or name, up to 100 characters.
+    region_code: Option<String>,
+    /// Postal code, up to 20 characters.
+    postal_code: Option<String>,
+    /// City or town, up to 100 characters.
+    city: Option<String>,
 }
 
 /// Input for `deleteShippingMethod`.
@@ -123,6 +141,7 @@ impl ShippingMutations {
                 country_code: region(input.country_code.as_deref())?,
                 name: input.name,
                 pickup: input.pickup.unwrap_or_default(),
+                pickup_place: place(input.pickup_place.as_ref())?,
                 description: input.description,
                 price: input.price.money("price")?,
                 free_from: money(input.free_from.as_ref(), "free_from")?,
@@ -151,6 +170,7 @@ impl ShippingMutations {
             let changes = UpdateShippingMethod {
                 name: input.name.into(),
                 pickup: input.pickup,
+                pickup_place: input.pickup_place.as_opt_ref().map(place).transpose()?,
                 description: input.description.into(),
                 price: money(input.price.as_ref(), "price")?,
                 free_from: changed_money(&input.free_from, "free_from")?,
@@ -180,6 +200,17 @@ impl ShippingMutations {
         let (_, user_errors) = settle(delete.await)?;
         Ok(DeleteShippingMethodPayload { user_errors })
     }
+}
+
+fn place(input: Option<&PickupPlaceInput>) -> Result<Option<Place>, service::Error> {
+    let Some(input) = input else { return Ok(None) };
+    let invalid = |error: String| service::Error::invalid("pickup_place.country_code", "invalid", error);
+    Ok(Some(Place {
+        country_code: input.country_code.parse().map_err(invalid)?,
+        region_code: input.region_code.clone(),
+        postal_code: input.postal_code.clone(),
+        city: input.city.clone(),
+    }))
 }
 
 fn money(input: Option<&MoneyInput>, field: &str) -> Result<Option<events::Money>, service::Error> {

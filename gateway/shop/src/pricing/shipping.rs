@@ -21,6 +21,8 @@ pub struct ShippingMethod {
     name: Option<String>,
     /// Whether the shopper collects the order.
     pickup: bool,
+    /// The place at which a pickup is taxed; null for the seller's address.
+    pickup_place: Option<PickupPlace>,
     /// Text for the shopper, such as the pickup address and opening hours.
     description: Option<String>,
     /// The price, in the zone's currency.
@@ -41,6 +43,19 @@ pub struct ShippingMethod {
     max_days: Option<i32>,
 }
 
+/// The parts of a pickup address that decide its tax.
+#[derive(Debug, SimpleObject)]
+pub struct PickupPlace {
+    /// ISO 3166-1 alpha-2 country code.
+    country_code: String,
+    /// State or province code, without the country.
+    region_code: Option<String>,
+    /// Postal code.
+    postal_code: Option<String>,
+    /// City or town.
+    city: Option<String>,
+}
+
 impl From<shipping::ShippingMethod> for ShippingMethod {
     fn from(shipping::ShippingMethod { id, country_code, is_default, terms }: shipping::ShippingMethod) -> Self {
         ShippingMethod {
@@ -49,6 +64,12 @@ impl From<shipping::ShippingMethod> for ShippingMethod {
             is_default,
             name: terms.name,
             pickup: terms.pickup,
+            pickup_place: terms.pickup_place.map(|place| PickupPlace {
+                country_code: place.country_code.to_string(),
+                region_code: place.region_code,
+                postal_code: place.postal_code,
+                city: place.city,
+            }),
             description: terms.description,
             price: Money(terms.price),
             free_from: terms.free_from.map(Money),

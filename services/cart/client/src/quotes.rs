@@ -111,7 +111,7 @@ pub struct ShippingOption {
 pub struct CartShippingOptions {
     /// Cart id.
     pub cart_id: CartId,
-    /// The options, the default first. Empty if no zone applies or nothing is shipped.
+    /// The options, the default first. A country without a zone has only pickup methods. Empty if nothing is shipped.
     pub options: Vec<ShippingOption>,
 }
 

@@ -5,6 +5,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 use service::{Caller, Error};
 use utoipa::ToSchema;
 
+use crate::taxes::Place;
 use crate::{CartClient, Region};
 
 /// Maximum number of shipping methods in a zone, including its default.
@@ -25,6 +26,9 @@ pub struct ShippingTerms {
     pub name: Option<String>,
     /// True if the shopper collects the order.
     pub pickup: bool,
+    /// The place at which a pickup is taxed. Absent for the seller's address.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pickup_place: Option<Place>,
     /// Text for the shopper, such as the pickup address and opening hours.
     pub description: Option<String>,
     /// The price, in the zone's currency.
@@ -80,6 +84,9 @@ pub struct CreateShippingMethod {
     /// True if the shopper collects the order. Defaults to false.
     #[serde(default)]
     pub pickup: bool,
+    /// The place at which a pickup is taxed. Defaults to the seller's address.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pickup_place: Option<Place>,
     /// Text for the shopper, such as the pickup address and opening hours.
     #[schema(max_length = 500)]
     pub description: Option<String>,
@@ -116,6 +123,10 @@ pub struct UpdateShippingMethod {
     /// True if the shopper collects the order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pickup: Option<bool>,
+    /// The place at which a pickup is taxed. Null stands for the seller's address.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[schema(value_type = Option<Place>)]
+    pub pickup_place: Option<Option<Place>>,
     /// Text for the shopper, such as the pickup address and opening hours.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
     #[schema(value_type = Option<String>, max_length = 500)]

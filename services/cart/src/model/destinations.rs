@@ -1,10 +1,13 @@
 //! Shipping zones and their methods.
 
 use cart_client::shipping::{ShippingMethod, ShippingTerms};
+use cart_client::taxes::Place;
 use cart_client::{Destination, Rate, Region};
-use events::{AppliedRate, ChosenShipping, Currency, TaxCategory, TaxRate};
+use events::{AppliedRate, ChosenShipping, Currency, TaxCategory, TaxRate, TaxRegion};
 use service::Error;
 use uuid::Uuid;
+
+use crate::taxes::region_of;
 
 /// A shipping zone with its methods.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -56,7 +59,7 @@ pub fn with_checked_exemption(rate: Rate) -> Result<Rate, Error> {
 }
 
 /// Converts a method to the input of the pricing function.
-pub fn for_pricing(method: &ShippingMethod) -> pricing::ShippingMethod {
+pub fn for_pricing(method: &ShippingMethod, pickup_place: Option<&Place>) -> pricing::ShippingMethod {
     let ShippingTerms { name, pickup, description, min_days, max_days, .. } = &method.terms;
     let days = |days: &Option<i32>| days.and_then(|days| u16::try_from(days).ok());
     let has_details = name.is_some() || *pickup || description.is_some() || min_days.is_some() || max_days.is_some();
@@ -65,7 +68,8 @@ pub fn for_pricing(method: &ShippingMethod) -> pricing::ShippingMethod {
             id: method.id,
             name: name.clone(),
             pickup: *pickup,
-            taxed_at: None,
+            taxed_at: pickup_place
+                .map(|place| TaxRegion { country_code: place.country_code.to_string(), region_code: region_of(place) }),
             description: description.clone(),
             min_days: days(min_days),
             max_days: days(max_days),

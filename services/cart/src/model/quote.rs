@@ -1,27 +1,13 @@
 //! The price of a stored cart. Quotes and checkouts both get it from [`StoredCart::price`].
 
-use cart_client::taxes::Place;
 use cart_client::{CartItem, ShippingTax};
-use events::{Money, PriceBreakdown, ProductId, STANDARD_TAX_CLASS, ShippingMethodId, tax_class_key};
+use events::{Money, PriceBreakdown, ProductId, STANDARD_TAX_CLASS, tax_class_key};
 use pricing::{Basket, Discount, Line, Priced};
 use service::Error;
 
-use super::destinations::{Zone, destination_not_served, for_pricing, shipping_method_unavailable};
+use super::delivery::{Delivery, Route};
+use super::destinations::{for_pricing, shipping_method_unavailable};
 use super::{ProductDetails, StoredCart, too_expensive};
-use crate::taxes::TaxTable;
-
-/// The shipping address of a cart, with the rules that depend on it.
-#[derive(Clone, Copy)]
-pub struct Delivery<'a> {
-    /// All shipping zones of the shop.
-    pub zones: &'a [Zone],
-    /// All tax rates of the shop.
-    pub taxes: &'a TaxTable,
-    /// The parts of the address that decide the zone and the tax.
-    pub place: &'a Place,
-    /// The chosen shipping method; `None` for the zone's default.
-    pub method_id: Option<ShippingMethodId>,
-}
 
 /// The cause of the error for a cart whose price depends on product details that the read model lacks.
 #[derive(Debug)]
@@ -56,20 +42,11 @@ impl StoredCart {
     /// have; 422 `total_too_large`; 503 caused by [`StaleDetails`].
     pub fn price(&self, discounts: &[&Discount], delivery: Option<Delivery<'_>>) -> Result<Priced, Error> {
         let currency = self.cart.total.currency();
-        // A shop without zones ships everywhere for free and without tax.
-        let zone = match delivery.filter(|to| !to.zones.is_empty()) {
-            Some(to) => {
-                let zone = Zone::serving(to.zones, to.place.country_code, currency);
-                Some((zone.ok_or_else(|| destination_not_served(to.place.country_code))?, to))
-            }
+        let zone = match delivery {
+            Some(to) => self.route(to)?.map(|route| (route, to)),
             None => None,
         };
-        let chosen = delivery.and_then(|to| to.method_id).filter(|_| self.requires_shipping());
-        let methods = zone.map_or(&[][..], |(zone, _)| zone.methods.as_slice());
-        let method = match chosen {
-            Some(id) => Some(methods.iter().find(|method| method.id == id).ok_or_else(shipping_method_unavailable)?),
-            None => methods.first(),
-        };
+        let method = zone.and_then(|(route, _)| route.method);
         // Stale details were written by a process that knows no tax classes, so only these rules can miss them.
         let needs_details = || {
             discounts.iter().any(|discount| discount.selection.is_some())
@@ -85,8 +62,8 @@ impl StoredCart {
             // Shipping takes its tax rate from the lines, so an empty cart gets a free one of the standard class.
             lines.push(self.line(ProductId::new(), Money::zero(currency), 1, zone));
         }
-        let rate = zone.map(|(zone, _)| &zone.destination.rate);
-        let shipping = method.map(for_pricing);
+        let rate = zone.map(|(route, _)| &route.zone.destination.rate);
+        let shipping = zone.and_then(|(route, _)| Some(for_pricing(route.method?, route.pickup_place)));
         let basket = Basket {
             currency,
             lines: &lines,
@@ -115,14 +92,17 @@ impl StoredCart {
         product_id: ProductId,
         unit_price: Money,
         quantity: u32,
-        zone: Option<(&Zone, Delivery<'_>)>,
+        zone: Option<(Route<'_>, Delivery<'_>)>,
     ) -> Line {
         let details: ProductDetails = self.details.get(&product_id).cloned().unwrap_or_default();
         let tax_class = details.tax_class.as_deref().map(tax_class_key).filter(|class| class != STANDARD_TAX_CLASS);
-        let rates =
-            zone.map(|(zone, to)| to.taxes.rates(to.place, tax_class.as_deref(), zone.destination.rate.tax_percent));
+        let rates = zone.map(|(route, to)| {
+            let place = route.pickup_place.unwrap_or(to.place);
+            to.taxes.rates(place, tax_class.as_deref(), route.zone.destination.rate.tax_percent)
+        });
         let (rate, shipping_rate) = rates.unzip();
-        let explained = |rate: Option<events::AppliedRate>| zone.zip(rate).map(|((zone, _), rate)| zone.explain(rate));
+        let explained =
+            |rate: Option<events::AppliedRate>| zone.zip(rate).map(|((route, _), rate)| route.zone.explain(rate));
         Line {
             product_id,
             group_id: details.group_id,

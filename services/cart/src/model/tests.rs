@@ -62,7 +62,7 @@ fn zone(country_code: Region, tax_percent: Percent, tax_included: bool) -> Zone 
 /// Returns shipping, added tax, included tax and total of a cart with one unit, shipped to London.
 fn due(zone: Zone, minor: i64) -> Result<[String; 4], Error> {
     let checkout =
-        cart_of(&[(1, minor, 1)]).snapshot(UserId::new(), to_london(), &[zone], &TaxTable::default(), &[])?;
+        cart_of(&[(1, minor, 1)]).snapshot(UserId::new(), to_london(), &[zone], &TaxTable::default(), None, &[])?;
     let due = checkout.due();
     Ok([due.shipping_total, due.tax_total, due.included_tax, checkout.total].map(Money::amount))
 }
@@ -155,7 +155,7 @@ proptest! {
         let tax_percent = Percent::from_thousandths(thousandths).unwrap();
         let zones = [zone(Region::Elsewhere, tax_percent, tax_included)];
         let cart = cart_of(&Vec::from_iter(lines.iter().map(|(number, line)| (*number, line.0, line.2))));
-        let mut agreed = cart.snapshot(UserId::new(), to_london(), &zones, &TaxTable::default(), &[]).unwrap();
+        let mut agreed = cart.snapshot(UserId::new(), to_london(), &zones, &TaxTable::default(), None, &[]).unwrap();
         prop_assert_eq!(&agreed.breakdown, &None, "a plain checkout has the fields of earlier releases");
         let rate = agreed.tax_rate.unwrap();
         agreed.tax_rate = has_rate.then_some(rate);

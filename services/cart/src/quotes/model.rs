@@ -55,12 +55,14 @@ pub fn cart_price(stored: &StoredCart, offers: &Offers<'_>) -> Result<CartPrice,
     })
 }
 
-/// Prices a cart with each method of its zone.
+/// Prices a cart with each method on offer.
 pub fn shipping_options(
     stored: &StoredCart,
     discounts: &[&Discount],
     delivery: Delivery<'_>,
 ) -> Result<CartShippingOptions, Error> {
+    let currency = stored.cart.total.currency();
+    let own = Zone::serving(delivery.zones, delivery.place.country_code, currency);
     let option = |method: &ShippingMethod| -> Result<ShippingOption, Error> {
         let priced = stored.price(discounts, Some(Delivery { method_id: Some(method.id), ..delivery }))?;
         let unavailable_reason = priced.unavailable.map(|limit| match limit {
@@ -70,12 +72,15 @@ pub fn shipping_options(
             Unavailable::AboveSubtotal(_) => ShippingLimit::MaxSubtotal,
         });
         Ok(ShippingOption {
-            method: method.clone(),
+            // Another zone's default is not that of this address.
+            method: ShippingMethod {
+                is_default: own.is_some_and(|zone| zone.id == method.id.uuid()),
+                ..method.clone()
+            },
             price: priced.breakdown.charges.shipping_total,
             unavailable_reason,
         })
     };
-    let zone = Zone::serving(delivery.zones, delivery.place.country_code, stored.cart.total.currency());
-    let methods = zone.filter(|_| stored.requires_shipping()).into_iter().flat_map(|zone| &zone.methods);
+    let methods = delivery.methods(currency).into_iter().filter(|_| stored.requires_shipping());
     Ok(CartShippingOptions { cart_id: stored.cart.id, options: methods.map(option).collect::<Result<_, _>>()? })
 }

@@ -5,10 +5,12 @@ use cart_client::{Destination, Percent, Rate, Region, ShippingTax};
 use database::{Connection, Row, Transaction};
 use events::{Currency, Money, ShippingMethodId, TaxCategory};
 use service::Error;
+use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 use crate::model::Zone;
 use crate::rules;
+use crate::taxes::repository::exact_or;
 
 database::statements! {
     /// One row per method, with its zone. The first branch is each zone's default method, which may have no row.
@@ -16,15 +18,16 @@ database::statements! {
              tax_category, exemption_reason, listed.method_id, m.name, coalesce(m.pickup, false) AS pickup, m.description,
              coalesce(m.price, shipping) AS price,
              CASE WHEN listed.method_id = d.id THEN d.free_from ELSE m.free_from END AS method_free_from,
-             m.min_weight_grams, m.max_weight_grams, m.min_subtotal, m.max_subtotal, m.min_days, m.max_days
+             m.min_weight_grams, m.max_weight_grams, m.min_subtotal, m.max_subtotal, m.min_days, m.max_days,
+             CASE WHEN m.pickup THEN m.pickup_place END AS pickup_place, exact_tax_percent
          FROM (SELECT id AS zone_id, id AS method_id FROM destinations
                UNION SELECT destination_id, id FROM shipping_methods) AS listed
          JOIN destinations d ON d.id = listed.zone_id
          LEFT JOIN shipping_methods m ON m.id = listed.method_id
          ORDER BY country_code = '*', country_code COLLATE \"C\", d.currency, listed.method_id <> d.id, listed.method_id";
     PUT = "INSERT INTO destinations (id, country_code, currency, shipping, free_from, tax_percent, tax_included, shipping_tax,
-                                     tax_category, exemption_reason)
-         VALUES ($1, $2, $3, $4, $5, $6, $7, coalesce($8::text, 'proportional'), $9::text, $10::text)
+                                     tax_category, exemption_reason, exact_tax_percent)
+         VALUES ($1, $2, $3, $4, $5, $6, $7, coalesce($8::text, 'proportional'), $9::text, $10::text, $6)
          ON CONFLICT (country_code, currency) DO UPDATE
          SET shipping = excluded.shipping, free_from = excluded.free_from, tax_percent = excluded.tax_percent,
              tax_included = excluded.tax_included, shipping_tax = coalesce($8::text, destinations.shipping_tax),
@@ -32,9 +35,9 @@ database::statements! {
                                  THEN destinations.tax_category ELSE $9::text END,
              exemption_reason = CASE WHEN $9::text IS NULL AND excluded.tax_percent + destinations.tax_percent = 0
                                      THEN destinations.exemption_reason ELSE $10::text END,
-             updated_at = now()
+             exact_tax_percent = excluded.exact_tax_percent, updated_at = now()
          RETURNING id, country_code, currency, shipping, free_from, tax_percent, tax_included, shipping_tax, updated_at,
-             tax_category, exemption_reason";
+             tax_category, exemption_reason, exact_tax_percent";
     RENAME_UK = "UPDATE destinations SET country_code = 'GB' WHERE country_code = 'UK' AND currency = $1
          AND NOT EXISTS (SELECT 1 FROM destinations WHERE country_code = 'GB' AND currency = $1)";
     DELETE = "DELETE FROM destinations WHERE country_code = $1 AND currency = $2 RETURNING id";
@@ -93,7 +96,8 @@ pub async fn delete(tx: &Transaction, region: Region, currency: Currency) -> Res
 fn destination(row: &Row) -> Result<Destination, Error> {
     let currency: Currency = row.get::<_, &str>("currency").parse().map_err(Error::internal)?;
     let money = |amount| Money::from_decimal(amount, currency).map_err(Error::internal);
-    let tax_percent = Percent::from_decimal(row.get("tax_percent"));
+    let tax_percent =
+        Percent::from_decimal(row.get("tax_percent")).map(|it| exact_or(row.get("exact_tax_percent"), it));
     let shipping_tax: &str = row.get("shipping_tax");
     let reason = |column: &str| row.get::<_, Option<String>>(column).filter(|_| tax_percent == Some(Percent::ZERO));
     Ok(Destination {
@@ -123,6 +127,7 @@ fn method(row: &Row, zone: &Zone) -> Result<ShippingMethod, Error> {
     let terms = ShippingTerms {
         name: row.get("name"),
         pickup: row.get("pickup"),
+        pickup_place: row.get::<_, Option<Json<_>>>("pickup_place").map(|Json(place)| place),
         description: row.get("description"),
         price: money(row.get("price"))?,
         free_from: optional("method_free_from")?,

@@ -5,16 +5,19 @@ use cart_client::shipping::{
     CreateShippingMethod, MAX_DAYS, MAX_DESCRIPTION_CHARS, MAX_METHODS, MAX_NAME_CHARS, MAX_WEIGHT_GRAMS,
     ShippingMethod, ShippingTerms, UpdateShippingMethod,
 };
+use cart_client::taxes::Place;
 use events::{Currency, Money, ShippingMethodId};
 use service::Error;
 
 use crate::model::{Zone, destination_not_found};
+use crate::taxes::region_key;
 
 /// Builds a method from a request. Errors: 422.
 pub fn new_method(input: CreateShippingMethod) -> Result<ShippingMethod, Error> {
     let terms = ShippingTerms {
         name: tidy(Some(input.name)),
         pickup: input.pickup,
+        pickup_place: input.pickup_place.map(checked_place).transpose()?,
         description: tidy(input.description),
         price: input.price,
         free_from: input.free_from,
@@ -34,9 +37,12 @@ pub fn new_method(input: CreateShippingMethod) -> Result<ShippingMethod, Error> 
 /// Applies changes to a method. Errors: 422.
 pub fn changed(method: ShippingMethod, changes: UpdateShippingMethod) -> Result<ShippingMethod, Error> {
     let ShippingMethod { id, country_code, is_default, terms: old } = method;
+    let pickup = changes.pickup.unwrap_or(old.pickup);
+    let pickup_place = changes.pickup_place.unwrap_or(old.pickup_place.filter(|_| pickup));
     let terms = ShippingTerms {
         name: tidy(changes.name.unwrap_or(old.name)),
-        pickup: changes.pickup.unwrap_or(old.pickup),
+        pickup,
+        pickup_place: pickup_place.map(checked_place).transpose()?,
         description: tidy(changes.description.unwrap_or(old.description)),
         price: changes.price.unwrap_or(old.price),
         free_from: changes.free_from.unwrap_or(old.free_from),
@@ -83,10 +89,34 @@ fn tidy(text: Option<String>) -> Option<String> {
     text.map(|text| text.trim().to_owned()).filter(|text| !text.is_empty())
 }
 
+/// Checks a pickup place, and gives its country and region their standard codes.
+fn checked_place(place: Place) -> Result<Place, Error> {
+    let invalid = |field: &str, message: String| Error::invalid(format!("pickup_place.{field}"), "invalid", message);
+    let country = addresses::country(&place.country_code.to_string())
+        .ok_or_else(|| invalid("country_code", "must be the ISO 3166-1 code of a country, such as DE".to_owned()))?;
+    for (field, text, max) in
+        [("region_code", &place.region_code, 100), ("postal_code", &place.postal_code, 20), ("city", &place.city, 100)]
+    {
+        if text.as_ref().is_some_and(|text| text.chars().count() > max || text.contains(char::is_control)) {
+            return Err(invalid(field, format!("must be one line of at most {max} characters")));
+        }
+    }
+    let postal_code = tidy(place.postal_code);
+    if postal_code.as_deref().is_some_and(|code| !country.accepts_postal_code(code)) {
+        return Err(invalid("postal_code", format!("must be a valid postal code for {}", country.name)));
+    }
+    let unknown = || invalid("region_code", format!("must be a region of {}", country.name));
+    let region_code = tidy(place.region_code).map(|text| region_key(&text, country).ok_or_else(unknown)).transpose()?;
+    Ok(Place { country_code: place.country_code.checked()?, region_code, postal_code, city: tidy(place.city) })
+}
+
 fn check(method: &ShippingMethod, currency: Currency) -> Result<(), Error> {
     let terms = &method.terms;
     if terms.name.is_none() && !method.is_default {
         return Err(Error::invalid("name", "invalid", "must not be empty"));
+    }
+    if terms.pickup_place.is_some() && !terms.pickup {
+        return Err(Error::invalid("pickup_place", "invalid", "only a pickup method has a pickup place"));
     }
     let texts: [(&str, &Option<String>, usize, &[char]); 2] = [
         ("name", &terms.name, MAX_NAME_CHARS, &[]),

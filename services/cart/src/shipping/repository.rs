@@ -4,15 +4,17 @@ use cart_client::shipping::ShippingMethod;
 use database::{Command, Transaction};
 use events::{Money, ShippingMethodId};
 use service::Error;
+use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 database::statements! {
     SAVE = "INSERT INTO shipping_methods (id, destination_id, name, pickup, description, price, free_from,
-             min_weight_grams, max_weight_grams, min_subtotal, max_subtotal, min_days, max_days, currency)
-         VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)
+             min_weight_grams, max_weight_grams, min_subtotal, max_subtotal, min_days, max_days, currency, pickup_place)
+         VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)
          ON CONFLICT (id) DO UPDATE
          SET name = $3, pickup = $4, description = $5, price = $6, free_from = $7, min_weight_grams = $8,
-             max_weight_grams = $9, min_subtotal = $10, max_subtotal = $11, min_days = $12, max_days = $13";
+             max_weight_grams = $9, min_subtotal = $10, max_subtotal = $11, min_days = $12, max_days = $13,
+             pickup_place = $15";
     SAVE_RATE = "UPDATE destinations SET shipping = $2, free_from = $3, updated_at = now() WHERE id = $1";
     DELETE = "DELETE FROM shipping_methods WHERE id = $1";
 }
@@ -38,7 +40,8 @@ pub(super) async fn save(tx: &Transaction, zone_id: Uuid, method: &ShippingMetho
         .with(terms.max_subtotal.map(Money::decimal))
         .with(terms.min_days)
         .with(terms.max_days)
-        .with(terms.price.currency().code());
+        .with(terms.price.currency().code())
+        .with(terms.pickup_place.as_ref().map(Json));
     tx.run(&command).await?;
     Ok(())
 }

@@ -276,3 +276,61 @@ async fn an_empty_cart_is_quoted_with_shipping_and_its_tax() {
     assert_eq!((charges.shipping_total, charges.included_tax, total), (eur("4.90"), eur("0.78"), eur("4.90")));
     assert!(breakdown.expect("a breakdown").lines.is_empty());
 }
+
+/// Returns a shop in Utah that ships to the US for free, with 7.25 % tax there and 4 % in New York.
+async fn open_in_utah() -> (Shop, Caller, Caller) {
+    let mut settings = shop_settings::Shop::default();
+    (settings.seller.country_code, settings.seller.postal_code) = (Some("US".to_owned()), Some("84101".to_owned()));
+    let config = cart::CartConfig::default();
+    config.shop.set(settings);
+    let shop = Shop::open_with(config).await;
+    let (admin, ada) = (shop.someone(Role::Admin), shop.shopper());
+    let zone = Rate { shipping: eur("0"), tax_percent: events::Percent::ZERO, tax_included: false, ..rate() };
+    shop.carts.set_destination(&admin, "US".parse().expect("a country"), zone).await.expect("set");
+    let rates = "US,UT,,,7.25,,1,0,1,\nUS,NY,,,4,,1,0,1,";
+    shop.carts.import_tax_rates(&admin, rates.into(), Default::default()).await.expect("imported");
+    (shop, admin, ada)
+}
+
+fn to_zip(postal_code: &str) -> CheckoutCart {
+    let mut input = checkout();
+    (input.shipping_address.country_code, input.shipping_address.postal_code) = ("US".into(), postal_code.into());
+    input
+}
+
+#[tokio::test]
+async fn pickup_is_taxed_at_its_place_and_needs_no_zone_for_the_shopper() {
+    let (shop, admin, ada) = open_in_utah().await;
+    let pickup = add_method(&shop, &admin, json!({"country_code": "US", "pickup": true, "price": eur("0")})).await;
+    let tea = shop.product("100.00").await;
+    let collect = async |input: CheckoutCart| {
+        let cart = shop.cart_with(&ada, tea, 1).await.id;
+        let input = CheckoutCart { shipping_method_id: Some(pickup), ..input };
+        let begun = shop.carts.checkout(&ada, cart, input).await.expect("begun");
+        (begun.due().tax_total, begun.pickup_region().and_then(|at| at.region_code.clone()).expect("a region"))
+    };
+    assert_eq!(collect(to_zip("97201")).await, (eur("7.25"), "UT".to_owned()));
+    assert_eq!(collect(checkout()).await, (eur("7.25"), "UT".to_owned()), "from London");
+
+    let change = |place: Value| serde_json::from_value(json!({"pickup_place": place})).expect("changes");
+    let unknown = change(json!({"country_code": "US", "region_code": "Bavaria"}));
+    assert_eq!(refusal(shop.carts.update_shipping_method(&admin, pickup, unknown).await), "validation_failed");
+    let branch = change(json!({"country_code": "US", "region_code": "New York"}));
+    shop.carts.update_shipping_method(&admin, pickup, branch).await.expect("changed");
+    assert_eq!(collect(checkout()).await, (eur("4.00"), "NY".to_owned()));
+
+    let cart = shop.cart_with(&ada, tea, 1).await.id;
+    assert_eq!(options(shop.carts.as_ref(), &ada, cart).await, [(eur("0"), None)]);
+    assert_eq!(refusal(shop.carts.checkout(&ada, cart, checkout()).await), "destination_not_served");
+}
+
+#[tokio::test]
+async fn an_address_without_a_region_gets_that_of_its_postal_code_or_is_refused() {
+    let (shop, _, ada) = open_in_utah().await;
+    let cart = shop.cart_with(&ada, shop.product("100.00").await, 1).await.id;
+    let refused = shop.carts.checkout(&ada, cart, to_zip("06390")).await.expect_err("Connecticut or New York");
+    assert_eq!(refused.fields[0].field, "shipping_address.region_code");
+    let begun = shop.carts.checkout(&ada, cart, to_zip("10001")).await.expect("begun");
+    assert_eq!((begun.due().tax_total, begun.shipping_address.region_code.as_deref()), (eur("4.00"), Some("NY")));
+    assert_eq!(shop.carts.checkout(&ada, cart, to_zip("10001")).await.expect("repeated"), begun);
+}

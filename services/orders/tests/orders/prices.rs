@@ -200,6 +200,25 @@ async fn an_address_with_other_taxes_is_refused() {
 }
 
 #[tokio::test]
+async fn a_pickup_is_reported_at_its_place_whatever_the_address() {
+    let shop = Shop::open().await;
+    shop.load_settings(shop_settings::Shop::default());
+    let mut checkout = discounted(&shop, "10", "0").0;
+    let method = checkout.breakdown.as_mut().unwrap().shipping_method.as_mut().unwrap();
+    method.taxed_at = Some(events::TaxRegion { country_code: "US".to_owned(), region_code: Some("UT".to_owned()) });
+    let it = shop.cart_of(Checkout(checkout));
+    shop.place(&it).await;
+    // Ockham has other taxes.
+    let shipping_address = Address { city: "Ockham".to_owned(), ..it.0.shipping_address.clone() };
+    let correction = CorrectAddress { shipping_address, billing_address: None };
+    shop.orders.correct_address(&shop.admin, it.id(), correction).await.unwrap();
+    confirm(&shop, &it).await;
+    let today = Utc::now().date_naive();
+    let (_, csv) = shop.csv(&format!("/tax-report?from={}&to={}", today - Days::new(1), today + Days::new(1))).await;
+    assert_eq!(Vec::from_iter(csv.lines().skip(1).map(|row| &row[..8])), ["US,UT,19", "US,UT,7,"]);
+}
+
+#[tokio::test]
 async fn the_tax_report_sums_sold_orders_and_outlives_their_addresses() {
     let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..OrdersConfig::default() }).await;
     shop.load_settings(shop_settings::Shop::default());
