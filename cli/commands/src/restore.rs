@@ -1,16 +1,20 @@
 //! `prost restore`: replaces a shop's data with a backup's, or creates the shop from it. See ADR 49.
 
+mod keep;
 mod load;
+mod numbers;
 mod report;
 mod versions;
 
 use std::path::PathBuf;
 use std::time::Duration;
 
-use chrono::{DateTime, TimeDelta, Utc};
+use chrono::TimeDelta;
 use servers::{Progress, Server};
 use tokio_postgres::Client;
 
+use self::keep::{Kept, Transactions};
+use self::numbers::Number;
 use crate::{
     backup::archive::Archive,
     backup::{TABLES, is_migrated},
@@ -41,6 +45,9 @@ pub struct Options {
     /// Publish the events of the last N minutes before the backup again [default: 10, or 120 if the shop used RabbitMQ]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1380))]
     replay_minutes: Option<u32>,
+    /// The last order, invoice or credit note number that the lost shop issued, e.g. P-100250 or INV-2026-000123; repeat for each series
+    #[arg(long, value_name = "NUMBER", conflicts_with_all = ["check", "list_payments"])]
+    continue_after: Vec<Number>,
     /// Only check that the file is intact and that this version can restore it
     #[arg(long, conflicts_with_all = ["yes", "replay_minutes", "list_payments"])]
     check: bool,
@@ -80,6 +87,9 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
             return Err(Error::failed("the shop is running", format!("Stop it first: {}", folder.command("down"))));
         }
     }
+    // Read now, because the session creates a missing one.
+    let former_secret =
+        if folder.gives_way_to_environment() { None } else { servers::read_secret(&folder.path().join("jwt-secret"))? };
     session::run(&folder, Needs::Messages, async |settings, progress| {
         // An invalid Stripe setting must not fail the command after the data is replaced.
         settings.stripe()?;
@@ -88,12 +98,17 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
         if !target.occupied.is_empty() && !options.yes && !confirm(&target, &contents)? {
             return terminal::print("Nothing was changed.\n");
         }
-        let usual = if archive.manifest.used_broker { REPLAY_MINUTES_WITH_BROKER } else { REPLAY_MINUTES };
-        let replay_from = taken_at - TimeDelta::minutes(options.replay_minutes.unwrap_or(usual).into());
-        Box::pin(replace(settings, &target, &mut archive, replay_from, progress)).await?;
-        let advice = restore_files(&folder, &archive, progress).await?;
+        // Now, or a second attempt would keep the secret that the session has just generated.
+        if let (None, Some(secret)) = (&former_secret, &archive.jwt_secret)
+            && !folder.gives_way_to_environment()
+        {
+            servers::write_secret(&folder.path().join("jwt-secret"), secret)?;
+        }
+        let kept = Box::pin(replace(settings, &target, &mut archive, &options, progress)).await?;
+        let own_secret = former_secret.as_deref().filter(|_| kept.is_same_shop);
+        let advice = restore_files(&folder, &archive, own_secret, progress).await?;
         terminal::finish(progress);
-        terminal::print(&format!("Restored {contents}.\n{advice}\n{}\n", report::numbers(settings).await?))?;
+        terminal::print(&format!("Restored {contents}.\n{advice}\n{}", report::review(settings, &kept).await?))?;
         terminal::print(&report::payments(settings, taken_at).await?)
     })
     .await
@@ -154,21 +169,21 @@ async fn replace(
     settings: &Settings,
     target: &Target,
     archive: &mut Archive,
-    replay_from: DateTime<Utc>,
+    options: &Options,
     progress: &Progress,
-) -> Result<()> {
+) -> Result<Kept> {
     let stop = operator::stop_on_signal()?;
     if !target.is_complete {
         progress.step("creating the databases and roles");
         Box::pin(wire::migrate_up(settings, None)).await?;
     }
-    let clients = stop.run_until_cancelled(Box::pin(load_all(settings, archive, replay_from, progress))).await;
-    let clients = clients.unwrap_or_else(|| Err(Error::failed("the restore was interrupted", "Run it again")));
-    let clients = clients.inspect_err(|_| {
+    let loaded = stop.run_until_cancelled(Box::pin(load_all(settings, archive, options, progress))).await;
+    let loaded = loaded.unwrap_or_else(|| Err(Error::failed("the restore was interrupted", "Run it again")));
+    let (transactions, kept) = loaded.inspect_err(|_| {
         terminal::finish(progress);
         terminal::print_stderr("The restore failed. No data was replaced.");
     })?;
-    for client in clients {
+    for (_, client) in transactions.iter() {
         client.batch_execute("COMMIT").await.map_err(|error| {
             let cause = format!("a database did not confirm the restore: {}", wire::describe(&error));
             Error::failed(cause, "Others may be restored already. Run the command again before you start the shop")
@@ -178,40 +193,52 @@ async fn replace(
     Box::pin(wire::migrate_up(settings, None)).await.map_err(|error| {
         Error::failed(format!("the data is restored, but the last step failed: {error}"), "Run the command again")
     })?;
-    Ok(())
+    Ok(kept)
 }
 
-/// Loads every database, and returns their connections with the transactions still open.
+/// Loads every database, and returns their transactions still open.
 async fn load_all(
     settings: &Settings,
     archive: &mut Archive,
-    replay_from: DateTime<Utc>,
+    options: &Options,
     progress: &Progress,
-) -> Result<Vec<Client>> {
+) -> Result<(Transactions, Kept)> {
     // The broker's messages belong to the old shop. In PostgreSQL's queues, they are replaced or kept along with it.
     if let Some(broker) = settings.broker() {
         progress.step("emptying RabbitMQ's queues");
         messaging::Transport::rabbit(broker.clone()).declare().await.map_err(wire::Error::Transport)?;
         wire::drain_broker(settings, broker).await?;
     }
-    let mut clients = Vec::new();
-    for database in wire::databases(settings).await? {
-        let client = wire::connect(&database.url).await?;
-        load::replace(&client, &database.schemas, archive, replay_from, progress).await?;
-        clients.push(client);
+    let usual = if archive.manifest.used_broker { REPLAY_MINUTES_WITH_BROKER } else { REPLAY_MINUTES };
+    let replay_from = archive.manifest.taken_at - TimeDelta::minutes(options.replay_minutes.unwrap_or(usual).into());
+    let transactions = Transactions::begin(wire::databases(settings).await?).await?;
+    let saved = keep::save(&transactions).await?;
+    for (schemas, client) in transactions.iter() {
+        load::replace(client, schemas, archive, replay_from, progress).await?;
     }
-    Ok(clients)
+    progress.step("keeping later changes to access and numbers");
+    let mut kept = keep::merge(&transactions, saved).await?;
+    kept.lines.extend(numbers::continue_after(transactions.of(orders::SERVICE).await?, &options.continue_after).await?);
+    Ok((transactions, kept))
 }
 
-/// Restores the files of the data folder, and returns advice on how to start the shop.
-async fn restore_files(folder: &DataFolder, archive: &Archive, progress: &Progress) -> Result<String> {
-    let lost_links = "Otherwise shoppers must log in again, and the links in their order emails stop working.";
+/// Restores the files of the data folder, and returns advice on how to start the shop. `own_secret` is the folder's
+/// signing secret, if it held the same shop. That one stays, because it may have replaced one that leaked.
+async fn restore_files(
+    folder: &DataFolder,
+    archive: &Archive,
+    own_secret: Option<&str>,
+    progress: &Progress,
+) -> Result<String> {
+    let lost_links = "Otherwise the links in order emails stop working.";
     if folder.gives_way_to_environment() {
         let secret = match archive.jwt_secret {
             Some(_) => "the contents of jwt-secret in the backup, which is a ZIP file",
             None => "its earlier value",
         };
-        return Ok(format!("Before you start the services, set JWT_SECRET to {secret}.\n{lost_links}\n"));
+        return Ok(format!(
+            "Before you start the services, set JWT_SECRET to {secret}, unless you have rotated it since.\n{lost_links}\n"
+        ));
     }
     // A crashed shop may have left its cache running.
     folder.redis().stop(progress).await?;
@@ -222,6 +249,12 @@ async fn restore_files(folder: &DataFolder, archive: &Archive, progress: &Progre
     let Some(secret) = &archive.jwt_secret else {
         return Ok(format!("Write the shop's JWT_SECRET to {}.\n{lost_links}\n{start}", file.display()));
     };
+    if own_secret.is_some_and(|own| own != secret.trim()) {
+        return Ok(format!(
+            "Kept the secret in {}, which differs from jwt-secret in the backup.\n{start}",
+            file.display()
+        ));
+    }
     servers::write_secret(&file, secret)?;
     Ok(start)
 }

@@ -1,6 +1,9 @@
-//! Backup and restore: a backup taken under load opens as a consistent shop, and no shop is replaced by accident.
+//! Backup and restore: a backup taken under load opens as a consistent shop, no shop is replaced by accident, and a
+//! restore revives no access and repeats no number.
 //!
 //! `RESTORE_POSTGRES_BIN=/path/to/bin` makes the first test restore on that newer PostgreSQL.
+
+mod later_changes;
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
@@ -19,6 +22,7 @@ use crate::support::{Client, Shop, Transport, oracle};
 const SOON: Duration = Duration::from_secs(90);
 const METHODS: [&str; 3] = ["pm_card_visa", "pm_card_chargeDeclined", "pm_test_slow"];
 const ORDERS: &str = "SELECT count(*) FROM orders.orders";
+const LAST_ORDER_NUMBER: &str = "SELECT last_value FROM orders.order_numbers";
 
 /// A temporary folder for backups and a data folder. Dropping it stops the shop in it.
 struct TempFolder(PathBuf);
@@ -62,6 +66,11 @@ fn assert_refused(output: &Output, reason: &str) {
     assert!(!output.status.success() && errors.contains(reason), "expected `{reason}`: {errors}");
 }
 
+async fn assert_token_refused(client: &Client) {
+    let refusal = client.try_graphql("{ __typename }", serde_json::json!({})).await.expect_err("a revoked token");
+    assert!(refusal.contains("UNAUTHENTICATED"), "{refusal}");
+}
+
 async fn buy(shopper: &Client, product: &str) -> String {
     let order = shopper.checkout(&shopper.cart_with(product, 1).await, "pm_card_visa").await;
     shopper.order_in(&order, &["CONFIRMED"], SOON).await;
@@ -89,6 +98,7 @@ async fn back_up_under_load(shop: &Shop, product: &str, file: &str) {
 async fn a_backup_under_load_opens_in_an_empty_data_folder() {
     let (shop, folder) = (Shop::in_one_process(Transport::Postgres).await, TempFolder::new());
     let (admin, shopper) = (shop.client().signed_in(Role::Admin), shop.client().signed_in(Role::User));
+    later_changes::create_api_key(&admin).await;
     let product = admin.create_product("Darjeeling", "8.00", 9000).await;
     admin.turn_invoices_on().await;
     let before = buy(&shopper, &product).await;
@@ -103,20 +113,28 @@ async fn a_backup_under_load_opens_in_an_empty_data_folder() {
     assert!(succeeded(&folder.prost(&["restore", &file, "--check"])).contains("is intact"));
     assert!(!Path::new(&folder.file("data")).exists());
 
-    assert!(succeeded(&folder.prost(&["restore", &file])).contains("will be used again"));
-    // The manual has the merchant correct the numbers before the shop starts.
+    let numbers = ["--continue-after", "P-200000", "--continue-after", "CN-2020-000007"];
+    let printed = succeeded(&folder.prost(&[&["restore", file.as_str()][..], &numbers].concat()));
+    for expected in ["will be used again", "API key: Warehouse", "Mode: test", "P-200000, CN-2020-000007, TEST-INV-"] {
+        assert!(printed.contains(expected), "{expected}: {printed}");
+    }
     let status = format!("SELECT status FROM orders.orders WHERE id = '{before}'");
     assert_eq!(succeeded(&folder.prost(&["psql", "--", "-XAtc", &status])).trim(), "CONFIRMED");
+    // The oracle allows no gap in a series.
+    succeeded(&folder.prost(&["psql", "--", "-c", "DELETE FROM orders.invoice_series WHERE series = 'CN-2020'"]));
     std::fs::write(folder.file("data/jwt-secret"), JWT_SECRET).expect("write the secret");
     let port = reserve_ports().start;
     succeeded(&folder.prost(&["up", "--detach", "--port", &port.to_string()]));
     let shopper = shopper.at(format!("http://127.0.0.1:{port}"));
-    assert_eq!(shopper.order(&before).await["status"], "CONFIRMED");
-    assert!(shopper.order(&after).await.is_null(), "it came after the backup");
-    buy(&shopper, &product).await;
+    assert_token_refused(&shopper).await;
+    let admin = shopper.signed_in(Role::Admin);
+    assert_eq!(admin.order(&before).await["status"], "CONFIRMED");
+    assert!(admin.order(&after).await.is_null(), "it came after the backup");
+    buy(&shopper.signed_in(Role::User), &product).await;
     let server = PostgresServer::new(folder.file("data/postgres"), "prost");
     let owner = connect(&server.url("prost").expect("it runs")).await;
     let analytics = connect(&server.url("analytics").expect("it runs")).await;
+    assert_eq!(oracle::count(&owner, "SELECT count(*) FROM orders.order_keys WHERE number = 'P-200001'").await, 1);
     eventually(SOON, || async {
         let broken = oracle::broken(&owner, &analytics).await?;
         if broken.is_empty() { Ok(()) } else { Err(format!("{broken:?}")) }
@@ -128,10 +146,16 @@ async fn a_backup_under_load_opens_in_an_empty_data_folder() {
     succeeded(&folder.prost(&["backup", &second]));
     assert_refused(&folder.prost(&["backup", &second]), "already exists");
     assert_refused(&folder.prost(&["restore", &second, "--yes"]), "the shop is running");
+    admin.mutate("UpdateShop", "shop { live }", serde_json::json!({"live": true, "name": "Teahouse"})).await;
     succeeded(&folder.prost(&["down"]));
     std::fs::remove_file(folder.file("data/jwt-secret")).expect("delete the secret");
-    succeeded(&folder.prost(&["restore", &second, "--yes"]));
+    let printed = succeeded(&folder.prost(&["restore", &second, "--yes"]));
+    assert!(printed.contains("Mode: live") && printed.contains("as they were in the backup: name"), "{printed}");
     assert_eq!(std::fs::read_to_string(folder.file("data/jwt-secret")).expect("read").trim(), JWT_SECRET);
+    let rotated = servers::new_secret();
+    std::fs::write(folder.file("data/jwt-secret"), &rotated).expect("rotate the secret");
+    assert!(succeeded(&folder.prost(&["restore", &second, "--yes"])).contains("Kept the secret"));
+    assert_eq!(std::fs::read_to_string(folder.file("data/jwt-secret")).expect("read"), rotated);
 }
 
 #[tokio::test]
@@ -140,6 +164,7 @@ async fn a_shop_on_rabbitmq_is_replaced_only_with_consent_and_finishes_its_order
     let product = shop.client().signed_in(Role::Admin).create_product("Assam", "4.50", 9000).await;
     let (shopper, owner) = (shop.client().signed_in(Role::User), shop.database.owner().await);
     let (file, unloadable) = (folder.file("shop.zip"), folder.file("unloadable.zip"));
+    let access = Box::pin(later_changes::grant(&shop, &product)).await;
     Box::pin(back_up_under_load(&shop, &product, &file)).await;
     let break_rule = "ALTER TABLE orders.invoice_series DROP CONSTRAINT invoice_series_last_sequence_check;
                       INSERT INTO orders.invoice_series VALUES ('X', 0, current_date)";
@@ -148,20 +173,30 @@ async fn a_shop_on_rabbitmq_is_replaced_only_with_consent_and_finishes_its_order
     // The added table makes a restore rebuild the schema, with its constraints.
     owner.batch_execute("CREATE TABLE orders.added (id integer)").await.expect("change the schema");
     let after = buy(&shopper, &product).await;
+    let revoked = Box::pin(access.revoke(&shop)).await;
     let restore =
         |shop: &Shop, arguments: &[&str]| shop.command(&["restore"]).args(arguments).output().expect("run prost");
     assert_refused(&restore(&shop, &[&file, "--yes"]), "the shop is running");
     shop.end("all", Signal::SIGTERM);
 
+    let later_invoices = "INSERT INTO orders.invoice_series VALUES ('INV-2020', 9, '2020-12-31')";
+    owner.batch_execute(later_invoices).await.expect("raise a counter");
     let orders = oracle::count(&owner, ORDERS).await;
+    let last_order = oracle::count(&owner, LAST_ORDER_NUMBER).await;
     assert_refused(&restore(&shop, &[&file]), "add --yes");
     assert_refused(&restore(&shop, &[&unloadable, "--yes"]), "No data was replaced");
     assert_eq!(oracle::count(&owner, ORDERS).await, orders);
 
-    succeeded(&restore(&shop, &[&file, "--yes"]));
+    let printed = succeeded(&restore(&shop, &[&file, "--yes"]));
+    assert!(printed.contains("INV-2020 continues after number 9") && !printed.contains("may be undone"), "{printed}");
+    assert_eq!(oracle::count(&owner, LAST_ORDER_NUMBER).await, last_order);
+    // The oracle allows no gap in a series.
+    let kept = owner.execute("DELETE FROM orders.invoice_series WHERE series = 'INV-2020' AND last_sequence = 9", &[]);
+    assert_eq!(kept.await.expect("delete the counter"), 1);
     shop.start("all");
     shop.ready().await;
-    assert!(shopper.order(&after).await.is_null(), "it came after the backup");
+    assert!(shop.client().signed_in(Role::Admin).order(&after).await.is_null(), "it came after the backup");
+    Box::pin(revoked.assert_kept(&shop)).await;
     oracle::holds(&shop, 0, SOON).await;
 
     let page = include_str!("../../../docs/backup.md");
@@ -170,6 +205,4 @@ async fn a_shop_on_rabbitmq_is_replaced_only_with_consent_and_finishes_its_order
         let database = if line.contains("--service analytics") { &analytics } else { &owner };
         database.batch_execute(line.split('"').nth(1).expect("a statement")).await.expect(line);
     }
-    buy(&shopper, &product).await;
-    assert_eq!(oracle::count(&owner, "SELECT count(*) FROM orders.order_keys WHERE number = 'P-200001'").await, 1);
 }

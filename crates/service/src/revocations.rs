@@ -45,6 +45,8 @@ struct List {
     revoked_at_us: HashMap<UserId, i64>,
     /// Time of the newest revocation that was dropped for lack of room. All tokens issued until then are refused.
     floor_us: Option<i64>,
+    /// Time of the last restore of a backup. The restored accounts know nothing of the tokens issued until then.
+    restored_at_us: Option<i64>,
     outdated_at: Option<Instant>,
 }
 
@@ -52,7 +54,9 @@ impl List {
     fn refuses(&self, claims: &Claims) -> bool {
         let issued_at_us = claims.iat.saturating_mul(1_000_000);
         let version = claims.ver.unwrap_or(issued_at_us);
-        self.floor_us.is_some_and(|floor_us| issued_at_us <= floor_us)
+        // A service's token names no account, and a service with a slow clock must still be able to poll.
+        let restored_at_us = self.restored_at_us.filter(|_| !claims.user_id.uuid().is_nil());
+        self.floor_us.max(restored_at_us).is_some_and(|floor_us| issued_at_us <= floor_us)
             || self.revoked_at_us.get(&claims.user_id).is_some_and(|revoked_at_us| version < *revoked_at_us)
     }
 
@@ -89,6 +93,11 @@ impl Revocations {
     /// Marks the list as outdated until the next update.
     pub fn expect_update(&self) {
         self.0.send_modify(|list| list.outdated_at = Some(Instant::now()));
+    }
+
+    /// Refuses the tokens of accounts and API keys that were issued until a backup was restored, in Unix microseconds.
+    pub fn note_restore(&self, restored_at_us: Option<i64>) {
+        self.0.send_if_modified(|list| std::mem::replace(&mut list.restored_at_us, restored_at_us) != restored_at_us);
     }
 
     /// Adds revocations, in any order and with any repeats, and marks the list as current.
@@ -181,6 +190,16 @@ mod tests {
         assert!(revocations.0.borrow().revoked_at_us.len() <= MAX_REVOCATIONS);
         assert!(all.iter().all(|revoked| revocations.0.borrow().refuses(&claims(revoked.user_id, start, Some(0)))));
         assert!(!revocations.0.borrow().refuses(&claims(UserId::new(), start + 1, Some(0))));
+    }
+
+    #[test]
+    fn a_restore_refuses_earlier_tokens_except_those_of_services() {
+        let (revocations, now) = (Revocations::default(), Utc::now().timestamp());
+        revocations.note_restore(Some(now * 1_000_000 + 500));
+        let is_refused = |user_id, iat| revocations.check(&claims(user_id, iat, Some(i64::MAX))).is_err();
+        assert!(is_refused(UserId::new(), now));
+        assert!(!is_refused(UserId::new(), now + 1));
+        assert!(!is_refused(UserId(uuid::Uuid::nil()), now));
     }
 
     #[test]

@@ -23,7 +23,11 @@ impl RevocationsApi for RevocationFeed {
         let now = Utc::now();
         let since = query.since_us.and_then(DateTime::from_timestamp_micros).unwrap_or_default();
         let db = self.0.read().await?;
-        let (as_of, items) = revocations::list(&db, since.clamp(now - REVOCATION_LIFETIME, now)).await?;
-        Ok(RevocationList { items, next_since_us: (as_of - OVERLAP).timestamp_micros() })
+        let recent = revocations::list(&db, since.clamp(now - REVOCATION_LIFETIME, now)).await?;
+        Ok(RevocationList {
+            items: recent.items,
+            next_since_us: (recent.as_of - OVERLAP).timestamp_micros(),
+            restored_at_us: recent.restored_at.map(|at| at.timestamp_micros()),
+        })
     }
 }

@@ -11,7 +11,7 @@ use tokio_postgres::Client;
 use super::versions;
 use crate::{
     backup::archive::{Archive, CHUNK, Schema, Table},
-    backup::{COPY_SETTINGS, TABLES, is_publisher, quoted, quoted_list},
+    backup::{TABLES, is_publisher, quoted, quoted_list},
     error::{Error, Result},
     terminal,
 };
@@ -36,7 +36,9 @@ const SUSPENSIONS: &str = "SELECT format('ALTER TABLE %s DROP CONSTRAINT %I', co
 
 const RECORD_MIGRATION: &str =
     "INSERT INTO schema_migrations (version, name, checksum, duration_ms) VALUES ($1, $2, $3, 0)";
-const SET_SEQUENCE: &str = "SELECT setval(to_regclass(quote_ident($1)), $2)";
+/// Never lowers a sequence, because a rollback would not raise it again.
+const SET_SEQUENCE: &str =
+    "SELECT setval(s, greatest($2::bigint, pg_sequence_last_value(s))) FROM to_regclass(quote_ident($1)) AS s";
 const REPLAY_EVENTS: &str = "INSERT INTO outbox (event_id, recorded_at)
     SELECT event_id, recorded_at FROM events WHERE recorded_at >= $1 ON CONFLICT DO NOTHING";
 /// An old backup's records would otherwise be pruned at startup, and the replayed events applied twice. The margin is
@@ -44,8 +46,8 @@ const REPLAY_EVENTS: &str = "INSERT INTO outbox (event_id, recorded_at)
 const RENEW_RECORDS: &str = "UPDATE idempotency_records SET created_at = now()
     WHERE created_at >= $1::timestamptz - interval '10 minutes' AND action NOT LIKE 'http:%'";
 
-/// Begins a transaction, and in it replaces `schemas` with the backup's, migrates them, and queues the events since
-/// `replay_from` for publishing. The caller commits.
+/// Replaces `schemas` with the backup's in the client's open transaction, migrates them, and queues the events since
+/// `replay_from` for publishing.
 pub async fn replace(
     client: &Client,
     schemas: &[Migrations],
@@ -54,7 +56,6 @@ pub async fn replace(
     progress: &Progress,
 ) -> Result<()> {
     let roles = Roles::of(client).await?;
-    client.batch_execute(&format!("BEGIN; {COPY_SETTINGS}; SET LOCAL lock_timeout = '10s'")).await?;
     for migrations in schemas {
         let (service, schema) = (migrations.service(), migrations.schema());
         progress.step(format!("restoring {service}"));

@@ -1,4 +1,4 @@
-//! Report of what a restored shop lacks: payments, refunds and numbers from after the backup.
+//! Report of a restore: what it kept and undid, and the payments and refunds that the restored shop lacks.
 
 use std::collections::HashSet;
 
@@ -6,6 +6,7 @@ use chrono::{DateTime, TimeDelta, Utc};
 use payments::{Movement, MovementKind};
 use tokio_postgres::Client;
 
+use super::keep::Kept;
 use crate::{
     error::{Error, Result},
     operator, terminal,
@@ -18,26 +19,70 @@ const LOOK_BACK: TimeDelta = TimeDelta::days(1);
 const KNOWN_REFERENCES: &str =
     "SELECT provider_ref FROM payments.payments WHERE provider_ref = ANY ($1) AND captured > 0
     UNION ALL SELECT provider_ref FROM payments.refunds WHERE provider_ref = ANY ($1)";
-const LAST_NUMBERS: &str = "SELECT 'P-' || last_value FROM orders.order_numbers WHERE is_called
-    UNION ALL (SELECT series || ': ' || last_sequence FROM orders.invoice_series ORDER BY series)";
+const LAST_NUMBERS: &str = "SELECT 'P-' || last_value FROM order_numbers WHERE is_called
+    UNION ALL (SELECT series || '-' || lpad(last_sequence::text, greatest(6, length(last_sequence::text)), '0')
+               FROM invoice_series ORDER BY series)";
+const ACCESS: &str = "(SELECT format('%s: %s, %s two-factor authentication',
+            CASE WHEN u.role = 'admin' THEN 'Admin' ELSE 'Staff (' || r.name || ')' END, u.email,
+            CASE WHEN u.totp_enabled THEN 'with' ELSE 'without' END)
+        FROM users u LEFT JOIN staff_roles r ON r.id = u.staff_role_id
+        WHERE u.deleted_at IS NULL AND (u.role = 'admin' OR r.id IS NOT NULL) ORDER BY 1)
+    UNION ALL SELECT 'No admin of your own: create one with the command `users setup-link`'
+        WHERE NOT EXISTS (SELECT FROM users WHERE role = 'admin' AND deleted_at IS NULL AND email <> 'admin@prost.example')
+    UNION ALL (SELECT 'Invitation: ' || email FROM staff_invitations WHERE expires_at > now() ORDER BY id)
+    UNION ALL (SELECT format('API key: %s (%s…)', name, prefix) FROM api_keys
+        WHERE revoked_at IS NULL AND coalesce(expires_at > now(), true) ORDER BY id)";
+const WEBHOOKS: &str = "SELECT 'Webhook: ' || url FROM webhooks WHERE enabled ORDER BY id";
+const MODE: &str = "SELECT CASE WHEN EXISTS (SELECT FROM shop_settings WHERE settings ->> 'live' = 'true')
+    THEN 'Mode: live' ELSE 'Mode: test, not live' END";
+
+const UNDONE: &str = "\
+The restore could not read all of this shop's later state, so changes since the backup may be undone. Repeat them: revoked API keys and
+invitations, removed staff and permissions, passwords, two-factor authentication, closed accounts, erased addresses, webhooks and their
+secrets, disabled discounts, bank details and going live.
+Order, invoice and credit note numbers that were issued after the last ones below will be used again. To prevent that, run the command
+again with --continue-after NUMBER before you start the shop.
+";
 
 async fn connect(settings: &Settings, service: &str) -> Result<Client> {
     let databases = wire::databases(settings).await?;
-    let database = databases.iter().find(|database| database.schemas.iter().any(|schema| schema.service() == service));
-    let database =
-        database.ok_or_else(|| Error::failed(format!("{service} has no database"), "Please report this bug"))?;
-    Ok(wire::connect(&database.url).await?)
+    let mut schemas =
+        databases.iter().flat_map(|database| database.schemas.iter().map(move |schema| (database, schema)));
+    let found = schemas.find(|(_, schema)| schema.service() == service);
+    let (database, schema) =
+        found.ok_or_else(|| Error::failed(format!("{service} has no database"), "Please report this bug"))?;
+    let client = wire::connect(&database.url).await?;
+    client.batch_execute(&format!("SET search_path = {}", schema.schema())).await?;
+    Ok(client)
 }
 
-/// Warns that the shop will issue numbers again.
-pub async fn numbers(settings: &Settings) -> Result<String> {
-    let rows = connect(settings, orders::SERVICE).await?.query(LAST_NUMBERS, &[]).await?;
-    let last: Vec<String> = rows.iter().map(|row| row.get(0)).collect();
-    let last = if last.is_empty() { "none".to_owned() } else { last.join(", ") };
-    Ok(format!(
-        "Order and invoice numbers that were issued after the backup will be used again. The last ones in it: {last}.\n\
-         To continue after them, see \"After a restore\" in docs/backup.md before you start the shop.\n"
-    ))
+/// Describes what was kept of the replaced shop, and lists who has access now and the last numbers.
+pub async fn review(settings: &Settings, kept: &Kept) -> Result<String> {
+    let mut access = Vec::new();
+    for (service, query) in [(users::SERVICE, ACCESS), (analytics::SERVICE, WEBHOOKS), (cart::SERVICE, MODE)] {
+        access.extend(lines(settings, service, query).await?);
+    }
+    Ok(review_text(kept, &access, &lines(settings, orders::SERVICE, LAST_NUMBERS).await?))
+}
+
+async fn lines(settings: &Settings, service: &str, query: &str) -> Result<Vec<String>> {
+    Ok(connect(settings, service).await?.query(query, &[]).await?.iter().map(|row| row.get(0)).collect())
+}
+
+fn review_text(kept: &Kept, access: &[String], last_numbers: &[String]) -> String {
+    let list = |lines: &[String]| lines.iter().map(|line| format!("  {line}\n")).collect::<Vec<_>>().concat();
+    let mut text = "Access tokens from before the restore are refused.\n".to_owned();
+    if !kept.lines.is_empty() {
+        text.push_str(&format!("Changes since the backup:\n{}", list(&kept.lines)));
+    }
+    for (subject, reason) in &kept.failures {
+        text.push_str(&format!("Could not keep the later changes to {subject}: {reason}.\n"));
+    }
+    if !kept.is_same_shop || !kept.failures.is_empty() {
+        text.push_str(UNDONE);
+    }
+    let last = if last_numbers.is_empty() { "none".to_owned() } else { last_numbers.join(", ") };
+    format!("{text}\nReview the restored shop:\n{}  Last numbers: {last}\n\n", list(access))
 }
 
 /// Lists the payments and refunds that Stripe has and the shop does not.
@@ -88,6 +133,17 @@ fn missing<'a>(movements: &'a [Movement], known: &HashSet<&str>) -> Vec<&'a Move
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_review_warns_unless_every_later_change_was_kept() {
+        let text = |is_same_shop, failures| {
+            review_text(&Kept { is_same_shop, lines: Vec::new(), failures }, &["Mode: live".to_owned()], &[])
+        };
+        assert!(!text(true, Vec::new()).contains(UNDONE));
+        assert!(text(false, Vec::new()).contains(UNDONE));
+        let damaged = text(true, vec![("webhooks", "no such table".to_owned())]);
+        assert!(damaged.contains(UNDONE) && damaged.contains("changes to webhooks: no such table"), "{damaged}");
+    }
 
     #[test]
     fn only_the_shops_unknown_payments_and_refunds_are_listed() {

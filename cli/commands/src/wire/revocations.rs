@@ -31,6 +31,7 @@ impl Source {
         let caller = Caller::of_service("revocations", keys)?;
         let response = tokio::time::timeout(POLL_TIMEOUT, self.api.revocations(&caller, self.next)).await;
         let list = response.map_err(service::Error::unavailable)??;
+        keys.revocations().note_restore(list.restored_at_us);
         keys.revocations().update(&list.items);
         self.next.since_us = Some(list.next_since_us);
         Ok(())

@@ -22,6 +22,9 @@ pub struct RevocationList {
     pub items: Vec<Revocation>,
     /// The `since_us` of the next request.
     pub next_since_us: i64,
+    /// When a backup was last restored, in Unix microseconds. Tokens that were issued until then are refused.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub restored_at_us: Option<i64>,
 }
 
 /// Reads token revocations.

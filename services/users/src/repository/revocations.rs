@@ -15,8 +15,10 @@ database::statements! {
     /// Revokes the tokens of an account if this is a used refresh token of one of its active sessions.
     REVOKE_IF_REUSED = "UPDATE users SET tokens_revoked_at = clock_timestamp() WHERE id =
         (SELECT user_id FROM refresh_tokens WHERE token_hash = $1 AND used_at IS NOT NULL AND revoked_at IS NULL)";
-    /// The database's time, and the newest revocations of accounts and API keys after $1. Always returns at least one row.
-    REVOCATIONS = "SELECT now() AS as_of, id, tokens_revoked_at FROM (SELECT) AS always LEFT JOIN (
+    /// The database's time, the last restore, and the newest revocations of accounts and API keys after $1. Always
+    /// returns at least one row.
+    REVOCATIONS = "SELECT now() AS as_of, (SELECT restored_at FROM setup) AS restored_at, id, tokens_revoked_at
+        FROM (SELECT) AS always LEFT JOIN (
             SELECT id, tokens_revoked_at FROM users WHERE tokens_revoked_at > $1
             UNION ALL SELECT id, revoked_at FROM api_keys WHERE revoked_at > $1
             ORDER BY tokens_revoked_at DESC LIMIT $2) AS revoked ON true";
@@ -37,14 +39,27 @@ pub(crate) async fn revoke_if_reused(tx: &Transaction, refresh_token: &[u8]) -> 
     Ok(())
 }
 
-/// Returns the database's time and the revocations after `since`. Of too many it returns the newest, and one more than
-/// a process keeps, so that the process notices the overflow.
-pub(crate) async fn list(db: &Connection, since: DateTime<Utc>) -> Result<(DateTime<Utc>, Vec<Revocation>), Error> {
+/// Recent revocations.
+pub(crate) struct Recent {
+    /// The database's time.
+    pub as_of: DateTime<Utc>,
+    /// When a backup was last restored.
+    pub restored_at: Option<DateTime<Utc>>,
+    pub items: Vec<Revocation>,
+}
+
+/// Returns the revocations after `since`. Of too many it returns the newest, and one more than a process keeps, so that
+/// the process notices the overflow.
+pub(crate) async fn list(db: &Connection, since: DateTime<Utc>) -> Result<Recent, Error> {
     let limit = MAX_REVOCATIONS as i64 + 1;
     let rows = db.query(REVOCATIONS, &[&since, &limit]).await?;
     let revocations = rows.iter().filter_map(|row| {
         let revoked_at: DateTime<Utc> = row.get::<_, Option<_>>("tokens_revoked_at")?;
         Some(Revocation { user_id: row.get("id"), revoked_at_us: revoked_at.timestamp_micros() })
     });
-    Ok((rows.first().map_or(since, |row| row.get("as_of")), revocations.collect()))
+    Ok(Recent {
+        as_of: rows.first().map_or(since, |row| row.get("as_of")),
+        restored_at: rows.first().and_then(|row| row.get("restored_at")),
+        items: revocations.collect(),
+    })
 }

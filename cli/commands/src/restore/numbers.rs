@@ -1,0 +1,86 @@
+//! `--continue-after`: raises the counters of order, invoice and credit note numbers.
+
+use std::str::FromStr;
+
+use tokio_postgres::Client;
+
+use crate::error::Result;
+
+const RAISE_ORDERS: &str =
+    "SELECT setval('order_numbers', $1::bigint) FROM order_numbers WHERE last_value <= $1::bigint";
+/// The date must not be in the future in any time zone, because no later document gets an earlier one.
+const RAISE_SERIES: &str = "INSERT INTO invoice_series AS counter (series, last_sequence, last_issued_on)
+    VALUES ($1, $2, current_date - 1)
+    ON CONFLICT (series) DO UPDATE SET last_sequence = excluded.last_sequence
+    WHERE counter.last_sequence <= excluded.last_sequence RETURNING series";
+
+/// Leaves the counters room to go on.
+const MAX_DIGITS: usize = 12;
+
+/// The number of an order, an invoice or a credit note.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Number {
+    /// Prefix and year of a document's number; `None` for an order's.
+    series: Option<String>,
+    sequence: i64,
+}
+
+impl FromStr for Number {
+    type Err = &'static str;
+
+    fn from_str(text: &str) -> Result<Number, &'static str> {
+        const EXPECTED: &str =
+            "expected an order number such as P-100250, or a document number such as INV-2026-000123";
+        let is_digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
+        let is_word = |part: &&str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_alphanumeric());
+        let text = text.trim().to_ascii_uppercase();
+        let (series, digits) = text.rsplit_once('-').ok_or(EXPECTED)?;
+        let sequence = digits.parse::<i64>().ok().filter(|n| *n > 0 && is_digits(digits) && digits.len() <= MAX_DIGITS);
+        let series = match series.split('-').collect::<Vec<_>>().as_slice() {
+            ["P"] => None,
+            parts @ [_, .., year] if year.len() == 4 && is_digits(year) && parts.iter().all(is_word) => {
+                Some(series.to_owned())
+            }
+            _ => return Err(EXPECTED),
+        };
+        Ok(Number { series, sequence: sequence.ok_or(EXPECTED)? })
+    }
+}
+
+/// Raises the counters in the schema of orders. Returns a line for each number that is below its counter.
+pub async fn continue_after(client: &Client, numbers: &[Number]) -> Result<Vec<String>> {
+    let mut lines = Vec::new();
+    for Number { series, sequence } in numbers {
+        let raised = match series {
+            Some(series) => client.query_opt(RAISE_SERIES, &[series, sequence]).await?,
+            None => client.query_opt(RAISE_ORDERS, &[sequence]).await?,
+        };
+        if raised.is_none() {
+            let series = series.as_deref().unwrap_or("P");
+            lines.push(format!("--continue-after {series}-{sequence} has no effect: the shop has a higher number"));
+        }
+    }
+    Ok(lines)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn numbers_are_read_as_the_shop_prints_them() {
+        for (text, series, sequence) in [
+            ("P-100250", None, 100_250),
+            ("INV-2026-000123", Some("INV-2026"), 123),
+            (" test-cn-eu-2026-7 ", Some("TEST-CN-EU-2026"), 7),
+            ("P-2026-000009", Some("P-2026"), 9),
+        ] {
+            assert_eq!(text.parse(), Ok(Number { series: series.map(str::to_owned), sequence }), "{text}");
+        }
+        for text in
+            ["", "123", "INV-2026", "2026-5", "INV-26-5", "INV-2026-0", "INV--2026-5", "P-+5", "P-9999999999999"]
+        {
+            assert!(text.parse::<Number>().is_err(), "{text}");
+        }
+    }
+}
