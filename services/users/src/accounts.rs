@@ -15,6 +15,9 @@ use crate::repository::{self, Credentials};
 /// Rows per insert statement.
 const CHUNK: usize = 1000;
 
+/// The password hash of a locked demo login: well-formed, and of no known password.
+pub(crate) const LOCKED_HASH: &str = "$2b$10$.....................................................";
+
 /// A login of the demo shop; its password is public.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DemoLogin {
@@ -79,16 +82,21 @@ impl Users {
         Ok(of_the_demo.is_empty() && !repository::list(&db, None, None, None, 1).await?.is_empty())
     }
 
-    /// Replaces the public passwords of the demo logins with random ones, for a demo that becomes a real shop. Returns
-    /// the affected email addresses. [`Users::renew_password`] restores access.
+    /// Removes the public passwords of the demo logins, for a demo that becomes a real shop. Returns the affected email
+    /// addresses. [`Users::renew_password`] restores access.
     pub async fn lock_demo_logins(&self) -> Result<Vec<&'static str>, Error> {
         let mut locked = Vec::new();
         for login in DEMO_LOGINS {
             let Some(found) = self.demo_account(login).await? else { continue };
             if self.hasher.verify(None, Secret::new(login.password), Some(found.password_hash)).await? {
                 let id = found.user.id;
-                self.database.write(move |tx| Box::pin(async move { revoke_grants(tx, id).await })).await?;
-                self.renew_password(login.email).await?;
+                let lock = self.database.write(move |tx| {
+                    Box::pin(async move {
+                        revoke_grants(tx, id).await?;
+                        repository::renew_hash(tx, login.email, LOCKED_HASH).await
+                    })
+                });
+                lock.await?;
                 locked.push(login.email);
             }
         }

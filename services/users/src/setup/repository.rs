@@ -7,6 +7,7 @@ use events::UserId;
 use service::Error;
 
 use super::Mode;
+use crate::accounts::LOCKED_HASH;
 
 database::statements! {
     /// The stored shop settings.
@@ -21,9 +22,9 @@ database::statements! {
     /// Deletes the setup link, if it has this hash and has not expired, or if no hash is given. Locks the row.
     USE_LINK = "UPDATE setup SET link_hash = NULL, link_expires_at = NULL
         WHERE $1::bytea IS NULL OR (link_hash = $1 AND link_expires_at > now())";
-    /// Whether an admin exists besides these accounts.
+    /// Whether an admin exists besides these accounts and those with this password hash.
     HAS_ADMIN_BESIDES = "SELECT EXISTS (SELECT FROM users
-        WHERE role = 'admin' AND deleted_at IS NULL AND id <> ALL($1::uuid[]))";
+        WHERE role = 'admin' AND deleted_at IS NULL AND id <> ALL($1::uuid[]) AND password_hash <> $2)";
 }
 
 pub(super) async fn mode(db: &Connection) -> Result<Mode, Error> {
@@ -52,6 +53,7 @@ pub(super) async fn use_link(tx: &Transaction, hash: Option<&[u8]>) -> Result<bo
     Ok(tx.execute(USE_LINK, &[&hash]).await? > 0)
 }
 
+/// Whether an admin exists who is neither one of `ids` nor a locked demo login.
 pub(super) async fn has_admin_besides(db: &Connection, ids: &[UserId]) -> Result<bool, Error> {
-    Ok(db.query_one(HAS_ADMIN_BESIDES, &[&ids]).await?.get(0))
+    Ok(db.query_one(HAS_ADMIN_BESIDES, &[&ids, &LOCKED_HASH]).await?.get(0))
 }

@@ -76,6 +76,19 @@ async fn a_setup_link_expires_and_is_void_once_an_admin_exists() {
 }
 
 #[tokio::test]
+async fn a_locked_demo_admin_is_no_owner_until_it_gets_a_password() {
+    let world = World::new().await;
+    world.users.seed().await.unwrap();
+    world.users.lock_demo_logins().await.unwrap();
+    for login in demo_logins() {
+        assert_eq!(code(world.users.login(&anonymous(), login).await), is(401, "invalid_credentials"));
+    }
+    assert!(world.users.new_setup_token().await.unwrap().is_some());
+    world.users.renew_password("admin@prost.example").await.unwrap();
+    assert_eq!(world.users.new_setup_token().await.unwrap(), None);
+}
+
+#[tokio::test]
 async fn a_live_shop_refuses_demo_logins_also_without_its_settings() {
     let (shop, anyone) = (CurrentShop::default(), anonymous());
     let open = || UsersConfig { demo_admin: DemoAdmin::Anybody, ..config() };
