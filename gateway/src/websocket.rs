@@ -114,7 +114,7 @@ struct Close(u16, &'static str);
 impl Close {
     const GOING_AWAY: Close = Close(1001, "Going away");
     const SILENT: Close = Close(1001, "No response to pings");
-    const TRY_AGAIN: Close = Close(1013, "Try again later: the API key cannot be checked");
+    const TRY_AGAIN: Close = Close(1013, "Try again later: the token or API key cannot be checked");
     const INTERNAL: Close = Close(4500, "Internal server error");
     const NOT_A_MESSAGE: Close = Close(4400, "Invalid message");
     const UNAUTHORIZED: Close = Close(4401, "Unauthorized");
@@ -322,16 +322,19 @@ impl Connection {
         if !scheme.eq_ignore_ascii_case("bearer") {
             return Err(Close::FORBIDDEN);
         }
+        let close = |error: service::Error| match error.status {
+            StatusCode::UNAUTHORIZED => Close::FORBIDDEN,
+            _ => Close::TRY_AGAIN,
+        };
         let mut token = service::Token::new(token.trim());
         if token.reveal().starts_with(API_KEY_PREFIX) {
             let exchanged = self.gateway.key_exchange.token(&self.caller, Secret::new(token.reveal())).await;
-            token = exchanged.map_err(|error| match error.status {
-                StatusCode::UNAUTHORIZED => Close::FORBIDDEN,
-                _ => Close::TRY_AGAIN,
-            })?;
+            token = exchanged.map_err(close)?;
         }
-        let caller = self.caller.clone().with_token(&self.gateway.config.keys, token.reveal());
-        self.caller = caller.map_err(|_| Close::FORBIDDEN)?;
+        let keys = &self.gateway.config.keys;
+        let caller = self.caller.clone().with_token(keys, token.reveal()).map_err(close)?;
+        caller.confirm_staff(keys).await.map_err(close)?;
+        self.caller = caller;
         Ok(())
     }
 

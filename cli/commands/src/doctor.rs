@@ -1,5 +1,7 @@
 //! `prost doctor`: checks the machine and the shop, and suggests fixes.
 
+mod services;
+
 use std::path::Path;
 
 use ::mail::Mailer;
@@ -78,6 +80,9 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
     findings.extend(disk(folder.path()));
     findings.push(open_files()?);
     findings.push(shop(&folder).await?);
+    if !folder.is_named {
+        findings.extend(services::check().await?);
+    }
     findings.extend(database(&folder).await?);
     if options.json {
         terminal::print_json(&findings)?;

@@ -24,6 +24,6 @@ pub use owner::{connect, ensure_database};
 pub use schemas::{ShopDatabase, check_schemas, databases, migrate_down, migrate_status, migrate_up, migrations};
 pub use seed::{is_past_demo, seed};
 pub use serve::serve;
-pub use settings::{Messages, Settings};
+pub use settings::{Messages, Settings, variable};
 pub use switch::{drain_broker, forget_broker, is_broker_used, messages_in_postgres};
 pub use users::DemoLogin;

@@ -190,16 +190,22 @@ impl Caller {
                 return Err(Error::unauthenticated("invalid_token", "send only one Authorization header"));
             }
         };
-        // Shoppers go on with an outdated list of revocations, and so do services, whose tokens have the nil id.
-        if let Some(staff) = caller.claims.as_deref().filter(|_| caller.is_staff())
-            && !staff.user_id.uuid().is_nil()
-        {
-            origin.keys.revocations().current().await?;
-            // The list may have been updated meanwhile.
-            origin.keys.revocations().check(staff)?;
-        }
+        caller.confirm_staff(&origin.keys).await?;
         let idempotency_key = idempotency::key_from_headers(&parts.headers)?;
         Ok(Caller { idempotency_key, ..caller })
+    }
+
+    /// Checks the token of an admin, a staff member or an API key against a current list of revocations; 503 if this
+    /// process has none. Shoppers go on with an outdated list, and so do services, whose tokens have the nil id.
+    pub async fn confirm_staff(&self, keys: &TokenKeys) -> Result<(), Error> {
+        if let Some(staff) = self.claims.as_deref().filter(|_| self.is_staff())
+            && !staff.user_id.uuid().is_nil()
+        {
+            keys.revocations().current().await?;
+            // The list may have been updated meanwhile.
+            keys.revocations().check(staff)?;
+        }
+        Ok(())
     }
 }
 

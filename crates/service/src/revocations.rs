@@ -135,7 +135,8 @@ impl Revocations {
     pub(crate) async fn current(&self) -> Result<(), Error> {
         tokio::time::timeout(UPDATE_WAIT, self.until(List::is_current)).await.map_err(|_| {
             let mut error = Error::unavailable("the token revocations are outdated; check USERS_URL");
-            error.message = "staff tokens cannot be checked while the users service is unreachable".into();
+            error.message =
+                "staff tokens cannot be checked while the users service is unreachable; check USERS_URL".into();
             error
         })
     }

@@ -24,7 +24,7 @@ use crate::{DEMO_LOGINS, Users};
 /// How long a setup link is valid.
 pub const LINK_LIFETIME: Duration = Duration::from_secs(24 * 60 * 60);
 /// Interval between reads of this process's copy of the shop settings, which cost no I/O.
-const FOLLOW_INTERVAL: Duration = Duration::from_millis(100);
+pub(crate) const FOLLOW_INTERVAL: Duration = Duration::from_millis(100);
 /// Delay before the settings are stored again after a database error.
 const RETRY_DELAY: Duration = Duration::from_secs(2);
 
@@ -119,11 +119,21 @@ impl Users {
         }
         Ok(())
     }
+
+    async fn log_out_demo_logins(&self) -> Result<(), Error> {
+        for id in self.demo_logins(None).await? {
+            self.database
+                .write(move |tx| Box::pin(async move { crate::repository::end_sessions(tx, id).await }))
+                .await?;
+        }
+        Ok(())
+    }
 }
 
-/// Applies changes of the shop's live mode until `shutdown`, and once more then.
+/// Applies changes of the shop's live mode until `shutdown`, and once more then. Logs the demo logins out when the
+/// settings become outdated, because the shop may then go live unnoticed.
 pub async fn follow_mode(users: Arc<Users>, shutdown: CancellationToken) {
-    let mut applied = None;
+    let (mut applied, mut was_outdated) = (None, false);
     loop {
         let is_last = shutdown.is_cancelled();
         let mut pause = FOLLOW_INTERVAL;
@@ -135,6 +145,16 @@ pub async fn follow_mode(users: Arc<Users>, shutdown: CancellationToken) {
                     pause = RETRY_DELAY;
                 }
             }
+        }
+        let is_outdated = users.config.shop.is_outdated();
+        if is_outdated
+            && !was_outdated
+            && let Err(error) = users.log_out_demo_logins().await
+        {
+            tracing::warn!(%error, "could not log out the demo logins; retrying");
+            pause = RETRY_DELAY;
+        } else {
+            was_outdated = is_outdated;
         }
         if is_last {
             return;

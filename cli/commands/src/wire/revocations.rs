@@ -42,6 +42,8 @@ struct Follower {
     keys: TokenKeys,
     /// Tried in order, until one responds.
     sources: Vec<Source>,
+    /// Whether `USERS_URL` is set. Otherwise the address is a guess, at which another program may respond.
+    is_address_known: bool,
     failures: u32,
 }
 
@@ -58,14 +60,14 @@ impl Follower {
             errors.push(error);
         }
         // An older users service has no feed. Admins must be able to work until it is upgraded.
-        if errors.iter().any(service::Error::is_not_found) {
+        if self.is_address_known && errors.iter().any(service::Error::is_not_found) {
             self.keys.revocations().update(&[]);
         }
         self.failures = self.failures.saturating_add(1);
         if self.failures == FAILURES_TO_WARN {
             tracing::warn!(
                 ?errors,
-                "cannot read token revocations, so revoked tokens may be accepted; check that USERS_URL is set and \
+                "cannot read token revocations, so staff are refused and shoppers' revoked tokens are accepted; check that USERS_URL is set and \
                  that the users service is running and upgraded"
             );
         }
@@ -76,15 +78,13 @@ impl Follower {
 /// users service if that runs in this process.
 pub async fn follow(settings: &Settings, local: Option<Database>, tasks: &Shutdown) -> Result<(), Error> {
     let keys = settings.keys()?;
-    // Without either, the address of the users service is a guess, and admins must not depend on it.
-    if local.is_some() || settings.url(ServiceName::Users).is_some() {
-        keys.revocations().expect_update();
-    }
+    keys.revocations().expect_update();
     let sources = match local {
         Some(database) => vec![Source::new(RevocationFeed(database))],
         None => remote_sources(settings)?,
     };
-    let mut follower = Follower { keys, sources, failures: 0 };
+    let is_address_known = settings.url(ServiceName::Users).is_some();
+    let mut follower = Follower { keys, sources, is_address_known, failures: 0 };
     follower.poll().await;
     let polls = async move {
         loop {

@@ -11,7 +11,7 @@ use super::settings::Settings;
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const POLL_TIMEOUT: Duration = Duration::from_secs(3);
-/// Number of failed polls in a row that is logged. Fewer are normal while the cart service starts.
+/// Number of failed polls in a row that is logged, and makes the settings outdated. Fewer are normal while the cart service starts.
 const FAILURES_TO_WARN: u32 = 30;
 
 struct Follower {
@@ -41,6 +41,7 @@ impl Follower {
             Err(error) => {
                 self.failures = self.failures.saturating_add(1);
                 if self.failures == FAILURES_TO_WARN {
+                    self.current.mark_outdated();
                     tracing::warn!(
                         ?error,
                         "cannot read the shop settings; check that CART_URL is set and that the cart service is running"

@@ -103,10 +103,13 @@ async fn every_process_refuses_a_revoked_token_also_after_a_restart() {
     restart(&mut shop, "payments", &[]).await;
     assert_eq!((status(&shop, "payments", &eve).await, status(&shop, "payments", &bob).await), (401, 200));
 
-    // One that has no login for that database serves shoppers, but no admin, until users is back.
+    // One that has no login for that database serves shoppers, but no admin, until users is back. It has no USERS_URL.
     let (users, elsewhere) = (shop.url("users"), shop.analytics_url().to_owned());
-    restart(&mut shop, "orders", &[("USERS_URL", &users), ("USERS_DATABASE_URL", &elsewhere)]).await;
+    restart(&mut shop, "orders", &[("USERS_DATABASE_URL", &elsewhere)]).await;
     assert_eq!(status(&shop, "orders", &eve).await, 503);
+    let doctor = shop.command(&["doctor"]).output().expect("run prost");
+    let findings = String::from_utf8_lossy(&doctor.stdout);
+    assert!(findings.contains("bad   USERS_URL: not set") && findings.contains("good  CART_URL"), "{findings}");
     let shopper = shop.client().with_token(ada);
     let order = shopper.checkout(&shopper.cart_with(&product, 1).await, "pm_card_visa").await;
     shopper.order_in(&order, &["CONFIRMED"], SOON).await;

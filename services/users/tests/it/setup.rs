@@ -90,8 +90,8 @@ async fn a_locked_demo_admin_is_no_owner_until_it_gets_a_password() {
 
 #[tokio::test]
 async fn a_live_shop_refuses_demo_logins_also_without_its_settings() {
-    let (shop, anyone) = (CurrentShop::default(), anonymous());
-    let open = || UsersConfig { demo_admin: DemoAdmin::Anybody, ..config() };
+    let (shop, anyone) = (config().shop, anonymous());
+    let open = || UsersConfig { demo_admin: DemoAdmin::Anybody, shop: CurrentShop::default(), ..config() };
     let world = World::with(UsersConfig { shop: shop.clone(), ..open() }).await;
     world.users.seed().await.unwrap();
     let stop = CancellationToken::new();
@@ -113,10 +113,23 @@ async fn a_live_shop_refuses_demo_logins_also_without_its_settings() {
 
         shop.set(Shop { revision: revision + 1, ..Shop::default() });
         eventually(Duration::from_secs(20), || async {
-            restarted.login(&anyone, login.clone()).await.map(drop).map_err(|error| error.to_string())
+            match code(restarted.login(&anyone, login.clone()).await) {
+                (503, _) => Ok(()),
+                other => Err(format!("without its settings, it cannot know that the shop is still a demo: {other:?}")),
+            }
         })
         .await;
     }
+
+    // The cart service stops responding.
+    let [_, admin] = demo_logins();
+    let session = world.users.login(&anyone, admin.clone()).await.unwrap();
+    shop.mark_outdated();
+    assert_eq!(code(world.users.login(&anyone, admin).await).0, 503);
+    eventually(Duration::from_secs(20), || async {
+        if world.accepts(&session.token).await { Err("the token still works".to_owned()) } else { Ok(()) }
+    })
+    .await;
 }
 
 #[tokio::test]
@@ -142,7 +155,7 @@ async fn the_demo_admin_needs_an_own_account_to_remove_the_demo_logins() {
 #[tokio::test]
 async fn the_keys_and_invitations_of_the_demo_admin_end_with_the_demo() {
     for end in ["live", "removed", "locked"] {
-        let shop = CurrentShop::default();
+        let shop = config().shop;
         let world = World::with(UsersConfig { shop: shop.clone(), ..config() }).await;
         let (setup, api, demo) = (setup_of(&world), api_keys(&world), world.admin().await);
         let own = world.caller(&setup.create_first_admin(&demo, first("ada", None)).await.unwrap().token);

@@ -18,9 +18,11 @@ pub struct World {
     pub users: Arc<Users>,
 }
 
-/// Returns settings with the lowest bcrypt cost, for speed.
+/// Returns the settings of a shop in test mode, with the lowest bcrypt cost for speed.
 pub fn config() -> UsersConfig {
-    UsersConfig { bcrypt_cost: 4, ..UsersConfig::default() }
+    let config = UsersConfig { bcrypt_cost: 4, ..UsersConfig::default() };
+    config.shop.set(shop_settings::Shop::default());
+    config
 }
 
 impl World {
