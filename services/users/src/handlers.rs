@@ -326,12 +326,22 @@ impl UsersApi for Users {
 
     async fn update_profile(&self, caller: &Caller, id: UserId, input: UpdateProfile) -> Result<User, Error> {
         own_or(caller, id, Permission::CustomersWrite)?;
-        let operation = Operation::new(UsersClient::UPDATE_PROFILE, caller, None, &(id, &input))?;
+        // The language is not part of the idempotency fingerprint, because a retry may use a different one.
+        let asked = UpdateProfile { language: None, ..input.clone() };
+        let operation = Operation::new(UsersClient::UPDATE_PROFILE, caller, None, &(id, &asked))?;
         let (change, caller) = (model::changed_profile(&input)?, caller.clone());
+        let tried = match input.current_password {
+            Some(password) => Some(self.try_password(&caller, "current_password", password).await?),
+            None => None,
+        };
         let (attempt, limit) = (Attempt::email_change(caller.authenticated()?.user_id), self.limit());
-        let moving = change.email.is_some().then(|| attempt.clone());
+        let (moving, checked) = (change.email.is_some().then(|| attempt.clone()), tried.clone());
+        let notice = self.config.sends_email.then(|| self.config.shop.get().language(input.language));
         let updated = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
+                if let Some(checked) = checked {
+                    checked.check(tx, limit).await?;
+                }
                 if let Some(attempt) = moving
                     && let Some(after) = repository::is_blocked(tx, &attempt, limit).await?
                 {
@@ -339,6 +349,9 @@ impl UsersApi for Users {
                 }
                 check_may_change(tx, &caller, id).await?;
                 audit_admin_change(tx, &caller, id, UPDATE).await?;
+                if let Some((email, language)) = change.email.as_deref().zip(notice) {
+                    resets::notify_previous_address(tx, id, email, language).await?;
+                }
                 if let Some(email) = change.email.as_deref().filter(|_| caller.user_id() != Some(id)) {
                     revocations::revoke_unless_email(tx, id, email).await?;
                 }
@@ -350,10 +363,11 @@ impl UsersApi for Users {
             })
         })
         .await;
-        match updated {
+        match (updated, tried) {
             // Rate-limited, because this error reveals that the address belongs to a customer.
-            Err(taken) if taken.code == EMAIL_TAKEN => Err(self.failed(attempt, taken).await),
-            updated => updated,
+            (Err(taken), _) if taken.code == EMAIL_TAKEN => Err(self.failed(attempt, taken).await),
+            (updated, Some(tried)) => self.count_if_wrong(tried, updated).await,
+            (updated, None) => updated,
         }
     }
 

@@ -55,7 +55,11 @@ pub(crate) fn changed_profile(input: &UpdateProfile) -> Result<UpdateProfile, Er
     let mut checked = |value: &Option<String>, check: fn(&str) -> Result<String, FieldError>| {
         value.as_deref().and_then(|text| check(text).map_err(|field| wrong.push(field)).ok())
     };
-    let changed = UpdateProfile { email: checked(&input.email, email), username: checked(&input.username, username) };
+    let changed = UpdateProfile {
+        email: checked(&input.email, email),
+        username: checked(&input.username, username),
+        ..UpdateProfile::default()
+    };
     if wrong.is_empty() { Ok(changed) } else { Err(Error::validation(wrong)) }
 }
 
@@ -202,9 +206,13 @@ mod tests {
 
     #[test]
     fn an_absent_field_stays_absent() {
-        let changed = changed_profile(&UpdateProfile { email: None, username: Some(" ada ".into()) }).unwrap();
-        assert_eq!(changed, UpdateProfile { email: None, username: Some("ada".into()) });
-        let error = changed_profile(&UpdateProfile { email: Some("x".into()), username: None }).unwrap_err();
+        let changed =
+            changed_profile(&UpdateProfile { email: None, username: Some(" ada ".into()), ..UpdateProfile::default() })
+                .unwrap();
+        assert_eq!(changed, UpdateProfile { email: None, username: Some("ada".into()), ..UpdateProfile::default() });
+        let error =
+            changed_profile(&UpdateProfile { email: Some("x".into()), username: None, ..UpdateProfile::default() })
+                .unwrap_err();
         assert_eq!(error.fields[0].field, "email");
     }
 

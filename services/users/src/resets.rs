@@ -24,12 +24,13 @@ use crate::totp::Code;
 
 const RESET: &str = "password_reset";
 const CHANGED: &str = "password_changed";
+const EMAIL_CHANGED: &str = "email_changed";
 
 /// How long a link is valid after its email is sent.
 const LINK_LIFETIME: TimeDelta = TimeDelta::hours(1);
 /// Time window of the rate limits below.
 pub(crate) const WINDOW: Duration = Duration::from_secs(60 * 60);
-/// Reset emails per account: enough for a few retries, too few to flood a mailbox.
+/// Emails of one kind per account: enough for a few retries, too few to flood a mailbox.
 const EMAILS: Limit = Limit { failures: 3, window: WINDOW };
 /// Requests per client network, which a whole office may share.
 const REQUESTS: Limit = Limit { failures: 20, window: WINDOW };
@@ -107,6 +108,26 @@ impl Link {
 /// Builds the email that notifies an account's owner of a password change.
 pub(crate) fn changed(id: UserId, language: Language) -> Mail {
     Mail::new(CHANGED, Uuid::now_v7(), id, language, json!({}))
+}
+
+/// Queues an email to an account's address, which is about to be replaced by `new`. A guest gets none: theirs is
+/// corrected because it was wrong.
+pub(crate) async fn notify_previous_address(
+    tx: &Transaction,
+    id: UserId,
+    new: &str,
+    language: Language,
+) -> Result<(), Error> {
+    let Some(Credentials { user, .. }) = resets::lock(tx, id).await? else { return Ok(()) };
+    if user.email.eq_ignore_ascii_case(new) {
+        return Ok(());
+    }
+    // Limited per address and account, or switching back and forth would flood a stranger's mailbox.
+    let attempt = Attempt::new(&format!("email changes of {id} from {}", user.email.to_ascii_lowercase()), None);
+    if repository::fail(tx, &attempt, EMAILS).await?.is_none() {
+        mail::record(tx, &[Mail::to_address(EMAIL_CHANGED, Uuid::now_v7(), &user.email, language, json!({}))]).await?;
+    }
+    Ok(())
 }
 
 impl Users {

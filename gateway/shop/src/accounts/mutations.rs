@@ -79,6 +79,10 @@ pub struct UpdateProfileInput {
     email: Option<String>,
     /// The new username.
     username: Option<String>,
+    /// The caller's own password. If it is given and incorrect, nothing changes.
+    current_password: Option<String>,
+    /// Language of the email to the previous address, e.g. de or de-AT. Defaults to the shop's.
+    language: Option<String>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -300,7 +304,7 @@ impl UserMutations {
         Ok(LoginUserPayload { user: Some(user), token: Some(token), user_errors })
     }
 
-    /// Changes an account's email address or username.
+    /// Changes an account's email address or username. The previous address gets an email, unless it is a guest's.
     async fn update_profile(
         &self,
         ctx: &Context<'_>,
@@ -314,7 +318,12 @@ impl UserMutations {
                 Some(id) => id_of(id, "id")?,
                 None => caller.user()?.user_id,
             };
-            let change = UpdateProfile { email: input.email, username: input.username };
+            let change = UpdateProfile {
+                email: input.email,
+                username: input.username,
+                current_password: input.current_password.map(Secret::new),
+                language: if input.language.is_some() { scope.language(input.language)? } else { None },
+            };
             scope.clients.users.update_profile(&caller, id, change).await
         };
         UpdateProfilePayload::new(update.await.map(|user| User::new(user, scope.caller.clone())))

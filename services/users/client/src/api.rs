@@ -67,7 +67,7 @@ pub trait UsersApi: Send + Sync {
     #[post("/profile/{id}/role", admin, errors(409))]
     async fn set_role(&self, caller: &Caller, id: UserId, input: SetRole) -> Result<User, Error>;
 
-    /// Changes the email address or username.
+    /// Changes the email address or username. An account's previous address is notified.
     #[patch("/profile/{id}", signed_in, errors(409, 429))]
     async fn update_profile(&self, caller: &Caller, id: UserId, input: UpdateProfile) -> Result<User, Error>;
 

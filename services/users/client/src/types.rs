@@ -186,6 +186,13 @@ pub struct UpdateProfile {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 1, max_length = 64)]
     pub username: Option<String>,
+    /// The caller's own password. If it is given and incorrect, nothing changes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, format = Password, max_length = 72)]
+    pub current_password: Option<Secret>,
+    /// Language of the email to the previous address. Defaults to the shop's.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub language: Option<Language>,
 }
 
 /// `GET /users/by-ids?ids=`

@@ -85,7 +85,7 @@ async fn updating_a_profile_is_idempotent() {
     let world = World::new().await;
     let ada = world.register("ada").await;
     let (as_ada, id) = (world.caller(&ada.token), ada.user.id);
-    let rename = |name: &str| UpdateProfile { email: None, username: Some(name.into()) };
+    let rename = |name: &str| UpdateProfile { email: None, username: Some(name.into()), ..UpdateProfile::default() };
     let keyed = keyed(&as_ada, "rename-1");
     let first = world.users.update_profile(&keyed, id, rename("countess")).await.unwrap();
     let second = world.users.update_profile(&as_ada, id, rename("enchantress")).await.unwrap();
@@ -100,7 +100,7 @@ async fn only_the_owner_and_admins_access_a_profile() {
     let world = World::new().await;
     let (ada, bob) = (world.register("ada").await, world.register("bob").await);
     let (as_ada, admin) = (world.caller(&ada.token), world.admin().await);
-    let change = UpdateProfile { email: Some("Ada@New.example".into()), username: None };
+    let change = UpdateProfile { email: Some("Ada@New.example".into()), username: None, ..UpdateProfile::default() };
 
     assert_eq!(code(world.users.profile(&anonymous(), ada.user.id).await), is(401, "unauthenticated"));
     let foreign = bob.user.id;
@@ -113,7 +113,7 @@ async fn only_the_owner_and_admins_access_a_profile() {
     let changed = world.users.update_profile(&as_ada, ada.user.id, change).await.unwrap();
     assert_eq!((changed.email.as_str(), changed.username.as_str()), ("Ada@New.example", "ada"));
     assert!(changed.updated_at > ada.user.updated_at);
-    let taken = UpdateProfile { email: Some("BOB@example.com".into()), username: None };
+    let taken = UpdateProfile { email: Some("BOB@example.com".into()), username: None, ..UpdateProfile::default() };
     let refused = world.users.update_profile(&as_ada, ada.user.id, taken).await;
     assert_eq!(code(refused), is(409, "email_already_exists"));
 
@@ -130,7 +130,7 @@ async fn a_changed_email_address_is_unverified() {
     let owner = world.db.owner().await;
     owner.execute("UPDATE users.users SET email_verified = true", &[]).await.unwrap();
     let update = async |email: &str| {
-        let change = UpdateProfile { email: Some(email.into()), username: None };
+        let change = UpdateProfile { email: Some(email.into()), username: None, ..UpdateProfile::default() };
         world.users.update_profile(&caller, ada.user.id, change).await.unwrap().email_verified
     };
     assert!(update("ADA@example.com").await, "the same address in another case");

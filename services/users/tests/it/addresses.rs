@@ -36,7 +36,11 @@ async fn every_spelling_of_an_address_names_the_same_account() {
 
     let guest = users.continue_as_guest(&nobody, Guest { email: pasted.to_owned() }).await.unwrap().user;
     assert_eq!(guest.email, "Mira@xn--bcher-kva.example");
-    let corrected = UpdateProfile { email: Some("\u{200B}mira@bücher.example".to_owned()), username: None };
+    let corrected = UpdateProfile {
+        email: Some("\u{200B}mira@bücher.example".to_owned()),
+        username: None,
+        ..UpdateProfile::default()
+    };
     assert_eq!(users.update_profile(&admin, guest.id, corrected).await.unwrap().email, STORED);
 }
 

@@ -186,7 +186,11 @@ async fn the_customer_permission_does_not_change_the_accounts_of_admins_and_staf
     let scopes = [Permission::CustomersWrite].into_iter().collect();
     let claims = Claims { scopes, api_key: true, ..Claims::new(events::UserId::new(), "", "CRM", Role::User) };
     let key = world.caller(world.keys.sign(&claims).unwrap().reveal());
-    let email = |name: &str| UpdateProfile { email: Some(format!("{name}@example.org")), username: None };
+    let email = |name: &str| UpdateProfile {
+        email: Some(format!("{name}@example.org")),
+        username: None,
+        ..UpdateProfile::default()
+    };
 
     for id in [admin.user_id().unwrap(), bob] {
         assert_eq!(code(world.users.update_profile(&key, id, email("other")).await), is(403, "forbidden"));

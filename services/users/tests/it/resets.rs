@@ -37,9 +37,10 @@ impl World {
         emails.collect()
     }
 
-    /// Returns the token that the latest email would contain if it were sent now.
+    /// Returns the token that the latest reset email would contain if it were sent now.
     async fn link(&self) -> Option<Secret> {
-        let data = self.users.data(&self.emails().await[0]).await.unwrap()?;
+        let latest = self.emails().await.into_iter().find(|email| email.template == "password_reset").unwrap();
+        let data = self.users.data(&latest).await.unwrap()?;
         Some(Secret::new(data["token"].as_str().unwrap()))
     }
 
@@ -111,7 +112,8 @@ async fn changing_the_password_or_email_address_invalidates_a_reset_link() {
 
     world.request_reset(&anonymous(), "ada").await.unwrap();
     let link = world.link().await.unwrap();
-    let moved = UpdateProfile { email: Some("elsewhere@example.com".into()), username: None };
+    let moved =
+        UpdateProfile { email: Some("elsewhere@example.com".into()), username: None, ..UpdateProfile::default() };
     world.users.update_profile(&caller, ada.user.id, moved).await.unwrap();
     assert_eq!(code(world.reset(&anonymous(), &link, "another horse").await), is(422, "invalid_reset_token"));
     assert!(world.link().await.is_none(), "a pending email is no longer sent");
@@ -129,15 +131,46 @@ async fn changing_the_password_or_email_address_invalidates_a_reset_link() {
 }
 
 #[tokio::test]
+async fn a_new_email_address_is_announced_to_the_previous_one_and_a_given_password_is_checked() {
+    let world = with_mail().await;
+    let (ada, guest, admin) = (world.register("ada").await, world.guest("mira").await, world.admin().await);
+    let (own, id) = (world.caller(&ada.token), ada.user.id);
+    let to = |name: &str, password: Option<&str>| UpdateProfile {
+        email: Some(format!("{name}@example.com")),
+        current_password: password.map(Secret::new),
+        ..UpdateProfile::default()
+    };
+    let refused = world.users.update_profile(&own, id, to("eve", Some("wrong horse"))).await.unwrap_err();
+    assert_eq!(refused.fields[0].field, "current_password");
+    world.users.update_profile(&own, id, to("ADA", None)).await.unwrap();
+    world.users.update_profile(&admin, guest.user.id, to("myra", None)).await.unwrap();
+    assert!(world.emails().await.is_empty());
+
+    world.users.update_profile(&own, id, to("countess", Some(PASSWORD))).await.unwrap();
+    world.users.update_profile(&admin, id, to("lovelace", Some("admin-password"))).await.unwrap();
+    let mut told = Vec::new();
+    for email in world.emails().await {
+        assert_eq!(email.template, "email_changed");
+        told.push(world.users.addressee(&email).await.unwrap().unwrap().email);
+    }
+    assert_eq!(told, ["countess@example.com", "ADA@example.com"]);
+}
+
+#[tokio::test]
 async fn an_address_that_an_admin_entered_gets_a_link_at_once() {
     let world = with_mail().await;
     let (ada, admin) = (world.register("ada").await, world.admin().await);
-    let address = |name: &str| UpdateProfile { email: Some(format!("{name}@example.com")), username: None };
+    let address = |name: &str| UpdateProfile {
+        email: Some(format!("{name}@example.com")),
+        username: None,
+        ..UpdateProfile::default()
+    };
     world.users.update_profile(&world.caller(&ada.token), ada.user.id, address("typo")).await.unwrap();
-    let renamed = UpdateProfile { email: None, username: Some("lovelace".into()) };
+    let renamed = UpdateProfile { email: None, username: Some("lovelace".into()), ..UpdateProfile::default() };
     world.users.update_profile(&admin, ada.user.id, renamed).await.unwrap();
     world.request_reset(&anonymous(), "typo").await.unwrap();
-    assert!(world.emails().await.is_empty(), "no admin has entered this address");
+    let emails = world.emails().await;
+    assert!(emails.iter().all(|email| email.template != "password_reset"), "no admin has entered this address");
 
     world.users.update_profile(&admin, ada.user.id, address("right")).await.unwrap();
     world.request_reset(&anonymous(), "right").await.unwrap();

@@ -126,7 +126,7 @@ async fn the_http_client_behaves_like_the_service() {
         client.users_by_ids(&caller, &[ada.user.id, events::UserId::new()]).await.unwrap(),
         std::slice::from_ref(&ada.user)
     );
-    let rename = UpdateProfile { email: None, username: Some("Ada L.".into()) };
+    let rename = UpdateProfile { email: None, username: Some("Ada L.".into()), ..UpdateProfile::default() };
     assert_eq!(client.update_profile(&caller, ada.user.id, rename).await.unwrap().username, "Ada L.");
     assert_eq!(client.export(&caller, ada.user.id).await.unwrap().sessions.len(), 2);
     client.logout(&caller, Logout { refresh_token: Some(refreshed.refresh_token.clone()) }).await.unwrap();

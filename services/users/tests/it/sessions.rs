@@ -125,7 +125,11 @@ async fn probing_for_taken_email_addresses_is_limited_to_ten_attempts() {
     world.register("bob").await;
     let caller = world.caller(&ada.token);
     let change = async |email: Option<&str>, username: Option<&str>| {
-        let change = UpdateProfile { email: email.map(str::to_owned), username: username.map(str::to_owned) };
+        let change = UpdateProfile {
+            email: email.map(str::to_owned),
+            username: username.map(str::to_owned),
+            ..UpdateProfile::default()
+        };
         world.users.update_profile(&caller, ada.user.id, change).await
     };
     for _ in 0..10 {

@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { reactive, ref } from 'vue'
+import { computed, reactive, ref } from 'vue'
+import { useI18n } from 'vue-i18n'
 import { generalErrors } from '@/graphql/errors'
 import type { Account } from '@/graphql/session'
 import { useAction } from '@/graphql/useAction'
@@ -12,25 +13,37 @@ import { useSession } from './useSession'
 
 const props = defineProps<{ user: Account }>()
 
+const { locale } = useI18n()
 const { rename } = useSession()
 const { run, pending, userErrors, fault } = useAction(UpdateProfileMutation)
 const rulesOf = useAccountRules()
-const form = reactive({ email: props.user.email, username: props.user.username })
+const form = reactive({ email: props.user.email, username: props.user.username, currentPassword: '' })
 const isSaved = ref(false)
+const needsPassword = computed(() => !props.user.isGuest && form.email.trim().toLowerCase() !== props.user.email.toLowerCase())
 
 async function submit() {
   isSaved.value = false
   const name = props.user.isGuest ? {} : { username: form.username.trim() }
-  const payload = await run({ email: form.email.trim(), ...name })
+  const proof = needsPassword.value ? { currentPassword: form.currentPassword, language: locale.value } : {}
+  const payload = await run({ email: form.email.trim(), ...name, ...proof })
   if (!payload?.user) return
   rename(payload.user)
+  Object.assign(form, { email: payload.user.email, currentPassword: '' })
   isSaved.value = true
 }
 </script>
 
 <template>
-  <FieldForm :state="form" domain="account" :errors="userErrors" :rules="() => rulesOf(form)" @submit="submit">
+  <FieldForm :state="form" domain="account" :errors="userErrors" :rules="() => rulesOf({ email: form.email, username: form.username })" @submit="submit">
     <TextField v-model="form.email" name="email" :label="$t('account.email')" type="email" autocomplete="email" />
+    <TextField
+      v-if="needsPassword"
+      v-model="form.currentPassword"
+      name="currentPassword"
+      :label="$t('account.currentPassword')"
+      type="password"
+      autocomplete="current-password"
+    />
     <!-- A guest's username is generated and never shown. -->
     <TextField
       v-if="!user.isGuest"

@@ -104,6 +104,10 @@ test('a customer edits the profile, downloads their data and deletes the account
   await page.goto('/account')
   const name = `grace-${Date.now()}`
   await page.getByLabel('Name').fill(name)
+  await page.getByLabel('Email').fill(`${name}@example.com`)
+  await page.getByRole('button', { name: 'Save' }).click()
+  await page.getByText('Current password is incorrect.').waitFor()
+  await page.getByLabel('Current password').first().fill('correct-horse')
   await page.getByRole('button', { name: 'Save' }).click()
   await page.getByText('Saved.').waitFor()
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
@@ -8,17 +8,20 @@ import ActionDialog from '../parts/ActionDialog.vue'
 import { CorrectEmailMutation } from './documents'
 import type { Customer } from './useCustomers'
 
-/** Corrects a customer's email address. */
-const props = defineProps<{ customer: Customer }>()
+/** Corrects an account's email address. For an admin or a staff member, it asks for the caller's password. */
+const props = defineProps<{ customer: Customer & { permissions: readonly string[] } }>()
 const emit = defineEmits<{ close: [] }>()
 const { t } = useI18n()
 const toast = useToast()
 const { run, pending, userErrors, fault } = useAction(CorrectEmailMutation)
 
 const email = ref(props.customer.email)
+const password = ref('')
+const needsPassword = computed(() => props.customer.role === 'ADMIN' || props.customer.permissions.length > 0)
 
 async function confirm() {
-  if (!(await run({ id: props.customer.id, email: email.value }))) return
+  const proof = needsPassword.value ? { currentPassword: password.value } : {}
+  if (!(await run({ id: props.customer.id, email: email.value, ...proof }))) return
   toast.add({ title: t('consoleCustomers.correct.done'), icon: 'i-lucide-check' })
   emit('close')
 }
@@ -30,7 +33,7 @@ async function confirm() {
     :title="$t('consoleCustomers.correct.action')"
     :text="$t('consoleCustomers.correct.text')"
     :confirm="$t('consoleCustomers.correct.save')"
-    :disabled="!email.trim()"
+    :disabled="!email.trim() || (needsPassword && !password)"
     :pending="pending"
     :errors="userErrors"
     :fault="fault"
@@ -39,5 +42,13 @@ async function confirm() {
   >
     <!-- Not type="email": browsers refuse pasted and international addresses that the server accepts. -->
     <TextField v-model="email" name="email" :label="$t('consoleCustomers.email')" inputmode="email" autocomplete="off" />
+    <TextField
+      v-if="needsPassword"
+      v-model="password"
+      name="currentPassword"
+      :label="$t('consoleCustomers.correct.password')"
+      type="password"
+      autocomplete="current-password"
+    />
   </ActionDialog>
 </template>
