@@ -274,7 +274,7 @@ services:
       products: {condition: service_healthy}
     healthcheck: {<<: *healthcheck, test: [CMD, /usr/local/bin/prost, probe, cart]}
 
-  # Calls cart at checkout, and reconciles its orders with payments.
+  # Calls cart at checkout, reconciles its orders with payments, and reads the logo for invoices from products.
   orders:
     <<: *service
     command: [serve, orders]
@@ -285,6 +285,7 @@ services:
       ORDERS_AMQP_URL: *orders-broker
       CART_URL: *cart-url
       PAYMENTS_URL: *payments-url
+      PRODUCTS_URL: *products-url
       USERS_URL: *users-url
       SMTP_URL:
       SHOP_URL:

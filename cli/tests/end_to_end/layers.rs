@@ -36,7 +36,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("users", "mail");
     allow("products", "demo-catalogue catalogue-files product-images cache");
     allow("cart", "products-client pricing");
-    allow("orders", "cart-client payments-client users-client mail invoice pricing");
+    allow("orders", "cart-client payments-client products-client users-client mail invoice pricing");
     allow("webhooks", "orders-client products-client users-client");
 
     allow(GATEWAY, &format!("events traces messaging service operations shop-settings gateway-core {clients}"));
@@ -55,7 +55,15 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
 #[test]
 fn crates_without_a_test_build_have_no_unit_tests() {
     let search = std::process::Command::new("grep")
-        .args(["-rl", "cfg(test)", "gateway/shop", "gateway/admin", "crates/service-macros", "crates/tables", "cli/src"])
+        .args([
+            "-rl",
+            "cfg(test)",
+            "gateway/shop",
+            "gateway/admin",
+            "crates/service-macros",
+            "crates/tables",
+            "cli/src",
+        ])
         .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/.."))
         .output()
         .expect("run grep");

@@ -98,6 +98,12 @@ impl Country {
         }
     }
 
+    /// Returns the German name.
+    pub fn german_name(&self) -> &'static str {
+        let mut names = include_str!("german_names.tsv").lines();
+        names.find_map(|line| line.strip_prefix(self.code)?.strip_prefix('\t')).unwrap_or(self.name)
+    }
+
     /// Returns the fields that the country's addresses have, in the order in which they are written.
     pub fn fields(&self) -> impl Iterator<Item = Field> {
         self.layout.split('%').filter_map(|part| {

@@ -23,7 +23,7 @@ pub(crate) struct Address {
 }
 
 impl Address {
-    /// Returns the lines in the country's layout. The last is the country: its name in English, and otherwise its code.
+    /// Returns the lines in the country's layout. The last is the name of the country.
     pub fn lines(&self, language: Language) -> Vec<String> {
         let code = self.country_code.as_deref().unwrap_or_default();
         let mut lines = addresses::format(&addresses::Parts {
@@ -36,8 +36,11 @@ impl Address {
             postal_code: self.postal_code.as_deref().unwrap_or_default(),
             country_code: code,
         });
-        let country = addresses::country(code).filter(|_| language == Language::English);
-        lines.push(country.map_or(code, |country| country.name).to_owned());
+        let name = |country: &addresses::Country| match language {
+            Language::English => country.name,
+            Language::German => country.german_name(),
+        };
+        lines.push(addresses::country(code).map_or(code, name).to_owned());
         lines.retain(|line| !line.is_empty());
         lines
     }

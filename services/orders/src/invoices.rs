@@ -2,6 +2,7 @@
 //! `docs/adr`.
 
 pub(crate) mod emails;
+mod logos;
 mod model;
 mod printer;
 pub(crate) mod repository;
@@ -14,6 +15,7 @@ use chrono::Utc;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Command, Transaction};
 use events::{InvoiceId, OrderId, OrderStatus};
+pub use logos::LogoCopier;
 pub(crate) use model::Reason;
 use orders_client::invoices::{
     Invoice, InvoiceFile, InvoiceFilter, InvoiceFormat, InvoiceList, InvoicesApi, MAX_ORDERS,
@@ -111,7 +113,7 @@ impl Invoices {
         if !(is_own || caller.can(Permission::OrdersRead) || self.opens_order(caller, stored.order_id, token).await?) {
             return Err(not_found());
         }
-        orders.printer.print(stored.document, format).await
+        orders.printer.print(stored, format).await
     }
 }
 

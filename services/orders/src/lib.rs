@@ -82,6 +82,7 @@ pub const TABLES: &[&str] = &[
     "return_items",
     "withdrawals",
     "invoices",
+    "invoice_logos",
     "invoice_series",
     "invoices_due",
     "change_feed",

@@ -120,8 +120,8 @@ async fn listen(settings: &Settings, services: &[ServiceName]) -> Result<Vec<(Se
     Ok(listeners)
 }
 
-/// Startup order. Cart calls products; orders calls cart, payments and users; analytics calls orders, products and
-/// users; the gateway calls all.
+/// Startup order. Cart calls products; orders calls cart, payments, products and users; analytics calls orders,
+/// products and users; the gateway calls all.
 const DEPENDENCIES_FIRST: [ServiceName; 7] = [
     ServiceName::Users,
     ServiceName::Products,
@@ -360,7 +360,8 @@ impl<'a> Process<'a> {
                     .with::<dyn ReturnsApi>(orders::returns::Returns::new(links.clone(), payments.clone()))
                     .with::<dyn WithdrawalsApi>(orders::withdrawals::Withdrawals::new(links.clone()));
                 self.tasks.spawn("refund sync", orders::refunds::sync_with_payments(refunds, token.clone()));
-                self.tasks.spawn("invoices", orders::invoices::issue_invoices(orders.clone(), token.clone()));
+                let logos = orders::invoices::LogoCopier::new(self.clients.of::<ProductsClient>(ServiceName::Products));
+                self.tasks.spawn("invoices", orders::invoices::issue_invoices(orders.clone(), logos, token.clone()));
                 if let Some(mailer) = self.mailer.clone() {
                     let delivery = orders::deliver_emails(links.clone(), payments.clone(), mailer, token.clone());
                     self.tasks.spawn("email delivery of orders", delivery);

@@ -4,8 +4,9 @@ use chrono::NaiveDate;
 use events::{Address, AppliedRate, Currency, Language, Money, MoneyError, TaxLine};
 use serde::{Deserialize, Serialize};
 
-/// The format version of new documents.
-pub const VERSION: u32 = 1;
+/// The format version of new documents. Version 1 has English country names, and neither net unit prices nor a notice
+/// of advance payment.
+pub const VERSION: u32 = 2;
 
 /// An invoice or credit note, with its own copy of everything that it states.
 ///
@@ -29,6 +30,12 @@ pub struct Invoice {
     pub ordered_on: NaiveDate,
     /// Date of supply, if known.
     pub delivered_on: Option<NaiveDate>,
+    /// The day on which the payment arrived; absent if nothing was paid, and in version 1.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub paid_on: Option<NaiveDate>,
+    /// The URL that the shop's logo had. The image is stored apart, once for all documents.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub logo: Option<String>,
     /// Language of the PDF.
     pub language: Language,
     /// Currency of all amounts.

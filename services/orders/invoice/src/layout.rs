@@ -5,7 +5,7 @@ use rust_decimal::Decimal;
 
 use crate::fonts::{FontId, Fonts};
 use crate::pages::{Cell, Column, LEFT, Page, Pages, RIGHT, Row, Style};
-use crate::{Invoice, Kind, Line, Party, Shipping, Totals};
+use crate::{Invoice, Kind, Line, Logo, Party, Shipping, Totals};
 
 const BODY: Style = Style { font: FontId::REGULAR, size: 9.5, gray: 0.0 };
 const STRONG: Style = Style { font: FontId::BOLD, ..BODY };
@@ -19,10 +19,20 @@ const LIGHT: f32 = 0.85;
 /// The start of the right half of the page.
 const MIDDLE: f32 = 310.0;
 const GAP: f32 = 16.0;
+/// The width and height of the space that a logo is scaled to fit.
+const LOGO_BOX: (f32, f32) = (160.0, 40.0);
 
-pub fn lay_out(invoice: &Invoice, fonts: &Fonts<'_>) -> Result<Vec<Page>, MoneyError> {
+pub fn lay_out(invoice: &Invoice, logo: Option<&Logo>, fonts: &Fonts<'_>) -> Result<Vec<Page>, MoneyError> {
     let totals = invoice.totals()?;
     let mut pages = Pages::new(fonts);
+    if let Some(logo) = logo {
+        let (width, height) = (logo.width as f32, logo.height as f32);
+        let scale = (LOGO_BOX.0 / width).min(LOGO_BOX.1 / height);
+        // It reaches into the top margin, so that a short invoice still fits on one page.
+        pages.space(-GAP);
+        pages.logo(width * scale, height * scale);
+        pages.space(GAP / 2.0);
+    }
     letterhead(&mut pages, invoice);
     items(&mut pages, invoice);
     summary(&mut pages, invoice, &totals);
@@ -57,7 +67,7 @@ fn party_lines(invoice: &Invoice, party: &Party) -> Vec<(Style, String)> {
         country_code: &party.country_code,
     });
     if invoice.ship_to.iter().chain([&invoice.buyer]).any(|it| it.country_code != invoice.seller.country_code) {
-        lines.extend(addresses::country(&party.country_code).map(|country| country.name.to_owned()));
+        lines.extend(invoice.country_name(&party.country_code).map(str::to_owned));
     }
     let label = match party.standard_vat_id() {
         Some(_) => invoice.text("VAT ID", "USt-IdNr."),
@@ -73,10 +83,12 @@ fn letterhead(pages: &mut Pages<'_, '_>, invoice: &Invoice) {
     let mut seller = party_lines(invoice, &invoice.seller);
     seller.iter_mut().filter(|line| line.1 == invoice.seller.name).for_each(|line| line.0 = TOTAL);
     let mut title = vec![(TITLE, invoice.title().to_owned()), (TOTAL, invoice.number.clone())];
+    let paid_on = invoice.paid_on.filter(|_| invoice.kind == Kind::Invoice);
     let facts = [
         (invoice.text("Date of issue", "Ausstellungsdatum"), Some(invoice.date(invoice.issued_on))),
         (invoice.text("Order number", "Bestellnummer"), Some(invoice.order_number.clone())),
         (invoice.text("Order date", "Bestelldatum"), Some(invoice.date(invoice.ordered_on))),
+        (invoice.text("Date of payment", "Zahlungseingang"), paid_on.map(|date| invoice.date(date))),
         (invoice.text("Date of supply", "Lieferdatum"), invoice.delivered_on.map(|date| invoice.date(date))),
     ];
     title.extend(facts.into_iter().filter_map(|(label, value)| Some((BODY, format!("{label}: {}", value?)))));
@@ -90,7 +102,7 @@ fn letterhead(pages: &mut Pages<'_, '_>, invoice: &Invoice) {
     let ship_to = invoice.ship_to.iter().map(|it| block(right, invoice.text("Shipping address", "Lieferadresse"), it));
     pages.add([buyer].into_iter().chain(ship_to));
     pages.space(28.0);
-    for note in invoice.test_note().into_iter().chain(invoice.correction_note()) {
+    for note in invoice.test_note().into_iter().chain(invoice.correction_note()).chain(invoice.advance_note()) {
         paragraph(pages, BODY, note);
         pages.space(14.0);
     }
@@ -139,6 +151,26 @@ fn draw_table(pages: &mut Pages<'_, '_>, x: f32, (heading, rows): (Vec<Cell>, Ve
     }
 }
 
+/// Divides an amount by a line's units, with up to two more decimal places than the currency has.
+fn unit_price(invoice: &Invoice, amount: Decimal, line: &Line) -> String {
+    let digits = invoice.currency.digits();
+    let mut price = (amount / Decimal::from(line.quantity)).round_dp(digits + 2).normalize();
+    price.rescale(price.scale().max(digits));
+    invoice.decimal(price)
+}
+
+/// Returns the unit price without tax, which the VAT directive requires, if the columns show prices with tax.
+fn net_price(invoice: &Invoice, line: &Line) -> Option<(Style, String)> {
+    if invoice.version < 2 || !invoice.tax_included || line.quantity == 0 || line.tax.is_zero() {
+        return None;
+    }
+    let label = match line.discount.is_zero() {
+        true => invoice.text("Net unit price", "Einzelpreis netto"),
+        false => invoice.text("Net unit price after discount", "Einzelpreis netto nach Rabatt"),
+    };
+    Some((SMALL, format!("{label}: {}", unit_price(invoice, line.gross.decimal() - line.tax.decimal(), line))))
+}
+
 /// Draws the lines and shipping as the shop showed them: with tax if its prices include tax.
 fn items(pages: &mut Pages<'_, '_>, invoice: &Invoice) {
     let shown =
@@ -147,19 +179,18 @@ fn items(pages: &mut Pages<'_, '_>, invoice: &Invoice) {
         let amount = shown(line.gross, line.tax);
         let (quantity, price) = match Decimal::from(line.quantity) {
             quantity if quantity.is_zero() => Default::default(),
-            quantity => {
-                // A refund's share of a discounted line may not divide evenly.
-                let digits = invoice.currency.digits();
-                let mut price = ((amount + line.discount.decimal()) / quantity).round_dp(digits + 2).normalize();
-                price.rescale(price.scale().max(digits));
-                (invoice.decimal(quantity), invoice.decimal(price))
-            }
+            quantity => (invoice.decimal(quantity), unit_price(invoice, amount + line.discount.decimal(), line)),
         };
         let discount = if line.discount.is_zero() { String::new() } else { invoice.decimal(-line.discount.decimal()) };
         let sku = line.sku.iter().map(|sku| (SMALL, format!("{} {sku}", invoice.text("SKU", "Art.-Nr."))));
         let share = (line.quantity == 0).then(|| (SMALL, invoice.text("Partial amount", "Teilbetrag").to_owned()));
         Entry {
-            description: [(BODY, line.name.clone())].into_iter().chain(sku).chain(share).collect(),
+            description: [(BODY, line.name.clone())]
+                .into_iter()
+                .chain(sku)
+                .chain(share)
+                .chain(net_price(invoice, line))
+                .collect(),
             numbers: vec![quantity, price, discount, invoice.percent(line.rate.percent), invoice.decimal(amount)],
         }
     };

@@ -5,6 +5,7 @@
 mod document;
 mod fonts;
 mod layout;
+mod logo;
 mod pages;
 mod pdf;
 mod text;
@@ -12,6 +13,7 @@ mod wording;
 mod xml;
 
 pub use document::{Invoice, Kind, Line, Party, PaymentMeans, Reference, Shipping, Totals, VERSION};
+pub use logo::Logo;
 pub use xml::xml;
 
 /// Error from rendering a PDF.
@@ -39,11 +41,12 @@ impl Renderer {
 
     /// Renders a document as PDF/A-3b, with its [`xml()`] attached if it has one.
     ///
-    /// This blocks, and the same document always gives the same bytes. A character that no font has is drawn as U+FFFD.
-    pub fn pdf(&self, invoice: &Invoice) -> Result<Vec<u8>, RenderError> {
+    /// `logo` is the image that the document names. This blocks, and the same document always gives the same bytes. A
+    /// character that no font has is drawn as U+FFFD.
+    pub fn pdf(&self, invoice: &Invoice, logo: Option<&Logo>) -> Result<Vec<u8>, RenderError> {
         let fonts = fonts::Fonts::new(&self.fonts);
-        let pages = layout::lay_out(invoice, &fonts)?;
-        Ok(pdf::write(invoice, &pages, &fonts, xml(invoice).as_deref())?)
+        let pages = layout::lay_out(invoice, logo, &fonts)?;
+        Ok(pdf::write(invoice, &pages, logo, &fonts, xml(invoice).as_deref())?)
     }
 }
 

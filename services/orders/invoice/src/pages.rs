@@ -23,6 +23,7 @@ pub struct Style {
 pub enum Mark {
     Text { x: f32, baseline: f32, style: Style, clusters: Vec<Cluster> },
     Rule { x: f32, y: f32, width: f32, gray: f32 },
+    Logo { x: f32, bottom: f32, width: f32, height: f32 },
 }
 
 pub type Page = Vec<Mark>;
@@ -119,6 +120,12 @@ impl<'a, 'f> Pages<'a, 'f> {
 
     pub fn space(&mut self, height: f32) {
         self.y += height;
+    }
+
+    /// Draws the logo at the left margin.
+    pub fn logo(&mut self, width: f32, height: f32) {
+        self.space(height);
+        self.current.push(Mark::Logo { x: LEFT, bottom: self.y, width, height });
     }
 
     /// Draws a line from `x` to the right margin, with space above and below.

@@ -12,15 +12,16 @@ use pdf_writer::{Content, Date, Filter, Finish, Name, Pdf, Rect, Ref, Str, TextS
 use sha2::{Digest, Sha256};
 use subsetter::GlyphRemapper;
 
-use crate::Invoice;
 use crate::fonts::{FontId, Fonts};
 use crate::pages::{Mark, PAGE_HEIGHT, PAGE_WIDTH, Page};
 use crate::text::Cluster;
 use crate::wording::escape;
+use crate::{Invoice, Logo};
 
 const ATTACHMENT: &str = "factur-x.xml";
 /// The colour profile that PDF/A requires: sGrey from Compact ICC Profiles by Clinton Ingram (CC0).
 const GRAY_PROFILE: &[u8] = include_bytes!("sGrey-v4.icc");
+const LOGO: Name<'_> = Name(b"Logo");
 const IDENTITY: SystemInfo<'_> = SystemInfo { registry: Str(b"Adobe"), ordering: Str(b"Identity"), supplement: 0 };
 
 /// The glyphs that a document uses of one font, and the text that each stands for.
@@ -35,6 +36,7 @@ type Subsets = BTreeMap<FontId, Subset>;
 pub fn write(
     invoice: &Invoice,
     pages: &[Page],
+    logo: Option<&Logo>,
     fonts: &Fonts<'_>,
     xml: Option<&str>,
 ) -> Result<Vec<u8>, subsetter::Error> {
@@ -48,6 +50,8 @@ pub fn write(
         embedded.push((Name(font.name().as_bytes()), embed(&mut pdf, &mut next, fonts, *font, subset)?));
     }
 
+    let logo = logo.map(|logo| embed_logo(&mut pdf, next.bump(), logo));
+
     let mut kids = Vec::new();
     for content in &contents {
         let (id, stream) = (next.bump(), next.bump());
@@ -55,7 +59,11 @@ pub fn write(
         pdf.stream(stream, &deflate(content)).filter(Filter::FlateDecode);
         let mut page = pdf.page(id);
         page.parent(tree).media_box(Rect::new(0.0, 0.0, PAGE_WIDTH, PAGE_HEIGHT)).contents(stream);
-        page.resources().fonts().pairs(embedded.iter().copied());
+        let mut resources = page.resources();
+        resources.fonts().pairs(embedded.iter().copied());
+        if let Some(logo) = logo {
+            resources.x_objects().pair(LOGO, logo);
+        }
     }
     pdf.pages(tree).count(kids.len() as i32).kids(kids);
 
@@ -83,7 +91,16 @@ pub fn write(
     Ok(pdf.finish())
 }
 
-fn deflate(bytes: &[u8]) -> Vec<u8> {
+/// Uses a calibrated colour space, because PDF/A allows no device RGB beside the grey output intent.
+fn embed_logo(pdf: &mut Pdf, id: Ref, logo: &Logo) -> Ref {
+    let mut image = pdf.image_xobject(id, &logo.pixels);
+    image.filter(Filter::FlateDecode);
+    image.width(logo.width.cast_signed()).height(logo.height.cast_signed()).bits_per_component(8);
+    image.color_space().srgb();
+    id
+}
+
+pub fn deflate(bytes: &[u8]) -> Vec<u8> {
     let mut encoder = ZlibEncoder::new(Vec::new(), Compression::default());
     encoder.write_all(bytes).and_then(|()| encoder.finish()).expect("writing to memory succeeds")
 }
@@ -94,6 +111,10 @@ fn draw(page: &Page, fonts: &Fonts<'_>, subsets: &mut Subsets) -> Vec<u8> {
         match mark {
             Mark::Rule { x, y, width, gray } => {
                 content.set_fill_gray(*gray).rect(*x, PAGE_HEIGHT - y, *width, 0.5).fill_nonzero();
+            }
+            Mark::Logo { x, bottom, width, height } => {
+                content.save_state().transform([*width, 0.0, 0.0, *height, *x, PAGE_HEIGHT - bottom]);
+                content.x_object(LOGO).restore_state();
             }
             Mark::Text { x, baseline, style, clusters } => {
                 content.set_fill_gray(style.gray).begin_text();

@@ -67,6 +67,25 @@ impl Invoice {
         })
     }
 
+    /// Returns the notice that stands in for the date of supply, in an invoice that was issued before it.
+    pub(crate) fn advance_note(&self) -> Option<String> {
+        if self.version < 2 || self.kind != Kind::Invoice || self.delivered_on.is_some() {
+            return None;
+        }
+        let pending =
+            self.text("The order is not yet fully supplied.", "Die Bestellung ist noch nicht vollständig geliefert.");
+        let Some(date) = self.paid_on.map(|date| self.date(date)) else { return Some(pending.to_owned()) };
+        Some(self.text(
+            format!("Advance payment, received on {date}. {pending}"),
+            format!("Vorauszahlung, erhalten am {date}. {pending}"),
+        ))
+    }
+
+    pub(crate) fn country_name(&self, code: &str) -> Option<&'static str> {
+        let country = addresses::country(code)?;
+        Some(if self.version < 2 { country.name } else { self.text(country.name, country.german_name()) })
+    }
+
     pub(crate) fn payment_note(&self) -> &'static str {
         match (self.kind, self.payment) {
             (Kind::CreditNote, _) => self.text("The amount has been refunded.", "Der Betrag wurde erstattet."),

@@ -82,6 +82,7 @@ fn header(xml: &mut Writer, invoice: &Invoice) {
     xml.date("IssueDateTime/udt:DateTimeString", invoice.issued_on);
     xml.optional("IncludedNote/Content", &invoice.test_note());
     xml.optional("IncludedNote/Content", &invoice.correction_note());
+    xml.optional("IncludedNote/Content", &invoice.advance_note());
     for line in invoice.footer.iter().flat_map(|footer| footer.lines()) {
         xml.value("IncludedNote/Content", line);
     }

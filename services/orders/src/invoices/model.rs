@@ -62,6 +62,8 @@ pub struct Books {
     pub language: Option<Language>,
     /// Whether its prices included tax.
     pub tax_included: bool,
+    /// When it was confirmed.
+    pub paid_at: Option<DateTime<Utc>>,
     /// Its shipping cost by tax rate.
     pub shipping: Vec<ShippingPart>,
     /// Its refunds, oldest first.
@@ -156,7 +158,7 @@ pub fn number(drafts: &mut [Draft], mut reserved: BTreeMap<String, Reserved>) {
     }
 }
 
-/// Builds an order's invoice, without a number. It has one line or shipping part for each of the order's, in the same
+/// Builds an order's invoice, without a number or logo. It has one line or shipping part for each of the order's, in the same
 /// order. `None` if the seller's details are incomplete, or the order has tax without a recorded rate.
 pub fn invoice_of(books: &Books, shop: &Shop, today: NaiveDate) -> Option<Invoice> {
     let order = &books.order;
@@ -184,7 +186,10 @@ pub fn invoice_of(books: &Books, shop: &Shop, today: NaiveDate) -> Option<Invoic
         issued_on: today,
         order_number: order.number_or_short(),
         ordered_on: day(order.created_at),
-        delivered_on: order.shipped_at.map(day),
+        // With nothing to ship, no later event marks the supply.
+        delivered_on: order.shipped_at.or(books.paid_at.filter(|_| !order.requires_shipping)).map(day),
+        paid_on: books.paid_at.filter(|_| !order.total.is_zero()).map(day),
+        logo: None,
         language: shop.language(books.language),
         currency: order.total.currency(),
         tax_included: books.tax_included,
@@ -242,7 +247,14 @@ fn refunded(invoice: &Invoice, refund: &Refund, shop: &Shop) -> Result<Invoice, 
         }
     }
     let seller = seller(&shop.seller).unwrap_or_else(|| invoice.seller.clone());
-    Ok(Invoice { lines, shipping, seller, footer: shop.invoices.footer.clone(), ..invoice.clone() })
+    Ok(Invoice {
+        version: invoice::VERSION,
+        lines,
+        shipping,
+        seller,
+        footer: shop.invoices.footer.clone(),
+        ..invoice.clone()
+    })
 }
 
 fn reference(document: &Invoice) -> Reference {

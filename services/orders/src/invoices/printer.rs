@@ -3,10 +3,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use invoice::{Invoice, Renderer};
+use invoice::Renderer;
 use orders_client::invoices::{InvoiceFile, InvoiceFormat};
 use service::Error;
 use tokio::sync::Semaphore;
+
+use super::repository::Stored;
 
 /// Maximum number of documents that a process renders at once.
 const CONCURRENCY: usize = 2;
@@ -29,7 +31,8 @@ impl Printer {
     /// Renders a document.
     ///
     /// Errors: 404 `invoice_has_no_xml`; 503 if too many documents are waiting.
-    pub async fn print(&self, document: Box<Invoice>, format: InvoiceFormat) -> Result<InvoiceFile, Error> {
+    pub async fn print(&self, stored: Stored, format: InvoiceFormat) -> Result<InvoiceFile, Error> {
+        let Stored { document, logo, .. } = stored;
         let turn = tokio::time::timeout(QUEUE_TIMEOUT, Arc::clone(&self.permits).acquire_owned()).await;
         let permit = turn.map_err(Error::unavailable)?.map_err(Error::internal)?;
         let (renderer, name) = (Arc::clone(&self.renderer), format!("{}.{}", document.number, format.extension()));
@@ -37,7 +40,7 @@ impl Printer {
             // Held by the thread, which keeps running if the request is dropped.
             let _permit = permit;
             match format {
-                InvoiceFormat::Pdf => renderer.pdf(&document).map_err(Error::internal),
+                InvoiceFormat::Pdf => renderer.pdf(&document, logo.as_ref()).map_err(Error::internal),
                 InvoiceFormat::Xml => invoice::xml(&document)
                     .map(String::into_bytes)
                     .ok_or_else(|| Error::not_found("invoice_has_no_xml", "EN 16931 cannot express this invoice")),

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, HashMap};
 use chrono::NaiveDate;
 use database::{Command, Connection, Database, Row, Transaction};
 use events::{InvoiceId, Language, OrderId, UserId};
-use invoice::{Kind, Reference, Totals};
+use invoice::{Kind, Logo, Reference, Totals};
 use mail::Mail;
 use orders_client::invoices::{Invoice, InvoiceKind};
 use service::Error;
@@ -37,7 +37,8 @@ database::statements! {
     POSTPONE_INVOICE = "UPDATE invoices_due SET next_attempt_at = now() + interval '1 minute' WHERE order_id = $1";
     INVOICE_FACTS = "SELECT o.id, s.payload ->> 'language' AS language, o.price_details,
             o.priced_subtotal IS NOT DISTINCT FROM o.subtotal AS is_priced,
-            coalesce((o.price_details -> 'tax_included')::boolean, o.included_tax > 0) AS tax_included
+            coalesce((o.price_details -> 'tax_included')::boolean, o.included_tax > 0) AS tax_included,
+            (SELECT min(at) FROM timeline WHERE order_id = o.id AND event = 'OrderConfirmed') AS paid_at
         FROM orders o JOIN saga_states s ON s.order_id = o.id WHERE o.id = ANY ($1)";
     ISSUED_DOCUMENTS = "SELECT order_id, kind, refund_id, number, issued_on,
             CASE WHEN kind = 'invoice' THEN document END AS document
@@ -64,7 +65,10 @@ database::statements! {
         WHERE issued_on >= $1 AND (issued_on, id) < ($2::date, $3::uuid) ORDER BY issued_on DESC, id DESC LIMIT $4");
     INVOICES_OF_ORDERS = concat!("SELECT ", columns!(), " FROM invoices
         WHERE order_id = ANY ($1) AND ($2::uuid IS NULL OR user_id = $2) ORDER BY kind <> 'invoice', id");
-    FIND_INVOICE = "SELECT order_id, user_id, document FROM invoices WHERE id = $1";
+    FIND_INVOICE = "SELECT order_id, user_id, document, width, height, pixels
+        FROM invoices LEFT JOIN invoice_logos ON url = document ->> 'logo' WHERE id = $1";
+    FIND_LOGO = "SELECT url FROM invoice_logos WHERE url = $1";
+    INSERT_LOGO = "INSERT INTO invoice_logos (url, width, height, pixels) VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING";
 }
 
 /// Builds the command that queues orders.
@@ -107,6 +111,7 @@ pub async fn books(db: &Connection, ids: &[OrderId]) -> Result<HashMap<OrderId, 
         let books = Books {
             language: row.get::<_, Option<&str>>("language").and_then(Language::spoken),
             tax_included: row.get("tax_included"),
+            paid_at: row.get("paid_at"),
             shipping: shipping_parts(row, &order),
             refunds: refunds.remove(&id).unwrap_or_default(),
             invoice: None,
@@ -207,13 +212,36 @@ pub struct Stored {
     pub user_id: UserId,
     /// The content of the document.
     pub document: Box<invoice::Invoice>,
+    /// The logo that it names.
+    pub logo: Option<Logo>,
 }
 
 /// Loads a document. The connection is released before the caller renders it.
 pub async fn find(database: &Database, id: InvoiceId) -> Result<Option<Stored>, database::Error> {
     let db = database.read().await?;
     let Some(row) = db.query_opt(FIND_INVOICE, &[&id]).await? else { return Ok(None) };
-    Ok(Some(Stored { order_id: row.get("order_id"), user_id: row.get("user_id"), document: Box::new(document(&row)?) }))
+    let side = |column: &str| row.get::<_, i32>(column).cast_unsigned();
+    let pixels: Option<Vec<u8>> = row.get("pixels");
+    let logo = pixels.map(|pixels| Logo { width: side("width"), height: side("height"), pixels });
+    Ok(Some(Stored {
+        order_id: row.get("order_id"),
+        user_id: row.get("user_id"),
+        document: Box::new(document(&row)?),
+        logo,
+    }))
+}
+
+/// Returns the URL of a logo if its image is stored.
+pub async fn copied_logo(db: &Connection, url: Option<&str>) -> Result<Option<String>, database::Error> {
+    let Some(url) = url else { return Ok(None) };
+    Ok(db.query_opt(FIND_LOGO, &[&url]).await?.map(|row| row.get("url")))
+}
+
+/// Stores the image of a logo, unless its URL already has one.
+pub async fn insert_logo(database: &Database, url: &str, logo: &Logo) -> Result<(), database::Error> {
+    let tx = database.write_autocommit().await?;
+    let (width, height) = (logo.width.cast_signed(), logo.height.cast_signed());
+    tx.execute(INSERT_LOGO, &[&url, &width, &height, &logo.pixels]).await.map(drop)
 }
 
 fn document(row: &Row) -> Result<invoice::Invoice, database::Error> {

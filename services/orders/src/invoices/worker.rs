@@ -10,18 +10,23 @@ use service::Error;
 use shop_settings::Shop;
 use tokio_util::sync::CancellationToken;
 
-use super::{emails, model, repository};
+use super::{LogoCopier, emails, model, repository};
 use crate::{Orders, OrdersConfig};
 
 /// Maximum number of orders in one transaction.
 const BATCH: i64 = 200;
 
 /// Issues invoices and credit notes until `shutdown`. Several instances can run at once.
-pub fn issue_invoices(orders: Arc<Orders>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+pub fn issue_invoices(
+    orders: Arc<Orders>,
+    mut logos: LogoCopier,
+    shutdown: CancellationToken,
+) -> BoxFuture<'static, ()> {
     Box::pin(async move {
         // Polling lets orders accumulate, so that a busy shop pays for one commit per batch.
         while shutdown.run_until_cancelled(tokio::time::sleep(orders.config.watch_interval)).await.is_some() {
             while !shutdown.is_cancelled() {
+                shutdown.run_until_cancelled(logos.refresh(&orders)).await;
                 match orders.issue_due_invoices(Utc::now()).await {
                     Ok(taken) if i64::try_from(taken) == Ok(BATCH) => {}
                     Ok(_) => break,
@@ -84,6 +89,8 @@ async fn issue(
         }
     }
     if !drafts.is_empty() {
+        let logo = repository::copied_logo(tx, shop.logo_url.as_deref()).await?;
+        drafts.iter_mut().for_each(|draft| draft.document.logo.clone_from(&logo));
         let reserved = repository::reserve(tx, &drafts, today).await?;
         model::number(&mut drafts, reserved);
         let emails: Vec<Mail> = if config.sends_email { drafts.iter().map(emails::of).collect() } else { Vec::new() };

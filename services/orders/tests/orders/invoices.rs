@@ -9,7 +9,7 @@ use axum::{Json, Router};
 use chrono::{DateTime, Utc};
 use events::{AppliedRate, Charges, Currency, Language, OrderItemId, OrderStatus};
 use orders::OrdersConfig;
-use orders::invoices::Invoices;
+use orders::invoices::{Invoices, LogoCopier};
 use orders::links::Links;
 use orders_client::invoices::InvoiceFormat::{Pdf, Xml};
 use orders_client::invoices::{Invoice, InvoiceFilter, InvoiceKind, InvoicesApi};
@@ -100,6 +100,13 @@ impl Fixture {
             format!("{}: {} + {}{corrects}", it.number, it.net.amount(), it.tax.amount())
         };
         self.of(it).await.iter().map(describe).collect()
+    }
+
+    /// Runs the worker, and returns the XML of one of the order's documents.
+    async fn xml(&self, it: &Checkout, position: usize) -> String {
+        self.issue_at(JUNE).await;
+        let id = self.of(it).await[position].id;
+        String::from_utf8(self.invoices.invoice_file(&self.shop.admin, id, Xml, None).await.unwrap().bytes).unwrap()
     }
 
     async fn numbers(&self) -> Vec<String> {
@@ -300,6 +307,37 @@ async fn each_refund_gets_one_credit_note_and_a_reversal_one_correction() {
     assert_eq!(f.documents(&it).await, expected, "queued again");
     let correction = f.of(&it).await.remove(3);
     assert_eq!((correction.kind, correction.refund_id), (InvoiceKind::Invoice, Some(rest)));
+}
+
+#[tokio::test]
+async fn an_invoice_states_its_supply_or_an_advance_payment() {
+    let f = Fixture::open(InvoiceTiming::Confirmation).await;
+    let (paid, shipped) = (f.confirmed().await, f.shop.order_in(OrderStatus::Shipped).await);
+    f.execute("UPDATE orders.timeline SET at = '2031-05-29T22:30:00Z' WHERE event = 'OrderConfirmed'").await;
+    let (paid, shipped) = (f.xml(&paid, 0).await, f.xml(&shipped, 0).await);
+    assert!(paid.contains("Advance payment, received on 30 May 2031"), "{paid}");
+    assert!(shipped.contains("ActualDeliverySupplyChainEvent") && !shipped.contains("Advance"), "{shipped}");
+}
+
+#[tokio::test]
+async fn an_invoice_keeps_the_logo_that_it_was_issued_with() {
+    let f = Fixture::open(InvoiceTiming::Confirmation).await;
+    let url = format!("/pictures/{}.png", "a".repeat(64));
+    let logo = include_bytes!("../../invoice/tests/documents/logo.png").as_slice();
+    let picture = move || std::future::ready(([("content-type", "image/png"), ("etag", "\"a\"")], logo));
+    let products = listen(Router::new().route(&url, get(picture))).await;
+    let mut logos = LogoCopier::new(Arc::new(products_client::ProductsClient::http(&products).unwrap()));
+    let mut orders = Vec::new();
+    for logo_url in [url.clone(), url.replace("aaaa", "bbbb")] {
+        f.settings.set(shop_settings::Shop { logo_url: Some(logo_url), ..(*f.settings.get()).clone() });
+        orders.push(f.confirmed().await);
+        logos.refresh(&f.shop.orders).await;
+        f.issue_at(JUNE).await;
+    }
+    for (it, has_logo) in orders.iter().zip([true, false]) {
+        let pdf = f.invoices.invoice_file(&f.shop.admin, f.of(it).await[0].id, Pdf, None).await.unwrap().bytes;
+        assert_eq!(String::from_utf8_lossy(&pdf).contains("/Subtype /Image"), has_logo);
+    }
 }
 
 #[tokio::test]

@@ -6,7 +6,7 @@ mod samples;
 use std::fs;
 use std::path::Path;
 
-use invoice::{Invoice, Party, Renderer, xml};
+use invoice::{Invoice, Logo, Party, Renderer, xml};
 use serde_json::{Value, json};
 use servers::{Progress, install::python};
 
@@ -28,6 +28,14 @@ async fn validate(folder: &Path) -> Value {
     serde_json::from_slice(&output.stdout).unwrap()
 }
 
+/// A German invoice that release 0.2.0 issued before a supply abroad.
+fn version_1_advance() -> Invoice {
+    let mut stored: Value = serde_json::from_str(include_str!("version-1.json")).unwrap();
+    (stored["language"], stored["delivered_on"]) = (json!("de"), Value::Null);
+    stored["ship_to"]["country_code"] = json!("AT");
+    serde_json::from_value(stored).unwrap()
+}
+
 /// One test, because the schematron takes seconds to compile. It leaves the documents in `target/tmp/invoices`.
 #[tokio::test]
 async fn documents_pass_the_official_rules_and_state_what_was_charged() {
@@ -36,9 +44,10 @@ async fn documents_pass_the_official_rules_and_state_what_was_charged() {
     fs::create_dir_all(&folder).unwrap();
     let save = |name: &str, bytes: &[u8]| fs::write(folder.join(name), bytes).unwrap();
     let renderer = Renderer::new();
+    let logo = Logo::from_file(include_bytes!("logo.png")).unwrap();
     let mut expected = Vec::new();
     for (name, invoice, amounts) in samples::all() {
-        save(&format!("{name}.pdf"), &renderer.pdf(&invoice).unwrap());
+        save(&format!("{name}.pdf"), &renderer.pdf(&invoice, invoice.logo.as_ref().map(|_| &logo)).unwrap());
         expected.push((format!("{name}.pdf"), json!(amounts)));
     }
     for seed in 0..RANDOM_ORDERS {
@@ -50,12 +59,14 @@ async fn documents_pass_the_official_rules_and_state_what_was_charged() {
         expected.push((format!("seed-{seed}.xml"), json!(amounts)));
     }
     let test = Invoice { test: true, number: "TEST-INV-2026-000001".to_owned(), ..samples::order() };
-    save("test.pdf", &renderer.pdf(&test).unwrap());
+    save("test.pdf", &renderer.pdf(&test, None).unwrap());
     expected.push(("test.pdf".to_owned(), json!(["37.44", "5.68", "43.12"])));
     let valid = xml(&samples::order()).unwrap();
     save("wrong-total.xml", valid.replace("GrandTotalAmount>43.12", "GrandTotalAmount>43.13").as_bytes());
     save("wrong-element.xml", valid.replace("ram:CityName", "ram:Town").as_bytes());
-    save("dinar.pdf", &renderer.pdf(&samples::in_currency("KWD", 1_100, 100)).unwrap());
+    save("version-1.pdf", &renderer.pdf(&version_1_advance(), None).unwrap());
+    save("stored.pdf", &renderer.pdf(&serde_json::from_str(include_str!("version-1.json")).unwrap(), None).unwrap());
+    save("dinar.pdf", &renderer.pdf(&samples::in_currency("KWD", 1_100, 100), None).unwrap());
 
     let results = validate(&folder).await;
     for (name, amounts) in &expected {
@@ -72,6 +83,10 @@ async fn documents_pass_the_official_rules_and_state_what_was_charged() {
         ("german.pdf", &["Rechnung", "02.03.2026", "Steuernummer: 12/345/67890", "9,99", "-3,00", "43,12"]),
         ("credit-note.pdf", &["Rechnungskorrektur CN-2026-000001", "Rechnung INV-2026-000001"]),
         ("test.pdf", &["Test invoice TEST-INV-2026-000001", "no money has moved"]),
+        ("advance.pdf", &["Advance payment, received on 1 March 2026", "after discount: 7.5533", "Austria"]),
+        ("german-advance.pdf", &["Vorauszahlung, erhalten am 01.03.2026", "nach Rabatt: 10,51", "Österreich"]),
+        ("stored.pdf", &["Invoice INV-2026-000001", "43.12"]),
+        ("version-1.pdf", &["Austria", "Germany"]),
         ("exempt.pdf", &["Education; Postage"]),
         ("scripts.pdf", &["Русский", "山田", "녹차", "<b>A & B</b> ]]> control"]),
         ("dinar.pdf", &["1.100"]),
@@ -79,6 +94,11 @@ async fn documents_pass_the_official_rules_and_state_what_was_charged() {
         let page = results[name]["pages"][0].as_str().unwrap();
         texts.iter().for_each(|text| assert!(page.contains(text), "{name} lacks {text}: {page}"));
     }
+    let old = results["version-1.pdf"]["pages"][0].as_str().unwrap();
+    assert!(["Einzelpreis netto", "geliefert", "Zahlungseingang"].iter().all(|new| !old.contains(new)), "{old}");
+    assert!(!results["order.pdf"]["pages"][0].as_str().unwrap().contains("Advance"));
+    assert_eq!(results["advance.pdf"]["images"], json!([[600, 200]]));
+    assert_eq!(results["german-advance.pdf"]["pages"].as_array().unwrap().len(), 1);
     let pages = results["long.pdf"]["pages"].as_array().unwrap();
     assert!(pages.len() >= 3);
     for (page, number) in pages.iter().map(|page| page.as_str().unwrap()).zip(1..) {
@@ -94,7 +114,7 @@ fn a_document_that_en_16931_cannot_express_has_a_pdf_but_no_xml() {
     let renderer = Renderer::new();
     for invoice in [samples::in_currency("KWD", 1_100, 100), samples::in_currency("JPY", 1_100, 102), export, erased] {
         assert_eq!(xml(&invoice), None);
-        assert!(renderer.pdf(&invoice).unwrap().starts_with(b"%PDF-1.7"));
+        assert!(renderer.pdf(&invoice, None).unwrap().starts_with(b"%PDF-1.7"));
     }
 }
 
@@ -114,6 +134,7 @@ fn only_a_number_with_a_country_prefix_is_a_vat_id() {
 #[test]
 fn a_stored_document_always_gives_the_same_pdf() {
     let stored: Invoice = serde_json::from_str(include_str!("version-1.json")).unwrap();
-    assert_eq!(stored, samples::order());
-    assert!(Renderer::new().pdf(&stored).unwrap() == Renderer::new().pdf(&samples::order()).unwrap());
+    assert_eq!(stored, Invoice { version: 1, paid_on: None, ..samples::order() });
+    assert!(Renderer::new().pdf(&stored, None).unwrap() == Renderer::new().pdf(&stored, None).unwrap());
+    assert!(!xml(&version_1_advance()).unwrap().contains("geliefert"));
 }

@@ -42,6 +42,8 @@ pub fn order() -> Invoice {
         order_number: "P-100001".into(),
         ordered_on: "2026-03-01".parse().unwrap(),
         delivered_on: "2026-03-02".parse().ok(),
+        paid_on: "2026-03-01".parse().ok(),
+        logo: None,
         language: Language::English,
         currency: Currency::EUR,
         tax_included: true,
@@ -140,7 +142,10 @@ pub fn all() -> Vec<(&'static str, Invoice, [&'static str; 3])> {
         line("Stamp", 1, "1", "0", untaxed(TaxCategory::Exempt, Some("Postage"))),
     ];
     let free = of(vec![Line { discount: euros("5"), ..line("Sample", 1, "0", "0", rate("19")) }]);
-    let free = Invoice { payment: PaymentMeans::None, ship_to: None, delivered_on: None, ..free };
+    let free = Invoice { payment: PaymentMeans::None, ship_to: None, delivered_on: None, paid_on: None, ..free };
+    let abroad = party("Zoë Müller", "Neubaugasse 4", "1070", "Wien", "AT");
+    let logo = Some("/pictures/logo.png".to_owned());
+    let advance = Invoice { delivered_on: None, logo, ship_to: Some(abroad), ..order() };
     vec![
         ("order", order(), ["37.44", "5.68", "43.12"]),
         (
@@ -148,6 +153,8 @@ pub fn all() -> Vec<(&'static str, Invoice, [&'static str; 3])> {
             Invoice { language: Language::German, ..with_tax_number("12/345/67890") },
             ["37.44", "5.68", "43.12"],
         ),
+        ("advance", advance.clone(), ["37.44", "5.68", "43.12"]),
+        ("german-advance", Invoice { language: Language::German, ..advance }, ["37.44", "5.68", "43.12"]),
         ("included-tax", of(vec![line("Kettle", 1, "79.20", "12.65", rate("19"))]), ["66.55", "12.65", "79.20"]),
         ("credit-note", Invoice { language: Language::German, ..credit_note }, ["8.55", "1.51", "10.06"]),
         ("shipping-refund", shipping_refund, ["4.27", "0.63", "4.90"]),

@@ -2,7 +2,7 @@
 
 Usage: validate.py FOLDER
 Prints a JSON object with each file's errors and amounts. For a PDF, these are of its attachment, and it adds the text
-of its pages.
+of its pages and the sizes of its images.
 """
 
 import json
@@ -47,8 +47,11 @@ class Validator:
     def check_pdf(self, path: Path) -> dict[str, object]:
         reader = PdfReader(path, strict=True)
         metadata = etree.fromstring(reader.root_object["/Metadata"].get_data())
+        resources = reader.pages[0]["/Resources"]
+        images = {name: image.get_object() for name, image in resources.get("/XObject", {}).items()}
         result: dict[str, object] = {
             "pages": [page.extract_text() for page in reader.pages],
+            "images": [[it["/Width"], it["/Height"]] for it in images.values()],
             "profile": metadata.findtext(".//{*}ConformanceLevel"),
         }
         if reader.attachments:
