@@ -7,11 +7,12 @@ use events::{AppliedRate, InvoiceId, Language, Money, OrderId, Percent, RefundId
 use invoice::{Invoice, Kind, Line, Party, PaymentMeans, Reference, Shipping};
 use orders_client::invoices::InvoiceFilter;
 use orders_client::{Order, OrderItem, OrderNumber, PaymentMethodKind};
+use pricing::refunds::Share;
 use service::Error;
 use shop_settings::{InvoiceTiming, Seller, Shop};
 use uuid::Uuid;
 
-use crate::after_sale::Refund;
+use crate::after_sale::{Refund, RefundKind, RefundPart};
 
 const FIRST_DAY: NaiveDate = NaiveDate::from_ymd_opt(2000, 1, 1).expect("a valid date");
 const LAST_DAY: NaiveDate = NaiveDate::from_ymd_opt(9999, 12, 31).expect("a valid date");
@@ -134,7 +135,10 @@ pub fn missing(books: &Books, reasons: &[Reason], shop: &Shop, today: NaiveDate)
             }
             _ => continue,
         };
-        notes.push(draft(Some(refund.id), Invoice { kind, corrects, ..refunded(invoice, refund, shop)? }));
+        notes.push(draft(
+            Some(refund.id),
+            Invoice { kind, corrects, ..refunded(invoice, refund, &books.refunds, shop)? },
+        ));
     }
     drafts.extend(notes);
     Ok(drafts)
@@ -234,11 +238,12 @@ fn seller(seller: &Seller) -> Option<Party> {
 
 /// Reduces an invoice to the parts of a refund. The buyer comes from the invoice, because the order's address may have
 /// been erased.
-fn refunded(invoice: &Invoice, refund: &Refund, shop: &Shop) -> Result<Invoice, Error> {
+fn refunded(invoice: &Invoice, refund: &Refund, ledger: &[Refund], shop: &Shop) -> Result<Invoice, Error> {
     let (mut lines, mut shipping) = (Vec::new(), Vec::new());
     for part in &refund.parts {
-        let (quantity, gross, tax) = (part.share.quantity, part.share.gross, part.share.tax);
+        let (gross, tax) = (part.share.gross, part.share.tax);
         if let Some(line) = invoice.lines.get(part.position) {
+            let quantity = credited_units(line, part, refund, ledger);
             lines.push(Line { quantity, gross, tax, discount: Money::zero(invoice.currency), ..line.clone() });
         } else if let Some(charged) = invoice.shipping.get(part.position - invoice.lines.len()) {
             shipping.push(Shipping { gross, tax, rate: charged.rate.clone() });
@@ -255,6 +260,20 @@ fn refunded(invoice: &Invoice, refund: &Refund, shop: &Shop) -> Result<Invoice, 
         footer: shop.invoices.footer.clone(),
         ..invoice.clone()
     })
+}
+
+/// Returns the units that a part of a refund credits. A plain amount names none, but if it takes all that is left of a
+/// line, as a cancellation does, it credits the units that earlier refunds have not.
+fn credited_units(line: &Line, part: &RefundPart, refund: &Refund, ledger: &[Refund]) -> u32 {
+    if refund.kind == RefundKind::Items {
+        return part.share.quantity;
+    }
+    // As the ledger stood when the refund was made, so that a correction repeats its credit note.
+    let earlier = ledger.iter().take_while(|it| it.id != refund.id);
+    let earlier = earlier.filter(|it| it.failed_at.is_none_or(|at| at > refund.created_at));
+    let shares = earlier.flat_map(|it| &it.parts).filter(|it| it.position == part.position).map(|it| it.share);
+    let taken = Share::sum(line.gross.currency(), shares.chain([part.share]));
+    if taken.gross == line.gross { line.quantity.saturating_sub(taken.quantity) } else { 0 }
 }
 
 fn reference(document: &Invoice) -> Reference {

@@ -310,6 +310,32 @@ async fn each_refund_gets_one_credit_note_and_a_reversal_one_correction() {
 }
 
 #[tokio::test]
+async fn the_credit_note_of_a_cancellation_has_the_units_that_were_left() {
+    let f = Fixture::open(InvoiceTiming::Confirmation).await;
+    let payments = FakePayments::of(&f.shop);
+    let units = async |it: &Checkout, position| {
+        let xml = f.xml(it, position).await;
+        Vec::from_iter(xml.split(r#"<ram:BilledQuantity unitCode="C62">"#).skip(1).map(|rest| rest[..1].to_owned()))
+    };
+    let (whole, reduced) = (discounted(&f.shop, "10", "4.90"), discounted(&f.shop, "10", "4.90"));
+    for it in [&whole, &reduced] {
+        confirm(&f.shop, it).await;
+    }
+    let unit = ItemQuantity { item_id: OrderItemId::of(reduced.id(), reduced.0.lines[0].product_id), quantity: 1 };
+    let input = RefundOrderItems { items: vec![unit], ..RefundOrderItems::default() };
+    payments.feature().refund_items(&f.shop.admin, reduced.id(), input).await.unwrap();
+    payments.settle(&f.shop, &reduced).await;
+    payments.refund_amount(&reduced, "5.00").await;
+    for it in [&whole, &reduced] {
+        f.shop.cancel(it, None).await.unwrap();
+        payments.settle(&f.shop, it).await;
+    }
+    assert_eq!(units(&whole, 1).await, ["3", "1"]);
+    assert_eq!(units(&reduced, 2).await, ["1", "1"], "a partial amount");
+    assert_eq!(units(&reduced, 3).await, ["2", "1"]);
+}
+
+#[tokio::test]
 async fn an_invoice_states_its_supply_or_an_advance_payment() {
     let f = Fixture::open(InvoiceTiming::Confirmation).await;
     let (paid, shipped) = (f.confirmed().await, f.shop.order_in(OrderStatus::Shipped).await);
