@@ -109,3 +109,22 @@ fn lists_and_descriptions_are_unescaped() {
     assert_eq!(product.tags, list(&["a,b", "c"]));
     assert_eq!(product.images, list(&["https://example.com/a%20b.jpg", "https://example.com/c,d.jpg"]));
 }
+
+#[test]
+fn parents_that_share_a_sku_are_told_apart_by_name() {
+    let catalogue = read(
+        "Type,SKU,Name,Regular price,Parent,Attribute 1 name,Attribute 1 value(s)\n\
+         variable,007,Palm,,,Height,\nvariable,007,Fern,,,Height,\nvariable,007,Palm - mini,,,Height,\n\
+         variation,A,Fern - 30,15,007,Height,30\nvariation,B,Palm - 200,900,007,Height,200\n\
+         variation,C,Palm - mini – 20,25,007,Height,20\nvariation,D,Plant - 50,9,007,Height,50\n",
+    );
+    let expected = ["Palm [Height=200] B 900.00", "Fern [Height=30] A 15.00", "Palm - mini [Height=20] C 25.00"];
+    assert_eq!(summary(&catalogue), expected);
+    assert_eq!(issues(&catalogue, Refused), [(8, IssueCode::MissingParent)]);
+
+    let simple =
+        "Type,SKU,Name,Regular price,Parent\nvariable,7,Palm,,\nsimple,7,Fern,9,\nvariation,A,Fern - 30,15,7\n";
+    assert_eq!(summary(&read(simple)), ["Fern 7 9.00"]);
+    let namesakes = "Type,SKU,Name,Regular price,Parent\nvariable,7,Palm,,\nvariable,7,Palm,,\nvariation,A,Palm,9,7\n";
+    assert_eq!(issues(&read(namesakes), Refused), [(4, IssueCode::MissingParent)]);
+}
