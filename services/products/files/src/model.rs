@@ -129,6 +129,8 @@ pub struct Product {
     pub line: u32,
     /// URL slug, unique in the file. See [`slug::is_valid`](crate::slug::is_valid).
     pub handle: Option<String>,
+    /// WooCommerce only: the product's identity in the exporting shop.
+    pub source: Option<Source>,
     /// Never empty. A new product needs one.
     pub name: Option<String>,
     /// Plain text.
@@ -145,6 +147,15 @@ pub struct Product {
     pub images: Option<Vec<String>>,
     /// At least one.
     pub variants: Vec<Variant>,
+}
+
+/// A product's identity in the shop that exported it. Two shops can use the same id, so the SKU is part of it.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Source {
+    /// The id, as written.
+    pub id: String,
+    /// The first SKU in the product's rows, as written.
+    pub sku: Option<String>,
 }
 
 /// One item that can be bought.
@@ -193,6 +204,8 @@ pub struct Variant {
     pub net_content: Field<NetContent>,
     /// The supplier's id, as written.
     pub supplier_id: Field<String>,
+    /// WooCommerce only: the id of the variant's row.
+    pub source_id: Option<String>,
     /// Prost's format only: the variant's id in the exporting shop, as written. It is a precondition: the id must
     /// belong to the variant that has this SKU.
     pub id: Option<String>,

@@ -1,6 +1,7 @@
 //! Imports and the export: matching, stock, preconditions and the life of a job.
 
 mod downloads;
+mod sources;
 
 use std::sync::Arc;
 
@@ -105,6 +106,12 @@ impl Importer {
         let sql = "SELECT id FROM catalog.products WHERE sku = $1 AND deleted_at IS NULL";
         let id = self.shop.owner.query_one(sql, &[&sku]).await.unwrap().get("id");
         self.shop.products.product(&self.shop.admin, id).await.unwrap()
+    }
+
+    /// The name and price of each variant, oldest first.
+    async fn prices(&self) -> Vec<String> {
+        let sql = "SELECT name || ' ' || price::int FROM catalog.products ORDER BY id";
+        self.shop.owner.query(sql, &[]).await.unwrap().iter().map(|row| row.get(0)).collect()
     }
 
     async fn count(&self, table: &str) -> i64 {

@@ -1,4 +1,4 @@
-//! Unique slugs and SKUs. Of equal ones, the first in the file stays as it is.
+//! Unique source ids, slugs and SKUs. Of equal slugs or SKUs, the first in the file stays as it is.
 
 use std::collections::{HashMap, HashSet};
 
@@ -14,6 +14,7 @@ const STEM_CHARS: usize = 230;
 const READABLE_CHARS: usize = 40;
 
 pub(crate) fn make_unique(products: &mut [Product], report: &Report) {
+    remove_repeated_sources(products, report);
     let mut slugs = Names::new(products.iter().filter_map(|product| product.handle.as_ref()));
     let mut skus = Names::new(products.iter().flat_map(|product| &product.variants).map(|variant| &variant.sku));
     for Product { line, handle, name, variants, .. } in products {
@@ -38,6 +39,19 @@ pub(crate) fn make_unique(products: &mut [Product], report: &Report) {
             };
             report.notice(variant.line, IssueCode::SkuGenerated, message);
             (variant.sku, variant.sku_generated) = (sku, true);
+        }
+    }
+}
+
+/// An id that several products have identifies none of them.
+fn remove_repeated_sources(products: &mut [Product], report: &Report) {
+    let mut seen = HashSet::new();
+    let ids = products.iter().filter_map(|product| product.source.as_ref()).map(|source| &source.id);
+    let repeated: HashSet<String> = ids.filter(|id| !seen.insert(*id)).cloned().collect();
+    for product in products {
+        if let Some(source) = product.source.take_if(|source| repeated.contains(&source.id)) {
+            let message = format!("Another product has the ID {} too, so it is not used.", quoted(&source.id));
+            report.notice(product.line, IssueCode::ValueIgnored, message);
         }
     }
 }

@@ -12,7 +12,7 @@ use crate::sheet::{Row, Sheet};
 use crate::values::description::{self, Descriptions};
 use crate::values::tax::Tax;
 use crate::values::{self, images, list, price, quantity, text};
-use crate::{Field, IssueCode, OptionValue, Product, Variant, assemble, html, limits};
+use crate::{Field, IssueCode, OptionValue, Product, Source, Variant, assemble, html, limits};
 
 /// Values of a variable row that apply to its variations.
 struct Parent {
@@ -29,7 +29,7 @@ pub(super) fn read(sheet: &Sheet<'_>) -> Vec<Product> {
     let families = family::families(sheet);
     report_descriptive_attributes(&families);
     let read = |family| match family {
-        Family::Simple(row) => assemble::product(row, &[row], || Ok((product(row), ())), |row, ()| simple(row)),
+        Family::Simple(row) => assemble::product(row, &[row], || Ok((product(row, &[]), ())), |row, ()| simple(row)),
         Family::Variable(row, variations) => variable(row, &variations),
         Family::Orphan(row) => {
             assemble::product(row, &[row], || Ok((Product::default(), ())), |row, ()| variant(row, None))
@@ -50,7 +50,15 @@ fn report_descriptive_attributes(families: &[Family<'_>]) {
     }
 }
 
-fn product(row: Row<'_>) -> Product {
+/// An id of 0 is how hand-made files say that there is none.
+fn source_id(row: Row<'_>) -> Option<String> {
+    let id = row.get(Column::Id)?;
+    let id = id.strip_suffix(".0").unwrap_or(id);
+    (id != "0" && text::cut(id, limits::TEXT_CHARS).is_none()).then(|| id.to_owned())
+}
+
+fn product<'a>(row: Row<'a>, variations: &[Row<'a>]) -> Product {
+    let sku = std::iter::once(&row).chain(variations).find_map(|row| row.peek(Column::Sku));
     let (description, description_html) = descriptions(row);
     let addresses = images::split(row.get(Column::Images).unwrap_or_default()).map(|address| (row, address));
     let brands = row.get(Column::Brand).map(|brands| list::items(brands).collect::<Vec<_>>().join(", "));
@@ -58,6 +66,7 @@ fn product(row: Row<'_>) -> Product {
     let category_column = [Column::Categories, Column::Category].into_iter().find(|&column| row.sheet.has(column));
     Product {
         handle: text::handle(row),
+        source: source_id(row).map(|id| Source { id, sku: sku.map(str::to_owned) }),
         name: text::short(row, Column::Name),
         description,
         description_html,
@@ -120,7 +129,7 @@ fn variable<'a>(row: Row<'a>, variations: &[Row<'a>]) -> Option<Product> {
             attribute_names: attributes(row, |_| None).into_iter().map(|attribute| attribute.name).collect(),
             uses_names: variations.len() > 1 && !variations.iter().any(|&row| super::group::has_option_value(row)),
         };
-        Ok((product(row), parent))
+        Ok((product(row, variations), parent))
     };
     let mut sharing = Vec::new();
     let mut product = assemble::product(row, variations, read_parent, |row, parent| {
@@ -190,6 +199,7 @@ fn variant(row: Row<'_>, parent: Option<&Parent>) -> Result<Variant, Rejection> 
         requires_shipping: values::requires_shipping(row).or_else(|| is_virtual(row).map(|is_virtual| !is_virtual)),
         barcode: text::barcode(row, Column::Barcode),
         net_content: quantity::net_content(row),
+        source_id: source_id(row),
         ..Variant::default()
     })
 }

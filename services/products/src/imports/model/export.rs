@@ -14,6 +14,7 @@ pub fn product(shop: &ShopProduct, categories: &Tree) -> Option<file::Product> {
     Some(file::Product {
         line: 0,
         handle: Some(shop.group.slug.clone()),
+        source: None,
         name: Some(shop.title().to_owned()),
         description: first.description.clone().into(),
         description_html: shop.group.description_html.clone().into(),
@@ -47,6 +48,7 @@ fn variant(shop: &ShopProduct, variant: &Product) -> file::Variant {
         image: shop.own_image(variant).cloned().into(),
         net_content: variant.net_content.map(net_content).into(),
         supplier_id: variant.supplier_id.map(|id| id.to_string()).into(),
+        source_id: None,
         id: Some(variant.id.to_string()),
         version: Some(variant.version),
     }

@@ -7,7 +7,7 @@ use events::{ProductGroupId, ProductId};
 use products_client::Product;
 
 use super::plan::Rules;
-use super::snapshot::{KnownId, ShopProduct, Snapshot};
+use super::snapshot::{KnownId, ShopProduct, SkuOwner, Snapshot};
 
 /// The part of the shop that a product of the file updates.
 #[derive(Debug, Clone, Copy)]
@@ -47,7 +47,9 @@ pub fn is_single_row(product: &file::Product) -> bool {
     product.handle.is_none() && matches!(product.variants.as_slice(), [only] if has_no_options(only))
 }
 
-/// Finds the target by handle, else by SKU, and claims it. Errors: why the product is refused.
+/// Finds the target and claims it: by handle or source, else by SKU, else by source id and name.
+///
+/// Errors: why the product is refused.
 pub fn target<'a>(
     product: &file::Product,
     snapshot: &'a Snapshot,
@@ -55,17 +57,72 @@ pub fn target<'a>(
     claims: &mut Claims,
 ) -> Result<Target<'a>, String> {
     let by_handle = product.handle.as_ref().and_then(|handle| snapshot.products.get(snapshot.slugs.get(handle)?));
-    let target = by_handle.map(Target::Product).or_else(|| by_sku(product, snapshot, rules)).unwrap_or(Target::New);
+    let with_source_id = || {
+        let known = product.source.as_ref().and_then(|source| snapshot.sources.get(&source.id));
+        known.into_iter().flatten().filter_map(|(source, id)| Some((source, snapshot.products.get(id)?)))
+    };
+    let has_same_name = |shop: &&ShopProduct| product.name.as_deref().is_none_or(|name| name == shop.title());
+    let with_source = || with_source_id().filter(|(source, _)| Some(*source) == product.source.as_ref());
+    let by_source = with_source().map(|(_, shop)| shop).find(has_same_name).or_else(|| {
+        with_source().find(|(source, shop)| source.sku.is_some() || resembles(product, shop)).map(|(_, shop)| shop)
+    });
+    let by_key = by_handle.or(by_source);
+    let target = match by_key {
+        Some(shop) => Target::Product(shop),
+        None => {
+            check_namesakes(product, snapshot, rules)?;
+            let by_name = with_source_id().find(|(_, shop)| product.name.as_deref() == Some(shop.title()));
+            by_sku(product, snapshot, rules).or(by_name.map(|(_, shop)| Target::Product(shop))).unwrap_or(Target::New)
+        }
+    };
     match claims.claim(target, product.line) {
         Ok(()) => Ok(target),
-        Err(_) if by_handle.is_none() && is_keyed_by_handle(product, rules) => Ok(Target::New),
+        Err(_) if by_key.is_none() && has_own_key(product, rules) => Ok(Target::New),
         Err(line) => Err(format!("Line {line} already updates the product that has this SKU.")),
     }
 }
 
-/// Whether the handle alone identifies the product, so that its SKUs may repeat those of other products.
-pub fn is_keyed_by_handle(product: &file::Product, rules: &Rules) -> bool {
-    product.handle.is_some() && rules.format != Format::Prost
+/// Whether two products share a word of their names, a price, an image or their description. Without a SKU, that tells
+/// a renamed product from another shop's product that has the same id.
+fn resembles(product: &file::Product, shop: &ShopProduct) -> bool {
+    let words = |name: &str| -> HashSet<String> {
+        name.split(|c: char| !c.is_alphanumeric()).filter(|word| word.len() > 2).map(str::to_lowercase).collect()
+    };
+    let prices: HashSet<_> = product.variants.iter().filter_map(|row| Some(row.price?.decimal())).collect();
+    let description = product.description.value();
+    !words(product.name.as_deref().unwrap_or_default()).is_disjoint(&words(shop.title()))
+        || product.images.iter().flatten().any(|image| shop.gallery().contains(image))
+        || shop.variants.iter().any(|variant| {
+            prices.contains(&variant.price.decimal())
+                || (description.is_some() && variant.description.as_ref() == description)
+        })
+}
+
+/// Whether a handle or source identifies the product, so that its SKUs may repeat those of other products.
+pub fn has_own_key(product: &file::Product, rules: &Rules) -> bool {
+    product.source.is_some() || (product.handle.is_some() && rules.format != Format::Prost)
+}
+
+/// Another SKU that matters for matching a row. For a generated SKU it is the one that an equal second row would get.
+pub fn related_sku(row: &file::Variant) -> Option<String> {
+    row.sku_generated.then(|| format!("{}-2", row.sku))
+}
+
+/// Products with equal names and neither SKU nor known id are told apart only by their order, so a file needs them all.
+fn check_namesakes(product: &file::Product, snapshot: &Snapshot, rules: &Rules) -> Result<(), String> {
+    let is_ambiguous = |row: &file::Variant| {
+        let is_identified = |owner: &SkuOwner| product.source.is_some() && snapshot.source_of(owner.id).is_some();
+        row.sku_generated
+            && snapshot.skus.get(&row.sku).is_some_and(|owner| !is_identified(owner))
+            && related_sku(row)
+                .is_some_and(|sku| snapshot.skus.contains_key(&sku) && !rules.generated_skus.contains(&sku))
+    };
+    if product.handle.is_none() && product.variants.iter().any(is_ambiguous) {
+        return Err("Several products were imported with this name and no SKU of their own. Import them together, or \
+                    add the SKU that this one has in the shop."
+            .to_owned());
+    }
+    Ok(())
 }
 
 fn by_sku<'a>(product: &file::Product, snapshot: &'a Snapshot, rules: &Rules) -> Option<Target<'a>> {
@@ -78,8 +135,14 @@ fn by_sku<'a>(product: &file::Product, snapshot: &'a Snapshot, rules: &Rules) ->
         }
         let last_handle = snapshot.last_imports.get(&owner.id).and_then(|last| last.handle.as_ref());
         let had_another_handle = last_handle.is_some_and(|last| Some(last) != product.handle.as_ref());
-        let is_another_product = (product.handle.is_some() && rules.handles.contains(&shop.group.slug))
-            || (is_keyed_by_handle(product, rules) && had_another_handle);
+        // A written SKU follows a product that was created again under a new id; a generated one only shows the name.
+        let has_another_source =
+            product.source.as_ref().zip(snapshot.source_of(owner.id)).is_some_and(|(now, last)| {
+                now.id != last.id && (variant.sku_generated || rules.sources.contains(last))
+            });
+        let is_another_product = has_another_source
+            || (product.handle.is_some()
+                && (rules.handles.contains(&shop.group.slug) || (has_own_key(product, rules) && had_another_handle)));
         (!is_another_product).then_some(Target::Product(shop))
     })
 }
@@ -87,7 +150,15 @@ fn by_sku<'a>(product: &file::Product, snapshot: &'a Snapshot, rules: &Rules) ->
 type Lookup<'f, 'a> = &'f dyn Fn(&file::Variant) -> Option<&'a Product>;
 
 /// The existing variant for each of the file's.
-pub fn variants<'a>(variants: &[file::Variant], existing: &'a [Product]) -> Vec<Option<&'a Product>> {
+pub fn variants<'a>(product: &file::Product, existing: &'a [Product], snapshot: &Snapshot) -> Vec<Option<&'a Product>> {
+    let variants = &product.variants;
+    let source_id = |one: &Product| {
+        let is_same_source = snapshot.source_of(one.id)?.id == product.source.as_ref()?.id;
+        snapshot.last_imports.get(&one.id)?.source_variant_id.as_ref().filter(|_| is_same_source)
+    };
+    let by_source: HashMap<&String, &Product> =
+        existing.iter().filter_map(|one| Some((source_id(one)?, one))).collect();
+    let find_by_source = |variant: &file::Variant| by_source.get(variant.source_id.as_ref()?).copied();
     let by_sku: HashMap<&str, &Product> = existing.iter().map(|one| (one.sku.as_str(), one)).collect();
     let values = |one: &'a Product| one.options.iter().map(|option| option.value.as_str()).collect();
     let by_values: HashMap<Vec<&str>, &Product> = existing.iter().map(|one| (values(one), one)).collect();
@@ -97,10 +168,10 @@ pub fn variants<'a>(variants: &[file::Variant], existing: &'a [Product]) -> Vec<
         by_values.get(&values).copied()
     };
     // Which of several rows keeps a repeated SKU depends on their order, so there the options are the better key.
-    let passes: [Lookup<'_, 'a>; 2] = if variants.iter().any(|variant| variant.sku_generated) {
-        [&find_by_values, &find_by_sku]
+    let passes: [Lookup<'_, 'a>; 3] = if variants.iter().any(|variant| variant.sku_generated) {
+        [&find_by_values, &find_by_source, &find_by_sku]
     } else {
-        [&find_by_sku, &find_by_values]
+        [&find_by_sku, &find_by_values, &find_by_source]
     };
     let (mut matches, mut used) = (vec![None; variants.len()], HashSet::new());
     for find in passes {

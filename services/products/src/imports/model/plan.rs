@@ -31,17 +31,24 @@ pub struct Rules {
     pub downloads_images: bool,
     /// All handles of the file.
     pub handles: HashSet<String>,
+    /// All sources of the file.
+    pub sources: HashSet<file::Source>,
+    /// All SKUs that were generated for the file.
+    pub generated_skus: HashSet<String>,
 }
 
 impl Rules {
     /// The rules for a file.
     pub fn new(catalogue: &Catalogue, options: &ImportOptions) -> Rules {
+        let rows = catalogue.products.iter().flat_map(|product| &product.variants);
         Rules {
             format: catalogue.format,
             currency: options.currency,
             stock: if options.reset_stock { StockMode::Reset } else { StockMode::of(catalogue.format) },
             downloads_images: options.download_images,
             handles: catalogue.products.iter().filter_map(|product| product.handle.clone()).collect(),
+            sources: catalogue.products.iter().filter_map(|product| product.source.clone()).collect(),
+            generated_skus: rows.filter(|row| row.sku_generated).map(|row| row.sku.clone()).collect(),
         }
     }
 }

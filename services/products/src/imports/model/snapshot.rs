@@ -2,6 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
+use catalogue_files::Source;
 use events::{ProductGroupId, ProductId};
 use products_client::Product;
 
@@ -18,6 +19,8 @@ pub struct Snapshot {
     pub products: HashMap<ProductGroupId, ShopProduct>,
     /// Products by the batch's handles.
     pub slugs: HashMap<String, ProductGroupId>,
+    /// Products by the batch's source ids, each with the source that it was last imported from.
+    pub sources: HashMap<String, Vec<(Source, ProductGroupId)>>,
     /// Variants by the batch's SKUs.
     pub skus: HashMap<String, SkuOwner>,
     /// An existing SKU for each [`similarity_key`] of the batch.
@@ -34,6 +37,13 @@ pub struct Snapshot {
     pub missing_uploads: HashSet<String>,
     /// The batch's image URLs that have been downloaded.
     pub stored_images: Stored,
+}
+
+impl Snapshot {
+    /// The source that a variant's product was last imported from.
+    pub fn source_of(&self, id: ProductId) -> Option<&Source> {
+        self.last_imports.get(&id)?.source_product.as_ref()
+    }
 }
 
 /// A product of the shop.
@@ -83,6 +93,10 @@ pub struct LastImport {
     pub handle: Option<String>,
     /// Its id in the Prost shop that exported it.
     pub source_id: Option<String>,
+    /// Its product in the WooCommerce shop that exported it.
+    pub source_product: Option<Source>,
+    /// Its id in that shop.
+    pub source_variant_id: Option<String>,
 }
 
 /// Equal for SKUs that differ only in case or leading zeros. The index `products_by_similar_sku` has the same key.

@@ -3,14 +3,14 @@
 use std::collections::{BTreeSet, HashSet};
 
 use catalogue_files as file;
-use database::{AsSql, Transaction};
+use database::{AsSql, Row, Transaction};
 use events::{ProductGroupId, ProductId};
 use products_client::UPLOADS;
 use service::Error;
 
 use super::{downloads, shop};
 use crate::imports::model::images;
-use crate::imports::model::matching::is_single_row;
+use crate::imports::model::matching::{is_single_row, related_sku};
 use crate::imports::model::snapshot::{KnownId, LastImport, SkuOwner, Snapshot, similarity_key};
 use crate::repository::{categories, groups};
 
@@ -30,7 +30,11 @@ database::statements! {
         WHERE ltrim(lower(sku COLLATE \"C\"), '0') = ANY($1)";
     KNOWN_IDS = "SELECT id, sku, deleted_at IS NOT NULL AS is_deleted FROM products WHERE id = ANY($1)";
     LOCK_IMPORTED = "SELECT id FROM products WHERE id = ANY($1) ORDER BY id FOR NO KEY UPDATE";
-    LAST_IMPORTS = "SELECT product_id, stock, handle, source_id FROM imported_variants WHERE product_id = ANY($1)";
+    LAST_IMPORTS = "SELECT product_id, stock, handle, source_id, source_product_id, source_product_sku, source_variant_id
+        FROM imported_variants WHERE product_id = ANY($1)";
+    GROUPS_BY_SOURCE = "SELECT DISTINCT source_product_id, source_product_sku,
+            (SELECT group_id FROM products p WHERE p.id = i.product_id AND num_nulls(p.deleted_at) = 1) AS group_id
+        FROM imported_variants i WHERE source_product_id = ANY($1) ORDER BY group_id";
     DERIVE_SLUGS = "SELECT name, slug_of(name) AS slug FROM unnest($1::text[]) AS name";
     STORED_UPLOADS = "SELECT file FROM pictures WHERE file = ANY($1)";
 }
@@ -79,11 +83,18 @@ async fn load_categories(
     Ok(())
 }
 
+fn source(row: &Row) -> Option<file::Source> {
+    let id: Option<String> = row.get("source_product_id");
+    id.map(|id| file::Source { id, sku: row.get("source_product_sku") })
+}
+
 /// Looks up the handles, SKUs and ids.
 async fn load_keys(tx: &Transaction, products: &[file::Product], snapshot: &mut Snapshot) -> Result<(), Error> {
     let rows = || products.iter().flat_map(|product| &product.variants);
     let handles: Vec<&String> = products.iter().flat_map(|product| &product.handle).collect();
-    let keys: Vec<String> = rows().map(|row| similarity_key(&row.sku)).collect();
+    let related = rows().filter_map(related_sku).map(|sku| similarity_key(&sku));
+    let keys: Vec<String> = rows().map(|row| similarity_key(&row.sku)).chain(related).collect();
+    let sources: Vec<&String> = products.iter().flat_map(|product| &product.source).map(|source| &source.id).collect();
     let ids: Vec<ProductId> = rows().filter_map(|row| row.id.as_ref()?.parse().ok()).collect();
     for row in tx.query(GROUPS_BY_SLUG, &[&handles]).await? {
         snapshot.slugs.insert(row.get("slug"), row.get("id"));
@@ -92,6 +103,13 @@ async fn load_keys(tx: &Transaction, products: &[file::Product], snapshot: &mut 
         let sku: String = row.get("sku");
         snapshot.similar_skus.insert(similarity_key(&sku), sku.clone());
         snapshot.skus.insert(sku, SkuOwner { id: row.get("id"), group_id: row.get("group_id") });
+    }
+    if !sources.is_empty() {
+        for row in tx.query(GROUPS_BY_SOURCE, &[&sources]).await? {
+            if let Some((source, group_id)) = source(&row).zip(row.get::<_, Option<ProductGroupId>>("group_id")) {
+                snapshot.sources.entry(source.id.clone()).or_default().push((source, group_id));
+            }
+        }
     }
     for row in tx.query(KNOWN_IDS, &[&ids]).await? {
         let known = if row.get("is_deleted") { KnownId::Deleted } else { KnownId::Existing(row.get("sku")) };
@@ -107,6 +125,7 @@ async fn load_products(
     snapshot: &mut Snapshot,
 ) -> Result<(), Error> {
     let mut whole: BTreeSet<ProductGroupId> = snapshot.slugs.values().copied().collect();
+    whole.extend(snapshot.sources.values().flatten().map(|(_, group_id)| *group_id));
     let mut single = Vec::new();
     for product in products {
         let owners = product.variants.iter().filter_map(|row| snapshot.skus.get(&row.sku).copied());
@@ -130,7 +149,13 @@ async fn load_products(
     shop::add_categories(tx, &found, &mut snapshot.categories).await?;
     snapshot.products.extend(found);
     for row in tx.query(LAST_IMPORTS, &[&variant_ids]).await? {
-        let last = LastImport { stock: row.get("stock"), handle: row.get("handle"), source_id: row.get("source_id") };
+        let last = LastImport {
+            stock: row.get("stock"),
+            handle: row.get("handle"),
+            source_id: row.get("source_id"),
+            source_product: source(&row),
+            source_variant_id: row.get("source_variant_id"),
+        };
         snapshot.last_imports.insert(row.get("product_id"), last);
     }
     Ok(())

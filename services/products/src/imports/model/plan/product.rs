@@ -57,7 +57,7 @@ pub fn plan(
 fn whole(context: Context<'_>) -> Result<PlannedProduct, String> {
     let Context { product, shop, .. } = context;
     let existing = shop.map_or(&[][..], |shop| &shop.variants);
-    let matches = matching::variants(&product.variants, existing);
+    let matches = matching::variants(product, existing, context.snapshot);
     let mut rows: Vec<_> =
         product.variants.iter().zip(&matches).map(|(row, old)| row::plan(&context, row, *old)).collect();
     let accepted: HashSet<_> = rows.iter().flatten().map(|row| row.variant.id).collect();
@@ -81,7 +81,7 @@ fn whole(context: Context<'_>) -> Result<PlannedProduct, String> {
         siblings.push(changed);
     }
     if let Some(first) = rows.iter_mut().flatten().next() {
-        first.notices.extend(context.missing_upload());
+        first.notices.extend(context.doubtful_id().into_iter().chain(context.missing_upload()));
     }
     let is_changed = |shop: &ShopProduct| {
         let has_options = rows.iter().flatten().any(|row| !row.variant.options.is_empty());
@@ -207,6 +207,25 @@ impl<'a> Context<'a> {
             Some(Node { parent_id: None, name, .. }) => name.clone(),
             None => self.snapshot.categories.path(id).join(" > "),
         }
+    }
+
+    /// An id alone does not tell a changed product from another shop's product that has the same id.
+    fn doubtful_id(&self) -> Option<String> {
+        let file::Source { id, sku } = self.product.source.as_ref()?;
+        let (_, known) = self.snapshot.sources.get(id)?.first()?;
+        let Some(shop) = self.shop else {
+            let other = self.snapshot.products.get(known)?.title();
+            return Some(format!(
+                "\"{other}\" was imported with the ID {id} too, but is a different product, so this one is new."
+            ));
+        };
+        let old = shop.title();
+        (sku.is_none() && old != self.group.name && old != variant_name(&self.group.name, &[])).then(|| {
+            format!(
+                "\"{old}\" was imported with the ID {id}, so it is renamed. If this file is from another shop, give its \
+                 products SKUs."
+            )
+        })
     }
 
     fn missing_upload(&self) -> Option<String> {

@@ -54,6 +54,8 @@ pub fn plan(context: &Context<'_>, row: &file::Variant, old: Option<&Product>) -
         stock: update.as_ref().map_or(row.stock.map(u32::cast_signed), |update| update.recorded_stock),
         handle: context.product.handle.clone().or_else(|| last.handle.clone()),
         source_id: row.id.clone().filter(|_| origin == Origin::OtherShop).or_else(|| last.source_id.clone()),
+        source_product: context.product.source.clone().or_else(|| last.source_product.clone()),
+        source_variant_id: row.source_id.clone().or_else(|| last.source_variant_id.clone()),
     };
     Ok(PlannedRow { variant, update, last_import: (now != last).then_some(now), notices })
 }
@@ -96,18 +98,19 @@ fn sku(
         }
         return Ok(wanted.clone());
     }
-    if !matching::is_keyed_by_handle(context.product, context.rules) {
+    if !matching::has_own_key(context.product, context.rules) {
         return Err(format!("The SKU \"{wanted}\" belongs to another product in the shop."));
     }
-    let sku = old.map_or_else(|| substitute_sku(&context.group.slug, row), |old| old.sku.clone());
+    let key = context.product.source.as_ref().map_or(&context.group.slug, |source| &source.id);
+    let sku = old.map_or_else(|| substitute_sku(key, row), |old| old.sku.clone());
     notices.push(format!("The SKU \"{wanted}\" is already used in the shop, so this variant has the SKU \"{sku}\"."));
     Ok(sku)
 }
 
-/// The same for the same handle and option values.
-fn substitute_sku(handle: &str, row: &file::Variant) -> String {
+/// The same for the same product key and option values.
+fn substitute_sku(key: &str, row: &file::Variant) -> String {
     let values: Vec<&str> = row.options.iter().flatten().map(|option| option.value.as_str()).collect();
-    let suffix = hex::encode(&Sha256::digest(format!("{handle}\n{}", values.join("\n")))[..4]);
+    let suffix = hex::encode(&Sha256::digest(format!("{key}\n{}", values.join("\n")))[..4]);
     let stem: String = row.sku.chars().take(limits::TEXT_CHARS - suffix.len() - 1).collect();
     format!("{stem}-{suffix}")
 }

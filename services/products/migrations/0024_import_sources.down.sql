@@ -1,0 +1,1 @@
+ALTER TABLE imported_variants DROP COLUMN source_product_id, DROP COLUMN source_product_sku, DROP COLUMN source_variant_id;
