@@ -6,7 +6,8 @@ mod unique;
 pub(crate) use self::unique::make_unique;
 use crate::issue::Rejection;
 use crate::sheet::Row;
-use crate::{IssueCode, Product, Variant, limits};
+use crate::values::price;
+use crate::{Assumed, IssueCode, Product, Variant, limits};
 
 /// Builds a product. A product that cannot be read rejects all its rows, and a variant only its own.
 ///
@@ -42,7 +43,10 @@ pub(crate) fn product<'a, T>(
             continue;
         }
         match row.check_width().and_then(|()| variant(row, &shared)) {
-            Ok(variant) => variants.push(Variant { line: row.line(), ..variant }),
+            Ok(variant) => {
+                let assumed = Assumed { regular_price: price::has_only_sale_prices(row.sheet), ..variant.assumed };
+                variants.push(Variant { line: row.line(), assumed, ..variant });
+            }
             Err(rejection) => row.reject(rejection),
         }
     }

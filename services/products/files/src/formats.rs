@@ -9,7 +9,7 @@ pub(crate) mod woocommerce;
 
 use crate::columns::Column;
 use crate::sheet::Sheet;
-use crate::{Format, IssueCode, Product, ReadError, StockPolicy};
+use crate::{Assumed, Format, IssueCode, Product, ReadError, StockPolicy};
 
 /// The products in file order. Their slugs and SKUs are not unique yet.
 pub(crate) fn read(sheet: &Sheet<'_>) -> Result<Vec<Product>, ReadError> {
@@ -29,12 +29,19 @@ pub(crate) fn read(sheet: &Sheet<'_>) -> Result<Vec<Product>, ReadError> {
     Ok(products)
 }
 
-/// The policy that two optional flags give. `None` if the file has neither.
-fn stock_policy(is_tracked: Option<bool>, allows_backorders: Option<bool>) -> Option<StockPolicy> {
-    match (is_tracked, allows_backorders) {
+/// The policy that two optional flags give, and its assumed parts. `None` if the file has neither.
+fn stock_policy(is_tracked: Option<bool>, allows_backorders: Option<bool>) -> (Option<StockPolicy>, Assumed) {
+    let policy = match (is_tracked, allows_backorders) {
         (None, None) => None,
         (Some(false), _) => Some(StockPolicy::Untracked),
         (_, Some(true)) => Some(StockPolicy::Backorder),
         _ => Some(StockPolicy::Tracked),
-    }
+    };
+    (policy, Assumed { tracking: is_tracked.is_none(), backorders: allows_backorders.is_none(), ..Assumed::default() })
+}
+
+/// For a row with an empty quantity or tracker: a new variant is not counted, and an existing one keeps its tracking.
+fn assumed_untracked(allows_backorders: Option<bool>) -> (Option<StockPolicy>, Assumed) {
+    let (_, assumed) = stock_policy(None, allows_backorders);
+    (Some(StockPolicy::Untracked), Assumed { untracked_despite_backorders: allows_backorders == Some(true), ..assumed })
 }

@@ -22,8 +22,8 @@ pub use columns::standard_headings;
 pub use error::{ErrorCode, ReadError};
 pub use issue::{Issue, IssueCode, Severity};
 pub use model::{
-    Catalogue, CategoryPath, Field, Format, NetContent, OptionValue, Product, Source, StockPolicy, Unit, UnknownUnit,
-    Variant,
+    Assumed, Catalogue, CategoryPath, Field, Format, NetContent, OptionValue, Product, Source, StockPolicy, Unit,
+    UnknownUnit, Variant,
 };
 pub use options::{DecimalSeparator, ReadOptions};
 pub use write::Writer;

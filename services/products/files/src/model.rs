@@ -135,7 +135,8 @@ pub struct Product {
     pub name: Option<String>,
     /// Plain text.
     pub description: Field<String>,
-    /// Sanitised HTML. `Empty` if the file has a description without markup.
+    /// Sanitised HTML. `Empty` if the file has a description without markup. If it is `Absent`, another `description`
+    /// still removes the shop's.
     pub description_html: Field<String>,
     /// Brand or vendor.
     pub brand: Field<String>,
@@ -145,6 +146,8 @@ pub struct Product {
     pub categories: Option<Vec<CategoryPath>>,
     /// https URLs (http if the options accept it), or local paths that start with one slash, without duplicates.
     pub images: Option<Vec<String>>,
+    /// Whether the file has no column for further categories, so that an existing product keeps its own.
+    pub keeps_more_categories: bool,
     /// At least one.
     pub variants: Vec<Variant>,
 }
@@ -183,8 +186,12 @@ pub struct Variant {
     pub stock_counted: Option<u32>,
     /// How stock is counted.
     pub stock_policy: Option<StockPolicy>,
+    /// WooCommerce only: whether the variant is in stock, if the row says so without a quantity.
+    pub in_stock: Option<bool>,
     /// Whether the variant is hidden from shoppers. All variants of a draft product are drafts.
     pub draft: Option<bool>,
+    /// The values that only follow from empty or missing cells.
+    pub assumed: Assumed,
     /// Shipping weight.
     pub weight_grams: Field<u32>,
     /// Tax class of up to [`events::MAX_TAX_CLASS_CHARS`] characters. `Empty` is the standard class.
@@ -211,6 +218,21 @@ pub struct Variant {
     pub id: Option<String>,
     /// Prost's format only: the exported version. It is a precondition for every change except `stock_counted`.
     pub version: Option<i64>,
+}
+
+/// Values of a [`Variant`] that its row does not state. A new variant gets them, and an existing one keeps its own.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Assumed {
+    /// Whether `stock_policy` counts the stock.
+    pub tracking: bool,
+    /// Whether `stock_policy` allows backorders.
+    pub backorders: bool,
+    /// That a row which allows backorders is untracked. An existing variant that is tracked gets the backorders.
+    pub untracked_despite_backorders: bool,
+    /// `draft`.
+    pub draft: bool,
+    /// That `price` is the regular price: it is a sale price, in a file that has no other.
+    pub regular_price: bool,
 }
 
 /// A variant's value for one option, such as Size: L.

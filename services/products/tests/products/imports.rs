@@ -1,5 +1,6 @@
 //! Imports and the export: matching, stock, preconditions and the life of a job.
 
+mod blanks;
 mod downloads;
 mod sources;
 

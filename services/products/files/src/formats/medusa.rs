@@ -10,11 +10,12 @@ use crate::issue::Rejection;
 use crate::sheet::{Row, Sheet};
 use crate::values::tax::Tax;
 use crate::values::{self, description, images, list, price, quantity, text};
-use crate::{CategoryPath, ErrorCode, Field, IssueCode, OptionValue, Product, ReadError, Variant, assemble};
+use crate::{Assumed, CategoryPath, ErrorCode, Field, IssueCode, OptionValue, Product, ReadError, Variant, assemble};
 
 /// Product-level values that apply to its variants.
 struct Shared {
     draft: Option<bool>,
+    has_status: bool,
     option_names: Option<OptionNames>,
     /// Whether several variants differ only by their titles.
     uses_titles: bool,
@@ -93,6 +94,7 @@ fn product(group: &Group<'_>) -> (Product, Shared) {
     let is_published = row.get(Column::Status).is_some_and(|status| values::is_any(status, &["published"]));
     let shared = Shared {
         draft: (row.sheet.has(Column::Status) && product.name.is_some()).then_some(!is_published),
+        has_status: row.peek(Column::Status).is_some(),
         option_names: group.option_names(),
         uses_titles: group.rows.len() > 1
             && product.name.is_some()
@@ -141,6 +143,7 @@ fn variant(row: Row<'_>, shared: &Shared) -> Result<Variant, Rejection> {
     };
     let barcode_column = [Column::Barcode, Column::Ean, Column::Upc].into_iter().find(|&c| row.peek(c).is_some());
     let is_tracked = values::flag(row, Column::TrackStock, &[])?;
+    let (stock_policy, assumed) = super::stock_policy(is_tracked, values::flag(row, Column::Backorders, &[])?);
     let tax = Tax::read(row);
     Ok(Variant {
         options,
@@ -149,7 +152,8 @@ fn variant(row: Row<'_>, shared: &Shared) -> Result<Variant, Rejection> {
         compare_at_price,
         currency: price.map(|_| currency),
         stock: quantity::stock(row)?,
-        stock_policy: super::stock_policy(is_tracked, values::flag(row, Column::Backorders, &[])?),
+        stock_policy,
+        assumed: Assumed { draft: !shared.has_status, ..assumed },
         draft: shared.draft,
         weight_grams,
         barcode: text::barcode(row, barcode_column.unwrap_or(Column::Barcode)),

@@ -75,6 +75,7 @@ fn product(group: &Group<'_>, literal_names: &[String]) -> Result<(Product, Opti
         brand: text::short_field(group.source(Column::Brand), Column::Brand),
         tags: list::tags_column(group.source(Column::Tags)),
         categories: categories(group, literal_names),
+        keeps_more_categories: first.sheet.has(Column::Category) && !first.sheet.has(Column::MoreCategories),
         images: if lacks_first_row { None } else { gallery(group.source(Column::Images)) },
         ..Product::default()
     };
@@ -85,7 +86,10 @@ fn product(group: &Group<'_>, literal_names: &[String]) -> Result<(Product, Opti
 fn descriptions(group: &Group<'_>) -> Descriptions {
     let row = group.source(Column::Description);
     if !row.sheet.has(Column::DescriptionHtml) {
-        return description::from_text(row, row.field(Column::Description));
+        return match description::from_text(row, row.field(Column::Description)) {
+            (text @ Field::Value(_), Field::Empty) => (text, Field::Absent),
+            both => both,
+        };
     }
     let written = match row.field(Column::Description) {
         Field::Value(text) => description::plain(row, text),

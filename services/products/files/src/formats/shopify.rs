@@ -7,7 +7,7 @@ use crate::issue::Rejection;
 use crate::sheet::{Row, Sheet};
 use crate::values::tax::Tax;
 use crate::values::{self, description, images, list, price, quantity, text};
-use crate::{CategoryPath, OptionValue, Product, Variant, assemble};
+use crate::{CategoryPath, Field, OptionValue, Product, Variant, assemble};
 
 /// Product-level values that apply to its variants.
 struct Shared {
@@ -83,9 +83,12 @@ fn gallery<'a>(group: &Group<'a>) -> Option<Vec<String>> {
 
 fn variant(row: Row<'_>, shared: &Shared) -> Result<Variant, Rejection> {
     let (price, compare_at_price) = price::read(row, row.sheet.options.currency)?;
-    // The cell names the service that counts the stock.
-    let is_tracked = row.sheet.has(Column::TrackStock).then(|| row.get(Column::TrackStock).is_some());
     let allows_backorders = values::flag(row, Column::Backorders, &[("continue", true), ("deny", false)])?;
+    // The cell names the service that counts the stock.
+    let (stock_policy, assumed) = match row.field(Column::TrackStock) {
+        Field::Empty => super::assumed_untracked(allows_backorders),
+        tracker => super::stock_policy(tracker.value().map(|_| true), allows_backorders),
+    };
     let tax = Tax::read(row);
     Ok(Variant {
         options: shared.option_names.as_ref().map(|names| names.options(row)),
@@ -93,7 +96,8 @@ fn variant(row: Row<'_>, shared: &Shared) -> Result<Variant, Rejection> {
         price,
         compare_at_price,
         stock: quantity::stock(row)?,
-        stock_policy: super::stock_policy(is_tracked, allows_backorders),
+        stock_policy,
+        assumed,
         draft: shared.draft,
         weight_grams: quantity::weight(row),
         barcode: text::barcode(row, Column::Barcode),

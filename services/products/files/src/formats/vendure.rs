@@ -69,6 +69,8 @@ fn variant(row: Row<'_>, names: &[String]) -> Result<Variant, Rejection> {
     let option = |(index, value)| OptionValue { name: names.get(index).cloned().unwrap_or_default(), value };
     let options = texts(row, Column::OptionValues).into_iter().enumerate().map(option).collect();
     let asset = row.field(Column::VariantImage).map(|assets| assets.split('|').next().unwrap_or_default().trim());
+    let (stock_policy, assumed) =
+        super::stock_policy(values::flag(row, Column::TrackStock, &[("inherit", true)])?, None);
     let tax = Tax::read(row);
     Ok(Variant {
         options: row.sheet.has(Column::OptionValues).then_some(options),
@@ -76,7 +78,8 @@ fn variant(row: Row<'_>, names: &[String]) -> Result<Variant, Rejection> {
         price,
         compare_at_price,
         stock: quantity::stock(row)?,
-        stock_policy: super::stock_policy(values::flag(row, Column::TrackStock, &[("inherit", true)])?, None),
+        stock_policy,
+        assumed,
         image: images::single(row, asset),
         tax_class: tax.class(),
         marked_taxable: tax.is_marked_taxable(),

@@ -12,10 +12,11 @@ use crate::sheet::{Row, Sheet};
 use crate::values::description::{self, Descriptions};
 use crate::values::tax::Tax;
 use crate::values::{self, images, list, price, quantity, text};
-use crate::{Field, IssueCode, OptionValue, Product, Source, Variant, assemble, html, limits};
+use crate::{Assumed, Field, IssueCode, OptionValue, Product, Source, Variant, assemble, html, limits};
 
 /// Values of a variable row that apply to its variations.
 struct Parent {
+    /// `None` if the cell is empty or missing.
     draft: Option<bool>,
     weight_grams: Field<u32>,
     tax: Tax,
@@ -31,9 +32,7 @@ pub(super) fn read(sheet: &Sheet<'_>) -> Vec<Product> {
     let read = |family| match family {
         Family::Simple(row) => assemble::product(row, &[row], || Ok((product(row, &[]), ())), |row, ()| simple(row)),
         Family::Variable(row, variations) => variable(row, &variations),
-        Family::Orphan(row) => {
-            assemble::product(row, &[row], || Ok((Product::default(), ())), |row, ()| variant(row, None))
-        }
+        Family::Orphan(row) => assemble::product(row, &[row], || Ok((Product::default(), ())), |row, ()| orphan(row)),
     };
     families.into_iter().filter_map(read).collect()
 }
@@ -109,20 +108,26 @@ fn is_virtual(row: Row<'_>) -> Option<bool> {
     row.get(Column::RowType).map(|types| types.split(',').any(|word| values::is_any(word.trim(), &["virtual"])))
 }
 
-fn is_draft_product(row: Row<'_>) -> Option<bool> {
-    row.sheet.has(Column::Published).then(|| is_draft(row).unwrap_or(true))
+/// Applies the status of the product's row. If its cell is empty, a new product is a draft.
+fn with_status(variant: Variant, row: Row<'_>, product_draft: Option<bool>) -> Variant {
+    let is_own_draft = variant.draft == Some(true);
+    Variant {
+        draft: row.sheet.has(Column::Published).then(|| is_own_draft || product_draft.unwrap_or(true)),
+        assumed: Assumed { draft: product_draft.is_none() && !is_own_draft, ..variant.assumed },
+        ..variant
+    }
 }
 
 fn simple(row: Row<'_>) -> Result<Variant, Rejection> {
     // Without a type column, the row may update a variation, which must keep its options.
     let options = row.sheet.has(Column::RowType).then(Vec::new);
-    Ok(Variant { options, draft: is_draft_product(row), ..variant(row, None)? })
+    Ok(Variant { options, ..with_status(variant(row, None)?, row, is_draft(row)) })
 }
 
 fn variable<'a>(row: Row<'a>, variations: &[Row<'a>]) -> Option<Product> {
     let read_parent = || {
         let parent = Parent {
-            draft: is_draft_product(row),
+            draft: is_draft(row),
             weight_grams: quantity::weight(row),
             tax: Tax::read(row),
             stock: stock::ParentStock::read(row)?,
@@ -148,7 +153,7 @@ fn variable<'a>(row: Row<'a>, variations: &[Row<'a>]) -> Option<Product> {
 }
 
 fn variation(row: Row<'_>, parent: &Parent) -> Result<Variant, Rejection> {
-    let variant = variant(row, Some(parent))?;
+    let variant = with_status(variant(row, Some(parent))?, row, parent.draft);
     let options = if parent.uses_names {
         let value = text::short(row, Column::Name).or_else(|| text::short(row, Column::Sku));
         vec![OptionValue { name: "Variant".to_owned(), value: value.unwrap_or_else(|| "Variant".to_owned()) }]
@@ -164,11 +169,17 @@ fn variation(row: Row<'_>, parent: &Parent) -> Result<Variant, Rejection> {
     };
     Ok(Variant {
         options: Some(options),
-        draft: parent.draft.map(|draft| draft || variant.draft == Some(true)),
         weight_grams: if variant.weight_grams == Field::Empty { parent.weight_grams } else { variant.weight_grams },
         image: images::single(row, image),
         ..variant
     })
+}
+
+/// An empty weight is the parent's, which is not in the file.
+fn orphan(row: Row<'_>) -> Result<Variant, Rejection> {
+    let variant = variant(row, None)?;
+    let weight_grams = if variant.weight_grams == Field::Empty { Field::Absent } else { variant.weight_grams };
+    Ok(Variant { weight_grams, ..variant })
 }
 
 /// The row's named attributes, with the values that `value` reads.
@@ -184,14 +195,16 @@ fn attributes<'a>(row: Row<'a>, value: impl Fn(Column) -> Option<&'a str>) -> Ve
 /// The cells that simple and variation rows have in common.
 fn variant(row: Row<'_>, parent: Option<&Parent>) -> Result<Variant, Rejection> {
     let (price, compare_at_price) = price::read(row, row.sheet.options.currency)?;
-    let (stock, stock_policy) = stock::read(row, parent.map(|parent| &parent.stock))?;
+    let stock = stock::read(row, parent.map(|parent| &parent.stock))?;
     let tax = Tax::read_with_parent(row, parent.map(|parent| &parent.tax));
     Ok(Variant {
         sku: text::sku(row)?,
         price,
         compare_at_price,
-        stock,
-        stock_policy,
+        stock: stock.units,
+        stock_policy: stock.policy,
+        in_stock: stock.in_stock,
+        assumed: stock.assumed,
         draft: is_draft(row),
         weight_grams: quantity::weight(row),
         tax_class: tax.class(),

@@ -6,11 +6,16 @@ use rust_decimal::RoundingStrategy;
 use super::{date, describe, ignore, invalid, number};
 use crate::columns::Column;
 use crate::issue::Rejection;
-use crate::sheet::Row;
+use crate::sheet::{Row, Sheet};
 use crate::{Field, Format, IssueCode, limits};
 
 /// A row's `price` and `compare_at_price`.
 pub(crate) type Prices = (Option<Money>, Field<Money>);
+
+/// Whether the file leaves the regular prices to the shop.
+pub(crate) fn has_only_sale_prices(sheet: &Sheet<'_>) -> bool {
+    sheet.has(Column::SalePrice) && !sheet.has(Column::Price) && !sheet.has(Column::RegionPrice)
+}
 
 /// The price that is charged today and the struck-out one. Skips the row if its price cell is empty.
 pub(crate) fn read(row: Row<'_>, currency: Currency) -> Result<Prices, Rejection> {

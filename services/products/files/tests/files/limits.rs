@@ -41,7 +41,7 @@ fn long_texts_and_lists_are_cut_with_a_notice() {
     let product = &catalogue.products[0];
     assert_eq!(product.name.as_ref().unwrap().chars().count(), limits::TEXT_CHARS);
     assert_eq!(product.description.value().unwrap().len(), limits::DESCRIPTION_CHARS);
-    assert_eq!(product.description_html, Field::Empty);
+    assert_eq!(product.description_html, Field::Absent);
     assert_eq!(product.tags.as_ref().unwrap().len(), limits::TAGS);
     assert_eq!(product.images.as_ref().unwrap().len(), limits::IMAGES);
     let categories = product.categories.as_ref().unwrap();

@@ -84,7 +84,10 @@ fn a_description_is_html_only_if_it_has_tags() {
         (&text("Salt & pepper"), &text("<p>Salt &amp; pepper</p>"))
     );
     let plain = &read("sku,description\nA,1 < 2 &amp; <info@example.com>").products[0];
-    assert_eq!((&plain.description, &plain.description_html), (&text("1 < 2 &amp; <info@example.com>"), &Field::Empty));
+    assert_eq!(
+        (&plain.description, &plain.description_html),
+        (&text("1 < 2 &amp; <info@example.com>"), &Field::Absent)
+    );
 }
 
 #[test]

@@ -22,6 +22,7 @@ pub fn product(shop: &ShopProduct, categories: &Tree) -> Option<file::Product> {
         tags: Some(first.tags.clone()),
         categories: Some(first.category_ids.iter().map(|id| categories.path(*id)).collect()),
         images: Some(shop.gallery().to_vec()),
+        keeps_more_categories: false,
         variants: shop.variants.iter().map(|one| variant(shop, one)).collect(),
     })
 }
@@ -39,7 +40,9 @@ fn variant(shop: &ShopProduct, variant: &Product) -> file::Variant {
         stock: Some(variant.stock_quantity.unsigned_abs()),
         stock_counted: None,
         stock_policy: Some(stock_policy(variant.stock_policy)),
+        in_stock: None,
         draft: Some(variant.draft),
+        assumed: file::Assumed::default(),
         weight_grams: variant.weight_grams.map(i32::unsigned_abs).into(),
         tax_class: variant.tax_class.clone().into(),
         marked_taxable: false,

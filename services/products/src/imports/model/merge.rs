@@ -1,8 +1,14 @@
 //! Applies the values of a file to a variant. A value that the file does not mention stays as it is.
 
+use std::cmp::Ordering;
+
 use catalogue_files::{self as file, Field};
 use events::{CategoryId, Currency, Money, ZERO_TAX_CLASS, tax_class_key};
 use products_client::{ContentUnit, NetContent, Product, ProductOption, StockPolicy};
+
+use super::export;
+use super::snapshot::LastImport;
+use crate::model::entry::distinct;
 
 /// Applies the fields that all variants of a product share, except name and images.
 pub fn shared_fields(variant: &mut Product, product: &file::Product, category_ids: Option<&[CategoryId]>) {
@@ -12,9 +18,51 @@ pub fn shared_fields(variant: &mut Product, product: &file::Product, category_id
         variant.tags.clone_from(tags);
     }
     if let Some(ids) = category_ids {
+        let keeps_more = product.keeps_more_categories && !ids.is_empty();
+        let more = variant.category_ids.iter().skip(1).filter(|_| keeps_more);
+        variant.category_ids = distinct(ids.iter().chain(more).copied());
         variant.category_id = ids.first().copied();
-        variant.category_ids = ids.to_vec();
     }
+}
+
+/// The row as it applies to an existing variant: the values that the file only assumes are the shop's.
+pub fn for_existing(row: &file::Variant, old: &Product, last: &LastImport, notices: &mut Vec<String>) -> file::Variant {
+    let mut row = row.clone();
+    row.draft.take_if(|_| row.assumed.draft);
+    if let Some(policy) = row.stock_policy {
+        let current = export::stock_policy(old.stock_policy);
+        let is_back = row.in_stock == Some(true)
+            && last.marked_out_of_stock
+            && old.stock_quantity == 0
+            && current == file::StockPolicy::Tracked;
+        let tracking = if row.assumed.tracking && !is_back { current } else { policy };
+        let backorders = match row.assumed {
+            file::Assumed { backorders: true, .. } => current,
+            file::Assumed { untracked_despite_backorders: true, .. } => file::StockPolicy::Backorder,
+            _ => policy,
+        };
+        row.stock_policy = Some(match (tracking, backorders) {
+            (file::StockPolicy::Untracked, _) => file::StockPolicy::Untracked,
+            (_, file::StockPolicy::Backorder) => file::StockPolicy::Backorder,
+            _ => file::StockPolicy::Tracked,
+        });
+        if policy == file::StockPolicy::Untracked && tracking != policy {
+            notices.push("The stock stays tracked: an empty cell does not turn tracking off.".to_owned());
+        }
+    }
+    if let Some(sale) = row.price.filter(|_| row.assumed.regular_price) {
+        let regular = old.compare_at_price.unwrap_or(old.price);
+        match sale.decimal().cmp(&regular.decimal()) {
+            Ordering::Less => row.compare_at_price = Field::Value(regular),
+            Ordering::Equal => row.compare_at_price = Field::Empty,
+            Ordering::Greater => {
+                row.price = None;
+                let (sale, regular) = (sale.amount(), regular.amount());
+                notices.push(format!("The sale price {sale} is left out: it is above the regular price, {regular}."));
+            }
+        }
+    }
+    row
 }
 
 /// Applies a variant's own fields, except SKU, image and stock. `currency` is the one that the merchant chose.

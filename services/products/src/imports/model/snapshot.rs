@@ -90,6 +90,8 @@ pub enum KnownId {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct LastImport {
     pub stock: Option<i32>,
+    /// Whether it is tracked only because a file said "not in stock" without a quantity. "In stock" reverses that.
+    pub marked_out_of_stock: bool,
     pub handle: Option<String>,
     /// Its id in the Prost shop that exported it.
     pub source_id: Option<String>,

@@ -30,7 +30,8 @@ database::statements! {
         WHERE ltrim(lower(sku COLLATE \"C\"), '0') = ANY($1)";
     KNOWN_IDS = "SELECT id, sku, deleted_at IS NOT NULL AS is_deleted FROM products WHERE id = ANY($1)";
     LOCK_IMPORTED = "SELECT id FROM products WHERE id = ANY($1) ORDER BY id FOR NO KEY UPDATE";
-    LAST_IMPORTS = "SELECT product_id, stock, handle, source_id, source_product_id, source_product_sku, source_variant_id
+    LAST_IMPORTS = "SELECT product_id, stock, handle, source_id, source_product_id, source_product_sku, source_variant_id,
+            marked_out_of_stock
         FROM imported_variants WHERE product_id = ANY($1)";
     GROUPS_BY_SOURCE = "SELECT DISTINCT source_product_id, source_product_sku,
             (SELECT group_id FROM products p WHERE p.id = i.product_id AND num_nulls(p.deleted_at) = 1) AS group_id
@@ -151,6 +152,7 @@ async fn load_products(
     for row in tx.query(LAST_IMPORTS, &[&variant_ids]).await? {
         let last = LastImport {
             stock: row.get("stock"),
+            marked_out_of_stock: row.get("marked_out_of_stock"),
             handle: row.get("handle"),
             source_id: row.get("source_id"),
             source_product: source(&row),

@@ -20,12 +20,12 @@ database::statements! {
     /// The unique index on options is checked row by row, so variants could not otherwise swap their values.
     VACATE_OPTIONS = "UPDATE products SET options = jsonb_build_array(id) WHERE id = ANY($1)";
     STORE_LAST_IMPORTS = "INSERT INTO imported_variants
-            (product_id, stock, handle, source_id, source_product_id, source_product_sku, source_variant_id)
-        SELECT * FROM unnest($1::uuid[], $2::int[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[])
+            (product_id, stock, handle, source_id, source_product_id, source_product_sku, source_variant_id, marked_out_of_stock)
+        SELECT * FROM unnest($1::uuid[], $2::int[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[], $8::bool[])
         ON CONFLICT (product_id) DO UPDATE
         SET stock = excluded.stock, handle = excluded.handle, source_id = excluded.source_id,
             source_product_id = excluded.source_product_id, source_product_sku = excluded.source_product_sku,
-            source_variant_id = excluded.source_variant_id";
+            source_variant_id = excluded.source_variant_id, marked_out_of_stock = excluded.marked_out_of_stock";
 }
 
 /// The reason and actor of an import's entries in the inventory history.
@@ -116,7 +116,8 @@ async fn store_last_imports(tx: &Transaction, plan: &Plan) -> Result<(), Error> 
         .column(all, |(_, last)| last.source_id.as_deref())
         .column(all, |(_, last)| last.source_product.as_ref().map(|source| source.id.as_str()))
         .column(all, |(_, last)| last.source_product.as_ref().and_then(|source| source.sku.as_deref()))
-        .column(all, |(_, last)| last.source_variant_id.as_deref());
+        .column(all, |(_, last)| last.source_variant_id.as_deref())
+        .column(all, |(_, last)| last.marked_out_of_stock);
     tx.run(&command).await?;
     Ok(())
 }

@@ -1,13 +1,29 @@
 //! Stock: counted per row, counted on the parent for several variations, or only marked as in stock.
 
 use crate::columns::Column;
+use crate::formats::{assumed_untracked, stock_policy};
 use crate::issue::Rejection;
 use crate::sheet::Row;
 use crate::values::{self, quantity};
-use crate::{IssueCode, StockPolicy, Variant};
+use crate::{Assumed, IssueCode, StockPolicy, Variant};
 
-/// The stock of a variable row, with its policy, if it counts any.
-pub(super) struct ParentStock(Option<(u32, StockPolicy)>);
+/// The stock cells of a row.
+#[derive(Clone, Copy)]
+pub(super) struct Stock {
+    pub units: Option<u32>,
+    pub policy: Option<StockPolicy>,
+    pub assumed: Assumed,
+    pub in_stock: Option<bool>,
+}
+
+impl Stock {
+    fn new(units: Option<u32>, (policy, assumed): (Option<StockPolicy>, Assumed)) -> Self {
+        Stock { units, policy, assumed, in_stock: None }
+    }
+}
+
+/// The stock of a variable row, if it counts any.
+pub(super) struct ParentStock(Option<Stock>);
 
 impl ParentStock {
     pub fn read(row: Row<'_>) -> Result<Self, Rejection> {
@@ -23,30 +39,30 @@ fn has_own_count(row: Row<'_>) -> bool {
     row.get(Column::Stock).is_some_and(|stock| !values::is_any(stock, &["parent"]))
 }
 
-fn counted(row: Row<'_>) -> Result<Option<(u32, StockPolicy)>, Rejection> {
-    let allows_backorders = values::flag(row, Column::Backorders, &[("notify", true)])? == Some(true);
-    let policy = if allows_backorders { StockPolicy::Backorder } else { StockPolicy::Tracked };
-    Ok(if has_own_count(row) { quantity::stock(row)?.map(|units| (units, policy)) } else { None })
+fn allows_backorders(row: Row<'_>) -> Result<Option<bool>, Rejection> {
+    values::flag(row, Column::Backorders, &[("notify", true)])
+}
+
+fn counted(row: Row<'_>) -> Result<Option<Stock>, Rejection> {
+    let policy = stock_policy(Some(true), allows_backorders(row)?);
+    Ok(if has_own_count(row) { Some(Stock::new(quantity::stock(row)?, policy)) } else { None })
 }
 
 /// A variation that shares its parent's stock gets all of it here. [`divide`] then gives it its share.
-pub(super) fn read(
-    row: Row<'_>,
-    parent: Option<&ParentStock>,
-) -> Result<(Option<u32>, Option<StockPolicy>), Rejection> {
+pub(super) fn read(row: Row<'_>, parent: Option<&ParentStock>) -> Result<Stock, Rejection> {
     let status = row.get(Column::InStock);
-    if let Some((units, policy)) = counted(row)?.or(parent.and_then(|parent| parent.0)) {
-        return Ok((Some(units), Some(policy)));
+    if let Some(stock) = counted(row)?.or(parent.and_then(|parent| parent.0)) {
+        return Ok(stock);
     }
     if status.is_some_and(|status| values::is_any(status, &["backorder", "onbackorder"])) {
-        return Ok((Some(0), Some(StockPolicy::Backorder)));
+        return Ok(Stock::new(Some(0), stock_policy(Some(true), Some(true))));
     }
     Ok(match values::flag(row, Column::InStock, &[("instock", true), ("outofstock", false)])? {
-        Some(false) => (Some(0), Some(StockPolicy::Tracked)),
+        Some(false) => Stock { in_stock: Some(false), ..Stock::new(Some(0), stock_policy(Some(true), Some(false))) },
         // The parent that counts this row's stock is not in the file.
-        _ if parent.is_none() && row.get(Column::Stock).is_some() => (None, None),
-        None if !row.sheet.has(Column::Stock) => (None, None),
-        _ => (None, Some(StockPolicy::Untracked)),
+        _ if parent.is_none() && row.get(Column::Stock).is_some() => Stock::new(None, stock_policy(None, None)),
+        None if !row.sheet.has(Column::Stock) => Stock::new(None, stock_policy(None, allows_backorders(row)?)),
+        in_stock => Stock { in_stock, ..Stock::new(None, assumed_untracked(allows_backorders(row)?)) },
     })
 }
 

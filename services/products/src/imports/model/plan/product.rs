@@ -161,6 +161,9 @@ impl<'a> Context<'a> {
         let id = shop.map_or_else(ProductGroupId::new, |shop| shop.group.id);
         let slug = product.handle.clone().or_else(|| shop.map(|shop| shop.group.slug.clone()));
         let mut description_html = shop.and_then(|shop| shop.group.description_html.clone());
+        let old_text = shop.and_then(|shop| shop.variants.first()).and_then(|first| first.description.as_ref());
+        // The product page would show the outdated HTML instead of a new text.
+        description_html.take_if(|_| product.description.value().is_some_and(|text| Some(text) != old_text));
         merge::apply(&product.description_html, &mut description_html);
         let group = Group {
             id,

@@ -44,14 +44,21 @@ pub fn plan(context: &Context<'_>, row: &file::Variant, old: Option<&Product>) -
         Some(old) => old.clone(),
         None => new_variant(context, row)?,
     };
+    let last = context.snapshot.last_imports.get(&variant.id).cloned().unwrap_or_default();
+    let adapted = old.map(|old| merge::for_existing(row, old, &last, &mut notices));
+    let row = adapted.as_ref().unwrap_or(row);
     variant.sku = sku(context, row, old, &mut notices)?;
     merge::own_fields(&mut variant, row, context.rules.currency, &mut notices)?;
     let variant = context.with_shared_fields(variant, old, &row.image);
 
-    let last = context.snapshot.last_imports.get(&variant.id).cloned().unwrap_or_default();
     let update = old.map(|old| update(context, row, origin, &last, old, &variant)).transpose()?;
     let now = LastImport {
         stock: update.as_ref().map_or(row.stock.map(u32::cast_signed), |update| update.recorded_stock),
+        marked_out_of_stock: match row.in_stock {
+            Some(false) => last.marked_out_of_stock || old.is_none_or(|old| old.stock_policy == StockPolicy::Untracked),
+            Some(true) => false,
+            None => last.marked_out_of_stock && row.stock.is_none(),
+        },
         handle: context.product.handle.clone().or_else(|| last.handle.clone()),
         source_id: row.id.clone().filter(|_| origin == Origin::OtherShop).or_else(|| last.source_id.clone()),
         source_product: context.product.source.clone().or_else(|| last.source_product.clone()),
