@@ -4,9 +4,10 @@ mod options;
 mod unique;
 
 pub(crate) use self::unique::make_unique;
+use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::Row;
-use crate::values::price;
+use crate::values::{self, price};
 use crate::{Assumed, IssueCode, Product, Variant, limits};
 
 /// Builds a product. A product that cannot be read rejects all its rows, and a variant only its own.
@@ -52,5 +53,24 @@ pub(crate) fn product<'a, T>(
     }
     let mut product = Product { line: first_row.line(), variants, ..product };
     options::align(&mut product, first_row);
-    (!product.variants.is_empty()).then_some(product)
+    if product.variants.is_empty() {
+        return None;
+    }
+    withhold(&mut product, first_row);
+    Some(product)
+}
+
+/// Makes a draft of a product that must not be offered to everybody.
+fn withhold(product: &mut Product, row: Row<'_>) {
+    let reason = if row.get(Column::Visibility).is_some_and(|word| values::is_any(word, &["hidden"])) {
+        "The product is hidden from the catalogue, and Prost lists every published product"
+    } else if row.get(Column::GiftCard).and_then(values::parse_flag) == Some(true) {
+        "The product is a gift card, and Prost does not issue gift cards"
+    } else {
+        return;
+    };
+    row.notice(IssueCode::Withheld, format!("{reason}, so it is imported as a draft."));
+    for variant in &mut product.variants {
+        (variant.draft, variant.assumed.draft) = (Some(true), false);
+    }
 }

@@ -39,6 +39,9 @@ pub(crate) enum Column {
     Thumbnail,
     Status,
     Published,
+    /// Whether WooCommerce lists the product.
+    Visibility,
+    GiftCard,
     /// WooCommerce's simple, variable or variation.
     RowType,
     Parent,

@@ -66,6 +66,8 @@ pub enum IssueCode {
     Truncated,
     /// An optional value is invalid or does not apply, and is left out.
     ValueIgnored,
+    /// A hidden product or a gift card became a draft.
+    Withheld,
     /// A grouped or external product, or another type that cannot be bought in the shop.
     UnsupportedType,
     /// The row has no price.
@@ -107,6 +109,7 @@ impl IssueCode {
             IssueCode::DescriptionsDiffer => "DESCRIPTIONS_DIFFER",
             IssueCode::Truncated => "TRUNCATED",
             IssueCode::ValueIgnored => "VALUE_IGNORED",
+            IssueCode::Withheld => "WITHHELD",
             IssueCode::UnsupportedType => "UNSUPPORTED_TYPE",
             IssueCode::NoPrice => "NO_PRICE",
             IssueCode::NoVariants => "NO_VARIANTS",

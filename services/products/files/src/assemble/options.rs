@@ -33,7 +33,7 @@ pub(super) fn align(product: &mut Product, first_row: Row<'_>) {
         let value_of = |name: &String| {
             let found = given.iter().find(|option| is_same(&option.name, name) && !option.value.is_empty());
             let value = found.map(|option| option.value.clone()).unwrap_or_else(|| {
-                let message = format!("The option {} has no value, so it is imported as \"{ANY}\".", quoted(name));
+                let message = format!("The option {} has no value, so it is imported as \"{ANY}\". Shoppers cannot choose one.", quoted(name));
                 report.notice(variant.line, IssueCode::OptionsChanged, message);
                 ANY.to_owned()
             });

@@ -15,6 +15,18 @@ const TRANSLATIONS: &[(Column, &[&str])] = &[
     (Column::Name, &["Nom", "Nome", "Nombre", "Naam"]),
     (Column::Published, &["Veröffentlicht", "Publié", "Pubblicato", "Publicado", "Gepubliceerd"]),
     (
+        Column::Visibility,
+        &[
+            "Visibility in catalogue",
+            "Sichtbarkeit im Katalog",
+            "Visibilité dans le catalogue",
+            "Visibilità nel catalogo",
+            "Visibilidad en el catálogo",
+            "Zichtbaarheid in catalogus",
+            "Visibilidade no catálogo",
+        ],
+    ),
+    (
         Column::ShortDescription,
         &[
             "Kurzbeschreibung",

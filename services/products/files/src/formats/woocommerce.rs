@@ -7,7 +7,7 @@ mod stock;
 use self::family::Family;
 pub(crate) use self::family::is_type;
 use crate::columns::Column;
-use crate::issue::Rejection;
+use crate::issue::{Rejection, quoted};
 use crate::sheet::{Row, Sheet};
 use crate::values::description::{self, Descriptions};
 use crate::values::tax::Tax;
@@ -104,8 +104,8 @@ fn is_draft(row: Row<'_>) -> Option<bool> {
     row.get(Column::Published).map(|published| values::parse_flag(published) != Some(true))
 }
 
-fn is_virtual(row: Row<'_>) -> Option<bool> {
-    row.get(Column::RowType).map(|types| types.split(',').any(|word| values::is_any(word.trim(), &["virtual"])))
+fn has_type(row: Row<'_>, wanted: &str) -> Option<bool> {
+    row.get(Column::RowType).map(|types| types.split(',').any(|word| values::is_any(word.trim(), &[wanted])))
 }
 
 /// Applies the status of the product's row. If its cell is empty, a new product is a draft.
@@ -145,11 +145,32 @@ fn variable<'a>(row: Row<'a>, variations: &[Row<'a>]) -> Option<Product> {
         Ok(variant)
     })?;
     stock::divide(row, &mut product.variants, &sharing);
+    report_unused_attributes(row, &product);
     if let Some(described) = variations.iter().find(|row| row.peek(Column::Description).is_some()) {
         let message = "Descriptions of this product's variations are not imported. They share the product's.";
         described.notice(IssueCode::ValueIgnored, message);
     }
     Some(product)
+}
+
+/// In WooCommerce, the shopper chooses any value of an attribute that the variations leave empty.
+fn report_unused_attributes(parent: Row<'_>, product: &Product) {
+    let options = product.variants.first().and_then(|variant| variant.options.as_deref()).unwrap_or_default();
+    let names: Vec<String> = options.iter().map(|option| option.name.to_lowercase()).collect();
+    for &number in &parent.sheet.numbers {
+        let name = parent.peek(Column::OptionName(number));
+        let Some((name, values)) = name.zip(parent.peek(Column::OptionValue(number))) else { continue };
+        let key = text::composed(&html::decode_entities(name)).to_lowercase();
+        // Surplus options are merged into one, such as "Size / Fit".
+        if !names.iter().any(|option| *option == key || option.split(" / ").any(|part| part == key)) {
+            let (name, values) = (quoted(name), quoted(values));
+            let message = format!(
+                "No variation has a value for {name}, so shoppers cannot choose from {values}. To offer them, add a \
+                 variation for each."
+            );
+            parent.notice(IssueCode::OptionsChanged, message);
+        }
+    }
 }
 
 fn variation(row: Row<'_>, parent: &Parent) -> Result<Variant, Rejection> {
@@ -197,6 +218,9 @@ fn variant(row: Row<'_>, parent: Option<&Parent>) -> Result<Variant, Rejection> 
     let (price, compare_at_price) = price::read(row, row.sheet.options.currency)?;
     let stock = stock::read(row, parent.map(|parent| &parent.stock))?;
     let tax = Tax::read_with_parent(row, parent.map(|parent| &parent.tax));
+    if has_type(row, "downloadable") == Some(true) {
+        row.notice(IssueCode::ValueIgnored, "Downloads are not imported. Send buyers their files yourself.");
+    }
     Ok(Variant {
         sku: text::sku(row)?,
         price,
@@ -209,7 +233,8 @@ fn variant(row: Row<'_>, parent: Option<&Parent>) -> Result<Variant, Rejection> 
         weight_grams: quantity::weight(row),
         tax_class: tax.class(),
         marked_taxable: tax.is_marked_taxable(),
-        requires_shipping: values::requires_shipping(row).or_else(|| is_virtual(row).map(|is_virtual| !is_virtual)),
+        requires_shipping: values::requires_shipping(row)
+            .or_else(|| has_type(row, "virtual").map(|is_virtual| !is_virtual)),
         barcode: text::barcode(row, Column::Barcode),
         net_content: quantity::net_content(row),
         source_id: source_id(row),

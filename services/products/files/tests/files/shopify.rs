@@ -74,3 +74,14 @@ fn rows_that_cannot_be_sold_are_reported() {
     let refused = [(3, IssueCode::DuplicateVariant), (6, IssueCode::InvalidValue), (7, IssueCode::MissingParent)];
     assert_eq!(issues(&catalogue, Refused), refused);
 }
+
+#[test]
+fn a_gift_card_becomes_a_draft() {
+    let catalogue = read(
+        "Handle,Title,Published,Option1 Name,Option1 Value,Variant SKU,Variant Price,Variant Inventory Qty,Gift Card\n\
+         card,Card,true,Value,10,A,10,1,true\ncard,,,,25,B,25,1,\nmug,Mug,true,,,C,5,1,false\n",
+    );
+    let expected = ["Card [Value=10] A 10.00 x1 draft", "Card [Value=25] B 25.00 x1 draft", "Mug C 5.00 x1"];
+    assert_eq!(summary(&catalogue), expected);
+    assert_eq!(issues(&catalogue, Notice), [(2, IssueCode::Withheld)]);
+}

@@ -128,3 +128,25 @@ fn parents_that_share_a_sku_are_told_apart_by_name() {
     let namesakes = "Type,SKU,Name,Regular price,Parent\nvariable,7,Palm,,\nvariable,7,Palm,,\nvariation,A,Palm,9,7\n";
     assert_eq!(issues(&read(namesakes), Refused), [(4, IssueCode::MissingParent)]);
 }
+
+#[test]
+fn a_choice_that_no_variation_has_is_reported() {
+    let catalogue = read(
+        "Type,SKU,Name,Regular price,Stock,Parent,Attribute 1 name,Attribute 1 value(s),Attribute 2 name,Attribute 2 value(s)\n\
+         variable,P,Candle,,,,Size,\"S, L\",Scent,\"Pine, Rose\"\nvariation,S,,5,,P,Size,S,Scent,\n",
+    );
+    assert_eq!(issues(&catalogue, Notice), [(2, IssueCode::OptionsChanged)]);
+    assert!(catalogue.issues[0].message.contains("\"Scent\", so shoppers cannot choose from \"Pine, Rose\""));
+}
+
+#[test]
+fn hidden_products_become_drafts_and_downloads_are_reported() {
+    let catalogue = read(
+        "Type,SKU,Name,Published,Visibility in catalog,Regular price,Stock,Parent\n\
+         simple,A,Mug,1,hidden,5,,\n\"simple, downloadable\",B,Song,1,search,5,,\n\
+         variable,P,Cap,1,hidden,,,\nvariation,S,,1,visible,5,,P\n",
+    );
+    assert_eq!(summary(&catalogue), ["Mug A 5.00 draft", "Song B 5.00", "Cap S 5.00 draft"]);
+    let notices = [(2, IssueCode::Withheld), (3, IssueCode::ValueIgnored), (4, IssueCode::Withheld)];
+    assert_eq!(issues(&catalogue, Notice), notices);
+}
