@@ -8,7 +8,9 @@ mod vendure;
 pub(crate) mod woocommerce;
 
 use crate::columns::Column;
+use crate::issue::quoted;
 use crate::sheet::Sheet;
+use crate::values::date;
 use crate::{Assumed, Format, IssueCode, Product, ReadError, StockPolicy};
 
 /// The products in file order. Their slugs and SKUs are not unique yet.
@@ -20,13 +22,37 @@ pub(crate) fn read(sheet: &Sheet<'_>) -> Result<Vec<Product>, ReadError> {
         Format::Medusa => medusa::read(sheet)?,
         Format::Prost => prost::read(sheet),
     };
-    let mut variants = products.iter().flat_map(|product| &product.variants);
-    if !sheet.has(Column::Stock) && variants.any(|v| v.stock_policy == Some(StockPolicy::Tracked) && v.stock.is_none())
-    {
-        let message = "The file has no column of stock quantities, so new variants with tracked stock start sold out.";
+    report_missing_stock_column(sheet, &products);
+    report_unknown_sale_dates(sheet);
+    Ok(products)
+}
+
+/// A file that cannot create variants, such as a price list, needs no stock.
+fn report_missing_stock_column(sheet: &Sheet<'_>, products: &[Product]) {
+    let named = products.iter().filter(|product| product.name.is_some());
+    let mut creatable = named.flat_map(|product| &product.variants).filter(|variant| variant.price.is_some());
+    if !sheet.has(Column::Stock) && creatable.any(|variant| variant.stock.or(variant.stock_counted).is_none()) {
+        let message = "No column of stock quantities is recognised, so new variants start sold out, or untracked if \
+                       the file says so. If there is such a column, map it to \"Stock\".";
         sheet.report.notice(sheet.heading_line(), IssueCode::NoStockColumn, message);
     }
-    Ok(products)
+}
+
+/// A sale would run regardless of a date whose heading is not recognised.
+fn report_unknown_sale_dates(sheet: &Sheet<'_>) {
+    if sheet.has(Column::SaleStart) && sheet.has(Column::SaleEnd) {
+        return;
+    }
+    let on_sale = sheet.rows().filter(|row| row.peek(Column::SalePrice).is_some());
+    let mut cells = on_sale.flat_map(|row| row.unknown_cells().map(move |cell| (row, cell)));
+    if let Some((row, cell)) = cells.find(|(_, cell)| date::is_date(cell.text)) {
+        let message = format!(
+            "Column {} has dates and is not read. If sales start or end on them, map it to \"Date sale price starts\" \
+             or \"Date sale price ends\".",
+            quoted(&sheet.layout.label(cell.column))
+        );
+        row.notice(IssueCode::CheckPrices, message);
+    }
 }
 
 /// The policy that two optional flags give, and its assumed parts. `None` if the file has neither.

@@ -42,11 +42,11 @@ pub enum IssueCode {
     EncodingMixed,
     /// Rows above the headings, a repeated heading row, a totals row or other sheets are not read.
     RowsIgnored,
-    /// The prices may be in minor units.
+    /// The prices may be in minor units, or their sale dates are not read.
     CheckPrices,
     /// A price had more decimal places than its currency.
     PriceRounded,
-    /// The file counts stock but has no quantity column.
+    /// No column of stock quantities is recognised.
     NoStockColumn,
     /// The SKU was missing or repeated.
     SkuGenerated,

@@ -187,6 +187,12 @@ impl<'a> Row<'a> {
         self.record.cell(*self.sheet.layout.positions.get(&column)?).map(|cell| cell.text)
     }
 
+    /// The non-empty cells of columns that have no meaning.
+    pub fn unknown_cells(self) -> impl Iterator<Item = Cell<'a>> {
+        let positions = &self.sheet.layout.positions;
+        self.record.cells().filter(move |cell| !positions.values().any(|&position| position == cell.column))
+    }
+
     /// Returns a cell, distinguishing a missing column from an empty cell.
     pub fn field(self, column: Column) -> Field<&'a str> {
         if self.sheet.has(column) { self.get(column).into() } else { Field::Absent }

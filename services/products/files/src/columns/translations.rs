@@ -1,4 +1,4 @@
-//! WooCommerce's headings in German, French, Italian, Spanish, Dutch and Brazilian Portuguese.
+//! WooCommerce's headings in German, French, Italian, Spanish, Dutch and Portuguese.
 //!
 //! Add only headings that appear in WooCommerce's language files or in a real export: a wrong one imports a column as
 //! something else. Headings that differ from a listed or English one only by accents are left out.
@@ -7,7 +7,7 @@ use super::{Column, WeightUnit};
 
 const TRANSLATIONS: &[(Column, &[&str])] = &[
     (Column::RowType, &["Typ", "Tipo"]),
-    (Column::Sku, &["Artikelnummer", "UGS"]),
+    (Column::Sku, &["Artikelnummer", "UGS", "COD", "REF"]),
     (
         Column::Barcode,
         &["GTIN, UPC, EAN oder ISBN", "GTIN, UPC, EAN ou ISBN", "GTIN, UPC, EAN, o ISBN", "GTIN, UPC, EAN of ISBN"],
@@ -36,6 +36,7 @@ const TRANSLATIONS: &[(Column, &[&str])] = &[
             "Korte beschrijving",
             "Korte omschrijving",
             "Descrição curta",
+            "Descrição breve",
         ],
     ),
     (Column::Description, &["Beschreibung", "Descrizione", "Descripción", "Beschrijving", "Descrição"]),
@@ -49,6 +50,7 @@ const TRANSLATIONS: &[(Column, &[&str])] = &[
             "Día en que empieza el precio rebajado",
             "Startdatum actieprijs",
             "Data de preço promocional começa em",
+            "Data de início do preço promocional",
         ],
     ),
     (
@@ -58,9 +60,11 @@ const TRANSLATIONS: &[(Column, &[&str])] = &[
             "Datum, an dem Angebotspreis endet",
             "Date de fin de promo",
             "Data in cui termina l'offerta",
+            "Termine data del prezzo di vendita",
             "Día en que termina el precio rebajado",
             "Einddatum actieprijs",
             "Data de preço promocional termina em",
+            "Data de término do preço promocional",
         ],
     ),
     (
@@ -72,6 +76,7 @@ const TRANSLATIONS: &[(Column, &[&str])] = &[
             "Estado del impuesto",
             "Btw status",
             "Status do imposto",
+            "Status da taxa",
         ],
     ),
     (
@@ -83,10 +88,11 @@ const TRANSLATIONS: &[(Column, &[&str])] = &[
             "Clase de impuesto",
             "Belastingklasse",
             "Classe de imposto",
+            "Classe de taxa",
         ],
     ),
     (Column::InStock, &["Vorrätig?", "En stock ?", "¿En inventario?", "¿Existencias?", "Op voorraad?", "Em estoque?"]),
-    (Column::Stock, &["Bestand", "Lager", "Magazzino", "Inventario", "Voorraad", "Estoque"]),
+    (Column::Stock, &["Bestand", "Lager", "Magazzino", "Quantità in magazzino", "Inventario", "Voorraad", "Estoque"]),
     (
         Column::Backorders,
         &[
@@ -108,7 +114,7 @@ const TRANSLATIONS: &[(Column, &[&str])] = &[
         &["Regulärer Preis", "Tarif régulier", "Prezzo di listino", "Precio normal", "Reguliere prijs", "Preço"],
     ),
     (Column::Categories, &["Kategorien", "Categorie", "Categorías", "Categorieën"]),
-    (Column::Tags, &["Schlagwörter", "Étiquettes", "Tag", "Etiquetas"]),
+    (Column::Tags, &["Schlagwörter", "Étiquettes", "Tag", "Etichette", "Etiquetas"]),
     (Column::Brand, &["Marken", "Marques", "Marchi", "Merken", "Marcas"]),
     (Column::Images, &["Bilder", "Immagine", "Immagini", "Imágenes", "Afbeeldingen", "Imagens"]),
     (Column::Parent, &["Übergeordnetes Produkt", "Genitore", "Superior", "Hoofd", "Ascendente"]),
@@ -118,6 +124,7 @@ const TRANSLATIONS: &[(Column, &[&str])] = &[
             "Attribut 1 Name",
             "Nom de l’attribut 1",
             "Nome dell'attributo 1",
+            "Attributo 1 nome",
             "Nombre del atributo 1",
             "Naam eigenschap 1",
             "Nome do atributo 1",
@@ -129,6 +136,7 @@ const TRANSLATIONS: &[(Column, &[&str])] = &[
             "Attribut 1 Wert(e)",
             "Valeur(s) de l’attribut 1",
             "Valore dell'attributo 1",
+            "Attributo 1 valuta(e)",
             "Valor(es) del atributo 1",
             "Waarde eigenschap 1",
             "Valores do atributo 1",

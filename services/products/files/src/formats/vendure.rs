@@ -8,6 +8,10 @@ use crate::values::tax::Tax;
 use crate::values::{self, description, images, list, price, quantity, text};
 use crate::{Field, IssueCode, OptionValue, Product, Variant, assemble, limits};
 
+/// The API's word for the default, which is to track, and the labels of Vendure's console.
+const TRACKING: [(&str, bool); 4] =
+    [("inherit", true), ("inherit from global settings", true), ("track", true), ("do not track", false)];
+
 pub(super) fn read(sheet: &Sheet<'_>) -> Vec<Product> {
     let membership =
         |row: Row<'_>| if row.field(Column::Name) == Field::Empty { Membership::Previous } else { Membership::New };
@@ -69,8 +73,7 @@ fn variant(row: Row<'_>, names: &[String]) -> Result<Variant, Rejection> {
     let option = |(index, value)| OptionValue { name: names.get(index).cloned().unwrap_or_default(), value };
     let options = texts(row, Column::OptionValues).into_iter().enumerate().map(option).collect();
     let asset = row.field(Column::VariantImage).map(|assets| assets.split('|').next().unwrap_or_default().trim());
-    let (stock_policy, assumed) =
-        super::stock_policy(values::flag(row, Column::TrackStock, &[("inherit", true)])?, None);
+    let (stock_policy, assumed) = super::stock_policy(values::flag(row, Column::TrackStock, &TRACKING)?, None);
     let tax = Tax::read(row);
     Ok(Variant {
         options: row.sheet.has(Column::OptionValues).then_some(options),

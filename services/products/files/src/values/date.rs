@@ -14,6 +14,10 @@ pub(crate) fn is_sale_running(row: Row<'_>) -> Result<bool, Rejection> {
     Ok(holds(row, Column::SaleEnd, |end| today <= end)? && has_started)
 }
 
+pub(crate) fn is_date(text: &str) -> bool {
+    !readings(text).is_empty()
+}
+
 /// A date such as 01/02/2026 is accepted if the condition is the same for both ways to read it.
 fn holds(row: Row<'_>, column: Column, condition: impl Fn(NaiveDate) -> bool) -> Result<bool, Rejection> {
     let Some(text) = row.get(column) else { return Ok(true) };

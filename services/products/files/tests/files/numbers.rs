@@ -71,7 +71,7 @@ fn the_column_or_an_option_decides_an_ambiguous_number() {
     for prices in [&["1.250", "5"][..], &["1.250", "4.50", "4,50"]] {
         let catalogue = read(file(prices));
         assert_eq!(issues(&catalogue, Refused), [(2, IssueCode::AmbiguousNumber)]);
-        assert!(catalogue.issues[0].message.contains("\"1.250\""));
+        assert!(catalogue.issues.iter().any(|issue| issue.message.contains("\"1.250\"")));
     }
 }
 
@@ -79,5 +79,5 @@ fn the_column_or_an_option_decides_an_ambiguous_number() {
 fn other_shops_prices_are_rounded_with_a_notice() {
     let catalogue = read("Type,SKU,Name,Regular price\nsimple,A,Mug,8.403361\n");
     assert_eq!(summary(&catalogue), ["Mug A 8.40"]);
-    assert_eq!(issues(&catalogue, Notice), [(2, IssueCode::PriceRounded)]);
+    assert_eq!(issues(&catalogue, Notice), [(1, IssueCode::NoStockColumn), (2, IssueCode::PriceRounded)]);
 }

@@ -99,7 +99,10 @@ fn images_are_split_and_checked() {
     assert_eq!(catalogue.products[0].images, list(&["https://example.com/w_1,h_1/a.jpg"]));
 
     let catalogue = read(fixture("preview-passes.csv"));
-    assert_eq!(issues(&catalogue, Notice), [(2, IssueCode::ImageUnusable), (3, IssueCode::ImageUnusable)]);
+    assert_eq!(
+        issues(&catalogue, Notice),
+        [(1, IssueCode::NoStockColumn), (2, IssueCode::ImageUnusable), (3, IssueCode::ImageUnusable)]
+    );
     assert_eq!(issues(&catalogue, Refused), [(4, IssueCode::InvalidValue)]);
     assert_eq!(catalogue.products[0].images, None);
 }

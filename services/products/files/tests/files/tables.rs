@@ -60,12 +60,12 @@ fn repeated_headings_and_totals_are_skipped() {
 fn a_guessed_encoding_is_reported_and_can_be_chosen() {
     let mac = read(fixture("mac-roman.csv"));
     assert_eq!(summary(&mac), ["Käse E-2 5.00"]);
-    assert_eq!(issues(&mac, Notice), [(2, IssueCode::EncodingGuessed)]);
+    assert_eq!(issues(&mac, Notice), [(1, IssueCode::NoStockColumn), (2, IssueCode::EncodingGuessed)]);
     assert_eq!(summary(&read(b"sku,name,price\r\nA,K\xF6lsch,5\r\n")), ["Kölsch A 5.00"]);
 
     let polish = fixture("windows-1250.csv");
     let with = |label: &str| ReadOptions { encoding: Some(label.to_owned()), ..options() };
-    assert_eq!(issues(&read(&polish), Notice), [(2, IssueCode::EncodingGuessed)]);
+    assert_eq!(issues(&read(&polish), Notice), [(1, IssueCode::NoStockColumn), (2, IssueCode::EncodingGuessed)]);
     assert_eq!(summary(&read_with(&polish, &with("windows-1250"))), ["Łyżka E-1 5.00"]);
     assert_eq!(error_with(&polish, &with("polish")).code, ErrorCode::InvalidEncoding);
 }
@@ -74,7 +74,7 @@ fn a_guessed_encoding_is_reported_and_can_be_chosen() {
 fn one_stray_byte_does_not_spoil_a_utf_8_file() {
     let catalogue = read(fixture("one-stray-byte.csv"));
     assert_eq!(summary(&catalogue), ["Käse E-3 5.00", "Café E-4 5.00"]);
-    assert_eq!(issues(&catalogue, Notice), [(3, IssueCode::EncodingMixed)]);
+    assert_eq!(issues(&catalogue, Notice), [(1, IssueCode::NoStockColumn), (3, IssueCode::EncodingMixed)]);
 }
 
 #[test]

@@ -25,3 +25,10 @@ fn the_first_language_and_facets_are_imported() {
     assert_eq!(catalogue.products[1].handle.as_deref(), Some("cap-2"));
     assert_eq!(catalogue.unused_columns, ["name:de", "product:care"]);
 }
+
+#[test]
+fn the_labels_of_the_console_say_whether_stock_is_tracked() {
+    let catalogue = read("name,sku,price,trackInventory\nCap,A,5,Inherit from global settings\nHat,B,5,Do not track\n");
+    let policies: Vec<_> = variants(&catalogue).iter().flat_map(|variant| variant.stock_policy).collect();
+    assert_eq!(policies, [StockPolicy::Tracked, StockPolicy::Untracked]);
+}

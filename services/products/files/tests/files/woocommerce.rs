@@ -20,6 +20,7 @@ fn translated_headings_are_read() {
         "Typ,Artikelnummer,Name,Regulärer Preis,Lager,Gewicht (kg),Übergeordnetes Produkt,Attribut 1 Name,Attribut 1 Wert(e)",
         "Type,UGS,Nom,Tarif régulier,Stock,Poids (kg),Parent,Nom de l'attribut 1,Valeur(s) de l’attribut 1 ",
         "Tipo,SKU,Nome,Prezzo di listino,Magazzino,Peso (kg),Genitore,Nome dell'attributo 1,Valore dell'attributo 1",
+        "Tipo,COD,Nome,Prezzo di listino,Quantità in magazzino,Peso (kg),Genitore,Attributo 1 nome,Attributo 1 valuta(e)",
         "Tipo,SKU,Nombre,Precio normal,Inventario,Peso (kg),Superior,Nombre del atributo 1,Valor(es) del atributo 1",
         "Type,SKU,Naam,Reguliere prijs,Voorraad,Gewicht (kg),Hoofd,Naam eigenschap 1,Waarde eigenschap 1",
         "Tipo,SKU,Nome,Preço,Estoque,Peso (kg),Ascendente,Nome do atributo 1,Valores do atributo 1",
@@ -149,4 +150,17 @@ fn hidden_products_become_drafts_and_downloads_are_reported() {
     assert_eq!(summary(&catalogue), ["Mug A 5.00 draft", "Song B 5.00", "Cap S 5.00 draft"]);
     let notices = [(2, IssueCode::Withheld), (3, IssueCode::ValueIgnored), (4, IssueCode::Withheld)];
     assert_eq!(issues(&catalogue, Notice), notices);
+}
+
+#[test]
+fn unrecognised_stock_and_sale_date_columns_are_reported() {
+    let file = |stock: &str, end: &str| {
+        read(format!(
+            "Type,SKU,Name,Regular price,Sale price,In stock?,{stock},{end}\nsimple,A,Mug,9,5,1,4,2019-03-31\n"
+        ))
+    };
+    let italian = file("Magazzino", "Termine data del prezzo di vendita");
+    assert_eq!(summary(&italian), ["Mug A 9.00 x4"]);
+    let finnish = file("Varasto", "Alennus päättyy");
+    assert_eq!(issues(&finnish, Notice), [(1, IssueCode::NoStockColumn), (2, IssueCode::CheckPrices)]);
 }
