@@ -3,6 +3,7 @@
 mod options;
 mod unique;
 
+pub use self::unique::generated_sku;
 pub(crate) use self::unique::make_unique;
 use crate::columns::Column;
 use crate::issue::Rejection;

@@ -18,6 +18,7 @@ pub mod slug;
 mod values;
 mod write;
 
+pub use assemble::generated_sku;
 pub use columns::standard_headings;
 pub use error::{ErrorCode, ReadError};
 pub use issue::{Issue, IssueCode, Severity};

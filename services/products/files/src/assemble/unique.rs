@@ -32,7 +32,7 @@ pub(crate) fn make_unique(products: &mut [Product], report: &Report) {
             if !variant.sku.is_empty() && skus.claim(&variant.sku) {
                 continue;
             }
-            let sku = skus.free(&generate_sku(identity, variant));
+            let sku = skus.free(&generate_sku(identity, &variant.sku, variant));
             let message = match variant.sku.as_str() {
                 "" => format!("The row has no SKU, so it gets {}.", quoted(&sku)),
                 repeated => format!("Another row has the SKU {}, so this one gets {}.", quoted(repeated), quoted(&sku)),
@@ -58,16 +58,21 @@ fn remove_repeated_sources(products: &mut [Product], report: &Report) {
 
 /// Depends only on the product's slug or name, the option values and the written SKU, so that a later export gives the
 /// same SKU. Changing this function makes re-imports create duplicates.
-fn generate_sku(identity: &str, variant: &Variant) -> String {
+fn generate_sku(identity: &str, written: &str, variant: &Variant) -> String {
     let values = variant.options.iter().flatten().map(|option| option.value.as_str());
     let parts = [identity].into_iter().chain(values).collect::<Vec<&str>>().join("\n");
     let hash = hex::encode(&Sha256::digest(parts.as_bytes())[..4]);
-    if variant.sku.is_empty() {
+    if written.is_empty() {
         let readable = slug::from_name(&parts);
         format!("{}-{hash}", cut(&readable, READABLE_CHARS).unwrap_or(&readable).trim_end_matches('-'))
     } else {
-        format!("{}-{hash}", cut(&variant.sku, STEM_CHARS).unwrap_or(&variant.sku))
+        format!("{}-{hash}", cut(written, STEM_CHARS).unwrap_or(written))
     }
+}
+
+/// The SKU that a variant of the product with this slug or name gets if its row has none.
+pub fn generated_sku(identity: &str, variant: &Variant) -> String {
+    generate_sku(identity, "", variant)
 }
 
 /// The names in a file. Generated names avoid those that later rows will claim.

@@ -20,7 +20,7 @@ fn translated_headings_are_read() {
         "Typ,Artikelnummer,Name,Regulärer Preis,Lager,Gewicht (kg),Übergeordnetes Produkt,Attribut 1 Name,Attribut 1 Wert(e)",
         "Type,UGS,Nom,Tarif régulier,Stock,Poids (kg),Parent,Nom de l'attribut 1,Valeur(s) de l’attribut 1 ",
         "Tipo,SKU,Nome,Prezzo di listino,Magazzino,Peso (kg),Genitore,Nome dell'attributo 1,Valore dell'attributo 1",
-        "Tipo,COD,Nome,Prezzo di listino,Quantità in magazzino,Peso (kg),Genitore,Attributo 1 nome,Attributo 1 valuta(e)",
+        "Tipo,COD,Nome,Prezzo di listino,Quantità in magazzino,Peso (kg),Genitore,Nome dell'attributo 1,Valore dell'attributo 1",
         "Tipo,SKU,Nombre,Precio normal,Inventario,Peso (kg),Superior,Nombre del atributo 1,Valor(es) del atributo 1",
         "Type,SKU,Naam,Reguliere prijs,Voorraad,Gewicht (kg),Hoofd,Naam eigenschap 1,Waarde eigenschap 1",
         "Tipo,SKU,Nome,Preço,Estoque,Peso (kg),Ascendente,Nome do atributo 1,Valores do atributo 1",

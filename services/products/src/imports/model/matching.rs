@@ -103,9 +103,26 @@ pub fn has_own_key(product: &file::Product, rules: &Rules) -> bool {
     product.source.is_some() || (product.handle.is_some() && rules.format != Format::Prost)
 }
 
-/// Another SKU that matters for matching a row. For a generated SKU it is the one that an equal second row would get.
-pub fn related_sku(row: &file::Variant) -> Option<String> {
-    row.sku_generated.then(|| format!("{}-2", row.sku))
+/// The SKU that an equal second row gets, given a generated one.
+fn namesake(sku: &str) -> String {
+    format!("{sku}-2")
+}
+
+/// The SKU that the row got if an earlier import did not have or recognise its own.
+fn former_sku(product: &file::Product, row: &file::Variant) -> Option<String> {
+    let name = product.name.as_ref().filter(|_| product.source.is_some() && !row.sku_generated)?;
+    Some(file::generated_sku(name, row))
+}
+
+/// All SKUs that matching looks up for a product.
+pub fn skus(product: &file::Product) -> Vec<String> {
+    let mut skus = Vec::new();
+    for row in &product.variants {
+        let former = former_sku(product, row);
+        skus.extend(former.iter().chain(row.sku_generated.then_some(&row.sku)).map(|sku| namesake(sku)));
+        skus.extend(former.into_iter().chain([row.sku.clone()]));
+    }
+    skus
 }
 
 /// Products with equal names and neither SKU nor known id are told apart only by their order, so a file needs them all.
@@ -114,8 +131,8 @@ fn check_namesakes(product: &file::Product, snapshot: &Snapshot, rules: &Rules) 
         let is_identified = |owner: &SkuOwner| product.source.is_some() && snapshot.source_of(owner.id).is_some();
         row.sku_generated
             && snapshot.skus.get(&row.sku).is_some_and(|owner| !is_identified(owner))
-            && related_sku(row)
-                .is_some_and(|sku| snapshot.skus.contains_key(&sku) && !rules.generated_skus.contains(&sku))
+            && snapshot.skus.contains_key(&namesake(&row.sku))
+            && !rules.generated_skus.contains(&namesake(&row.sku))
     };
     if product.handle.is_none() && product.variants.iter().any(is_ambiguous) {
         return Err("Several products were imported with this name and no SKU of their own. Import them together, or \
@@ -126,8 +143,13 @@ fn check_namesakes(product: &file::Product, snapshot: &Snapshot, rules: &Rules) 
 }
 
 fn by_sku<'a>(product: &file::Product, snapshot: &'a Snapshot, rules: &Rules) -> Option<Target<'a>> {
+    let former_owner = |variant: &file::Variant| {
+        let sku = former_sku(product, variant)?;
+        let is_unique = !rules.generated_skus.contains(&sku) && !snapshot.skus.contains_key(&namesake(&sku));
+        snapshot.skus.get(&sku).filter(|owner| is_unique && snapshot.source_of(owner.id).is_none())
+    };
     product.variants.iter().find_map(|variant| {
-        let owner = snapshot.skus.get(&variant.sku)?;
+        let owner = snapshot.skus.get(&variant.sku).or_else(|| former_owner(variant))?;
         let shop = snapshot.products.get(&owner.group_id)?;
         let existing = shop.variants.iter().find(|existing| existing.id == owner.id)?;
         if is_single_row(product) && !existing.options.is_empty() {

@@ -10,7 +10,7 @@ use service::Error;
 
 use super::{downloads, shop};
 use crate::imports::model::images;
-use crate::imports::model::matching::{is_single_row, related_sku};
+use crate::imports::model::matching::{self, is_single_row};
 use crate::imports::model::snapshot::{KnownId, LastImport, SkuOwner, Snapshot, similarity_key};
 use crate::repository::{categories, groups};
 
@@ -93,8 +93,7 @@ fn source(row: &Row) -> Option<file::Source> {
 async fn load_keys(tx: &Transaction, products: &[file::Product], snapshot: &mut Snapshot) -> Result<(), Error> {
     let rows = || products.iter().flat_map(|product| &product.variants);
     let handles: Vec<&String> = products.iter().flat_map(|product| &product.handle).collect();
-    let related = rows().filter_map(related_sku).map(|sku| similarity_key(&sku));
-    let keys: Vec<String> = rows().map(|row| similarity_key(&row.sku)).chain(related).collect();
+    let keys: Vec<String> = products.iter().flat_map(matching::skus).map(|sku| similarity_key(&sku)).collect();
     let sources: Vec<&String> = products.iter().flat_map(|product| &product.source).map(|source| &source.id).collect();
     let ids: Vec<ProductId> = rows().filter_map(|row| row.id.as_ref()?.parse().ok()).collect();
     for row in tx.query(GROUPS_BY_SLUG, &[&handles]).await? {
@@ -129,7 +128,7 @@ async fn load_products(
     whole.extend(snapshot.sources.values().flatten().map(|(_, group_id)| *group_id));
     let mut single = Vec::new();
     for product in products {
-        let owners = product.variants.iter().filter_map(|row| snapshot.skus.get(&row.sku).copied());
+        let owners = matching::skus(product).into_iter().filter_map(|sku| snapshot.skus.get(&sku).copied());
         // A price list may name one variant each of many large products, so their siblings are not read.
         if is_single_row(product) { single.extend(owners) } else { whole.extend(owners.map(|owner| owner.group_id)) }
     }

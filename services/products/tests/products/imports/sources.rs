@@ -58,3 +58,12 @@ async fn namesakes_without_recorded_ids_need_the_whole_file() {
     importer.import(&second).await.has([0, 1, 0, 0]);
     assert_eq!(importer.prices().await, ["Vase 30", "Vase 91"]);
 }
+
+#[tokio::test]
+async fn a_product_that_was_imported_without_its_sku_gets_it() {
+    let importer = Importer::new().await;
+    // Release 0.2.0 recorded no IDs, and did not recognise the heading COD.
+    importer.import("Tipo,Nome,Prezzo di listino\nsimple,Vaso,30\n").await.has([1, 0, 0, 0]);
+    importer.import("ID,Tipo,COD,Nome,Prezzo di listino\n1,simple,V-1,Vaso,30\n").await.has([0, 1, 0, 0]);
+    assert_eq!(importer.variant("V-1").await.name, "Vaso");
+}
