@@ -27,6 +27,7 @@ pub use model::{
     UnknownUnit, Variant,
 };
 pub use options::{DecimalSeparator, ReadOptions};
+pub use values::text::is_number_like;
 pub use write::Writer;
 
 /// Reads a CSV or xlsx file. This can take seconds, so call it from a blocking thread.

@@ -6,7 +6,7 @@ use events::Money;
 use rust_decimal::Decimal;
 use tables::needs_apostrophe;
 
-use crate::values::{images, list};
+use crate::values::{images, list, text};
 use crate::{CategoryPath, DecimalSeparator, Field, Product, Variant};
 
 /// Without it, spreadsheets read UTF-8 as their region's legacy encoding.
@@ -108,7 +108,7 @@ fn row(product: &Product, variant: &Variant, separator: DecimalSeparator) -> [St
     let mut categories = product.categories.iter().flatten();
     let net_content = variant.net_content.value();
     [
-        variant.sku.clone(),
+        code(&variant.sku),
         cell(product.name.as_ref()),
         amount(variant.price.as_ref()),
         cell(variant.price.map(Money::currency).or(variant.currency)),
@@ -133,7 +133,7 @@ fn row(product: &Product, variant: &Variant, separator: DecimalSeparator) -> [St
         join(product.tags.iter().flatten().map(|tag| list::escape(tag, &[','])), ", "),
         field(&product.description_html),
         field(&variant.weight_grams),
-        field(&variant.barcode),
+        cell(variant.barcode.value().map(|barcode| code(barcode))),
         field(&variant.image),
         cell(net_content.map(|content| number(content.amount.normalize()))),
         cell(net_content.map(|content| content.unit.as_str())),
@@ -147,6 +147,11 @@ fn row(product: &Product, variant: &Variant, separator: DecimalSeparator) -> [St
 fn as_text(cell: String) -> String {
     let trimmed = cell.trim();
     if needs_apostrophe(trimmed) { format!("'{trimmed}") } else { trimmed.to_owned() }
+}
+
+/// Keeps a spreadsheet from reading a code as a number.
+fn code(code: &str) -> String {
+    if text::is_number_like(code) { format!("'{code}") } else { code.to_owned() }
 }
 
 fn cell(value: Option<impl ToString>) -> String {

@@ -478,3 +478,16 @@ async fn an_import_keeps_the_manufacturer_and_safety_information() {
     let group = products.update_group(admin, id, clear).await.unwrap();
     assert_eq!((group.manufacturer, group.safety_information.as_deref()), (None, Some("Not a helmet")));
 }
+
+#[tokio::test]
+async fn codes_keep_their_leading_zeros() {
+    let importer = Importer::new().await;
+    importer.import("sku,name,price,barcode\n''007,Mug,5,0012345678905\n").await;
+    assert_eq!(importer.variant("'007").await.name, "Mug");
+    importer.import("sku,barcode\n'007,12345678905\n").await.has([0, 1, 0, 0]).says("leading zeros");
+    assert_eq!(importer.variant("007").await.barcode.as_deref(), Some("0012345678905"));
+
+    let sized = |size: &str| format!("slug,name,sku,price,option1_name,option1_value\nrod,Rod,R,5,Length,{size}\n");
+    importer.import(&sized("1.10")).await;
+    importer.import(&sized("1.1")).await.has([0, 0, 1, 0]).says("stays 1.10");
+}

@@ -81,10 +81,22 @@ pub(crate) fn barcode(row: Row<'_>, column: Column) -> Field<String> {
     Field::Absent
 }
 
-/// Shopify puts an apostrophe before codes so that spreadsheets keep their leading zeros.
+/// Whether a spreadsheet would change a SKU or barcode by reading it as a number, as it does `007`, `1.10` and
+/// more than 15 digits. Such a code is exported with an apostrophe, and so is one that only looks escaped.
+pub fn is_number_like(code: &str) -> bool {
+    let code = code.trim_start_matches('\'');
+    let is_kept = code.len() <= 15 && code.parse::<u64>().is_ok_and(|number| number.to_string() == code);
+    code.starts_with(|c: char| c.is_ascii_digit()) && code.replace(',', ".").parse::<f64>().is_ok() && !is_kept
+}
+
+/// Removes the apostrophe that Shopify's and Prost's exports put before codes.
 fn code(row: Row<'_>, column: Column) -> &str {
     let text = row.get(column).unwrap_or_default();
-    text.strip_prefix('\'').filter(|_| row.sheet.layout.format == Format::Shopify).map_or(text, str::trim_start)
+    let is_escaped = |code: &&str| match row.sheet.layout.format {
+        Format::Shopify => true,
+        format => (format == Format::Prost || column != Column::Sku) && is_number_like(code),
+    };
+    text.strip_prefix('\'').filter(is_escaped).map_or(text, str::trim_start)
 }
 
 fn is_valid_code(code: &str) -> bool {

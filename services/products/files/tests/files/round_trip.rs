@@ -137,11 +137,16 @@ proptest! {
 
 #[test]
 fn the_export_suits_spreadsheets() {
-    let products = read("sku,name,price,description\n007,=1+1,12.5,@home\n").products;
+    let products = read("sku,name,price,description,barcode\n007,=1+1,12.5,@home,0012345678905\n").products;
     let file = String::from_utf8(write(&products, DecimalSeparator::Comma)).unwrap();
     assert!(
         file.starts_with("\u{feff}sku;name;price;currency;stock;category;description;images;id;version;"),
         "{file}"
     );
-    assert!(file.contains("\n007;'=1+1;12,50;EUR;;;'@home;"), "{file}");
+    assert!(file.contains("\n'007;'=1+1;12,50;EUR;;;'@home;") && file.contains(";'0012345678905;"), "{file}");
+    let read_back = read(&file);
+    assert_eq!(
+        (variants(&read_back)[0].sku.as_str(), &variants(&read_back)[0].barcode),
+        ("007", &text("0012345678905"))
+    );
 }

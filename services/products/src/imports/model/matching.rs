@@ -114,13 +114,18 @@ fn former_sku(product: &file::Product, row: &file::Variant) -> Option<String> {
     Some(file::generated_sku(name, row))
 }
 
+/// A SKU such as `007` with the apostrophe that release 0.2.0 imported as part of it.
+fn escaped_sku(row: &file::Variant) -> Option<String> {
+    file::is_number_like(&row.sku).then(|| format!("'{}", row.sku))
+}
+
 /// All SKUs that matching looks up for a product.
 pub fn skus(product: &file::Product) -> Vec<String> {
     let mut skus = Vec::new();
     for row in &product.variants {
         let former = former_sku(product, row);
         skus.extend(former.iter().chain(row.sku_generated.then_some(&row.sku)).map(|sku| namesake(sku)));
-        skus.extend(former.into_iter().chain([row.sku.clone()]));
+        skus.extend(former.into_iter().chain(escaped_sku(row)).chain([row.sku.clone()]));
     }
     skus
 }
@@ -149,7 +154,8 @@ fn by_sku<'a>(product: &file::Product, snapshot: &'a Snapshot, rules: &Rules) ->
         snapshot.skus.get(&sku).filter(|owner| is_unique && snapshot.source_of(owner.id).is_none())
     };
     product.variants.iter().find_map(|variant| {
-        let owner = snapshot.skus.get(&variant.sku).or_else(|| former_owner(variant))?;
+        let owner = snapshot.skus.get(&variant.sku).or_else(|| snapshot.skus.get(&escaped_sku(variant)?));
+        let owner = owner.or_else(|| former_owner(variant))?;
         let shop = snapshot.products.get(&owner.group_id)?;
         let existing = shop.variants.iter().find(|existing| existing.id == owner.id)?;
         if is_single_row(product) && !existing.options.is_empty() {
@@ -222,9 +228,11 @@ pub fn origin(variant: &file::Variant, existing: Option<&Product>, snapshot: &Sn
         Some((_, KnownId::Deleted)) => {
             Err("This product has been deleted since the export. Clear the id to create it again.".to_owned())
         }
-        Some((_, KnownId::Existing(sku))) if *sku != variant.sku => Err(format!(
-            "The product with this id has the SKU \"{sku}\". Use that SKU, or clear the id to create a new product."
-        )),
+        Some((_, KnownId::Existing(sku))) if *sku != variant.sku && Some(sku) != escaped_sku(variant).as_ref() => {
+            Err(format!(
+                "The product with this id has the SKU \"{sku}\". Use that SKU, or clear the id to create a new product."
+            ))
+        }
         Some((id, KnownId::Existing(_))) if existing.is_some_and(|existing| existing.id == id) => Ok(Origin::ThisShop),
         Some((_, KnownId::Existing(_))) => Err("An import cannot move a variant to another product.".to_owned()),
     }

@@ -5,6 +5,7 @@ use std::cmp::Ordering;
 use catalogue_files::{self as file, Field};
 use events::{CategoryId, Currency, Money, ZERO_TAX_CLASS, tax_class_key};
 use products_client::{ContentUnit, NetContent, Product, ProductOption, StockPolicy};
+use rust_decimal::Decimal;
 
 use super::export;
 use super::snapshot::LastImport;
@@ -48,6 +49,24 @@ pub fn for_existing(row: &file::Variant, old: &Product, last: &LastImport, notic
         });
         if policy == file::StockPolicy::Untracked && tracking != policy {
             notices.push("The stock stays tracked: an empty cell does not turn tracking off.".to_owned());
+        }
+    }
+    if let (Some(barcode), Some(current)) = (row.barcode.value(), &old.barcode)
+        && barcode != current
+        && barcode == current.trim_start_matches('0')
+    {
+        notices.push(format!("The barcode stays {current}: a spreadsheet has probably removed its leading zeros."));
+        row.barcode = Field::Absent;
+    }
+    for (option, current) in row.options.iter_mut().flatten().zip(&old.options) {
+        let number = |text: &str| text.replace(',', ".").parse::<Decimal>().ok();
+        let is_same_number = number(&option.value).is_some_and(|value| number(&current.value) == Some(value));
+        if is_same_number && option.value.len() < current.value.len() {
+            notices.push(format!(
+                "The option value stays {}: a spreadsheet has probably removed its zeros.",
+                current.value
+            ));
+            option.value.clone_from(&current.value);
         }
     }
     if let Some(sale) = row.price.filter(|_| row.assumed.regular_price) {
