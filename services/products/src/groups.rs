@@ -120,10 +120,11 @@ async fn update(
     let changes_safety = groups::set_safety(tx, id, &change).await?;
     let old_gallery = before.first().map(|first| group.gallery(first)).unwrap_or_default();
     replace_images(tx, old_gallery, &changed.images).await?;
-    // Exports carry the versions of variants only, so these must also reflect a new slug or formatting.
-    let changes_page = (&changed.slug, &changed.description_html) != (&group.slug, &group.description_html);
+    // Exports carry the versions of variants only, so these must also reflect a new slug, formatting or safety field.
+    let changes_page =
+        changes_safety || (&changed.slug, &changed.description_html) != (&group.slug, &group.description_html);
     let edited = if changes_page { after } else { differing(&before, after) };
-    if changed != group || changes_safety || !edited.is_empty() {
+    if changed != group || !edited.is_empty() {
         groups::update(tx, &[changed]).await?;
         editor.write(tx, &edited).await?;
         crate::sync::repository::list_variants_again(tx, &[id]).await?;

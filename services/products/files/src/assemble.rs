@@ -8,8 +8,8 @@ pub(crate) use self::unique::make_unique;
 use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::Row;
-use crate::values::{self, price};
-use crate::{Assumed, IssueCode, Product, Variant, limits};
+use crate::values::{self, metadata, price, text};
+use crate::{Assumed, Field, IssueCode, Product, Variant, limits};
 
 /// Builds a product. A product that cannot be read rejects all its rows, and a variant only its own.
 ///
@@ -47,12 +47,26 @@ pub(crate) fn product<'a, T>(
         match row.check_width().and_then(|()| variant(row, &shared)) {
             Ok(variant) => {
                 let assumed = Assumed { regular_price: price::has_only_sale_prices(row.sheet), ..variant.assumed };
-                variants.push(Variant { line: row.line(), assumed, ..variant });
+                variants.push(Variant {
+                    line: row.line(),
+                    assumed,
+                    metadata: metadata::read(row, Column::Metadata),
+                    private_metadata: metadata::read(row, Column::PrivateMetadata),
+                    ..variant
+                });
             }
             Err(rejection) => row.reject(rejection),
         }
     }
-    let mut product = Product { line: first_row.line(), variants, ..product };
+    // Any format can have these columns through a mapping. Empty cells clear only in the product's own row.
+    let block = |column, max_chars| {
+        let filled = std::iter::once(&first_row).chain(variant_rows).find(|row| row.peek(column).is_some());
+        let source = filled.or(Some(&first_row).filter(|row| row.field(Column::Name) != Field::Empty));
+        source.map_or(Field::Absent, |&row| text::block(row, column, max_chars))
+    };
+    let manufacturer = block(Column::Manufacturer, limits::MANUFACTURER_CHARS);
+    let safety_information = block(Column::SafetyInformation, limits::SAFETY_INFORMATION_CHARS);
+    let mut product = Product { line: first_row.line(), manufacturer, safety_information, variants, ..product };
     options::align(&mut product, first_row);
     if product.variants.is_empty() {
         return None;

@@ -77,6 +77,10 @@ pub(crate) enum Column {
     NetContent,
     NetContentUnit,
     SupplierId,
+    Manufacturer,
+    SafetyInformation,
+    Metadata,
+    PrivateMetadata,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -107,6 +111,11 @@ impl Column {
             }
             _ => None,
         }
+    }
+
+    /// Whether the column is one of Prost's that other files often have too, so that it does not show the format.
+    pub fn is_generic(self) -> bool {
+        matches!(self, Column::Manufacturer | Column::SafetyInformation | Column::Metadata | Column::PrivateMetadata)
     }
 
     pub fn holds_numbers(self) -> bool {

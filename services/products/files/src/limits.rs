@@ -8,6 +8,10 @@ pub const TEXT_CHARS: usize = 255;
 pub const DESCRIPTION_CHARS: usize = 50_000;
 /// Length of a sanitised HTML description.
 pub const DESCRIPTION_HTML_CHARS: usize = 100_000;
+/// Length of a manufacturer's details.
+pub const MANUFACTURER_CHARS: usize = 2_000;
+/// Length of safety information.
+pub const SAFETY_INFORMATION_CHARS: usize = 10_000;
 /// Tags per product.
 pub const TAGS: usize = 250;
 /// Categories per product.

@@ -6,7 +6,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use events::{Currency, Money};
+use events::{Currency, MetadataChange, Money};
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 
@@ -140,6 +140,10 @@ pub struct Product {
     pub description_html: Field<String>,
     /// Brand or vendor.
     pub brand: Field<String>,
+    /// The manufacturer's name and contact details, as plain text.
+    pub manufacturer: Field<String>,
+    /// Warnings, as plain text.
+    pub safety_information: Field<String>,
     /// Tags, without duplicates.
     pub tags: Option<Vec<String>>,
     /// Categories, without duplicates. The first is the main one.
@@ -211,6 +215,10 @@ pub struct Variant {
     pub net_content: Field<NetContent>,
     /// The supplier's id, as written.
     pub supplier_id: Field<String>,
+    /// Changes to the public metadata, sorted by key.
+    pub metadata: Vec<MetadataChange>,
+    /// Changes to the private metadata, sorted by key.
+    pub private_metadata: Vec<MetadataChange>,
     /// WooCommerce only: the id of the variant's row.
     pub source_id: Option<String>,
     /// Prost's format only: the variant's id in the exporting shop, as written. It is a precondition: the id must

@@ -6,6 +6,7 @@ pub(crate) mod date;
 pub(crate) mod description;
 pub(crate) mod images;
 pub(crate) mod list;
+pub(crate) mod metadata;
 pub(crate) mod number;
 pub(crate) mod price;
 pub(crate) mod quantity;

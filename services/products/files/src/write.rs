@@ -6,13 +6,13 @@ use events::Money;
 use rust_decimal::Decimal;
 use tables::needs_apostrophe;
 
-use crate::values::{images, list, text};
+use crate::values::{images, list, metadata, text};
 use crate::{CategoryPath, DecimalSeparator, Field, Product, Variant};
 
 /// Without it, spreadsheets read UTF-8 as their region's legacy encoding.
 const BYTE_ORDER_MARK: &str = "\u{feff}";
 
-const COLUMNS: usize = 32;
+const COLUMNS: usize = 36;
 
 /// The first ten are the columns of files from before variants, in their order.
 const HEADINGS: [&str; COLUMNS] = [
@@ -48,6 +48,10 @@ const HEADINGS: [&str; COLUMNS] = [
     "supplier_id",
     "tax_class",
     "requires_shipping",
+    "manufacturer",
+    "safety_information",
+    "metadata",
+    "private_metadata",
 ];
 
 /// Writes products one by one, so that an export needs no more memory than its largest product.
@@ -140,6 +144,10 @@ fn row(product: &Product, variant: &Variant, separator: DecimalSeparator) -> [St
         field(&variant.supplier_id),
         field(&variant.tax_class),
         cell(variant.requires_shipping),
+        field(&product.manufacturer),
+        field(&product.safety_information),
+        metadata::write(&variant.metadata),
+        metadata::write(&variant.private_metadata),
     ]
 }
 

@@ -1,4 +1,4 @@
-//! SQL for product metadata. No other statement writes it, so imports and group edits leave it as it is.
+//! SQL for product metadata. Imports have their own statement; other edits leave it as it is.
 
 use database::{Connection, Transaction};
 use events::{Metadata, ProductId};

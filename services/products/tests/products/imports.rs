@@ -123,7 +123,8 @@ impl Importer {
     async fn catalogue(&self) -> Vec<String> {
         let sql =
             "SELECT (to_jsonb(p) - '{id,group_id,category_id,other_category_ids,version,created_at,updated_at}'::text[]
-                       || jsonb_build_array(g.slug, g.description_html, cardinality(p.other_category_ids)))::text
+                       || jsonb_build_array(g.slug, g.description_html, g.manufacturer, g.safety_information,
+                                            cardinality(p.other_category_ids)))::text
                    FROM catalog.products p JOIN catalog.product_groups g ON g.id = p.group_id ORDER BY p.id";
         self.shop.owner.query(sql, &[]).await.unwrap().iter().map(|row| row.get(0)).collect()
     }
@@ -350,10 +351,21 @@ async fn an_export_gives_the_same_catalogue_in_an_empty_shop() {
     let woo = "ID,Type,SKU,Name,Published,Description,Sale price,Regular price,Categories,Tags,Weight (kg)\n\
                7,simple,W-1,'=1+1,-1,<p>Salt &amp; <b>pepper</b></p>,9,12,\"Home > Kitchen, Gifts\",\"a, b\",0.5\n";
     source.import(woo).await.has([1, 0, 0, 0]);
+    let details = r#"sku,manufacturer,safety_information,metadata,private_metadata
+W-1,Kiln Ltd,"Hot.
+Fragile.","{""isbn"":""1""}","{""cost"":""2""}"
+"#;
+    source.import(details).await.has([0, 1, 0, 0]);
     let file = source.export().await;
     source.import(&file).await.has([0, 0, 603, 0]);
     target.import(&file).await.has([603, 0, 0, 0]);
-    assert_eq!(target.catalogue().await, source.catalogue().await);
+    let catalogue = target.catalogue().await;
+    assert_eq!(catalogue, source.catalogue().await);
+    assert!(
+        ["Kiln Ltd", "Fragile", "isbn", "cost"].iter().all(|text| catalogue[602].contains(text)),
+        "{}",
+        catalogue[602]
+    );
     target.import(&file.replace("Cap,", "Hat,")).await.has([0, 2, 601, 0]);
 }
 
@@ -468,7 +480,9 @@ async fn an_import_keeps_the_manufacturer_and_safety_information() {
     let id = importer.variant("CAP-S").await.group_id;
     let (manufacturer, safety_information) = (Some(Some("Caps Ltd".into())), Some(Some(" Not a helmet ".into())));
     let change = UpdateGroup { manufacturer, safety_information, ..Default::default() };
+    let earlier = importer.export().await;
     products.update_group(admin, id, change).await.unwrap();
+    importer.import(&earlier).await.has([0, 0, 0, 1]).says("changed since the export");
 
     importer.import(&format!("{SHOPIFY}cap,Hat,Size,S,CAP-S,shopify,3,8.00\n")).await;
     let group = products.group_by_slug(admin, "cap").await.unwrap();

@@ -173,6 +173,10 @@ pub(super) const PROST: &[(&str, Column)] = &[
     ("supplier_id", SupplierId),
     ("tax_class", TaxClass),
     ("requires_shipping", RequiresShipping),
+    ("manufacturer", Manufacturer),
+    ("safety_information", SafetyInformation),
+    ("metadata", Metadata),
+    ("private_metadata", PrivateMetadata),
     ("stock_counted", StockCounted),
 ];
 

@@ -146,7 +146,8 @@ fn woocommerce_type_position(headings: &[Heading], first_row: Record<'_>, vocabu
 }
 
 fn detect_format(headings: &[Heading], type_position: Option<usize>, vocabulary: &Vocabulary) -> Format {
-    let keys = || headings.iter().filter_map(Heading::key);
+    let is_generic = |key: &Key| vocabulary.prost.get(key).is_some_and(|(column, _)| column.is_generic());
+    let keys = || headings.iter().filter_map(Heading::key).filter(|key| !is_generic(key));
     let has = |patterns: &[&str]| keys().any(|key| patterns.contains(&key.pattern.as_str()));
     let known = |format| keys().filter(|key| vocabulary.of(format).get(key).is_some()).count();
     let beats_prost = |format| known(format) > known(Format::Prost);

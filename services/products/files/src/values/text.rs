@@ -44,6 +44,16 @@ pub(crate) fn short_field(row: Row<'_>, column: Column) -> Field<String> {
     if row.sheet.has(column) { short(row, column).into() } else { Field::Absent }
 }
 
+/// A cell of plain text that can have several lines, cut to a length with a notice.
+pub(crate) fn block(row: Row<'_>, column: Column, max_chars: usize) -> Field<String> {
+    row.field(column).map(|text| {
+        let kept = cut(text, max_chars).inspect(|_| {
+            row.notice(IssueCode::Truncated, format!("{} is cut to {max_chars} characters.", quoted(text)));
+        });
+        kept.unwrap_or(text).to_owned()
+    })
+}
+
 pub(crate) fn handle(row: Row<'_>) -> Option<String> {
     let written = composed(row.get(Column::Handle)?);
     if slug::is_valid(&written) {

@@ -3,8 +3,8 @@
 use catalogue_files::{
     DecimalSeparator, Field, NetContent, OptionValue, Product, StockPolicy, Unit, Variant, Writer, html, limits,
 };
-use events::Money;
-use proptest::collection::vec;
+use events::{MetadataChange, Money};
+use proptest::collection::{btree_map, vec};
 use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -36,6 +36,11 @@ fn field<T: std::fmt::Debug>(value: impl Strategy<Value = T>) -> impl Strategy<V
     option::of(value).prop_map(Field::from)
 }
 
+fn metadata() -> impl Strategy<Value = Vec<MetadataChange>> {
+    btree_map(line(), option::of(line()), 0..3)
+        .prop_map(|entries| entries.into_iter().map(|(key, value)| MetadataChange { key, value }).collect())
+}
+
 fn image() -> impl Strategy<Value = String> {
     "(https://example\\.com|/i)/[a-z,/;=]{0,6}"
 }
@@ -56,7 +61,7 @@ prop_compose! {
         (stock, draft, grams) in (0..=limits::STOCK, any::<bool>(), field(0..=limits::WEIGHT_GRAMS)),
         policy in select(vec![StockPolicy::Tracked, StockPolicy::Untracked, StockPolicy::Backorder]),
         (barcode, image, supplier_id) in (field(line()), field(image()), field(line())),
-        (tax_class, is_shipped) in (field(line()), any::<bool>()),
+        (tax_class, is_shipped, metadata, private_metadata) in (field(line()), any::<bool>(), metadata(), metadata()),
         content in field((1..99_999_i64, 0..=3_u32, select(Unit::ALL.to_vec()))),
         (id, version) in (option::of("[0-9a-f]{8}"), option::of(1..999_i64)),
     ) -> Variant {
@@ -78,6 +83,8 @@ prop_compose! {
             image,
             net_content: content.map(|(digits, scale, unit)| NetContent { amount: Decimal::new(digits, scale), unit }),
             supplier_id,
+            metadata,
+            private_metadata,
             id,
             version,
             ..Variant::default()
@@ -87,6 +94,7 @@ prop_compose! {
 
 prop_compose! {
     fn product()(
+        (manufacturer, safety_information) in (field(line()), field(vec(line(), 1..3))),
         (name, brand, tags) in (line(), field(line()), vec(line(), 0..4)),
         (lines, markup) in (field(vec(line(), 1..3)), option::of(line())),
         (categories, images) in (vec(vec(line(), 1..4), 0..4), vec(image(), 0..4)),
@@ -103,6 +111,8 @@ prop_compose! {
             description: markup.as_deref().map_or(lines.map(|lines| lines.join("\n")), |markup| Field::Value(html::to_text(markup))),
             description_html: markup.into(),
             brand,
+            manufacturer,
+            safety_information: safety_information.map(|lines| lines.join("\n")),
             tags: Some(distinct(tags)),
             categories: Some(distinct(categories)),
             images: Some(distinct(images)),

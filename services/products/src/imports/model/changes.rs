@@ -1,10 +1,11 @@
 //! Field-by-field differences, as a preview shows them.
 
-use events::{CategoryId, Money};
+use events::{CategoryId, Metadata, Money};
 use products_client::imports::FieldChange;
 use products_client::{NetContent, Product, ProductOption};
 
 use super::export;
+use super::snapshot::Safety;
 use crate::model::variants::Group;
 
 const VALUE_CHARS: usize = 80;
@@ -40,12 +41,24 @@ impl Changes {
         self.compare("barcode", &from.barcode, &to.barcode, |one| list(one, String::clone));
         self.compare("net_content", &from.net_content, &to.net_content, |one| list(one, content));
         self.compare("supplier_id", &from.supplier_id, &to.supplier_id, |one| list(one, ToString::to_string));
+        self.compare_metadata("metadata", &from.metadata, &to.metadata);
     }
 
     /// Adds the fields that only the group stores.
     pub fn compare_groups(&mut self, from: &Group, to: &Group) {
         self.compare("handle", &from.slug, &to.slug, String::clone);
         self.compare("description", &from.description_html, &to.description_html, |one| list(one, String::clone));
+    }
+
+    /// Adds the safety fields.
+    pub fn compare_safety(&mut self, from: &Safety, to: &Safety) {
+        self.compare("manufacturer", &from.manufacturer, &to.manufacturer, |one| list(one, String::clone));
+        self.compare("safety_information", &from.information, &to.information, |one| list(one, String::clone));
+    }
+
+    /// Adds a list of metadata.
+    pub fn compare_metadata(&mut self, field: &str, from: &Metadata, to: &Metadata) {
+        self.compare(field, from, to, |all| list(all.items(), |item| format!("{}: {}", item.key, item.value)));
     }
 
     /// Adds a field if its values differ and it is not listed yet.

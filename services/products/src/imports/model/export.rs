@@ -1,7 +1,7 @@
 //! Converts the shop's products to the model of `catalogue_files`.
 
 use catalogue_files as file;
-use events::ProductGroupId;
+use events::{Metadata, MetadataChange, ProductGroupId};
 use products_client::imports::DecimalSeparator;
 use products_client::{ContentUnit, NetContent, Product, StockPolicy};
 
@@ -19,6 +19,8 @@ pub fn product(shop: &ShopProduct, categories: &Tree) -> Option<file::Product> {
         description: first.description.clone().into(),
         description_html: shop.group.description_html.clone().into(),
         brand: first.brand.clone().into(),
+        manufacturer: shop.safety.manufacturer.clone().into(),
+        safety_information: shop.safety.information.clone().into(),
         tags: Some(first.tags.clone()),
         categories: Some(first.category_ids.iter().map(|id| categories.path(*id)).collect()),
         images: Some(shop.gallery().to_vec()),
@@ -51,10 +53,16 @@ fn variant(shop: &ShopProduct, variant: &Product) -> file::Variant {
         image: shop.own_image(variant).cloned().into(),
         net_content: variant.net_content.map(net_content).into(),
         supplier_id: variant.supplier_id.map(|id| id.to_string()).into(),
+        metadata: entries(&variant.metadata),
+        private_metadata: shop.private_metadata.get(&variant.id).map(entries).unwrap_or_default(),
         source_id: None,
         id: Some(variant.id.to_string()),
         version: Some(variant.version),
     }
+}
+
+fn entries(metadata: &Metadata) -> Vec<MetadataChange> {
+    metadata.items().iter().map(|item| MetadataChange::set(&item.key, &item.value)).collect()
 }
 
 /// The same policy in the file model.

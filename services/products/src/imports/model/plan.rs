@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use catalogue_files::{self as file, Catalogue, Format};
-use events::{Currency, ProductId};
+use events::{Currency, Metadata, ProductGroupId, ProductId};
 use products_client::Product;
 use products_client::imports::ImportOptions;
 
@@ -11,7 +11,7 @@ use super::categories::Node;
 use super::images::Wanted;
 use super::matching::{self, Claims, Target};
 use super::report::Report;
-use super::snapshot::{LastImport, Snapshot};
+use super::snapshot::{LastImport, Safety, Snapshot};
 use super::stock::StockMode;
 use crate::model::variants::Group;
 
@@ -75,6 +75,10 @@ pub struct Plan {
     pub new_categories: Vec<Node>,
     pub new_groups: Vec<Group>,
     pub changed_groups: Vec<Group>,
+    /// New or changed safety fields of groups.
+    pub safety: Vec<(ProductGroupId, Safety)>,
+    /// New or changed metadata of variants: the public list, then the private one.
+    pub metadata: Vec<(ProductId, Metadata, Metadata)>,
     pub new_variants: Vec<Product>,
     pub changed_variants: Vec<Product>,
     /// Changed variants whose options change.
@@ -112,7 +116,8 @@ pub fn plan(
         });
         match planned {
             Err(reason) => product.variants.iter().for_each(|row| report.refused(row, reason.clone())),
-            Ok((is_new, PlannedProduct { group, new_categories, rows, siblings })) => {
+            Ok((is_new, PlannedProduct { group, safety, new_categories, rows, siblings })) => {
+                plan.safety.extend(group.as_ref().map(|group| group.id).zip(safety));
                 for node in new_categories {
                     snapshot.categories.insert(node.clone());
                     let path = snapshot.categories.path(node.id);
@@ -145,7 +150,8 @@ pub fn plan(
 
 impl Plan {
     fn add_row(&mut self, row: &file::Variant, planned: PlannedRow, report: &mut Report) {
-        let PlannedRow { variant, update, last_import, notices } = planned;
+        let PlannedRow { variant, update, last_import, private_metadata, notices } = planned;
+        self.metadata.extend(private_metadata.map(|private| (variant.id, variant.metadata.clone(), private)));
         notices.into_iter().for_each(|notice| report.notice(row.line, &variant, notice));
         self.last_imports.extend(last_import.map(|last| (variant.id, last)));
         if let Some(wanted) = &mut self.images {

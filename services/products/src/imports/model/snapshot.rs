@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use catalogue_files::Source;
-use events::{ProductGroupId, ProductId};
+use events::{Metadata, ProductGroupId, ProductId};
 use products_client::Product;
 
 use super::categories::Tree;
@@ -50,8 +50,18 @@ impl Snapshot {
 #[derive(Debug, Clone)]
 pub struct ShopProduct {
     pub group: Group,
+    pub safety: Safety,
+    /// The private metadata of those `variants` that have any.
+    pub private_metadata: HashMap<ProductId, Metadata>,
     /// All its variants in creation order, or only those that [single rows](super::matching::is_single_row) name.
     pub variants: Vec<Product>,
+}
+
+/// A product's safety fields, which [`Group`] does not have.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Safety {
+    pub manufacturer: Option<String>,
+    pub information: Option<String>,
 }
 
 impl ShopProduct {

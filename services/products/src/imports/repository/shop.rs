@@ -1,22 +1,22 @@
 //! Reads whole products and category paths, for the planner and the export.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use database::{Connection, Row};
-use events::{CategoryId, ProductGroupId, ProductId};
+use events::{CategoryId, Metadata, ProductGroupId, ProductId};
 use service::Error;
 
 use crate::imports::model::categories::{Node, Tree};
-use crate::imports::model::snapshot::ShopProduct;
+use crate::imports::model::snapshot::{Safety, ShopProduct};
 use crate::model::variants::Group;
 use crate::repository::{product, product_columns};
 
 database::statements! {
-    READ_GROUPS = "SELECT id, name, slug, description_html, images, version FROM product_groups
-        WHERE id = ANY($1) AND deleted_at IS NULL";
+    READ_GROUPS = "SELECT id, name, slug, description_html, images, version, manufacturer, safety_information
+        FROM product_groups WHERE id = ANY($1) AND deleted_at IS NULL";
     VARIANT_IDS = "SELECT id FROM products WHERE group_id = ANY($1) AND deleted_at IS NULL";
     READ_VARIANTS = concat!("SELECT ", product_columns!(),
-        " FROM products p WHERE p.id = ANY($1) AND num_nulls(p.deleted_at) = 1 ORDER BY p.id");
+        ", p.private_metadata FROM products p WHERE p.id = ANY($1) AND num_nulls(p.deleted_at) = 1 ORDER BY p.id");
     READ_ANCESTORS = "WITH RECURSIVE family AS (
             SELECT id, parent_id, name FROM categories WHERE id = ANY($1)
             UNION SELECT c.id, c.parent_id, c.name FROM categories c JOIN family ON c.id = family.parent_id)
@@ -47,11 +47,15 @@ pub async fn products(
             images: row.get("images"),
             version: row.get("version"),
         };
-        products.insert(group.id, ShopProduct { group, variants: Vec::new() });
+        let safety = Safety { manufacturer: row.get("manufacturer"), information: row.get("safety_information") };
+        products
+            .insert(group.id, ShopProduct { group, safety, private_metadata: HashMap::new(), variants: Vec::new() });
     }
     for row in db.query(READ_VARIANTS, &[&variant_ids]).await? {
         let variant = product(&row)?;
         if let Some(shop) = products.get_mut(&variant.group_id) {
+            let private: Metadata = row.get("private_metadata");
+            shop.private_metadata.extend((!private.is_empty()).then_some((variant.id, private)));
             shop.variants.push(variant);
         }
     }

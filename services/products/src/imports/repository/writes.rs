@@ -19,6 +19,10 @@ database::statements! {
         SELECT *, $5::text, $6::text FROM unnest($1::uuid[], $2::uuid[], $3::int[], $4::int[])";
     /// The unique index on options is checked row by row, so variants could not otherwise swap their values.
     VACATE_OPTIONS = "UPDATE products SET options = jsonb_build_array(id) WHERE id = ANY($1)";
+    SET_IMPORTED_SAFETY = "UPDATE product_groups g SET manufacturer = wanted.manufacturer, safety_information = wanted.information
+        FROM unnest($1::uuid[], $2::text[], $3::text[]) AS wanted (id, manufacturer, information) WHERE g.id = wanted.id";
+    SET_IMPORTED_METADATA = "UPDATE products p SET metadata = wanted.shown, private_metadata = wanted.hidden, change_position = NULL
+        FROM unnest($1::uuid[], $2::jsonb[], $3::jsonb[]) AS wanted (id, shown, hidden) WHERE p.id = wanted.id";
     STORE_LAST_IMPORTS = "INSERT INTO imported_variants
             (product_id, stock, handle, source_id, source_product_id, source_product_sku, source_variant_id, marked_out_of_stock)
         SELECT * FROM unnest($1::uuid[], $2::int[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[], $8::bool[])
@@ -52,6 +56,13 @@ pub async fn write(tx: &Transaction, plan: &Plan, author: &Author) -> Result<Vec
     if !plan.new_variants.is_empty() {
         batch::insert(tx, &plan.new_variants).await?;
     }
+    if !plan.metadata.is_empty() {
+        let command = Command::new(SET_IMPORTED_METADATA)
+            .column(&plan.metadata, |(id, ..)| *id)
+            .column(&plan.metadata, |(_, public, _)| public.non_empty())
+            .column(&plan.metadata, |(.., private)| private.non_empty());
+        tx.run(&command).await?;
+    }
     // A new handle or formatting changes only the group.
     if !plan.changed_groups.is_empty() {
         let ids: Vec<_> = plan.changed_groups.iter().map(|group| group.id).collect();
@@ -79,6 +90,13 @@ async fn write_categories_and_groups(tx: &Transaction, plan: &Plan) -> Result<()
     }
     if !new_groups.is_empty() {
         groups::insert(tx, new_groups).await?;
+    }
+    if !plan.safety.is_empty() {
+        let command = Command::new(SET_IMPORTED_SAFETY)
+            .column(&plan.safety, |(id, _)| *id)
+            .column(&plan.safety, |(_, safety)| safety.manufacturer.as_deref())
+            .column(&plan.safety, |(_, safety)| safety.information.as_deref());
+        tx.run(&command).await?;
     }
     Ok(())
 }

@@ -12,7 +12,7 @@ use crate::imports::model::categories::Node;
 use crate::imports::model::changes::Changes;
 use crate::imports::model::matching::{self, Target};
 use crate::imports::model::merge;
-use crate::imports::model::snapshot::{ShopProduct, Snapshot};
+use crate::imports::model::snapshot::{Safety, ShopProduct, Snapshot};
 use crate::model::entry;
 use crate::model::variants::{Group, variant_name};
 
@@ -21,6 +21,8 @@ use crate::model::variants::{Group, variant_name};
 pub struct PlannedProduct {
     /// The group, if it is new or changes.
     pub group: Option<Group>,
+    /// The group's safety fields, if they change.
+    pub safety: Option<Safety>,
     pub new_categories: Vec<Node>,
     /// One for each variant in the file; an error is the reason why the row is refused.
     pub rows: Vec<Result<PlannedRow, String>>,
@@ -36,6 +38,7 @@ pub struct Context<'a> {
     pub rules: &'a Rules,
     /// Its name and images are the product's, with or without options.
     pub group: Group,
+    pub safety: Safety,
     category_ids: Option<Vec<CategoryId>>,
     new_categories: Vec<Node>,
 }
@@ -91,11 +94,20 @@ fn whole(context: Context<'_>) -> Result<PlannedProduct, String> {
     };
     // Writing the group raises its version, so that an editor who loaded it before the import gets a conflict.
     let mut updates = rows.iter().flatten().filter_map(|row| row.update.as_ref());
-    let is_written =
-        shop.is_none_or(is_changed) || !siblings.is_empty() || updates.any(|update| update.changes_variant);
-    let Context { mut group, new_categories, .. } = context;
+    let changes_safety = context.safety != shop.map(|shop| shop.safety.clone()).unwrap_or_default();
+    let is_written = changes_safety
+        || shop.is_none_or(is_changed)
+        || !siblings.is_empty()
+        || updates.any(|update| update.changes_variant);
+    let Context { mut group, safety, new_categories, .. } = context;
     group.images.truncate(limits::IMAGES);
-    Ok(PlannedProduct { group: is_written.then_some(group), new_categories, rows, siblings })
+    Ok(PlannedProduct {
+        group: is_written.then_some(group),
+        safety: changes_safety.then_some(safety),
+        new_categories,
+        rows,
+        siblings,
+    })
 }
 
 /// Plans a row without its product's fields, and says so if the file has other values for them.
@@ -108,6 +120,7 @@ fn one_variant(full: &Context<'_>, existing: &Product) -> Result<PlannedProduct,
     }
     let mut changes = Changes::default();
     changes.compare_variants(existing, &ignored, |_| String::new());
+    changes.compare_safety(&context.safety, &full.safety);
     let fields: Vec<String> = changes.0.into_iter().map(|change| change.field).collect();
     let notice = format!(
         "Not changed: {}. This SKU is one variant of \"{}\", and the row has no handle or options.",
@@ -173,6 +186,9 @@ impl<'a> Context<'a> {
             images: product.images.as_deref().or(shop.map(ShopProduct::gallery)).unwrap_or_default().to_vec(),
             version: shop.map_or(1, |shop| shop.group.version),
         };
+        let mut safety = shop.map(|shop| shop.safety.clone()).unwrap_or_default();
+        merge::apply(&product.manufacturer, &mut safety.manufacturer);
+        merge::apply(&product.safety_information, &mut safety.information);
         let (category_ids, new_categories) =
             product.categories.as_ref().map(|all| snapshot.categories.resolve(all)).unzip();
         Ok(Context {
@@ -181,6 +197,7 @@ impl<'a> Context<'a> {
             snapshot,
             rules,
             group,
+            safety,
             category_ids,
             new_categories: new_categories.unwrap_or_default(),
         })

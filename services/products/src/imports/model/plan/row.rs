@@ -1,7 +1,7 @@
 //! Plans one variant row of a file.
 
 use catalogue_files::{self as file, limits};
-use events::ProductId;
+use events::{Metadata, MetadataError, ProductId};
 use products_client::{Product, StockPolicy};
 use sha2::{Digest, Sha256};
 
@@ -21,6 +21,8 @@ pub struct PlannedRow {
     pub update: Option<Update>,
     /// The record to store, if it changes.
     pub last_import: Option<LastImport>,
+    /// The private metadata after the import, if it or the public one changes.
+    pub private_metadata: Option<Metadata>,
     pub notices: Vec<String>,
 }
 
@@ -49,9 +51,18 @@ pub fn plan(context: &Context<'_>, row: &file::Variant, old: Option<&Product>) -
     let row = adapted.as_ref().unwrap_or(row);
     variant.sku = sku(context, row, old, &mut notices)?;
     merge::own_fields(&mut variant, row, context.rules.currency, &mut notices)?;
-    let variant = context.with_shared_fields(variant, old, &row.image);
+    let mut variant = context.with_shared_fields(variant, old, &row.image);
 
-    let update = old.map(|old| update(context, row, origin, &last, old, &variant)).transpose()?;
+    let invalid = |error: MetadataError| format!("{} {}.", error.field, error.message);
+    let old_private = context.shop.and_then(|shop| shop.private_metadata.get(&variant.id)).cloned().unwrap_or_default();
+    let private = old_private.apply("private_metadata", &row.private_metadata).map_err(invalid)?;
+    let public = variant.metadata.apply("metadata", &row.metadata).map_err(invalid)?;
+    let changes_metadata = public != variant.metadata || private != old_private;
+    variant.metadata = public;
+    let mut changes = Changes::default();
+    changes.compare_metadata("private_metadata", &old_private, &private);
+
+    let update = old.map(|old| update(context, row, origin, &last, old, &variant, changes)).transpose()?;
     let now = LastImport {
         stock: update.as_ref().map_or(row.stock.map(u32::cast_signed), |update| update.recorded_stock),
         marked_out_of_stock: match row.in_stock {
@@ -64,7 +75,13 @@ pub fn plan(context: &Context<'_>, row: &file::Variant, old: Option<&Product>) -
         source_product: context.product.source.clone().or_else(|| last.source_product.clone()),
         source_variant_id: row.source_id.clone().or_else(|| last.source_variant_id.clone()),
     };
-    Ok(PlannedRow { variant, update, last_import: (now != last).then_some(now), notices })
+    Ok(PlannedRow {
+        variant,
+        update,
+        last_import: (now != last).then_some(now),
+        private_metadata: changes_metadata.then_some(private),
+        notices,
+    })
 }
 
 /// A new variant inherits the shared fields of its siblings.
@@ -129,11 +146,12 @@ fn update(
     last: &LastImport,
     old: &Product,
     new: &Product,
+    mut changes: Changes,
 ) -> Result<Update, String> {
-    let mut changes = Changes::default();
     changes.compare_variants(old, new, |id| context.category_path(id));
     if let Some(shop) = context.shop {
         changes.compare_groups(&shop.group, &context.group);
+        changes.compare_safety(&shop.safety, &context.safety);
     }
     let is_outdated = origin == Origin::ThisShop && row.version.is_some_and(|version| version != old.version);
     if is_outdated && !changes.0.is_empty() {
