@@ -8,7 +8,7 @@ pub(crate) use self::unique::make_unique;
 use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::Row;
-use crate::values::{self, metadata, price, text};
+use crate::values::{self, description, metadata, price, text};
 use crate::{Assumed, Field, IssueCode, Product, Variant, limits};
 
 /// Builds a product. A product that cannot be read rejects all its rows, and a variant only its own.
@@ -21,12 +21,14 @@ pub(crate) fn product<'a, T>(
     product: impl FnOnce() -> Result<(Product, T), Rejection>,
     mut variant: impl FnMut(Row<'a>, &T) -> Result<Variant, Rejection>,
 ) -> Option<Product> {
-    let (product, shared) = match first_row.check_width().and_then(|()| product()) {
+    let others = variant_rows.iter().filter(|row| row.line() != first_row.line());
+    let check_depths =
+        || std::iter::once(&first_row).chain(others.clone()).try_for_each(|&row| description::check_depth(row));
+    let (product, shared) = match first_row.check_width().and_then(|()| check_depths()).and_then(|()| product()) {
         Ok(read) => read,
         Err(rejection) => {
             let message = format!("The product's row, line {}, is not imported. Correct it first.", first_row.line());
             let consequence = Rejection { code: IssueCode::MissingParent, message, ..rejection };
-            let others = variant_rows.iter().filter(|row| row.line() != first_row.line());
             others.for_each(|row| row.reject(consequence.clone()));
             first_row.reject(rejection);
             return None;

@@ -46,7 +46,17 @@ const REMOVED: [&str; 11] =
 const SECTIONS: [&str; 9] =
     ["section", "article", "header", "footer", "aside", "details", "summary", "center", "address"];
 /// Common elements of which only the contents are kept.
-const UNWRAPPED: [&str; 7] = ["span", "font", "meta", "html", "body", "video", "link"];
+const UNWRAPPED: [&str; 9] = ["span", "font", "meta", "html", "body", "video", "audio", "embed", "link"];
+/// Elements whose removal a reader notices.
+const EMBEDDED: [&str; 8] = ["iframe", "video", "audio", "embed", "object", "svg", "script", "form"];
+/// Elements that need no end tag.
+const UNCLOSED: [&str; 19] = [
+    "br", "hr", "img", "meta", "link", "input", "source", "embed", "col", "wbr", "area", "param", "p", "li", "dt",
+    "dd", "tr", "td", "th",
+];
+
+/// Maximum depth of nested elements. Parsing time grows with the square of the depth.
+pub const MAX_DEPTH: usize = 500;
 
 /// Removing an element can leave markup that parses differently, so cleaning is repeated until nothing changes.
 const PASSES: usize = 8;
@@ -90,6 +100,44 @@ pub fn sanitize(html: &str) -> String {
 /// The text of an HTML fragment, with entities decoded and blocks on lines of their own.
 pub fn to_text(html: &str) -> String {
     text_of_sanitized(&SANITIZER.clean(html).to_string())
+}
+
+/// Whether more than [`MAX_DEPTH`] elements are open at once. It does not parse, so it can run before [`sanitize`].
+pub fn is_too_deep(html: &str) -> bool {
+    let mut open: Vec<&str> = Vec::new();
+    for tag in html.split('<').skip(1) {
+        let name = tag_name(tag);
+        let is_element = name.starts_with(|c: char| c.is_ascii_alphabetic()) && !name.contains(['@', '.']);
+        // Only SVG elements close themselves.
+        let is_closed = !is_block(name) && tag.split('>').next().is_some_and(|inner| inner.ends_with('/'));
+        if tag.starts_with('/') {
+            if let Some(position) = open.iter().rposition(|other| other.eq_ignore_ascii_case(name)) {
+                open.remove(position);
+            }
+        } else if is_element && !is_closed && !UNCLOSED.iter().any(|other| other.eq_ignore_ascii_case(name)) {
+            open.push(name);
+        }
+        if open.len() > MAX_DEPTH {
+            return true;
+        }
+    }
+    false
+}
+
+/// The start tags, without their brackets, of the images and embedded content that sanitising removes.
+pub(crate) fn lost_media(html: &str) -> impl Iterator<Item = &str> {
+    let tags = html.split('<').skip(1).filter(|tag| !tag.starts_with('/'));
+    tags.filter_map(|tag| Some(tag.split_once('>')?.0)).filter(|tag| {
+        let name = tag_name(tag).to_ascii_lowercase();
+        EMBEDDED.contains(&name.as_str())
+            || (name == "img" && !source_of(tag).is_some_and(|url| url.starts_with("https://")))
+    })
+}
+
+/// The `src` attribute of a start tag.
+pub(crate) fn source_of(tag: &str) -> Option<&str> {
+    let is_source = |word: &&str| word.get(..4).is_some_and(|name| name.eq_ignore_ascii_case("src="));
+    tag.split_whitespace().find(is_source).map(|word| word[4..].trim_matches(['"', '\'']))
 }
 
 /// Makes the changes that ammonia has no settings for.

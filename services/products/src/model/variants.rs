@@ -11,7 +11,8 @@ use service::Error;
 
 use super::entry::{distinct, gallery, replace, set_categories, set_price};
 
-const MAX_NAME_CHARS: usize = 200;
+/// Maximum length of a variant's name.
+pub const MAX_NAME_CHARS: usize = 200;
 /// Long titles are shortened to no less than this, to leave room for the option values.
 const MIN_TITLE_CHARS: usize = 80;
 
@@ -113,10 +114,14 @@ pub struct Description {
 impl Description {
     /// The description after an edit. New HTML also provides the text; new text alone removes the outdated HTML.
     ///
-    /// Errors: 422 if the sanitised HTML or its text is too long.
+    /// Errors: 422 if the HTML is nested too deeply, or if it or its text is too long.
     pub fn edited(self, text: Option<Option<String>>, html: Option<Option<String>>) -> Result<Description, Error> {
         match (text, html) {
             (text, Some(Some(html))) => {
+                if catalogue_files::html::is_too_deep(&html) {
+                    let message = format!("must not nest tags more than {} deep", catalogue_files::html::MAX_DEPTH);
+                    return Err(Error::invalid("description_html", "too_long", message));
+                }
                 let html = catalogue_files::html::sanitize(&html);
                 let text = text.unwrap_or_else(|| Some(catalogue_files::html::to_text(&html)));
                 let text_chars = text.as_ref().map_or(0, |text| text.chars().count());

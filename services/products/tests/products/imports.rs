@@ -505,3 +505,15 @@ async fn codes_keep_their_leading_zeros() {
     importer.import(&sized("1.10")).await;
     importer.import(&sized("1.1")).await.has([0, 0, 1, 0]).says("stays 1.10");
 }
+
+#[tokio::test]
+async fn a_placeholder_option_and_the_end_of_a_long_name_are_left_out_with_a_notice() {
+    let importer = Importer::new().await;
+    // Release 0.2.0 kept the option.
+    importer.import("slug,name,sku,price,option1_name,option1_value\nshelf,Shelf,S,5,Title,Birch\n").await;
+    let file = format!("{SHOPIFY}shelf,Shelf,Title,Birch,S,shopify,,5\nlock,{},Title,Chain,,,,9\n", "x".repeat(208));
+    importer.import(&file).await.has([1, 1, 0, 0]).says("2: Shopify's placeholder").says("3: The name is cut to 200");
+    importer.import(&file.replace(",S,", ",S-2,")).await.has([0, 1, 1, 0]);
+    let shelf = importer.variant("S-2").await;
+    assert_eq!((shelf.name.as_str(), shelf.options), ("Shelf", vec![]));
+}

@@ -2,6 +2,7 @@
 //! variation rows that name it as their parent.
 
 mod family;
+mod shortcodes;
 mod stock;
 
 use self::family::Family;
@@ -85,6 +86,14 @@ fn descriptions(row: Row<'_>) -> Descriptions {
         (Some(short), Some(long)) if !long.starts_with(&short) => format!("{short}\n\n{long}"),
         (_, Some(text)) | (Some(text), None) => text,
         (None, None) => return description::from_html(row, row.field(Column::Description)),
+    };
+    let text = match shortcodes::remove(&text) {
+        Some((kept, first)) => {
+            let message = format!("Shortcodes such as {} work only in WordPress, so they are removed.", quoted(first));
+            row.notice(IssueCode::ValueIgnored, message);
+            kept
+        }
+        None => text,
     };
     if html::has_markup(&text) {
         description::from_markup(row, &html::mark_line_breaks(&text))

@@ -1,14 +1,25 @@
 //! Descriptions, as plain text and as sanitised HTML.
 
 use super::text::{composed, cut};
+use crate::columns::Column;
+use crate::issue::{Rejection, quoted};
 use crate::sheet::Row;
 use crate::{Field, IssueCode, html, limits};
 
-/// Parsing deeply nested HTML takes quadratic time. More tags than this would not fit the length limit anyway.
+/// More tags than this would not fit the length limit.
 const TAGS: usize = 30_000;
 
 /// A product's `description` and `description_html`.
 pub(crate) type Descriptions = (Field<String>, Field<String>);
+
+/// Refuses a row whose description would take too long to parse.
+pub(crate) fn check_depth(row: Row<'_>) -> Result<(), Rejection> {
+    let mut columns = [Column::Description, Column::DescriptionHtml, Column::ShortDescription].into_iter();
+    columns.find(|&column| row.peek(column).is_some_and(html::is_too_deep)).map_or(Ok(()), |column| {
+        let problem = format!("nests HTML tags more than {} deep. Close or remove them.", html::MAX_DEPTH);
+        Err(super::invalid(row, column, &problem))
+    })
+}
 
 /// A cell of plain text that may have been pasted as HTML.
 pub(crate) fn from_text(row: Row<'_>, cell: Field<&str>) -> Descriptions {
@@ -32,6 +43,19 @@ pub(crate) fn from_markup(row: Row<'_>, markup: &str) -> Descriptions {
     let end = markup.match_indices('<').nth(TAGS).map_or(markup.len(), |(position, _)| position);
     if end < markup.len() {
         row.notice(IssueCode::Truncated, format!("The description is cut after {TAGS} HTML tags."));
+    }
+    let mut lost = html::lost_media(&markup[..end]);
+    if let Some(first) = lost.next() {
+        let first = quoted(html::source_of(first).unwrap_or(first));
+        let others = match lost.count() {
+            0 => String::new(),
+            count => format!(" and {count} more"),
+        };
+        let message = format!(
+            "A description cannot have videos, frames, scripts or images without an https address, so it loses \
+             {first}{others}."
+        );
+        row.notice(IssueCode::ValueIgnored, message);
     }
     let clean = html::sanitize(&composed(&markup[..end]));
     let text = plain(row, &html::text_of_sanitized(&clean));

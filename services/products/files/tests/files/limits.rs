@@ -56,3 +56,14 @@ fn variants_beyond_the_limit_are_refused() {
     assert_eq!(catalogue.products[0].variants.len(), limits::VARIANTS);
     assert_eq!(issues(&catalogue, Refused), [(2050, IssueCode::TooManyVariants)]);
 }
+
+#[test]
+fn deeply_nested_html_refuses_its_row() {
+    let (deep, long) = ("<div>".repeat(30_001), "<p><b>a</b><br><li><path/>".repeat(600));
+    let catalogue = read(format!("sku,description\nA,{deep}\nB,{long}\n"));
+    assert_eq!(
+        (issues(&catalogue, Refused), summary(&catalogue)),
+        (vec![(2, IssueCode::InvalidValue)], vec!["B".to_owned()])
+    );
+    assert!(catalogue.issues[0].message.contains("more than 500 deep"));
+}

@@ -164,3 +164,24 @@ fn unrecognised_stock_and_sale_date_columns_are_reported() {
     let finnish = file("Varasto", "Alennus päättyy");
     assert_eq!(issues(&finnish, Notice), [(1, IssueCode::NoStockColumn), (2, IssueCode::CheckPrices)]);
 }
+
+#[test]
+fn shortcodes_and_embedded_media_are_removed_with_a_notice() {
+    for (description, expected, lost) in [
+        ("Tea [video mp4='a.mp4'][/video]", "Tea", Some("[video mp4='a.mp4']")),
+        ("[vc_row][box]Tea[/box][gallery]", "Tea", Some("[vc_row]")),
+        ("Tea<iframe width=1 src='https://example.com/v'></iframe>", "Tea", Some("https://example.com/v")),
+        ("Tea<img src='/a.jpg'><audio controls></audio>", "Tea", Some("\"/a.jpg\" and 1 more")),
+        (
+            "Tea [2 pack] [new] [video included]<img src='https://example.com/a'>",
+            "Tea [2 pack] [new] [video included]",
+            None,
+        ),
+    ] {
+        let catalogue = read(format!("Type,SKU,Description\nsimple,A,{description}\n"));
+        assert_eq!(catalogue.products[0].description, text(expected));
+        let named: Vec<bool> =
+            catalogue.issues.iter().map(|issue| lost.is_some_and(|lost| issue.message.contains(lost))).collect();
+        assert_eq!(named, Vec::from_iter(lost.map(|_| true)), "{:?}", catalogue.issues);
+    }
+}

@@ -175,10 +175,22 @@ fn by_sku<'a>(product: &file::Product, snapshot: &'a Snapshot, rules: &Rules) ->
     })
 }
 
+/// The value of Shopify's option "Title", if that is all that a product's only row has. It offers no choice.
+pub fn placeholder<'a>(product: &'a file::Product, rules: &Rules) -> Option<&'a str> {
+    let [only] = product.variants.as_slice() else { return None };
+    let [option] = only.options.as_deref()? else { return None };
+    (rules.format == Format::Shopify && option.name == "Title").then_some(option.value.as_str())
+}
+
 type Lookup<'f, 'a> = &'f dyn Fn(&file::Variant) -> Option<&'a Product>;
 
 /// The existing variant for each of the file's.
-pub fn variants<'a>(product: &file::Product, existing: &'a [Product], snapshot: &Snapshot) -> Vec<Option<&'a Product>> {
+pub fn variants<'a>(
+    product: &file::Product,
+    existing: &'a [Product],
+    snapshot: &Snapshot,
+    rules: &Rules,
+) -> Vec<Option<&'a Product>> {
     let variants = &product.variants;
     let source_id = |one: &Product| {
         let is_same_source = snapshot.source_of(one.id)?.id == product.source.as_ref()?.id;
@@ -193,7 +205,8 @@ pub fn variants<'a>(product: &file::Product, existing: &'a [Product], snapshot: 
     let find_by_sku = |variant: &file::Variant| by_sku.get(variant.sku.as_str()).copied();
     let find_by_values = |variant: &file::Variant| {
         let values: Vec<&str> = variant.options.iter().flatten().map(|option| option.value.as_str()).collect();
-        by_values.get(&values).copied()
+        let without_options = || placeholder(product, rules).and(by_values.get(&Vec::new()));
+        by_values.get(&values).or_else(without_options).copied()
     };
     // Which of several rows keeps a repeated SKU depends on their order, so there the options are the better key.
     let passes: [Lookup<'_, 'a>; 3] = if variants.iter().any(|variant| variant.sku_generated) {

@@ -60,7 +60,7 @@ pub fn plan(
 fn whole(context: Context<'_>) -> Result<PlannedProduct, String> {
     let Context { product, shop, .. } = context;
     let existing = shop.map_or(&[][..], |shop| &shop.variants);
-    let matches = matching::variants(product, existing, context.snapshot);
+    let matches = matching::variants(product, existing, context.snapshot, context.rules);
     let mut rows: Vec<_> =
         product.variants.iter().zip(&matches).map(|(row, old)| row::plan(&context, row, *old)).collect();
     let accepted: HashSet<_> = rows.iter().flatten().map(|row| row.variant.id).collect();

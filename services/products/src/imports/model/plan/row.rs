@@ -11,6 +11,7 @@ use crate::imports::model::matching::{self, Origin};
 use crate::imports::model::merge;
 use crate::imports::model::snapshot::{LastImport, similarity_key};
 use crate::imports::model::stock::{self, Figures, StockMode};
+use crate::model::variants::MAX_NAME_CHARS;
 
 /// An accepted row.
 #[derive(Debug)]
@@ -51,6 +52,15 @@ pub fn plan(context: &Context<'_>, row: &file::Variant, old: Option<&Product>) -
     let row = adapted.as_ref().unwrap_or(row);
     variant.sku = sku(context, row, old, &mut notices)?;
     merge::own_fields(&mut variant, row, context.rules.currency, &mut notices)?;
+    let is_sole_variant = context.shop.is_none_or(|shop| old.is_some() && shop.variants.len() == 1);
+    if let Some(value) = matching::placeholder(context.product, context.rules).filter(|_| is_sole_variant) {
+        variant.options.clear();
+        notices.push(format!("Shopify's placeholder option \"Title\" is left out, with its value \"{value}\"."));
+    }
+    let is_long = context.product.name.as_ref().is_some_and(|name| name.chars().count() > MAX_NAME_CHARS);
+    if is_long && variant.options.is_empty() {
+        notices.push(format!("The name is cut to {MAX_NAME_CHARS} characters."));
+    }
     let mut variant = context.with_shared_fields(variant, old, &row.image);
 
     let invalid = |error: MetadataError| format!("{} {}.", error.field, error.message);
