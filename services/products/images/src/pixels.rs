@@ -31,15 +31,10 @@ impl Pixels {
             Format::Jpeg => ImageFormat::Jpeg,
             Format::WebP => ImageFormat::WebP,
             Format::Gif => ImageFormat::Gif,
-            Format::Avif => return Ok(None),
+            Format::Avif => return avif_sizes(bytes).try_for_each(|size| check_size(size, 0)).map(|()| None),
         };
         let mut decoder = ImageReader::with_format(Cursor::new(bytes), format).into_decoder()?;
-        let (width, height) = decoder.dimensions();
-        // Grey becomes RGB, so every pixel takes at least three bytes.
-        let bytes_needed = decoder.total_bytes().max(u64::from(width) * u64::from(height) * 3);
-        if width.max(height) > MAX_SOURCE_SIDE || bytes_needed > MAX_MEGAPIXELS * 3_000_000 {
-            return Err(Error::TooManyPixels(width, height));
-        }
+        check_size(decoder.dimensions(), decoder.total_bytes())?;
         // Decoding converts CMYK and grey to RGB, which their profiles do not describe.
         let is_rgb = |profile: &Vec<u8>| profile.get(16..20) == Some(b"RGB ");
         Ok(Some(Pixels {
@@ -87,6 +82,23 @@ impl Pixels {
         };
         Ok(Encoded { format, bytes })
     }
+}
+
+fn check_size((width, height): (u32, u32), decoded_bytes: u64) -> Result<(), Error> {
+    // Grey becomes RGB, so every pixel takes at least three bytes.
+    let bytes_needed = decoded_bytes.max((u64::from(width) * u64::from(height)).saturating_mul(3));
+    if width.max(height) > MAX_SOURCE_SIDE || bytes_needed > MAX_MEGAPIXELS * 3_000_000 {
+        return Err(Error::TooManyPixels(width, height));
+    }
+    Ok(())
+}
+
+/// The sizes in the `ispe` boxes before an AVIF file's image data: four bytes of flags, the width and the height.
+fn avif_sizes(bytes: &[u8]) -> impl Iterator<Item = (u32, u32)> {
+    let header = bytes.windows(16).take_while(|window| !window.starts_with(b"mdat"));
+    let number = |bytes: &[u8]| bytes.iter().fold(0, |number, &byte| (number << 8) | u32::from(byte));
+    let boxes = header.filter(|window| window.starts_with(b"ispe\0\0\0\0"));
+    boxes.map(move |window| (number(&window[8..12]), number(&window[12..])))
 }
 
 /// The size with the same aspect ratio whose longest side is at most `side`.

@@ -53,16 +53,16 @@ impl Upload {
         Ok(changed.map_or_else(|| self.clone(), |Encoded { format, bytes }| Upload::new(format, bytes.into())))
     }
 
-    /// Like [`Upload::normalized`], but keeps a small file that cannot be decoded, as API clients may rely on.
+    /// Like [`Upload::normalized`], but keeps a small, damaged file, as API clients may rely on.
     ///
     /// Errors: 413 `picture_too_large`, 422 if the file is damaged.
     pub fn accepted(self) -> Result<Upload, Error> {
         match self.normalized() {
             Ok(upload) => Ok(upload),
-            Err(_) if self.bytes.len() <= MAX_UNCHANGED_BYTES && self.format != Format::Gif => Ok(self),
             Err(error @ product_images::Error::TooManyPixels(..)) => {
                 Err(Error::new(StatusCode::PAYLOAD_TOO_LARGE, "picture_too_large", error.to_string()))
             }
+            Err(_) if self.bytes.len() <= MAX_UNCHANGED_BYTES && self.format != Format::Gif => Ok(self),
             Err(error @ product_images::Error::Unreadable(_)) => {
                 Err(Error::invalid("content", "unreadable", error.to_string()))
             }
@@ -132,6 +132,8 @@ mod tests {
         assert_eq!(status("image/png", b""), 422);
         assert_eq!(status("image/png", &vec![0; MAX_PICTURE_BYTES + 1]), 413);
         assert_eq!(status("image/jpeg", &b"\xff\xd8\xff".repeat(MAX_UNCHANGED_BYTES)), 422, "large and damaged");
+        let avif = [&b"\0\0\0 ftypavifispe\0\0\0\0"[..], &10_600_u32.to_be_bytes(), &10_500_u32.to_be_bytes()].concat();
+        assert_eq!(status("image/avif", &avif), 413, "a small file with too many pixels");
     }
 
     #[test]
