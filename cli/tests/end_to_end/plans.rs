@@ -75,8 +75,10 @@ const BIG: f64 = 100_000.0;
 const UNLIMITED: f64 = 500_000.0;
 
 /// Statements that may scan a large table, with the reason.
-const ALLOWED: &[(&str, &str)] =
-    &[("catalog PRUNE", "looks for uploads that no product shows, in the background, once there are any to take away")];
+const ALLOWED: &[(&str, &str)] = &[
+    ("catalog PRUNE", "looks for uploads that no product shows, in the background, once there are any to take away"),
+    ("catalog REMOTE_IMAGES", "counts images on other sites, only for the checklist in the console"),
+];
 /// List queries. They are not part of a batch, and a full scan is fine while their table is small.
 const LISTS: &[&str] = &["catalog ATTRIBUTES", "catalog FACETS", "catalog LIST", "orders ORDERS"];
 /// Statements that PostgreSQL plans per call, because the generic plan costs more, with typical parameters.

@@ -17,6 +17,7 @@ fn warnings_name_the_unfinished_steps() {
         accounts: Some(accounts),
         active_variants: Some(200),
         demo_variants: Some(200),
+        remote_images: Some(0),
         has_zones: Some(false),
         lacks_tax_reason: false,
         provider: Some(ProviderStatus { stripe: None, return_url_set: false }),
@@ -47,6 +48,7 @@ fn warnings_name_the_unfinished_steps() {
     };
     assert_eq!(codes(&ready(true), &shop), Vec::<String>::new());
     assert_eq!(codes(&ready(false), &shop), ["STRIPE_TEST_KEY"]);
+    assert_eq!(codes(&Facts { remote_images: Some(3), ..ready(true) }, &shop), ["REMOTE_IMAGES"]);
     assert_eq!(codes(&Facts { lacks_tax_reason: true, ..ready(true) }, &shop), ["NO_TAX_REASON"]);
     assert_eq!(codes(&Facts::default(), &shop), ["INCOMPLETE"]);
 }

@@ -86,7 +86,7 @@ const FAILURE_SOURCES: [&str; 4] = [
 const SAGA_NAMES: [&str; 3] = ["CANCELLATION", "FAILURE", "STUCK"];
 
 /// Codes of the setup checklist's warnings, which are not errors.
-const SETUP_WARNINGS: [&str; 12] = [
+const SETUP_WARNINGS: [&str; 13] = [
     "DEMO_PRODUCTS",
     "EMAIL",
     "INCOMPLETE",
@@ -96,6 +96,7 @@ const SETUP_WARNINGS: [&str; 12] = [
     "NO_TAX_REASON",
     "PAYMENTS",
     "PRODUCTS",
+    "REMOTE_IMAGES",
     "SHIPPING",
     "SHOP_DETAILS",
     "STRIPE_TEST_KEY",

@@ -245,6 +245,7 @@ fn products() -> Vec<Rule> {
     vec![
         get("products", "/products", PUBLIC).at(filter),
         post("products", "/products", staff(CatalogueWrite)).body(new).responds(201),
+        get("products", "/remote-images", staff(SettingsRead)),
         get("products", "/demo-data", staff(SettingsRead)),
         delete("products", "/demo-data", ADMIN).responds(200),
         get("products", "/products/facets", PUBLIC).at("/products/facets?q=tea&in_stock=true"),

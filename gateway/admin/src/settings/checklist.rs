@@ -8,6 +8,7 @@ use gateway_shop::scope::Scope;
 use orders_client::{OrderFilter, OrdersApi};
 use payments_client::hosted::{HostedPaymentsApi, ProviderStatus};
 use products_client::demo_data::DemoDataApi;
+use products_client::imports::ImportsApi;
 use products_client::{ProductFilter, ProductsApi};
 use service::{Caller, Error, PageQuery};
 use shop_settings::Shop;
@@ -48,7 +49,7 @@ pub struct SetupStep {
 #[derive(Debug, Clone, PartialEq, Eq, SimpleObject)]
 pub struct SetupWarning {
     /// The kind of an open step, or STRIPE_TEST_KEY, NO_SHOP_URL, NO_TAX_REASON,
-    /// DEMO_PRODUCTS, TEST_ORDERS, NO_OWN_ADMIN or INCOMPLETE.
+    /// DEMO_PRODUCTS, REMOTE_IMAGES, TEST_ORDERS, NO_OWN_ADMIN or INCOMPLETE.
     pub code: String,
     /// A description in English.
     pub message: String,
@@ -74,6 +75,8 @@ pub struct Setup {
     pub warnings: Vec<SetupWarning>,
     /// Stripe's configuration; null without STRIPE_SECRET_KEY, or if the payments service did not respond.
     stripe: Option<StripeSetup>,
+    /// Number of product images that are loaded from other sites; null if the products service did not respond.
+    remote_images: Option<i32>,
     /// Whether `removeDemoData` has anything to do.
     has_demo_data: bool,
     /// Whether the caller uses a demo login, which stops working when the shop goes live.
@@ -91,6 +94,8 @@ pub struct Facts {
     pub active_variants: Option<i32>,
     /// Number of unedited demo variants.
     pub demo_variants: Option<i32>,
+    /// Number of product images on other sites.
+    pub remote_images: Option<i32>,
     /// Whether a shipping zone exists.
     pub has_zones: Option<bool>,
     /// Whether a shipping zone charges no tax and gives no reason.
@@ -110,10 +115,11 @@ impl Facts {
     pub async fn gather(scope: &Scope) -> Facts {
         let (clients, caller, all) =
             (&scope.clients, scope.caller.with_idempotency_key(None), ProductFilter::default());
-        let (accounts, facets, demo, zones, provider, pages) = tokio::join!(
+        let (accounts, facets, demo, images, zones, provider, pages) = tokio::join!(
             clients.users.setup_status(&caller),
             clients.products.facets(&caller, &all),
             clients.products.demo_data(&caller),
+            clients.products.remote_images(&caller),
             clients.cart.destinations(&caller),
             clients.payments.provider_status(&caller),
             clients.cart.list_pages(&caller),
@@ -126,6 +132,7 @@ impl Facts {
             accounts: known(accounts),
             active_variants: known(facets).map(|facets| facets.total_count),
             demo_variants: known(demo).map(|demo| demo.variants),
+            remote_images: known(images).map(|images| images.count),
             has_zones: known(zones).map(|zones| !zones.is_empty()),
             provider: known(provider),
             has_legal_pages: known(pages).map(|pages| {
@@ -151,6 +158,7 @@ impl Facts {
             (stripe.is_some_and(|stripe| !stripe.shop_url), NO_SHOP_URL),
             (self.lacks_tax_reason, NO_TAX_REASON),
             (has_demo_products, DEMO_PRODUCTS),
+            (self.remote_images.is_some_and(|count| count > 0), REMOTE_IMAGES),
             (self.has_open_test_orders == Some(true), TEST_ORDERS),
             (needs_own_admin, NO_OWN_ADMIN),
             (self.provider.is_none() || steps.iter().any(|step| step.done.is_none()), INCOMPLETE),
@@ -163,6 +171,7 @@ impl Facts {
             steps,
             warnings,
             stripe,
+            remote_images: self.remote_images,
             has_demo_data: has_demo_products
                 || self.accounts.is_some_and(|it| it.has_demo_logins)
                 || (self.is_demo_process && !shop.demo_removed),
@@ -211,6 +220,8 @@ const NO_TAX_REASON: Warning =
 const DEMO_PRODUCTS: Warning = ("DEMO_PRODUCTS", "the demo's products are still for sale");
 const TEST_ORDERS: Warning =
     ("TEST_ORDERS", "test orders still hold stock; list them with `orders(test: true)` and cancel them");
+const REMOTE_IMAGES: Warning =
+    ("REMOTE_IMAGES", "some product images are loaded from other sites, and disappear if those sites close");
 const NO_OWN_ADMIN: Warning = (
     "NO_OWN_ADMIN",
     "a live shop refuses the demo admin, and there is no other admin; create one with `prost users setup-link`",

@@ -81,6 +81,17 @@ pub trait ImportsApi: Send + Sync {
     /// A part of the catalogue as CSV ({access}). The parts joined together are the file.
     #[get("/exports/products", staff(CatalogueRead), id = "export_products")]
     async fn export(&self, caller: &Caller, query: &ExportQuery) -> Result<ExportPart, Error>;
+
+    /// Counts the product images that are loaded from other sites ({access}).
+    #[get("/remote-images", staff(SettingsRead))]
+    async fn remote_images(&self, caller: &Caller) -> Result<RemoteImages, Error>;
+}
+
+/// The images of products and their descriptions that the shop does not store.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct RemoteImages {
+    /// Number of different URLs, among the first 100,000 uses.
+    pub count: i32,
 }
 
 /// The id of an import.

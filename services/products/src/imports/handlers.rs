@@ -8,7 +8,7 @@ use events::ProductGroupId;
 use products_client::ProductsClient;
 use products_client::imports::{
     CreateImport, DecimalSeparator, ExportPart, ExportQuery, Import, ImportId, ImportLine, ImportOptions, ImportsApi,
-    LineKind,
+    LineKind, RemoteImages,
 };
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, pagination, validate};
@@ -145,6 +145,10 @@ impl ImportsApi for Imports {
                 .map(pagination::encode)
                 .transpose()?,
         })
+    }
+
+    async fn remote_images(&self, _caller: &Caller) -> Result<RemoteImages, Error> {
+        Ok(RemoteImages { count: shop::remote_images(&self.database.read().await?).await? })
     }
 }
 

@@ -517,3 +517,12 @@ async fn a_placeholder_option_and_the_end_of_a_long_name_are_left_out_with_a_not
     let shelf = importer.variant("S-2").await;
     assert_eq!((shelf.name.as_str(), shelf.options), ("Shelf", vec![]));
 }
+
+#[tokio::test]
+async fn images_on_other_sites_are_counted() {
+    let importer = Importer::new().await;
+    let file = "sku,name,price,images,description\nA,Mug,5,https://example.com/a /images/b.svg,\n\
+                B,Jug,5,https://example.com/a https://example.com/c,<img alt=Jug src='https://example.com/d'>\n";
+    importer.import(file).await.has([2, 0, 0, 0]);
+    assert_eq!(importer.imports.remote_images(&importer.shop.admin).await.unwrap().count, 3);
+}

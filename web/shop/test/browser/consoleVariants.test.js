@@ -176,6 +176,7 @@ test('a file is previewed, survives a reload, and is imported without its refuse
     await upload(page, 'list.csv', 'sku,name,price,stock,category\nTEST-002,Test Soda,1.10,12,Lemonades\nTEST-003,Test Cola,free,1,')
     await page.getByRole('row').filter({ hasText: 'free' }).getByRole('cell', { name: '3', exact: true }).waitFor()
     await page.getByText('Lemonades').waitFor()
+    assert.ok(await page.getByLabel('Download images').isChecked())
     await page.getByRole('combobox', { name: 'Currency' }).selectOption('CHF')
     await page.getByText(/CHF\s1\.10/).waitFor()
     assert.equal(await variant('TEST-002'), undefined)

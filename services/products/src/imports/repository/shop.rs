@@ -23,6 +23,13 @@ database::statements! {
         SELECT * FROM family";
     NEXT_GROUPS = "SELECT g.id, (SELECT count(*) FROM products p WHERE p.group_id = g.id AND p.deleted_at IS NULL) AS variants
         FROM product_groups g WHERE g.id > $1 AND g.deleted_at IS NULL ORDER BY g.id LIMIT $2";
+    REMOTE_IMAGES = "SELECT count(DISTINCT url)::int FROM (
+            SELECT url FROM products p, unnest(array_prepend(p.image_url::text, p.images::text[])) AS url
+            WHERE p.deleted_at IS NULL AND url LIKE 'http%'
+            UNION ALL
+            SELECT found[1] FROM product_groups g, regexp_matches(g.description_html, '<img [^>]*src=\"([^\"]+)', 'g') AS found
+            WHERE g.deleted_at IS NULL AND g.description_html LIKE '%<img %'
+            LIMIT 100000) uses";
     TOP_CATEGORY_NAMES = "SELECT name FROM categories WHERE parent_id IS NULL AND deleted_at IS NULL";
 }
 
@@ -86,6 +93,11 @@ pub async fn next_groups(
 /// The names of the top-level categories.
 pub async fn top_category_names(db: &Connection) -> Result<Vec<String>, Error> {
     Ok(db.query(TOP_CATEGORY_NAMES, &[]).await?.iter().map(|row| row.get("name")).collect())
+}
+
+/// The number of image URLs on other sites, in galleries and descriptions.
+pub async fn remote_images(db: &Connection) -> Result<i32, Error> {
+    Ok(db.query_one(REMOTE_IMAGES, &[]).await?.get(0))
 }
 
 pub(super) fn node(row: &Row) -> Node {

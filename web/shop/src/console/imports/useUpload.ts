@@ -42,7 +42,7 @@ export function useUpload() {
       await cancel.run({ id })
       return null
     }
-    return (await preview.run({ id })) ? id : null
+    return (await preview.run({ id, downloadImages: true })) ? id : null
   }
 
   /** The id of the new import; null if the upload failed. */

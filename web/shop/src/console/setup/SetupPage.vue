@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
+import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
 import LoadingLines from '../parts/LoadingLines.vue'
 import OutcomeTag from '../parts/OutcomeTag.vue'
@@ -19,6 +20,7 @@ import { useSetup } from './useSetup'
 const { can, isAdmin } = useSession()
 const mayOpen = useMayOpen()
 const { t } = useI18n()
+const { number } = useFormat()
 const toast = useToast()
 const { refresh: refreshShop } = useShop()
 const { setup, progress, error, refresh } = useSetup()
@@ -79,7 +81,10 @@ function finish() {
         </SectionHead>
         <p class="text-sm text-muted">{{ $t(`consoleSetup.steps.${kind}.text`) }}</p>
 
-        <template v-if="kind === 'PAYMENTS'">
+        <p v-if="kind === 'PRODUCTS' && setup.remoteImages" class="text-sm text-toned">
+          {{ $t('consoleSetup.remoteImages', { n: number(setup.remoteImages) }, setup.remoteImages) }}
+        </p>
+        <template v-else-if="kind === 'PAYMENTS'">
           <p v-for="note in stripeNotes" :key="note" class="text-sm text-toned">{{ $t(`consoleSetup.stripe.${note}`) }}</p>
           <ConnectionTest v-if="setup.stripe && can('SETTINGS_WRITE')" service="STRIPE" />
         </template>

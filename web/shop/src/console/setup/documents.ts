@@ -16,6 +16,7 @@ export const SetupQuery = graphql(`
         webhookSecret
         shopUrl
       }
+      remoteImages
       hasDemoData
       callerIsDemo
       needsOwnAdmin
