@@ -13,7 +13,7 @@ use axum::response::{IntoResponse, Response};
 use events::Money;
 use futures_util::{StreamExt, TryStreamExt, stream};
 use gateway_core::clients::Clients;
-use products_client::ProductFilter;
+use products_client::{ContentUnit, NetContent, ProductFilter};
 use serde_json::json;
 use service::pagination::MAX_LIMIT;
 use service::{Error, PageQuery};
@@ -115,6 +115,7 @@ fn attributes(Listed { variant, group }: &Listed, origin: &Origin) -> Vec<(&'sta
         Availability::OutOfStock => "out_of_stock",
     };
     let gtin = gtin(variant);
+    let unit_price = variant.net_content.and_then(|content| content.unit_price(variant.price));
     let image = variant.image_url.as_ref().or(group.images.first());
     let single = [
         ("id", Some(if is_sku_usable { variant.sku.clone() } else { variant.id.to_string() })),
@@ -127,8 +128,11 @@ fn attributes(Listed { variant, group }: &Listed, origin: &Origin) -> Vec<(&'sta
         ("price", Some(price(variant.compare_at_price.unwrap_or(variant.price)))),
         ("sale_price", variant.compare_at_price.map(|_| price(variant.price))),
         ("brand", variant.brand.as_deref().map(|brand| shortened(brand, MAX_BRAND_CHARS))),
-        ("identifier_exists", (gtin.is_none() && variant.brand.is_none()).then(|| "no".to_owned())),
+        // A brand identifies a product only together with a GTIN or a part number, which Prost does not have.
+        ("identifier_exists", gtin.is_none().then(|| "no".to_owned())),
         ("gtin", gtin),
+        ("unit_pricing_measure", variant.net_content.map(measure)),
+        ("unit_pricing_base_measure", unit_price.map(|(_, base)| format!("1 {}", unit(base)))),
         ("item_group_id", (!group.options.is_empty()).then(|| group.id.to_string())),
         ("shipping_weight", variant.weight_grams.filter(|grams| *grams > 0).map(|grams| format!("{grams} g"))),
     ];
@@ -139,4 +143,26 @@ fn attributes(Listed { variant, group }: &Listed, origin: &Origin) -> Vec<(&'sta
     let others = group.images.iter().filter(|url| Some(*url) != image).take(MAX_ADDITIONAL_IMAGES);
     all.extend(others.map(|url| ("additional_image_link", origin.url(url))));
     all
+}
+
+/// A third decimal place moves to the smaller unit, so that Google has nothing to round.
+fn measure(content: NetContent) -> String {
+    let amount = content.amount.normalize();
+    match (content.unit, amount.scale()) {
+        (ContentUnit::Kg, 3) => format!("{} g", amount.mantissa()),
+        (ContentUnit::L, 3) => format!("{} ml", amount.mantissa()),
+        _ => format!("{amount} {}", unit(content.unit)),
+    }
+}
+
+fn unit(unit: ContentUnit) -> &'static str {
+    match unit {
+        ContentUnit::G => "g",
+        ContentUnit::Kg => "kg",
+        ContentUnit::Ml => "ml",
+        ContentUnit::L => "l",
+        ContentUnit::M => "m",
+        ContentUnit::M2 => "sqm",
+        ContentUnit::Item => "ct",
+    }
 }

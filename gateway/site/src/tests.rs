@@ -2,7 +2,7 @@ use std::sync::Arc;
 
 use axum::http::{HeaderMap, HeaderValue, StatusCode};
 use events::{CategoryId, Currency, Language, Money, ProductId};
-use products_client::{Product, ProductGroup, ProductOption, StockPolicy};
+use products_client::{ContentUnit, NetContent, Product, ProductGroup, ProductOption, StockPolicy};
 use scraper::{Html, Selector};
 use serde_json::{Value, json};
 use shop_settings::Shop;
@@ -152,6 +152,9 @@ fn the_feed_has_an_item_for_each_variant() {
     let (group, mut variants) = shirt();
     variants[1].name = "Bell\u{7}".to_owned();
     variants[1].sku = "x".repeat(51);
+    variants[1].brand = Some("Acme".to_owned());
+    variants[0].net_content = Some(NetContent { amount: "0.375".parse().unwrap(), unit: ContentUnit::L });
+    variants[1].net_content = Some(NetContent { amount: 6.into(), unit: ContentUnit::Item });
     let ids: Vec<String> = variants.iter().map(|variant| variant.id.to_string()).collect();
     let group = Arc::new(group);
     let listed: Vec<Listed> = variants.into_iter().map(|variant| Listed { variant, group: group.clone() }).collect();
@@ -167,5 +170,7 @@ fn the_feed_has_an_item_for_each_variant() {
     assert_eq!(texts(&xml, "size"), ["S", "M"]);
     assert_eq!(texts(&xml, "gtin"), ["4006381333931"]);
     assert_eq!(texts(&xml, "identifier_exists"), ["no"]);
+    assert_eq!(texts(&xml, "unit_pricing_measure"), ["375 ml", "6 ct"]);
+    assert_eq!(texts(&xml, "unit_pricing_base_measure"), ["1 l", "1 ct"]);
     assert_eq!(texts(&xml, "additional_image_link")[0], "https://cdn.test/b?x&y");
 }

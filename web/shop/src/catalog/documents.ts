@@ -134,6 +134,7 @@ export const ProductQuery = graphql(`
         stockQuantity
         stockPolicy
         inStock
+        barcode
         options {
           name
           value

@@ -7,6 +7,7 @@ const variant: Variant = {
   id: 'v1',
   name: 'A Riesling',
   sku: 'W-1',
+  barcode: '12345678',
   draft: false,
   brand: null,
   options: [],
@@ -49,7 +50,8 @@ it('states the exact price, the URL and that the product is sold out', () => {
 })
 
 it('describes each published variant with its own offer', () => {
-  const magnum: Variant = { ...variant, options: [{ name: 'Size', value: '1.5 l' }], stockPolicy: 'BACKORDER', inStock: true }
+  const options = [{ name: 'Size', value: '1.5 l' }]
+  const magnum: Variant = { ...variant, options, barcode: '4 006381 333931', stockPolicy: 'BACKORDER', inStock: true }
   const group = { ...product, options: [{ name: 'Size', values: ['1.5 l'] }], variants: [magnum, { ...variant, draft: true }] }
   expect(structuredProduct(group, 'Dry.', ORIGIN)).toMatchObject({
     '@type': 'ProductGroup',
@@ -59,6 +61,7 @@ it('describes each published variant with its own offer', () => {
     hasVariant: [
       {
         sku: 'W-1',
+        gtin: '4006381333931',
         size: '1.5 l',
         offers: { url: 'https://shop.example/products/a-riesling?variant=v1', availability: 'https://schema.org/BackOrder' },
       },

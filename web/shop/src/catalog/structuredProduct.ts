@@ -28,7 +28,7 @@ export function structuredProduct(product: Product, description: string | null |
     ...(first.category && { category: first.category.name }),
     image: product.images.map(absolute),
   }
-  if (product.options.length === 0) return { '@type': 'Product', ...shared, sku: first.sku, offers: offer(first, url) }
+  if (product.options.length === 0) return { '@type': 'Product', ...shared, ...identifiers(first), offers: offer(first, url) }
   return {
     '@type': 'ProductGroup',
     ...shared,
@@ -38,12 +38,19 @@ export function structuredProduct(product: Product, description: string | null |
     hasVariant: variants.map((variant) => ({
       '@type': 'Product',
       name: variant.name,
-      sku: variant.sku,
+      ...identifiers(variant),
       ...(variant.imageUrl && { image: absolute(variant.imageUrl) }),
       ...Object.fromEntries(variant.options.map(({ name, value }) => [propertyOf(name), value]).filter(([property]) => property)),
       offers: offer(variant, `${url}?variant=${variant.id}`),
     })),
   }
+}
+
+/** The SKU, and the barcode if it is a GTIN with a correct check digit. */
+function identifiers({ sku, barcode }: Variant) {
+  const gtin = barcode?.replace(/[ -]/g, '') ?? ''
+  const sum = [...gtin].reverse().reduce((total, digit, index) => total + Number(digit) * (index % 2 ? 3 : 1), 0)
+  return /^(\d{8}|\d{12,14})$/.test(gtin) && sum % 10 === 0 ? { sku, gtin } : { sku }
 }
 
 const AVAILABILITY = { plenty: 'InStock', low: 'InStock', out: 'OutOfStock', backorder: 'BackOrder' }
