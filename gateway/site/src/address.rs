@@ -14,6 +14,9 @@ const MAX_SLUG_CHARS: usize = 255;
 /// Maximum length of a host name with its port, in bytes.
 const MAX_HOST_BYTES: usize = 259;
 
+/// The paths that the app's router has, with `*` for any one segment. The app's `router.test.ts` compares the two.
+pub const APP_PATHS: &str = include_str!("app_paths.txt");
+
 /// The start of absolute URLs, without a trailing slash: `https://shop.example.org`.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Origin(String);
@@ -64,6 +67,8 @@ pub enum Route {
     Missing,
     /// Search results, and every page that is personal or that only the app knows. Not to be indexed.
     Unlisted,
+    /// A path that the app has no page for. It can be a file of the bundle.
+    Unknown,
 }
 
 impl Route {
@@ -88,9 +93,18 @@ impl Route {
             }
             ["pages", slug] if cart_client::pages::is_slug(slug) => Route::Page((*slug).to_owned()),
             ["products" | "pages", ..] => Route::Missing,
-            _ => Route::Unlisted,
+            _ if APP_PATHS.lines().any(|pattern| matches(pattern, &segments)) => Route::Unlisted,
+            _ => Route::Unknown,
         }
     }
+}
+
+/// Ignores case, as the app's router does.
+fn matches(pattern: &str, segments: &[&str]) -> bool {
+    let parts = || pattern.split('/').skip(1);
+    let fits =
+        |(part, segment): (&str, &&str)| !segment.is_empty() && (part == "*" || part.eq_ignore_ascii_case(segment));
+    parts().count() == segments.len() && parts().zip(segments).all(fits)
 }
 
 fn decoded(slug: &str) -> Option<String> {

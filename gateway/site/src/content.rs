@@ -93,7 +93,7 @@ impl Describer<'_> {
                 let content = self.plain("WebPage", &page_path(slug), &page.title, &page.text);
                 Ok(Content { html: Some(page.html), ..content })
             }
-            Route::Missing => Err(missing()),
+            Route::Missing | Route::Unknown => Err(missing()),
             Route::Unlisted => Ok(Content::default()),
         }
     }

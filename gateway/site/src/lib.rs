@@ -104,20 +104,20 @@ pub fn router(site: Site) -> Router {
 }
 
 /// Fallback handler. Serves a file of the bundle if the path names one, and the app's page for a browser navigation or
-/// a public page. Everything else is a 404 in JSON.
+/// a public page, with status 404 if the app has no such page. Everything else is a 404 in JSON.
 async fn page_or_file(State(site): State<Arc<Site>>, method: Method, uri: Uri, headers: HeaderMap) -> Response {
     if method != Method::GET && method != Method::HEAD {
         return path_not_found().into_response();
     }
     let path = uri.path().trim_start_matches('/');
     let route = Route::of(&uri);
-    if route == Route::Unlisted
-        && !path.is_empty()
+    if route == Route::Unknown
         && let Some(file) = SHOP.file(site.web, path, &headers)
     {
         return file;
     }
-    let is_page = accepts_html(&headers) || (route != Route::Unlisted && accepts_any(&headers));
+    let is_public = !matches!(route, Route::Unlisted | Route::Unknown);
+    let is_page = accepts_html(&headers) || (is_public && accepts_any(&headers));
     // A missing asset must be a 404: the browser would try to run the page as a script.
     if !is_page || path.starts_with("assets/") {
         return path_not_found().into_response();

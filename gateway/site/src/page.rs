@@ -81,8 +81,10 @@ impl PageCache {
     }
 
     async fn read(&self, site: &Site, describer: &Describer<'_>, route: &Route) -> Outcome {
-        if *route == Route::Unlisted {
-            return Outcome::Unlisted;
+        match route {
+            Route::Unlisted => return Outcome::Unlisted,
+            Route::Unknown => return Outcome::NotFound,
+            _ => {}
         }
         let read = async {
             let _permit = self.reads.acquire().await.map_err(Error::internal)?;

@@ -7,7 +7,7 @@ use scraper::{Html, Selector};
 use serde_json::{Value, json};
 use shop_settings::Shop;
 
-use crate::address::{Origin, Route};
+use crate::address::{APP_PATHS, Origin, Route};
 use crate::catalogue::Listed;
 use crate::content::Describer;
 use crate::page::{Outcome, fill};
@@ -112,8 +112,17 @@ fn urls_have_routes() {
         ("/pages/a/b", Route::Missing),
         ("/products?q=tea", Route::Unlisted),
         ("/orders/1", Route::Unlisted),
+        ("/Cart/", Route::Unlisted),
+        ("/collections/helmet", Route::Unknown),
+        ("/checkout/thanks", Route::Unknown),
+        ("/console/orders//slip", Route::Unknown),
+        ("/console/nothing", Route::Unknown),
     ] {
         assert_eq!(Route::of(&url.parse().unwrap()), route, "{url}");
+    }
+    for pattern in APP_PATHS.lines() {
+        let route = Route::of(&pattern.replace('*', "a").parse().unwrap());
+        assert!(!matches!(route, Route::Unknown | Route::Missing), "{pattern}");
     }
 }
 

@@ -336,6 +336,8 @@ async fn only_browser_navigation_gets_the_storefront_page() {
         assert!(!policy.contains("unsafe-inline'; img") && !policy.contains("unsafe-eval"), "{policy}");
         assert!(!body.contains("<script>") && !body.contains("https://"), "{body}");
     }
+    let (status, headers, _) = running.send(request_for("GET", "/collections/helmet", BROWSER)).await;
+    assert_eq!((status.as_u16(), headers[CONTENT_TYPE].to_str().unwrap()), (404, "text/html; charset=utf-8"));
     let missing = [
         request_for("GET", "/api/products", "*/*"),
         request_for("GET", "/products/chair", "application/json"),

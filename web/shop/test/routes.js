@@ -134,7 +134,7 @@ export const routes = [
       await page.getByText('Nothing was charged.').waitFor()
     },
   },
-  { name: 'not-found', path: '/no/such/page' },
+  { name: 'not-found', path: '/no/such/page', status: 404 },
   {
     name: 'product-gone',
     status: 404,

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { ref } from 'vue'
 import { describe, expect, it } from 'vitest'
 import type { RouteLocationNormalizedLoaded } from 'vue-router'
@@ -24,6 +26,17 @@ describe('the title of a page', () => {
   it.each(pages.map(({ name, meta }) => [name, meta.title]))('has a translation to show before its data loads: %s', (_, title) => {
     expect(textOf(title ?? '')).toEqual(expect.any(String))
   })
+})
+
+it('the gateway lists exactly these paths, and answers all others with 404', () => {
+  const listed = readFileSync(join(import.meta.dirname, '../../../../gateway/site/src/app_paths.txt'), 'utf8')
+  const routes = router.getRoutes().filter(({ name }) => name !== 'not-found')
+  const paths = routes.flatMap(({ path }) => {
+    // An optional last segment with a choice of values, such as `/:step(address|payment)?`.
+    const [, start, choices] = /^(.*)\/:\w+\((.*)\)\?$/.exec(path) ?? []
+    return start && choices ? [start, ...choices.split('|').map((choice) => `${start}/${choice}`)] : [path]
+  })
+  expect(listed.trim().split('\n')).toEqual([...new Set(paths.map((path) => path.replace(/:\w+/g, '*')))].sort())
 })
 
 describe('navigation', () => {
