@@ -3,6 +3,7 @@
 //!
 //! They are ordinary functions, so that the tests compile them and run them on the inputs in `fuzz/seeds`.
 
+pub mod csv;
 pub mod cursor;
 pub mod document;
 pub mod money;
@@ -27,6 +28,7 @@ mod tests {
 
     #[test]
     fn every_target_passes_on_its_seeds() {
+        check_seeds("csv", super::csv::check);
         check_seeds("cursor", super::cursor::check);
         check_seeds("document", super::document::check);
         check_seeds("money", super::money::check);
