@@ -43,14 +43,17 @@ pub struct TaxReport {
 /// The sales with one currency, country, region, tax rate and VAT category.
 #[derive(Debug, SimpleObject)]
 pub struct TaxReportRow {
-    /// The country of the shipping address; null if it was erased before it could be recorded.
+    /// The country of the shipping address or pickup place; null if it was erased before it could be recorded.
     country_code: Option<String>,
-    /// The state or province of the shipping address, if it has one.
+    /// The state or province of the shipping address or pickup place, if it has one.
     region_code: Option<String>,
     /// The tax rate in percent, e.g. "19"; null for orders without a recorded rate.
     percent: Option<Decimal>,
     /// The VAT category; null for orders without a recorded rate.
     category: Option<TaxCategory>,
+    /// The name of the tax, e.g. GST, where several taxes add up; otherwise null. The same sale counts in the `net` of
+    /// each of its taxes.
+    name: Option<String>,
     /// Goods and shipping after discounts and refunds, without tax.
     net: Money,
     /// The tax.
@@ -68,6 +71,7 @@ impl From<tax_report::TaxReportRow> for TaxReportRow {
             region_code: row.region_code,
             percent: row.percent.map(|percent| Decimal(percent.to_string())),
             category: row.category.map(Into::into),
+            name: row.name,
             net: Money(row.net),
             tax: Money(row.tax),
             gross: Money(row.gross),

@@ -55,14 +55,17 @@ pub struct TaxReport {
 /// The sales with one currency, country, region, rate and category.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct TaxReportRow {
-    /// Country of the shipping address; null if it was erased before it could be recorded.
+    /// Country of the shipping address or pickup place; null if it was erased before it could be recorded.
     pub country_code: Option<String>,
-    /// State or province of the shipping address, if it has one.
+    /// State or province of the shipping address or pickup place, if it has one.
     pub region_code: Option<String>,
     /// The rate; null for orders without a recorded rate.
     pub percent: Option<Percent>,
     /// The VAT category; null for orders without a recorded rate.
     pub category: Option<TaxCategory>,
+    /// Name of the tax, where several taxes add up. The same sale then counts in the `net` of each.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
     /// Goods and shipping after discounts and refunds, without tax.
     pub net: Money,
     /// The tax.

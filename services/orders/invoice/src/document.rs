@@ -197,6 +197,15 @@ pub struct Totals {
     pub total: Money,
     /// The tax per category and rate, highest rate first.
     pub tax_lines: Vec<TaxLine>,
+    /// The same, with a line for each of the taxes that add up to a rate.
+    pub taxes: Vec<TaxLine>,
+}
+
+impl Totals {
+    /// Returns whether some amount has several taxes, and so is in the net amount of each.
+    pub fn has_several_taxes(&self) -> bool {
+        self.taxes.iter().map(|tax| tax.net.minor()).sum::<i64>() > self.net.minor()
+    }
 }
 
 impl Invoice {
@@ -204,12 +213,23 @@ impl Invoice {
     ///
     /// Fails if an amount is in another currency, or a sum is out of range.
     pub fn totals(&self) -> Result<Totals, MoneyError> {
+        let tax_lines = self.grouped(|_, _| true)?;
+        let taxes = TaxLine::per_tax(&self.grouped(|one, other| one.components == other.components)?);
+        let net = Money::sum(self.currency, tax_lines.iter().map(|it| it.net))?;
+        let tax = Money::sum(self.currency, tax_lines.iter().map(|it| it.amount))?;
+        Ok(Totals { net, tax, total: net.plus(tax)?, tax_lines, taxes })
+    }
+
+    /// Adds up the amounts whose rates have one category and percentage, and are `alike`.
+    fn grouped(&self, alike: fn(&AppliedRate, &AppliedRate) -> bool) -> Result<Vec<TaxLine>, MoneyError> {
         let zero = Money::zero(self.currency);
         let lines = self.lines.iter().map(|line| (&line.rate, line.gross, line.tax));
         let shipping = self.shipping.iter().map(|part| (&part.rate, part.gross, part.tax));
         let mut tax_lines: Vec<TaxLine> = Vec::new();
         for (rate, gross, tax) in lines.chain(shipping) {
-            let same = |it: &TaxLine| (it.rate.percent, it.rate.category) == (rate.percent, rate.category);
+            let same = |it: &TaxLine| {
+                (it.rate.percent, it.rate.category) == (rate.percent, rate.category) && alike(&it.rate, rate)
+            };
             let index = tax_lines.iter().position(same).unwrap_or_else(|| {
                 tax_lines.push(TaxLine { rate: rate.clone(), net: zero, amount: zero });
                 tax_lines.len() - 1
@@ -225,8 +245,6 @@ impl Invoice {
             group.amount = group.amount.plus(tax)?;
         }
         tax_lines.sort_by_key(|it| (std::cmp::Reverse(it.rate.percent), it.rate.category));
-        let net = Money::sum(self.currency, tax_lines.iter().map(|it| it.net))?;
-        let tax = Money::sum(self.currency, tax_lines.iter().map(|it| it.amount))?;
-        Ok(Totals { net, tax, total: net.plus(tax)?, tax_lines })
+        Ok(tax_lines)
     }
 }

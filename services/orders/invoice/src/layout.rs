@@ -214,12 +214,13 @@ fn summary(pages: &mut Pages<'_, '_>, invoice: &Invoice, totals: &Totals) {
     const START: f32 = MIDDLE - 70.0;
     let code = invoice.currency.code();
     let money = |amount: Money| format!("{}\u{a0}{code}", invoice.decimal(amount.decimal()));
-    let entries = totals.tax_lines.iter().map(|group| {
+    let entries = totals.taxes.iter().map(|group| {
         let name = group.rate.name.as_deref().unwrap_or(invoice.text("Tax", "USt."));
         let (net, tax) = (group.net.decimal(), group.amount.decimal());
         let mut description = vec![(BODY, format!("{name} {}", invoice.percent(group.rate.percent)))];
         description.extend(invoice.exemption_reason(&group.rate).map(|reason| (SMALL, reason)));
-        Entry { description, numbers: [net, tax, net + tax].map(|amount| invoice.decimal(amount)).to_vec() }
+        let gross = if totals.has_several_taxes() { String::new() } else { invoice.decimal(net + tax) };
+        Entry { description, numbers: vec![invoice.decimal(net), invoice.decimal(tax), gross] }
     });
     let headings =
         invoice.text(["Tax summary", "Net", "Tax", "Gross"], ["Steuerübersicht", "Netto", "Steuer", "Brutto"]);

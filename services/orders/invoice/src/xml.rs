@@ -35,7 +35,7 @@ pub fn xml(invoice: &Invoice) -> Option<String> {
 
     let mut xml = Writer { text: START.to_owned(), depth: 1 };
     xml.value("rsm:ExchangedDocumentContext/GuidelineSpecifiedDocumentContextParameter/ID", "urn:cen.eu:en16931:2017");
-    xml.group("rsm:ExchangedDocument", |xml| header(xml, invoice));
+    xml.group("rsm:ExchangedDocument", |xml| header(xml, invoice, &totals));
     xml.group("rsm:SupplyChainTradeTransaction", |xml| {
         for (line, position) in lines.iter().zip(1..) {
             xml.group("IncludedSupplyChainTradeLineItem", |xml| line_item(xml, line, position));
@@ -71,7 +71,7 @@ fn round(number: Decimal, places: u32) -> Decimal {
     number.round_dp_with_strategy(places, RoundingStrategy::MidpointAwayFromZero)
 }
 
-fn header(xml: &mut Writer, invoice: &Invoice) {
+fn header(xml: &mut Writer, invoice: &Invoice, totals: &Totals) {
     let type_code = match invoice.kind {
         Kind::Invoice => "380",
         Kind::CreditNote => "381",
@@ -83,6 +83,12 @@ fn header(xml: &mut Writer, invoice: &Invoice) {
     xml.optional("IncludedNote/Content", &invoice.test_note());
     xml.optional("IncludedNote/Content", &invoice.correction_note());
     xml.optional("IncludedNote/Content", &invoice.advance_note());
+    // EN 16931 allows one tax per line, so the breakdown has their sum and these notes have each.
+    for TaxLine { rate, amount, .. } in totals.taxes.iter().filter(|_| totals.has_several_taxes()) {
+        let name = rate.name.as_deref().unwrap_or(invoice.text("Tax", "USt."));
+        let (percent, amount) = (invoice.percent(rate.percent), invoice.decimal(amount.decimal()));
+        xml.value("IncludedNote/Content", format!("{name} {percent}: {amount} {}", invoice.currency.code()));
+    }
     for line in invoice.footer.iter().flat_map(|footer| footer.lines()) {
         xml.value("IncludedNote/Content", line);
     }

@@ -57,9 +57,10 @@ database::statements! {
             ON CONFLICT (id) DO UPDATE SET status = excluded.status, failure_reason = excluded.failure_reason,
                 succeeded_at = excluded.succeeded_at, failed_at = excluded.failed_at)
         INSERT INTO order_refund_parts (refund_id, currency, position, product_id, quantity, gross, tax, tax_percent,
-                                        tax_category)
+                                        tax_category, tax_rate)
         SELECT $1, $7::text, part.*
-        FROM unnest($15::int[], $16::uuid[], $17::int[], $18::numeric[], $19::numeric[], $20::numeric[], $21::text[]) AS part
+        FROM unnest($15::int[], $16::uuid[], $17::int[], $18::numeric[], $19::numeric[], $20::numeric[], $21::text[],
+                    $23::jsonb[]) AS part
         ON CONFLICT DO NOTHING";
     BEGIN_CHECK = "INSERT INTO sale_checks (order_id, due_at) VALUES ($1, now() + interval '1 second')
         ON CONFLICT (order_id) DO UPDATE
@@ -237,6 +238,10 @@ impl Sale {
             .column(&refund.parts, |part| self.rate_at(part.position).map(|rate| rate.percent.decimal()))
             .column(&refund.parts, |part| self.rate_at(part.position).map(|rate| rate.category.code()))
             .with(refund.record_later)
+            .column(&refund.parts, |part| {
+                let rate = self.rate_at(part.position);
+                rate.filter(|rate| !rate.components.is_empty() || rate.percent.has_four_decimals()).map(Json)
+            })
     }
 }
 

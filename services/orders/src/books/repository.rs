@@ -99,7 +99,8 @@ database::statements! {
             ON moved_at >= $1 AND moved_at < $2
         CROSS JOIN LATERAL (SELECT ", sale_columns!(), " FROM sales WHERE order_id = refund.order_id LIMIT 1) AS sale
         LEFT JOIN LATERAL (
-            SELECT tax_percent, tax_category, sign * sum(gross - tax) AS net, sign * sum(tax) AS tax
+            SELECT coalesce((tax_rate ->> 'percent')::numeric, tax_percent) AS tax_percent, tax_category,
+                   sign * sum(gross - tax) AS net, sign * sum(tax) AS tax
             FROM order_refund_parts WHERE refund_id = refund.id GROUP BY 1, 2) AS part ON true
         ORDER BY succeeded_at, refund.id, sign, tax_percent DESC NULLS LAST, tax_category");
     /// `$2` is the last day. A test order's document from a real series is always listed, so that the series has no gap.

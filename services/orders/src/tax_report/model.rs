@@ -25,7 +25,8 @@ fn start_of(day: NaiveDate, zone: &impl TimeZone) -> DateTime<Utc> {
 /// Writes the rows as CSV, with a heading.
 pub fn to_csv(rows: &[TaxReportRow]) -> Result<String, Error> {
     let mut file = csv::Writer::from_writer(Vec::new());
-    let heading = ["country", "region", "tax_percent", "vat_category", "currency", "net", "tax", "gross", "orders"];
+    let heading =
+        ["country", "region", "tax_percent", "vat_category", "currency", "net", "tax", "gross", "orders", "tax_name"];
     file.write_record(heading).map_err(Error::internal)?;
     for row in rows {
         let record = [
@@ -38,6 +39,7 @@ pub fn to_csv(rows: &[TaxReportRow]) -> Result<String, Error> {
             row.tax.amount(),
             row.gross.amount(),
             row.orders.to_string(),
+            as_text(row.name.as_deref()),
         ];
         file.write_record(record).map_err(Error::internal)?;
     }

@@ -10,25 +10,41 @@ use crate::books::model::Period;
 use crate::books::repository::{is_counted, refund_movements};
 
 database::statements! {
-    /// An order without valid tax lines counts as one line without a rate.
-    TAX_REPORT = concat!("SELECT currency::text AS currency, country_code, region_code, percent, category,
-               sum(net) AS net, sum(tax) AS tax, sum(orders) AS orders
+    /// An order without valid tax lines counts as one line without a rate. A rate with components gives a row for each,
+    /// split per sale or refund as in `TaxLine::per_tax`, so that the report agrees with the documents.
+    TAX_REPORT = concat!("SELECT currency::text AS currency, country_code, region_code,
+               coalesce(component.percent, entry.percent) AS percent, category, component.name,
+               sum(sign * net) AS net, sum(sign * coalesce(component.tax, entry.tax)) AS tax, sum(orders) AS orders
         FROM (
             SELECT currency, country_code, region_code, (tax_line #>> '{rate,percent}')::numeric AS percent,
                    CASE tax_line #>> '{rate,category}'
                        WHEN 'standard' THEN 'S' WHEN 'zero' THEN 'Z' WHEN 'exempt' THEN 'E' WHEN 'export' THEN 'G' END
                        AS category,
+                   tax_line #> '{rate,components}' AS components,
+                   scale((tax_line #>> '{net,amount}')::numeric) AS digits,
                    coalesce((tax_line #>> '{net,amount}')::numeric, total - tax) AS net,
-                   coalesce((tax_line #>> '{amount,amount}')::numeric, tax) AS tax, 1 AS orders
+                   coalesce((tax_line #>> '{amount,amount}')::numeric, tax) AS tax, 1 AS sign, 1 AS orders
             FROM sales LEFT JOIN LATERAL jsonb_array_elements(tax_lines) AS lines (tax_line) ON true
             WHERE sold_at >= $1 AND sold_at < $2 AND ", is_counted!(), "
             UNION ALL
-            SELECT currency, country_code, region_code, tax_percent, tax_category, sign * (gross - tax), sign * tax, 0
+            SELECT currency, country_code, region_code, percent, tax_category, components,
+                   CASE WHEN components IS NOT NULL THEN (SELECT scale((tax_lines #>> '{0,net,amount}')::numeric)
+                                                          FROM sales WHERE order_id = movement.order_id) END,
+                   net, tax, sign, 0
             FROM ", refund_movements!(), "
             CROSS JOIN LATERAL (
-                SELECT currency, tax_percent, tax_category, gross, tax FROM order_refund_parts
-                WHERE refund_id = movement.id AND gross > 0 OFFSET 0) AS part) AS entry
-        GROUP BY 1, 2, 3, 4, 5 ORDER BY 1, 2, 3, 4 DESC NULLS LAST, 5 LIMIT $4");
+                SELECT currency, coalesce((tax_rate ->> 'percent')::numeric, tax_percent) AS percent, tax_category,
+                       tax_rate -> 'components' AS components, sum(gross - tax) AS net, sum(tax) AS tax
+                FROM order_refund_parts WHERE refund_id = movement.id AND gross > 0 GROUP BY 1, 2, 3, 4) AS part) AS entry
+        LEFT JOIN LATERAL (
+            SELECT name, percent,
+                   CASE WHEN nth = jsonb_array_length(components) THEN entry.tax ELSE least(entry.tax, sum(own) OVER upto) END
+                       - least(entry.tax, sum(own) OVER upto - own) AS tax
+            FROM (SELECT listed ->> 'name' AS name, (listed ->> 'percent')::numeric AS percent, nth,
+                         round(entry.net * (listed ->> 'percent')::numeric * 0.01, digits) AS own
+                  FROM jsonb_array_elements(components) WITH ORDINALITY AS list (listed, nth)) AS rounded
+            WHERE components IS NOT NULL WINDOW upto AS (ORDER BY nth)) AS component ON true
+        GROUP BY 1, 2, 3, 4, 5, 6 ORDER BY 1, 2, 3, 4 DESC NULLS LAST, 5, 6 LIMIT $4");
 }
 
 /// Sums the tax lines of a period's sales, minus its refunds, into at most `limit` rows.
@@ -46,6 +62,7 @@ fn row_from(row: &Row) -> Result<TaxReportRow, Error> {
         region_code: row.get("region_code"),
         percent: row.get::<_, Option<Decimal>>("percent").and_then(Percent::from_decimal),
         category: row.get::<_, Option<&str>>("category").and_then(TaxCategory::from_code),
+        name: row.get("name"),
         net,
         tax,
         gross: net.plus(tax).map_err(Error::internal)?,

@@ -15,10 +15,17 @@ use crate::support::{Checkout, Shop, eur, refusal};
 
 /// 3 × 9.99 at 19 % and a book for 12.50 at 7 %, tax included, with a discount on the order.
 pub fn discounted(shop: &Shop, percent_off: &str, shipping: &str) -> Checkout {
+    let vat =
+        |percent: &str| AppliedRate { name: Some("VAT".to_owned()), ..AppliedRate::plain(percent.parse().unwrap()) };
+    discounted_at(shop, percent_off, shipping, [vat("19"), vat("7")])
+}
+
+/// Like [`discounted`], with these rates for the two lines.
+pub fn discounted_at(shop: &Shop, percent_off: &str, shipping: &str, [goods, book]: [AppliedRate; 2]) -> Checkout {
     let mut checkout = Checkout::new().0;
-    let terms = [(3, "9.99", "19", None), (1, "12.50", "7", Some("books"))];
+    let terms = [(3, "9.99", goods, None), (1, "12.50", book, Some("books"))];
     let mut lines = Vec::new();
-    for (line, (quantity, price, percent, class)) in checkout.lines.iter_mut().zip(terms) {
+    for (line, (quantity, price, rate, class)) in checkout.lines.iter_mut().zip(terms) {
         *line = OrderLine { quantity, unit_price: eur(price), ..line.clone() };
         lines.push(Line {
             product_id: line.product_id,
@@ -27,9 +34,9 @@ pub fn discounted(shop: &Shop, percent_off: &str, shipping: &str) -> Checkout {
             unit_price: line.unit_price,
             quantity,
             weight_grams: 0,
-            requires_shipping: class.is_none(),
+            requires_shipping: true,
             tax_class: class.map(str::to_owned),
-            rate: Some(AppliedRate { name: Some("VAT".to_owned()), ..AppliedRate::plain(percent.parse().unwrap()) }),
+            rate: Some(rate),
             shipping_rate: None,
         });
     }
@@ -64,7 +71,10 @@ pub fn discounted(shop: &Shop, percent_off: &str, shipping: &str) -> Checkout {
         shipping_tax: ShippingTax::Proportional,
     };
     checkout.charges = Some(Charges::none(Currency::EUR));
-    pricing::attach(&mut checkout, pricing::price(&basket).unwrap().breakdown).unwrap();
+    let mut breakdown = pricing::price(&basket).unwrap().breakdown;
+    // As release 0.2.0 priced it: the book needs no shipping, but has a share of it.
+    breakdown.lines[1].needs_no_shipping = true;
+    pricing::attach(&mut checkout, breakdown).unwrap();
     shop.cart_of(Checkout(checkout))
 }
 
@@ -236,10 +246,10 @@ async fn the_tax_report_sums_sold_orders_and_outlives_their_addresses() {
 
     let today = Utc::now().date_naive();
     let (from, to) = (today - Days::new(1), today + Days::new(1));
-    let expected = "country,region,tax_percent,vat_category,currency,net,tax,gross,orders\n\
-                    GB,,19,S,EUR,50.96,9.68,60.64,2\n\
-                    GB,,7,S,EUR,23.92,1.68,25.60,2\n\
-                    GB,,,,EUR,19.40,1.94,21.34,1\n";
+    let expected = "country,region,tax_percent,vat_category,currency,net,tax,gross,orders,tax_name\n\
+                    GB,,19,S,EUR,50.96,9.68,60.64,2,\n\
+                    GB,,7,S,EUR,23.92,1.68,25.60,2,\n\
+                    GB,,,,EUR,19.40,1.94,21.34,1,\n";
     let (content_type, csv) = shop.csv(&format!("/tax-report?from={from}&to={to}")).await;
     assert_eq!((content_type.as_str(), csv.as_str()), ("text/csv; charset=utf-8", expected));
     let http = shop.client().await;

@@ -13,7 +13,7 @@ use orders_client::{ItemQuantity, OrdersApi, ShipOrder};
 use serde_json::{Value, json};
 
 use crate::payments::FakePayments;
-use crate::prices::{confirm, discounted, plain};
+use crate::prices::{confirm, discounted, discounted_at, plain};
 use crate::support::{Checkout, Shop, eur, refusal, with_key};
 
 struct Fixture {
@@ -346,4 +346,37 @@ async fn the_worker_repeats_requests_until_both_services_have_replied() {
     sale.shop.deliver_events(vec![Draft::new(&reply, 2, sale.it.0.correlation_id, "products")]).await;
     sale.run_worker().await;
     assert_eq!(sale.open_checks().await, 0);
+}
+
+#[tokio::test]
+async fn the_order_and_the_tax_report_state_each_tax_and_its_refunds() {
+    use events::{AppliedRate, TaxComponent};
+    use orders_client::tax_report::{TaxPeriod, TaxReportApi};
+
+    let tax =
+        |name: &str, percent: &str| TaxComponent { name: Some(name.to_owned()), percent: percent.parse().unwrap() };
+    let rate = |percent: &str, components| AppliedRate { components, ..AppliedRate::plain(percent.parse().unwrap()) };
+    let rates = [rate("12.0625", vec![tax("GST", "5"), tax("PST", "7.0625")]), rate("5", vec![tax("GST", "5")])];
+    let sale = Fixture::with(|shop| discounted_at(shop, "10", "0", rates.clone())).await;
+    let (shop, today) = (&sale.shop, chrono::Utc::now().date_naive());
+    shop.load_settings(shop_settings::Shop::default());
+    let stated = |name: &Option<String>, percent: events::Percent, net: events::Money, tax: events::Money| {
+        format!("{} {percent}: {} of {}", name.as_deref().unwrap(), tax.amount(), net.amount())
+    };
+    let report = async || {
+        let period = TaxPeriod { from: today.pred_opt().unwrap(), to: today.succ_opt().unwrap() };
+        let rows = shop.client().await.tax_report(&shop.admin, period).await.unwrap().rows;
+        Vec::from_iter(rows.iter().rev().map(|row| stated(&row.name, row.percent.unwrap(), row.net, row.tax)))
+    };
+    let order = shop.order(&sale.it).await;
+    assert_eq!(order.items[0].tax_rate.as_ref(), Some(&rates[0]));
+    let taxes =
+        Vec::from_iter(order.tax_lines.iter().map(|it| stated(&it.rate.name, it.rate.percent, it.net, it.amount)));
+    assert_eq!(taxes, ["GST 5: 1.74 of 34.78", "PST 7.0625: 1.70 of 24.07"]);
+    assert_eq!(report().await, taxes);
+
+    sale.ship().await;
+    sale.refund(sale.input(&[1])).await;
+    sale.payments.settle(shop, &sale.it).await;
+    assert_eq!(report().await, ["GST 5: 1.34 of 26.76", "PST 7.0625: 1.13 of 16.05"]);
 }

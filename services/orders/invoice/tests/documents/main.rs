@@ -87,6 +87,7 @@ async fn documents_pass_the_official_rules_and_state_what_was_charged() {
         ("german-advance.pdf", &["Vorauszahlung, erhalten am 01.03.2026", "nach Rabatt: 10,51", "Österreich"]),
         ("stored.pdf", &["Invoice INV-2026-000001", "43.12"]),
         ("version-1.pdf", &["Austria", "Germany"]),
+        ("two-taxes.pdf", &["GST 5%", "140.00", "7.00", "PST 7%", "8.40", "8.4375%"]),
         ("exempt.pdf", &["Education; Postage"]),
         ("scripts.pdf", &["Русский", "山田", "녹차", "<b>A & B</b> ]]> control"]),
         ("dinar.pdf", &["1.100"]),

@@ -91,6 +91,23 @@ pub fn in_currency(code: &str, gross: i64, tax: i64) -> Invoice {
     Invoice { currency, ..of(vec![Line { gross, tax, discount, ..line("Tea", 3, "0", "0", rate("10")) }]) }
 }
 
+/// Goods with GST and PST, a book with only GST, and a rate with four decimals.
+fn two_taxes() -> Invoice {
+    let tax =
+        |name: &str, percent: &str| events::TaxComponent { name: Some(name.into()), percent: rate(percent).percent };
+    of(vec![
+        line(
+            "Teapot",
+            1,
+            "134.40",
+            "14.40",
+            AppliedRate { components: vec![tax("GST", "5"), tax("PST", "7")], ..rate("12") },
+        ),
+        line("Book", 1, "21.00", "1.00", AppliedRate { components: vec![tax("GST", "5")], ..rate("5") }),
+        line("Kettle", 1, "108.44", "8.44", rate("8.4375")),
+    ])
+}
+
 fn scripts() -> Invoice {
     let names = [
         "Чай «Русский караван», Їжак",
@@ -148,6 +165,7 @@ pub fn all() -> Vec<(&'static str, Invoice, [&'static str; 3])> {
     let advance = Invoice { delivered_on: None, logo, ship_to: Some(abroad), ..order() };
     vec![
         ("order", order(), ["37.44", "5.68", "43.12"]),
+        ("two-taxes", two_taxes(), ["240.00", "23.84", "263.84"]),
         (
             "german",
             Invoice { language: Language::German, ..with_tax_number("12/345/67890") },

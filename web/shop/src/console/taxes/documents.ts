@@ -61,6 +61,7 @@ export const TaxReportQuery = graphql(`
         regionCode
         percent
         category
+        name
         orders
         net {
           amount

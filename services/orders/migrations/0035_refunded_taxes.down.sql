@@ -1,0 +1,1 @@
+ALTER TABLE order_refund_parts DROP COLUMN tax_rate;
