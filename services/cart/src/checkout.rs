@@ -14,7 +14,9 @@ use shop_settings::{CurrentShop, Shop};
 
 use crate::SERVICE;
 use crate::discounts::{Customer, Ledger};
-use crate::model::{Checkout, Shopper, StoredCart, at_lower_prices, cart_not_found, seller_place, with_payment_terms};
+use crate::model::{
+    Checkout, Shopper, StoredCart, at_lower_prices, cart_not_found, check_repeat, seller_place, with_payment_terms,
+};
 use crate::repository::checkouts::NewCheckout;
 use crate::repository::{carts, checkouts, products};
 use crate::rules::{Rules, RulesCache};
@@ -54,7 +56,7 @@ pub fn batcher(database: Database, rules: Arc<RulesCache>, overdue_after: Durati
     })
 }
 
-/// Moves carts from active to checking out, once. A repeated request gets the same response.
+/// Moves carts from active to checking out, once. An identical request gets the same response.
 async fn check_out(
     tx: &Transaction,
     requests: &[Request],
@@ -131,6 +133,7 @@ impl Begun<'_> {
                     Some(checkout) => checkout,
                     None => checkouts::payload(tx, order_id).await?,
                 };
+                check_repeat(&checkout, &request.input, &self.rules.zones)?;
                 as_expected(tx, checkout.clone(), expected).await?;
                 Ok(checkout)
             }

@@ -5,6 +5,7 @@ mod destinations;
 mod details;
 mod payment;
 mod quote;
+mod repeat;
 
 use std::collections::HashMap;
 
@@ -26,6 +27,7 @@ pub use destinations::{Zone, destination_not_found, with_checked_exemption};
 pub use details::ProductDetails;
 pub use payment::{Shopper, with_payment_terms};
 pub use quote::StaleDetails;
+pub use repeat::check_repeat;
 
 /// Maximum number of lines in a cart.
 pub const MAX_LINES: usize = 100;

@@ -113,7 +113,8 @@ pub trait CartApi: Send + Sync {
 
     /// Starts the checkout of a cart, exactly once. Called by the orders service.
     // Assigns the order id and correlation id, takes a snapshot, and publishes and returns `CartCheckoutInitiated`. A
-    // cart that is already checking out returns the same event again, unless `expected_total` contradicts it. An
+    // cart that is already checking out returns the same event again, unless `expected_total` contradicts it, or the
+    // request has another payment method, address or shipping method: `cart_has_open_order` (409). An
     // anonymous cart is assigned to the caller. Errors: 401 if not signed in, `cart_empty` (409), `cart_changed` (409),
     // `destination_not_served` (409), `shipping_method_unavailable` (409), `terms_changed` (409), `cart_not_found`
     // (404), `cart_already_ordered` (409), `validation_failed` (422); a 409 such as `discount_expired` if a code on the

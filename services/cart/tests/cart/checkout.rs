@@ -114,13 +114,25 @@ async fn a_locked_cart_does_not_block_other_checkouts() {
 }
 
 #[tokio::test]
-async fn a_second_checkout_returns_the_first_regardless_of_its_input() {
+async fn a_second_checkout_with_other_input_is_refused_and_names_the_open_order() {
     let shop = Shop::open().await;
     let (ada, product) = (shop.shopper(), shop.product("1.00").await);
     let cart = shop.cart_with(&ada, product, 1).await;
     let first = shop.carts.checkout(&ada, cart.id, checkout()).await.expect("begun");
-    let other = CheckoutCart { payment_method: "pm_card_chargeDeclined".to_owned(), ..checkout() };
-    assert_eq!(shop.carts.checkout(&ada, cart.id, other).await.expect("the same"), first);
+    let elsewhere = events::Address { line1: "High Street 1".to_owned(), ..checkout().shipping_address };
+    for (difference, other) in [
+        ("payment method", CheckoutCart { payment_method: "hosted".to_owned(), ..checkout() }),
+        ("shipping address", CheckoutCart { shipping_address: elsewhere.clone(), ..checkout() }),
+        ("billing address", CheckoutCart { billing_address: Some(elsewhere), ..checkout() }),
+        ("shipping method", CheckoutCart { shipping_method_id: Some(events::ShippingMethodId::new()), ..checkout() }),
+    ] {
+        let error = shop.carts.checkout(&ada, cart.id, other).await.expect_err(difference);
+        assert_eq!(error.code, "cart_has_open_order");
+        assert!(error.message.contains(&format!("{} with another {difference}", first.order_id)), "{error:?}");
+    }
+    let mut same = checkout();
+    same.shipping_address.city = " London ".to_owned();
+    assert_eq!(shop.carts.checkout(&ada, cart.id, same).await.expect("the first order"), first);
 }
 
 #[tokio::test]

@@ -151,8 +151,11 @@ async fn concurrent_checkouts_to_two_countries_each_pay_their_own_rate() {
         let cart = cart_of(&shop, &ada, "10.00").await;
         let results =
             join_all(["US", "DE", "US", "DE"].map(|country| shop.carts.checkout(&ada, cart.id, to(country)))).await;
-        let begun: Vec<_> = results.into_iter().collect::<Result<_, Error>>().expect("begun");
-        assert!(begun.iter().all(|other| *other == begun[0]), "one order");
+        let begun: Vec<_> = results.iter().flatten().collect();
+        assert!(begun.len() == 2 && begun[0] == begun[1], "one order: {results:?}");
+        assert!(
+            results.iter().filter_map(|it| it.as_ref().err()).all(|error: &Error| error.code == "cart_has_open_order")
+        );
         let total = if begun[0].shipping_address.country_code == "DE" { "14.90" } else { "27.22" };
         assert_eq!(begun[0].total, eur(total));
     }

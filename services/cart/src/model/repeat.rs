@@ -1,0 +1,43 @@
+//! A checkout of a cart that already has an open order: a repeat, or a request for another order.
+
+use cart_client::CheckoutCart;
+use events::{Address, CartCheckoutInitiated, ShippingMethodId};
+use service::Error;
+
+use super::Zone;
+
+/// Checks that a request asks for the order that its cart already has.
+///
+/// Errors: 409 `cart_has_open_order` for another payment method, address or shipping method.
+pub fn check_repeat(open: &CartCheckoutInitiated, input: &CheckoutCart, zones: &[Zone]) -> Result<(), Error> {
+    let address = input.shipping_address.clone().tidy();
+    let difference = if input.payment_method.trim() != open.payment_method {
+        "payment method"
+    } else if address != open.shipping_address && address.with_derived_region() != open.shipping_address {
+        "shipping address"
+    } else if input.billing_address.clone().map(Address::tidy) != open.billing_address {
+        "billing address"
+    } else if !has_method(open, input.shipping_method_id, zones) {
+        "shipping method"
+    } else {
+        return Ok(());
+    };
+    let order = open.order_id;
+    Err(Error::conflict(
+        "cart_has_open_order",
+        format!(
+            "this cart has the open order {order} with another {difference}; pay for that order, or cancel it first"
+        ),
+    ))
+}
+
+/// A zone's default method may be named or not, and an order records it only if it has details.
+fn has_method(open: &CartCheckoutInitiated, wanted: Option<ShippingMethodId>, zones: &[Zone]) -> bool {
+    let is_default = |id: ShippingMethodId| zones.iter().any(|zone| zone.id == id.uuid());
+    let breakdown = open.breakdown.as_deref();
+    match (wanted, breakdown.and_then(|it| it.shipping_method.as_ref()).map(|method| method.id)) {
+        _ if breakdown.is_some_and(|it| !it.requires_shipping()) => true,
+        (Some(id), None) | (None, Some(id)) => is_default(id),
+        (wanted, ordered) => wanted == ordered,
+    }
+}
