@@ -8,7 +8,7 @@ use events::CartId;
 use pricing::Skipped;
 use service::{Caller, Error};
 
-use super::{Customer, Ledger, code_key, skipped_error};
+use super::{Customer, Ledger, code_key, skipped_error, wrong_codes};
 use crate::handlers::{lock_for_change, store};
 use crate::model::{MAX_CODES, StoredCart};
 
@@ -57,8 +57,8 @@ pub fn apply(
 /// Removes a code from a cart.
 pub async fn remove(tx: &Transaction, caller: &Caller, cart_id: CartId, code: &str) -> Result<Cart, Error> {
     let mut stored = lock_for_change(tx, caller, cart_id).await?;
-    let key = code_key(code);
-    stored.codes.retain(|known| code_key(known) != key);
+    let keys = [code_key(code), code_key(&wrong_codes::resolve(tx, code.to_owned()).await?)];
+    stored.codes.retain(|known| !keys.contains(&code_key(known)));
     store(tx, &mut stored, &[], &[]).await?;
     Ok(stored.cart)
 }

@@ -15,7 +15,7 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, pagination, validate};
 
 use super::repository::{self, Stored};
-use super::{cart_codes, code_key, terms, wrong_codes};
+use super::{cart_codes, terms, wrong_codes};
 use crate::additions::{Addition, Request};
 use crate::discounts::Customer;
 use crate::{Carts, rules};
@@ -132,7 +132,7 @@ impl DiscountsApi for Carts {
         let code = cart_codes::checked(&input.code)?;
         let held = Some(cart_id.uuid());
         let operation = Operation::new(CartClient::APPLY_CODE, caller, held, &(cart_id, &input))?;
-        wrong_codes::admit(&self.database, &self.config, caller, &code_key(&code)).await?;
+        let code = wrong_codes::admit(&self.database, &self.config, caller, code).await?;
         let customer = caller.user().ok().map(|claims| Customer::new(claims.user_id, &claims.email));
         let request = Request::new(caller, cart_id, Addition::Code(code, customer));
         let attempt = || self.additions.submit((operation.clone(), request.clone()));

@@ -1,18 +1,33 @@
-//! Rate limit on unknown discount codes, per client address. The count is in the database, so all processes share it.
+//! Lookup of entered discount codes, with a rate limit on unknown ones per client address. The count is in the database,
+//! so all processes share it.
 
 use std::time::Duration;
 
-use database::{Database, Row};
+use database::{Connection, Database, Row};
 use service::{Caller, Error, network_of};
 
+use super::code_key;
 use crate::CartConfig;
 
+/// Selects the stored key that the key `$1` stands for: itself, or the only one that looks like it.
+macro_rules! stored_key {
+    () => {
+        "SELECT coalesce(
+            (SELECT code FROM discount_codes WHERE code = $1::text),
+            (SELECT code FROM discount_codes WHERE code = folded_code($1)),
+            (SELECT min(code) FROM discount_codes WHERE folded_code(code) = folded_code($1) AND NOT single_use
+             HAVING count(*) = 1)) AS stored_key"
+    };
+}
+
 database::statements! {
+    STORED_KEY = stored_key!();
     /// A valid code only reads, so shoppers behind one address do not wait for each other.
-    CHECK_CODE = "SELECT coalesce((SELECT NOT disabled FROM discounts
-                WHERE id = (SELECT discount_id FROM discount_codes WHERE code = $2)), false) AS is_known,
+    CHECK_CODE = concat!("SELECT stored_key, coalesce((SELECT NOT disabled FROM discounts
+                WHERE id = (SELECT discount_id FROM discount_codes WHERE code = stored_key)), false) AS is_known,
             (SELECT extract(epoch FROM window_ends - now())::float8 FROM wrong_codes
-             WHERE address = $1 AND attempts >= $3 AND window_ends - now() > interval '0') AS blocked_s";
+             WHERE address = $2 AND attempts >= $3 AND window_ends - now() > interval '0') AS blocked_s
+        FROM (", stored_key!(), " OFFSET 0) AS entered");
     COUNT_WRONG_CODE = "INSERT INTO wrong_codes AS counted (address, attempts, window_ends)
         VALUES ($1, 1, now() + $2::float8 * interval '1 second')
         ON CONFLICT (address) DO UPDATE
@@ -23,24 +38,39 @@ database::statements! {
         SELECT ctid FROM wrong_codes WHERE window_ends < now() LIMIT 10000))";
 }
 
-/// Counts the code with this key if it is unknown or disabled.
+/// Returns the code that an entered one stands for, such as `İNDİRİM10` for `indirim10`; without one, the entered code.
+pub async fn resolve(db: &Connection, entered: String) -> Result<String, Error> {
+    let row = db.query_one(STORED_KEY, &[&code_key(&entered)]).await?;
+    Ok(resolved(&row, entered))
+}
+
+fn resolved(row: &Row, entered: String) -> String {
+    row.get::<_, Option<String>>("stored_key").filter(|key| *key != code_key(&entered)).unwrap_or(entered)
+}
+
+/// Like [`resolve`], but also counts the code if it is unknown or disabled.
 ///
 /// Errors: 429 once the caller's address has reached the limit. Valid codes then get it too, or guessing could go on.
-pub async fn admit(database: &Database, config: &CartConfig, caller: &Caller, key: &str) -> Result<(), Error> {
+pub async fn admit(
+    database: &Database,
+    config: &CartConfig,
+    caller: &Caller,
+    entered: String,
+) -> Result<String, Error> {
     let address = caller.address.map(|address| network_of(address).to_string()).unwrap_or_default();
     let (limit, window_s) = (i64::from(config.wrong_codes), config.wrong_codes_window.as_secs_f64());
     let checked = {
         let db = database.read().await?;
-        db.query_one(CHECK_CODE, &[&address, &key, &limit]).await?
+        db.query_one(CHECK_CODE, &[&code_key(&entered), &address, &limit]).await?
     };
     check_blocked(&checked)?;
     if checked.get::<_, bool>("is_known") {
-        return Ok(());
+        return Ok(resolved(&checked, entered));
     }
     let counted = database.write_statement(move |tx| {
         Box::pin(async move { tx.query_one(COUNT_WRONG_CODE, &[&address, &window_s, &limit]).await })
     });
-    check_blocked(&counted.await?)
+    check_blocked(&counted.await?).map(|()| entered)
 }
 
 fn check_blocked(row: &Row) -> Result<(), Error> {

@@ -405,3 +405,31 @@ async fn wrong_codes_are_limited_per_network_across_instances() {
     assert_eq!(refusal(shop.carts.apply_code(&guesser, cart_id, entered("WRONG")).await), "discount_code_not_found");
     shop.carts.apply_code(&guesser, cart_id, entered("RIGHT")).await.expect("a new window");
 }
+
+#[tokio::test]
+async fn a_code_matches_without_its_accents_and_with_invisible_characters() {
+    let shop = Shop::open().await;
+    for code in ["İNDİRİM10", "SAVE-10", "ÉTÉ", "ÈTÈ"] {
+        create(&shop, ten_percent(code)).await;
+    }
+    let (ada, product) = (shop.shopper(), shop.product("10.00").await);
+    let cart = shop.cart_with(&ada, product, 1).await.id;
+    let codes = async || {
+        let price = shop.carts.cart_prices(&ada, &[cart]).await.expect("priced").remove(0);
+        Vec::from_iter(price.discounts.into_iter().filter_map(|discount| discount.code))
+    };
+    for (typed, meant) in [
+        ("indirim10", "İNDİRİM10"),
+        ("ındırım10", "İNDİRİM10"),
+        ("\u{200b}SAVE-10\u{feff}", "SAVE-10"),
+        ("ｓａｖｅ\u{2013}\u{a0}10", "SAVE-10"),
+        ("été", "ÉTÉ"),
+    ] {
+        shop.carts.apply_code(&ada, cart, entered(typed)).await.expect(typed);
+        assert_eq!(codes().await, [meant]);
+        shop.carts.remove_code(&ada, cart, entered(typed)).await.expect("removed");
+        assert!(codes().await.is_empty(), "{typed}");
+    }
+    let ambiguous = shop.carts.apply_code(&ada, cart, entered("ete")).await;
+    assert_eq!(refusal(ambiguous), "discount_code_not_found");
+}

@@ -1,0 +1,2 @@
+DROP INDEX discount_codes_folded;
+DROP FUNCTION folded_code;
