@@ -134,6 +134,8 @@ pub struct CartDiscountCode {
     min_subtotal: Option<Money>,
     /// The minimum quantity, if the cart misses it.
     min_quantity: Option<u32>,
+    /// The caller's unpaid order that has the code's last use. Cancelling that order frees the code.
+    unpaid_order_id: Option<ID>,
 }
 
 impl From<CodeStatus> for CartDiscountCode {
@@ -146,6 +148,7 @@ impl From<CodeStatus> for CartDiscountCode {
             problem: status.problem,
             min_subtotal: status.min_subtotal.map(Money),
             min_quantity: status.min_quantity,
+            unpaid_order_id: status.unpaid_order_id.map(|id| id.to_string().into()),
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Prices of carts before the address is complete: their discounts, and their shipping options.
 
-use events::{AppliedDiscount, CartId, Money};
+use events::{AppliedDiscount, CartId, Money, OrderId};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use utoipa::{IntoParams, ToSchema};
@@ -40,6 +40,9 @@ pub struct CodeStatus {
     pub min_subtotal: Option<Money>,
     /// The minimum quantity that the cart misses.
     pub min_quantity: Option<u32>,
+    /// The caller's unpaid order that has the code's last use; absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub unpaid_order_id: Option<OrderId>,
 }
 
 impl CodeStatus {
@@ -56,6 +59,7 @@ impl CodeStatus {
             min_subtotal: minimum(MINIMUM_SUBTOTAL)
                 .and_then(|(amount, currency)| Money::parse(amount, currency.parse().ok()?).ok()),
             min_quantity: minimum(MINIMUM_QUANTITY).and_then(|(quantity, _)| quantity.parse().ok()),
+            unpaid_order_id: unpaid_order(error),
         })
     }
 }
@@ -63,6 +67,21 @@ impl CodeStatus {
 const MINIMUM_SUBTOTAL: &str = "discount_minimum_subtotal";
 const MINIMUM_QUANTITY: &str = "discount_minimum_quantity";
 const AT_LEAST: &str = " at least ";
+const OWN_ORDER: &str = " your unpaid order ";
+
+/// Rewords the error for a code whose last use an unpaid order of the customer has. `order` is `None` for an order that
+/// only has the customer's email address.
+pub fn held_by_order(mut error: Error, code: &str, order: Option<OrderId>) -> Error {
+    let order = order.map_or(" an unpaid order with your email address".to_owned(), |id| format!("{OWN_ORDER}{id}"));
+    error.message =
+        format!("the code {code} is in use by{order}; pay for that order, or cancel it to free the code").into();
+    error
+}
+
+/// Reads the order back from the message of [`held_by_order`].
+pub fn unpaid_order(error: &Error) -> Option<OrderId> {
+    error.message.rsplit_once(OWN_ORDER)?.1.split_once(';')?.0.parse().ok()
+}
 
 /// Returns the 409 error for a code whose minimum subtotal the cart misses.
 pub fn below_subtotal(code: &str, minimum: Money) -> Error {

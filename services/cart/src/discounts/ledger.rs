@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
+use cart_client::quotes::held_by_order;
 use chrono::NaiveDate;
 use database::{Command, Connection, Transaction};
 use events::{CartCheckoutInitiated, DiscountId};
@@ -9,7 +10,7 @@ use pricing::Discount;
 use service::Error;
 
 use super::model::{Customer, Refusal, Rule, Uses, code_key};
-use super::redemptions::{self, Counts, NewRedemption, Wanted};
+use super::redemptions::{self, Counts, CustomerUses, NewRedemption, Wanted};
 
 /// The discounts that some carts can use, and how often each has been used.
 ///
@@ -17,8 +18,9 @@ use super::redemptions::{self, Counts, NewRedemption, Wanted};
 pub struct Ledger<'a> {
     automatic: &'a [Rule],
     counts: Counts,
-    /// Live redemptions per discount and customer, before this batch. Only for discounts with a limit per customer.
-    by_customer: HashMap<(DiscountId, Customer), u32>,
+    /// Live redemptions per discount and customer, before this batch. Only for discounts with a limit per customer, and
+    /// for codes that are used up.
+    by_customer: HashMap<(DiscountId, Customer), CustomerUses>,
     redeemed: Vec<NewRedemption>,
 }
 
@@ -62,8 +64,12 @@ impl<'a> Ledger<'a> {
         customers: &[Customer],
     ) -> Result<Ledger<'a>, Error> {
         let rules = automatic.iter().chain(counts.codes.values().map(|code| &code.rule));
-        let limited: BTreeSet<DiscountId> =
-            rules.filter(|rule| rule.limits.per_customer.is_some()).map(|rule| rule.discount.id).collect();
+        let used_up = counts.codes.values().filter(|code| {
+            let used = counts.used.get(&code.rule.discount.id).copied().unwrap_or(0);
+            code.is_spent || code.rule.limits.total.is_some_and(|limit| used >= limit)
+        });
+        let rules = rules.filter(|rule| rule.limits.per_customer.is_some()).chain(used_up.map(|code| &code.rule));
+        let limited: BTreeSet<DiscountId> = rules.map(|rule| rule.discount.id).collect();
         let by_customer = redemptions::count_by_customer(db, &limited, customers).await?;
         Ok(Ledger { automatic, counts, by_customer, redeemed: Vec::new() })
     }
@@ -83,10 +89,22 @@ impl<'a> Ledger<'a> {
             });
             match found {
                 Ok(discount) => offers.discounts.push(discount),
-                Err(refusal) => offers.refused.push((code.clone(), refusal.error(code))),
+                Err(refusal) => offers.refused.push((code.clone(), self.explain(refusal, code, customer))),
             }
         }
         offers
+    }
+
+    /// Returns the error for a code. If the customer's unpaid order has the use that is missing, the error says so.
+    fn explain(&self, refusal: Refusal, code: &str, customer: Option<&Customer>) -> Error {
+        let error = refusal.error(code);
+        let uses = self.counts.codes.get(&code_key(code)).zip(customer).and_then(|(found, customer)| {
+            self.by_customer.get(&(found.rule.discount.id, customer.clone())).filter(|uses| uses.is_held)
+        });
+        match (refusal, uses) {
+            (Refusal::CustomerLimit | Refusal::Exhausted, Some(uses)) => held_by_order(error, code, uses.own_order),
+            _ => error,
+        }
     }
 
     fn check(
@@ -98,7 +116,7 @@ impl<'a> Ledger<'a> {
     ) -> Result<(), Refusal> {
         let id = rule.discount.id;
         let by_customer = customer.filter(|_| rule.limits.per_customer.is_some()).map_or(0, |customer| {
-            let stored = self.by_customer.get(&(id, customer.clone())).copied().unwrap_or(0);
+            let stored = self.by_customer.get(&(id, customer.clone())).map_or(0, |uses| uses.count);
             let new = self.redeemed.iter().filter(|new| new.discount_id == id && new.customer.is_same(customer));
             stored.saturating_add(u32::try_from(new.count()).unwrap_or(u32::MAX))
         });

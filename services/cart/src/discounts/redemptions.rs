@@ -35,14 +35,17 @@ database::statements! {
         FROM discount_codes c CROSS JOIN LATERAL (SELECT * FROM discounts WHERE id = c.discount_id LIMIT 1) d
         WHERE c.code = ANY($1)";
     COUNTERS = "SELECT id, used FROM discounts WHERE id = ANY($1)";
-    COUNT_BY_CUSTOMER = concat!("SELECT position, limited.id, (SELECT count(*) FROM (
-                SELECT order_id FROM redemptions
-                WHERE user_id = customer.user_id AND discount_id = limited.id AND state <> 'released'
-                UNION SELECT order_id FROM redemptions
-                WHERE email_hash = ", email_hash!(), " AND discount_id = limited.id AND state <> 'released'
-            ) AS own) AS uses
+    COUNT_BY_CUSTOMER = concat!("SELECT position, limited.id, counted.*
         FROM unnest($1::uuid[]) AS limited (id),
-             unnest($2::uuid[], $3::text[]) WITH ORDINALITY AS customer (user_id, email, position)");
+             unnest($2::uuid[], $3::text[]) WITH ORDINALITY AS customer (user_id, email, position),
+             LATERAL (
+                SELECT count(*) AS uses, count(*) FILTER (WHERE state = 'held') > 0 AS is_held,
+                       (array_agg(order_id) FILTER (WHERE state = 'held' AND user_id = customer.user_id))[1] AS own_order
+                FROM (SELECT order_id, state, user_id FROM redemptions
+                      WHERE user_id = customer.user_id AND discount_id = limited.id AND state <> 'released'
+                      UNION SELECT order_id, state, user_id FROM redemptions
+                      WHERE email_hash = ", email_hash!(), " AND discount_id = limited.id AND state <> 'released') AS own
+             ) AS counted");
     /// Adds the changes `$2` to the counters of the discounts `$1`. Whether a discount has a counter is decided here,
     /// because its limit may be newer than the cached rule.
     COUNT_USES = "UPDATE discounts
@@ -131,12 +134,23 @@ fn counts(wanted: &Wanted, results: &[Vec<Row>]) -> Result<Counts, Error> {
     Ok(Counts { codes, used })
 }
 
+/// One customer's live redemptions of one discount.
+#[derive(Clone, Copy, Default)]
+pub struct CustomerUses {
+    /// Their number.
+    pub count: u32,
+    /// Whether one belongs to an order that is not paid yet.
+    pub is_held: bool,
+    /// That order, unless it only has the customer's email address, which anybody can enter.
+    pub own_order: Option<OrderId>,
+}
+
 /// Counts each customer's live redemptions of each discount. Sends nothing if either list is empty.
 pub async fn count_by_customer(
     db: &Connection,
     discounts: &BTreeSet<DiscountId>,
     customers: &[Customer],
-) -> Result<HashMap<(DiscountId, Customer), u32>, Error> {
+) -> Result<HashMap<(DiscountId, Customer), CustomerUses>, Error> {
     if discounts.is_empty() || customers.is_empty() {
         return Ok(HashMap::new());
     }
@@ -146,7 +160,8 @@ pub async fn count_by_customer(
         .column(customers, |customer| customer.email.as_str());
     let count = |row: &Row| {
         let customer = customers.get(usize::try_from(row.get::<_, i64>("position") - 1).ok()?)?;
-        let uses = u32::try_from(row.get::<_, i64>("uses")).unwrap_or(u32::MAX);
+        let count = u32::try_from(row.get::<_, i64>("uses")).unwrap_or(u32::MAX);
+        let uses = CustomerUses { count, is_held: row.get("is_held"), own_order: row.get("own_order") };
         Some(((row.get::<_, DiscountId>("id"), customer.clone()), uses))
     };
     Ok(db.run(&command).await?.iter().filter_map(count).collect())

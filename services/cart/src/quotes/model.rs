@@ -1,7 +1,7 @@
 //! The responses to quote requests, built from [`StoredCart::price`]. No I/O.
 
 use cart_client::Quote;
-use cart_client::quotes::{CartPrice, CartShippingOptions, CodeStatus, ShippingLimit, ShippingOption};
+use cart_client::quotes::{CartPrice, CartShippingOptions, CodeStatus, ShippingLimit, ShippingOption, unpaid_order};
 use cart_client::shipping::ShippingMethod;
 use events::DiscountTarget;
 use pricing::{Discount, Skipped, Unavailable};
@@ -35,6 +35,7 @@ pub fn cart_price(stored: &StoredCart, offers: &Offers<'_>) -> Result<CartPrice,
     let status = |code: &String| {
         let refusal = offers.refused.iter().find(|(refused, _)| refused == code).map(|(_, error)| error.clone());
         let (blocks_checkout, skipped) = (refusal.is_some(), skipped(code));
+        let unpaid_order_id = refusal.as_ref().and_then(unpaid_order);
         let problem = refusal.or_else(|| skipped.map(|reason| skipped_error(code, reason)));
         let (min_subtotal, min_quantity) = match skipped {
             Some(Skipped::BelowSubtotal(minimum)) => (Some(minimum), None),
@@ -42,7 +43,15 @@ pub fn cart_price(stored: &StoredCart, offers: &Offers<'_>) -> Result<CartPrice,
             _ => (None, None),
         };
         let (problem_code, problem) = problem.map(|error| (error.code.to_string(), error.message.to_string())).unzip();
-        CodeStatus { code: code.clone(), blocks_checkout, problem_code, problem, min_subtotal, min_quantity }
+        CodeStatus {
+            code: code.clone(),
+            blocks_checkout,
+            problem_code,
+            problem,
+            min_subtotal,
+            min_quantity,
+            unpaid_order_id,
+        }
     };
     let discount_codes = stored.codes.iter().map(status).collect();
     Ok(CartPrice {

@@ -10,7 +10,7 @@ use cart_client::discounts::{
     CodePageQuery, Discount, DiscountFilter, DiscountStatus, DiscountTerms, DiscountsApi, EnteredCode, GenerateCodes,
     UpdateDiscount,
 };
-use cart_client::quotes::QuotesApi;
+use cart_client::quotes::{QuotesApi, unpaid_order};
 use cart_client::{CartApi, Region, SendTo};
 use chrono::Utc;
 use events::{
@@ -432,4 +432,25 @@ async fn a_code_matches_without_its_accents_and_with_invisible_characters() {
     }
     let ambiguous = shop.carts.apply_code(&ada, cart, entered("ete")).await;
     assert_eq!(refusal(ambiguous), "discount_code_not_found");
+}
+
+#[tokio::test]
+async fn a_code_that_an_unpaid_order_holds_points_to_that_order() {
+    let shop = Shop::open().await;
+    create(&shop, DiscountTerms { per_customer_limit: Some(1), ..ten_percent("ONCE") }).await;
+    create(&shop, DiscountTerms { usage_limit: Some(1), ..ten_percent("LAST") }).await;
+    let product = shop.product("10.00").await;
+    let error = async |caller: &Caller, code: &str| {
+        let cart = shop.cart_with(caller, product, 1).await;
+        shop.carts.apply_code(caller, cart.id, entered(code)).await.expect_err("refused")
+    };
+    for code in ["ONCE", "LAST"] {
+        let ines = buyer(&shop, guest(&shop, "ines@example.com"), product, code).await;
+        let unpaid = buy(&shop.carts, &ines).await.expect("begun");
+        assert_eq!(unpaid_order(&error(&ines.0, code).await), Some(unpaid.order_id), "{code}");
+        let same_email = error(&guest(&shop, "ines@example.com"), code).await;
+        assert!(same_email.message.contains("an unpaid order") && unpaid_order(&same_email).is_none());
+        shop.deliver_event(&confirmed(&unpaid), 1).await;
+        assert!(!error(&ines.0, code).await.message.contains("unpaid"));
+    }
 }

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import ActionErrors from '@/ui/ActionErrors.vue'
+import UnpaidOrderLink from './UnpaidOrderLink.vue'
 import { useDiscountCodes } from './useDiscountCodes'
 import type { CartCode } from './useDiscountCodes'
 
@@ -14,6 +15,7 @@ const { remove, removal, problemText } = useDiscountCodes(() => props.cartId)
       <div role="alert">
         <p class="font-medium text-highlighted">{{ $t('checkout.codes.blocking', { code: entry.code }) }}</p>
         <p class="mt-1 text-sm text-muted">{{ problemText(entry) }}</p>
+        <UnpaidOrderLink v-if="entry.unpaidOrderId" :id="entry.unpaidOrderId" />
       </div>
       <UButton color="neutral" variant="outline" class="mt-3" @click="remove(entry.code)">
         {{ $t('checkout.codes.without', { code: entry.code }) }}

@@ -11,7 +11,7 @@ import { blockingCodes } from './useDiscountCodes'
 import type { CartCode } from './useDiscountCodes'
 import { codeChanges } from './useQuote'
 
-const APPLIED: CartCode = { code: 'TEN', applied: true, blocksCheckout: false, problemCode: null, problem: null, minSubtotal: null, minQuantity: null }
+const APPLIED: CartCode = { code: 'TEN', applied: true, blocksCheckout: false, problemCode: null, problem: null, unpaidOrderId: null, minSubtotal: null, minQuantity: null }
 
 const stubs = { Button: { template: '<button><slot /></button>' } }
 

@@ -1,8 +1,9 @@
 <script setup lang="ts">
-import { ref, useId, useTemplateRef, watch } from 'vue'
+import { computed, ref, useId, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import { useFaultText } from '@/ui/useErrorText'
+import UnpaidOrderLink from './UnpaidOrderLink.vue'
 import { problemOf, useDiscountCodes } from './useDiscountCodes'
 import type { CartCode } from './useDiscountCodes'
 
@@ -19,6 +20,7 @@ const list = useTemplateRef('list')
 const typed = ref('')
 const refusal = ref('')
 const announcement = ref('')
+const heldBy = computed(() => applying.payload.value?.refusal?.unpaidOrderId)
 watch(typed, () => (refusal.value = ''))
 
 function refusalText() {
@@ -75,6 +77,7 @@ function toneOf({ applied, blocksCheckout }: CartCode) {
         </UButton>
       </div>
       <p v-if="refusal" :id="`${id}-error`" role="alert" class="mt-2 text-sm text-error">{{ refusal }}</p>
+      <UnpaidOrderLink v-if="refusal && heldBy" :id="heldBy" />
     </form>
     <div ref="list" tabindex="-1" class="outline-none">
       <ul v-if="codes.length > 0" :aria-label="$t('checkout.codes.list')" class="mt-3 space-y-2">
@@ -85,6 +88,7 @@ function toneOf({ applied, blocksCheckout }: CartCode) {
               {{ entry.applied ? $t('checkout.codes.applied') : problemText(entry) }}
               <template v-if="entry.blocksCheckout">{{ $t('checkout.codes.blocks') }}</template>
             </span>
+            <UnpaidOrderLink v-if="entry.unpaidOrderId" :id="entry.unpaidOrderId" />
           </p>
           <UButton
             color="neutral"

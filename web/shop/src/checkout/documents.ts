@@ -160,6 +160,7 @@ export const CartCodeFields = graphql(`
       currencyCode
     }
     minQuantity
+    unpaidOrderId
   }
 `)
 
@@ -289,6 +290,7 @@ export const ApplyDiscountCodeMutation = graphql(`
           currencyCode
         }
         minQuantity
+        unpaidOrderId
       }
       userErrors {
         code

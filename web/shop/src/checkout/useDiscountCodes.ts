@@ -9,7 +9,7 @@ import type { CartCodeFields } from './documents'
 import { codeChanges } from './useQuote'
 
 export type CartCode = ResultOf<typeof CartCodeFields>
-type Problem = Pick<CartCode, 'problemCode' | 'problem' | 'minSubtotal' | 'minQuantity'>
+type Problem = Pick<CartCode, 'problemCode' | 'problem' | 'minSubtotal' | 'minQuantity' | 'unpaidOrderId'>
 
 export const isDiscountError = ({ code }: UserError) => code.startsWith('DISCOUNT_')
 
@@ -23,12 +23,13 @@ export function blockingCodes(codes: readonly CartCode[], errors: readonly UserE
 }
 
 /** Describes a code that `applyDiscountCode` refused. */
-export function problemOf({ code, message }: UserError, refusal?: Pick<Problem, 'minSubtotal' | 'minQuantity'> | null): Problem {
+export function problemOf({ code, message }: UserError, refusal?: Omit<Problem, 'problemCode' | 'problem'> | null): Problem {
   return {
     problemCode: code === 'VALIDATION_FAILED' ? 'DISCOUNT_CODE_NOT_FOUND' : code,
     problem: message,
     minSubtotal: refusal?.minSubtotal ?? null,
     minQuantity: refusal?.minQuantity ?? null,
+    unpaidOrderId: refusal?.unpaidOrderId ?? null,
   }
 }
 
@@ -47,7 +48,8 @@ export function useDiscountCodes(cartId: () => string) {
     return payload !== null
   }
 
-  function problemText({ problemCode, problem, minSubtotal, minQuantity }: Problem) {
+  function problemText({ problemCode, problem, minSubtotal, minQuantity, unpaidOrderId }: Problem) {
+    if (unpaidOrderId) return t('checkout.codes.held')
     if (problemCode === 'DISCOUNT_MINIMUM_SUBTOTAL' && minSubtotal) return t('checkout.codes.minSubtotal', { amount: money(minSubtotal) })
     if (problemCode === 'DISCOUNT_MINIMUM_QUANTITY' && minQuantity) return t('checkout.codes.minQuantity', { n: minQuantity })
     return errorText({ code: problemCode ?? 'DISCOUNT_NOTHING_TO_SAVE', field: null, message: problem ?? '' })
