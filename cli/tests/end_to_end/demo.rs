@@ -85,6 +85,12 @@ async fn a_live_shop_stays_without_demo_logins_until_an_own_admin_removes_the_de
     let demo = shop.client().with_token(session["loginUser"]["token"].as_str().expect("a token"));
     let remove = "mutation { removeDemoData { deletedVariants userErrors { code } } }";
     assert_eq!(demo.graphql(remove, json!({})).await["removeDemoData"]["userErrors"][0]["code"], "OWN_ADMIN_REQUIRED");
+    let discount = |code: &str, name: &str, target: &str, percent: &str| json!({"code": code, "name": name, "target": target, "percent": percent});
+    demo.mutate("CreateDiscount", "discount { id }", discount("WELCOME10", "Welcome discount", "ORDER", "10")).await;
+    demo.mutate("CreateDiscount", "discount { id }", discount("FIRST3", "Early bird", "ORDER", "3")).await;
+    let tasting = json!({"sku": "DEMOSAMPLETASTING", "name": "Tasting", "stockQuantity": 1,
+        "price": {"amount": "25.00", "currencyCode": "EUR"}});
+    demo.mutate("CreateProduct", "product { id }", tasting).await;
     let live = demo.graphql("mutation { updateShop(input: {live: true}) { shop { live } warnings } }", json!({})).await;
     assert_eq!(live["updateShop"]["shop"]["live"], true);
     assert!(live["updateShop"]["warnings"].to_string().contains("prost users setup-link"), "{live}");
@@ -109,8 +115,14 @@ async fn a_live_shop_stays_without_demo_logins_until_an_own_admin_removes_the_de
         username: \"ada\", password: \"correct horse\"}) { token } }";
     let created = shop.client().graphql(create, json!({"token": token})).await;
     let own = shop.client().with_token(created["createFirstAdmin"]["token"].as_str().expect("a token"));
+    own.mutate("CreateDiscount", "discount { id }", discount("SHIPFREE", "Free shipping", "SHIPPING", "100")).await;
     assert!(own.graphql(remove, json!({})).await["removeDemoData"]["deletedVariants"].as_u64() > Some(100));
     let left = "{ setup { hasDemoData } products { totalCount } }";
     let expected = json!({"setup": {"hasDemoData": false}, "products": {"totalCount": 0}});
     assert_eq!(own.graphql(left, json!({})).await, expected);
+    let status = |code: &str, status: &str| json!({"node": {"code": code, "status": status}});
+    assert_eq!(
+        own.graphql("{ discounts { edges { node { code status } } } }", json!({})).await["discounts"]["edges"],
+        json!([status("SHIPFREE", "ACTIVE"), status("FIRST3", "ACTIVE"), status("WELCOME10", "DISABLED")])
+    );
 }

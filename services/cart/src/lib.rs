@@ -12,6 +12,7 @@ mod additions;
 mod catalogue;
 mod checkout;
 mod consumers;
+mod demo_samples;
 /// Public so that the `proof` crate can call the rules in its model.
 #[doc(hidden)]
 pub mod discounts;
@@ -34,6 +35,7 @@ use std::time::Duration;
 
 use additions::Additions;
 use cart_client::CartApi;
+use cart_client::demo_samples::DemoSamplesApi;
 use cart_client::discounts::DiscountsApi;
 use cart_client::metadata::CartMetadataApi;
 use cart_client::pages::PagesApi;
@@ -91,6 +93,7 @@ pub fn api(carts: Arc<Carts>) -> Api {
     Api::default()
         .with::<dyn CartApi>(carts.clone())
         .with::<dyn CartMetadataApi>(carts.clone())
+        .with::<dyn DemoSamplesApi>(carts.clone())
         .with::<dyn DiscountsApi>(carts.clone())
         .with::<dyn PagesApi>(carts.clone())
         .with::<dyn QuotesApi>(carts.clone())

@@ -374,6 +374,7 @@ fn taxes() -> Vec<Rule> {
     vec![
         get("cart", "/tax-rates", staff(SettingsRead)).at("/tax-rates?country_code=IS&limit=5"),
         post("cart", "/tax-rates", staff(SettingsWrite)).body(rate),
+        delete("cart", "/demo-samples", ADMIN),
         delete("cart", "/tax-rates/{id}", staff(SettingsWrite)).at("/tax-rates/$tax_rate"),
         post("cart", "/tax-rate-imports", staff(SettingsWrite)).upload("text/csv", b"IS,,,,11,VSK,1,0,1,books"),
         get("cart", "/tax-classes", staff(SettingsRead).or(CatalogueRead)),

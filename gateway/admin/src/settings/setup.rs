@@ -1,6 +1,7 @@
 //! GraphQL fields of the shop setup: the first admin, the checklist, connection tests and the removal of the demo.
 
 use async_graphql::{Context, Enum, InputObject, Object, Result, SimpleObject};
+use cart_client::demo_samples::DemoSamplesApi;
 use gateway_core::errors::{fault, settle};
 use gateway_core::payload;
 use gateway_shop::accounts::mutations::logged_in;
@@ -150,8 +151,8 @@ impl SetupMutations {
 
     /// Deletes the demo logins and the demo products and categories that nobody has edited, and ends demo mode for good
     /// (ADMIN role). Orders are kept. The demo admin gets the userError OWN_ADMIN_REQUIRED. After any other error,
-    /// repeat the mutation to finish the removal. Sample discounts such as WELCOME10 are ordinary discounts and stay
-    /// usable: disable them with `disableDiscount`.
+    /// repeat the mutation to finish the removal. It also disables the demo's unedited sample discounts, such as
+    /// WELCOME10, and deletes its sample shipping methods.
     async fn remove_demo_data(
         &self,
         ctx: &Context<'_>,
@@ -164,6 +165,7 @@ impl SetupMutations {
                 (scope.caller_for(UsersClient::REMOVE_DEMO_LOGINS, key.as_deref())?, &scope.clients);
             // First, because it refuses a caller who would be locked out.
             clients.users.remove_demo_logins(&caller).await?;
+            clients.cart.remove_demo_samples(&caller).await?;
             let removed = clients.products.remove_demo_data(&caller).await?;
             let changes = ShopChanges { demo_removed: Some(true), ..ShopChanges::default() };
             scope.current_shop.set(clients.settings.update_shop(&caller, changes).await?);

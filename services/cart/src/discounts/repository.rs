@@ -51,6 +51,11 @@ database::statements! {
           AND ($2::text IS NULL OR strpos(lower(terms ->> 'name'), lower($2)) > 0
                OR id = (SELECT discount_id FROM discount_codes WHERE code = $3))
         ORDER BY id DESC LIMIT $4");
+    ENABLED_OF_OTHERS = "SELECT id, terms FROM discounts
+        WHERE id = ANY(ARRAY(SELECT discount_id FROM discount_codes WHERE code = ANY($1))
+                       || ARRAY(SELECT id FROM discounts WHERE automatic AND NOT disabled)) AND NOT disabled
+        AND (SELECT actor FROM operator_acts WHERE subject_id = discounts.id AND action = 'discount.create' LIMIT 1)
+            IS DISTINCT FROM $2";
     LOCK_DISCOUNT = "SELECT terms, disabled, covered_categories, generated_codes FROM discounts WHERE id = $1
         FOR NO KEY UPDATE";
     CREATE_DISCOUNT = "INSERT INTO discounts (id, terms, covered_categories) VALUES ($1, $2, $3)";
@@ -244,4 +249,14 @@ fn discount(row: &Row, today: NaiveDate) -> Result<Discount, Error> {
         created_at: row.get("created_at"),
         updated_at: row.get("updated_at"),
     })
+}
+
+/// Lists the enabled discounts that are automatic or have one of these codes, except those that the audit log shows
+/// `actor` to have created.
+pub async fn enabled_of_others(
+    db: &Connection,
+    codes: &[&str],
+    actor: &str,
+) -> Result<Vec<(DiscountId, DiscountTerms)>, Error> {
+    db.query(ENABLED_OF_OTHERS, &[&codes, &actor]).await?.iter().map(|row| Ok((row.get("id"), terms(row)?))).collect()
 }

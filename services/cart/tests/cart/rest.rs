@@ -67,6 +67,7 @@ async fn the_openapi_document_is_complete() {
         "/carts/prices",
         "/carts/private-metadata",
         "/carts/shipping-options",
+        "/demo-samples",
         "/destinations",
         "/destinations/{country_code}",
         "/discounts",

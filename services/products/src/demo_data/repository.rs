@@ -4,12 +4,15 @@ use database::{Connection, Transaction};
 use events::{CategoryId, ProductGroupId, ProductId};
 use service::Error;
 
+/// The product that the demo page adds with its samples.
+const SAMPLE_SKU: &str = "DEMOSAMPLETASTING";
+
 database::statements! {
-    /// The groups whose variants all have one of these SKUs, a demo image and their first version.
+    /// The groups whose variants all have one of these SKUs, a demo image and their first version. `$2` has no image.
     UNEDITED_GROUPS = "SELECT g.id, variants.ids FROM product_groups g
         CROSS JOIN LATERAL (
             SELECT array_agg(id) AS ids,
-                bool_and(version = 1 AND sku = ANY($1) AND coalesce(image_url, '') LIKE '/images/%') AS is_unedited
+                bool_and(version = 1 AND sku = ANY($1) AND coalesce(image_url LIKE '/images/%', sku = $2)) AS is_unedited
             FROM products WHERE group_id = g.id AND deleted_at IS NULL) variants
         WHERE g.id = ANY (ARRAY(SELECT group_id FROM products WHERE sku = ANY($1)))
             AND g.version = 1 AND variants.is_unedited";
@@ -23,8 +26,14 @@ database::statements! {
 /// Returns the demo's product groups that nobody has edited, each with its variants.
 pub async fn unedited_groups(db: &Connection) -> Result<Vec<(ProductGroupId, Vec<ProductId>)>, Error> {
     let variants = demo_catalogue::groups().iter().flat_map(|group| group.variants).map(|variant| variant.sku);
-    let skus: Vec<&str> = demo_catalogue::products().iter().map(|product| product.sku).chain(variants).collect();
-    Ok(db.query(UNEDITED_GROUPS, &[&skus]).await?.iter().map(|row| (row.get("id"), row.get("ids"))).collect())
+    let skus: Vec<&str> =
+        demo_catalogue::products().iter().map(|product| product.sku).chain(variants).chain([SAMPLE_SKU]).collect();
+    Ok(db
+        .query(UNEDITED_GROUPS, &[&skus, &SAMPLE_SKU])
+        .await?
+        .iter()
+        .map(|row| (row.get("id"), row.get("ids")))
+        .collect())
 }
 
 /// Locks the demo's categories that nobody has edited.

@@ -3,17 +3,14 @@ import { useAction } from '@/graphql/useAction'
 import ActionDialog from '../parts/ActionDialog.vue'
 import { RemoveDemoDataMutation } from './documents'
 import OwnAdminNotice from './OwnAdminNotice.vue'
-import { useSampleRemoval } from './useSampleRemoval'
 import type { Setup } from './useSetup'
 
 defineProps<{ setup: Setup }>()
 const emit = defineEmits<{ done: []; close: [] }>()
 const { run, pending, userErrors, fault } = useAction(RemoveDemoDataMutation)
-const samples = useSampleRemoval()
 
 async function confirm() {
-  // Samples first: this dialog is no longer offered once the demo is removed.
-  if ((await samples.run()) && (await run({}))) emit('done')
+  if (await run({})) emit('done')
 }
 </script>
 
@@ -25,9 +22,9 @@ async function confirm() {
     :confirm="$t('consoleSetup.demo.action')"
     destructive
     :disabled="setup.callerIsDemo"
-    :pending="pending || samples.pending.value"
-    :errors="[...samples.userErrors.value, ...userErrors]"
-    :fault="samples.fault.value ?? fault"
+    :pending="pending"
+    :errors="userErrors"
+    :fault="fault"
     @update:open="emit('close')"
     @confirm="confirm"
   >

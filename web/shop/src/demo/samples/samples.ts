@@ -33,6 +33,7 @@ export class Refused extends Error {
 
 const euros = (amount: string) => ({ amount, currencyCode: 'EUR' })
 
+// `removeDemoData` recognises the offers by these values: see services/cart/src/demo_samples.rs.
 const ZONES = [
   { countryCode: 'DE', shipping: euros('4.90'), freeFrom: euros('60.00'), taxPercent: '19', taxIncluded: true },
   { countryCode: 'US', shipping: euros('14.90'), freeFrom: null, taxPercent: '5', taxIncluded: false },
@@ -105,7 +106,7 @@ export async function addSamples(api: AdminApi) {
 }
 
 /** Disables the sample discounts, and deletes the sample product and shipping methods. Returns the settings before that. */
-export async function removeSampleOffers(api: AdminApi) {
+async function removeSampleOffers(api: AdminApi) {
   const { mutate } = api
   for (const { id, status } of await sampleDiscounts(api)) {
     if (status !== 'DISABLED') await done(mutate(DisableDiscountMutation, { input: { id } }))
