@@ -91,9 +91,17 @@ async fn a_live_shop_stays_without_demo_logins_until_an_own_admin_removes_the_de
     let tasting = json!({"sku": "DEMOSAMPLETASTING", "name": "Tasting", "stockQuantity": 1,
         "price": {"amount": "25.00", "currencyCode": "EUR"}});
     demo.mutate("CreateProduct", "product { id }", tasting).await;
+    let hook = format!("{}/hook", shop.url("gateway"));
+    demo.mutate("CreateWebhook", "__typename", json!({"url": hook, "events": ["product.deleted"], "enabled": false}))
+        .await;
+    let owner = shop.client().signed_in(Role::Admin);
+    owner.mutate("UpdateShop", "__typename", json!({"notificationEmails": ["ada@example.com"]})).await;
+    let warnings = owner.graphql("{ setup { warnings { items } } }", json!({})).await.to_string();
+    assert!(warnings.contains(&hook) && !warnings.contains('@'), "{warnings}");
     let live = demo.graphql("mutation { updateShop(input: {live: true}) { shop { live } warnings } }", json!({})).await;
     assert_eq!(live["updateShop"]["shop"]["live"], true);
     assert!(live["updateShop"]["warnings"].to_string().contains("prost users setup-link"), "{live}");
+    assert!(live["updateShop"]["warnings"].to_string().contains(&hook), "{live}");
     eventually(SOON, || async {
         match demo.try_graphql("{ setup { hasDemoData } }", json!({})).await {
             Ok(data) => Err(format!("the demo admin still reads {data}")),

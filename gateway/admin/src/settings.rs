@@ -2,6 +2,7 @@
 
 pub mod checklist;
 pub mod demo;
+pub mod demo_changes;
 pub mod inputs;
 pub mod pages;
 pub mod setup;

@@ -1,9 +1,12 @@
 //! The warnings of the setup checklist.
 
 use gateway_admin::settings::checklist::Facts;
+use gateway_admin::settings::demo_changes::Grants;
+use operations::Act;
 use payments_client::hosted::{ProviderStatus, StripeStatus};
 use shop_settings::{Seller, Shop};
 use users_client::setup::SetupStatus;
+use uuid::Uuid;
 
 fn codes(facts: &Facts, shop: &Shop) -> Vec<String> {
     facts.setup(shop).warnings.into_iter().map(|warning| warning.code).collect()
@@ -11,8 +14,14 @@ fn codes(facts: &Facts, shop: &Shop) -> Vec<String> {
 
 #[test]
 fn warnings_name_the_unfinished_steps() {
-    let accounts =
-        SetupStatus { sends_email: false, has_demo_logins: true, has_own_admin: false, caller_is_demo: true };
+    let accounts = SetupStatus {
+        sends_email: false,
+        has_demo_logins: true,
+        has_own_admin: false,
+        caller_is_demo: true,
+        was_demo: true,
+        demo_admin_id: None,
+    };
     let demo = Facts {
         accounts: Some(accounts),
         active_variants: Some(200),
@@ -51,4 +60,52 @@ fn warnings_name_the_unfinished_steps() {
     assert_eq!(codes(&Facts { remote_images: Some(3), ..ready(true) }, &shop), ["REMOTE_IMAGES"]);
     assert_eq!(codes(&Facts { lacks_tax_reason: true, ..ready(true) }, &shop), ["NO_TAX_REASON"]);
     assert_eq!(codes(&Facts::default(), &shop), ["INCOMPLETE"]);
+}
+
+#[test]
+fn warnings_name_what_the_caller_did_not_add_to_a_demo() {
+    let id = Uuid::from_u128;
+    let entry = |actor: &str, action: &str, subject: u128, reason: Option<&str>| -> Act {
+        let entry = serde_json::json!({"id": id(0), "service": "any", "acted_at": "2026-01-01T00:00:00Z", "actor": actor,
+            "action": action, "subject_id": id(subject), "reason": reason, "outcome": "done"});
+        serde_json::from_value(entry).unwrap()
+    };
+    let named = |all: &[(u128, &str)]| all.iter().map(|(n, name)| (id(*n), (*name).to_owned())).collect::<Vec<_>>();
+    let grants = Grants {
+        caller: Some("owner".to_owned()),
+        demo_admin: Some("demo".to_owned()),
+        members: named(&[(1, "promoted"), (2, "invited by demo"), (3, "invited by owner"), (4, "unlogged")]),
+        api_keys: named(&[(5, "of demo"), (6, "of staff")]),
+        webhooks: named(&[(7, "redirected"), (8, "reviewed")]),
+        log: vec![
+            entry("demo", "user.set_role", 1, None),
+            entry(&format!("user:{}", id(2)), "staff.accept_invitation", 12, None),
+            entry("demo", "staff.invite", 12, None),
+            entry(&format!("user:{}", id(3)), "staff.accept_invitation", 13, None),
+            entry("owner", "staff.invite", 13, None),
+            entry("demo", "api_key.create", 5, None),
+            entry("staff", "api_key.create", 6, None),
+            entry("demo", "webhook.update", 7, None),
+            entry("owner", "webhook.create", 7, None),
+            entry("owner", "webhook.update", 8, None),
+            entry("demo", "webhook.create", 8, None),
+            entry("owner", "shop.update", 0, Some("name, notification_emails")),
+            entry("demo", "shop.update", 0, Some("bank_transfer, notification_emails, seller")),
+        ],
+    };
+    let items = |shop: &Shop| {
+        grants.warnings(shop).iter().map(|it| format!("{}: {}", it.code, it.items.join("; "))).collect::<Vec<_>>()
+    };
+    let mut shop = Shop { notification_emails: vec!["owner@example.com".to_owned()], ..Shop::default() };
+    shop.bank_transfer.instructions = "IBAN DE00".to_owned();
+    shop.seller.email = Some("eve@example.com".to_owned());
+    let expected = [
+        "DEMO_STAFF: promoted; invited by demo; unlogged",
+        "DEMO_API_KEYS: of staff",
+        "DEMO_WEBHOOKS: redirected",
+        "DEMO_BANK_DETAILS: IBAN DE00",
+    ];
+    assert_eq!(items(&shop), expected);
+    shop.notification_emails.clear();
+    assert_eq!(items(&shop)[4], "DEMO_NOTIFICATIONS: eve@example.com");
 }

@@ -86,8 +86,14 @@ const FAILURE_SOURCES: [&str; 4] = [
 const SAGA_NAMES: [&str; 3] = ["CANCELLATION", "FAILURE", "STUCK"];
 
 /// Codes of the setup checklist's warnings, which are not errors.
-const SETUP_WARNINGS: [&str; 13] = [
+const SETUP_WARNINGS: [&str; 19] = [
+    "DEMO_API_KEYS",
+    "DEMO_BANK_DETAILS",
+    "DEMO_NOTIFICATIONS",
     "DEMO_PRODUCTS",
+    "DEMO_STAFF",
+    "DEMO_UNCHECKED",
+    "DEMO_WEBHOOKS",
     "EMAIL",
     "INCOMPLETE",
     "LEGAL_PAGES",

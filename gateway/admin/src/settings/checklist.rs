@@ -50,9 +50,13 @@ pub struct SetupStep {
 pub struct SetupWarning {
     /// The kind of an open step, or STRIPE_TEST_KEY, NO_SHOP_URL, NO_TAX_REASON,
     /// DEMO_PRODUCTS, REMOTE_IMAGES, TEST_ORDERS, NO_OWN_ADMIN or INCOMPLETE.
+    /// In a shop that was a demo also DEMO_STAFF, DEMO_API_KEYS, DEMO_WEBHOOKS, DEMO_BANK_DETAILS, DEMO_NOTIFICATIONS or
+    /// DEMO_UNCHECKED.
     pub code: String,
-    /// A description in English.
+    /// A description in English, including the items.
     pub message: String,
+    /// The accounts, URLs or other things that the warning is about, if it names any.
+    pub items: Vec<String>,
 }
 
 /// Stripe's configuration, without secrets.
@@ -165,7 +169,11 @@ impl Facts {
         ];
         let warnings = open
             .chain(others.into_iter().filter_map(|(applies, warning)| applies.then_some(warning)))
-            .map(|(code, message)| SetupWarning { code: code.to_owned(), message: message.to_owned() })
+            .map(|(code, message)| SetupWarning {
+                code: code.to_owned(),
+                message: message.to_owned(),
+                items: Vec::new(),
+            })
             .collect();
         Setup {
             steps,

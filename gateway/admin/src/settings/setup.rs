@@ -16,6 +16,7 @@ use users_client::setup::{FirstAdmin, SetupApi};
 use users_client::{Secret, UsersClient};
 
 use crate::settings::checklist::{Facts, Setup};
+use crate::settings::demo_changes;
 
 /// Setup queries.
 #[derive(Default)]
@@ -28,7 +29,10 @@ impl SetupQueries {
     async fn setup(&self, ctx: &Context<'_>) -> Result<Setup> {
         let scope = Scope::of(ctx);
         UsersClient::SETUP_STATUS.authorise(&scope.caller).map_err(fault)?;
-        Ok(Box::pin(Facts::gather(scope)).await.setup(&scope.shop()))
+        let (facts, shop) = (Box::pin(Facts::gather(scope)).await, scope.shop());
+        let mut setup = facts.setup(&shop);
+        setup.warnings.extend(demo_changes::warnings(scope, facts.accounts, &shop).await);
+        Ok(setup)
     }
 }
 

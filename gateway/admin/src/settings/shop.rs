@@ -11,6 +11,7 @@ use service::{Error, Found};
 use shop_settings::{SettingsApi, SettingsClient, ShopChanges};
 
 use crate::settings::checklist::Facts;
+use crate::settings::demo_changes;
 use crate::settings::inputs::UpdateShopInput;
 
 /// The result of `updateShop`.
@@ -18,7 +19,8 @@ use crate::settings::inputs::UpdateShopInput;
 pub struct UpdateShopPayload {
     /// The saved settings; null if there are userErrors.
     shop: Option<ShopType>,
-    /// With `live: true`, the parts of the setup that are incomplete. The shop is live nevertheless.
+    /// With `live: true`, the parts of the setup that are incomplete, and what others added while the shop was a demo.
+    /// The shop is live nevertheless.
     warnings: Vec<String>,
     /// Why the mutation failed; empty on success.
     user_errors: Vec<UserError>,
@@ -43,10 +45,11 @@ impl ShopMutations {
             check_uploads(scope, &changes).await?;
             // Before the change, which revokes a demo admin's token.
             let facts = if changes.live == Some(true) { Some(Facts::gather(scope).await) } else { None };
+            let of_demo = demo_changes::warnings(scope, facts.and_then(|facts| facts.accounts), &scope.shop()).await;
             let shop = scope.clients.settings.update_shop(&caller, changes).await?;
             scope.current_shop.set(shop.clone());
             let warnings = facts.map(|facts| facts.setup(&shop).warnings).unwrap_or_default();
-            Ok((ShopType(Arc::new(shop)), warnings))
+            Ok((ShopType(Arc::new(shop)), [warnings, of_demo].concat()))
         };
         let (saved, user_errors) = settle(Box::pin(update).await)?;
         let (shop, warnings) = saved.unzip();

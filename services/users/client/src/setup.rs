@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use events::UserId;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use utoipa::ToSchema;
@@ -41,6 +42,12 @@ pub struct SetupStatus {
     pub has_own_admin: bool,
     /// Whether the caller is a demo login.
     pub caller_is_demo: bool,
+    /// Whether the shop has or had demo accounts, so that anybody may have been its admin.
+    #[serde(default)]
+    pub was_demo: bool,
+    /// The demo admin's account, while its password is public or locked.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub demo_admin_id: Option<UserId>,
 }
 
 /// The result of sending a test email.

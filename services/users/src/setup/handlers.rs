@@ -8,6 +8,7 @@ use users_client::setup::{FirstAdmin, SetupApi, SetupStatus, TestEmail};
 use users_client::{LoginAnswer, Register, UsersClient};
 
 use super::{Setup, repository};
+use crate::accounts::{DEMO_LOGINS, LOCKED_HASH};
 use crate::demo_admin::revoke_grants;
 use crate::handlers::{close, not_found};
 use crate::model::{self, Attempt};
@@ -67,8 +68,14 @@ impl SetupApi for Setup {
     async fn setup_status(&self, caller: &Caller) -> Result<SetupStatus, Error> {
         let id = caller.authenticated()?.user_id;
         let demo = self.users.demo_logins(caller.address).await?;
+        let [customer, admin] = DEMO_LOGINS;
+        let (customer, admin) = (self.users.demo_account(customer).await?, self.users.demo_account(admin).await?);
         let db = self.users.database.read().await?;
         Ok(SetupStatus {
+            was_demo: customer.is_some() || admin.is_some() || repository::mode(&db).await?.demo_removed,
+            demo_admin_id: admin
+                .filter(|admin| demo.contains(&admin.user.id) || admin.password_hash == LOCKED_HASH)
+                .map(|admin| admin.user.id),
             sends_email: self.mailer.is_some(),
             has_demo_logins: !demo.is_empty(),
             has_own_admin: repository::has_admin_besides(&db, &demo).await?,

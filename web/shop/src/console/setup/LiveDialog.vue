@@ -27,7 +27,7 @@ const warnings = computed(() =>
   (props.mode === 'live' ? props.setup.warnings : [])
     // The notice and the checkbox below say these.
     .filter(({ code }) => code !== 'NO_OWN_ADMIN' && !(code === 'TEST_ORDERS' && offersCancelling.value))
-    .map(({ code, message }) => (te(`consoleSetup.warnings.${code}`) ? t(`consoleSetup.warnings.${code}`) : message)),
+    .map(({ code, message, items }) => (te(`consoleSetup.warnings.${code}`) ? t(`consoleSetup.warnings.${code}`, { items: items.join(', ') }) : message)),
 )
 
 async function confirm() {
@@ -50,7 +50,7 @@ async function confirm() {
     @confirm="confirm"
   >
     <ul v-if="warnings.length > 0" class="space-y-2 text-sm text-toned">
-      <li v-for="warning in warnings" :key="warning" class="flex gap-2">
+      <li v-for="warning in warnings" :key="warning" class="flex gap-2 wrap-anywhere">
         <UIcon name="i-lucide-triangle-alert" class="mt-0.5 size-4 shrink-0 text-warning" />
         {{ warning }}
       </li>

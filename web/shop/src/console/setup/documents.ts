@@ -10,6 +10,7 @@ export const SetupQuery = graphql(`
       warnings {
         code
         message
+        items
       }
       stripe {
         liveKey
