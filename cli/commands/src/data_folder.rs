@@ -71,6 +71,9 @@ pub struct Shop {
     pub cache: Cache,
     /// When it was started.
     pub started_at: DateTime<Utc>,
+    /// Its `SHOP_URL`, for commands that run without the shop's environment.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub public_url: Option<String>,
 }
 
 impl Shop {
@@ -109,10 +112,19 @@ impl DataFolder {
 
     /// Formats a command for this shop, with `--data-dir` unless this is the default folder.
     pub fn command(&self, command: &str) -> String {
+        format!("{} {command}", self.invocation())
+    }
+
+    /// Adapts the `./prost` commands in a message, so that they act on this shop.
+    pub fn adapt(&self, message: &str) -> String {
+        invocation::adapt(message, &self.invocation())
+    }
+
+    fn invocation(&self) -> String {
         let program = invocation::program();
         match std::path::absolute(invocation::usual_data_dir()) {
-            Ok(usual) if usual == self.path => format!("{program} {command}"),
-            _ => format!("{program} --data-dir {} {command}", in_shell(&self.path)),
+            Ok(usual) if usual == self.path => program.to_owned(),
+            _ => format!("{program} --data-dir {}", in_shell(&self.path)),
         }
     }
 
@@ -216,6 +228,11 @@ impl DataFolder {
             return Ok(None);
         }
         self.last_shop()
+    }
+
+    /// Whether a shop is running and has not become ready yet.
+    pub fn is_starting(&self) -> Result<bool> {
+        Ok(self.running_shop()?.is_some() && self.announcement()?.is_none())
     }
 
     /// Returns the startup record of the running or crashed shop, or `None` after a clean shutdown.
@@ -354,6 +371,7 @@ mod tests {
             transport: Transport::Postgres,
             cache: Cache::Process,
             started_at: Utc::now(),
+            public_url: None,
         };
         folder.remember_shop(&shop).expect("remember");
         assert_eq!(folder.running_shop().expect("read"), None);

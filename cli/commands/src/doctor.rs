@@ -59,12 +59,7 @@ impl Finding {
     }
 
     fn warning(what: impl Into<String>, found: impl Into<String>, advice: impl Into<String>) -> Finding {
-        Finding {
-            what: what.into(),
-            verdict: Verdict::Warning,
-            found: found.into(),
-            advice: Some(crate::invocation::adapt(&advice.into())),
-        }
+        Finding { what: what.into(), verdict: Verdict::Warning, found: found.into(), advice: Some(advice.into()) }
     }
 
     fn bad(what: impl Into<String>, found: impl Into<String>, advice: impl Into<String>) -> Finding {
@@ -84,6 +79,10 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
         findings.extend(services::check().await?);
     }
     findings.extend(database(&folder).await?);
+    for finding in &mut findings {
+        finding.found = folder.adapt(&finding.found);
+        finding.advice = finding.advice.as_deref().map(|advice| folder.adapt(advice));
+    }
     if options.json {
         terminal::print_json(&findings)?;
     } else {
@@ -218,6 +217,10 @@ async fn database(folder: &DataFolder) -> Result<Vec<Finding>> {
     if !folder.gives_way_to_environment() {
         let postgres = folder.postgres();
         let Some(pid) = postgres.pid() else { return Ok(vec![Finding::good("database", "not running")]) };
+        if folder.is_starting()? {
+            let advice = "Run ./prost doctor again when the shop is ready";
+            return Ok(vec![Finding::warning("database", "not checked, because the shop is starting", advice)]);
+        }
         // Detect a hung server first, because the other checks would block on it.
         if let Err(database::Error::TimedOut(_)) = ask_server(&postgres.url(DATABASE)?).await {
             let found = format!("running (process {pid}), but not responding");

@@ -19,14 +19,15 @@ pub fn program() -> &'static str {
     if is_checkout() { "./prost" } else { "prost" }
 }
 
-/// Adapts the `./prost` commands in a message to how this program was started.
-pub fn adapt(message: &str) -> String {
-    with_program(message, program())
-}
-
-fn with_program(message: &str, program: &str) -> String {
-    let words: Vec<&str> = message.split(' ').map(|word| if word == "./prost" { program } else { word }).collect();
-    words.join(" ")
+/// Replaces `./prost` in a message's commands with `invocation`. A command that names its data folder stays as it is.
+pub fn adapt(message: &str, invocation: &str) -> String {
+    let words: Vec<&str> = message.split(' ').collect();
+    let adapted = words.iter().enumerate().map(|(index, word)| match (*word, words.get(index + 1)) {
+        ("./prost", Some(&"--data-dir")) => program(),
+        ("./prost", _) => invocation,
+        (word, _) => word,
+    });
+    adapted.collect::<Vec<_>>().join(" ")
 }
 
 /// Returns the version and the commit, e.g. `0.1.0 (47371e2a)`.
@@ -65,8 +66,10 @@ mod tests {
     #[test]
     fn messages_name_the_installed_command_and_keep_paths() {
         let message = "cannot read ../prost or ./prost.csv\n  ./prost down, then ./prost up";
-        assert_eq!(with_program(message, "prost"), "cannot read ../prost or ./prost.csv\n  prost down, then prost up");
-        assert_eq!(with_program(message, "./prost"), message);
+        assert_eq!(adapt(message, "prost"), "cannot read ../prost or ./prost.csv\n  prost down, then prost up");
+        assert_eq!(adapt(message, "./prost"), message);
+        let adapted = adapt("./prost down, or ./prost --data-dir B up", "prost --data-dir A");
+        assert_eq!(adapted, format!("prost --data-dir A down, or {} --data-dir B up", program()));
     }
 
     #[test]

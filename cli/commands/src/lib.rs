@@ -53,22 +53,24 @@ use gateway::WebFiles;
 /// Runs the command that the program's arguments name. The gateway serves `web`.
 pub fn main(web: WebFiles) -> ExitCode {
     let arguments = Arguments::parse();
-    match run(arguments, web) {
+    let folder = DataFolder::new(&arguments.data_dir());
+    let named = folder.as_ref().ok().cloned();
+    match folder.and_then(|folder| run(folder, arguments, web)) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
-            eprintln!("error: {}", invocation::adapt(&error.to_string()));
+            let message = error.to_string();
+            eprintln!("error: {}", named.map(|folder| folder.adapt(&message)).unwrap_or(message));
             error.exit_code()
         }
     }
 }
 
 #[tokio::main]
-async fn run(arguments: Arguments, web: WebFiles) -> Result<()> {
+async fn run(mut folder: DataFolder, arguments: Arguments, web: WebFiles) -> Result<()> {
     // One TLS provider for every client in this process.
     if rustls::crypto::ring::default_provider().install_default().is_err() {
         return Err(Error::failed("a TLS provider is already installed", "Please report this bug"));
     }
-    let mut folder = DataFolder::new(&arguments.data_dir())?;
     folder.is_named = arguments.names_data_dir();
     match arguments.command {
         Command::Up(options) => up::run(folder, options, web).await,

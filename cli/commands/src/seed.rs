@@ -20,9 +20,7 @@ pub async fn run(folder: DataFolder) -> Result<()> {
     let row = |login: &wire::DemoLogin| vec![login.email.to_owned(), login.password.to_owned(), login.role.to_string()];
     let rows: Vec<Vec<String>> = logins.iter().map(row).collect();
     let about_logins = match rows.as_slice() {
-        [] => crate::invocation::adapt(
-            "To create the first admin, open the link that this prints:\n  ./prost users setup-link\n",
-        ),
+        [] => folder.adapt("To create the first admin, open the link that this prints:\n  ./prost users setup-link\n"),
         rows => format!("Demo logins:\n{}", terminal::table(rows)),
     };
     terminal::print(&format!("The demo catalogue is loaded. {about_logins}"))

@@ -7,6 +7,7 @@ use service::Env;
 use crate::{
     data_folder::{ANALYTICS_DATABASE, Cache, DATABASE, DataFolder, Shop, Transport},
     error::{Error, Result},
+    invocation,
     service_name::ServiceName,
     terminal,
     wire::Settings,
@@ -62,10 +63,14 @@ impl StartedServers {
         if !folder.exists() {
             return Err(Error::failed(
                 format!("there is no shop in {}", folder.path().display()),
-                "Start one with ./prost up, pass its folder with --data-dir, or omit --data-dir and set DATABASE_URL",
+                format!(
+                    "Start one with {} up, pass its folder with --data-dir, or omit --data-dir and set DATABASE_URL",
+                    invocation::program()
+                ),
             ));
         }
-        if folder.running_shop()?.is_none() {
+        // A shop that is starting holds the lock until its databases exist.
+        if folder.running_shop()?.is_none() || folder.is_starting()? {
             let alone = folder.start_lock(progress).await?;
             // A shop may have started while we waited for the lock.
             self.closed_shop = folder.running_shop()?.is_none().then_some(alone);
@@ -114,6 +119,9 @@ pub fn private_environment(folder: &DataFolder, shop: Option<&Shop>) -> Result<V
     if let Some(shop) = shop {
         decide("HOST", shop.host.to_string());
         decide("PORT", shop.port.to_string());
+        if let Some(url) = shop.public_url.clone().filter(|_| Env::process().get("SHOP_URL").is_none()) {
+            decide("SHOP_URL", url);
+        }
         if shop.transport == Transport::Rabbitmq {
             decide("AMQP_URL", folder.rabbit().url()?);
         }

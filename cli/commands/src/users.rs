@@ -1,11 +1,18 @@
 //! `prost users`: creates the first admin, promotes users, and resets passwords and two-factor authentication.
 
+use std::time::Duration;
+
+use tokio::time::{Instant, sleep};
+
 use crate::{
     data_folder::DataFolder,
     error::{Error, Result},
     session::{self, Needs},
     terminal, wire,
 };
+
+/// How long `setup-link` waits for a first start, which a service manager may have begun a moment ago.
+const FIRST_START_WAIT: Duration = Duration::from_secs(10);
 
 /// Options of `users`.
 #[derive(Debug, Clone, clap::Args)]
@@ -37,6 +44,12 @@ enum Action {
 
 /// Runs the command.
 pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
+    if matches!(options.action, Action::SetupLink) && !folder.gives_way_to_environment() && folder.path().is_dir() {
+        let end = Instant::now() + FIRST_START_WAIT;
+        while folder.postgres().port().is_none() && folder.last_shop()?.is_none() && Instant::now() < end {
+            sleep(Duration::from_millis(50)).await;
+        }
+    }
     let told =
         session::run(&folder, Needs::Databases, async |settings, _| apply(settings, &options.action).await).await?;
     terminal::print(&told)

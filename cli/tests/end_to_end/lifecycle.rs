@@ -226,7 +226,8 @@ fn a_shop_starts_twice_recovers_from_kill_9_and_stops() {
     let living = shop.database_pid();
     kill_9(shop.pid());
     let doctor = shop.run(&["doctor"]);
-    assert!(String::from_utf8_lossy(&doctor.stdout).contains("did not shut down cleanly"), "{doctor:?}");
+    let found = String::from_utf8_lossy(&doctor.stdout);
+    assert!(found.contains("did not shut down cleanly") && found.contains(&down), "{found}");
     shop.succeed(&["up", "--detach"]);
     assert_eq!(shop.status()["shop"]["port"], shop.port, "after a crash it continues where it was");
     assert_eq!(shop.database_pid(), living, "its running database is adopted");
@@ -325,12 +326,17 @@ async fn a_demo_beyond_loopback_shows_its_admin_only_on_request() {
 #[test]
 fn sigterm_drains_a_shop_in_the_foreground_and_stops_its_servers() {
     let shop = TestShop::new();
+    // As under systemd: the folder exists, and other commands run at once and without the shop's environment.
+    fs::create_dir(&shop.data_dir).expect("create the folder");
     let mut foreground = shop
         .command(&["up", "--no-seed", "--port", &shop.port.to_string()])
+        .env("SHOP_URL", "https://shop.test")
         .stdout(Stdio::null())
         .stderr(Stdio::piped())
         .spawn()
         .expect("start");
+    let link = shop.succeed(&["users", "setup-link"]);
+    assert!(link.contains("https://shop.test/setup#token="), "{link}");
     while shop.status()["ready"] != true {
         assert!(foreground.try_wait().expect("look").is_none(), "the shop ended by itself");
         std::thread::sleep(Duration::from_millis(100));

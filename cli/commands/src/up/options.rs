@@ -80,6 +80,7 @@ impl Options {
             transport: self.transport.or(before.map(|shop| shop.transport)).unwrap_or(Transport::Postgres),
             cache: if self.redis { Cache::Redis } else { cache_before },
             started_at: Utc::now(),
+            public_url: ::mail::shop_url(&service::Env::process()).ok(),
         };
         if self.no_seed {
             folder.stay_without_demo()?;
