@@ -114,9 +114,11 @@ async fn write(folder: &DataFolder, settings: &Settings, file: &Path, progress: 
 
     let mut schemas = BTreeMap::new();
     for (database, client) in databases.iter().zip(&clients) {
+        let shop = if wire::is_shared(client).await? { wire::shop_name(settings)? } else { None };
         for migrations in &database.schemas {
             progress.step(format!("backing up {}", migrations.service()));
-            schemas.insert(migrations.service().to_owned(), dump(client, migrations, &mut writer).await?);
+            schemas
+                .insert(migrations.service().to_owned(), dump(client, migrations, shop.as_deref(), &mut writer).await?);
         }
         client.batch_execute("COMMIT").await?;
     }
@@ -197,14 +199,17 @@ async fn lock_tables(client: &Client, schema: &str) -> Result<()> {
     Ok(client.batch_execute(&format!("LOCK {} IN ACCESS SHARE MODE", tables.join(", "))).await?)
 }
 
-async fn dump(client: &Client, migrations: &Migrations, writer: &mut Writer) -> Result<Schema> {
+/// `shop` is the shop's name if others share the database. Their webhooks are left out.
+async fn dump(client: &Client, migrations: &Migrations, shop: Option<&str>, writer: &mut Writer) -> Result<Schema> {
     let (service, schema) = (migrations.service(), migrations.schema());
     let unwritable = || Error::system("writing the backup");
     let mut tables = Vec::new();
     for row in client.query(TABLES, &[&schema]).await? {
         let (name, columns): (String, Vec<String>) = (row.get(0), row.get(1));
         writer.start_table(service, &name).map_err(unwritable())?;
-        let copy = format!("COPY (SELECT {} FROM {schema}.{}) TO STDOUT", quoted_list(&columns), quoted(&name));
+        let own = shop.filter(|_| name == "webhooks" && columns.iter().any(|column| column == "shop"));
+        let own = own.map(|shop| format!(" WHERE shop = '{}'", shop.replace('\'', "''"))).unwrap_or_default();
+        let copy = format!("COPY (SELECT {} FROM {schema}.{}{own}) TO STDOUT", quoted_list(&columns), quoted(&name));
         let mut stream = Box::pin(client.copy_out(copy.as_str()).await?);
         let (mut buffer, mut rows) = (Vec::new(), 0);
         // The server sends one message per row.

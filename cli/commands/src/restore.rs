@@ -127,6 +127,12 @@ async fn inspect(settings: &Settings) -> Result<Target> {
             }
             connected => connected?,
         };
+        if wire::serves_another_shop(&client).await? {
+            return Err(Error::failed(
+                "another shop shares the analytics database, and a restore would replace its reports and webhooks",
+                "Set ANALYTICS_DATABASE_URL to a new database, and run ./prost migrate up first",
+            ));
+        }
         refuse_services(&client).await?;
         let mut has_tables = false;
         for migrations in &database.schemas {

@@ -14,11 +14,12 @@ mod serve;
 mod settings;
 mod shop;
 mod switch;
+mod webhook_owners;
 
 pub use accounts::{bulk_register, is_no_demo, lock_demo_logins, new_setup_link, promote, renew_password, reset_totp};
 pub use error::{Error, describe, remedy};
 pub use imports::{exporter, with_importer};
-pub use names::{isolation_given_up, login, names};
+pub use names::{is_shared, isolation_given_up, login, names, serves_another_shop, shop_name};
 pub use operators::{accounts, mail_databases, operators, reports, sagas};
 pub use owner::{connect, ensure_database};
 pub use schemas::{ShopDatabase, check_schemas, databases, migrate_down, migrate_status, migrate_up, migrations};

@@ -3,7 +3,9 @@
 use std::process::Output;
 
 use database::migrate;
+use serde_json::json;
 use testkit::{PrivatePostgres, connect};
+use uuid::Uuid;
 
 use crate::support::{Shop, Transport};
 
@@ -175,8 +177,8 @@ async fn an_unrelated_database_and_role_are_left_alone() {
 }
 
 #[tokio::test]
-async fn existing_shops_keep_the_names_that_they_share() {
-    let server = Server::start().await;
+async fn existing_shops_keep_the_names_that_they_share_but_not_their_webhooks() {
+    let mut server = Server::start().await;
     // Without a recorded prefix, as earlier releases leave their databases.
     let (queues, reports) = (messaging::migrations().expect("valid"), analytics::migrations().expect("valid"));
     for (database, migrations) in [("prost", &queues), ("staging", &queues), ("analytics", &reports)] {
@@ -196,4 +198,48 @@ async fn existing_shops_keep_the_names_that_they_share() {
     let doctor = server.try_run("staging", &["doctor"], &[]);
     let printed = String::from_utf8_lossy(&doctor.stdout);
     assert!(printed.contains("the roles also have privileges in prost"), "{printed}");
+
+    // Each shop has a webhook from 0.2.0, which names only its creator.
+    let receiver = server.template.url("gateway");
+    for shop in ["prost", "staging"] {
+        let (admin, webhook) = (Uuid::now_v7(), Uuid::now_v7());
+        let account = format!(
+            "INSERT INTO users.users (id, email, username, password_hash) VALUES ('{admin}', 'a@b.test', 'a', '')"
+        );
+        server.execute(shop, &account).await;
+        let created = format!(
+            "INSERT INTO webhooks (id, url, events, enabled, secret)
+                 VALUES ('{webhook}', '{receiver}/{shop}', '{{product.created}}', true, 'whsec_c2VjcmV0');
+             INSERT INTO operator_acts (id, actor, action, subject_id, outcome)
+                 VALUES ('{webhook}', 'user:{admin}', 'webhook.create', '{webhook}', 'done')"
+        );
+        server.execute("analytics", &created).await;
+    }
+    for shop in ["prost", "staging"] {
+        server.run(shop, UP, &[]);
+    }
+    let foreign = server.text("analytics", "SELECT id::text FROM webhooks WHERE shop = 'prost'").await;
+    let (staging, own) = (server.postgres.url("staging"), format!("{receiver}/staging"));
+    let shop = &mut server.template;
+    shop.change_setting("DATABASE_URL", Some(&staging));
+    shop.start("all");
+    shop.ready().await;
+    let admin = shop.client().signed_in(service::Role::Admin);
+    assert_eq!(admin.graphql("{ webhooks { url } }", json!({})).await, json!({"webhooks": [{"url": own}]}));
+    assert!(admin.try_mutate("DeleteWebhook", "__typename", json!({"id": foreign})).await.is_err());
+    admin.create_product("Sencha", "5.00", 3).await;
+    let recipients =
+        "SELECT coalesce(string_agg(url, ' '), '') FROM webhook_deliveries JOIN webhooks w ON w.id = webhook_id";
+    testkit::eventually(std::time::Duration::from_secs(60), || async {
+        let found = server.text("analytics", recipients).await;
+        if found == own { Ok(()) } else { Err(format!("deliveries to: {found}")) }
+    })
+    .await;
+
+    server.template.crash("all");
+    server.run("staging", UP, &[("ANALYTICS_DATABASE_URL", &server.postgres.url("reports"))]);
+    assert_eq!(server.text("reports", "SELECT string_agg(url, ' ') FROM webhooks").await, own);
+    assert_eq!(server.text("reports", recipients).await, own);
+    let labels = "SELECT shobj_description(oid, 'pg_database') FROM pg_database WHERE datname = 'analytics'";
+    assert!(server.text("analytics", labels).await.ends_with("staging (moved out)"));
 }

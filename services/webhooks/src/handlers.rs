@@ -48,10 +48,11 @@ impl WebhooksApi for Webhooks {
 
     async fn webhooks(&self, _caller: &Caller) -> Result<Vec<Webhook>, Error> {
         let db = self.database.read().await?;
-        Ok(endpoints::list(&db).await?)
+        Ok(endpoints::list(&db, self.shop()).await?)
     }
 
     async fn webhook(&self, _caller: &Caller, id: Uuid) -> Result<Webhook, Error> {
+        self.refuse_foreign(id).await?;
         let db = self.database.read().await?;
         find(&db, id).await
     }
@@ -62,8 +63,8 @@ impl WebhooksApi for Webhooks {
         input.events = model::distinct_events(&input.events)?;
         check_readable(caller, &input.events)?;
         let operation = Operation::new(WebhooksClient::CREATE, caller, None, &input)?;
-        let (author, limit) = (caller.clone(), self.limit);
-        let issued = self.write(operation, move |tx| Box::pin(create(tx, author, input, limit))).await?;
+        let (author, shop, limit) = (caller.clone(), self.sources.shop.clone(), self.limit);
+        let issued = self.write(operation, move |tx| Box::pin(create(tx, author, shop, input, limit))).await?;
         self.reveal(issued).await
     }
 
@@ -72,6 +73,7 @@ impl WebhooksApi for Webhooks {
         input.description.as_deref().map(model::check_description).transpose()?;
         input.events = input.events.as_deref().map(model::distinct_events).transpose()?;
         check_readable(caller, input.events.as_deref().unwrap_or_default())?;
+        self.refuse_foreign(id).await?;
         let operation = Operation::new(WebhooksClient::UPDATE, caller, None, &(id, &input))?;
         let caller = caller.clone();
         self.write(operation, move |tx| {
@@ -85,6 +87,7 @@ impl WebhooksApi for Webhooks {
     }
 
     async fn delete(&self, caller: &Caller, id: Uuid) -> Result<(), Error> {
+        self.refuse_foreign(id).await?;
         let operation = Operation::new(WebhooksClient::DELETE, caller, None, &id)?;
         let caller = caller.clone();
         self.write(operation, move |tx| {
@@ -97,6 +100,7 @@ impl WebhooksApi for Webhooks {
     }
 
     async fn rotate_secret(&self, caller: &Caller, id: Uuid) -> Result<WebhookWithSecret, Error> {
+        self.refuse_foreign(id).await?;
         let operation = Operation::new(WebhooksClient::ROTATE_SECRET, caller, None, &id)?;
         let author = caller.clone();
         let issued = self.write(operation, move |tx| Box::pin(rotate(tx, author, id))).await?;
@@ -104,6 +108,7 @@ impl WebhooksApi for Webhooks {
     }
 
     async fn send_test(&self, caller: &Caller, id: Uuid) -> Result<WebhookDelivery, Error> {
+        self.refuse_foreign(id).await?;
         let operation = Operation::new(WebhooksClient::SEND_TEST, caller, None, &id)?;
         let caller = caller.clone();
         self.write(operation, move |tx| Box::pin(send_test(tx, caller, id))).await
@@ -117,6 +122,7 @@ impl WebhooksApi for Webhooks {
         page: PageQuery,
     ) -> Result<Page<WebhookDelivery>, Error> {
         let (before, rows) = (page.after::<Uuid>()?, page.rows()?);
+        self.refuse_foreign(id).await?;
         let db = self.database.read().await?;
         if !endpoints::exists(&db, id).await? {
             return Err(not_found());
@@ -126,17 +132,20 @@ impl WebhooksApi for Webhooks {
     }
 
     async fn delivery(&self, caller: &Caller, id: Uuid) -> Result<WebhookDelivery, Error> {
+        self.refuse_foreign(id).await?;
         let db = self.database.read().await?;
         Ok(visible_to(caller, find_delivery(&db, id).await?))
     }
 
     async fn replay(&self, caller: &Caller, delivery: Uuid) -> Result<WebhookDelivery, Error> {
+        self.refuse_foreign(delivery).await?;
         let operation = Operation::new(WebhooksClient::REPLAY, caller, None, &delivery)?;
         let caller = caller.clone();
         self.write(operation, move |tx| Box::pin(replay(tx, caller, delivery))).await
     }
 
     async fn replay_failed(&self, caller: &Caller, id: Uuid) -> Result<ReplayedDeliveries, Error> {
+        self.refuse_foreign(id).await?;
         let operation = Operation::new(WebhooksClient::REPLAY_FAILED, caller, None, &id)?;
         let caller = caller.clone();
         self.write(operation, move |tx| {
@@ -150,6 +159,12 @@ impl WebhooksApi for Webhooks {
 }
 
 impl Webhooks {
+    /// 404 if `id` is a webhook or a delivery of another shop that shares the database.
+    async fn refuse_foreign(&self, id: Uuid) -> Result<(), Error> {
+        let db = self.database.read().await?;
+        if endpoints::is_foreign(&db, self.shop(), id).await? { Err(not_found()) } else { Ok(()) }
+    }
+
     /// Runs a change at most once per idempotency key, and wakes the worker.
     async fn write<T, F>(&self, operation: Operation, effect: F) -> Result<T, Error>
     where
@@ -174,12 +189,22 @@ impl Webhooks {
     }
 }
 
-async fn create(tx: &Transaction, caller: Caller, input: CreateWebhook, limit: u16) -> Result<Issued, Error> {
-    if endpoints::lock_and_count(tx).await? >= i64::from(limit) {
+async fn create(
+    tx: &Transaction,
+    caller: Caller,
+    shop: Option<String>,
+    input: CreateWebhook,
+    limit: u16,
+) -> Result<Issued, Error> {
+    let shop = shop.as_deref();
+    if endpoints::lock_and_count(tx, shop).await? >= i64::from(limit) {
         return Err(Error::conflict("too_many_webhooks", "the shop has reached WEBHOOKS_MAX; delete a webhook"));
     }
     let (id, secret) = (Uuid::now_v7(), model::new_secret());
-    let secret_version = endpoints::insert(tx, id, &input, &secret).await?;
+    let secret_version = endpoints::insert(tx, shop, id, &input, &secret).await?;
+    if endpoints::is_foreign(tx, shop, id).await? {
+        return Err(Error::unavailable("several shops share the analytics database; give analytics DATABASE_URL"));
+    }
     record_audit_entry(tx, &caller, id, CREATE).await?;
     Ok(Issued { webhook: find(tx, id).await?, secret_version, secret: Some(secret) })
 }
@@ -195,7 +220,7 @@ async fn send_test(tx: &Transaction, caller: Caller, webhook_id: Uuid) -> Result
     begin_change(tx, &caller, webhook_id, TEST).await?;
     let (id, message) = (Uuid::now_v7(), Message::test(webhook_id, Utc::now()));
     let delivery = NewDelivery { id, webhook_id, message_id: message.id };
-    queue::insert(tx, &[message], &[delivery]).await?;
+    queue::insert(tx, None, &[message], &[delivery]).await?;
     log::send_next(tx, id).await?;
     find_delivery(tx, id).await
 }

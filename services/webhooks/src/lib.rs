@@ -48,6 +48,8 @@ impl Default for WebhooksConfig {
 
 /// The services that payloads are loaded from.
 pub struct Sources {
+    /// Name of the shop's own database, if it is known. Tells apart the shops that share an analytics database.
+    pub shop: Option<String>,
     /// Orders.
     pub orders: Arc<dyn OrderBatchApi>,
     /// Products and their stock.
@@ -79,6 +81,10 @@ impl Webhooks {
             wake: Arc::default(),
         })
     }
+
+    fn shop(&self) -> Option<&str> {
+        self.sources.shop.as_deref()
+    }
 }
 
 /// Queues the deliveries of a batch of events, in the transaction that records the batch.
@@ -88,10 +94,10 @@ impl Handler for Webhooks {
         if !batch.iter().any(messages::is_announced) {
             return Ok(());
         }
-        let subscribers = repository::queue::subscribers(tx).await?;
+        let subscribers = repository::queue::subscribers(tx, self.shop()).await?;
         let (messages, deliveries) = messages::fan_out(batch, &subscribers)?;
         if !messages.is_empty() {
-            repository::queue::insert(tx, &messages, &deliveries).await?;
+            repository::queue::insert(tx, self.shop(), &messages, &deliveries).await?;
             let wake = self.wake.clone();
             tx.after_commit(move || wake.notify_one());
         }

@@ -26,7 +26,7 @@ pub async fn load(webhooks: &Webhooks, source: Source, shutdown: &CancellationTo
     while !shutdown.is_cancelled() {
         let messages = {
             let db = webhooks.database.read().await?;
-            queue::unloaded(&db, source, BATCH).await?
+            queue::unloaded(&db, webhooks.shop(), source, BATCH).await?
         };
         if messages.is_empty() {
             break;

@@ -34,7 +34,7 @@ async fn dispatch(webhooks: &Arc<Webhooks>, shutdown: &CancellationToken) {
     let mut tasks: JoinSet<()> = JoinSet::new();
     let mut running: HashMap<Job, Id> = HashMap::new();
     while !shutdown.is_cancelled() {
-        match shutdown.run_until_cancelled(due_jobs(&webhooks.database)).await {
+        match shutdown.run_until_cancelled(due_jobs(webhooks)).await {
             Some(Ok(jobs)) => {
                 for job in jobs {
                     let start = || tasks.spawn(run(webhooks.clone(), job, shutdown.clone())).id();
@@ -65,9 +65,9 @@ async fn dispatch(webhooks: &Arc<Webhooks>, shutdown: &CancellationToken) {
     while tasks.join_next().await.is_some() {}
 }
 
-async fn due_jobs(database: &Database) -> Result<Vec<Job>, Error> {
-    let db = database.read().await?;
-    queue::due_jobs(&db).await
+async fn due_jobs(webhooks: &Webhooks) -> Result<Vec<Job>, Error> {
+    let db = webhooks.database.read().await?;
+    queue::due_jobs(&db, webhooks.shop()).await
 }
 
 async fn run(webhooks: Arc<Webhooks>, job: Job, shutdown: CancellationToken) {

@@ -188,10 +188,56 @@ async fn roles_in(url: &str) -> Result<Roles, Error> {
     }
 }
 
+/// The queries of webhooks look for this text too.
 const LABEL: &str = "Reports of the Prost shop in database ";
 
 fn label(shop: &str) -> String {
     format!("{LABEL}{shop}")
+}
+
+/// Returns the name of the shop's own database, if this process has the owner's login.
+pub fn shop_name(settings: &Settings) -> Result<Option<String>, Error> {
+    settings.owner_url().ok().map(database_name).transpose()
+}
+
+/// Whether the connection's database is the analytics database of several shops.
+pub async fn is_shared(client: &Client) -> Result<bool, Error> {
+    let sql = "SELECT coalesce(shobj_description(oid, 'pg_database'), '') FROM pg_database WHERE datname = current_database()";
+    Ok(client.query_one(sql, &[]).await?.get::<_, &str>(0).matches(LABEL).count() > 1)
+}
+
+/// Whether the connection's database also serves the analytics of another shop that exists and has not moved out.
+pub async fn serves_another_shop(client: &Client) -> Result<bool, Error> {
+    let sql = "SELECT count(*) > 1 FROM pg_database shop, pg_database own WHERE own.datname = current_database()
+               AND $1::text || shop.datname = ANY (string_to_array(shobj_description(own.oid, 'pg_database'), chr(10)))";
+    Ok(client.query_one(sql, &[&LABEL]).await?.get(0))
+}
+
+/// Marks the shop's label in a shared analytics database. The label stays, because the shop's rows do.
+pub async fn move_out(client: &Client, shop: &str) -> Result<(), Error> {
+    let sql = "SELECT format('COMMENT ON DATABASE %I IS %L', datname, array_to_string(array_replace(
+                   string_to_array(shobj_description(oid, 'pg_database'), chr(10)), $1::text, $1::text || ' (moved out)'), chr(10)))
+               FROM pg_database WHERE datname = current_database() AND pg_has_role(datdba, 'USAGE')";
+    if let Some(row) = client.query_opt(sql, &[&label(shop)]).await? {
+        client.batch_execute(row.get(0)).await?;
+    }
+    Ok(())
+}
+
+/// Returns the URL and schema of the analytics tables that the shop used before it got `ANALYTICS_DATABASE_URL`.
+pub async fn former_analytics(settings: &Settings) -> Result<Option<(String, &'static str)>, Error> {
+    let Some(own) = settings.own_database_url(ServiceName::Analytics) else { return Ok(None) };
+    let owner_url = settings.owner_url()?;
+    let owner = connect(owner_url).await?;
+    let former = if has_tables(&owner, ANALYTICS_SCHEMA).await? {
+        Some((owner_url.to_owned(), ANALYTICS_SCHEMA))
+    } else {
+        let sql = "SELECT datname::text FROM pg_database
+                   WHERE $1::text = ANY (string_to_array(shobj_description(oid, 'pg_database'), chr(10))) LIMIT 1";
+        let labelled = owner.query_opt(sql, &[&label(&database_name(owner_url)?)]).await?;
+        labelled.map(|row| (with_database_name(owner_url, row.get(0)), analytics::SCHEMA))
+    };
+    Ok(former.filter(|(url, _)| !same_database(url, &own)))
 }
 
 /// Creates the shop's database, and locks it against other deploys while the returned connection is open.

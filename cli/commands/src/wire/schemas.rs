@@ -98,6 +98,9 @@ pub async fn migrate_up(settings: &Settings, service: Option<ServiceName>) -> Re
     });
     let steps = migrate::up_everywhere(&targets, "declaring the queues", declare).await?;
     let_services_in(settings, service).await?;
+    if service.is_none_or(|wanted| wanted == ServiceName::Analytics) {
+        Box::pin(super::webhook_owners::settle(settings)).await?;
+    }
     if service.is_none_or(|wanted| wanted == ServiceName::Gateway) {
         declare_on_broker(settings).await?;
     }
@@ -203,7 +206,7 @@ fn add(deploys: &mut Vec<ShopDatabase>, more: ShopDatabase) {
 }
 
 /// Returns the URL to migrate with: the owner's login on the owner's server, else the service's own.
-async fn migration_url(settings: &Settings, service: ServiceName) -> Result<String, Error> {
+pub(super) async fn migration_url(settings: &Settings, service: ServiceName) -> Result<String, Error> {
     let own = names::database_url(settings, service).await?;
     let Ok(owner) = settings.owner_url() else { return Ok(own) };
     if same_database(&own, owner) {

@@ -381,6 +381,7 @@ impl<'a> Process<'a> {
             ServiceName::Analytics => {
                 let analytics = analytics::Analytics::new(database.clone(), tunables.analytics.clone());
                 let sources = webhooks::Sources {
+                    shop: super::webhook_owners::shop_of_process(self.settings).await?,
                     orders: self.clients.of::<OrdersClient>(ServiceName::Orders),
                     products: self.clients.of::<ProductsClient>(ServiceName::Products),
                     users: self.clients.of::<UsersClient>(ServiceName::Users),

@@ -9,18 +9,21 @@ use webhooks_client::{CreateWebhook, UpdateWebhook, Webhook};
 const CREATION: i64 = 0x0068_6f6f_6b73; // "hooks"
 
 database::statements! {
-    /// All webhooks, or the one with id `$1`.
-    WEBHOOKS = "SELECT id, url, description, events, enabled, disabled_reason, created_at, last_success_at,
+    /// All webhooks of the shop `$2`, or the one with id `$1`.
+    WEBHOOKS = concat!("SELECT id, url, description, events, enabled, disabled_reason, created_at, last_success_at,
             CASE WHEN previous_secret_expires_at > now() THEN previous_secret_expires_at END AS previous_expires_at,
             (SELECT count(*) FROM webhook_deliveries WHERE webhook_id = w.id AND status = 'PENDING') AS pending,
             (SELECT count(*) FROM webhook_deliveries WHERE webhook_id = w.id AND status = 'FAILED') AS failed
-        FROM webhooks w WHERE $1::uuid IS NULL OR id = $1 ORDER BY id";
+        FROM webhooks w WHERE id = $1::uuid OR $1 IS NULL AND ", of_shop!("$2"), " ORDER BY id");
+    /// Whether `$1` is a webhook of another shop, or a delivery to one.
+    IS_FOREIGN = concat!("SELECT 1 FROM webhooks
+        WHERE id IN ($1::uuid, (SELECT webhook_id FROM webhook_deliveries WHERE id = $1)) AND NOT ", of_shop!("$2"));
     WEBHOOK_EXISTS = "SELECT 1 FROM webhooks WHERE id = $1";
     LOCK_CREATION = "SELECT pg_advisory_xact_lock($1)";
-    COUNT_WEBHOOKS = "SELECT count(*) FROM webhooks";
+    COUNT_WEBHOOKS = concat!("SELECT count(*) FROM webhooks WHERE ", of_shop!("$1"));
     LOCK_WEBHOOK = "SELECT events || former_events AS events FROM webhooks WHERE id = $1 FOR UPDATE";
-    INSERT_WEBHOOK = "INSERT INTO webhooks (id, url, description, events, enabled, secret)
-        VALUES ($1, $2, nullif($3::text, ''), $4, $5, $6) RETURNING secret_version";
+    INSERT_WEBHOOK = "INSERT INTO webhooks (id, url, description, events, enabled, secret, shop)
+        VALUES ($1, $2, nullif($3::text, ''), $4, $5, $6, $7) RETURNING secret_version";
     UPDATE_WEBHOOK = "UPDATE webhooks SET url = coalesce($2, url), events = coalesce($3, events),
             former_events = ARRAY(SELECT DISTINCT unnest(former_events || events)),
             description = nullif(coalesce($4, description), ''), enabled = coalesce($5, enabled),
@@ -37,22 +40,27 @@ database::statements! {
         WHERE id = $1 AND url = $2 AND enabled";
 }
 
-pub async fn list(db: &Connection) -> Result<Vec<Webhook>, Error> {
-    Ok(db.query(WEBHOOKS, &[&None::<Uuid>]).await?.iter().map(webhook).collect())
+pub async fn list(db: &Connection, shop: Option<&str>) -> Result<Vec<Webhook>, Error> {
+    Ok(db.query(WEBHOOKS, &[&None::<Uuid>, &shop]).await?.iter().map(webhook).collect())
 }
 
 pub async fn find(db: &Connection, id: Uuid) -> Result<Option<Webhook>, Error> {
-    Ok(db.query_opt(WEBHOOKS, &[&id]).await?.as_ref().map(webhook))
+    Ok(db.query_opt(WEBHOOKS, &[&id, &None::<&str>]).await?.as_ref().map(webhook))
 }
 
 pub async fn exists(db: &Connection, id: Uuid) -> Result<bool, Error> {
     Ok(db.query_opt(WEBHOOK_EXISTS, &[&id]).await?.is_some())
 }
 
-/// Counts the webhooks. No other transaction creates one until this one ends.
-pub async fn lock_and_count(tx: &Transaction) -> Result<i64, Error> {
+/// Whether `id` is a webhook of another shop, or a delivery to one.
+pub async fn is_foreign(db: &Connection, shop: Option<&str>, id: Uuid) -> Result<bool, Error> {
+    Ok(db.query_opt(IS_FOREIGN, &[&id, &shop]).await?.is_some())
+}
+
+/// Counts the shop's webhooks. No other transaction creates one until this one ends.
+pub async fn lock_and_count(tx: &Transaction, shop: Option<&str>) -> Result<i64, Error> {
     tx.query(LOCK_CREATION, &[&CREATION]).await?;
-    Ok(tx.query_one(COUNT_WEBHOOKS, &[]).await?.get(0))
+    Ok(tx.query_one(COUNT_WEBHOOKS, &[&shop]).await?.get(0))
 }
 
 /// Locks a webhook and returns the event types that it has or once had, whose deliveries can still be sent.
@@ -61,9 +69,18 @@ pub async fn lock(tx: &Transaction, id: Uuid) -> Result<Option<Vec<String>>, Err
 }
 
 /// Stores a webhook and returns the version of its secret.
-pub async fn insert(tx: &Transaction, id: Uuid, new: &CreateWebhook, secret: &Token) -> Result<i32, Error> {
+pub async fn insert(
+    tx: &Transaction,
+    shop: Option<&str>,
+    id: Uuid,
+    new: &CreateWebhook,
+    secret: &Token,
+) -> Result<i32, Error> {
     let (enabled, secret) = (new.enabled.unwrap_or(true), secret.reveal());
-    Ok(tx.query_one(INSERT_WEBHOOK, &[&id, &new.url, &new.description, &new.events, &enabled, &secret]).await?.get(0))
+    Ok(tx
+        .query_one(INSERT_WEBHOOK, &[&id, &new.url, &new.description, &new.events, &enabled, &secret, &shop])
+        .await?
+        .get(0))
 }
 
 pub async fn update(tx: &Transaction, id: Uuid, change: &UpdateWebhook) -> Result<(), Error> {

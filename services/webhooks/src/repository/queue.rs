@@ -14,11 +14,11 @@ use crate::messages::{Message, NewDelivery, Subscriber};
 use crate::model::{EventType, Source};
 
 database::statements! {
-    SUBSCRIBERS = "SELECT id, events, created_at FROM webhooks WHERE enabled";
+    SUBSCRIBERS = concat!("SELECT id, events, created_at FROM webhooks WHERE enabled AND ", of_shop!("$1"));
     /// A message that already exists gets no further deliveries.
     ENQUEUE = "WITH stored AS (
-            INSERT INTO webhook_messages (id, event_type, object_id, occurred_at, refund, source, body, load_at)
-            SELECT message.*, CASE WHEN body IS NULL THEN now() END
+            INSERT INTO webhook_messages (id, event_type, object_id, occurred_at, refund, source, body, load_at, shop)
+            SELECT message.*, CASE WHEN body IS NULL THEN now() END, $11::text
             FROM unnest($1::uuid[], $2::text[], $3::uuid[], $4::timestamptz[], $5::text[], $6::text[], $7::text[])
                 AS message (id, event_type, object_id, occurred_at, refund, source, body)
             ORDER BY id
@@ -29,16 +29,17 @@ database::statements! {
         FROM unnest($8::uuid[], $9::uuid[], $10::uuid[]) AS delivery (id, webhook_id, message_id)
         JOIN stored ON stored.id = delivery.message_id";
     /// One index lookup per webhook and source, whatever the size of their backlogs.
-    DUE_JOBS = "SELECT w.id AS webhook_id, NULL AS source FROM webhooks w CROSS JOIN LATERAL (
+    DUE_JOBS = concat!("SELECT w.id AS webhook_id, NULL AS source FROM webhooks w CROSS JOIN LATERAL (
             SELECT FROM webhook_deliveries WHERE webhook_id = w.id AND next_attempt_at <= now()
             ORDER BY next_attempt_at LIMIT 1) AS due
-        WHERE w.enabled
+        WHERE w.enabled AND ", of_shop!("$1"), "
         UNION ALL
         SELECT NULL, known.source FROM (VALUES ('orders'), ('products')) AS known (source) CROSS JOIN LATERAL (
             SELECT FROM webhook_messages WHERE source = known.source AND load_at <= now()
-            ORDER BY load_at LIMIT 1) AS due";
-    UNLOADED = "SELECT id, event_type, object_id, occurred_at, refund FROM webhook_messages
-        WHERE source = $1 AND load_at <= now() ORDER BY load_at LIMIT $2";
+                AND (shop IS NULL OR ", of_shop!("$1"), ")
+            ORDER BY load_at LIMIT 1) AS due");
+    UNLOADED = concat!("SELECT id, event_type, object_id, occurred_at, refund FROM webhook_messages
+        WHERE source = $1 AND load_at <= now() AND (shop IS NULL OR ", of_shop!("$3"), ") ORDER BY load_at LIMIT $2");
     /// If two replicas load a message, the first body stays.
     STORE_BODIES = "WITH stored AS (
             UPDATE webhook_messages
@@ -108,16 +109,21 @@ fn json(value: &impl Serialize) -> String {
     serde_json::to_string(value).expect("refunds and attempts serialise to JSON")
 }
 
-pub async fn subscribers(db: &Connection) -> Result<Vec<Subscriber>, Error> {
+pub async fn subscribers(db: &Connection, shop: Option<&str>) -> Result<Vec<Subscriber>, Error> {
     let subscriber = |row: &Row| Subscriber {
         id: row.get("id"),
         events: row.get::<_, Vec<&str>>("events").into_iter().filter_map(EventType::named).collect(),
         created_at: row.get("created_at"),
     };
-    Ok(db.query(SUBSCRIBERS, &[]).await?.iter().map(subscriber).collect())
+    Ok(db.query(SUBSCRIBERS, &[&shop]).await?.iter().map(subscriber).collect())
 }
 
-pub async fn insert(tx: &Transaction, messages: &[Message], deliveries: &[NewDelivery]) -> Result<(), Error> {
+pub async fn insert(
+    tx: &Transaction,
+    shop: Option<&str>,
+    messages: &[Message],
+    deliveries: &[NewDelivery],
+) -> Result<(), Error> {
     let command = Command::new(ENQUEUE)
         .column(messages, |message| message.id)
         .column(messages, |message| message.kind.as_str())
@@ -128,22 +134,28 @@ pub async fn insert(tx: &Transaction, messages: &[Message], deliveries: &[NewDel
         .column(messages, |message| message.body.as_deref())
         .column(deliveries, |delivery| delivery.id)
         .column(deliveries, |delivery| delivery.webhook_id)
-        .column(deliveries, |delivery| delivery.message_id);
+        .column(deliveries, |delivery| delivery.message_id)
+        .with(shop);
     tx.run(&command).await?;
     Ok(())
 }
 
-pub async fn due_jobs(db: &Connection) -> Result<Vec<Job>, Error> {
+pub async fn due_jobs(db: &Connection, shop: Option<&str>) -> Result<Vec<Job>, Error> {
     let job = |row: &Row| {
         let name: Option<&str> = row.get("source");
         let source = Source::ALL.into_iter().find(|source| Some(source.as_str()) == name);
         row.get::<_, Option<Uuid>>("webhook_id").map(Job::Send).or(source.map(Job::Load))
     };
-    Ok(db.query(DUE_JOBS, &[]).await?.iter().filter_map(job).collect())
+    Ok(db.query(DUE_JOBS, &[&shop]).await?.iter().filter_map(job).collect())
 }
 
 /// Returns messages whose data is due to be loaded.
-pub async fn unloaded(db: &Connection, source: Source, limit: i64) -> Result<Vec<Message>, service::Error> {
+pub async fn unloaded(
+    db: &Connection,
+    shop: Option<&str>,
+    source: Source,
+    limit: i64,
+) -> Result<Vec<Message>, service::Error> {
     let message = |row: &Row| -> Result<Message, service::Error> {
         let (name, refund): (&str, Option<&str>) = (row.get("event_type"), row.get("refund"));
         Ok(Message {
@@ -155,7 +167,7 @@ pub async fn unloaded(db: &Connection, source: Source, limit: i64) -> Result<Vec
             body: None,
         })
     };
-    db.query(UNLOADED, &[&source.as_str(), &limit]).await?.iter().map(message).collect()
+    db.query(UNLOADED, &[&source.as_str(), &limit, &shop]).await?.iter().map(message).collect()
 }
 
 /// Stores one body per message, and makes their deliveries due.

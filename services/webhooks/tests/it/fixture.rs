@@ -145,6 +145,7 @@ impl Shop {
             .route("/users/by-ids", get(|| async { Json([user()]) }));
         let url = listen(fakes).await;
         let sources = Sources {
+            shop: None,
             orders: Arc::new(orders_client::OrdersClient::http(&url).unwrap()),
             products: Arc::new(products_client::ProductsClient::http(&url).unwrap()),
             users: Arc::new(users_client::UsersClient::http(&url).unwrap()),
