@@ -132,8 +132,8 @@ impl Cart {
         Ok(or_null(ctx, quote).flatten().map(|quote| Charges { quote, cart_total: self.0.total }))
     }
 
-    /// The shipping methods of a country with their prices for this cart, the default first. Empty if the shop has no
-    /// zone for the country, or if nothing is shipped.
+    /// The shipping methods of a country with their prices for this cart, the default first. A country without a zone
+    /// has only pickup methods. Empty if nothing is shipped.
     #[graphql(complexity = "50 + 5 * child_complexity")]
     async fn shipping_options(
         &self,

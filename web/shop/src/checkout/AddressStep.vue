@@ -88,7 +88,11 @@ function submit() {
   >
     <p v-if="isPrefilled" class="text-sm text-muted">{{ $t('checkout.address.prefilled') }}</p>
     <DemoAddress v-else @choose="take" />
-    <AddressInputs :address="shipping" :reach="reach" />
+    <AddressInputs
+      :address="shipping"
+      :reach="reach"
+      :country-help="reach.isPickupOnly?.(shipping.values.countryCode) ? $t('checkout.delivery.pickupOnly') : undefined"
+    />
     <UCheckbox v-model="hasBilling" :label="$t('checkout.address.otherBilling')" />
     <BillingInputs v-if="hasBilling" :address="billing" />
     <UButton type="submit" size="xl" trailing-icon="i-lucide-arrow-right">{{ $t('checkout.address.next') }}</UButton>

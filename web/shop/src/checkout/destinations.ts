@@ -22,6 +22,8 @@ export interface Reach {
   /** The countries to choose from. */
   countries: readonly string[]
   isServed: (countryCode: string) => boolean
+  /** Whether a shopper from this country has to collect the order. */
+  isPickupOnly?: (countryCode: string) => boolean
 }
 
 export function reachOf(destinations: readonly Destination[], currencyCode: string): Reach {
@@ -35,6 +37,13 @@ export function reachOf(destinations: readonly Destination[], currencyCode: stri
     isServed: (countryCode) => destinationOf(destinations, currencyCode, countryCode) !== undefined,
   }
 }
+
+/** Extends a reach to all countries, because a pickup needs no zone for the shopper's. */
+export const withPickup = ({ isServed }: Reach): Reach => ({
+  countries: WORLD,
+  isServed: () => true,
+  isPickupOnly: (countryCode) => !isServed(countryCode),
+})
 
 /** Whether tax is included in a total, added to it, or not charged. */
 export type TaxKind = 'added' | 'included' | null

@@ -192,6 +192,19 @@ export const DestinationsQuery = graphql(
   [DestinationFields],
 )
 
+/** The methods for a country without a zone, which can only be pickups. */
+export const PickupQuery = graphql(`
+  query PickupOptions($cartId: ID!) {
+    cart(id: $cartId) {
+      id
+      shippingOptions(countryCode: "*") {
+        id
+        available
+      }
+    }
+  }
+`)
+
 /** The quote for an address and a shipping method. It includes the cart, so that both are of the same moment. */
 export const ChargesQuery = graphql(
   `

@@ -28,6 +28,7 @@ const inGermany = { countryCode: 'DE', shipping: { amount: '4.90', currencyCode:
 function respondTo(operationName: string, cart: object | string | null) {
   if (operationName === 'CurrentCart') return { me: { id: 'ada', cart } }
   if (operationName === 'Charges') return { cart: { ...(cart as object), discountCodes: [], shippingOptions: [], charges: { total: WITH_SHIPPING } } }
+  if (operationName === 'PickupOptions') return { cart: { ...(cart as object), shippingOptions: [] } }
   if (operationName === 'Destinations') return { destinations: [inGermany] }
 }
 

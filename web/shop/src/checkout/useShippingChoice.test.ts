@@ -20,6 +20,10 @@ it('offers no choice if there is only the default', async () => {
   expect(await choosing()(option('standard'))).toEqual({ methodId: null, hasChoice: false, isUnavailable: false })
 })
 
+it('preselects the only method if it is the pickup of another zone', async () => {
+  expect(await choosing()(option('pickup'))).toEqual({ methodId: 'pickup', hasChoice: true, isUnavailable: false })
+})
+
 it('preselects the first available method, and never swaps it', async () => {
   const offer = choosing()
   expect(await offer(option('standard', false), option('express'))).toEqual({ methodId: 'express', hasChoice: true, isUnavailable: false })

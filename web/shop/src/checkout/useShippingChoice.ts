@@ -28,7 +28,7 @@ export function useShippingChoice(
     if (!offered || isUnderWay.value) return
     const first = offered.find(({ available }) => available)
     if (offered.length === 0 && methodId.value) methodId.value = null
-    else if (offered.length > 1 && !methodId.value && first) methodId.value = first.id
+    else if (first && !methodId.value && (offered.length > 1 || !first.isDefault)) methodId.value = first.id
   })
 
   const chosen = computed(() => options.value.find(({ id, isDefault }) => (methodId.value ? id === methodId.value : isDefault)))

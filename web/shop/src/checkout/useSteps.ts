@@ -3,12 +3,13 @@ import type { Ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import type { Cart } from '@/cart/useCart'
 import { toInput } from './address'
-import { destinationOf, reachOf, taxKindOf } from './destinations'
+import { destinationOf, taxKindOf } from './destinations'
 import { openSteps, stepOf } from './steps'
 import type { Step } from './steps'
 import { useCharges } from './useCharges'
 import { useDestinations } from './useDestinations'
 import { useEntered } from './useEntered'
+import { useReach } from './useReach'
 import { useShippingChoice } from './useShippingChoice'
 
 /** The current checkout step, the countries that the cart can ship to, and the charges. */
@@ -21,9 +22,9 @@ export function useSteps(cart: Ref<Cart | null>, isUnderWay: Ref<boolean>) {
   const currencyCode = computed(() => cart.value?.total.currencyCode ?? '')
   /** Served countries depend on the cart's currency, so they are not checked before the cart has loaded. */
   const usable = computed(() => (currencyCode.value && destinations.value) || [])
-  const reach = computed(() => reachOf(usable.value, currencyCode.value))
+  const { reach, isLoading } = useReach(cart, usable)
   /** A checkout in progress stays on its step, even if the zones change. */
-  const open = computed(() => openSteps(entered.value, isUnderWay.value ? undefined : reach.value.isServed))
+  const open = computed(() => openSteps(entered.value, isUnderWay.value || isLoading.value ? undefined : reach.value.isServed))
   const step = computed(() => stepOf(String(route.params.step), open.value))
   const goTo = (next: Step) => router.push({ name: 'checkout', params: { step: next } })
 
@@ -56,7 +57,7 @@ export function useSteps(cart: Ref<Cart | null>, isUnderWay: Ref<boolean>) {
     goTo,
     reach,
     /** Whether the shipping zones have loaded. */
-    isReachKnown: computed(() => destinations.value !== undefined),
+    isReachKnown: computed(() => destinations.value !== undefined && !isLoading.value),
     chosenCountry,
     charges,
     prices,

@@ -5,6 +5,7 @@ import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
+import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import { splitErrors, useProblemTexts } from '../parts/problems'
 import { CreateShippingMethodMutation, UpdateShippingMethodMutation } from './documents'
@@ -17,10 +18,11 @@ const props = defineProps<{ zone: Zone; method: Method | null }>()
 const emit = defineEmits<{ done: []; close: [] }>()
 
 const LIMITS = ['minWeightGrams', 'maxWeightGrams', 'minSubtotal', 'maxSubtotal'] as const
+const PLACE = { regionCode: 'pickupRegion', postalCode: 'pickupPostalCode', city: 'pickupCity' } as const
 
 const { t, locale } = useI18n()
 const toast = useToast()
-const { nameOf } = useDestinationNames()
+const { nameOf, options: zones } = useDestinationNames()
 const translate = useProblemTexts('consoleDestinations')
 const creation = useAction(CreateShippingMethodMutation)
 const update = useAction(UpdateShippingMethodMutation)
@@ -30,7 +32,11 @@ const form = reactive(methodFormOf(props.method, locale.value))
 const currency = computed(() => props.zone.shipping.currencyCode)
 const isDefault = computed(() => props.method?.isDefault ?? false)
 const kinds = computed(() => ['delivery', 'pickup'].map((value) => ({ value, label: t(`consoleDestinations.method.${value}`) })))
-const errors = computed(() => splitErrors(userErrors.value, Object.keys(form)))
+const places = computed(() => [{ value: '', text: t('consoleDestinations.method.atSeller') }, ...zones.value.filter(({ value }) => value)])
+/** The form's name for a field of the input. */
+const inForm = (field: readonly string[] | null) =>
+  field?.[0] === 'pickupPlace' ? [Object.entries(PLACE).find(([name]) => name === field[1])?.[1] ?? 'pickupPlace'] : field && [...field]
+const errors = computed(() => splitErrors(userErrors.value.map((error) => ({ ...error, field: inForm(error.field) })), Object.keys(form)))
 
 const limits = useTemplateRef('limits')
 const hadLimits = LIMITS.some((name) => form[name] !== '')
@@ -87,6 +93,12 @@ async function submit() {
         >
           <UTextarea v-model="form.description" :rows="2" class="w-full" />
         </UFormField>
+        <template v-if="form.kind === 'pickup'">
+          <SelectField v-model="form.pickupCountry" :label="$t('consoleDestinations.method.pickupCountry')" :options="places" />
+          <div v-if="form.pickupCountry" class="grid items-start gap-3 sm:grid-cols-3">
+            <TextField v-for="name in PLACE" :key="name" v-model="form[name]" :name="name" :label="$t(`consoleDestinations.method.${name}`)" autocomplete="off" />
+          </div>
+        </template>
         <details ref="limits" :open="hadLimits">
           <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">{{ $t('consoleDestinations.method.limits') }}</summary>
           <p class="mt-2 text-sm text-muted">{{ $t('consoleDestinations.method.limitsHelp') }}</p>

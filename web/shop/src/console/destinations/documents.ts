@@ -16,6 +16,12 @@ export const DestinationTableQuery = graphql(
         isDefault
         name
         pickup
+        pickupPlace {
+          countryCode
+          regionCode
+          postalCode
+          city
+        }
         description
         minDays
         maxDays

@@ -11,6 +11,7 @@ const euros = (amount: string) => ({ amount, currencyCode: 'EUR' })
 const terms = {
   name: 'Express',
   pickup: false,
+  pickupPlace: null,
   description: null,
   price: euros('9.90'),
   freeFrom: euros('100.00'),
@@ -28,6 +29,13 @@ describe('a shipping method', () => {
   it('is saved as it was loaded', () => {
     expect(methodProblemsOf(form, 'EUR', false)).toEqual([])
     expect(methodInputOf(form, 'EUR')).toEqual(terms)
+  })
+
+  it('keeps its pickup place while it is a pickup', () => {
+    const pickupPlace = { countryCode: 'US', regionCode: 'UT', postalCode: '84101', city: null }
+    const pickup = methodFormOf({ ...method, pickup: true, pickupPlace }, 'en')
+    expect(methodInputOf(pickup, 'EUR').pickupPlace).toEqual(pickupPlace)
+    expect(methodInputOf({ ...pickup, kind: 'delivery' }, 'EUR').pickupPlace).toBeNull()
   })
 
   it('needs no name if it is the default', () => {

@@ -18,6 +18,11 @@ const MAX_GRAMS = 1_000_000_000
 export function methodFormOf(method: Method | null, locale: string) {
   return {
     kind: method?.pickup ? 'pickup' : 'delivery',
+    /** Empty for the seller's address. */
+    pickupCountry: method?.pickupPlace?.countryCode ?? '',
+    pickupRegion: method?.pickupPlace?.regionCode ?? '',
+    pickupPostalCode: method?.pickupPlace?.postalCode ?? '',
+    pickupCity: method?.pickupPlace?.city ?? '',
     name: method?.name ?? '',
     description: method?.description ?? '',
     price: typedIn(locale, method?.price.amount),
@@ -33,10 +38,16 @@ export function methodFormOf(method: Method | null, locale: string) {
 
 export type MethodForm = ReturnType<typeof methodFormOf>
 
+function pickupPlaceOf({ kind, pickupCountry, pickupRegion, pickupPostalCode, pickupCity }: MethodForm) {
+  if (kind !== 'pickup' || !pickupCountry) return null
+  return { countryCode: pickupCountry, regionCode: pickupRegion.trim() || null, postalCode: pickupPostalCode.trim() || null, city: pickupCity.trim() || null }
+}
+
 /** The form as an input. Empty and invalid fields are null. */
 export function methodInputOf(form: MethodForm, currencyCode: string) {
   return {
     pickup: form.kind === 'pickup',
+    pickupPlace: pickupPlaceOf(form),
     name: form.name.trim() || null,
     description: form.description.trim() || null,
     price: readMoney(form.price, currencyCode),
