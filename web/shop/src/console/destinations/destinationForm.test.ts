@@ -18,7 +18,7 @@ const form: DestinationForm = {
 describe('a shipping zone', () => {
   it('is sent with the decimal places of its currency', () => {
     const euros = (amount: string) => ({ amount, currencyCode: 'EUR' })
-    const sent = { countryCode: 'DE', shipping: euros('4.90'), freeFrom: euros('50.00'), taxPercent: '19.000', taxIncluded: true }
+    const sent = { countryCode: 'DE', shipping: euros('4.90'), freeFrom: euros('50.00'), taxPercent: '19.0000', taxIncluded: true }
     expect(toInput(form)).toEqual({ ...sent, shippingTax: 'PROPORTIONAL' })
     expect(toInput({ ...form, currencyCode: 'JPY', shipping: '900' })?.shipping).toEqual({ amount: '900', currencyCode: 'JPY' })
   })
@@ -30,7 +30,7 @@ describe('a shipping zone', () => {
   it('round-trips through the form', () => {
     const shipping = { amount: '4.90', currencyCode: 'EUR' }
     const destination = { countryCode: null, shipping, freeFrom: null, taxPercent: '8.25', taxIncluded: false, shippingTax: 'UNTAXED' as const }
-    expect(toInput(formOf({ ...destination, chargesTax: true, taxCategory: null, exemptionReason: null }, asTyped))).toEqual({ ...destination, taxPercent: '8.250' })
+    expect(toInput(formOf({ ...destination, chargesTax: true, taxCategory: null, exemptionReason: null }, asTyped))).toEqual({ ...destination, taxPercent: '8.2500' })
   })
 
   it('gives a reason only for a rate of 0, and an exemption needs its text', () => {
@@ -46,7 +46,7 @@ describe('a shipping zone', () => {
     { shipping: '4.901' },
     { freeFrom: 'much' },
     { taxPercent: '100.001' },
-    { taxPercent: '19.0001' },
+    { taxPercent: '19.00001' },
     { taxPercent: '' },
     { currencyCode: '' },
   ])('is invalid with %j', (changes) => {

@@ -1,7 +1,7 @@
 import type { Destination } from '@/checkout/destinations'
 import type { VariablesOf } from '@/graphql/tada'
 import { isZero } from '@/ui/money'
-import { readMoney, readPercent } from '../parts/numbers'
+import { readMoney, readTaxRate } from '../parts/numbers'
 import type { SetDestinationMutation } from './documents'
 import type { Zone } from './methodForm'
 
@@ -51,7 +51,7 @@ export function read({ currencyCode, shipping, freeFrom, taxPercent }: Destinati
   return {
     shipping: readMoney(shipping, currencyCode),
     freeFrom: freeFrom.trim() === '' ? undefined : readMoney(freeFrom, currencyCode),
-    taxPercent: readPercent(taxPercent),
+    taxPercent: readTaxRate(taxPercent),
   }
 }
 

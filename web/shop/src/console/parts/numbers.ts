@@ -2,13 +2,12 @@ import { digitsOfCurrency, fromMinor, toMinor } from '@/ui/money'
 
 // Parsers for typed numbers. Each returns null if the text is invalid or negative.
 
-const PERCENT_DIGITS = 3
-const HIGHEST_PERCENT = 100n * 10n ** BigInt(PERCENT_DIGITS)
-
-export function readPercent(text: string): string | null {
-  const percent = toMinor(text, PERCENT_DIGITS)
-  return percent !== null && percent >= 0n && percent <= HIGHEST_PERCENT ? fromMinor(percent, PERCENT_DIGITS) : null
+export function readPercent(text: string, digits = 3): string | null {
+  const percent = toMinor(text, digits)
+  return percent !== null && percent >= 0n && percent <= 100n * 10n ** BigInt(digits) ? fromMinor(percent, digits) : null
 }
+
+export const readTaxRate = (text: string) => readPercent(text, 4)
 
 export function readMoney(text: string, currencyCode: string) {
   const digits = digitsOfCurrency(currencyCode)

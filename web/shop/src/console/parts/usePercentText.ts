@@ -5,5 +5,5 @@ import { useFormat } from '@/ui/useFormat'
 export function usePercentText() {
   const { region } = useFormat()
   return (text: string) =>
-    numberFormat(region.value, { style: 'unit', unit: 'percent', maximumFractionDigits: 3 }).format(text as `${number}`)
+    numberFormat(region.value, { style: 'unit', unit: 'percent', maximumFractionDigits: 4 }).format(text as `${number}`)
 }

@@ -50,7 +50,7 @@ function close() {
       <input
         :key="attempt"
         type="file"
-        accept=".csv,.tsv,.txt"
+        accept=".csv,.tsv,.txt,.xlsx"
         class="w-full file:mr-3 file:rounded-md file:border file:border-accented file:px-2.5 file:py-1.5 file:text-highlighted"
         @change="choose"
       />

@@ -7,7 +7,8 @@ import { useShop } from '@/shop/useShop'
 import { isZero } from '@/ui/money'
 import SelectField from '@/ui/SelectField.vue'
 import ActionDialog from '../parts/ActionDialog.vue'
-import { readPercent, typedIn } from '../parts/numbers'
+import { readTaxRate, typedIn } from '../parts/numbers'
+import { usePercentText } from '../parts/usePercentText'
 import { useTaxClasses } from '../products/useProducts'
 import { SetTaxRateMutation } from './documents'
 import { UNTAXED_CATEGORIES, formOf, isAdvanced, readPriority, toInput } from './taxRateForm'
@@ -19,6 +20,7 @@ const props = defineProps<{ rate: TaxRate | null; country: string }>()
 const emit = defineEmits<{ done: [title: string, warnings: readonly string[]]; close: [] }>()
 const { t, locale } = useI18n()
 const { shop } = useShop()
+const percentText = usePercentText()
 const { countries, nameOf } = useTaxNames()
 const { run, pending, userErrors, fault } = useAction(SetTaxRateMutation)
 
@@ -26,7 +28,7 @@ const form = ref(formOf(props.rate))
 if (!props.rate && props.country !== '*') form.value.countryCode = props.country || homeCountry(shop.value)
 form.value.percent = typedIn(locale.value, form.value.percent)
 const input = computed(() => toInput(form.value))
-const percent = computed(() => readPercent(form.value.percent))
+const percent = computed(() => readTaxRate(form.value.percent))
 const isUntaxed = computed(() => percent.value !== null && isZero(percent.value))
 
 const classList = useId()
@@ -37,7 +39,9 @@ const categories = computed(() => UNTAXED_CATEGORIES.map((value) => ({ value, te
 
 async function confirm() {
   const saved = input.value && (await run({ ...input.value, id: props.rate?.id ?? null }))
-  if (saved) emit('done', t('consoleTaxes.set.done'), saved.warnings)
+  if (!saved) return
+  const { resultingPercent, warnings } = saved
+  emit('done', resultingPercent ? t('consoleTaxes.set.result', { percent: percentText(resultingPercent) }) : t('consoleTaxes.set.done'), warnings)
 }
 </script>
 

@@ -30,6 +30,7 @@ export const TaxRatesQuery = graphql(`
 export const SetTaxRateMutation = graphql(`
   mutation SaveTaxRate($input: SetTaxRateInput!) {
     setTaxRate(input: $input) {
+      resultingPercent
       warnings
       userErrors {
         code

@@ -6,13 +6,13 @@ const input = (fields: object) => toInput({ ...formOf(null), percent: '7', ...fi
 it('reads a decimal comma and lists', () => {
   expect(input({ percent: '8,875', postalCodes: '902*, 90210...90215;\n', cities: 'Washington, D.C.; Napa' })).toMatchObject({
     countryCode: null,
-    percent: '8.875',
+    percent: '8.8750',
     postalCodes: ['902*', '90210...90215'],
     cities: ['Washington, D.C.', 'Napa'],
   })
 })
 
-it.each([{ percent: '' }, { percent: '100.001' }, { percent: '7.1234' }, { priority: '' }, { priority: '10001' }])('refuses %o', (fields) => {
+it.each([{ percent: '' }, { percent: '100.001' }, { percent: '7.12345' }, { priority: '' }, { priority: '10001' }])('refuses %o', (fields) => {
   expect(input(fields)).toBeNull()
 })
 

@@ -1,6 +1,6 @@
 import type { ResultOf } from '@/graphql/tada'
 import { isZero } from '@/ui/money'
-import { readInteger, readPercent } from '../parts/numbers'
+import { readInteger, readTaxRate } from '../parts/numbers'
 import type { TaxRatesQuery } from './documents'
 
 export type TaxRate = ResultOf<typeof TaxRatesQuery>['taxRates']['edges'][number]['node']
@@ -40,7 +40,7 @@ const listOf = (text: string, separator: RegExp) =>
 
 /** Returns the input of `setTaxRate`; null while a number is invalid. */
 export function toInput(form: TaxRateForm) {
-  const percent = readPercent(form.percent)
+  const percent = readTaxRate(form.percent)
   const priority = readPriority(form.priority)
   if (percent === null || priority === null) return null
   const category = isZero(percent) ? UNTAXED_CATEGORIES.find((known) => known === form.category) : undefined
