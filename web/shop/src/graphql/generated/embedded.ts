@@ -111,6 +111,7 @@ export const EMBEDDED_TYPES = [
   'PageSummary',
   'PastPrice',
   'PaymentOptions',
+  'PickupPlace',
   'PreviewProductImportPayload',
   'ProductChangePage',
   'ProductConnection',

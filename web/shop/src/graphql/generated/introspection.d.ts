@@ -1011,6 +1011,13 @@ export type introspection = {
             }
           },
           {
+            "name": "recordLater",
+            "type": {
+              "kind": "SCALAR",
+              "name": "Boolean"
+            }
+          },
+          {
             "name": "idempotencyKey",
             "type": {
               "kind": "SCALAR",
@@ -1390,6 +1397,13 @@ export type introspection = {
             "type": {
               "kind": "INPUT_OBJECT",
               "name": "MoneyInput"
+            }
+          },
+          {
+            "name": "recordLater",
+            "type": {
+              "kind": "SCALAR",
+              "name": "Boolean"
             }
           },
           {
@@ -1864,6 +1878,15 @@ export type introspection = {
             "type": {
               "kind": "SCALAR",
               "name": "String"
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
+            "name": "unpaidOrderId",
+            "type": {
+              "kind": "SCALAR",
+              "name": "ID"
             },
             "args": [],
             "isDeprecated": false
@@ -4342,6 +4365,13 @@ export type introspection = {
             }
           },
           {
+            "name": "pickupPlace",
+            "type": {
+              "kind": "INPUT_OBJECT",
+              "name": "PickupPlaceInput"
+            }
+          },
+          {
             "name": "description",
             "type": {
               "kind": "SCALAR",
@@ -5654,6 +5684,15 @@ export type introspection = {
             "isDeprecated": false
           },
           {
+            "name": "exemptionReason",
+            "type": {
+              "kind": "SCALAR",
+              "name": "String"
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
             "name": "freeFrom",
             "type": {
               "kind": "OBJECT",
@@ -5682,6 +5721,15 @@ export type introspection = {
                 "kind": "ENUM",
                 "name": "ShippingTax"
               }
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
+            "name": "taxCategory",
+            "type": {
+              "kind": "ENUM",
+              "name": "TaxCategory"
             },
             "args": [],
             "isDeprecated": false
@@ -7858,6 +7906,18 @@ export type introspection = {
               "ofType": {
                 "kind": "OBJECT",
                 "name": "Money"
+              }
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
+            "name": "test",
+            "type": {
+              "kind": "NON_NULL",
+              "ofType": {
+                "kind": "SCALAR",
+                "name": "Boolean"
               }
             },
             "args": [],
@@ -12356,6 +12416,18 @@ export type introspection = {
             "isDeprecated": false
           },
           {
+            "name": "test",
+            "type": {
+              "kind": "NON_NULL",
+              "ofType": {
+                "kind": "SCALAR",
+                "name": "Boolean"
+              }
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
             "name": "timeline",
             "type": {
               "kind": "NON_NULL",
@@ -12808,6 +12880,33 @@ export type introspection = {
           }
         ],
         "interfaces": []
+      },
+      {
+        "kind": "INPUT_OBJECT",
+        "name": "OrderItemAmountInput",
+        "inputFields": [
+          {
+            "name": "itemId",
+            "type": {
+              "kind": "NON_NULL",
+              "ofType": {
+                "kind": "SCALAR",
+                "name": "ID"
+              }
+            }
+          },
+          {
+            "name": "amount",
+            "type": {
+              "kind": "NON_NULL",
+              "ofType": {
+                "kind": "INPUT_OBJECT",
+                "name": "MoneyInput"
+              }
+            }
+          }
+        ],
+        "isOneOf": false
       },
       {
         "kind": "INPUT_OBJECT",
@@ -13931,6 +14030,90 @@ export type introspection = {
             "isDeprecated": false
           }
         ]
+      },
+      {
+        "kind": "OBJECT",
+        "name": "PickupPlace",
+        "fields": [
+          {
+            "name": "city",
+            "type": {
+              "kind": "SCALAR",
+              "name": "String"
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
+            "name": "countryCode",
+            "type": {
+              "kind": "NON_NULL",
+              "ofType": {
+                "kind": "SCALAR",
+                "name": "String"
+              }
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
+            "name": "postalCode",
+            "type": {
+              "kind": "SCALAR",
+              "name": "String"
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
+            "name": "regionCode",
+            "type": {
+              "kind": "SCALAR",
+              "name": "String"
+            },
+            "args": [],
+            "isDeprecated": false
+          }
+        ],
+        "interfaces": []
+      },
+      {
+        "kind": "INPUT_OBJECT",
+        "name": "PickupPlaceInput",
+        "inputFields": [
+          {
+            "name": "countryCode",
+            "type": {
+              "kind": "NON_NULL",
+              "ofType": {
+                "kind": "SCALAR",
+                "name": "String"
+              }
+            }
+          },
+          {
+            "name": "regionCode",
+            "type": {
+              "kind": "SCALAR",
+              "name": "String"
+            }
+          },
+          {
+            "name": "postalCode",
+            "type": {
+              "kind": "SCALAR",
+              "name": "String"
+            }
+          },
+          {
+            "name": "city",
+            "type": {
+              "kind": "SCALAR",
+              "name": "String"
+            }
+          }
+        ],
+        "isOneOf": false
       },
       {
         "kind": "INPUT_OBJECT",
@@ -16674,6 +16857,13 @@ export type introspection = {
                 }
               },
               {
+                "name": "test",
+                "type": {
+                  "kind": "SCALAR",
+                  "name": "Boolean"
+                }
+              },
+              {
                 "name": "to",
                 "type": {
                   "kind": "SCALAR",
@@ -18154,6 +18344,19 @@ export type introspection = {
             }
           },
           {
+            "name": "amounts",
+            "type": {
+              "kind": "LIST",
+              "ofType": {
+                "kind": "NON_NULL",
+                "ofType": {
+                  "kind": "INPUT_OBJECT",
+                  "name": "OrderItemAmountInput"
+                }
+              }
+            }
+          },
+          {
             "name": "restock",
             "type": {
               "kind": "SCALAR",
@@ -18186,6 +18389,13 @@ export type introspection = {
             "type": {
               "kind": "INPUT_OBJECT",
               "name": "MoneyInput"
+            }
+          },
+          {
+            "name": "recordLater",
+            "type": {
+              "kind": "SCALAR",
+              "name": "Boolean"
             }
           },
           {
@@ -18302,6 +18512,20 @@ export type introspection = {
             "type": {
               "kind": "INPUT_OBJECT",
               "name": "MoneyInput"
+            }
+          },
+          {
+            "name": "expectedRefundDue",
+            "type": {
+              "kind": "INPUT_OBJECT",
+              "name": "MoneyInput"
+            }
+          },
+          {
+            "name": "recordLater",
+            "type": {
+              "kind": "SCALAR",
+              "name": "Boolean"
             }
           },
           {
@@ -18476,6 +18700,19 @@ export type introspection = {
             }
           },
           {
+            "name": "amounts",
+            "type": {
+              "kind": "LIST",
+              "ofType": {
+                "kind": "NON_NULL",
+                "ofType": {
+                  "kind": "INPUT_OBJECT",
+                  "name": "OrderItemAmountInput"
+                }
+              }
+            }
+          },
+          {
             "name": "refundShipping",
             "type": {
               "kind": "SCALAR",
@@ -18587,6 +18824,13 @@ export type introspection = {
             "type": {
               "kind": "INPUT_OBJECT",
               "name": "MoneyInput"
+            }
+          },
+          {
+            "name": "recordLater",
+            "type": {
+              "kind": "SCALAR",
+              "name": "Boolean"
             }
           },
           {
@@ -21755,6 +21999,20 @@ export type introspection = {
             }
           },
           {
+            "name": "taxCategory",
+            "type": {
+              "kind": "ENUM",
+              "name": "TaxCategory"
+            }
+          },
+          {
+            "name": "exemptionReason",
+            "type": {
+              "kind": "SCALAR",
+              "name": "String"
+            }
+          },
+          {
             "name": "idempotencyKey",
             "type": {
               "kind": "SCALAR",
@@ -21984,6 +22242,15 @@ export type introspection = {
         "name": "SetTaxRatePayload",
         "fields": [
           {
+            "name": "resultingPercent",
+            "type": {
+              "kind": "SCALAR",
+              "name": "Decimal"
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
             "name": "taxRate",
             "type": {
               "kind": "OBJECT",
@@ -22140,6 +22407,15 @@ export type introspection = {
             "isDeprecated": false
           },
           {
+            "name": "remoteImages",
+            "type": {
+              "kind": "SCALAR",
+              "name": "Int"
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
             "name": "steps",
             "type": {
               "kind": "NON_NULL",
@@ -22260,6 +22536,24 @@ export type introspection = {
               "ofType": {
                 "kind": "SCALAR",
                 "name": "String"
+              }
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
+            "name": "items",
+            "type": {
+              "kind": "NON_NULL",
+              "ofType": {
+                "kind": "LIST",
+                "ofType": {
+                  "kind": "NON_NULL",
+                  "ofType": {
+                    "kind": "SCALAR",
+                    "name": "String"
+                  }
+                }
               }
             },
             "args": [],
@@ -22619,6 +22913,15 @@ export type introspection = {
                 "kind": "SCALAR",
                 "name": "Boolean"
               }
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
+            "name": "pickupPlace",
+            "type": {
+              "kind": "OBJECT",
+              "name": "PickupPlace"
             },
             "args": [],
             "isDeprecated": false
@@ -24172,6 +24475,15 @@ export type introspection = {
                 "kind": "OBJECT",
                 "name": "Money"
               }
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
+            "name": "name",
+            "type": {
+              "kind": "SCALAR",
+              "name": "String"
             },
             "args": [],
             "isDeprecated": false
@@ -26248,6 +26560,20 @@ export type introspection = {
             }
           },
           {
+            "name": "currentPassword",
+            "type": {
+              "kind": "SCALAR",
+              "name": "String"
+            }
+          },
+          {
+            "name": "language",
+            "type": {
+              "kind": "SCALAR",
+              "name": "String"
+            }
+          },
+          {
             "name": "idempotencyKey",
             "type": {
               "kind": "SCALAR",
@@ -26317,6 +26643,13 @@ export type introspection = {
             "type": {
               "kind": "SCALAR",
               "name": "Boolean"
+            }
+          },
+          {
+            "name": "pickupPlace",
+            "type": {
+              "kind": "INPUT_OBJECT",
+              "name": "PickupPlaceInput"
             }
           },
           {
