@@ -202,7 +202,7 @@ async fn assert_in_the_books(shop: &Shop, orders: &[Value]) {
         assert_eq!(admin.book_file(&format!("{name}?from=2027-01-02&to=2027-01-01")).await.status(), 422, "{name}");
     }
     let csv = admin.book_file(&format!("orders.csv?{period}")).await.text().await.expect("a complete file");
-    let gross = |row: &str| row.rsplit(',').next()?.replace('.', "").parse::<i64>().ok();
+    let gross = |row: &str| row.rsplit(',').nth(1)?.replace('.', "").parse::<i64>().ok();
     let paid: i64 = orders.iter().map(|order| minor(&order["total"])).sum();
     assert_eq!(csv.lines().skip(1).map(gross).sum::<Option<i64>>(), Some(paid), "{csv}");
 }

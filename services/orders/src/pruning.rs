@@ -11,8 +11,9 @@ use crate::{Orders, SERVICE};
 pub(crate) const QUIET_DAYS: i32 = 30;
 
 database::statements! {
-    /// Takes the same two locks as a saga step, and skips locked orders until the next run.
-    PRUNE = "DELETE FROM orders WHERE id = ANY (ARRAY(
+    /// Takes the same two locks as a saga step, and skips locked orders until the next run. A refund's reason is free
+    /// text, so it goes with the order.
+    PRUNE = "WITH deleted AS (DELETE FROM orders WHERE id = ANY (ARRAY(
             SELECT o.id FROM saga_states s JOIN orders o ON o.id = s.order_id
             WHERE o.id = ANY ($1) AND o.status IN ('SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED')
               AND o.created_at < now() - make_interval(days => $2) AND o.updated_at < now() - make_interval(days => $3)
@@ -20,7 +21,9 @@ database::statements! {
               AND NOT EXISTS (SELECT FROM sale_checks WHERE order_id = o.id)
               AND NOT EXISTS (SELECT FROM invoices_due WHERE order_id = o.id)
             FOR UPDATE OF s, o SKIP LOCKED))
-        RETURNING id, version, saga_correlation_id, status IN ('SHIPPED', 'DELIVERED') AS was_shipped";
+            RETURNING id, version, saga_correlation_id, status IN ('SHIPPED', 'DELIVERED') AS was_shipped),
+        erased AS (UPDATE order_refunds SET reason = NULL WHERE order_id = ANY (ARRAY(SELECT id FROM deleted)))
+        SELECT id, version, saga_correlation_id, was_shipped FROM deleted";
 }
 
 impl Orders {

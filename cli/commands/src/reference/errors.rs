@@ -86,7 +86,7 @@ const FAILURE_SOURCES: [&str; 4] = [
 const SAGA_NAMES: [&str; 3] = ["CANCELLATION", "FAILURE", "STUCK"];
 
 /// Codes of the setup checklist's warnings, which are not errors.
-const SETUP_WARNINGS: [&str; 19] = [
+const SETUP_WARNINGS: [&str; 20] = [
     "DEMO_API_KEYS",
     "DEMO_BANK_DETAILS",
     "DEMO_NOTIFICATIONS",
@@ -106,6 +106,7 @@ const SETUP_WARNINGS: [&str; 19] = [
     "SHIPPING",
     "SHOP_DETAILS",
     "STRIPE_TEST_KEY",
+    "TEST_ORDERS",
 ];
 
 /// Meanings of the failure codes.

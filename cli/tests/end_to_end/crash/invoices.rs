@@ -90,7 +90,7 @@ async fn assert_downloads(admin: &Client, shopper: &Client, owner: &Postgres, or
     let mut booked = 0;
     for file in ["orders.csv", "refunds.csv"] {
         let csv = String::from_utf8(body(admin.book_file(&format!("{file}?{period}")).await).await).expect("UTF-8");
-        let cents = |row: &str| row.rsplit(',').next()?.replace('.', "").parse::<i64>().ok();
+        let cents = |row: &str| row.rsplit(',').nth(1)?.replace('.', "").parse::<i64>().ok();
         booked += csv.lines().skip(1).map(cents).sum::<Option<i64>>().unwrap_or_else(|| panic!("{csv}"));
     }
     let kept =

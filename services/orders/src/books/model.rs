@@ -14,7 +14,7 @@ use shop_settings::{CurrentShop, Shop};
 use crate::tax_report::model::{as_text, instants};
 
 /// The last columns of every file.
-const LAST_COLUMNS: [&str; 7] = ["test", "currency", "tax_percent", "vat_category", "net", "tax", "gross"];
+const LAST_COLUMNS: [&str; 7] = ["currency", "tax_percent", "vat_category", "net", "tax", "gross", "test"];
 /// Makes spreadsheets read the file as UTF-8.
 const BYTE_ORDER_MARK: &str = "\u{feff}";
 
@@ -128,9 +128,11 @@ pub fn to_csv(heading: Option<&[&str]>, entries: &[Entry], decimal: DecimalSepar
                 tax.amount(),
                 net.plus(*tax).map_err(Error::internal)?.amount(),
             ];
-            let texts = entry.cells.iter().map(|cell| as_text(Some(cell))).chain([entry.test.to_string()]);
-            file.write_record(texts.chain(numbers.map(|number| number.replace('.', point))))
-                .map_err(Error::internal)?;
+            let texts = entry.cells.iter().map(|cell| as_text(Some(cell)));
+            file.write_record(
+                texts.chain(numbers.map(|number| number.replace('.', point))).chain([entry.test.to_string()]),
+            )
+            .map_err(Error::internal)?;
         }
     }
     let bytes = file.into_inner().map_err(|error| Error::internal(error.into_error()))?;
@@ -152,14 +154,14 @@ mod tests {
     fn text_is_never_a_formula_and_negative_amounts_stay_numbers() {
         assert_eq!(
             to_csv(Some(&["customer"]), &refund("=1+1, \"李\""), DecimalSeparator::Point).unwrap(),
-            "\u{feff}customer,test,currency,tax_percent,vat_category,net,tax,gross\n\
-             \"'=1+1, \"\"李\"\"\",false,EUR,5.5,S,-10.00,-0.55,-10.55\n"
+            "\u{feff}customer,currency,tax_percent,vat_category,net,tax,gross,test\n\
+             \"'=1+1, \"\"李\"\"\",EUR,5.5,S,-10.00,-0.55,-10.55,false\n"
         );
     }
 
     #[test]
     fn decimal_commas_come_with_semicolons() {
         let page = to_csv(None, &refund("A. Smith,=1"), DecimalSeparator::Comma).unwrap();
-        assert_eq!(page, "A. Smith, =1;false;EUR;5,5;S;-10,00;-0,55;-10,55\n");
+        assert_eq!(page, "A. Smith, =1;EUR;5,5;S;-10,00;-0,55;-10,55;false\n");
     }
 }

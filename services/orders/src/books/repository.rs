@@ -89,7 +89,7 @@ database::statements! {
         ORDER BY sold_at, order_id LIMIT (SELECT $5::bigint)");
     /// Returns one row per movement and rate. The reversals of an earlier period's refunds come first.
     BOOK_REFUNDS = concat!("SELECT refund.id, refund.currency::text AS currency, reason, moved_at, sign, sale.*, part.*,
-               (SELECT number FROM invoices WHERE order_id = refund.order_id AND refund_id = refund.id
+               (SELECT number FROM invoices WHERE order_id = refund.order_id AND coalesce(refund_id, order_id) = refund.id
                     AND kind = CASE WHEN sign < 0 THEN 'credit_note' ELSE 'correction' END) AS document_number
         FROM ((", later_refunds!(), " AND succeeded_at >= $1 AND succeeded_at < $2
                ORDER BY succeeded_at, id LIMIT (SELECT $5::bigint))

@@ -263,4 +263,7 @@ async fn an_ended_day_never_changes_and_its_documents_equal_its_books() {
     world.shop.owner.batch_execute(old).await.unwrap();
     assert!(world.shop.orders.prune(world.orders.keys().copied().collect()).await.unwrap() > 0);
     world.assert_unchanged(&ended).await;
+    let orphans = "FROM orders.order_refunds WHERE order_id NOT IN (SELECT id FROM orders.orders)";
+    assert!(world.shop.number(&format!("SELECT count(*) {orphans}")).await > 0);
+    assert_eq!(world.shop.number(&format!("SELECT count(reason) {orphans}")).await, 0);
 }

@@ -47,7 +47,7 @@ test('the export is the books’ file of orders', async () => {
       page.getByRole('button', { name: 'Export' }).click(),
     ])
     assert.match(download.suggestedFilename(), /^orders-[\d-]+\.csv$/)
-    assert.match(await readFile(await download.path(), 'utf8'), new RegExp(`,confirmed,P-\\d+,,Anna Ohm,.*,${id},true,EUR,`))
+    assert.match(await readFile(await download.path(), 'utf8'), new RegExp(`,confirmed,P-\\d+,,Anna Ohm,.*,${id},EUR,.*,true`))
   })
 })
 
