@@ -10,6 +10,7 @@ use events::Percent;
 use rust_decimal::Decimal;
 use service::{Error, FieldError};
 use tables::{Record, Table};
+use unicode_normalization::UnicodeNormalization;
 
 use super::model;
 use layout::{Column, Layout};
@@ -169,7 +170,7 @@ fn rate_of(row: Record<'_>, layout: &Layout<'_>) -> Result<(SetTaxRate, bool), S
     // Tools that read a postal code as a number write it back as 6101.0.
     let list = |text: &str| text.strip_suffix(".0").unwrap_or(text).split([';', '\n']).map(str::to_owned).collect();
     let input = SetTaxRate {
-        country_code: Some(cell(Column::Country).to_owned()),
+        country_code: Some(cell(Column::Country).nfkc().collect()),
         region_code: Some(cell(Column::Region).to_owned()),
         postal_codes: list(cell(Column::PostalCodes)),
         cities: list(cell(Column::Cities)),
@@ -184,7 +185,8 @@ fn rate_of(row: Record<'_>, layout: &Layout<'_>) -> Result<(SetTaxRate, bool), S
 
 /// Reads a number with a decimal point or comma and any percent sign. No column has thousands.
 fn number(cell: &str) -> Option<Decimal> {
-    let text = cell.trim_end_matches('%').trim_end().replace(',', ".");
+    let plain: String = cell.nfkc().collect();
+    let text = plain.trim_end_matches('%').trim_end().replace(',', ".");
     let number = match text.contains(['e', 'E']) {
         true => Decimal::from_scientific(&text).ok(),
         false => text.parse::<Decimal>().ok(),

@@ -126,7 +126,7 @@ fn spreadsheet_dialects_give_the_same_rate() {
     let row = "DE,,50667;50668,Köln,7.5000,MwSt,1,0,1,";
     let german = "Ländercode;Bundesland;PLZ;Ort;Satz %;Name;Priorität;Zusammengesetzt;Versand;Klasse\r\n\
                   DE;*;\"50667; 50668\";Köln;7,5;MwSt;1;0;1;\r\n;;;;;;;;;\r\n";
-    let files: [Vec<u8>; 13] = [
+    let files: [Vec<u8>; 14] = [
         row.into(),
         format!("Rates for 2027,,,,,,,,,\n\n{HEADINGS}\n{row}\n{HEADINGS}").into(),
         format!("Steuersätze\r\n{german}").into(),
@@ -134,6 +134,7 @@ fn spreadsheet_dialects_give_the_same_rate() {
         format!("{HEADINGS}\nDE,,50668.0,Köln,7.5000000000000009,MwSt,1.0,0.0,1.0").into(),
         format!("{HEADINGS}\nDE,,50668,Köln,7.5,MwSt,1,1,TRUE,,").into(),
         "Rate %,Country\n7.5,DE".into(),
+        "Steuersatz;Bundesland;Ländercode\n７，５;;ＤＥ".into(),
         format!("\u{feff}{HEADINGS}\r{row}\r").into(),
         format!("sep=;\r\n{german}").into(),
         encoding_rs::WINDOWS_1252.encode(german).0.into_owned(),

@@ -1,4 +1,4 @@
-//! The rows and columns of a tax rate file: by its English headings, or else by WooCommerce's order.
+//! The rows and columns of a tax rate file: by its English or German headings, or else by WooCommerce's order.
 
 use tables::{Cell, Record, Table};
 
@@ -23,17 +23,18 @@ pub(super) enum Column {
 }
 
 /// The words that identify a heading. The first match counts, so `Tax rate class` is the class.
-const WORDS: [(Column, &[&str]); COLUMNS] = [
-    (Column::Class, &["class"]),
-    (Column::Compound, &["compound"]),
-    (Column::Country, &["country"]),
-    (Column::Region, &["state", "province", "region"]),
-    (Column::PostalCodes, &["post", "zip"]),
-    (Column::Cities, &["city", "cities", "town"]),
-    (Column::Shipping, &["shipping"]),
-    (Column::Priority, &["priority"]),
-    (Column::Name, &["name"]),
-    (Column::Rate, &["rate", "percent"]),
+const WORDS: &[(Column, &[&str])] = &[
+    (Column::Class, &["class", "klasse"]),
+    (Column::Compound, &["compound", "zusammengesetzt"]),
+    (Column::Region, &["bundes"]),
+    (Column::Country, &["country", "land", "länder"]),
+    (Column::Region, &["state", "provin", "region"]),
+    (Column::PostalCodes, &["post", "zip", "plz"]),
+    (Column::Cities, &["city", "cities", "town", "stadt"]),
+    (Column::Shipping, &["shipping", "versand"]),
+    (Column::Priority, &["priorit"]),
+    (Column::Name, &["name", "bezeichnung"]),
+    (Column::Rate, &["rate", "percent", "satz"]),
 ];
 
 /// The position of each [`Column`] that the file has.
@@ -48,7 +49,7 @@ pub(super) struct Layout<'a> {
     positions: Positions,
 }
 
-/// Returns whether a text is an English heading.
+/// Returns whether a text is an English or German heading.
 pub fn is_heading(text: &str) -> bool {
     meaning(text).is_some()
 }
@@ -145,9 +146,9 @@ fn positions_of(headings: Record<'_>) -> Result<Positions, String> {
     }
     let standard = in_order_from(headings.cells().next().map_or(0, |cell| cell.column));
     let is_in_order = positions.iter().zip(standard).all(|(found, usual)| found.is_none() || *found == usual);
-    // Other languages have some of the English words by chance, as in `Région` or `Nom de classe`.
-    let is_english = [Column::Country, Column::Rate].iter().all(|column| positions[*column as usize].is_some());
-    if headings.cells().count() >= COLUMNS - 1 && (is_in_order || !is_english) {
+    // Other languages have some of these words by chance, as in `Région` or `Nom de classe`.
+    let is_understood = [Column::Country, Column::Rate].iter().all(|column| positions[*column as usize].is_some());
+    if headings.cells().count() >= COLUMNS - 1 && (is_in_order || !is_understood) {
         return Ok(standard);
     }
     // An unknown heading may stand for a missing column, without which a rate would apply too widely.
