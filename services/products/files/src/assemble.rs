@@ -91,3 +91,13 @@ fn withhold(product: &mut Product, row: Row<'_>) {
         (variant.draft, variant.assumed.draft) = (Some(true), false);
     }
 }
+
+/// Replaces the no-break spaces of pasted names, which would not wrap. A name that Prost exported stays as it is.
+///
+/// Call it after [`make_unique`]: a generated SKU depends on the name as written.
+pub(crate) fn use_plain_spaces(products: &mut [Product]) {
+    let foreign = products.iter_mut().filter(|product| product.variants.iter().all(|variant| variant.id.is_none()));
+    for name in foreign.filter_map(|product| product.name.as_mut()).filter(|name| name.contains('\u{a0}')) {
+        *name = name.replace('\u{a0}', " ");
+    }
+}

@@ -35,6 +35,7 @@ pub fn read(bytes: &[u8], options: &ReadOptions) -> Result<Catalogue, ReadError>
     let report = issue::Report::default();
     let mut catalogue = read_rows(bytes, options, &report)?;
     assemble::make_unique(&mut catalogue.products, &report);
+    assemble::use_plain_spaces(&mut catalogue.products);
     Ok(Catalogue { issues: report.into_issues(), ..catalogue })
 }
 

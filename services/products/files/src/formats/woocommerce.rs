@@ -50,10 +50,14 @@ fn report_descriptive_attributes(families: &[Family<'_>]) {
     }
 }
 
+/// Some programs write 13 as `13.0`.
+fn whole(id: &str) -> &str {
+    id.strip_suffix(".0").unwrap_or(id)
+}
+
 /// An id of 0 is how hand-made files say that there is none.
 fn source_id(row: Row<'_>) -> Option<String> {
-    let id = row.get(Column::Id)?;
-    let id = id.strip_suffix(".0").unwrap_or(id);
+    let id = whole(row.get(Column::Id)?);
     (id != "0" && text::cut(id, limits::TEXT_CHARS).is_none()).then(|| id.to_owned())
 }
 

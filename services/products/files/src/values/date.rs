@@ -1,6 +1,6 @@
 //! Sale dates.
 
-use chrono::NaiveDate;
+use chrono::{Datelike, Days, NaiveDate};
 
 use super::invalid;
 use crate::columns::Column;
@@ -21,6 +21,9 @@ pub(crate) fn is_date(text: &str) -> bool {
 /// A date such as 01/02/2026 is accepted if the condition is the same for both ways to read it.
 fn holds(row: Row<'_>, column: Column, condition: impl Fn(NaiveDate) -> bool) -> Result<bool, Rejection> {
     let Some(text) = row.get(column) else { return Ok(true) };
+    if let Some(date) = from_serial(text) {
+        return Ok(condition(date));
+    }
     match readings(text).into_iter().map(condition).collect::<Vec<bool>>()[..] {
         [outcome] => Ok(outcome),
         [first, second] if first == second => Ok(first),
@@ -29,8 +32,19 @@ fn holds(row: Row<'_>, column: Column, condition: impl Fn(NaiveDate) -> bool) ->
     }
 }
 
+/// A spreadsheet's number of days, for the years 2000 to 2099.
+fn from_serial(text: &str) -> Option<NaiveDate> {
+    let days = text.split(['.', ',']).next()?.parse().ok().filter(|days| (36_526..=73_050).contains(days))?;
+    NaiveDate::from_ymd_opt(1899, 12, 30)?.checked_add_days(Days::new(days))
+}
+
 /// The dates that a text can mean. A time after the date is ignored.
 fn readings(text: &str) -> Vec<NaiveDate> {
+    let with_month_name = |format: &str| NaiveDate::parse_and_remainder(text, format).ok().map(|(date, _)| date);
+    if let Some(date) = ["%d %B %Y", "%d-%B-%Y", "%B %d, %Y"].into_iter().find_map(with_month_name) {
+        let year = if date.year() < 100 { date.year() + 2000 } else { date.year() };
+        return date.with_year(year).into_iter().collect();
+    }
     let date = text.split([' ', 'T']).next().unwrap_or_default();
     let numbers: Option<Vec<u16>> = date.split(['-', '/', '.']).map(|part| part.parse().ok()).collect();
     let Some(&[first, second, third]) = numbers.as_deref() else { return Vec::new() };

@@ -185,3 +185,14 @@ fn shortcodes_and_embedded_media_are_removed_with_a_notice() {
         assert_eq!(named, Vec::from_iter(lost.map(|_| true)), "{:?}", catalogue.issues);
     }
 }
+
+#[test]
+fn ids_dates_and_names_are_read_as_spreadsheets_write_them() {
+    let catalogue = read(
+        "ID;Type;SKU;Name;Regular price;Sale price;Date sale price ends;Parent;Attribute 1 name;Attribute 1 value(s)\n\
+         1.0;variable;;Wool\u{a0}cap;;;;;;\n2.0;variation;A;;9;5;46381;id:1;Size;S\n3.0;variation;B;;9;5;46380;id:1;Size;M\n\
+         4.0;variation;C;;9;5;25-Dec-26;id:1;Size;L\n5.0;variation;D;;9;5;December 24, 2026;id:1;Size;XL\n",
+    );
+    let expected = ["[Size=S] A 5.00 (was 9.00)", "[Size=M] B 9.00", "[Size=L] C 5.00 (was 9.00)", "[Size=XL] D 9.00"];
+    assert_eq!(summary(&catalogue), expected.map(|variant| format!("Wool cap {variant}")));
+}

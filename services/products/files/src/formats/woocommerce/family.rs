@@ -37,7 +37,10 @@ fn type_word(cell: &str) -> Option<&str> {
 
 /// The ways in which a `Parent` cell can refer to a row.
 fn references(row: Row<'_>) -> impl Iterator<Item = String> {
-    row.peek(Column::Sku).map(str::to_owned).into_iter().chain(row.peek(Column::Id).map(|id| format!("id:{id}")))
+    row.peek(Column::Sku)
+        .map(str::to_owned)
+        .into_iter()
+        .chain(row.peek(Column::Id).map(|id| format!("id:{}", super::whole(id))))
 }
 
 /// A row without a type gets one from its links.
