@@ -10,6 +10,7 @@ use service::{Caller, Error};
 use crate::Carts;
 use crate::discounts::repository;
 
+const DEMO_ADMIN: &str = "admin@prost.example";
 const METHODS: [&str; 2] = ["Demo express", "Demo shop counter"];
 
 #[async_trait]
@@ -19,9 +20,12 @@ impl DemoSamplesApi for Carts {
         let caller = caller.with_idempotency_key(None);
         let samples = discounts();
         let codes: Vec<&str> = samples.iter().filter_map(|sample| sample.code.as_deref()).collect();
+        // An owner who has kept the demo admin's account added the samples with it.
+        let is_demo_admin = caller.user().is_ok_and(|claims| claims.email == DEMO_ADMIN);
+        let owner = Some(caller.actor()?).filter(|_| !is_demo_admin);
         let found = {
             let db = self.database.read().await?;
-            repository::enabled_of_others(&db, &codes, &caller.actor()?).await?
+            repository::enabled_of_others(&db, &codes, owner.as_deref()).await?
         };
         for (id, terms) in found {
             // The demo page renews the usage limit, and the sale's category differs from shop to shop.

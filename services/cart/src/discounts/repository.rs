@@ -54,8 +54,8 @@ database::statements! {
     ENABLED_OF_OTHERS = "SELECT id, terms FROM discounts
         WHERE id = ANY(ARRAY(SELECT discount_id FROM discount_codes WHERE code = ANY($1))
                        || ARRAY(SELECT id FROM discounts WHERE automatic AND NOT disabled)) AND NOT disabled
-        AND (SELECT actor FROM operator_acts WHERE subject_id = discounts.id AND action = 'discount.create' LIMIT 1)
-            IS DISTINCT FROM $2";
+        AND ((SELECT actor FROM operator_acts WHERE subject_id = discounts.id AND action = 'discount.create' LIMIT 1)
+            = $2) IS NOT TRUE";
     LOCK_DISCOUNT = "SELECT terms, disabled, covered_categories, generated_codes FROM discounts WHERE id = $1
         FOR NO KEY UPDATE";
     CREATE_DISCOUNT = "INSERT INTO discounts (id, terms, covered_categories) VALUES ($1, $2, $3)";
@@ -256,7 +256,7 @@ fn discount(row: &Row, today: NaiveDate) -> Result<Discount, Error> {
 pub async fn enabled_of_others(
     db: &Connection,
     codes: &[&str],
-    actor: &str,
+    actor: Option<&str>,
 ) -> Result<Vec<(DiscountId, DiscountTerms)>, Error> {
     db.query(ENABLED_OF_OTHERS, &[&codes, &actor]).await?.iter().map(|row| Ok((row.get("id"), terms(row)?))).collect()
 }

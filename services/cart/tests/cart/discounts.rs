@@ -6,6 +6,7 @@ use std::sync::{Arc, Mutex};
 use axum::routing::get;
 use axum::{Json, Router};
 use cart::{CartConfig, Carts};
+use cart_client::demo_samples::DemoSamplesApi;
 use cart_client::discounts::{
     CodePageQuery, Discount, DiscountFilter, DiscountStatus, DiscountTerms, DiscountsApi, EnteredCode, GenerateCodes,
     UpdateDiscount,
@@ -453,4 +454,15 @@ async fn a_code_that_an_unpaid_order_holds_points_to_that_order() {
         shop.deliver_event(&confirmed(&unpaid), 1).await;
         assert!(!error(&ines.0, code).await.message.contains("unpaid"));
     }
+}
+
+#[tokio::test]
+async fn a_sample_code_is_disabled_for_an_owner_who_kept_the_demo_account() {
+    let shop = Shop::open().await;
+    let claims = Claims::new(UserId::new(), "admin@prost.example", "admin", Role::Admin);
+    let owner = Caller { claims: Some(Arc::new(claims)), ..shop.anonymous() };
+    let terms = DiscountTerms { name: Some("Welcome discount".to_owned()), ..ten_percent("WELCOME10") };
+    let sample = shop.carts.create_discount(&owner, terms).await.expect("created");
+    shop.carts.remove_demo_samples(&owner).await.expect("removed");
+    assert_eq!(reread(&shop, &sample).await.status, DiscountStatus::Disabled);
 }
