@@ -56,14 +56,19 @@ impl<'a> Delivery<'a> {
         if methods.iter().all(|method| !method.terms.pickup) {
             for zone in self.zones {
                 let is_at_home = |place: &Place| zone_at(place).is_some_and(|home| home.id == zone.id);
-                methods.extend(zone.methods.iter().filter(|&method| self.pickup_place(method).is_some_and(is_at_home)));
+                methods.extend(
+                    zone.methods.iter().filter(|&method| self.pickup_place(method, currency).is_some_and(is_at_home)),
+                );
             }
         }
         methods
     }
 
-    fn pickup_place(self, method: &'a ShippingMethod) -> Option<&'a Place> {
-        method.terms.pickup_place.as_ref().or(self.seller).filter(|_| method.terms.pickup)
+    /// Returns a pickup's place if that settles the tax: it has a zone, and a region where the rates need one.
+    fn pickup_place(self, method: &'a ShippingMethod, currency: Currency) -> Option<&'a Place> {
+        let place = method.terms.pickup_place.as_ref().or(self.seller).filter(|_| method.terms.pickup)?;
+        let zone = Zone::serving(self.zones, place.country_code, currency)?;
+        (!self.taxes.lacks_region(place, &[None], zone.destination.rate.tax_percent)).then_some(place)
     }
 }
 
@@ -79,7 +84,7 @@ impl StoredCart {
             Some(id) => to.methods(currency).into_iter().find(|method| method.id == id),
             None => own.and_then(|zone| zone.methods.first()),
         };
-        let pickup_place = method.filter(|_| is_shipped).and_then(|method| to.pickup_place(method));
+        let pickup_place = method.filter(|_| is_shipped).and_then(|method| to.pickup_place(method, currency));
         match pickup_place.and_then(zone_at).or(own) {
             None if !to.zones.is_empty() => Err(destination_not_served(to.place.country_code)),
             _ if chosen.is_some() && method.is_none() => Err(shipping_method_unavailable()),

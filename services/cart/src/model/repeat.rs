@@ -1,6 +1,7 @@
 //! A checkout of a cart that already has an open order: a repeat, or a request for another order.
 
 use cart_client::CheckoutCart;
+use cart_client::taxes::Place;
 use events::{Address, CartCheckoutInitiated, ShippingMethodId};
 use service::Error;
 
@@ -31,9 +32,11 @@ pub fn check_repeat(open: &CartCheckoutInitiated, input: &CheckoutCart, zones: &
     ))
 }
 
-/// A zone's default method may be named or not, and an order records it only if it has details.
+/// The default method of the address's zone may be named or not, and an order records it only if it has details.
 fn has_method(open: &CartCheckoutInitiated, wanted: Option<ShippingMethodId>, zones: &[Zone]) -> bool {
-    let is_default = |id: ShippingMethodId| zones.iter().any(|zone| zone.id == id.uuid());
+    let zone = Place::of(&open.shipping_address)
+        .and_then(|place| Zone::serving(zones, place.country_code, open.total.currency()));
+    let is_default = |id: ShippingMethodId| zone.is_some_and(|zone| zone.id == id.uuid());
     let breakdown = open.breakdown.as_deref();
     match (wanted, breakdown.and_then(|it| it.shipping_method.as_ref()).map(|method| method.id)) {
         _ if breakdown.is_some_and(|it| !it.requires_shipping()) => true,

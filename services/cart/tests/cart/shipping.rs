@@ -319,9 +319,34 @@ async fn pickup_is_taxed_at_its_place_and_needs_no_zone_for_the_shopper() {
     shop.carts.update_shipping_method(&admin, pickup, branch).await.expect("changed");
     assert_eq!(collect(checkout()).await, (eur("4.00"), "NY".to_owned()));
 
+    for vague in [json!({"country_code": "US"}), json!({"country_code": "CH", "postal_code": "8001"})] {
+        shop.carts.update_shipping_method(&admin, pickup, change(vague)).await.expect("changed");
+        let cart = shop.cart_with(&ada, tea, 1).await.id;
+        let input = CheckoutCart { shipping_method_id: Some(pickup), ..to_zip("84101") };
+        let begun = shop.carts.checkout(&ada, cart, input).await.expect("begun");
+        assert_eq!(begun.due().tax_total, eur("7.25"), "without a region or a zone, the shopper's address decides");
+    }
+    let branch = change(json!({"country_code": "US", "region_code": "NY"}));
+    shop.carts.update_shipping_method(&admin, pickup, branch).await.expect("changed");
+
     let cart = shop.cart_with(&ada, tea, 1).await.id;
     assert_eq!(options(shop.carts.as_ref(), &ada, cart).await, [(eur("0"), None)]);
     assert_eq!(refusal(shop.carts.checkout(&ada, cart, checkout()).await), "destination_not_served");
+}
+
+#[tokio::test]
+async fn a_pickup_abroad_and_a_delivery_are_different_orders() {
+    let (shop, admin, ada) = open_in_utah().await;
+    let home = shop.carts.shipping_methods(&admin).await.expect("listed")[0].id;
+    let pickup = serde_json::from_value(json!({"pickup": true})).expect("changes");
+    shop.carts.update_shipping_method(&admin, home, pickup).await.expect("changed");
+    shop.carts.set_destination(&admin, Region::GB, rate()).await.expect("set");
+    let cart = shop.cart_with(&ada, shop.product("100.00").await, 1).await.id;
+    shop.carts
+        .checkout(&ada, cart, CheckoutCart { shipping_method_id: Some(home), ..checkout() })
+        .await
+        .expect("begun");
+    assert_eq!(refusal(shop.carts.checkout(&ada, cart, checkout()).await), "cart_has_open_order");
 }
 
 #[tokio::test]
