@@ -14,7 +14,8 @@ use crate::surface::{Response, World};
 /// Operations other than GET that take no key. Each login returns a new token, and a refresh token is its own key. A
 /// rebuild cannot be stopped twice, and a Stripe webhook only triggers a read. Viewing an order by its link, previews
 /// and tax comparisons change nothing. Removing the demo and sending a test email can simply be repeated.
-const WITHOUT_KEY: [(&str, Method, &str); 16] = [
+const WITHOUT_KEY: [(&str, Method, &str); 17] = [
+    ("cart", Method::DELETE, "/demo-samples"),
     ("cart", Method::POST, "/page-previews"),
     ("cart", Method::POST, "/tax-comparisons"),
     ("users", Method::DELETE, "/setup/demo-logins"),
