@@ -273,7 +273,7 @@ async function showDestinations(page) {
     to('US', '30.00', null, '8.25', false),
     to(null, '45.00', null, '0', true),
   ]
-  const unset = ['name', 'description', 'minDays', 'maxDays', 'minWeightGrams', 'maxWeightGrams', 'minSubtotal', 'maxSubtotal']
+  const unset = ['name', 'description', 'pickupPlace', 'minDays', 'maxDays', 'minWeightGrams', 'maxWeightGrams', 'minSubtotal', 'maxSubtotal']
   const shippingMethods = destinations.map(({ countryCode, shipping, freeFrom }) => ({
     __typename: 'ShippingMethod',
     id: `default-${countryCode}`,
