@@ -74,7 +74,7 @@ test('the merchant adds a zone with pickup, a reduced rate and two products', as
   await dialog.getByRole('radio', { name: 'Local pickup' }).click()
   await dialog.getByRole('button', { name: 'Save' }).click()
   await dialog.getByText('Enter a name, such as Express.').waitFor()
-  await dialog.getByLabel('Name').fill('Berlin store')
+  await dialog.getByLabel('Name', { exact: true }).fill('Berlin store')
   await dialog.getByLabel('Pickup instructions').fill('Torstraße 1, weekdays 9 to 18')
   await confirm(dialog)
   await zone.getByText('Torstraße 1, weekdays 9 to 18').waitFor()
