@@ -109,7 +109,7 @@ static PARTS: [Part; 7] = [
     },
 ];
 
-/// What a restore kept of the shop that it replaced.
+/// The data that a restore kept from the replaced shop.
 #[derive(Debug, Default)]
 pub struct Kept {
     /// Whether the replaced shop is the one that the backup is of.

@@ -31,7 +31,7 @@ pub(super) struct Route<'a> {
     /// The zone whose tax settings apply.
     pub zone: &'a Zone,
     pub method: Option<&'a ShippingMethod>,
-    /// Where the shopper collects the order, if that decides the tax.
+    /// The pickup place, if it decides the tax.
     pub pickup_place: Option<&'a Place>,
 }
 

@@ -40,7 +40,7 @@ const WORDS: &[(Column, &[&str])] = &[
 /// The position of each [`Column`] that the file has.
 type Positions = [Option<usize>; COLUMNS];
 
-/// Where a file has its rates.
+/// The position of the rates in a file.
 pub(super) struct Layout<'a> {
     table: &'a Table,
     headings: Option<Record<'a>>,
