@@ -77,9 +77,11 @@ impl Client {
         }
         let response = request.send().await.map_err(|error| error.to_string())?;
         let body: Value = response.json().await.map_err(|error| error.to_string())?;
-        match body.get("errors") {
-            Some(errors) => Err(errors.to_string()),
-            None => Ok(body["data"].clone()),
+        match (body.get("errors"), body.get("data")) {
+            (Some(errors), _) => Err(errors.to_string()),
+            (None, Some(data)) => Ok(data.clone()),
+            // Refused before execution, for example with 503 while staff tokens cannot be checked.
+            (None, None) => Err(body.to_string()),
         }
     }
 
