@@ -168,7 +168,7 @@ fn mutants(names: &[String], folder: &Path) -> io::Result<bool> {
     if let Some(unknown) = names.iter().find(|name| all.iter().all(|mutant| mutant.name != **name)) {
         return Err(io::Error::other(format!("unknown mutant {unknown}: see {}", proof::mutants::FOLDER)));
     }
-    let copy = Copy::make(folder, &all)?;
+    let copy = Copy::make(folder)?;
     let chosen: Vec<&Mutant> = all.iter().filter(|mutant| names.is_empty() || names.contains(&mutant.name)).collect();
     eprintln!("{} mutants; first checking that their tests pass on unmodified code", chosen.len());
     let killers: BTreeSet<_> = chosen.iter().map(|mutant| &mutant.killer).collect();

@@ -94,25 +94,20 @@ impl Mutant {
 pub struct Copy {
     tree: PathBuf,
     target: PathBuf,
-    /// The packages of all mutants' tests, so that every build has the same features and dependencies are built once.
-    packages: Vec<String>,
 }
 
 impl Copy {
     /// Checks out the last commit in `folder`, which later runs reuse.
     ///
     /// Errors: git fails.
-    pub fn make(folder: &Path, mutants: &[Mutant]) -> io::Result<Copy> {
+    pub fn make(folder: &Path) -> io::Result<Copy> {
         let repository = Path::new(env!("CARGO_MANIFEST_DIR")).join("..").canonicalize()?;
         let tree = folder.join("tree");
         fs::create_dir_all(&tree)?;
         if !tree.join(".git").exists() {
             succeed(Command::new("git").arg("init").arg("--quiet").arg(&tree))?;
         }
-        let mut packages: Vec<String> = mutants.iter().map(|mutant| mutant.killer.package.clone()).collect();
-        packages.sort_unstable();
-        packages.dedup();
-        let copy = Copy { tree, target: folder.join("target"), packages };
+        let copy = Copy { tree, target: folder.join("target") };
         succeed(copy.git().args(["fetch", "--quiet"]).arg(&repository).arg("HEAD"))?;
         succeed(copy.git().args(["checkout", "--quiet", "--force", "FETCH_HEAD"]))?;
         Ok(copy)
@@ -169,11 +164,8 @@ impl Copy {
 
     fn cargo(&self, killer: &Killer) -> Command {
         let mut cargo = Command::new("cargo");
-        cargo.current_dir(&self.tree).args(["test", "--quiet", "--locked"]);
-        for package in &self.packages {
-            cargo.args(["--package", package]);
-        }
-        cargo.args(["--test", &killer.binary]);
+        // --workspace gives every build the same features, so that dependencies are built once.
+        cargo.current_dir(&self.tree).args(["test", "--quiet", "--locked", "--workspace", "--test", &killer.binary]);
         cargo.env("CARGO_TARGET_DIR", &self.target).env("CARGO_PROFILE_DEV_DEBUG", "0").stderr(Stdio::null());
         cargo
     }
