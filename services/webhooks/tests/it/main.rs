@@ -67,7 +67,9 @@ async fn payloads_are_signed_sent_once_and_as_documented() {
     assert!(requests.iter().all(|request| is_signed_with(request, created.secret.as_deref())));
     let bodies: Vec<Value> = requests.iter().map(|(_, body)| serde_json::from_str(body).unwrap()).collect();
     let data = |kind: &str| bodies.iter().find(|body| body["type"] == kind).unwrap()["data"].clone();
-    assert_eq!(data("order.refunded"), documented("Order"));
+    let mut test_order = documented("Order");
+    assert_eq!(std::mem::replace(&mut test_order["test"], json!(true)), false);
+    assert_eq!(data("order.refunded"), test_order);
     assert_eq!(data("product.updated"), documented("Product"));
     assert_eq!(data("inventory.changed"), documented("Inventory"));
     assert_eq!(data("order.delivered"), json!({"id": unknown, "deleted": true}));
