@@ -1,8 +1,10 @@
 //! Order emails: which are queued, and when. Delivery is tested in the `mail` crate, and content in the end-to-end
 //! tests.
 
+use std::sync::Arc;
+
 use events::payment_method::{BANK_TRANSFER, HOSTED};
-use events::{Language, OrderStatus};
+use events::{AppliedRate, Language, OrderStatus, TaxComponent};
 use mail::{Email, EmailFilter};
 use orders::OrdersConfig;
 use shop_settings::CurrentShop;
@@ -96,9 +98,9 @@ async fn staff_are_notified_of_an_order_once_and_an_unpaid_order_expires_with_on
     }
 }
 
-#[tokio::test]
-async fn the_cancellation_of_a_transfer_promises_only_what_is_still_owed() {
-    let (shop, mut server) = (shop_with_mail().await, MailServer::start().await);
+/// Opens a shop that delivers its emails to the returned server.
+async fn shop_with_delivery() -> (Shop, Arc<FakePayments>, MailServer) {
+    let (shop, server) = (shop_with_mail().await, MailServer::start().await);
     let variables = [("SMTP_URL", server.url()), ("MAIL_FROM", "tea@shop.test"), ("SHOP_URL", "https://shop.test")];
     let config = mail::MailConfig::from_env(&service::Env::map(variables), &[&orders::EMAIL_TEMPLATES]);
     let settings = CurrentShop::default();
@@ -106,6 +108,27 @@ async fn the_cancellation_of_a_transfer_promises_only_what_is_still_owed() {
     let mailer = mail::Mailer::new(config.unwrap().unwrap(), settings);
     let (links, payments) = (crate::returns::links(&shop).await, FakePayments::of(&shop));
     tokio::spawn(orders::deliver_emails(links, payments.clone(), mailer, CancellationToken::new()));
+    (shop, payments, server)
+}
+
+#[tokio::test]
+async fn the_confirmation_states_each_tax() {
+    let (shop, _, mut server) = shop_with_delivery().await;
+    let tax =
+        |name: &str, percent: &str| TaxComponent { name: Some(name.to_owned()), percent: percent.parse().unwrap() };
+    let rate = |percent: &str, components| AppliedRate { components, ..AppliedRate::plain(percent.parse().unwrap()) };
+    let rates = [rate("12.0625", vec![tax("GST", "5"), tax("PST", "7.0625")]), rate("5", vec![tax("GST", "5")])];
+    let it = crate::prices::discounted_at(&shop, "10", "0", rates);
+    crate::prices::confirm(&shop, &it).await;
+    let text = server.next_email().await.text;
+    for expected in ["(including €1.74 GST at 5%)", "(including €1.70 PST at 7.0625%)"] {
+        assert!(text.contains(expected), "{expected}: {text}");
+    }
+}
+
+#[tokio::test]
+async fn the_cancellation_of_a_transfer_promises_only_what_is_still_owed() {
+    let (shop, payments, mut server) = shop_with_delivery().await;
     for (refunded, expected) in [
         (None, "We will send your payment of €43.12 back"),
         (Some("3.12"), "We will send the remaining €40.00 back"),

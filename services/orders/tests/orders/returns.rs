@@ -10,12 +10,12 @@ use orders::OrdersConfig;
 use orders::links::Links;
 use orders::returns::Returns;
 use orders::withdrawals::Withdrawals;
-use orders_client::ItemQuantity;
 use orders_client::returns::{
     DeclineReturn, OrderReturns, ReceiveReturn, RefundReturn, RequestReturn, Return, ReturnMessage, ReturnReason,
     ReturnStatus, ReturnStep, ReturnsApi,
 };
 use orders_client::withdrawals::{SubmitWithdrawal, WithdrawalsApi};
+use orders_client::{ItemQuantity, OrdersApi, ShipOrder};
 use service::{Caller, Error, Permission, Role, TokenKeys};
 use users_client::User;
 
@@ -155,6 +155,27 @@ async fn a_return_refunds_and_restocks_the_units_that_arrive() {
 
     desk.shop.owner.batch_execute("UPDATE orders.orders SET shipping_address = NULL").await.unwrap();
     assert!(desk.of(&it).await.returns.iter().all(|one| one.comment.is_none() && one.staff_message.is_none()));
+}
+
+#[tokio::test]
+async fn the_refund_of_a_returned_transfer_waits_for_staff_only_on_request() {
+    let desk = Desk::open().await;
+    let mut it = Checkout::new();
+    it.0.payment_method = events::payment_method::BANK_TRANSFER.to_owned();
+    let it = desk.shop.cart_of(it);
+    crate::prices::confirm(&desk.shop, &it).await;
+    desk.shop.orders.ship(&desk.shop.admin, it.id(), ShipOrder::default()).await.unwrap();
+    for record_later in [true, false] {
+        let id = desk.request(&desk.shop.user(it.0.user_id), &it, 1).await.unwrap().id;
+        let refund = RefundReturn { record_later, ..RefundReturn::default() };
+        for step in [approve(), ReturnStep::Receive(ReceiveReturn::default()), ReturnStep::Refund(refund)] {
+            desk.step(id, step).await.unwrap();
+        }
+    }
+    let events = desk.shop.events_of(&it).await;
+    let requests = events.iter().filter(|(event_type, _)| event_type == "ItemRefundRequested");
+    let waits = Vec::from_iter(requests.map(|(_, envelope)| envelope["payload"]["record_later"] == true));
+    assert_eq!(waits, [true, false]);
 }
 
 #[tokio::test]
