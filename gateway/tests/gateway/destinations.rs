@@ -37,6 +37,18 @@ async fn charges_of_many_carts_are_one_call_per_country() {
 }
 
 #[tokio::test]
+async fn the_charges_of_a_cart_state_each_tax() {
+    let running = Running::new();
+    let admin = running.shop.token(Role::Admin);
+    let query = "{ users { edges { node { cart {
+        charges(countryCode: \"CA\") { taxLines { name percent amount { amount } } } } } } } }";
+    let response = running.post(query, Some(&admin)).await;
+    let tax = |name: &str, percent: &str, amount: &str| json!({"name": name, "percent": percent, "amount": {"amount": amount}});
+    let charges = &response["data"]["users"]["edges"][0]["node"]["cart"]["charges"];
+    assert_eq!(charges["taxLines"], json!([tax("GST", "5", "6.00"), tax("PST", "7", "8.40")]), "{response}");
+}
+
+#[tokio::test]
 async fn admins_set_and_remove_shipping_zones() {
     let running = Running::new();
     let set = |country: &str, percent: &str| {

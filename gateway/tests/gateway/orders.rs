@@ -23,13 +23,18 @@ async fn payments_and_customers_of_all_orders_are_one_call_each() {
         assert_eq!((&node["cancellable"], &node["customer"]["email"]), (&json!(true), &json!("ann@example.com")));
         let payment = &node["payments"][0];
         assert_eq!((&payment["status"], &payment["captured"]["amount"]), (&json!("CAPTURED"), &json!("75.00")));
-        let refund = json!({"amount": {"amount": "5.00"}, "status": "PENDING", "reason": "damaged",
-                            "failureReason": "the card was closed", "returnedElsewhere": false});
+        let refund = json!({"amount": {"amount": "5.00"}, "status": "PENDING", "reason": null,
+                            "failureReason": null, "returnedElsewhere": false});
         assert_eq!(payment["refunds"], json!([refund]));
     }
     let mut calls = running.shop.take_calls();
     calls.sort_unstable();
     assert_eq!(calls, ["orders", "payments_of_orders", "users_by_ids"]);
+
+    let query = "{ orders { edges { node { payments { refunds { reason failureReason } } } } } }";
+    let response = running.post(query, Some(&running.shop.token(Role::Admin))).await;
+    let refunds = &response["data"]["orders"]["edges"][0]["node"]["payments"][0]["refunds"];
+    assert_eq!(*refunds, json!([{"reason": "damaged", "failureReason": "the card was closed"}]), "{response}");
 }
 
 #[tokio::test]

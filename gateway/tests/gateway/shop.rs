@@ -284,6 +284,31 @@ fn order(buyer: &User, products: &[Product]) -> Order {
     }
 }
 
+/// A quote for 120.00 with GST and PST added.
+fn quote_with_two_taxes() -> Quote {
+    let tax =
+        |name: &str, percent: &str| TaxComponent { name: Some(name.to_owned()), percent: percent.parse().unwrap() };
+    let components = vec![tax("GST", "5"), tax("PST", "7")];
+    let rate = AppliedRate { components, ..AppliedRate::plain("12".parse().unwrap()) };
+    let (net, amount, total, zero) = (euros("120.00"), euros("14.40"), euros("134.40"), euros("0.00"));
+    let charges = Charges { tax_total: amount, ..Charges::none(Currency::EUR) };
+    let breakdown = PriceBreakdown {
+        tax_included: false,
+        lines: Vec::new(),
+        discounts: Vec::new(),
+        shipping_method: None,
+        shipping_parts: Vec::new(),
+        tax_lines: vec![TaxLine { rate, net, amount }],
+        items_total: net,
+        discount_total: zero,
+        subtotal: net,
+        shipping_discount: zero,
+        charges,
+        total,
+    };
+    Quote { charges, total, breakdown: Some(breakdown), item_ids: Vec::new() }
+}
+
 pub fn outside<T>() -> Result<T, Error> {
     Err(Error::internal("the fake shop does not implement this"))
 }
@@ -377,6 +402,7 @@ impl CartApi for Shop {
             breakdown: None,
             item_ids: Vec::new(),
         });
+        let quote = if to.country_code == Region::Country(*b"CA") { Some(quote_with_two_taxes()) } else { quote };
         Ok(ids.iter().map(|id| CartQuote { cart_id: *id, quote: quote.clone() }).collect())
     }
 }

@@ -61,7 +61,14 @@ impl PaymentsApi for Shop {
     async fn payments_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<Payment>, Error> {
         self.called(caller, "payments_of_orders")?;
         caller.user()?;
-        Ok(ids.iter().map(|id| Shop::payment(self, *id)).collect())
+        let mut payments: Vec<Payment> = ids.iter().map(|id| Shop::payment(self, *id)).collect();
+        if !caller.can(service::Permission::OrdersRead) {
+            // As the payments service hides them.
+            for refund in payments.iter_mut().flat_map(|payment| &mut payment.refunds) {
+                (refund.reason, refund.failure_reason) = (String::new(), None);
+            }
+        }
+        Ok(payments)
     }
     async fn refund(&self, caller: &Caller, _: PaymentId, request: CreateRefund) -> Result<Refund, Error> {
         self.called(caller, "refund")?;
