@@ -133,7 +133,13 @@ mod tests {
         assert_eq!(status("image/png", &vec![0; MAX_PICTURE_BYTES + 1]), 413);
         assert_eq!(status("image/jpeg", &b"\xff\xd8\xff".repeat(MAX_UNCHANGED_BYTES)), 422, "large and damaged");
         let avif = [&b"\0\0\0 ftypavifispe\0\0\0\0"[..], &10_600_u32.to_be_bytes(), &10_500_u32.to_be_bytes()].concat();
-        assert_eq!(status("image/avif", &avif), 413, "a small file with too many pixels");
+        let png = b"\x89PNG\r\n\x1a\n\0\0\0\x0dIHDR\0\0\x29\x68\0\0\x29\x04\x08\0\0\0\0\xe0\xb5\xe8\x41\
+            \0\0\0\0IDAT\x35\xaf\x06\x1e\0\0\0\0IEND\xae\x42\x60\x82";
+        for (content_type, small_file) in [("image/avif", avif.as_slice()), ("image/png", png.as_slice())] {
+            let error = parse(content_type, small_file).unwrap_err();
+            assert_eq!(error.status.as_u16(), 413, "{content_type}");
+            assert!(error.message.contains("10600 x 10500") && error.message.contains("110 megapixels"), "{error:?}");
+        }
     }
 
     #[test]
