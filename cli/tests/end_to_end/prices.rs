@@ -207,6 +207,16 @@ async fn assert_in_the_books(shop: &Shop, orders: &[Value]) {
     assert_eq!(csv.lines().skip(1).map(gross).sum::<Option<i64>>(), Some(paid), "{csv}");
 }
 
+async fn assert_an_untaxed_zone_needs_a_reason(admin: &Client) {
+    for (category, is_warned) in [(None, true), (Some("EXPORT"), false)] {
+        let zone = json!({"countryCode": "US", "shipping": {"amount": "9.00", "currencyCode": "EUR"},
+            "taxPercent": "0", "taxIncluded": false, "taxCategory": category});
+        admin.mutate("SetDestination", "", zone).await;
+        let setup = admin.graphql("{ setup { warnings { code } } }", json!({})).await.to_string();
+        assert_eq!(setup.contains("NO_TAX_REASON"), is_warned, "{category:?}: {setup}");
+    }
+}
+
 #[tokio::test]
 async fn random_carts_add_up_and_cost_the_same_in_quote_order_payment_and_tax_report() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
@@ -235,4 +245,5 @@ async fn random_carts_add_up_and_cost_the_same_in_quote_order_payment_and_tax_re
     oracle::holds(&shop, 0, SOON).await;
     assert_reported(&admin, &orders).await;
     Box::pin(assert_in_the_books(&shop, &orders)).await;
+    Box::pin(assert_an_untaxed_zone_needs_a_reason(&admin)).await;
 }
