@@ -7,13 +7,14 @@ import cart from '@/cart/i18n/en.json'
 import type { UserError } from '@/graphql/errors'
 import DiscountCodes from './DiscountCodes.vue'
 import en from './i18n/en.json'
+import UnpaidOrderLink from './UnpaidOrderLink.vue'
 import { blockingCodes } from './useDiscountCodes'
 import type { CartCode } from './useDiscountCodes'
 import { codeChanges } from './useQuote'
 
 const APPLIED: CartCode = { code: 'TEN', applied: true, blocksCheckout: false, problemCode: null, problem: null, unpaidOrderId: null, minSubtotal: null, minQuantity: null }
 
-const stubs = { Button: { template: '<button><slot /></button>' } }
+const stubs = { Button: { template: '<button><slot /></button>' }, UnpaidOrderLink: true }
 
 function field(codes: CartCode[], userErrors: UserError[] = [], refusal: Partial<CartCode> | null = null) {
   const sent: string[] = []
@@ -41,6 +42,14 @@ it.each([
   await page.get('form').trigger('submit')
   await vi.waitFor(() => expect(page.get('[role=alert]').text()).toBe(text))
   expect([sent, page.get('input').attributes('aria-invalid')]).toEqual([['ApplyDiscountCode old'], 'true'])
+})
+
+it('links to the unpaid order that has the last use of a code', async () => {
+  const { page } = field([], [{ code: 'DISCOUNT_CUSTOMER_LIMIT', field: null, message: 'refused' }], { unpaidOrderId: 'an-order' })
+  await page.get('input').setValue('ONCE')
+  await page.get('form').trigger('submit')
+  await vi.waitFor(() => expect(page.get('[role=alert]').text()).toContain('in use by your unpaid order'))
+  expect(page.getComponent(UnpaidOrderLink).props('id')).toBe('an-order')
 })
 
 it('names the minimum of a code that no longer applies, and reloads the prices after its removal', async () => {

@@ -85,6 +85,7 @@ test('the merchant adds a zone with pickup, a reduced rate and two products', as
   await dialog.getByLabel('Tax class').fill('reduced-rate')
   await dialog.getByLabel('Tax rate (%)').fill('7')
   await confirm(dialog)
+  await page.getByText('The total tax in this location is now 7%.').first().waitFor()
   await page.getByRole('row').filter({ hasText: 'reduced-rate' }).getByText('7%').waitFor()
 
   for (const { name, price, taxClass } of PRODUCTS) {

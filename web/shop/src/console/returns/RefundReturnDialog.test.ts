@@ -1,0 +1,32 @@
+import { flushPromises, mount } from '@vue/test-utils'
+import { expect, it, vi } from 'vitest'
+import { createI18n } from 'vue-i18n'
+import RefundReturnDialog from './RefundReturnDialog.vue'
+
+const executeMutation = vi.fn()
+vi.mock('@urql/vue', async (original) => ({ ...(await original<object>()), useMutation: () => ({ executeMutation }) }))
+vi.mock('@nuxt/ui/composables/useToast', () => ({ useToast: () => ({ add: () => undefined }) }))
+vi.mock('../afterSale/useRefundPreview', async () => {
+  const { ref } = await import('vue')
+  const preview = ref({ amount: { amount: '9.99', currencyCode: 'EUR' } })
+  return { useRefundPreview: () => ({ preview, errors: ref([]), fault: ref(), loading: ref(false), reload: () => undefined }) }
+})
+
+const stubs = {
+  ActionDialog: { template: '<form @submit.prevent="$emit(\'confirm\')"><slot /></form>', emits: ['confirm'] },
+  RefundSummary: true,
+}
+
+it.each([
+  ['BANK_TRANSFER', true],
+  ['HOSTED', false],
+])('leaves only the refund of a bank transfer due: %s', async (paymentMethodKind, recordLater) => {
+  executeMutation.mockResolvedValue({ data: { refundReturn: { userErrors: [] } } })
+  const i18n = createI18n({ legacy: false, locale: 'en', missingWarn: false, fallbackWarn: false })
+  const order = { id: 'an-order', paymentMethodKind, shippingTotal: { amount: '0.00', currencyCode: 'EUR' } } as never
+  const request = { id: 'a-return', number: 'P-100001-R1' } as never
+  const page = mount(RefundReturnDialog, { props: { order, request }, global: { plugins: [i18n], stubs } })
+  await page.get('form').trigger('submit')
+  await flushPromises()
+  expect(executeMutation.mock.lastCall?.[0].input).toMatchObject({ id: 'a-return', recordLater })
+})
