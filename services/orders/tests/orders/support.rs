@@ -98,6 +98,7 @@ pub struct Shop {
     elsewhere: Database,
     transport: Transport,
     running: CancellationToken,
+    client: tokio::sync::OnceCell<orders_client::OrdersClient>,
 }
 
 impl Drop for Shop {
@@ -143,7 +144,22 @@ impl Shop {
         let keys = TokenKeys::new("a secret of at least thirty-two bytes", None).unwrap();
         let admin = someone(&keys, UserId::new(), Role::Admin);
         let owner = test.owner().await;
-        Shop { test, database, orders, owner, admin, carts, cart_url, config, keys, elsewhere, transport, running }
+        let client = tokio::sync::OnceCell::new();
+        Shop {
+            test,
+            database,
+            orders,
+            owner,
+            admin,
+            carts,
+            cart_url,
+            config,
+            keys,
+            elsewhere,
+            transport,
+            running,
+            client,
+        }
     }
 
     /// Creates a second instance of the service, as in another process.
@@ -370,7 +386,8 @@ impl Shop {
 
     /// Returns an HTTP client for the service.
     pub async fn client(&self) -> orders_client::OrdersClient {
-        orders_client::OrdersClient::http(&listen(self.app()).await).unwrap()
+        let connect = async || orders_client::OrdersClient::http(&listen(self.app()).await).unwrap();
+        self.client.get_or_init(connect).await.clone()
     }
 
     /// Downloads a CSV file as the admin. Returns its content type and text.
