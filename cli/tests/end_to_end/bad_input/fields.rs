@@ -1,5 +1,7 @@
 //! Invalid GraphQL input: sends bad values for every argument of every field, derived from the schema.
 
+use std::collections::HashSet;
+
 use reqwest::Method;
 use serde_json::{Value, json};
 use service::Role;
@@ -33,6 +35,8 @@ struct BadRequest {
     what: String,
     variables: String,
     must: Must,
+    /// Identifies a case that the gateway refuses by its type alone, before any resolver runs. It is sent only once.
+    central: Option<String>,
 }
 
 /// A field, and a caller who may request it.
@@ -76,8 +80,14 @@ impl<'a> Target<'a> {
                 what: what("null"),
                 variables: put(&self.arguments, &input.pointer, "null"),
                 must,
+                central: None,
             });
-            cases.push(BadRequest { what: what("nothing"), variables: without(&self.arguments, &input.pointer), must });
+            cases.push(BadRequest {
+                what: what("nothing"),
+                variables: without(&self.arguments, &input.pointer),
+                must,
+                central: None,
+            });
         }
         if !WITH_MALFORMED_VARIABLES.contains(&self.rule.name) {
             return cases;
@@ -87,6 +97,7 @@ impl<'a> Target<'a> {
                 what: format!("{what} as variables"),
                 variables: variables.to_owned(),
                 must: Must::Refuse,
+                central: None,
             });
         }
         cases
@@ -99,7 +110,9 @@ impl<'a> Target<'a> {
         let non_fatal_inputs = self.rule.non_fatal_inputs.contains(&input.pointer.as_str());
         let must = if is_coerced || is_search_term || non_fatal_inputs { Must::Survive } else { bad.must };
         let what = format!("{} at {}", bad.what, input.pointer);
-        BadRequest { what, variables: put(&self.arguments, &input.pointer, &bad.raw), must }
+        let central = (bad.is_ill_typed && must == Must::Refuse)
+            .then(|| format!("{} as {} in a {}", bad.what, input.type_name, self.root.kind));
+        BadRequest { what, variables: put(&self.arguments, &input.pointer, &bad.raw), must, central }
     }
 
     /// Sends a case, and returns a failure message if the response is wrong.
@@ -195,11 +208,11 @@ async fn every_field_handles_invalid_input_safely() {
             targets.push(Target::new(&world, &schema, root, rule).await);
         }
     }
-    let (mut failures, mut sent) = (Vec::new(), 0);
+    let (mut failures, mut sent, mut seen) = (Vec::new(), 0, HashSet::new());
     // All fixtures exist by now, so the test waits for an idle shop only once.
     let before = State::when_idle(&world).await;
     for target in &targets {
-        for case in target.cases(Must::Refuse) {
+        for case in target.cases(Must::Refuse).filter(|case| case.central.clone().is_none_or(|key| seen.insert(key))) {
             sent += 1;
             failures.extend(target.check(&case).await);
         }

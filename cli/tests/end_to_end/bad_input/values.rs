@@ -24,10 +24,16 @@ pub struct Bad {
     pub what: &'static str,
     pub raw: String,
     pub must: Must,
+    /// Whether the value is not even of the field's type, so that parsing the request refuses it.
+    pub is_ill_typed: bool,
 }
 
 fn bad(what: &'static str, raw: impl Into<String>, must: Must) -> Bad {
-    Bad { what, raw: raw.into(), must }
+    Bad { what, raw: raw.into(), must, is_ill_typed: false }
+}
+
+fn ill_typed(what: &'static str, raw: &str) -> Bad {
+    Bad { is_ill_typed: true, ..bad(what, raw, Must::Refuse) }
 }
 
 fn text(what: &'static str, text: &str, must: Must) -> Bad {
@@ -61,10 +67,7 @@ fn of_other_types(kind: Kind) -> Vec<Bad> {
         let texts = [Kind::Text, Kind::Formatted];
         (of == kind && what != "a fraction") || (texts.contains(&of) && kind == Kind::Text)
     };
-    all.into_iter()
-        .filter(|(of, what, _)| !is_own(*of, what))
-        .map(|(_, what, raw)| bad(what, raw, Must::Refuse))
-        .collect()
+    all.into_iter().filter(|(of, what, _)| !is_own(*of, what)).map(|(_, what, raw)| ill_typed(what, raw)).collect()
 }
 
 /// Returns all bad values for a field of this type.
@@ -80,8 +83,8 @@ pub fn values(kind: Kind) -> Vec<Bad> {
 
 fn texts() -> Vec<Bad> {
     vec![
-        text("a NUL", "a\0b", Must::Refuse),
-        bad("a lone surrogate", "\"a\\ud800b\"", Must::Refuse),
+        ill_typed("a NUL", "\"a\\u0000b\""),
+        ill_typed("a lone surrogate", "\"a\\ud800b\""),
         text("too long a text", &"x".repeat(TOO_LONG), Must::Refuse),
         text("nothing", "", Must::Survive),
         text("blanks", " \t\n ", Must::Survive),
@@ -103,8 +106,8 @@ fn integers() -> Vec<Bad> {
         bad("less than 32 bits", "-2147483649", Must::Survive),
         bad("the last of 64 bits", "9223372036854775807", Must::Survive),
         bad("more than 64 bits", "18446744073709551616", Must::Refuse),
-        bad("more than a float", "1e400", Must::Refuse),
-        bad("a number as a string", "\"1\"", Must::Refuse),
+        ill_typed("more than a float", "1e400"),
+        ill_typed("a number as a string", "\"1\""),
     ]
 }
 
