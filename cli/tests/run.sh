@@ -49,7 +49,7 @@ has_nextest() { cargo nextest --version >/dev/null 2>&1; }
 
 # nextest reads .config/nextest.toml, which has the timeouts and the limits on parallel tests.
 rust_tests() (
-    local profile=default threads=$((3 * $(getconf _NPROCESSORS_ONLN)))
+    local profile=default threads=$((3 * $(getconf _NPROCESSORS_ONLN) + 1))
     cd "$root" || return
     [ "${CI:-}" != true ] || profile=ci
     if has_nextest; then
@@ -241,13 +241,12 @@ web_with() {
 }
 
 browser_steps() {
-    local name parts
-    parts=$(web_with test:browser)
-    if [ -n "$parts" ] && ! find_chromium && ! { apt_install chromium-headless-shell && find_chromium; }; then
+    local name
+    if ! find_chromium; then
         not_run "web parts in a browser" "Chromium is missing, and could not be installed"
         return 0
     fi
-    for name in $parts; do step "web/$name in a browser" browser_tests "$name"; done
+    for name in $(web_with test:browser); do step "web/$name in a browser" browser_tests "$name"; done
 }
 
 # Runs the npm script $2 of web/$1.
@@ -268,7 +267,9 @@ bench_smoke() {
 
 # The servers that the tests started and left for each other, and the shops of tests that were cut off.
 clean_up() {
-    local folder
+    local folder job
+    # The test build, if a failure or Ctrl-C came before its end.
+    for job in $(jobs -rp); do kill "$job" 2>/dev/null || true; done
     [ -x "$binary" ] || return 0
     "$binary" servers remove "$TESTKIT_DIR" >&2 || say "the servers in $TESTKIT_DIR could not be removed"
     for folder in "$scratch"/*; do
@@ -276,24 +277,37 @@ clean_up() {
     done
 }
 
+# Compiles the tests in the time that the downloads and the web checks leave idle.
+start_test_build() {
+    (cd "$root" && exec nice -n 19 cargo test --no-run --workspace --locked) >&2 &
+    test_build=$!
+}
+
+# The second build embeds web parts that were finished after the first had begun.
+finish_test_build() {
+    wait "$test_build" && rust_tests --no-run
+}
+
 passed_so_far() { [ "$failures" -eq 0 ]; }
 
 # Returns at the first stage that fails.
 quick_steps() {
     local name
+    start_test_build
     dependency_steps
     workflow_steps
     compose_steps
     pgbouncer_steps
     server_steps
     chart_steps
+    find_chromium || apt_install chromium-headless-shell || true
     step "web parts" build_web --include=dev
     passed_so_far || return 0
     for name in $(web_with test); do step "web/$name: tests" web_script "$name" test; done
     step "examples: types and lint" example_checks
     passed_so_far || return 0
     # This also builds the binary that the tests call, with the same features.
-    step "building the tests" rust_tests --no-run
+    step "building the tests" finish_test_build
     passed_so_far || return 0
     step "installing PostgreSQL, RabbitMQ and Redis" "$binary" servers install
     passed_so_far || return 0

@@ -1,4 +1,4 @@
-// Runs the browser tests, two files at a time: all of them, or the files named as arguments.
+// Runs the browser tests, three files at a time: all of them, or the files named as arguments.
 //
 // An intermittent failure is a defect. But CI machines are often shared, so with CI=true a file with a failure runs once
 // more at the end, with its own shop, as the Rust tests do. If it passes then, its failures are reported as FLAKY.
@@ -20,7 +20,7 @@ const everyFile = () =>
 /** Runs test files, prints their progress, and returns each failed test's name and file. */
 async function failuresOf(files) {
   const failures = []
-  const events = run({ files, concurrency: 2 })
+  const events = run({ files, concurrency: 3 })
   events.on('test:fail', ({ name, file, details }) => {
     // A group fails with its tests, which are named already.
     if (details.error.failureType !== 'subtestsFailed') failures.push({ name, file })
