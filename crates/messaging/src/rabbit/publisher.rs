@@ -61,13 +61,14 @@ pub(super) struct Publisher {
     connection: Arc<Slot>,
     lanes: Vec<Mutex<Lane>>,
     turn: AtomicUsize,
+    /// A message found no queue or exchange, so the topology may need to be declared again. All lanes wait for that:
+    /// a message published between two bindings would reach only some of its queues, and still be confirmed.
+    doubtful: Mutex<bool>,
 }
 
 #[derive(Default)]
 struct Lane {
     open: Option<Open>,
-    /// A message found no queue or exchange, so the topology may need to be declared again.
-    doubtful: bool,
 }
 
 struct Open {
@@ -88,7 +89,7 @@ impl Publisher {
     /// Creates a publisher with `lanes` channels, at least one.
     pub fn new(connection: Arc<Slot>, lanes: usize) -> Publisher {
         let lanes = (0..lanes.max(1)).map(|_| Mutex::default()).collect();
-        Publisher { connection, lanes, turn: AtomicUsize::new(0) }
+        Publisher { connection, lanes, turn: AtomicUsize::new(0), doubtful: Mutex::new(false) }
     }
 
     async fn lane(&self) -> MutexGuard<'_, Lane> {
@@ -134,12 +135,13 @@ impl Publisher {
         };
         // The channel is out of the lane while in use, so a cancelled caller leaves no half-confirmed batch behind.
         let attempt = attempt_on(&open, messages).await;
-        lane.doubtful |= attempt.results.iter().any(|result| matches!(result, Err(PublishError::Refused(_))));
+        let is_unroutable = attempt.results.iter().any(|result| matches!(result, Err(PublishError::Refused(_))));
+        if is_unroutable || attempt.refusal.is_some() {
+            *self.doubtful.lock().await = true;
+        }
         if attempt.complete {
             lane.open = Some(open);
-        } else if attempt.refusal.is_some() {
-            lane.doubtful = true;
-        } else if open.link.blocked().borrow().is_none() {
+        } else if attempt.refusal.is_none() && open.link.blocked().borrow().is_none() {
             // Drop the shared connection to clear whatever is stuck in it. Its other users reconnect too.
             self.connection.discard(&open.link);
         }
@@ -152,10 +154,12 @@ impl Publisher {
         if let Some(reason) = link.blocked().borrow().as_ref() {
             return Err(TransportError::Rabbit(format!("blocked: {reason}")));
         }
-        if lane.doubtful {
+        let mut doubtful = self.doubtful.lock().await;
+        if *doubtful {
             link.declare_topology().await?;
-            lane.doubtful = false;
+            *doubtful = false;
         }
+        drop(doubtful);
         if let Some(open) = kept.filter(|open| Arc::ptr_eq(&open.link, &link) && open.channel.status().connected()) {
             return Ok(open);
         }

@@ -25,10 +25,13 @@ async fn an_unroutable_event_stays_unsent_and_lost_bindings_are_redeclared() {
     assert!(matches!(&unsent[..], [one] if one.attempts == 1 && one.error.starts_with("unroutable")), "{unsent:?}");
 
     shop.fast_forward().await;
-    shop.relay_once(&transport).await;
+    let other = Shop::new().await;
+    other.record(&drafts(1)).await;
+    tokio::join!(shop.relay_once(&transport), other.relay_once(&transport));
     assert!(shop.unsent().await.is_empty(), "the refusal made the transport declare its bindings again");
-    assert_eq!(operator.ready(&queue_of("orders").name()).await, 1);
-    assert_eq!(operator.ready(&queue_of("analytics").name()).await, 1);
+    assert!(other.unsent().await.is_empty(), "a concurrent batch waits for the bindings");
+    assert_eq!(operator.ready(&queue_of("orders").name()).await, 2);
+    assert_eq!(operator.ready(&queue_of("analytics").name()).await, 2);
 }
 
 #[tokio::test]
