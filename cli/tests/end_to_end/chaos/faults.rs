@@ -326,6 +326,8 @@ impl FaultInjector {
     async fn unbind_for(&self, duration: Duration, random: &mut SmallRng) {
         let exchange = *Exchange::ALL.choose(random).expect("there are exchanges");
         if let (Some(rabbit), Some(broker)) = (&self.shop.rabbit, &self.shop.broker) {
+            // The gateway's live feed is bound to the orders' exchange too, and only its own connection can unbind it.
+            let exchange = if exchange == Exchange::Orders { Exchange::Payments } else { exchange };
             rabbit.raise_memory_alarm().await;
             // Lets the broker route the messages that it has already read.
             sleep(Duration::from_secs(1)).await;
