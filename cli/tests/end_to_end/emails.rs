@@ -66,7 +66,8 @@ async fn order_emails_are_sent_in_the_shoppers_language() {
         failed.text
     );
 
-    assert_pickup_emails(&admin, &shopper, &mut mail, &cart, address).await;
+    assert_pickup_emails(&admin, &shopper, &mut mail, &cart, address.clone()).await;
+    assert_attachments_images_and_tracking(&admin, &shopper, &mut mail, address).await;
 
     let listed: Value = serde_json::from_str(&shop.run(&["mail", "list", "--json", "--about", &order])).expect("JSON");
     let templates: Vec<&Value> =
@@ -109,6 +110,49 @@ async fn assert_pickup_emails(admin: &Client, shopper: &Client, mail: &mut MailS
     admin.mutate("ShipOrder", "", json!({"id": placed["order"]["id"]})).await;
     let ready = mail.next_email().await;
     assert!(ready.subject.contains("abholbereit") && ready.text.contains("Laden\nGraben 1"), "{}", ready.text);
+}
+
+/// Replaces the terms between an order and its payment, and ships the order without a tracking URL.
+async fn assert_attachments_images_and_tracking(
+    admin: &Client,
+    shopper: &Client,
+    mail: &mut MailServer,
+    address: Value,
+) {
+    let publish = async |slug: &str, kind: &str| {
+        let page = json!({"slug": slug, "title": slug, "kind": kind, "markdown": "1. Be *kind*.", "published": true});
+        admin.mutate("SavePage", "page { version }", page).await["page"]["version"].take()
+    };
+    let accepted = publish("accepted", "TERMS").await;
+    publish("withdrawal", "RETURNS").await;
+    admin.mutate("UpdateShop", "", json!({"bankTransfer": {"enabled": true, "instructions": "IBAN 1"}})).await;
+    let cup = json!({"name": "Cup", "sku": "CUP", "price": {"amount": "8.00", "currencyCode": "EUR"},
+        "stockQuantity": 1, "imageUrl": "https://images.test/cup.jpg"});
+    let cup = admin.mutate("CreateProduct", "product { id }", cup).await;
+    let cart = shopper.cart_with(cup["product"]["id"].as_str().expect("an id"), 1).await;
+    let input = json!({"cartId": cart, "paymentMethod": "bank_transfer", "shippingAddress": address,
+        "termsVersion": accepted, "note": "Ring <b>twice"});
+    let order = shopper.mutate("Checkout", "order { id }", input).await["order"]["id"].take();
+    assert!(mail.next_email().await.subject.contains("How to pay"));
+
+    admin.mutate("DeletePage", "", json!({"slug": "accepted"})).await;
+    publish("newer", "TERMS").await;
+    admin.mutate("MarkOrderPaid", "", json!({"orderId": order})).await;
+    let confirmed = mail.next_email().await;
+    let pdf = |name: &str| (name.to_owned(), "application/pdf".to_owned());
+    assert_eq!(confirmed.attachments, [pdf("accepted.pdf"), pdf("withdrawal.pdf")]);
+    let image = r#"<img src="https://images.test/cup.jpg""#;
+    for expected in [image, "Ring &lt;b&gt;twice", "Austria", ">View your order</a>"] {
+        assert!(confirmed.html.contains(expected), "{expected} is missing in {}", confirmed.html);
+    }
+    assert!(!confirmed.text.contains("cancel"), "an order link cannot cancel: {}", confirmed.text);
+
+    admin.mutate("ShipOrder", "", json!({"id": order, "tracking": {"carrier": "UPS", "number": "1Z9"}})).await;
+    let shipped = mail.next_email().await.html;
+    assert!(
+        shipped.contains(image) && shipped.contains(r#"href="https://www.ups.com/track?tracknum=1Z9""#),
+        "{shipped}"
+    );
 }
 
 /// Creates a cart with two engraved units, a gift note and private metadata.

@@ -7,6 +7,8 @@ use shop_settings::Shop;
 
 /// WCAG AA contrast ratio for text.
 const MIN_CONTRAST: f64 = 4.5;
+/// A colour with at most this contrast to white has 7:1 to black.
+const MAX_DARK_MODE_CONTRAST: f64 = 3.0;
 
 /// A postal address in template data.
 #[derive(Default, Deserialize)]
@@ -61,6 +63,7 @@ pub(crate) fn variable(shop: &Shop, shop_url: &str, language: Language) -> Value
         "logo_url": shop.logo_url.as_deref().map(absolute),
         "accent_color": accent.map(hex),
         "link_color": accent.map(readable_on_white).map(hex),
+        "dark_mode_color": accent.map(visible_on_dark).map(hex),
         "seller": shop.seller,
         "locale": shop.locale.as_deref().unwrap_or(language.as_str()),
         "time_zone": shop.time_zone.name(),
@@ -112,6 +115,14 @@ fn hex([red, green, blue]: [u8; 3]) -> String {
 fn readable_on_white(mut color: [u8; 3]) -> [u8; 3] {
     while contrast_with_white(color) < MIN_CONTRAST {
         color = color.map(|channel| channel - channel.div_ceil(20));
+    }
+    color
+}
+
+/// Lightens a colour until it stands out on a dark page, and black text is readable on it.
+fn visible_on_dark(mut color: [u8; 3]) -> [u8; 3] {
+    while contrast_with_white(color) > MAX_DARK_MODE_CONTRAST {
+        color = color.map(|channel| channel + (u8::MAX - channel).div_ceil(20));
     }
     color
 }

@@ -1,5 +1,7 @@
 //! Email settings.
 
+use std::net::IpAddr;
+use std::num::NonZeroU32;
 use std::path::PathBuf;
 
 use include_dir::Dir;
@@ -13,6 +15,9 @@ use url::Url;
 
 use crate::smtp::Server;
 use crate::templates::Templates;
+
+/// Emails per second to a server on another machine, by default. Most providers allow no more.
+const DEFAULT_RATE: u32 = 10;
 
 /// Email configuration: SMTP server, sender and templates.
 pub struct MailConfig {
@@ -60,6 +65,11 @@ fn server(url: &str) -> Result<Server, String> {
         ("smtp", None) => (Tls::None, SMTP_PORT),
         _ => return Err("unknown scheme or value of tls".to_owned()),
     };
+    let rate = match url.query_pairs().find(|(name, _)| name == "rate") {
+        Some((_, rate)) => Some(rate.parse().map_err(|_| "rate must be a whole number of emails per second, from 1")?),
+        None if host == "localhost" || host.parse().is_ok_and(|ip: IpAddr| ip.is_loopback()) => None,
+        None => NonZeroU32::new(DEFAULT_RATE),
+    };
     let decode = |text: &str| match percent_decode_str(text).decode_utf8() {
         Ok(text) => Ok(text.into_owned()),
         Err(_) => Err("the login is not UTF-8"),
@@ -69,7 +79,7 @@ fn server(url: &str) -> Result<Server, String> {
         None => None,
     };
     let hello = url.path().trim_matches('/').to_owned();
-    Ok(Server { host, port: url.port().unwrap_or(port), tls, credentials, hello })
+    Ok(Server { host, port: url.port().unwrap_or(port), tls, credentials, hello, rate })
 }
 
 /// Returns the shop's host name. Servers expect a full domain name, so the sender's replaces `localhost` or an IP address.
@@ -137,6 +147,17 @@ mod tests {
     use lettre::Message;
 
     use super::*;
+
+    #[test]
+    fn only_a_server_on_another_machine_has_a_default_rate() {
+        let rate = |host: &str| server(&format!("smtp://{host}")).map(|server| server.rate.map(NonZeroU32::get));
+        for (host, expected) in
+            [("mail.test", Some(10)), ("[::1]", None), ("localhost", None), ("localhost?rate=3", Some(3))]
+        {
+            assert_eq!(rate(host), Ok(expected), "{host}");
+        }
+        assert!(rate("mail.test?rate=0").unwrap_err().starts_with("rate must be"));
+    }
 
     #[test]
     fn a_sender_may_have_any_name() {

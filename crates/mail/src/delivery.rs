@@ -1,30 +1,36 @@
-//! Email delivery: claims due emails from the `mails` table, one at a time, sends them and records the results.
+//! Email delivery: claims due emails from the `mails` table in batches, sends them and records the results.
 
+use std::collections::HashMap;
 use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
 
 use database::BoxFuture;
 use database::Database;
-use tokio::time::sleep;
+use futures_util::future::join_all;
+use tokio::sync::mpsc;
+use tokio::time::{Instant, sleep, sleep_until};
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
 use crate::fault::{Effect, Fault};
+use crate::mailer::Addressed;
 use crate::smtp::Session;
 use crate::table::{self, Claimed};
 use crate::{Mailer, Recipients};
 
 /// Emails sent over one connection. Servers limit this number.
 const EMAILS_PER_SESSION: usize = 10;
+/// Maximum number of concurrent connections.
+const MAX_SESSIONS: usize = 8;
+/// Attempts to record a result, one per [`POLL_INTERVAL`]. After the last, the email is sent again when its lease ends.
+const RECORD_ATTEMPTS: u32 = 30;
 /// Maximum number of emails that one failure of the server postpones.
 const POSTPONED_AT_ONCE: i64 = 1000;
-/// Lease on an email. It is renewed while the email is being sent, and expires after a crash.
+/// Lease on a batch. It is renewed while the batch is being sent, and expires after a crash.
 const LEASE: Duration = Duration::from_secs(6 * 60);
 /// Interval between renewals of the lease.
 const RENEWAL_INTERVAL: Duration = Duration::from_secs(20);
-/// Pause between emails. Most providers allow no higher rate.
-const SEND_INTERVAL: Duration = Duration::from_millis(100);
 /// Interval between polls of the table.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// Interval between updates of the backlog metrics and deletions of old emails.
@@ -71,17 +77,31 @@ enum Outcome {
     Interrupted,
 }
 
+/// An email with the result of its lookup.
+type Job = (Claimed, Result<Option<Addressed>, Fault>);
+/// An email with the result of its attempt.
+type Attempted = (Claimed, Result<Outcome, Fault>);
+
+/// Divides a batch among concurrent connections. The emails of one account stay together and in order.
+fn lanes(jobs: Vec<Job>) -> Vec<Vec<Job>> {
+    let mut lanes: Vec<Vec<Job>> = jobs.chunks(EMAILS_PER_SESSION).map(|_| Vec::new()).collect();
+    let mut lane_of = HashMap::new();
+    for job in jobs {
+        let shortest = (0..lanes.len()).min_by_key(|lane| lanes[*lane].len()).unwrap_or_default();
+        let user = job.0.email.user_id;
+        let lane = if user.uuid().is_nil() { shortest } else { *lane_of.entry(user).or_insert(shortest) };
+        lanes[lane].push(job);
+    }
+    lanes.retain(|lane| !lane.is_empty());
+    lanes
+}
+
 impl Delivery {
     async fn send_until_shutdown(&self) {
         self.shutdown.run_until_cancelled(self.mailer.wait_for_settings()).await;
         let mut pause = SHORTEST_PAUSE;
         while !self.shutdown.is_cancelled() {
-            let mut session = None;
-            let sent = self.send_some(&mut session, &mut pause).await;
-            if let Some(session) = session {
-                session.close().await;
-            }
-            let has_more = sent.unwrap_or_else(|error| {
+            let has_more = Box::pin(self.send_batch(&mut pause)).await.unwrap_or_else(|error| {
                 tracing::warn!(service = self.service, %error, "cannot process the email queue; will retry");
                 false
             });
@@ -91,37 +111,101 @@ impl Delivery {
         }
     }
 
-    /// Sends as many due emails as one connection may carry, and returns whether to continue at once. `pause` is the
-    /// current retry delay, applied if the server is unavailable.
-    async fn send_some(&self, session: &mut Option<Session>, pause: &mut Duration) -> Result<bool, database::Error> {
-        for _ in 0..EMAILS_PER_SESSION {
-            let lease = Uuid::new_v4();
-            let claimed = table::claim(&self.database.write_autocommit().await?, 1, lease, LEASE).await?.pop();
-            let Some(claimed) = claimed else { return Ok(false) };
-            let result = tokio::select! {
-                result = Box::pin(self.attempt(&claimed, session)) => result,
-                never = self.renew(claimed.email.id, lease) => match never {},
-            };
-            self.record(&claimed, lease, &result, *pause).await?;
-            match result {
-                Ok(Outcome::Sent) => *pause = SHORTEST_PAUSE,
-                Err(Fault { effect: Effect::Postpone, .. }) => {
-                    *pause = (*pause * 2).min(LONGEST_PAUSE);
-                    return Ok(false);
-                }
-                _ => {}
+    /// Sends a batch of due emails, and returns whether to continue at once. `pause` is the current retry delay, applied
+    /// if the server is unavailable.
+    async fn send_batch(&self, pause: &mut Duration) -> Result<bool, database::Error> {
+        let per_second = self.mailer.server.rate.map_or(usize::MAX, |rate| rate.get() as usize);
+        let (lease, limit) = (Uuid::new_v4(), per_second.min(MAX_SESSIONS * EMAILS_PER_SESSION));
+        let mut batch = table::claim(&self.database.write_autocommit().await?, limit as i64, lease, LEASE).await?;
+        if batch.is_empty() {
+            return Ok(false);
+        }
+        batch.sort_by_key(|claimed| claimed.recorded_at);
+        let ids: Vec<Uuid> = batch.iter().map(|claimed| claimed.email.id).collect();
+        // The bound limits how many emails a crash can leave sent but not recorded.
+        let (results, received) = mpsc::channel(MAX_SESSIONS);
+        let work = async { tokio::join!(self.send_all(batch, results), self.record_all(received, lease)) };
+        let (outage, sent) = tokio::select! {
+            (outage, sent) = work => (outage, sent?),
+            never = self.renew(&ids, lease) => match never {},
+        };
+        if sent > 0 {
+            *pause = SHORTEST_PAUSE;
+        }
+        // A server that took some emails may only have refused one more connection.
+        if let Some(reason) = outage.filter(|_| sent == 0) {
+            tracing::warn!(service = self.service, reason, "mail server unavailable; emails postponed");
+            let db = self.database.write_autocommit().await?;
+            // The other due emails would fail in the same way.
+            table::claim(&db, POSTPONED_AT_ONCE, lease, LEASE).await?;
+            table::postponed(&db, lease, &reason, *pause).await?;
+            *pause = (*pause * 2).min(LONGEST_PAUSE);
+            return Ok(false);
+        }
+        if sent < ids.len() {
+            table::released(&self.database.write_autocommit().await?, &ids, lease).await?;
+        }
+        Ok(ids.len() == limit)
+    }
+
+    /// Looks up and sends a batch. Returns the reason if the server was unavailable to a connection.
+    async fn send_all(&self, batch: Vec<Claimed>, results: mpsc::Sender<Attempted>) -> Option<String> {
+        let lookups = join_all(batch.iter().map(|claimed| Addressed::find(&claimed.email, &*self.recipients)));
+        let found = self.shutdown.run_until_cancelled(lookups).await?;
+        let lanes = lanes(batch.into_iter().zip(found).collect());
+        let interval = self.mailer.server.rate.map(|rate| Duration::from_secs(lanes.len() as u64) / rate.get());
+        let outages = join_all(lanes.into_iter().map(|lane| self.send_lane(lane, interval, &results))).await;
+        outages.into_iter().flatten().next()
+    }
+
+    /// Sends emails in order, at most one per `interval`. Stops and returns the reason if the server is unavailable.
+    async fn send_lane(
+        &self,
+        lane: Vec<Job>,
+        interval: Option<Duration>,
+        results: &mpsc::Sender<Attempted>,
+    ) -> Option<String> {
+        let mut session = None;
+        for (index, (claimed, found)) in lane.into_iter().enumerate() {
+            if let Some(full) = session.take_if(|_| index % EMAILS_PER_SESSION == 0) {
+                Session::close(full).await;
             }
-            if self.shutdown.run_until_cancelled(sleep(SEND_INTERVAL)).await.is_none() {
-                return Ok(false);
+            let started = Instant::now();
+            let result = match found {
+                Ok(Some(addressed)) => Box::pin(self.attempt(&claimed, addressed, &mut session)).await,
+                Ok(None) => Ok(Outcome::Void),
+                Err(fault) => Err(fault),
+            };
+            if let Err(Fault { rejects_shop: true, reason, .. }) = &result {
+                let (service, id) = (self.service, claimed.email.id);
+                tracing::error!(service, %id, reason, "the mail server rejects the shop's emails; check MAIL_FROM and the login in SMTP_URL");
+                self.count_rejections(1);
+            }
+            if let Err(Fault { effect: Effect::Postpone, reason, .. }) = result {
+                return Some(reason);
+            }
+            if results.send((claimed, result)).await.is_err() || self.shutdown.is_cancelled() {
+                break;
+            }
+            if let Some(interval) = interval {
+                self.shutdown.run_until_cancelled(sleep_until(started + interval)).await;
             }
         }
-        Ok(true)
+        if let Some(session) = session {
+            session.close().await;
+        }
+        None
     }
 
     /// Sends one email. Leaves a session in `idle` only if it can carry the next one.
-    async fn attempt(&self, claimed: &Claimed, idle: &mut Option<Session>) -> Result<Outcome, Fault> {
+    async fn attempt(
+        &self,
+        claimed: &Claimed,
+        addressed: Addressed,
+        idle: &mut Option<Session>,
+    ) -> Result<Outcome, Fault> {
         let begin = async {
-            let Some(email) = self.mailer.render(claimed, &*self.recipients).await? else { return Ok(None) };
+            let Some(email) = self.mailer.render(claimed, addressed, &*self.recipients).await? else { return Ok(None) };
             let mut session = match idle.take() {
                 Some(session) => session,
                 None => Session::open(&self.mailer.server).await?,
@@ -138,59 +222,64 @@ impl Delivery {
         Ok(Outcome::Sent)
     }
 
-    /// Keeps renewing a lease, so that no other process sends the email while the server is slow.
-    async fn renew(&self, id: Uuid, lease: Uuid) -> Infallible {
+    /// Keeps renewing a lease, so that no other process sends the emails while the server is slow.
+    async fn renew(&self, ids: &[Uuid], lease: Uuid) -> Infallible {
         loop {
             sleep(RENEWAL_INTERVAL).await;
-            let renewed = async { table::renew(&self.database.write_autocommit().await?, id, lease, LEASE).await };
+            let renewed = async { table::renew(&self.database.write_autocommit().await?, ids, lease, LEASE).await };
             if let Err(error) = renewed.await {
-                tracing::warn!(service = self.service, %id, %error, "cannot renew the lease on an email; will retry");
+                tracing::warn!(service = self.service, %error, "cannot renew the lease on emails; will retry");
             }
         }
     }
 
-    async fn record(
-        &self,
-        claimed: &Claimed,
-        lease: Uuid,
-        result: &Result<Outcome, Fault>,
-        pause: Duration,
-    ) -> Result<(), database::Error> {
-        let (service, id, template) = (self.service, claimed.email.id, claimed.email.template.clone());
-        if let Err(Fault { rejects_shop: true, reason, .. }) = result {
-            tracing::error!(service, %id, reason, "the mail server rejects the shop's emails; check MAIL_FROM and the login in SMTP_URL");
-            self.count_rejections(1);
+    /// Records results as they arrive, and returns the number of sent emails.
+    async fn record_all(&self, mut received: mpsc::Receiver<Attempted>, lease: Uuid) -> Result<usize, database::Error> {
+        let (mut results, mut sent) = (Vec::new(), 0);
+        while received.recv_many(&mut results, MAX_SESSIONS).await > 0 {
+            let mut attempts = 1;
+            while let Err(error) = self.record(&results, lease).await {
+                if attempts == RECORD_ATTEMPTS
+                    || self.shutdown.run_until_cancelled(sleep(POLL_INTERVAL)).await.is_none()
+                {
+                    return Err(error);
+                }
+                attempts += 1;
+            }
+            sent += results.drain(..).filter(|(_, result)| matches!(result, Ok(Outcome::Sent))).count();
         }
+        Ok(sent)
+    }
+
+    async fn record(&self, results: &[Attempted], lease: Uuid) -> Result<(), database::Error> {
         let db = self.database.write_autocommit().await?;
-        let outcome = match result {
-            Ok(Outcome::Sent) => {
-                table::sent(&db, id, lease).await?;
-                "sent"
-            }
-            Ok(Outcome::Void) => {
-                table::void(&db, id, lease).await?;
-                "void"
-            }
-            Ok(Outcome::Interrupted) => return table::released(&db, lease).await,
-            Err(Fault { effect: Effect::Fail, reason, .. }) => {
-                tracing::warn!(service, %id, template, reason, "email failed permanently");
-                table::refused(&db, id, lease, reason).await?;
-                "refused"
-            }
-            Err(Fault { effect: Effect::Defer, reason, .. }) => {
-                tracing::info!(service, %id, template, reason, "email deferred; will retry");
-                table::deferred(&db, id, lease, reason).await?;
-                "deferred"
-            }
-            Err(Fault { effect: Effect::Postpone, reason, .. }) => {
-                tracing::warn!(service, reason, "mail server unavailable; emails postponed");
-                // The other due emails would fail in the same way.
-                table::claim(&db, POSTPONED_AT_ONCE, lease, LEASE).await?;
-                return table::postponed(&db, lease, reason, pause).await;
-            }
-        };
-        metrics::counter!("mails_total", "service" => service, "template" => template, "outcome" => outcome)
-            .increment(1);
+        let sent = results.iter().filter(|(_, result)| matches!(result, Ok(Outcome::Sent)));
+        let sent: Vec<Uuid> = sent.map(|(claimed, _)| claimed.email.id).collect();
+        table::sent(&db, &sent, lease).await?;
+        for (claimed, result) in results {
+            let (service, id, template) = (self.service, claimed.email.id, claimed.email.template.clone());
+            let outcome = match result {
+                Ok(Outcome::Sent) => "sent",
+                Ok(Outcome::Void) => {
+                    table::void(&db, id, lease).await?;
+                    "void"
+                }
+                Err(Fault { effect: Effect::Fail, reason, .. }) => {
+                    tracing::warn!(service, %id, template, reason, "email failed permanently");
+                    table::refused(&db, id, lease, reason).await?;
+                    "refused"
+                }
+                Err(Fault { effect: Effect::Defer, reason, .. }) => {
+                    tracing::info!(service, %id, template, reason, "email deferred; will retry");
+                    table::deferred(&db, id, lease, reason).await?;
+                    "deferred"
+                }
+                // Released or postponed with the rest of the batch.
+                Ok(Outcome::Interrupted) | Err(Fault { effect: Effect::Postpone, .. }) => continue,
+            };
+            metrics::counter!("mails_total", "service" => service, "template" => template, "outcome" => outcome)
+                .increment(1);
+        }
         Ok(())
     }
 

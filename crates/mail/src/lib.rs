@@ -7,8 +7,9 @@
 //! The table is in the service's own schema; its migration is a copy of `services/orders/migrations/0017_mails.up.sql`.
 //! Each service also has its own directory of templates. A template is named `TEMPLATE.LANGUAGE.txt`, and its first
 //! line is the subject. `TEMPLATE.json` (or one `examples.json` for all templates) lists example data, with which every
-//! template is test-rendered at startup.
+//! template is test-rendered at startup. A file whose name starts with `_` is a part that templates include.
 
+mod body;
 mod branding;
 mod config;
 mod delivery;
@@ -22,6 +23,8 @@ mod templates;
 
 use async_trait::async_trait;
 use events::UserId;
+use lettre::message::SinglePart;
+use lettre::message::header::ContentType;
 use serde_json::Value;
 use service::Error;
 use uuid::Uuid;
@@ -97,18 +100,23 @@ pub struct Recipient {
     pub name: String,
 }
 
-/// A file attached to an email.
-#[derive(Debug, Clone, PartialEq, Eq)]
+/// A file attached to an email. It is encoded once, so clone it to attach it to many.
+#[derive(Debug, Clone)]
 pub struct Attachment {
-    /// File name.
-    pub name: String,
-    /// Media type, e.g. `application/pdf`.
-    pub content_type: &'static str,
-    /// The file's content.
-    pub bytes: Vec<u8>,
+    name: String,
+    part: SinglePart,
 }
 
-/// Lookups that a service provides at send time. After an error the email is retried later.
+impl Attachment {
+    /// Creates a PDF attachment with this file name.
+    pub fn pdf(name: String, bytes: Vec<u8>) -> Attachment {
+        let kind = ContentType::parse("application/pdf").expect("a valid media type");
+        Attachment { part: lettre::message::Attachment::new(name.clone()).body(bytes, kind), name }
+    }
+}
+
+/// Lookups that a service provides at send time. After an error the email is retried later. The recipients and data of
+/// a batch of emails are requested concurrently, so that a batcher can combine the reads.
 #[async_trait]
 pub trait Recipients: Send + Sync {
     /// Returns the user's current address and name. `None` means that the account is closed, and nothing is sent.
@@ -128,8 +136,9 @@ pub trait Recipients: Send + Sync {
         Ok(Some(email.data.clone()))
     }
 
-    /// Returns the file to attach, just before each attempt. It is not stored.
-    async fn attachment(&self, _email: &Due) -> Result<Option<Attachment>, Error> {
-        Ok(None)
+    /// Returns the files to attach to the email with this result of [`Self::data`]. They are not stored. Templates get
+    /// their names as `attachments`.
+    async fn attachments(&self, _email: &Due, _data: &Value) -> Result<Vec<Attachment>, Error> {
+        Ok(Vec::new())
     }
 }

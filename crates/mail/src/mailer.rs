@@ -3,9 +3,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use lettre::message::header::{ContentType, HeaderName, HeaderValue};
-use lettre::message::{Attachment, Mailbox, MultiPart};
+use lettre::message::header::{HeaderName, HeaderValue};
+use lettre::message::{Mailbox, MultiPart};
 use lettre::{Address, Message};
+use serde_json::Value;
 use shop_settings::{CurrentShop, Shop};
 use tokio::time::{sleep, timeout};
 
@@ -13,9 +14,9 @@ use crate::fault::{Effect, Fault};
 use crate::smtp::{Server, Session};
 use crate::table::Claimed;
 use crate::templates::Templates;
-use crate::{MailConfig, Recipients, branding};
+use crate::{Due, MailConfig, Recipient, Recipients, branding};
 
-/// Timeout for looking up an email's recipient, data and attachment.
+/// Timeout for looking up an email's recipient and data, and for its attachments.
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(15);
 /// Timeout of [`Mailer::check`], for which a person waits.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(60);
@@ -36,6 +37,30 @@ pub struct Mailer {
 pub(crate) struct Rendered {
     pub to: Address,
     pub content: Vec<u8>,
+}
+
+/// The recipient and template data of an email.
+pub(crate) struct Addressed {
+    recipient: Recipient,
+    data: Value,
+}
+
+impl Addressed {
+    /// Looks them up. `None` if the email is obsolete.
+    pub async fn find(email: &Due, recipients: &dyn Recipients) -> Result<Option<Addressed>, Fault> {
+        look_up("recipient", async {
+            let Some(recipient) = recipients.addressee(email).await? else { return Ok(None) };
+            Ok(recipients.data(email).await?.map(|data| Addressed { recipient, data }))
+        })
+        .await
+    }
+}
+
+async fn look_up<T>(subject: &str, lookup: impl Future<Output = Result<T, service::Error>>) -> Result<T, Fault> {
+    timeout(LOOKUP_TIMEOUT, lookup)
+        .await
+        .map_err(|_| Fault::local(Effect::Defer, format!("{subject} lookup timed out")))?
+        .map_err(|error| Fault::local(Effect::Defer, format!("{subject} lookup failed: {error:?}")))
 }
 
 impl Mailer {
@@ -93,23 +118,18 @@ impl Mailer {
         timeout(TEST_TIMEOUT, send).await.map_err(too_slow)?.map_err(|fault| fault.reason)
     }
 
-    /// Renders an email. `None` if it is obsolete: no recipient, no data or an empty template.
+    /// Renders an email. `None` if its template is empty.
     pub(crate) async fn render(
         &self,
         claimed: &Claimed,
+        Addressed { recipient, mut data }: Addressed,
         recipients: &dyn Recipients,
     ) -> Result<Option<Rendered>, Fault> {
         let email = &claimed.email;
-        let lookup = async {
-            let Some(recipient) = recipients.addressee(email).await? else { return Ok(None) };
-            let Some(data) = recipients.data(email).await? else { return Ok(None) };
-            Ok::<_, service::Error>(Some((recipient, data, recipients.attachment(email).await?)))
-        };
-        let found = timeout(LOOKUP_TIMEOUT, lookup)
-            .await
-            .map_err(|_| Fault::local(Effect::Defer, "recipient lookup timed out"))?
-            .map_err(|error| Fault::local(Effect::Defer, format!("recipient lookup failed: {error:?}")))?;
-        let Some((recipient, data, attachment)) = found else { return Ok(None) };
+        let files = look_up("attachment", recipients.attachments(email, &data)).await?;
+        if !files.is_empty() {
+            data["attachments"] = files.iter().map(|file| file.name.as_str()).collect();
+        }
         let to = recipient.email.parse::<Address>().map_err(|error| Fault::local(Effect::Fail, error))?;
         let shop = self.shop.get();
         let written = self
@@ -122,9 +142,8 @@ impl Mailer {
             builder = builder.reply_to(Mailbox::new(None, seller));
         }
         let mut body = MultiPart::alternative_plain_html(written.text, written.html);
-        if let Some(file) = attachment {
-            let kind = ContentType::parse(file.content_type).map_err(|error| Fault::local(Effect::Fail, error))?;
-            body = MultiPart::mixed().multipart(body).singlepart(Attachment::new(file.name).body(file.bytes, kind));
+        if !files.is_empty() {
+            body = files.into_iter().fold(MultiPart::mixed().multipart(body), |body, file| body.singlepart(file.part));
         }
         let message = builder
             .to(Mailbox::new(None, to.clone()))

@@ -2,6 +2,7 @@
 //! server rejected.
 
 use std::fmt::Display;
+use std::num::NonZeroU32;
 use std::time::Duration;
 
 use lettre::Address;
@@ -12,7 +13,7 @@ use lettre::transport::smtp::commands::{Data, Mail, Rcpt};
 use lettre::transport::smtp::extension::{ClientId, MailBodyParameter, MailParameter};
 use tokio::time::timeout;
 
-use crate::fault::{Fault, Step};
+use crate::fault::{Effect, Fault, Step};
 
 /// Timeout for the TCP connection.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(15);
@@ -32,6 +33,8 @@ pub(crate) struct Server {
     pub credentials: Option<Credentials>,
     /// The name that the shop gives in `EHLO`.
     pub hello: String,
+    /// Maximum number of emails per second, if there is one.
+    pub rate: Option<NonZeroU32>,
 }
 
 /// A logged-in connection. Drop it after an error: an unread reply would be attributed to the next email.
@@ -72,7 +75,10 @@ impl Session {
 
     /// Sends the email and waits until the server has accepted it.
     pub async fn content(&mut self, to: &Address, content: &[u8]) -> Result<(), Fault> {
-        run(Step::Content(to), CONTENT_TIMEOUT, self.0.message(content)).await.map(drop)
+        // lettre's `message` writes the final dot separately, which then waits 40 ms for a delayed TCP acknowledgement.
+        let content = str::from_utf8(content).map_err(|error| Fault::local(Effect::Fail, error))?;
+        let data = content.replace("\r\n.", "\r\n..") + "\r\n.\r\n";
+        run(Step::Content(to), CONTENT_TIMEOUT, self.0.command(data)).await.map(drop)
     }
 
     /// Ends the session.

@@ -14,15 +14,15 @@ database::statements! {
         SELECT id, user_id, template, language, data::jsonb
         FROM unnest($1::uuid[], $2::uuid[], $3::text[], $4::text[], $5::text[]) AS m (id, user_id, template, language, data)
         ON CONFLICT (id) DO NOTHING";
-    CLAIM = "WITH due AS (
+    CLAIM = "UPDATE mails SET lease = $2, next_attempt_at = now() + $3::float8 * interval '1 second'
+        WHERE id = ANY (ARRAY(
             SELECT id FROM mails WHERE sent_at IS NULL AND failed_at IS NULL AND next_attempt_at <= now()
-            ORDER BY next_attempt_at, recorded_at LIMIT $1 FOR UPDATE SKIP LOCKED)
-        UPDATE mails SET lease = $2, next_attempt_at = now() + $3::float8 * interval '1 second'
-        FROM due WHERE mails.id = due.id
-        RETURNING mails.id, user_id, template, language, data, recorded_at";
-    RENEW = "UPDATE mails SET next_attempt_at = now() + $3::float8 * interval '1 second' WHERE id = $1 AND lease = $2";
+            ORDER BY next_attempt_at, recorded_at LIMIT $1 FOR UPDATE SKIP LOCKED))
+        RETURNING id, user_id, template, language, data, recorded_at";
+    RENEW = "UPDATE mails SET next_attempt_at = now() + $3::float8 * interval '1 second'
+        WHERE id = ANY ($1) AND lease = $2";
     SENT = "UPDATE mails SET sent_at = now(), attempts = attempts + 1, last_error = NULL, lease = NULL
-        WHERE id = $1 AND lease = $2";
+        WHERE id = ANY ($1) AND lease = $2";
     VOID = "DELETE FROM mails WHERE id = $1 AND lease = $2";
     REFUSED = "UPDATE mails SET failed_at = now(), attempts = attempts + 1, last_error = $3, lease = NULL
         WHERE id = $1 AND lease = $2";
@@ -37,7 +37,7 @@ database::statements! {
         SET last_error = $2, lease = NULL, next_attempt_at = now() + $3::float8 * interval '1 second',
             failed_at = CASE WHEN now() > tried_until THEN now() END
         WHERE lease = $1";
-    RELEASED = "UPDATE mails SET lease = NULL, next_attempt_at = now() WHERE lease = $1";
+    RELEASED = "UPDATE mails SET lease = NULL, next_attempt_at = now() WHERE id = ANY ($1) AND lease = $2";
     FORGET = "DELETE FROM mails
         WHERE id = ANY (ARRAY(SELECT id FROM mails WHERE sent_at < now() - make_interval(days => $1)
                               UNION ALL SELECT id FROM mails WHERE failed_at < now() - make_interval(days => $1)
@@ -96,14 +96,14 @@ pub(crate) async fn claim(
     Ok(rows.iter().map(claimed).collect())
 }
 
-/// Extends the lease on an email to `duration` from now.
-pub(crate) async fn renew(tx: &Transaction, id: Uuid, lease: Uuid, duration: Duration) -> Result<(), Error> {
-    tx.execute(RENEW, &[&id, &lease, &duration.as_secs_f64()]).await.map(drop)
+/// Extends the lease on emails to `duration` from now.
+pub(crate) async fn renew(tx: &Transaction, ids: &[Uuid], lease: Uuid, duration: Duration) -> Result<(), Error> {
+    tx.execute(RENEW, &[&ids, &lease, &duration.as_secs_f64()]).await.map(drop)
 }
 
-/// Marks an email as sent.
-pub(crate) async fn sent(tx: &Transaction, id: Uuid, lease: Uuid) -> Result<(), Error> {
-    tx.execute(SENT, &[&id, &lease]).await.map(drop)
+/// Marks emails as sent.
+pub(crate) async fn sent(tx: &Transaction, ids: &[Uuid], lease: Uuid) -> Result<(), Error> {
+    tx.execute(SENT, &[&ids, &lease]).await.map(drop)
 }
 
 /// Deletes an email that has no recipient or is obsolete.
@@ -126,9 +126,9 @@ pub(crate) async fn postponed(tx: &Transaction, lease: Uuid, reason: &str, pause
     tx.execute(POSTPONED, &[&lease, &reason, &pause.as_secs_f64()]).await.map(drop)
 }
 
-/// Releases all emails still under this lease.
-pub(crate) async fn released(tx: &Transaction, lease: Uuid) -> Result<(), Error> {
-    tx.execute(RELEASED, &[&lease]).await.map(drop)
+/// Releases those of these emails that are still under this lease.
+pub(crate) async fn released(tx: &Transaction, ids: &[Uuid], lease: Uuid) -> Result<(), Error> {
+    tx.execute(RELEASED, &[&ids, &lease]).await.map(drop)
 }
 
 /// Deletes emails that were sent or failed more than `days` ago.

@@ -1,5 +1,5 @@
-//! Email templates. A template's first line is the subject and the rest is the plain-text body. The HTML part is
-//! generated from that body, so both have the same content.
+//! Email templates. A template's first line is the subject and the rest is the body, from which both the plain-text
+//! and the HTML part are generated.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -13,6 +13,7 @@ use minijinja::value::{Serde, Value, ValueKind};
 use minijinja::{Environment, Error, ErrorKind, Output, State, UndefinedBehavior, context, escape_formatter};
 use shop_settings::Shop;
 
+use crate::body::{self, Body};
 use crate::branding::{self, Address};
 use crate::locale::Locale;
 
@@ -46,7 +47,9 @@ impl Templates {
                 let name = file.path().display().to_string();
                 // Templates are named `TEMPLATE.LANGUAGE.txt`; other files are example data.
                 if let Some((template, "en.txt" | "de.txt")) = name.split_once('.') {
-                    examples.insert(template.to_owned(), examples_of(folder, template)?);
+                    if !template.starts_with('_') {
+                        examples.insert(template.to_owned(), examples_of(folder, template)?);
+                    }
                     let source = file.contents_utf8().ok_or_else(|| format!("{name} is not UTF-8"))?;
                     sources.insert(name, source.to_owned());
                 }
@@ -94,7 +97,7 @@ impl Templates {
         }
         let (subject, text) = whole.trim().split_once('\n').unwrap_or_default();
         let (subject, text) = (subject.trim(), text.trim());
-        if subject.is_empty() || text.is_empty() {
+        if subject.is_empty() || subject.contains(body::DELIMITER) || text.is_empty() {
             let message = format!("{name} must have a subject on its first line and a body below it");
             return Err(Error::new(ErrorKind::InvalidOperation, message));
         }
@@ -102,17 +105,21 @@ impl Templates {
             Some(notice) => (format!("[Test] {subject}"), format!("{notice}\n\n{text}")),
             None => (subject.to_owned(), text.to_owned()),
         };
-        let is_link = |line: &str| (line.starts_with("https://") || line.starts_with("http://")) && !line.contains(' ');
-        let line = |text: &str| context! { text, is_link => is_link(text) };
-        let paragraphs = text.split("\n\n").map(str::trim).filter(|paragraph| !paragraph.is_empty());
-        let paragraphs: Vec<Vec<Value>> = paragraphs.map(|paragraph| paragraph.lines().map(line).collect()).collect();
-        let context =
-            context! { subject => subject.as_str(), language, paragraphs, shop, footer => Value::from(Serde(&footer)) };
+        let body = Body::parse(&text, &[data, &recipient.into()])
+            .map_err(|_| Error::new(ErrorKind::InvalidOperation, format!("{name} contains a control character")))?;
+        let context = context! {
+            subject => subject.as_str(),
+            language,
+            shop,
+            paragraphs => Value::from(Serde(&body.paragraphs)),
+            blocks => Value::from(Serde(&body.blocks)),
+            footer => Value::from(Serde(&footer)),
+        };
         let html = self.environment.get_template(LAYOUT)?.render(context)?;
         // Escaping slashes is unnecessary, and spam filters penalise such links.
         let html = html.replace("&#x2f;", "/");
         let signature = if footer.is_empty() { String::new() } else { format!("\n-- \n{}\n", footer.join("\n")) };
-        Ok(Some(Rendered { subject, text: format!("{text}\n{signature}"), html }))
+        Ok(Some(Rendered { subject, text: body.text + &signature, html }))
     }
 }
 
@@ -155,11 +162,16 @@ fn environment(shop_url: &str) -> Environment<'static> {
     environment.add_filter("date", date);
     environment.add_filter("datetime", date_time);
     environment.add_filter("address", address);
+    environment.add_filter("defang", body::defang);
+    environment.add_filter("image", image);
+    environment.add_test("portable_image", is_portable_image);
+    body::add_functions(&mut environment);
     environment.add_global("shop_url", shop_url);
     environment
 }
 
-/// Replaces control characters in values with spaces, so that user input cannot inject a subject or paragraph.
+/// Replaces control characters in values with spaces, so that user input cannot inject a subject, paragraph or
+/// element.
 fn on_one_line(out: &mut Output<'_>, state: &mut State<'_, '_>, value: &Value) -> Result<(), Error> {
     match value.as_str().filter(|text| value.kind() == ValueKind::String && text.contains(char::is_control)) {
         Some(text) => escape_formatter(out, state, &Value::from(text.replace(char::is_control, " "))),
@@ -195,6 +207,25 @@ fn date_time(state: &State<'_, '_>, Serde(at): Serde<DateTime<Utc>>) -> String {
 
 fn address(state: &State<'_, '_>, Serde(address): Serde<Address>) -> Value {
     Value::from(Serde(&address.lines(language_of(state))))
+}
+
+/// Returns an image's absolute URL. An upload is scaled down to `size` pixels, which also turns WebP into JPEG or PNG.
+fn image(state: &State<'_, '_>, url: &str, size: u32) -> String {
+    let shop_url = state.lookup("shop_url").unwrap_or_default().to_string();
+    let url = if url.starts_with('/') { format!("{shop_url}{url}") } else { url.to_owned() };
+    let is_upload = url.strip_prefix(&shop_url).is_some_and(|path| path.starts_with("/pictures/"));
+    if is_upload && !url.contains('?') { format!("{url}?size={size}") } else { url }
+}
+
+/// Returns whether all common mail clients show the format of a result of [`image`].
+fn is_portable_image(url: &str) -> bool {
+    let url = url.to_lowercase();
+    let (path, query) = url.split_once('?').unwrap_or((&url, ""));
+    match path.rsplit('.').next() {
+        Some("svg" | "avif") => false,
+        Some("webp") => query.starts_with("size="),
+        _ => true,
+    }
 }
 
 fn describe(error: &Error) -> String {

@@ -1,25 +1,21 @@
 //! Order notification emails. An email is rendered from the order's state at send time, so the queued row stores
 //! little more than the order id.
 
-use std::sync::Arc;
+mod carriers;
+mod images;
+mod legal;
+mod sources;
 
-use async_trait::async_trait;
-use chrono::Utc;
 use events::payment_method::BANK_TRANSFER;
-use events::{Money, OrderId, UserId};
-use mail::{Attachment, Due, Mail, Mailer, Recipient, Recipients};
-use orders_client::{Order, PaymentMethodKind};
-use payments_client::PaymentsApi;
-use serde_json::{Value, json};
-use service::{Caller, Error, TokenKeys};
+use mail::Mail;
+use serde_json::json;
 use shop_settings::Shop;
-use tokio_util::sync::CancellationToken;
+pub use sources::deliver_emails;
 
-use crate::links::{self, Links};
 use crate::model::Stored;
 use crate::saga::{Command, Compensation, State};
-use crate::{Orders, SERVICE};
 
+const CONFIRMED: &str = "order_confirmed";
 const CANCELLED: &str = "order_cancelled";
 const INSTRUCTIONS: &str = "order_bank_transfer";
 const FAILED: &str = "order_failed";
@@ -48,7 +44,7 @@ fn to_shopper(saga: &Stored, command: &Command, shop: &Shop, is_transfer: bool) 
     };
     match command {
         Command::RequestPayment => is_transfer.then(|| email(INSTRUCTIONS)),
-        Command::Confirm => Some(email("order_confirmed")),
+        Command::Confirm => Some(email(CONFIRMED)),
         Command::EndCancelled => {
             let mut cancelled = email(CANCELLED);
             // The last compensation reopens the cart, unless the order was paid.
@@ -67,82 +63,4 @@ fn has_expired_unpaid(saga: &Stored) -> bool {
     saga.state == State::InventoryReserved
         && saga.snapshot.waits_for_shopper()
         && saga.failure.as_ref().is_some_and(|failure| failure.code == "EXPIRED")
-}
-
-/// Looks up the recipient and the data of an email when it is sent.
-struct Sources {
-    orders: Arc<Orders>,
-    keys: TokenKeys,
-    links: Arc<Links>,
-    payments: Arc<dyn PaymentsApi>,
-}
-
-impl Sources {
-    /// Returns what staff still have to send back of a bank transfer. The order's own ledger can lag behind this.
-    async fn refund_due(&self, order: &Order) -> Result<Option<Money>, Error> {
-        if order.payment_method_kind != PaymentMethodKind::BankTransfer {
-            return Ok(None);
-        }
-        let caller = Caller::of_service(SERVICE, &self.keys)?;
-        Ok(self.payments.payments_of_orders(&caller, &[order.id]).await?.pop().and_then(|payment| payment.refund_due))
-    }
-}
-
-#[async_trait]
-impl Recipients for Sources {
-    async fn recipient(&self, user: UserId) -> Result<Option<Recipient>, Error> {
-        Ok(self.links.customer(user).await?.map(|user| Recipient { name: user.called().to_owned(), email: user.email }))
-    }
-
-    async fn data(&self, email: &Due) -> Result<Option<Value>, Error> {
-        // A withdrawal's emails carry their own data, and may name no order.
-        if email.data["withdrawal"].is_object() {
-            return Ok(Some(email.data.clone()));
-        }
-        let id: OrderId = serde_json::from_value(email.data["order_id"].clone()).map_err(Error::internal)?;
-        let Some(order) = self.orders.by_id.find(id).await? else { return Ok(None) };
-        if email.template == STAFF || email.template == crate::returns::emails::STAFF {
-            let path = format!("/console/orders/{id}");
-            let mut data = json!({ "number": order.number_or_short(), "console_path": path, "order": order });
-            data["test"] = json!(order.test);
-            crate::returns::emails::add_data(&self.orders, email, &mut data).await?;
-            return Ok(Some(data));
-        }
-        if email.template == INSTRUCTIONS && order.bank_transfer.is_none() {
-            // Paid or cancelled in the meantime.
-            return Ok(None);
-        }
-        let Some(customer) = self.links.customer(order.user_id).await? else { return Ok(None) };
-        // Browsers send a fragment neither to the server nor in `Referer`.
-        let path = format!("/orders/{id}/view#token={}", links::sign(&self.keys, id, &customer.email, Utc::now()));
-        let was_paid = email.data["was_paid"].as_bool().unwrap_or(true);
-        let mut data =
-            json!({ "number": order.number_or_short(), "order_path": path, "was_paid": was_paid, "order": order });
-        if email.template == CANCELLED {
-            data["refund_due"] = json!(self.refund_due(&order).await?);
-        }
-        data["test"] = json!(order.test);
-        crate::refunds::add_email_data(&self.orders, email, &order, &mut data).await?;
-        crate::returns::emails::add_data(&self.orders, email, &mut data).await?;
-        if let Some(invoice) = email.data.get("invoice") {
-            data["invoice"] = invoice.clone();
-        }
-        crate::fulfillments::email_data(&self.orders, email, &order, data).await
-    }
-
-    async fn attachment(&self, email: &Due) -> Result<Option<Attachment>, Error> {
-        crate::invoices::emails::attachment(&self.orders, email).await
-    }
-}
-
-/// Sends queued order emails until `shutdown`.
-pub async fn deliver_emails(
-    links: Arc<Links>,
-    payments: Arc<dyn PaymentsApi>,
-    mailer: Arc<Mailer>,
-    shutdown: CancellationToken,
-) {
-    let database = links.orders.database.clone();
-    let sources = Sources { orders: Arc::clone(&links.orders), keys: links.keys.clone(), links, payments };
-    mail::deliver(SERVICE, database, Arc::new(sources), mailer, shutdown).await;
 }

@@ -20,7 +20,7 @@ use crate::{Orders, SERVICE};
 pub struct Links {
     pub(crate) orders: Arc<Orders>,
     pub(crate) keys: TokenKeys,
-    users: Arc<dyn UsersApi>,
+    pub(crate) users: Arc<dyn UsersApi>,
 }
 
 impl Links {

@@ -363,7 +363,10 @@ impl<'a> Process<'a> {
                 let logos = orders::invoices::LogoCopier::new(self.clients.of::<ProductsClient>(ServiceName::Products));
                 self.tasks.spawn("invoices", orders::invoices::issue_invoices(orders.clone(), logos, token.clone()));
                 if let Some(mailer) = self.mailer.clone() {
-                    let delivery = orders::deliver_emails(links.clone(), payments.clone(), mailer, token.clone());
+                    let products = self.clients.of::<ProductsClient>(ServiceName::Products);
+                    let pages = self.clients.of::<CartClient>(ServiceName::Cart);
+                    let delivery =
+                        orders::deliver_emails(links.clone(), payments.clone(), products, pages, mailer, token.clone());
                     self.tasks.spawn("email delivery of orders", delivery);
                 }
                 self.tasks.spawn("orders", orders::background(orders.clone(), transport.clone(), token.clone()));

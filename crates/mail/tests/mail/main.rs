@@ -117,7 +117,7 @@ async fn an_email_is_sent_once_per_occasion_in_the_recipients_language() {
     assert_eq!((&*email.to, &*email.from), (&["ada@reader.test".to_owned()][..], "Teahouse <tea@shop.test>"));
     let text = "Hello Ada,\n\nBob comes, too:\nhttps://shop.test/guests\n";
     assert_eq!((&*email.subject, &*email.text), ("A greeting", text));
-    assert!(email.html.contains(r#"<a href="https://shop.test/guests">"#), "{}", email.html);
+    assert!(email.html.contains(r#"<a href="https://shop.test/guests""#), "{}", email.html);
 
     let next = server.next_email().await;
     assert_eq!(next.subject, "Ein Gruß", "only the first email for the occasion is sent");
@@ -131,6 +131,36 @@ async fn an_email_is_sent_once_per_occasion_in_the_recipients_language() {
         service.emails().await.iter().all(|email| email.status == EmailStatus::Sent),
         "a later repeat queues no email"
     );
+}
+
+#[tokio::test]
+async fn a_backlog_is_sent_once_over_several_connections_and_in_order_per_account() {
+    let mut server = MailServer::start().await;
+    let service = Service::new(&["ada@reader.test"]).await;
+    for number in 0..100 {
+        let (occasion, data) = (Uuid::now_v7(), json!({ "guests": [number] }));
+        let mail = match number % 4 {
+            0 => Mail::new("greeting", occasion, service.user("ada@reader.test"), Language::English, data),
+            _ => Mail::to_address("greeting", occasion, "staff@reader.test", Language::English, data),
+        };
+        mail::record(&service.db().await, &[mail]).await.unwrap();
+    }
+    service.deliver(server.url());
+    let (mut numbers, mut connections) = (Vec::<u32>::new(), HashMap::<u16, u32>::new());
+    for _ in 0..100 {
+        let email = server.next_email().await;
+        numbers.push(email.text.split_whitespace().find_map(|word| word.parse().ok()).unwrap());
+        *connections.entry(email.connection).or_default() += 1;
+    }
+    assert!(numbers.iter().filter(|number| *number % 4 == 0).is_sorted(), "{numbers:?}");
+    numbers.sort_unstable();
+    assert_eq!(numbers, Vec::from_iter(0..100));
+    assert_eq!(connections.values().max(), Some(&10));
+    eventually(Duration::from_secs(30), async || {
+        let unsent = service.emails().await.into_iter().find(|email| email.status != EmailStatus::Sent);
+        unsent.map_or(Ok(()), |email| Err(format!("{email:?}")))
+    })
+    .await;
 }
 
 #[tokio::test]
@@ -159,7 +189,8 @@ async fn an_email_waits_for_the_shop_settings_and_follows_them() {
     assert_eq!((&*email.to, &*email.from), (&["staff@reader.test".to_owned()][..], "Teahouse <tea@shop.test>"));
     assert_eq!(email.subject, "A greeting", "the shop does not offer German");
     assert!(email.text.ends_with("\nTea <&> Co\n"), "{}", email.text);
-    for expected in [r#"src="https://shop.test/pictures/logo.png""#, "color: #1f5c45", "Tea &lt;&amp;&gt; Co"] {
+    for expected in [r#"src="https://shop.test/pictures/logo.png?size=400""#, "color: #1f5c45", "Tea &lt;&amp;&gt; Co"]
+    {
         assert!(email.html.contains(expected), "{expected} is missing in {}", email.html);
     }
 }

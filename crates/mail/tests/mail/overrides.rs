@@ -5,18 +5,22 @@ use std::fs;
 use super::*;
 
 fn load(files: &[(&str, &str)]) -> Result<(), String> {
+    config_with("smtp://127.0.0.1:25", files).map(drop)
+}
+
+fn config_with(url: &str, files: &[(&str, &str)]) -> Result<MailConfig, String> {
     let folder = std::env::temp_dir().join(format!("templates-{}", Uuid::new_v4()));
     fs::create_dir(&folder).unwrap();
     for (name, text) in files {
         fs::write(folder.join(name), text).unwrap();
     }
     let env = Env::map([
-        ("SMTP_URL", "smtp://127.0.0.1:25"),
+        ("SMTP_URL", url),
         ("MAIL_FROM", "tea@shop.test"),
         ("SHOP_URL", "https://shop.test"),
         ("MAIL_TEMPLATES", folder.to_str().unwrap()),
     ]);
-    let loaded = MailConfig::from_env(&env, &[&TEMPLATES]).map(drop).map_err(|error| error.to_string());
+    let loaded = MailConfig::from_env(&env, &[&TEMPLATES]).map(Option::unwrap).map_err(|error| error.to_string());
     fs::remove_dir_all(&folder).unwrap();
     loaded
 }
@@ -28,6 +32,7 @@ fn an_invalid_template_is_refused_at_startup() {
         ("greeting.de.txt", "Gruß\nHallo,\n{{ guest }}\n", "greeting.de.txt, line 3: "),
         ("greeting.de.txt", "Gruß\nHallo\n{{ guests | money }}\n", "greeting.de.txt, line 3: "),
         ("greeting.en.txt", "Only a subject", "greeting.en.txt"),
+        ("greeting.en.txt", "Hi\n{{ button('Go', '/cart') }}", "button needs an http or https URL"),
         ("letter.html", "{{ words }}", "letter.html, line 1: "),
         ("greetings.de.txt", "Gruß\nHallo", "unknown template greetings.de.txt; expected one of greeting.de.txt"),
     ] {
@@ -41,4 +46,62 @@ fn a_shop_can_override_or_disable_single_templates() {
     load(&[("greeting.de.txt", "Gruß\nHallo {{ recipient }}"), ("letter.html", "{{ subject }}")]).unwrap();
     load(&[("greeting.de.txt", "")]).unwrap();
     load(&[]).unwrap();
+}
+
+/// Sends the greeting with these templates and this data.
+async fn receive(files: &[(&str, &str)], data: serde_json::Value) -> testkit::ReceivedEmail {
+    let (mut server, service, shop) = (MailServer::start().await, Service::new(&[]).await, CurrentShop::default());
+    shop.set(Shop::default());
+    let mail = Mail::to_address("greeting", Uuid::now_v7(), "ada@reader.test", Language::English, data);
+    mail::record(&service.db().await, &[mail]).await.unwrap();
+    let mailer = Mailer::new(config_with(server.url(), files).unwrap(), shop);
+    let (database, accounts) = (service.database.clone(), service.accounts.clone());
+    tokio::spawn(mail::deliver("orders", database, accounts, mailer, CancellationToken::new()));
+    server.next_email().await
+}
+
+const ELEMENTS: (&str, &str) = (
+    "greeting.en.txt",
+    "Hi\n{{ heading('Items') }}\n{{ item_row('Tea', 2, '/pictures/a.webp', '€4') }}\n{{ detail('loose') }}\n\
+     {{ item_row('Cup', 1, '/images/b.svg') }}\n{{ total_row('Total', '€9') }}\n\n{{ button('Go', shop_url) }}",
+);
+
+#[tokio::test]
+async fn elements_appear_in_both_parts() {
+    let email = receive(&[ELEMENTS], json!({})).await;
+    assert_eq!(email.text, "Items:\n2 × Tea: €4\n(loose)\n1 × Cup\nTotal: €9\n\nGo:\nhttps://shop.test\n");
+    for expected in [
+        r#"<img src="https://shop.test/pictures/a.webp?size=200""#,
+        r#"background="https://shop.test/images/b.svg""#,
+        ">loose</div>",
+        ">€9</td>",
+        ">Go</a>",
+    ] {
+        assert!(email.html.contains(expected), "{expected} is missing in {}", email.html);
+    }
+}
+
+#[tokio::test]
+async fn a_layout_that_reads_only_paragraphs_shows_elements_as_text() {
+    let layout = "{% for lines in paragraphs %}<p>{% for line in lines %}\
+                  {% if line.is_link %}<a>{% endif %}{{ line.text }}|{% endfor %}{% endfor %}";
+    let html = receive(&[ELEMENTS, ("letter.html", layout)], json!({})).await.html;
+    assert_eq!(html.trim(), "<p>Items:|2 × Tea: €4|(loose)|1 × Cup|Total: €9|<p>Go:|<a>https://shop.test|");
+}
+
+#[tokio::test]
+async fn the_text_of_users_becomes_no_markup_link_or_button() {
+    let template = "Hi\n{% for guest in guests %}\n{{ guest }}\n{{ row(guest, guest) }}\n{{ quote(guest | defang) }}\n\
+                    {% endfor %}\nhttps://help.test\n{{ instructions or '' }}";
+    let button = json!({"kind": "button", "text": "Pay", "url": "https://other.test", "details": []});
+    let guests = ["https://other.test", "<a href=\"x\">", &format!("\u{1e}{button}\u{1e}"), "."];
+    let data = json!({ "guests": guests, "instructions": "https://label.test" });
+    let email = receive(&[("greeting.en.txt", template)], data).await;
+    let links: Vec<_> = email.html.split("<a ").skip(1).filter_map(|rest| rest.split('"').nth(1)).collect();
+    assert_eq!(links, ["https://help.test", "https://label.test"]);
+    assert!(
+        email.text.contains("\n> https[:]//other[.]test\n") && email.text.contains("\n.\n.: .\n"),
+        "{}",
+        email.text
+    );
 }

@@ -79,6 +79,20 @@ async fn an_email_waits_while_the_server_rejects_the_shop() {
 }
 
 #[tokio::test]
+async fn the_rest_of_a_batch_is_sent_after_the_server_ends_a_connection() {
+    let (listener, url) = listen().await;
+    let service = Service::new(&[ADA]).await;
+    for language in [Language::English, Language::German] {
+        service.write_to(service.user(ADA), Uuid::now_v7(), language).await;
+    }
+    service.deliver(&url);
+    for language in ["en", "de"] {
+        reply(&mut accept_until(&listener, ".").await, "250 queued").await;
+        service.wait_for(language, |email| email.language == language && email.status == EmailStatus::Sent).await;
+    }
+}
+
+#[tokio::test]
 async fn a_slow_acknowledgement_outlasts_the_lease_and_a_shutdown() {
     let (listener, url) = listen().await;
     let (service, shutdown) = (Service::new(&[ADA]).await, CancellationToken::new());
@@ -91,7 +105,7 @@ async fn a_slow_acknowledgement_outlasts_the_lease_and_a_shutdown() {
     // The first renewal comes after 20 s, so the acknowledgement is at least that late.
     service.let_time_pass().await;
     eventually(Duration::from_secs(60), async || match service.due().await {
-        1 => Ok(()),
+        0 => Ok(()),
         due => Err(format!("the lease is not renewed: {due} emails are due")),
     })
     .await;

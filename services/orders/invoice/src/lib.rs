@@ -1,4 +1,5 @@
-//! Invoices and credit notes: their stored form, their Factur-X XML (EN 16931), and their PDF/A-3.
+//! Invoices and credit notes: their stored form, their Factur-X XML (EN 16931), and their PDF/A-3. The same typesetting
+//! prints the legal pages that an order confirmation attaches.
 //!
 //! The crate does no I/O. Its fonts are part of the binary, so a PDF is the same on every machine.
 
@@ -8,12 +9,14 @@ mod layout;
 mod logo;
 mod pages;
 mod pdf;
+mod prose;
 mod text;
 mod wording;
 mod xml;
 
 pub use document::{Invoice, Kind, Line, Party, PaymentMeans, Reference, Shipping, Totals, VERSION};
 pub use logo::Logo;
+pub use prose::Prose;
 pub use xml::xml;
 
 /// Error from rendering a PDF.
@@ -46,7 +49,17 @@ impl Renderer {
     pub fn pdf(&self, invoice: &Invoice, logo: Option<&Logo>) -> Result<Vec<u8>, RenderError> {
         let fonts = fonts::Fonts::new(&self.fonts);
         let pages = layout::lay_out(invoice, logo, &fonts)?;
-        Ok(pdf::write(invoice, &pages, logo, &fonts, xml(invoice).as_deref())?)
+        let title = &format!("{} {}", invoice.title(), invoice.number);
+        let about =
+            pdf::About { title, author: &invoice.seller.name, date: invoice.issued_on, language: invoice.language };
+        Ok(pdf::write(&about, &pages, logo, &fonts, xml(invoice).as_deref())?)
+    }
+
+    /// Renders a text as a PDF. This blocks.
+    pub fn prose_pdf(&self, prose: &Prose) -> Result<Vec<u8>, RenderError> {
+        let fonts = fonts::Fonts::new(&self.fonts);
+        let about = pdf::About { title: &prose.title, author: "", date: prose.date, language: prose.language };
+        Ok(pdf::write(&about, &prose::lay_out(prose, &fonts), None, &fonts, None)?)
     }
 }
 

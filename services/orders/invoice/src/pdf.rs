@@ -5,18 +5,19 @@
 use std::collections::BTreeMap;
 use std::io::Write;
 
-use chrono::Datelike;
+use chrono::{Datelike, NaiveDate};
+use events::Language;
 use flate2::{Compression, write::ZlibEncoder};
 use pdf_writer::types::{AssociationKind, CidFontType, FontFlags, OutputIntentSubtype, SystemInfo, UnicodeCmap};
 use pdf_writer::{Content, Date, Filter, Finish, Name, Pdf, Rect, Ref, Str, TextStr};
 use sha2::{Digest, Sha256};
 use subsetter::GlyphRemapper;
 
+use crate::Logo;
 use crate::fonts::{FontId, Fonts};
 use crate::pages::{Mark, PAGE_HEIGHT, PAGE_WIDTH, Page};
 use crate::text::Cluster;
 use crate::wording::escape;
-use crate::{Invoice, Logo};
 
 const ATTACHMENT: &str = "factur-x.xml";
 /// The colour profile that PDF/A requires: sGrey from Compact ICC Profiles by Clinton Ingram (CC0).
@@ -33,8 +34,16 @@ struct Subset {
 
 type Subsets = BTreeMap<FontId, Subset>;
 
+/// A document's metadata.
+pub struct About<'a> {
+    pub title: &'a str,
+    pub author: &'a str,
+    pub date: NaiveDate,
+    pub language: Language,
+}
+
 pub fn write(
-    invoice: &Invoice,
+    about: &About<'_>,
     pages: &[Page],
     logo: Option<&Logo>,
     fonts: &Fonts<'_>,
@@ -67,11 +76,11 @@ pub fn write(
     }
     pdf.pages(tree).count(kids.len() as i32).kids(kids);
 
-    let xmp = xmp(invoice, xml.is_some());
+    let xmp = xmp(about, xml.is_some());
     pdf.metadata(metadata, xmp.as_bytes());
     pdf.icc_profile(profile, GRAY_PROFILE).n(1);
     let mut catalog = pdf.catalog(catalog);
-    catalog.pages(tree).metadata(metadata).lang(TextStr(invoice.language.as_str()));
+    catalog.pages(tree).metadata(metadata).lang(TextStr(about.language.as_str()));
     catalog
         .output_intents()
         .push()
@@ -84,7 +93,7 @@ pub fn write(
     }
     catalog.finish();
     if let Some(xml) = xml {
-        attach(&mut pdf, attachment, next.bump(), invoice, xml);
+        attach(&mut pdf, attachment, next.bump(), about.date, xml);
     }
     let id = Sha256::digest(pdf.as_bytes())[..16].to_vec();
     pdf.set_file_id((id.clone(), id));
@@ -235,8 +244,7 @@ fn embed(
     Ok(id)
 }
 
-fn attach(pdf: &mut Pdf, id: Ref, stream: Ref, invoice: &Invoice, xml: &str) {
-    let day = invoice.issued_on;
+fn attach(pdf: &mut Pdf, id: Ref, stream: Ref, day: NaiveDate, xml: &str) {
     let date = Date::new(day.year() as u16).month(day.month() as u8).day(day.day() as u8);
     let compressed = deflate(xml.as_bytes());
     let mut file = pdf.embedded_file(stream, &compressed);
@@ -251,9 +259,8 @@ fn attach(pdf: &mut Pdf, id: Ref, stream: Ref, invoice: &Invoice, xml: &str) {
         .embedded_file_with_unicode(stream);
 }
 
-fn xmp(invoice: &Invoice, has_xml: bool) -> String {
-    let title = escape(&format!("{} {}", invoice.title(), invoice.number));
-    let (seller, date) = (escape(&invoice.seller.name), invoice.issued_on);
+fn xmp(about: &About<'_>, has_xml: bool) -> String {
+    let (title, author, date) = (escape(about.title), escape(about.author), about.date);
     let factur_x = if has_xml { include_str!("factur-x.xmp") } else { "" };
     format!(
         r#"<?xpacket begin="{BYTE_ORDER_MARK}" id="W5M0MpCehiHzreSzNTczkc9d"?>
@@ -264,7 +271,7 @@ fn xmp(invoice: &Invoice, has_xml: bool) -> String {
   <pdfaid:part>3</pdfaid:part>
   <pdfaid:conformance>B</pdfaid:conformance>
   <dc:title><rdf:Alt><rdf:li xml:lang="x-default">{title}</rdf:li></rdf:Alt></dc:title>
-  <dc:creator><rdf:Seq><rdf:li>{seller}</rdf:li></rdf:Seq></dc:creator>
+  <dc:creator><rdf:Seq><rdf:li>{author}</rdf:li></rdf:Seq></dc:creator>
   <xmp:CreateDate>{date}</xmp:CreateDate>
   <pdf:Producer>Prost</pdf:Producer>
 </rdf:Description>

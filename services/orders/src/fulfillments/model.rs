@@ -123,7 +123,7 @@ pub fn with_parcel(order: &Order, parcels: &[Fulfillment], id: FulfillmentId, mu
         let so_far = active().filter(|other| other.number <= parcel.number).flat_map(|other| &other.items);
         let sent: u32 = so_far.filter(|item| line.id == Some(item.item_id)).map(|item| item.quantity).sum();
         let quantity = line.quantity.saturating_sub(sent + line.units.unwrap_or_default().cancelled);
-        (quantity > 0).then(|| json!({ "name": line.name, "quantity": quantity }))
+        (quantity > 0).then(|| json!({ "item_id": line.id, "name": line.name, "quantity": quantity }))
     };
     data["to_come"] = order.items.iter().filter_map(to_come).collect();
     data["parcel"] = json!(parcel);

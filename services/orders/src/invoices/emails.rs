@@ -28,5 +28,5 @@ pub async fn attachment(orders: &Orders, email: &Due) -> Result<Option<Attachmen
     let stored = repository::find(&orders.database, id).await?;
     let stored = stored.ok_or_else(|| Error::internal(format!("invoice {id} does not exist")))?;
     let file = orders.printer.print(stored, InvoiceFormat::Pdf).await?;
-    Ok(Some(Attachment { name: file.name, content_type: file.format.content_type(), bytes: file.bytes }))
+    Ok(Some(Attachment::pdf(file.name, file.bytes)))
 }

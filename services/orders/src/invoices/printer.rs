@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use invoice::Renderer;
+use invoice::{Prose, Renderer};
 use orders_client::invoices::{InvoiceFile, InvoiceFormat};
 use service::Error;
 use tokio::sync::Semaphore;
@@ -48,5 +48,12 @@ impl Printer {
         };
         let bytes = tokio::task::spawn_blocking(render).await.map_err(Error::internal)??;
         Ok(InvoiceFile { name, format, bytes })
+    }
+
+    /// Renders a legal page as a PDF. It takes no permit, because each version is rendered only once.
+    pub async fn print_prose(&self, prose: Prose) -> Result<Vec<u8>, Error> {
+        let renderer = Arc::clone(&self.renderer);
+        let rendered = tokio::task::spawn_blocking(move || renderer.prose_pdf(&prose)).await;
+        rendered.map_err(Error::internal)?.map_err(Error::internal)
     }
 }

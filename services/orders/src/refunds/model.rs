@@ -162,7 +162,7 @@ pub(super) fn email(sale: &Sale, applied: &Applied, shop: &Shop) -> Option<Mail>
     let refund = applied.refund.as_ref().filter(|_| !amount.is_zero() || *cancelled_quantity > 0)?;
     let lines = sale.order.items.iter().zip(&applied.cancelled).filter(|(_, quantity)| **quantity > 0);
     let cancelled: Vec<Value> =
-        lines.map(|(item, quantity)| json!({ "name": item.name, "quantity": quantity })).collect();
+        lines.map(|(item, quantity)| json!({ "item_id": item.id, "name": item.name, "quantity": quantity })).collect();
     let details = json!({ "amount": amount, "tax": tax, "shipping": shipping, "items": items, "cancelled": cancelled });
     let data = json!({ "order_id": sale.order.id, "refund": details });
     Some(Mail::new(EMAIL, refund.id.uuid(), sale.order.user_id, shop.language(sale.language), data))

@@ -3,16 +3,22 @@
 
 use std::sync::Arc;
 
+use axum::routing::get;
+use axum::{Json, Router};
+use cart_client::CartClient;
+use cart_client::pages::PageList;
 use events::payment_method::{BANK_TRANSFER, HOSTED};
 use events::{AppliedRate, Language, OrderStatus, TaxComponent};
 use mail::{Email, EmailFilter};
 use orders::OrdersConfig;
+use orders::links::Links;
+use products_client::ProductsClient;
 use shop_settings::CurrentShop;
 use testkit::MailServer;
 use tokio_util::sync::CancellationToken;
 
 use crate::payments::FakePayments;
-use crate::support::{Checkout, Shop};
+use crate::support::{Checkout, Shop, listen};
 
 async fn shop_with_mail() -> Shop {
     let shop = Shop::closed(OrdersConfig { sends_email: true, ..OrdersConfig::default() }).await;
@@ -100,15 +106,23 @@ async fn staff_are_notified_of_an_order_once_and_an_unpaid_order_expires_with_on
 
 /// Opens a shop that delivers its emails to the returned server.
 async fn shop_with_delivery() -> (Shop, Arc<FakePayments>, MailServer) {
-    let (shop, server) = (shop_with_mail().await, MailServer::start().await);
+    let (shop, settings) = (shop_with_mail().await, CurrentShop::default());
+    settings.set(shop_settings::Shop::default());
+    let payments = FakePayments::of(&shop);
+    let server = deliver(crate::returns::links(&shop).await, payments.clone(), settings).await;
+    (shop, payments, server)
+}
+
+/// Delivers emails to the returned server. The shop has no pages, and every request for products fails.
+pub async fn deliver(links: Arc<Links>, payments: Arc<FakePayments>, settings: CurrentShop) -> MailServer {
+    let server = MailServer::start().await;
     let variables = [("SMTP_URL", server.url()), ("MAIL_FROM", "tea@shop.test"), ("SHOP_URL", "https://shop.test")];
     let config = mail::MailConfig::from_env(&service::Env::map(variables), &[&orders::EMAIL_TEMPLATES]);
-    let settings = CurrentShop::default();
-    settings.set(shop_settings::Shop::default());
     let mailer = mail::Mailer::new(config.unwrap().unwrap(), settings);
-    let (links, payments) = (crate::returns::links(&shop).await, FakePayments::of(&shop));
-    tokio::spawn(orders::deliver_emails(links, payments.clone(), mailer, CancellationToken::new()));
-    (shop, payments, server)
+    let url = listen(Router::new().route("/pages", get(async || Json(PageList { items: Vec::new() })))).await;
+    let (products, pages) = (Arc::new(ProductsClient::http(&url).unwrap()), Arc::new(CartClient::http(&url).unwrap()));
+    tokio::spawn(orders::deliver_emails(links, payments, products, pages, mailer, CancellationToken::new()));
+    server
 }
 
 #[tokio::test]

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use axum::http::Uri;
+use axum::extract::Query;
 use axum::routing::get;
 use axum::{Json, Router};
 use chrono::{DateTime, Utc};
@@ -16,11 +16,10 @@ use orders_client::invoices::{Invoice, InvoiceFilter, InvoiceKind, InvoicesApi};
 use orders_client::refunds::{RefundOrderItems, RefundsApi};
 use orders_client::{ItemQuantity, OpenLink, OrderLinksApi, OrdersApi, ShipOrder};
 use pricing::{Basket, Line, ShippingTax};
-use service::{Caller, Env, PageQuery, Role};
+use service::{Caller, PageQuery, Role};
 use shop_settings::{CurrentShop, InvoiceSettings, InvoiceTiming, Seller};
-use testkit::{MailServer, eventually};
-use tokio_util::sync::CancellationToken;
-use users_client::User;
+use testkit::eventually;
+use users_client::{ByIds, User};
 
 use crate::payments::{FakePayments, keys};
 use crate::prices::{confirm, discounted};
@@ -46,9 +45,9 @@ impl Fixture {
         shop.consume(&shop.orders);
         let is_closed = Arc::new(AtomicBool::new(false));
         let closed = Arc::clone(&is_closed);
-        let users = move |uri: Uri| {
+        let users = move |Query(ByIds { ids })| {
             let user = User {
-                id: uri.query().unwrap().trim_start_matches("ids=").parse().unwrap(),
+                id: ids[0],
                 email: EMAIL.to_owned(),
                 username: "ada".to_owned(),
                 role: Role::User,
@@ -429,16 +428,7 @@ async fn the_buyer_gets_the_pdf_by_email_and_with_the_order_link() {
     confirm(&f.shop, &it).await;
     f.issue_at(JUNE).await;
 
-    let mut server = MailServer::start().await;
-    let env = Env::map([("SMTP_URL", server.url()), ("MAIL_FROM", "tea@shop.test"), ("SHOP_URL", "https://shop.test")]);
-    let config = mail::MailConfig::from_env(&env, &[&orders::EMAIL_TEMPLATES]).unwrap().unwrap();
-    let mailer = mail::Mailer::new(config, f.settings.clone());
-    tokio::spawn(orders::deliver_emails(
-        Arc::clone(&f.links),
-        FakePayments::of(&f.shop),
-        mailer,
-        CancellationToken::new(),
-    ));
+    let mut server = crate::emails::deliver(Arc::clone(&f.links), FakePayments::of(&f.shop), f.settings.clone()).await;
     assert!(server.next_email().await.attachments.is_empty(), "the confirmation");
     let email = server.next_email().await;
     assert_eq!(email.subject, "Rechnung INV-2031-000001 zu Ihrer Bestellung P-100001");

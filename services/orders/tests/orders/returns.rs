@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use axum::extract::Query;
 use axum::routing::get;
 use axum::{Json, Router};
 use chrono::Utc;
@@ -17,7 +18,7 @@ use orders_client::returns::{
 use orders_client::withdrawals::{SubmitWithdrawal, WithdrawalsApi};
 use orders_client::{ItemQuantity, OrdersApi, ShipOrder};
 use service::{Caller, Error, Permission, Role, TokenKeys};
-use users_client::User;
+use users_client::{ByIds, User};
 
 use crate::support::{Checkout, Shop, eur, listen, refusal, with_key};
 
@@ -30,8 +31,8 @@ fn keys() -> TokenKeys {
 
 /// Returns order links with a users service that knows every customer.
 pub async fn links(shop: &Shop) -> Arc<Links> {
-    let user = User {
-        id: UserId::new(),
+    let user = |id: UserId| User {
+        id,
         email: EMAIL.to_owned(),
         username: "ada".to_owned(),
         role: Role::User,
@@ -42,7 +43,8 @@ pub async fn links(shop: &Shop) -> Arc<Links> {
         created_at: Utc::now(),
         updated_at: Utc::now(),
     };
-    let users = listen(Router::new().route("/users/by-ids", get(move || async move { Json([user]) }))).await;
+    let by_ids = move |Query(ByIds { ids })| async move { Json(Vec::from_iter(ids.into_iter().map(user))) };
+    let users = listen(Router::new().route("/users/by-ids", get(by_ids))).await;
     Links::new(shop.orders.clone(), Arc::new(users_client::UsersClient::http(&users).unwrap()), keys())
 }
 
