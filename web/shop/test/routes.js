@@ -1,5 +1,5 @@
 import { placeOrder } from './browser/operator.js'
-import { ask, becomeCustomer, beginCheckout, buy, enterDetails, fillCart } from './shopper.js'
+import { ask, becomeCustomer, beginAsGuest, beginCheckout, buy, enterDetails, fillCart } from './shopper.js'
 
 /** An id that does not exist. */
 const NOWHERE = '01a1f86a-0000-7000-8000-000000000000'
@@ -32,7 +32,7 @@ export const routes = [
   {
     name: 'login-to-order',
     path: '/login?next=/checkout',
-    prepare: (page) => page.getByRole('heading', { name: 'Guest checkout' }).waitFor(),
+    prepare: (page) => page.getByRole('link', { name: 'Continue as guest' }).waitFor(),
   },
   {
     name: 'forgotten-password',
@@ -63,21 +63,19 @@ export const routes = [
       await page.getByRole('dialog').getByRole('link', { name: 'Check out' }).waitFor()
     },
   },
-  { name: 'checkout-address', prepare: (page) => beginCheckout(page) },
   {
-    name: 'checkout-payment',
+    name: 'checkout',
     prepare: async (page) => {
       await beginCheckout(page)
       await enterDetails(page)
-      await page.goBack()
-      await page.getByRole('heading', { level: 1, name: 'Payment' }).waitFor()
     },
   },
   {
-    name: 'checkout-review',
+    name: 'checkout-errors',
     prepare: async (page) => {
-      await beginCheckout(page)
-      await enterDetails(page)
+      await beginAsGuest(page, '')
+      await page.getByRole('button', { name: /^Pay now/ }).click()
+      await page.getByText('Enter a valid email address.').waitFor()
     },
   },
   { name: 'order', prepare: showOrder },
@@ -178,6 +176,15 @@ export const routes = [
       await enterDetails(page, 'Slow payment')
       await page.getByRole('button', { name: /^Pay now/ }).click()
       await page.getByText('Connection lost.').waitFor()
+    },
+  },
+  {
+    name: 'account-address',
+    prepare: async (page) => {
+      await becomeCustomer(page)
+      await page.goto('/account')
+      await page.getByRole('button', { name: 'Add address' }).click()
+      await page.getByRole('dialog').getByLabel('City').waitFor()
     },
   },
   {

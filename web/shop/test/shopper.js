@@ -61,16 +61,26 @@ export async function fillCart(page, { product, quantity = 1, token = null } = {
   return addToCart.cart.id
 }
 
-/** Registers a customer, fills the cart, and opens the checkout's first step. */
+/** Registers a customer, fills the cart, and opens the checkout. */
 export async function beginCheckout(page, options = {}) {
   const token = await becomeCustomer(page)
   await fillCart(page, { ...options, token })
   await page.goto('/checkout')
-  await page.getByRole('heading', { level: 1, name: 'Shipping address' }).waitFor()
+  await page.getByLabel('Full name').waitFor()
   return token
 }
 
-/** Enters the address and payment method, and ends at the review step. */
+/** Fills an anonymous cart, opens the checkout from the cart page, and enters an email address, which it returns. */
+export async function beginAsGuest(page, email = `guest-${randomUUID()}@prost.example`) {
+  await page.goto('/cart')
+  await fillCart(page)
+  await page.reload()
+  await page.getByRole('link', { name: 'Check out' }).click()
+  await page.getByLabel('Email').fill(email)
+  return email
+}
+
+/** Enters the address and payment method. */
 export async function enterDetails(page, method = 'Visa ending in 4242') {
   await page.getByLabel('Full name').fill(ADDRESS.fullName)
   await page.getByLabel('Street and house number').fill(ADDRESS.line1)
@@ -79,10 +89,7 @@ export async function enterDetails(page, method = 'Visa ending in 4242') {
   if ((await page.getByRole('combobox', { name: 'Country' }).inputValue()) === 'US') {
     await page.getByRole('combobox', { name: 'State' }).selectOption('New York')
   }
-  await page.getByRole('button', { name: 'Continue to payment' }).click()
   await page.getByRole('radio', { name: method }).click()
-  await page.getByRole('button', { name: 'Review order' }).click()
-  await page.getByRole('heading', { name: 'Review your order' }).waitFor()
 }
 
 /** Places an order, and waits for its outcome. */

@@ -3,6 +3,7 @@ import { defineAsyncComponent, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import AccountSection from './AccountSection.vue'
+import AddressBook from './addresses/AddressBook.vue'
 import KeepAccountForm from './KeepAccountForm.vue'
 import PasswordForm from './PasswordForm.vue'
 import ProfileForm from './ProfileForm.vue'
@@ -41,7 +42,7 @@ async function leave() {
     <p v-if="hasLogoutFailed" role="alert" class="mt-4 text-error">{{ $t('account.logoutFailed') }}</p>
 
     <div v-if="user" :key="user.id" class="mt-10 border-b border-default">
-      <AccountSection v-if="user.isGuest" :title="$t('account.guest.keepTitle')" :text="$t('account.guest.keepText')">
+      <AccountSection v-if="user.isGuest" :title="$t('account.guest.keepTitle')" :text="$t('account.guest.keepText', { email: user.email })">
         <KeepAccountForm :user="user" />
         <UButton color="neutral" variant="outline" size="lg" icon="i-lucide-log-out" class="mt-4" loading-auto @click="leave">
           {{ $t('account.guest.leave') }}
@@ -49,6 +50,9 @@ async function leave() {
       </AccountSection>
       <AccountSection :title="$t('account.profile')" :text="$t('account.profileText')">
         <ProfileForm :key="String(user.isGuest)" :user="user" />
+      </AccountSection>
+      <AccountSection v-if="!user.isGuest" :title="$t('account.addresses.title')" :text="$t('account.addresses.text')">
+        <AddressBook />
       </AccountSection>
       <AccountSection v-if="!user.isGuest" :title="$t('account.changePassword')" :text="$t('account.changePasswordText')">
         <PasswordForm />

@@ -7,7 +7,7 @@ defineProps<{ title: string; text: string }>()
   <section class="grid gap-x-10 gap-y-6 border-t border-default py-10 md:grid-cols-12">
     <div class="md:col-span-5">
       <h2 class="text-heading font-semibold text-highlighted">{{ title }}</h2>
-      <p class="mt-2 max-w-[40ch] text-muted">{{ text }}</p>
+      <p class="mt-2 max-w-[40ch] wrap-anywhere text-muted">{{ text }}</p>
     </div>
     <div class="md:col-span-5"><slot /></div>
   </section>

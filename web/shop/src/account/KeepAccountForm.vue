@@ -9,13 +9,13 @@ import { KeepAccountMutation } from './documents'
 import { useAccountRules } from './useAccountRules'
 import { useEntry } from './useAdmission'
 
-/** Converts a guest to a full account by adding a username and password. */
+/** Converts a guest to a full account by adding a password. */
 defineProps<{ user: Account }>()
 
 const { tryWith, pending, errors, fault } = useEntry(KeepAccountMutation)
 const rulesOf = useAccountRules()
-const form = reactive({ username: '', password: '' })
-const submit = () => tryWith({ username: form.username.trim(), password: form.password })
+const form = reactive({ password: '' })
+const submit = () => tryWith({ password: form.password })
 
 /** An error about the email address, which has no field here. */
 const isOfNoField = () =>
@@ -32,7 +32,6 @@ const isOfNoField = () =>
   >
     <!-- The username for password managers. -->
     <input type="email" name="email" :value="user.email" autocomplete="username" readonly hidden />
-    <TextField v-model="form.username" name="username" :label="$t('account.username')" autocomplete="nickname" />
     <TextField
       v-model="form.password"
       name="password"

@@ -9,8 +9,8 @@ const { user } = useSession()
 <template>
   <section v-if="user" class="max-w-md">
     <h2 class="text-heading font-semibold text-highlighted">{{ $t('account.guest.keepTitle') }}</h2>
-    <p role="status" class="mt-2 text-muted">
-      {{ user.isGuest ? $t('account.guest.keepText') : $t('account.guest.kept') }}
+    <p role="status" class="mt-2 wrap-anywhere text-muted">
+      {{ user.isGuest ? $t('account.guest.keepText', { email: user.email }) : $t('account.guest.kept') }}
     </p>
     <KeepAccountForm v-if="user.isGuest" :user="user" class="mt-6" />
   </section>

@@ -8,7 +8,6 @@ import CodeField from './CodeField.vue'
 import { useCodeStep } from './useCodeStep'
 import { useLogin, useWayOn } from './useLogin'
 
-const GuestForm = defineAsyncComponent(() => import('./GuestForm.vue'))
 const DemoLogins = defineAsyncComponent(() => import('@/demo/DemoLogins.vue'))
 
 const route = useRoute()
@@ -26,7 +25,10 @@ const enter = ({ email, password }: { email: string; password: string }) => logI
   <div class="page grid gap-x-24 gap-y-14 py-14 sm:py-20 md:grid-cols-[24rem_1fr]">
     <div class="max-w-sm">
       <h1 class="text-title font-semibold text-highlighted">{{ $t('account.login') }}</h1>
-      <p v-if="isToOrder" class="mt-4 text-muted">{{ $t('account.toOrder') }}</p>
+      <p v-if="isToOrder" class="mt-4 text-muted">
+        {{ $t('account.toOrder') }}
+        <RouterLink :to="{ name: 'checkout' }" class="font-medium text-primary underline underline-offset-4">{{ $t('account.guest.go') }}</RouterLink>
+      </p>
       <p v-else-if="isToAnOrder" class="mt-4 text-muted">{{ $t('account.guest.elsewhere') }}</p>
       <FieldForm :state="form" domain="account" class="mt-8" @submit="enter(form)">
         <TextField v-model="form.email" name="email" :label="$t('account.email')" type="email" autocomplete="email" />
@@ -60,8 +62,7 @@ const enter = ({ email, password }: { email: string; password: string }) => logI
         </RouterLink>
       </p>
     </div>
-    <div class="space-y-14 md:pt-2">
-      <GuestForm v-if="isToOrder" class="md:border-l md:border-default md:pl-12" />
+    <div class="md:pt-2">
       <DemoLogins :pending="pending" class="md:border-l md:border-default md:pl-12" @choose="enter" />
     </div>
   </div>

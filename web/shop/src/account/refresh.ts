@@ -3,6 +3,7 @@ import type { ResultOf } from '@/graphql/tada'
 import type { Grant, Refresh } from '@/graphql/session'
 import { useCartId } from '@/cart/useCartId'
 import { RefreshMutation } from './documents'
+import { forgetOthers } from './enteredData'
 import { forgetGuestCart } from './handover'
 
 interface RefreshResponse {
@@ -26,7 +27,11 @@ export const refreshByCookie: Refresh = async (): Promise<Grant | null> => {
   const { data, errors } = (await response.json()) as RefreshResponse
   if (!data) throw new Error(`the session could not be refreshed: ${response.status}`)
   const { user, token, userErrors } = data.refreshSession
-  if (!user || !token) return null
+  if (!user || !token) {
+    // The checkout needs no login, and would show the address of a session that has ended.
+    forgetOthers()
+    return null
+  }
   forgetGuestCart(userErrors, errors)
   return { user, token }
 }

@@ -1,5 +1,6 @@
 import type { RouteRecordRaw } from 'vue-router'
 import { addBundle } from '@/app/i18n'
+import { checkoutTexts } from '@/checkout/texts'
 import { demoTexts } from '@/demo/texts'
 import { accountTexts } from './texts'
 
@@ -49,7 +50,7 @@ export const accountRoutes: RouteRecordRaw[] = [
   {
     path: 'account',
     name: 'account',
-    beforeEnter: [() => addBundle(accountTexts)],
+    beforeEnter: [() => addBundle(accountTexts), () => addBundle(checkoutTexts)],
     component: () => import('./AccountPage.vue'),
     meta: { title: 'account.title', requires: 'login' },
   },

@@ -32,9 +32,9 @@ it('the gateway lists exactly these paths, and answers all others with 404', () 
   const listed = readFileSync(join(import.meta.dirname, '../../../../gateway/site/src/app_paths.txt'), 'utf8')
   const routes = router.getRoutes().filter(({ name }) => name !== 'not-found')
   const paths = routes.flatMap(({ path }) => {
-    // An optional last segment with a choice of values, such as `/:step(address|payment)?`.
-    const [, start, choices] = /^(.*)\/:\w+\((.*)\)\?$/.exec(path) ?? []
-    return start && choices ? [start, ...choices.split('|').map((choice) => `${start}/${choice}`)] : [path]
+    // A last segment with a choice of values, such as `/:step(address|payment)`.
+    const [, start, choices] = /^(.*)\/:\w+\((.*)\)$/.exec(path) ?? []
+    return start && choices ? choices.split('|').map((choice) => `${start}/${choice}`) : [path]
   })
   expect(listed.trim().split('\n')).toEqual([...new Set(paths.map((path) => path.replace(/:\w+/g, '*')))].sort())
 })

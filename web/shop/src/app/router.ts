@@ -20,8 +20,8 @@ declare module 'vue-router' {
   interface RouteMeta {
     /** Key of the page's title; a page whose title comes from data calls `usePageTitle` besides. */
     title?: string
-    /** Who may open the page. Others are redirected to the login and back. */
-    requires?: 'login' | 'staff'
+    /** Who may open the page. Others are redirected to the login and back. `session` admits anyone, once it is known who they are. */
+    requires?: 'session' | 'login' | 'staff'
     /** The permission that a console page needs. The navigation lists a page only for those who have it. */
     permission?: Permission
   }
@@ -92,7 +92,7 @@ export function createShopRouter(session: Session) {
 
 /** The page to show instead, if the visitor may not open this one. */
 export function detour({ name, meta, matched, fullPath }: RouteLocationNormalized, { user, isStaff, can }: Session) {
-  if (!meta.requires) return
+  if (!meta.requires || meta.requires === 'session') return
   if (!user.value) return { name: 'login', query: { next: fullPath } }
   if (meta.requires === 'login' || (meta.permission ? can(meta.permission) : isStaff.value)) return
   // Without the overview, the console starts at the first page that the role allows.

@@ -24,11 +24,18 @@ const DrawerTotal = defineAsyncComponent(async () => {
 })
 
 const { user } = useSession()
-const { isOpen } = useCartDrawer()
+const { isOpen, isFresh } = useCartDrawer()
 const { cart, count, error, fetching, refresh, wasReplaced, unmerged } = useCart()
 const isSettling = ref(false)
 
-watch(isOpen, (open) => open && refresh(), { immediate: true })
+watch(
+  isOpen,
+  (open) => {
+    if (open && !isFresh.value) void refresh()
+    isFresh.value = false
+  },
+  { immediate: true },
+)
 
 useBackToClose(isOpen)
 const route = useRoute()

@@ -117,6 +117,8 @@ function useCurrentCart() {
     if (reason) return
     if (hidden) sessionStorage.removeItem(HIDDEN_KEY)
     else guestId.value = null
+    // An account that had no cart now has this one.
+    if (!cart.value) await executeQuery({ requestPolicy: 'network-only' })
   }
 
   /** Finds the cart to add to. After a rejection, looks for another, which a second tab may have created. */
@@ -189,7 +191,10 @@ export function useCart() {
     addingProduct.value = null
     if (added > 0) {
       if (!isGuest.value && into.id !== before.id) void refresh()
-      useCartDrawer().isOpen.value = true
+      const { isOpen, isFresh } = useCartDrawer()
+      // An account may have another cart by now.
+      isFresh.value = isGuest.value
+      isOpen.value = true
     }
     return lines.slice(added)
   }

@@ -11,6 +11,7 @@ const everywhere = reachOf([], '')
 <template>
   <fieldset class="min-w-0 space-y-5">
     <legend class="font-semibold text-highlighted">{{ $t('checkout.address.billing') }}</legend>
+    <slot />
     <AddressInputs :address="address" :reach="everywhere" />
   </fieldset>
 </template>

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { useSessionStorage } from '@vueuse/core'
 import { computed, ref, useId, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import ActionErrors from '@/ui/ActionErrors.vue'
@@ -17,7 +18,7 @@ const faultText = useFaultText()
 const { apply, remove, applying, removal, problemText } = useDiscountCodes(() => props.cartId)
 const id = useId()
 const list = useTemplateRef('list')
-const typed = ref('')
+const typed = useSessionStorage('prost.checkout.code', '', { writeDefaults: false, listenToStorageChanges: false })
 const refusal = ref('')
 const announcement = ref('')
 const heldBy = computed(() => applying.payload.value?.refusal?.unpaidOrderId)

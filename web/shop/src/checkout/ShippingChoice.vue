@@ -1,21 +1,20 @@
 <script setup lang="ts">
-import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import { isZero } from '@/ui/money'
 import { useFormat } from '@/ui/useFormat'
+import ChoiceGroup from './ChoiceGroup.vue'
 import type { ShippingOption } from './useCharges'
 import { useShippingText } from './useShippingText'
 
-/** The shipping methods of a zone. `unavailable` says that the chosen one cannot be used. */
-const props = defineProps<{ options: readonly ShippingOption[]; unavailable: boolean }>()
+/** The shipping methods of a zone. */
+defineProps<{ options: readonly ShippingOption[]; error?: string }>()
 const methodId = defineModel<string | null>({ required: true })
 
 const { t } = useI18n()
 const { money } = useFormat()
 const { nameOf, estimateOf } = useShippingText()
 const catalogLanguage = useCatalogLanguage()
-const hasAvailable = computed(() => props.options.some(({ available }) => available))
 
 function noteOf(option: ShippingOption) {
   if (!option.available) return t(`checkout.delivery.limits.${option.unavailableReason ?? 'OTHER'}`)
@@ -25,22 +24,17 @@ function noteOf(option: ShippingOption) {
 </script>
 
 <template>
-  <fieldset class="min-w-0">
-    <legend class="font-semibold text-highlighted">{{ $t('checkout.delivery.legend') }}</legend>
-    <div class="mt-3 divide-y divide-default rounded-lg border border-default">
-      <label
-        v-for="option in options"
-        :key="option.id"
-        class="flex items-start gap-3 p-4"
-        :class="option.available ? 'cursor-pointer text-highlighted' : 'text-muted'"
-      >
+  <section>
+    <h2 class="text-xl font-semibold text-highlighted">{{ $t('checkout.delivery.legend') }}</h2>
+    <ChoiceGroup :label="$t('checkout.delivery.legend')" :error="error">
+      <label v-for="option in options" :key="option.id" :class="option.available ? 'cursor-pointer text-highlighted' : 'text-muted'">
         <input
           v-model="methodId"
           type="radio"
           name="shippingMethod"
           :value="option.id"
           :disabled="!option.available"
-          class="mt-0.5 size-5 shrink-0 accent-primary"
+          class="mt-0.5 size-5 shrink-0 accent-primary outline-none"
         />
         <span class="min-w-0 flex-1 [overflow-wrap:anywhere]">
           <span :lang="option.name ? catalogLanguage : undefined" class="block font-medium">{{ nameOf(option) }}</span>
@@ -51,9 +45,6 @@ function noteOf(option: ShippingOption) {
           {{ isZero(option.price.amount) ? $t('checkout.free') : money(option.price) }}
         </span>
       </label>
-    </div>
-    <p v-if="unavailable" role="alert" class="mt-4 border-l-2 border-error py-1 pl-4 text-sm text-error">
-      {{ $t(hasAvailable ? 'checkout.errors.SHIPPING_METHOD_UNAVAILABLE' : 'checkout.delivery.none') }}
-    </p>
-  </fieldset>
+    </ChoiceGroup>
+  </section>
 </template>

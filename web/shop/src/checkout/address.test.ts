@@ -1,13 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { emptyAddress, faultsOf, ofAddress, toForm, toInput, withoutUnused } from './address'
 import { homeCountry } from './countries'
-import { linesOf } from './countryRules'
 import type { CountryRules } from './countryRules'
 
 const CITY = { name: 'CITY', label: 'city', required: true } as const
 const QATAR: CountryRules = {
   code: 'QA',
-  layout: ['%N', '%O', '%A', '%C'],
   postalCodePattern: null,
   postalCodeExample: null,
   fields: [CITY],
@@ -15,7 +13,6 @@ const QATAR: CountryRules = {
 }
 const AMERICA: CountryRules = {
   code: 'US',
-  layout: ['%N', '%O', '%A', '%C, %S %Z'],
   postalCodePattern: '^(?:\\d{5}(?:\\d{4})?)$',
   postalCodeExample: '95014',
   fields: [CITY, { name: 'REGION', label: 'state', required: true }, { name: 'POSTAL_CODE', label: 'zip', required: true }],
@@ -45,12 +42,6 @@ describe('an address', () => {
     expect(namesOf({ ...portland, postalCode: 'hello', regionCode: 'Berlin' }, AMERICA)).toEqual(['postalCode', 'regionCode'])
     expect(namesOf({ ...ada, postalCode: '' }, QATAR)).toEqual([])
     expect(withoutUnused(portland, QATAR)).toMatchObject({ city: 'Portland', regionCode: '', postalCode: '' })
-  })
-
-  it('is laid out as in its country', () => {
-    const portland = { line1: '1 Way', city: 'Portland', postalCode: '97201' }
-    expect(linesOf({ ...portland, regionCode: 'Oregon' }, AMERICA)).toEqual(['1 Way', 'Portland, OR 97201'])
-    expect(linesOf(portland, AMERICA)).toEqual(['1 Way', 'Portland 97201'])
   })
 
   it('defaults to the country of the seller, the locale or the currency', () => {

@@ -96,3 +96,8 @@ export function toInput(form: AddressForm): Omit<Address, 'formatted'> {
 export function toForm(address: Omit<Address, 'formatted'>): AddressForm {
   return { ...trimmed(address), countryCode: standardCode(address.countryCode) }
 }
+
+const comparable = (text: string) => text.replace(/\s/g, '').toLowerCase()
+
+/** Ignores case and spaces, which the server may normalise. */
+export const isSameAddress = (one: AddressForm, other: AddressForm) => FIELDS.every((name) => comparable(one[name]) === comparable(other[name]))

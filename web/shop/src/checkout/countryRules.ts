@@ -34,28 +34,3 @@ export function findRegion(rules: CountryRules | undefined, text: string) {
 export function isPostalCode({ postalCodePattern }: CountryRules, text: string): boolean {
   return new RegExp(postalCodePattern ?? '').test(text.toUpperCase().replace(/[^\p{L}\p{N}]/gu, ''))
 }
-
-type Parts = Partial<Record<'fullName' | 'company' | 'line1' | 'line2' | LocalField['name'], string | null>>
-
-/** Lays out an address that has no `Address.formatted`: one that is being entered. */
-export function linesOf(parts: Parts, rules?: CountryRules): string[] {
-  const values: Record<string, string | null | undefined> = {
-    N: parts.fullName,
-    O: parts.company,
-    A: parts.line1,
-    B: parts.line2,
-    C: parts.city,
-    S: findRegion(rules, parts.regionCode ?? '')?.printed ?? parts.regionCode,
-    Z: parts.postalCode?.toUpperCase(),
-  }
-  // The text before a field is written only with that field.
-  const fill = (line: string) =>
-    [...line.matchAll(/([^%]*)%(.)/g)].reduce((text, [, before = '', letter = '']) => {
-      const value = values[letter]?.trim()
-      return value ? text + (text ? before : before.replace(/^[ ,/-]+/, '')) + value : text
-    }, '')
-  return (rules?.layout ?? ['%N', '%O', '%A', '%Z %C %S'])
-    .flatMap((line) => line.replace('%A', '%A|%B').split('|'))
-    .map(fill)
-    .filter(Boolean)
-}

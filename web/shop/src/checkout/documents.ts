@@ -21,7 +21,6 @@ export const CountryQuery = graphql(`
   query Country($code: String!) {
     country(code: $code) {
       code
-      layout
       postalCodePattern
       postalCodeExample
       fields {

@@ -5,10 +5,11 @@ import { checkoutTexts } from './texts'
 
 export const checkoutRoutes: RouteRecordRaw[] = [
   {
-    path: 'checkout/:step(address|payment|review)?',
+    path: 'checkout',
     name: 'checkout',
     beforeEnter: [() => addBundle(checkoutTexts), () => addBundle(demoTexts)],
     component: () => import('./CheckoutPage.vue'),
-    meta: { title: 'checkout.title', requires: 'login' },
+    meta: { title: 'checkout.title', requires: 'session' },
   },
+  { path: 'checkout/:step(address|payment|review)', redirect: '/checkout' },
 ]

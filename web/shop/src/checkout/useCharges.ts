@@ -1,10 +1,10 @@
-import { computed } from 'vue'
+import { computed, shallowRef, watch } from 'vue'
 import type { Ref } from 'vue'
 import type { Cart } from '@/cart/useCart'
 import type { ResultOf } from '@/graphql/tada'
 import type { Prices } from './breakdown'
 import { ChargesQuery } from './documents'
-import { useQuote } from './useQuote'
+import { codeChanges, contentOf, useQuote } from './useQuote'
 
 type Quoted = NonNullable<ResultOf<typeof ChargesQuery>['cart']>
 export type Charges = NonNullable<Quoted['charges']>
@@ -24,13 +24,20 @@ export function useCharges(cart: Ref<Cart | null>, delivery: Readonly<Ref<Delive
   const variables = computed(() => ({ cartId: cart.value?.id ?? '', ...delivery.value }))
   const { current, latest, error, refresh } = useQuote(ChargesQuery, cart, variables, () => delivery.value.countryCode !== '')
 
+  // A typed city or postal code rarely changes the total, so the quote stays while the next one loads. If it is ordered
+  // meanwhile and the total does differ, the server refuses.
+  const kept = shallowRef(current.value)
+  const basis = () => [cart.value && contentOf(cart.value), codeChanges.value, delivery.value.countryCode, delivery.value.shippingMethodId].join()
+  watch([basis, () => error.value], () => (kept.value = undefined), { flush: 'sync' })
+  watch(current, (quote) => void (quote && (kept.value = quote)), { flush: 'post' })
+
   const prices = computed<Prices | undefined>(() => {
     if (!cart.value) return undefined
     const quoted = latest.value?.cart
     return { ...quoted?.charges, itemsTotal: cart.value.total, requiresShipping: quoted?.requiresShipping ?? true }
   })
   return {
-    charges: computed(() => current.value?.cart?.charges),
+    charges: computed(() => (current.value ?? kept.value)?.cart?.charges),
     /** For the breakdown. The amounts are outdated while `charges` is undefined. */
     prices,
     codes: computed(() => latest.value?.cart?.discountCodes ?? []),

@@ -1,9 +1,11 @@
 import { enableAutoUnmount } from '@vue/test-utils'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { createI18n } from 'vue-i18n'
 import { createMemoryHistory, createRouter } from 'vue-router'
 import { onTestPage } from '@/graphql/onTestPage'
 import { grant, onSession } from '@/graphql/testSession'
 import { emptyAddress } from './address'
+import en from './i18n/en.json'
 import { useCheckout } from './useCheckout'
 
 // Pages that stay mounted would share the next test's session storage.
@@ -13,9 +15,10 @@ const MINUTE_MS = 60_000
 const TOTAL = { amount: '12.00', currencyCode: 'EUR' }
 const ADA = { ...emptyAddress(), fullName: 'Ada', line1: 'Hauptstr. 1', postalCode: '10115', city: 'Berlin' }
 const page = { render: () => null }
+const texts = () => createI18n({ legacy: false, locale: 'en', messages: { en } })
 
 const routes = [
-  { path: '/checkout/:step?', name: 'checkout', component: page },
+  { path: '/checkout', name: 'checkout', component: page },
   { path: '/orders', name: 'orders', component: page },
   { path: '/orders/:id', name: 'order', component: page },
 ]
@@ -30,17 +33,23 @@ function respondTo(operationName: string, cart: object | string | null) {
   if (operationName === 'Charges') return { cart: { ...(cart as object), discountCodes: [], shippingOptions: [], charges: { total: WITH_SHIPPING } } }
   if (operationName === 'PickupOptions') return { cart: { ...(cart as object), shippingOptions: [] } }
   if (operationName === 'Destinations') return { destinations: [inGermany] }
+  if (operationName === 'Country') return { country: null }
+  if (operationName === 'MyAddresses') return { myAddresses: [] }
+  if (operationName === 'PageLinks') return { pages: [] }
+  if (operationName === 'PaymentOptions') return { paymentOptions: { testCards: true } }
 }
 
 /** Mounts the checkout of a customer with a filled cart. The mock shop can lose or delay responses. */
 async function checkingOut(shop: { losesResponses: boolean; takesMs?: number; cartId?: string | null }) {
   const keys: string[] = []
+  const quoted: string[] = []
   const router = createRouter({ history: createMemoryHistory(), routes })
-  await router.push('/checkout/review')
+  await router.push('/checkout')
   const { plugin } = onSession(() => Promise.resolve(grant('ada')))
   const { used, page: opened } = onTestPage(
     useCheckout,
     async ({ operationName, variables }) => {
+      if (operationName === 'Charges') quoted.push(variables.city)
       await new Promise((resolve) => setTimeout(resolve, shop.takesMs ?? 0))
       const result = respondTo(operationName, cartOf(shop.cartId))
       if (result) return result
@@ -48,11 +57,11 @@ async function checkingOut(shop: { losesResponses: boolean; takesMs?: number; ca
       if (shop.losesResponses) throw new TypeError('the connection was lost')
       return { checkout: { order: { id: 'an-order', status: 'PENDING' }, userErrors: [] } }
     },
-    [plugin, router],
+    [plugin, router, texts()],
   )
   // The cart loads first, and then its quote.
   await vi.advanceTimersByTimeAsync(2 * (shop.takesMs ?? 0) + 1)
-  return { ...used, keys, opened, path: () => router.currentRoute.value.path }
+  return { ...used, keys, quoted, opened, path: () => router.currentRoute.value.path }
 }
 
 describe('a checkout whose response is lost', () => {
@@ -68,7 +77,7 @@ describe('a checkout whose response is lost', () => {
     const { placeOrder, isUnconfirmed, keys, path } = await checkingOut(shop)
     void placeOrder()
     await vi.advanceTimersByTimeAsync(12_000)
-    expect([isUnconfirmed.value, path()]).toEqual([true, '/checkout/review'])
+    expect([isUnconfirmed.value, path()]).toEqual([true, '/checkout'])
     shop.losesResponses = false
     await vi.advanceTimersByTimeAsync(5_000)
     expect([isUnconfirmed.value, path()]).toEqual([false, '/orders/an-order'])
@@ -104,7 +113,7 @@ describe('a checkout whose response is lost', () => {
   })
 
   it.each([
-    ['stays at the checkout with its cart', 'a-cart', '/checkout/review'],
+    ['stays at the checkout with its cart', 'a-cart', '/checkout'],
     ['leads to the orders when its cart is gone', null, '/orders'],
     ['leads to the orders when another cart is there', 'next-cart', '/orders'],
   ])('is not resent if its age is unknown, and %s', async (_, cartId, path) => {
@@ -118,6 +127,33 @@ describe('a checkout whose response is lost', () => {
   })
 })
 
+describe('the form', () => {
+  beforeEach(() => {
+    vi.useFakeTimers()
+    sessionStorage.clear()
+    sessionStorage.setItem('prost.checkout', JSON.stringify({ address: ADA, note: 'Ring twice', newsletter: true, sentCartId: 'a-cart' }))
+  })
+  afterEach(() => void vi.useRealTimers())
+
+  it('is quoted once per pause in typing, and keeps its total meanwhile', async () => {
+    const { form, quoted, total } = await checkingOut({ losesResponses: false, takesMs: 1_000 })
+    for (const city of ['B', 'Bo', 'Bonn']) {
+      form.shipping.values.city = city
+      await vi.advanceTimersByTimeAsync(100)
+    }
+    await vi.advanceTimersByTimeAsync(500)
+    expect([quoted, total.value]).toEqual([['Berlin', 'Bonn'], WITH_SHIPPING])
+  })
+
+  it.each([
+    ['keeps the note and consent for a reopened cart', 'a-cart', { note: 'Ring twice', newsletterConsent: true }],
+    ['drops the note and consent for the next cart', 'next-cart', { note: undefined, newsletterConsent: undefined }],
+  ])('%s', async (_, cartId, expected) => {
+    const { form } = await checkingOut({ losesResponses: false, cartId })
+    expect(form.result()).toMatchObject(expected)
+  })
+})
+
 describe('an order', () => {
   beforeEach(() => {
     sessionStorage.clear()
@@ -127,7 +163,7 @@ describe('an order', () => {
   it('is quoted and placed with the whole address and the preselected shipping method', async () => {
     const asked: Record<string, object> = {}
     const router = createRouter({ history: createMemoryHistory(), routes })
-    await router.push('/checkout/review')
+    await router.push('/checkout')
     const { plugin } = onSession(() => Promise.resolve(grant('ada')))
     const shippingOptions = [{ id: 'standard', isDefault: true, available: false }, { id: 'express', isDefault: false, available: true }]
     const { used } = onTestPage(
@@ -138,7 +174,7 @@ describe('an order', () => {
         const charges = variables.shippingMethodId ? { total: WITH_SHIPPING } : null
         return { cart: { id: 'a-cart', discountCodes: [], shippingOptions, charges } }
       },
-      [plugin, router],
+      [plugin, router, texts()],
     )
     await vi.waitFor(() => expect(used.charges.value).toBeTruthy())
     await used.placeOrder()
@@ -146,11 +182,11 @@ describe('an order', () => {
     expect(asked.Checkout).toMatchObject({ input: { shippingMethodId: 'express', expectedTotal: WITH_SHIPPING } })
   })
 
-  it('to a country that is no longer served returns to the address step, with the current countries', async () => {
+  it('to a country that is no longer served is an error at the country, with the current countries', async () => {
     const inputs: object[] = []
     let countryCode = 'DE'
     const router = createRouter({ history: createMemoryHistory(), routes })
-    await router.push('/checkout/review')
+    await router.push('/checkout')
     const { plugin } = onSession(() => Promise.resolve(grant('ada')))
     const { used } = onTestPage(
       useCheckout,
@@ -163,17 +199,15 @@ describe('an order', () => {
         const refusal = { code: 'DESTINATION_NOT_SERVED', field: null, message: 'choose an address in another country' }
         return { checkout: { order: null, userErrors: [refusal] } }
       },
-      [plugin, router],
+      [plugin, router, texts()],
     )
     await vi.waitFor(() => expect(used.charges.value).toBeTruthy())
     await used.placeOrder()
     expect(inputs).toEqual([expect.objectContaining({ expectedTotal: WITH_SHIPPING })])
-    expect(router.currentRoute.value.path).toBe('/checkout/address')
     expect(used.reach.value.countries).toEqual(['AT'])
-    expect(used.userErrors.value).toHaveLength(1)
-    expect(used.open.value).toEqual(['address'])
+    expect(used.errors.value).toMatchObject([{ field: ['countryCode'] }])
 
-    used.entered.value.address = { ...ADA, countryCode: 'AT' }
-    await vi.waitFor(() => expect(used.userErrors.value).toEqual([]))
+    used.form.shipping.setCountry('AT')
+    await vi.waitFor(() => expect(used.errors.value).toEqual([]))
   })
 })

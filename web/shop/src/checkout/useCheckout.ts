@@ -1,136 +1,82 @@
-import { useQuery } from '@urql/vue'
-import { useIntervalFn, useSessionStorage } from '@vueuse/core'
-import { computed, ref, shallowRef, watch } from 'vue'
-import { useRouter } from 'vue-router'
-import { useCart } from '@/cart/useCart'
-import type { Cart } from '@/cart/useCart'
+import { computed, watch } from 'vue'
 import type { UserError } from '@/graphql/errors'
-import { useAction } from '@/graphql/useAction'
-import type { Attempt } from '@/graphql/useAction'
-import type { VariablesOf } from '@/graphql/tada'
-import { NOT_SERVED, ofAddress, toForm, toInput } from './address'
-import { CheckoutMutation, LastAddressQuery } from './documents'
-import { intendToPay } from './paymentIntent'
-import type { Step } from './steps'
-import { useAttempt } from './useAttempt'
+import { usePageLinks } from '@/pages/usePageLinks'
+import { NOT_SERVED, ofAddress } from './address'
+import { useCheckoutForm } from './useCheckoutForm'
+import { useDelivery } from './useDelivery'
 import { blockingCodes, isDiscountError } from './useDiscountCodes'
-import { codeChanges, contentOf } from './useQuote'
-import { useSteps } from './useSteps'
+import { useEntered } from './useEntered'
+import { useKnownAddresses } from './useKnownAddresses'
+import { useOrdering } from './useOrdering'
+import { usePaymentMethods } from './usePaymentMethods'
+import { codeChanges } from './useQuote'
 
-type Input = Omit<VariablesOf<typeof CheckoutMutation>['input'], 'idempotencyKey'>
+const FIELDS = ['email', 'note', 'paymentMethod', 'shippingMethodId']
+const FIELD_OF_CODE: Record<string, string> = { SHIPPING_METHOD_UNAVAILABLE: 'shippingMethodId', PAYMENT_METHOD_UNAVAILABLE: 'paymentMethod' }
 
-const METHOD_UNAVAILABLE = 'SHIPPING_METHOD_UNAVAILABLE'
+/** Gives an error the name of its field in the form, or none if it belongs beside the order button. */
+function located(error: UserError): UserError {
+  const name = FIELD_OF_CODE[error.code] ?? FIELDS.find((field) => field === error.field?.[0])
+  return ofAddress([error])[0] ?? { ...error, field: name ? [name] : null }
+}
 
-/** The interval for resending a checkout whose response was lost. */
-const ASK_AGAIN_MS = 5_000
+const outdatesQuote = (error: UserError) => ['CART_CHANGED', NOT_SERVED, 'SHIPPING_METHOD_UNAVAILABLE'].includes(error.code) || isDiscountError(error)
 
-/** How long after confirmation a checkout may still be resent. A tab can be restored days later. */
-const CONFIRMED_FOR_MS = 10 * 60_000
-
-/**
- * The checkout's entered data, and the mutation that places the order.
- *
- * The data is personal, so it is kept in session storage: it survives a reload or a declined payment, lets the next
- * order start at the review, and is cleared on logout or with the tab. A checkout without a response is stored there
- * too, and resent with the same idempotency key, so it never creates a second order. It is dropped once it is too old,
- * or if it never arrived and the cart has changed, because the shopper has not confirmed that. If its cart is gone, the
- * order list shows whether it succeeded.
- */
+/** The checkout page: its form, its quote, and the order that confirms both. */
 export function useCheckout() {
-  const router = useRouter()
-  const { cart, refresh } = useCart()
-  const attempt = useAttempt()
-  const confirmed = useSessionStorage<string | null>('prost.checkout.confirmed', null)
-  const { run, pending, userErrors, fault } = useAction(CheckoutMutation, attempt)
-  /** A checkout was sent and its outcome is unknown. This stays true while it is resent. */
-  const isUnconfirmed = ref(attempt.value !== null)
-
-  /** What was just ordered, which keeps this page unchanged until the order page has loaded. */
-  const ordered = shallowRef<{ cart: Cart | null } | null>(null)
-  const shownCart = computed(() => (ordered.value ? ordered.value.cart : cart.value))
-  const isPending = computed(() => pending.value || ordered.value !== null)
-  const isUnderWay = computed(() => isPending.value || isUnconfirmed.value)
-  const steps = useSteps(shownCart, isUnderWay)
-  const { entered, goTo, charges, codes, shipping, isGone, refreshTerms } = steps
-  const blocking = computed(() => blockingCodes(codes.value, userErrors.value))
+  const entered = useEntered()
+  const ordering = useOrdering({
+    sending: ({ cartId }) => void Object.assign(entered.value, { email: undefined, sentCartId: cartId }),
+    placed: async ({ shippingAddress }): Promise<void> => {
+      if (entered.value.saveAddress && addresses.canSave.value) await addresses.save(shippingAddress)
+      entered.value.saveAddress = false
+    },
+    refused: async (errors): Promise<void> => {
+      if (errors.some(outdatesQuote)) await delivery.refreshQuote()
+      if (errors.some(({ code }) => code === 'TERMS_CHANGED')) await refreshPages()
+      if (errors.some(({ code }) => code === 'PAYMENT_METHOD_UNAVAILABLE')) await refreshMethods()
+    },
+  })
+  const { cart, isUnconfirmed, isUnderWay, userErrors } = ordering
+  const form = useCheckoutForm(entered, cart)
+  const addresses = useKnownAddresses(form.shipping)
+  const delivery = useDelivery(cart, form.shipping, entered, isUnderWay)
+  const { pages, error: pagesFault, refresh: refreshPages } = usePageLinks()
+  const { methods, refresh: refreshMethods } = usePaymentMethods(computed(() => delivery.prices.value?.total ?? cart.value?.total))
+  const paymentMethod = computed({
+    get: () => methods.value?.find((method) => method === entered.value.paymentMethod) ?? methods.value?.[0],
+    set: (method) => (entered.value.paymentMethod = method ?? null),
+  })
+  /** The total to confirm. Undefined until all that the order needs has loaded, and null if it cannot be delivered. */
+  const total = computed(() => pages.value && methods.value && delivery.charges.value && delivery.charges.value.total)
 
   // Editing clears earlier errors.
-  watch([entered, codeChanges], () => (userErrors.value = []), { deep: true })
+  watch([entered, codeChanges], () => void (isUnderWay.value || (userErrors.value = [])), { deep: true })
+  watch(delivery.isGone, (gone) => void (gone && ordering.refreshCart()))
 
-  watch(isGone, (gone) => void (gone && refresh()))
-
-  async function send(input: Input) {
-    const sent = cart.value
-    const payload = await run(input)
-    isUnconfirmed.value = attempt.value !== null
-    if (payload?.order) {
-      ordered.value = { cart: sent }
-      void refresh()
-      if (input.paymentMethod === 'hosted') intendToPay(payload.order.id)
-      await router.replace({ name: 'order', params: { id: payload.order.id } }).finally(() => (ordered.value = null))
-      return
+  async function placeOrder() {
+    if (isUnconfirmed.value) return ordering.resume()
+    if (!cart.value || !paymentMethod.value) return
+    // The shopper must see the total and the terms before confirming them.
+    if (!total.value) return void Promise.all([delivery.refreshQuote(), refreshPages()])
+    const input = {
+      ...form.result(),
+      cartId: cart.value.id,
+      paymentMethod: paymentMethod.value,
+      shippingMethodId: delivery.shipping.methodId.value ?? undefined,
+      expectedTotal: { amount: total.value.amount, currencyCode: total.value.currencyCode },
+      language: document.documentElement.lang,
+      termsVersion: pages.value?.find(({ kind }) => kind === 'TERMS')?.version,
     }
-    const blamed = blamedStep(userErrors.value)
-    if (blamed) await goTo(blamed)
-    if (userErrors.value.some(isOfChange)) await Promise.all([refresh(), refreshTerms()])
+    await ordering.place(input, form.email.trim())
   }
 
-  /** `termsVersion` is the version of the terms that the page shows, if the shop has any. */
-  async function placeOrder(termsVersion?: string) {
-    const { address, billing, paymentMethod } = entered.value
-    if (!cart.value || !address || !paymentMethod) return
-    // The shopper must see the total before confirming it.
-    if (!charges.value) return void refreshTerms()
-    confirmed.value = contentOf(cart.value)
-    const { amount, currencyCode } = charges.value.total
-    const expectedTotal = { amount, currencyCode }
-    const addresses = { shippingAddress: toInput(address), ...(billing && { billingAddress: toInput(billing) }) }
-    const language = document.documentElement.lang
-    const shippingMethodId = shipping.methodId.value ?? undefined
-    await send({ cartId: cart.value.id, paymentMethod, ...addresses, shippingMethodId, expectedTotal, language, termsVersion })
-  }
-
-  async function sendAgain({ input: sent, at }: Attempt) {
-    const input = JSON.parse(sent) as Input
-    const present = await refresh()
-    const isAnother = present?.id === input.cartId && contentOf(present) !== confirmed.value
-    // Also false for an attempt stored without a time, whose age is unknown.
-    const isRecent = Date.now() - at < CONFIRMED_FOR_MS
-    if (!isAnother && isRecent) return send(input)
-    attempt.value = null
-    // Keeps the page until the order list has loaded. Otherwise it would show an empty cart.
-    try {
-      if (present?.id !== input.cartId) await router.replace({ name: 'orders' })
-    } finally {
-      isUnconfirmed.value = false
-    }
-  }
-
-  let asking: Promise<void> | undefined
-  /** Resends a checkout whose response was lost, one request at a time. */
-  function resume() {
-    if (!isUnconfirmed.value || !attempt.value) return
-    asking ??= sendAgain(attempt.value).finally(() => (asking = undefined))
-  }
-  useIntervalFn(resume, ASK_AGAIN_MS, { immediateCallback: true })
-
-  return { ...steps, cart: shownCart, blocking, placeOrder, resume, pending: isPending, isUnconfirmed, isUnderWay, userErrors, fault }
+  /** Withheld while the fields are locked, because those cannot take the focus. */
+  const errors = computed(() => (isUnderWay.value ? [] : userErrors.value.map(located)))
+  const blocking = computed(() => (isUnderWay.value ? [] : blockingCodes(delivery.codes.value, userErrors.value)))
+  const fault = computed(() => ordering.fault.value ?? delivery.quoteFault.value ?? (pages.value ? undefined : pagesFault.value))
+  const status = { isUnconfirmed, isUnderWay, errors, blocking, fault }
+  return { ...delivery, ...status, cart, entered, form, addresses, pages, methods, paymentMethod, total, placeOrder }
 }
 
-/** The step that contains the rejected input. */
-function blamedStep(refusals: readonly UserError[]): Step | null {
-  if (ofAddress(refusals).length > 0) return 'address'
-  return refusals.some(({ code, field }) => code === METHOD_UNAVAILABLE || field?.[0] === 'paymentMethod') ? 'payment' : null
-}
-
-/** Errors that mean that the page is outdated. */
-const isOfChange = (error: UserError) => ['CART_CHANGED', NOT_SERVED, METHOD_UNAVAILABLE].includes(error.code) || isDiscountError(error)
-
-/** The last order's address; null if there is none. */
-export function useLastAddress() {
-  const { data } = useQuery({ query: LastAddressQuery, requestPolicy: 'cache-and-network' })
-  return computed(() => {
-    const address = data.value?.me?.orders.edges[0]?.node.shippingAddress
-    return address ? toForm(address) : null
-  })
-}
+export type Checkout = ReturnType<typeof useCheckout>

@@ -24,7 +24,8 @@ export function useQuote<Data, Variables extends AnyVariables>(
   const pause = computed(() => !cart.value?.itemCount || !isReady())
   const { data, error, fetching, stale, operation, executeQuery } = useQuery<Data, AnyVariables>({
     query: query as unknown as TypedDocumentNode<Data, AnyVariables>,
-    variables: computed<AnyVariables>(() => variables.value),
+    // A new object with the same values would repeat the request.
+    variables: computed<AnyVariables>((last) => (JSON.stringify(last) === JSON.stringify(variables.value) ? last : variables.value)),
     pause,
     requestPolicy: 'cache-and-network',
   })

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { nextTick, ref } from 'vue'
-import type { Entered } from './steps'
 import type { ShippingOption } from './useCharges'
+import type { Entered } from './useEntered'
 import { useShippingChoice } from './useShippingChoice'
 
 const option = (id: string, available = true) => ({ id, available, isDefault: id === 'standard' }) as ShippingOption
@@ -12,22 +12,22 @@ function choosing() {
   return async (...offered: ShippingOption[]) => {
     options.value = offered
     await nextTick()
-    return { methodId: choice.methodId.value, hasChoice: choice.hasChoice.value, isUnavailable: choice.isUnavailable.value }
+    return { methodId: choice.methodId.value, isUnavailable: choice.isUnavailable.value }
   }
 }
 
-it('offers no choice if there is only the default', async () => {
-  expect(await choosing()(option('standard'))).toEqual({ methodId: null, hasChoice: false, isUnavailable: false })
+it('stores no choice if there is only the default', async () => {
+  expect(await choosing()(option('standard'))).toEqual({ methodId: null, isUnavailable: false })
 })
 
 it('preselects the only method if it is the pickup of another zone', async () => {
-  expect(await choosing()(option('pickup'))).toEqual({ methodId: 'pickup', hasChoice: true, isUnavailable: false })
+  expect(await choosing()(option('pickup'))).toEqual({ methodId: 'pickup', isUnavailable: false })
 })
 
 it('preselects the first available method, and never swaps it', async () => {
   const offer = choosing()
-  expect(await offer(option('standard', false), option('express'))).toEqual({ methodId: 'express', hasChoice: true, isUnavailable: false })
-  const stuck = { methodId: 'express', hasChoice: true, isUnavailable: true }
+  expect(await offer(option('standard', false), option('express'))).toEqual({ methodId: 'express', isUnavailable: false })
+  const stuck = { methodId: 'express', isUnavailable: true }
   expect(await offer(option('standard'), option('express', false))).toEqual(stuck)
   expect(await offer(option('standard'))).toEqual(stuck)
 })
@@ -35,5 +35,5 @@ it('preselects the first available method, and never swaps it', async () => {
 it('forgets the choice if nothing is shipped', async () => {
   const offer = choosing()
   await offer(option('standard'), option('express'))
-  expect(await offer()).toEqual({ methodId: null, hasChoice: false, isUnavailable: false })
+  expect(await offer()).toEqual({ methodId: null, isUnavailable: false })
 })

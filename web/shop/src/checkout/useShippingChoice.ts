@@ -1,7 +1,7 @@
 import { computed, watch } from 'vue'
 import type { Ref } from 'vue'
-import type { Entered } from './steps'
 import type { ShippingOption } from './useCharges'
+import type { Entered } from './useEntered'
 
 /**
  * The shopper's choice among a country's shipping methods. The first available one is preselected. A chosen method
@@ -33,6 +33,5 @@ export function useShippingChoice(
 
   const chosen = computed(() => options.value.find(({ id, isDefault }) => (methodId.value ? id === methodId.value : isDefault)))
   const isUnavailable = computed(() => options.value.length > 0 && !chosen.value?.available)
-  const hasChoice = computed(() => options.value.length > 0 && (methodId.value !== null || isUnavailable.value))
-  return { methodId, options, chosen, isUnavailable, hasChoice }
+  return { methodId, options, chosen, isUnavailable }
 }

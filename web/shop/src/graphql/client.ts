@@ -11,7 +11,7 @@ import { newTrace } from './trace'
 
 /**
  * The GraphQL client. It is replaced, with an empty cache, whenever the account or its permissions change, so that one
- * account's data never shows to the next.
+ * account's data never shows to the next. A visitor who becomes a guest keeps it, or ordering would reload the checkout.
  */
 export function createGraphql(session: Session) {
   const live = createLive(session)
@@ -36,10 +36,11 @@ export function createGraphql(session: Session) {
   }
 
   watch(
-    () => [session.user.value?.id, session.user.value?.permissions].join(),
-    () => {
+    session.user,
+    (now, before) => {
+      if (now?.id === before?.id && String(now?.permissions) === String(before?.permissions)) return
       live.reset()
-      client.value = newClient()
+      if (before || !now?.isGuest) client.value = newClient()
     },
     { flush: 'sync' },
   )

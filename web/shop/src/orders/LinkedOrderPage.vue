@@ -59,7 +59,7 @@ const outcome = computed(() => order.value && (order.value.failureCode === 'EXPI
           <ShippingMethodText :method="order.shippingMethod" class="mt-1" />
         </section>
         <section v-if="order.shippingAddress">
-          <h2 class="text-sm text-muted">{{ $t('checkout.review.address') }}</h2>
+          <h2 class="text-sm text-muted">{{ $t('checkout.address.title') }}</h2>
           <AddressLines :address="order.shippingAddress" class="mt-1" />
           <template v-if="order.billingAddress">
             <h2 class="mt-4 text-sm text-muted">{{ $t('checkout.address.billing') }}</h2>

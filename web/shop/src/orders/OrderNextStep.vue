@@ -16,7 +16,7 @@ watchEffect(() => {
 
 <template>
   <div v-if="outcome === 'declined'" class="flex flex-wrap gap-3">
-    <UButton :to="{ name: 'checkout', params: { step: 'payment' } }" size="lg">{{ $t('orders.next.payOtherwise') }}</UButton>
+    <UButton :to="{ name: 'checkout' }" size="lg">{{ $t('orders.next.payOtherwise') }}</UButton>
     <UButton :to="{ name: 'cart' }" color="neutral" variant="outline" size="lg">{{ $t('orders.next.toCart') }}</UButton>
   </div>
   <UButton v-else :to="{ name: 'cart' }" size="lg">{{ $t('orders.next.toCart') }}</UButton>

@@ -82,6 +82,7 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
         <div class="min-w-0 space-y-8">
           <OrderItems :order="order" />
           <OrderAfterSale v-if="hasAfterSale(order)" :order="order" @changed="read" />
+          <KeepAccountOffer v-if="isGuest && !isHosted" />
         </div>
         <div class="space-y-8">
           <section v-if="order.shippingMethod">
@@ -89,7 +90,7 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
             <ShippingMethodText :method="order.shippingMethod" class="mt-1" />
           </section>
           <section v-if="order.shippingAddress">
-            <h2 class="text-sm text-muted">{{ $t('checkout.review.address') }}</h2>
+            <h2 class="text-sm text-muted">{{ $t('checkout.address.title') }}</h2>
             <AddressLines :address="order.shippingAddress" class="mt-1" />
             <template v-if="order.billingAddress">
               <h2 class="mt-4 text-sm text-muted">{{ $t('checkout.address.billing') }}</h2>
@@ -107,6 +108,10 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
               @tried="read"
             />
           </section>
+          <section v-if="order.customerNote">
+            <h2 class="text-sm text-muted">{{ $t('checkout.note') }}</h2>
+            <p class="mt-1 wrap-anywhere whitespace-pre-line">{{ order.customerNote }}</p>
+          </section>
           <section v-if="order.tracking && separateParcels(order).length === 0">
             <h2 class="text-sm text-muted">{{ $t('orders.parcel') }}</h2>
             <ParcelLink :tracking="order.tracking" class="mt-1" />
@@ -122,7 +127,6 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
           </UButton>
         </div>
       </div>
-      <KeepAccountOffer v-if="isGuest && !isHosted" class="mt-14" />
       <OrderTimeline v-if="shop.demo" :timeline="order.timeline" class="mt-12" />
       <CancelDialog v-if="isCancelling" v-model:open="isCancelling" :order-id="order.id" :cancellation="cancellation" />
     </template>

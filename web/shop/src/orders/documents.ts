@@ -166,6 +166,7 @@ export const OrderQuery = graphql(
         ...OrderProgressFields
         number
         createdAt
+        customerNote
         items {
           ...OrderItemFields
           ...OrderUnitFields

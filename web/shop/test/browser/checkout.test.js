@@ -2,8 +2,10 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, before, describe, test } from 'node:test'
-import { adminToken, anyProduct, ask, beginCheckout, buy, enterDetails, fillCart } from '../shopper.js'
+import { adminToken, anyProduct, ask, beginAsGuest, beginCheckout, enterDetails, fillCart } from '../shopper.js'
+import { assertAccessible } from './accessible.js'
 import { focusIsOn } from './keys.js'
+import { visitConsole } from './operator.js'
 import { LOOKS, PHONE, openShop, visitor } from './shop.js'
 
 let shop
@@ -23,6 +25,7 @@ for (const look of LOOKS) {
     await page.getByRole('main').getByRole('link', { name: /Kabinett/ }).first().click()
     await page.getByRole('button', { name: 'Add to cart' }).first().click()
     await page.getByRole('dialog', { name: 'Your cart' }).getByRole('link', { name: 'Check out' }).click()
+    await page.getByRole('main').getByRole('link', { name: 'Log in' }).click()
     await page.getByRole('link', { name: 'Create account' }).click()
     await heading(page, 'Create account')
     const name = `ada-${randomUUID()}`
@@ -30,7 +33,7 @@ for (const look of LOOKS) {
     await page.getByLabel('Name').fill(name)
     await page.getByLabel('Password').fill('correct-horse')
     await page.getByRole('button', { name: 'Create account' }).click()
-    await heading(page, 'Shipping address')
+    await heading(page, 'Checkout')
     await enterDetails(page)
     await order(page)
     await heading(page, 'Order confirmed')
@@ -43,53 +46,97 @@ for (const look of LOOKS) {
   })
 }
 
-test('on a phone, the steps validate, keep their input and follow the URL and the focus', async () => {
-  const { page, leave } = await visitor(shop, { device: 'phone' })
-  const focused = () => page.evaluate(() => globalThis.document.activeElement.textContent)
-  await beginCheckout(page)
-  await page.goto('/checkout/review')
-  await page.waitForURL('**/checkout/address')
-
-  await page.getByRole('button', { name: 'Continue to payment' }).click()
-  const name = page.getByLabel('Full name')
+test('on a phone, the form shows errors at their fields, survives a reload, and sends the note and consent', async () => {
+  const { page, complaints, leave } = await visitor(shop, { device: 'phone' })
+  const [email, name, note, newsletter] = ['Email', 'Full name', 'Order note', 'Send me the newsletter'].map((label) => page.getByLabel(label))
+  await beginAsGuest(page, '')
+  await order(page)
   await page.getByText('Enter a full name').waitFor()
   assert.equal(await name.getAttribute('aria-invalid'), 'true')
-  await focusIsOn(page, name)
+  await focusIsOn(page, email)
 
-  await name.fill('Grace Hopper')
-  await page.reload()
-  await heading(page, 'Shipping address')
-  assert.equal(await name.inputValue(), 'Grace Hopper')
-
+  assert.equal(await newsletter.isChecked(), false)
+  await newsletter.check()
+  await email.fill('grace@prost.example')
   await enterDetails(page)
-  assert.equal(await focused(), 'Review your order')
-  const summary = await page.getByRole('complementary', { name: 'Order summary' }).boundingBox()
-  const button = await page.getByRole('button', { name: /^Pay now/ }).boundingBox()
-  assert.ok(summary.y + summary.height <= button.y, 'the summary is above the pay button')
+  await note.fill('x'.repeat(1001))
+  await order(page)
+  await focusIsOn(page, note)
+  const text = 'Ring <b>twice</b>'
+  await note.fill(text)
+  // Enter in a field must not order.
+  await name.press('Enter')
 
-  await page.goBack()
-  await page.waitForURL('**/checkout/payment')
-  await page.reload()
-  await heading(page, 'Payment')
-  await page.getByRole('button', { name: 'Review order' }).click()
+  await page.goto('/checkout/review')
+  await page.waitForURL('**/checkout')
+  const totals = await page.getByRole('region', { name: 'Order summary' }).locator('dl').boundingBox()
+  const button = await page.getByRole('button', { name: /^Pay now/ }).boundingBox()
+  assert.ok(totals.y + totals.height <= button.y, 'the summary is above the pay button')
   await order(page)
   await heading(page, 'Order confirmed')
-  assert.equal(await focused(), 'Order confirmed', 'the focused heading announces the outcome')
+  await focusIsOn(page, page.getByRole('heading', { level: 1 }))
+  await page.getByText(text).waitFor()
 
-  await page.goBack()
-  await page.getByRole('main').getByRole('link', { name: 'View orders' }).click()
-  await heading(page, 'Your orders')
+  await visitConsole(shop, `/console${new URL(page.url()).pathname}`, async (staff) => {
+    for (const shown of ['grace@prost.example', 'Agreed to the newsletter on', text]) await staff.getByText(shown).first().waitFor()
+    await staff.goto(`${staff.url()}/slip`)
+    await staff.getByText(text).waitFor()
+  })
+  assert.deepEqual(complaints, [])
+  await leave()
+})
+
+test('an address is saved at checkout, managed in the account, and chosen for the next order', async () => {
+  const { page, complaints, leave } = await visitor(shop)
+  const press = (name) => page.getByRole('button', { name, exact: true }).last().click()
+  const token = await beginCheckout(page)
+  await enterDetails(page)
+  await page.getByLabel('Save this address').check()
+  await order(page)
+  await heading(page, 'Order confirmed')
+
+  await page.goto('/account')
+  const entries = page.getByRole('list', { name: 'Addresses' }).getByRole('listitem')
+  await press('Add address')
+  const office = { 'Full name': 'Ada Lovelace', Street: 'Am Hof 1', 'Postal code': '50667', City: 'Köln' }
+  for (const [label, text] of Object.entries(office)) await page.getByLabel(label).fill(text)
+  await press('Save')
+  await entries.getByText('Am Hof 1').waitFor()
+  await press('Edit')
+  await page.getByRole('textbox', { name: 'Street' }).fill('Am Hof 2')
+  await press('Save')
+  await entries.getByText('Am Hof 2').waitFor()
+  await press('Remove')
+  await entries.nth(1).waitFor({ state: 'detached' })
+  await press('Undo')
+  await press('Set as default')
+  await entries.first().getByText('Am Hof 2').waitFor()
+  await assertAccessible(page)
+
+  await fillCart(page, { token })
+  await page.evaluate(() => sessionStorage.clear())
+  await page.goto('/checkout')
+  await page.getByLabel('Saved addresses').waitFor()
+  assert.equal(await page.getByLabel('Street').inputValue(), 'Am Hof 2')
+  await page.getByLabel('Saved addresses').selectOption({ index: 1 })
+  await assertAccessible(page)
+  await order(page)
+  await heading(page, 'Order confirmed')
+  await page.getByText('10115 Berlin').waitFor()
+  assert.deepEqual(complaints, [])
   await leave()
 })
 
 test('on a phone, a declined payment restores the cart and offers another method', async () => {
   const { page, complaints, leave } = await visitor(shop, PHONE)
-  await buy(page, 'Visa ending in 0002', 'Your payment was declined')
+  await beginAsGuest(page)
+  await enterDetails(page, 'Visa ending in 0002')
+  await order(page)
+  await heading(page, 'Your payment was declined')
   await cartButton(page, '1 item').waitFor()
   await page.getByText('Cart restored', { exact: true }).waitFor()
   await page.getByRole('link', { name: 'Use another payment method' }).click()
   assert.equal(await page.getByRole('radio', { name: 'Visa ending in 4242' }).isChecked(), true, 'another method is preselected')
-  await page.getByRole('button', { name: 'Review order' }).click()
   await order(page)
   await heading(page, 'Order confirmed')
   assert.deepEqual(complaints, [])

@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, before, test } from 'node:test'
-import { becomeCustomer, enterDetails, fillCart } from '../shopper.js'
+import { becomeCustomer, beginAsGuest, enterDetails } from '../shopper.js'
+import { load } from './settled.js'
 import { PHONE, openShop, visitor } from './shop.js'
 
 let shop
@@ -10,39 +11,24 @@ before(async () => (shop = await openShop({ shared: true })))
 after(() => shop?.close())
 
 const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor()
-
-/** Fills a guest cart and goes to the checkout's login page. Returns its guest section. */
-async function reachLogin(page) {
-  await page.goto('/')
-  await fillCart(page)
-  await page.goto('/cart')
-  await page.getByRole('link', { name: 'Check out' }).click()
-  return page.getByRole('region', { name: 'Guest checkout' })
-}
+const isCheckout = (route) => route.request().postDataJSON().operationName === 'Checkout'
+const order = (page) => page.getByRole('button', { name: /^Pay now/ }).click()
 
 test('on a phone, a guest buys, and then creates an account', async () => {
   const { page, complaints, leave } = await visitor(shop, PHONE)
-  const asGuest = await reachLogin(page)
-  const address = asGuest.getByLabel('Contact email')
-  await asGuest.getByRole('button', { name: 'Continue as guest' }).click()
-  await asGuest.getByText('Enter a valid email address.').waitFor()
-  assert.equal(await address.evaluate((element) => element === globalThis.document.activeElement), true)
-  const name = `guest-${randomUUID()}`
-  await address.fill(`${name}@prost.example`)
-  await asGuest.getByRole('button', { name: 'Continue as guest' }).click()
-  await heading(page, 'Shipping address')
+  const email = await beginAsGuest(page)
   await enterDetails(page)
-  await page.getByRole('button', { name: /^Pay now/ }).click()
+  assert.deepEqual(await page.context().cookies(), [], 'no guest exists before the order')
+  await order(page)
   await heading(page, 'Order confirmed')
 
   await page.getByRole('heading', { name: 'Create an account' }).waitFor()
-  await page.getByLabel('Username').fill(name)
   await page.getByLabel('Password').fill('correct-horse')
   await page.getByRole('button', { name: 'Create account' }).click()
   await page.getByText('Account created.').waitFor()
   await page.context().clearCookies()
   await page.goto('/login?next=/orders')
-  await page.getByLabel('Email').fill(`${name}@prost.example`)
+  await page.getByLabel('Email').fill(email)
   await page.getByLabel('Password').fill('correct-horse')
   await page.getByRole('main').getByRole('button', { name: 'Log in', exact: true }).click()
   await heading(page, 'Your orders')
@@ -56,12 +42,11 @@ test('a guest learns that the email is taken only when creating an account, and 
   const email = `ada-${randomUUID()}@prost.example`
   await becomeCustomer(page, email)
   await page.context().clearCookies()
-  const asGuest = await reachLogin(page)
-  await asGuest.getByLabel('Contact email').fill(email)
-  await asGuest.getByRole('button', { name: 'Continue as guest' }).click()
-  await heading(page, 'Shipping address')
+  await beginAsGuest(page, email)
+  await enterDetails(page)
+  await order(page)
+  await heading(page, 'Order confirmed')
   await page.goto('/account')
-  await page.getByLabel('Username').fill(`ada-${randomUUID()}`)
   await page.getByLabel('Password').fill('correct-horse')
   await page.getByRole('button', { name: 'Create account' }).click()
   await page.getByText('An account with this email already exists').waitFor()
@@ -72,6 +57,37 @@ test('a guest learns that the email is taken only when creating an account, and 
   assert.equal(await dialog.getByLabel('Password').count(), 0, 'a guest has none')
   await dialog.getByRole('button', { name: 'Delete permanently' }).click()
   await page.getByRole('link', { name: 'Log in' }).waitFor()
+  await leave()
+})
+
+test('a new guest keeps the cart after a refusal, is told when to retry, and corrects the email', async () => {
+  const { page, leave } = await visitor(shop)
+  await beginAsGuest(page)
+  await enterDetails(page)
+  const errors = [{ message: 'too many', extensions: { code: 'TOO_MANY_DECLINED_PAYMENTS', retryAfter: 250 } }]
+  await page.route('**/graphql', (route) => (isCheckout(route) ? route.fulfill({ json: { data: null, errors } }) : route.continue()))
+  await order(page)
+  await page.getByText('so no order was placed. Try again in 5 minutes.').waitFor()
+  await page.getByLabel('Email').fill('corrected@prost.example')
+  await page.unroute('**/graphql')
+  await order(page)
+  await heading(page, 'Order confirmed')
+  await page.getByText('corrected@prost.example').waitFor()
+  await leave()
+})
+
+test('a new guest whose response is lost gets one order after a reload', async () => {
+  const { page, leave } = await visitor(shop)
+  await beginAsGuest(page)
+  await enterDetails(page)
+  await page.route('**/graphql', (route) => (isCheckout(route) ? route.fetch().then(() => route.abort()) : route.continue()))
+  await order(page)
+  await page.getByRole('button', { name: 'Resend order' }).waitFor()
+  await page.unrouteAll({ behavior: 'wait' })
+  await page.reload()
+  await heading(page, 'Order confirmed')
+  await load(page, '/orders')
+  assert.equal(await page.locator('main a[href^="/orders/"]').count(), 1)
   await leave()
 })
 

@@ -43,7 +43,7 @@ async function buyMug({ page, complaints, leave }) {
   await page.getByRole('button', { name: 'Add to cart' }).first().click()
   await added
   await page.goto('/checkout')
-  await page.getByRole('heading', { level: 1, name: 'Shipping address' }).waitFor()
+  await page.getByRole('heading', { level: 1, name: 'Checkout' }).waitFor()
   await enterDetails(page)
   await page.getByRole('button', { name: /^Pay now/ }).click()
   await page.getByRole('heading', { level: 1, name: 'Order confirmed' }).waitFor()

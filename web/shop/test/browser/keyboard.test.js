@@ -15,9 +15,8 @@ const heading = (page, name) => page.getByRole('heading', { level: 1, name }).wa
 for (const look of LOOKS) {
   test(`on a ${look.device}, ${look.theme}: a purchase works by keyboard alone`, async () => {
     const { page, complaints, leave } = await visitor(shop, look)
-    await becomeCustomer(page)
     await page.goto('/')
-    await page.getByRole('button', { name: 'Account', exact: true }).waitFor()
+    await page.getByRole('link', { name: 'Log in' }).waitFor()
     const press = (key) => page.keyboard.press(key)
     const enter = async (locator) => {
       await tabTo(page, locator)
@@ -38,8 +37,9 @@ for (const look of LOOKS) {
     await checkout.waitFor()
     await enter(checkout)
 
-    await heading(page, 'Shipping address')
+    await page.getByRole('button', { name: /^Pay now/ }).waitFor()
     for (const [label, text] of [
+      ['Email', 'ada@prost.example'],
       ['Full name', ADDRESS.fullName],
       ['Street and house number', ADDRESS.line1],
       ['Postal code', ADDRESS.postalCode],
@@ -48,8 +48,6 @@ for (const look of LOOKS) {
       await tabTo(page, page.getByLabel(label))
       await page.keyboard.type(text)
     }
-    await enter(page.getByRole('button', { name: 'Continue to payment' }))
-    await heading(page, 'Payment')
     const visa = (checked) => page.getByRole('radio', { name: 'Visa ending in 4242', checked })
     await tabTo(page, visa(true))
     // Holds the key down until the selection changes, as a person would.
@@ -58,8 +56,6 @@ for (const look of LOOKS) {
       await visa(isChosen).waitFor()
       await page.keyboard.up(key)
     }
-    await enter(page.getByRole('button', { name: 'Review order' }))
-    await heading(page, 'Review your order')
     await enter(page.getByRole('button', { name: /^Pay now/ }))
     await heading(page, 'Order confirmed')
     assert.deepEqual(complaints, [])

@@ -22,16 +22,19 @@ test('the console requires a login, and a wrong password shows an error', async 
   await leave()
 })
 
-test('Back after a login skips the login page', async () => {
+test('a login from the checkout keeps its input, and Back then skips the login page', async () => {
   const { page, leave } = await visitor(shop)
   await page.goto('/')
   await fillCart(page)
   await page.goto('/cart')
   await page.getByRole('link', { name: 'Check out' }).click()
+  await page.getByLabel('Full name').fill('Grace Hopper')
+  await page.getByRole('main').getByRole('link', { name: 'Log in' }).click()
   await page.getByRole('link', { name: 'Create account' }).click()
   await page.getByRole('main').getByRole('link', { name: 'Log in' }).click()
   await page.getByRole('button', { name: 'Use customer account' }).click()
-  await page.waitForURL('**/checkout/address')
+  await page.waitForURL((url) => url.pathname === '/checkout')
+  assert.equal(await page.getByLabel('Full name').inputValue(), 'Grace Hopper')
   await page.goBack()
   await page.waitForURL('**/cart')
   await leave()

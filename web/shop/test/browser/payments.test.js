@@ -1,8 +1,7 @@
 // Paying on the test provider's hosted page, and by bank transfer. The shop is private, because it enables transfers.
 import assert from 'node:assert/strict'
-import { randomUUID } from 'node:crypto'
 import { after, before, test } from 'node:test'
-import { beginCheckout, enterDetails, fillCart } from '../shopper.js'
+import { beginAsGuest, beginCheckout, enterDetails } from '../shopper.js'
 import { assertAccessible } from './accessible.js'
 import { caller, visitConsole } from './operator.js'
 import { openShop, visitor } from './shop.js'
@@ -63,11 +62,7 @@ async function markAsPaid(page) {
 
 test('a guest on a phone goes back from the payment page, resumes from the cart and pays', async () => {
   const { page, complaints, leave } = await visitor(shop, { device: 'phone' })
-  await page.goto('/')
-  await fillCart(page)
-  await page.goto('/checkout')
-  await page.getByLabel('Contact email').fill(`guest-${randomUUID()}@prost.example`)
-  await press(page, 'Continue as guest')
+  await beginAsGuest(page)
   await reachPaymentPage(page)
 
   await page.goBack()

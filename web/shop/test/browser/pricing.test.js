@@ -47,16 +47,14 @@ async function fillCart(page) {
   }
 }
 
-/** Goes from the cart page to the shipping and payment step. */
+/** Goes from the cart page to the checkout, and enters the email and address. */
 async function checkOutAsGuest(page) {
   await page.getByRole('main').getByRole('link', { name: 'Check out' }).click()
-  await page.getByLabel('Contact email').fill('guest@example.com')
-  await page.getByRole('button', { name: 'Continue as guest' }).click()
+  await page.getByLabel('Email').fill('guest@example.com')
   await page.getByLabel('Full name').fill(ADDRESS.fullName)
   await page.getByLabel('Street and house number').fill(ADDRESS.line1)
   await page.getByLabel('Postal code').fill(ADDRESS.postalCode)
   await page.getByLabel('City').fill(ADDRESS.city)
-  await page.getByRole('button', { name: /^Continue to/ }).click()
 }
 
 test('the merchant adds a zone with pickup, a reduced rate and two products', async () => {
@@ -139,7 +137,6 @@ test('a guest enters a wrong code, then the right one, and pays 43.12', async ()
   await page.getByRole('radio', { name: 'Standard shipping' }).click()
   await shows(main, /^\s*Total/, '€43.12')
   await page.getByRole('radio', { name: 'Visa ending in 4242' }).click()
-  await page.getByRole('button', { name: 'Review order' }).click()
   await page.getByRole('button', { name: 'Pay now · €43.12' }).click()
 
   await heading(page, 'Order confirmed')
@@ -210,7 +207,6 @@ test('a code that makes the total 0.00 replaces the chosen card with no payment'
   await checkOutAsGuest(page)
   await page.getByRole('radio', { name: 'Berlin store' }).click()
   await page.getByRole('radio', { name: 'Visa ending in 4242' }).click()
-  await page.getByRole('button', { name: 'Review order' }).click()
   await page.getByRole('button', { name: 'Pay now · €42.47' }).waitFor()
   await page.getByRole('textbox', { name: 'Discount code' }).fill('GIFT')
   await page.getByRole('button', { name: 'Apply' }).click()

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { ADDRESS, beginCheckout, becomeCustomer, enterDetails, fillCart } from '../shopper.js'
 import { assertAccessible } from './accessible.js'
+import { focusIsOn } from './keys.js'
 import { caller, visitConsole } from './operator.js'
 import { PHONE, openShop, visitor } from './shop.js'
 
@@ -76,11 +77,12 @@ test('on a phone, shipping and tax follow the chosen country, and the order keep
   await page.getByText('Shipping calculated at checkout').waitFor()
   await page.getByText('Total before tax').waitFor()
   await page.getByRole('link', { name: 'Check out' }).click()
-  await heading(page, 'Shipping address')
+  await heading(page, 'Checkout')
 
   const country = page.getByRole('combobox', { name: 'Country' })
+  await country.waitFor()
   assert.deepEqual(await country.locator('option').allInnerTexts(), ['Germany', 'United States'])
-  const summary = page.getByRole('complementary', { name: 'Order summary' })
+  const summary = page.getByRole('region', { name: 'Order summary' })
   await summary.getByText('€4.90').waitFor()
   await summary.getByText('Included tax').waitFor()
   await country.selectOption('United States')
@@ -92,7 +94,6 @@ test('on a phone, shipping and tax follow the chosen country, and the order keep
 
   await enterDetails(page)
   await page.reload()
-  await heading(page, 'Review your order')
   const button = page.getByRole('button', { name: /^Pay now/ })
   assert.equal(Math.round(Number((await button.innerText()).replace(/[^\d.]/g, '')) * 100), total)
   await button.click()
@@ -103,7 +104,7 @@ test('on a phone, shipping and tax follow the chosen country, and the order keep
   await leave()
 })
 
-test('a zone removed during checkout returns to the address step, where another country works', async () => {
+test('a zone removed during checkout is an error at the country, and another country works', async () => {
   await Promise.all([GERMANY, AMERICA].map(set))
   const { page, complaints, leave } = await visitor(shop)
   await beginCheckout(page)
@@ -111,22 +112,19 @@ test('a zone removed during checkout returns to the address step, where another 
   await page.getByRole('button', { name: /^Pay now/ }).waitFor()
   await remove('DE')
   await page.getByRole('button', { name: /^Pay now/ }).click()
-  await heading(page, 'Shipping address')
   await page.getByText('We don’t ship to this country.').waitFor()
   const country = page.getByRole('combobox', { name: 'Country' })
   assert.equal(await country.getAttribute('aria-invalid'), 'true')
-  assert.equal(await country.evaluate((element) => element === globalThis.document.activeElement), true)
+  await focusIsOn(page, country)
   assert.equal(await page.getByLabel('Full name').inputValue(), ADDRESS.fullName)
-  const summary = page.getByRole('complementary', { name: 'Order summary' })
+  const summary = page.getByRole('region', { name: 'Order summary' })
   await summary.getByText('–', { exact: true }).first().waitFor()
 
-  await page.getByRole('button', { name: 'Continue to payment' }).click()
-  await heading(page, 'Shipping address')
+  await page.getByRole('button', { name: 'Check your shipping details' }).click()
+  await focusIsOn(page, country)
   await country.selectOption('United States')
   await page.getByText('We don’t ship to this country.').waitFor({ state: 'detached' })
   await page.getByRole('combobox', { name: 'State' }).selectOption('New York')
-  await page.getByRole('button', { name: 'Continue to payment' }).click()
-  await page.getByRole('button', { name: 'Review order' }).click()
   await page.getByRole('button', { name: /^Pay now/ }).click()
   await heading(page, 'Order confirmed')
   assert.deepEqual(complaints, [])
@@ -137,7 +135,7 @@ test('the summary keeps its height while the charges load', async () => {
   await Promise.all([GERMANY, AMERICA].map(set))
   const { page, leave } = await visitor(shop)
   await beginCheckout(page)
-  const summary = page.getByRole('complementary', { name: 'Order summary' })
+  const summary = page.getByRole('region', { name: 'Order summary' })
   await summary.getByText('€4.90').waitFor()
   const { height } = await summary.locator('dl').boundingBox()
   let respond
@@ -164,20 +162,24 @@ test('a shop that ships everywhere asks for each country’s fields, keeps autof
   const field = (token) => page.locator(`[autocomplete="${token}"]`)
   assert.ok((await field('shipping country').locator('option').count()) >= 249)
 
-  // As autofill may do: the region, which the German form does not show, comes before the country.
-  await field('shipping address-level1').evaluate((input) => {
-    input.value = 'Oregon'
-    input.dispatchEvent(new Event('input', { bubbles: true }))
-  })
-  await field('shipping name').fill('Ada Lovelace')
-  await field('shipping organization').fill('Engines Inc.')
-  await field('shipping address-line1').fill('1 Main Street')
-  await field('shipping address-level2').fill('Portland')
-  await field('shipping postal-code').fill('hello')
-  await field('shipping country').selectOption('US')
+  // As autofill does: all fields at once. The region, which the German form does not show, comes before the country.
+  const profile = {
+    'address-level1': 'Oregon',
+    country: 'US',
+    name: 'Ada Lovelace',
+    organization: 'Engines Inc.',
+    'address-line1': '1 Main Street',
+    'address-level2': 'Portland',
+    'postal-code': 'hello',
+  }
+  await page.evaluate((values) => {
+    for (const [token, value] of Object.entries(values)) {
+      const input = Object.assign(document.querySelector(`[autocomplete="shipping ${token}"]`), { value })
+      for (const type of ['input', 'change']) input.dispatchEvent(new Event(type, { bubbles: true }))
+    }
+  }, profile)
   await page.getByRole('combobox', { name: 'State' }).waitFor()
-  const next = page.getByRole('button', { name: 'Continue to payment' })
-  await next.click()
+  await page.getByRole('button', { name: /^Pay now/ }).click()
   await page.getByText('Enter a valid postal code, such as 95014.').waitFor()
   await page.getByLabel('ZIP code').fill('97201')
 
@@ -189,10 +191,6 @@ test('a shop that ships everywhere asks for each country’s fields, keeps autof
   await field('billing address-line1').fill('2 Corniche Street')
   await billing.getByLabel('City').fill('Doha')
   await assertAccessible(page)
-  await next.click()
-  await page.getByRole('radio', { name: 'Visa ending in 4242' }).click()
-  await page.getByRole('button', { name: 'Review order' }).click()
-  await page.getByText('Portland, OR 97201').waitFor()
   await page.getByRole('button', { name: /^Pay now/ }).click()
   await heading(page, 'Order confirmed')
   await page.getByText('Doha').waitFor()

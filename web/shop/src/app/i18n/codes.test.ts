@@ -8,11 +8,11 @@ const ROOT = join(import.meta.dirname, '../../../../..')
 const SOURCES: Record<string, string[]> = {
   'crates/service/src': ['ui'],
   'services/cart/src': ['cart', 'checkout', 'console'],
-  'services/orders/src': ['console', 'orders', 'pages'],
+  'services/orders/src': ['checkout', 'console', 'orders', 'pages'],
   'services/payments/src': ['console'],
   'services/products/client/src': ['console', 'consoleImports'],
   'services/products/src': ['console', 'consoleImports'],
-  'services/users/src': ['account', 'console'],
+  'services/users/src': ['account', 'checkout', 'console'],
   'services/webhooks/src': ['console'],
 }
 

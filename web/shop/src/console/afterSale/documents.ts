@@ -88,6 +88,7 @@ export const PackingSlipQuery = graphql(
         test
         createdAt
         addressStamp
+        customerNote
         metadata {
           key
           value

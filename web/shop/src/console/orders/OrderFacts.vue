@@ -52,6 +52,10 @@ const correctedAt = computed(() => props.order.timeline.findLast(({ event }) => 
       <p class="mt-1 text-toned">{{ saga.owed.map((step) => $t(`consoleOrders.compensation.${step}`)).join(', ') }}</p>
       <p class="mt-1 text-muted">{{ $t('consoleOrders.askedTimes', saga.asked) }}</p>
     </section>
+    <section v-if="order.customerNote">
+      <SectionHead :title="$t('consoleOrders.customerNote')" />
+      <p class="text-sm wrap-anywhere whitespace-pre-line text-toned">{{ order.customerNote }}</p>
+    </section>
     <section>
       <SectionHead :title="$t('consoleOrders.customer')" />
       <RouterLink
@@ -62,6 +66,9 @@ const correctedAt = computed(() => props.order.timeline.findLast(({ event }) => 
         {{ order.customer.email }}
       </RouterLink>
       <p v-else-if="can('CUSTOMERS_READ')" class="text-sm text-muted">{{ $t('consoleOrders.customerGone') }}</p>
+      <p v-if="order.newsletterConsentAt" class="text-sm text-muted">
+        {{ $t('consoleOrders.newsletterConsent', { at: full(order.newsletterConsentAt) }) }}
+      </p>
       <template v-if="order.shippingAddress">
         <AddressLines :address="order.shippingAddress" class="mt-2 text-sm text-toned" />
         <p v-if="order.shippingAddress.phone" class="text-sm text-toned">{{ order.shippingAddress.phone }}</p>

@@ -75,6 +75,10 @@ useEventListener('beforeprint', () => order.value && !parcel.value && notePrinte
       <h3 class="text-sm text-muted">{{ $t(order.shippingMethod.pickup ? 'checkout.charges.pickup' : 'checkout.delivery.legend') }}</h3>
       <ShippingMethodText :method="order.shippingMethod" />
     </div>
+    <div v-if="order.customerNote" class="mt-6">
+      <h3 class="text-sm text-muted">{{ $t('consoleOrders.customerNote') }}</h3>
+      <p class="wrap-anywhere whitespace-pre-line">{{ order.customerNote }}</p>
+    </div>
     <MetadataList :entries="order.metadata" class="mt-6" />
     <table class="mt-8 w-full text-left text-sm">
       <thead class="border-b border-inverted">

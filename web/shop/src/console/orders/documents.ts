@@ -262,6 +262,8 @@ export const OrderQuery = graphql(
         shippingAddress {
           ...AddressFields
         }
+        customerNote
+        newsletterConsentAt
         billingAddress {
           ...AddressFields
         }

@@ -1,0 +1,93 @@
+<script setup lang="ts">
+import { computed, defineAsyncComponent } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { RouterLink } from 'vue-router'
+import { useSession } from '@/account/useSession'
+import { useShop } from '@/shop/useShop'
+import FieldForm from '@/ui/FieldForm.vue'
+import TextField from '@/ui/TextField.vue'
+import { useErrorText } from '@/ui/useErrorText'
+import AddressInputs from './AddressInputs.vue'
+import BillingInputs from './BillingInputs.vue'
+import PaymentChoice from './PaymentChoice.vue'
+import SavedAddressSelect from './SavedAddressSelect.vue'
+import ShippingChoice from './ShippingChoice.vue'
+import type { Checkout } from './useCheckout'
+
+const props = defineProps<{ checkout: Checkout }>()
+const DemoAddress = defineAsyncComponent(() => import('@/demo/DemoAddress.vue'))
+
+const { t } = useI18n()
+const { user } = useSession()
+const { shop } = useShop()
+const errorText = useErrorText('checkout')
+const { form, entered, reach, methods, paymentMethod, errors, isUnderWay, placeOrder } = props.checkout
+const { methodId, options, chosen, isUnavailable } = props.checkout.shipping
+const { saved, canSave } = props.checkout.addresses
+
+const errorAt = (name: string) => errors.value.filter(({ field }) => field?.[0] === name).map(errorText)[0]
+const unavailableText = computed(() => {
+  if (!isUnavailable.value) return undefined
+  return t(options.value.some(({ available }) => available) ? 'checkout.errors.SHIPPING_METHOD_UNAVAILABLE' : 'checkout.delivery.none')
+})
+
+function rules() {
+  if (isUnderWay.value) return []
+  const ofShipping = unavailableText.value ? [{ name: 'shippingMethodId', message: unavailableText.value }] : []
+  return [...form.faults(reach.value.isServed), ...ofShipping]
+}
+
+/** Only the order button may place a binding order, not Enter in a field. */
+const preventSubmit = (event: KeyboardEvent) => void (event.target instanceof HTMLInputElement && event.preventDefault())
+</script>
+
+<template>
+  <FieldForm :state="form.state" domain="checkout" :errors="errors" :rules="rules" @keydown.enter="preventSubmit" @submit="placeOrder">
+    <fieldset :disabled="isUnderWay" role="none" class="min-w-0 space-y-10">
+      <section class="space-y-4">
+        <div class="flex items-baseline justify-between gap-4">
+          <h2 class="text-xl font-semibold text-highlighted">{{ $t('checkout.contact.title') }}</h2>
+          <RouterLink
+            v-if="!user"
+            :to="{ name: 'login', query: { next: '/checkout' } }"
+            class="py-0.5 text-sm font-medium text-primary underline underline-offset-4"
+          >
+            {{ $t('checkout.contact.logIn') }}
+          </RouterLink>
+        </div>
+        <p v-if="form.hasAccount" class="wrap-anywhere">{{ user?.email }}</p>
+        <TextField v-else v-model="form.email" name="email" :label="$t('checkout.contact.email')" type="email" autocomplete="shipping email" />
+        <UCheckbox v-model="entered.newsletter" :label="$t('checkout.contact.newsletter')" :description="$t('checkout.contact.newsletterHelp')" />
+      </section>
+
+      <section class="space-y-4">
+        <h2 class="text-xl font-semibold text-highlighted">{{ $t('checkout.address.title') }}</h2>
+        <SavedAddressSelect v-if="saved.length > 0" :address="form.shipping" :saved="saved" />
+        <div v-else-if="shop.demo" class="min-h-5"><DemoAddress @choose="Object.assign(form.shipping.values, $event)" /></div>
+        <AddressInputs
+          v-if="form.shipping.values.countryCode"
+          :address="form.shipping"
+          :reach="reach"
+          :country-help="reach.isPickupOnly?.(form.shipping.values.countryCode) ? $t('checkout.delivery.pickupOnly') : undefined"
+        />
+        <UCheckbox v-if="canSave" v-model="entered.saveAddress" :label="$t('checkout.address.save')" />
+        <UCheckbox v-model="form.hasBilling" :label="$t('checkout.address.otherBilling')" />
+        <BillingInputs v-if="form.hasBilling" :address="form.billing">
+          <SavedAddressSelect v-if="saved.length > 0" :address="form.billing" :saved="saved" />
+        </BillingInputs>
+      </section>
+
+      <ShippingChoice
+        v-if="options.length > 0"
+        :model-value="chosen?.id ?? null"
+        :options="options"
+        :error="unavailableText ?? errorAt('shippingMethodId')"
+        @update:model-value="methodId = $event"
+      />
+      <PaymentChoice v-model="paymentMethod" :methods="methods" :error="errorAt('paymentMethod')" />
+      <UFormField name="note" :label="$t('checkout.note')" :hint="$t('ui.optional')">
+        <UTextarea v-model="entered.note" :rows="2" :maxrows="8" autoresize size="lg" autocomplete="off" class="w-full" />
+      </UFormField>
+    </fieldset>
+  </FieldForm>
+</template>

@@ -1,0 +1,65 @@
+import { computed, reactive, ref, watch } from 'vue'
+import type { Ref } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { faultsOf } from '@/account/accountRules'
+import { useSession } from '@/account/useSession'
+import type { Cart } from '@/cart/useCart'
+import { emptyAddress, toInput } from './address'
+import type { Reach } from './destinations'
+import { useAddressForm } from './useAddressForm'
+import type { Entered } from './useEntered'
+
+const MAX_NOTE_CHARS = 1_000
+
+/** The checkout's contact, addresses and note. Every change is stored in `entered`. */
+export function useCheckoutForm(entered: Ref<Entered>, cart: Ref<Cart | null>) {
+  const { t } = useI18n()
+  const { user } = useSession()
+  const hasAccount = computed(() => user.value?.isGuest === false)
+  const email = computed({ get: () => entered.value.email ?? user.value?.email ?? '', set: (text) => (entered.value.email = text) })
+  const note = computed(() => entered.value.note?.trim() ?? '')
+
+  // The default country depends on the shipping zones, which load later.
+  const blank = { ...emptyAddress(), countryCode: '' }
+  const shipping = useAddressForm('shipping', { ...blank, ...entered.value.address })
+  const billing = useAddressForm('billing', { ...blank, ...entered.value.billing })
+  const hasBilling = ref(Boolean(entered.value.billing))
+  watch(hasBilling, () => void (billing.values.line1 || billing.setCountry(shipping.values.countryCode)))
+  watch(
+    () => ({ address: { ...shipping.values }, billing: hasBilling.value ? { ...billing.values } : null }),
+    (addresses) => Object.assign(entered.value, addresses),
+  )
+
+  // A note and a consent are for one order. A failed order reopens its cart, so they stay for the next try.
+  watch(
+    () => cart.value?.id,
+    (id) => {
+      const { sentCartId } = entered.value
+      if (id && sentCartId && id !== sentCartId) Object.assign(entered.value, { note: '', newsletter: false, sentCartId: undefined })
+    },
+    { immediate: true },
+  )
+
+  const faultIf = (isInvalid: boolean, name: string) => (isInvalid ? [{ name, message: t(`checkout.errors.${name}`) }] : [])
+
+  return reactive({
+    hasAccount,
+    email,
+    shipping,
+    billing,
+    hasBilling,
+    state: computed(() => ({ email: email.value, note: note.value, ...shipping.state, ...billing.state })),
+    faults: (isServed: Reach['isServed']) => [
+      ...faultIf(!hasAccount.value && faultsOf({ email: email.value }).length > 0, 'email'),
+      ...shipping.faults(isServed),
+      ...(hasBilling.value ? billing.faults() : []),
+      ...faultIf([...note.value].length > MAX_NOTE_CHARS, 'note'),
+    ],
+    result: () => ({
+      shippingAddress: toInput(shipping.result()),
+      billingAddress: hasBilling.value ? toInput(billing.result()) : undefined,
+      note: note.value || undefined,
+      newsletterConsent: entered.value.newsletter || undefined,
+    }),
+  })
+}
