@@ -92,6 +92,12 @@ export async function enterDetails(page, method = 'Visa ending in 4242') {
   await page.getByRole('radio', { name: method }).click()
 }
 
+/** Enters the details, and waits for the quote that follows the typing. */
+export async function enterAndQuote(page) {
+  const isQuote = (request) => request.postDataJSON()?.variables?.city === ADDRESS.city
+  await Promise.all([page.waitForEvent('requestfinished', isQuote), enterDetails(page)])
+}
+
 /** Places an order, and waits for its outcome. */
 export async function buy(page, method, outcome = 'Order confirmed') {
   await beginCheckout(page)

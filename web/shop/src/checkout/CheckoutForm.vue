@@ -1,8 +1,9 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent } from 'vue'
+import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
+import DemoAddress from '@/demo/DemoAddress.vue'
 import { useShop } from '@/shop/useShop'
 import FieldForm from '@/ui/FieldForm.vue'
 import TextField from '@/ui/TextField.vue'
@@ -15,7 +16,6 @@ import ShippingChoice from './ShippingChoice.vue'
 import type { Checkout } from './useCheckout'
 
 const props = defineProps<{ checkout: Checkout }>()
-const DemoAddress = defineAsyncComponent(() => import('@/demo/DemoAddress.vue'))
 
 const { t } = useI18n()
 const { user } = useSession()
@@ -63,7 +63,7 @@ const preventSubmit = (event: KeyboardEvent) => void (event.target instanceof HT
       <section class="space-y-4">
         <h2 class="text-xl font-semibold text-highlighted">{{ $t('checkout.address.title') }}</h2>
         <SavedAddressSelect v-if="saved.length > 0" :address="form.shipping" :saved="saved" />
-        <div v-else-if="shop.demo" class="min-h-5"><DemoAddress @choose="Object.assign(form.shipping.values, $event)" /></div>
+        <DemoAddress v-else-if="shop.demo" @choose="Object.assign(form.shipping.values, $event)" />
         <AddressInputs
           v-if="form.shipping.values.countryCode"
           :address="form.shipping"

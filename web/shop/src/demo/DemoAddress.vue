@@ -1,11 +1,9 @@
 <script setup lang="ts">
 import { emptyAddress } from '@/checkout/address'
 import type { AddressForm } from '@/checkout/address'
-import { useDemo } from './useDemo'
 
 /** Fills in a sample address. Only the demo shows it. */
 defineEmits<{ choose: [address: AddressForm] }>()
-const { demo } = useDemo()
 
 const MADE_UP: AddressForm = {
   ...emptyAddress(),
@@ -18,7 +16,7 @@ const MADE_UP: AddressForm = {
 </script>
 
 <template>
-  <p v-if="demo" class="text-sm text-muted">
+  <p class="text-sm text-muted">
     {{ $t('demo.address.text') }}
     <button
       type="button"

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, before, describe, test } from 'node:test'
-import { adminToken, anyProduct, ask, beginAsGuest, beginCheckout, enterDetails, fillCart } from '../shopper.js'
+import { adminToken, anyProduct, ask, beginAsGuest, beginCheckout, enterAndQuote, enterDetails, fillCart } from '../shopper.js'
 import { assertAccessible } from './accessible.js'
 import { focusIsOn } from './keys.js'
 import { visitConsole } from './operator.js'
@@ -280,7 +280,7 @@ describe('a lost connection', () => {
   test('is followed by a resend once the browser is online again', async () => {
     const { page, context, leave } = await visitor(shop)
     const token = await beginCheckout(page)
-    await enterDetails(page)
+    await enterAndQuote(page)
     await context.setOffline(true)
     await order(page)
     await page.getByRole('button', { name: 'Resend order' }).waitFor()

@@ -1,7 +1,7 @@
 // Shipping zones and tax: set in the console, shown before payment, and stored with the order.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
-import { ADDRESS, beginCheckout, becomeCustomer, enterDetails, fillCart } from '../shopper.js'
+import { ADDRESS, beginCheckout, becomeCustomer, enterAndQuote, enterDetails, fillCart } from '../shopper.js'
 import { assertAccessible } from './accessible.js'
 import { focusIsOn } from './keys.js'
 import { caller, visitConsole } from './operator.js'
@@ -108,8 +108,7 @@ test('a zone removed during checkout is an error at the country, and another cou
   await Promise.all([GERMANY, AMERICA].map(set))
   const { page, complaints, leave } = await visitor(shop)
   await beginCheckout(page)
-  await enterDetails(page)
-  await page.getByRole('button', { name: /^Pay now/ }).waitFor()
+  await enterAndQuote(page)
   await remove('DE')
   await page.getByRole('button', { name: /^Pay now/ }).click()
   await page.getByText('We don’t ship to this country.').waitFor()
