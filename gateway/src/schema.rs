@@ -40,6 +40,7 @@ use gateway_admin::settings::setup::{SetupMutations, SetupQueries};
 use gateway_admin::settings::shop::ShopMutations;
 use gateway_admin::system::mutations::OperationMutations;
 use gateway_admin::system::queries::OperationQueries;
+use gateway_shop::accounts::address_book::{AddressBookMutations, AddressBookQueries};
 use gateway_shop::accounts::mutations::UserMutations;
 use gateway_shop::accounts::session::SessionMutations;
 use gateway_shop::accounts::user::UserQueries;
@@ -98,7 +99,7 @@ struct SalesQueries(CartQueries, OrderQueries, OrderLinkQueries, HostedPaymentQu
 struct AfterSaleQueries(BookQueries, InvoiceQueries, RefundQueries, ReturnQueries, WithdrawalQueries);
 
 #[derive(MergedObject, Default)]
-struct AccessQueries(StaffQueries, ApiKeyQueries);
+struct AccessQueries(StaffQueries, ApiKeyQueries, AddressBookQueries);
 
 #[derive(MergedObject, Default)]
 struct IntegrationQueries(WebhookQueries, SyncQueries);
@@ -149,7 +150,7 @@ struct AfterSaleMutations(
 );
 
 #[derive(MergedObject, Default)]
-struct AccessMutations(StaffMutations, TotpMutations, ApiKeyMutations);
+struct AccessMutations(StaffMutations, TotpMutations, ApiKeyMutations, AddressBookMutations);
 
 #[derive(MergedObject, Default)]
 struct IntegrationMutations(WebhookMutations, SyncMutations, MetadataMutations);

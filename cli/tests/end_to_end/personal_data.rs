@@ -18,6 +18,8 @@ const EMAIL: &str = "grace.brewster@example.org";
 const STREET: &str = "Analytical Way";
 const CANCEL_REASON: &str = "call my sister Ada instead";
 const COMMENT: &str = "my neighbour Charles opened it";
+const NOTE: &str = "leave it with Mrs Babbage";
+const SAVED_STREET: &str = "7 Compiler Close";
 const PARCEL: &str = "00340434161094042557";
 
 /// The documented places of one kind of data: rows of the table whose second column names it.
@@ -85,7 +87,10 @@ async fn personal_data_is_stored_as_documented_until_the_account_is_closed() {
             shopper.order_in(order, &["CANCELLED"], SOON).await;
         }
     }
-    let sent = shopper.checkout(&shopper.cart_with(&product, 1).await, "pm_card_visa").await;
+    let sent = order_with_note(&shopper, &product).await;
+    shopper
+        .mutate("SaveAddress", "", json!({"address": address(SAVED_STREET), "idempotencyKey": Uuid::new_v4()}))
+        .await;
     shopper.order_in(&sent, &["CONFIRMED"], SOON).await;
     let ship = "mutation($input: ShipOrderInput!) { shipOrder(input: $input) { userErrors { code } } }";
     let tracking = json!({"carrier": "DHL", "number": PARCEL});
@@ -109,6 +114,8 @@ async fn personal_data_is_stored_as_documented_until_the_account_is_closed() {
         "tables with the cancellation reason"
     );
     assert_eq!(everywhere(&shop, PARCEL).await, documented("tracking number"), "tables with the tracking number");
+    assert_eq!(everywhere(&shop, NOTE).await, documented("order note"), "tables with the order note");
+    assert_eq!(everywhere(&shop, SAVED_STREET).await, documented("address book"), "tables with a saved address");
     let return_texts = &documented("shopper's comment") | &documented("step of a return");
     assert_eq!(everywhere(&shop, COMMENT).await, return_texts, "tables with the comment of a return");
     assert_eq!(everywhere(&shop, "correct horse").await, BTreeSet::new(), "tables with the plain password");
@@ -121,6 +128,7 @@ async fn personal_data_is_stored_as_documented_until_the_account_is_closed() {
     // A withdrawal is kept like an order's address.
     let kept = ["orders.withdrawals", "users.idempotency_records"].map(str::to_owned);
     assert_eq!(everywhere(&shop, EMAIL).await, BTreeSet::from(kept));
+    assert_eq!(everywhere(&shop, SAVED_STREET).await, BTreeSet::from(["users.idempotency_records".to_owned()]));
     let owner = shop.database.owner().await;
     assert_eq!(oracle::count(&owner, "SELECT count(*) FROM orders.orders").await, 3, "orders are kept");
     assert_eq!(oracle::count(&owner, "SELECT count(*) FROM orders.invoices").await, 1, "invoices are kept");
@@ -130,6 +138,21 @@ async fn personal_data_is_stored_as_documented_until_the_account_is_closed() {
     let leaked =
         log.lines().find(|line| [EMAIL, STREET, CANCEL_REASON, PARCEL, COMMENT].iter().any(|text| line.contains(text)));
     assert_eq!(leaked, None, "PostgreSQL's log");
+}
+
+fn address(street: &str) -> Value {
+    json!({"fullName": "Grace", "line1": street, "city": "London", "postalCode": "N1 9GU", "countryCode": "GB"})
+}
+
+/// Places an order with a note and newsletter consent, and returns its id.
+async fn order_with_note(shopper: &client::Client, product: &str) -> String {
+    let input = json!({"cartId": shopper.cart_with(product, 1).await, "paymentMethod": "pm_card_visa",
+                       "shippingAddress": address(STREET), "note": NOTE, "newsletterConsent": true,
+                       "idempotencyKey": Uuid::new_v4()});
+    let order =
+        shopper.mutate("Checkout", "order { id customerNote newsletterConsentAt }", input).await["order"].take();
+    assert!(order["customerNote"] == NOTE && order["newsletterConsentAt"].is_string(), "{order}");
+    order["id"].as_str().expect("an id").to_owned()
 }
 
 /// Makes PostgreSQL log every statement as slow.
@@ -161,6 +184,10 @@ async fn withdraw(admin: &client::Client, shopper: &client::Client) {
     let export: Value = serde_json::from_str(export["exportMyData"].as_str().expect("an export")).expect("JSON");
     assert_eq!(export["withdrawals"][0]["email"], EMAIL);
     assert_eq!(export["account"]["user"]["email"], EMAIL);
+    assert_eq!(export["account"]["addresses"][0]["address"]["line1"], SAVED_STREET);
+    assert_eq!(export["orders"][0]["customer_note"], NOTE);
+    assert!(export["orders"][0]["newsletter_consent_at"].is_string());
+    assert!(export["orders"][1]["newsletter_consent_at"].is_null());
     assert_eq!(export["orders"].as_array().map(Vec::len), Some(3));
 }
 

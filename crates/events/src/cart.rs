@@ -1,12 +1,14 @@
 //! Events published by the cart service.
 
 use addresses::Field;
+use chrono::{DateTime, Utc};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::envelope::event;
 use crate::{
-    CartId, CorrelationId, Currency, Language, MetadataWithLines, Money, OrderId, PriceBreakdown, ProductId, UserId,
+    CartId, CorrelationId, Currency, Language, MetadataWithLines, Money, NetworkId, OrderId, PriceBreakdown, ProductId,
+    UserId,
 };
 
 /// A product was added to a cart, or more units of it were added.
@@ -255,6 +257,16 @@ pub struct CartCheckoutInitiated {
     /// Version of the terms that the shopper accepted; absent if the checkout named none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub terms_version: Option<uuid::Uuid>,
+    /// The shopper's note on the order; absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(examples("Please ring twice."))]
+    pub customer_note: Option<String>,
+    /// When the shopper agreed to receive the newsletter; absent without consent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub newsletter_consent_at: Option<DateTime<Utc>>,
+    /// The shopper's network, against which a declined payment counts; absent if it is unknown.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub network: Option<NetworkId>,
     /// Public metadata of the cart and its lines; absent if there is none.
     #[serde(default, skip_serializing_if = "MetadataWithLines::is_empty")]
     pub metadata: MetadataWithLines,

@@ -59,6 +59,10 @@ id!(/// Id shared by all events of one saga, from checkout onwards, or of one re
     CorrelationId, now_v7, "01994b5e-9a41-7be2-8f0c-64d1a7c3e590");
 id!(/// Id of a registered user.
     UserId, now_v7, "01994a02-3e58-7d14-9c6b-0b7f52e1a8d3");
+id!(/// Id of an entry in a customer's address book.
+    SavedAddressId, now_v7, "01994a02-8c17-7e40-b3a9-5d60c2f81e74");
+id!(/// Id of a client network: a keyed hash of an IPv4 address, or of an IPv6 /64.
+    NetworkId, new_v4, "9d42e6b1-07ac-83f5-a1c8-6e3b50d97f24");
 id!(/// Id of an API key.
     ApiKeyId, now_v7, "01994a03-6b21-7c4e-8d57-f2a90e3c41b6");
 id!(/// Id of a product in the catalogue.

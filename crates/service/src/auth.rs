@@ -205,7 +205,7 @@ impl TokenKeys {
     }
 
     /// Returns the signer for client addresses, whose key is derived from the same secret.
-    pub(crate) fn address_signer(&self) -> &AddressSigner {
+    pub fn address_signer(&self) -> &AddressSigner {
         &self.0.address_signer
     }
 

@@ -7,13 +7,14 @@ use axum::extract::FromRequestParts;
 use axum::http::HeaderMap;
 use axum::http::header::AUTHORIZATION;
 use axum::http::request::Parts;
-use events::{CorrelationId, UserId};
+use events::{CorrelationId, NetworkId, UserId};
 
 use crate::auth::{API_KEY_PREFIX, Claims, Role, Token, TokenKeys};
 use crate::error::Error;
 use crate::idempotency::{self, IdempotencyKey};
 use crate::layers::Origin;
 use crate::permission::{Permission, Permissions};
+use crate::rate_limit::network_of;
 use crate::signed_address::AddressSigner;
 
 /// The caller of an operation: verified token claims, if any, and the request context. It is the first argument of
@@ -149,6 +150,11 @@ impl Caller {
     /// Returns the user's id, or `None` for anonymous callers and API keys.
     pub fn user_id(&self) -> Option<UserId> {
         self.claims.as_deref().filter(|claims| !claims.api_key).map(|claims| claims.user_id)
+    }
+
+    /// Returns the id of the client's network, which is the same in every process. `None` outside an HTTP request.
+    pub fn network(&self) -> Option<NetworkId> {
+        self.address_signer.as_ref()?.hash_network(network_of(self.address?))
     }
 
     /// Whether the caller is an admin.

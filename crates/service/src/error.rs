@@ -152,6 +152,15 @@ impl Error {
         }
     }
 
+    /// 429 with its own code. The message gives the reason, and the delay in whole minutes.
+    pub fn limit_reached(code: &'static str, reason: &str, retry_after: Duration) -> Self {
+        let message = match retry_after.as_secs().div_ceil(60) {
+            0 | 1 => format!("{reason}; try again in 1 minute"),
+            minutes => format!("{reason}; try again in {minutes} minutes"),
+        };
+        Self { code: code.into(), ..Self::too_many_requests(message, retry_after) }
+    }
+
     /// 503: a dependency is unavailable; a retry may succeed.
     pub fn unavailable(source: impl Into<Box<dyn StdError + Send + Sync>>) -> Self {
         Self {

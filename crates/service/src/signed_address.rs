@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use axum::http::{HeaderMap, HeaderName};
 use chrono::Utc;
-use events::CorrelationId;
+use events::{CorrelationId, NetworkId};
 use hmac::{Hmac, KeyInit, Mac};
 use sha2::Sha256;
 
@@ -32,6 +32,12 @@ impl AddressSigner {
         AddressSigner(
             secrets.map(|secret| keyed(&sign(keyed(secret.as_bytes()), "prost: the client's address"))).collect(),
         )
+    }
+
+    /// Returns a hash of a network's address that cannot be reversed without the secret.
+    pub(crate) fn hash_network(&self, network: IpAddr) -> Option<NetworkId> {
+        let hash = sign(self.0.first()?.clone(), &format!("network {network}"));
+        Some(NetworkId(uuid::Builder::from_custom_bytes(*hash.first_chunk()?).into_uuid()))
     }
 
     /// Returns the signed header value.

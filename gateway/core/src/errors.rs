@@ -3,7 +3,7 @@
 //! An error that the user can correct is returned in the `userErrors` of a mutation's payload, with the REST error code
 //! in upper case. In a query, an object that does not exist or is not the caller's is `null`. Everything else is a
 //! top-level error with `extensions.code`: `UNAUTHENTICATED`, `FORBIDDEN`, `RATE_LIMITED`, `REQUEST_IN_FLIGHT`,
-//! `UNAVAILABLE`, `INTERNAL`.
+//! `UNAVAILABLE`, `INTERNAL`, or the code of a limit per network.
 
 use std::sync::Arc;
 
@@ -88,6 +88,9 @@ pub fn fault(error: Error) -> async_graphql::Error {
     let code = match error.status {
         StatusCode::UNAUTHORIZED => "UNAUTHENTICATED".to_owned(),
         StatusCode::FORBIDDEN => "FORBIDDEN".to_owned(),
+        StatusCode::TOO_MANY_REQUESTS if matches!(&*error.code, "too_many_guests" | "too_many_declined_payments") => {
+            error.code.to_uppercase()
+        }
         StatusCode::TOO_MANY_REQUESTS => "RATE_LIMITED".to_owned(),
         StatusCode::SERVICE_UNAVAILABLE => "UNAVAILABLE".to_owned(),
         _ if error.is_domain() => error.code.to_uppercase(),

@@ -95,6 +95,8 @@ mod tests {
         let zero = Money::zero(Currency::EUR);
         Order {
             terms_version: None,
+            customer_note: None,
+            newsletter_consent_at: None,
             fulfillment_status: None,
             id: OrderId::new(),
             number: None,

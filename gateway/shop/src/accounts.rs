@@ -1,5 +1,6 @@
 //! Accounts, sessions and access.
 
+pub mod address_book;
 mod export;
 pub mod mutations;
 pub mod permissions;

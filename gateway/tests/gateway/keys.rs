@@ -16,6 +16,8 @@ const NOT_FORWARDED: &str = "sendPoisonMessage";
 
 /// Mutations that the fake shop does not implement; they are tested end to end.
 const OF_REAL_SERVICES: &[&str] = &[
+    "saveAddress",
+    "removeAddress",
     "createFirstAdmin",
     "removeDemoData",
     "createApiKey",

@@ -242,6 +242,8 @@ fn order(buyer: &User, products: &[Product]) -> Order {
     };
     Order {
         terms_version: None,
+        customer_note: None,
+        newsletter_consent_at: None,
         metadata: Default::default(),
         id: OrderId::new(),
         number: Some("P-100001".to_owned()),
@@ -574,6 +576,7 @@ impl UsersApi for Shop {
             exported_at: time(),
             user: self.profile(caller, id).await?,
             sessions: Vec::new(),
+            addresses: Vec::new(),
             metadata: Default::default(),
         })
     }

@@ -7,7 +7,9 @@ use std::time::Duration;
 use cart_client::CheckoutCart;
 use chrono::{NaiveDate, Utc};
 use database::{Attempt, BatchResults, Database, Transaction, outbox};
-use events::{CartCheckoutInitiated, CartId, Draft, Money, OrderId, ProductId, ProductPrice, TraceParent, UserId};
+use events::{
+    CartCheckoutInitiated, CartId, Draft, Money, NetworkId, OrderId, ProductId, ProductPrice, TraceParent, UserId,
+};
 use service::idempotency::{self, Requests};
 use service::{Error, OnConstraint};
 use shop_settings::{CurrentShop, Shop};
@@ -34,6 +36,8 @@ pub struct Request {
     pub email: Option<String>,
     /// The user, as counted by discounts with a limit per customer.
     pub customer: Customer,
+    /// The user's network.
+    pub network: Option<NetworkId>,
     /// The cart to check out.
     pub cart_id: CartId,
     /// Shipping address and payment method.
@@ -141,7 +145,7 @@ impl Begun<'_> {
                 if let Some(version) = request.input.terms_version {
                     pages::check_terms(tx, version).await?;
                 }
-                let checkout = self.snapshot(stored, request)?;
+                let checkout = CartCheckoutInitiated { network: request.network, ..self.snapshot(stored, request)? };
                 let checkout = as_expected(tx, checkout, expected).await?;
                 let checkout = with_payment_terms(checkout, &self.shop, request.email.as_deref())?;
                 let waiting = request.waiting_shopper().filter(|_| checkout.waits_for_shopper());

@@ -190,7 +190,8 @@ impl CartApi for Carts {
             let is_deferred = events::payment_method::is_deferred(input.payment_method.trim());
             let email = if is_deferred { Some(caller.user()?.email.clone()) } else { None };
             let customer = Customer::new(user, &caller.user()?.email);
-            let request = Request { user, email, customer, cart_id, input, trace: traces::current() };
+            let request =
+                Request { user, email, customer, network: caller.network(), cart_id, input, trace: traces::current() };
             let submit = || self.checkouts.submit((operation.clone(), request.clone()));
             Box::pin(self.with_fresh_details(caller, &[cart_id], submit)).await
         })

@@ -11,6 +11,7 @@ use std::collections::HashMap;
 
 use cart_client::taxes::Place;
 use cart_client::{Cart, CartItem, CartStatus, CheckoutCart, MAX_QUANTITY};
+use chrono::{SubsecRound, Utc};
 use events::{
     CartCheckoutInitiated, CartId, CartItemId, CorrelationId, Currency, ItemAddedToCart, Metadata, MetadataChange,
     MetadataWithLines, Money, MoneyError, OrderId, OrderLine, ProductId, ProductPrice, UserId,
@@ -277,6 +278,7 @@ impl StoredCart {
         seller: Option<&Place>,
         discounts: &[&Discount],
     ) -> Result<CartCheckoutInitiated, Error> {
+        let customer_note = input.trimmed_note().map(str::to_owned);
         let mut shipping_address = input.shipping_address.tidy();
         let place = Place::of(&shipping_address).ok_or_else(|| Error::internal("a valid address has no country"))?;
         let delivery = Delivery { zones, taxes, seller, place: &place, method_id: input.shipping_method_id };
@@ -320,6 +322,10 @@ impl StoredCart {
             billing_address: input.billing_address.map(events::Address::tidy),
             language: input.language,
             terms_version: input.terms_version,
+            customer_note,
+            // PostgreSQL stores microseconds.
+            newsletter_consent_at: input.newsletter_consent.then(|| Utc::now().trunc_subsecs(6)),
+            network: None,
             metadata: metadata::public(&self.cart),
             private_metadata: MetadataWithLines::default(),
         };

@@ -42,6 +42,7 @@ impl OrdersApi for Orders {
             if let Some(response) = self.stored_responses.to(&operation).await? {
                 return response;
             }
+            self.check_declines(caller, &input).await?;
             self.check_card_provider(caller, &input).await?;
             // The cart checks out once per cart and key. Call it before our transaction, never inside it.
             let checkout = cart_client::CheckoutCart {
@@ -50,6 +51,8 @@ impl OrdersApi for Orders {
                 billing_address: input.billing_address,
                 expected_total: input.expected_total,
                 terms_version: input.terms_version,
+                note: input.note,
+                newsletter_consent: input.newsletter_consent,
                 shipping_method_id: input.shipping_method_id,
                 language,
             };
@@ -59,6 +62,7 @@ impl OrdersApi for Orders {
             if OrderDeleted::may_have_happened(snapshot.order_id) {
                 return self.order(caller, snapshot.order_id).await;
             }
+            self.buyers.add(snapshot.user_id);
             self.placements.submit((operation, snapshot)).await.map(|order| self.with_instructions(order))
         })
         .await

@@ -3,9 +3,11 @@
 pub mod after_sale;
 pub mod batch;
 pub mod books;
+mod buyers;
 mod cards;
 pub mod changes;
 mod consumers;
+mod declines;
 mod durations;
 mod emails;
 pub mod fulfillments;
@@ -32,6 +34,8 @@ pub mod withdrawals;
 use std::sync::Arc;
 use std::time::Duration;
 
+use buyers::Buyers;
+pub use buyers::report_buyers;
 use cards::CardProvider;
 use cart_client::CartApi;
 use cart_client::taxes::TaxesApi;
@@ -52,8 +56,8 @@ use orders_client::{Order, OrdersApi};
 use payments_client::hosted::HostedPaymentsApi;
 use placement::Placements;
 pub use reconciliation::reconcile;
-use service::Api;
 use service::idempotency::StoredResponses;
+use service::{Api, NetworkLimit, Quota};
 use shop_settings::CurrentShop;
 pub use watchdog::background;
 
@@ -86,6 +90,7 @@ pub const TABLES: &[&str] = &[
     "invoice_series",
     "invoices_due",
     "change_feed",
+    "declined_payments",
     mail::TABLE,
 ];
 
@@ -123,6 +128,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         metadata::repository::ALL,
         notes::repository::ALL,
         changes::repository::ALL,
+        declines::repository::ALL,
         reconciliation::ALL,
         refunds::repository::ALL,
         privacy::ALL,
@@ -166,6 +172,8 @@ pub struct OrdersConfig {
     pub sends_email: bool,
     /// Whether to queue orders for invoicing. If set, a task must run [`invoices::issue_invoices`].
     pub issues_invoices: bool,
+    /// The limit on declined payments per network.
+    pub declines: Quota,
 }
 
 impl Default for OrdersConfig {
@@ -183,6 +191,7 @@ impl Default for OrdersConfig {
             hearing_time: Duration::from_secs(30),
             sends_email: false,
             issues_invoices: false,
+            declines: Quota { limit: 500, window: Duration::from_secs(15 * 60) },
         }
     }
 }
@@ -195,6 +204,8 @@ pub struct Orders {
     card_provider: Option<CardProvider>,
     addresses: OldRows,
     placements: Placements,
+    buyers: Buyers,
+    declines: NetworkLimit,
     stored_responses: StoredResponses,
     by_id: Lookup<OrderId, Order, service::Error>,
     printer: invoices::Printer,
@@ -235,6 +246,8 @@ impl Orders {
         });
         let printer = invoices::Printer::default();
         Arc::new(Orders {
+            buyers: Buyers::default(),
+            declines: declines::repository::limit(database.clone(), config.declines.limit),
             printer,
             database,
             cart,

@@ -277,6 +277,8 @@ pub fn placed(checkout: CartCheckoutInitiated, number: Option<String>, at: DateT
         failure_code: None,
         failure_reason: None,
         terms_version: checkout.terms_version,
+        customer_note: checkout.customer_note,
+        newsletter_consent_at: checkout.newsletter_consent_at,
         created_at: at,
         updated_at: at,
         shipped_at: None,

@@ -41,7 +41,8 @@ macro_rules! order_columns {
          shipping_address, saga_correlation_id, failure_code, failure_reason, created_at, updated_at, shipped_at, \
          delivered_at, cancelled_at, (SELECT tracking FROM parcels WHERE order_id = orders.id) AS tracking, \
          billing_address, terms_version, (SELECT number FROM order_keys WHERE order_id = orders.id) AS number, \
-         priced_subtotal IS NOT DISTINCT FROM subtotal AS is_priced, price_details, metadata")
+         priced_subtotal IS NOT DISTINCT FROM subtotal AS is_priced, price_details, metadata, customer_note, \
+         newsletter_consent_at")
     };
 }
 
@@ -66,20 +67,22 @@ macro_rules! written_off {
 
 database::statements! {
     /// Inserts orders with their items and sagas. Existing orders are left unchanged. A trigger numbers the new ones.
-    /// The saga's snapshot has no metadata, so that the order holds the only copy.
+    /// The saga's snapshot has no metadata, note, consent or network, so that the order holds the only copy.
     INSERT = "WITH placed AS (
             INSERT INTO orders (id, user_id, cart_id, currency, subtotal, shipping_total, tax_total, included_tax, total,
                                 status, saga_correlation_id, payment_method, shipping_address, billing_address,
-                                terms_version, priced_subtotal, price_details, tax_country, tax_region, metadata)
+                                terms_version, priced_subtotal, price_details, tax_country, tax_region, metadata,
+                                customer_note, newsletter_consent_at, network)
             SELECT id, user_id, cart_id, currency, total - shipping_total - tax_total, shipping_total, tax_total,
                    included_tax, total, 'PENDING', correlation_id, payment_method, address::jsonb, billing::jsonb,
                    terms_version, CASE WHEN is_priced THEN total - shipping_total - tax_total END, details::jsonb,
-                   country, region, metadata
+                   country, region, metadata, note, consent_at, network
             FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::text[], $5::numeric[], $6::uuid[], $7::text[], $8::text[],
                         $19::numeric[], $20::numeric[], $21::numeric[], $22::text[], $23::uuid[], $24::boolean[],
-                        $25::text[], $26::text[], $27::text[], $34::jsonb[])
+                        $25::text[], $26::text[], $27::text[], $34::jsonb[], $36::text[], $37::timestamptz[], $38::uuid[])
                 AS o (id, user_id, cart_id, currency, total, correlation_id, payment_method, address, shipping_total,
-                      tax_total, included_tax, billing, terms_version, is_priced, details, country, region, metadata)
+                      tax_total, included_tax, billing, terms_version, is_priced, details, country, region, metadata,
+                      note, consent_at, network)
             ON CONFLICT DO NOTHING RETURNING id, created_at),
         items AS (
             INSERT INTO order_items (order_id, product_id, name, quantity, price, currency, sku, discount, gross, tax,
@@ -95,7 +98,8 @@ database::statements! {
             ORDER BY nth), -- discounts refer to lines by position
         sagas AS (
             INSERT INTO saga_states (id, correlation_id, status, order_id, payload, expires_at)
-            SELECT id, correlation_id, 'PENDING', order_id, payload::jsonb - 'metadata' - 'private_metadata',
+            SELECT id, correlation_id, 'PENDING', order_id,
+                   payload::jsonb - '{metadata,private_metadata,customer_note,newsletter_consent_at,network}'::text[],
                    now() + $17::float8 * interval '1 second'
             FROM unnest($15::uuid[], $6::uuid[], $1::uuid[], $16::text[]) AS s (id, correlation_id, order_id, payload)
             WHERE order_id IN (SELECT id FROM placed))
@@ -163,6 +167,7 @@ database::statements! {
             ON CONFLICT DO NOTHING)
         UPDATE orders o
         SET status = m.status, version = m.version, updated_at = now(), test = o.test OR m.test,
+            network = CASE WHEN m.status IN ('PENDING', 'CART_VALIDATED', 'INVENTORY_RESERVED') THEN o.network END,
             failure_code = coalesce(o.failure_code, m.failure_code),
             failure_reason = coalesce(o.failure_reason, m.failure_reason),
             cancel_reason = coalesce(o.cancel_reason, m.cancel_reason),
@@ -278,7 +283,10 @@ pub async fn insert(
     let line_metadata = checkouts.values().flat_map(|it| it.lines.iter().map(|line| it.metadata.line(line.product_id)));
     let insert = with_priced_lines(insert, &priced)
         .column(checkouts.values(), |it| it.metadata.entries.non_empty())
-        .with(line_metadata.collect::<Vec<_>>());
+        .with(line_metadata.collect::<Vec<_>>())
+        .column(checkouts.values(), |it| it.customer_note.as_deref())
+        .column(checkouts.values(), |it| it.newsletter_consent_at)
+        .column(checkouts.values(), |it| it.network);
     let rows = tx.all(&[insert, Command::new(NUMBERS).column(checkouts.keys(), |id| *id)]).await?;
     let mut numbers: HashMap<OrderId, String> =
         rows[1].iter().map(|row| (row.get("order_id"), row.get("number"))).collect();
@@ -615,6 +623,8 @@ fn order_from(row: &Row, items: &[&Row]) -> Result<Order, Error> {
         failure_code: row.try_get("failure_code")?,
         failure_reason: row.try_get("failure_reason")?,
         terms_version: row.try_get("terms_version")?,
+        customer_note: row.try_get("customer_note")?,
+        newsletter_consent_at: row.try_get("newsletter_consent_at")?,
         created_at: row.try_get("created_at")?,
         updated_at: row.try_get("updated_at")?,
         shipped_at: row.try_get("shipped_at")?,

@@ -15,7 +15,7 @@ use crate::invoices::{self, Reason};
 use crate::model::{self, Cause, Step, Stored};
 use crate::repository::{self, Locked, NewTimelineEntry};
 use crate::saga::{self, Command, Compensation, Input, State, Transition};
-use crate::{OrdersConfig, durations, emails};
+use crate::{OrdersConfig, declines, durations, emails};
 
 /// Result of a step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -139,6 +139,8 @@ impl Decided {
         let holds: Vec<_> = changes.holds.iter().filter_map(|hold| Some((hold, status(hold)?))).collect();
         // Prices first: saving a confirmation copies the order's amounts into the books.
         let mut commands: Vec<_> = changes.repriced.iter().map(repository::reprice).collect();
+        // Saving a failure clears the order's network.
+        commands.extend(declines::record(config, &moved));
         commands.push(repository::save(config, &moved, &changes.happened));
         commands.extend(repository::begin_compensations(&changes.requested));
         commands.extend(repository::end_compensations(&changes.completed));

@@ -7,7 +7,7 @@ use database::BoxFuture;
 use messaging::Transport;
 use tokio_util::sync::CancellationToken;
 
-use crate::{Orders, repository, returns, runner, withdrawals};
+use crate::{Orders, declines, repository, returns, runner, withdrawals};
 
 const BATCH: i64 = 100;
 
@@ -25,7 +25,13 @@ pub fn background(service: Arc<Orders>, transport: Transport, shutdown: Cancella
         let delete = old_withdrawals.scan_daily(&service.database, "delete old withdrawals", &shutdown);
         let old_texts = returns::repository::old_texts(service.config.addresses_kept_days);
         let erase = old_texts.scan_daily(&service.database, "forget the texts of returns", &shutdown);
-        tokio::join!(watch(&service, &transport, &shutdown), erase, forget, delete);
+        tokio::join!(
+            watch(&service, &transport, &shutdown),
+            erase,
+            forget,
+            delete,
+            declines::prune_hourly(&service, &shutdown)
+        );
     })
 }
 

@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
-use service::{ConfigError, Env};
+use service::{ConfigError, Env, Quota};
 use shop_settings::CurrentShop;
 
 use crate::DemoAdmin;
@@ -39,6 +39,8 @@ pub struct UsersConfig {
     pub refresh_lifetime: Duration,
     /// Age after which a guest without an active session is anonymised.
     pub guests_kept: Duration,
+    /// The limit per network on guests who have not ordered.
+    pub new_guests: Quota,
     /// Whether the shop sends email.
     pub sends_email: bool,
     /// The storefront's public URL, if it is known, for invitation links that are not emailed.
@@ -62,6 +64,7 @@ impl Default for UsersConfig {
             login_window: Duration::from_secs(15 * 60),
             refresh_lifetime: Duration::from_secs(30 * 24 * 60 * 60),
             guests_kept: Duration::from_secs(180 * 24 * 60 * 60),
+            new_guests: Quota { limit: 5000, window: Duration::from_secs(60 * 60) },
             sends_email: false,
             shop_url: None,
             refresh_grace: Duration::from_secs(30),
@@ -72,11 +75,12 @@ impl Default for UsersConfig {
 
 impl UsersConfig {
     /// Reads `BCRYPT_COST`, `BCRYPT_THREADS`, `BCRYPT_QUEUE`, `BCRYPT_WAIT_S`, `LOGIN_FAILURES`, `LOGIN_WINDOW_S`,
-    /// `REFRESH_TOKEN_DAYS`, `GUESTS_KEPT_DAYS`, `SHOP_URL`, and whether there is a `SMTP_URL`.
+    /// `REFRESH_TOKEN_DAYS`, the `GUESTS_…` settings, `SHOP_URL`, and whether there is a `SMTP_URL`.
     pub fn from_env(env: &Env) -> Result<UsersConfig, ConfigError> {
         let default = UsersConfig::default();
         let wait_s = within(env, "BCRYPT_WAIT_S", default.hashing_wait.as_secs(), 1..=MAX_WAIT_S)?;
         let window_s = positive(env, "LOGIN_WINDOW_S", default.login_window.as_secs())?;
+        let guests_window_s = positive(env, "GUESTS_WINDOW_S", default.new_guests.window.as_secs())?;
         let days = |variable, default: Duration| {
             positive(env, variable, default.as_secs() / 86_400).map(|days| Duration::from_secs(days * 86_400))
         };
@@ -89,6 +93,10 @@ impl UsersConfig {
             login_window: Duration::from_secs(window_s),
             refresh_lifetime: days("REFRESH_TOKEN_DAYS", default.refresh_lifetime)?,
             guests_kept: days("GUESTS_KEPT_DAYS", default.guests_kept)?,
+            new_guests: Quota {
+                limit: positive(env, "GUESTS_PER_NETWORK", default.new_guests.limit)?,
+                window: Duration::from_secs(guests_window_s),
+            },
             sends_email: env.get("SMTP_URL").is_some(),
             // Optional here. With email, `MailConfig` rejects a missing or invalid value.
             shop_url: mail::shop_url(env).ok(),

@@ -18,6 +18,7 @@ use users_client::{
 
 use crate::Users;
 use crate::model::{self, Attempt};
+use crate::repository::guests::NewGuest;
 use crate::repository::roles::{self, AccountRole};
 use crate::repository::{self, Credentials, EMAIL_TAKEN, NewToken, Started, guests, revocations};
 use crate::resets::{self, Link};
@@ -93,6 +94,13 @@ pub(crate) async fn close(tx: &Transaction, caller: &Caller, id: UserId) -> Resu
     repository::close(tx, &[id]).await
 }
 
+/// Returns a username for a guest who creates an account without choosing one.
+async fn free_username(tx: &Transaction, id: UserId) -> Result<String, Error> {
+    let guest = repository::find(tx, id).await?.ok_or_else(not_found)?;
+    let [plain, numbered] = model::default_usernames(&guest.email, id);
+    Ok(if guests::is_username_taken(tx, &plain).await? { numbered } else { plain })
+}
+
 /// Rotates a refresh token. Browser tabs share a token and one may lag behind, so within `grace` of each use a reused
 /// token yields its first unused successor. Returns the user and that successor's index. `None` if the token is
 /// invalid, or reused outside the grace period, which ends its session.
@@ -153,13 +161,9 @@ impl UsersApi for Users {
     async fn continue_as_guest(&self, caller: &Caller, input: Guest) -> Result<Registered, Error> {
         let operation = Operation::new(UsersClient::CONTINUE_AS_GUEST, caller, None, &input)?;
         let email = model::address(&input.email)?;
-        self.hasher.toll(caller.address).await?;
         let id = UserId::new();
         let token = RefreshToken::of_registration(&self.keys, id).stored(self.config.refresh_lifetime);
-        let user = idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move { repository::insert(tx, id, &email, &format!("guest-{id}"), "", &token).await })
-        })
-        .await?;
+        let user = self.create_guest(operation, NewGuest { id, email, network: caller.network(), token }).await?;
         self.registered(user)
     }
 
@@ -175,6 +179,10 @@ impl UsersApi for Users {
                 if !guests::lock(tx, id).await?.ok_or_else(not_found)? {
                     return Err(Error::conflict("no_guest", "you already have an account"));
                 }
+                let username = match username {
+                    Some(chosen) => chosen,
+                    None => free_username(tx, id).await?,
+                };
                 guests::keep(tx, id, &username, &hash, &token).await
             })
         })
@@ -464,6 +472,7 @@ impl UsersApi for Users {
         let user = repository::find(&db, id).await?.ok_or_else(not_found)?;
         let sessions = repository::sessions(&db, id).await?;
         let metadata = crate::metadata::repository::public(&db, id).await?;
-        Ok(Export { exported_at: Utc::now(), metadata, user, sessions })
+        let addresses = crate::address_book::repository::read(&db, id).await?;
+        Ok(Export { exported_at: Utc::now(), metadata, user, sessions, addresses })
     }
 }

@@ -103,11 +103,6 @@ impl Hasher {
         Ok(is_equal && is_possible)
     }
 
-    /// Computes a throwaway hash, so that creating a guest is throttled by the same queue as a registration.
-    pub(crate) async fn toll(&self, address: Option<IpAddr>) -> Result<(), Error> {
-        self.verify(address, Secret::new(""), None).await.map(drop)
-    }
-
     /// Whether this hash has a lower cost than the configured one.
     pub(crate) fn is_outdated(&self, hash: &str) -> bool {
         hash.parse::<bcrypt::HashParts>().is_ok_and(|parts| parts.get_cost() < self.cost)

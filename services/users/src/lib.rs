@@ -3,9 +3,11 @@
 //! It publishes and consumes no events, because registration and login succeed or fail synchronously.
 
 mod accounts;
+mod address_book;
 pub mod api_keys;
 mod config;
 mod demo_admin;
+mod guests;
 mod handlers;
 mod hasher;
 pub mod metadata;
@@ -26,6 +28,7 @@ pub use config::UsersConfig;
 use database::migrate::{MigrateError, Migrations};
 use database::{BoxFuture, Database};
 pub use demo_admin::DemoAdmin;
+use guests::Guests;
 use hasher::Hasher;
 use include_dir::{Dir, include_dir};
 pub use revocations::RevocationFeed;
@@ -34,6 +37,8 @@ use service::{Api, TokenKeys};
 use tokio_util::sync::CancellationToken;
 pub use totp::reset_totp;
 use users_client::UsersApi;
+use users_client::address_book::AddressBookApi;
+use users_client::guests::GuestLimitApi;
 use users_client::metadata::CustomerMetadataApi;
 use users_client::revocations::RevocationsApi;
 use users_client::staff::StaffApi;
@@ -48,6 +53,7 @@ pub const TABLES: &[&str] = &[
     "users",
     "refresh_tokens",
     "login_failures",
+    "new_guests",
     "setup",
     "api_keys",
     "staff_roles",
@@ -70,6 +76,8 @@ pub fn api(users: Arc<Users>) -> Api {
     Api::default()
         .with::<dyn RevocationsApi>(Arc::new(RevocationFeed(users.database.clone())))
         .with::<dyn UsersApi>(users.clone())
+        .with::<dyn AddressBookApi>(users.clone())
+        .with::<dyn GuestLimitApi>(users.clone())
         .with::<dyn StaffApi>(users.clone())
         .with::<dyn TotpApi>(users.clone())
         .with::<dyn CustomerMetadataApi>(users)
@@ -78,6 +86,7 @@ pub fn api(users: Arc<Users>) -> Api {
 /// Returns every SQL statement of the service with its name.
 pub fn statements() -> Vec<(&'static str, &'static str)> {
     [
+        address_book::repository::ALL,
         api_keys::repository::ALL,
         repository::ALL,
         repository::guests::ALL,
@@ -103,6 +112,7 @@ pub struct Users {
     stored_responses: StoredResponses,
     keys: TokenKeys,
     hasher: Hasher,
+    guests: Guests,
     config: UsersConfig,
 }
 
@@ -111,7 +121,8 @@ impl Users {
     pub fn new(database: Database, keys: TokenKeys, config: UsersConfig) -> Arc<Users> {
         let hasher = Hasher::start(&config);
         let stored_responses = StoredResponses::new(database.clone());
-        Arc::new(Users { database, stored_responses, keys, hasher, config })
+        let guests = Guests::new(&database, config.new_guests);
+        Arc::new(Users { database, stored_responses, keys, hasher, guests, config })
     }
 }
 

@@ -39,14 +39,22 @@ pub(crate) fn address(text: &str) -> Result<String, Error> {
 }
 
 /// Validates the username and password that a guest chooses for an account.
-pub(crate) fn kept_account(input: KeepAccount) -> Result<(String, Secret), Error> {
+pub(crate) fn kept_account(input: KeepAccount) -> Result<(Option<String>, Secret), Error> {
     let mut wrong = Vec::new();
-    let username = username(&input.username).map_err(|field| wrong.push(field));
+    let username = input.username.as_deref().map(username).transpose().map_err(|field| wrong.push(field));
     let password = password("password", &input.password).map_err(|field| wrong.push(field));
     match (username, password) {
         (Ok(username), Ok(())) => Ok((username, input.password)),
         _ => Err(Error::validation(wrong)),
     }
+}
+
+/// Derives two usernames from the part of an email address before the `@`: that part, and one with the end of the id.
+pub(crate) fn default_usernames(email: &str, id: UserId) -> [String; 2] {
+    let suffix = format!("-{}", hex::encode(&id.uuid().as_bytes()[12..]));
+    let local: String = email.chars().take_while(|c| *c != '@').take(USERNAME_MAX_CHARS - suffix.len()).collect();
+    let name = if username(&format!("{local}{suffix}")).is_ok() { local } else { "customer".to_owned() };
+    [name.clone(), name + &suffix]
 }
 
 /// Validates a profile update. Omitted fields stay omitted.

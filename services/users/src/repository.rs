@@ -44,9 +44,9 @@ pub(crate) mod revocations;
 pub(crate) mod roles;
 
 database::statements! {
-    /// Creates an account, or a guest if the hash is empty, and starts its first session.
+    /// Creates an account and starts its first session.
     INSERT = concat!("WITH opened AS (
-            INSERT INTO users (id, email, username, password_hash, is_guest) VALUES ($1, $2, $3, $4, $4 = '')
+            INSERT INTO users (id, email, username, password_hash) VALUES ($1, $2, $3, $4)
             RETURNING ", user_columns!(), "),
         started AS (
             INSERT INTO refresh_tokens (token_hash, session_id, user_id, expires_at)
@@ -223,8 +223,7 @@ impl<T> Unique<T> for Result<T, database::Error> {
     }
 }
 
-/// Creates an account, or a guest if `hash` is empty. 409 if the username is taken or, except for a guest, the email
-/// address.
+/// Creates an account. 409 if the username or email address is taken.
 pub(crate) async fn insert(
     tx: &Transaction,
     id: UserId,
@@ -479,9 +478,10 @@ pub(crate) async fn close(tx: &Transaction, ids: &[UserId]) -> Result<(), Error>
     Ok(())
 }
 
-/// Deletes expired refresh tokens and login failures.
+/// Deletes expired refresh tokens, login failures and counts of guests.
 pub(crate) async fn prune(tx: &Transaction, window: Duration) -> Result<(), Error> {
     while tx.execute(PRUNE_TOKENS, &[]).await? > 0 {}
+    guests::prune_counts(tx).await?;
     while tx.execute(PRUNE_FAILURES, &[&window.as_secs_f64()]).await? > 0 {}
     Ok(())
 }

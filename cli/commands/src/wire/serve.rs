@@ -351,6 +351,8 @@ impl<'a> Process<'a> {
                 let config = tunables.orders.clone();
                 let orders =
                     orders::Orders::with_payments(database, cart.clone(), cart, Some(payments.clone()), config);
+                self.tasks
+                    .spawn("buyers", orders::report_buyers(orders.clone(), users.clone(), keys.clone(), token.clone()));
                 let links = orders::links::Links::new(orders.clone(), users, keys.clone());
                 let refunds = orders::refunds::Refunds::new(orders.clone(), payments.clone(), keys.clone());
                 let api = orders::api(orders.clone())

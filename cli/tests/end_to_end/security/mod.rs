@@ -7,6 +7,7 @@ mod demo_admin;
 mod fields;
 mod limits;
 mod logs;
+mod networks;
 mod privileges;
 mod proxies;
 mod revocation;

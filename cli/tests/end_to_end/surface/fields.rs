@@ -79,6 +79,7 @@ pub const OWNED_TYPES: &[&str] = &[
     "Refund",
     "Return",
     "ReturnItem",
+    "SavedAddress",
     "ShippingOption",
     "TaxLine",
     "TimelineEntry",
@@ -342,6 +343,9 @@ fn accounts() -> Vec<FieldRule> {
         // Others see themselves.
         field("Query.me", Access::of([Hidden, Nothing, Done, Nothing]), json!({})),
         field("Query.exportMyData", Access::of([Unknown, Nothing, Done, Nothing]), json!({})),
+        field("Query.myAddresses", SIGNED_IN, json!({})),
+        change("Mutation.saveAddress", OWN, json!({"id": "$saved_address", "address": camel_case(&address())})),
+        change("Mutation.removeAddress", OWN, json!({"id": "$saved_address"})),
         field("Query.users", staff(CustomersRead), json!({"first": 5, "q": "name", "role": "USER"})),
         change("Mutation.changePassword", SIGNED_IN, json!({"currentPassword": PASSWORD, "newPassword": PASSWORD})),
         change("Mutation.deleteAccount", SIGNED_IN, json!({"password": PASSWORD})),
@@ -441,7 +445,8 @@ fn shopping() -> Vec<FieldRule> {
     let resolve =
         json!({"paymentId": "$payment", "refundId": "$stalled", "resolution": "ABANDON", "reason": "not at Stripe"});
     let take_back = json!({"paymentId": "$payment", "refundId": "$booked", "reason": "the transfer was never made"});
-    let checkout = json!({"cartId": "$cart", "paymentMethod": "pm_card_visa", "shippingAddress": address});
+    let checkout = json!({"cartId": "$cart", "paymentMethod": "pm_card_visa", "shippingAddress": address,
+                          "note": "Ring twice", "newsletterConsent": true});
     let free = json!({"shipping": {"amount": "0.00", "currencyCode": "EUR"}, "taxPercent": "0", "taxIncluded": true});
     let express =
         json!({"countryCode": "$zone", "name": "Express", "price": {"amount": "9.00", "currencyCode": "CHF"}});

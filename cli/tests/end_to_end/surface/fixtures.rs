@@ -117,6 +117,7 @@ impl<'a> Fixtures<'a> {
             "member" => self.member().await,
             "invitation" | "invitation_token" => return self.invitation().await,
             "refresh" => self.refresh_token().await,
+            "saved_address" => self.saved_address().await,
             "event" => self.failed_event().await,
             "dead_letter" | "queue" => return self.dead_letter().await,
             "cart" | "item" => return self.cart().await,
@@ -147,6 +148,15 @@ impl<'a> Fixtures<'a> {
             _ => return,
         };
         self.made.insert(name.to_owned(), simple);
+    }
+
+    async fn saved_address(&self) -> String {
+        let request = self.world.request("users", Method::POST, "/addresses").bearer_auth(&self.owner.token);
+        let mut address = address();
+        address["line2"] = json!("Second floor");
+        id_of(
+            &self.world.succeed(request.json(&json!({"address": address, "is_default": true}))).await.json["items"][0],
+        )
     }
 
     async fn product(&self) -> String {

@@ -149,6 +149,11 @@ fn users() -> Vec<Rule> {
     vec![
         post("users", "/register", PUBLIC).body(new).responds(201),
         post("users", "/guests", PUBLIC).body(json!({"email": "$unique@example.com"})).responds(201),
+        post("users", "/guests/buyers", ADMIN).body(json!({"user_ids": ["$user"]})).responds(204),
+        get("users", "/addresses", SIGNED_IN),
+        post("users", "/addresses", OWN)
+            .body(json!({"id": "$saved_address", "address": address(), "is_default": true})),
+        delete("users", "/addresses/{id}", OWN).at("/addresses/$saved_address").responds(200),
         // Nobody here is a guest.
         post("users", "/keep-account", SIGNED_IN)
             .body(json!({"username": "$unique", "password": PASSWORD}))
@@ -474,7 +479,8 @@ fn parcels() -> Vec<Rule> {
 }
 
 fn orders() -> Vec<Rule> {
-    let place = json!({"cart_id": "$cart", "payment_method": "pm_card_visa", "shipping_address": address()});
+    let place = json!({"cart_id": "$cart", "payment_method": "pm_card_visa", "shipping_address": address(),
+                       "note": "Ring twice", "newsletter_consent": true});
     let mut elsewhere = address();
     elsewhere["postal_code"] = json!("N1 9GW");
     vec![

@@ -47,8 +47,8 @@ pub struct ContinueAsGuestInput {
 /// Input for `keepAccount`.
 #[derive(Debug, InputObject)]
 pub struct KeepAccountInput {
-    /// The display name. Must be unique.
-    username: String,
+    /// The display name. Must be unique. By default it is derived from the email address.
+    username: Option<String>,
     /// The password: at least 8 characters, at most 72 bytes.
     password: String,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
@@ -239,6 +239,8 @@ impl UserMutations {
 
     /// Starts a guest session, for ordering without an account. The guest is logged in until the session ends, and
     /// cannot log in again. The email address may also belong to other guests or to an account.
+    /// If too many guests from the network have not ordered, the error is TOO_MANY_GUESTS, with the seconds to wait in
+    /// `extensions.retryAfter`.
     async fn continue_as_guest(
         &self,
         ctx: &Context<'_>,

@@ -34,6 +34,10 @@ pub struct CheckoutInput {
     /// The `Page.version` of the terms that the shopper accepted, which the order stores. If it is not the current
     /// version of the published terms, no order is placed and the userError is TERMS_CHANGED.
     terms_version: Option<ID>,
+    /// The shopper's note on the order, at most 1,000 characters.
+    note: Option<String>,
+    /// Whether the shopper agrees to receive the newsletter. The order stores the time of the consent.
+    newsletter_consent: Option<bool>,
     /// Language of the emails about this order, e.g. de or de-AT. An unsupported language falls back to English.
     /// Defaults to the best supported match for the request's Accept-Language header.
     language: Option<String>,
@@ -97,6 +101,8 @@ pub struct OrderMutations;
 impl OrderMutations {
     /// Places an order from a cart and starts processing it. Requires a login; a cart can be ordered only once. Stock
     /// is reserved and payment is taken after this returns: subscribe to `orderStatus` for the outcome.
+    /// After too many declines in the network, a card or hosted payment gets the error TOO_MANY_DECLINED_PAYMENTS, with
+    /// the seconds to wait in `extensions.retryAfter`.
     async fn checkout(
         &self,
         ctx: &Context<'_>,
@@ -114,6 +120,8 @@ impl OrderMutations {
                 expected_total: input.expected_total.map(|total| total.money("expected_total")).transpose()?,
                 language: scope.language(input.language)?,
                 terms_version: input.terms_version.map(|id| id_of(&id, "terms_version")).transpose()?,
+                note: input.note,
+                newsletter_consent: input.newsletter_consent.unwrap_or_default(),
                 shipping_method_id: input.shipping_method_id.map(|id| id_of(&id, "shipping_method_id")).transpose()?,
             };
             scope.clients.orders.place(&caller, order).await

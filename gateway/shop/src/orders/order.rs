@@ -85,6 +85,16 @@ impl Order {
         self.order.terms_version.map(|version| version.to_string().into())
     }
 
+    /// The shopper's note from the checkout; null if there is none, or once the order's address is erased.
+    async fn customer_note(&self) -> Option<&str> {
+        self.order.customer_note.as_deref()
+    }
+
+    /// When the shopper agreed at checkout to receive the newsletter; null without consent.
+    async fn newsletter_consent_at(&self) -> Option<DateTime> {
+        self.order.newsletter_consent_at.map(DateTime)
+    }
+
     /// The order's status.
     async fn status(&self) -> OrderStatus {
         self.order.status.into()

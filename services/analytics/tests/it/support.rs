@@ -202,6 +202,9 @@ impl Story {
             shipping_address,
             language: None,
             terms_version: None,
+            customer_note: None,
+            newsletter_consent_at: None,
+            network: None,
             metadata: Default::default(),
             private_metadata: Default::default(),
         };

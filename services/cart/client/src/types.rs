@@ -176,11 +176,37 @@ pub struct CheckoutCart {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub terms_version: Option<uuid::Uuid>,
+    /// The shopper's note on the order, at most 1,000 characters.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 1000)]
+    #[garde(inner(custom(fits_a_note)))]
+    pub note: Option<String>,
+    /// Whether the shopper agrees to receive the newsletter. The order stores the time of the consent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[garde(skip)]
+    pub newsletter_consent: bool,
     /// The shipping method; by default the zone's default method. The request fails with 409
     /// `shipping_method_unavailable` if the method does not apply to this cart and address. Ignored if nothing is shipped.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub shipping_method_id: Option<ShippingMethodId>,
+}
+
+impl CheckoutCart {
+    /// Returns the note without surrounding whitespace; `None` if it is blank.
+    pub fn trimmed_note(&self) -> Option<&str> {
+        self.note.as_deref().map(str::trim).filter(|note| !note.is_empty())
+    }
+}
+
+fn fits_a_note(text: &str, (): &()) -> garde::Result {
+    if text.chars().count() > 1000 {
+        return Err(garde::Error::new("must be at most 1,000 characters"));
+    }
+    if text.contains(|c: char| c.is_control() && !c.is_whitespace()) {
+        return Err(garde::Error::new("must not contain control characters"));
+    }
+    Ok(())
 }
 
 /// Minimum number of digits in a card number.

@@ -9,7 +9,7 @@ use super::Zone;
 
 /// Checks that a request asks for the order that its cart already has.
 ///
-/// Errors: 409 `cart_has_open_order` for another payment method, address or shipping method.
+/// Errors: 409 `cart_has_open_order` for another payment method, address, shipping method, note or consent.
 pub fn check_repeat(open: &CartCheckoutInitiated, input: &CheckoutCart, zones: &[Zone]) -> Result<(), Error> {
     let address = input.shipping_address.clone().tidy();
     let difference = if input.payment_method.trim() != open.payment_method {
@@ -20,6 +20,10 @@ pub fn check_repeat(open: &CartCheckoutInitiated, input: &CheckoutCart, zones: &
         "billing address"
     } else if !has_method(open, input.shipping_method_id, zones) {
         "shipping method"
+    } else if input.trimmed_note() != open.customer_note.as_deref() {
+        "note"
+    } else if input.newsletter_consent != open.newsletter_consent_at.is_some() {
+        "newsletter choice"
     } else {
         return Ok(());
     };

@@ -124,6 +124,8 @@ async fn a_second_checkout_with_other_input_is_refused_and_names_the_open_order(
         ("payment method", CheckoutCart { payment_method: "hosted".to_owned(), ..checkout() }),
         ("shipping address", CheckoutCart { shipping_address: elsewhere.clone(), ..checkout() }),
         ("billing address", CheckoutCart { billing_address: Some(elsewhere), ..checkout() }),
+        ("note", CheckoutCart { note: Some("Ring twice".to_owned()), ..checkout() }),
+        ("newsletter choice", CheckoutCart { newsletter_consent: true, ..checkout() }),
         ("shipping method", CheckoutCart { shipping_method_id: Some(events::ShippingMethodId::new()), ..checkout() }),
     ] {
         let error = shop.carts.checkout(&ada, cart.id, other).await.expect_err(difference);
@@ -220,4 +222,22 @@ async fn an_invalid_checkout_is_rejected_immediately() {
     }
     assert_eq!(shop.get(&ada, hers.id).await.status, CartStatus::Active);
     assert_eq!(shop.recorded("CartCheckoutInitiated").await, 0);
+}
+
+#[tokio::test]
+async fn a_note_is_trimmed_and_limited_to_1000_characters() {
+    let shop = Shop::open().await;
+    let product = shop.product("1.00").await;
+    let with_note = async |note: &str| {
+        let ada = shop.shopper();
+        let cart = shop.cart_with(&ada, product, 1).await;
+        shop.carts.checkout(&ada, cart.id, CheckoutCart { note: Some(note.to_owned()), ..checkout() }).await
+    };
+    let longest = "ü".repeat(1000);
+    for (note, stored) in [(" \n", None), (" <b>Ring\ntwice ", Some("<b>Ring\ntwice")), (&longest, Some(&longest))] {
+        assert_eq!(with_note(note).await.expect("begun").customer_note.as_deref(), stored);
+    }
+    for note in [format!("{longest}!"), "bell\u{7}".to_owned()] {
+        assert_eq!(with_note(&note).await.expect_err("refused").fields[0].field, "note");
+    }
 }

@@ -220,6 +220,8 @@ pub fn checkout() -> CheckoutCart {
         expected_total: None,
         language: None,
         terms_version: None,
+        note: None,
+        newsletter_consent: false,
         shipping_method_id: None,
     }
 }

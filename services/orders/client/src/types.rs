@@ -39,6 +39,13 @@ pub struct PlaceOrder {
     /// current version of the published terms.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub terms_version: Option<Uuid>,
+    /// The shopper's note on the order, at most 1,000 characters.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 1000)]
+    pub note: Option<String>,
+    /// Whether the shopper agrees to receive the newsletter. The order stores the time of the consent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub newsletter_consent: bool,
     /// The shipping method; by default the zone's default method. The request fails with 409
     /// `shipping_method_unavailable` if the method does not apply to this cart and address. Ignored if nothing is shipped.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -232,6 +239,12 @@ pub struct Order {
     /// Version of the terms that the shopper accepted, if any. The cart service returns them at `/terms/{version}`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub terms_version: Option<Uuid>,
+    /// The shopper's note from the checkout. Absent if there is none, or once the address is erased.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub customer_note: Option<String>,
+    /// When the shopper agreed at checkout to receive the newsletter; absent without consent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub newsletter_consent_at: Option<DateTime<Utc>>,
     /// When the order was placed.
     pub created_at: DateTime<Utc>,
     /// When the order last changed.

@@ -9,6 +9,7 @@ mod books;
 mod changes;
 mod charges;
 mod commands;
+mod declines;
 mod disconnects;
 mod emails;
 mod ended_days;

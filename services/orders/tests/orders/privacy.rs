@@ -4,7 +4,7 @@ use events::OrderStatus;
 use orders::OrdersConfig;
 use orders_client::{OrdersApi, ShipOrder};
 
-use crate::support::Shop;
+use crate::support::{Checkout, Shop};
 
 #[tokio::test]
 async fn finished_orders_lose_only_their_addresses() {
@@ -48,4 +48,21 @@ async fn recent_orders_keep_their_addresses() {
     let it = shop.order_in(OrderStatus::Delivered).await;
     assert_eq!(shop.orders.forget_addresses().await.unwrap(), 0);
     assert!(shop.order(&it).await.shipping_address.is_some());
+}
+
+#[tokio::test]
+async fn the_checkout_event_alone_stores_note_and_consent_and_the_note_is_erased_with_the_address() {
+    let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..OrdersConfig::default() }).await;
+    shop.consume(&shop.orders);
+    let (mut it, consent) = (Checkout::new(), Some("2026-03-31T10:00:00Z".parse().unwrap()));
+    it.0.customer_note = Some("Ring twice".to_owned());
+    it.0.newsletter_consent_at = consent;
+    for event in [it.initiated(), it.reserved(), it.processed()] {
+        shop.deliver_events(vec![event]).await;
+    }
+    let order = shop.orders.ship(&shop.admin, it.id(), ShipOrder::default()).await.unwrap();
+    assert_eq!((order.customer_note.as_deref(), order.newsletter_consent_at), (Some("Ring twice"), consent));
+    shop.orders.forget_addresses().await.unwrap();
+    let order = shop.order(&it).await;
+    assert_eq!((order.customer_note, order.newsletter_consent_at), (None, consent));
 }

@@ -510,6 +510,9 @@ impl Checkout {
             },
             language: None,
             terms_version: None,
+            customer_note: None,
+            newsletter_consent_at: None,
+            network: None,
         })
     }
 
@@ -524,6 +527,8 @@ impl Checkout {
             billing_address: None,
             shipping_address: self.0.shipping_address.clone(),
             expected_total: None,
+            note: None,
+            newsletter_consent: false,
             language: None,
             terms_version: None,
             shipping_method_id: None,

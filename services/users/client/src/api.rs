@@ -23,8 +23,8 @@ pub trait UsersApi: Send + Sync {
 
     /// Creates a guest, who can order without an account. The email address does not have to be unique.
     // The returned tokens work like any user's, and are the only way to act as this guest. Does not reveal whether the
-    // email address has an account, and costs as much work as a registration. Idempotent like `UsersApi::register`.
-    #[post("/guests", anonymous, status = 201, errors(503))]
+    // email address has an account. Idempotent like `UsersApi::register`.
+    #[post("/guests", anonymous, status = 201, errors(429, 503))]
     async fn continue_as_guest(&self, caller: &Caller, input: Guest) -> Result<Registered, Error>;
 
     /// Converts a guest to an account with the same orders and email address.

@@ -1,7 +1,9 @@
 //! Interface of the users service: its operations, their types, and [`UsersClient`].
 
+pub mod address_book;
 mod api;
 pub mod api_keys;
+pub mod guests;
 pub mod metadata;
 pub mod revocations;
 pub mod setup;

@@ -61,9 +61,10 @@ pub struct Guest {
 /// `POST /keep-account`
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct KeepAccount {
-    /// Username of 1 to 64 characters. Must be unique.
+    /// Username of 1 to 64 characters. Must be unique. By default it is derived from the email address.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "ada", min_length = 1, max_length = 64)]
-    pub username: String,
+    pub username: Option<String>,
     /// Password of at least 8 characters and at most 72 bytes.
     #[schema(value_type = String, format = Password, min_length = 8, max_length = 72)]
     pub password: Secret,
@@ -281,6 +282,9 @@ pub struct Export {
     pub user: User,
     /// Its sessions, newest first.
     pub sessions: Vec<Session>,
+    /// The address book; absent if empty.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub addresses: Vec<crate::address_book::SavedAddress>,
     /// Public metadata; absent if empty.
     #[serde(default, skip_serializing_if = "events::Metadata::is_empty")]
     pub metadata: events::Metadata,

@@ -4,16 +4,21 @@ use std::time::Duration;
 
 use events::UserId;
 use futures_util::future::{join, join_all};
-use service::Role;
+use service::{Caller, Quota, Role};
 use testkit::eventually;
 use tokio_util::sync::CancellationToken;
 use users::UsersConfig;
+use users_client::guests::{GuestLimitApi, RecordBuyers};
 use users_client::{CloseAccount, KeepAccount, Refresh, Secret, SetRole, UsersApi};
 
-use crate::support::{PASSWORD, World, anonymous, change, code, from, guest, is, keyed, login, registration};
+use crate::support::{PASSWORD, World, anonymous, change, code, config, from, guest, is, keyed, login, registration};
 
 fn keep(username: &str) -> KeepAccount {
-    KeepAccount { username: username.into(), password: Secret::new(PASSWORD) }
+    KeepAccount { username: Some(username.into()), password: Secret::new(PASSWORD) }
+}
+
+fn visitor(world: &World, address: &str) -> Caller {
+    Caller { address_signer: Some(world.keys.address_signer().clone()), ..from(address) }
 }
 
 #[tokio::test]
@@ -102,14 +107,51 @@ async fn a_guest_cannot_convert_if_the_email_address_has_an_account() {
 }
 
 #[tokio::test]
-async fn guest_creation_is_throttled_like_registration() {
-    let world = World::with(UsersConfig { hashing_queue: 2, ..UsersConfig::default() }).await;
-    let (here, elsewhere) = (from("192.0.2.1"), from("192.0.2.2"));
-    let flood = join_all((0..40).map(|_| world.users.continue_as_guest(&here, guest("ada"))));
-    let (flood, bob) = tokio::join!(flood, world.users.continue_as_guest(&elsewhere, guest("bob")));
-    let refused = flood.into_iter().filter_map(Result::err).filter(|error| error.status.as_u16() == 503).count();
-    assert!(refused > 30, "only {refused} were refused");
-    assert!(bob.is_ok(), "{bob:?}");
+async fn a_guest_converts_with_a_password_alone() {
+    let world = World::new().await;
+    let mut names = Vec::new();
+    for email in ["ada@example.com", "ada@example.org", "deleted-1@example.com"] {
+        let guest = world.users.continue_as_guest(&anonymous(), users_client::Guest { email: email.into() }).await;
+        let (caller, input) = (world.caller(&guest.unwrap().token), KeepAccount { username: None, ..keep("") });
+        names.push(world.users.keep_account(&caller, input).await.unwrap().user.username);
+    }
+    assert_eq!([&names[0], &names[1][..4], &names[2]], ["ada", "ada-", "customer"]);
+    assert!(world.login("ada", PASSWORD).await.is_ok());
+}
+
+#[tokio::test]
+async fn a_thousand_guests_from_one_address_are_batched_and_need_no_hashing() {
+    let world = World::with(UsersConfig { hashing_wait: Duration::ZERO, bcrypt_cost: 12, ..config() }).await;
+    let here = visitor(&world, "192.0.2.1");
+    assert_eq!(code(world.users.register(&here, registration("bob")).await), is(503, "unavailable"));
+    let guests = join_all((0..1000).map(|n| world.users.continue_as_guest(&here, guest(&format!("g{n}"))))).await;
+    for (n, created) in guests.into_iter().enumerate() {
+        assert_eq!(created.unwrap().user.email, format!("g{n}@example.com"));
+    }
+    let count = "SELECT count(DISTINCT created_at) FROM users.users";
+    let transactions: i64 = world.db.owner().await.query_one(count, &[]).await.unwrap().get(0);
+    assert!(transactions < 100, "{transactions} transactions");
+}
+
+#[tokio::test]
+async fn a_network_at_its_limit_is_refused_until_a_guest_orders_or_expires() {
+    let limited = UsersConfig { new_guests: Quota { limit: 2, window: Duration::from_secs(600) }, ..config() };
+    let world = World::with(limited.clone()).await;
+    let (here, neighbour) = (visitor(&world, "2001:db8::1"), visitor(&world, "2001:db8::2"));
+    let once = keyed(&here, "6f1c2a94-5d3e-4b87-9a0f-c81e7d26b354");
+    let first = world.users.continue_as_guest(&once, guest("ada")).await.unwrap();
+    world.users.continue_as_guest(&neighbour, guest("bob")).await.unwrap();
+    assert_eq!(code(world.users.continue_as_guest(&here, guest("eve")).await), is(429, "too_many_guests"));
+    assert_eq!(world.users.continue_as_guest(&once, guest("ada")).await.unwrap(), first);
+    world.users.continue_as_guest(&visitor(&world, "2001:db8:1::1"), guest("eve")).await.unwrap();
+
+    let on_replica = async || world.another(limited.clone()).continue_as_guest(&here, guest("eve")).await;
+    let buyers = RecordBuyers { user_ids: vec![first.user.id] };
+    world.users.record_buyers(&Caller::at_the_shell("test"), buyers).await.unwrap();
+    on_replica().await.unwrap();
+    assert_eq!(code(on_replica().await), is(429, "too_many_guests"));
+    world.db.owner().await.execute("UPDATE users.new_guests SET expires_at = now()", &[]).await.unwrap();
+    on_replica().await.unwrap();
 }
 
 #[tokio::test]

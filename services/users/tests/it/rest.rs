@@ -140,7 +140,7 @@ async fn the_http_client_behaves_like_the_service() {
     let reset = ResetPassword { token, new_password, language: events::Language::English, totp_code: None };
     assert_eq!(code(client.reset_password(&anonymous(), reset).await), is(422, "invalid_reset_token"));
     let guest = client.continue_as_guest(&anonymous(), guest("ada")).await.unwrap();
-    let keep = KeepAccount { username: "guest".into(), password: Secret::new(PASSWORD) };
+    let keep = KeepAccount { username: Some("guest".into()), password: Secret::new(PASSWORD) };
     let taken = client.keep_account(&world.caller(&guest.token), keep).await;
     assert_eq!(code(taken), is(409, "email_already_exists"));
     let admin = world.admin().await;

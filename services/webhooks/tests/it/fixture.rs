@@ -44,6 +44,7 @@ fn order() -> Value {
     let tracking = json!({"carrier": "DHL", "number": "0034043416"});
     json!({"id": ORDER, "number": "P-100001", "user_id": USER, "cart_id": ORDER, "correlation_id": ORDER,
         "fulfillment_status": "PARTIALLY_FULFILLED", "address_stamp": "5D41402A", "test": true,
+        "customer_note": "Please ring twice.", "newsletter_consent_at": "2026-03-31T10:00:00Z",
         "status": "CONFIRMED", "cancellable": false, "version": 5, "items": [item], "shipping_address": address,
         "shipping_method": method, "tracking": tracking, "discount_total": eur("0.00"), "subtotal": eur("90.00"),
         "shipping_total": eur("0.00"), "tax_total": eur("17.10"), "included_tax": eur("0.00"), "total": eur("107.10"),

@@ -5,7 +5,7 @@ use service::Env;
 use crate::service_name::ServiceName;
 
 /// Prefixes of Prost's variables, besides `<SERVICE>_`. Generic names such as `HOST` and `PORT` are not checked.
-const FAMILIES: [&str; 13] = [
+const FAMILIES: [&str; 14] = [
     "PROST_",
     "DATABASE_POOL_",
     "EVENTS_KEPT_",
@@ -13,6 +13,7 @@ const FAMILIES: [&str; 13] = [
     "STRIPE_",
     "BCRYPT_",
     "LOGIN_",
+    "GUESTS_",
     "GRAPHQL_",
     "WEBSOCKET_",
     "IDEMPOTENCY_",

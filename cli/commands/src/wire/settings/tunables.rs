@@ -12,7 +12,7 @@ use gateway::{DocumentLimits, WebSocketLimits};
 use orders::OrdersConfig;
 use payments::{PaymentsConfig, StripeConfig};
 use products::{EventVersion, ImageHosts, ProductsConfig};
-use service::{ConfigError, Env};
+use service::{ConfigError, Env, Quota};
 use shop_settings::{CurrentShop, Shop};
 use users::UsersConfig;
 use webhooks::{WebhookHosts, WebhooksConfig};
@@ -172,6 +172,10 @@ fn orders(env: &Env, shop: &CurrentShop) -> Result<OrdersConfig, ConfigError> {
         watch_interval: seconds(env, "ORDERS_WATCH_INTERVAL_S", default.watch_interval)?,
         reconcile_interval: seconds(env, "ORDERS_RECONCILE_INTERVAL_S", default.reconcile_interval)?,
         hearing_time: default.hearing_time,
+        declines: Quota {
+            limit: whole(env, "ORDERS_DECLINES_PER_NETWORK", default.declines.limit, 1)?,
+            window: seconds(env, "ORDERS_DECLINES_WINDOW_S", default.declines.window)?,
+        },
         issues_invoices: true,
         sends_email: env.get("SMTP_URL").is_some(),
     })
