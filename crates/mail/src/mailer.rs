@@ -70,6 +70,11 @@ impl Mailer {
         Arc::new(Mailer { server, from, texts, shop })
     }
 
+    /// Returns the storefront's URL, without a final slash.
+    pub fn shop_url(&self) -> &str {
+        &self.texts.shop_url
+    }
+
     /// Waits until the shop settings are loaded, unless the cart service stays unreachable.
     pub(crate) async fn wait_for_settings(&self) {
         let loaded = async {

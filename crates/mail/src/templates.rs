@@ -31,7 +31,7 @@ pub(crate) struct Rendered {
 /// All email templates, in every language.
 pub(crate) struct Templates {
     environment: Environment<'static>,
-    shop_url: String,
+    pub shop_url: String,
 }
 
 impl Templates {

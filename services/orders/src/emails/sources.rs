@@ -141,7 +141,7 @@ pub async fn deliver_emails(
         orders: Arc::clone(&links.orders),
         keys: links.keys.clone(),
         images: Images::new(products),
-        legal: LegalTexts::new(Arc::clone(&links.orders), pages),
+        legal: LegalTexts::new(Arc::clone(&links.orders), pages, mailer.shop_url().to_owned()),
         customers: customers(links),
         payments,
     };
