@@ -147,6 +147,7 @@ fn vary(body: &mut Value) -> bool {
         }
         Value::Object(_) => vary(value),
         Value::Array(list) if ["orders", "metadata"].contains(&name.as_str()) => list.iter_mut().any(vary),
+        Value::Array(ids) if name == "user_ids" => ids.pop().is_some(),
         _ => false,
     })
 }
