@@ -13,8 +13,9 @@ database::statements! {
         ON CONFLICT DO NOTHING";
     IS_ORDERED = "SELECT FROM (SELECT cart_id, status FROM orders WHERE user_id = $1 OFFSET 0) AS own
         WHERE cart_id = $2 AND status NOT IN ('FAILED', 'COMPENSATED', 'CANCELLING', 'CANCELLED') LIMIT 1";
+    /// Scans the table, which holds only recent rows. The subtraction keeps the planner off the index by network.
     PRUNE_DECLINES = "DELETE FROM declined_payments WHERE ctid = ANY (ARRAY(
-        SELECT ctid FROM declined_payments WHERE expires_at < now() LIMIT 10000))";
+        SELECT ctid FROM declined_payments WHERE expires_at - now() < interval '0' LIMIT 10000))";
 }
 
 /// Creates the limit on declines per network.

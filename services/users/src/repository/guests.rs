@@ -27,8 +27,9 @@ database::statements! {
         SELECT id, email, 'guest-' || id, '', true FROM guests RETURNING ", user_columns!());
     COUNT_NEW_GUESTS = service::count_per_network!("new_guests");
     STOP_COUNTING = "DELETE FROM new_guests WHERE user_id = ANY($1)";
+    /// Scans the table, which holds only recent rows. The subtraction keeps the planner off the index by network.
     PRUNE_NEW_GUESTS = "DELETE FROM new_guests WHERE ctid = ANY(ARRAY(
-        SELECT ctid FROM new_guests WHERE expires_at < now() LIMIT 10000))";
+        SELECT ctid FROM new_guests WHERE expires_at - now() < interval '0' LIMIT 10000))";
     IS_USERNAME_TAKEN = "SELECT FROM users WHERE username = $1";
     /// Locks an account and reads whether it is a guest.
     LOCK = "SELECT is_guest FROM users WHERE id = $1 AND deleted_at IS NULL FOR NO KEY UPDATE";
