@@ -7,8 +7,11 @@
 mod connection;
 mod fixture;
 mod growth;
+mod guest;
 mod journey;
 mod load;
+mod mail_server;
+mod order_socket;
 mod pgbench;
 mod profile;
 mod reference;
@@ -26,6 +29,7 @@ use servers::Progress;
 
 use self::fixture::Fixture;
 use self::load::{Load, Scenario};
+use self::mail_server::MailServer;
 use self::pgbench::Pgbench;
 use self::report::Report;
 use self::rules::Merchant;
@@ -41,7 +45,8 @@ pub struct Options {
     /// Scenarios to run [default: all]
     #[arg(value_enum)]
     scenarios: Vec<Scenario>,
-    /// Concurrent clients in closed loops [default: 256 and 32 in checkout, 256 in its variants, 8 in login, else 32]
+    /// Concurrent clients in closed loops [default: 1, 32 and 256 in purchase, 256 and 32 in checkout, 256 in its
+    /// variants, 8 in login, else 32]
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..=2_000))]
     clients: Option<u32>,
     /// Checkouts per second in `latency`
@@ -129,6 +134,7 @@ impl Bench<'_> {
             let runs = match load.scenario {
                 Scenario::Checkout => self.beside_pgbench(shop, &market, &load).await?,
                 Scenario::Growth => Box::pin(self.compare(shop, &market, &load)).await?,
+                Scenario::PurchaseEmail => Box::pin(self.with_email(shop, &market, &load)).await?,
                 _ => self.repeat(shop, &market, &load).await?,
             };
             report.add(&load, runs);
@@ -156,6 +162,15 @@ impl Bench<'_> {
             self.report_progress(load, run);
             runs.push(scenarios::run(shop, market, load, self.options.length()).await?);
         }
+        Ok(runs)
+    }
+
+    async fn with_email(&self, shop: &mut Shop, market: &Arc<Fixture>, load: &Load) -> Result<Vec<Measured>> {
+        shop.mail_server = Some(MailServer::start().await.map_err(Error::system("starting the SMTP server"))?);
+        shop.restart().await?;
+        let runs = self.repeat(shop, market, load).await?;
+        shop.mail_server = None;
+        shop.restart().await?;
         Ok(runs)
     }
 
@@ -218,6 +233,7 @@ impl Options {
 
     fn sizes(&self, scenario: Scenario) -> Vec<u32> {
         match scenario {
+            Scenario::Purchase => self.clients.map_or(vec![1, 32, 256], |clients| vec![clients]),
             Scenario::Checkout => self.clients.map_or(vec![256, 32], |clients| vec![clients]),
             Scenario::Growth
             | Scenario::CheckoutPriced
@@ -227,7 +243,12 @@ impl Options {
                 vec![self.clients.unwrap_or(256)]
             }
             Scenario::Login => vec![self.clients.unwrap_or(8)],
-            Scenario::Catalog | Scenario::CatalogSignedIn | Scenario::Product | Scenario::Cart => {
+            Scenario::Catalog
+            | Scenario::CatalogSignedIn
+            | Scenario::Product
+            | Scenario::ProductSelling
+            | Scenario::PurchaseEmail
+            | Scenario::Cart => {
                 vec![self.clients.unwrap_or(32)]
             }
             Scenario::Latency => vec![self.rate],

@@ -48,12 +48,14 @@ impl Drop for Folder {
 
 #[test]
 fn every_scenario_runs_without_errors() {
-    // `flash-sale-code` also runs `flash-sale`, as its baseline.
+    // `flash-sale-code` and `product-selling` also run `flash-sale` and `product`, as their baselines.
     let scenarios = [
+        "purchase",
+        "purchase-email",
         "latency",
         "catalog",
         "catalog-signed-in",
-        "product",
+        "product-selling",
         "cart",
         "login",
         "growth",

@@ -37,8 +37,15 @@ impl Connection {
                 tracing::debug!(%error, "load generator connection closed");
             }
         });
-        let authorization = token.map(|token| format!("Bearer {token}").parse()).transpose().map_err(failed)?;
-        Ok(Connection { requests, host: host.parse().map_err(failed)?, authorization })
+        let mut connection = Connection { requests, host: host.parse().map_err(failed)?, authorization: None };
+        token.map_or(Ok(()), |token| connection.log_in(token))?;
+        Ok(connection)
+    }
+
+    /// Sends `token` with all further requests.
+    pub fn log_in(&mut self, token: &str) -> Result<(), Failure> {
+        self.authorization = Some(format!("Bearer {token}").parse().map_err(failed)?);
+        Ok(())
     }
 
     /// Posts to `/graphql` and returns the response body. Any status other than 200 is a failure.

@@ -7,7 +7,11 @@ use serde::Serialize;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Scenario {
-    /// Full purchases in a closed loop: add to a new cart, check out, wait for CONFIRMED
+    /// New guests buy three products as in the storefront, with a code, tax, shipping and an invoice
+    Purchase,
+    /// `purchase` with emails to a local SMTP server; includes the wait for the last email
+    PurchaseEmail,
+    /// Logged-in customers add one product to a new cart, check out, and wait for CONFIRMED
     Checkout,
     /// Checkouts at a fixed rate (open loop); measures the time from checkout to CONFIRMED
     Latency,
@@ -17,6 +21,8 @@ pub enum Scenario {
     CatalogSignedIn,
     /// GraphQL query for one product page
     Product,
+    /// `product` while one client buys without pause, compared with an idle shop
+    ProductSelling,
     /// Add a product to a new cart
     Cart,
     /// All carts check out one product at once, five carts per unit; measures stock decisions per second
@@ -43,12 +49,15 @@ pub enum Scenario {
 
 impl Scenario {
     /// In run order. `Outbox` is last because it restarts the shop with an extra PostgreSQL setting.
-    pub const ALL: [Scenario; 16] = [
+    pub const ALL: [Scenario; 19] = [
+        Scenario::Purchase,
+        Scenario::PurchaseEmail,
         Scenario::Checkout,
         Scenario::Latency,
         Scenario::Catalog,
         Scenario::CatalogSignedIn,
         Scenario::Product,
+        Scenario::ProductSelling,
         Scenario::Cart,
         Scenario::FlashSale,
         Scenario::Login,
@@ -76,11 +85,14 @@ impl std::fmt::Display for Load {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let size = self.size;
         match self.scenario {
+            Scenario::Purchase => write!(f, "purchase, {size} clients"),
+            Scenario::PurchaseEmail => write!(f, "purchase-email, {size} clients"),
             Scenario::Checkout => write!(f, "checkout, {size} clients"),
             Scenario::Latency => write!(f, "latency at {size}/s"),
             Scenario::Catalog => write!(f, "catalog, {size} clients"),
             Scenario::CatalogSignedIn => write!(f, "catalog, {size} signed-in clients"),
             Scenario::Product => write!(f, "product, {size} clients"),
+            Scenario::ProductSelling => write!(f, "product-selling, {size} clients"),
             Scenario::Cart => write!(f, "cart, {size} clients"),
             Scenario::FlashSale => write!(f, "flash-sale, {size} carts"),
             Scenario::Login => write!(f, "login, {size} clients"),

@@ -133,29 +133,18 @@ impl Report {
         )
     }
 
-    /// Returns the performance target, for two cores and the scenario's default size.
+    /// Returns the target for the ratio to the baseline.
     fn goal(&self, load: Load) -> &'static str {
-        let embedded = self.transport == Transport::Postgres;
         match load.scenario {
-            Scenario::Checkout if load.size != 256 => "–",
-            Scenario::Checkout if embedded => "1,000/s; 0.09 of pgbench",
-            Scenario::Checkout => "500/s",
-            Scenario::Latency if load.size != 100 => "–",
-            Scenario::Latency if embedded => "p50 10, p99 50 ms",
-            Scenario::Latency => "p50 15, p99 75 ms",
-            Scenario::Catalog => "20,000/s; 0.5 of a static response",
-            Scenario::CatalogSignedIn => "0.5 of a static response",
-            Scenario::Product => "25,000/s",
-            Scenario::Cart => "4,000/s",
-            Scenario::FlashSale if embedded => "2,000/s",
-            Scenario::FlashSale => "1,500/s",
-            Scenario::Login | Scenario::CheckoutRules | Scenario::FlashSaleCode => "–",
+            Scenario::Purchase if load.size == 256 => "0.5 of checkout",
+            Scenario::Checkout if load.size == 256 && self.transport == Transport::Postgres => "0.09 of pgbench",
+            Scenario::Catalog | Scenario::CatalogSignedIn => "0.5 of a static response",
+            Scenario::ProductSelling => "0.7 of an idle shop",
             Scenario::CheckoutPriced | Scenario::CheckoutInvoiced => "0.7 of checkout",
             Scenario::CheckoutWebhook => "0.8 of checkout",
             Scenario::Pricing => "at most 12 times as long as 100 discounts",
-            Scenario::Outbox if embedded => "p50 2, p99 5 ms",
-            Scenario::Outbox => "p50 3, p99 8 ms",
             Scenario::Growth => "0.9 of a new shop",
+            _ => "–",
         }
     }
 }

@@ -8,6 +8,7 @@ mod outbox;
 mod outcome;
 mod priced;
 mod prices;
+mod purchase;
 mod requests;
 mod webhook;
 
@@ -25,11 +26,14 @@ use crate::error::Result;
 /// Runs one load once.
 pub async fn run(shop: &Shop, market: &Arc<Fixture>, load: &Load, length: Duration) -> Result<Measured> {
     let outcome = match load.scenario {
+        Scenario::Purchase => Box::pin(purchase::beside_checkout(shop, market, load.size, length)).await?,
+        Scenario::PurchaseEmail => Box::pin(purchase::run(shop, market, load.size, length)).await?,
         Scenario::Checkout | Scenario::Growth => journeys::checkout(shop, market, load.size, length).await?,
         Scenario::Latency => journeys::latency(shop, market, load.size, length).await?,
         Scenario::Catalog => requests::catalog(shop, None, load.size, length).await?,
         Scenario::CatalogSignedIn => requests::catalog(shop, Some(market.next_buyer()), load.size, length).await?,
         Scenario::Product => requests::product(shop, market, load.size, length).await?,
+        Scenario::ProductSelling => Box::pin(requests::product_selling(shop, market, load.size, length)).await?,
         Scenario::Cart => requests::cart(shop, market, load.size, length).await?,
         Scenario::FlashSale => Box::pin(flash_sale::run(shop, market, load.size, None)).await?,
         Scenario::FlashSaleCode => Box::pin(flash_sale::with_code(shop, market, load.size)).await?,

@@ -10,6 +10,7 @@ use service::Env;
 use tokio::process::Command;
 use tokio_postgres::Client;
 
+use super::mail_server::MailServer;
 use super::resources::{self, Parts};
 use crate::data_folder::{DataFolder, Transport};
 use crate::error::{Error, Result};
@@ -40,6 +41,8 @@ pub struct Shop {
     pub products_url: String,
     /// Its settings, including the database URLs.
     pub settings: Settings,
+    /// The server that gets its emails, from the next start on.
+    pub mail_server: Option<MailServer>,
 }
 
 /// Whether PostgreSQL collects statement statistics.
@@ -75,7 +78,7 @@ impl Shop {
             Transport::Rabbitmq => "rabbitmq",
         };
         let arguments = ["up", "--detach", "--no-seed", "--port", &port.to_string(), "--transport", transport];
-        prost(&folder, &arguments).await?;
+        prost(&folder, &arguments, None).await?;
         let running = running(&folder)?;
         let settings = Settings::new(Env::map(session::private_environment(&folder, Some(&running))?))?;
         let mut shop = Shop {
@@ -84,6 +87,7 @@ impl Shop {
             gateway: format!("http://127.0.0.1:{port}"),
             products_url: format!("http://127.0.0.1:{}", port + 1),
             settings,
+            mail_server: None,
             folder,
         };
         if profiling == Profiling::Statements {
@@ -100,9 +104,14 @@ impl Shop {
     /// Applies a PostgreSQL setting and restarts the shop.
     async fn restart_with(&mut self, setting: &str) -> Result<()> {
         self.execute(&format!("ALTER SYSTEM SET {setting}")).await?;
-        prost(&self.folder, &["down"]).await?;
+        self.restart().await
+    }
+
+    /// Stops and starts the shop and its servers.
+    pub async fn restart(&mut self) -> Result<()> {
+        prost(&self.folder, &["down"], None).await?;
         let arguments: Vec<&str> = self.arguments.iter().map(String::as_str).collect();
-        prost(&self.folder, &arguments).await?;
+        prost(&self.folder, &arguments, self.mail_server.as_ref()).await?;
         self.pid = running(&self.folder)?.pid;
         Ok(())
     }
@@ -120,7 +129,7 @@ impl Shop {
     /// Stops and deletes the benchmark shop whose folder has this suffix, if it exists.
     pub async fn delete(beside: &DataFolder, ending: &str) -> Result<()> {
         let folder = folder(beside, ending)?;
-        if folder.exists() { prost(&folder, &["reset", "--yes"]).await } else { Ok(()) }
+        if folder.exists() { prost(&folder, &["reset", "--yes"], None).await } else { Ok(()) }
     }
 
     /// Returns the CPU seconds used so far.
@@ -175,13 +184,20 @@ fn running(folder: &DataFolder) -> Result<crate::data_folder::Shop> {
 }
 
 /// Runs another command of this program on the bench's folder.
-async fn prost(folder: &DataFolder, arguments: &[&str]) -> Result<()> {
+async fn prost(folder: &DataFolder, arguments: &[&str], mail_server: Option<&MailServer>) -> Result<()> {
     let program = std::env::current_exe().map_err(Error::system("finding this program"))?;
     let mut command = Command::new(program);
-    // Load must never reach a real Stripe account.
+    // Load must never reach a real Stripe account or mail server.
     for variable in StripeConfig::VARIABLES {
         command.env_remove(variable);
     }
+    match mail_server {
+        Some(server) => command
+            .env("SMTP_URL", format!("smtp://{}", server.address))
+            .env("MAIL_FROM", "bench@prost.example")
+            .env("SHOP_URL", "https://prost.example"),
+        None => command.env_remove("SMTP_URL"),
+    };
     let output = command
         // The receiver of `checkout-webhook` listens on loopback.
         .env("WEBHOOKS_ALLOW_PRIVATE", "true")

@@ -20,7 +20,7 @@ const BOOKS: &str = "SELECT (SELECT count(*) FROM orders.invoices) AS stored,
 /// Runs both closed loops with `clients` shoppers.
 pub async fn run(shop: &Shop, market: &Arc<Fixture>, clients: u32, length: Duration) -> Result<Outcome> {
     let reference = journeys::checkout(shop, market, clients, length).await?;
-    let before: i64 = shop.owner().await?.query_one(BOOKS, &[]).await?.get("stored");
+    let before = count(shop).await?;
 
     let mut merchant = Merchant::enter(shop).await.map_err(setup_failed)?;
     merchant.start_invoicing().await.map_err(setup_failed)?;
@@ -34,8 +34,13 @@ pub async fn run(shop: &Shop, market: &Arc<Fixture>, clients: u32, length: Durat
     Ok(outcome.compared_with(reference))
 }
 
+/// Counts the shop's invoices.
+pub async fn count(shop: &Shop) -> Result<i64> {
+    Ok(shop.owner().await?.query_one(BOOKS, &[]).await?.get("stored"))
+}
+
 /// Waits until the shop has `expected` invoices and no unused number, and describes any mismatch.
-async fn wrong(shop: &Shop, expected: i64) -> Result<Option<Failure>> {
+pub async fn wrong(shop: &Shop, expected: i64) -> Result<Option<Failure>> {
     let (owner, deadline) = (shop.owner().await?, Instant::now() + CATCH_UP);
     loop {
         let row = owner.query_one(BOOKS, &[]).await?;

@@ -15,7 +15,7 @@ use crate::bench::shop::Shop;
 use crate::error::Result;
 
 /// Usage limit of the code, which no run reaches.
-const LIMIT: u32 = 1_000_000;
+pub const LIMIT: u32 = 1_000_000;
 
 /// The uses of discount `$1`, and the orders with it that are confirmed, priced by all the rules, and paid in full.
 const BOOKS: &str = "SELECT (SELECT used::bigint FROM cart.discounts WHERE id = $1) AS used, count(*) AS correct
@@ -95,7 +95,7 @@ impl ClosedLoopClient for Buyer {
 }
 
 /// Compares the code's uses and orders with the number of purchases, and describes any mismatch.
-async fn wrong(shop: &Shop, code: &Code, purchases: usize) -> Result<Option<Failure>> {
+pub async fn wrong(shop: &Shop, code: &Code, purchases: usize) -> Result<Option<Failure>> {
     let row = shop.owner().await?.query_one(BOOKS, &[&code.discount]).await?;
     let (used, correct): (i64, i64) = (row.get("used"), row.get("correct"));
     let is_wrong = [used, correct] != [purchases as i64; 2];

@@ -6,6 +6,7 @@ use std::time::Duration;
 use hyper::body::Bytes;
 use serde_json::{Value, json};
 
+use super::journeys;
 use super::loops::{self, ClosedLoopClient};
 use super::outcome::{Outcome, setup_failed};
 use crate::bench::connection::{Connection, Failure, data, question};
@@ -21,7 +22,7 @@ const ADD: &str = "mutation A($i: AddToCartInput!) { addToCart(input: $i) {
 const LOGIN: &str =
     "mutation L($i: LoginUserInput!) { loginUser(input: $i) { user { email } token userErrors { code } } }";
 
-/// A request and its expected response, byte for byte.
+/// A request and the bytes that its response must start with.
 struct Known {
     question: Bytes,
     response: Bytes,
@@ -39,7 +40,11 @@ impl ClosedLoopClient for Reader {
         self.next = (self.next + 1) % self.known.len();
         let Known { question, response } = &self.known[self.next];
         let told = self.line.post(question.clone()).await?;
-        if told == *response { Ok(()) } else { Err(format!("unexpected response: {}", String::from_utf8_lossy(&told))) }
+        if told.starts_with(response) {
+            Ok(())
+        } else {
+            Err(format!("unexpected response: {}", String::from_utf8_lossy(&told)))
+        }
     }
 }
 
@@ -86,6 +91,27 @@ pub async fn catalog(shop: &Shop, reader: Option<&Buyer>, clients: u32, length: 
 
 /// Benchmarks the product page query.
 pub async fn product(shop: &Shop, market: &Fixture, clients: u32, length: Duration) -> Result<Outcome> {
+    let known = product_pages(shop, market).await?.into();
+    Ok(loops::closed(shop, readers(&shop.gateway, None, clients, &known).await?, length).await)
+}
+
+/// Runs [`product`] in an idle shop, and then while one client buys the same products without pause.
+pub async fn product_selling(shop: &Shop, market: &Arc<Fixture>, clients: u32, length: Duration) -> Result<Outcome> {
+    shop.rest().await;
+    let reference = product(shop, market, clients, length).await?;
+    let mut known = product_pages(shop, market).await?;
+    for Known { response, .. } in &mut known {
+        let stock = String::from_utf8_lossy(response).find("stockQuantity");
+        response.truncate(stock.unwrap_or(usize::MAX));
+    }
+    let readers = readers(&shop.gateway, None, clients, &known.into()).await?;
+    let (mut outcome, sales) =
+        tokio::join!(loops::closed(shop, readers, length), journeys::checkout(shop, market, 1, length));
+    outcome.failures.extend(sales?.failures);
+    Ok(outcome.compared_with(reference))
+}
+
+async fn product_pages(shop: &Shop, market: &Fixture) -> Result<Vec<Known>> {
     let mut line = Connection::open(&shop.gateway, None).await.map_err(setup_failed)?;
     let mut known = Vec::with_capacity(market.wares.len());
     for ware in &market.wares {
@@ -98,7 +124,7 @@ pub async fn product(shop: &Shop, market: &Fixture, clients: u32, length: Durati
         }
         known.push(Known { question, response });
     }
-    Ok(loops::closed(shop, readers(&shop.gateway, None, clients, &known.into()).await?, length).await)
+    Ok(known)
 }
 
 /// Benchmarks adding a product to a new cart.
