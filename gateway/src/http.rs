@@ -4,6 +4,7 @@
 //! `application/json`, it gets 200 with `errors`. A malformed request gets 400 with both. Only `application/json`
 //! bodies are accepted, because a cross-site form cannot send them.
 
+use std::pin::pin;
 use std::sync::Arc;
 use std::time::Instant;
 
@@ -18,6 +19,7 @@ use axum::http::header::{
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::{IntoResponse, Redirect};
+use cache::Dependencies;
 use gateway_core::errors::coded;
 use gateway_core::meter::Reservation;
 use gateway_core::session::{SESSION_FIELDS, Session};
@@ -323,8 +325,10 @@ impl Gateway {
             Err(Refused::WrongTransport(error)) => return refuse(error, media_type.refusal(), media_type),
         };
         let started = Instant::now();
-        let Outcome { response, reservation, .. } =
-            prepared.span.around(self.executor.execute(prepared.executable)).await;
+        let (Outcome { response, reservation, .. }, dependencies) = {
+            let execution = pin!(prepared.span.around(self.executor.execute(prepared.executable)));
+            Dependencies::track(execution).await
+        };
         spans::end(prepared.span, &response);
         record(prepared.kind, &response.errors, started);
         let status = if is_request_error(&response) { media_type.refusal() } else { StatusCode::OK };
@@ -333,7 +337,7 @@ impl Gateway {
             Err(error) => return Error::internal(error).into_response(),
         };
         if let Some(cache_key) = cache_key.filter(|_| prepared.is_catalogue_query && response.errors.is_empty()) {
-            self.response_cache.insert(cache_key, &json).await;
+            self.response_cache.insert(cache_key, &json, dependencies).await;
         }
         drop(response);
         let json = Bytes::from_owner(Unsent { _reservation: reservation.shrunk_to(json.capacity()), json });

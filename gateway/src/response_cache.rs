@@ -2,12 +2,14 @@
 //!
 //! A response is cached only if it depends on the catalogue alone, is the same for all anonymous callers, and has no
 //! errors. The key is the exact request body. An entry is valid while the catalogue's version equals the one read
-//! before the query ran: see [`products_client::ProductsApi::version`] and ADR 24 in `docs/adr`.
+//! before the query ran, and the stock that the query read is unchanged: see ADR 24 in `docs/adr`.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use async_graphql::parser::types::{OperationDefinition, OperationType};
 use axum::body::Bytes;
+use cache::Dependencies;
 use moka::future::Cache;
 use products_client::CatalogueVersion;
 
@@ -31,6 +33,7 @@ pub struct ResponseCache(Cache<Box<str>, CachedResponse>);
 #[derive(Clone)]
 struct CachedResponse {
     version: CatalogueVersion,
+    dependencies: Arc<Dependencies>,
     json: Bytes,
 }
 
@@ -48,31 +51,41 @@ impl ResponseCache {
     pub fn new(max_age: Duration) -> Self {
         let kept = Cache::<Box<str>, CachedResponse>::builder()
             .max_capacity(MAX_BYTES)
-            .weigher(|body, response| u32::try_from(weight(body, &response.json)).unwrap_or(u32::MAX))
+            .weigher(|body, response| {
+                u32::try_from(weight(body, &response.json, &response.dependencies)).unwrap_or(u32::MAX)
+            })
             .time_to_live(max_age);
         Self(kept.build())
     }
 
     /// Returns the cached JSON response, if there is one for this request and catalogue version.
     pub async fn get(&self, key: CacheKey<'_>) -> Option<Bytes> {
-        let response = self.0.get(key.body).await.filter(|response| response.version == key.version)?;
+        let response = self
+            .0
+            .get(key.body)
+            .await
+            .filter(|response| response.version == key.version && response.dependencies.are_current())?;
         metrics::counter!("cache_reads_total", "cache" => "answer", "outcome" => "hit").increment(1);
         Some(response.json)
     }
 
     /// Caches a response for this request and catalogue version.
-    pub async fn insert(&self, key: CacheKey<'_>, json: &str) {
+    pub async fn insert(&self, key: CacheKey<'_>, json: &str, dependencies: Dependencies) {
         metrics::counter!("cache_reads_total", "cache" => "answer", "outcome" => "miss").increment(1);
-        if weight(key.body, json.as_bytes()) <= MAX_ENTRY_BYTES {
+        if weight(key.body, json.as_bytes(), &dependencies) <= MAX_ENTRY_BYTES {
             // Copied, because a string that has grown has more capacity than length.
-            let response = CachedResponse { version: key.version, json: Bytes::copy_from_slice(json.as_bytes()) };
+            let response = CachedResponse {
+                version: key.version,
+                dependencies: Arc::new(dependencies),
+                json: Bytes::copy_from_slice(json.as_bytes()),
+            };
             self.0.insert(key.body.into(), response).await;
         }
     }
 }
 
-fn weight(body: &str, json: &[u8]) -> usize {
-    body.len() + json.len() + ENTRY_BYTES
+fn weight(body: &str, json: &[u8], dependencies: &Dependencies) -> usize {
+    body.len() + json.len() + dependencies.bytes() + ENTRY_BYTES
 }
 
 /// Whether an operation's response depends only on the catalogue.
@@ -93,12 +106,12 @@ mod tests {
     #[tokio::test]
     async fn an_answer_is_found_only_under_the_version_before_it() {
         let response_cache = ResponseCache::new(LONG);
-        response_cache.insert(key("a", 2), "new").await;
+        response_cache.insert(key("a", 2), "new", Dependencies::default()).await;
         assert_eq!(response_cache.get(key("a", 2)).await.as_deref(), Some(&b"new"[..]));
         assert_eq!(response_cache.get(key("a", 1)).await, None);
         assert_eq!(response_cache.get(key("b", 2)).await, None);
         // A read that began before a change and ended after it.
-        response_cache.insert(key("a", 1), "old").await;
+        response_cache.insert(key("a", 1), "old", Dependencies::default()).await;
         assert_eq!(response_cache.get(key("a", 2)).await, None);
     }
 
@@ -109,7 +122,7 @@ mod tests {
             let response_cache = ResponseCache::new(LONG);
             for number in 0..200 {
                 let body = number.to_string() + &" ".repeat(question_bytes);
-                response_cache.insert(key(&body, 1), &" ".repeat(answer_bytes)).await;
+                response_cache.insert(key(&body, 1), &" ".repeat(answer_bytes), Dependencies::default()).await;
             }
             response_cache.0.run_pending_tasks().await;
             let (bytes, count) = (response_cache.0.weighted_size(), response_cache.0.entry_count());
@@ -121,9 +134,9 @@ mod tests {
     async fn what_is_too_large_is_not_kept() {
         let response_cache = ResponseCache::new(LONG);
         let fitting = " ".repeat(MAX_ENTRY_BYTES - ENTRY_BYTES - 1);
-        response_cache.insert(key("a", 1), &fitting).await;
+        response_cache.insert(key("a", 1), &fitting, Dependencies::default()).await;
         assert!(response_cache.get(key("a", 1)).await.is_some());
-        response_cache.insert(key("ab", 1), &fitting).await;
+        response_cache.insert(key("ab", 1), &fitting, Dependencies::default()).await;
         assert_eq!(response_cache.get(key("ab", 1)).await, None);
     }
 }

@@ -40,6 +40,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("webhooks", "orders-client products-client users-client");
 
     allow(GATEWAY, &format!("events traces messaging service operations shop-settings gateway-core {clients}"));
+    allow("gateway gateway-site", "cache");
     allow("gateway-admin", "gateway-shop");
     allow("gateway", "asyncapi gateway-shop gateway-admin gateway-site");
 

@@ -7,7 +7,7 @@ use uuid::Uuid;
 
 use crate::local::Local;
 use crate::redis::{Announced, Shared};
-use crate::{Tag, Version};
+use crate::{Tag, Version, dependencies};
 
 /// Maximum lifetime of a value in Redis. It bounds how stale one process can be while only another process cannot reach
 /// Redis.
@@ -111,7 +111,10 @@ impl Backend {
     /// Returns the combined version of these tags, or `None` if one is changing or the cache is not trusted.
     pub(crate) async fn version(&self, tags: &[Tag]) -> Option<Version> {
         match &*self.0 {
-            Versions::Local(_) => self.local_version(tags),
+            Versions::Local(_) => {
+                dependencies::record(self, tags);
+                self.local_version(tags)
+            }
             Versions::Shared(..) => self
                 .versions(tags)
                 .await
@@ -124,6 +127,7 @@ impl Backend {
     pub(crate) async fn versions(&self, tags: &[Tag]) -> Vec<Option<Version>> {
         match &*self.0 {
             Versions::Local(local) => {
+                dependencies::record(self, tags);
                 let trust = local.trust();
                 tags.iter().map(|tag| Some(trust?.and(local.version(*tag)?))).collect()
             }

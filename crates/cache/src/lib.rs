@@ -23,6 +23,7 @@
 //! Caches are bounded by entry count and by age.
 
 mod backend;
+mod dependencies;
 mod local;
 mod redis;
 mod region;
@@ -30,5 +31,6 @@ mod store;
 mod tag;
 
 pub use backend::{Backend, BadUrl, Change};
+pub use dependencies::Dependencies;
 pub use region::{Cache, Limits};
 pub use tag::{Tag, Version};

@@ -1,9 +1,11 @@
 //! The app's page with a route's content filled in, and the cache of such pages.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use axum::body::Bytes;
 use axum::http::StatusCode;
+use cache::Dependencies;
 use moka::future::Cache;
 use products_client::ProductsApi;
 use serde_json::{Value, json};
@@ -42,7 +44,7 @@ pub struct Rendered {
     pub etag: String,
 }
 
-/// All that a page depends on. With the origin in it, one client's `Host` never reaches another client.
+/// All that a page depends on, except stock. With the origin in it, one client's `Host` never reaches another client.
 #[derive(PartialEq, Eq, Hash)]
 struct Key {
     route: Route,
@@ -51,17 +53,20 @@ struct Key {
     catalogue_version: Option<u128>,
 }
 
+/// A page or its error, and the stock that it depends on.
+type Entry = (Result<Rendered, String>, Arc<Dependencies>);
+
 /// Cache of rendered pages. Concurrent requests for a page share one read.
 pub struct PageCache {
-    pages: Cache<Key, Result<Rendered, String>>,
+    pages: Cache<Key, Entry>,
     reads: Semaphore,
 }
 
 impl PageCache {
     /// Creates a cache whose entries expire after `max_age`.
     pub fn new(max_age: Duration) -> PageCache {
-        let weight = |_: &Key, page: &Result<Rendered, String>| {
-            u32::try_from(page.as_ref().map_or(1024, |page| page.html.len())).unwrap_or(u32::MAX)
+        let weight = |_: &Key, (page, dependencies): &Entry| {
+            u32::try_from(page.as_ref().map_or(1024, |page| page.html.len()) + dependencies.bytes()).unwrap_or(u32::MAX)
         };
         let pages = Cache::builder().max_capacity(CACHE_BYTES).weigher(weight).time_to_live(max_age).build();
         PageCache { pages, reads: Semaphore::new(MAX_READS) }
@@ -73,11 +78,14 @@ impl PageCache {
         let catalogue_version = site.clients.products.version().map(|version| version.0);
         let key = Key { route: route.clone(), origin: origin.clone(), shop_revision: shop.revision, catalogue_version };
         let describer = Describer { shop: &shop, origin: &origin };
+        if catalogue_version.is_some() && self.pages.get(&key).await.is_some_and(|(_, stock)| !stock.are_current()) {
+            self.pages.invalidate(&key).await;
+        }
         let page = async {
-            let outcome = self.read(site, &describer, &route).await;
-            fill(shell, &describer, outcome).map_err(|error| format!("{error:?}"))
+            let (outcome, dependencies) = Dependencies::track(Box::pin(self.read(site, &describer, &route))).await;
+            (fill(shell, &describer, outcome).map_err(|error| format!("{error:?}")), Arc::new(dependencies))
         };
-        self.pages.get_with(key, Box::pin(page)).await.map_err(Error::internal)
+        self.pages.get_with(key, Box::pin(page)).await.0.map_err(Error::internal)
     }
 
     async fn read(&self, site: &Site, describer: &Describer<'_>, route: &Route) -> Outcome {

@@ -25,8 +25,8 @@ pub const CATALOGUE: Tag = Tag::kind(1);
 pub const STOCK: Tag = Tag::kind(2);
 /// Cache tag for the categories.
 pub const CATEGORIES: Tag = Tag::kind(3);
-/// The tags that cover the whole public catalogue. Every change invalidates at least one of them.
-pub const EVERYTHING: [Tag; 3] = [CATALOGUE, STOCK, CATEGORIES];
+/// Cache tag for which products are in stock. Most sales do not change it.
+pub const AVAILABILITY: Tag = Tag::kind(4);
 
 /// Maximum age of an entry. Direct database edits that bypass the service become visible after this time.
 const AGE: Duration = Duration::from_secs(5);
@@ -40,6 +40,11 @@ const PICTURE_AGE: Duration = Duration::from_secs(60);
 /// Returns the cache tag of one product.
 pub fn product_tag(id: &ProductId) -> Tag {
     Tag::one(id.0)
+}
+
+/// Returns the tags of one product's stock. A change to it also changes [`STOCK`], and perhaps [`AVAILABILITY`].
+pub fn stock_tags(id: ProductId, group_id: ProductGroupId) -> [Tag; 2] {
+    [product_tag(&id), Tag::one(group_id.0)]
 }
 
 /// All caches of the service and their shared backend.
@@ -157,7 +162,11 @@ impl ListKey {
 
 /// The kinds of change that can alter which products pass a filter.
 pub fn filter_tags(filter: &ProductFilter) -> Vec<Tag> {
-    if filter.in_stock.is_some() || filter.max_stock.is_some() { vec![CATALOGUE, STOCK] } else { vec![CATALOGUE] }
+    [CATALOGUE]
+        .into_iter()
+        .chain(filter.in_stock.map(|_| AVAILABILITY))
+        .chain(filter.max_stock.map(|_| STOCK))
+        .collect()
 }
 
 /// A batch of groups, as one kind of caller sees them.
@@ -165,8 +174,10 @@ pub fn filter_tags(filter: &ProductFilter) -> Vec<Tag> {
 pub struct GroupsKey(pub Vec<ProductGroupId>, pub Visibility);
 
 impl GroupsKey {
-    /// The figures of a group include its stock.
-    pub const TAGS: [Tag; 2] = [CATALOGUE, STOCK];
+    /// The figures of a group include its stock: see [`stock_tags`].
+    pub fn tags(&self) -> Vec<Tag> {
+        self.0.iter().map(|id| Tag::one(id.0)).chain([CATALOGUE]).collect()
+    }
 }
 
 impl fmt::Display for GroupsKey {
@@ -201,8 +212,13 @@ pub enum FacetsKey {
 }
 
 impl FacetsKey {
-    /// The tags that invalidate facets. Stock is included because some facets count it.
-    pub const TAGS: [Tag; 2] = [CATALOGUE, STOCK];
+    /// The tags that invalidate facets, one of which counts the products in stock.
+    pub fn tags(&self) -> &'static [Tag] {
+        match self {
+            FacetsKey::Filter(filter) if filter.max_stock.is_some() => &[CATALOGUE, STOCK],
+            FacetsKey::Filter(_) | FacetsKey::Categories(_) => &[CATALOGUE, AVAILABILITY],
+        }
+    }
 }
 
 impl fmt::Display for FacetsKey {

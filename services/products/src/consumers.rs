@@ -18,7 +18,7 @@ use events::{
 };
 use messaging::{Consumer, Handler, HandlerError};
 
-use crate::cached::{STOCK, product_tag};
+use crate::cached::{AVAILABILITY, STOCK, stock_tags};
 use crate::model::stock::{Ledger, OrderStock, Placement, Request, ReservationState, Shelf, StockReply};
 use crate::repository::stock;
 use crate::{Products, SERVICE};
@@ -59,8 +59,8 @@ impl Handler for OrderEvents {
         refuse_revivals(&requests, &orders)?;
         refuse_lost_releases(&deleted, &orders)?;
         let product_ids = products_of(&requests, &orders);
-        let shelf = match product_ids.as_slice() {
-            [] => Shelf::default(),
+        let (shelf, groups) = match product_ids.as_slice() {
+            [] => (Shelf::default(), BTreeMap::new()),
             ids => stock::lock_products(tx, ids, self.hold_for).await?,
         };
 
@@ -75,8 +75,9 @@ impl Handler for OrderEvents {
 
         let changes = ledger.changes();
         if !changes.moves.is_empty() {
-            let products = changes.moves.iter().map(|(id, _)| product_tag(id));
-            tx.keep_until_end(self.cache.changing(products.chain([STOCK]).collect()).await);
+            let products = changes.moves.iter().filter_map(|(id, _)| Some(stock_tags(*id, *groups.get(id)?))).flatten();
+            let tags = products.chain([STOCK]).chain(changes.changes_availability.then_some(AVAILABILITY));
+            tx.keep_until_end(self.cache.changing(tags.collect()).await);
         }
         let write = (!changes.is_empty()).then(|| stock::write(&changes));
         let forget = (!deleted.is_empty()).then(|| stock::forget(&deleted));

@@ -10,7 +10,7 @@ use events::{CategoryId, CorrelationId, Draft, Metadata, ProductGroupId, Product
 use products_client::{CreateProduct, MAX_VARIANTS, Precondition, Product, UpdateProduct};
 use service::{Caller, Error};
 
-use crate::cached::{CATALOGUE, STOCK, product_tag};
+use crate::cached::{AVAILABILITY, CATALOGUE, STOCK, product_tag, stock_tags};
 use crate::model::entry::{self, EventVersion, StockChange};
 use crate::model::picture::{no_upload, uploads};
 use crate::model::variants::{Description, Group, Visibility, check_same_options, no_group};
@@ -188,12 +188,13 @@ impl Editor {
         edited: &[Product],
         restocked: &[Product],
     ) -> Result<(), Error> {
-        let mut tags: Vec<Tag> = edited.iter().chain(restocked).map(|product| product_tag(&product.id)).collect();
+        let mut tags: Vec<Tag> = edited.iter().map(|product| product_tag(&product.id)).collect();
+        tags.extend(restocked.iter().flat_map(|product| stock_tags(product.id, product.group_id)));
         if tags.is_empty() {
             return Ok(());
         }
         tags.extend((!edited.is_empty()).then_some(CATALOGUE));
-        tags.extend((!restocked.is_empty()).then_some(STOCK));
+        tags.extend((!restocked.is_empty()).then_some([STOCK, AVAILABILITY]).into_iter().flatten());
         tx.keep_until_end(self.cache.changing(tags).await);
         let written = if edited.is_empty() { Vec::new() } else { batch::update(tx, edited).await? };
         Ok(outbox::record(tx, &entry::updated_events(&written, restocked, self.correlation_id)).await?)

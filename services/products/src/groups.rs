@@ -28,7 +28,9 @@ impl GroupsApi for Products {
         check_count(ids.len(), MAX_LISTS)?;
         let visibility = Visibility::of(caller);
         let read = || async { groups::summaries(&self.database.read().await?, ids, visibility).await };
-        let found = self.cached.groups.get_or_load(GroupsKey(ids.to_vec(), visibility), &GroupsKey::TAGS, read).await?;
+        let key = GroupsKey(ids.to_vec(), visibility);
+        let tags = key.tags();
+        let found = self.cached.groups.get_or_load(key, &tags, read).await?;
         Ok(Vec::clone(&found))
     }
 

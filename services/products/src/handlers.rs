@@ -13,7 +13,9 @@ use products_client::{
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, Permission, validate};
 
-use crate::cached::{CATALOGUE, CATEGORIES, CategoryPage, EVERYTHING, FacetsKey, ListKey, STOCK, product_tag};
+use crate::cached::{
+    AVAILABILITY, CATALOGUE, CATEGORIES, CategoryPage, FacetsKey, ListKey, STOCK, product_tag, stock_tags,
+};
 use crate::editor::{Editor, no_product};
 use crate::model::entry::{self, StockChange};
 use crate::model::list::{Position, Search, Unit, related, visibility};
@@ -29,7 +31,7 @@ const NEIGHBOURS: i64 = 3;
 #[async_trait]
 impl ProductsApi for Products {
     fn version(&self) -> Option<CatalogueVersion> {
-        let version = self.cached.backend.local_version(&EVERYTHING)?;
+        let version = self.cached.backend.local_version(&[CATALOGUE, CATEGORIES])?;
         Some(CatalogueVersion(version.into()))
     }
 
@@ -60,7 +62,9 @@ impl ProductsApi for Products {
             let search = resolved(&db, search).await?;
             facets::facets(&db, &[search]).await
         };
-        let found = self.cached.facets.get_or_load(FacetsKey::Filter(filter), &FacetsKey::TAGS, count).await?;
+        let key = FacetsKey::Filter(filter);
+        let tags = key.tags();
+        let found = self.cached.facets.get_or_load(key, tags, count).await?;
         found.first().cloned().ok_or_else(|| Error::internal("the facet query returned no row"))
     }
 
@@ -77,7 +81,8 @@ impl ProductsApi for Products {
             facets::facets(&db, &searches).await
         };
         let key = FacetsKey::Categories(ids.to_vec());
-        let found = self.cached.facets.get_or_load(key, &FacetsKey::TAGS, count).await?;
+        let tags = key.tags();
+        let found = self.cached.facets.get_or_load(key, tags, count).await?;
         let of_category = |(category_id, facets): (&CategoryId, &ProductFacets)| CategoryFacets {
             category_id: *category_id,
             facets: facets.clone(),
@@ -300,7 +305,8 @@ impl ProductsApi for Products {
                 let product = catalogue::find_locked(tx, id).await?.ok_or_else(no_product)?;
                 entry::check_tag(&product, &seen)?;
                 adjustment.expected_stock.map_or(Ok(()), |expected| entry::check_stock(&product, expected))?;
-                tx.keep_until_end(cache.changing(vec![STOCK, product_tag(&id)]).await);
+                let tags = stock_tags(id, product.group_id).into_iter().chain([STOCK, AVAILABILITY]);
+                tx.keep_until_end(cache.changing(tags.collect()).await);
                 let adjusted =
                     stock::adjust(tx, id, change, &adjustment.reason, &actor).await?.ok_or_else(no_product)?;
                 if adjusted.change != 0 {

@@ -48,9 +48,10 @@ pub const MAX_LISTS: usize = 100;
 /// The catalogue and its stock.
 #[service::api(client = ProductsClient, tag = "products")]
 pub trait ProductsApi: Send + Sync {
-    /// Returns the version of the whole public catalogue, for response caching. A response requested after reading a
-    /// version stays valid for as long as this returns the same version. `None` during a change, and when the version
-    /// cannot be known immediately and reliably: over HTTP, with the Redis cache, or when other processes write too.
+    /// Returns the version of the public catalogue without its stock, for response caching. A response requested after
+    /// reading a version stays valid while this returns the same version and the response's `cache::Dependencies` are
+    /// current. `None` during a change, and when the version cannot be known immediately and reliably: over HTTP, with
+    /// the Redis cache, or when other processes write too.
     fn version(&self) -> Option<CatalogueVersion> {
         None
     }

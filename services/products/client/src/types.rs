@@ -11,7 +11,7 @@ use uuid::Uuid;
 use crate::rules::{named, not_blank};
 use crate::{NetContent, ProductOption, StockPolicy};
 
-/// Version of the whole public catalogue. See [`crate::ProductsApi::version`].
+/// Version of the public catalogue without its stock. See [`crate::ProductsApi::version`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct CatalogueVersion(pub u128);
 

@@ -374,6 +374,9 @@ impl Ledger {
     pub fn changes(self) -> Changes {
         let mut changes = Changes { corrections: self.corrections, ..Changes::default() };
         changes.moves.extend(self.moves.into_iter().filter(|(_, units)| *units != 0));
+        changes.changes_availability = changes.moves.iter().any(|(id, units)| {
+            self.shelf.products.get(id).is_none_or(|product| (product.available > 0) != (product.available > *units))
+        });
         for (order_id, order) in self.orders {
             if !self.touched_orders.contains(&order_id) {
                 continue;
@@ -399,6 +402,8 @@ fn released(order_id: OrderId, hold: Option<&Reservation>) -> StockReply {
 pub struct Changes {
     /// Change in available stock per product. Never zero.
     pub moves: Vec<(ProductId, i32)>,
+    /// Whether a product sold out or came back into stock.
+    pub changes_availability: bool,
     /// Entries for the stock history, oldest first. `moves` includes them.
     pub corrections: Vec<Correction>,
     /// Orders seen for the first time.

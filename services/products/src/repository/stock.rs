@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use database::{Command, Connection, Row, Transaction};
-use events::{OrderDeleted, OrderId, ProductId, RefusedLine, StockLine};
+use events::{OrderDeleted, OrderId, ProductGroupId, ProductId, RefusedLine, StockLine};
 use messaging::HandlerError;
 use products_client::{StockEntry, StockHistory};
 use service::{Error, OnConstraint, Page, PageQuery};
@@ -33,7 +33,8 @@ database::statements! {
     LOCK_PRODUCTS = "SELECT now() + $2::float8 * interval '1 second' AS hold_until, p.*
         FROM (VALUES (1)) AS clock (tick)
         LEFT JOIN (
-            SELECT id, name, price, currency, stock_quantity, stock_policy, deleted_at IS NOT NULL OR is_draft AS is_deleted
+            SELECT id, group_id, name, price, currency, stock_quantity, stock_policy,
+                deleted_at IS NOT NULL OR is_draft AS is_deleted
             FROM products WHERE id = ANY($1) ORDER BY id FOR NO KEY UPDATE) p ON true";
     /// Writes all changes of a batch. Fails if another replica has inserted one of the new orders meanwhile.
     /// Clearing `change_position` here spares the trigger a second update of the row.
@@ -175,10 +176,14 @@ fn broken(row: &Row) -> HandlerError {
 }
 
 /// Reads products and locks them until the transaction ends. Locks in id order, so that concurrent batches cannot
-/// deadlock.
-pub async fn lock_products(tx: &Transaction, ids: &[ProductId], hold_for: Duration) -> Result<Shelf, HandlerError> {
+/// deadlock. Also returns each product's group.
+pub async fn lock_products(
+    tx: &Transaction,
+    ids: &[ProductId],
+    hold_for: Duration,
+) -> Result<(Shelf, BTreeMap<ProductId, ProductGroupId>), HandlerError> {
     let rows = tx.query(LOCK_PRODUCTS, &[&ids, &hold_for.as_secs_f64()]).await?;
-    let mut shelf = Shelf::default();
+    let (mut shelf, mut groups) = (Shelf::default(), BTreeMap::new());
     for row in &rows {
         shelf.hold_until = row.get("hold_until");
         let Some(id) = row.get::<_, Option<ProductId>>("id") else { continue };
@@ -191,8 +196,9 @@ pub async fn lock_products(tx: &Transaction, ids: &[ProductId], hold_for: Durati
             is_deleted: row.get("is_deleted"),
         };
         shelf.products.insert(id, product);
+        groups.insert(id, row.get("group_id"));
     }
-    Ok(shelf)
+    Ok((shelf, groups))
 }
 
 /// Reads the [`LaterUnits`] of these lines, whose products must be locked. `batch` has the orders to leave out.

@@ -4,11 +4,11 @@ use std::sync::atomic::{AtomicBool, AtomicI32, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use cache::Backend;
+use cache::{Backend, Dependencies};
 use products::Products;
 use products_client::{
-    CatalogueVersion, CreateCategory, CreateProduct, Precondition, Product, ProductFilter, ProductsApi, RelatedQuery,
-    StockAdjustment, SuggestionQuery, UpdateCategory, UpdateProduct,
+    CatalogueVersion, CreateCategory, CreateProduct, GroupsApi, Precondition, Product, ProductFilter, ProductsApi,
+    RelatedQuery, StockAdjustment, SuggestionQuery, UpdateCategory, UpdateProduct,
 };
 use servers::{Progress, RedisServer, Server};
 use service::{Caller, PageQuery};
@@ -306,7 +306,7 @@ async fn another_version(shop: &Shop, seen: &mut Vec<CatalogueVersion>, after: &
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn every_write_changes_the_catalogue_version_and_no_read_does() {
+async fn every_edit_changes_the_catalogue_version_and_no_read_does() {
     let shop = single_process().await;
     let (products, admin) = (&shop.products, &shop.admin);
     let mut seen = vec![products.version().unwrap()];
@@ -320,23 +320,9 @@ async fn every_write_changes_the_catalogue_version_and_no_read_does() {
     another_version(&shop, &mut seen, "the end of a category").await;
     let tea = shop.product("TEA", 9).await;
     another_version(&shop, &mut seen, "a new product").await;
-    for change in [
-        UpdateProduct { price: Some(euros("6.00")), ..Default::default() },
-        UpdateProduct { stock_quantity: Some(10), ..Default::default() },
-    ] {
-        products.update_product(admin, tea.id, Precondition::Exists, change).await.unwrap();
-        another_version(&shop, &mut seen, "an update").await;
-    }
-    let tea = products.product(&shop.anyone, tea.id).await.unwrap();
-    shop.adjust(tea.id, -1).await.unwrap();
-    another_version(&shop, &mut seen, "a count").await;
-    let order = Order::new();
-    for (step, left) in [(order.placed(&[(&tea, 2)]), 7), (order.release(), 9)] {
-        shop.publish(vec![step]).await;
-        shop.settle().await;
-        another_version(&shop, &mut seen, "a reservation or its release").await;
-        assert_eq!(products.product(&shop.anyone, tea.id).await.unwrap().stock_quantity, left);
-    }
+    let change = UpdateProduct { price: Some(euros("6.00")), ..Default::default() };
+    products.update_product(admin, tea.id, Precondition::Exists, change).await.unwrap();
+    another_version(&shop, &mut seen, "an update").await;
     products.delete_product(admin, tea.id).await.unwrap();
     another_version(&shop, &mut seen, "a deletion").await;
     products::seed(products).await.unwrap();
@@ -349,24 +335,92 @@ async fn every_write_changes_the_catalogue_version_and_no_read_does() {
     assert_eq!(products.version().as_ref(), seen.last());
 }
 
+/// Reads a product in several ways, runs `change`, and names the reads that it invalidated.
+async fn invalidated(shop: &Shop, tea: &Product, change: impl Future<Output = ()>) -> Vec<&'static str> {
+    let (products, anyone) = (&shop.products, &shop.anyone);
+    let low = ProductFilter { max_stock: Some(5), ..Default::default() };
+    let (version, reads) = eventually(TIMEOUT, || async {
+        let reads = [
+            ("tea", Dependencies::track(products.product(anyone, tea.id)).await.1),
+            ("tea's group", Dependencies::track(products.group(anyone, tea.group_id)).await.1),
+            ("low stock", Dependencies::track(products.facets(&shop.admin, &low)).await.1),
+            ("facets", Dependencies::track(products.facets(anyone, &ProductFilter::default())).await.1),
+        ];
+        let is_idle = reads.iter().all(|(_, read)| read.are_current());
+        products
+            .version()
+            .filter(|_| is_idle)
+            .map(|version| (version, reads))
+            .ok_or("a change is in progress".to_owned())
+    })
+    .await;
+    change.await;
+    let is_same_catalogue = products.version() == Some(version);
+    reads.into_iter().filter(|(_, read)| !is_same_catalogue || !read.are_current()).map(|(name, _)| name).collect()
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_stock_change_invalidates_only_the_reads_that_show_it() {
+    let shop = single_process().await;
+    let tea = shop.product("TEA", 9).await;
+    let publish = async |event| {
+        shop.publish(vec![event]).await;
+        shop.settle().await;
+    };
+    let with_facets = ["tea", "tea's group", "low stock", "facets"];
+    let (first, last) = (Order::new(), Order::new());
+    assert_eq!(invalidated(&shop, &tea, publish(first.placed(&[(&tea, 2)]))).await, with_facets[..3]);
+    assert_eq!(invalidated(&shop, &tea, publish(last.placed(&[(&tea, 7)]))).await, with_facets, "sold out");
+    assert_eq!(invalidated(&shop, &tea, publish(last.release())).await, with_facets, "back in stock");
+    let count = async { drop(shop.adjust(tea.id, -1).await.unwrap()) };
+    assert_eq!(invalidated(&shop, &tea, count).await, with_facets);
+    let change = UpdateProduct { stock_quantity: Some(10), ..Default::default() };
+    let update =
+        async { drop(shop.products.update_product(&shop.admin, tea.id, Precondition::Exists, change).await.unwrap()) };
+    assert!(invalidated(&shop, &tea, update).await.starts_with(&with_facets));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn other_products_stay_cached_during_a_sale() {
+    let shop = single_process().await;
+    let mut created = Vec::new();
+    for sku in ["TEA", "MUG", "POT", "JUG"] {
+        created.push(shop.product(sku, 9).await);
+    }
+    let mut pages = Vec::new();
+    for other in &created[1..] {
+        let page = async {
+            shop.products.group(&shop.anyone, other.group_id).await.unwrap();
+            shop.products.variants(&shop.anyone, other.group_id).await.unwrap();
+        };
+        pages.push(Dependencies::track(page).await.1);
+    }
+    shop.publish(vec![Order::new().placed(&[(&created[0], 9)])]).await;
+    shop.settle().await;
+    // Tags are hashed onto counters, so one of them may share the sold product's.
+    assert!(pages.iter().any(Dependencies::are_current));
+}
+
 /// Imitates the gateway's response cache: stores a value under the version that was read before the request.
 #[derive(Default)]
 struct ResponseCache {
-    entry: Mutex<Option<(CatalogueVersion, i32)>>,
+    entry: Mutex<Option<(CatalogueVersion, Dependencies, i32)>>,
     hits: AtomicI32,
 }
 
 impl ResponseCache {
     async fn stock(&self, shop: &Shop, id: events::ProductId, way: usize) -> i32 {
         let version = shop.products.version();
-        let cached = self.entry.lock().unwrap().filter(|(of, _)| Some(*of) == version);
-        if let Some((_, stock)) = cached {
+        if let Some((of, dependencies, stock)) = &*self.entry.lock().unwrap()
+            && Some(*of) == version
+            && dependencies.are_current()
+        {
             self.hits.fetch_add(1, Ordering::SeqCst);
-            return stock;
+            return *stock;
         }
-        let stock = read_stock(&shop.products, &shop.anyone, id, way).await;
+        let (stock, dependencies) = Dependencies::track(read_stock(&shop.products, &shop.anyone, id, way)).await;
         if let Some(version) = version {
-            *self.entry.lock().unwrap() = Some((version, stock));
+            *self.entry.lock().unwrap() = Some((version, dependencies, stock));
         }
         stock
     }
