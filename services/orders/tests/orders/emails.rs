@@ -166,6 +166,21 @@ async fn the_cancellation_of_a_transfer_promises_only_what_is_still_owed() {
     }
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn the_note_is_emailed_only_once_the_order_is_paid() {
+    let (shop, _payments, mut server) = shop_with_delivery().await;
+    let mut it = crate::prices::discounted(&shop, "10", "4.90");
+    it.0.payment_method = BANK_TRANSFER.to_owned();
+    it.0.customer_note = Some("Our IBAN has changed".to_owned());
+    for event in [it.initiated(), it.reserved()] {
+        shop.deliver_events(vec![event]).await;
+    }
+    let request = server.next_email().await;
+    assert!(request.subject.contains("How to pay") && !request.text.contains("has changed"), "{}", request.text);
+    shop.deliver_events(vec![it.processed()]).await;
+    assert!(server.next_email().await.text.contains("Our IBAN has changed"));
+}
+
 #[test]
 fn every_template_renders_its_examples() {
     let env = service::Env::map([
