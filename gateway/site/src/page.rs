@@ -45,7 +45,7 @@ pub struct Rendered {
 }
 
 /// All that a page depends on, except stock. With the origin in it, one client's `Host` never reaches another client.
-#[derive(PartialEq, Eq, Hash)]
+#[derive(Clone, PartialEq, Eq, Hash)]
 struct Key {
     route: Route,
     origin: Origin,
@@ -78,14 +78,16 @@ impl PageCache {
         let catalogue_version = site.clients.products.version().map(|version| version.0);
         let key = Key { route: route.clone(), origin: origin.clone(), shop_revision: shop.revision, catalogue_version };
         let describer = Describer { shop: &shop, origin: &origin };
-        if catalogue_version.is_some() && self.pages.get(&key).await.is_some_and(|(_, stock)| !stock.are_current()) {
-            self.pages.invalidate(&key).await;
-        }
-        let page = async {
+        let page = || async {
             let (outcome, dependencies) = Dependencies::track(Box::pin(self.read(site, &describer, &route))).await;
             (fill(shell, &describer, outcome).map_err(|error| format!("{error:?}")), Arc::new(dependencies))
         };
-        self.pages.get_with(key, Box::pin(page)).await.0.map_err(Error::internal)
+        let entry = self.pages.entry(key.clone()).or_insert_with(Box::pin(page())).await;
+        if entry.is_fresh() || catalogue_version.is_none() || entry.value().1.are_current() {
+            return entry.into_value().0.map_err(Error::internal);
+        }
+        self.pages.invalidate(&key).await;
+        self.pages.get_with(key, Box::pin(page())).await.0.map_err(Error::internal)
     }
 
     async fn read(&self, site: &Site, describer: &Describer<'_>, route: &Route) -> Outcome {
