@@ -81,7 +81,9 @@ export function useOrdering(hooks: Hooks) {
   async function sendAgain({ input: sent, at }: Attempt) {
     const input = JSON.parse(sent) as Input
     const present = await refresh()
-    const isAnother = present?.id === input.cartId && contentOf(present) !== confirmed.value
+    // A new guest's cart stays anonymous until it is ordered, so items added meanwhile went into another one.
+    const isReplaced = anonymousCartId.value === input.cartId && Boolean(present?.itemCount)
+    const isAnother = present?.id === input.cartId ? contentOf(present) !== confirmed.value : isReplaced
     // Also false for an attempt stored without a time, whose age is unknown.
     const isRecent = Date.now() - at < CONFIRMED_FOR_MS
     held.value ??= present
