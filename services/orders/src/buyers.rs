@@ -1,4 +1,5 @@
-//! Reports to the users service who has ordered, so that those guests no longer count against their network's limit.
+//! Reports to the users service whose order was confirmed, so that those guests no longer count against their network's
+//! limit. An unpaid order costs a script nothing, so it does not count.
 //!
 //! The ids wait in memory. A guest whose id is lost in a crash only counts until the limit's window ends.
 
@@ -20,8 +21,8 @@ const RETRY_DELAY: Duration = Duration::from_secs(5);
 const MAX_UNREPORTED: usize = 50_000;
 
 /// The users who have ordered since the last report.
-#[derive(Default)]
-pub(crate) struct Buyers(Mutex<BTreeSet<UserId>>);
+#[derive(Clone, Default)]
+pub(crate) struct Buyers(Arc<Mutex<BTreeSet<UserId>>>);
 
 impl Buyers {
     pub(crate) fn add(&self, user: UserId) {

@@ -11,6 +11,7 @@ use events::{
 };
 use messaging::{Consumer, Handler, HandlerError};
 
+use crate::buyers::Buyers;
 use crate::model::{self, Cause, Failure, Step};
 use crate::runner::{self, Outcome};
 use crate::saga::Input;
@@ -24,13 +25,14 @@ pub fn consumers(service: &Arc<Orders>) -> Vec<Consumer> {
         .map(|queue| Consumer {
             queue,
             database: service.database.clone(),
-            handler: Arc::new(SagaHandler { config: service.config.clone() }),
+            handler: Arc::new(SagaHandler { config: service.config.clone(), buyers: service.buyers.clone() }),
         })
         .collect()
 }
 
 struct SagaHandler {
     config: OrdersConfig,
+    buyers: Buyers,
 }
 
 /// A decoded batch of events.
@@ -71,7 +73,9 @@ impl Handler for SagaHandler {
         }
         metadata::copy_private(tx, &batch.checkouts).await?;
         after_sale::repository::confirm_restocks(tx, &batch.restocks).await?;
-        Ok(decided.write(tx, &self.config).await?)
+        decided.write(tx, &self.config).await?;
+        decided.buyers().for_each(|user| self.buyers.add(user));
+        Ok(())
     }
 }
 

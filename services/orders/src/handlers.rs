@@ -31,7 +31,7 @@ const CORRECT_ADDRESS: Action = Action::named("order.correct_address");
 #[async_trait]
 impl OrdersApi for Orders {
     async fn place(&self, caller: &Caller, input: PlaceOrder) -> Result<Order, Error> {
-        traces::step(SERVICE, "place order", async {
+        let place = async {
             caller.user()?;
             // The language is left out of the idempotency fingerprint: a retry in another language is the same order,
             // and the fingerprint must match the previous release's.
@@ -62,10 +62,9 @@ impl OrdersApi for Orders {
             if OrderDeleted::may_have_happened(snapshot.order_id) {
                 return self.order(caller, snapshot.order_id).await;
             }
-            self.buyers.add(snapshot.user_id);
             self.placements.submit((operation, snapshot)).await.map(|order| self.with_instructions(order))
-        })
-        .await
+        };
+        traces::step(SERVICE, "place order", Box::pin(place)).await
     }
 
     async fn order(&self, caller: &Caller, id: OrderId) -> Result<Order, Error> {

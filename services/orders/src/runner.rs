@@ -7,7 +7,7 @@ use std::time::Duration;
 use database::{Transaction, outbox};
 use events::{
     CartCheckoutInitiated, Draft, Envelope, Event, OrderId, RefundRequested, ReleaseRequested, ReopenRequested,
-    StockReserved,
+    StockReserved, UserId,
 };
 use mail::Mail;
 
@@ -125,6 +125,11 @@ impl Decided {
         };
         let outcomes = steps.iter().map(take).collect();
         Decided { outcomes, sagas, changes }
+    }
+
+    /// The users whose orders this batch confirms.
+    pub fn buyers(&self) -> impl Iterator<Item = UserId> {
+        self.changes.confirmed.iter().filter_map(|id| Some(self.sagas.get(id)?.as_ref().ok()?.snapshot.user_id))
     }
 
     /// Writes all changes in one pipeline. In an event handler's transaction, this must be the last operation.

@@ -19,12 +19,15 @@ fn assert_refused(result: Result<Value, String>, code: &str) {
 }
 
 #[tokio::test]
-async fn guests_count_until_they_order_and_declines_stop_further_payments() {
+async fn guests_count_until_they_pay_and_declines_stop_further_payments() {
     let limits =
-        [("GUESTS_PER_NETWORK", "1"), ("ORDERS_DECLINES_PER_NETWORK", "1"), ("ORDERS_DECLINES_WINDOW_S", "3600")];
+        [("GUESTS_PER_NETWORK", "2"), ("ORDERS_DECLINES_PER_NETWORK", "1"), ("ORDERS_DECLINES_WINDOW_S", "3600")];
     let shop = Shop::in_processes_with(Transport::Postgres, &limits).await;
     let visitor = shop.client();
     let product = visitor.signed_in(Role::Admin).create_product("Assam", "6.10", 5).await;
+    let unpaid = visitor.as_guest("grace@example.com").await;
+    let failed = unpaid.checkout(&unpaid.cart_with(&product, 6).await, "pm_card_visa").await;
+    unpaid.order_in(&failed, &["COMPENSATED"], SOON).await;
     let guest = visitor.as_guest("ada@example.com").await;
     assert_refused(visitor.try_graphql(NEW_GUEST, json!({})).await, "TOO_MANY_GUESTS");
     let direct = client::http().post(format!("{}/guests", shop.url("users")));
@@ -34,6 +37,7 @@ async fn guests_count_until_they_order_and_declines_stop_further_payments() {
     let paid = guest.checkout(&guest.cart_with(&product, 1).await, "pm_card_visa").await;
     guest.order_in(&paid, &["CONFIRMED"], SOON).await;
     eventually(SOON, || visitor.try_graphql(NEW_GUEST, json!({}))).await;
+    assert_refused(visitor.try_graphql(NEW_GUEST, json!({})).await, "TOO_MANY_GUESTS");
 
     let cart = guest.cart_with(&product, 1).await;
     let decline = || guest.try_checkout(&cart, "pm_card_chargeDeclined", Some("first attempt"));
