@@ -372,7 +372,7 @@ async fn a_stock_change_invalidates_only_the_reads_that_show_it() {
     assert_eq!(invalidated(&shop, &tea, publish(first.placed(&[(&tea, 2)]))).await, with_facets[..3]);
     assert_eq!(invalidated(&shop, &tea, publish(last.placed(&[(&tea, 7)]))).await, with_facets, "sold out");
     assert_eq!(invalidated(&shop, &tea, publish(last.release())).await, with_facets, "back in stock");
-    let count = async { drop(shop.adjust(tea.id, -1).await.unwrap()) };
+    let count = async { assert_eq!(shop.adjust(tea.id, -1).await.unwrap(), 6) };
     assert_eq!(invalidated(&shop, &tea, count).await, with_facets);
     let change = UpdateProduct { stock_quantity: Some(10), ..Default::default() };
     let update =
