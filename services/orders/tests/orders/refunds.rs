@@ -115,7 +115,8 @@ async fn a_refund_matches_its_preview_and_is_made_once_per_key() {
 
     let emails = format!("SELECT data FROM orders.{} WHERE template = 'order_refunded'", mail::TABLE);
     let data: Value = shop.owner.query_one(&emails, &[]).await.unwrap().get(0);
-    assert_eq!(data["refund"]["cancelled"], json!([{ "name": "Morning Coffee", "quantity": 1 }]));
+    let item_id = OrderItemId::of(id, sale.it.0.lines[0].product_id);
+    assert_eq!(data["refund"]["cancelled"], json!([{ "item_id": item_id, "name": "Morning Coffee", "quantity": 1 }]));
 }
 
 #[tokio::test]
