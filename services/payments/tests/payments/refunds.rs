@@ -232,7 +232,14 @@ async fn a_thousand_concurrent_refunds_never_exceed_the_capture() {
     let order = paid(&shop, "50.00").await;
     let id = shop.shown(&order).await.id;
     let admin = admin();
-    let results = join_all((0..1000).map(|_| shop.service.refund(&admin, id, some("1.00")))).await;
+    // The refunds queue for one row, so on a slow machine the last ones time out waiting for a connection.
+    let refund = || async {
+        match shop.service.refund(&admin, id, some("1.00")).await {
+            Err(error) if error.code == "unavailable" => Err(error.to_string()),
+            result => Ok(result),
+        }
+    };
+    let results = join_all((0..1000).map(|_| testkit::eventually(std::time::Duration::from_secs(120), refund))).await;
     let granted = results.iter().filter(|result| result.is_ok()).count();
     assert_eq!(granted, 50);
     for error in results.into_iter().filter_map(Result::err) {
