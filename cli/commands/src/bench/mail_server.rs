@@ -16,7 +16,7 @@ const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A running server. Dropping it stops it.
 pub struct MailServer {
-    /// Where it listens.
+    /// The address of the SMTP listener.
     pub address: SocketAddr,
     received: watch::Sender<usize>,
     _listener: JoinSet<()>,
