@@ -169,7 +169,10 @@ fn mutants(names: &[String], folder: &Path) -> io::Result<bool> {
         return Err(io::Error::other(format!("unknown mutant {unknown}: see {}", proof::mutants::FOLDER)));
     }
     let copy = Copy::make(folder)?;
-    let chosen: Vec<&Mutant> = all.iter().filter(|mutant| names.is_empty() || names.contains(&mutant.name)).collect();
+    let mut chosen: Vec<&Mutant> =
+        all.iter().filter(|mutant| names.is_empty() || names.contains(&mutant.name)).collect();
+    // Mutants of one package in a row rebuild less.
+    chosen.sort_by_key(|mutant| &mutant.killer);
     eprintln!("{} mutants; first checking that their tests pass on unmodified code", chosen.len());
     let killers: BTreeSet<_> = chosen.iter().map(|mutant| &mutant.killer).collect();
     for killer in killers {
