@@ -124,6 +124,11 @@ where
         }
         receiver.await.unwrap_or_else(|_| Err(E::from(Error::Panicked)))
     }
+
+    /// Runs the work for this item only, in the caller's task.
+    pub(crate) async fn run_alone(&self, item: I) -> Result<A, E> {
+        only_result((self.0.work)(vec![item], Attempt::Alone).await)
+    }
 }
 
 impl<I, A, E> Inner<I, A, E>
@@ -213,9 +218,12 @@ where
 
     async fn serve_alone(self: Arc<Self>, mut caller: Caller<I, A, E>) {
         let Some(results) = self.attempt(std::slice::from_mut(&mut caller), Attempt::Alone).await else { return };
-        let reply = results.and_then(|mut results| results.pop().flatten().unwrap_or(Err(E::from(Error::Ended))));
-        caller.respond(reply);
+        caller.respond(only_result(results));
     }
+}
+
+fn only_result<A, E: Failure>(results: BatchResults<A, E>) -> Result<A, E> {
+    results?.pop().flatten().unwrap_or(Err(E::from(Error::Ended)))
 }
 
 impl<I, A, E> Caller<I, A, E> {

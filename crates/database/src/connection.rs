@@ -12,7 +12,8 @@ use tokio_postgres::types::ToSql;
 use tokio_postgres::{Row, Statement};
 use tokio_postgres_rustls::MakeRustlsConnect;
 
-use crate::{AsSql, Command, Error, ReadOnly};
+use crate::transaction::BEGIN_OF_A_READ;
+use crate::{AsSql, Command, Error, ReadOnly, ReadSql};
 
 /// Client-side timeout. The server cancels a statement after [`STATEMENT_TIMEOUT`], so a longer silence means that the
 /// server is unreachable.
@@ -112,6 +113,28 @@ impl Connection {
     pub async fn all(&self, commands: &[Command<'_, false>]) -> Result<Vec<Vec<Row>>, Error> {
         self.prepare_all(commands).await?;
         self.send(commands).await
+    }
+
+    /// Like [`Connection::all`], for frequent reads by an array of keys, which the server would otherwise replan on every
+    /// call. Unless a transaction is open, they get one with a batch's planner settings, in the same round trip.
+    pub async fn all_by_keys(&self, commands: &[Command<'_, false>]) -> Result<Vec<Vec<Row>>, Error> {
+        self.prepare_all(commands).await?;
+        if self.phase() != Phase::Outside || commands.is_empty() {
+            return self.send(commands).await;
+        }
+        let (begin, commit) = (self.run_unprepared(BEGIN_OF_A_READ), self.run_unprepared("COMMIT"));
+        let (begun, rows, ended) = tokio::join!(biased; begin, self.send(commands), commit);
+        if ended.is_err() {
+            // Keeps the connection out of the pool.
+            self.enter(Phase::Open);
+        }
+        let rows = begun.and(rows)?;
+        ended.map(|()| rows)
+    }
+
+    /// Runs one statement like [`Connection::all_by_keys`], with `keys` as its only parameter.
+    pub async fn query_by_keys<K: ToSql + Sync>(&self, sql: &ReadSql, keys: &[K]) -> Result<Vec<Row>, Error> {
+        Ok(self.all_by_keys(&[Command::read(sql).with(keys)]).await?.pop().unwrap_or_default())
     }
 
     fn client(&self) -> &Object {

@@ -7,12 +7,15 @@ use std::sync::Arc;
 use crate::batcher::Kind;
 use crate::{Batcher, BoxFuture, Connection, Database, Failure};
 
+/// A caller with more keys gets its own read. This bounds a batch, and keeps large reads from delaying small ones.
+const MAX_BATCHED_KEYS: usize = 5;
+
 /// Finds values by key, using a [`Batcher`] to combine concurrent lookups into one statement. Cheap to clone.
 ///
 /// Invariant: a read starts after all of its callers have submitted their keys, so each caller sees everything
 /// committed before its call. When the last caller is dropped, the statement is cancelled in the server.
 #[derive(Clone)]
-pub struct Lookup<K, V, E>(Batcher<K, Option<V>, E>);
+pub struct Lookup<K, V, E>(Batcher<Vec<K>, Vec<V>, E>);
 
 impl<K, V, E> Lookup<K, V, E>
 where
@@ -22,21 +25,19 @@ where
 {
     /// Creates a lookup. `read` receives distinct keys and omits those that do not exist.
     ///
-    /// The server replans a statement with an array parameter on every call. Many keys share that cost, but `read`
-    /// should use a separate statement for a single key.
+    /// The server replans a statement with an array parameter on every call. To avoid that, `read` should use
+    /// [`Connection::query_by_keys`], or a separate statement for a single key.
     pub fn new<F>(database: Database, read: F) -> Self
     where
         F: for<'a> Fn(&'a Connection, &'a [K]) -> BoxFuture<'a, Result<HashMap<K, V>, E>> + Send + Sync + 'static,
     {
         let read = Arc::new(read);
-        Lookup(Batcher::of(Kind::Read, move |keys: Vec<K>, _| {
+        Lookup(Batcher::of(Kind::Read, move |requests: Vec<Vec<K>>, _| {
             let (database, read) = (database.clone(), Arc::clone(&read));
             Box::pin(async move {
-                let mut distinct = keys.clone();
-                distinct.sort_unstable();
-                distinct.dedup();
-                let found = read(&database.read().await?, &distinct).await?;
-                Ok(keys.iter().map(|key| Some(Ok(found.get(key).cloned()))).collect())
+                let found = read(&database.read().await?, &distinct(requests.concat())).await?;
+                let values = |keys: &[K]| keys.iter().filter_map(|key| found.get(key).cloned()).collect();
+                Ok(requests.iter().map(|keys| Some(Ok(values(keys)))).collect())
             })
         }))
     }
@@ -46,6 +47,18 @@ where
     ///
     /// Errors: see [`Batcher::submit`].
     pub async fn find(&self, key: K) -> Result<Option<V>, E> {
-        self.0.submit(key).await
+        Ok(self.0.submit(vec![key]).await?.pop())
     }
+
+    /// Like [`Lookup::find`], for several keys. The values come from one read, sorted by key and without duplicates.
+    pub async fn find_each(&self, keys: &[K]) -> Result<Vec<V>, E> {
+        let keys = distinct(keys.to_vec());
+        if keys.len() > MAX_BATCHED_KEYS { self.0.run_alone(keys).await } else { self.0.submit(keys).await }
+    }
+}
+
+fn distinct<K: Ord>(mut keys: Vec<K>) -> Vec<K> {
+    keys.sort_unstable();
+    keys.dedup();
+    keys
 }

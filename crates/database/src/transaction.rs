@@ -29,6 +29,9 @@ use crate::{AsSql, Command, Connection, Error};
 /// blocked item stalls its whole batch, and is identified when the items are retried one by one.
 const BEGIN_OF_A_BATCH: &str = "BEGIN DEFERRABLE; SET LOCAL plan_cache_mode = force_generic_plan;
     SET LOCAL enable_seqscan = off; SET LOCAL cpu_index_tuple_cost = 1; SET LOCAL lock_timeout = '5s'";
+/// Opens a reading transaction with the same planner settings.
+pub(crate) const BEGIN_OF_A_READ: &str = "BEGIN; SET LOCAL plan_cache_mode = force_generic_plan;
+    SET LOCAL enable_seqscan = off; SET LOCAL cpu_index_tuple_cost = 1";
 
 /// Destination of recorded events after the commit.
 #[derive(Clone)]

@@ -104,3 +104,14 @@ async fn a_read_is_cancelled_in_the_server_when_its_last_caller_is_dropped() {
     prices.run(OPEN).await;
     assert_eq!(prices.lookup.find(1).await, Ok(Some(100)));
 }
+
+#[tokio::test]
+async fn a_few_keys_join_a_batch_and_many_get_their_own_read() {
+    let prices = Prices::new().await;
+    let requests: [&[i32]; 3] = [&[2, 9, 1, 2], &[2, 3], &[2, 3, 4, 5, 6, 7]];
+    let found = join_all(requests.map(|ids| prices.lookup.find_each(ids))).await;
+    assert_eq!(found, [Ok(vec![100, 200]), Ok(vec![200]), Ok(vec![200])]);
+    let mut reads = prices.reads.lock().unwrap().clone();
+    reads.sort();
+    assert_eq!(reads, [vec![1, 2, 3, 9], vec![2, 3, 4, 5, 6, 7]]);
+}

@@ -10,6 +10,7 @@ const READ_DEFERRABLE: &str = "SELECT current_setting('transaction_deferrable') 
 
 database::statements! {
     NOTE = "INSERT INTO notes (id) VALUES ($1)";
+    DIVIDE = "SELECT 6 / n, current_setting('plan_cache_mode') FROM unnest($1::int[]) AS n";
 }
 
 async fn one_connection() -> (TestDatabase, Database) {
@@ -177,4 +178,28 @@ async fn batch_transactions_disable_jit_whatever_the_server_setting() {
     db.owner().await.batch_execute(as_it_comes).await.expect("the owner has the privilege");
     let jit = database.write_batch(|tx| Box::pin(tx.query_one("SHOW jit", &[]))).await.expect("query");
     assert_eq!(jit.get::<_, &str>("jit"), "off");
+}
+
+#[tokio::test]
+async fn a_read_by_keys_gets_a_generic_plan_and_leaves_no_transaction_open() {
+    let (_db, database) = one_connection().await;
+    let db = database.read().await.unwrap();
+    let values = |rows: Vec<database::Row>| (rows[0].get::<_, i32>(0), rows[0].get::<_, String>(1));
+    assert_eq!(values(db.query_by_keys(DIVIDE, &[2]).await.unwrap()), (3, "force_generic_plan".to_owned()));
+    assert!(db.query_by_keys(DIVIDE, &[0]).await.is_err());
+    assert_eq!(values(db.query(DIVIDE, &[&vec![3]]).await.unwrap()), (2, "auto".to_owned()));
+}
+
+#[tokio::test]
+async fn a_read_by_keys_does_not_commit_the_transaction_around_it() {
+    let (_db, database) = one_connection().await;
+    let result = database.write(|tx| {
+        Box::pin(async move {
+            tx.run(&note(1)).await?;
+            tx.query_by_keys(DIVIDE, &[2]).await?;
+            tx.run(&note(1)).await
+        })
+    });
+    assert!(result.await.is_err());
+    assert_eq!(noted(&database).await, [0; 0]);
 }
