@@ -43,8 +43,7 @@ impl CartApi for Carts {
     }
 
     async fn get(&self, caller: &Caller, cart_id: CartId) -> Result<Cart, Error> {
-        let db = self.database.read().await?;
-        let stored = carts::read(&db, &[cart_id]).await?.pop().ok_or_else(cart_not_found)?;
+        let stored = self.by_id.find(cart_id).await?.ok_or_else(cart_not_found)?;
         stored.check_readable(caller)?;
         Ok(stored.cart)
     }
@@ -53,8 +52,7 @@ impl CartApi for Carts {
         if cart_ids.len() > MAX_CARTS {
             return Err(Error::invalid("ids", "too_many", format!("request at most {MAX_CARTS} carts at a time")));
         }
-        let db = self.database.read().await?;
-        let stored = carts::read(&db, cart_ids).await?;
+        let stored = self.by_id.find_each(cart_ids).await?;
         Ok(stored.into_iter().filter(|cart| cart.check_readable(caller).is_ok()).map(|cart| cart.cart).collect())
     }
 

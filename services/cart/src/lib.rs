@@ -46,10 +46,12 @@ use catalogue::Catalogue;
 use checkout::Checkouts;
 pub use consumers::consumers;
 use database::migrate::{MigrateError, Migrations};
-use database::{BoxFuture, Database, OldRows};
+use database::{BoxFuture, Database, Lookup, OldRows};
+use events::CartId;
 use include_dir::{Dir, include_dir};
 use new_carts::NewCarts;
 use products_client::ProductsApi;
+use quotes::inputs::QuoteInputs;
 pub use repository::statements;
 use rules::RulesCache;
 use service::Api;
@@ -144,6 +146,8 @@ impl Default for CartConfig {
 /// The cart service; implements [`cart_client::CartApi`].
 pub struct Carts {
     database: Database,
+    by_id: Lookup<CartId, model::StoredCart, service::Error>,
+    quote_inputs: QuoteInputs,
     catalogue: Catalogue,
     old_checkouts: OldRows,
     checkouts: Checkouts,
@@ -163,7 +167,25 @@ impl Carts {
             checkout::batcher(database.clone(), Arc::clone(&rules), config.checkout_overdue_after, config.shop.clone());
         let additions = additions::batcher(database.clone(), Arc::clone(&rules), config.shop.clone());
         let new_carts = new_carts::batcher(database.clone(), catalogue.clone());
-        Arc::new(Carts { database, catalogue, checkouts, new_carts, additions, rules, old_checkouts, config })
+        let quote_inputs = quotes::inputs::lookup(database.clone(), Arc::clone(&rules));
+        let by_id = Lookup::new(database.clone(), |db, ids| {
+            Box::pin(async move {
+                let found = repository::carts::read(db, ids).await?;
+                Ok(found.into_iter().map(|stored| (stored.cart.id, stored)).collect())
+            })
+        });
+        Arc::new(Carts {
+            database,
+            by_id,
+            quote_inputs,
+            catalogue,
+            checkouts,
+            new_carts,
+            additions,
+            rules,
+            old_checkouts,
+            config,
+        })
     }
 
     /// Marks idle carts as abandoned and returns their number.

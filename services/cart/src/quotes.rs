@@ -1,5 +1,6 @@
 //! Quotes: the prices of carts before checkout.
 
+pub(crate) mod inputs;
 mod model;
 
 use std::future::Future;
@@ -9,13 +10,14 @@ use axum::http::StatusCode;
 use cart_client::quotes::{CartPrice, CartShippingOptions, QuotesApi};
 use cart_client::{MAX_CARTS, Quote, Region, SendTo};
 use chrono::Utc;
-use events::{CartId, OrderId, ProductId};
+use events::{CartId, ProductId};
 use service::{Caller, Error};
 
+use self::inputs::Inputs;
 use crate::Carts;
+use crate::discounts::redemptions::Wanted;
 use crate::discounts::{Customer, Ledger, Offers};
 use crate::model::{Delivery, StaleDetails, StoredCart, seller_place};
-use crate::repository::{carts, checkouts};
 use crate::rules::Rules;
 
 #[async_trait]
@@ -94,31 +96,25 @@ impl Carts {
         T: Send,
         P: Fn(&StoredCart, &Rules, &Offers<'_>) -> Result<T, Error> + Send + Sync,
     {
-        let db = self.database.read().await?;
-        let (mut found, revision) = carts::read_for_quote(&db, cart_ids).await?;
-        found.retain(|stored| stored.check_readable(caller).is_ok());
-        if found.is_empty() {
-            return Ok(Vec::new());
-        }
-        let rules = self.rules.at(&db, revision).await?;
-        let codes: Vec<String> = found.iter().flat_map(|stored| stored.codes.clone()).collect();
+        let mut found = self.quote_inputs.find_each(cart_ids).await?;
+        found.retain(|inputs| inputs.stored.check_readable(caller).is_ok());
+        let Some(Inputs { rules, counts, .. }) = found.first().map(AsRef::as_ref) else { return Ok(Vec::new()) };
+        let counts = counts.only(&Wanted::of(&rules.automatic, found.iter().flat_map(|inputs| &inputs.stored.codes)));
         let customer = caller.user().ok().map(|user| Customer::new(user.user_id, &user.email));
-        let ledger = Ledger::read(&db, &rules.automatic, &codes, customer.as_slice()).await?;
-        let orders: Vec<OrderId> = found.iter().filter_map(|stored| stored.order_id).collect();
-        let begun = checkouts::with_breakdown(&db, &orders).await?;
+        let db = self.database.read().await?;
+        let ledger = Ledger::with_customers(&db, &rules.automatic, counts, customer.as_slice()).await?;
         drop(db);
         let today = Utc::now().with_timezone(&self.config.shop.get().time_zone).date_naive();
         let mut prices = Vec::with_capacity(found.len());
-        for stored in &found {
+        for inputs in &found {
+            let Inputs { stored, agreed, .. } = inputs.as_ref();
             // A staff member who reads someone else's cart is not its customer.
             let customer = customer.as_ref().filter(|_| stored.check_usable(caller.user_id()).is_ok());
-            let checkout = begun.iter().find(|checkout| stored.order_id == Some(checkout.order_id));
-            let agreed = checkout.map(pricing::agreed_discounts).unwrap_or_default();
             let offers = match stored.order_id {
                 Some(_) => Offers { discounts: agreed.iter().collect(), refused: Vec::new() },
                 None => ledger.offers(&stored.codes, customer, today),
             };
-            prices.push(price(stored, &rules, &offers)?);
+            prices.push(price(stored, rules, &offers)?);
             if prices.len() < found.len() {
                 // Many full carts with many discounts must not block the other tasks of this thread.
                 tokio::task::yield_now().await;
@@ -142,10 +138,7 @@ impl Carts {
             Err(error) if StaleDetails::caused(&error) => {}
             result => return result,
         }
-        let found = {
-            let db = self.database.read().await?;
-            carts::read(&db, cart_ids).await?
-        };
+        let found = self.by_id.find_each(cart_ids).await?;
         self.catalogue.refresh(caller, &stale_products(&found)).await?;
         attempt().await
     }

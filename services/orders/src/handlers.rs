@@ -171,11 +171,8 @@ impl OrdersApi for Orders {
     }
 
     async fn timeline(&self, caller: &Caller, id: OrderId) -> Result<Vec<TimelineEntry>, Error> {
-        let owner = caller.owner_filter(Permission::OrdersRead)?;
-        let db = self.database.read().await?;
-        let order = repository::order(&db, id).await?.ok_or_else(not_found)?;
-        own_or(caller, order.user_id, Permission::OrdersRead)?;
-        Ok(repository::timelines(&db, &[id], owner).await?.pop().map(|found| found.entries).unwrap_or_default())
+        self.order(caller, id).await?;
+        Ok(self.timelines(caller, &[id]).await?.pop().map(|found| found.entries).unwrap_or_default())
     }
 
     async fn timelines(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<Timeline>, Error> {
@@ -187,8 +184,7 @@ impl OrdersApi for Orders {
                 format!("ids must contain at most {MAX_TIMELINES} order ids"),
             ));
         }
-        let db = self.database.read().await?;
-        Ok(repository::timelines(&db, ids, owner).await?)
+        self.timelines.find_each(&Vec::from_iter(ids.iter().map(|id| (*id, owner)))).await
     }
 
     async fn sagas(&self, _caller: &Caller, filter: SagaFilter, page: PageQuery) -> Result<Page<Saga>, Error> {

@@ -208,6 +208,7 @@ pub struct Orders {
     declines: NetworkLimit,
     stored_responses: StoredResponses,
     by_id: Lookup<OrderId, Order, service::Error>,
+    timelines: Lookup<repository::TimelineKey, orders_client::Timeline, service::Error>,
     printer: invoices::Printer,
     config: OrdersConfig,
 }
@@ -244,6 +245,8 @@ impl Orders {
                 Ok(orders)
             })
         });
+        let timelines =
+            Lookup::new(database.clone(), |db, keys| Box::pin(async { Ok(repository::timelines(db, keys).await?) }));
         let printer = invoices::Printer::default();
         Arc::new(Orders {
             buyers: Buyers::default(),
@@ -256,6 +259,7 @@ impl Orders {
             placements,
             stored_responses,
             by_id,
+            timelines,
             addresses,
             config,
         })

@@ -218,12 +218,12 @@ database::statements! {
     MARK_CANCELLED_BY_STAFF = "UPDATE orders SET cancelled_by_staff = true WHERE id = $1";
     /// A shopper does not get the reason of a cancellation by staff. For one that an earlier release made, only the
     /// audit entry shows that.
-    TIMELINES = "SELECT t.order_id, t.event, t.service, t.at,
-               CASE WHEN $2::uuid IS NULL OR t.event <> 'OrderCancelled' OR NOT o.cancelled_by_staff AND NOT EXISTS (
-                   SELECT FROM operator_acts a WHERE a.subject_id = o.id AND a.action = 'order.cancel' OFFSET 0)
-               THEN t.detail END AS detail
-        FROM orders o JOIN timeline t ON t.order_id = o.id
-        WHERE o.id = ANY ($1) AND ($2::uuid IS NULL OR o.user_id = $2) ORDER BY t.order_id, t.heard";
+    TIMELINES = "SELECT t.order_id, o.user_id, t.event, t.service, t.at, t.detail,
+               t.event = 'OrderCancelled' AND (o.cancelled_by_staff OR EXISTS (
+                   SELECT FROM operator_acts a WHERE a.subject_id = o.id AND a.action = 'order.cancel' OFFSET 0))
+               AS has_staff_detail
+        FROM orders o CROSS JOIN LATERAL (SELECT * FROM timeline WHERE order_id = o.id OFFSET 0) t
+        WHERE o.id = ANY ($1) ORDER BY t.order_id, t.heard";
 }
 
 /// The values that the database gives a new order.
@@ -496,12 +496,11 @@ pub async fn order(db: &Connection, id: OrderId) -> Result<Option<Order>, Error>
 /// Loads orders with their items in one round trip. Unknown ids are omitted.
 pub async fn by_id(db: &Connection, ids: &[OrderId]) -> Result<HashMap<OrderId, Order>, Error> {
     // Read the items second: any order found by the first statement has its items by then.
-    let commands = match ids {
+    let rows = match ids {
         [] => return Ok(HashMap::new()),
-        [id] => [ORDER, ITEMS_OF_ONE].map(|sql| Command::read(sql).with(id)),
-        _ => [BY_ID, ITEMS].map(|sql| Command::read(sql).with(ids)),
+        [id] => db.all(&[ORDER, ITEMS_OF_ONE].map(|sql| Command::read(sql).with(id))).await?,
+        _ => db.all_by_keys(&[BY_ID, ITEMS].map(|sql| Command::read(sql).with(ids))).await?,
     };
-    let rows = db.all(&commands).await?;
     Ok(orders_from(&rows[0], &rows[1])?.into_iter().map(|order| (order.id, order)).collect())
 }
 
@@ -715,14 +714,20 @@ pub async fn mark_cancelled_by_staff(tx: &Transaction, id: OrderId) -> Result<()
     Ok(())
 }
 
-/// Loads several timelines, each oldest first. If `user` is given, only for that user's orders.
-pub async fn timelines(db: &Connection, ids: &[OrderId], user: Option<UserId>) -> Result<Vec<Timeline>, Error> {
-    let mut timelines: Vec<Timeline> = Vec::new();
-    for row in &db.query(TIMELINES, &[&ids, &user]).await? {
+/// The key of a timeline: its order, and the shopper who reads it, or `None` for staff.
+pub type TimelineKey = (OrderId, Option<UserId>);
+
+/// Loads several timelines, each oldest first. A shopper gets only those of their own orders.
+pub async fn timelines(db: &Connection, keys: &[TimelineKey]) -> Result<HashMap<TimelineKey, Timeline>, Error> {
+    let ids: Vec<OrderId> = keys.iter().map(|(id, _)| *id).collect();
+    let mut timelines: HashMap<TimelineKey, Timeline> = HashMap::new();
+    for row in &db.query_by_keys(TIMELINES, &ids).await? {
         let order_id = row.try_get("order_id")?;
-        match timelines.last_mut().filter(|timeline| timeline.order_id == order_id) {
-            Some(timeline) => timeline.entries.push(entry(row)),
-            None => timelines.push(Timeline { order_id, entries: vec![entry(row)] }),
+        for key in [(order_id, None), (order_id, Some(row.try_get("user_id")?))].iter().filter(|key| keys.contains(key))
+        {
+            let mut entry = entry(row);
+            entry.detail.take_if(|_| key.1.is_some() && row.get("has_staff_detail"));
+            timelines.entry(*key).or_insert_with(|| Timeline { order_id, entries: Vec::new() }).entries.push(entry);
         }
     }
     Ok(timelines)

@@ -42,8 +42,13 @@ impl PaymentsApi for Payments {
         if ids.len() > MAX_ORDERS {
             return Err(Error::invalid("ids", "too_many", format!("ids must contain at most {MAX_ORDERS} order ids")));
         }
-        let db = self.database.read().await?;
-        Ok(shown::payments_of_orders(&db, ids, owner).await?)
+        Ok(self
+            .by_order
+            .find_each(ids)
+            .await?
+            .into_iter()
+            .filter_map(|payment| shown::visible(payment, owner))
+            .collect())
     }
 
     async fn refund(&self, caller: &Caller, payment_id: PaymentId, request: CreateRefund) -> Result<Refund, Error> {

@@ -27,7 +27,8 @@ use std::sync::Arc;
 
 pub use consumers::consumers;
 use database::migrate::{MigrateError, Migrations};
-use database::{BoxFuture, Database};
+use database::{BoxFuture, Database, Lookup};
+use events::OrderId;
 use include_dir::{Dir, include_dir};
 use payments_client::hosted::HostedPaymentsApi;
 use payments_client::{PaymentsApi, StalledRefundsApi};
@@ -95,6 +96,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
 /// The payments service.
 pub struct Payments {
     database: Database,
+    by_order: Lookup<OrderId, payments_client::Payment, service::Error>,
     worker: Arc<Worker>,
     responses: Mutex<mpsc::Receiver<ProviderResponse>>,
 }
@@ -104,7 +106,10 @@ impl Payments {
     pub fn new(database: Database, providers: Providers, config: PaymentsConfig) -> Arc<Payments> {
         let (sender, responses) = mpsc::channel(config.concurrency.max(1));
         let worker = Arc::new(Worker::new(database.clone(), providers, config, sender));
-        Arc::new(Payments { database, worker, responses: Mutex::new(responses) })
+        let by_order = Lookup::new(database.clone(), |db, ids| {
+            Box::pin(async { Ok(repository::shown::payments_of_orders(db, ids).await?) })
+        });
+        Arc::new(Payments { database, by_order, worker, responses: Mutex::new(responses) })
     }
 }
 

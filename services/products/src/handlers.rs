@@ -374,9 +374,7 @@ impl Products {
     }
 
     pub(crate) async fn find_many(&self, ids: Vec<ProductId>) -> Result<Vec<(ProductId, Product)>, Error> {
-        let db = self.database.read().await?;
-        let found = catalogue::find_many(&db, &ids).await?;
-        Ok(found.into_iter().map(|product| (product.id, product)).collect())
+        Ok(self.by_id.find_each(&ids).await?.into_iter().map(|product| (product.id, product)).collect())
     }
 }
 

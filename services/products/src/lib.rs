@@ -32,7 +32,8 @@ use cache::Backend;
 use cached::Cached;
 pub use consumers::consumers;
 use database::migrate::{MigrateError, Migrations};
-use database::{BoxFuture, Database};
+use database::{BoxFuture, Database, Lookup};
+use events::ProductId;
 use images::ImageThread;
 pub use imports::ImageHosts;
 use include_dir::{Dir, include_dir};
@@ -40,7 +41,7 @@ pub use model::entry::EventVersion;
 use presence::Presence;
 use products_client::demo_data::DemoDataApi;
 use products_client::sync::ProductSyncApi;
-use products_client::{GroupsApi, ProductsApi};
+use products_client::{GroupsApi, Product, ProductsApi};
 pub use repository::statements;
 pub use seed::{SeedReport, seed};
 use service::Api;
@@ -132,6 +133,7 @@ pub struct Products {
     database: Database,
     config: ProductsConfig,
     cached: Cached,
+    by_id: Lookup<ProductId, Product, service::Error>,
     /// Processes uploads and downloads.
     incoming_images: ImageThread,
     /// Computes sizes. Separate, so that shoppers do not wait for an import.
@@ -148,7 +150,14 @@ impl Products {
 
     /// Builds the service with the given cache backend, such as [`redis_cache`].
     pub fn with_cache(database: Database, config: ProductsConfig, cache: Backend) -> Arc<Products> {
+        let by_id = Lookup::new(database.clone(), |db, ids| {
+            Box::pin(async move {
+                let found = repository::catalogue::find_many(db, ids).await?;
+                Ok(found.into_iter().map(|product| (product.id, product)).collect())
+            })
+        });
         Arc::new(Products {
+            by_id,
             database,
             config,
             cached: Cached::new(cache),

@@ -35,14 +35,14 @@ pub struct Offers<'a> {
 }
 
 impl<'a> Ledger<'a> {
-    /// Reads the ledger for a quote, without locks. `codes` and `customers` are those of all carts, and may repeat.
+    /// Reads the ledger without locks. `codes` and `customers` are those of all carts, and may repeat.
     pub async fn read(
         db: &Connection,
         automatic: &'a [Rule],
         codes: &[String],
         customers: &[Customer],
     ) -> Result<Ledger<'a>, Error> {
-        let counts = redemptions::read(db, &wanted(automatic, codes)).await?;
+        let counts = redemptions::read(db, &Wanted::of(automatic, codes)).await?;
         Ledger::with_customers(db, automatic, counts, customers).await
     }
 
@@ -53,11 +53,12 @@ impl<'a> Ledger<'a> {
         codes: &[String],
         customers: &[Customer],
     ) -> Result<Ledger<'a>, Error> {
-        let counts = redemptions::lock(tx, &wanted(automatic, codes)).await?;
+        let counts = redemptions::lock(tx, &Wanted::of(automatic, codes)).await?;
         Ledger::with_customers(tx, automatic, counts, customers).await
     }
 
-    async fn with_customers(
+    /// Completes `counts` with these customers' uses.
+    pub async fn with_customers(
         db: &Connection,
         automatic: &'a [Rule],
         counts: Counts,
@@ -151,10 +152,4 @@ impl<'a> Ledger<'a> {
     pub fn commands(&self) -> Vec<Command<'_>> {
         redemptions::hold(&self.redeemed)
     }
-}
-
-fn wanted(automatic: &[Rule], codes: &[String]) -> Wanted {
-    let keys: BTreeSet<String> = codes.iter().map(|code| code_key(code)).collect();
-    let limited = automatic.iter().filter(|rule| rule.is_limited()).map(|rule| rule.discount.id);
-    Wanted { keys: keys.into_iter().collect(), automatic: limited.collect() }
 }

@@ -10,7 +10,7 @@ use database::{Command, Connection, Row, Transaction};
 use events::{DiscountId, Money, OrderConfirmed, OrderId};
 use service::Error;
 
-use super::model::{Customer, Redemption, Rule, Settlement};
+use super::model::{Customer, Redemption, Rule, Settlement, code_key};
 use super::repository;
 
 /// The keyed hash of the column `email`: HMAC-SHA-256 with independent inner and outer keys. The server computes it, so
@@ -79,7 +79,17 @@ pub struct Wanted {
     pub automatic: Vec<DiscountId>,
 }
 
+impl Wanted {
+    /// Selects the discounts of carts with these codes, which may repeat.
+    pub fn of<'a>(automatic: &[Rule], codes: impl IntoIterator<Item = &'a String>) -> Wanted {
+        let keys: BTreeSet<String> = codes.into_iter().map(|code| code_key(code)).collect();
+        let limited = automatic.iter().filter(|rule| rule.is_limited()).map(|rule| rule.discount.id);
+        Wanted { keys: keys.into_iter().collect(), automatic: limited.collect() }
+    }
+}
+
 /// A code that exists.
+#[derive(Clone)]
 pub struct Code {
     /// Its discount.
     pub rule: Rule,
@@ -98,12 +108,20 @@ pub struct Counts {
     pub used: HashMap<DiscountId, u32>,
 }
 
+impl Counts {
+    /// Returns a copy with only the codes that are wanted.
+    pub fn only(&self, wanted: &Wanted) -> Counts {
+        let codes = wanted.keys.iter().filter_map(|key| Some((key.clone(), self.codes.get(key)?.clone())));
+        Counts { codes: codes.collect(), used: self.used.clone() }
+    }
+}
+
 /// Reads codes and counters. Sends nothing if none are wanted.
 pub async fn read(db: &Connection, wanted: &Wanted) -> Result<Counts, Error> {
     let mut commands = Vec::new();
     commands.extend((!wanted.keys.is_empty()).then(|| Command::read(FIND_CODES).with(&wanted.keys)));
     commands.extend((!wanted.automatic.is_empty()).then(|| Command::read(COUNTERS).with(&wanted.automatic)));
-    counts(wanted, &db.all(&commands).await?)
+    counts(wanted, &db.all_by_keys(&commands).await?)
 }
 
 /// Locks the limited discounts and the single-use codes, and then reads like [`read`], in one round trip.

@@ -141,12 +141,12 @@ database::statements! {
 
 /// Reads carts with their lines, omitting ids that do not exist.
 pub async fn read(db: &Connection, ids: &[CartId]) -> Result<Vec<StoredCart>, Error> {
-    carts_from_rows(&db.query(READ, &[&ids]).await?)
+    carts_from_rows(&db.query_by_keys(READ, ids).await?)
 }
 
 /// Like [`read`], and also returns the current revision of the pricing rules if any of the carts exists.
 pub async fn read_for_quote(db: &Connection, ids: &[CartId]) -> Result<(Vec<StoredCart>, Option<Uuid>), Error> {
-    let rows = db.query(READ_WITH_REVISION, &[&ids]).await?;
+    let rows = db.query_by_keys(READ_WITH_REVISION, ids).await?;
     Ok((carts_from_rows(&rows)?, rows.first().and_then(|row| row.get("revision"))))
 }
 

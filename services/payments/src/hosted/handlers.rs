@@ -46,9 +46,8 @@ impl HostedPaymentsApi for Payments {
 
     async fn check_payment(&self, caller: &Caller, order_id: OrderId) -> Result<Payment, Error> {
         let owner = caller.owner_filter(Permission::OrdersWrite)?;
-        let db = self.database.read().await?;
-        let payment = shown::payments_of_orders(&db, &[order_id], owner).await?.pop().ok_or_else(not_found)?;
-        drop(db);
+        let payment = self.by_order.find(order_id).await?;
+        let payment = payment.and_then(|payment| shown::visible(payment, owner)).ok_or_else(not_found)?;
         read_soon(&self.worker, payment.id, CHECK_PAUSE).await?;
         Ok(payment)
     }

@@ -1,5 +1,7 @@
 //! Read queries that return payments and refunds as API types.
 
+use std::collections::HashMap;
+
 use database::{Connection, Row};
 use events::{OrderId, PaymentId, RefundId, UserId};
 use payments_client::hosted::MAX_REFUNDS_DUE;
@@ -18,27 +20,49 @@ macro_rules! has_refund_due {
     };
 }
 
+/// Selects payments. Most have no refund and no dispute, which saves two statements.
+macro_rules! select_payments {
+    () => {
+        concat!(
+            "SELECT ",
+            payment_columns!(),
+            ", provider, order_number, payment_url, created_at, updated_at,
+                EXISTS (SELECT FROM refunds WHERE payment_id = payments.id OFFSET 0)
+                OR EXISTS (SELECT FROM disputes WHERE payment_id = payments.id OFFSET 0) AS has_reversals
+            FROM payments WHERE "
+        )
+    };
+}
+
 database::statements! {
-    PAYMENTS_OF_ORDERS = concat!("SELECT ", payment_columns!(), ", provider, order_number, payment_url, created_at,
-             updated_at
-         FROM payments WHERE order_id = ANY($1) AND amount IS NOT NULL AND ($2::uuid IS NULL OR user_id = $2)");
-    PAYMENT = concat!("SELECT ", payment_columns!(), ", provider, order_number, payment_url, created_at, updated_at
-         FROM payments WHERE id = $1 AND amount IS NOT NULL AND ($2::uuid IS NULL OR user_id = $2)");
+    PAYMENTS_OF_ORDERS = concat!(select_payments!(), "order_id = ANY($1) AND amount IS NOT NULL");
+    PAYMENT = concat!(select_payments!(), "id = $1 AND amount IS NOT NULL");
     COUNT_REFUNDS_DUE = concat!("SELECT count(*) FROM payments WHERE ", has_refund_due!());
-    REFUNDS_DUE = concat!("SELECT ", payment_columns!(), ", provider, order_number, payment_url, created_at, updated_at
-         FROM payments WHERE ", has_refund_due!(), " ORDER BY id LIMIT $1");
+    REFUNDS_DUE = concat!(select_payments!(), has_refund_due!(), " ORDER BY id LIMIT $1");
     REFUNDS_OF_PAYMENTS = concat!("SELECT ", refund_columns!(), ", created_at, updated_at
          FROM refunds WHERE payment_id = ANY($1) ORDER BY id");
     REFUND = concat!("SELECT ", refund_columns!(), ", created_at, updated_at FROM refunds WHERE id = $1");
 }
 
-/// Loads the payments of these orders. If `owner` is given, only that user's.
+/// Loads the payment of each of these orders, as staff see it.
 pub(crate) async fn payments_of_orders(
     db: &Connection,
     orders: &[OrderId],
+) -> Result<HashMap<OrderId, payments_client::Payment>, StoreError> {
+    let payments = all(db, &db.query_by_keys(PAYMENTS_OF_ORDERS, orders).await?).await?;
+    Ok(payments.into_iter().map(|payment| (payment.order_id, payment)).collect())
+}
+
+/// Restricts a payment to what `owner` may see: only their own, and without the reasons of refunds. `None` is staff.
+pub(crate) fn visible(
+    mut payment: payments_client::Payment,
     owner: Option<UserId>,
-) -> Result<Vec<payments_client::Payment>, StoreError> {
-    all(db, &db.query(PAYMENTS_OF_ORDERS, &[&orders, &owner]).await?, owner).await
+) -> Option<payments_client::Payment> {
+    let Some(owner) = owner else { return Some(payment) };
+    for refund in &mut payment.refunds {
+        (refund.reason, refund.failure_reason) = (String::new(), None);
+    }
+    (payment.user_id == owner).then_some(payment)
 }
 
 /// Loads a payment. If `owner` is given, only if it is that user's.
@@ -47,13 +71,13 @@ pub(crate) async fn payment_by_id(
     id: PaymentId,
     owner: Option<UserId>,
 ) -> Result<Option<payments_client::Payment>, StoreError> {
-    Ok(all(db, &db.query(PAYMENT, &[&id, &owner]).await?, owner).await?.pop())
+    Ok(all(db, &db.query(PAYMENT, &[&id]).await?).await?.pop().and_then(|payment| visible(payment, owner)))
 }
 
 /// Loads the oldest bank transfers that staff must send back.
 pub(crate) async fn refunds_due(db: &Connection) -> Result<Vec<payments_client::Payment>, StoreError> {
     let limit = i64::try_from(MAX_REFUNDS_DUE).unwrap_or(i64::MAX);
-    all(db, &db.query(REFUNDS_DUE, &[&limit]).await?, None).await
+    all(db, &db.query(REFUNDS_DUE, &[&limit]).await?).await
 }
 
 /// Counts the bank transfers that staff must send back.
@@ -61,22 +85,14 @@ pub(crate) async fn count_refunds_due(db: &Connection) -> Result<i64, database::
     Ok(db.query_one(COUNT_REFUNDS_DUE, &[]).await?.get("count"))
 }
 
-/// Adds refunds and disputes to payments. The reasons of refunds are for staff, so an `owner` does not get them.
-async fn all(
-    db: &Connection,
-    rows: &[Row],
-    owner: Option<UserId>,
-) -> Result<Vec<payments_client::Payment>, StoreError> {
-    if rows.is_empty() {
-        return Ok(Vec::new());
+/// Adds refunds and disputes to payments.
+async fn all(db: &Connection, rows: &[Row]) -> Result<Vec<payments_client::Payment>, StoreError> {
+    let ids: Vec<PaymentId> = rows.iter().filter(|row| row.get("has_reversals")).map(|row| row.get("id")).collect();
+    let (mut refunds, mut disputes) = (Vec::new(), Vec::new());
+    if !ids.is_empty() {
+        refunds = db.query(REFUNDS_OF_PAYMENTS, &[&ids]).await?.iter().map(refund_of).collect::<Result<_, _>>()?;
+        disputes = disputes_of(db, &ids).await?;
     }
-    let ids: Vec<PaymentId> = rows.iter().map(|row| row.get("id")).collect();
-    let refunds = db.query(REFUNDS_OF_PAYMENTS, &[&ids]).await?;
-    let mut refunds: Vec<payments_client::Refund> = refunds.iter().map(refund_of).collect::<Result<_, _>>()?;
-    for refund in refunds.iter_mut().filter(|_| owner.is_some()) {
-        (refund.reason, refund.failure_reason) = (String::new(), None);
-    }
-    let disputes = disputes_of(db, &ids).await?;
     rows.iter().filter_map(|row| one(row, &refunds, &disputes).transpose()).collect()
 }
 

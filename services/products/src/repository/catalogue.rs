@@ -81,7 +81,7 @@ pub async fn find_locked(tx: &Transaction, id: ProductId) -> Result<Option<Produ
 
 /// Finds the products with these ids that are not deleted.
 pub async fn find_many(db: &Connection, ids: &[ProductId]) -> Result<Vec<Product>, Error> {
-    db.query(FIND_MANY, &[&ids]).await?.iter().map(product).collect()
+    db.query_by_keys(FIND_MANY, ids).await?.iter().map(product).collect()
 }
 
 /// Reads one page of products for each category, sorted by name.
