@@ -61,6 +61,12 @@ pub struct Order {
 }
 
 impl Order {
+    /// Whether the order is not paid yet, so that it has no parcels, refunds, returns or invoices to load.
+    fn is_in_checkout(&self) -> bool {
+        use events::OrderStatus::{CartValidated, InventoryReserved, Pending};
+        matches!(self.order.status, Pending | CartValidated | InventoryReserved)
+    }
+
     /// Wraps an order for a caller who is authorised to see it.
     pub fn new(order: orders_client::Order, caller: Caller) -> Self {
         Self { order, caller }
@@ -113,6 +119,9 @@ impl Order {
     /// The order's parcels, oldest first, including cancelled ones.
     #[graphql(complexity = "10 + child_complexity")]
     async fn fulfillments(&self, ctx: &Context<'_>) -> Result<Vec<Fulfillment>> {
+        if self.is_in_checkout() {
+            return Ok(Vec::new());
+        }
         let parcels = Scope::of(ctx).loaders.fulfillments(&self.caller, self.order.id).await.map_err(fault)?;
         Ok(parcels.into_iter().map(Fulfillment::from).collect())
     }
@@ -286,6 +295,9 @@ impl Order {
     /// The order's refunds, oldest first. One of a plain amount may be missing while it is pending.
     #[graphql(complexity = "10 + child_complexity")]
     async fn refunds(&self, ctx: &Context<'_>) -> Result<Vec<OrderRefund>> {
+        if self.is_in_checkout() {
+            return Ok(Vec::new());
+        }
         let refunds = Scope::of(ctx).loaders.refunds(&self.caller, self.order.id).await.map_err(fault)?;
         Ok(refunds.into_iter().map(OrderRefund::from).collect())
     }
@@ -293,12 +305,18 @@ impl Order {
     /// The order's returns, oldest first.
     #[graphql(complexity = "5 + child_complexity")]
     async fn returns(&self, ctx: &Context<'_>) -> Result<Vec<Return>> {
+        if self.is_in_checkout() {
+            return Ok(Vec::new());
+        }
         let found = Scope::of(ctx).loaders.returns(&self.caller, self.order.id).await.map_err(fault)?;
         Ok(found.into_iter().flat_map(|found| found.returns).map(Return::from).collect())
     }
 
     /// The end of the return period; null unless the shopper can request a return now.
     async fn returnable_until(&self, ctx: &Context<'_>) -> Result<Option<DateTime>> {
+        if self.is_in_checkout() {
+            return Ok(None);
+        }
         let found = Scope::of(ctx).loaders.returns(&self.caller, self.order.id).await.map_err(fault)?;
         Ok(found.and_then(|found| found.returnable_until).map(DateTime))
     }
@@ -342,6 +360,9 @@ impl Order {
     /// The order's invoice and credit notes, oldest first.
     #[graphql(complexity = "10 + child_complexity")]
     async fn invoices(&self, ctx: &Context<'_>) -> Result<Vec<Invoice>> {
+        if self.is_in_checkout() {
+            return Ok(Vec::new());
+        }
         Scope::of(ctx).loaders.invoices(&self.caller, self.order.id).await.map_err(fault)
     }
 
