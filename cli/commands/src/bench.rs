@@ -22,6 +22,7 @@ mod scenarios;
 mod shop;
 mod statistics;
 
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -73,6 +74,9 @@ pub struct Options {
     /// Message transport between the services
     #[arg(long, value_enum, default_value_t = Transport::Postgres)]
     transport: Transport,
+    /// Use another prost binary, 0.2.0 or later, as the baseline of `purchase` and `checkout`, in alternating runs
+    #[arg(long, value_name = "FILE", requires = "scenarios", conflicts_with = "codes")]
+    against: Option<PathBuf>,
     /// Also report the most expensive SQL statements (needs PostgreSQL's contrib modules)
     #[arg(long)]
     profile: bool,
@@ -83,10 +87,11 @@ pub struct Options {
 
 /// Suffixes of the data folders of the benchmark shops.
 const NEW: &str = "-bench";
-const GROWN: &str = "-bench-grown";
+const SECOND: &str = "-bench-second";
 
 /// Runs the command. Deletes the benchmark shops afterwards, even if interrupted.
 pub async fn run(folder: &DataFolder, options: Options) -> Result<()> {
+    options.check()?;
     let progress = terminal::progress();
     let stop = operator::stop_on_signal()?;
     let bench = Bench { folder, options: &options, progress: &progress };
@@ -95,7 +100,7 @@ pub async fn run(folder: &DataFolder, options: Options) -> Result<()> {
         () = stop.cancelled() => Err(Error::failed("benchmark interrupted; there are no results", "Its temporary shops were deleted")),
     };
     progress.step("deleting the benchmark shop");
-    let deleted = Shop::delete(folder, NEW).await.and(Shop::delete(folder, GROWN).await);
+    let deleted = Shop::delete(folder, NEW).await.and(Shop::delete(folder, SECOND).await);
     terminal::finish(&progress);
     let report = outcome?;
     deleted?;
@@ -115,25 +120,34 @@ struct Bench<'a> {
 }
 
 impl Bench<'_> {
-    async fn start(&self, ending: &str, profiling: Profiling) -> Result<Shop> {
-        Shop::start(self.folder, ending, self.options.transport, profiling, self.progress).await
+    async fn start(&self, ending: &str, program: Option<&Path>, profiling: Profiling) -> Result<Shop> {
+        Shop::start(self.folder, ending, program, self.options.transport, profiling, self.progress).await
     }
 
     async fn measure(&self) -> Result<Report> {
-        let shop = &mut self.start(NEW, self.options.profile.into()).await?;
+        let shop = &mut self.start(NEW, None, self.options.profile.into()).await?;
         let market = Fixture::open(shop, self.progress).await?;
         self.store_codes(shop).await?;
-        let mut report = Report::new(self.options.transport);
+        let mut baseline = None;
+        if let Some(program) = &self.options.against {
+            let other = self.start(SECOND, Some(program), Profiling::Off).await?;
+            baseline = Some((Fixture::open(&other, self.progress).await?, other));
+        }
+        let mut report = Report::new(self.options.transport, self.options.against.clone());
         if self.options.profile {
             profile::begin(shop).await?;
         }
         for load in self.options.loads() {
+            if let Some((other_market, other)) = &baseline {
+                report.add(&load, Box::pin(self.alternate((shop, &market), (other, other_market), &load)).await?);
+                continue;
+            }
             if load.scenario == Scenario::Outbox {
                 shop.track_commits().await?;
             }
             let runs = match load.scenario {
                 Scenario::Checkout => self.beside_pgbench(shop, &market, &load).await?,
-                Scenario::Growth => Box::pin(self.compare(shop, &market, &load)).await?,
+                Scenario::Growth => Box::pin(self.grown(shop, &market, &load)).await?,
                 Scenario::PurchaseEmail => Box::pin(self.with_email(shop, &market, &load)).await?,
                 _ => self.repeat(shop, &market, &load).await?,
             };
@@ -193,25 +207,36 @@ impl Bench<'_> {
         Ok(runs)
     }
 
-    /// Alternates runs on a new shop and a preloaded one, so that noise affects both alike.
-    async fn compare(&self, new: &Shop, market: &Arc<Fixture>, load: &Load) -> Result<Vec<Measured>> {
-        let grown = self.start(GROWN, Profiling::Off).await?;
+    /// Measures a preloaded shop against a new one.
+    async fn grown(&self, new: &Shop, market: &Arc<Fixture>, load: &Load) -> Result<Vec<Measured>> {
+        let grown = self.start(SECOND, None, Profiling::Off).await?;
         let grown_market = growth::grow(&grown, self.options.grown, self.progress).await?;
-        for shop in [new, &grown] {
+        let runs = self.alternate((&grown, &grown_market), (new, market), load).await?;
+        Shop::delete(self.folder, SECOND).await?;
+        Ok(runs)
+    }
+
+    /// Alternates runs on a shop and its baseline, so that noise affects both alike.
+    async fn alternate(
+        &self,
+        (shop, market): (&Shop, &Arc<Fixture>),
+        (baseline, baseline_market): (&Shop, &Arc<Fixture>),
+        load: &Load,
+    ) -> Result<Vec<Measured>> {
+        for shop in [baseline, shop] {
             // Avoids a checkpoint during a run, and makes both shops start with full-page writes.
             shop.execute("CHECKPOINT").await?;
         }
         let mut runs = Vec::new();
         for run in 1..=self.options.runs {
             self.report_progress(load, run);
-            let reference = scenarios::run(new, market, load, self.options.length()).await?;
-            new.rest().await;
-            let measured = scenarios::run(&grown, &grown_market, load, self.options.length()).await?;
-            grown.rest().await;
+            let reference = scenarios::run_compared(baseline, baseline_market, load, self.options.length()).await?;
+            baseline.rest().await;
+            let measured = scenarios::run_compared(shop, market, load, self.options.length()).await?;
+            shop.rest().await;
             let errors = measured.errors + reference.errors;
             runs.push(Measured { reference_rate: Some(reference.rate), errors, ..measured });
         }
-        Shop::delete(self.folder, GROWN).await?;
         Ok(runs)
     }
 
@@ -221,6 +246,20 @@ impl Bench<'_> {
 }
 
 impl Options {
+    fn check(&self) -> Result<()> {
+        let Some(program) = &self.against else { return Ok(()) };
+        if !self.scenarios.iter().all(|scenario| matches!(scenario, Scenario::Purchase | Scenario::Checkout)) {
+            return Err(Error::failed("--against compares only purchase and checkout", "Name one of them, or both"));
+        }
+        if !program.is_file() {
+            return Err(Error::failed(
+                format!("{} is not a file", program.display()),
+                "Give the path of a prost binary",
+            ));
+        }
+        Ok(())
+    }
+
     fn length(&self) -> Duration {
         Duration::from_secs(self.seconds)
     }

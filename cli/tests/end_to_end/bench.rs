@@ -101,3 +101,12 @@ fn an_interrupted_run_deletes_its_shop() {
     assert!(!output.status.success() && errors.contains("interrupted"), "{}\n{errors}", output.status);
     assert!(!folder.beside("-bench").exists(), "{errors}");
 }
+
+#[test]
+fn a_comparison_needs_a_binary_and_a_scenario_that_supports_it() {
+    for (scenario, cause) in [("cart", "only purchase and checkout"), ("purchase", "missing-prost is not a file")] {
+        let output = Folder::new().run("", &["bench", scenario, "--against", "missing-prost"]);
+        let errors = String::from_utf8_lossy(&output.stderr);
+        assert!(!output.status.success() && errors.contains(cause), "{errors}");
+    }
+}

@@ -21,9 +21,10 @@ pub struct Storefront {
 }
 
 impl Storefront {
-    /// Reads the embedded documents.
-    pub fn load() -> Result<Storefront, Failure> {
-        serde_json::from_str(include_str!("storefront.json")).map_err(failed)
+    /// Reads the embedded documents, without the scalar fields in `omitted`.
+    pub fn load(omitted: &[&str]) -> Result<Storefront, Failure> {
+        let text = include_str!("storefront.json").to_owned();
+        serde_json::from_str(&omitted.iter().fold(text, |text, field| text.replace(field, ""))).map_err(failed)
     }
 
     /// Makes one purchase, from the empty cart to CONFIRMED.

@@ -1,5 +1,7 @@
 //! Benchmark report, as a Markdown table or as JSON.
 
+use std::path::PathBuf;
+
 use serde::Serialize;
 
 use super::load::{Load, Scenario};
@@ -14,6 +16,9 @@ use crate::terminal;
 pub struct Report {
     transport: Transport,
     cores: usize,
+    /// The binary that is the baseline of every run, instead of each scenario's own.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    against: Option<PathBuf>,
     /// Median transactions per second of `pgbench -N -M prepared -c 32 -s 20`, run alternately with `checkout`.
     pgbench_tps: Option<f64>,
     runs: Vec<Run>,
@@ -32,15 +37,16 @@ struct Run {
 
 impl Report {
     /// Creates an empty report.
-    pub fn new(transport: Transport) -> Report {
+    pub fn new(transport: Transport, against: Option<PathBuf>) -> Report {
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
-        Report { transport, cores, pgbench_tps: None, runs: Vec::new(), profile: Vec::new() }
+        Report { transport, cores, against, pgbench_tps: None, runs: Vec::new(), profile: Vec::new() }
     }
 
     /// Adds the runs of a load.
     pub fn add(&mut self, load: &Load, runs: Vec<Measured>) {
         self.runs.extend(runs.into_iter().map(|measured| Run { load: *load, measured }));
-        let checkouts = self.runs.iter().filter(|run| run.load.scenario == Scenario::Checkout);
+        let checkouts =
+            self.runs.iter().filter(|run| run.load.scenario == Scenario::Checkout && self.against.is_none());
         let mut references = checkouts.filter_map(|run| run.measured.reference_rate).peekable();
         self.pgbench_tps = references.peek().is_some().then(|| spread(references).0);
     }
@@ -75,6 +81,9 @@ impl Report {
     /// Prints medians and ranges as a Markdown table.
     pub fn print_table(&self) -> Result<()> {
         let mut text = format!("\n{} cores, transport {:?}, full durability", self.cores, self.transport);
+        if let Some(program) = &self.against {
+            text += &format!(", baseline {}", program.display());
+        }
         if let Some(tps) = self.pgbench_tps {
             text += &format!(", pgbench -N baseline {tps:.0} tps");
         }
@@ -136,6 +145,7 @@ impl Report {
     /// Returns the target for the ratio to the baseline.
     fn goal(&self, load: Load) -> &'static str {
         match load.scenario {
+            _ if self.against.is_some() => "–",
             Scenario::Purchase if load.size == 256 => "0.5 of checkout",
             Scenario::Checkout if load.size == 256 && self.transport == Transport::Postgres => "0.09 of pgbench",
             Scenario::Catalog | Scenario::CatalogSignedIn => "0.5 of a static response",

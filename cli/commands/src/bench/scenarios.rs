@@ -47,3 +47,11 @@ pub async fn run(shop: &Shop, market: &Arc<Fixture>, load: &Load, length: Durati
     };
     Ok(outcome.measured())
 }
+
+/// Like [`run`], when another shop is the baseline.
+pub async fn run_compared(shop: &Shop, market: &Arc<Fixture>, load: &Load, length: Duration) -> Result<Measured> {
+    match load.scenario {
+        Scenario::Purchase => Ok(Box::pin(purchase::comparable(shop, market, load.size, length)).await?.measured()),
+        _ => Box::pin(run(shop, market, load, length)).await,
+    }
+}

@@ -1,6 +1,6 @@
 //! The benchmark shop: started with `prost up`, in its own data folder, which is deleted afterwards.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::time::Duration;
 
@@ -33,6 +33,8 @@ const COMMIT_TIMES: &str = "track_commit_timestamp = on";
 /// A running benchmark shop.
 pub struct Shop {
     folder: DataFolder,
+    /// The binary that runs it, unless that is this one.
+    program: Option<PathBuf>,
     arguments: Vec<String>,
     pid: i32,
     /// Base URL of the gateway.
@@ -65,6 +67,7 @@ impl Shop {
     pub async fn start(
         beside: &DataFolder,
         ending: &str,
+        program: Option<&Path>,
         transport: Transport,
         profiling: Profiling,
         progress: &Progress,
@@ -78,11 +81,12 @@ impl Shop {
             Transport::Rabbitmq => "rabbitmq",
         };
         let arguments = ["up", "--detach", "--no-seed", "--port", &port.to_string(), "--transport", transport];
-        prost(&folder, &arguments, None).await?;
+        prost(program, &folder, &arguments, None).await?;
         let running = running(&folder)?;
         let settings = Settings::new(Env::map(session::private_environment(&folder, Some(&running))?))?;
         let mut shop = Shop {
             pid: running.pid,
+            program: program.map(Path::to_owned),
             arguments: arguments.map(str::to_owned).to_vec(),
             gateway: format!("http://127.0.0.1:{port}"),
             products_url: format!("http://127.0.0.1:{}", port + 1),
@@ -109,9 +113,9 @@ impl Shop {
 
     /// Stops and starts the shop and its servers.
     pub async fn restart(&mut self) -> Result<()> {
-        prost(&self.folder, &["down"], None).await?;
+        prost(self.program.as_deref(), &self.folder, &["down"], None).await?;
         let arguments: Vec<&str> = self.arguments.iter().map(String::as_str).collect();
-        prost(&self.folder, &arguments, self.mail_server.as_ref()).await?;
+        prost(self.program.as_deref(), &self.folder, &arguments, self.mail_server.as_ref()).await?;
         self.pid = running(&self.folder)?.pid;
         Ok(())
     }
@@ -129,7 +133,7 @@ impl Shop {
     /// Stops and deletes the benchmark shop whose folder has this suffix, if it exists.
     pub async fn delete(beside: &DataFolder, ending: &str) -> Result<()> {
         let folder = folder(beside, ending)?;
-        if folder.exists() { prost(&folder, &["reset", "--yes"], None).await } else { Ok(()) }
+        if folder.exists() { prost(None, &folder, &["reset", "--yes"], None).await } else { Ok(()) }
     }
 
     /// Returns the CPU seconds used so far.
@@ -183,9 +187,15 @@ fn running(folder: &DataFolder) -> Result<crate::data_folder::Shop> {
         .ok_or_else(|| Error::failed("the benchmark shop exited", format!("See {}", folder.log().display())))
 }
 
-/// Runs another command of this program on the bench's folder.
-async fn prost(folder: &DataFolder, arguments: &[&str], mail_server: Option<&MailServer>) -> Result<()> {
-    let program = std::env::current_exe().map_err(Error::system("finding this program"))?;
+/// Runs a command of `program`, by default this one, on the bench's folder.
+async fn prost(
+    program: Option<&Path>,
+    folder: &DataFolder,
+    arguments: &[&str],
+    mail_server: Option<&MailServer>,
+) -> Result<()> {
+    let program =
+        program.map_or_else(std::env::current_exe, std::path::absolute).map_err(Error::system("finding prost"))?;
     let mut command = Command::new(program);
     // Load must never reach a real Stripe account or mail server.
     for variable in StripeConfig::VARIABLES {
@@ -207,7 +217,7 @@ async fn prost(folder: &DataFolder, arguments: &[&str], mail_server: Option<&Mai
         .stdin(Stdio::null())
         .output()
         .await
-        .map_err(Error::system("starting this program"))?;
+        .map_err(Error::system("starting prost"))?;
     if output.status.success() {
         return Ok(());
     }

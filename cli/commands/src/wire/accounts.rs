@@ -40,13 +40,16 @@ pub async fn reset_totp(settings: &Settings, caller: &service::Caller, email: &s
     Ok(users::reset_totp(&open_database(settings, ServiceName::Users).await?, caller, email).await?)
 }
 
-/// Registers users for a load test, all with this password.
+/// Registers users for a load test, all with this password. The schema may be an earlier release's, so it is not checked.
 pub async fn bulk_register(
     settings: &Settings,
     count: usize,
     password: users_client::Secret,
 ) -> Result<Vec<users::Account>, Error> {
-    Ok(open_users(settings).await?.register_many(count, password).await?)
+    let login = super::login(settings, ServiceName::Users).await?;
+    let database = database::Database::connect(&login, &settings.pool_limits(ServiceName::Users)?)?;
+    let users = users::Users::new(database, settings.keys()?, settings.tunables.users.clone());
+    Ok(users.register_many(count, password).await?)
 }
 
 /// Opens the users service.
