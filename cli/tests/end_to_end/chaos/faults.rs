@@ -320,20 +320,11 @@ impl FaultInjector {
         proxy.pass();
     }
 
-    /// Unbinds all queues of one exchange. RabbitMQ reports only whether any queue took a message, so publishing is
-    /// blocked while the bindings are removed. Each relay must then notice and declare them again. On PostgreSQL only
-    /// the owner can do that, as `prost migrate up` does.
-    async fn unbind_for(&self, duration: Duration, random: &mut SmallRng) {
+    /// Unbinds all queues of one exchange. On PostgreSQL only the owner can bind them again, as `prost migrate up` does.
+    async fn unbind_for(&mut self, duration: Duration, random: &mut SmallRng) {
         let exchange = *Exchange::ALL.choose(random).expect("there are exchanges");
-        if let (Some(rabbit), Some(broker)) = (&self.shop.rabbit, &self.shop.broker) {
-            // The gateway's live feed is bound to the orders' exchange too, and only its own connection can unbind it.
-            let exchange = if exchange == Exchange::Orders { Exchange::Payments } else { exchange };
-            rabbit.raise_memory_alarm().await;
-            // Lets the broker route the messages that it has already read.
-            sleep(Duration::from_secs(1)).await;
-            testkit::unbind_in_rabbit(broker.url(), QUEUES.iter().filter(|queue| queue.exchange == exchange)).await;
-            rabbit.lift_memory_alarm().await;
-            return sleep(duration).await;
+        if self.shop.rabbit.is_some() {
+            return self.unbind_in_rabbit_for(duration, exchange).await;
         }
         let owner = self.owner().await;
         let sql = "DELETE FROM messaging.bindings USING messaging.queues
@@ -341,6 +332,37 @@ impl FaultInjector {
         owner.execute(sql, &[&exchange.name()]).await.expect("unbind");
         sleep(duration).await;
         messaging::declare_queues(&owner).await.expect("bind again");
+    }
+
+    /// RabbitMQ reports only whether any queue took a message, so the guarantees exclude a partly bound exchange. A service
+    /// that reconnects binds queues one at a time. Therefore only the publisher runs while bindings are missing, and it
+    /// cannot publish while this test changes them.
+    async fn unbind_in_rabbit_for(&mut self, duration: Duration, exchange: Exchange) {
+        /// Lets the broker handle what it has already read.
+        const DRAIN: Duration = Duration::from_secs(1);
+        let (exchange, publisher) = match exchange {
+            Exchange::Products => (exchange, "products"),
+            Exchange::Cart => (exchange, "cart"),
+            // The gateway's live feed is bound to the orders' exchange too, and only its own connection can unbind it.
+            Exchange::Orders | Exchange::Payments => (Exchange::Payments, "payments"),
+        };
+        self.shop.recover().await;
+        let shop = &self.shop;
+        let (rabbit, broker) = shop.rabbit.as_ref().zip(shop.broker.as_ref()).expect("a private RabbitMQ");
+        rabbit.raise_memory_alarm().await;
+        SERVICES
+            .iter()
+            .filter(|service| **service != publisher)
+            .for_each(|service| shop.signal(service, Signal::SIGSTOP));
+        sleep(DRAIN).await;
+        testkit::unbind_in_rabbit(broker.url(), QUEUES.iter().filter(|queue| queue.exchange == exchange)).await;
+        rabbit.lift_memory_alarm().await;
+        sleep(duration).await;
+        // A relay without events has not noticed the loss.
+        shop.signal(publisher, Signal::SIGSTOP);
+        sleep(DRAIN).await;
+        broker.transport().declare().await.expect("bind again");
+        SERVICES.iter().for_each(|service| shop.signal(service, Signal::SIGCONT));
     }
 
     async fn owner(&self) -> Client {

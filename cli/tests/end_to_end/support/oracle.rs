@@ -277,9 +277,9 @@ const RULES: &[(&str, &str)] = &[
 
 /// This rule compares two databases.
 const ARCHIVED: &str = "the archive of analytics holds every event";
-const EVENTS: &str = "SELECT event_id FROM catalog.events UNION ALL SELECT event_id FROM cart.events
-    UNION ALL SELECT event_id FROM orders.events UNION ALL SELECT event_id FROM payments.events";
-const NOT_ARCHIVED: &str = "SELECT event_id::text FROM unnest($1::uuid[]) AS event (event_id)
+const EVENTS: &str = "SELECT event_id, concat_ws(' ', event_type, event_id, recorded_at) FROM (
+    TABLE catalog.events UNION ALL TABLE cart.events UNION ALL TABLE orders.events UNION ALL TABLE payments.events) AS event";
+const NOT_ARCHIVED: &str = "SELECT label FROM unnest($1::uuid[], $2::text[]) AS event (event_id, label)
     WHERE NOT EXISTS (SELECT FROM events_archive archived WHERE archived.event_id = event.event_id)";
 
 /// Returns the names of all database invariants.
@@ -297,8 +297,9 @@ pub async fn broken(owner: &Client, analytics: &Client) -> Result<Vec<(&'static 
     if broken.is_empty() {
         let failed = |error| format!("{ARCHIVED}: {error:?}");
         let events = owner.query(EVENTS, &[]).await.map_err(failed)?;
-        let events: Vec<Uuid> = events.iter().map(|row| row.get(0)).collect();
-        let rows = analytics.query(NOT_ARCHIVED, &[&events]).await.map_err(failed)?;
+        let (ids, labels): (Vec<Uuid>, Vec<&str>) =
+            events.iter().map(|row| (row.get::<_, Uuid>(0), row.get::<_, &str>(1))).unzip();
+        let rows = analytics.query(NOT_ARCHIVED, &[&ids, &labels]).await.map_err(failed)?;
         broken.extend(breaks(ARCHIVED, rows.iter().map(|row| row.get(0)).collect()));
     }
     Ok(broken)
