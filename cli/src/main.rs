@@ -7,6 +7,9 @@ use std::process::ExitCode;
 use gateway::{WebFile, WebFiles};
 use rust_embed::RustEmbed;
 
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// The built web app; empty if it has not been built.
 #[derive(RustEmbed)]
 #[folder = "../web/dist"]

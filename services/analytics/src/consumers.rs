@@ -13,8 +13,11 @@ use crate::changes::BatchChanges;
 use crate::facts::{self, CartFacts, OrderFacts, Tally};
 use crate::repository::{self, Known};
 
-/// Pause between batches. Reports may lag by this much, so that a transaction per event does not take CPU from orders.
-const REST: Duration = Duration::from_millis(250);
+/// Pause after a batch, per event in it, so that many small transactions do not take CPU from a busy shop's orders.
+const REST_PER_EVENT: Duration = Duration::from_millis(50);
+const MIN_REST: Duration = Duration::from_millis(250);
+/// Reports and webhooks may lag by this much.
+const MAX_REST: Duration = Duration::from_secs(1);
 
 /// Event handler that archives events and updates the reports. Reports are exact: its idempotency record is in the same
 /// transaction, and an event repeated under a new id is merged.
@@ -33,8 +36,8 @@ impl Handler for Recorder {
         Ok(record(tx, decoded).await?)
     }
 
-    fn rest(&self, _handled: usize) -> Duration {
-        REST
+    fn rest(&self, handled: usize) -> Duration {
+        (REST_PER_EVENT * u32::try_from(handled).unwrap_or(u32::MAX)).clamp(MIN_REST, MAX_REST)
     }
 }
 
