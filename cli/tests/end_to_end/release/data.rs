@@ -182,6 +182,31 @@ async fn the_data_of_0_2_0_migrates_and_keeps_selling() {
     Box::pin(migrate_and_sell("0.2.0")).await;
 }
 
+#[tokio::test]
+async fn a_backup_of_0_2_0_restores_the_same_shop_as_its_dump() {
+    let snapshot = Snapshot::of("0.2.0");
+    let (dumped, restored) = (Shop::migrated(Transport::Postgres).await, Shop::migrated(Transport::Postgres).await);
+    restore::<Value>(&dumped, &snapshot, Ids::Kept, "responses.json").await;
+    dumped.run(&["migrate", "up"]);
+    restored.run(&["restore", "--yes", &snapshot.path("backup.zip").to_string_lossy()]);
+
+    let (dumped, restored) = (dumped.database.owner().await, restored.database.owner().await);
+    for rows in [
+        "id, status, total, shipping_address FROM orders.orders",
+        "order_id, product_id, quantity, price FROM orders.order_items",
+        "order_id FROM orders.sales",
+        "id, number FROM orders.invoices",
+        "id, status, amount FROM payments.payments",
+        "id, name, price, stock_quantity FROM catalog.products",
+        "id, email, password_hash FROM users.users",
+        "id, status, total FROM cart.carts",
+    ] {
+        let sql = format!("SELECT array_agg(r::text ORDER BY r::text) FROM (SELECT {rows}) r");
+        let expected: Vec<String> = dumped.query_one(&sql, &[]).await.expect(rows).get(0);
+        assert_eq!(restored.query_one(&sql, &[]).await.expect(rows).get::<_, Vec<String>>(0), expected, "{rows}");
+    }
+}
+
 /// Each release has its own tests, so that they run in parallel.
 #[test]
 fn every_snapshot_has_data_tests() {

@@ -27,8 +27,12 @@ impl Snapshot {
         self.0.file_name().expect("a folder name").to_string_lossy().into_owned()
     }
 
+    pub fn path(&self, file: &str) -> PathBuf {
+        self.0.join(file)
+    }
+
     pub fn text(&self, file: &str) -> String {
-        let path = self.0.join(file);
+        let path = self.path(file);
         fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
     }
 
