@@ -88,7 +88,7 @@ impl PrivatePostgres {
     }
 
     async fn start_in(folder: PathBuf) -> PrivatePostgres {
-        let server = PostgresServer::new(folder, shared::OWNER).setting("fsync", "off");
+        let server = PostgresServer::new(folder, shared::OWNER).with_md5_superuser().setting("fsync", "off");
         let private = PrivatePostgres { server };
         private.server.start(&shared::progress()).await.unwrap_or_else(|error| panic!("start PostgreSQL: {error}"));
         private

@@ -2,6 +2,8 @@
 //!
 //! Each call ends with `--help`. The parser checks the words before it, and the command does not run.
 
+use std::cell::RefCell;
+use std::collections::HashMap;
 use std::process::Command;
 
 use clap::{Arg, ArgAction};
@@ -77,12 +79,15 @@ fn command_breaks(paragraph: &str, parse: Parser<'_>) -> Vec<String> {
 
 #[test]
 fn the_released_commands_flags_and_values_are_still_accepted() {
-    let parse = |words: &[&str]| {
+    let run = |words: &[&str]| {
         let mut prost = Command::new(env!("CARGO_BIN_EXE_prost"));
         let output = prost.args(words).arg("--help").env_clear().output().expect("run prost");
         let [help, error] = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).expect("UTF-8"));
         if output.status.success() { Ok(help) } else { Err(error) }
     };
+    // The releases share most calls.
+    let results = RefCell::new(HashMap::new());
+    let parse = |words: &[&str]| results.borrow_mut().entry(words.join(" ")).or_insert_with(|| run(words)).clone();
     for snapshot in Snapshot::all() {
         snapshot.assert_compatible(&breaks(&snapshot.text("commands.txt"), &parse));
     }

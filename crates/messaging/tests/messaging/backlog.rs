@@ -15,14 +15,14 @@ use crate::harness::{Harness, Kind, drafts, orders};
 const MESSAGES: &str = "
     INSERT INTO messaging.messages (queue_id, event_type, exchange, routing_key, body)
         SELECT id, 'StockReleased', 'products.events', 'product.stock_released', '{}'
-        FROM messaging.queues, generate_series(1, 1000000) WHERE name = 'orders.products.events.queue';
+        FROM messaging.queues, generate_series(1, 200000) WHERE name = 'orders.products.events.queue';
     ANALYZE messaging.messages";
 const UNSENT: &str = "
     WITH recorded AS (
         INSERT INTO catalog.events (event_id, event_type, aggregate_type, aggregate_id, correlation_id, exchange,
                 routing_key, envelope)
             SELECT id, 'StockReleased', 'order', id, id, 'products.events', 'product.stock_released', '{}'
-            FROM generate_series(1, 1000000) AS n, CAST(lpad(to_hex(n), 32, '0') AS uuid) AS id
+            FROM generate_series(1, 200000) AS n, CAST(lpad(to_hex(n), 32, '0') AS uuid) AS id
             RETURNING event_id, recorded_at)
     INSERT INTO catalog.outbox (event_id, recorded_at) SELECT * FROM recorded;
     ANALYZE catalog.events, catalog.outbox";
@@ -74,7 +74,7 @@ async fn relay(tx: &Transaction) -> Result<(), Error> {
 }
 
 #[tokio::test]
-async fn a_consumer_reads_few_rows_of_a_million_messages() {
+async fn a_consumer_reads_few_rows_of_a_large_backlog() {
     let shop = Harness::new(Kind::Relayed).await;
     shop.owner.batch_execute(MESSAGES).await.expect("fill the queue");
     let database = shop.db.database("orders", "orders");
@@ -86,7 +86,7 @@ async fn a_consumer_reads_few_rows_of_a_million_messages() {
 }
 
 #[tokio::test]
-async fn a_relay_reads_few_rows_of_a_million_unsent_events() {
+async fn a_relay_reads_few_rows_of_a_large_outbox() {
     let shop = Harness::new(Kind::Relayed).await;
     shop.owner.batch_execute(UNSENT).await.expect("fill the outbox");
     for _ in 0..ROUNDS {

@@ -200,7 +200,7 @@ impl PostgresServer {
             .arg(&self.superuser)
             .arg("--pwfile")
             .arg(password)
-            .args(["--auth", "scram-sha-256", "--encoding", "UTF8", "--locale", locale])
+            .args(["--auth", self.authentication, "--encoding", "UTF8", "--locale", locale])
             .current_dir("/")
             .stdin(std::process::Stdio::null());
         if let Some(RunAs { uid, gid }) = user {

@@ -26,18 +26,34 @@ struct SavedState {
     data: PathBuf,
 }
 
+const SCRAM: &str = "scram-sha-256";
+
 /// Handle to the private PostgreSQL server in a folder.
 #[derive(Debug, Clone)]
 pub struct PostgresServer {
     folder: PathBuf,
     superuser: String,
     settings: Vec<(String, String)>,
+    /// The authentication method of a new cluster.
+    authentication: &'static str,
 }
 
 impl PostgresServer {
     /// Creates a handle to this folder's server, which need not exist yet. `superuser` is the owner role's name.
     pub fn new(folder: impl Into<PathBuf>, superuser: impl Into<String>) -> PostgresServer {
-        PostgresServer { folder: folder.into(), superuser: superuser.into(), settings: Vec::new() }
+        PostgresServer {
+            folder: folder.into(),
+            superuser: superuser.into(),
+            settings: Vec::new(),
+            authentication: SCRAM,
+        }
+    }
+
+    /// For tests: the superuser of a new cluster logs in with MD5, because SCRAM's key derivation is a large part of a
+    /// short connection's cost. Other roles still use SCRAM.
+    #[must_use]
+    pub fn with_md5_superuser(self) -> PostgresServer {
+        PostgresServer { authentication: "md5", ..self }.setting("password_encryption", SCRAM)
     }
 
     /// Adds a server setting (as in `postgresql.conf`), effective from the next start.

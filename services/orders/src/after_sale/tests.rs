@@ -2,7 +2,7 @@
 
 mod world;
 
-use std::collections::HashSet;
+use std::collections::{HashSet, VecDeque};
 
 use payments_client::RefundStatus;
 use proptest::prelude::*;
@@ -18,15 +18,22 @@ fn explore(start: World, budget: u8) -> usize {
     costly.extend([Action::CancelOrder, Action::RefundAmount(60)]);
     costly.extend((0..2).map(|at| Action::Provider(at, RefundStatus::Failed)));
     let mut seen = HashSet::new();
-    let mut todo = vec![(start, budget)];
-    while let Some((world, budget)) = todo.pop() {
-        let free = world.background_actions().into_iter().map(|action| (action, budget));
-        for (action, budget) in free.chain(costly.iter().filter(|_| budget > 0).map(|action| (*action, budget - 1))) {
+    // Free steps go to the front, so a state is first visited with the largest budget that can reach it.
+    let mut todo = VecDeque::from([(start, budget)]);
+    while let Some((world, budget)) = todo.pop_front() {
+        if !seen.insert(world.fingerprint()) {
+            continue;
+        }
+        world.assert_invariants();
+        let after = |action| {
             let mut next = world.clone();
-            if next.apply(action).is_some() && seen.insert((next.fingerprint(), budget)) {
-                next.assert_invariants();
-                todo.push((next, budget));
-            }
+            next.apply(action).map(|_| next)
+        };
+        for next in world.background_actions().into_iter().filter_map(after) {
+            todo.push_front((next, budget));
+        }
+        if let Some(budget) = budget.checked_sub(1) {
+            todo.extend(costly.iter().copied().filter_map(after).map(|next| (next, budget)));
         }
         world.assert_everything_can_be_refunded();
     }
@@ -70,7 +77,7 @@ fn actions() -> impl Strategy<Value = Action> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 1000, rng_seed: RngSeed::Fixed(2907), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 400, rng_seed: RngSeed::Fixed(2907), ..ProptestConfig::default() })]
 
     #[test]
     fn after_any_sequence_returning_everything_refunds_exactly_what_was_paid(

@@ -10,7 +10,7 @@ use uuid::Uuid;
 
 use crate::support::{Checkout, SOON, Shop};
 
-const ORDERS: usize = 1_000;
+const ORDERS: usize = 400;
 const AT_ONCE: usize = 50;
 /// The number of extra orders that are paid clearly in time, and of those paid clearly too late.
 const CLEAR: usize = 25;

@@ -26,9 +26,12 @@ export const LOOPBACK_ONLY = [
   '--no-proxy-server',
 ]
 
+/** A test's pages live for seconds, too short for optimising compilers and concurrent garbage collection to pay off. */
+const SHORT_LIVED = '--js-flags=--max-optimized-bytecode-size=0 --no-maglev --single-threaded-gc --min-semi-space-size=16'
+
 const CHROMIUM = {
   executablePath: env.CHROMIUM ?? '/usr/bin/chromium',
-  args: ['--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage', '--disable-background-networking', ...LOOPBACK_ONLY],
+  args: ['--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage', '--disable-background-networking', SHORT_LIVED, ...LOOPBACK_ONLY],
 }
 
 export const DEVICES = {
