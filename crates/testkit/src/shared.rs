@@ -71,8 +71,6 @@ fn postgres() -> PostgresServer {
         .with_md5_superuser()
         .setting("fsync", "off")
         .setting("full_page_writes", "off")
-        // Autovacuum starts a process per database in each period, and most databases live for seconds.
-        .setting("autovacuum_naptime", "1min")
         .setting("max_connections", "500")
         // Creating or dropping a database waits for every backend, including those stuck in login behind other tests'
         // stalled proxies. The default timeout is a minute.
