@@ -127,6 +127,8 @@ pub struct SkuUpdateInput {
     stock_quantity: Option<i32>,
     /// The stock quantity that the client last read. If it has changed since, the item fails with STOCK_CHANGED.
     expected_stock_quantity: Option<i32>,
+    /// The `Product.version` that the client last read. If it has changed since, the item fails with PRODUCT_CHANGED.
+    expected_version: Option<i32>,
     /// The price per unit; must not be negative.
     price: Option<MoneyInput>,
     /// The struck-out price: higher than the price, in the same currency. Null removes it.
@@ -139,6 +141,7 @@ impl SkuUpdateInput {
             sku: self.sku.clone(),
             stock_quantity: self.stock_quantity,
             expected_stock_quantity: self.expected_stock_quantity,
+            expected_version: self.expected_version.map(i64::from),
             price: self.price.as_ref().map(|price| price.money("price")).transpose()?,
             compare_at_price: converted(&self.compare_at_price, |price| price.money("compare_at_price"))?,
         })

@@ -58,6 +58,10 @@ pub struct SkuUpdate {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0)]
     pub expected_stock_quantity: Option<i32>,
+    /// The version that the caller read. If it has changed since, the item fails with `product_changed`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 1)]
+    pub expected_version: Option<i64>,
     /// Price of one unit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub price: Option<Money>,

@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use products_client::sync::{SkuResult, SkuUpdate};
-use products_client::{Product, UpdateProduct};
+use products_client::{Product, UpdateProduct, product_changed};
 use service::{Error, validate};
 
 use crate::editor::no_product;
@@ -48,6 +48,9 @@ impl Plan {
         validate(&prices)?;
         item.stock_quantity.map_or(Ok(()), entry::check_units)?;
         item.expected_stock_quantity.map_or(Ok(()), |expected| entry::check_stock(product, expected))?;
+        if item.expected_version.is_some_and(|version| version != product.version) {
+            return Err(product_changed());
+        }
         let edited = entry::changed(product, &product.name, prices)?;
         let is_repriced = (edited.price, edited.compare_at_price) != (product.price, product.compare_at_price);
         let stock = item.stock_quantity.filter(|units| *units != product.stock_quantity);

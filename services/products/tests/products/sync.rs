@@ -121,6 +121,23 @@ async fn a_bulk_update_writes_good_items_and_reports_the_others() {
 }
 
 #[tokio::test]
+async fn an_expected_version_survives_a_stock_change_but_not_a_price_change() {
+    let shop = Shop::without_consumers().await;
+    let product = shop.product("A", 5).await;
+    let item = |price| SkuUpdate {
+        sku: "A".into(),
+        price: Some(euros(price)),
+        expected_version: Some(product.version),
+        ..SkuUpdate::default()
+    };
+    shop.adjust(product.id, -1).await.unwrap();
+    assert!(update(&shop, vec![item("6.00")]).await[0].changed);
+    let refused = update(&shop, vec![item("7.00")]).await.remove(0);
+    assert_eq!(refused.error.unwrap().error, "product_changed");
+    assert_eq!(shop.products.product(&shop.anyone, product.id).await.unwrap().price, euros("6.00"));
+}
+
+#[tokio::test]
 async fn a_thousand_skus_change_in_one_call_and_each_is_listed_once() {
     let shop = Shop::without_consumers().await;
     let catalogue = "INSERT INTO catalog.products (id, name, sku, price, currency, stock_quantity)
