@@ -41,6 +41,7 @@ const OF_REAL_SERVICES: &[&str] = &[
     "updateProductsBySku",
     "updateProductMetadata",
     "deleteProductGroup",
+    "duplicateProductGroup",
     "resolveRefund",
     "refundOrderItems",
     "cancelOrderItems",

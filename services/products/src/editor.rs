@@ -83,13 +83,26 @@ impl Editor {
         }
         batch::insert(tx, std::slice::from_ref(&product)).await?;
         write_metadata(tx, &product, &entries).await?;
-        self.invalidate(tx, [id]).await;
         if product.stock_quantity > 0 {
             stock::open(tx, id, product.stock_quantity, "initial stock", &self.actor).await?;
         }
         let product = find(tx, id).await?;
-        outbox::record(tx, &[entry::created_event(&product, version, self.correlation_id)]).await?;
+        self.record_created(tx, std::slice::from_ref(&product), version).await?;
         Ok(product)
+    }
+
+    /// Records `ProductCreated` for inserted products, and invalidates the cache.
+    pub async fn record_created(
+        &self,
+        tx: &Transaction,
+        products: &[Product],
+        version: EventVersion,
+    ) -> Result<(), Error> {
+        let ids: Vec<ProductId> = products.iter().map(|product| product.id).collect();
+        self.invalidate(tx, ids).await;
+        let events: Vec<Draft> =
+            products.iter().map(|product| entry::created_event(product, version, self.correlation_id)).collect();
+        Ok(outbox::record(tx, &events).await?)
     }
 
     /// Changes one variant, if it is still as it was `seen`.

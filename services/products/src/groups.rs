@@ -4,8 +4,8 @@ use async_trait::async_trait;
 use database::Transaction;
 use events::{ProductGroupId, ProductId};
 use products_client::{
-    AffectedVariants, AttributeFacets, BulkUpdate, GroupsApi, MAX_LISTS, PastPrice, Product, ProductFilter,
-    ProductGroup, ProductsClient, UpdateGroup,
+    AffectedVariants, AttributeFacets, BulkUpdate, DuplicateGroup, GroupsApi, MAX_LISTS, PastPrice, Product,
+    ProductFilter, ProductGroup, ProductsClient, UpdateGroup,
 };
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, validate};
@@ -93,6 +93,22 @@ impl GroupsApi for Products {
         validate(&change)?;
         let operation = Operation::new(ProductsClient::UPDATE_IN_BULK, caller, None, &change)?;
         idempotency::write(&self.database, operation, move |tx| Box::pin(update_in_bulk(tx, editor, change))).await
+    }
+
+    async fn duplicate_group(
+        &self,
+        caller: &Caller,
+        id: ProductGroupId,
+        duplicate: DuplicateGroup,
+    ) -> Result<Product, Error> {
+        let (editor, version) = (Editor::new(self, caller)?, self.config.event_version);
+        validate(&duplicate)?;
+        let input = (id, &duplicate);
+        let operation = Operation::new(ProductsClient::DUPLICATE_GROUP, caller, None, &input)?;
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(crate::duplicate::create(tx, editor, id, duplicate.name, version))
+        })
+        .await
     }
 
     async fn delete_group(&self, caller: &Caller, id: ProductGroupId) -> Result<AffectedVariants, Error> {

@@ -14,6 +14,7 @@
 mod cached;
 pub mod consumers;
 mod demo_data;
+mod duplicate;
 mod editor;
 mod groups;
 mod handlers;

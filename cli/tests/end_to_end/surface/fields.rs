@@ -294,6 +294,7 @@ fn catalogue() -> Vec<FieldRule> {
             staff(CatalogueWrite),
             json!({"groupIds": ["$group"], "addCategoryId": "$category"}),
         ),
+        change("Mutation.duplicateProductGroup", staff(CatalogueWrite), json!({"id": "$group", "name": "Bancha"})),
         change("Mutation.deleteProductGroup", staff(CatalogueWrite), json!({"id": "$group"})),
         change(
             "Mutation.adjustStock",

@@ -283,6 +283,9 @@ fn products() -> Vec<Rule> {
         patch("products", "/product-groups/{id}", staff(CatalogueWrite))
             .at("/product-groups/$group")
             .body(json!({"name": "Gyokuro"})),
+        post("products", "/product-groups/{id}/duplicate", staff(CatalogueWrite))
+            .at("/product-groups/$group/duplicate")
+            .body(json!({"name": "Bancha"})),
         delete("products", "/product-groups/{id}", staff(CatalogueWrite)).at("/product-groups/$group").responds(200),
         patch("products", "/product-groups", staff(CatalogueWrite))
             .body(json!({"group_ids": ["$group"], "draft": true})),

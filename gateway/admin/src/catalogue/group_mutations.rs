@@ -4,8 +4,9 @@ use async_graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result};
 use gateway_core::payload;
 use gateway_core::scalars::{Decimal, MoneyInput, id_of};
 use gateway_shop::catalogue::groups::ProductGroup;
+use gateway_shop::catalogue::types::Product;
 use gateway_shop::scope::Scope;
-use products_client::{BulkUpdate, GroupsApi, OptionChange, ProductsClient, UpdateGroup};
+use products_client::{BulkUpdate, DuplicateGroup, GroupsApi, OptionChange, ProductsClient, UpdateGroup};
 use service::Error;
 
 use crate::catalogue::details::category_ids;
@@ -110,6 +111,17 @@ impl UpdateProductsInput {
     }
 }
 
+/// The product group to duplicate.
+#[derive(Debug, InputObject)]
+pub struct DuplicateProductGroupInput {
+    /// The group's id.
+    id: ID,
+    /// The duplicate's name without options, 1 to 255 characters.
+    name: String,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
 /// The product group to delete.
 #[derive(Debug, InputObject)]
 pub struct DeleteProductGroupInput {
@@ -140,6 +152,14 @@ payload! {
     DeleteProductGroupPayload {
         /// Number of variants that were deleted; null if there are userErrors.
         deleted_count: usize
+    }
+}
+
+payload! {
+    /// The result of `duplicateProductGroup`.
+    DuplicateProductGroupPayload {
+        /// The duplicate's first variant; null if there are userErrors.
+        product: Product
     }
 }
 
@@ -175,6 +195,22 @@ impl GroupMutations {
             scope.clients.products.update_in_bulk(&caller, input.change()?).await
         };
         UpdateProductsPayload::new(update.await.map(|affected| affected.count))
+    }
+
+    /// Duplicates a product and all its variants as a draft (CATALOGUE_WRITE). The duplicate gets new SKUs, and no
+    /// stock, barcodes or private metadata.
+    async fn duplicate_product_group(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The product and the new name.")] input: DuplicateProductGroupInput,
+    ) -> Result<DuplicateProductGroupPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let duplicate = async {
+            let caller = scope.caller_for(ProductsClient::DUPLICATE_GROUP, input.idempotency_key.as_deref())?;
+            let id = id_of(&input.id, "id")?;
+            scope.clients.products.duplicate_group(&caller, id, DuplicateGroup { name: input.name }).await
+        };
+        DuplicateProductGroupPayload::new(duplicate.await.map(Product::from))
     }
 
     /// Deletes a product with all its variants (CATALOGUE_WRITE). Orders keep their lines; its SKUs and slug become

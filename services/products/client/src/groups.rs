@@ -71,6 +71,15 @@ pub trait GroupsApi: Send + Sync {
     #[patch("/product-groups", staff(CatalogueWrite), errors(404))]
     async fn update_in_bulk(&self, caller: &Caller, change: BulkUpdate) -> Result<AffectedVariants, Error>;
 
+    /// Duplicates a group as a draft with new SKUs and no stock, and returns its first variant ({access}).
+    #[post("/product-groups/{id}/duplicate", staff(CatalogueWrite), errors(409 = "`sku_already_exists`"))]
+    async fn duplicate_group(
+        &self,
+        caller: &Caller,
+        #[param(Uuid)] id: ProductGroupId,
+        duplicate: DuplicateGroup,
+    ) -> Result<Product, Error>;
+
     /// Deletes a group with all its variants ({access}).
     #[delete("/product-groups/{id}", staff(CatalogueWrite))]
     async fn delete_group(&self, caller: &Caller, #[param(Uuid)] id: ProductGroupId)
@@ -242,6 +251,16 @@ pub struct BulkUpdate {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub remove_category_id: Option<CategoryId>,
+}
+
+/// Request to duplicate a group.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct DuplicateGroup {
+    /// The duplicate's name, without options.
+    #[garde(custom(is_label))]
+    #[schema(min_length = 1, max_length = 255)]
+    pub name: String,
 }
 
 /// The result of a change to several variants.

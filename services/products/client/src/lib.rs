@@ -15,10 +15,13 @@ mod variant;
 pub use edits::{CreateProduct, UpdateProduct};
 use events::{CategoryId, ProductId};
 pub use groups::{
-    AffectedVariants, BulkUpdate, GroupOption, GroupsApi, OptionChange, ProductGroup, SlugQuery, UpdateGroup,
+    AffectedVariants, BulkUpdate, DuplicateGroup, GroupOption, GroupsApi, OptionChange, ProductGroup, SlugQuery,
+    UpdateGroup,
 };
 pub use rest::product_changed;
-pub use rules::{MAX_CATEGORIES, MAX_DESCRIPTION_CHARS, MAX_HTML_CHARS, MAX_IMAGES, MAX_PRICE_MINOR, MAX_VARIANTS};
+pub use rules::{
+    MAX_CATEGORIES, MAX_DESCRIPTION_CHARS, MAX_HTML_CHARS, MAX_IMAGES, MAX_LABEL_CHARS, MAX_PRICE_MINOR, MAX_VARIANTS,
+};
 pub use search::{
     AttributeFacets, CategoryCount, CategoryFacets, OptionFacet, ProductFacets, ProductFilter, ProductSort,
     RelatedProducts, RelatedQuery, SuggestionQuery, ValueCount,

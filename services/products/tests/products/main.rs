@@ -6,6 +6,7 @@ mod caching;
 mod catalogue;
 mod category_tree;
 mod demo;
+mod duplicate;
 mod http;
 mod imports;
 mod lists;

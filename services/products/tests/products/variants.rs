@@ -14,7 +14,7 @@ fn options(size: &str, colour: &str) -> Option<Vec<ProductOption>> {
 }
 
 /// Cap: S / Red at 10.00 (sold out), L / Red at 12.00, L / Blue at 14.00. And a simple Mug at 11.00.
-async fn caps_and_a_mug(shop: &Shop) -> Vec<Product> {
+pub async fn caps_and_a_mug(shop: &Shop) -> Vec<Product> {
     let category = CreateCategory { name: "Gifts".into(), ..Default::default() };
     let category_id = Some(shop.products.create_category(&shop.admin, category).await.unwrap().id);
     let first = CreateProduct {
