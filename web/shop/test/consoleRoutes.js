@@ -173,6 +173,7 @@ export const consoleRoutes = [
   { name: 'console-product', ...someProduct },
   { name: 'console-products-selected', ...allSelected },
   { name: 'console-products-reprice', ...asks(allSelected, 'Change prices') },
+  { name: 'console-inventory', path: '/console/inventory?q=Sunday+Roast' },
   { name: 'console-product-new-variants', ...newVariants },
   { name: 'console-product-variants', ...withVariants },
   { name: 'console-product-options', ...asks(withVariants, 'Edit options') },

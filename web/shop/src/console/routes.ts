@@ -93,6 +93,12 @@ export const consoleRoutes: RouteRecordRaw[] = [
         meta: { title: 'consoleProducts.product', permission: 'CATALOGUE_READ' },
       },
       {
+        path: 'inventory',
+        name: 'console-inventory',
+        component: () => import('./products/bulk/GridPage.vue'),
+        meta: { title: 'consoleProducts.grid.title', permission: 'CATALOGUE_WRITE' },
+      },
+      {
         path: 'categories',
         name: 'console-categories',
         component: () => import('./products/CategoriesPage.vue'),

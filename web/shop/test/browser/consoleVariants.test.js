@@ -95,9 +95,10 @@ test('publishes and reprices in bulk', () =>
 
     await page.getByLabel('Select “Linen Apron”').click()
     await button(page, 'Change prices').click()
-    await page.getByRole('dialog').getByRole('combobox').selectOption('Decrease by a percentage')
     await field(page, 'Percentage').fill('10')
-    await confirm(page, 'Change prices')
+    await page.getByRole('region', { name: 'Preview' }).getByText('€22.50').waitFor()
+    await button(page.getByRole('dialog'), 'Change prices').click()
+    await confirm(page, 'Done')
     await rowOf(page, 'Linen Apron').getByRole('cell', { name: '€18.00 – €22.50' }).waitFor()
   }))
 
@@ -207,4 +208,23 @@ test('importing the export changes nothing', () =>
     await upload(page, 'products.csv', await readFile(await download.path()))
     await page.getByRole('button', { name: 'Finish without changes' }).waitFor()
     assert.equal(await page.getByText('Refused rows are left out').count(), 0)
+  }))
+
+test('duplicates a product, and the grid refuses stock that has changed meanwhile', () =>
+  visitConsole(shop, '/console/products?q=Sunday+Roast', async (page) => {
+    await page.getByRole('table').getByRole('link').first().click()
+    await button(page, 'Duplicate').click()
+    await field(page.getByRole('dialog'), 'Title').fill('Zephyr')
+    await confirm(page, 'Duplicate')
+    await page.getByRole('heading', { name: 'Zephyr' }).waitFor()
+    const [{ id, name }] = (await admin('{ productGroup(slug: "zephyr") { variants { id name } } }')).productGroup.variants
+
+    await page.goto('/console/inventory?q=Zephyr')
+    await field(page, `Available: ${name}`).fill('9')
+    await admin(`mutation { adjustStock(input: { productId: "${id}", change: 3, reason: "Received" }) { userErrors { code } } }`)
+    await button(page, 'Save').click()
+    await page.getByText('Currently 3').waitFor()
+    await button(page, 'Save').click()
+    await page.getByText('All changes saved').waitFor()
+    assert.equal((await admin(`{ product(id: "${id}") { stockQuantity } }`)).product.stockQuantity, 9)
   }))

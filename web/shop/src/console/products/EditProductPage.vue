@@ -9,6 +9,7 @@ import ReadOnlyUnless from '../parts/ReadOnlyUnless.vue'
 import MetadataSection from '../metadata/MetadataSection.vue'
 import PageHead from '../parts/PageHead.vue'
 import DeleteDialog from './DeleteDialog.vue'
+import DuplicateDialog from './DuplicateDialog.vue'
 import EditProductForm from './EditProductForm.vue'
 import PriceHistory from './PriceHistory.vue'
 import { statusOf } from './productForm'
@@ -30,6 +31,7 @@ const name = computed(() => (scope.value === 'group' ? product.value?.group.name
 usePageTitle(() => name.value)
 
 const isDeleting = ref(false)
+const isDuplicating = ref(false)
 const isDirty = ref(false)
 </script>
 
@@ -43,6 +45,9 @@ const isDirty = ref(false)
     <template v-if="product" #default>
       <UButton :to="`/products/${product.id}`" color="neutral" variant="ghost" icon="i-lucide-store">
         {{ $t('consoleProducts.inShop') }}
+      </UButton>
+      <UButton v-if="can('CATALOGUE_WRITE')" color="neutral" variant="outline" icon="i-lucide-copy" :disabled="isDirty" @click="isDuplicating = true">
+        {{ $t('consoleProducts.duplicate.action') }}
       </UButton>
       <UButton v-if="can('CATALOGUE_WRITE')" color="neutral" variant="outline" icon="i-lucide-trash-2" @click="isDeleting = true">
         {{ $t('consoleProducts.delete.action') }}
@@ -70,6 +75,7 @@ const isDirty = ref(false)
     />
     <SafetySection :group="product.group" />
     <MetadataSection v-if="scope === 'simple'" :id="product.id" owner="product" class="border-t border-default pt-5" @saved="retry" />
+    <DuplicateDialog v-if="isDuplicating" :group="product.group" @close="isDuplicating = false" />
     <DeleteDialog
       v-if="isDeleting"
       :id="product.group.id"

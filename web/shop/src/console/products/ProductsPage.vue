@@ -1,39 +1,31 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
+import { computed, ref, watch } from 'vue'
 import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import SelectField from '@/ui/SelectField.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
-import FilterTabs from '../parts/FilterTabs.vue'
 import PageHead from '../parts/PageHead.vue'
 import PageTurner from '../parts/PageTurner.vue'
-import SearchBox from '../parts/SearchBox.vue'
 import { useFilters } from '../parts/useFilters'
-import BulkDialog from './BulkDialog.vue'
-import { BULK_ACTIONS } from './bulkEdit'
-import type { BulkAction, BulkTarget } from './bulkEdit'
-import CategorySelect from './CategorySelect.vue'
+import BulkActions from './bulk/BulkActions.vue'
 import { filterOf } from './productFilter'
+import ProductFilters from './ProductFilters.vue'
 import ProductTable from './ProductTable.vue'
-import { useCategoryTree, useProductTable } from './useProducts'
+import { useProductTable } from './useProducts'
 
 const PER_PAGE = 50
 const SORTS = ['NEWEST', 'NAME', 'PRICE_ASC', 'PRICE_DESC'] as const
 
 const { can } = useSession()
-const { t } = useI18n()
 const { number } = useFormat()
 const { shop } = useShop()
-const lowStock = computed(() => shop.value.lowStockThreshold)
-const { filters, withChanges, change, retype } = useFilters('q', 'status', 'category', 'stock', 'sort')
-const { categories } = useCategoryTree()
+const { filters, withChanges, change } = useFilters('q', 'status', 'category', 'stock', 'sort')
+const filter = computed(() => filterOf(filters.value, shop.value.lowStockThreshold))
 
 const { products, total, isTotalExact, pageInfo, error, fetching, retry } = useProductTable(() => ({
   first: PER_PAGE,
   after: filters.value.after || null,
-  filter: filterOf(filters.value, lowStock.value),
+  filter: filter.value,
   sort: SORTS.find((candidate) => candidate === filters.value.sort) ?? null,
 }))
 const isShopEmpty = computed(() => {
@@ -41,29 +33,12 @@ const isShopEmpty = computed(() => {
   return total.value === 0 && !fetching.value && !(q || status || category || stock)
 })
 
-const tabs = computed(() =>
-  ['', 'active', 'draft'].map((status) => ({
-    value: status,
-    text: status ? t(`consoleProducts.statuses.${status}`) : t('console.all'),
-    to: withChanges({ status }),
-  })),
-)
-const stockOptions = computed(() =>
-  ['', 'in', 'low', 'out'].map((value) => ({ value, text: t(`consoleProducts.stockFilter.${value || 'any'}`, { max: lowStock.value }) })),
-)
-
 const selected = ref<string[]>([])
 watch(filters, () => (selected.value = []))
-const targets = computed(() =>
-  products.value
-    .filter(({ group }) => selected.value.includes(group.id))
-    .map(({ group }) => ({ id: group.id, variantCount: group.variantCount, currencyCode: group.minPrice.currencyCode })),
-)
-/** The open dialog keeps the selection that it was opened with. */
-const bulk = shallowRef<{ action: BulkAction; targets: BulkTarget[] } | null>(null)
+const targets = computed(() => products.value.map(({ group }) => group).filter(({ id }) => selected.value.includes(id)))
+const matching = computed(() => (total.value && total.value > targets.value.length ? `${number(total.value)}${isTotalExact.value ? '' : '+'}` : undefined))
 
 function finish() {
-  bulk.value = null
   selected.value = []
   return retry()
 }
@@ -94,38 +69,13 @@ function finish() {
     </div>
   </section>
   <template v-else>
-    <FilterTabs :tabs="tabs" :current="filters.status" :label="$t('consoleProducts.fields.status')" />
-    <div class="my-4 grid grid-cols-2 gap-3 sm:flex sm:flex-wrap">
-      <SearchBox :model-value="filters.q" :label="$t('consoleProducts.search')" class="col-span-2 sm:w-80" @update:model-value="retype({ q: $event, sort: '' })" />
-      <CategorySelect
-        label-hidden
-        class="sm:max-w-64"
-        :model-value="filters.category"
-        :categories="categories"
-        :label="$t('consoleProducts.category')"
-        :none="$t('consoleProducts.everyCategory')"
-        @update:model-value="change({ category: $event })"
-      />
-      <SelectField label-hidden :model-value="filters.stock" :label="$t('consoleProducts.stock.title')" :options="stockOptions" @update:model-value="change({ stock: $event })" />
-    </div>
+    <ProductFilters />
     <p v-if="filters.stock" class="mb-3 text-sm text-muted">{{ $t('consoleProducts.stockFilter.help') }}</p>
     <FaultNotice v-if="error && products.length === 0" :fault="error" @retry="retry" />
     <template v-else>
       <ProductTable v-model:selected="selected" :products="products" :fetching="fetching" :sorting="filters.sort" @sort="change({ sort: $event })" />
       <PageTurner :after="filters.after" :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null" :page-at="(after) => withChanges({ after })" />
     </template>
-    <p class="sr-only" role="status">{{ targets.length > 0 ? $t('consoleProducts.bulk.selected', { n: targets.length }) : '' }}</p>
-    <div
-      v-if="targets.length > 0"
-      role="group"
-      :aria-label="$t('consoleProducts.bulk.actions')"
-      class="sticky bottom-4 z-20 mx-auto mt-4 flex w-fit flex-wrap items-center justify-center gap-2 rounded-lg border border-accented bg-default px-4 py-2.5 shadow-lg"
-    >
-      <p class="mr-2 text-sm font-medium text-highlighted" aria-hidden="true">{{ $t('consoleProducts.bulk.selected', { n: targets.length }) }}</p>
-      <UButton v-for="action in BULK_ACTIONS" :key="action" color="neutral" variant="outline" size="sm" @click="bulk = { action, targets }">
-        {{ $t(`consoleProducts.bulk.${action}.action`) }}
-      </UButton>
-    </div>
+    <BulkActions :targets="targets" :filter="filter" :total="matching" @done="finish" />
   </template>
-  <BulkDialog v-if="bulk" v-bind="bulk" @done="finish" @close="bulk = null" />
 </template>

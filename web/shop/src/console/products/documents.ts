@@ -270,6 +270,21 @@ export const UpdateProductsMutation = graphql(`
   }
 `)
 
+export const DuplicateProductGroupMutation = graphql(`
+  mutation DuplicateProductGroup($input: DuplicateProductGroupInput!) {
+    duplicateProductGroup(input: $input) {
+      product {
+        id
+      }
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
 export const DeleteProductGroupMutation = graphql(`
   mutation DeleteProductGroup($input: DeleteProductGroupInput!) {
     deleteProductGroup(input: $input) {

@@ -61,7 +61,7 @@ export interface Problem {
 
 /** The service's highest price, in minor units of any currency. */
 const MAX_PRICE_MINOR = 10_000_000_000
-const MAX_NAME_LENGTH = 200
+export const MAX_NAME_LENGTH = 200
 const MAX_LABEL_LENGTH = 255
 const MAX_TAX_CLASS_LENGTH = 100
 const MAX_DESCRIPTION_LENGTH = { plain: 50_000, html: 100_000 }

@@ -1,0 +1,45 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useShop } from '@/shop/useShop'
+import SelectField from '@/ui/SelectField.vue'
+import FilterTabs from '../parts/FilterTabs.vue'
+import SearchBox from '../parts/SearchBox.vue'
+import { useFilters } from '../parts/useFilters'
+import CategorySelect from './CategorySelect.vue'
+import { useCategoryTree } from './useProducts'
+
+const { t } = useI18n()
+const { shop } = useShop()
+const lowStock = computed(() => shop.value.lowStockThreshold)
+const { filters, withChanges, change, retype } = useFilters('q', 'status', 'category', 'stock', 'sort')
+const { categories } = useCategoryTree()
+
+const tabs = computed(() =>
+  ['', 'active', 'draft'].map((status) => ({
+    value: status,
+    text: status ? t(`consoleProducts.statuses.${status}`) : t('console.all'),
+    to: withChanges({ status }),
+  })),
+)
+const stockOptions = computed(() =>
+  ['', 'in', 'low', 'out'].map((value) => ({ value, text: t(`consoleProducts.stockFilter.${value || 'any'}`, { max: lowStock.value }) })),
+)
+</script>
+
+<template>
+  <FilterTabs :tabs="tabs" :current="filters.status" :label="$t('consoleProducts.fields.status')" />
+  <div class="my-4 grid grid-cols-2 gap-3 sm:flex sm:flex-wrap">
+    <SearchBox :model-value="filters.q" :label="$t('consoleProducts.search')" class="col-span-2 sm:w-80" @update:model-value="retype({ q: $event, sort: '' })" />
+    <CategorySelect
+      label-hidden
+      class="sm:max-w-64"
+      :model-value="filters.category"
+      :categories="categories"
+      :label="$t('consoleProducts.category')"
+      :none="$t('consoleProducts.everyCategory')"
+      @update:model-value="change({ category: $event })"
+    />
+    <SelectField label-hidden :model-value="filters.stock" :label="$t('consoleProducts.stock.title')" :options="stockOptions" @update:model-value="change({ stock: $event })" />
+  </div>
+</template>

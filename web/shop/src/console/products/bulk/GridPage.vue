@@ -1,0 +1,85 @@
+<script setup lang="ts">
+import { useEventListener } from '@vueuse/core'
+import { nextTick, ref, useTemplateRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { onBeforeRouteLeave, onBeforeRouteUpdate } from 'vue-router'
+import { useToast } from '@nuxt/ui/composables/useToast'
+import { useShop } from '@/shop/useShop'
+import ActionErrors from '@/ui/ActionErrors.vue'
+import FaultNotice from '@/ui/FaultNotice.vue'
+import LoadingLines from '../../parts/LoadingLines.vue'
+import PageHead from '../../parts/PageHead.vue'
+import PageTurner from '../../parts/PageTurner.vue'
+import { useFilters } from '../../parts/useFilters'
+import { filterOf } from '../productFilter'
+import ProductFilters from '../ProductFilters.vue'
+import { COLUMNS, rowProblem } from './grid'
+import GridRow from './GridRow.vue'
+import { useGrid } from './useGrid'
+
+const { t } = useI18n()
+const toast = useToast()
+const { shop } = useShop()
+const { filters, withChanges } = useFilters('q', 'status', 'category', 'stock', 'ids')
+const { rows, edited, next, error, fetching, load, save, pending, userErrors, fault } = useGrid(() => ({
+  groupIds: filters.value.ids.split(',').filter(Boolean),
+  filter: filterOf(filters.value, shop.value.lowStockThreshold),
+  after: filters.value.after,
+}))
+const grid = useTemplateRef('grid')
+const showsProblems = ref(false)
+
+async function submit() {
+  showsProblems.value = edited.value.some(rowProblem)
+  const saved = showsProblems.value ? 0 : await save(t('consoleProducts.grid.reason'))
+  if (saved > 0) toast.add({ title: t('consoleProducts.bulk.done', saved), icon: 'i-lucide-check' })
+  await nextTick()
+  grid.value?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus()
+}
+
+/** Moves within a column, as in a spreadsheet. */
+function move({ target }: KeyboardEvent, step: number) {
+  if (!(target instanceof HTMLInputElement) || !grid.value) return
+  const column = [...grid.value.querySelectorAll<HTMLInputElement>(`input[name=${target.name}]`)]
+  const cell = column[column.indexOf(target) + step]
+  cell?.focus()
+  cell?.select()
+}
+
+const mayLeave = () => edited.value.length === 0 || window.confirm(t('consoleProducts.leave'))
+onBeforeRouteLeave(mayLeave)
+onBeforeRouteUpdate(mayLeave)
+useEventListener('beforeunload', (event) => edited.value.length > 0 && event.preventDefault())
+</script>
+
+<template>
+  <PageHead :title="$t('consoleProducts.grid.title')" :text="$t('consoleProducts.grid.text')" :up="{ to: { name: 'console-products' }, text: $t('console.products') }" />
+  <ProductFilters v-if="!filters.ids" />
+  <FaultNotice v-if="error" :fault="error" @retry="load" />
+  <LoadingLines v-else-if="fetching" :count="8" />
+  <p v-else-if="rows.length === 0" class="border-t border-default py-10 text-muted">{{ $t('consoleProducts.none') }}</p>
+  <template v-else>
+    <ul
+      ref="grid"
+      class="grid grid-cols-3 gap-x-2 sm:grid-cols-[minmax(0,1fr)_repeat(3,8rem)]"
+      @keydown.enter.prevent="move($event, $event.shiftKey ? -1 : 1)"
+      @keydown.down.prevent="move($event, 1)"
+      @keydown.up.prevent="move($event, -1)"
+    >
+      <li aria-hidden="true" class="sticky top-0 z-10 col-span-full grid grid-cols-subgrid border-b border-default bg-default py-2 text-xs font-medium text-muted">
+        <span class="max-sm:hidden">{{ $t('consoleProducts.product') }}</span>
+        <span v-for="column in COLUMNS" :key="column" class="pr-2 text-right">{{ $t(`consoleProducts.grid.${column}`) }}</span>
+      </li>
+      <GridRow v-for="row in rows" :key="row.variant.id" :row="row" :shows-problems="showsProblems" :readonly="pending" @edit="(column, text) => (row.cells[column] = text)" />
+    </ul>
+    <div class="space-y-3 bg-default py-3" :class="{ 'sticky bottom-0 z-10 border-t border-default': edited.length > 0 }">
+      <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
+      <div class="flex flex-wrap items-center gap-3">
+        <UButton :loading="pending" :disabled="edited.length === 0" @click="submit">{{ $t('console.save') }}</UButton>
+        <UButton v-if="edited.length > 0" color="neutral" variant="ghost" :disabled="pending" @click="load">{{ $t('consoleProducts.discard') }}</UButton>
+        <p class="text-sm text-muted" role="status">{{ edited.length > 0 ? $t('consoleProducts.grid.unsaved', edited.length) : $t('consoleProducts.allSaved') }}</p>
+      </div>
+    </div>
+  </template>
+  <PageTurner :after="filters.after" :next="next" :page-at="(after) => withChanges({ after })" />
+</template>

@@ -1,0 +1,59 @@
+import type { UserError } from '@/graphql/errors'
+import { decimalOf, moneyOf } from '../productForm'
+import type { Problem } from '../productForm'
+import { amountProblem, minorIn } from './repricing'
+import type { Variant } from './useSelection'
+
+export const COLUMNS = ['price', 'compareAtPrice', 'stock'] as const
+export type Column = (typeof COLUMNS)[number]
+
+const MAX_STOCK = 1_000_000_000
+
+/** A variant as it was read, its cells as they are typed, and why they were not saved. */
+export interface Row {
+  variant: Variant
+  cells: Record<Column, string>
+  error?: UserError
+}
+
+export const cellsOf = ({ price, compareAtPrice, stockQuantity }: Variant): Row['cells'] => ({
+  price: price.amount,
+  compareAtPrice: compareAtPrice?.amount ?? '',
+  stock: String(stockQuantity),
+})
+
+export const rowOf = (variant: Variant): Row => ({ variant, cells: cellsOf(variant) })
+
+export const changedColumns = ({ variant, cells }: Row) => COLUMNS.filter((column) => decimalOf(cells[column]) !== decimalOf(cellsOf(variant)[column]))
+
+/** The row's changes on top of the variant's current values. */
+export const rebased = (row: Row, current: Variant): Row => ({
+  variant: current,
+  cells: { ...cellsOf(current), ...Object.fromEntries(changedColumns(row).map((column) => [column, row.cells[column]])) },
+})
+
+export function rowProblem({ variant, cells: { price, compareAtPrice, stock } }: Row): Problem | false {
+  const { currencyCode } = variant.price
+  const isHigher = (minorIn(currencyCode, compareAtPrice) ?? 0n) > (minorIn(currencyCode, price) ?? 0n)
+  const compareAtProblem = amountProblem('compareAtPrice', compareAtPrice, currencyCode) || (!isHigher && { name: 'compareAtPrice', problem: 'notHigher' })
+  return (
+    amountProblem('price', price, currencyCode) ||
+    (compareAtPrice.trim() !== '' && compareAtProblem) ||
+    (!/^\d+$/.test(stock.trim()) && { name: 'stock', problem: 'wholeNumber' }) ||
+    (Number(stock) > MAX_STOCK && { name: 'stock', problem: 'tooHigh', value: MAX_STOCK })
+  )
+}
+
+/** Sends only the changed cells, on the condition that the version and any replaced stock are still those shown. */
+export function toSkuUpdate(row: Row) {
+  const { variant, cells } = row
+  const changed = changedColumns(row)
+  const money = (text: string) => (text.trim() ? moneyOf(text, variant.price.currencyCode) : null)
+  return {
+    sku: variant.sku,
+    expectedVersion: variant.version,
+    ...(changed.includes('price') && { price: money(cells.price) }),
+    ...(changed.includes('compareAtPrice') && { compareAtPrice: money(cells.compareAtPrice) }),
+    ...(changed.includes('stock') && { stockQuantity: Number(cells.stock), expectedStockQuantity: variant.stockQuantity }),
+  }
+}
