@@ -122,7 +122,7 @@ test('an alert shows while the system needs attention, without a reload', () =>
     assert.equal(await alert.count(), 0)
     const { deadLetterCount } = await poison(operator)
     await page.getByRole('link', { name: `Dead letters ${deadLetterCount}` }).waitFor()
-    await page.getByRole('link', { name: `System ${deadLetterCount} need attention` }).waitFor()
+    await page.getByRole('link', { name: `Settings ${deadLetterCount} need attention` }).waitFor()
     await discardAll(operator)
     await alert.waitFor({ state: 'detached' })
   }))

@@ -60,6 +60,7 @@ async function checkOutAsGuest(page) {
 test('the merchant adds a zone with pickup, a reduced rate and two products', async () => {
   const { page, complaints } = merchant
   const dialog = page.getByRole('dialog')
+  await open(page, 'Settings')
   await open(page, 'Shipping')
   await page.getByRole('button', { name: 'Add shipping zone' }).click()
   await dialog.getByLabel('Country').selectOption('Germany')

@@ -32,14 +32,17 @@ const navigation = () => page.getByRole('navigation', { name: 'Console navigatio
 const heading = (name) => page.getByRole('heading', { level: 1, name })
 const press = (within, name) => within.getByRole('button', { name, exact: true }).click()
 
+/** Includes the sub-entries of closed entries. */
+const links = () => navigation().getByRole('link', { includeHidden: true })
+
 /** The names of the navigation's links, without their counts. */
-const pageNames = async () => (await navigation().getByRole('link').allInnerTexts()).map((text) => text.split(/[\n\d]/)[0].trim())
+const pageNames = async () => (await links().allTextContents()).map((text) => text.split(/\d/)[0].trim())
 
 /** Opens every page of the navigation, and asserts that none asked for anything forbidden. */
 async function visitEveryPage() {
-  for (const link of await navigation().getByRole('link').all()) {
+  for (const link of await links().all()) {
     await link.click()
-    await link.and(page.locator('[aria-current=page]')).waitFor()
+    await navigation().locator(`[aria-current=page][href="${await link.getAttribute('href')}"]`).waitFor()
     await settled(page)
   }
   assert.deepEqual(errors.filter(({ extensions }) => extensions?.code === 'FORBIDDEN'), [])
@@ -84,7 +87,7 @@ test('Fulfilment sees only its pages, without an error', async () => {
   await load(page, '/console')
   const names = await pageNames()
   for (const name of ['Orders', 'Returns', 'Products', 'Your security']) assert.ok(names.includes(name), `${name} in ${names}`)
-  for (const name of ['Customers', 'Discounts', 'Settings', 'Staff', 'System']) assert.ok(!names.includes(name), name)
+  for (const name of ['Customers', 'Discounts', 'Prices and stock', 'Shipping', 'Staff', 'System']) assert.ok(!names.includes(name), name)
   await visitEveryPage()
 
   await page.goto('/console/customers')

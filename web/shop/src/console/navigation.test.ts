@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest'
+import { navigationAt } from './navigation'
+
+it.each([
+  ['/console', 'console', 'console'],
+  ['/console/orders/7/slip', 'console-orders', 'console-orders'],
+  ['/console/messages/dead', 'console-settings', 'console-messages'],
+])('at %s, opens %s and marks %s', (path, open, current) => {
+  const sections = navigationAt(path, () => true)
+  expect(sections.filter(({ isOpen }) => isOpen)).toMatchObject([{ name: open }])
+  expect(sections.flatMap((section) => [section, ...section.pages]).filter(({ isCurrent }) => isCurrent)).toMatchObject([{ name: current }])
+})
+
+it('hides forbidden pages, and leads an entry to its first allowed one', () => {
+  expect(navigationAt('/console', (name) => name === 'console-security')).toMatchObject([
+    { text: 'consoleSettings.title', name: 'console-security', pages: [{ name: 'console-security' }] },
+  ])
+})
