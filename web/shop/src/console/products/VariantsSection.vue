@@ -5,7 +5,7 @@ import FaultNotice from '@/ui/FaultNotice.vue'
 import { useSession } from '@/account/useSession'
 import SectionHead from '../parts/SectionHead.vue'
 import AddVariantDialog from './AddVariantDialog.vue'
-import BulkDialog from './BulkDialog.vue'
+import PriceJobDialog from './bulk/PriceJobDialog.vue'
 import DeleteDialog from './DeleteDialog.vue'
 import EditVariantDialog from './EditVariantDialog.vue'
 import OptionsDialog from './OptionsDialog.vue'
@@ -74,13 +74,7 @@ function finish() {
 
     <OptionsDialog v-if="dialog === 'options'" :group="group" :variants="variants" @done="finish" @outdated="emit('changed')" @close="close" />
     <AddVariantDialog v-if="dialog === 'add'" :product="product" @done="finish" @close="close" />
-    <BulkDialog
-      v-if="dialog === 'price'"
-      action="price"
-      :targets="[{ id: group.id, variantCount: group.variantCount, currencyCode: product.price.currencyCode }]"
-      @done="finish"
-      @close="close"
-    />
+    <PriceJobDialog :selection="dialog === 'price' ? { targets: [group] } : null" @done="finish" @close="close" />
     <EditVariantDialog v-if="editing" :id="editing.id" :title="titleOf(editing.options)" :description="group.name" @done="finish" @close="close" />
     <DeleteDialog
       v-if="deleting"

@@ -1,13 +1,11 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue'
+import { computed, ref, shallowRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRoute } from 'vue-router'
 import BulkDialog from './BulkDialog.vue'
 import { BULK_ACTIONS } from './bulkEdit'
 import type { BulkAction } from './bulkEdit'
-import PriceDialog from './PriceDialog.vue'
 import PriceJobDialog from './PriceJobDialog.vue'
-import type { PriceChange } from './repricing'
 import type { Filter, Selection, Target } from './useSelection'
 
 /** The actions for the ticked products. `total` is the formatted number of matches, if more match than are ticked. */
@@ -15,7 +13,6 @@ const props = defineProps<{ targets: Target[]; filter: Filter; total?: string }>
 const emit = defineEmits<{ done: [] }>()
 const { t } = useI18n()
 const route = useRoute()
-const priceJob = useTemplateRef('priceJob')
 
 const isAll = ref(false)
 const ids = computed(() => props.targets.map(({ id }) => id).join(','))
@@ -28,11 +25,6 @@ const dialog = shallowRef<{ action: BulkAction | 'price'; selection: Selection }
 
 function open(action: BulkAction | 'price') {
   dialog.value = { action, selection: isAll.value ? { filter: props.filter } : { targets: props.targets } }
-}
-
-function reprice(changes: PriceChange[]) {
-  dialog.value = null
-  return priceJob.value?.start(changes)
 }
 
 function finish() {
@@ -58,7 +50,6 @@ function finish() {
       {{ $t(`consoleProducts.bulk.${action}.action`) }}
     </UButton>
   </div>
-  <PriceDialog v-if="dialog?.action === 'price'" :selection="dialog.selection" @confirm="reprice" @close="dialog = null" />
-  <BulkDialog v-else-if="dialog" :action="dialog.action" :selection="dialog.selection" @done="finish" @close="dialog = null" />
-  <PriceJobDialog ref="priceJob" @done="finish" />
+  <BulkDialog v-if="dialog && dialog.action !== 'price'" :action="dialog.action" :selection="dialog.selection" @done="finish" @close="dialog = null" />
+  <PriceJobDialog :selection="dialog?.action === 'price' ? dialog.selection : null" @done="finish" @close="dialog = null" />
 </template>

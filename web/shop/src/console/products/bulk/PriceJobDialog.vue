@@ -4,14 +4,16 @@ import { computed } from 'vue'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import { useErrorText } from '@/ui/useErrorText'
 import { useFormat } from '@/ui/useFormat'
+import PriceDialog from './PriceDialog.vue'
 import { usePriceJob } from './usePriceJob'
+import type { Selection } from './useSelection'
 
-/** The progress and result of a price change. It opens by itself if this tab has an unfinished one. */
-const emit = defineEmits<{ done: [] }>()
+/** A price change from preview to result. It opens with a `selection`, or if this tab has an unfinished change. */
+defineProps<{ selection: Selection | null }>()
+const emit = defineEmits<{ done: []; close: [] }>()
 const { number } = useFormat()
 const textOf = useErrorText('console')
 const { job, start, resume, pause, isRunning, userErrors, fault } = usePriceJob()
-defineExpose({ start })
 
 const left = computed(() => job.value?.waiting.length ?? 0)
 const state = computed(() => (isRunning.value ? 'running' : left.value > 0 ? 'paused' : 'done'))
@@ -54,4 +56,5 @@ const proceed = () => ({ running: pause, paused: resume, done: close })[state.va
       </div>
     </template>
   </UModal>
+  <PriceDialog v-else-if="selection" :selection="selection" @confirm="start" @close="emit('close')" />
 </template>
