@@ -39,8 +39,8 @@ const proceed = () => ({ running: pause, paused: resume, done: close })[state.va
     @update:open="close"
   >
     <template #body>
-      <progress :value="job.total - left" :max="job.total" aria-labelledby="price-progress" class="block w-full accent-primary" />
-      <p id="price-progress" role="status">
+      <UProgress :model-value="job.total - left" :max="job.total" />
+      <p role="status">
         {{ $t('consoleProducts.job.progress', { done: number(job.total - left - job.skipped.length), total: number(job.total) }) }}
       </p>
       <template v-if="job.skipped.length > 0">
