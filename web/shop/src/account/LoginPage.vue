@@ -7,10 +7,12 @@ import TextField from '@/ui/TextField.vue'
 import CodeField from './CodeField.vue'
 import { useCodeStep } from './useCodeStep'
 import { useLogin, useWayOn } from './useLogin'
+import { useSession } from './useSession'
 
 const DemoLogins = defineAsyncComponent(() => import('@/demo/DemoLogins.vue'))
 
 const route = useRoute()
+const { user } = useSession()
 const { logIn, pending, errors, fault } = useLogin()
 const { needsCode, code, totpCode, shownErrors } = useCodeStep(errors)
 useWayOn()
@@ -25,7 +27,9 @@ const enter = ({ email, password }: { email: string; password: string }) => logI
   <div class="page grid gap-x-24 gap-y-14 py-14 sm:py-20 md:grid-cols-[24rem_1fr]">
     <div class="max-w-sm">
       <h1 class="text-title font-semibold text-highlighted">{{ $t('account.login') }}</h1>
-      <p v-if="isToOrder" class="mt-4 text-muted">
+      <p v-if="route.query.next === '/verify-email'" class="mt-4 text-muted">{{ $t('account.verify.logIn') }}</p>
+      <p v-else-if="user?.isGuest" class="mt-4 wrap-anywhere text-muted">{{ $t('account.guest.logIn', { email: user.email }) }}</p>
+      <p v-else-if="isToOrder" class="mt-4 text-muted">
         {{ $t('account.toOrder') }}
         <RouterLink :to="{ name: 'checkout' }" class="font-medium text-primary underline underline-offset-4">{{ $t('account.guest.go') }}</RouterLink>
       </p>

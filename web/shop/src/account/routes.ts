@@ -34,6 +34,12 @@ export const accountRoutes: RouteRecordRaw[] = [
     meta: { title: 'account.reset.title' },
   },
   {
+    path: 'verify-email',
+    beforeEnter: [() => addBundle(accountTexts)],
+    component: () => import('./verification/VerifyEmailPage.vue'),
+    meta: { title: 'account.verify.title', requires: 'login' },
+  },
+  {
     path: 'setup',
     name: 'setup',
     beforeEnter: [() => addBundle(accountTexts)],

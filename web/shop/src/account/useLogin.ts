@@ -53,8 +53,8 @@ export function useWayOn() {
   const { user } = useSession()
   const route = useRoute()
   const router = useRouter()
-  const next = () => (typeof route.query.next === 'string' && /^\/(?![/\\])/.test(route.query.next) ? route.query.next : '/')
+  const next = () => (typeof route.query.next === 'string' && /^\/(?![/\\])/.test(route.query.next) ? route.query.next + route.hash : '/')
   const isBefore = () => router.options.history.state.back === next()
   const goOn = () => (isBefore() ? router.back() : void router.replace(next()))
-  watch(user, (account) => account && goOn())
+  watch(user, (account) => account && !account.isGuest && goOn())
 }

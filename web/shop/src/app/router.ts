@@ -1,12 +1,14 @@
 import { nextTick, watch } from 'vue'
 import { createRouter, createWebHistory } from 'vue-router'
 import type { RouteLocationNormalized, RouteRecordRaw } from 'vue-router'
+import { loginFrom } from '@/account/loginFrom'
 import { accountRoutes } from '@/account/routes'
 import { cartRoutes } from '@/cart/routes'
 import { catalogRoutes } from '@/catalog/routes'
 import { checkoutRoutes } from '@/checkout/routes'
 import { addConsoleEntrance } from '@/console/entrance'
 import { demoRoutes } from '@/demo/routes'
+import { paymentReturn } from '@/orders/paymentReturn'
 import { orderRoutes } from '@/orders/routes'
 import { pageRoutes } from '@/pages/routes'
 import type { Permission, Session } from '@/graphql/session'
@@ -62,7 +64,7 @@ export function createShopRouter(session: Session) {
   router.beforeEach(async (to) => {
     if (!to.meta.requires) return
     await session.restored
-    return detour(to, session)
+    return paymentReturn(to, session.user.value) ?? detour(to, session)
   })
 
   // A logout, here or in another tab, or a changed role can close the current page.
@@ -93,7 +95,7 @@ export function createShopRouter(session: Session) {
 /** The page to show instead, if the visitor may not open this one. */
 export function detour({ name, meta, matched, fullPath }: RouteLocationNormalized, { user, isStaff, can }: Session) {
   if (!meta.requires || meta.requires === 'session') return
-  if (!user.value) return { name: 'login', query: { next: fullPath } }
+  if (!user.value) return loginFrom(fullPath)
   if (meta.requires === 'login' || (meta.permission ? can(meta.permission) : isStaff.value)) return
   // Without the overview, the console starts at the first page that the role allows.
   const start = name === 'console' && matched[0]?.children.find((page) => page.meta?.permission && can(page.meta.permission))

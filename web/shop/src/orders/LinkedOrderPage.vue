@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { useQuery } from '@urql/vue'
+import { useTimeout } from '@vueuse/core'
 import { computed, defineAsyncComponent } from 'vue'
 import { useRoute } from 'vue-router'
 import AddressLines from '@/checkout/AddressLines.vue'
@@ -13,15 +14,20 @@ import { LinkedOrderQuery } from './documents'
 import OrderItems from './OrderItems.vue'
 import OrderLegalLinks from './OrderLegalLinks.vue'
 import ParcelLink from './ParcelLink.vue'
-import { outcomeOf } from './progress'
+import { keepLinkToken } from './paymentReturn'
+import PaymentReturnText from './PaymentReturnText.vue'
+import { isMoving, outcomeOf } from './progress'
 
 const OrderAfterSale = defineAsyncComponent(() => import('./OrderAfterSale.vue'))
 
 /** The page behind the link in an order's emails. The token is in the fragment, which browsers never send. */
 const POLL_MS = 15_000
+const FAST_POLL_MS = 2_000
+/** After this long without a confirmation, a visitor who is back from the payment page gets the pay button again. */
+const CHECK_TIMEOUT_MS = 20_000
 
 const route = useRoute()
-const { dateTime } = useFormat()
+const { dateTime, deadline, money } = useFormat()
 const id = computed(() => String(route.params.id))
 const token = computed(() => new URLSearchParams(route.hash.slice(1)).get('token') ?? '')
 const query = useQuery({
@@ -30,10 +36,25 @@ const query = useQuery({
   requestPolicy: 'network-only',
 })
 const { data, error, executeQuery } = query
-usePolling(query, POLL_MS)
 
 const order = computed(() => data.value?.linkedOrder)
-const outcome = computed(() => order.value && (order.value.failureCode === 'EXPIRED' ? 'expired' : outcomeOf(order.value)))
+const hasReturned = route.query.payment === 'returned'
+const isCheckOver = useTimeout(CHECK_TIMEOUT_MS)
+const outcome = computed(() => {
+  if (!order.value) return null
+  if (order.value.awaitingPayment && hasReturned && !isCheckOver.value) return 'checking'
+  return order.value.failureCode === 'EXPIRED' ? 'expired' : outcomeOf(order.value)
+})
+const isAboutToChange = computed(() => {
+  if (!order.value || !isMoving(order.value.status) || order.value.bankTransfer) return false
+  return outcome.value === 'checking' || !order.value.paymentUrl
+})
+usePolling(query, () => (isAboutToChange.value ? FAST_POLL_MS : POLL_MS))
+
+function pay(url: string) {
+  keepLinkToken(id.value, token.value)
+  location.assign(url)
+}
 </script>
 
 <template>
@@ -45,8 +66,19 @@ const outcome = computed(() => order.value && (order.value.failureCode === 'EXPI
       <h1 class="mt-2 text-title font-semibold text-highlighted">
         {{ outcome ? $t(`orders.outcome.${outcome}.title`) : $t('orders.one') }}
       </h1>
+      <p v-if="outcome === 'checking' || outcome === 'expired'" class="mt-3 max-w-prose text-lg text-muted">
+        {{ $t(`orders.outcome.${outcome}.text`) }}
+      </p>
     </div>
 
+    <div v-if="order && outcome === 'awaitingPayment' && !order.bankTransfer" class="mt-6 max-w-prose space-y-4">
+      <p v-if="hasReturned">{{ $t('orders.hosted.unconfirmed') }}</p>
+      <p v-else-if="!order.paymentUrl">{{ $t('orders.hosted.unavailable') }}</p>
+      <p v-if="order.paymentDueAt" class="text-muted">{{ $t('orders.hosted.due', { at: deadline(order.paymentDueAt) }) }}</p>
+      <UButton v-if="order.paymentUrl" size="xl" @click="pay(order.paymentUrl)">
+        {{ $t('orders.link.pay', { total: money(order.total) }) }}
+      </UButton>
+    </div>
     <BankTransfer v-if="order?.bankTransfer" :transfer="order.bankTransfer" class="mt-10" />
     <div v-if="order" class="mt-10 grid gap-x-16 gap-y-12 lg:grid-cols-[1fr_20rem]">
       <div class="min-w-0 space-y-8">
@@ -81,7 +113,8 @@ const outcome = computed(() => order.value && (order.value.failureCode === 'EXPI
     </div>
     <FaultNotice v-else-if="error" :fault="error" class="mt-8" @retry="executeQuery()" />
     <div v-else-if="data" class="mt-6">
-      <p class="max-w-prose text-muted">{{ $t('orders.link.invalid') }}</p>
+      <PaymentReturnText v-if="route.query.payment" />
+      <p v-else class="max-w-prose text-muted">{{ $t('orders.link.invalid') }}</p>
       <UButton :to="{ name: 'order', params: { id } }" size="lg" class="mt-6">{{ $t('orders.link.manage') }}</UButton>
     </div>
     <USkeleton v-else class="mt-8 h-40 w-full" aria-hidden="true" />

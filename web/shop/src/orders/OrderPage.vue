@@ -23,6 +23,7 @@ import OrderStages from './OrderStages.vue'
 import OrderSteps from './OrderSteps.vue'
 import OrderTimeline from './OrderTimeline.vue'
 import ParcelLink from './ParcelLink.vue'
+import PaymentReturnText from './PaymentReturnText.vue'
 import { isForward, isMoving, outcomeOf, partialState } from './progress'
 import type { PaymentPhase } from './useHostedPayment'
 import { useOrder } from './useOrder'
@@ -138,7 +139,8 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
       <USkeleton class="h-40 w-full" />
     </div>
     <div v-else class="mt-6">
-      <p class="max-w-prose text-muted">{{ $t('orders.unknown') }}</p>
+      <PaymentReturnText v-if="route.query.payment" />
+      <p v-else class="max-w-prose text-muted">{{ $t('orders.unknown') }}</p>
       <UButton :to="{ name: 'orders' }" size="lg" class="mt-6">{{ $t('orders.toList') }}</UButton>
     </div>
   </div>

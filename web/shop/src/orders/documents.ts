@@ -227,6 +227,8 @@ export const LinkedOrderQuery = graphql(
         status
         failureCode
         awaitingPayment
+        paymentDueAt
+        paymentUrl
         bankTransfer {
           instructions
           reference

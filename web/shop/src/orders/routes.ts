@@ -20,6 +20,7 @@ export const orderRoutes: RouteRecordRaw[] = [
   },
   {
     path: 'orders/:id/view',
+    name: 'linked-order',
     beforeEnter: [() => addBundle(ordersTexts), () => addBundle(checkoutTexts)],
     component: () => import('./LinkedOrderPage.vue'),
     meta: { title: 'orders.one' },

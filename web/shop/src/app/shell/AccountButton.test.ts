@@ -14,6 +14,7 @@ it.each([
   ['/cart', '/login?next=/cart'],
   ['/login?next=/checkout', '/login?next=/checkout'],
   ['/register?next=/checkout', '/login?next=/checkout'],
+  ['/orders/7/view#token=secret', '/login?next=/orders/7/view#token=secret'],
   ['/register', '/login'],
 ])('the login link on %s is %s', async (from, login) => {
   const routes = ['login', 'register'].map((name) => ({ path: `/${name}`, name, component: page }))

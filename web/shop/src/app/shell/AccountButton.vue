@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
 import { useRoute } from 'vue-router'
+import { loginFrom } from '@/account/loginFrom'
 import { useSession } from '@/account/useSession'
 
 const AccountMenu = defineAsyncComponent(() => import('./AccountMenu.vue'))
@@ -12,13 +13,13 @@ const FORMS = ['login', 'register', 'forgotten-password', 'reset-password', 'set
 const isForm = computed(() => FORMS.includes(String(route.name)))
 /** The login returns to the current page, or to the redirect target of a form. */
 const login = computed(() => {
-  if (isForm.value) return { name: 'login', query: route.query }
-  return { name: 'login', query: route.path === '/' ? {} : { next: route.fullPath } }
+  if (isForm.value) return { name: 'login', query: route.query, hash: route.hash }
+  return route.path === '/' ? { name: 'login' } : loginFrom(route.fullPath)
 })
 </script>
 
 <template>
-  <AccountMenu v-if="user" />
+  <AccountMenu v-if="user" :login="login" />
   <UButton
     v-else
     :to="login"

@@ -2,15 +2,19 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
+import type { RouteLocationRaw } from 'vue-router'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useLogin } from '@/account/useLogin'
+import { useSendsEmail } from '@/account/useSendsEmail'
 import { useSession } from '@/account/useSession'
 
+const props = defineProps<{ login: RouteLocationRaw }>()
 const { t } = useI18n()
 const router = useRouter()
 const toast = useToast()
 const { user, isStaff } = useSession()
 const { logOut } = useLogin()
+const sendsEmail = useSendsEmail(() => !user.value?.isGuest)
 
 async function leave() {
   if (await logOut()) await router.push({ name: 'home' })
@@ -24,7 +28,9 @@ const items = computed(() => [
     { label: t('app.menu.account'), icon: 'i-lucide-user-round', to: { name: 'account' } },
     ...(isStaff.value ? [{ label: t('app.menu.console'), icon: 'i-lucide-gauge', to: { name: 'console' } }] : []),
   ],
-  // A guest would lose access to the orders. The account page warns of that beside its button.
+  // A guest who logs in gets the orders back by confirming the email address.
+  ...(user.value?.isGuest && sendsEmail.value ? [[{ label: t('app.login'), icon: 'i-lucide-log-in', to: props.login }]] : []),
+  // A guest who logs out would lose access to the orders. The account page warns of that beside its button.
   ...(user.value?.isGuest
     ? []
     : [[{ label: t('app.menu.logout'), icon: 'i-lucide-log-out', onSelect: () => void leave() }]]),
