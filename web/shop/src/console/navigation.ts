@@ -12,6 +12,7 @@ const SECTIONS: (NavPage & { icon: string; pages?: NavPage[] })[] = [
     text: 'console.orders',
     icon: 'i-lucide-receipt-text',
     pages: [
+      { name: 'console-drafts', text: 'consoleDrafts.title' },
       { name: 'console-returns', text: 'consoleReturns.title' },
       { name: 'console-withdrawals', text: 'consoleWithdrawals.title' },
     ],

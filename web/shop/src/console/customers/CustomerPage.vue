@@ -1,89 +1,103 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { RouterLink, useRouter } from 'vue-router'
+import { useSession } from '@/account/useSession'
 import { usePageTitle } from '@/app/usePageTitle'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import { useSession } from '@/account/useSession'
-import MetadataSection from '../metadata/MetadataSection.vue'
-import OrderTable from '../orders/OrderTable.vue'
-import CopyId from '../parts/CopyId.vue'
+import { useFormat } from '@/ui/useFormat'
 import DetailList from '../parts/DetailList.vue'
 import PageHead from '../parts/PageHead.vue'
-import PageTurner from '../parts/PageTurner.vue'
 import SectionHead from '../parts/SectionHead.vue'
-import { useFilters } from '../parts/useFilters'
-import { useTimes } from '../parts/useTimes'
-import EmailDialog from './EmailDialog.vue'
-import RoleDialog from './RoleDialog.vue'
-import RoleTag from './RoleTag.vue'
-import { useCustomer } from './useCustomers'
+import TimeText from '../parts/TimeText.vue'
+import CustomerAccount from './CustomerAccount.vue'
+import CustomerAddresses from './CustomerAddresses.vue'
+import CustomerDialog from './CustomerDialog.vue'
+import CustomerOrders from './CustomerOrders.vue'
+import CustomerPrivacy from './CustomerPrivacy.vue'
+import SpentText from './SpentText.vue'
+import { useCustomerWithAccount } from './useCustomers'
 
 const props = defineProps<{ id: string }>()
 
-const ORDERS_PER_PAGE = 15
+const router = useRouter()
+const { can } = useSession()
+const { date, number, formatDate } = useFormat()
+const { customer, account, error, fetching, retry } = useCustomerWithAccount(() => props.id)
+const name = computed(() => customer.value?.name ?? customer.value?.email ?? account.value?.email)
+const phone = computed(() => customer.value?.phone ?? customer.value?.addresses.find((address) => address.phone)?.phone)
+usePageTitle(() => name.value)
 
-const { can, isAdmin } = useSession()
-const { full } = useTimes()
-const { filters, withChanges } = useFilters()
-const { customer, orders, pageInfo, error, fetching, retry } = useCustomer(() => ({
-  id: props.id,
-  first: ORDERS_PER_PAGE,
-  after: filters.value.after || null,
-  withOrders: can('ORDERS_READ'),
-}))
-usePageTitle(() => customer.value?.email)
-
-/** Only an admin changes the account of an admin or a staff member. */
-const canEdit = computed(() => isAdmin.value || (can('CUSTOMERS_WRITE') && customer.value?.permissions.length === 0))
-
-const isCorrectingEmail = ref(false)
-const isChangingRole = ref(false)
+const isEditing = ref(false)
+/** A new email address may merge the customer into a record with another id. */
+const show = (id: string) => (id === props.id ? retry() : router.replace({ name: 'console-customer', params: { id } }))
 </script>
 
 <template>
-  <PageHead
-    :title="customer?.email ?? $t('consoleCustomers.customer')"
-    :up="{ to: { name: 'console-customers' }, text: $t('console.customers') }"
-  >
-    <template v-if="customer" #beside><RoleTag :customer="customer" /></template>
-    <UButton v-if="customer && canEdit" color="neutral" variant="outline" icon="i-lucide-pencil" @click="isCorrectingEmail = true">
-      {{ $t('consoleCustomers.correct.action') }}
+  <PageHead :title="name ?? $t('consoleCustomers.customer')" :up="{ to: { name: 'console-customers' }, text: $t('console.customers') }">
+    <UButton v-if="customer && can('CUSTOMERS_WRITE')" color="neutral" variant="outline" icon="i-lucide-pencil" @click="isEditing = true">
+      {{ $t('consoleCustomers.edit') }}
     </UButton>
-    <UButton
-      v-if="customer && !customer.isGuest && isAdmin"
-      color="neutral"
-      variant="outline"
-      icon="i-lucide-shield"
-      @click="isChangingRole = true"
-    >
-      {{ $t('consoleCustomers.change.action') }}
+    <UButton v-if="customer && can('ORDERS_WRITE')" :to="{ name: 'console-draft-new', query: { customer: customer.id } }" icon="i-lucide-plus">
+      {{ $t('consoleDrafts.create') }}
     </UButton>
   </PageHead>
-  <FaultNotice v-if="error && !customer" :fault="error" @retry="retry" />
-  <USkeleton v-else-if="fetching && !customer" class="h-64 w-full" />
-  <p v-else-if="!customer" class="border-t border-default py-10 text-muted">{{ $t('consoleCustomers.unknown') }}</p>
-  <div v-else class="grid gap-x-12 gap-y-8 lg:grid-cols-[minmax(0,1fr)_18rem]">
-    <section v-if="can('ORDERS_READ')" class="min-w-0">
-      <SectionHead :title="$t('console.orders')" />
-      <OrderTable :orders="orders" :fetching="fetching" :empty-text="$t('consoleCustomers.noOrders')" />
-      <PageTurner
-        :after="filters.after"
-        :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null"
-        :page-at="(after) => withChanges({ after })"
-      />
-    </section>
-    <section>
-      <SectionHead :title="$t('consoleCustomers.account')" />
-      <DetailList>
-        <dt>{{ $t('consoleCustomers.username') }}</dt>
-        <dd>{{ customer.username }}</dd>
+  <FaultNotice v-if="error" :fault="error" class="mb-8" @retry="retry" />
+  <div v-if="customer" class="space-y-8">
+    <dl class="grid grid-cols-2 gap-4 border-y border-default py-4 md:grid-cols-4 [&_dd]:text-lg [&_dd]:font-semibold [&_dt]:text-sm [&_dt]:text-muted">
+      <div>
+        <dt>{{ $t('consoleCustomers.spentNet') }}</dt>
+        <dd><SpentText :sums="customer.totalSpent" /></dd>
+      </div>
+      <div>
+        <dt>{{ $t('consoleCustomers.paidOrders') }}</dt>
+        <dd>{{ number(customer.orderCount) }}</dd>
+      </div>
+      <div>
+        <dt>{{ $t('consoleCustomers.lastOrder') }}</dt>
+        <dd v-if="customer.lastOrder"><TimeText :at="customer.lastOrder.createdAt" /></dd>
+        <dd v-else>{{ $t('console.none') }}</dd>
+      </div>
+      <div>
         <dt>{{ $t('consoleCustomers.since') }}</dt>
-        <dd>{{ full(customer.createdAt) }}</dd>
-        <dt>{{ $t('consoleCustomers.id') }}</dt>
-        <dd><CopyId :id="customer.id" :label="$t('consoleCustomers.id')" /></dd>
-      </DetailList>
-      <MetadataSection :id="customer.id" owner="customer" :readonly="!canEdit" class="mt-8" />
-    </section>
+        <dd>{{ formatDate(customer.createdAt, { dateStyle: 'medium' }) }}</dd>
+      </div>
+    </dl>
+    <div class="grid grid-cols-1 gap-x-10 gap-y-8 xl:grid-cols-[minmax(0,1fr)_18rem]">
+      <div class="space-y-8 empty:hidden">
+        <section v-if="customer.note">
+          <SectionHead :title="$t('consoleCustomers.note')" />
+          <p class="max-w-prose text-sm wrap-anywhere whitespace-pre-line">{{ customer.note }}</p>
+        </section>
+        <CustomerOrders v-if="can('ORDERS_READ')" :id="customer.id" :key="customer.email" />
+      </div>
+      <div class="space-y-8">
+        <section>
+          <SectionHead :title="$t('consoleCustomers.contact')" />
+          <p class="mb-3 text-sm wrap-anywhere text-primary *:block *:py-0.5 *:hover:underline">
+            <a :href="`mailto:${encodeURIComponent(customer.email).replace('%40', '@')}`">{{ customer.email }}</a>
+            <a v-if="phone" :href="`tel:${phone}`">{{ phone }}</a>
+          </p>
+          <DetailList class="wrap-anywhere">
+            <dt>{{ $t('consoleCustomers.filters.newsletter.label') }}</dt>
+            <dd v-if="customer.newsletterConsentAt">{{ $t('consoleCustomers.agreed', { at: date(customer.newsletterConsentAt) }) }}</dd>
+            <dd v-else>{{ $t('consoleCustomers.filters.newsletter.no') }}</dd>
+            <dt>{{ $t('console.tags.label') }}</dt>
+            <dd v-if="customer.tags.length === 0">{{ $t('console.none') }}</dd>
+            <dd v-else class="flex flex-wrap gap-1">
+              <RouterLink v-for="tag in customer.tags" :key="tag" :to="{ name: 'console-customers', query: { tag } }" class="rounded bg-elevated px-2 py-0.5">
+                {{ tag }}
+              </RouterLink>
+            </dd>
+          </DetailList>
+        </section>
+        <CustomerAddresses :customer="customer" />
+        <CustomerAccount v-if="account" :account="account" @email-changed="show(account.id)" />
+        <CustomerPrivacy :customer="customer" />
+      </div>
+    </div>
+    <CustomerDialog v-if="isEditing" :customer="customer" :is-staff="Boolean(account?.permissions.length)" @saved="show" @close="isEditing = false" />
   </div>
-  <EmailDialog v-if="customer && isCorrectingEmail" :customer="customer" @close="isCorrectingEmail = false" />
-  <RoleDialog v-if="customer && isChangingRole" :customer="customer" @close="isChangingRole = false" />
+  <USkeleton v-else-if="fetching" class="h-64 w-full" />
+  <div v-else-if="account" class="max-w-md space-y-8"><CustomerAccount :account="account" /></div>
+  <p v-else-if="!error" class="border-t border-default py-10 text-muted">{{ $t('console.errors.CUSTOMER_NOT_FOUND') }}</p>
 </template>

@@ -1,81 +1,82 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { RouterLink } from 'vue-router'
+import { useRouter } from 'vue-router'
+import { useSession } from '@/account/useSession'
+import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import DataTable from '../parts/DataTable.vue'
-import FilterTabs from '../parts/FilterTabs.vue'
+import SelectField from '@/ui/SelectField.vue'
+import { useFormat } from '@/ui/useFormat'
+import ExportButton from '../parts/ExportButton.vue'
+import { readInteger } from '../parts/numbers'
 import PageHead from '../parts/PageHead.vue'
 import PageTurner from '../parts/PageTurner.vue'
 import SearchBox from '../parts/SearchBox.vue'
-import TimeText from '../parts/TimeText.vue'
 import { useFilters } from '../parts/useFilters'
-import RoleTag from './RoleTag.vue'
+import { useReading } from '../parts/useReading'
+import { CSV_COLUMNS, csvRow } from './customerCsv'
+import CustomerDialog from './CustomerDialog.vue'
+import CustomerTable from './CustomerTable.vue'
+import { CustomersQuery } from './documents'
 import { useCustomers } from './useCustomers'
 import type { Customer } from './useCustomers'
 
 const PER_PAGE = 25
-const ROLES = ['USER', 'ADMIN'] as const
+const PER_EXPORT_PAGE = 100
+const CHOICES = { orders: ['1', '2', '5'], newsletter: ['yes', 'no'], account: ['yes', 'no'] }
 
 const { t } = useI18n()
-const { filters, withChanges, retype } = useFilters('q', 'role')
-const { customers, pageInfo, error, fetching, retry } = useCustomers(() => ({
-  first: PER_PAGE,
-  after: filters.value.after || null,
-  q: filters.value.q || null,
-  role: ROLES.find((role) => role === filters.value.role) ?? null,
-}))
+const router = useRouter()
+const { can } = useSession()
+const { shop } = useShop()
+const { region } = useFormat()
+const read = useReading()
+const { filters, withChanges, change, retype } = useFilters('q', 'tag', 'orders', 'newsletter', 'account')
 
-const tabs = computed(() =>
-  ['', ...ROLES].map((value) => ({
-    value,
-    text: value ? t(`consoleCustomers.rolesMany.${value}`) : t('console.all'),
-    to: withChanges({ role: value }),
-  })),
-)
-const columns = computed(() => [
-  { id: 'email', header: t('consoleCustomers.email') },
-  { id: 'username', header: t('consoleCustomers.username'), class: 'w-full max-sm:hidden' },
-  { id: 'role', header: t('consoleCustomers.role') },
-  { id: 'since', header: t('consoleCustomers.since'), numeric: true, class: 'max-sm:hidden' },
-])
+const flagOf = (text: string) => (text ? text === 'yes' : null)
+const filter = computed(() => ({
+  q: filters.value.q || null,
+  tag: filters.value.tag || null,
+  minOrders: readInteger(filters.value.orders, 1, 1_000_000),
+  consent: flagOf(filters.value.newsletter),
+  hasAccount: flagOf(filters.value.account),
+}))
+const isFiltered = computed(() => Object.values(filter.value).some((value) => value !== null))
+const { customers, pageInfo, error, fetching, retry } = useCustomers(() => ({ ...filter.value, first: PER_PAGE, after: filters.value.after || null }))
+
+const optionsOf = (name: keyof typeof CHOICES) =>
+  ['', ...CHOICES[name]].map((value) => ({ value, text: t(`consoleCustomers.filters.${name}.${value || 'all'}`) }))
+const exportPage = async (after: string | null) => (await read(CustomersQuery, { ...filter.value, first: PER_EXPORT_PAGE, after })).customers
+const rowsOf = (customer: Customer) => [csvRow(customer, shop.value.currency, region.value)]
+const isCreating = ref(false)
 </script>
 
 <template>
-  <PageHead :title="$t('console.customers')" :text="$t('consoleCustomers.lead')" />
-  <SearchBox
-    :model-value="filters.q"
-    :label="$t('consoleCustomers.search')"
-    class="mb-4 max-w-lg"
-    @update:model-value="retype({ q: $event })"
-  />
-  <FilterTabs :tabs="tabs" :current="filters.role" :label="$t('consoleCustomers.role')" class="mb-5" />
+  <PageHead :title="$t('console.customers')">
+    <ExportButton v-if="customers.length > 0" :key="JSON.stringify(filter)" file-name="customers.csv" :columns="CSV_COLUMNS" :page-at="exportPage" :rows-of="rowsOf" />
+    <UButton v-if="can('CUSTOMERS_WRITE')" icon="i-lucide-plus" @click="isCreating = true">{{ $t('consoleCustomers.add') }}</UButton>
+  </PageHead>
+  <div class="mb-5 grid grid-cols-2 gap-2 md:flex md:flex-wrap">
+    <SearchBox :model-value="filters.q" :label="$t('consoleCustomers.search')" class="col-span-2 grow" @update:model-value="retype({ q: $event })" />
+    <SelectField
+      v-for="(_, name) in CHOICES"
+      :key="name"
+      :model-value="filters[name]"
+      :label="$t(`consoleCustomers.filters.${name}.label`)"
+      :options="optionsOf(name)"
+      label-hidden
+      @update:model-value="change({ [name]: $event })"
+    />
+    <SearchBox :model-value="filters.tag" :label="$t('consoleCustomers.filters.tag')" class="md:w-36" @update:model-value="retype({ tag: $event })" />
+  </div>
   <FaultNotice v-if="error && customers.length === 0" :fault="error" @retry="retry" />
   <template v-else>
-    <DataTable
-      :rows="customers"
-      :columns="columns"
-      :label="$t('console.customers')"
-      :row-key="(customer: Customer) => customer.id"
-      :fetching="fetching"
-      :empty="{ title: $t('consoleCustomers.none'), text: $t('consoleCustomers.noneText') }"
-    >
-      <template #email="{ row }">
-        <RouterLink
-          :to="{ name: 'console-customer', params: { id: row.id } }"
-          class="font-medium text-highlighted after:absolute after:inset-0 hover:underline max-sm:whitespace-normal max-sm:[overflow-wrap:anywhere]"
-        >
-          {{ row.email }}
-        </RouterLink>
-      </template>
-      <template #username="{ row }"><span class="text-toned">{{ row.username }}</span></template>
-      <template #role="{ row }"><RoleTag :customer="row" /></template>
-      <template #since="{ row }"><TimeText :at="row.createdAt" class="text-muted" /></template>
-    </DataTable>
+    <CustomerTable :customers="customers" :fetching="fetching" :empty-text="$t(isFiltered ? 'consoleCustomers.noneText' : 'consoleCustomers.noneYet')" />
     <PageTurner
       :after="filters.after"
       :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null"
       :page-at="(after) => withChanges({ after })"
     />
   </template>
+  <CustomerDialog v-if="isCreating" @saved="router.push({ name: 'console-customer', params: { id: $event } })" @close="isCreating = false" />
 </template>

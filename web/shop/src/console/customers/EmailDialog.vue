@@ -1,28 +1,27 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import TextField from '@/ui/TextField.vue'
 import ActionDialog from '../parts/ActionDialog.vue'
 import { CorrectEmailMutation } from './documents'
-import type { Customer } from './useCustomers'
+import type { Account } from './useCustomers'
 
-/** Corrects an account's email address. For an admin or a staff member, it asks for the caller's password. */
-const props = defineProps<{ customer: Customer & { permissions: readonly string[] } }>()
-const emit = defineEmits<{ close: [] }>()
+/** Corrects the email address of an admin or a staff member, which needs the caller's password. */
+const props = defineProps<{ account: Account }>()
+const emit = defineEmits<{ close: []; saved: [] }>()
 const { t } = useI18n()
 const toast = useToast()
 const { run, pending, userErrors, fault } = useAction(CorrectEmailMutation)
 
-const email = ref(props.customer.email)
+const email = ref(props.account.email)
 const password = ref('')
-const needsPassword = computed(() => props.customer.role === 'ADMIN' || props.customer.permissions.length > 0)
 
 async function confirm() {
-  const proof = needsPassword.value ? { currentPassword: password.value } : {}
-  if (!(await run({ id: props.customer.id, email: email.value, ...proof }))) return
+  if (!(await run({ id: props.account.id, email: email.value, currentPassword: password.value }))) return
   toast.add({ title: t('consoleCustomers.correct.done'), icon: 'i-lucide-check' })
+  emit('saved')
   emit('close')
 }
 </script>
@@ -33,7 +32,7 @@ async function confirm() {
     :title="$t('consoleCustomers.correct.action')"
     :text="$t('consoleCustomers.correct.text')"
     :confirm="$t('consoleCustomers.correct.save')"
-    :disabled="!email.trim() || (needsPassword && !password)"
+    :disabled="!email.trim() || !password"
     :pending="pending"
     :errors="userErrors"
     :fault="fault"
@@ -43,7 +42,6 @@ async function confirm() {
     <!-- Not type="email": browsers refuse pasted and international addresses that the server accepts. -->
     <TextField v-model="email" name="email" :label="$t('consoleCustomers.email')" inputmode="email" autocomplete="off" />
     <TextField
-      v-if="needsPassword"
       v-model="password"
       name="currentPassword"
       :label="$t('consoleCustomers.correct.password')"

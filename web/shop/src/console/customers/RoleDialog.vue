@@ -5,19 +5,19 @@ import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import ActionDialog from '../parts/ActionDialog.vue'
 import { SetRoleMutation } from './documents'
-import type { Customer } from './useCustomers'
+import type { Account } from './useCustomers'
 
 /** Grants or removes the admin role. */
-const props = defineProps<{ customer: Customer }>()
+const props = defineProps<{ account: Account }>()
 const emit = defineEmits<{ close: [] }>()
 const { t } = useI18n()
 const toast = useToast()
 const { run, pending, userErrors, fault } = useAction(SetRoleMutation)
 
-const role = computed(() => (props.customer.role === 'ADMIN' ? 'USER' : 'ADMIN'))
+const role = computed(() => (props.account.role === 'ADMIN' ? 'USER' : 'ADMIN'))
 
 async function confirm() {
-  if (!(await run({ userId: props.customer.id, role: role.value }))) return
+  if (!(await run({ userId: props.account.id, role: role.value }))) return
   toast.add({ title: t('consoleCustomers.change.done'), icon: 'i-lucide-check' })
   emit('close')
 }
@@ -26,7 +26,7 @@ async function confirm() {
 <template>
   <ActionDialog
     open
-    :title="$t(`consoleCustomers.change.${role}.title`, { email: customer.email })"
+    :title="$t(`consoleCustomers.change.${role}.title`, { email: account.email })"
     :text="$t(`consoleCustomers.change.${role}.text`)"
     :confirm="$t(`consoleCustomers.change.${role}.action`)"
     :destructive="role === 'USER'"

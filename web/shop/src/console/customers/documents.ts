@@ -1,21 +1,64 @@
+import { AddressFields } from '@/checkout/documents'
 import { graphql } from '@/graphql/tada'
 import { OrderRowFields } from '../orders/documents'
 
-export const CustomerFields = graphql(`
-  fragment CustomerFields on User @_unmask {
+export const CustomerFields = graphql(
+  `
+    fragment CustomerFields on Customer @_unmask {
+      id
+      email
+      name
+      phone
+      note
+      tags
+      addresses {
+        ...AddressFields
+      }
+      newsletterConsentAt
+      accountId
+      orderCount
+      totalSpent {
+        amount
+        currencyCode
+      }
+      lastOrder {
+        id
+        createdAt
+      }
+      createdAt
+    }
+  `,
+  [AddressFields],
+)
+
+export const CustomerPageFields = graphql(
+  `
+    fragment CustomerPageFields on Customer @_unmask {
+      ...CustomerFields
+      savedAddresses {
+        ...AddressFields
+      }
+    }
+  `,
+  [AddressFields, CustomerFields],
+)
+
+export const CustomerAccountFields = graphql(`
+  fragment CustomerAccountFields on User @_unmask {
     id
     email
+    emailVerified
     username
     role
+    permissions
     isGuest
-    createdAt
   }
 `)
 
 export const CustomersQuery = graphql(
   `
-    query Customers($first: Int!, $after: String, $q: String, $role: Role) {
-      users(first: $first, after: $after, q: $q, role: $role) {
+    query Customers($first: Int!, $after: String, $q: String, $tag: String, $consent: Boolean, $hasAccount: Boolean, $minOrders: Int) {
+      customers(first: $first, after: $after, q: $q, tag: $tag, newsletterConsent: $consent, hasAccount: $hasAccount, minOrders: $minOrders) {
         edges {
           node {
             ...CustomerFields
@@ -33,33 +76,72 @@ export const CustomersQuery = graphql(
 
 export const CustomerQuery = graphql(
   `
-    query Customer($id: ID!, $first: Int!, $after: String, $withOrders: Boolean!) {
+    query Customer($id: ID!) {
+      customer(id: $id) {
+        ...CustomerPageFields
+      }
+    }
+  `,
+  [CustomerPageFields],
+)
+
+export const CustomerAccountQuery = graphql(
+  `
+    query CustomerAccount($id: ID!) {
       user(id: $id) {
-        ...CustomerFields
-        permissions
-        orders(first: $first, after: $after) @include(if: $withOrders) {
-          edges {
-            node {
-              ...OrderRowFields
-            }
+        ...CustomerAccountFields
+      }
+    }
+  `,
+  [CustomerAccountFields],
+)
+
+export const CustomerOrdersQuery = graphql(
+  `
+    query CustomerOrders($id: ID!, $after: String) {
+      orders(customerId: $id, view: ALL, first: 15, after: $after) {
+        edges {
+          node {
+            ...OrderRowFields
           }
-          pageInfo {
-            hasNextPage
-            endCursor
-          }
+        }
+        pageInfo {
+          hasNextPage
+          endCursor
         }
       }
     }
   `,
-  [CustomerFields, OrderRowFields],
+  [OrderRowFields],
 )
 
-export const CorrectEmailMutation = graphql(
+export const CustomerDataQuery = graphql(`
+  query CustomerData($id: ID!) {
+    customerData(id: $id)
+  }
+`)
+
+export const CreateCustomerMutation = graphql(`
+  mutation CreateCustomer($input: CreateCustomerInput!) {
+    createCustomer(input: $input) {
+      customer {
+        id
+      }
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const UpdateCustomerMutation = graphql(
   `
-    mutation CorrectEmail($input: UpdateProfileInput!) {
-      updateProfile(input: $input) {
-        user {
-          ...CustomerFields
+    mutation UpdateCustomer($input: UpdateCustomerInput!) {
+      updateCustomer(input: $input) {
+        customer {
+          ...CustomerPageFields
         }
         userErrors {
           code
@@ -69,7 +151,37 @@ export const CorrectEmailMutation = graphql(
       }
     }
   `,
-  [CustomerFields],
+  [CustomerPageFields],
+)
+
+export const EraseCustomerMutation = graphql(`
+  mutation EraseCustomer($input: EraseCustomerInput!) {
+    eraseCustomer(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const CorrectEmailMutation = graphql(
+  `
+    mutation CorrectEmail($input: UpdateProfileInput!) {
+      updateProfile(input: $input) {
+        user {
+          ...CustomerAccountFields
+        }
+        userErrors {
+          code
+          field
+          message
+        }
+      }
+    }
+  `,
+  [CustomerAccountFields],
 )
 
 export const SetRoleMutation = graphql(
@@ -77,7 +189,7 @@ export const SetRoleMutation = graphql(
     mutation SetUserRole($input: SetUserRoleInput!) {
       setUserRole(input: $input) {
         user {
-          ...CustomerFields
+          ...CustomerAccountFields
         }
         userErrors {
           code
@@ -87,5 +199,5 @@ export const SetRoleMutation = graphql(
       }
     }
   `,
-  [CustomerFields],
+  [CustomerAccountFields],
 )

@@ -1,37 +1,65 @@
 import { useQuery } from '@urql/vue'
-import { computed, toValue } from 'vue'
-import type { MaybeRefOrGetter } from 'vue'
+import { computed } from 'vue'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
-import { CustomerQuery, CustomersQuery } from './documents'
-import type { CustomerFields } from './documents'
+import { useLacks } from '../parts/useLacks'
+import { CustomerAccountQuery, CustomerOrdersQuery, CustomerQuery, CustomersQuery } from './documents'
+import type { CustomerAccountFields, CustomerFields, CustomerPageFields } from './documents'
 
 export type Customer = ResultOf<typeof CustomerFields>
+export type CustomerDetails = ResultOf<typeof CustomerPageFields>
+export type Account = ResultOf<typeof CustomerAccountFields>
 
-export function useCustomers(variables: MaybeRefOrGetter<VariablesOf<typeof CustomersQuery>>) {
+export function useCustomers(variables: () => VariablesOf<typeof CustomersQuery>, isPaused: () => boolean = () => false) {
   const { data, error, fetching, executeQuery } = useQuery({
     query: CustomersQuery,
-    variables: computed(() => toValue(variables)),
+    variables: computed(variables),
+    pause: computed(isPaused),
     requestPolicy: 'cache-and-network',
   })
   return {
-    customers: computed(() => data.value?.users.edges.map((edge) => edge.node) ?? []),
-    pageInfo: computed(() => data.value?.users.pageInfo),
+    customers: computed(() => data.value?.customers.edges.map((edge) => edge.node) ?? []),
+    pageInfo: computed(() => data.value?.customers.pageInfo),
     error,
     fetching,
     retry: () => executeQuery({ requestPolicy: 'network-only' }),
   }
 }
 
-export function useCustomer(variables: MaybeRefOrGetter<VariablesOf<typeof CustomerQuery>>) {
+/** A customer by the id of the record or of one of its users. Sends no query for an empty id. */
+export function useCustomer(id: () => string) {
+  const isForbidden = useLacks('CUSTOMERS_READ')
   const { data, error, fetching, executeQuery } = useQuery({
     query: CustomerQuery,
-    variables: computed(() => toValue(variables)),
+    variables: computed(() => ({ id: id() })),
+    pause: computed(() => !id() || isForbidden.value),
+    requestPolicy: 'network-only',
+  })
+  return { customer: computed(() => data.value?.customer ?? null), error, fetching, retry: () => executeQuery() }
+}
+
+/** A customer and their account. Staff who have never ordered have only the account. */
+export function useCustomerWithAccount(id: () => string) {
+  const { customer, error, fetching, retry } = useCustomer(id)
+  const userId = computed(() => customer.value?.accountId ?? id())
+  const user = useQuery({ query: CustomerAccountQuery, variables: computed(() => ({ id: userId.value })), requestPolicy: 'network-only' })
+  return {
+    customer,
+    account: computed(() => (user.data.value?.user?.id === userId.value ? user.data.value.user : null)),
+    error: computed(() => error.value ?? user.error.value),
+    fetching: computed(() => fetching.value || user.fetching.value),
+    retry: () => Promise.all([retry(), user.executeQuery()]),
+  }
+}
+
+export function useCustomerOrders(variables: () => VariablesOf<typeof CustomerOrdersQuery>) {
+  const { data, error, fetching, executeQuery } = useQuery({
+    query: CustomerOrdersQuery,
+    variables: computed(variables),
     requestPolicy: 'cache-and-network',
   })
   return {
-    customer: computed(() => data.value?.user ?? null),
-    orders: computed(() => data.value?.user?.orders?.edges.map((edge) => edge.node) ?? []),
-    pageInfo: computed(() => data.value?.user?.orders?.pageInfo),
+    orders: computed(() => data.value?.orders.edges.map((edge) => edge.node) ?? []),
+    pageInfo: computed(() => data.value?.orders.pageInfo),
     error,
     fetching,
     retry: () => executeQuery({ requestPolicy: 'network-only' }),

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { RouterLink } from 'vue-router'
 import FaultNotice from '@/ui/FaultNotice.vue'
+import CustomerTable from '../customers/CustomerTable.vue'
 import UnsentTag from '../messages/UnsentTag.vue'
 import OrderTable from '../orders/OrderTable.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -17,7 +18,7 @@ const { found, total, error, fetching, retry } = useFind(() => filters.value.q)
   <PageHead :title="filters.q ? $t('console.found', { q: filters.q }) : $t('console.find')" :text="$t('console.findHint')" />
   <div v-if="found" role="status" class="max-w-prose text-sm text-warning *:mb-6">
     <p v-if="found.unreachable.length > 0">{{ $t('console.foundPartly', { services: found.unreachable.join(', ') }) }}</p>
-    <p v-if="found.truncated.length > 0">{{ $t('console.foundMore') }}</p>
+    <p v-if="found.hasMore">{{ $t('console.foundMore') }}</p>
   </div>
   <FaultNotice v-if="error && !found?.unreachable.length" :fault="error" @retry="retry" />
   <div v-else-if="fetching && !found" aria-hidden="true" class="space-y-3">
@@ -27,12 +28,16 @@ const { found, total, error, fetching, retry } = useFind(() => filters.value.q)
     {{ $t('console.foundNothing') }}
   </p>
   <div v-else-if="found" class="space-y-10">
+    <section v-if="found.customers.length > 0">
+      <SectionHead :title="$t('console.customers')" :count="found.customers.length" />
+      <CustomerTable :customers="found.customers" />
+    </section>
     <section v-if="found.orders.length > 0">
       <SectionHead :title="$t('console.orders')" :count="found.orders.length" />
       <OrderTable :orders="found.orders" :fetching="false" />
     </section>
     <section v-if="found.users.length > 0">
-      <SectionHead :title="$t('console.customers')" :count="found.users.length" />
+      <SectionHead :title="$t('consoleCustomers.accounts')" :count="found.users.length" />
       <ul class="divide-y divide-(--ui-border-muted) border-y border-default text-sm">
         <li v-for="user in found.users" :key="user.id" class="flex flex-wrap gap-x-4 py-2.5">
           <RouterLink :to="{ name: 'console-customer', params: { id: user.id } }" class="font-medium text-highlighted hover:underline">

@@ -1,9 +1,13 @@
 import { graphql } from '@/graphql/tada'
+import { CustomerFields } from '../customers/documents'
 import { OrderRowFields } from '../orders/documents'
 
 export const FindQuery = graphql(
   `
-    query Find($text: String!) {
+    query Find($text: String!, $id: ID!, $withCustomers: Boolean!) {
+      customer(id: $id) @include(if: $withCustomers) {
+        ...CustomerFields
+      }
       search(text: $text) {
         truncated
         unreachable
@@ -14,7 +18,7 @@ export const FindQuery = graphql(
           id
           email
           username
-          role
+          isGuest
         }
         deadLetters {
           items {
@@ -38,5 +42,5 @@ export const FindQuery = graphql(
       }
     }
   `,
-  [OrderRowFields],
+  [CustomerFields, OrderRowFields],
 )

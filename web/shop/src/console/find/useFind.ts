@@ -1,26 +1,37 @@
 import { useQuery } from '@urql/vue'
 import { computed, toValue } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
+import { useCustomers } from '../customers/useCustomers'
+import { useLacks } from '../parts/useLacks'
 import { FindQuery } from './documents'
 
 /** Searches everything by text, id or email prefix. Sends no query for an empty text. */
 export function useFind(text: MaybeRefOrGetter<string>) {
+  const lacksCustomers = useLacks('CUSTOMERS_READ')
+  // A query of its own, because its failure would void the other results.
+  const byName = useCustomers(() => ({ first: 10, q: toValue(text) }), () => lacksCustomers.value || toValue(text) === '')
   const { data, error, fetching, executeQuery } = useQuery({
     query: FindQuery,
-    variables: computed(() => ({ text: toValue(text) })),
+    variables: computed(() => ({ text: toValue(text), id: toValue(text), withCustomers: !lacksCustomers.value })),
     pause: computed(() => toValue(text) === ''),
     requestPolicy: 'cache-and-network',
   })
-  const found = computed(() => data.value?.search)
+  const found = computed(() => {
+    if (!data.value?.search || byName.fetching.value) return undefined
+    const { search, customer } = data.value
+    const customers = customer ? [customer] : byName.customers.value
+    const users = search.users.filter(({ id, isGuest }) => !isGuest && !customers.some(({ accountId }) => accountId === id))
+    return { ...search, customers, users, hasMore: search.truncated.length > 0 || byName.pageInfo.value?.hasNextPage }
+  })
   return {
     found,
     total: computed(() => {
       if (!found.value) return 0
-      const { orders, users, deadLetters, unsentEvents } = found.value
-      return orders.length + users.length + deadLetters.items.length + unsentEvents.length
+      const { customers, orders, users, deadLetters, unsentEvents } = found.value
+      return customers.length + orders.length + users.length + deadLetters.items.length + unsentEvents.length
     }),
-    error,
-    fetching,
-    retry: () => executeQuery({ requestPolicy: 'network-only' }),
+    error: computed(() => error.value ?? byName.error.value),
+    fetching: computed(() => fetching.value || byName.fetching.value),
+    retry: () => Promise.all([executeQuery({ requestPolicy: 'network-only' }), byName.error.value && byName.retry()]),
   }
 }

@@ -50,7 +50,7 @@ const BUTTON = { color: 'neutral', variant: 'outline', size: 'sm' } as const
     <section :aria-label="$t('consoleStaff.members')">
       <SectionHead :title="$t('consoleStaff.members')" :count="members.length" />
       <ul :class="LIST">
-        <StaffRow v-for="member in members" :key="member.id" :name="member.email">
+        <StaffRow v-for="member in members" :key="member.id" :name="member.email" :user-id="member.id">
           {{ member.username }} · {{ member.role?.name ?? $t('consoleStaff.admin') }} ·
           {{ $t(member.twoFactorEnabled ? 'consoleStaff.twoFactorOn' : 'consoleStaff.twoFactorOff') }}
           <template v-if="mayManage(member)" #actions>

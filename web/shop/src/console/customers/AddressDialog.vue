@@ -1,0 +1,57 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { emptyAddress, toForm, toInput } from '@/checkout/address'
+import type { AddressForm } from '@/checkout/address'
+import AddressInputs from '@/checkout/AddressInputs.vue'
+import { reachOf } from '@/checkout/destinations'
+import { useAddressForm } from '@/checkout/useAddressForm'
+import { useAction } from '@/graphql/useAction'
+import ActionErrors from '@/ui/ActionErrors.vue'
+import FieldForm from '@/ui/FieldForm.vue'
+import { splitErrors } from '../parts/problems'
+import { UpdateCustomerMutation } from './documents'
+import type { CustomerDetails } from './useCustomers'
+
+/** Edits or removes the saved address at an index. An index after the last one adds an address. */
+const props = defineProps<{ customer: CustomerDetails; at: number }>()
+const emit = defineEmits<{ close: [] }>()
+const { run, pending, userErrors, fault } = useAction(UpdateCustomerMutation)
+
+const saved = props.customer.savedAddresses.map(toForm)
+const others = saved.filter((_, at) => at !== props.at)
+const form = useAddressForm('shipping', saved[props.at] ?? { ...emptyAddress(), fullName: props.customer.name ?? '' })
+const movesFirst = ref(false)
+const everywhere = reachOf([], '')
+const errors = computed(() => splitErrors(userErrors.value, Object.keys(form.values)))
+
+async function store(addresses: AddressForm[]) {
+  if (await run({ id: props.customer.id, addresses: addresses.map(toInput) })) emit('close')
+}
+
+function save() {
+  const at = movesFirst.value ? 0 : props.at
+  return store([...others.slice(0, at), form.result(), ...others.slice(at)])
+}
+</script>
+
+<template>
+  <UModal
+    open
+    :title="$t(saved[at] ? 'consoleCustomers.address.edit' : 'consoleCustomers.address.add')"
+    :description="$t('consoleCustomers.address.text')"
+    @update:open="emit('close')"
+  >
+    <template #body>
+      <FieldForm :state="form.state" domain="checkout" :errors="errors.atFields" :rules="form.faults" @submit="save">
+        <AddressInputs :address="form" :reach="everywhere" />
+        <UCheckbox v-if="at > 0" v-model="movesFirst" :label="$t('consoleCustomers.address.prefer')" />
+        <ActionErrors :errors="errors.general" :fault="fault" domain="console" />
+        <div class="flex flex-wrap justify-end gap-2">
+          <UButton v-if="saved[at]" color="error" variant="ghost" class="mr-auto" @click="store(others)">{{ $t('consoleCustomers.address.remove') }}</UButton>
+          <UButton color="neutral" variant="ghost" @click="emit('close')">{{ $t('console.cancel') }}</UButton>
+          <UButton type="submit" :loading="pending">{{ $t('console.save') }}</UButton>
+        </div>
+      </FieldForm>
+    </template>
+  </UModal>
+</template>

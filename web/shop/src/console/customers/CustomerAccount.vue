@@ -1,0 +1,40 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useSession } from '@/account/useSession'
+import MetadataSection from '../metadata/MetadataSection.vue'
+import DetailList from '../parts/DetailList.vue'
+import SectionHead from '../parts/SectionHead.vue'
+import EmailDialog from './EmailDialog.vue'
+import RoleDialog from './RoleDialog.vue'
+import type { Account } from './useCustomers'
+
+/** The login of a customer or a staff member, and its metadata. */
+const props = defineProps<{ account: Account }>()
+defineEmits<{ emailChanged: [] }>()
+const { can, isAdmin } = useSession()
+const isStaff = computed(() => props.account.permissions.length > 0)
+/** Only an admin changes the account of an admin or a staff member. */
+const canEdit = computed(() => isAdmin.value || (can('CUSTOMERS_WRITE') && !isStaff.value))
+const dialog = ref<'email' | 'role' | null>(null)
+</script>
+
+<template>
+  <section v-if="!account.isGuest">
+    <SectionHead :title="$t('consoleCustomers.account')" />
+    <DetailList class="wrap-anywhere">
+      <dt>{{ $t('consoleCustomers.username') }}</dt>
+      <dd>{{ account.username }}</dd>
+      <dt>{{ $t('consoleCustomers.role') }}</dt>
+      <dd>{{ $t(`consoleCustomers.roles.${account.role === 'USER' && isStaff ? 'STAFF' : account.role}`) }}</dd>
+      <dt>{{ $t('consoleCustomers.verified') }}</dt>
+      <dd>{{ $t(account.emailVerified ? 'console.yes' : 'console.no') }}</dd>
+    </DetailList>
+    <div v-if="isAdmin" class="mt-3 flex flex-wrap gap-2">
+      <UButton color="neutral" variant="outline" size="sm" @click="dialog = 'role'">{{ $t('consoleCustomers.change.action') }}</UButton>
+      <UButton v-if="isStaff" color="neutral" variant="outline" size="sm" @click="dialog = 'email'">{{ $t('consoleCustomers.correct.action') }}</UButton>
+    </div>
+    <EmailDialog v-if="dialog === 'email'" :account="account" @saved="$emit('emailChanged')" @close="dialog = null" />
+    <RoleDialog v-if="dialog === 'role'" :account="account" @close="dialog = null" />
+  </section>
+  <MetadataSection :id="account.id" owner="customer" :readonly="!canEdit" />
+</template>

@@ -1,0 +1,54 @@
+<script setup lang="ts">
+import { computed, reactive } from 'vue'
+import { useAction } from '@/graphql/useAction'
+import ActionErrors from '@/ui/ActionErrors.vue'
+import TextField from '@/ui/TextField.vue'
+import ActionDialog from '../parts/ActionDialog.vue'
+import TagsField from '../parts/TagsField.vue'
+import { changesOf, formOf } from './customerForm'
+import { CreateCustomerMutation, UpdateCustomerMutation } from './documents'
+import type { Customer } from './useCustomers'
+
+/** Edits a customer, or creates one. A staff member's email address needs a password, so `EmailDialog` changes it. */
+const props = defineProps<{ customer?: Customer; isStaff?: boolean }>()
+const emit = defineEmits<{ saved: [id: string]; close: [] }>()
+const creation = useAction(CreateCustomerMutation)
+const update = useAction(UpdateCustomerMutation)
+const { pending, userErrors, fault } = props.customer ? update : creation
+
+const before = formOf(props.customer)
+const form = reactive(formOf(props.customer))
+const changes = computed(() => changesOf(before, form))
+
+async function confirm() {
+  const { customer } = props
+  if (customer && Object.keys(changes.value).length === 0) return emit('close')
+  const saved = await (customer ? update.run({ id: customer.id, ...changes.value }) : creation.run({ email: '', ...changes.value }))
+  if (!saved?.customer) return
+  emit('saved', saved.customer.id)
+  emit('close')
+}
+</script>
+
+<template>
+  <ActionDialog
+    open
+    :title="$t(customer ? 'consoleCustomers.edit' : 'consoleCustomers.add')"
+    :text="$t(customer ? 'consoleCustomers.editText' : 'consoleCustomers.addText')"
+    :confirm="$t('console.save')"
+    :pending="pending"
+    :errors="userErrors.filter(({ code }) => code !== 'VALIDATION_FAILED')"
+    :fault="fault"
+    @update:open="emit('close')"
+    @confirm="confirm"
+  >
+    <TextField v-model="form.name" name="name" :label="$t('consoleCustomers.name')" maxlength="200" />
+    <TextField v-if="!isStaff" v-model="form.email" name="email" :label="$t('consoleCustomers.email')" inputmode="email" autocapitalize="off" />
+    <p v-if="customer && changes.email" role="alert" class="text-sm text-warning">{{ $t('consoleCustomers.emailWarning') }}</p>
+    <TextField v-model="form.phone" name="phone" :label="$t('consoleCustomers.phone')" type="tel" maxlength="40" />
+    <TagsField v-model="form.tags" />
+    <UFormField :label="$t('consoleCustomers.note')"><UTextarea v-model="form.note" maxlength="5000" class="w-full" /></UFormField>
+    <UCheckbox v-model="form.newsletterConsent" :label="$t('consoleCustomers.consent')" />
+    <ActionErrors domain="consoleCustomers" :errors="userErrors.filter(({ code }) => code === 'VALIDATION_FAILED')" />
+  </ActionDialog>
+</template>

@@ -1,0 +1,21 @@
+<script setup lang="ts">
+import FaultNotice from '@/ui/FaultNotice.vue'
+import OrderTable from '../orders/OrderTable.vue'
+import PageTurner from '../parts/PageTurner.vue'
+import SectionHead from '../parts/SectionHead.vue'
+import { useFilters } from '../parts/useFilters'
+import { useCustomerOrders } from './useCustomers'
+
+const props = defineProps<{ id: string }>()
+const { filters, withChanges } = useFilters()
+const { orders, pageInfo, error, fetching, retry } = useCustomerOrders(() => ({ id: props.id, after: filters.value.after || null }))
+</script>
+
+<template>
+  <section>
+    <SectionHead :title="$t('console.orders')" />
+    <FaultNotice v-if="error && orders.length === 0" :fault="error" @retry="retry" />
+    <OrderTable v-else :orders="orders" :fetching="fetching" :empty-text="$t('consoleCustomers.noOrders')" />
+    <PageTurner :after="filters.after" :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null" :page-at="(after) => withChanges({ after })" />
+  </section>
+</template>

@@ -1,0 +1,44 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { RouterLink } from 'vue-router'
+import DataTable from '../parts/DataTable.vue'
+import TimeText from '../parts/TimeText.vue'
+import SpentText from './SpentText.vue'
+import type { Customer } from './useCustomers'
+
+defineProps<{ customers: readonly Customer[]; fetching?: boolean; emptyText?: string }>()
+const { t, locale } = useI18n()
+
+const countries = computed(() => new Intl.DisplayNames(locale.value, { type: 'region' }))
+const placeOf = ({ addresses: [address] }: Customer) => address && [address.city, countries.value.of(address.countryCode)].filter(Boolean).join(', ')
+const columns = computed(() => [
+  { id: 'name', header: t('consoleCustomers.customer'), class: 'whitespace-normal wrap-anywhere' },
+  { id: 'place', header: t('consoleCustomers.place'), class: 'whitespace-normal max-md:hidden' },
+  { id: 'orders', header: t('console.orders'), numeric: true },
+  { id: 'spent', header: t('consoleCustomers.spent'), numeric: true },
+  { id: 'last', header: t('consoleCustomers.lastOrder'), numeric: true, class: 'max-sm:hidden' },
+])
+</script>
+
+<template>
+  <DataTable
+    :rows="customers"
+    :columns="columns"
+    :label="$t('console.customers')"
+    :row-key="(customer: Customer) => customer.id"
+    :fetching="fetching"
+    :empty="{ title: $t('consoleCustomers.none'), text: emptyText }"
+  >
+    <template #name="{ row }">
+      <RouterLink :to="{ name: 'console-customer', params: { id: row.id } }" class="group after:absolute after:inset-0">
+        <span class="block font-medium text-highlighted group-hover:underline">{{ row.name ?? row.email }}</span>
+        <span v-if="row.name" class="block text-muted">{{ row.email }}</span>
+      </RouterLink>
+    </template>
+    <template #place="{ row }">{{ placeOf(row) }}</template>
+    <template #orders="{ row }">{{ row.orderCount }}</template>
+    <template #spent="{ row }"><SpentText :sums="row.totalSpent" /></template>
+    <template #last="{ row }"><TimeText v-if="row.lastOrder" :at="row.lastOrder.createdAt" class="text-muted" /></template>
+  </DataTable>
+</template>

@@ -1,0 +1,30 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { useAction } from '@/graphql/useAction'
+import ActionDialog from '../parts/ActionDialog.vue'
+import { DeleteDraftOrderMutation } from './documents'
+
+const props = defineProps<{ id: string }>()
+const emit = defineEmits<{ deleted: [] }>()
+const { run, pending, userErrors, fault } = useAction(DeleteDraftOrderMutation)
+const isOpen = ref(false)
+
+async function confirm() {
+  if (await run({ id: props.id })) emit('deleted')
+}
+</script>
+
+<template>
+  <UButton color="error" variant="ghost" size="lg" @click="isOpen = true">{{ $t('consoleDrafts.delete.action') }}</UButton>
+  <ActionDialog
+    v-model:open="isOpen"
+    :title="$t('consoleDrafts.delete.title')"
+    :text="$t('consoleDrafts.delete.text')"
+    :confirm="$t('consoleDrafts.delete.action')"
+    destructive
+    :pending="pending"
+    :errors="userErrors"
+    :fault="fault"
+    @confirm="confirm"
+  />
+</template>

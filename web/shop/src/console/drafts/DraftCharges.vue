@@ -1,0 +1,58 @@
+<script setup lang="ts">
+import { computed, toRefs } from 'vue'
+import { useI18n } from 'vue-i18n'
+import PriceBreakdown from '@/checkout/PriceBreakdown.vue'
+import { useShippingText } from '@/checkout/useShippingText'
+import FaultNotice from '@/ui/FaultNotice.vue'
+import SelectField from '@/ui/SelectField.vue'
+import TextField from '@/ui/TextField.vue'
+import { useFormat } from '@/ui/useFormat'
+import { typedIn } from '../parts/numbers'
+import SectionHead from '../parts/SectionHead.vue'
+import type { DraftFormState } from './useDraftForm'
+import type { Preview } from './useDrafts'
+
+/** A draft's discount and shipping, and the totals that follow. */
+const props = defineProps<{ editor: DraftFormState; preview: Preview }>()
+const { form, currency } = toRefs(props.editor)
+const { t, locale } = useI18n()
+const { money, currencySymbol } = useFormat()
+const { nameOf } = useShippingText()
+
+const kinds = computed(() => [{ value: 'percent', text: '%' }, { value: 'amount', text: currencySymbol(currency.value) }])
+const methods = computed(() => [
+  { value: '', text: t('consoleDrafts.defaultMethod') },
+  ...props.preview.methods.map((method) => ({ value: method.id, text: `${nameOf(method)} · ${money(method.price)}` })),
+])
+</script>
+
+<template>
+  <section>
+    <SectionHead :title="$t('consoleDrafts.charges')" />
+    <div class="mb-5 grid grid-cols-2 items-start gap-4 border-b border-default pb-6">
+      <div class="grid grid-cols-[minmax(0,1fr)_auto] gap-2">
+        <TextField v-model="form.discount" name="discount" :label="$t('consoleDrafts.discount')" inputmode="decimal" />
+        <SelectField v-model="form.discountKind" :label="$t('consoleDrafts.discountKind')" :options="kinds" label-hidden large class="mt-6" />
+      </div>
+      <TextField
+        v-model="form.discountName"
+        name="discountName"
+        :label="$t('consoleDrafts.discountName')"
+        :placeholder="$t('consoleDrafts.discountHint')"
+        maxlength="100"
+      />
+      <SelectField v-model="form.shippingMethodId" :label="$t('consoleDrafts.method')" :options="methods" large />
+      <TextField
+        v-model="form.shippingPrice"
+        name="shippingPrice"
+        :label="$t('consoleDrafts.shippingPrice')"
+        :placeholder="typedIn(locale, preview.prices?.shippingTotal.amount)"
+        inputmode="decimal"
+      />
+    </div>
+    <p v-if="!editor.terms" class="text-sm text-muted">{{ $t('consoleDrafts.noTotal') }}</p>
+    <FaultNotice v-else-if="preview.fault" :fault="preview.fault" @retry="preview.refresh" />
+    <PriceBreakdown v-else-if="preview.prices" :prices="preview.prices" :busy="preview.isBusy" />
+    <USkeleton v-else-if="preview.isBusy" class="h-24 w-full" aria-hidden="true" />
+  </section>
+</template>

@@ -1,0 +1,93 @@
+<script setup lang="ts">
+import { computed, ref, toRefs, watchEffect } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useSession } from '@/account/useSession'
+import { isSameAddress, toForm } from '@/checkout/address'
+import AddressInputs from '@/checkout/AddressInputs.vue'
+import AddressLines from '@/checkout/AddressLines.vue'
+import { reachOf } from '@/checkout/destinations'
+import { useShop } from '@/shop/useShop'
+import SelectField from '@/ui/SelectField.vue'
+import TextField from '@/ui/TextField.vue'
+import { useCustomers } from '../customers/useCustomers'
+import type { Customer } from '../customers/useCustomers'
+import SectionHead from '../parts/SectionHead.vue'
+import SearchPicker from './SearchPicker.vue'
+import type { DraftFormState } from './useDraftForm'
+
+/** A draft's customer and addresses. A known address shows as text until it is edited. */
+const props = defineProps<{ editor: DraftFormState }>()
+const { form, shipping, billing, hasBilling, knownAddresses } = toRefs(props.editor)
+const { t, locale } = useI18n()
+const { can } = useSession()
+const { shop } = useShop()
+const search = ref('')
+const { customers, error, fetching } = useCustomers(() => ({ first: 10, q: search.value }), () => !search.value)
+const everywhere = reachOf([], '')
+
+const knownAt = computed(() => knownAddresses.value.findIndex((address) => isSameAddress(toForm(address), shipping.value.values)))
+const known = computed(() => knownAddresses.value[knownAt.value])
+const addressOptions = computed(() => knownAddresses.value.map(({ formatted }, at) => ({ value: String(at), text: formatted.join(', ') })))
+const isEditing = ref(false)
+watchEffect(() => (isEditing.value ||= shipping.value.faults().length > 0))
+
+const languages = computed(() => {
+  const names = new Intl.DisplayNames(locale.value, { type: 'language' })
+  const offered = shop.value.languages.map((value) => ({ value, text: names.of(value) ?? value }))
+  return [{ value: '', text: t('consoleDrafts.defaultLanguage') }, ...offered]
+})
+
+function chooseAddress(at: string) {
+  const address = knownAddresses.value[Number(at)]
+  if (address) shipping.value.values = toForm(address)
+}
+
+function pick(customer: Customer) {
+  props.editor.chooseCustomer(customer)
+  isEditing.value = false
+}
+</script>
+
+<template>
+  <section class="space-y-4">
+    <SectionHead :title="$t('consoleCustomers.customer')" />
+    <SearchPicker
+      v-if="can('CUSTOMERS_READ')"
+      v-slot="{ item }"
+      v-model:search="search"
+      name="customer"
+      :label="$t('consoleDrafts.findCustomer')"
+      :placeholder="$t('consoleCustomers.search')"
+      :items="customers"
+      :fetching="fetching"
+      :fault="error"
+      @pick="pick"
+    >
+      <p class="font-medium text-highlighted">{{ item.name }}</p>
+      <p class="text-toned">{{ [item.email, item.addresses[0]?.city].filter(Boolean).join(' · ') }}</p>
+    </SearchPicker>
+    <TextField v-model="form.email" name="email" :label="$t('consoleCustomers.email')" inputmode="email" autocapitalize="off" />
+    <SelectField v-if="shop.languages.length > 1" v-model="form.language" :label="$t('consoleDrafts.language')" :options="languages" large />
+    <fieldset class="min-w-0 space-y-3">
+      <legend class="pt-2 text-sm font-semibold text-highlighted">{{ $t('checkout.address.title') }}</legend>
+      <SelectField
+        v-if="addressOptions.length > 1"
+        :model-value="String(knownAt)"
+        :label="$t('consoleDrafts.knownAddresses')"
+        :options="addressOptions"
+        large
+        @update:model-value="chooseAddress"
+      />
+      <div v-if="known && !isEditing" class="flex items-start justify-between gap-3 text-sm">
+        <AddressLines :address="known" />
+        <UButton color="neutral" variant="outline" size="sm" @click="isEditing = true">{{ $t('consoleCustomers.address.edit') }}</UButton>
+      </div>
+      <AddressInputs v-else :address="shipping" :reach="everywhere" />
+    </fieldset>
+    <UCheckbox v-model="hasBilling" :label="$t('consoleDrafts.otherBilling')" />
+    <fieldset v-if="hasBilling" class="min-w-0 space-y-3">
+      <legend class="text-sm font-semibold text-highlighted">{{ $t('checkout.address.billing') }}</legend>
+      <AddressInputs :address="billing" :reach="everywhere" />
+    </fieldset>
+  </section>
+</template>

@@ -1,0 +1,99 @@
+<script setup lang="ts">
+import { computed, nextTick, ref, useTemplateRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import MoneyText from '@/ui/MoneyText.vue'
+import SelectField from '@/ui/SelectField.vue'
+import TextField from '@/ui/TextField.vue'
+import { typedIn } from '../parts/numbers'
+import SectionHead from '../parts/SectionHead.vue'
+import { useTaxClasses } from '../products/useProducts'
+import { isShort, lineTotal, withLine } from './draftForm'
+import type { Line } from './draftForm'
+import ProductSummary from './ProductSummary.vue'
+import SearchPicker from './SearchPicker.vue'
+import { useProductSearch } from './useDrafts'
+
+const props = defineProps<{ currency: string }>()
+const lines = defineModel<Line[]>({ required: true })
+const { t, locale } = useI18n()
+const search = ref('')
+const { products, error, fetching } = useProductSearch(search)
+const list = useTemplateRef('list')
+const rows = computed(() => lines.value.map((line) => ({ line, total: lineTotal(line, props.currency) })))
+
+const knownClasses = useTaxClasses()
+const taxClasses = computed(() => {
+  const names = new Set(['', ...knownClasses.value.filter((name) => name !== 'standard'), ...lines.value.map(({ taxClass }) => taxClass)])
+  return [...names].map((value) => ({ value, text: value || t('consoleDrafts.standardTax') }))
+})
+
+async function addCustom() {
+  lines.value = withLine(lines.value, null)
+  await nextTick()
+  list.value?.lastElementChild?.querySelector('input')?.focus()
+}
+</script>
+
+<template>
+  <section class="@container">
+    <SectionHead :title="$t('consoleDrafts.items')" />
+    <SearchPicker
+      v-slot="{ item }"
+      v-model:search="search"
+      name="items"
+      :label="$t('consoleDrafts.addProduct')"
+      :placeholder="$t('consoleDrafts.productHint')"
+      :items="products"
+      :fetching="fetching"
+      :fault="error"
+      @pick="lines = withLine(lines, $event)"
+    >
+      <ProductSummary :product="item" />
+    </SearchPicker>
+    <div ref="list">
+      <div
+        v-for="{ line, total } in rows"
+        :key="line.key"
+        role="group"
+        :aria-label="line.name || $t('consoleDrafts.custom')"
+        class="flex flex-wrap items-start gap-x-3 gap-y-2 border-b border-default py-3"
+      >
+        <div class="w-full min-w-0 @xl:w-auto @xl:flex-1">
+          <ProductSummary v-if="line.product" :product="line.product" class="@xl:mt-4" />
+          <p v-else-if="line.productId" class="text-sm text-muted line-through @xl:mt-8">{{ line.name }}</p>
+          <TextField v-else v-model="line.name" :name="`name-${line.key}`" :label="$t('consoleDrafts.custom')" maxlength="200" />
+        </div>
+        <div class="w-16">
+          <TextField v-model="line.quantity" :name="`quantity-${line.key}`" :label="$t('consoleDrafts.quantity')" inputmode="numeric" />
+        </div>
+        <div class="w-24">
+          <TextField
+            v-model="line.price"
+            :name="`price-${line.key}`"
+            :label="$t('consoleDrafts.unitPrice')"
+            :placeholder="typedIn(locale, line.product?.price.amount)"
+            inputmode="decimal"
+          />
+        </div>
+        <div class="mt-6.5 ml-auto flex min-w-28 items-center justify-end gap-1 text-sm font-medium text-highlighted">
+          <MoneyText v-if="total" :value="total" />
+          <UButton
+            color="neutral"
+            variant="ghost"
+            icon="i-lucide-x"
+            :aria-label="$t('consoleDrafts.remove', { name: line.name })"
+            @click="lines = lines.filter(({ key }) => key !== line.key)"
+          />
+        </div>
+        <div v-if="!line.productId" class="flex w-full flex-wrap items-center gap-4">
+          <UCheckbox v-model="line.requiresShipping" :label="$t('consoleDrafts.requiresShipping')" />
+          <SelectField v-if="taxClasses.length > 1" v-model="line.taxClass" :label="$t('consoleTaxes.taxClass')" :options="taxClasses" label-hidden />
+        </div>
+        <p v-if="isShort(line)" role="alert" class="w-full text-sm text-warning">
+          {{ $t('consoleDrafts.short', { n: line.product?.stockQuantity }) }}
+        </p>
+      </div>
+    </div>
+    <UButton color="neutral" variant="outline" icon="i-lucide-plus" class="mt-3" @click="addCustom">{{ $t('consoleDrafts.addCustom') }}</UButton>
+  </section>
+</template>

@@ -1,0 +1,82 @@
+<script setup lang="ts" generic="Item extends { id: string }">
+import type { CombinedError } from '@urql/core'
+import { watchDebounced } from '@vueuse/core'
+import { computed, ref, useId, watch } from 'vue'
+import { useFaultText } from '@/ui/useErrorText'
+
+/** A combobox over a server's search results. Nuxt UI's InputMenu would add its styles to the storefront's style sheet. */
+const props = defineProps<{ name: string; label: string; placeholder: string; items: readonly Item[]; fetching: boolean; fault?: CombinedError }>()
+const emit = defineEmits<{ pick: [item: Item] }>()
+defineSlots<{ default: (scope: { item: Item }) => unknown }>()
+const search = defineModel<string>('search', { required: true })
+
+const SEARCH_DELAY_MS = 200
+
+const id = useId()
+const faultText = useFaultText()
+const text = ref('')
+const hasFocus = ref(false)
+const active = ref(0)
+const isOpen = computed(() => hasFocus.value && text.value.trim() !== '')
+const isBusy = computed(() => props.fetching || search.value !== text.value.trim())
+/** Never the results of an earlier text, which a quick Enter would pick. */
+const options = computed(() => (isOpen.value && !isBusy.value ? props.items : []))
+
+watchDebounced(text, () => (search.value = text.value.trim()), { debounce: SEARCH_DELAY_MS })
+watch(text, () => (active.value = 0))
+
+function move(step: number) {
+  active.value = Math.max(0, Math.min(active.value + step, options.value.length - 1))
+  document.getElementById(`${id}-${active.value}`)?.scrollIntoView({ block: 'nearest' })
+}
+
+function pick(item?: Item) {
+  if (!item) return
+  text.value = ''
+  emit('pick', item)
+}
+</script>
+
+<template>
+  <UFormField :name="name" :label="label">
+    <UInput
+      v-model="text"
+      role="combobox"
+      icon="i-lucide-search"
+      size="lg"
+      class="w-full"
+      maxlength="200"
+      aria-autocomplete="list"
+      :placeholder="placeholder"
+      :aria-expanded="options.length > 0"
+      :aria-controls="id"
+      :aria-activedescendant="options.length > 0 ? `${id}-${active}` : undefined"
+      @focus="hasFocus = true"
+      @blur="hasFocus = false"
+      @keydown.down.prevent="move(1)"
+      @keydown.up.prevent="move(-1)"
+      @keydown.enter.prevent="pick(options[active])"
+      @keydown.esc="text = ''"
+    />
+    <div v-show="isOpen" class="absolute inset-x-0 top-10 z-20 rounded-md bg-default shadow-lg ring ring-accented" @mousedown.prevent>
+      <ul v-show="options.length > 0" :id="id" role="listbox" tabindex="-1" :aria-label="label" class="max-h-80 overflow-y-auto p-1">
+        <li
+          v-for="(item, index) in options"
+          :id="`${id}-${index}`"
+          :key="item.id"
+          role="option"
+          :aria-selected="index === active"
+          class="cursor-pointer rounded p-2 wrap-anywhere hover:bg-muted aria-selected:bg-elevated"
+          @click="pick(item)"
+        >
+          <slot :item="item" />
+        </li>
+      </ul>
+      <div role="status">
+        <p v-if="options.length === 0" class="p-3 text-muted">
+          {{ isBusy ? $t('console.loading') : fault ? faultText(fault) : $t('consoleDrafts.noResults') }}
+        </p>
+      </div>
+    </div>
+  </UFormField>
+</template>

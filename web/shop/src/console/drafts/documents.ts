@@ -1,0 +1,244 @@
+import { AddressFields, AppliedDiscountFields, ChosenShippingFields, TaxLineFields } from '@/checkout/documents'
+import { graphql } from '@/graphql/tada'
+
+export const DraftProductFields = graphql(`
+  fragment DraftProductFields on Product @_unmask {
+    id
+    name
+    sku
+    imageUrl
+    stockQuantity
+    stockPolicy
+    price {
+      amount
+      currencyCode
+    }
+  }
+`)
+
+export const DraftFields = graphql(
+  `
+    fragment DraftFields on DraftOrder @_unmask {
+      id
+      email
+      language
+      items {
+        productId
+        name
+        quantity
+        unitPrice {
+          amount
+          currencyCode
+        }
+        manualPrice
+        taxClass
+        requiresShipping
+        product {
+          ...DraftProductFields
+        }
+      }
+      shippingAddress {
+        ...AddressFields
+      }
+      billingAddress {
+        ...AddressFields
+      }
+      shippingMethodId
+      shippingPrice {
+        amount
+        currencyCode
+      }
+      total {
+        amount
+        currencyCode
+      }
+      prices {
+        discounts {
+          name
+          percent
+          amount {
+            amount
+            currencyCode
+          }
+        }
+      }
+      orderId
+      orderNumber
+      orderStatus
+    }
+  `,
+  [AddressFields, DraftProductFields],
+)
+
+export const DraftsQuery = graphql(`
+  query Drafts($after: String) {
+    draftOrders(first: 25, after: $after) {
+      edges {
+        node {
+          id
+          email
+          shippingAddress {
+            fullName
+          }
+          total {
+            amount
+            currencyCode
+          }
+          orderId
+          orderNumber
+          orderStatus
+          updatedAt
+        }
+      }
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+    }
+  }
+`)
+
+export const DraftQuery = graphql(
+  `
+    query Draft($id: ID!) {
+      draftOrder(id: $id) {
+        ...DraftFields
+      }
+    }
+  `,
+  [DraftFields],
+)
+
+export const DraftProductsQuery = graphql(
+  `
+    query DraftProducts($q: String!) {
+      products(first: 30, filter: { q: $q }) {
+        edges {
+          node {
+            ...DraftProductFields
+          }
+        }
+      }
+    }
+  `,
+  [DraftProductFields],
+)
+
+export const DraftPreviewQuery = graphql(
+  `
+    query DraftPreview($input: OrderTermsInput!) {
+      draftOrderPreview(input: $input) {
+        prices {
+          itemsTotal {
+            amount
+            currencyCode
+          }
+          discounts {
+            ...AppliedDiscountFields
+          }
+          requiresShipping
+          shippingMethod {
+            ...ChosenShippingFields
+          }
+          shippingMethods {
+            id
+            name
+            pickup
+            price {
+              amount
+              currencyCode
+            }
+          }
+          shippingTotal {
+            amount
+            currencyCode
+          }
+          taxLines {
+            ...TaxLineFields
+          }
+          taxTotal {
+            amount
+            currencyCode
+          }
+          includedTax {
+            amount
+            currencyCode
+          }
+          total {
+            amount
+            currencyCode
+          }
+        }
+        userErrors {
+          code
+          field
+          message
+        }
+      }
+    }
+  `,
+  [AppliedDiscountFields, ChosenShippingFields, TaxLineFields],
+)
+
+export const CreateDraftOrderMutation = graphql(
+  `
+    mutation CreateDraftOrder($input: CreateDraftOrderInput!) {
+      createDraftOrder(input: $input) {
+        draftOrder {
+          ...DraftFields
+        }
+        userErrors {
+          code
+          field
+          message
+        }
+      }
+    }
+  `,
+  [DraftFields],
+)
+
+export const UpdateDraftOrderMutation = graphql(
+  `
+    mutation UpdateDraftOrder($input: UpdateDraftOrderInput!) {
+      updateDraftOrder(input: $input) {
+        draftOrder {
+          ...DraftFields
+        }
+        userErrors {
+          code
+          field
+          message
+        }
+      }
+    }
+  `,
+  [DraftFields],
+)
+
+export const DeleteDraftOrderMutation = graphql(`
+  mutation DeleteDraftOrder($input: DeleteDraftOrderInput!) {
+    deleteDraftOrder(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const CompleteDraftOrderMutation = graphql(`
+  mutation CompleteDraftOrder($input: CompleteDraftOrderInput!) {
+    completeDraftOrder(input: $input) {
+      order {
+        id
+      }
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)

@@ -1,0 +1,72 @@
+import { useQuery } from '@urql/vue'
+import { refDebounced } from '@vueuse/core'
+import { computed, reactive } from 'vue'
+import type { Ref } from 'vue'
+import { PaymentOptionsQuery } from '@/checkout/documents'
+import type { VariablesOf } from '@/graphql/tada'
+import { usePolledQuery } from '../parts/usePolledQuery'
+import { DraftPreviewQuery, DraftProductsQuery, DraftQuery, DraftsQuery } from './documents'
+
+type Terms = VariablesOf<typeof DraftPreviewQuery>['input']
+
+const POLL_MS = 10_000
+const PREVIEW_DELAY_MS = 300
+
+export function useDrafts(after: () => string) {
+  const { data, ...query } = usePolledQuery({ query: DraftsQuery, variables: computed(() => ({ after: after() || null })) }, POLL_MS)
+  return {
+    ...query,
+    drafts: computed(() => data.value?.draftOrders.edges.map(({ node }) => node) ?? []),
+    pageInfo: computed(() => data.value?.draftOrders.pageInfo),
+  }
+}
+
+export function useDraft(id: () => string) {
+  const { data, error, fetching, executeQuery } = useQuery({
+    query: DraftQuery,
+    variables: computed(() => ({ id: id() })),
+    requestPolicy: 'network-only',
+  })
+  return { draft: computed(() => data.value?.draftOrder), error, fetching, retry: () => executeQuery() }
+}
+
+export function useProductSearch(text: Ref<string>) {
+  const { data, error, fetching } = useQuery({
+    query: DraftProductsQuery,
+    variables: computed(() => ({ q: text.value })),
+    pause: computed(() => !text.value),
+    requestPolicy: 'network-only',
+  })
+  return { products: computed(() => data.value?.products.edges.map(({ node }) => node) ?? []), error, fetching }
+}
+
+/** Whether the shop has a payment page. It is assumed until known, because the server checks it too. */
+export function useHasPaymentPage() {
+  const { data } = useQuery({ query: PaymentOptionsQuery, requestPolicy: 'cache-and-network' })
+  return computed(() => data.value?.paymentOptions?.hosted ?? true)
+}
+
+/** Prices the terms after each pause in typing. */
+export function usePreview(terms: Readonly<Ref<Terms | null>>) {
+  const settled = refDebounced(terms, PREVIEW_DELAY_MS)
+  const { data, error, fetching, executeQuery } = useQuery({
+    query: DraftPreviewQuery,
+    variables: computed(() => ({ input: settled.value as Terms })),
+    pause: computed(() => !settled.value),
+    requestPolicy: 'network-only',
+  })
+  const preview = computed(() => (terms.value ? data.value?.draftOrderPreview : undefined))
+  const prices = computed(() => preview.value?.prices)
+  const isBusy = computed(() => fetching.value || JSON.stringify(terms.value) !== JSON.stringify(settled.value))
+  return reactive({
+    prices,
+    isBusy,
+    fault: error,
+    errors: computed(() => (isBusy.value ? [] : (preview.value?.userErrors ?? []))),
+    /** They stay after an error, which another method may resolve. */
+    methods: computed<NonNullable<typeof prices.value>['shippingMethods']>((last) => prices.value?.shippingMethods ?? last ?? []),
+    refresh: () => void (settled.value && executeQuery()),
+  })
+}
+
+export type Preview = ReturnType<typeof usePreview>
