@@ -22,9 +22,15 @@ use gateway_admin::catalogue::group_mutations::GroupMutations;
 use gateway_admin::catalogue::import_mutations::ImportMutations;
 use gateway_admin::catalogue::imports::ImportQueries;
 use gateway_admin::catalogue::mutations::ProductMutations;
+use gateway_admin::customers::mutations::CustomerMutations;
+use gateway_admin::customers::queries::CustomerQueries;
+use gateway_admin::drafts::mutations::DraftMutations;
+use gateway_admin::drafts::queries::DraftQueries;
 use gateway_admin::integrations::sync::{SyncMutations, SyncQueries};
 use gateway_admin::integrations::webhook_mutations::WebhookMutations;
 use gateway_admin::integrations::webhooks::WebhookQueries;
+use gateway_admin::orders::bulk::{BulkOrderQueries, OrderTagMutations};
+use gateway_admin::orders::history::{HistoryQueries, OrderEmailMutations};
 use gateway_admin::orders::hosted_payments::{TransferMutations, TransferQueries};
 use gateway_admin::orders::mutations::StaffOrderMutations;
 use gateway_admin::orders::notes::OrderNoteMutations;
@@ -44,6 +50,7 @@ use gateway_shop::accounts::address_book::{AddressBookMutations, AddressBookQuer
 use gateway_shop::accounts::mutations::UserMutations;
 use gateway_shop::accounts::session::SessionMutations;
 use gateway_shop::accounts::user::UserQueries;
+use gateway_shop::accounts::verification::{GuestOrderQueries, VerificationMutations};
 use gateway_shop::after_sale::return_mutations::ReturnRequestMutations;
 use gateway_shop::after_sale::withdrawals::WithdrawalFormMutations;
 use gateway_shop::catalogue::groups::GroupQueries;
@@ -68,6 +75,7 @@ use gateway_shop::settings::shop::ShopQueries;
 #[derive(MergedObject, Default)]
 #[graphql(name = "Query")]
 pub struct Query(
+    DailyWorkQueries,
     CatalogueQueries,
     PricingQueries,
     SalesQueries,
@@ -88,6 +96,9 @@ struct CatalogueQueries(
     CountryQueries,
     ShopQueries,
 );
+
+#[derive(MergedObject, Default)]
+struct DailyWorkQueries(CustomerQueries, GuestOrderQueries, DraftQueries, BulkOrderQueries, HistoryQueries);
 
 #[derive(MergedObject, Default)]
 struct PricingQueries(DestinationQueries, DiscountQueries, ShippingQueries, TaxQueries, TaxReportQueries);
@@ -112,6 +123,7 @@ struct AdminQueries(UserQueries, SetupQueries, OperationQueries, ReportQueries, 
 #[derive(MergedObject, Default)]
 #[graphql(name = "Mutation")]
 pub struct Mutation(
+    DailyWorkMutations,
     CatalogueMutations,
     PricingMutations,
     SalesMutations,
@@ -123,6 +135,15 @@ pub struct Mutation(
 
 #[derive(MergedObject, Default)]
 struct CatalogueMutations(ProductMutations, GroupMutations, ImportMutations, PageMutations, ShopMutations);
+
+#[derive(MergedObject, Default)]
+struct DailyWorkMutations(
+    CustomerMutations,
+    VerificationMutations,
+    DraftMutations,
+    OrderTagMutations,
+    OrderEmailMutations,
+);
 
 #[derive(MergedObject, Default)]
 struct PricingMutations(DestinationMutations, DiscountMutations, CartCodeMutations, ShippingMutations, TaxMutations);

@@ -19,7 +19,8 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     };
     let clients = SERVICES.split(' ').map(|service| format!("{service}-client ")).collect::<String>();
     allow("addresses events asyncapi cache servers product-images service-macros tables", "");
-    allow("catalogue-files cart fuzz-checks", "tables");
+    allow("catalogue-files cart orders fuzz-checks", "tables");
+    allow("orders-client", "cart-client");
     allow("pricing traces demo-catalogue catalogue-files invoice", "events");
     allow("database", "events traces");
     allow("messaging service", "events traces database");

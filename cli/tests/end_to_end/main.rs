@@ -10,6 +10,7 @@ mod checkout;
 mod command_line;
 mod compensation;
 mod crash;
+mod daily_work;
 mod demo;
 mod deploy;
 mod doctor;

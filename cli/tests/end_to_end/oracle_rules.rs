@@ -16,6 +16,18 @@ const SOON: Duration = Duration::from_secs(60);
 /// protects invoices.
 const CORRUPTIONS: &[(&str, &str)] = &[
     (
+        "a customer's totals are those of the orders with their email address",
+        r#"UPDATE orders.customers SET spent = '{"EUR": 1}'"#,
+    ),
+    (
+        "each open user who has ordered belongs to the customer of their address, and no closed user to any",
+        "DELETE FROM orders.customer_users",
+    ),
+    (
+        "a live order that staff entered is the only one of its draft, has its total, and is in the audit log",
+        "UPDATE orders.draft_orders SET order_id = NULL",
+    ),
+    (
         "available + held + sold = received, per product",
         "UPDATE catalog.products SET stock_quantity = stock_quantity + 1",
     ),
@@ -291,6 +303,9 @@ const NOT_ARCHIVED: &str = "DELETE FROM events_archive WHERE event_type = 'Order
 async fn each_corruption_violates_exactly_its_own_rule() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
     place_sample_orders(&shop).await;
+    let admin = shop.client().signed_in(service::Role::Admin);
+    let order = admin.complete(&admin.draft("ines@example.com", serde_json::json!({})).await, "paid").await;
+    admin.order_in(&order, &["CONFIRMED"], SOON).await;
     oracle::holds(&shop, 0, SOON).await;
     let (owner, analytics) = (shop.database.owner().await, connect(shop.analytics_url()).await);
     let mut noticed = BTreeSet::new();

@@ -124,6 +124,7 @@ async fn personal_data_is_stored_as_documented_until_the_account_is_closed() {
     assert_eq!(export["user"]["email"], EMAIL);
 
     call(&shop, reqwest::Method::DELETE, &format!("/profile/{id}"), token).await;
+    oracle::holds(&shop, 0, SOON).await;
     // The email address remains for a day in the stored response to the registration's Idempotency-Key.
     // A withdrawal is kept like an order's address.
     let kept = ["orders.withdrawals", "users.idempotency_records"].map(str::to_owned);

@@ -46,6 +46,19 @@ pub struct OrderLine {
     /// The line's share of all discounts; absent if it has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub discount: Option<Money>,
+    /// Set on each line of an order that staff entered. Its price holds whatever the catalogue says.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub by_staff: Option<StaffLine>,
+}
+
+/// The kind of a line that staff entered.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum StaffLine {
+    /// A product of the catalogue.
+    Product,
+    /// An item that is not in the catalogue. Its product id is its own, and it has no stock.
+    Custom,
 }
 
 /// A postal address.
@@ -285,6 +298,11 @@ impl CartCheckoutInitiated {
     /// Returns whether the order will wait for the shopper to pay: on a hosted page or by bank transfer.
     pub fn waits_for_shopper(&self) -> bool {
         crate::payment_method::is_deferred(&self.payment_method) && !self.total.is_zero()
+    }
+
+    /// Returns whether staff entered the order.
+    pub fn is_by_staff(&self) -> bool {
+        self.lines.iter().any(|line| line.by_staff.is_some())
     }
 
     /// Returns the shipping and tax amounts, or zero if the event has none.

@@ -63,6 +63,10 @@ id!(/// Id of an entry in a customer's address book.
     SavedAddressId, now_v7, "01994a02-8c17-7e40-b3a9-5d60c2f81e74");
 id!(/// Id of a client network: a keyed hash of an IPv4 address, or of an IPv6 /64.
     NetworkId, new_v4, "9d42e6b1-07ac-83f5-a1c8-6e3b50d97f24");
+id!(/// Id of a customer record.
+    CustomerId, now_v7, "01994a02-9d38-7b15-a4c7-1e82f6d03b59");
+id!(/// Id of a draft order.
+    DraftOrderId, now_v7, "01994a02-ae46-7d93-8f20-c75b19e4a6d8");
 id!(/// Id of an API key.
     ApiKeyId, now_v7, "01994a03-6b21-7c4e-8d57-f2a90e3c41b6");
 id!(/// Id of a product in the catalogue.

@@ -65,6 +65,9 @@ pub struct PaymentRequested {
     /// Language of the payment page. Only set for a hosted payment.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub language: Option<Language>,
+    /// True if staff already have the money of this `bank_transfer`, so that it is captured at once; otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub received: bool,
 }
 event!(PaymentRequested, Orders, "order.payment_requested", "order", order_id);
 

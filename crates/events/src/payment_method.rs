@@ -6,6 +6,8 @@ pub const HOSTED: &str = "hosted";
 pub const BANK_TRANSFER: &str = "bank_transfer";
 /// No payment details. Only for a total of 0.00.
 pub const NONE: &str = "none";
+/// Money that staff have already received. Only an order that staff enter can have it.
+pub const PAID: &str = "paid";
 
 /// Returns whether the shopper pays after checkout, so that the order waits for them.
 pub fn is_deferred(method: &str) -> bool {

@@ -1,5 +1,35 @@
 //! Normal form of email addresses, in which they are stored, compared and sent.
 
+use crate::{Error, FieldError};
+
+/// Maximum length of an address (RFC 5321).
+pub const MAX_BYTES: usize = 254;
+/// The suffix that is reserved for closed accounts.
+const CLOSED_ADDRESS: &str = "@deleted.invalid";
+
+/// Returns the normal form of the field `email`, if email can be sent to it.
+pub fn parse(text: &str) -> Result<String, FieldError> {
+    let text = normalize(text);
+    if text.len() > MAX_BYTES {
+        return Err(FieldError::new("email", "too_long", "email address must be at most 254 characters"));
+    }
+    // garde also accepts stray dots and IP addresses, to which no email can be sent.
+    let is_deliverable = text.rsplit_once('@').is_some_and(|(local, domain)| {
+        let top_level = domain.rsplit_once('.').map_or("", |(_, label)| label);
+        !local.split('.').any(str::is_empty) && top_level.contains(|c: char| c.is_ascii_alphabetic())
+    });
+    let is_reserved = text.to_ascii_lowercase().ends_with(CLOSED_ADDRESS);
+    if !text.is_ascii() || !is_deliverable || is_reserved || garde::rules::email::parse_email(&text).is_err() {
+        return Err(FieldError::new("email", "invalid", "enter a valid email address, such as ada@example.com"));
+    }
+    Ok(text)
+}
+
+/// Like [`parse`], for a request's only check.
+pub fn checked(text: &str) -> Result<String, Error> {
+    parse(text).map_err(|field| Error::validation(vec![field]))
+}
+
 /// Removes invisible marks and surrounding whitespace, and converts an international domain to punycode. Keeps the case
 /// of ASCII addresses. It does not validate, so it also suits look-ups and the start of an address.
 pub fn normalize(text: &str) -> String {

@@ -4,6 +4,8 @@ pub mod accounts;
 pub mod after_sale;
 pub mod books;
 pub mod catalogue;
+pub mod customers;
+pub mod drafts;
 pub mod integrations;
 pub mod orders;
 pub mod pricing;

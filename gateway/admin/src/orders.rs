@@ -1,5 +1,7 @@
 //! Orders and their payments.
 
+pub mod bulk;
+pub mod history;
 pub mod hosted_payments;
 pub mod mutations;
 pub mod notes;

@@ -53,7 +53,7 @@ fn field_of(code: &str) -> Option<&'static str> {
         "variant_already_exists" => Some("options"),
         "category_name_already_exists" => Some("name"),
         "staff_role_name_taken" => Some("name"),
-        "already_staff" => Some("email"),
+        "already_staff" | "customer_exists" => Some("email"),
         "quantity_too_large" => Some("quantity"),
         "payment_method_unavailable" => Some("payment_method"),
         "shipping_method_unavailable" => Some("shipping_method_id"),
@@ -143,9 +143,24 @@ pub fn at_field(mut error: Error, field: &str) -> Error {
     error
 }
 
-/// Declares a mutation payload with one object and `userErrors`, and a constructor `new` that takes a result.
+/// Declares a mutation payload with `userErrors` and at most one object, and a constructor `new` that takes a result.
 #[macro_export]
 macro_rules! payload {
+    ($(#[$doc:meta])* $name:ident) => {
+        $(#[$doc])*
+        #[derive(async_graphql::SimpleObject)]
+        pub struct $name {
+            /// Why the mutation failed; empty on success.
+            pub user_errors: Vec<$crate::errors::UserError>,
+        }
+
+        impl $name {
+            /// Builds the payload. Domain errors become `userErrors`; others become a top-level error.
+            pub fn new(result: Result<(), service::Error>) -> async_graphql::Result<Self> {
+                Ok(Self { user_errors: $crate::errors::settle(result)?.1 })
+            }
+        }
+    };
     ($(#[$doc:meta])* $name:ident { $(#[$field_doc:meta])* $field:ident: $type:ty }) => {
         $(#[$doc])*
         #[derive(async_graphql::SimpleObject)]

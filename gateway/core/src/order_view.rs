@@ -96,6 +96,7 @@ mod tests {
         Order {
             terms_version: None,
             customer_note: None,
+            paid_to_staff: false,
             newsletter_consent_at: None,
             fulfillment_status: None,
             id: OrderId::new(),

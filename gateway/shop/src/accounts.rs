@@ -1,9 +1,10 @@
 //! Accounts, sessions and access.
 
 pub mod address_book;
-mod export;
+pub mod export;
 pub mod mutations;
 pub mod permissions;
 pub mod session;
 pub mod totp;
 pub mod user;
+pub mod verification;

@@ -29,6 +29,7 @@ use orders_client::metadata::OrderMetadataApi;
 use orders_client::notes::{OrderNote, OrderNotesApi};
 use orders_client::refunds::{OrderRefund, RefundsApi};
 use orders_client::returns::{OrderReturns, ReturnsApi};
+use orders_client::summaries::{OrderSummariesApi, OrderSummary};
 use orders_client::{OrdersApi, TimelineEntry};
 use payments_client::{Payment, PaymentsApi};
 use products_client::sync::{ProductSyncApi, SkuLookup};
@@ -175,6 +176,7 @@ struct Batches {
     stock_histories: Batch<(ProductId, PageArguments), Connection<StockChange>>,
     fulfillments: Batch<OrderId, Vec<Fulfillment>>,
     notes: Batch<OrderId, Vec<OrderNote>>,
+    summaries: Batch<OrderId, OrderSummary>,
     timelines: Batch<OrderId, Vec<TimelineEntry>>,
     payments: Batch<OrderId, Vec<Payment>>,
     refunds: Batch<OrderId, Vec<OrderRefund>>,
@@ -447,6 +449,16 @@ impl Loaders {
             Ok(of_orders)
         };
         Ok(self.batches().notes.load(id, fetch).await?.unwrap_or_default())
+    }
+
+    /// Loads the facts about an order that only staff see.
+    pub async fn summary(&self, caller: &Caller, id: OrderId) -> Result<Option<OrderSummary>, Error> {
+        caller.require(Permission::OrdersRead)?;
+        let (client, caller) = (self.clients.orders.clone(), caller.clone());
+        let fetch = async move |ids: Vec<OrderId>| {
+            Ok(client.order_summaries(&caller, &ids).await?.into_iter().map(|found| (found.order_id, found)).collect())
+        };
+        self.batches().summaries.load(id, fetch).await
     }
 
     /// Loads the payments of an order.

@@ -8,4 +8,5 @@ pub mod notes;
 pub mod order;
 pub mod payments;
 pub mod subscription;
+pub mod summaries;
 pub mod waiting;

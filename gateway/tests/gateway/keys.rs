@@ -16,6 +16,17 @@ const NOT_FORWARDED: &str = "sendPoisonMessage";
 
 /// Mutations that the fake shop does not implement; they are tested end to end.
 const OF_REAL_SERVICES: &[&str] = &[
+    "createCustomer",
+    "updateCustomer",
+    "eraseCustomer",
+    "createDraftOrder",
+    "updateDraftOrder",
+    "deleteDraftOrder",
+    "completeDraftOrder",
+    "tagOrders",
+    "resendOrderEmail",
+    "requestEmailVerification",
+    "verifyEmail",
     "saveAddress",
     "removeAddress",
     "createFirstAdmin",

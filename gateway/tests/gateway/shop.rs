@@ -243,6 +243,7 @@ fn order(buyer: &User, products: &[Product]) -> Order {
     Order {
         terms_version: None,
         customer_note: None,
+        paid_to_staff: false,
         newsletter_consent_at: None,
         metadata: Default::default(),
         id: OrderId::new(),

@@ -1,5 +1,6 @@
 //! Product lookup for the cart: tries an in-memory cache, then the local read model, then the products service.
 
+use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -64,6 +65,16 @@ impl Catalogue {
     /// Fetches all categories from the products service. Do not call this inside a transaction.
     pub async fn categories(&self, caller: &Caller) -> Result<Vec<Category>, Error> {
         self.api.all_categories(caller).await
+    }
+
+    /// Asks the products service for those of these products that are on sale now.
+    pub async fn on_sale(
+        &self,
+        caller: &Caller,
+        ids: &[ProductId],
+    ) -> Result<HashMap<ProductId, (CatalogueProduct, ProductDetails)>, Error> {
+        let found = if ids.is_empty() { Vec::new() } else { self.api.products_by_ids(caller, ids).await? };
+        Ok(found.into_iter().filter(|product| !product.draft).map(|product| (product.id, copy_of(product))).collect())
     }
 
     /// Evicts these products from the in-memory cache.

@@ -28,6 +28,7 @@ mod repository;
 mod rules;
 mod shipping;
 pub mod shop;
+mod staff_orders;
 mod taxes;
 
 use std::sync::Arc;
@@ -41,6 +42,7 @@ use cart_client::metadata::CartMetadataApi;
 use cart_client::pages::PagesApi;
 use cart_client::quotes::QuotesApi;
 use cart_client::shipping::ShippingApi;
+use cart_client::staff_orders::StaffOrdersApi;
 use cart_client::taxes::TaxesApi;
 use catalogue::Catalogue;
 use checkout::Checkouts;
@@ -100,6 +102,7 @@ pub fn api(carts: Arc<Carts>) -> Api {
         .with::<dyn PagesApi>(carts.clone())
         .with::<dyn QuotesApi>(carts.clone())
         .with::<dyn ShippingApi>(carts.clone())
+        .with::<dyn StaffOrdersApi>(carts.clone())
         .with::<dyn TaxesApi>(carts)
 }
 

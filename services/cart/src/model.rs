@@ -73,6 +73,8 @@ pub struct StoredCart {
     pub details: HashMap<ProductId, ProductDetails>,
     /// The private metadata of the cart and its lines.
     pub private_metadata: MetadataWithLines,
+    /// The shipping price that staff set. It is never stored.
+    pub shipping_price: Option<Money>,
 }
 
 /// The effect of a checkout request, given the cart's current state.
@@ -120,6 +122,7 @@ impl StoredCart {
             order_id: None,
             codes: Vec::new(),
             details: HashMap::new(),
+            shipping_price: None,
             private_metadata: MetadataWithLines::default(),
         }
     }
@@ -304,6 +307,7 @@ impl StoredCart {
             quantity: item.quantity.unsigned_abs(),
             unit_price: item.unit_price,
             discount: None,
+            by_staff: None,
         };
         let mut checkout = CartCheckoutInitiated {
             cart_id: self.cart.id,
@@ -312,7 +316,7 @@ impl StoredCart {
             user_id: user,
             lines: self.cart.items.iter().map(line).collect(),
             total: breakdown.total,
-            charges: zone.map(|_| breakdown.charges),
+            charges: (zone.is_some() || self.shipping_price.is_some()).then_some(breakdown.charges),
             tax_rate: zone.map(Zone::tax_rate),
             breakdown: None,
             payment_method: input.payment_method.trim().to_owned(),

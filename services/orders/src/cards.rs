@@ -47,15 +47,20 @@ impl CardProvider {
 }
 
 impl Orders {
+    /// Returns whether the shop is live without a real card provider.
+    pub(crate) async fn refuses_cards(&self, caller: &Caller) -> bool {
+        match &self.card_provider {
+            Some(provider) if self.config.shop.get().live => provider.is_test_provider(caller).await,
+            _ => false,
+        }
+    }
+
     /// Refuses a card or hosted payment above 0.00 in a live shop without Stripe. Costs nothing unless the shop is live.
     ///
     /// Errors: 409 `payment_method_unavailable`.
     pub(crate) async fn check_card_provider(&self, caller: &Caller, input: &PlaceOrder) -> Result<(), Error> {
-        let Some(provider) = self.card_provider.as_ref().filter(|_| self.config.shop.get().live) else { return Ok(()) };
         let kind = PaymentMethodKind::of(input.payment_method.trim());
-        if !matches!(kind, PaymentMethodKind::Card | PaymentMethodKind::Hosted)
-            || !provider.is_test_provider(caller).await
-        {
+        if !matches!(kind, PaymentMethodKind::Card | PaymentMethodKind::Hosted) || !self.refuses_cards(caller).await {
             return Ok(());
         }
         // Without a quote the checkout itself fails, with a more specific error.

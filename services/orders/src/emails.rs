@@ -18,6 +18,7 @@ use crate::saga::{Command, Compensation, State};
 const CONFIRMED: &str = "order_confirmed";
 const CANCELLED: &str = "order_cancelled";
 const INSTRUCTIONS: &str = "order_bank_transfer";
+const PAYMENT_LINK: &str = "order_payment_link";
 const FAILED: &str = "order_failed";
 const STAFF: &str = "staff_new_order";
 
@@ -42,8 +43,10 @@ fn to_shopper(saga: &Stored, command: &Command, shop: &Shop, is_transfer: bool) 
         let language = shop.language(saga.snapshot.language);
         Mail::new(template, saga.order_id.uuid(), saga.snapshot.user_id, language, json!({ "order_id": saga.order_id }))
     };
+    let is_by_staff = saga.snapshot.is_by_staff();
     match command {
-        Command::RequestPayment => is_transfer.then(|| email(INSTRUCTIONS)),
+        Command::RequestPayment if is_transfer => Some(email(INSTRUCTIONS)),
+        Command::RequestPayment => (is_by_staff && saga.snapshot.waits_for_shopper()).then(|| email(PAYMENT_LINK)),
         Command::Confirm => Some(email(CONFIRMED)),
         Command::EndCancelled => {
             let mut cancelled = email(CANCELLED);
@@ -52,8 +55,13 @@ fn to_shopper(saga: &Stored, command: &Command, shop: &Shop, is_transfer: bool) 
             Some(cancelled)
         }
         // Only this transition knows the cause. The shared id keeps the failure email from being queued as well.
-        Command::Fail => has_expired_unpaid(saga).then(|| Mail { template: "order_expired", ..email(FAILED) }),
-        Command::RollBack => Some(email(FAILED)),
+        Command::Fail => has_expired_unpaid(saga).then(|| Mail {
+            template: "order_expired",
+            data: json!({ "order_id": saga.order_id, "by_staff": is_by_staff }),
+            ..email(FAILED)
+        }),
+        // Staff see a failure at once, and the customer has no cart to return to.
+        Command::RollBack => (!is_by_staff).then(|| email(FAILED)),
         // Each parcel has its own email.
         Command::Place | Command::Ask(_) | Command::Ship | Command::Deliver => None,
     }

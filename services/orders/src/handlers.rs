@@ -7,6 +7,7 @@ use cart_client::taxes::TaxComparison;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Connection, Transaction, outbox};
 use events::{Address, Draft, OrderDeleted, OrderId, OrderUpdated, UserId};
+use orders_client::summaries::is_tag;
 use orders_client::{
     CancelOrder, CorrectAddress, MAX_TIMELINES, MAX_USERS, Order, OrderCount, OrderFilter, OrdersApi, OrdersClient,
     OrdersOfUser, PlaceOrder, Saga, SagaDetail, SagaFilter, ShipOrder, Timeline, TimelineEntry,
@@ -76,13 +77,15 @@ impl OrdersApi for Orders {
 
     async fn orders(&self, caller: &Caller, filter: OrderFilter, page: PageQuery) -> Result<Page<Order>, Error> {
         let owner = caller.owner_filter(Permission::OrdersRead)?;
-        if let Some(name) = &filter.recipient {
+        if filter.is_for_staff() {
             caller.require(Permission::OrdersRead)?;
-            if name.len() > MAX_RECIPIENT_BYTES || name.contains('\0') {
-                let rule =
-                    format!("recipient must be at most {MAX_RECIPIENT_BYTES} bytes and contain no NUL characters");
-                return Err(Error::invalid("recipient", "invalid", rule));
-            }
+        }
+        if let Some(tag) = &filter.tag {
+            is_tag(tag, &()).map_err(|error| Error::invalid("tag", "invalid", error.to_string()))?;
+        }
+        if filter.recipient.as_ref().is_some_and(|name| name.len() > MAX_RECIPIENT_BYTES || name.contains('\0')) {
+            let rule = format!("recipient must be at most {MAX_RECIPIENT_BYTES} bytes and contain no NUL characters");
+            return Err(Error::invalid("recipient", "invalid", rule));
         }
         let user = owner.or(filter.user_id);
         if filter.user_id.is_some_and(|wanted| user != Some(wanted)) {

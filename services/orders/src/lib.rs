@@ -7,11 +7,14 @@ mod buyers;
 mod cards;
 pub mod changes;
 mod consumers;
+pub mod customers;
 mod declines;
+pub mod drafts;
 mod durations;
 mod emails;
 pub mod fulfillments;
 mod handlers;
+mod history;
 pub mod invoices;
 pub mod links;
 pub mod metadata;
@@ -27,7 +30,9 @@ mod repository;
 pub mod returns;
 mod runner;
 pub mod saga;
+mod summaries;
 pub mod tax_report;
+pub mod tracking_files;
 mod watchdog;
 pub mod withdrawals;
 
@@ -91,6 +96,13 @@ pub const TABLES: &[&str] = &[
     "invoices_due",
     "change_feed",
     "declined_payments",
+    "draft_orders",
+    "order_tags",
+    "past_mails",
+    "customers",
+    "customer_users",
+    "customer_changes",
+    "user_feed",
     mail::TABLE,
 ];
 
@@ -129,6 +141,12 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         notes::repository::ALL,
         changes::repository::ALL,
         declines::repository::ALL,
+        customers::repository::ALL,
+        customers::projection::ALL,
+        drafts::repository::ALL,
+        history::repository::ALL,
+        summaries::repository::ALL,
+        tracking_files::repository::ALL,
         reconciliation::ALL,
         refunds::repository::ALL,
         privacy::ALL,

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use cart_client::taxes::{CompareTaxes, Place};
 use chrono::{DateTime, Utc};
+use events::payment_method::{BANK_TRANSFER, PAID};
 use events::{
     Address, CartCheckoutInitiated, Charges, CorrelationId, DiscountReleaseRequested, Draft, Envelope, EventId,
     OrderCancelled, OrderConfirmed, OrderDelivered, OrderFailed, OrderId, OrderPlaced, OrderRolledBack, OrderShipped,
@@ -23,6 +24,9 @@ use crate::{OrdersConfig, SERVICE};
 
 /// UUID namespace for address fingerprints.
 const ADDRESSES: Uuid = Uuid::from_u128(0x8a6f_21d4_90b3_4c1e_a5d7_63f0_1be8_42c9);
+
+/// How long the payment link of an order that staff entered works. A page at Stripe lasts at most a day.
+const PAYMENT_LINK_LIFETIME: Duration = Duration::from_secs(23 * 60 * 60);
 
 /// Why an order failed.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -180,7 +184,8 @@ pub fn deadline(state: &State, config: &OrdersConfig) -> Option<Duration> {
 
 /// Returns how long an order may wait for its payment. A bank transfer has the days that the shop allowed at checkout.
 pub fn payment_timeout(checkout: &CartCheckoutInitiated, config: &OrdersConfig) -> Duration {
-    checkout.transfer_days.map_or(config.payment_deadline, |days| Duration::from_secs(u64::from(days) * 24 * 60 * 60))
+    let online = if checkout.is_by_staff() { PAYMENT_LINK_LIFETIME } else { config.payment_deadline };
+    checkout.transfer_days.map_or(online, |days| Duration::from_secs(u64::from(days) * 24 * 60 * 60))
 }
 
 /// Like [`deadline`], but allows for the order's payment method.
@@ -253,6 +258,7 @@ pub fn placed(checkout: CartCheckoutInitiated, number: Option<String>, at: DateT
         cancellable: is_cancellable(OrderStatus::Pending),
         fulfillment_status: Some(FulfillmentStatus::Unfulfilled),
         payment_method_kind,
+        paid_to_staff: false,
         awaiting_payment: false,
         payment_due_at: None,
         bank_transfer: None,
@@ -370,6 +376,7 @@ pub fn drafts(saga: &Stored, step: &Step, to: &State, commands: &[Command], conf
     let CartCheckoutInitiated { cart_id, order_id, user_id, lines, total, payment_method, .. } = &saga.snapshot;
     let (cart_id, order_id, user_id, total) = (*cart_id, *order_id, *user_id, *total);
     let version = saga.version + 1;
+    let is_paid = payment_method == PAID && saga.snapshot.is_by_staff();
     let timeout = payment_timeout(&saga.snapshot, config);
     let payment_wait_s =
         saga.snapshot.waits_for_shopper().then(|| u32::try_from(timeout.as_secs()).unwrap_or(u32::MAX));
@@ -396,7 +403,8 @@ pub fn drafts(saga: &Stored, step: &Step, to: &State, commands: &[Command], conf
                     user_id,
                     statuses,
                     amount: total,
-                    payment_method: payment_method.clone(),
+                    payment_method: if is_paid { BANK_TRANSFER } else { payment_method }.to_owned(),
+                    received: is_paid && !total.is_zero(),
                     due_at: saga.locked_at + timeout,
                     order_number: saga.number.clone(),
                     email: saga.snapshot.email.clone(),

@@ -7,6 +7,7 @@ macro_rules! awaiting_payment {
     };
 }
 
+pub mod listing;
 pub mod sagas;
 pub mod search;
 
@@ -108,7 +109,7 @@ database::statements! {
     /// transaction that waited for the lock would read a stale version.
     LOCK = concat!("SELECT s.order_id, s.correlation_id, s.status, s.ending, s.compensation_log, s.asked, o.version,
                    o.cancel_reason, o.has_parcels, s.payload, now() AS locked_at, ", written_off!(), ",
-                   CASE WHEN o.payment_method IN ('hosted', 'bank_transfer')
+                   CASE WHEN o.payment_method IN ('hosted', 'bank_transfer', 'paid')
                         THEN (SELECT number FROM order_keys WHERE order_id = o.id) END AS number
         FROM saga_states s JOIN orders o ON o.id = s.order_id
         WHERE s.order_id = ANY ($1) ORDER BY s.order_id FOR NO KEY UPDATE OF s, o");
@@ -295,6 +296,11 @@ pub async fn insert(
         (id, Inserted { number: numbers.remove(&id), at: row.get("created_at") })
     };
     Ok(rows[0].iter().map(inserted).collect())
+}
+
+/// Reads a column whose text names a variant of an enum.
+pub fn variant<T: serde::de::DeserializeOwned>(row: &Row, column: &str) -> T {
+    serde_json::from_value(row.get::<_, &str>(column).into()).expect("the statement returns only known names")
 }
 
 fn json(value: &impl serde::Serialize) -> String {
@@ -598,6 +604,7 @@ fn order_from(row: &Row, items: &[&Row]) -> Result<Order, Error> {
         cancellable: is_cancellable(status),
         fulfillment_status: None,
         payment_method_kind: PaymentMethodKind::of(row.try_get("payment_method")?),
+        paid_to_staff: row.try_get::<_, &str>("payment_method")? == events::payment_method::PAID,
         awaiting_payment: payment_due_at.is_some(),
         payment_due_at,
         bank_transfer: None,
@@ -653,6 +660,7 @@ fn line_from(item: &Row) -> Result<OrderLine, Error> {
         quantity: item.try_get::<_, i32>("quantity")?.cast_unsigned(),
         unit_price: money(item, "price")?,
         discount: None,
+        by_staff: None,
     })
 }
 

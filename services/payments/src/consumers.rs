@@ -91,14 +91,19 @@ impl OrdersHandler {
         let is_deferred = |new: &&NewPayment| payment_method::is_deferred(&new.method) && stored.contains_key(&new.id);
         let deferred: Vec<&NewPayment> = wanted.iter().filter(is_deferred).collect();
         hosted::store_details(tx, &deferred).await?;
+        let mut received = Vec::new();
         let (mut calls, mut late, mut repeated) = (Vec::new(), Vec::new(), Vec::new());
         for new in wanted {
             match stored.remove(&new.id) {
                 None => repeated.push(new),
+                Some(_) if new.received => received.push(new.order_id),
                 Some(true) => late.push(new),
                 Some(false) if new.lease.is_some() => calls.push(charge(new)),
                 Some(false) => {}
             }
+        }
+        if !received.is_empty() {
+            hosted::capture_received(tx, &received).await?;
         }
         if !late.is_empty() {
             expire_payments(tx, &late).await?;
@@ -198,6 +203,7 @@ fn new_payment(envelope: &Envelope) -> Result<NewPayment, HandlerError> {
         order_number: event.order_number,
         email: event.email,
         language: event.language,
+        received: event.received,
     })
 }
 

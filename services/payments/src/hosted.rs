@@ -10,15 +10,18 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use database::{Transaction, outbox};
-use events::PaymentId;
+use events::{OrderId, PaymentId};
 use payments_client::PaymentStatus;
 pub(crate) use repository::{ALL, store_details, wait};
 
+use crate::announce;
 use crate::checks::{self, Checked};
 use crate::model::Verdict;
 use crate::provider::{Charge, ChargeOutcome, PaymentProvider, UnknownOutcome};
 use crate::recorder::begin_refund;
-use crate::repository::{StoreError, find_payment, insert_refunds, lock_payment, save_payments};
+use crate::repository::{
+    StoreError, find_payment, insert_refunds, lock_payment, lock_payments_of_orders, save_payments,
+};
 use crate::worker::Worker;
 
 /// Reads a payment's hosted page at its provider, which creates the page on the first call.
@@ -46,6 +49,17 @@ pub(crate) async fn read_soon(worker: &Worker, payment_id: PaymentId, pause: Dur
         return Ok(());
     }
     checks::watch_expired(&db, &[payment_id]).await
+}
+
+/// Captures the new payments of orders whose money staff already have.
+pub(crate) async fn capture_received(tx: &Transaction, orders: &[OrderId]) -> Result<(), StoreError> {
+    for mut payment in lock_payments_of_orders(tx, orders).await? {
+        if let Verdict::Settle(_, reply) = payment.receive("received by staff".to_owned()) {
+            save_payments(tx, &[&payment]).await?;
+            outbox::record(tx, &[announce::reply(&payment, reply, payment.requested_by)]).await?;
+        }
+    }
+    Ok(())
 }
 
 /// Returns the charge of a hosted payment that has ended unpaid, and `None` for any other payment.

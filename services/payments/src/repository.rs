@@ -197,6 +197,8 @@ pub(crate) struct NewPayment {
     pub order_number: Option<String>,
     pub email: Option<String>,
     pub language: Option<Language>,
+    /// Whether staff already have the money.
+    pub received: bool,
 }
 
 /// An order's refund request, not yet stored.

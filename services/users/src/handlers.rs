@@ -160,7 +160,7 @@ impl UsersApi for Users {
 
     async fn continue_as_guest(&self, caller: &Caller, input: Guest) -> Result<Registered, Error> {
         let operation = Operation::new(UsersClient::CONTINUE_AS_GUEST, caller, None, &input)?;
-        let email = model::address(&input.email)?;
+        let email = service::email_address::checked(&input.email)?;
         let id = UserId::new();
         let token = RefreshToken::of_registration(&self.keys, id).stored(self.config.refresh_lifetime);
         let user = self.create_guest(operation, NewGuest { id, email, network: caller.network(), token }).await?;
@@ -426,7 +426,7 @@ impl UsersApi for Users {
     async fn request_password_reset(&self, caller: &Caller, input: ForgottenPassword) -> Result<(), Error> {
         let respond_at = Instant::now() + resets::RESPONSE_DELAY;
         let operation = Operation::new(UsersClient::REQUEST_PASSWORD_RESET, caller, None, &input)?;
-        let email = model::address(&input.email)?;
+        let email = service::email_address::checked(&input.email)?;
         if !self.config.sends_email {
             return Err(resets::email_disabled());
         }

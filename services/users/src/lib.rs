@@ -5,6 +5,7 @@
 mod accounts;
 mod address_book;
 pub mod api_keys;
+mod changes;
 mod config;
 mod demo_admin;
 mod guests;
@@ -20,6 +21,7 @@ mod sessions;
 pub mod setup;
 mod staff;
 mod totp;
+mod verification;
 
 use std::sync::Arc;
 
@@ -38,11 +40,13 @@ use tokio_util::sync::CancellationToken;
 pub use totp::reset_totp;
 use users_client::UsersApi;
 use users_client::address_book::AddressBookApi;
+use users_client::changes::UserChangesApi;
 use users_client::guests::GuestLimitApi;
 use users_client::metadata::CustomerMetadataApi;
 use users_client::revocations::RevocationsApi;
 use users_client::staff::StaffApi;
 use users_client::totp::TotpApi;
+use users_client::verification::VerificationApi;
 
 /// Name of the service, used for its database role and in queue names.
 pub const SERVICE: &str = "users";
@@ -54,6 +58,7 @@ pub const TABLES: &[&str] = &[
     "refresh_tokens",
     "login_failures",
     "new_guests",
+    "user_changes",
     "setup",
     "api_keys",
     "staff_roles",
@@ -78,6 +83,8 @@ pub fn api(users: Arc<Users>) -> Api {
         .with::<dyn UsersApi>(users.clone())
         .with::<dyn AddressBookApi>(users.clone())
         .with::<dyn GuestLimitApi>(users.clone())
+        .with::<dyn UserChangesApi>(users.clone())
+        .with::<dyn VerificationApi>(users.clone())
         .with::<dyn StaffApi>(users.clone())
         .with::<dyn TotpApi>(users.clone())
         .with::<dyn CustomerMetadataApi>(users)
@@ -88,6 +95,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
     [
         address_book::repository::ALL,
         api_keys::repository::ALL,
+        changes::ALL,
         repository::ALL,
         repository::guests::ALL,
         metadata::repository::ALL,

@@ -3,14 +3,14 @@
 use std::net::IpAddr;
 
 use events::UserId;
-use service::{Error, FieldError, email_address};
+use service::email_address::{MAX_BYTES as EMAIL_MAX_BYTES, parse as email};
+use service::{Error, FieldError};
 use sha2::{Digest, Sha256};
 use users_client::{KeepAccount, Register, Secret, UpdateProfile};
 
 const PASSWORD_MIN_CHARS: usize = 8;
 /// The input limit of bcrypt. A longer password is rejected, never truncated.
 pub(crate) const PASSWORD_MAX_BYTES: usize = 72;
-const EMAIL_MAX_BYTES: usize = 254;
 const USERNAME_MAX_CHARS: usize = 64;
 
 /// A validated registration.
@@ -31,11 +31,6 @@ pub(crate) fn new_account(input: Register) -> Result<NewAccount, Error> {
         (Ok(email), Ok(username), Ok(())) => Ok(NewAccount { email, username, password: input.password }),
         _ => Err(Error::validation(wrong)),
     }
-}
-
-/// Validates and normalises an email address.
-pub(crate) fn address(text: &str) -> Result<String, Error> {
-    email(text).map_err(|field| Error::validation(vec![field]))
 }
 
 /// Validates the username and password that a guest chooses for an account.
@@ -71,26 +66,8 @@ pub(crate) fn changed_profile(input: &UpdateProfile) -> Result<UpdateProfile, Er
     if wrong.is_empty() { Ok(changed) } else { Err(Error::validation(wrong)) }
 }
 
-/// Username prefix and email suffix reserved for closed accounts.
+/// Username prefix reserved for closed accounts.
 const CLOSED_NAME: &str = "deleted-";
-const CLOSED_ADDRESS: &str = "@deleted.invalid";
-
-fn email(text: &str) -> Result<String, FieldError> {
-    let text = email_address::normalize(text);
-    if text.len() > EMAIL_MAX_BYTES {
-        return Err(FieldError::new("email", "too_long", "email address must be at most 254 characters"));
-    }
-    // garde also accepts stray dots and IP addresses, to which no email can be sent.
-    let is_deliverable = text.rsplit_once('@').is_some_and(|(local, domain)| {
-        let top_level = domain.rsplit_once('.').map_or("", |(_, label)| label);
-        !local.split('.').any(str::is_empty) && top_level.contains(|c: char| c.is_ascii_alphabetic())
-    });
-    let is_reserved = text.to_ascii_lowercase().ends_with(CLOSED_ADDRESS);
-    if !text.is_ascii() || !is_deliverable || is_reserved || garde::rules::email::parse_email(&text).is_err() {
-        return Err(FieldError::new("email", "invalid", "enter a valid email address, such as ada@example.com"));
-    }
-    Ok(text)
-}
 
 fn username(text: &str) -> Result<String, FieldError> {
     let text = text.trim();

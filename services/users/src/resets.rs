@@ -15,12 +15,12 @@ use service::{Caller, Error, TokenKeys};
 use users_client::Secret;
 use uuid::Uuid;
 
-use crate::Users;
 use crate::model::Attempt;
 use crate::repository::{self, Credentials, Limit, resets};
 use crate::sessions::token_hash;
 use crate::staff::invitations;
 use crate::totp::Code;
+use crate::{Users, verification};
 
 const RESET: &str = "password_reset";
 const CHANGED: &str = "password_changed";
@@ -31,9 +31,9 @@ const LINK_LIFETIME: TimeDelta = TimeDelta::hours(1);
 /// Time window of the rate limits below.
 pub(crate) const WINDOW: Duration = Duration::from_secs(60 * 60);
 /// Emails of one kind per account: enough for a few retries, too few to flood a mailbox.
-const EMAILS: Limit = Limit { failures: 3, window: WINDOW };
+pub(crate) const EMAILS: Limit = Limit { failures: 3, window: WINDOW };
 /// Requests per client network, which a whole office may share.
-const REQUESTS: Limit = Limit { failures: 20, window: WINDOW };
+pub(crate) const REQUESTS: Limit = Limit { failures: 20, window: WINDOW };
 /// Minimum response time, so that timing does not reveal whether an address has an account.
 pub(crate) const RESPONSE_DELAY: Duration = Duration::from_millis(500);
 
@@ -155,6 +155,9 @@ impl Recipients for Users {
     async fn data(&self, email: &Due) -> Result<Option<Value>, Error> {
         if email.template == invitations::TEMPLATE {
             return self.invitation_email(email).await;
+        }
+        if email.template == verification::TEMPLATE {
+            return Ok(verification::email_data(&self.keys, email));
         }
         if email.template != RESET {
             return Ok(Some(email.data.clone()));

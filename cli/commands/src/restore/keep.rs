@@ -42,7 +42,7 @@ struct Part {
 
 const ACCESS: &str = "accounts, staff and API keys";
 
-static PARTS: [Part; 7] = [
+static PARTS: [Part; 8] = [
     Part {
         service: users::SERVICE,
         subject: ACCESS,
@@ -98,6 +98,14 @@ static PARTS: [Part; 7] = [
                 SELECT id FROM orders WHERE shipping_address IS NULL AND billing_address IS NULL;
             CREATE TEMP TABLE former_withdrawals AS SELECT id FROM withdrawals",
         merge: include_str!("keep/erasures.sql"),
+    },
+    Part {
+        service: orders::SERVICE,
+        subject: "erased customers",
+        source: Source::SameShop,
+        save: "CREATE TEMP TABLE former_erasures AS SELECT subject_id FROM operator_acts WHERE action = 'customer.erase'",
+        merge: "WITH erased AS (DELETE FROM customers WHERE id IN (TABLE former_erasures) RETURNING email)
+            DELETE FROM draft_orders WHERE lower(email) IN (SELECT lower(email) FROM erased)",
     },
     Part {
         service: analytics::SERVICE,

@@ -12,9 +12,14 @@ use gateway::WebFiles;
 use mail::Mailer;
 use messaging::{Brokers, Consumer, Relay, Transport, Wakes};
 use operations::{Operations, OperationsApi};
+use orders_client::customers::CustomersApi;
+use orders_client::drafts::DraftOrdersApi;
+use orders_client::history::OrderHistoryApi;
 use orders_client::invoices::InvoicesApi;
 use orders_client::refunds::RefundsApi;
 use orders_client::returns::ReturnsApi;
+use orders_client::summaries::OrderSummariesApi;
+use orders_client::tracking_files::TrackingFilesApi;
 use orders_client::withdrawals::WithdrawalsApi;
 use orders_client::{OrderLinksApi, OrdersClient};
 use payments::Providers;
@@ -350,12 +355,21 @@ impl<'a> Process<'a> {
                 let (users, keys) = (self.clients.of::<UsersClient>(ServiceName::Users), self.settings.keys()?);
                 let config = tunables.orders.clone();
                 let orders =
-                    orders::Orders::with_payments(database, cart.clone(), cart, Some(payments.clone()), config);
+                    orders::Orders::with_payments(database, cart.clone(), cart.clone(), Some(payments.clone()), config);
                 self.tasks
                     .spawn("buyers", orders::report_buyers(orders.clone(), users.clone(), keys.clone(), token.clone()));
-                let links = orders::links::Links::new(orders.clone(), users, keys.clone());
+                let links = orders::links::Links::new(orders.clone(), users.clone(), keys.clone());
+                let customers = orders::customers::Customers::new(links.clone(), users);
+                let drafts = orders::drafts::Drafts::new(customers.clone(), cart);
+                let tracking_files = orders::tracking_files::TrackingFiles::new(orders.clone(), payments.clone());
+                self.tasks.spawn("customers", orders::customers::follow_changes(customers.clone(), token.clone()));
                 let refunds = orders::refunds::Refunds::new(orders.clone(), payments.clone(), keys.clone());
                 let api = orders::api(orders.clone())
+                    .with::<dyn CustomersApi>(customers.clone())
+                    .with::<dyn OrderSummariesApi>(customers)
+                    .with::<dyn DraftOrdersApi>(drafts)
+                    .with::<dyn OrderHistoryApi>(links.clone())
+                    .with::<dyn TrackingFilesApi>(tracking_files)
                     .with::<dyn OrderLinksApi>(links.clone())
                     .with::<dyn InvoicesApi>(orders::invoices::Invoices::new(links.clone()))
                     .with::<dyn RefundsApi>(refunds.clone())

@@ -65,7 +65,7 @@ async fn process_return(admin: &Client, id: &Value, random: &mut SmallRng) {
 }
 
 /// Repeats a mutation under one idempotency key until it has a payload, which may have user errors.
-async fn mutate(client: &Client, name: &str, fields: &str, mut input: Value, random: &mut SmallRng) -> Value {
+pub async fn mutate(client: &Client, name: &str, fields: &str, mut input: Value, random: &mut SmallRng) -> Value {
     input["idempotencyKey"] = Uuid::new_v4().to_string().into();
     let mutation = format!("{}{}", name[..1].to_lowercase(), &name[1..]);
     let query =

@@ -15,6 +15,7 @@ use tokio::time::timeout;
 use uuid::Uuid;
 
 use super::after_sale;
+use crate::support::drafts::{draft_input, eur};
 use crate::support::hosted::Pages;
 use crate::support::promises::{Promise, Reported};
 use crate::support::{Client, Shop};
@@ -31,6 +32,8 @@ const SUBSCRIBE_EVERY: usize = 4;
 const SUBSCRIPTION_TIME: Duration = Duration::from_secs(2);
 /// Share of the confirmed orders that get parcels, refunds or returns.
 const AFTER_SALE: f64 = 0.4;
+/// Share of the orders that staff enter.
+const BY_STAFF: f64 = 0.1;
 
 /// A running load of orders.
 pub struct Load {
@@ -135,8 +138,18 @@ async fn run_shopper(
         allowed.wait_for(|allowed| number < *allowed).await.expect("the load is running");
         progress.begun.fetch_add(1, Ordering::Relaxed);
         progress.changed.notify_waiters();
-        let shopper = client.signed_in(Role::User);
-        let mut promise = buy(&shopper, pages, &goods, &mut random).await;
+        let email = format!("customer{}@example.com", random.random_range(0..=orders / 3));
+        let (shopper, mut promise) = if random.random_bool(BY_STAFF) {
+            (admin.clone(), Box::pin(enter_order(&admin, &email, &goods, &mut random)).await)
+        } else {
+            let guest =
+                after_sale::mutate(&client, "ContinueAsGuest", "user { id }", json!({"email": email}), &mut random)
+                    .await;
+            let shopper =
+                client.signed_in_as(serde_json::from_value(guest["user"]["id"].clone()).expect("a guest"), Role::User);
+            let promise = buy(&shopper, pages, &goods, &mut random).await;
+            (shopper, promise)
+        };
         if number.is_multiple_of(SUBSCRIBE_EVERY) {
             subscribe(&shopper, &mut promise).await;
         }
@@ -148,6 +161,19 @@ async fn run_shopper(
         }
         bought.push((shopper, promise));
     }
+}
+
+/// Enters a paid order with a special price, a custom line and a discount, and completes it twice.
+async fn enter_order(admin: &Client, email: &str, goods: &Goods, random: &mut SmallRng) -> Promise {
+    let items = json!([{"productId": goods.products.choose(random), "quantity": 2, "unitPrice": eur("2.10")},
+        {"name": "Engraving", "quantity": 1, "unitPrice": eur("5.00")}]);
+    let input = draft_input(email, json!({"items": items, "discount": {"percent": "5"}}));
+    let draft = after_sale::mutate(admin, "CreateDraftOrder", "draftOrder { id }", input, random).await;
+    let input = json!({"id": draft["draftOrder"]["id"], "paymentMethod": "paid"});
+    let placed = after_sale::mutate(admin, "CompleteDraftOrder", "order { id }", input.clone(), random).await;
+    assert_eq!(after_sale::mutate(admin, "CompleteDraftOrder", "order { id }", input, random).await, placed);
+    let order = serde_json::from_value(placed["order"]["id"].clone()).unwrap_or_else(|_| panic!("{draft} {placed}"));
+    Promise { order, reported: Reported::Placed, disconnected: false }
 }
 
 /// Buys one to three products with a random payment method, and sometimes cancels.

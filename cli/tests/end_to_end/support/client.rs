@@ -37,7 +37,10 @@ impl Client {
 
     /// Returns a client with a valid token for an unregistered user. Orders and carts only need the user id.
     pub fn signed_in(&self, role: Role) -> Client {
-        let id = UserId::new();
+        self.signed_in_as(UserId::new(), role)
+    }
+
+    pub fn signed_in_as(&self, id: UserId, role: Role) -> Client {
         let keys = TokenKeys::new(JWT_SECRET, None).expect("a valid secret");
         let token = keys.sign(&Claims::new(id, format!("{id}@example.com"), id.to_string(), role)).expect("sign");
         Client { token: Some(token.reveal().to_owned()), ..self.clone() }

@@ -3,6 +3,7 @@
 pub mod after_sale;
 pub mod client;
 pub mod discounts;
+pub mod drafts;
 pub mod hosted;
 pub mod oracle;
 pub mod promises;

@@ -81,7 +81,7 @@ const RULES: &[(&str, &str)] = &[
         "WITH due AS (
              SELECT o.id AS order_id, (discount ->> 'id')::uuid AS discount_id
              FROM orders.orders o, jsonb_array_elements(o.price_details -> 'discounts') AS discount
-             WHERE o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED')),
+             WHERE o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED') AND o.entered_by IS NULL),
          live AS (
              SELECT order_id, discount_id, state FROM cart.redemptions r
              WHERE state = 'held' OR (state = 'confirmed' AND EXISTS (SELECT FROM orders.orders o WHERE o.id = r.order_id)))
@@ -112,7 +112,8 @@ const RULES: &[(&str, &str)] = &[
         "SELECT o.id::text FROM orders.orders o
          WHERE o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED')
            AND (SELECT sum(quantity) FROM orders.order_items i WHERE i.order_id = o.id AND NOT EXISTS (
-                    SELECT FROM catalog.products p WHERE p.id = i.product_id AND p.stock_policy = 'untracked'))
+                    SELECT FROM catalog.products p WHERE p.id = i.product_id AND p.stock_policy = 'untracked')
+                    AND NOT (o.entered_by IS NOT NULL AND i.sku IS NULL)) -- a custom line
                IS DISTINCT FROM (SELECT sum(quantity) FROM catalog.inventory_reservations r
                                  WHERE r.order_id = o.id AND r.status = 'committed')",
     ),
@@ -250,6 +251,30 @@ const RULES: &[(&str, &str)] = &[
                AND refund_id NOT IN (SELECT refund_id FROM orders.invoices WHERE kind = 'correction'))
          SELECT id || ' has none' FROM (TABLE due EXCEPT ALL TABLE issued) missing
          UNION ALL SELECT id || ' has a wrong one' FROM (TABLE issued EXCEPT ALL TABLE due) extra",
+    ),
+    (
+        "a customer's totals are those of the orders with their email address",
+        "WITH sums AS (
+             SELECT lower(u.email) AS email, o.currency, count(*) AS orders, sum(o.total - p.refunded) AS net
+             FROM orders.orders o JOIN users.users u ON u.id = o.user_id JOIN payments.payments p ON p.order_id = o.id
+             WHERE o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED') GROUP BY 1, 2),
+         due AS (SELECT email, sum(orders) AS orders, jsonb_object_agg(currency, net) AS spent FROM sums GROUP BY email)
+         SELECT c.id || ' ' || c.spent FROM orders.customers c LEFT JOIN due ON due.email = lower(c.email)
+         WHERE (c.order_count, c.spent) <> (coalesce(due.orders, 0), coalesce(due.spent, '{}'))",
+    ),
+    (
+        "each open user who has ordered belongs to the customer of their address, and no closed user to any",
+        "SELECT u.id::text FROM users.users u
+         LEFT JOIN orders.customer_users l ON l.user_id = u.id LEFT JOIN orders.customers c ON c.id = l.customer_id
+         WHERE u.id IN (SELECT user_id FROM orders.orders)
+           AND lower(c.email) IS DISTINCT FROM CASE WHEN u.deleted_at IS NULL THEN lower(u.email) END",
+    ),
+    (
+        "a live order that staff entered is the only one of its draft, has its total, and is in the audit log",
+        "SELECT o.id::text FROM orders.orders o LEFT JOIN orders.draft_orders d ON d.order_id = o.id
+         WHERE o.entered_by IS NOT NULL AND o.status <> 'COMPENSATED'
+           AND ((d.priced #>> '{breakdown,total,amount}')::numeric IS DISTINCT FROM o.total OR NOT EXISTS (
+               SELECT FROM orders.operator_acts WHERE subject_id = o.id AND action = 'order.create' AND actor = o.entered_by))",
     ),
     (
         "every outbox is empty",

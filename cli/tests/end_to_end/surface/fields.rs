@@ -67,6 +67,9 @@ pub const OWNED_TYPES: &[&str] = &[
     "Dispute",
     "Fulfillment",
     "FulfillmentItem",
+    "GuestOrder",
+    "GuestOrderConnection",
+    "GuestOrderEdge",
     "Invoice",
     "LinkedOrder",
     "Order",
@@ -98,6 +101,16 @@ pub const STAFF_TYPES: &[&str] = &[
     "ApiKeyConnection",
     "ApiKeyEdge",
     "Compensation",
+    "Customer",
+    "CustomerConnection",
+    "CustomerEdge",
+    "CustomerSummary",
+    "DraftOrder",
+    "DraftOrderConnection",
+    "DraftOrderEdge",
+    "DraftOrderItem",
+    "DraftOrderPreview",
+    "DraftOrderPrices",
     "ConnectionTest",
     "DeadLetter",
     "DeadLetterList",
@@ -116,6 +129,8 @@ pub const STAFF_TYPES: &[&str] = &[
     "InvoiceEdge",
     "OperatorAct",
     "OrderChangePage",
+    "LastOrder",
+    "OrderHistoryEntry",
     "OrderNote",
     "Outbox",
     "PastPrice",
@@ -157,6 +172,8 @@ pub const STAFF_TYPES: &[&str] = &[
     "TaxReport",
     "TaxReportRow",
     "TopProduct",
+    "TrackingFilePreview",
+    "TrackingRow",
     "UnsentEvent",
     "UnsentEventList",
     "Webhook",
@@ -175,7 +192,10 @@ pub const GUARDED: &[(&str, Permission)] = &[
     ("BankTransferSettings.instructions", SettingsRead),
     ("Cart.privateMetadata", OrdersRead),
     ("CartItem.privateMetadata", OrdersRead),
+    ("Order.customerRecord", OrdersRead),
     ("Order.notes", OrdersRead),
+    ("Order.paymentStatus", OrdersRead),
+    ("Order.tags", OrdersRead),
     ("Order.privateMetadata", OrdersRead),
     ("OrderItem.privateMetadata", OrdersRead),
     ("Product.priceHistory", CatalogueRead),
@@ -231,6 +251,7 @@ pub fn rules() -> Vec<FieldRule> {
         catalogue(),
         imports(),
         accounts(),
+        daily_work(),
         api_keys(),
         members(),
         webhooks(),
@@ -686,4 +707,52 @@ fn camel_case(object: &Value) -> Value {
         words.fold(first, |name, word| name + &word[..1].to_uppercase() + &word[1..])
     };
     object.as_object().into_iter().flatten().map(|(key, value)| (name(key), value.clone())).collect()
+}
+
+fn daily_work() -> Vec<FieldRule> {
+    let (items, to) = (json!([{"productId": "$product", "quantity": 1}]), camel_case(&address()));
+    vec![
+        // This shop sends no email.
+        change("Mutation.requestEmailVerification", Access::of([Unknown, Hidden, Hidden, Hidden]), json!({})),
+        change("Mutation.verifyEmail", Access::of([Unknown, Hidden, Hidden, Hidden]), json!({"token": "$uuid"})),
+        change(
+            "Mutation.resendOrderEmail",
+            staff(OrdersWrite).absent(),
+            json!({"orderId": "$order", "emailId": "$uuid"}),
+        ),
+        field("Query.guestOrders", SIGNED_IN, json!({"first": 5})),
+        field("Query.orderHistory", staff(OrdersRead), json!({"orderId": "$order"})),
+        field("Query.ordersByIds", staff(OrdersRead), json!({"ids": ["$order"]})),
+        change("Mutation.tagOrders", staff(OrdersWrite), json!({"orderIds": ["$order"], "add": ["gift"]})),
+        field(
+            "Query.trackingFilePreview",
+            staff(OrdersWrite),
+            json!({"contentBase64": STANDARD.encode("P-100001,1Z9,UPS")}),
+        ),
+        field("Query.customers", staff(CustomersRead), json!({"first": 5, "q": "$email"})),
+        field("Query.customer", staff(CustomersRead), json!({"id": "$customer"})),
+        field("Query.customerData", staff(CustomersRead).and(OrdersRead), json!({"id": "$customer"})),
+        change(
+            "Mutation.createCustomer",
+            staff(CustomersWrite),
+            json!({"email": "$unique@example.com", "name": "Ines"}),
+        ),
+        change("Mutation.updateCustomer", staff(CustomersWrite), json!({"id": "$customer", "tags": ["trade"]})),
+        change("Mutation.eraseCustomer", staff(CustomersWrite), json!({"id": "$customer"})),
+        field("Query.draftOrders", staff(OrdersWrite), json!({"first": 5})),
+        field("Query.draftOrder", staff(OrdersWrite), json!({"id": "$draft"})),
+        change("Query.draftOrderPreview", staff(OrdersWrite), json!({"items": items, "shippingAddress": to})),
+        change(
+            "Mutation.createDraftOrder",
+            staff(OrdersWrite),
+            json!({"email": "$email", "items": items, "shippingAddress": to}),
+        ),
+        change(
+            "Mutation.updateDraftOrder",
+            staff(OrdersWrite),
+            json!({"id": "$draft", "email": "$email", "items": items, "shippingAddress": to}),
+        ),
+        change("Mutation.deleteDraftOrder", staff(OrdersWrite), json!({"id": "$draft"})),
+        change("Mutation.completeDraftOrder", staff(OrdersWrite), json!({"id": "$draft", "paymentMethod": "paid"})),
+    ]
 }

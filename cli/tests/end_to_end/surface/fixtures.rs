@@ -141,6 +141,11 @@ impl<'a> Fixtures<'a> {
             "stalled" => self.stalled().await,
             "transfer" => self.transfer().await,
             "fulfillment" => self.fulfillment().await,
+            "customer" => self.create("/customers", json!({"email": format!("{unique}@example.com")})).await,
+            "draft" => {
+                let terms = json!({"items": [{"product_id": self.product().await, "quantity": 1}], "shipping_address": address()});
+                self.create("/draft-orders", json!({"email": self.owner.email, "terms": terms})).await
+            }
             "order_note" => self.order_note().await,
             "webhook" | "webhook_delivery" => return self.webhook().await,
             "shipped" => return self.shipped().await,
@@ -148,6 +153,12 @@ impl<'a> Fixtures<'a> {
             _ => return,
         };
         self.made.insert(name.to_owned(), simple);
+    }
+
+    async fn create(&self, path: &str, body: Value) -> String {
+        let admin = self.world.person(Role::Admin).await;
+        let request = self.world.request("orders", Method::POST, path).bearer_auth(&admin.token).json(&body);
+        id_of(&self.world.succeed(request).await.json)
     }
 
     async fn saved_address(&self) -> String {

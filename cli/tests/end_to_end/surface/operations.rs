@@ -105,6 +105,7 @@ fn delete(service: &'static str, path: &'static str, access: Access) -> Rule {
 pub fn rules() -> Vec<Rule> {
     [
         users(),
+        daily_work(),
         api_keys(),
         members(),
         products(),
@@ -642,5 +643,47 @@ fn operators() -> Vec<Rule> {
         get("*", "/admin/deliveries", staff(SystemRead)).at("/admin/deliveries?event_ids=$uuid"),
         get("*", "/admin/queues", staff(SystemRead)),
         get("*", "/admin/audit", staff(SystemRead)).at("/admin/audit?about=$uuid&limit=5"),
+    ]
+}
+
+fn daily_work() -> Vec<Rule> {
+    let price = json!({"amount": "3.00", "currency": "EUR"});
+    let terms = json!({"items": [{"product_id": "$product", "quantity": 1, "unit_price": price}], "shipping_address": address()});
+    let draft = json!({"email": "$email", "terms": terms});
+    let customer = json!({"email": "$unique@example.com", "name": "Ines", "note": "Ring twice", "tags": ["trade"]});
+    vec![
+        get("users", "/users/changes", staff(CustomersRead)).at("/users/changes?limit=5"),
+        // This shop sends no email.
+        post("users", "/email/verification", SIGNED_IN).body(json!({})).responds(409),
+        post("users", "/email/verify", SIGNED_IN).body(json!({"token": "$uuid"})).responds(422),
+        post("orders", "/orders/{id}/emails", staff(OrdersWrite))
+            .at("/orders/$order/emails")
+            .body(json!({"email_id": "$uuid"}))
+            .responds(409),
+        get("orders", "/orders/of-guests", SIGNED_IN),
+        get("orders", "/orders/summaries", staff(OrdersRead)).at("/orders/summaries?ids=$order"),
+        get("orders", "/orders/{id}/history", staff(OrdersRead)).at("/orders/$order/history"),
+        post("orders", "/order-tags", staff(OrdersWrite))
+            .body(json!({"order_ids": ["$order"], "add": ["gift"]}))
+            .responds(204),
+        post("orders", "/tracking-file-previews", staff(OrdersWrite)).upload("text/csv", b"P-100001,1Z9,UPS"),
+        get("orders", "/customers", staff(CustomersRead)),
+        post("orders", "/customers", staff(CustomersWrite)).body(customer).responds(201),
+        get("orders", "/customers/{id}", staff(CustomersRead)).at("/customers/$customer"),
+        patch("orders", "/customers/{id}", staff(CustomersWrite))
+            .at("/customers/$customer")
+            .body(json!({"phone": "030 1"})),
+        delete("orders", "/customers/{id}", staff(CustomersWrite)).at("/customers/$customer"),
+        get("orders", "/customers/{id}/data", staff(CustomersRead)).at("/customers/$customer/data"),
+        post("cart", "/order-prices", staff(OrdersWrite)).body(terms),
+        get("orders", "/draft-orders", staff(OrdersWrite)),
+        post("orders", "/draft-orders", staff(OrdersWrite)).body(draft.clone()).responds(201),
+        get("orders", "/draft-orders/{id}", staff(OrdersWrite)).at("/draft-orders/$draft"),
+        put("orders", "/draft-orders/{id}", staff(OrdersWrite)).at("/draft-orders/$draft").body(draft),
+        delete("orders", "/draft-orders/{id}", staff(OrdersWrite)).at("/draft-orders/$draft"),
+        post("orders", "/draft-orders/{id}/complete", staff(OrdersWrite))
+            .at("/draft-orders/$draft/complete")
+            .body(json!({"payment_method": "paid"}))
+            .responds(202),
     ]
 }

@@ -28,7 +28,13 @@ const UNFINISHED: &str = "SELECT
 
 /// Tables that may change on their own: the gateway's own short-lived queues, the counts of failed logins and wrong
 /// discount codes, refund checks, webhook deliveries, and reports, which may be built anew in the background.
-const VOLATILE: [&str; 10] = [
+/// Customer records follow other tables; a change by staff shows in the audit log.
+const VOLATILE: [&str; 15] = [
+    "users.user_changes",
+    "orders.user_feed",
+    "orders.customers",
+    "orders.customer_users",
+    "orders.customer_changes",
     "messaging.queues",
     "messaging.bindings",
     "users.login_failures",

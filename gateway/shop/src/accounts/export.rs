@@ -20,13 +20,21 @@ const MAX_ORDERS: usize = 10_000;
 #[derive(Serialize)]
 struct OwnData {
     account: users_client::Export,
-    orders: Vec<Order>,
+    #[serde(flatten)]
+    purchases: Purchases,
+    withdrawals: Vec<Withdrawal>,
+    cart: Option<cart_client::Cart>,
+}
+
+/// Orders, with everything that belongs to them.
+#[derive(Serialize)]
+pub struct Purchases {
+    /// The orders, newest first.
+    pub orders: Vec<Order>,
     fulfillments: Vec<Fulfillment>,
     payments: Vec<Payment>,
     invoices: Vec<Invoice>,
     returns: Vec<Return>,
-    withdrawals: Vec<Withdrawal>,
-    cart: Option<cart_client::Cart>,
 }
 
 /// Returns the caller's own data as JSON.
@@ -34,18 +42,25 @@ struct OwnData {
 /// Errors: 401 for anonymous callers.
 pub async fn own_data(scope: &Scope) -> Result<String, Error> {
     let own = scope.caller.user()?.user_id;
-    let orders = orders(scope, OrderFilter { user_id: Some(own), ..OrderFilter::default() }).await?;
     let data = OwnData {
+        purchases: purchases(scope, OrderFilter { user_id: Some(own), ..OrderFilter::default() }).await?,
         account: scope.clients.users.export(&scope.caller, own).await?,
+        withdrawals: scope.clients.orders.own_withdrawals(&scope.caller).await?.items,
+        cart: scope.clients.cart.active_cart_of_user(&scope.caller, own).await?,
+    };
+    serde_json::to_string_pretty(&data).map_err(Error::internal)
+}
+
+/// Collects the orders that match a filter.
+pub async fn purchases(scope: &Scope, filter: OrderFilter) -> Result<Purchases, Error> {
+    let orders = orders(scope, filter).await?;
+    Ok(Purchases {
         payments: payments(scope, &orders).await?,
         returns: returns_of(scope, &orders).await?,
         fulfillments: parcels(scope, &orders).await?,
         invoices: invoices_of(scope, &orders).await?,
         orders,
-        withdrawals: scope.clients.orders.own_withdrawals(&scope.caller).await?.items,
-        cart: scope.clients.cart.active_cart_of_user(&scope.caller, own).await?,
-    };
-    serde_json::to_string_pretty(&data).map_err(Error::internal)
+    })
 }
 
 async fn parcels(scope: &Scope, orders: &[Order]) -> Result<Vec<Fulfillment>, Error> {

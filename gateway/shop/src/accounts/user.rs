@@ -90,6 +90,11 @@ impl User {
         Some(TwoFactorStatus { enabled: status.enabled, recovery_codes_left: status.recovery_codes_left })
     }
 
+    /// Whether the user has proved the email address, by a verification or password reset link.
+    async fn email_verified(&self) -> bool {
+        self.user.email_verified
+    }
+
     /// Whether the user is a guest. A guest has no password, and may have the same email address as other users.
     async fn is_guest(&self) -> bool {
         self.user.is_guest

@@ -2,9 +2,11 @@
 
 use async_graphql::{Context, ID, Object};
 use events::OrderId;
-use gateway_core::errors::found;
+use gateway_core::errors::{found, or_null};
 use gateway_core::scalars::{DateTime, Money};
 use orders_client::{OpenLink, OrderLinksApi};
+use payments_client::hosted::HostedPaymentsApi;
+use service::Caller;
 
 use crate::after_sale::fulfillments::{Fulfillment, FulfillmentStatus};
 use crate::after_sale::refunds::OrderRefund;
@@ -94,6 +96,16 @@ impl LinkedOrder {
     /// How to pay; null unless a bank transfer is awaited.
     async fn bank_transfer(&self) -> Option<BankTransferInstructions> {
         self.0.bank_transfer.clone().map(Into::into)
+    }
+
+    /// The page on which to pay; null unless a hosted payment is awaited and its page exists. Reading it makes the shop
+    /// check for the payment.
+    #[graphql(complexity = 5)]
+    async fn payment_url(&self, ctx: &Context<'_>) -> Option<String> {
+        self.0.payment_due_at.filter(|_| self.0.bank_transfer.is_none())?;
+        let scope = Scope::of(ctx);
+        let caller = or_null(ctx, Caller::of_service("gateway", &scope.keys))?;
+        found(ctx, scope.clients.payments.check_payment(&caller, self.0.id).await)?.payment_url
     }
 
     /// Public metadata, sorted by key; at first that of the cart. Erased with the address.

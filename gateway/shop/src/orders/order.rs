@@ -4,7 +4,7 @@ use async_graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject
 use events::{Currency, OrderId, OrderItemId};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found, or_null};
-use gateway_core::scalars::{DateTime, Decimal, Money};
+use gateway_core::scalars::{DateTime, Decimal, Money, id_of};
 use orders_client::{OrderFilter, OrdersApi};
 use service::{Caller, Error, Page, PageQuery, Permission};
 
@@ -21,6 +21,7 @@ use crate::integrations::metadata::MetadataItem;
 use crate::orders::by_address;
 use crate::orders::notes::OrderNote;
 use crate::orders::payments::Payment;
+use crate::orders::summaries::{CustomerSummary, OrderPaymentStatus, OrderView};
 use crate::orders::waiting::{BankTransferInstructions, PaymentMethodKind};
 use crate::pricing::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
 use crate::scope::Scope;
@@ -61,6 +62,10 @@ pub struct Order {
 }
 
 impl Order {
+    async fn summary(&self, ctx: &Context<'_>) -> Option<orders_client::summaries::OrderSummary> {
+        or_null(ctx, Scope::of(ctx).loaders.summary(&self.caller, self.order.id).await).flatten()
+    }
+
     /// Whether the order is not paid yet, so that it has no parcels, refunds, returns or invoices to load.
     fn is_in_checkout(&self) -> bool {
         use events::OrderStatus::{CartValidated, InventoryReserved, Pending};
@@ -132,6 +137,27 @@ impl Order {
         or_null(ctx, self.caller.require(Permission::OrdersRead).map(|_| ()))?;
         let notes = Scope::of(ctx).loaders.notes(&self.caller, self.order.id).await;
         or_null(ctx, notes).map(|notes| notes.into_iter().map(OrderNote::from).collect())
+    }
+
+    /// Whether the order is paid or refunded (ORDERS_READ).
+    async fn payment_status(&self, ctx: &Context<'_>) -> Option<OrderPaymentStatus> {
+        Some(self.summary(ctx).await?.payment_status.into())
+    }
+
+    /// The tags that staff gave the order, in alphabetical order (ORDERS_READ).
+    async fn tags(&self, ctx: &Context<'_>) -> Option<Vec<String>> {
+        Some(self.summary(ctx).await?.tags)
+    }
+
+    /// The record of the order's customer (ORDERS_READ). Null without CUSTOMERS_READ, or once the customer is erased.
+    async fn customer_record(&self, ctx: &Context<'_>) -> Option<CustomerSummary> {
+        self.summary(ctx).await?.customer.map(Into::into)
+    }
+
+    /// Whether staff entered the order as already paid. Its paymentMethodKind is BANK_TRANSFER, because staff also send
+    /// its refunds.
+    async fn paid_to_staff(&self) -> bool {
+        self.order.paid_to_staff
     }
 
     /// Public metadata, sorted by key; at first that of the cart. Erased with the address.
@@ -579,6 +605,15 @@ impl OrderQueries {
         awaiting_payment: Option<bool>,
         #[graphql(desc = "Only test orders; if false, only the others.")] test: Option<bool>,
         #[graphql(desc = "If true, only the caller's own orders, even with ORDERS_READ.")] own: Option<bool>,
+        #[graphql(desc = "Only the orders of this list (ORDERS_READ).")] view: Option<OrderView>,
+        #[graphql(desc = "Only orders with this payment status (ORDERS_READ).")] payment_status: Option<
+            OrderPaymentStatus,
+        >,
+        #[graphql(desc = "Only orders with this fulfilment status (ORDERS_READ).")] fulfillment_status: Option<
+            FulfillmentStatus,
+        >,
+        #[graphql(desc = "Only orders with this tag, ignoring case and accents (ORDERS_READ).")] tag: Option<String>,
+        #[graphql(desc = "Only the orders of this customer record (ORDERS_READ).")] customer_id: Option<ID>,
     ) -> Result<Connection<Order>> {
         let scope = Scope::of(ctx);
         scope.caller.authenticated().map_err(fault)?;
@@ -589,6 +624,11 @@ impl OrderQueries {
             awaiting_payment,
             test,
             user_id,
+            tag,
+            view: view.map(Into::into),
+            payment_status: payment_status.map(Into::into),
+            fulfillment_status: fulfillment_status.map(Into::into),
+            customer_id: customer_id.map(|id| id_of(&id, "customer_id")).transpose().map_err(fault)?,
             from: from.map(|DateTime(at)| at),
             to: to.map(|DateTime(at)| at),
             ..OrderFilter::default()

@@ -20,6 +20,7 @@ fn sale(minor: i64) -> Sale {
         quantity: 2,
         unit_price: eur(minor / 2),
         discount: None,
+        by_staff: None,
     };
     Sale { at: at(3), total: eur(minor), lines: vec![line] }
 }

@@ -144,6 +144,7 @@ impl Story {
             quantity,
             unit_price: eur("12.90"),
             discount: None,
+            by_staff: None,
         };
         Story {
             order_id: OrderId::new(),
@@ -244,6 +245,7 @@ impl Story {
             order_number: None,
             email: Some("ada@example.com".into()),
             language: None,
+            received: false,
         };
         self.draft(&event, 3, 2)
     }

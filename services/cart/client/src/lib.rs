@@ -7,6 +7,7 @@ pub mod metadata;
 pub mod pages;
 pub mod quotes;
 pub mod shipping;
+pub mod staff_orders;
 pub mod taxes;
 mod types;
 

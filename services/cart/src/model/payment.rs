@@ -1,6 +1,6 @@
 //! Payment rules of a checkout: the methods that the shop accepts, and the limit on a shopper's unpaid orders.
 
-use events::payment_method::{BANK_TRANSFER, HOSTED, NONE};
+use events::payment_method::{BANK_TRANSFER, HOSTED, NONE, PAID};
 use events::{CartCheckoutInitiated, UserId};
 use service::{Error, email_address};
 use shop_settings::Shop;
@@ -48,7 +48,7 @@ pub fn with_payment_terms(
     }
     match checkout.payment_method.as_str() {
         BANK_TRANSFER if shop.bank_transfer.enabled => checkout.transfer_days = Some(shop.bank_transfer.days),
-        BANK_TRANSFER | NONE => return Err(cart_client::payment_method_unavailable()),
+        BANK_TRANSFER | NONE | PAID => return Err(cart_client::payment_method_unavailable()),
         HOSTED => checkout.email = email.map(str::to_owned),
         _ => {}
     }

@@ -63,7 +63,18 @@ impl StoredCart {
             lines.push(self.line(ProductId::new(), Money::zero(currency), 1, zone));
         }
         let rate = zone.map(|(route, _)| &route.zone.destination.rate);
-        let shipping = zone.and_then(|(route, _)| Some(for_pricing(route.method?, route.pickup_place)));
+        let mut shipping = zone.and_then(|(route, _)| Some(for_pricing(route.method?, route.pickup_place)));
+        if let Some(price) = self.shipping_price {
+            shipping = Some(pricing::ShippingMethod {
+                details: shipping.and_then(|method| method.details),
+                price,
+                free_from: None,
+                min_weight_grams: None,
+                max_weight_grams: None,
+                min_subtotal: None,
+                max_subtotal: None,
+            });
+        }
         let basket = Basket {
             currency,
             lines: &lines,

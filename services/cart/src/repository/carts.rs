@@ -372,6 +372,7 @@ fn cart(row: &Row, id: CartId) -> Result<StoredCart, Error> {
     };
     let codes = row.get::<_, Option<Vec<String>>>("discount_codes").unwrap_or_default();
     Ok(StoredCart {
+        shipping_price: None,
         cart,
         version: row.get("version"),
         order_id: row.get("order_id"),

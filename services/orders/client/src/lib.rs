@@ -3,7 +3,10 @@
 pub mod batch;
 pub mod books;
 pub mod changes;
+pub mod customers;
+pub mod drafts;
 pub mod fulfillments;
+pub mod history;
 pub mod invoices;
 mod links;
 pub mod metadata;
@@ -12,7 +15,9 @@ mod number;
 mod payment;
 pub mod refunds;
 pub mod returns;
+pub mod summaries;
 pub mod tax_report;
+pub mod tracking_files;
 mod types;
 pub mod withdrawals;
 

@@ -14,7 +14,7 @@ pub enum PaymentMethodKind {
     Card,
     /// The payment provider's hosted page.
     Hosted,
-    /// A bank transfer.
+    /// A bank transfer, or money that staff received in another way. Staff also send its refunds.
     BankTransfer,
     /// No payment details, for a total of 0.00.
     None,
@@ -25,7 +25,7 @@ impl PaymentMethodKind {
     pub fn of(method: &str) -> PaymentMethodKind {
         match method {
             payment_method::HOSTED => PaymentMethodKind::Hosted,
-            payment_method::BANK_TRANSFER => PaymentMethodKind::BankTransfer,
+            payment_method::BANK_TRANSFER | payment_method::PAID => PaymentMethodKind::BankTransfer,
             payment_method::NONE => PaymentMethodKind::None,
             _ => PaymentMethodKind::Card,
         }

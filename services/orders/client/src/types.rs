@@ -2,8 +2,8 @@
 
 use chrono::{DateTime, Utc};
 use events::{
-    Address, AppliedDiscount, AppliedRate, CartId, ChosenShipping, CorrelationId, Language, Metadata, Money, OrderId,
-    OrderItemId, OrderStatus, ProductId, TaxLine, Tracking, UserId,
+    Address, AppliedDiscount, AppliedRate, CartId, ChosenShipping, CorrelationId, CustomerId, Language, Metadata,
+    Money, OrderId, OrderItemId, OrderStatus, ProductId, TaxLine, Tracking, UserId,
 };
 use garde::Validate;
 use serde::{Deserialize, Serialize};
@@ -12,6 +12,7 @@ use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
 use crate::fulfillments::{FulfillmentStatus, ItemUnits};
+use crate::summaries::{OrderPaymentStatus, OrderView};
 use crate::{BankTransferInstructions, OrderNumber, PaymentMethodKind};
 
 /// Request to place an order from a cart.
@@ -127,6 +128,36 @@ pub struct OrderFilter {
     /// Only orders placed before this time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub to: Option<DateTime<Utc>>,
+    /// Only the orders of this list (ORDERS_READ).
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(inline)]
+    pub view: Option<OrderView>,
+    /// Only orders with this payment status (ORDERS_READ).
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(inline)]
+    pub payment_status: Option<OrderPaymentStatus>,
+    /// Only orders with this fulfilment status (ORDERS_READ).
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub fulfillment_status: Option<FulfillmentStatus>,
+    /// Only orders with this tag, ignoring case and accents (ORDERS_READ). At most 40 characters.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(max_length = 40)]
+    pub tag: Option<String>,
+    /// Only this customer's orders (ORDERS_READ).
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub customer_id: Option<CustomerId>,
+}
+
+impl OrderFilter {
+    /// Returns whether any filter is set that needs ORDERS_READ.
+    pub fn is_for_staff(&self) -> bool {
+        self.recipient.is_some()
+            || self.view.is_some()
+            || self.payment_status.is_some()
+            || self.fulfillment_status.is_some()
+            || self.tag.is_some()
+            || self.customer_id.is_some()
+    }
 }
 
 /// Query for the orders of several users.
@@ -175,6 +206,9 @@ pub struct Order {
     /// The kind of payment method chosen at checkout.
     #[serde(default)]
     pub payment_method_kind: PaymentMethodKind,
+    /// True if staff entered the order as already paid; otherwise absent. Its kind of payment is `BANK_TRANSFER`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub paid_to_staff: bool,
     /// Whether stock is reserved and the shopper has to pay, on the hosted page or by bank transfer.
     #[serde(default)]
     pub awaiting_payment: bool,

@@ -258,6 +258,7 @@ pub fn shipping_parts(row: &Row, order: &Order) -> Vec<ShippingPart> {
         quantity: item.quantity,
         unit_price: item.unit_price,
         discount: None,
+        by_staff: None,
     };
     let included_tax = order.included_tax.unwrap_or(Money::zero(order.total.currency()));
     let charges = Charges { shipping_total: order.shipping_total, tax_total: order.tax_total, included_tax };

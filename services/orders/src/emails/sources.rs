@@ -18,7 +18,7 @@ use users_client::User;
 
 use super::images::Images;
 use super::legal::LegalTexts;
-use super::{CANCELLED, CONFIRMED, INSTRUCTIONS, STAFF, carriers};
+use super::{CANCELLED, CONFIRMED, INSTRUCTIONS, PAYMENT_LINK, STAFF, carriers};
 use crate::links::{self, Links};
 use crate::{Orders, SERVICE};
 
@@ -42,7 +42,7 @@ impl Sources {
             crate::returns::emails::add_data(&self.orders, email, &mut data).await?;
             return Ok(Some(data));
         }
-        if email.template == INSTRUCTIONS && order.bank_transfer.is_none() {
+        if [INSTRUCTIONS, PAYMENT_LINK].contains(&email.template.as_str()) && !order.awaiting_payment {
             // Paid or cancelled in the meantime.
             return Ok(None);
         }
@@ -56,6 +56,7 @@ impl Sources {
             data["refund_due"] = json!(self.refund_due(order).await?);
         }
         data["test"] = json!(order.test);
+        data["by_staff"] = json!(email.data["by_staff"] == true);
         crate::refunds::add_email_data(&self.orders, email, order, &mut data).await?;
         crate::returns::emails::add_data(&self.orders, email, &mut data).await?;
         if let Some(invoice) = email.data.get("invoice") {

@@ -203,6 +203,7 @@ pub fn invoice_of(books: &Books, shop: &Shop, today: NaiveDate) -> Option<Invoic
         lines: order.items.iter().map(line).collect::<Option<_>>()?,
         shipping: books.shipping.iter().map(shipping).collect::<Option<_>>()?,
         payment: match order.payment_method_kind {
+            _ if order.paid_to_staff => PaymentMeans::None,
             PaymentMethodKind::Card => PaymentMeans::Card,
             PaymentMethodKind::Hosted => PaymentMeans::Online,
             PaymentMethodKind::BankTransfer => PaymentMeans::BankTransfer,

@@ -1,8 +1,13 @@
-//! SQL that finds orders by an id, a number or the recipient's name.
+//! SQL that finds orders by an id, a number, or the filters that staff have.
 
-use database::{Connection, Error, Row, ToSql};
+use database::{Connection, Error, Row};
 use events::{OrderId, OrderStatus};
 use orders_client::OrderFilter;
+use orders_client::fulfillments::FulfillmentStatus;
+use orders_client::summaries::{OrderPaymentStatus, OrderView};
+
+use super::listing::{Listing, Words};
+use crate::summaries::repository::payment_status;
 
 database::statements! {
     /// Each branch uses its own index.
@@ -12,22 +17,23 @@ database::statements! {
     /// Every order answers to its short number too, because the previous release may have emailed it.
     NUMBERED = "SELECT order_id AS id FROM order_keys WHERE number = $1
         UNION SELECT order_id FROM order_keys WHERE right(order_id::text, 8) = lower($1)";
-    /// `MATERIALIZED` and `OFFSET 0` fix the plan: the name index first, then one lookup per match until the page is
-    /// full. Otherwise the planner reads all orders, newest first, to find a rare name.
-    ADDRESSED = concat!("WITH matches AS MATERIALIZED (SELECT order_id FROM order_keys WHERE recipient @@ name_query($1))
-        SELECT wanted.id
-        FROM (SELECT order_id FROM matches
-              WHERE ($2::uuid IS NULL OR order_id < $2) AND ($3::uuid[] IS NULL OR order_id = ANY ($3))
-              ORDER BY order_id DESC) AS newest
-        CROSS JOIN LATERAL (SELECT id, user_id, status, test, created_at, ", awaiting_payment!(), " AS is_awaiting
-                            FROM orders WHERE id = order_id OFFSET 0) AS wanted
-        WHERE ($4::uuid IS NULL OR user_id = $4) AND ($5::text IS NULL OR status = $5)
-          AND ($6::timestamptz IS NULL OR created_at >= $6) AND ($7::timestamptz IS NULL OR created_at < $7)
-          AND ($9::boolean IS NULL OR is_awaiting = $9) AND ($10::boolean IS NULL OR test = $10)
-        ORDER BY order_id DESC LIMIT $8");
+    /// Apart from the listing, whose planner would scan all orders for those of a customer with few.
+    OF_CUSTOMER = "SELECT id FROM customer_users u, LATERAL (SELECT id FROM orders WHERE user_id = u.user_id OFFSET 0) AS own
+        WHERE customer_id = $1";
 }
 
-/// Returns the ids to which `about`, `number` and `recipient` together limit a page; `None` if none of them is set.
+const RECIPIENTS: Words = Words { table: "order_keys", key: "order_id", column: "recipient" };
+
+const FAILED: &str = "status IN ('FAILED', 'COMPENSATED')";
+const CANCELLED: &str = "status IN ('CANCELLING', 'CANCELLED')";
+const IN_CHECKOUT: &str = "status IN ('PENDING', 'CART_VALIDATED', 'INVENTORY_RESERVED')";
+/// A failed order that staff have known of.
+const LAPSED: &str = "(entered_by IS NOT NULL OR payment_method = 'bank_transfer' AND failure_code = 'EXPIRED')";
+/// Units are only ever cancelled with a refund.
+const HAS_UNITS: &str =
+    "(refunds_revision = 0 OR (SELECT bool_or(cancelled < quantity) FROM order_items WHERE order_id = orders.id))";
+
+/// Returns the ids to which `about`, `number` and the filters for staff limit a page; `None` if none of them is set.
 pub async fn candidates(
     db: &Connection,
     filter: &OrderFilter,
@@ -44,21 +50,75 @@ pub async fn candidates(
         numbered.retain(|id| found.as_ref().is_none_or(|found| found.contains(id)));
         found = Some(numbered);
     }
-    if let Some(name) = &filter.recipient {
-        let status = filter.status.map(OrderStatus::as_str);
-        let parameters: [&(dyn ToSql + Sync); 10] = [
-            name,
-            &after,
-            &found,
-            &filter.user_id,
-            &status,
-            &filter.from,
-            &filter.to,
-            &rows,
-            &filter.awaiting_payment,
-            &filter.test,
-        ];
-        return Ok(Some(ids(db.query(ADDRESSED, &parameters).await?)));
+    if let Some(customer) = &filter.customer_id {
+        let mut own = ids(db.query(OF_CUSTOMER, &[customer]).await?);
+        own.retain(|id| found.as_ref().is_none_or(|found| found.contains(id)));
+        found = Some(own);
     }
-    Ok(found)
+    if !filter.is_for_staff() {
+        return Ok(found);
+    }
+    let (status, (first, last)) = (filter.status.map(OrderStatus::as_str), super::id_range(filter.from, filter.to));
+    let mut listing = Listing::new("orders", &after, rows);
+    listing.with("id = ANY (?)", &found);
+    listing.with("user_id = ?", &filter.user_id);
+    listing.with("status = ?", &status);
+    listing.with("created_at >= ?", &filter.from);
+    listing.with("created_at < ?", &filter.to);
+    listing.with("id >= ?", &first);
+    listing.with("id < ?", &last);
+    listing.with(concat!(awaiting_payment!(), " = ?"), &filter.awaiting_payment);
+    listing.with("test = ?", &filter.test);
+    listing.with("id IN (SELECT order_id FROM order_tags WHERE keys @> ARRAY[fold_text(trim(?))])", &filter.tag);
+    let conditions =
+        [filter.view.map(in_view), filter.payment_status.map(paid), filter.fulfillment_status.map(fulfilled)];
+    conditions.iter().flatten().for_each(|condition| listing.and(condition));
+    let listed = match &filter.recipient {
+        Some(name) => listing.search(db, &RECIPIENTS, name).await?,
+        None => listing.ids(db).await?,
+    };
+    Ok(Some(listed.into_iter().map(OrderId).collect()))
+}
+
+fn in_view(view: OrderView) -> String {
+    match view {
+        OrderView::All => format!("NOT {FAILED} OR {LAPSED}"),
+        OrderView::ToShip => format!("status = 'CONFIRMED' AND {HAS_UNITS}"),
+        OrderView::Unpaid => awaiting_payment!().to_owned(),
+        OrderView::Returns => "id IN (SELECT order_id FROM returns)".to_owned(),
+        OrderView::Cancelled => format!("{CANCELLED} OR {FAILED} AND {LAPSED}"),
+        OrderView::FailedCheckouts => format!("{FAILED} AND {LAPSED} IS NOT TRUE"),
+    }
+}
+
+/// The first condition only lets an index narrow the search. The planner expects `IS NOT NULL` to hold for most rows, so
+/// it stops at a full page.
+fn paid(status: OrderPaymentStatus) -> String {
+    let refunded = "id IN (SELECT order_id FROM order_refunds)".to_owned();
+    let (narrowed, name) = match status {
+        OrderPaymentStatus::Pending => (IN_CHECKOUT.to_owned(), "PENDING"),
+        OrderPaymentStatus::Paid => (format!("NOT {FAILED}"), "PAID"),
+        OrderPaymentStatus::RefundPending => {
+            let pending = "SELECT order_id FROM order_refunds WHERE status = 'pending'";
+            (format!("{CANCELLED} OR id = ANY (ARRAY({pending}))"), "REFUND_PENDING")
+        }
+        OrderPaymentStatus::PartiallyRefunded => (refunded, "PARTIALLY_REFUNDED"),
+        OrderPaymentStatus::Refunded => (refunded, "REFUNDED"),
+        OrderPaymentStatus::Voided => (format!("{FAILED} OR {CANCELLED}"), "VOIDED"),
+    };
+    format!("({narrowed}) AND nullif({} = '{name}', false) IS NOT NULL", payment_status!())
+}
+
+/// Agrees with [`FulfillmentStatus::of`].
+fn fulfilled(status: FulfillmentStatus) -> String {
+    match status {
+        FulfillmentStatus::Unfulfilled => {
+            format!("({IN_CHECKOUT} OR status = 'CONFIRMED') AND NOT has_parcels AND {HAS_UNITS}")
+        }
+        FulfillmentStatus::PartiallyFulfilled => "status = 'CONFIRMED' AND has_parcels".to_owned(),
+        FulfillmentStatus::Fulfilled => "status IN ('SHIPPED', 'DELIVERED')".to_owned(),
+        FulfillmentStatus::NothingToShip => {
+            format!("{FAILED} OR {CANCELLED} OR status = 'CONFIRMED' AND NOT {HAS_UNITS}")
+        }
+    }
 }

@@ -49,6 +49,7 @@ database::statements! {
     /// The email address alone does not prove ownership, because anyone can register with any address.
     OWN_WITHDRAWALS = concat!("SELECT ", columns!(), " FROM withdrawals
         WHERE sender_id = $1 OR (customer_id = $1 AND lower(email) = lower($2)) ORDER BY id DESC LIMIT 1000");
+    WITHDRAWALS_OF_ADDRESS = concat!("SELECT ", columns!(), " FROM withdrawals WHERE lower(email) = lower($1) ORDER BY received_at");
     COUNT_OPEN_WITHDRAWALS = concat!("SELECT count(*)::int FROM withdrawals WHERE ", is_to_do!("$1"));
     COMPLETE_WITHDRAWAL = "UPDATE withdrawals SET done_at = now() WHERE id = $1 AND done_at IS NULL";
     LINK_WITHDRAWAL = "UPDATE withdrawals SET return_id = $2 WHERE id = $1";
@@ -156,4 +157,9 @@ fn withdrawal(row: &Row) -> Withdrawal {
         return_id: row.get("return_id"),
         done_at: row.get("done_at"),
     }
+}
+
+/// Lists the withdrawals that name this email address.
+pub async fn of_address(db: &Connection, email: &str) -> Result<Vec<Withdrawal>, Error> {
+    Ok(db.query(WITHDRAWALS_OF_ADDRESS, &[&email]).await?.iter().map(withdrawal).collect())
 }

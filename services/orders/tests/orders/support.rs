@@ -480,6 +480,7 @@ impl Checkout {
             quantity,
             unit_price: eur(price),
             discount: None,
+            by_staff: None,
         };
         Checkout(CartCheckoutInitiated {
             metadata: Default::default(),

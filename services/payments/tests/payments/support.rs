@@ -243,6 +243,7 @@ impl Order {
             order_number: events::payment_method::is_deferred(&self.method).then(|| "P-100001".to_owned()),
             email: self.email.clone(),
             language: None,
+            received: false,
         })
     }
 

@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use chrono::{DateTime, TimeDelta, Utc};
 use events::{
     CartId, Money, OrderId, OrderLine, ProductId, ProductPrice, RefusedLine, ReservationId, RestockRequested,
-    StockLine, StockRefusal, StockReleased, StockReservationFailed, StockReserved, StockRestocked,
+    StaffLine, StockLine, StockRefusal, StockReleased, StockReservationFailed, StockReserved, StockRestocked,
 };
 use products_client::StockPolicy;
 
@@ -276,7 +276,7 @@ impl Ledger {
             return Err(Illegal::AsksForNothing(placement.order_id));
         }
         let mut wanted: BTreeMap<ProductId, u64> = BTreeMap::new();
-        for line in &placement.lines {
+        for line in placement.lines.iter().filter(|line| line.by_staff != Some(StaffLine::Custom)) {
             *wanted.entry(line.product_id).or_default() += u64::from(line.quantity);
         }
         let refused = self.refusals(&placement.lines, &wanted);
@@ -305,7 +305,7 @@ impl Ledger {
     /// Returns the lines that cannot be reserved, one per product.
     fn refusals(&self, lines: &[OrderLine], wanted: &BTreeMap<ProductId, u64>) -> Vec<RefusedLine> {
         let mut refused: Vec<RefusedLine> = Vec::new();
-        for line in lines {
+        for line in lines.iter().filter(|line| wanted.contains_key(&line.product_id)) {
             let product = self.shelf.products.get(&line.product_id).filter(|product| !product.is_deleted);
             let refusal = match product {
                 None => StockRefusal::ProductUnavailable,
@@ -313,7 +313,9 @@ impl Ledger {
                 Some(product) if product.price.currency() != line.unit_price.currency() => {
                     StockRefusal::ProductUnavailable
                 }
-                Some(product) if product.price.minor() > line.unit_price.minor() => StockRefusal::PriceChanged,
+                Some(product) if line.by_staff.is_none() && product.price.minor() > line.unit_price.minor() => {
+                    StockRefusal::PriceChanged
+                }
                 Some(product) if product.sellable() < wanted[&line.product_id].cast_signed() => {
                     StockRefusal::OutOfStock
                 }
@@ -336,7 +338,7 @@ impl Ledger {
                 unit_price.currency() == line.unit_price.currency() && unit_price.minor() < line.unit_price.minor();
             is_lower.then_some(ProductPrice { product_id: line.product_id, unit_price })
         };
-        placement.lines.iter().filter_map(lowered).collect()
+        placement.lines.iter().filter(|line| line.by_staff.is_none()).filter_map(lowered).collect()
     }
 
     fn shift(&mut self, product_id: ProductId, units: i32) {

@@ -42,6 +42,7 @@ fn line(n: u8, quantity: u32, cents: i64) -> OrderLine {
         quantity,
         unit_price: euros(cents),
         discount: None,
+        by_staff: None,
     }
 }
 

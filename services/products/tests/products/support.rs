@@ -239,6 +239,7 @@ impl Order {
             quantity: *quantity,
             unit_price: product.price,
             discount: None,
+            by_staff: None,
         };
         self.draft(&OrderPlaced {
             order_id: self.id,

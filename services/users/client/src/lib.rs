@@ -3,6 +3,7 @@
 pub mod address_book;
 mod api;
 pub mod api_keys;
+pub mod changes;
 pub mod guests;
 pub mod metadata;
 pub mod revocations;
@@ -10,6 +11,7 @@ pub mod setup;
 pub mod staff;
 pub mod totp;
 mod types;
+pub mod verification;
 
 pub use api::UsersApi;
 pub use types::*;

@@ -1,4 +1,4 @@
-//! SQL for password resets.
+//! SQL for password resets and email verification.
 
 use database::{Connection, Transaction};
 use events::UserId;
@@ -8,6 +8,7 @@ use users_client::User;
 use super::{Credentials, NewToken, begin_only_session, credentials, forget_failures, user};
 
 database::statements! {
+    VERIFY = concat!("UPDATE users SET email_verified = true, updated_at = now() WHERE id = $1 RETURNING ", user_columns!());
     /// The account of an email address, excluding guests and accounts that changed their address in the last 7 days.
     /// Otherwise someone with a stolen token could change the address and take over the account by a reset email.
     FIND_BY_EMAIL = concat!("SELECT ", user_columns!(), ", password_hash FROM users
@@ -47,4 +48,9 @@ pub(crate) async fn reset(tx: &Transaction, id: UserId, hash: &str, token: &NewT
     begin_only_session(tx, id, token).await?;
     forget_failures(tx, id).await?;
     user(&row)
+}
+
+/// Marks the email address of a locked user as verified.
+pub(crate) async fn verify(tx: &Transaction, id: UserId) -> Result<User, Error> {
+    user(&tx.query_one(VERIFY, &[&id]).await?)
 }

@@ -15,7 +15,7 @@ use uuid::Uuid;
 
 use super::handlers::{begin, manager};
 use super::{audit, model, repository};
-use crate::model::{Attempt, NewAccount, address, new_account};
+use crate::model::{Attempt, NewAccount, new_account};
 use crate::passwords::Tried;
 use crate::repository::{self as accounts, Limit};
 use crate::sessions::{RefreshToken, token_hash};
@@ -93,7 +93,7 @@ impl Users {
         // The language is not part of the idempotency fingerprint, because a retry may use a different one.
         let asked = (&input.email, input.role_id);
         let operation = Operation::new(UsersClient::INVITE_STAFF, &caller, None, &asked)?;
-        let (id, email, role_id) = (Uuid::now_v7(), address(&input.email)?, input.role_id);
+        let (id, email, role_id) = (Uuid::now_v7(), service::email_address::checked(&input.email)?, input.role_id);
         let hash = token_hash(&self.invitation_token(id));
         let message = self
             .config

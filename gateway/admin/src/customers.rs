@@ -1,0 +1,4 @@
+//! Customer records.
+
+pub mod mutations;
+pub mod queries;

@@ -1,0 +1,157 @@
+//! The type and the queries of customer records.
+
+use async_graphql::{Context, ID, Object, Result, SimpleObject};
+use cart_client::CartApi;
+use events::{CustomerId, OrderId};
+use gateway_core::connections::{Connection, PageArguments, cost};
+use gateway_core::errors::{fault, found};
+use gateway_core::scalars::{DateTime, Money};
+use gateway_shop::accounts::export::purchases;
+use gateway_shop::checkout::address::Address;
+use gateway_shop::scope::Scope;
+use orders_client::customers::{self, CustomerFilter, CustomersApi};
+use orders_client::notes::OrderNotesApi;
+use orders_client::summaries::OrderSummariesApi;
+use orders_client::{OrderFilter, fulfillments};
+use serde_json::json;
+use service::{Error, Found};
+use users_client::UsersApi;
+
+/// The account and the guests who share an email address. `orders(customerId:)` lists their orders.
+#[derive(SimpleObject)]
+pub struct Customer {
+    /// The id of the record.
+    id: ID,
+    /// The email address.
+    email: String,
+    /// The name that staff entered, or else that of the first order.
+    name: Option<String>,
+    /// The phone number that staff entered.
+    phone: Option<String>,
+    /// The note for staff.
+    note: Option<String>,
+    /// The tags, in alphabetical order.
+    tags: Vec<String>,
+    /// The addresses that staff entered.
+    saved_addresses: Vec<Address>,
+    /// The addresses that staff entered, and then those of the last ten orders, newest first and each once.
+    addresses: Vec<Address>,
+    /// When the customer last agreed to the newsletter; null without consent.
+    newsletter_consent_at: Option<DateTime>,
+    /// The id of the user who logs in with this address; null if there is none.
+    account_id: Option<ID>,
+    /// The number of paid orders that are not cancelled.
+    order_count: i32,
+    /// The totals of the paid orders that are not cancelled, less their refunds. One amount per currency.
+    total_spent: Vec<Money>,
+    /// The newest paid order that is not cancelled.
+    last_order: Option<LastOrder>,
+    /// When the address was first used.
+    created_at: DateTime,
+}
+
+/// A customer's newest paid order.
+#[derive(SimpleObject)]
+pub struct LastOrder {
+    /// The order's id.
+    id: ID,
+    /// The order number.
+    number: String,
+    /// When it was placed.
+    created_at: DateTime,
+}
+
+impl From<customers::Customer> for Customer {
+    fn from(customer: customers::Customer) -> Self {
+        Customer {
+            id: customer.id.into(),
+            email: customer.email,
+            name: customer.name,
+            phone: customer.phone,
+            note: customer.note,
+            tags: customer.tags,
+            saved_addresses: customer.saved_addresses.into_iter().map(Into::into).collect(),
+            addresses: customer.addresses.into_iter().map(Into::into).collect(),
+            newsletter_consent_at: customer.newsletter_consent_at.map(DateTime),
+            account_id: customer.account_id.map(Into::into),
+            order_count: customer.order_count,
+            total_spent: customer.total_spent.into_iter().map(Money).collect(),
+            last_order: customer.last_order.map(|order| LastOrder {
+                id: order.id.into(),
+                number: order.number,
+                created_at: DateTime(order.created_at),
+            }),
+            created_at: DateTime(customer.created_at),
+        }
+    }
+}
+
+/// Customer queries.
+#[derive(Default)]
+pub struct CustomerQueries;
+
+#[Object]
+impl CustomerQueries {
+    /// The customers, one per email address, newest first (CUSTOMERS_READ).
+    #[graphql(complexity = "cost(first, child_complexity)")]
+    #[expect(clippy::too_many_arguments, reason = "they are the GraphQL field's arguments")]
+    async fn customers(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
+        #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
+        #[graphql(
+            desc = "Each word must start a word of the name or email address, ignoring case and accents. With an @ \
+                          after its first character, the text must start the email address. At most 254 characters."
+        )]
+        q: Option<String>,
+        #[graphql(desc = "Only customers with this tag, ignoring case and accents.")] tag: Option<String>,
+        #[graphql(desc = "Only customers who agreed to the newsletter; if false, only the others.")] newsletter_consent: Option<bool>,
+        #[graphql(desc = "Only customers with an account; if false, only the others.")] has_account: Option<bool>,
+        #[graphql(desc = "Only customers with at least this many orders.")] min_orders: Option<i32>,
+    ) -> Result<Connection<Customer>> {
+        let (scope, page) = (Scope::of(ctx), PageArguments::new(ctx, first, after).map_err(fault)?);
+        let filter = CustomerFilter { q, tag, newsletter_consent, has_account, min_orders };
+        let customers = scope.clients.orders.customers(&scope.caller, filter, page.query()).await.map_err(fault)?;
+        Ok(page.connection(customers, Customer::from))
+    }
+
+    /// A customer; null if there is none (CUSTOMERS_READ).
+    async fn customer(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The id of the record, or of one of its users.")] id: ID,
+    ) -> Option<Customer> {
+        let scope = Scope::of(ctx);
+        found(ctx, scope.clients.orders.customer(&scope.caller, id.parse().ok()?).await).map(Customer::from)
+    }
+
+    /// A copy of a customer's data as JSON, including staff notes, for an access request (CUSTOMERS_READ and ORDERS_READ).
+    #[graphql(complexity = 10001)]
+    async fn customer_data(&self, ctx: &Context<'_>, #[graphql(desc = "The customer's id.")] id: ID) -> Option<String> {
+        found(ctx, Box::pin(copy_of_data(Scope::of(ctx), id.parse().ok()?)).await)
+    }
+}
+
+async fn copy_of_data(scope: &Scope, id: CustomerId) -> Result<String, Error> {
+    let (clients, caller) = (&scope.clients, &scope.caller);
+    let data = clients.orders.customer_data(caller, id).await?;
+    let purchases =
+        purchases(scope, OrderFilter { customer_id: Some(data.customer.id), ..OrderFilter::default() }).await?;
+    let (mut accounts, mut carts, mut notes, mut tags) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+    for user in data.user_ids {
+        accounts.extend(clients.users.export(caller, user).await.found()?);
+        carts.extend(clients.cart.active_cart_of_user(caller, user).await?);
+    }
+    for some in purchases.orders.chunks(fulfillments::MAX_ORDERS) {
+        let ids: Vec<OrderId> = some.iter().map(|order| order.id).collect();
+        notes.extend(clients.orders.notes(caller, &ids).await?);
+        let summaries = clients.orders.order_summaries(caller, &ids).await?;
+        tags.extend(summaries.iter().map(|order| json!({ "order_id": order.order_id, "tags": order.tags })));
+    }
+    let copy = json!({
+        "customer": data.customer, "accounts": accounts, "purchases": purchases, "order_notes": notes, "order_tags": tags,
+        "withdrawals": data.withdrawals, "draft_orders": data.draft_orders, "carts": carts,
+    });
+    serde_json::to_string_pretty(&copy).map_err(Error::internal)
+}

@@ -1,0 +1,5 @@
+//! Orders that staff enter.
+
+mod inputs;
+pub mod mutations;
+pub mod queries;

@@ -1,0 +1,212 @@
+//! The types and the queries of draft orders.
+
+use async_graphql::{ComplexObject, Context, ID, Object, Result, SimpleObject};
+use cart_client::CartClient;
+use cart_client::staff_orders::{EnteredItem, PricedOrder, StaffOrdersApi};
+use events::OrderLine;
+use gateway_core::connections::{Connection, PageArguments, cost};
+use gateway_core::errors::{fault, found, or_null};
+use gateway_core::payload;
+use gateway_core::scalars::{DateTime, Money};
+use gateway_shop::catalogue::types::Product;
+use gateway_shop::checkout::address::Address;
+use gateway_shop::orders::order::OrderStatus;
+use gateway_shop::pricing::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
+use gateway_shop::pricing::shipping::ShippingMethod;
+use gateway_shop::scope::Scope;
+use orders_client::drafts::{self, DraftOrdersApi};
+
+use super::inputs::OrderTermsInput;
+
+/// An order that staff are entering. It reserves no stock.
+#[derive(SimpleObject)]
+pub struct DraftOrder {
+    /// The draft's id.
+    id: ID,
+    /// The customer's email address.
+    email: String,
+    /// The language of the order's emails; null for the shop's.
+    language: Option<String>,
+    /// The lines.
+    items: Vec<DraftOrderItem>,
+    /// The shipping address.
+    shipping_address: Address,
+    /// The billing address, if it differs.
+    billing_address: Option<Address>,
+    /// The shipping method that staff chose, if any.
+    shipping_method_id: Option<ID>,
+    /// The shipping price that staff set, if any.
+    shipping_price: Option<Money>,
+    /// The amount to pay.
+    total: Money,
+    /// The parts of the total, as of the last save.
+    prices: DraftOrderPrices,
+    /// The id of its order; null until the draft is completed.
+    order_id: Option<ID>,
+    /// The number of its order.
+    order_number: Option<String>,
+    /// The status of its order. Once that is COMPENSATED, saving the draft reopens it.
+    order_status: Option<OrderStatus>,
+    /// When it was created.
+    created_at: DateTime,
+    /// When it was last saved.
+    updated_at: DateTime,
+}
+
+/// A line of a draft order.
+#[derive(SimpleObject)]
+#[graphql(complex)]
+pub struct DraftOrderItem {
+    /// The product's id; null for a custom line.
+    product_id: Option<ID>,
+    /// The name.
+    name: String,
+    /// The SKU; null for a custom line.
+    sku: Option<String>,
+    /// The number of units.
+    quantity: i32,
+    /// The price of one unit.
+    unit_price: Money,
+    /// Whether staff set the price.
+    manual_price: bool,
+    /// The tax class that staff gave a custom line.
+    tax_class: Option<String>,
+    /// Whether a custom line is shipped, if staff said so.
+    requires_shipping: Option<bool>,
+}
+
+#[ComplexObject]
+impl DraftOrderItem {
+    /// The product as it is now; null for a custom line or a deleted product.
+    async fn product(&self, ctx: &Context<'_>) -> Option<Product> {
+        let (scope, id) = (Scope::of(ctx), self.product_id.as_ref()?.parse().ok()?);
+        or_null(ctx, scope.loaders.product(&scope.caller, id).await).flatten()
+    }
+}
+
+/// The price of a draft order.
+#[derive(SimpleObject)]
+pub struct DraftOrderPrices {
+    /// The sum of the lines, before the discount.
+    items_total: Money,
+    /// The manual discount, if any.
+    discounts: Vec<AppliedDiscount>,
+    /// The sum of the lines, after the discount.
+    subtotal: Money,
+    /// Whether any line is shipped or picked up.
+    requires_shipping: bool,
+    /// The shipping method; null for a default method without any details.
+    shipping_method: Option<ChosenShippingMethod>,
+    /// The methods that staff can choose for the address.
+    shipping_methods: Vec<ShippingMethod>,
+    /// The shipping cost.
+    shipping_total: Money,
+    /// One line per tax and rate.
+    tax_lines: Vec<TaxLine>,
+    /// The tax that is added to the prices.
+    tax_total: Money,
+    /// The tax that the prices include.
+    included_tax: Money,
+    /// The amount to pay.
+    total: Money,
+}
+
+impl From<PricedOrder> for DraftOrderPrices {
+    fn from(PricedOrder { breakdown, shipping_methods, .. }: PricedOrder) -> Self {
+        DraftOrderPrices {
+            items_total: Money(breakdown.items_total),
+            discounts: breakdown.discounts.into_iter().map(Into::into).collect(),
+            subtotal: Money(breakdown.subtotal),
+            requires_shipping: breakdown.lines.iter().any(|line| !line.needs_no_shipping),
+            shipping_method: breakdown.shipping_method.map(Into::into),
+            shipping_methods: shipping_methods.into_iter().map(Into::into).collect(),
+            shipping_total: Money(breakdown.charges.shipping_total),
+            tax_lines: events::TaxLine::per_tax(&breakdown.tax_lines).into_iter().map(Into::into).collect(),
+            tax_total: Money(breakdown.charges.tax_total),
+            included_tax: Money(breakdown.charges.included_tax),
+            total: Money(breakdown.total),
+        }
+    }
+}
+
+impl From<drafts::DraftOrder> for DraftOrder {
+    fn from(draft: drafts::DraftOrder) -> Self {
+        let item = |(item, line): (EnteredItem, &OrderLine)| DraftOrderItem {
+            product_id: item.product_id.map(Into::into),
+            name: line.name.clone(),
+            sku: line.sku.clone(),
+            quantity: item.quantity,
+            unit_price: Money(line.unit_price),
+            manual_price: item.unit_price.is_some(),
+            tax_class: item.tax_class,
+            requires_shipping: item.requires_shipping,
+        };
+        let terms = draft.content.terms;
+        DraftOrder {
+            id: draft.id.into(),
+            email: draft.content.email,
+            language: draft.content.language.map(|language| language.as_str().to_owned()),
+            items: terms.items.into_iter().zip(&draft.priced.snapshot.lines).map(item).collect(),
+            shipping_address: terms.shipping_address.tidy().into(),
+            billing_address: terms.billing_address.map(|address| address.tidy().into()),
+            shipping_method_id: terms.shipping_method_id.map(Into::into),
+            shipping_price: terms.shipping_price.map(Money),
+            total: Money(draft.priced.breakdown.total),
+            prices: draft.priced.into(),
+            order_id: draft.order_id.map(Into::into),
+            order_number: draft.order_number,
+            order_status: draft.order_status.map(Into::into),
+            created_at: DateTime(draft.created_at),
+            updated_at: DateTime(draft.updated_at),
+        }
+    }
+}
+
+payload! {
+    /// The result of `draftOrderPreview`.
+    DraftOrderPreview {
+        /// The price; null if there are userErrors.
+        prices: DraftOrderPrices
+    }
+}
+
+/// Draft order queries.
+#[derive(Default)]
+pub struct DraftQueries;
+
+#[Object]
+impl DraftQueries {
+    /// The draft orders, newest first (ORDERS_WRITE).
+    #[graphql(complexity = "cost(first, child_complexity)")]
+    async fn draft_orders(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
+        #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
+    ) -> Result<Connection<DraftOrder>> {
+        let (scope, page) = (Scope::of(ctx), PageArguments::new(ctx, first, after).map_err(fault)?);
+        let drafts = scope.clients.orders.draft_orders(&scope.caller, page.query()).await.map_err(fault)?;
+        Ok(page.connection(drafts, DraftOrder::from))
+    }
+
+    /// A draft order; null if there is none (ORDERS_WRITE).
+    async fn draft_order(&self, ctx: &Context<'_>, #[graphql(desc = "The draft's id.")] id: ID) -> Option<DraftOrder> {
+        let scope = Scope::of(ctx);
+        found(ctx, scope.clients.orders.draft_order(&scope.caller, id.parse().ok()?).await).map(DraftOrder::from)
+    }
+
+    /// The price that a draft order would have (ORDERS_WRITE).
+    #[graphql(complexity = "100 + child_complexity")]
+    async fn draft_order_preview(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The draft's content.")] input: OrderTermsInput,
+    ) -> Result<DraftOrderPreview> {
+        let scope = Scope::of(ctx);
+        let price = async {
+            let caller = scope.caller_for(CartClient::PRICE_ORDER, None)?;
+            scope.clients.cart.price_order(&caller, input.terms()?).await
+        };
+        DraftOrderPreview::new(price.await.map(Into::into))
+    }
+}

@@ -1,0 +1,155 @@
+//! An order's history, and its emails.
+
+use std::collections::{HashMap, HashSet};
+
+use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use events::{ApiKeyId, OrderId, UserId};
+use gateway_core::errors::found;
+use gateway_core::payload;
+use gateway_core::scalars::{DateTime, Money, id_of};
+use gateway_shop::scope::Scope;
+use operations::{Act, ActFilter, OperationsApi};
+use orders_client::history::{HistoryEntry, OrderHistoryApi, ResendEmail};
+use orders_client::{OrdersApi, OrdersClient};
+use service::pagination::MAX_LIMIT;
+use service::{Caller, Error, PageQuery};
+use users_client::UsersApi;
+use users_client::api_keys::ApiKeysApi;
+use uuid::Uuid;
+
+/// One entry of an order's history.
+#[derive(SimpleObject)]
+pub struct OrderHistoryEntry {
+    /// When it happened.
+    at: DateTime,
+    /// What happened: order.create, order.pay, order.fail, order.cancel, order.cancel_items, order.correct_address,
+    /// order.ship, order.deliver, order.add_note, fulfillment.update, fulfillment.cancel, refund.pending, refund.succeeded,
+    /// refund.failed, return.create, return.approve, return.decline, return.receive, return.close, email.pending,
+    /// email.sent, email.failed, or draft_order.save for manual prices. Later releases may add kinds.
+    kind: String,
+    /// Whether a staff member or an API key is known to have done it.
+    by_staff: bool,
+    /// That member's username, or that key's name; null if it is not known any more.
+    actor: Option<String>,
+    /// The note, reason, tracking number, failure code, return number, manual prices or email template.
+    text: Option<String>,
+    /// The amount paid or refunded.
+    amount: Option<Money>,
+    /// The id for `resendOrderEmail`; null unless this is an email that can be sent again.
+    email_id: Option<ID>,
+}
+
+/// Order history queries.
+#[derive(Default)]
+pub struct HistoryQueries;
+
+#[Object]
+impl HistoryQueries {
+    /// The newest 500 entries of an order's history, newest first; null if there is no such order (ORDERS_READ).
+    #[graphql(complexity = "20 * child_complexity")]
+    async fn order_history(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The order's id.")] order_id: ID,
+    ) -> Option<Vec<OrderHistoryEntry>> {
+        found(ctx, Box::pin(history(Scope::of(ctx), order_id.parse().ok()?)).await)
+    }
+}
+
+async fn history(scope: &Scope, id: OrderId) -> Result<Vec<OrderHistoryEntry>, Error> {
+    let mut entries = scope.clients.orders.order_history(&scope.caller, id).await?;
+    let service = Caller::of_service("gateway", &scope.keys)?;
+    let acts = optional(payment_acts(scope, &service, id).await);
+    for entry in &mut entries {
+        entry.actor = entry.actor.take().or_else(|| payment_actor(entry, &acts));
+    }
+    let ids = entries.iter().filter_map(|entry| id_in(entry.actor.as_deref()?)).collect();
+    let names = optional(names(scope, &service, ids).await);
+    let named = |entry: HistoryEntry| OrderHistoryEntry {
+        at: DateTime(entry.at),
+        kind: entry.kind,
+        by_staff: entry.actor.is_some(),
+        actor: entry.actor.and_then(|actor| id_in(&actor).map_or(Some(actor), |id| names.get(&id).cloned())),
+        text: entry.text,
+        amount: entry.amount.map(Money),
+        email_id: entry.email_id.map(Into::into),
+    };
+    Ok(entries.into_iter().map(named).collect())
+}
+
+/// The history is shown without names while another service is down.
+fn optional<T: Default>(result: Result<T, Error>) -> T {
+    result.inspect_err(|error| tracing::debug!(?error, "an order's history lacks a name")).unwrap_or_default()
+}
+
+async fn payment_acts(scope: &Scope, service: &Caller, id: OrderId) -> Result<Vec<Act>, Error> {
+    let Some(payments) = scope.clients.operations.iter().find(|it| it.service == "payments") else {
+        return Ok(Vec::new());
+    };
+    let about = Some(scope.clients.orders.order(service, id).await?.correlation_id.uuid());
+    Ok(payments.api.acts(service, ActFilter { about }, PageQuery::first(MAX_LIMIT)).await?.items)
+}
+
+/// Transfers are marked as paid, and amounts are refunded, in the payments service. Such a refund has its entry's time.
+fn payment_actor(entry: &HistoryEntry, acts: &[Act]) -> Option<String> {
+    let is_cause = |act: &&Act| match act.action.as_str() {
+        "payment.mark_paid" => entry.kind == "order.pay",
+        "payment.refund" => entry.kind.starts_with("refund.") && act.acted_at == entry.at,
+        _ => false,
+    };
+    acts.iter().find(is_cause).map(|act| act.actor.clone())
+}
+
+/// An actor is the id of a user or a key, with or without a prefix, or else a name.
+fn id_in(actor: &str) -> Option<Uuid> {
+    actor.rsplit(':').next()?.parse().ok()
+}
+
+/// Avoids the request's loaders, which would share these users with fields that need other permissions.
+async fn names(scope: &Scope, service: &Caller, ids: HashSet<Uuid>) -> Result<HashMap<Uuid, String>, Error> {
+    if ids.is_empty() {
+        return Ok(HashMap::new());
+    }
+    let (users, keys): (Vec<_>, Vec<_>) = ids.into_iter().map(|id| (UserId(id), ApiKeyId(id))).unzip();
+    let users = scope.clients.users.users_by_ids(service, &users).await?.into_iter();
+    let keys = scope.clients.users.api_keys_by_ids(service, &keys).await?.into_iter();
+    Ok(users.map(|user| (user.id.uuid(), user.username)).chain(keys.map(|key| (key.id.uuid(), key.name))).collect())
+}
+
+/// Input for `resendOrderEmail`.
+#[derive(InputObject)]
+pub struct ResendOrderEmailInput {
+    /// The order's id.
+    order_id: ID,
+    /// The emailId of an entry in its history.
+    email_id: ID,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+payload! {
+    /// The result of `resendOrderEmail`.
+    ResendOrderEmailPayload
+}
+
+/// Order email mutations.
+#[derive(Default)]
+pub struct OrderEmailMutations;
+
+#[Object]
+impl OrderEmailMutations {
+    /// Sends one of an order's emails again, to the customer's current address (ORDERS_WRITE).
+    async fn resend_order_email(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The order and the email.")] input: ResendOrderEmailInput,
+    ) -> Result<ResendOrderEmailPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let resend = async {
+            let caller = scope.caller_for(OrdersClient::RESEND_ORDER_EMAIL, input.idempotency_key.as_deref())?;
+            let email = ResendEmail { email_id: id_of(&input.email_id, "email_id")? };
+            scope.clients.orders.resend_order_email(&caller, id_of(&input.order_id, "order_id")?, email).await
+        };
+        ResendOrderEmailPayload::new(resend.await)
+    }
+}

@@ -1,0 +1,155 @@
+//! The implementation of [`StaffOrdersApi`]. The order is priced as a cart that is never stored.
+
+use std::collections::HashMap;
+
+use async_trait::async_trait;
+use cart_client::CheckoutCart;
+use cart_client::staff_orders::{EnteredItem, ManualDiscount, OrderTerms, PricedOrder, StaffOrdersApi};
+use cart_client::taxes::Place;
+use events::{
+    CartId, Currency, DiscountId, DiscountTarget, DiscountValue, Money, Percent, ProductId, StaffLine, UserId,
+};
+use pricing::Discount;
+use products_client::MAX_PRICE_MINOR;
+use service::{Caller, Error, validate};
+use uuid::Uuid;
+
+use crate::Carts;
+use crate::model::{CatalogueProduct, Delivery, ProductDetails, StoredCart, seller_place};
+
+type Product = (CatalogueProduct, ProductDetails);
+
+#[async_trait]
+impl StaffOrdersApi for Carts {
+    async fn price_order(&self, caller: &Caller, terms: OrderTerms) -> Result<PricedOrder, Error> {
+        validate(&terms)?;
+        let shop = self.config.shop.get();
+        let ids: Vec<ProductId> = terms.items.iter().filter_map(|item| item.product_id).collect();
+        let cart = cart_of(&terms, &self.catalogue.on_sale(caller, &ids).await?, shop.currency)?;
+        let discount = terms.discount.map(|entered| discount(entered, cart.cart.total)).transpose()?;
+        let db = self.database.read().await?;
+        let rules = self.rules.current(&db).await?;
+        let input = CheckoutCart {
+            payment_method: String::new(),
+            shipping_address: terms.shipping_address,
+            billing_address: terms.billing_address,
+            shipping_method_id: terms.shipping_method_id,
+            expected_total: None,
+            terms_version: None,
+            note: None,
+            newsletter_consent: false,
+            language: None,
+        };
+        let seller = seller_place(&shop);
+        let (zones, taxes, seller) = (&rules.zones, &rules.taxes, seller.as_ref());
+        let mut snapshot =
+            cart.snapshot(UserId(Uuid::nil()), input, zones, taxes, seller, &Vec::from_iter(&discount))?;
+        for (line, item) in snapshot.lines.iter_mut().zip(&terms.items) {
+            line.by_staff = Some(item.product_id.map_or(StaffLine::Custom, |_| StaffLine::Product));
+            line.sku.take_if(|sku| sku.is_empty());
+        }
+        let methods = |place: Place| {
+            let delivery = Delivery { zones, taxes, seller, place: &place, method_id: None };
+            delivery.methods(snapshot.total.currency()).into_iter().cloned().collect()
+        };
+        Ok(PricedOrder {
+            shipping_methods: Place::of(&snapshot.shipping_address).map(methods).unwrap_or_default(),
+            breakdown: pricing::breakdown_of(&snapshot).map_err(Error::internal)?,
+            snapshot,
+        })
+    }
+}
+
+fn cart_of(
+    terms: &OrderTerms,
+    products: &HashMap<ProductId, Product>,
+    currency: Currency,
+) -> Result<StoredCart, Error> {
+    let mut cart = StoredCart::new(CartId::new(), None, currency);
+    for (at, item) in terms.items.iter().enumerate() {
+        let field = format!("items[{at}]");
+        let (mut product, details) = match item.product_id {
+            Some(id) => listed_product(item, products.get(&id), &field)?,
+            None => custom_product(item, &field)?,
+        };
+        if cart.details.insert(product.id, details).is_some() {
+            return Err(Error::invalid(format!("{field}.product_id"), "duplicate", "list each product only once"));
+        }
+        if let Some(price) = item.unit_price {
+            product.price = checked(price, product.price.currency(), format!("{field}.unit_price"))?;
+        }
+        cart.add(&product, item.quantity, &[])?;
+    }
+    if let Some(price) = terms.shipping_price {
+        if !price.is_zero() && !cart.requires_shipping() {
+            return Err(Error::invalid("shipping_price", "invalid", "no item of this order is shipped"));
+        }
+        cart.shipping_price = Some(checked(price, cart.cart.total.currency(), "shipping_price".to_owned())?);
+    }
+    Ok(cart)
+}
+
+fn listed_product(item: &EnteredItem, found: Option<&Product>, field: &str) -> Result<Product, Error> {
+    let invalid = |code, message: &'static str| Error::invalid(format!("{field}.product_id"), code, message);
+    if item.name.is_some() || item.tax_class.is_some() || item.requires_shipping.is_some() {
+        return Err(invalid("invalid", "only a custom line has its own name, tax class and shipping setting"));
+    }
+    found.cloned().ok_or_else(|| invalid("not_found", "this product does not exist, or is not on sale"))
+}
+
+fn custom_product(item: &EnteredItem, field: &str) -> Result<Product, Error> {
+    let missing =
+        |name| Error::invalid(format!("{field}.{name}"), "required", "a custom line needs a name and a price");
+    let product = CatalogueProduct {
+        id: ProductId::new(),
+        name: filled(item.name.as_deref()).ok_or_else(|| missing("name"))?,
+        price: item.unit_price.ok_or_else(|| missing("unit_price"))?,
+        sku: String::new(),
+        image_url: None,
+        version: 1,
+        deleted: false,
+    };
+    let (tax_class, needs_no_shipping) = (filled(item.tax_class.as_deref()), item.requires_shipping == Some(false));
+    Ok((product, ProductDetails { tax_class, needs_no_shipping, ..ProductDetails::default() }))
+}
+
+/// Returns the text as one line, unless it is blank.
+fn filled(text: Option<&str>) -> Option<String> {
+    let words = text?.split(|c: char| c.is_whitespace() || c.is_control()).filter(|word| !word.is_empty());
+    Some(words.collect::<Vec<_>>().join(" ")).filter(|line| !line.is_empty())
+}
+
+fn checked(price: Money, currency: Currency, field: String) -> Result<Money, Error> {
+    if price.currency() == currency && (0..=MAX_PRICE_MINOR).contains(&price.minor()) {
+        return Ok(price);
+    }
+    let most = Money::from_minor(MAX_PRICE_MINOR, currency).map_err(Error::internal)?;
+    Err(Error::invalid(field, "out_of_range", format!("the price must be from {} to {most}", Money::zero(currency))))
+}
+
+/// A manual discount has the nil id, and no redemptions.
+fn discount(entered: ManualDiscount, items_total: Money) -> Result<Discount, Error> {
+    let fits = |amount: Money| {
+        amount.currency() == items_total.currency() && (1..=items_total.minor()).contains(&amount.minor())
+    };
+    let value = match (entered.percent, entered.amount) {
+        (Some(percent), None) if percent != Percent::ZERO => DiscountValue::Percent(percent),
+        (None, Some(amount)) if fits(amount) => DiscountValue::Amount(amount),
+        _ => {
+            let message = format!("give either a percentage or an amount up to {items_total}, above zero");
+            return Err(Error::invalid("discount", "invalid", message));
+        }
+    };
+    Ok(Discount {
+        id: DiscountId(Uuid::nil()),
+        name: filled(entered.name.as_deref()),
+        code: None,
+        target: DiscountTarget::Order,
+        value,
+        priority: 0,
+        combinable: true,
+        selection: None,
+        min_subtotal: None,
+        min_quantity: None,
+    })
+}

@@ -1,0 +1,192 @@
+//! Customer records: one per email address, for staff. See ADR 56.
+
+use chrono::{DateTime, Utc};
+use events::{Address, CustomerId, Money, OrderId, OrderStatus, UserId};
+use garde::Validate;
+use serde::{Deserialize, Serialize};
+use service::{Caller, Error, Page, PageQuery};
+use utoipa::{IntoParams, ToSchema};
+
+use crate::OrdersClient;
+use crate::drafts::DraftContent;
+use crate::summaries::is_tag;
+use crate::withdrawals::Withdrawal;
+
+/// The account and the guests who share an email address, with their orders.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct Customer {
+    /// Id of the record.
+    pub id: CustomerId,
+    /// Email address.
+    pub email: String,
+    /// The name that staff entered, or else that of the first order.
+    pub name: Option<String>,
+    /// The phone number that staff entered.
+    pub phone: Option<String>,
+    /// Note for staff.
+    pub note: Option<String>,
+    /// Tags, in alphabetical order.
+    pub tags: Vec<String>,
+    /// The addresses that staff entered.
+    pub saved_addresses: Vec<Address>,
+    /// Those, and then the shipping addresses of the last ten orders, newest first and each once.
+    pub addresses: Vec<Address>,
+    /// When the customer last agreed to the newsletter; null without consent.
+    pub newsletter_consent_at: Option<DateTime<Utc>>,
+    /// The account with this address, if there is one.
+    pub account_id: Option<UserId>,
+    /// Number of paid orders that are not cancelled.
+    pub order_count: i32,
+    /// The totals of those orders less their refunds, one amount per currency.
+    pub total_spent: Vec<Money>,
+    /// The newest of those orders.
+    pub last_order: Option<LastOrder>,
+    /// When the address was first used.
+    pub created_at: DateTime<Utc>,
+}
+
+/// A customer's newest paid order.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct LastOrder {
+    /// Order id.
+    pub id: OrderId,
+    /// Order number.
+    pub number: String,
+    /// When it was placed.
+    pub created_at: DateTime<Utc>,
+}
+
+/// Filter for listing customers.
+#[derive(Debug, Clone, Default, Serialize, Deserialize, IntoParams, Validate)]
+#[into_params(parameter_in = Query)]
+#[garde(allow_unvalidated)]
+pub struct CustomerFilter {
+    /// Each word must start a word of the name or email address, ignoring case and accents. With an `@` after its first
+    /// character, the text must start the email address.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(chars, max = 254), custom(is_line)))]
+    #[param(max_length = 254)]
+    pub q: Option<String>,
+    /// Only customers with this tag.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(custom(is_tag)))]
+    #[param(max_length = 40)]
+    pub tag: Option<String>,
+    /// Only customers who agreed to the newsletter; if false, only the others.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub newsletter_consent: Option<bool>,
+    /// Only customers with an account; if false, only the others.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub has_account: Option<bool>,
+    /// Only customers with at least this many orders.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(range(min = 0)))]
+    #[param(minimum = 0, maximum = 2_147_483_647)]
+    pub min_orders: Option<i32>,
+}
+
+/// The fields that staff enter. An absent field is unchanged, and an empty text clears it.
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+#[garde(allow_unvalidated)]
+pub struct CustomerFields {
+    /// Email address; required for a new customer.
+    #[schema(max_length = 254)]
+    pub email: Option<String>,
+    /// Name.
+    #[garde(inner(length(chars, max = 200), custom(is_line)))]
+    #[schema(max_length = 200)]
+    pub name: Option<String>,
+    /// Phone number.
+    #[garde(inner(length(chars, max = 40), custom(is_line)))]
+    #[schema(max_length = 40)]
+    pub phone: Option<String>,
+    /// Note for staff.
+    #[garde(inner(length(chars, max = 5000)))]
+    #[schema(max_length = 5000)]
+    pub note: Option<String>,
+    /// Up to 20 tags of 1 to 40 characters, without commas.
+    #[garde(inner(length(max = 20), inner(custom(is_tag))))]
+    #[schema(max_items = 20, max_length = 40)]
+    pub tags: Option<Vec<String>>,
+    /// Up to 20 addresses, the preferred one first.
+    #[garde(length(max = 20), dive)]
+    #[schema(max_items = 20)]
+    pub addresses: Option<Vec<Address>>,
+    /// Records or withdraws the consent to the newsletter. A later consent at checkout replaces it.
+    pub newsletter_consent: Option<bool>,
+}
+
+fn is_line(text: &str, (): &()) -> garde::Result {
+    if text.contains(char::is_control) { Err(garde::Error::new("must not contain control characters")) } else { Ok(()) }
+}
+
+/// What the orders service stores under a customer's email address, apart from orders.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct CustomerData {
+    /// The record.
+    pub customer: Customer,
+    /// The account and the guests.
+    pub user_ids: Vec<UserId>,
+    /// Withdrawals that were sent with the address.
+    pub withdrawals: Vec<Withdrawal>,
+    /// Draft orders.
+    pub draft_orders: Vec<DraftContent>,
+}
+
+/// An order that a guest placed with the caller's verified address.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct GuestOrder {
+    /// Order id.
+    pub id: OrderId,
+    /// Order number.
+    pub number: String,
+    /// Current status.
+    pub status: OrderStatus,
+    /// Whether the order waits for the shopper to pay.
+    pub awaiting_payment: bool,
+    /// The order's total.
+    pub total: Money,
+    /// When it was placed.
+    pub created_at: DateTime<Utc>,
+    /// The token for `POST /orders/{id}/view`.
+    pub token: String,
+}
+
+/// Keeps customer records.
+#[service::api(client = OrdersClient)]
+pub trait CustomersApi: Send + Sync {
+    /// List customers, newest first ({access}).
+    #[get("/customers", staff(CustomersRead))]
+    async fn customers(
+        &self,
+        caller: &Caller,
+        filter: CustomerFilter,
+        page: PageQuery,
+    ) -> Result<Page<Customer>, Error>;
+
+    /// Get a customer by the id of the record, or of one of its users ({access}).
+    #[get("/customers/{id}", staff(CustomersRead))]
+    async fn customer(&self, caller: &Caller, id: CustomerId) -> Result<Customer, Error>;
+
+    /// Create a customer, without an account ({access}).
+    #[post("/customers", staff(CustomersWrite), status = 201, errors(409 = "`customer_exists`"))]
+    async fn create_customer(&self, caller: &Caller, input: CustomerFields) -> Result<Customer, Error>;
+
+    /// Change a customer ({access}). A new email address also applies to their account and orders. If another customer
+    /// has it, the two are merged and that one is returned.
+    #[patch("/customers/{id}", staff(CustomersWrite), errors(409 = "`email_already_exists`: both have an account", 429))]
+    async fn update_customer(&self, caller: &Caller, id: CustomerId, input: CustomerFields) -> Result<Customer, Error>;
+
+    /// Erase a customer: delete the record, close the account and guests, and erase the orders' addresses ({access}).
+    #[delete("/customers/{id}", staff(CustomersWrite), errors(409 = "`customer_has_open_orders`, `customer_is_staff`"))]
+    async fn erase_customer(&self, caller: &Caller, id: CustomerId) -> Result<(), Error>;
+
+    /// Get the data under a customer's email address, for an access request ({access}).
+    #[get("/customers/{id}/data", staff(CustomersRead))]
+    async fn customer_data(&self, caller: &Caller, id: CustomerId) -> Result<CustomerData, Error>;
+
+    /// List the orders that guests placed with the caller's email address. Empty until that address is verified.
+    #[get("/orders/of-guests", signed_in)]
+    async fn guest_orders(&self, caller: &Caller, page: PageQuery) -> Result<Page<GuestOrder>, Error>;
+}

@@ -1,0 +1,93 @@
+//! Draft orders: orders that staff enter. See ADR 57.
+
+use cart_client::staff_orders::{OrderTerms, PricedOrder};
+use chrono::{DateTime, Utc};
+use events::{DraftOrderId, Language, Money, OrderId, OrderStatus};
+use serde::{Deserialize, Serialize};
+use service::{Caller, Error, Page, PageQuery};
+use utoipa::ToSchema;
+
+use crate::{Order, OrdersClient};
+
+/// What staff enter in a draft.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct DraftContent {
+    /// The customer's email address.
+    #[schema(max_length = 254)]
+    pub email: String,
+    /// Language of the order's emails; by default the shop's.
+    pub language: Option<Language>,
+    /// Items, addresses and prices.
+    pub terms: OrderTerms,
+}
+
+/// An order that staff are entering. It reserves no stock.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct DraftOrder {
+    /// Draft id.
+    pub id: DraftOrderId,
+    /// What staff entered.
+    pub content: DraftContent,
+    /// Its price when it was last saved.
+    pub priced: PricedOrder,
+    /// Its order, once it is completed.
+    pub order_id: Option<OrderId>,
+    /// That order's number.
+    pub order_number: Option<String>,
+    /// That order's status.
+    pub order_status: Option<OrderStatus>,
+    /// When it was created.
+    pub created_at: DateTime<Utc>,
+    /// When it was last saved.
+    pub updated_at: DateTime<Utc>,
+}
+
+/// Request to turn a draft into an order.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct CompleteDraft {
+    /// `paid` for money already received, `bank_transfer`, or `hosted`, which emails a payment link.
+    #[schema(example = "paid", max_length = 13)]
+    pub payment_method: String,
+    /// The total that staff saw. If the draft has another, the request fails with 409 `draft_order_changed`.
+    pub expected_total: Option<Money>,
+}
+
+/// Keeps draft orders, and turns them into orders.
+#[service::api(client = OrdersClient)]
+pub trait DraftOrdersApi: Send + Sync {
+    /// List drafts, newest first ({access}).
+    #[get("/draft-orders", staff(OrdersWrite))]
+    async fn draft_orders(&self, caller: &Caller, page: PageQuery) -> Result<Page<DraftOrder>, Error>;
+
+    /// Get a draft ({access}).
+    #[get("/draft-orders/{id}", staff(OrdersWrite))]
+    async fn draft_order(&self, caller: &Caller, id: DraftOrderId) -> Result<DraftOrder, Error>;
+
+    /// Create a draft ({access}).
+    #[post("/draft-orders", staff(OrdersWrite), status = 201, errors(409))]
+    async fn create_draft_order(&self, caller: &Caller, input: DraftContent) -> Result<DraftOrder, Error>;
+
+    /// Replace the content of a draft, and price it again ({access}). This reopens a draft whose order has failed.
+    #[put("/draft-orders/{id}", staff(OrdersWrite), errors(409))]
+    async fn update_draft_order(
+        &self,
+        caller: &Caller,
+        id: DraftOrderId,
+        input: DraftContent,
+    ) -> Result<DraftOrder, Error>;
+
+    /// Delete a draft ({access}). Its order stays.
+    #[delete("/draft-orders/{id}", staff(OrdersWrite))]
+    async fn delete_draft_order(&self, caller: &Caller, id: DraftOrderId) -> Result<(), Error>;
+
+    /// Place a draft's order ({access}). A completed draft returns the order that it has.
+    #[post("/draft-orders/{id}/complete", staff(OrdersWrite), status = 202, errors(409))]
+    async fn complete_draft_order(
+        &self,
+        caller: &Caller,
+        id: DraftOrderId,
+        input: CompleteDraft,
+    ) -> Result<Order, Error>;
+}

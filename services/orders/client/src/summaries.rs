@@ -1,0 +1,115 @@
+//! What the order list shows to staff beside the order itself: customer, payment status and tags.
+
+use events::{CustomerId, OrderId};
+use garde::Validate;
+use serde::{Deserialize, Serialize};
+use service::{Caller, Error};
+use utoipa::ToSchema;
+
+use crate::{ListTimelines, OrdersClient};
+
+/// A list of orders for daily work.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "SCREAMING_SNAKE_CASE")]
+pub enum OrderView {
+    /// All orders except failed checkouts.
+    All,
+    /// Paid orders with units left to ship.
+    ToShip,
+    /// Orders that wait for the customer to pay.
+    Unpaid,
+    /// Orders with a return.
+    Returns,
+    /// Cancelled orders, expired bank transfers, and failed orders that staff entered.
+    Cancelled,
+    /// All other failed orders, such as those with a declined card.
+    FailedCheckouts,
+}
+
+/// Whether an order is paid.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "SCREAMING_SNAKE_CASE")]
+pub enum OrderPaymentStatus {
+    /// The payment has not arrived yet.
+    Pending,
+    /// Paid in full.
+    Paid,
+    /// A refund has yet to be sent.
+    RefundPending,
+    /// Some of the payment was refunded.
+    PartiallyRefunded,
+    /// All of the payment was refunded.
+    Refunded,
+    /// The order ended before it was paid.
+    Voided,
+}
+
+/// The facts about an order that only staff see.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct OrderSummary {
+    /// Order id.
+    pub order_id: OrderId,
+    /// Whether it is paid.
+    pub payment_status: OrderPaymentStatus,
+    /// Tags, in alphabetical order.
+    pub tags: Vec<String>,
+    /// The customer; null without CUSTOMERS_READ, or once they are erased.
+    pub customer: Option<CustomerSummary>,
+}
+
+/// The customer of an order.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct CustomerSummary {
+    /// Id of the customer record.
+    pub id: CustomerId,
+    /// Name, if known.
+    pub name: Option<String>,
+    /// Email address.
+    pub email: String,
+    /// Number of paid orders that are not cancelled.
+    pub order_count: i32,
+}
+
+/// Request to add and remove tags. A tag has 1 to 40 characters and no comma; case and accents are ignored.
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct TagOrders {
+    /// 1 to 100 orders.
+    #[garde(length(min = 1, max = 100))]
+    #[schema(min_items = 1, max_items = 100)]
+    pub order_ids: Vec<OrderId>,
+    /// Tags to add. An order can have 20.
+    #[serde(default)]
+    #[garde(length(max = 20), inner(custom(is_tag)))]
+    #[schema(max_items = 20, max_length = 40)]
+    pub add: Vec<String>,
+    /// Tags to remove.
+    #[serde(default)]
+    #[garde(length(max = 20), inner(custom(is_tag)))]
+    #[schema(max_items = 20, max_length = 40)]
+    pub remove: Vec<String>,
+}
+
+/// Checks the form of a tag.
+pub fn is_tag(text: &str, (): &()) -> garde::Result {
+    if text.trim().is_empty() || text.chars().count() > 40 || text.contains(|c: char| c == ',' || c.is_control()) {
+        return Err(garde::Error::new("a tag must have 1 to 40 characters, and no comma or line break"));
+    }
+    Ok(())
+}
+
+/// Summarises and tags orders.
+#[service::api(client = OrdersClient)]
+pub trait OrderSummariesApi: Send + Sync {
+    /// Get the customer, payment status and tags of up to 100 orders ({access}).
+    #[get("/orders/summaries", staff(OrdersRead))]
+    async fn order_summaries(
+        &self,
+        caller: &Caller,
+        #[query(ListTimelines.ids)] ids: &[OrderId],
+    ) -> Result<Vec<OrderSummary>, Error>;
+
+    /// Add and remove tags on all of these orders, or on none ({access}).
+    #[post("/order-tags", staff(OrdersWrite), errors(404, 409 = "`too_many_tags`"))]
+    async fn tag_orders(&self, caller: &Caller, input: TagOrders) -> Result<(), Error>;
+}

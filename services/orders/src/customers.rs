@@ -1,0 +1,127 @@
+//! Customer records, and the task that keeps them in step with users and orders. See ADR 56.
+
+mod handlers;
+pub(crate) mod projection;
+pub(crate) mod repository;
+
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use database::{BoxFuture, Connection, Database};
+use events::UserId;
+use service::changes::ChangeQuery;
+use service::{Caller, Error, Found};
+use tokio::sync::Mutex;
+use tokio_util::sync::CancellationToken;
+use users_client::changes::UserChangesApi;
+use users_client::{MAX_IDS, User};
+
+use crate::SERVICE;
+use crate::links::Links;
+
+/// The task pauses this many times as long as it has worked, within these bounds. Readers do not wait for it.
+const PAUSE_FACTOR: u32 = 30;
+const MIN_PAUSE: Duration = Duration::from_secs(1);
+const MAX_PAUSE: Duration = Duration::from_secs(10);
+/// How long a read waits for the newest changes.
+const READ_TIMEOUT: Duration = Duration::from_secs(2);
+/// How long a request waits that must know all of a customer's users.
+const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(8);
+
+/// Keeps the customer records.
+pub struct Customers {
+    pub(crate) links: Arc<Links>,
+    feed: Arc<dyn UserChangesApi>,
+    /// Keeps concurrent readers from applying the same batch.
+    applying: Mutex<()>,
+}
+
+impl Customers {
+    /// Creates the feature. A task must run [`follow_changes`].
+    pub fn new(links: Arc<Links>, feed: Arc<dyn UserChangesApi>) -> Arc<Customers> {
+        Arc::new(Customers { links, feed, applying: Mutex::new(()) })
+    }
+
+    pub(crate) fn database(&self) -> &Database {
+        &self.links.orders.database
+    }
+
+    pub(crate) fn as_service(&self) -> Result<Caller, Error> {
+        Caller::of_service(SERVICE, &self.links.keys)
+    }
+
+    /// Applies a batch of changes, and returns a connection. While the users service is down, the records lag.
+    pub(crate) async fn read_fresh(&self) -> Result<Connection, Error> {
+        let applied = tokio::time::timeout(READ_TIMEOUT, self.apply_batch()).await;
+        if !matches!(applied, Ok(Ok(_))) {
+            tracing::debug!(?applied, "reading customer records without their newest changes");
+        }
+        Ok(self.database().read().await?)
+    }
+
+    /// Applies all changes. Errors: 503 if that takes too long, as it can just after an upgrade.
+    async fn catch_up(&self) -> Result<(), Error> {
+        let all = async {
+            while self.apply_batch().await? {}
+            Ok(())
+        };
+        tokio::time::timeout(CATCH_UP_TIMEOUT, all).await.map_err(Error::unavailable)?
+    }
+
+    /// Returns whether more changes may be waiting.
+    fn apply_batch(&self) -> BoxFuture<'_, Result<bool, Error>> {
+        Box::pin(async move {
+            let _applying = self.applying.lock().await;
+            let has_more = self.read_feed().await?;
+            let batch = projection::next_batch(&self.database().read().await?).await?;
+            if batch.users.is_empty() {
+                return Ok(has_more);
+            }
+            let (is_full, users) = (batch.is_full(), self.users(&batch.users).await?);
+            self.database().write_batch(move |tx| Box::pin(projection::apply(tx, batch, users))).await?;
+            Ok(has_more || is_full)
+        })
+    }
+
+    /// Queues a page of changed users. Returns whether the feed has more.
+    async fn read_feed(&self) -> Result<bool, Error> {
+        let cursor = projection::cursor(&self.database().read().await?).await?;
+        // A users service of the previous release lacks the route, but its changes are listed later.
+        let page = self.feed.user_changes(&self.as_service()?, ChangeQuery { cursor, limit: None }).await.found()?;
+        let Some(page) = page.filter(|page| !page.ids.is_empty()) else { return Ok(false) };
+        let has_more = page.has_more;
+        self.database().write_statement(move |tx| Box::pin(projection::queue(tx, page))).await?;
+        Ok(has_more)
+    }
+
+    /// Returns those of these users who are not closed.
+    async fn users(&self, ids: &[UserId]) -> Result<Vec<User>, Error> {
+        let (caller, mut users) = (self.as_service()?, Vec::new());
+        for some in ids.chunks(MAX_IDS) {
+            users.extend(self.links.users.users_by_ids(&caller, some).await?);
+        }
+        Ok(users)
+    }
+}
+
+/// Applies changes of users and orders to the customer records until `shutdown`.
+pub fn follow_changes(customers: Arc<Customers>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+    Box::pin(async move {
+        let follow = async {
+            let mut pause = MIN_PAUSE;
+            loop {
+                tokio::time::sleep(pause).await;
+                let started = Instant::now();
+                pause = match customers.apply_batch().await {
+                    Ok(true) => Duration::ZERO,
+                    Ok(false) => (started.elapsed() * PAUSE_FACTOR).clamp(MIN_PAUSE, MAX_PAUSE),
+                    Err(error) => {
+                        tracing::warn!(%error, "could not update the customer records; retrying");
+                        MAX_PAUSE
+                    }
+                };
+            }
+        };
+        shutdown.run_until_cancelled(follow).await;
+    })
+}

@@ -1,0 +1,194 @@
+//! The implementation of [`CustomersApi`].
+//!
+//! A change of address and an erasure also change the users service. Each of their steps can be repeated, and the record
+//! changes last, so staff finish an interrupted request by sending it again.
+
+use async_trait::async_trait;
+use chrono::Utc;
+use database::Transaction;
+use database::audit::{self, Action, Operator, Outcome, Subject};
+use events::{CustomerId, UserId};
+use orders_client::customers::{Customer, CustomerData, CustomerFields, CustomerFilter, CustomersApi, GuestOrder};
+use orders_client::{Order, OrdersClient};
+use service::idempotency::{self, Operation};
+use service::{Caller, Error, Found, OnConstraint, Page, PageQuery, Role, email_address, validate};
+use users_client::{UpdateProfile, User};
+
+use super::{Customers, projection, repository};
+use crate::{drafts, links, privacy, withdrawals};
+
+const CREATE: Action = Action::named("customer.create");
+const UPDATE: Action = Action::named("customer.update");
+const ERASE: Action = Action::named("customer.erase");
+
+#[async_trait]
+impl CustomersApi for Customers {
+    async fn customers(&self, _: &Caller, filter: CustomerFilter, page: PageQuery) -> Result<Page<Customer>, Error> {
+        validate(&filter)?;
+        let (after, rows) = (page.after()?, page.rows()?);
+        let found = repository::list(&self.read_fresh().await?, &filter, after, rows).await?;
+        Page::new(&page, found, |customer| customer.id)
+    }
+
+    async fn customer(&self, _: &Caller, id: CustomerId) -> Result<Customer, Error> {
+        repository::find(&self.read_fresh().await?, id).await?.ok_or_else(not_found)
+    }
+
+    async fn create_customer(&self, caller: &Caller, input: CustomerFields) -> Result<Customer, Error> {
+        validate(&input)?;
+        let email = email_address::checked(input.email.as_deref().unwrap_or_default())?;
+        let operation = Operation::new(OrdersClient::CREATE_CUSTOMER, caller, None, &input)?;
+        let (id, actor) = (CustomerId::new(), caller.actor()?);
+        let exists = || Error::conflict("customer_exists", "a customer with this email address already exists");
+        self.catch_up().await?;
+        idempotency::write(self.database(), operation, move |tx| {
+            Box::pin(async move {
+                projection::lock(tx).await?;
+                repository::insert(tx, id, &email).await.on_constraint("customers_email", exists)?;
+                save(tx, id, input, actor, CREATE).await
+            })
+        })
+        .await
+    }
+
+    async fn update_customer(&self, caller: &Caller, id: CustomerId, input: CustomerFields) -> Result<Customer, Error> {
+        validate(&input)?;
+        let email = input.email.as_deref().map(email_address::checked).transpose()?;
+        let operation = Operation::new(OrdersClient::UPDATE_CUSTOMER, caller, None, &(id, &input))?;
+        if let Some(response) = self.links.orders.stored_responses.to(&operation).await? {
+            return response;
+        }
+        let (customer, users) = self.with_users(id).await?;
+        let email = email.filter(|email| *email != customer.email);
+        // The account is first: only its address can be taken.
+        for user in users.into_iter().filter(|_| email.is_some()) {
+            let change = UpdateProfile { email: email.clone(), ..UpdateProfile::default() };
+            self.links.users.update_profile(&caller.with_idempotency_key(None), user, change).await.found()?;
+        }
+        let actor = caller.actor()?;
+        idempotency::write(self.database(), operation, move |tx| {
+            Box::pin(async move {
+                projection::lock(tx).await?;
+                let id = match email {
+                    Some(email) => projection::change_email(tx, customer.id, &email).await?,
+                    None => customer.id,
+                };
+                save(tx, id, input, actor, UPDATE).await
+            })
+        })
+        .await
+    }
+
+    async fn erase_customer(&self, caller: &Caller, id: CustomerId) -> Result<(), Error> {
+        let operation = Operation::new(OrdersClient::ERASE_CUSTOMER, caller, None, &id)?;
+        if let Some(response) = self.links.orders.stored_responses.to(&operation).await? {
+            return response;
+        }
+        let (Customer { id, email, account_id, .. }, users) = self.with_users(id).await?;
+        if self.users(account_id.as_slice()).await?.iter().any(is_staff) {
+            return Err(Error::conflict("customer_is_staff", "this customer has a staff role; remove that first"));
+        }
+        let buyers = users.clone();
+        self.database().write(move |tx| Box::pin(erase_orders(tx, buyers, email))).await?;
+        for user in users {
+            self.links.users.delete_profile(&caller.with_idempotency_key(None), user).await.found()?;
+        }
+        let actor = caller.actor()?;
+        idempotency::write(self.database(), operation, move |tx| {
+            Box::pin(async move {
+                projection::lock(tx).await?;
+                repository::delete(tx, id).await?;
+                record(tx, id, actor, ERASE).await
+            })
+        })
+        .await
+    }
+
+    async fn customer_data(&self, _: &Caller, id: CustomerId) -> Result<CustomerData, Error> {
+        let (customer, user_ids) = self.with_users(id).await?;
+        let db = self.database().read().await?;
+        let withdrawals = withdrawals::repository::of_address(&db, &customer.email).await?;
+        let draft_orders = drafts::repository::of_address(&db, &customer.email).await?;
+        Ok(CustomerData { customer, user_ids, withdrawals, draft_orders })
+    }
+
+    async fn guest_orders(&self, caller: &Caller, page: PageQuery) -> Result<Page<GuestOrder>, Error> {
+        let (reader, after, rows) = (caller.user()?.user_id, page.after()?, page.rows()?);
+        let key = |order: &GuestOrder| order.id;
+        let Some(User { email, .. }) = self.links.customer(reader).await?.filter(|user| user.email_verified) else {
+            return Page::new(&page, Vec::new(), key);
+        };
+        let db = self.read_fresh().await?;
+        let customer = repository::id_of_address(&db, &email).await?;
+        let ids = repository::guest_orders(&db, customer, reader, after, rows).await?;
+        let orders = crate::repository::by_id(&db, &ids).await?;
+        let linked = |order: &Order| GuestOrder {
+            id: order.id,
+            number: order.number_or_short(),
+            status: order.status,
+            awaiting_payment: order.awaiting_payment,
+            total: order.total,
+            created_at: order.created_at,
+            token: links::sign(&self.links.keys, order.id, &email, Utc::now()),
+        };
+        Page::new(&page, ids.iter().filter_map(|id| orders.get(id)).map(linked).collect(), key)
+    }
+}
+
+impl Customers {
+    /// Returns a record with all its users, the account first.
+    async fn with_users(&self, id: CustomerId) -> Result<(Customer, Vec<UserId>), Error> {
+        self.catch_up().await?;
+        let db = self.database().read().await?;
+        let customer = repository::find(&db, id).await?.ok_or_else(not_found)?;
+        let users = repository::users(&db, customer.id).await?;
+        Ok((customer, users))
+    }
+
+    /// Returns the account that has proved this address to be its own.
+    pub(crate) async fn verified_account(&self, email: &str) -> Result<Option<UserId>, Error> {
+        let db = self.read_fresh().await?;
+        let Some(id) = repository::id_of_address(&db, email).await? else { return Ok(None) };
+        let account = repository::find(&db, id).await?.and_then(|customer| customer.account_id);
+        drop(db);
+        let is_proven = |user: &User| user.email_verified && email_address::is_same(&user.email, email);
+        Ok(self.users(account.as_slice()).await?.pop().filter(is_proven).map(|user| user.id))
+    }
+}
+
+async fn erase_orders(tx: &Transaction, users: Vec<UserId>, email: String) -> Result<(), Error> {
+    let is_open = repository::has_open_return(tx, &users).await?
+        || privacy::erase_orders(tx, &users).await?.is_some()
+        || repository::erase_address(tx, &email).await?;
+    if is_open {
+        let message = "this customer has an open order, return or withdrawal; finish or cancel it first";
+        return Err(Error::conflict("customer_has_open_orders", message));
+    }
+    Ok(())
+}
+
+async fn save(
+    tx: &Transaction,
+    id: CustomerId,
+    fields: CustomerFields,
+    actor: String,
+    action: Action,
+) -> Result<Customer, Error> {
+    repository::edit(tx, id, fields).await?;
+    projection::refresh(tx, &[id]).await?;
+    record(tx, id, actor, action).await?;
+    repository::find(tx, id).await?.ok_or_else(not_found)
+}
+
+async fn record(tx: &Transaction, id: CustomerId, actor: String, action: Action) -> Result<(), Error> {
+    audit::record(tx, &Operator { actor, reason: None }, action, &[Subject::new(id.uuid())], Outcome::Done).await?;
+    Ok(())
+}
+
+pub(super) fn is_staff(user: &User) -> bool {
+    user.role == Role::Admin || !user.permissions.is_empty()
+}
+
+fn not_found() -> Error {
+    Error::not_found("customer_not_found", "customer not found")
+}

@@ -1,0 +1,188 @@
+//! SQL that derives customer records from users and orders. Totals are always summed anew, so no change counts twice.
+
+use std::collections::{HashMap, HashSet};
+
+use database::{Command, Connection, Error, Transaction};
+use events::{CustomerId, UserId};
+use users_client::User;
+use users_client::changes::UserChanges;
+use uuid::{NoContext, Timestamp, Uuid};
+
+use super::handlers::is_staff;
+
+const BATCH_USERS: u16 = 500;
+const BATCH_CHANGES: u16 = 20_000;
+
+database::statements! {
+    LOCK_CUSTOMERS: WriteSql = "SELECT pg_advisory_xact_lock(hashtext('orders.customers')::bigint)";
+    USER_CURSOR = "SELECT cursor FROM user_feed";
+    QUEUE_USERS = "WITH queued AS (INSERT INTO customer_changes (user_id) SELECT unnest($1::uuid[]))
+        INSERT INTO user_feed (cursor) VALUES ($2) ON CONFLICT (singleton) DO UPDATE SET cursor = $2";
+    CHANGED_USERS = "SELECT user_id, array_agg(id) AS ids FROM (SELECT id, user_id FROM customer_changes ORDER BY id LIMIT $2) AS oldest
+        GROUP BY user_id ORDER BY min(id) LIMIT $1";
+    TAKE_CHANGES = "DELETE FROM customer_changes WHERE id = ANY ($1) RETURNING user_id";
+    LINKS = "SELECT user_id, customer_id, (SELECT email FROM customers WHERE id = customer_id) AS email
+        FROM customer_users WHERE user_id = ANY ($1)";
+    /// The record of a user, if it is only theirs.
+    OWN_RECORD = "SELECT id FROM customers WHERE id = (SELECT customer_id FROM customer_users WHERE user_id = $1)
+        AND NOT created_by_staff AND (SELECT count(*) FROM customer_users WHERE customer_id = customers.id) = 1";
+    UNLINK = "DELETE FROM customer_users WHERE user_id = ANY ($1)";
+    BUYERS = "SELECT id FROM unnest($1::uuid[]) AS users (id)
+        WHERE (SELECT count(*) FROM orders WHERE user_id = users.id) > 0";
+    ADD_CUSTOMERS = "INSERT INTO customers AS known (id, email, created_at)
+        SELECT DISTINCT ON (lower(email COLLATE \"C\")) * FROM unnest($1::uuid[], $2::text[], $3::timestamptz[]) AS new (id, email, at)
+        ORDER BY lower(email COLLATE \"C\"), at
+        ON CONFLICT (lower(email COLLATE \"C\")) DO UPDATE SET created_at = excluded.created_at WHERE excluded.created_at < known.created_at";
+    /// The name outlives the addresses of the user's orders.
+    LINK = "INSERT INTO customer_users AS known (user_id, customer_id, username, name)
+        SELECT u.id, (SELECT id FROM customers WHERE lower(email COLLATE \"C\") = lower(u.email COLLATE \"C\")), u.username,
+               (SELECT coalesce(billing_address, shipping_address) ->> 'full_name'
+                FROM (SELECT id, billing_address, shipping_address FROM orders WHERE user_id = u.id OFFSET 0) AS own
+                WHERE shipping_address IS NOT NULL ORDER BY id LIMIT 1)
+        FROM unnest($1::uuid[], $2::text[], $3::text[]) AS u (id, email, username)
+        ON CONFLICT (user_id) DO UPDATE
+        SET customer_id = excluded.customer_id, username = excluded.username, name = coalesce(excluded.name, known.name)
+        RETURNING customer_id";
+    DELETE_UNUSED = "DELETE FROM customers WHERE id = ANY ($1) AND NOT created_by_staff
+        AND (SELECT count(*) FROM customer_users WHERE customer_id = customers.id) = 0";
+    REFRESH = "UPDATE customers c SET tag_keys = nullif(tag_keys(tags), '{}'),
+            (name, words, account_id) = (
+                SELECT coalesce(c.entered_name, (array_agg(name ORDER BY username IS NULL, user_id) FILTER (WHERE name IS NOT NULL))[1]),
+                       array_to_tsvector(name_words(c.email)
+                           || name_words(concat_ws(' ', c.entered_name, min(username), string_agg(DISTINCT name, ' ')))),
+                       (array_agg(user_id) FILTER (WHERE username IS NOT NULL))[1]
+                FROM customer_users WHERE customer_id = c.id),
+            (order_count, spent, recent_orders, consent_at) = (
+                WITH placed AS (
+                    SELECT o.* FROM customer_users u, LATERAL (
+                        SELECT id, currency, newsletter_consent_at, status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED') AS is_sold,
+                               total - CASE WHEN refunds_revision = 0 THEN 0 ELSE (
+                                   SELECT coalesce(sum(amount), 0) FROM order_refunds WHERE order_id = orders.id AND status = 'succeeded') END AS net
+                        FROM orders WHERE user_id = u.user_id OFFSET 0) AS o
+                    WHERE u.customer_id = c.id)
+                SELECT count(*) FILTER (WHERE is_sold),
+                       (SELECT coalesce(jsonb_object_agg(currency, net), '{}')
+                        FROM (SELECT currency, sum(net) AS net FROM placed WHERE is_sold GROUP BY currency) AS sums),
+                       ARRAY(SELECT id FROM placed WHERE is_sold ORDER BY id DESC LIMIT 10),
+                       CASE WHEN max(newsletter_consent_at) > coalesce(c.consent_set_at, '-infinity') THEN max(newsletter_consent_at)
+                            WHEN c.consent THEN c.consent_set_at END
+                FROM placed)
+        WHERE id = ANY ($1)";
+    RENAME = "UPDATE customers SET email = $2 WHERE id = $1";
+    MOVE_USERS = "UPDATE customer_users SET customer_id = $2 WHERE customer_id = $1";
+    MERGE = "WITH gone AS (DELETE FROM customers WHERE id = $1 RETURNING *)
+        UPDATE customers c SET created_at = least(c.created_at, gone.created_at),
+            created_by_staff = c.created_by_staff OR gone.created_by_staff,
+            entered_name = coalesce(c.entered_name, gone.entered_name), phone = coalesce(c.phone, gone.phone),
+            note = nullif(concat_ws(E'\\n\\n', c.note, gone.note), ''), tags = changed_tags(c.tags || gone.tags, '{}'),
+            addresses = c.addresses || gone.addresses, consent_set_at = greatest(c.consent_set_at, gone.consent_set_at),
+            consent = CASE WHEN gone.consent_set_at > coalesce(c.consent_set_at, '-infinity') THEN gone.consent ELSE c.consent END
+        FROM gone WHERE c.id = $2";
+}
+
+/// The oldest queued changes.
+pub struct Batch {
+    changes: Vec<i64>,
+    /// Their users, each once.
+    pub users: Vec<UserId>,
+}
+
+impl Batch {
+    /// Returns whether a limit may have cut the batch short.
+    pub fn is_full(&self) -> bool {
+        self.users.len() == usize::from(BATCH_USERS) || self.changes.len() == usize::from(BATCH_CHANGES)
+    }
+}
+
+/// Makes this transaction the only one that changes customer records.
+pub async fn lock(tx: &Transaction) -> Result<(), Error> {
+    tx.execute(LOCK_CUSTOMERS, &[]).await.map(drop)
+}
+
+/// Returns how far the change feed of users has been read.
+pub async fn cursor(db: &Connection) -> Result<Option<String>, Error> {
+    Ok(db.query_opt(USER_CURSOR, &[]).await?.map(|row| row.get("cursor")))
+}
+
+/// Queues a page of that feed.
+pub async fn queue(tx: &Transaction, page: UserChanges) -> Result<(), Error> {
+    tx.execute(QUEUE_USERS, &[&page.ids, &page.cursor]).await.map(drop)
+}
+
+/// Reads the oldest changes, and leaves them queued.
+pub async fn next_batch(db: &Connection) -> Result<Batch, Error> {
+    let rows = db.query(CHANGED_USERS, &[&i64::from(BATCH_USERS), &i64::from(BATCH_CHANGES)]).await?;
+    Ok(Batch {
+        changes: rows.iter().flat_map(|row| row.get::<_, Vec<i64>>("ids")).collect(),
+        users: rows.iter().map(|row| row.get("user_id")).collect(),
+    })
+}
+
+/// Applies a batch. `users` are its open users, read after the batch.
+pub async fn apply(tx: &Transaction, batch: Batch, mut users: Vec<User>) -> Result<(), Error> {
+    lock(tx).await?;
+    // A process that has applied a later state of a user has also taken that user's changes of this batch.
+    let taken: HashSet<UserId> =
+        tx.query(TAKE_CHANGES, &[&batch.changes]).await?.iter().map(|row| row.get(0)).collect();
+    users.retain(|user| taken.contains(&user.id));
+    let ids = Vec::from_iter(taken);
+    let open: HashMap<UserId, &User> = users.iter().map(|user| (user.id, user)).collect();
+    let mut buyers: HashSet<UserId> = tx.query(BUYERS, &[&ids]).await?.iter().map(|row| row.get(0)).collect();
+    let (mut changed, mut closed) = (Vec::<CustomerId>::new(), Vec::new());
+    for row in tx.query(LINKS, &[&ids]).await? {
+        let id: UserId = row.get("user_id");
+        changed.push(row.get("customer_id"));
+        buyers.insert(id);
+        match open.get(&id) {
+            None => closed.push(id),
+            Some(user) if user.email.eq_ignore_ascii_case(row.get("email")) => {}
+            Some(user) => changed.extend(follow_user(tx, user).await?),
+        }
+    }
+    tx.execute(UNLINK, &[&closed]).await?;
+    users.retain(|user| buyers.contains(&user.id) || !(user.is_guest || is_staff(user)));
+    changed.extend(link(tx, &users).await?);
+    tx.execute(DELETE_UNUSED, &[&changed]).await?;
+    refresh(tx, &changed).await
+}
+
+/// Moves a user to their new address. A record that is only theirs goes with them, with what staff entered.
+async fn follow_user(tx: &Transaction, user: &User) -> Result<Vec<CustomerId>, Error> {
+    if let Some(row) = tx.query_opt(OWN_RECORD, &[&user.id]).await? {
+        change_email(tx, row.get("id"), &user.email).await?;
+    }
+    link(tx, std::slice::from_ref(user)).await
+}
+
+/// Links users to the records of their addresses, which it creates if necessary. Returns those records.
+async fn link(tx: &Transaction, users: &[User]) -> Result<Vec<CustomerId>, Error> {
+    let id_at = |user: &User| {
+        let (seconds, nanos) = (user.created_at.timestamp().unsigned_abs(), user.created_at.timestamp_subsec_nanos());
+        Uuid::new_v7(Timestamp::from_unix(NoContext, seconds, nanos))
+    };
+    let add = Command::new(ADD_CUSTOMERS)
+        .column(users, id_at)
+        .column(users, |user| &user.email)
+        .column(users, |user| user.created_at);
+    let link = Command::new(LINK)
+        .column(users, |user| user.id)
+        .column(users, |user| &user.email)
+        .column(users, |user| (!user.is_guest).then_some(&user.username));
+    Ok(tx.all(&[add, link]).await?[1].iter().map(|row| row.get("customer_id")).collect())
+}
+
+/// Gives a record a new address, or merges it into the one that has it. Returns the record of the address.
+pub async fn change_email(tx: &Transaction, id: CustomerId, email: &str) -> Result<CustomerId, Error> {
+    let Some(other) = super::repository::id_of_address(tx, email).await?.filter(|other| *other != id) else {
+        tx.execute(RENAME, &[&id, &email]).await?;
+        return Ok(id);
+    };
+    tx.execute(MOVE_USERS, &[&id, &other]).await?;
+    tx.execute(MERGE, &[&id, &other]).await?;
+    Ok(other)
+}
+
+/// Computes the derived columns of these records.
+pub async fn refresh(tx: &Transaction, ids: &[CustomerId]) -> Result<(), Error> {
+    tx.execute(REFRESH, &[&ids]).await.map(drop)
+}

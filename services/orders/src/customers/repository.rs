@@ -1,0 +1,158 @@
+//! SQL that reads customer records, and stores what staff enter.
+
+use database::{Connection, Error, Row, Transaction};
+use events::{Address, CustomerId, Money, OrderId, UserId};
+use orders_client::customers::{Customer, CustomerFields, CustomerFilter};
+use service::email_address;
+use tokio_postgres::types::Json;
+use uuid::Uuid;
+
+use crate::repository::listing::{Listing, Words};
+use crate::summaries::repository::trimmed;
+
+const WORDS: Words = Words { table: "customers", key: "id", column: "words" };
+
+database::statements! {
+    CUSTOMERS = "SELECT id, email, name, phone, note, tags, addresses, consent_at, account_id, order_count, created_at,
+            ARRAY(SELECT key FROM jsonb_each_text(spent) ORDER BY key) AS currencies,
+            ARRAY(SELECT value::numeric FROM jsonb_each_text(spent) ORDER BY key) AS amounts,
+            ARRAY(SELECT (SELECT shipping_address FROM orders WHERE id = recent) FROM unnest(recent_orders) AS recent) AS shipped_to,
+            (SELECT jsonb_build_object('id', id, 'created_at', created_at, 'number', (SELECT number FROM order_keys WHERE order_id = id))
+             FROM orders WHERE id = recent_orders[1]) AS last_order
+        FROM customers WHERE id = ANY ($1) ORDER BY id DESC";
+    CUSTOMER_OF_USER = "SELECT customer_id FROM customer_users WHERE user_id = $1";
+    CUSTOMER_OF_ADDRESS = "SELECT id FROM customers WHERE lower(email COLLATE \"C\") = lower($1::text COLLATE \"C\")";
+    USERS_OF_CUSTOMER = "SELECT user_id FROM customer_users WHERE customer_id = $1 ORDER BY username IS NULL, user_id";
+    GUEST_ORDERS = "SELECT id FROM customer_users u, LATERAL (SELECT id, status FROM orders WHERE user_id = u.user_id OFFSET 0) AS own
+        WHERE customer_id = $1 AND username IS NULL AND user_id <> $2 AND status NOT IN ('FAILED', 'COMPENSATED')
+          AND ($3::uuid IS NULL OR id < $3)
+        ORDER BY id DESC LIMIT $4";
+    INSERT_CUSTOMER = "INSERT INTO customers (id, email, created_by_staff) VALUES ($1, $2, true)";
+    EDIT_CUSTOMER = "UPDATE customers SET entered_name = nullif(coalesce($2, entered_name), ''),
+            phone = nullif(coalesce($3, phone), ''), note = nullif(coalesce($4, note), ''),
+            tags = changed_tags(coalesce($5, tags), '{}'), addresses = coalesce($6, addresses),
+            consent = CASE WHEN $7 AND consent_at IS NOT NULL THEN consent ELSE coalesce($7, consent) END,
+            consent_set_at = CASE WHEN NOT $7 OR $7 AND consent_at IS NULL THEN now() ELSE consent_set_at END
+        WHERE id = $1";
+    OPEN_RETURN = "SELECT id FROM orders WHERE user_id = ANY ($1)
+        AND (SELECT bool_or(status NOT IN ('DECLINED', 'CLOSED')) FROM returns WHERE order_id = orders.id)";
+    ERASE_ADDRESS = "WITH drafts AS (DELETE FROM draft_orders WHERE lower(email) = lower($1)),
+            receipts AS (DELETE FROM mails WHERE lower(data -> 'withdrawal' ->> 'email') = lower($1))
+        DELETE FROM withdrawals WHERE lower(email) = lower($1) RETURNING done_at IS NULL AS is_open";
+    DELETE_CUSTOMER = "DELETE FROM customers WHERE id = $1";
+}
+
+/// Lists the matching customers, newest first.
+pub async fn list(
+    db: &Connection,
+    filter: &CustomerFilter,
+    after: Option<CustomerId>,
+    rows: i64,
+) -> Result<Vec<Customer>, Error> {
+    let mut text = filter.q.as_deref().map(str::trim).filter(|text| !text.is_empty());
+    let address = text.take_if(|text| text.find('@') > Some(0));
+    let address = address.map(|start| email_address::normalize(start).to_ascii_lowercase());
+    let mut listing = Listing::new("customers", &after, rows);
+    listing.with("lower(email COLLATE \"C\") BETWEEN ?::text AND ?::text || chr(127)", &address);
+    listing.with("tag_keys @> ARRAY[fold_text(trim(?))]", &filter.tag);
+    listing.with("(consent_at IS NOT NULL) = ?", &filter.newsletter_consent);
+    listing.with("(account_id IS NOT NULL) = ?", &filter.has_account);
+    listing.with("order_count >= ?", &filter.min_orders);
+    let ids = match &text {
+        Some(text) => listing.search(db, &WORDS, text).await?,
+        None => listing.ids(db).await?,
+    };
+    by_ids(db, &ids).await
+}
+
+/// Finds a record by its id, or by that of one of its users.
+pub async fn find(db: &Connection, id: CustomerId) -> Result<Option<Customer>, Error> {
+    let of_user = db.query_opt(CUSTOMER_OF_USER, &[&id]).await?;
+    Ok(by_ids(db, &[of_user.map_or(id.uuid(), |row| row.get(0))]).await?.pop())
+}
+
+async fn by_ids(db: &Connection, ids: &[Uuid]) -> Result<Vec<Customer>, Error> {
+    db.query_by_keys(CUSTOMERS, ids).await?.iter().map(customer).collect()
+}
+
+fn customer(row: &Row) -> Result<Customer, Error> {
+    let Json(saved_addresses) = row.try_get::<_, Json<Vec<Address>>>("addresses")?;
+    let mut addresses = saved_addresses.clone();
+    for Json(address) in row.try_get::<_, Vec<Option<Json<Address>>>>("shipped_to")?.into_iter().flatten() {
+        if !addresses.contains(&address) {
+            addresses.push(address);
+        }
+    }
+    let money = |(code, amount): (&str, _)| {
+        let currency = code.parse().expect("only known currencies are written");
+        Money::from_decimal(amount, currency).expect("amounts are written with their currency's digits")
+    };
+    let amounts: Vec<rust_decimal::Decimal> = row.get("amounts");
+    Ok(Customer {
+        id: row.get("id"),
+        email: row.get("email"),
+        name: row.get("name"),
+        phone: row.get("phone"),
+        note: row.get("note"),
+        tags: row.get("tags"),
+        saved_addresses,
+        addresses,
+        newsletter_consent_at: row.get("consent_at"),
+        account_id: row.get("account_id"),
+        order_count: row.get("order_count"),
+        total_spent: row.get::<_, Vec<&str>>("currencies").into_iter().zip(amounts).map(money).collect(),
+        last_order: row.try_get::<_, Option<Json<_>>>("last_order")?.map(|Json(order)| order),
+        created_at: row.get("created_at"),
+    })
+}
+
+/// Finds the record of an email address.
+pub async fn id_of_address(db: &Connection, email: &str) -> Result<Option<CustomerId>, Error> {
+    Ok(db.query_opt(CUSTOMER_OF_ADDRESS, &[&email]).await?.map(|row| row.get("id")))
+}
+
+/// Lists a customer's users, the account first.
+pub async fn users(db: &Connection, id: CustomerId) -> Result<Vec<UserId>, Error> {
+    Ok(db.query(USERS_OF_CUSTOMER, &[&id]).await?.iter().map(|row| row.get("user_id")).collect())
+}
+
+/// Lists the orders of a customer's guests other than `reader`, newest first, without failed ones.
+pub async fn guest_orders(
+    db: &Connection,
+    id: Option<CustomerId>,
+    reader: UserId,
+    after: Option<OrderId>,
+    rows: i64,
+) -> Result<Vec<OrderId>, Error> {
+    Ok(db.query(GUEST_ORDERS, &[&id, &reader, &after, &rows]).await?.iter().map(|row| row.get("id")).collect())
+}
+
+/// Stores an empty record that staff create.
+pub async fn insert(tx: &Transaction, id: CustomerId, email: &str) -> Result<(), Error> {
+    tx.execute(INSERT_CUSTOMER, &[&id, &email]).await.map(drop)
+}
+
+/// Stores the given fields, except the email address.
+pub async fn edit(tx: &Transaction, id: CustomerId, fields: CustomerFields) -> Result<(), Error> {
+    let [name, phone, note] = [&fields.name, &fields.phone, &fields.note].map(|text| text.as_deref().map(str::trim));
+    let tags = fields.tags.as_deref().map(trimmed);
+    let addresses = fields.addresses.map(|all| Json(all.into_iter().map(Address::tidy).collect::<Vec<_>>()));
+    tx.execute(EDIT_CUSTOMER, &[&id, &name, &phone, &note, &tags, &addresses, &fields.newsletter_consent])
+        .await
+        .map(drop)
+}
+
+/// Returns whether any of these users has an unfinished return.
+pub async fn has_open_return(db: &Connection, users: &[UserId]) -> Result<bool, Error> {
+    Ok(!db.query(OPEN_RETURN, &[&users]).await?.is_empty())
+}
+
+/// Deletes the drafts and withdrawals of an email address. Returns whether a withdrawal was open.
+pub async fn erase_address(tx: &Transaction, email: &str) -> Result<bool, Error> {
+    Ok(tx.query(ERASE_ADDRESS, &[&email]).await?.iter().any(|row| row.get("is_open")))
+}
+
+/// Deletes a record.
+pub async fn delete(tx: &Transaction, id: CustomerId) -> Result<(), Error> {
+    tx.execute(DELETE_CUSTOMER, &[&id]).await.map(drop)
+}

@@ -1,0 +1,92 @@
+//! SQL for draft orders.
+
+use cart_client::staff_orders::PricedOrder;
+use database::{Connection, Error, OldRows, Row, Transaction};
+use events::{DraftOrderId, OrderId};
+use orders_client::drafts::{DraftContent, DraftOrder};
+use tokio_postgres::types::Json;
+
+macro_rules! columns {
+    () => {
+        "id, content, priced, order_id, created_at, updated_at,
+         (SELECT number FROM order_keys WHERE order_id = draft_orders.order_id) AS order_number,
+         (SELECT status FROM orders WHERE id = order_id) AS order_status"
+    };
+}
+
+database::statements! {
+    LIST_DRAFTS = concat!("SELECT ", columns!(), " FROM draft_orders WHERE $1::uuid IS NULL OR id < $1 ORDER BY id DESC LIMIT $2");
+    FIND_DRAFT = concat!("SELECT ", columns!(), " FROM draft_orders WHERE id = $1");
+    LOCK_DRAFT = concat!("SELECT ", columns!(), " FROM draft_orders WHERE id = $1 FOR UPDATE");
+    DRAFTS_OF_ADDRESS = concat!("SELECT ", columns!(), " FROM draft_orders WHERE lower(email) = lower($1) ORDER BY created_at");
+    SAVE_DRAFT = concat!("INSERT INTO draft_orders (id, email, content, priced) VALUES ($1, $2, $3, $4)
+        ON CONFLICT (id) DO UPDATE SET email = $2, content = $3, priced = $4, order_id = NULL, updated_at = clock_timestamp()
+        RETURNING ", columns!());
+    COMPLETE_DRAFT = "WITH entered AS (UPDATE orders SET entered_by = $3 WHERE id = $2)
+        UPDATE draft_orders SET order_id = $2 WHERE id = $1";
+    DELETE_DRAFT = "DELETE FROM draft_orders WHERE id = $1";
+    FORGET_DRAFTS = concat!("WITH page AS MATERIALIZED (
+            SELECT id, updated_at > now() - make_interval(days => $2) AS waits FROM draft_orders
+            WHERE id > $1 AND id < ", database::first_id_days_ago!("$2"), " ORDER BY id LIMIT 1000),
+        forgotten AS (DELETE FROM draft_orders WHERE id = ANY (ARRAY(SELECT id FROM page WHERE NOT waits)) RETURNING id)
+        SELECT (SELECT id FROM page ORDER BY id DESC LIMIT 1) AS last,
+               (SELECT id FROM page WHERE waits ORDER BY id LIMIT 1) AS waits, (SELECT count(*) FROM forgotten) AS done");
+}
+
+/// Creates the job that deletes the drafts which were last saved more than `kept_days` days ago.
+pub fn old(kept_days: i32) -> OldRows {
+    OldRows::new(FORGET_DRAFTS, kept_days)
+}
+
+/// Lists drafts, newest first.
+pub async fn list(db: &Connection, after: Option<DraftOrderId>, rows: i64) -> Result<Vec<DraftOrder>, Error> {
+    db.query(LIST_DRAFTS, &[&after, &rows]).await?.iter().map(draft).collect()
+}
+
+/// Loads a draft.
+pub async fn find(db: &Connection, id: DraftOrderId) -> Result<Option<DraftOrder>, Error> {
+    db.query_opt(FIND_DRAFT, &[&id]).await?.as_ref().map(draft).transpose()
+}
+
+/// Loads a draft, and locks it until the transaction ends.
+pub async fn lock(tx: &Transaction, id: DraftOrderId) -> Result<Option<DraftOrder>, Error> {
+    tx.query_opt(LOCK_DRAFT, &[&id]).await?.as_ref().map(draft).transpose()
+}
+
+/// Lists the content of the drafts for an email address.
+pub async fn of_address(db: &Connection, email: &str) -> Result<Vec<DraftContent>, Error> {
+    db.query(DRAFTS_OF_ADDRESS, &[&email]).await?.iter().map(|row| Ok(draft(row)?.content)).collect()
+}
+
+/// Creates or replaces a draft, which then has no order.
+pub async fn save(
+    tx: &Transaction,
+    id: DraftOrderId,
+    content: &DraftContent,
+    priced: &PricedOrder,
+) -> Result<DraftOrder, Error> {
+    draft(&tx.query_one(SAVE_DRAFT, &[&id, &content.email, &Json(content), &Json(priced)]).await?)
+}
+
+/// Records a draft's order, and who entered it.
+pub async fn complete(tx: &Transaction, id: DraftOrderId, order: OrderId, actor: &str) -> Result<(), Error> {
+    tx.execute(COMPLETE_DRAFT, &[&id, &order, &actor]).await.map(drop)
+}
+
+/// Deletes a draft. Returns whether it existed.
+pub async fn delete(tx: &Transaction, id: DraftOrderId) -> Result<bool, Error> {
+    Ok(tx.execute(DELETE_DRAFT, &[&id]).await? > 0)
+}
+
+fn draft(row: &Row) -> Result<DraftOrder, Error> {
+    Ok(DraftOrder {
+        id: row.get("id"),
+        content: row.try_get::<_, Json<_>>("content")?.0,
+        priced: row.try_get::<_, Json<_>>("priced")?.0,
+        order_id: row.get("order_id"),
+        order_number: row.get("order_number"),
+        order_status: row.get::<_, Option<&str>>("order_status").and_then(|status| status.parse().ok()),
+        created_at: row.get("created_at"),
+        updated_at: row.get("updated_at"),
+    })
+}

@@ -1,0 +1,28 @@
+//! The change feed of users, which the customer records follow.
+
+use events::UserId;
+use serde::{Deserialize, Serialize};
+use service::changes::ChangeQuery;
+use service::{Caller, Error};
+use utoipa::ToSchema;
+
+use crate::UsersClient;
+
+/// A page of the change feed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct UserChanges {
+    /// The changed users.
+    pub ids: Vec<UserId>,
+    /// The cursor for the next request.
+    pub cursor: String,
+    /// Whether more changes can be read at once.
+    pub has_more: bool,
+}
+
+/// Lists changed users.
+#[service::api(client = UsersClient, tag = "users")]
+pub trait UserChangesApi: Send + Sync {
+    /// Lists new accounts, and users who were closed or have a new email address or username ({access}).
+    #[get("/users/changes", staff(CustomersRead))]
+    async fn user_changes(&self, caller: &Caller, query: ChangeQuery) -> Result<UserChanges, Error>;
+}

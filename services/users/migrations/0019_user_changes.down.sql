@@ -1,0 +1,2 @@
+DROP FUNCTION list_user, number_changes CASCADE;
+DROP TABLE user_changes;

@@ -1,0 +1,24 @@
+//! The implementation of [`UserChangesApi`].
+
+use async_trait::async_trait;
+use events::UserId;
+use service::changes::{ChangeQuery, Changed, Feed};
+use service::{Caller, Error};
+use users_client::changes::{UserChanges, UserChangesApi};
+
+use crate::Users;
+
+database::statements! {
+    CHANGES_AFTER = "SELECT id, change_position FROM user_changes WHERE change_position > $1 ORDER BY change_position LIMIT $2";
+    NUMBER_CHANGES: WriteSql = "SELECT number_changes($1)";
+}
+
+const FEED: Feed = Feed { name: "users", after: CHANGES_AFTER, number: NUMBER_CHANGES };
+
+#[async_trait]
+impl UserChangesApi for Users {
+    async fn user_changes(&self, _caller: &Caller, query: ChangeQuery) -> Result<UserChanges, Error> {
+        let Changed { ids, cursor, has_more } = FEED.read(&self.database, &query).await?;
+        Ok(UserChanges { ids: ids.into_iter().map(UserId).collect(), cursor, has_more })
+    }
+}
