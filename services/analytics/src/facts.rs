@@ -323,7 +323,7 @@ impl OrderFacts {
             (None, None, None) => return,
         };
         let code = self.failure_code.clone().filter(|_| outcome == Outcome::Compensated);
-        let took_ms = self.checkout_at.map_or(0, |began| (at - began).num_milliseconds().max(0));
+        let took_ms = self.checkout_at.or(self.reserved_at).map_or(0, |began| (at - began).num_milliseconds().max(0));
         let figures = Figures { count: 1, quantity: took_ms, ..Figures::default() };
         tally.add(ReportName::SagaOutcomes, day_of(at, zone), outcome_dimension(outcome, code), "", figures);
     }

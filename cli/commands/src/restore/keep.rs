@@ -103,8 +103,10 @@ static PARTS: [Part; 8] = [
         service: orders::SERVICE,
         subject: "erased customers",
         source: Source::SameShop,
-        save: "CREATE TEMP TABLE former_erasures AS SELECT subject_id FROM operator_acts WHERE action = 'customer.erase'",
-        merge: "WITH erased AS (DELETE FROM customers WHERE id IN (TABLE former_erasures) RETURNING email)
+        save: "CREATE TEMP TABLE former_erasures AS SELECT * FROM operator_acts WHERE action = 'customer.erase'",
+        merge: "INSERT INTO operator_acts SELECT (jsonb_populate_record(NULL::operator_acts, to_jsonb(act))).*
+                FROM former_erasures act ON CONFLICT DO NOTHING;
+            WITH erased AS (DELETE FROM customers WHERE id IN (SELECT subject_id FROM former_erasures) RETURNING email)
             DELETE FROM draft_orders WHERE lower(email) IN (SELECT lower(email) FROM erased)",
     },
     Part {

@@ -37,6 +37,8 @@ async fn a_customer_has_the_orders_of_one_address_until_erased() {
     let entered = json!({"id": typo, "note": "Ring twice", "tags": ["Café", " cafe"], "newsletterConsent": false});
     admin.mutate("UpdateCustomer", "", entered).await;
     assert_eq!(desk.list("customers(newsletterConsent: true)", "email").await, ["jm@example.com"]);
+    admin.draft("jm@exmaple.com", json!({})).await;
+    desk.shop.client().as_guest("jm@example.com").await;
     let corrected = json!({"id": typo, "email": "jm@example.com"});
     let merged = admin.mutate("UpdateCustomer", "customer { id note tags newsletterConsentAt }", corrected).await;
     assert_eq!(
@@ -64,6 +66,7 @@ async fn a_customer_has_the_orders_of_one_address_until_erased() {
     admin.mutate("EraseCustomer", "", json!({"id": id})).await;
     desk.wait_for("customers { edges { cursor } }", json!({"edges": []})).await;
     assert_eq!(oracle::count(&owner, addresses).await, 0);
+    assert_eq!(desk.list("draftOrders", "email").await, [""; 0]);
     assert_eq!(oracle::count(&owner, "SELECT count(*) FROM users.users WHERE email ILIKE 'jm@%'").await, 0);
 }
 
@@ -97,6 +100,11 @@ async fn only_a_verified_address_shows_its_guest_orders() {
     ines.mutate("UpdateProfile", "", json!({"email": "otto@example.com", "currentPassword": PASSWORD})).await;
     assert_eq!(get(&ines, list).await["edges"], json!([]));
     assert_refused(&ines, "VerifyEmail", token, "INVALID_VERIFICATION_TOKEN").await;
+    // Nor do the guest orders, if staff move the account.
+    let id = desk.list(r#"customers(q: "otto@")"#, "id").await.remove(0);
+    let moved =
+        desk.admin.mutate("UpdateCustomer", "customer { id }", json!({"id": id, "email": "i@example.com"})).await;
+    assert_eq!(desk.list(&format!("orders(customerId: {})", moved["customer"]["id"]), "id").await, [by_phone]);
     for _ in 0..3 {
         other.mutate("RequestEmailVerification", "", json!({})).await;
     }

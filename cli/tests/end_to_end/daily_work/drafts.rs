@@ -77,6 +77,11 @@ async fn a_draft_never_oversells_and_only_staff_can_say_that_it_is_paid() {
     desk.wait_for(&paid, json!({"paymentStatus": "PAID", "shippingTotal": {"amount": "3.00"}, "payments": payments}))
         .await;
 
+    admin.mutate("CancelOrder", "", json!({"id": order})).await;
+    admin.order_in(&order, &["CANCELLED"], SOON).await;
+    let owed = json!({"id": desk.list("customers", "id").await[0]});
+    assert_refused(admin, "EraseCustomer", owed, "CUSTOMER_HAS_OPEN_ORDERS").await;
+
     let guest = desk.shop.client().as_guest(EMAIL).await;
     let refused = guest.try_checkout(&guest.cart_with(&desk.product, 1).await, "paid", None).await.unwrap();
     assert_eq!(refused["userErrors"][0]["code"], "PAYMENT_METHOD_UNAVAILABLE");

@@ -14,7 +14,9 @@ use crate::surface::{Response, World};
 /// Operations other than GET that take no key. Each login returns a new token, and a refresh token is its own key. A
 /// rebuild cannot be stopped twice, and a Stripe webhook only triggers a read. Viewing an order by its link, previews
 /// and tax comparisons change nothing. Removing the demo and sending a test email can simply be repeated.
-const WITHOUT_KEY: [(&str, Method, &str); 17] = [
+const WITHOUT_KEY: [(&str, Method, &str); 19] = [
+    ("cart", Method::POST, "/order-prices"),
+    ("orders", Method::POST, "/tracking-file-previews"),
     ("cart", Method::DELETE, "/demo-samples"),
     ("cart", Method::POST, "/page-previews"),
     ("cart", Method::POST, "/tax-comparisons"),
@@ -39,7 +41,10 @@ const WITHOUT_KEY: [(&str, Method, &str); 17] = [
 const ANONYMOUS: [&str; 3] = ["/register", "/guests", "/invitation/accept"];
 
 /// This shop refuses these, for example because it sends no email. The tests of users and cart repeat them.
-const REFUSED: [(Method, &str); 5] = [
+const REFUSED: [(Method, &str); 8] = [
+    (Method::POST, "/email/verify"),
+    (Method::POST, "/email/verification"),
+    (Method::POST, "/orders/{id}/emails"),
     (Method::POST, "/withdrawals"),
     (Method::POST, "/setup/admin"),
     (Method::POST, "/password/forgotten"),

@@ -12,7 +12,8 @@ use crate::surface::operations::Rule;
 use crate::surface::{Person, Response, World};
 
 /// Body fields that stay valid with one more character.
-const FREE: [&str; 19] = [
+const FREE: [&str; 20] = [
+    "phone",
     "description",
     "value",
     "comment",
@@ -135,6 +136,10 @@ fn vary(body: &mut Value) -> bool {
             "user".clone_into(role);
             true
         }
+        Value::String(method) if method == "paid" => {
+            "hosted".clone_into(method);
+            true
+        }
         Value::Bool(flag)
             if ["tax_included", "reset_stock", "refund_shipping", "restock", "draft"].contains(&name.as_str()) =>
         {
@@ -147,7 +152,7 @@ fn vary(body: &mut Value) -> bool {
         }
         Value::Object(_) => vary(value),
         Value::Array(list) if ["orders", "metadata"].contains(&name.as_str()) => list.iter_mut().any(vary),
-        Value::Array(ids) if name == "user_ids" => ids.pop().is_some(),
+        Value::Array(ids) if name == "user_ids" || name == "add" => ids.pop().is_some(),
         _ => false,
     })
 }

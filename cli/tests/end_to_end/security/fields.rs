@@ -205,7 +205,8 @@ fn is_empty(value: &Value) -> bool {
 }
 
 /// Error codes for a feature or resource that this shop or caller lacks.
-const ABSENT: [&str; 8] = [
+const ABSENT: [&str; 9] = [
+    "INVALID_VERIFICATION_TOKEN",
     "WITHDRAWAL_FORM_DISABLED",
     "INVALID_SETUP_TOKEN",
     "NO_DEMO",

@@ -674,7 +674,7 @@ fn daily_work() -> Vec<Rule> {
             .at("/customers/$customer")
             .body(json!({"phone": "030 1"})),
         delete("orders", "/customers/{id}", staff(CustomersWrite)).at("/customers/$customer"),
-        get("orders", "/customers/{id}/data", staff(CustomersRead)).at("/customers/$customer/data"),
+        get("orders", "/customers/{id}/data", staff(CustomersRead).and(OrdersRead)).at("/customers/$customer/data"),
         post("cart", "/order-prices", staff(OrdersWrite)).body(terms),
         get("orders", "/draft-orders", staff(OrdersWrite)),
         post("orders", "/draft-orders", staff(OrdersWrite)).body(draft.clone()).responds(201),

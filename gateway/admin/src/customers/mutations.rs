@@ -52,7 +52,7 @@ pub struct UpdateCustomerInput {
     /// The customer's id.
     id: ID,
     /// A new email address, which also applies to the customer's account and orders. If another customer has it, the two
-    /// are merged.
+    /// are merged. An account that has not verified its address moves without the guest orders.
     email: Option<String>,
     #[graphql(flatten)]
     details: CustomerDetails,
@@ -129,7 +129,7 @@ impl CustomerMutations {
     }
 
     /// Erases a customer for good (CUSTOMERS_WRITE): deletes the record, closes the account and guests, and erases the
-    /// addresses and notes of their orders. Invoices stay. Fails while an order, return or withdrawal is open.
+    /// addresses and notes of their orders. Invoices stay. Fails while an order, return, refund or withdrawal is open.
     async fn erase_customer(
         &self,
         ctx: &Context<'_>,

@@ -138,6 +138,10 @@ async fn copy_of_data(scope: &Scope, id: CustomerId) -> Result<String, Error> {
     let data = clients.orders.customer_data(caller, id).await?;
     let purchases =
         purchases(scope, OrderFilter { customer_id: Some(data.customer.id), ..OrderFilter::default() }).await?;
+    // An orders process of the previous release ignores that filter.
+    if purchases.orders.iter().any(|order| !data.user_ids.contains(&order.user_id)) {
+        return Err(Error::unavailable("the orders service listed another customer's order"));
+    }
     let (mut accounts, mut carts, mut notes, mut tags) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
     for user in data.user_ids {
         accounts.extend(clients.users.export(caller, user).await.found()?);

@@ -43,7 +43,7 @@ pub fn with_payment_terms(
     shop: &Shop,
     email: Option<&str>,
 ) -> Result<CartCheckoutInitiated, Error> {
-    if checkout.total.is_zero() {
+    if checkout.total.is_zero() && checkout.payment_method != PAID {
         return Ok(checkout);
     }
     match checkout.payment_method.as_str() {

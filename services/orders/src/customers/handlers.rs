@@ -11,8 +11,8 @@ use events::{CustomerId, UserId};
 use orders_client::customers::{Customer, CustomerData, CustomerFields, CustomerFilter, CustomersApi, GuestOrder};
 use orders_client::{Order, OrdersClient};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Found, OnConstraint, Page, PageQuery, Role, email_address, validate};
-use users_client::{UpdateProfile, User};
+use service::{Caller, Error, Found, OnConstraint, Page, PageQuery, Permission, Role, email_address, validate};
+use users_client::{UpdateProfile, User, UserFilter};
 
 use super::{Customers, projection, repository};
 use crate::{drafts, links, privacy, withdrawals};
@@ -58,19 +58,32 @@ impl CustomersApi for Customers {
         if let Some(response) = self.links.orders.stored_responses.to(&operation).await? {
             return response;
         }
-        let (customer, users) = self.with_users(id).await?;
+        let (mut customer, mut users) = self.with_users(id).await?;
         let email = email.filter(|email| *email != customer.email);
+        // An account that has not proved the old address must not take its guests' orders along.
+        let moves_alone = email.is_some()
+            && users.len() > 1
+            && self.users(customer.account_id.as_slice()).await?.iter().any(|account| !account.email_verified);
+        if moves_alone {
+            users.truncate(1);
+        }
         // The account is first: only its address can be taken.
-        for user in users.into_iter().filter(|_| email.is_some()) {
+        for user in users.iter().copied().filter(|_| email.is_some()) {
             let change = UpdateProfile { email: email.clone(), ..UpdateProfile::default() };
             self.links.users.update_profile(&caller.with_idempotency_key(None), user, change).await.found()?;
+        }
+        if moves_alone {
+            (customer, _) = self.with_users(CustomerId(users[0].uuid())).await?;
         }
         let actor = caller.actor()?;
         idempotency::write(self.database(), operation, move |tx| {
             Box::pin(async move {
                 projection::lock(tx).await?;
                 let id = match email {
-                    Some(email) => projection::change_email(tx, customer.id, &email).await?,
+                    Some(email) => {
+                        drafts::repository::readdress(tx, &customer.email, &email).await?;
+                        projection::change_email(tx, customer.id, &email).await?
+                    }
                     None => customer.id,
                 };
                 save(tx, id, input, actor, UPDATE).await
@@ -84,14 +97,15 @@ impl CustomersApi for Customers {
         if let Some(response) = self.links.orders.stored_responses.to(&operation).await? {
             return response;
         }
-        let (Customer { id, email, account_id, .. }, users) = self.with_users(id).await?;
-        if self.users(account_id.as_slice()).await?.iter().any(is_staff) {
+        let (Customer { id, email, .. }, _) = self.with_users(id).await?;
+        let users = self.users_with_address(&email).await?;
+        if users.iter().any(is_staff) {
             return Err(Error::conflict("customer_is_staff", "this customer has a staff role; remove that first"));
         }
-        let buyers = users.clone();
+        let buyers = users.iter().map(|user| user.id).collect();
         self.database().write(move |tx| Box::pin(erase_orders(tx, buyers, email))).await?;
         for user in users {
-            self.links.users.delete_profile(&caller.with_idempotency_key(None), user).await.found()?;
+            self.links.users.delete_profile(&caller.with_idempotency_key(None), user.id).await.found()?;
         }
         let actor = caller.actor()?;
         idempotency::write(self.database(), operation, move |tx| {
@@ -104,11 +118,13 @@ impl CustomersApi for Customers {
         .await
     }
 
-    async fn customer_data(&self, _: &Caller, id: CustomerId) -> Result<CustomerData, Error> {
-        let (customer, user_ids) = self.with_users(id).await?;
+    async fn customer_data(&self, caller: &Caller, id: CustomerId) -> Result<CustomerData, Error> {
+        caller.require(Permission::OrdersRead)?;
+        let (customer, _) = self.with_users(id).await?;
+        let user_ids = Vec::from_iter(self.users_with_address(&customer.email).await?.iter().map(|user| user.id));
         let db = self.database().read().await?;
-        let withdrawals = withdrawals::repository::of_address(&db, &customer.email).await?;
-        let draft_orders = drafts::repository::of_address(&db, &customer.email).await?;
+        let withdrawals = withdrawals::repository::of_customer(&db, &customer.email, &user_ids).await?;
+        let draft_orders = drafts::repository::of_customer(&db, &customer.email, &user_ids).await?;
         Ok(CustomerData { customer, user_ids, withdrawals, draft_orders })
     }
 
@@ -145,6 +161,18 @@ impl Customers {
         Ok((customer, users))
     }
 
+    /// Returns all users with an address, including guests who have not ordered and so belong to no record.
+    async fn users_with_address(&self, email: &str) -> Result<Vec<User>, Error> {
+        let (mut users, mut page) = (Vec::new(), PageQuery::first(service::pagination::MAX_LIMIT));
+        loop {
+            let filter = UserFilter { q: Some(email.to_owned()), role: None };
+            let found = self.links.users.users(&self.as_service()?, filter, page.clone()).await?;
+            users.extend(found.items.into_iter().filter(|user| email_address::is_same(&user.email, email)));
+            let Some(cursor) = found.next_cursor else { return Ok(users) };
+            page.cursor = Some(cursor);
+        }
+    }
+
     /// Returns the account that has proved this address to be its own.
     pub(crate) async fn verified_account(&self, email: &str) -> Result<Option<UserId>, Error> {
         let db = self.read_fresh().await?;
@@ -157,11 +185,11 @@ impl Customers {
 }
 
 async fn erase_orders(tx: &Transaction, users: Vec<UserId>, email: String) -> Result<(), Error> {
-    let is_open = repository::has_open_return(tx, &users).await?
+    let is_open = repository::has_open_claim(tx, &users).await?
         || privacy::erase_orders(tx, &users).await?.is_some()
-        || repository::erase_address(tx, &email).await?;
+        || repository::erase_address(tx, &email, &users).await?;
     if is_open {
-        let message = "this customer has an open order, return or withdrawal; finish or cancel it first";
+        let message = "this customer has an open order, return, refund or withdrawal; finish or cancel it first";
         return Err(Error::conflict("customer_has_open_orders", message));
     }
     Ok(())

@@ -68,6 +68,10 @@ database::statements! {
                             WHEN c.consent THEN c.consent_set_at END
                 FROM placed)
         WHERE id = ANY ($1)";
+    /// Otherwise the consent in a moved user's old orders would count again.
+    KEEP_WITHDRAWAL = "UPDATE customers c SET consent = false, consent_set_at = earlier.consent_set_at FROM customers earlier
+        WHERE c.id = ANY ($2) AND earlier.id = $1 AND NOT earlier.consent AND c.consent_at IS NULL
+          AND earlier.consent_set_at > coalesce(c.consent_set_at, '-infinity')";
     RENAME = "UPDATE customers SET email = $2 WHERE id = $1";
     MOVE_USERS = "UPDATE customer_users SET customer_id = $2 WHERE customer_id = $1";
     MERGE = "WITH gone AS (DELETE FROM customers WHERE id = $1 RETURNING *)
@@ -136,7 +140,7 @@ pub async fn apply(tx: &Transaction, batch: Batch, mut users: Vec<User>) -> Resu
         match open.get(&id) {
             None => closed.push(id),
             Some(user) if user.email.eq_ignore_ascii_case(row.get("email")) => {}
-            Some(user) => changed.extend(follow_user(tx, user).await?),
+            Some(user) => changed.extend(follow_user(tx, user, row.get("customer_id")).await?),
         }
     }
     tx.execute(UNLINK, &[&closed]).await?;
@@ -147,11 +151,13 @@ pub async fn apply(tx: &Transaction, batch: Batch, mut users: Vec<User>) -> Resu
 }
 
 /// Moves a user to their new address. A record that is only theirs goes with them, with what staff entered.
-async fn follow_user(tx: &Transaction, user: &User) -> Result<Vec<CustomerId>, Error> {
+async fn follow_user(tx: &Transaction, user: &User, from: CustomerId) -> Result<Vec<CustomerId>, Error> {
     if let Some(row) = tx.query_opt(OWN_RECORD, &[&user.id]).await? {
         change_email(tx, row.get("id"), &user.email).await?;
     }
-    link(tx, std::slice::from_ref(user)).await
+    let linked = link(tx, std::slice::from_ref(user)).await?;
+    tx.execute(KEEP_WITHDRAWAL, &[&from, &linked]).await?;
+    Ok(linked)
 }
 
 /// Links users to the records of their addresses, which it creates if necessary. Returns those records.

@@ -8,7 +8,7 @@ use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 use crate::repository::listing::{Listing, Words};
-use crate::summaries::repository::trimmed;
+use crate::summaries::repository::{payment_status, trimmed};
 
 const WORDS: Words = Words { table: "customers", key: "id", column: "words" };
 
@@ -34,11 +34,16 @@ database::statements! {
             consent = CASE WHEN $7 AND consent_at IS NOT NULL THEN consent ELSE coalesce($7, consent) END,
             consent_set_at = CASE WHEN NOT $7 OR $7 AND consent_at IS NULL THEN now() ELSE consent_set_at END
         WHERE id = $1";
-    OPEN_RETURN = "SELECT id FROM orders WHERE user_id = ANY ($1)
-        AND (SELECT bool_or(status NOT IN ('DECLINED', 'CLOSED')) FROM returns WHERE order_id = orders.id)";
-    ERASE_ADDRESS = "WITH drafts AS (DELETE FROM draft_orders WHERE lower(email) = lower($1)),
+    OPEN_CLAIMS = concat!("SELECT id FROM orders WHERE user_id = ANY ($1) AND (", payment_status!(), " = 'REFUND_PENDING'
+        OR (SELECT bool_or(status NOT IN ('DECLINED', 'CLOSED')) FROM returns WHERE order_id = orders.id))");
+    /// The users' ids find what was stored under an earlier address.
+    ERASE_ADDRESS = "WITH drafts AS (
+                DELETE FROM draft_orders
+                WHERE lower(email) = lower($1) OR order_id = ANY (ARRAY(SELECT id FROM orders WHERE user_id = ANY ($2)))),
             receipts AS (DELETE FROM mails WHERE lower(data -> 'withdrawal' ->> 'email') = lower($1))
-        DELETE FROM withdrawals WHERE lower(email) = lower($1) RETURNING done_at IS NULL AS is_open";
+        DELETE FROM withdrawals
+        WHERE lower(email) = lower($1) OR sender_id = ANY ($2) OR customer_id = ANY ($2) AND return_id IS NOT NULL
+        RETURNING done_at IS NULL AS is_open";
     DELETE_CUSTOMER = "DELETE FROM customers WHERE id = $1";
 }
 
@@ -142,14 +147,14 @@ pub async fn edit(tx: &Transaction, id: CustomerId, fields: CustomerFields) -> R
         .map(drop)
 }
 
-/// Returns whether any of these users has an unfinished return.
-pub async fn has_open_return(db: &Connection, users: &[UserId]) -> Result<bool, Error> {
-    Ok(!db.query(OPEN_RETURN, &[&users]).await?.is_empty())
+/// Returns whether any of these users has an unfinished return or refund.
+pub async fn has_open_claim(db: &Connection, users: &[UserId]) -> Result<bool, Error> {
+    Ok(!db.query(OPEN_CLAIMS, &[&users]).await?.is_empty())
 }
 
 /// Deletes the drafts and withdrawals of an email address. Returns whether a withdrawal was open.
-pub async fn erase_address(tx: &Transaction, email: &str) -> Result<bool, Error> {
-    Ok(tx.query(ERASE_ADDRESS, &[&email]).await?.iter().any(|row| row.get("is_open")))
+pub async fn erase_address(tx: &Transaction, email: &str, users: &[UserId]) -> Result<bool, Error> {
+    Ok(tx.query(ERASE_ADDRESS, &[&email, &users]).await?.iter().any(|row| row.get("is_open")))
 }
 
 /// Deletes a record.

@@ -2,7 +2,7 @@
 
 use cart_client::staff_orders::PricedOrder;
 use database::{Connection, Error, OldRows, Row, Transaction};
-use events::{DraftOrderId, OrderId};
+use events::{DraftOrderId, OrderId, UserId};
 use orders_client::drafts::{DraftContent, DraftOrder};
 use tokio_postgres::types::Json;
 
@@ -18,7 +18,11 @@ database::statements! {
     LIST_DRAFTS = concat!("SELECT ", columns!(), " FROM draft_orders WHERE $1::uuid IS NULL OR id < $1 ORDER BY id DESC LIMIT $2");
     FIND_DRAFT = concat!("SELECT ", columns!(), " FROM draft_orders WHERE id = $1");
     LOCK_DRAFT = concat!("SELECT ", columns!(), " FROM draft_orders WHERE id = $1 FOR UPDATE");
-    DRAFTS_OF_ADDRESS = concat!("SELECT ", columns!(), " FROM draft_orders WHERE lower(email) = lower($1) ORDER BY created_at");
+    DRAFTS_OF_ADDRESS = concat!("SELECT ", columns!(), " FROM draft_orders
+        WHERE lower(email) = lower($1) OR order_id = ANY (ARRAY(SELECT id FROM orders WHERE user_id = ANY ($2))) ORDER BY created_at");
+    READDRESS_DRAFTS = "UPDATE draft_orders
+        SET email = $2, content = jsonb_set(content, '{email}', to_jsonb($2::text)), updated_at = clock_timestamp()
+        WHERE lower(email) = lower($1)";
     SAVE_DRAFT = concat!("INSERT INTO draft_orders (id, email, content, priced) VALUES ($1, $2, $3, $4)
         ON CONFLICT (id) DO UPDATE SET email = $2, content = $3, priced = $4, order_id = NULL, updated_at = clock_timestamp()
         RETURNING ", columns!());
@@ -53,9 +57,14 @@ pub async fn lock(tx: &Transaction, id: DraftOrderId) -> Result<Option<DraftOrde
     tx.query_opt(LOCK_DRAFT, &[&id]).await?.as_ref().map(draft).transpose()
 }
 
-/// Lists the content of the drafts for an email address.
-pub async fn of_address(db: &Connection, email: &str) -> Result<Vec<DraftContent>, Error> {
-    db.query(DRAFTS_OF_ADDRESS, &[&email]).await?.iter().map(|row| Ok(draft(row)?.content)).collect()
+/// Lists the content of the drafts for an email address, and of these users' orders.
+pub async fn of_customer(db: &Connection, email: &str, users: &[UserId]) -> Result<Vec<DraftContent>, Error> {
+    db.query(DRAFTS_OF_ADDRESS, &[&email, &users]).await?.iter().map(|row| Ok(draft(row)?.content)).collect()
+}
+
+/// Moves the drafts of an email address to another.
+pub async fn readdress(tx: &Transaction, from: &str, to: &str) -> Result<(), Error> {
+    tx.execute(READDRESS_DRAFTS, &[&from, &to]).await.map(drop)
 }
 
 /// Creates or replaces a draft, which then has no order.

@@ -4,7 +4,7 @@ use database::{Connection, Error, ToSql};
 use uuid::Uuid;
 
 /// How many of the newest rows a search reads before it uses the word index.
-const RECENT_ROWS: u32 = 500;
+const RECENT_ROWS: u32 = 3000;
 
 /// The column of words that a table is searched by.
 pub struct Words {

@@ -29,6 +29,11 @@ const CANCELLED: &str = "status IN ('CANCELLING', 'CANCELLED')";
 const IN_CHECKOUT: &str = "status IN ('PENDING', 'CART_VALIDATED', 'INVENTORY_RESERVED')";
 /// A failed order that staff have known of.
 const LAPSED: &str = "(entered_by IS NOT NULL OR payment_method = 'bank_transfer' AND failure_code = 'EXPIRED')";
+/// A provider's refund is complete when its order is cancelled, unless it fails later or has yet to be booked.
+const MAY_OWE_REFUND: &str = "id = ANY (ARRAY(
+    SELECT id FROM orders WHERE status = 'CANCELLING' OR status = 'CANCELLED' AND payment_method IN ('bank_transfer', 'paid')
+    UNION ALL SELECT order_id FROM order_refunds WHERE succeeded_at IS NULL OR failed_at IS NOT NULL
+    UNION ALL SELECT order_id FROM sale_checks))";
 /// Units are only ever cancelled with a refund.
 const HAS_UNITS: &str =
     "(refunds_revision = 0 OR (SELECT bool_or(cancelled < quantity) FROM order_items WHERE order_id = orders.id))";
@@ -98,10 +103,7 @@ fn paid(status: OrderPaymentStatus) -> String {
     let (narrowed, name) = match status {
         OrderPaymentStatus::Pending => (IN_CHECKOUT.to_owned(), "PENDING"),
         OrderPaymentStatus::Paid => (format!("NOT {FAILED}"), "PAID"),
-        OrderPaymentStatus::RefundPending => {
-            let pending = "SELECT order_id FROM order_refunds WHERE status = 'pending'";
-            (format!("{CANCELLED} OR id = ANY (ARRAY({pending}))"), "REFUND_PENDING")
-        }
+        OrderPaymentStatus::RefundPending => (MAY_OWE_REFUND.to_owned(), "REFUND_PENDING"),
         OrderPaymentStatus::PartiallyRefunded => (refunded, "PARTIALLY_REFUNDED"),
         OrderPaymentStatus::Refunded => (refunded, "REFUNDED"),
         OrderPaymentStatus::Voided => (format!("{FAILED} OR {CANCELLED}"), "VOIDED"),

@@ -49,7 +49,9 @@ database::statements! {
     /// The email address alone does not prove ownership, because anyone can register with any address.
     OWN_WITHDRAWALS = concat!("SELECT ", columns!(), " FROM withdrawals
         WHERE sender_id = $1 OR (customer_id = $1 AND lower(email) = lower($2)) ORDER BY id DESC LIMIT 1000");
-    WITHDRAWALS_OF_ADDRESS = concat!("SELECT ", columns!(), " FROM withdrawals WHERE lower(email) = lower($1) ORDER BY received_at");
+    WITHDRAWALS_OF_ADDRESS = concat!("SELECT ", columns!(), " FROM withdrawals
+        WHERE lower(email) = lower($1) OR sender_id = ANY ($2) OR customer_id = ANY ($2) AND return_id IS NOT NULL
+        ORDER BY received_at");
     COUNT_OPEN_WITHDRAWALS = concat!("SELECT count(*)::int FROM withdrawals WHERE ", is_to_do!("$1"));
     COMPLETE_WITHDRAWAL = "UPDATE withdrawals SET done_at = now() WHERE id = $1 AND done_at IS NULL";
     LINK_WITHDRAWAL = "UPDATE withdrawals SET return_id = $2 WHERE id = $1";
@@ -159,7 +161,7 @@ fn withdrawal(row: &Row) -> Withdrawal {
     }
 }
 
-/// Lists the withdrawals that name this email address.
-pub async fn of_address(db: &Connection, email: &str) -> Result<Vec<Withdrawal>, Error> {
-    Ok(db.query(WITHDRAWALS_OF_ADDRESS, &[&email]).await?.iter().map(withdrawal).collect())
+/// Lists the withdrawals that name this email address, or are proven to come from these users.
+pub async fn of_customer(db: &Connection, email: &str, users: &[UserId]) -> Result<Vec<Withdrawal>, Error> {
+    Ok(db.query(WITHDRAWALS_OF_ADDRESS, &[&email, &users]).await?.iter().map(withdrawal).collect())
 }
