@@ -3,12 +3,12 @@
 
 deny_version=0.20.2
 
-# The Rust tests that run first, as a nextest filter: unit tests, generated files, checks of the sources and docs, the
-# authorisation tables, and the comparison with released interfaces.
+# The Rust tests that run first, as a nextest filter: unit tests, generated files, checks of the sources and docs, and
+# the comparison with released interfaces.
 quick_filter='kind(lib) | kind(bin) | package(asyncapi)
     | (package(gateway) & test(/^schema::/))
     | (package(proof) & test(/^mutants::/))
-    | (package(cli) & test(/^(command_line|deploy::file|ignored_tests|layers|metrics|security::(authorisation|fields))::/))
+    | (package(cli) & test(/^(command_line|deploy::file|ignored_tests|layers|metrics)::/))
     | (package(cli) & test(/^release::/) & not test(/^release::(data|startup)::/))'
 
 test_usage() {

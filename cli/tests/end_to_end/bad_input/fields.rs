@@ -57,8 +57,13 @@ impl<'a> Target<'a> {
         let arguments = fixtures.fill_json(&rule.arguments).await;
         let is_owners = rule.access.owner == Outcome::Done;
         let token = if is_owners { owner.token.clone() } else { world.person(Role::Admin).await.token };
-        let (document, inputs) =
-            (schema.document(root, &arguments), inputs(schema, &root.field["args"], &arguments, ""));
+        // Some queries use their arguments only in nested fields.
+        let document = if root.kind == "mutation" {
+            Schema::selecting(root, &arguments, " { userErrors { code field message } }")
+        } else {
+            schema.document(root, &arguments)
+        };
+        let inputs = inputs(schema, &root.field["args"], &arguments, "");
         Target { world, root, rule, document, arguments, inputs, token }
     }
 

@@ -277,7 +277,8 @@ fn query_values(name: &str, schema: &Value) -> Vec<(String, Must)> {
         (Kind::Integer, true) if name == "size" => always(&["-1", "abc", "1.5", "1e3", "", "%00", "4294967296"]),
         (Kind::Integer, true) => {
             let too_large = (schema["maximum"].as_i64().unwrap_or(100) + 1).to_string();
-            always(&["-1", "0", "abc", "1.5", "1e3", "", "%00", "99999999999999999999", &too_large])
+            let too_small = (schema["minimum"].as_i64().unwrap_or(1) - 1).to_string();
+            always(&["-1", &too_small, "abc", "1.5", "1e3", "", "%00", "99999999999999999999", &too_large])
         }
         (Kind::Integer, false) => always(&["abc", "1.5", "1e3", "%00", "99999999999999999999999"]),
         (Kind::Boolean, _) => always(&["maybe", "1", "%00", "TRUE!"]),

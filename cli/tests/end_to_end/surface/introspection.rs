@@ -108,6 +108,11 @@ impl Schema {
 
     /// A document for a root field, with a variable for each of these arguments.
     pub fn document(&self, root: &Root, arguments: &Value) -> String {
+        Schema::selecting(root, arguments, &self.selection(innermost(&root.field["type"])))
+    }
+
+    /// Like [`Schema::document`], with this selection.
+    pub fn selecting(root: &Root, arguments: &Value, selection: &str) -> String {
         let given = |argument: &&Value| arguments.get(argument["name"].as_str().unwrap_or_default()).is_some();
         let given: Vec<&Value> = root.field["args"].as_array().into_iter().flatten().filter(given).collect();
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
@@ -115,7 +120,6 @@ impl Schema {
             |parts: Vec<String>| if parts.is_empty() { String::new() } else { format!("({})", parts.join(", ")) };
         let declared = given.iter().map(|one| format!("${}: {}", text(&one["name"]), written(&one["type"]))).collect();
         let passed = given.iter().map(|one| format!("{0}: ${0}", text(&one["name"]))).collect();
-        let selection = self.selection(innermost(&root.field["type"]));
         format!("{}{} {{ {}{}{selection} }}", root.kind, list(declared), text(&root.field["name"]), list(passed))
     }
 }

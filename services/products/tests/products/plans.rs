@@ -21,6 +21,9 @@ const CATALOGUE: &str = "
                 (ARRAY['Espresso', 'Riesling', 'Lemonade', 'Porter', 'Tea', 'Cider', 'Kombucha'])[n % 7 + 1] AS noun) w;
     VACUUM ANALYZE catalog.products";
 
+/// Enough runs for the server to settle on one plan for all parameters.
+const SETTLED: usize = 7;
+
 /// A service with one connection and no cache, so that its scan statistics can be read.
 struct Measured {
     shop: Shop,
@@ -48,10 +51,9 @@ impl Measured {
         self.shop.owner.query_one(sql, &[]).await.unwrap().get("seq_scan")
     }
 
-    /// Runs `read` often enough for the server to settle on one plan for all parameters.
-    async fn assert_indexed<F: Future>(&self, what: &str, read: impl Fn() -> F) {
+    async fn assert_indexed<F: Future>(&self, what: &str, runs: usize, read: impl Fn() -> F) {
         let before = self.sequential_scans().await;
-        for _ in 0..8 {
+        for _ in 0..runs {
             read().await;
         }
         assert_eq!(self.sequential_scans().await, before, "{what} reads the whole table");
@@ -85,29 +87,31 @@ async fn searches_use_indexes() {
     let measured = Measured::new().await;
     let (service, anyone) = (&measured.service, &measured.shop.anyone);
     for filter in filters() {
+        // A search by words is planned anew each time.
+        let runs = if filter.q.is_some() { 1 } else { SETTLED };
         for sort in [ProductSort::Newest, ProductSort::Name, ProductSort::PriceAsc, ProductSort::PriceDesc] {
             let filter = ProductFilter { sort: Some(sort), ..filter.clone() };
             let page = PageQuery::first(20);
             let first = service.products(anyone, &filter, &page).await.unwrap();
             let next = PageQuery { cursor: first.next_cursor.clone(), ..page };
             let read = || async { service.products(anyone, &filter, &next).await.unwrap() };
-            measured.assert_indexed(&format!("the list of {filter:?}"), read).await;
+            measured.assert_indexed(&format!("the list of {filter:?}"), runs, read).await;
         }
         let ranked = ProductFilter { sort: Some(ProductSort::Relevance), ..filter.clone() };
         let read = || async { service.products(anyone, &ranked, &PageQuery::default()).await.unwrap() };
-        measured.assert_indexed(&format!("the ranked list of {filter:?}"), read).await;
+        measured.assert_indexed(&format!("the ranked list of {filter:?}"), runs, read).await;
         let read = || async { service.facets(anyone, &filter).await.unwrap() };
-        measured.assert_indexed(&format!("the facets of {filter:?}"), read).await;
+        measured.assert_indexed(&format!("the facets of {filter:?}"), runs, read).await;
     }
     for typed in ["r", "ri", "ries", "rieslng", "late riesl", "sku-9", "4711"] {
         let query = SuggestionQuery { q: typed.to_owned(), limit: None, grouped: None };
         let read = || async { service.suggestions(anyone, &query).await.unwrap() };
-        measured.assert_indexed(&format!("suggestions for {typed}"), read).await;
+        measured.assert_indexed(&format!("suggestions for {typed}"), SETTLED, read).await;
     }
     let ids = service.products(anyone, &ProductFilter::default(), &PageQuery::first(100)).await.unwrap().items;
     let query = RelatedQuery { ids: ids.iter().map(|product| product.id).collect(), limit: Some(24) };
     let read = || async { service.related_products(anyone, &query).await.unwrap() };
-    measured.assert_indexed("related products", read).await;
+    measured.assert_indexed("related products", SETTLED, read).await;
     let whole = service.facets(anyone, &ProductFilter::default()).await.unwrap();
     assert_eq!((whole.total_count, whole.total_count_is_exact), (10_000, false));
     assert!(!whole.categories_are_exact && !whole.stock_is_exact);
