@@ -11,7 +11,7 @@ const opensOrder = (path = '/console/orders') => ({
   path,
   prepare: async (page) => {
     await opens(/^P-\d+$/, /^Order P-\d+$/)(page)
-    await page.getByRole('option').first().waitFor()
+    await page.getByText(/^The order was placed/).waitFor()
   },
 })
 
@@ -121,7 +121,7 @@ const newVariants = {
 
 const allSelected = { path: '/console/products', prepare: (page) => page.getByLabel('Select all on this page').click() }
 
-const someCustomer = { path: '/console/customers', prepare: opens(/@prost\.example/, /@prost\.example/) }
+const someCustomer = { path: '/console/customers', prepare: opens(/demo@prost\.example/, /^(?!Customers?$)/) }
 const stuck = { needs: (page) => page.getByRole('row').nth(1) }
 const unsent = { needs: (page) => page.getByRole('button', { name: 'Resend' }) }
 const unsentEvent = {
@@ -135,30 +135,30 @@ const unsentEvent = {
 export const consoleRoutes = [
   { name: 'console', path: '/console' },
   { name: 'console-denied', path: '/console/denied' },
-  { name: 'console-orders', path: '/console/orders' },
+  {
+    name: 'console-orders',
+    path: '/console/orders?payment=PAID',
+    prepare: (page) => page.getByRole('checkbox', { name: 'Select all orders on this page' }).check(),
+  },
   { name: 'console-order', ...opensOrder() },
   {
     name: 'console-order-event',
     path: '/console/orders',
     prepare: async (page) => {
       await opensOrder().prepare(page)
+      await page.getByRole('link', { name: 'Technical details' }).click()
       await page.getByRole('option').first().click()
       await page.getByRole('heading', { name: 'Payload' }).waitFor()
     },
   },
-  { name: 'console-cancel', ...asks(opensOrder('/console/orders?status=CONFIRMED'), 'Cancel order') },
   { name: 'console-address', ...readdresses },
   { name: 'console-packing-slip', ...packs },
-  { name: 'console-refund', ...refunds },
   { name: 'console-refund-wrong', ...refundsTooMuch },
   { name: 'console-cancel-items', ...cancelsItems },
   { name: 'console-after-sale', ...afterSale },
   { name: 'console-receive-return', ...asks(afterSale, 'Mark as received') },
   { name: 'console-returns', path: '/console/returns' },
-  { name: 'console-awaiting-payment', path: '/console/orders?awaitingPayment=true' },
-  { name: 'console-stuck', path: '/console/orders?status=STUCK' },
   { name: 'console-stuck-order', ...stuck, ...opensOrder('/console/orders?status=STUCK') },
-  { name: 'console-retry', ...stuck, ...asks(opensOrder('/console/orders?status=STUCK'), 'Retry') },
   { name: 'console-find', path: '/console/find?q=demo@prost.example' },
   { name: 'console-products', path: '/console/products' },
   { name: 'console-product-new', path: '/console/products/new' },
@@ -227,7 +227,8 @@ export const consoleRoutes = [
   },
   { name: 'console-customers', path: '/console/customers' },
   { name: 'console-customer', ...someCustomer },
-  { name: 'console-role', ...asks(someCustomer, 'Change role') },
+  { name: 'console-customer-new', ...asks({ path: '/console/customers' }, 'Add customer') },
+  { name: 'console-drafts', path: '/console/drafts' },
   { name: 'console-api-key-new', ...asks({ path: '/console/api-keys' }, 'Create API key') },
   { name: 'console-webhook-new', ...asks({ path: '/console/webhooks' }, 'Create webhook') },
   { name: 'console-staff', path: '/console/staff' },
@@ -318,7 +319,7 @@ async function showAfterSale(page) {
         kind: 'INVOICE', number: 'INV-2026-000001', issuedOn: '2026-11-20', refundId: null, correctsNumber: null,
         pdfUrl: '/downloads/invoices/sample.pdf', xmlUrl: null, total: order.total,
       }),
-      notes: one('OrderNote', { text: 'Ring twice.', author: 'staff@shop.test' }),
+      notes: one('OrderNote', { text: 'Ring twice.' }),
     })
   }
   await page.route('**/graphql', async (route) => {

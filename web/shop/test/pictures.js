@@ -29,6 +29,7 @@ const PICTURES = {
     const { path, prepare } = consoleRoutes.find(({ name }) => name === 'console-order')
     await page.goto(path, { waitUntil: 'networkidle' })
     await prepare(page)
+    await page.getByRole('link', { name: 'Technical details' }).click()
     await page.getByRole('option').last().scrollIntoViewIfNeeded()
   },
 }

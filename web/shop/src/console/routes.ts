@@ -52,7 +52,21 @@ export const consoleRoutes: RouteRecordRaw[] = [
         name: 'console-order',
         component: () => import('./orders/OrderPage.vue'),
         props: true,
+        beforeEnter: ({ params, query }) => (query.event ? { name: 'console-order-technical', params, query } : true),
         meta: { title: 'consoleOrders.order', permission: 'ORDERS_READ' },
+      },
+      {
+        path: 'orders/:id/technical',
+        name: 'console-order-technical',
+        component: () => import('./orders/TechnicalPage.vue'),
+        props: true,
+        meta: { title: 'consoleOrders.technical.title', permission: 'ORDERS_READ' },
+      },
+      {
+        path: 'orders/print',
+        name: 'console-orders-print',
+        component: () => import('./orders/bulk/PrintPage.vue'),
+        meta: { title: 'consoleOrders.slip.print', permission: 'ORDERS_READ' },
       },
       {
         path: 'orders/:id/slip',
@@ -60,6 +74,25 @@ export const consoleRoutes: RouteRecordRaw[] = [
         component: () => import('./orders/PackingSlipPage.vue'),
         props: true,
         meta: { title: 'consoleOrders.slip.title', permission: 'ORDERS_READ' },
+      },
+      {
+        path: 'drafts',
+        name: 'console-drafts',
+        component: () => import('./drafts/DraftsPage.vue'),
+        meta: { title: 'consoleDrafts.title', permission: 'ORDERS_WRITE' },
+      },
+      {
+        path: 'drafts/new',
+        name: 'console-draft-new',
+        component: () => import('./drafts/NewDraftPage.vue'),
+        meta: { title: 'consoleDrafts.create', permission: 'ORDERS_WRITE' },
+      },
+      {
+        path: 'drafts/:id',
+        name: 'console-draft',
+        component: () => import('./drafts/DraftPage.vue'),
+        props: true,
+        meta: { title: 'consoleDrafts.draft', permission: 'ORDERS_WRITE' },
       },
       {
         path: 'invoices',
@@ -182,6 +215,8 @@ export const consoleRoutes: RouteRecordRaw[] = [
         path: 'customers',
         name: 'console-customers',
         component: () => import('./customers/CustomersPage.vue'),
+        // Bookmarks may ask for the admins, whom the staff page lists.
+        beforeEnter: ({ query }) => query.role !== 'ADMIN' || { name: 'console-staff' },
         meta: { title: 'console.customers', permission: 'CUSTOMERS_READ' },
       },
       {

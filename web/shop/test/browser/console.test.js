@@ -171,7 +171,7 @@ describe('products', () => {
 
 test('a category is created and renamed, and can be deleted only if it is empty', () =>
   withConsole('/console/categories', async (page) => {
-    await page.getByLabel('Name').fill('Tonics')
+    await page.getByRole('main').getByLabel('Name').fill('Tonics')
     await page.getByRole('button', { name: 'Create category' }).click()
     const dialog = page.getByRole('dialog')
     await page.getByRole('button', { name: 'Edit “Tonics”' }).click()
@@ -192,22 +192,13 @@ test('a category is created and renamed, and can be deleted only if it is empty'
   }))
 
 describe('orders', () => {
-  test('an order is found by email, inspected, shipped, delivered and refunded', async () => {
+  test('an order is found by email, shipped, delivered and refunded', async () => {
     const id = await placeOrder(customer)
     await withConsole('/console/orders', async (page) => {
       await page.getByRole('search', { name: /Order number/ }).getByRole('searchbox').fill('demo@prost.example')
       await page.waitForURL(/q=demo/)
       await page.getByRole('link', { name: await numberOf(customer, id) }).click()
       await page.getByRole('heading', { name: `Order ${await numberOf(customer, id)}` }).waitFor()
-
-      // By keyboard: into the chart, to its third bar, and open it.
-      await page.getByRole('option').first().waitFor()
-      await page.locator('[role=option][tabindex="0"]').focus()
-      await page.keyboard.press('ArrowRight')
-      await page.keyboard.press('ArrowRight')
-      await page.keyboard.press('Enter')
-      await page.getByRole('heading', { name: 'Payload' }).waitFor()
-      assert.match(await page.getByRole('region', { name: 'Payload' }).innerText(), new RegExp(id))
 
       await page.getByRole('button', { name: 'Mark as shipped' }).click()
       await page.getByRole('dialog').getByRole('button', { name: 'Mark as shipped' }).click()
@@ -224,20 +215,25 @@ describe('orders', () => {
       await amount.and(page.locator('[aria-invalid="false"]')).waitFor()
       await page.getByLabel('Reason').fill('A broken bottle')
       await page.getByRole('dialog').getByRole('button', { name: 'Refund' }).click()
-      await page.getByText('A broken bottle').waitFor()
-      await page.getByText('Partially refunded').waitFor()
+      await page.getByText('€1.00 was refunded by admin.').waitFor()
+      await page.getByText('Partially refunded').first().waitFor()
     })
   })
 
-  test('an order, an event and a dialog are opened and closed by keyboard', async () => {
+  test('an order is inspected and cancelled by keyboard', async () => {
     await placeOrder(customer)
     await withConsole('/console/orders', async (page) => {
-      const { enter } = keys(page)
+      const { tab, enter } = keys(page)
       await page.getByRole('row').nth(1).waitFor()
       await enter(page.getByRole('row').nth(1).getByRole('link'))
 
+      const details = page.getByRole('link', { name: 'Technical details' })
+      await details.waitFor()
+      await enter(details)
       await page.getByRole('option').first().waitFor()
-      await enter(page.getByRole('option'))
+      await tab(page.getByRole('option'))
+      await page.keyboard.press('ArrowRight')
+      await page.keyboard.press('Enter')
       const event = page.getByRole('region').filter({ has: page.getByRole('heading', { name: 'Payload' }) })
       await focusIsOn(page, event)
       await enter(event.getByRole('button', { name: 'Close' }))
@@ -245,21 +241,17 @@ describe('orders', () => {
       await focusIsOn(page, page.locator('[role=option][tabindex="0"]'))
 
       const ship = page.getByRole('button', { name: 'Mark as shipped' })
-      await enter(ship, 'Shift+Tab')
+      await page.goBack()
+      await ship.waitFor()
+      await enter(ship)
       const dialog = page.getByRole('dialog')
       await enter(dialog.getByRole('button', { name: 'Cancel', exact: true }))
       await dialog.waitFor({ state: 'detached' })
       await focusIsOn(page, ship)
-    })
-  })
 
-  test('a cancelled order shows its compensation without a reload', async () => {
-    const id = await placeOrder(customer)
-    await withConsole(`/console/orders/${id}`, async (page) => {
-      await page.getByRole('button', { name: 'Cancel order' }).click()
-      await page.getByRole('dialog').getByRole('button', { name: 'Cancel order' }).click()
+      await enter(page.getByRole('button', { name: 'Cancel order' }))
+      await enter(dialog.getByRole('button', { name: 'Cancel order' }))
       await page.getByText('Cancelled', { exact: true }).waitFor()
-      await page.getByRole('option', { name: /PaymentRefunded/ }).first().waitFor()
     })
   })
 
@@ -300,13 +292,6 @@ describe('more than 100 stuck orders', () => {
       assert.equal(second.filter((name) => first.includes(name)).length, 0)
       await page.getByRole('link', { name: 'Previous page' }).click()
       await page.getByRole('link', { name: second[0], exact: true }).waitFor()
-    }))
-
-  test('disappear without a reload once they are resolved', () =>
-    withConsole('/console/orders?status=STUCK', async (page) => {
-      await page.getByRole('row').nth(25).waitFor()
-      await unstickAll(shop)
-      await page.getByText('No stuck orders').waitFor()
     }))
 })
 
@@ -465,7 +450,7 @@ describe('messages', () => {
 describe('customers', () => {
   test('the admin role is granted and removed, except from the last admin', () =>
     withConsole('/console/customers', async (page) => {
-      await page.getByRole('search', { name: /Email or username/ }).getByRole('searchbox').fill('demo@')
+      await page.getByRole('search', { name: 'Name or email' }).getByRole('searchbox').fill('demo@')
       await page.getByRole('link', { name: 'demo@prost.example' }).click()
       for (const [act, role] of [
         ['Make admin', 'Admin'],
@@ -473,10 +458,10 @@ describe('customers', () => {
       ]) {
         await page.getByRole('button', { name: 'Change role' }).click()
         await page.getByRole('dialog').getByRole('button', { name: act }).click()
-        await page.getByRole('main').getByText(role, { exact: true }).waitFor()
+        await page.getByRole('definition').getByText(role, { exact: true }).waitFor()
       }
-      await page.goto('/console/customers?q=admin')
-      await page.getByRole('link', { name: 'admin@prost.example' }).click()
+      await page.goto('/console/customers?role=ADMIN')
+      await page.getByRole('main').getByRole('link', { name: 'admin@prost.example' }).click()
       await page.getByRole('button', { name: 'Change role' }).click()
       await page.getByRole('dialog').getByRole('button', { name: 'Remove admin role' }).click()
       await page.getByText('The store must have at least one admin.').waitFor()

@@ -21,7 +21,8 @@ export async function createProduct(page, sku) {
  */
 export async function followOrder(page, { id, trace }) {
   await page.goto('/console/orders')
-  await page.getByRole('table').getByTitle(id).click()
+  await page.getByRole('table').locator(`a[href$="${id}"]`).click()
+  await page.getByRole('link', { name: 'Technical details' }).click()
   await page.getByRole('option', { name: /^StockReserved from products, orders: Processed, after .+, attempts: 1$/ }).click()
   const event = page.getByRole('region', { name: 'StockReserved' })
   for (const service of ['orders', 'cart']) {

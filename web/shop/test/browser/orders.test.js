@@ -148,14 +148,14 @@ test('the address can be corrected until the order ships', async () => {
   await leave()
 })
 
-test('an admin corrects an address, and the audit log records it', async () => {
+test('an admin corrects an address, and the history records it', async () => {
   const id = await placeOrder(await caller(shop, 'demo@prost.example', 'demo-password'))
   await visitConsole(shop, `/console/orders/${id}`, async (page) => {
     await page.getByRole('button', { name: 'Edit address' }).click()
     await page.getByRole('dialog').getByLabel('Street and house number').fill('Am Hof 11')
     await page.getByRole('button', { name: 'Save address' }).click()
     await page.getByText('Am Hof 11', { exact: true }).waitFor()
-    await page.getByText('Edited a shipping address').waitFor()
+    await page.getByText('The address was edited by admin.').waitFor()
   })
 })
 

@@ -111,8 +111,8 @@ test('the figures match the orders', () =>
     const takings = sumOf(items.map(({ lineTotal }) => cents(lineTotal.amount)))
     await best.getByText(euros(takings), { exact: true }).waitFor()
     const latest = section(page, 'Recent orders').locator('tbody tr')
-    await latest.nth(2).waitFor()
-    assert.equal(await latest.count(), 3)
+    await latest.nth(1).waitFor()
+    assert.equal(await latest.count(), 2, 'the failed checkout is left out')
   }))
 
 test('an alert shows while the system needs attention, without a reload', () =>

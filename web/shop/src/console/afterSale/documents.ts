@@ -69,7 +69,6 @@ export const AfterSaleFields = graphql(
       notes {
         id
         text
-        author
         createdAt
       }
     }
@@ -78,57 +77,67 @@ export const AfterSaleFields = graphql(
 )
 
 /** What goes into a parcel, where that goes, and what was paid for it. */
-export const PackingSlipQuery = graphql(
+export const PackingSlipFields = graphql(
   `
-    query PackingSlip($id: ID!) {
-      order(id: $id) {
+    fragment PackingSlipFields on Order @_unmask {
+      id
+      number
+      status
+      fulfillmentStatus
+      test
+      createdAt
+      addressStamp
+      customerNote
+      metadata {
+        key
+        value
+      }
+      fulfillments {
+        ...ConsoleParcelFields
+      }
+      items {
         id
-        number
-        status
-        test
-        createdAt
-        addressStamp
-        customerNote
+        name
+        sku
+        quantity
+        unshippedQuantity
+        cancelledQuantity
+        requiresShipping
         metadata {
           key
           value
         }
-        fulfillments {
-          ...ConsoleParcelFields
+        unitPrice {
+          amount
+          currencyCode
         }
-        items {
+        lineTotal {
+          amount
+          currencyCode
+        }
+        product {
           id
-          name
           sku
-          quantity
-          unshippedQuantity
-          cancelledQuantity
-          requiresShipping
-          metadata {
-            key
-            value
-          }
-          unitPrice {
-            amount
-            currencyCode
-          }
-          lineTotal {
-            amount
-            currencyCode
-          }
-          product {
-            id
-            sku
-          }
         }
-        ...OrderBreakdownFields
-        shippingAddress {
-          ...AddressFields
-        }
+      }
+      ...OrderBreakdownFields
+      shippingAddress {
+        ...AddressFields
       }
     }
   `,
   [OrderBreakdownFields, AddressFields, ParcelFields],
+)
+
+export const PackingSlipQuery = graphql(
+  `
+    query PackingSlip($id: ID!) {
+      order(id: $id) {
+        ...PackingSlipFields
+      }
+    }
+  `,
+  [PackingSlipFields],
 )
 
 export const RefundPreviewQuery = graphql(`

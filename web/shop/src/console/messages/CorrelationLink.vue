@@ -1,14 +1,16 @@
 <script setup lang="ts">
 import { RouterLink } from 'vue-router'
 import CopyId from '../parts/CopyId.vue'
+import { useCorrelatedOrder } from './useCorrelatedOrder'
 
 /** A correlation id, to copy or to follow to its order. */
-defineProps<{ id: string }>()
+const props = defineProps<{ id: string }>()
+const orderId = useCorrelatedOrder(() => props.id)
 </script>
 
 <template>
   <CopyId :id="id" :label="$t('consoleOrders.correlation')" />
-  <RouterLink :to="{ name: 'console-find', query: { q: id } }" class="ml-2 text-primary hover:underline">
+  <RouterLink v-if="orderId" :to="{ name: 'console-order-technical', params: { id: orderId } }" class="ml-2 text-primary hover:underline">
     {{ $t('consoleMessages.deadLetter.toOrder') }}
   </RouterLink>
 </template>

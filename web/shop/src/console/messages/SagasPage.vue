@@ -7,5 +7,5 @@ import MessageTabs from './MessageTabs.vue'
 <template>
   <PageHead :title="$t('console.system')" :text="$t('consoleMessages.sagas.lead')" />
   <MessageTabs current="sagas" />
-  <StuckTable />
+  <StuckTable links-to="console-order-technical" />
 </template>

@@ -191,3 +191,15 @@ export const ActsQuery = graphql(`
     }
   }
 `)
+
+export const CorrelatedOrderQuery = graphql(`
+  query CorrelatedOrder($id: String!) {
+    orders(first: 1, q: $id) {
+      edges {
+        node {
+          id
+        }
+      }
+    }
+  }
+`)

@@ -1,29 +1,22 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { useShop } from '@/shop/useShop'
 import { useFormat } from '@/ui/useFormat'
-import { useBookDownload } from '../books/useBookDownload'
-import { usePeriod } from '../parts/usePeriod'
+import ExportButton from '../parts/ExportButton.vue'
+import { useReading } from '../parts/useReading'
+import { OrderExportQuery } from './bulk/documents'
+import { ORDER_COLUMNS, orderRows } from './bulk/orderFile'
+import type { ExportedOrder } from './bulk/orderFile'
+import type { OrderFilter } from './orderFilter'
 
-/** Downloads the books' file of orders for the list's days. It names them, because no other filter applies. */
-const props = defineProps<{ from: string; to: string }>()
-const { calendarDay } = useFormat()
-const { period, isInvalid } = usePeriod(computed(() => props))
-const { start, pending, failureText } = useBookDownload()
+const props = defineProps<{ filter: OrderFilter }>()
+const { region } = useFormat()
+const { shop } = useShop()
+const read = useReading()
+
+const pageAt = async (after: string | null) => (await read(OrderExportQuery, { ...props.filter, after })).orders
+const rowsOf = (order: ExportedOrder) => orderRows(order, region.value, shop.value.timeZone)
 </script>
 
 <template>
-  <p v-if="failureText" role="alert" class="text-sm text-error">{{ failureText }}</p>
-  <p v-else class="text-sm text-muted">
-    {{ isInvalid ? $t('consoleOrders.export.wrongPeriod') : $t('consoleOrders.export.period', { from: calendarDay(period.from), to: calendarDay(period.to) }) }}
-  </p>
-  <UButton
-    color="neutral"
-    variant="ghost"
-    icon="i-lucide-download"
-    :loading="pending !== null"
-    :disabled="isInvalid"
-    @click="start({ name: 'orders', type: 'csv' }, period)"
-  >
-    {{ $t('consoleProducts.export') }}
-  </UButton>
+  <ExportButton file-name="order-items.csv" :columns="ORDER_COLUMNS" :page-at="pageAt" :rows-of="rowsOf" />
 </template>

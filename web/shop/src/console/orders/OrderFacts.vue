@@ -1,27 +1,20 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref } from 'vue'
+import { defineAsyncComponent, ref } from 'vue'
 import { RouterLink } from 'vue-router'
 import { addBundle } from '@/app/i18n'
 import AddressLines from '@/checkout/AddressLines.vue'
 import ShippingMethodText from '@/checkout/ShippingMethodText.vue'
 import { ordersTexts } from '@/orders/texts'
 import { useSession } from '@/account/useSession'
-import OrderNotes from '../afterSale/OrderNotes.vue'
 import MetadataSection from '../metadata/MetadataSection.vue'
-import ActList from '../parts/ActList.vue'
-import CopyId from '../parts/CopyId.vue'
-import DetailList from '../parts/DetailList.vue'
 import SectionHead from '../parts/SectionHead.vue'
 import { useTimes } from '../parts/useTimes'
+import OrderTags from './OrderTags.vue'
 import { isShippable } from './outcomes'
 import { useFailures } from './useFailures'
 import type { ConsoleOrder, ConsoleSaga } from './useOrders'
 
-const props = defineProps<{
-  order: ConsoleOrder
-  saga: ConsoleSaga | null
-  acts: ConsoleSaga['acts']
-}>()
+defineProps<{ order: ConsoleOrder; saga: ConsoleSaga | null }>()
 const emit = defineEmits<{ tried: [] }>()
 
 /** The storefront's dialog, which needs the storefront's translations. */
@@ -35,8 +28,6 @@ const { full } = useTimes()
 const { nameOf, detailOf } = useFailures()
 
 const isCorrecting = ref(false)
-/** Labels printed before this time have the wrong address. */
-const correctedAt = computed(() => props.order.timeline.findLast(({ event }) => event === 'AddressCorrected')?.at)
 </script>
 
 <template>
@@ -45,7 +36,6 @@ const correctedAt = computed(() => props.order.timeline.findLast(({ event }) => 
       <h2 class="font-semibold text-highlighted">{{ $t('consoleOrders.why') }}</h2>
       <p class="mt-1 text-toned">{{ nameOf(order.failureCode) }}</p>
       <p v-if="detailOf(order)" lang="en" class="mt-1 text-muted">{{ detailOf(order) }}</p>
-      <code class="mt-1 block text-xs text-muted">{{ order.failureCode }}</code>
     </section>
     <section v-if="saga && saga.owed.length > 0" class="border-l-2 border-error py-1 pl-4 text-sm">
       <h2 class="font-semibold text-highlighted">{{ $t('consoleOrders.pendingCompensation') }}</h2>
@@ -56,21 +46,22 @@ const correctedAt = computed(() => props.order.timeline.findLast(({ event }) => 
       <SectionHead :title="$t('consoleOrders.customerNote')" />
       <p class="text-sm wrap-anywhere whitespace-pre-line text-toned">{{ order.customerNote }}</p>
     </section>
-    <section>
+    <section class="rounded-lg border border-default p-4">
       <SectionHead :title="$t('consoleOrders.customer')" />
-      <RouterLink
-        v-if="order.customer"
-        :to="{ name: 'console-customer', params: { id: order.customer.id } }"
-        class="text-sm font-medium text-primary hover:underline"
-      >
-        {{ order.customer.email }}
-      </RouterLink>
+      <div v-if="order.customerRecord" class="text-sm wrap-anywhere">
+        <RouterLink :to="{ name: 'console-customer', params: { id: order.customerRecord.id } }" class="font-medium text-primary hover:underline">
+          {{ order.customerRecord.name ?? order.customerRecord.email }}
+        </RouterLink>
+        <p v-if="order.customerRecord.name" class="text-toned">{{ order.customerRecord.email }}</p>
+        <p class="text-muted">{{ $t('consoleOrders.orderCount', order.customerRecord.orderCount) }}</p>
+      </div>
       <p v-else-if="can('CUSTOMERS_READ')" class="text-sm text-muted">{{ $t('consoleOrders.customerGone') }}</p>
       <p v-if="order.newsletterConsentAt" class="text-sm text-muted">
         {{ $t('consoleOrders.newsletterConsent', { at: full(order.newsletterConsentAt) }) }}
       </p>
       <template v-if="order.shippingAddress">
-        <AddressLines :address="order.shippingAddress" class="mt-2 text-sm text-toned" />
+        <h3 class="mt-3 text-sm text-muted">{{ $t('consoleOrders.shippingAddress') }}</h3>
+        <AddressLines :address="order.shippingAddress" class="text-sm text-toned" />
         <p v-if="order.shippingAddress.phone" class="text-sm text-toned">{{ order.shippingAddress.phone }}</p>
         <template v-if="order.billingAddress">
           <h3 class="mt-3 text-sm text-muted">{{ $t('consoleOrders.billingAddress') }}</h3>
@@ -103,47 +94,10 @@ const correctedAt = computed(() => props.order.timeline.findLast(({ event }) => 
       <SectionHead :title="$t(order.shippingMethod.pickup ? 'checkout.charges.pickup' : 'checkout.delivery.legend')" />
       <ShippingMethodText :method="order.shippingMethod" class="text-sm text-toned" />
     </section>
-    <OrderNotes :order="order" @tried="emit('tried')" />
+    <OrderTags :id="order.id" :tags="order.tags ?? []" @tried="emit('tried')" />
     <MetadataSection :id="order.id" owner="order" />
-    <section>
-      <SectionHead :title="$t('consoleOrders.ids')" />
-      <DetailList>
-        <dt>{{ $t('consoleOrders.order') }}</dt>
-        <dd><CopyId :id="order.id" :label="$t('consoleOrders.order')" /></dd>
-        <dt>{{ $t('consoleOrders.correlation') }}</dt>
-        <dd><CopyId :id="order.correlationId" :label="$t('consoleOrders.correlation')" /></dd>
-        <template v-if="saga">
-          <dt>{{ $t('consoleOrders.saga') }}</dt>
-          <dd><CopyId :id="saga.id" :label="$t('consoleOrders.saga')" /></dd>
-        </template>
-      </DetailList>
-    </section>
-    <section>
-      <SectionHead :title="$t('consoleOrders.times')" />
-      <DetailList>
-        <dt>{{ $t('consoleOrders.placed') }}</dt>
-        <dd>{{ full(order.createdAt) }}</dd>
-        <template v-if="correctedAt">
-          <dt>{{ $t('consoleOrders.addressCorrected') }}</dt>
-          <dd>{{ full(correctedAt) }}</dd>
-        </template>
-        <template v-if="order.shippedAt">
-          <dt>{{ $t(order.shippingMethod?.pickup ? 'consoleOrders.pickupStatus.SHIPPED' : 'consoleOrders.shipped') }}</dt>
-          <dd>{{ full(order.shippedAt) }}</dd>
-        </template>
-        <template v-if="order.deliveredAt">
-          <dt>{{ $t(order.shippingMethod?.pickup ? 'consoleOrders.pickupStatus.DELIVERED' : 'consoleOrders.delivered') }}</dt>
-          <dd>{{ full(order.deliveredAt) }}</dd>
-        </template>
-        <template v-if="saga?.expiresAt">
-          <dt>{{ $t('consoleOrders.deadline') }}</dt>
-          <dd>{{ full(saga.expiresAt) }}</dd>
-        </template>
-      </DetailList>
-    </section>
-    <section v-if="acts.length > 0">
-      <SectionHead :title="$t('consoleMessages.audit.title')" />
-      <ActList :acts="acts" />
-    </section>
+    <RouterLink :to="{ name: 'console-order-technical', params: { id: order.id } }" class="inline-block py-1 text-sm text-muted underline hover:text-primary">
+      {{ $t('consoleOrders.technical.title') }}
+    </RouterLink>
   </div>
 </template>

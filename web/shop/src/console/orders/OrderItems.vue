@@ -3,6 +3,7 @@ import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import PriceBreakdown from '@/checkout/PriceBreakdown.vue'
 import MetadataList from '@/ui/MetadataList.vue'
 import MoneyText from '@/ui/MoneyText.vue'
+import ProductImage from '@/ui/ProductImage.vue'
 import ConsoleLink from '../parts/ConsoleLink.vue'
 import ItemActions from '../afterSale/ItemActions.vue'
 import UnitCounts from '../afterSale/UnitCounts.vue'
@@ -22,16 +23,16 @@ const catalogLanguage = useCatalogLanguage()
     <table class="w-full text-sm">
       <thead class="sr-only">
         <tr>
-          <th scope="col">{{ $t('consoleOrders.quantity') }}</th>
+          <th scope="col">{{ $t('consoleOrders.image') }}</th>
           <th scope="col">{{ $t('consoleOrders.item') }}</th>
-          <th scope="col">{{ $t('consoleOrders.unitPrice') }}</th>
+          <th scope="col">{{ $t('consoleOrders.quantity') }}</th>
           <th scope="col">{{ $t('consoleOrders.total') }}</th>
         </tr>
       </thead>
       <tbody class="divide-y divide-(--ui-border-muted) border-y border-default">
-        <tr v-for="item in order.items" :key="item.id" class="align-baseline">
-          <td class="figures w-10 py-2.5 text-muted">{{ item.quantity }} ×</td>
-          <td class="py-2.5">
+        <tr v-for="item in order.items" :key="item.id" class="align-top">
+          <td class="w-15 min-w-15 py-2.5"><ProductImage :src="item.product?.imageUrl" class="size-12 rounded" /></td>
+          <td class="py-2.5 wrap-anywhere">
             <ConsoleLink
               v-if="item.product"
               :to="{ name: 'console-product', params: { id: item.product.id } }"
@@ -40,7 +41,8 @@ const catalogLanguage = useCatalogLanguage()
             >
               {{ item.name }}
             </ConsoleLink>
-            <span v-else :lang="catalogLanguage">{{ item.name }}</span>
+            <span v-else :lang="catalogLanguage" class="font-medium text-highlighted">{{ item.name }}</span>
+            <p v-if="item.sku ?? item.product" class="text-xs text-muted">{{ $t('consoleProducts.sku') }} <span class="inline-block">{{ item.sku ?? item.product?.sku }}</span></p>
             <MetadataList :entries="item.metadata" />
             <template v-if="item.privateMetadata?.length">
               <p class="mt-1 text-xs font-medium text-muted">{{ $t('consoleMetadata.lists.privateMetadata') }}</p>
@@ -48,7 +50,7 @@ const catalogLanguage = useCatalogLanguage()
             </template>
             <UnitCounts :item="item" />
           </td>
-          <td class="figures py-2.5 text-right text-muted max-sm:hidden"><MoneyText :value="item.unitPrice" /></td>
+          <td class="px-3 py-2.5 text-right whitespace-nowrap text-muted">{{ item.quantity }} × <MoneyText :value="item.unitPrice" /></td>
           <td class="figures py-2.5 text-right"><MoneyText :value="item.lineTotal" /></td>
         </tr>
       </tbody>

@@ -1,65 +1,52 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef } from 'vue'
+import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import { useSession } from '@/account/useSession'
 import PageTurner from '../parts/PageTurner.vue'
 import { useFilters } from '../parts/useFilters'
-import { filterOf } from './orderFilter'
+import BulkActions from './bulk/BulkActions.vue'
+import { useSelection } from './bulk/useSelection'
+import { FILTER_NAMES } from './orderFilter'
+import type { OrderFilter } from './orderFilter'
 import OrderTable from './OrderTable.vue'
-import { isShippableInBulk } from './outcomes'
-import ShipmentsDialog from './ShipmentsDialog.vue'
 import { useOrders } from './useOrders'
-import type { Shipment } from './useShipments'
 
 /** A page of the filtered orders. */
-const { can } = useSession()
+const props = defineProps<{ filter: OrderFilter }>()
 const { t } = useI18n()
-const { filters, withChanges } = useFilters('status', 'q', 'from', 'to', 'awaitingPayment')
+const { filters, withChanges } = useFilters(...FILTER_NAMES)
 
 const PER_PAGE = 25
 
-const { orders, pageInfo, error, fetching, retry } = useOrders(() => ({
-  first: PER_PAGE,
-  after: filters.value.after || null,
-  ...filterOf(filters.value),
-}))
+const { orders, pageInfo, error, fetching, retry } = useOrders(() => ({ first: PER_PAGE, after: filters.value.after || null, ...props.filter }))
+const chosen = useSelection(() => props.filter)
 
-const shippable = computed(() => orders.value.filter(isShippableInBulk))
-const chosen = ref<readonly string[]>([])
-/** Orders that were shipped or left the list meanwhile are no longer selected. */
-const due = computed(() => shippable.value.filter(({ id }) => chosen.value.includes(id)))
-/** The dialog keeps its orders, even if the list behind it changes. */
-const shipments = shallowRef<readonly Shipment[] | null>(null)
-
-/** Whether the status or date filters may hide orders. */
 const emptyText = computed(() => {
-  const { q, status, from, to, awaitingPayment } = filters.value
-  if (status || from || to || awaitingPayment) return t('consoleOrders.filteredOut')
-  return q ? t('consoleOrders.foundNothing') : undefined
+  if (FILTER_NAMES.some((name) => name !== 'q' && filters.value[name])) return t('consoleOrders.filteredOut')
+  return filters.value.q ? t('consoleOrders.foundNothing') : undefined
 })
+
+function afterShipping() {
+  chosen.value = []
+  void retry()
+}
+defineExpose({ afterShipping })
 </script>
 
 <template>
-  <FaultNotice v-if="error" :fault="error" @retry="retry" />
-  <template v-else>
-    <UButton
-      v-if="shippable.length > 0 && can('ORDERS_WRITE')"
-      color="neutral"
-      variant="outline"
-      icon="i-lucide-truck"
-      class="mb-3"
-      :disabled="due.length === 0"
-      @click="shipments = due"
-    >
-      {{ $t('consoleOrders.shipments.action', due.length) }}
-    </UButton>
-    <OrderTable v-model:chosen="chosen" :orders="orders" :fetching="fetching" :empty-text="emptyText" />
-    <PageTurner
-      :after="filters.after"
-      :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null"
-      :page-at="(after) => withChanges({ after })"
+  <div>
+    <FaultNotice v-if="error" :fault="error" @retry="retry" />
+    <template v-else>
+      <OrderTable v-model:chosen="chosen" :orders="orders" :fetching="fetching" :empty-text="emptyText" />
+      <PageTurner :after="filters.after" :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null" :page-at="(after) => withChanges({ after })" />
+    </template>
+    <BulkActions
+      :key="JSON.stringify(filter)"
+      v-model="chosen"
+      :filter="filter"
+      :has-pages="Boolean(filters.after || pageInfo?.hasNextPage)"
+      @tagged="retry"
+      @shipped="afterShipping"
     />
-  </template>
-  <ShipmentsDialog v-if="shipments" :orders="shipments" @done="retry" @close="shipments = null" />
+  </div>
 </template>

@@ -19,17 +19,18 @@ import { useFailures } from './useFailures'
 import type { ConsolePayment, ConsoleRefund, RefundInput, Resolution } from './useOrders'
 
 /** An order's charges and refunds; null while the payments service is unavailable. */
-defineProps<{ payments: readonly ConsolePayment[] | null }>()
+defineProps<{ payments: readonly ConsolePayment[] | null; paidToStaff?: boolean }>()
 const emit = defineEmits<{ tried: [] }>()
 
 const { can } = useSession()
 const { t } = useI18n()
 const toast = useToast()
-const { nameOf, detailOf } = useFailures()
+const { nameOf, detailOf, refundReasonOf } = useFailures()
 const refunding = shallowRef<ConsolePayment | null>(null)
 /** The recorded refund that is about to be reversed. */
 const takingBack = shallowRef<{ paymentId: string; refund: ConsoleRefund } | null>(null)
-const NAMED_METHODS = ['hosted', 'bank_transfer', 'none']
+/** Any other method is the provider's id of a card. */
+const methodOf = ({ method }: ConsolePayment) => (['bank_transfer', 'none'].includes(method) ? method : 'hosted')
 const resolving = shallowRef<{ paymentId: string; refund: ConsoleRefund; resolution: Resolution } | null>(null)
 function resolutionsOf(payment: ConsolePayment, refund: ConsoleRefund): Resolution[] {
   if (!can('REFUNDS_WRITE')) return []
@@ -75,10 +76,7 @@ async function giveBack(input: RefundInput) {
             :tone="lookOfPayment(payment.status).tone"
           />
           <MoneyText :value="payment.amount" class="text-highlighted" />
-          <span v-if="NAMED_METHODS.includes(payment.method)" class="text-muted">
-            {{ $t(`consoleOrders.payments.method.${payment.method}`) }}
-          </span>
-          <code v-else class="text-[0.8125rem] text-muted">{{ payment.method }}</code>
+          <span class="text-muted">{{ $t(`consoleOrders.payments.method.${paidToStaff ? 'staff' : methodOf(payment)}`) }}</span>
           <TimeText :at="payment.createdAt" class="text-muted" />
           <UButton
             v-if="isRefundable(payment) && can('REFUNDS_WRITE')"
@@ -109,7 +107,7 @@ async function giveBack(input: RefundInput) {
               {{ $t(`consoleOrders.refund.status.${refund.status}`) }}
               <span v-if="refund.failureReason" lang="en">· {{ refund.failureReason }}</span>
             </span>
-            <span>{{ refund.origin === 'SHOP' ? refund.reason : $t(`consoleOrders.refund.origin.${refund.origin}`) }}</span>
+            <span>{{ refund.origin === 'SHOP' ? refundReasonOf(refund.reason) : $t(`consoleOrders.refund.origin.${refund.origin}`) }}</span>
             <UButton
               v-for="resolution in resolutionsOf(payment, refund)"
               :key="resolution"

@@ -2,31 +2,30 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
-import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import type { ResultOf } from '@/graphql/tada'
 import MoneyText from '@/ui/MoneyText.vue'
-import { useSession } from '@/account/useSession'
+import { useFormat } from '@/ui/useFormat'
 import DataTable from '../parts/DataTable.vue'
-import TimeText from '../parts/TimeText.vue'
+import TagList from '../parts/TagList.vue'
 import type { OrderRowFields } from './documents'
 import OrderStatusTag from './OrderStatusTag.vue'
-import { flagsOf, isShippableInBulk, shownFulfillment, shownStatus } from './outcomes'
+import { flagsOf, shownStatus } from './outcomes'
+import PaymentStatusTag from './PaymentStatusTag.vue'
 import TestTag from './TestTag.vue'
 import { useFailures } from './useFailures'
 
 type OrderRow = ResultOf<typeof OrderRowFields>
 
 const props = defineProps<{ orders: readonly OrderRow[]; fetching: boolean; emptyText?: string }>()
-/** The ids of the orders selected for shipping. Without this model, there are no checkboxes. */
+/** The ids of the selected orders. Without this model, there are no checkboxes. */
 const chosen = defineModel<readonly string[]>('chosen')
-const { can } = useSession()
 const { t } = useI18n()
 const { nameOf } = useFailures()
-const catalogLanguage = useCatalogLanguage()
+const { dateTime } = useFormat()
 
-const shippable = computed(() => (chosen.value && can('ORDERS_WRITE') ? props.orders.filter(isShippableInBulk).map(({ id }) => id) : []))
-const isAllChosen = computed(() => shippable.value.every((id) => chosen.value?.includes(id)))
-const isSomeChosen = computed(() => shippable.value.some((id) => chosen.value?.includes(id)))
+const shownIds = computed(() => props.orders.map(({ id }) => id))
+const isAllChosen = computed(() => shownIds.value.every((id) => chosen.value?.includes(id)))
+const isSomeChosen = computed(() => shownIds.value.some((id) => chosen.value?.includes(id)))
 
 function choose(ids: readonly string[], isOn: boolean) {
   const others = (chosen.value ?? []).filter((id) => !ids.includes(id))
@@ -34,24 +33,20 @@ function choose(ids: readonly string[], isOn: boolean) {
 }
 
 const columns = computed(() => [
-  ...(shippable.value.length > 0 ? [{ id: 'select', header: t('consoleOrders.shipments.select'), class: 'w-0' }] : []),
+  ...(chosen.value ? [{ id: 'select', header: t('consoleOrders.shipments.select'), class: 'cell-select w-8' }] : []),
   { id: 'order', header: t('consoleOrders.order') },
-  { id: 'status', header: t('consoleOrders.state') },
-  { id: 'items', header: t('consoleOrders.items'), class: 'max-md:hidden w-full' },
-  { id: 'total', header: t('consoleOrders.total'), numeric: true },
-  { id: 'placed', header: t('consoleOrders.placed'), class: 'max-sm:hidden', numeric: true },
+  { id: 'date', header: t('consoleOrders.date'), class: 'cell-right' },
+  { id: 'customer', header: t('consoleOrders.customer') },
+  { id: 'total', header: t('consoleOrders.total'), class: 'cell-right', numeric: true },
+  { id: 'payment', header: t('consoleOrders.payments.title') },
+  { id: 'fulfillment', header: t('consoleOrders.fulfillment'), class: 'cell-right' },
+  { id: 'tags', header: t('console.tags.label'), class: 'cell-wide' },
 ])
-
-/** An order's items in one line: the first, and the number of others. */
-function summary({ items }: OrderRow) {
-  const [first] = items
-  if (!first) return { name: '', more: 0 }
-  return { name: first.quantity > 1 ? `${first.quantity} × ${first.name}` : first.name, more: items.length - 1 }
-}
 </script>
 
 <template>
   <DataTable
+    class="@container"
     :rows="orders"
     :columns="columns"
     :label="$t('console.orders')"
@@ -63,13 +58,13 @@ function summary({ items }: OrderRow) {
       <UCheckbox
         :model-value="isAllChosen ? true : isSomeChosen ? 'indeterminate' : false"
         :aria-label="$t('consoleOrders.shipments.selectAll')"
-        @update:model-value="choose(shippable, $event === true)"
+        @update:model-value="choose(shownIds, $event === true)"
       />
     </template>
     <template #select="{ row }">
       <UCheckbox
-        v-if="isShippableInBulk(row)"
         class="relative z-10"
+        :ui="{ base: 'after:absolute after:-inset-y-2.5 after:-left-3 after:w-10' }"
         :model-value="chosen?.includes(row.id)"
         :aria-label="$t('consoleOrders.shipments.selectOne', { id: row.number })"
         @update:model-value="choose([row.id], $event === true)"
@@ -79,29 +74,59 @@ function summary({ items }: OrderRow) {
       <RouterLink
         :to="{ name: 'console-order', params: { id: row.id } }"
         class="font-mono text-[0.8125rem] font-medium whitespace-nowrap text-highlighted after:absolute after:inset-0 hover:underline"
-        :title="row.id"
       >
         {{ row.number }}
       </RouterLink>
-      <p v-if="row.test" class="mt-0.5"><TestTag /></p>
+      <TestTag v-if="row.test" class="ml-2" />
     </template>
-    <template #status="{ row }">
-      <OrderStatusTag :status="shownStatus(row)" :pickup="row.shippingMethod?.pickup" />
-      <p v-if="shownFulfillment(row)" class="mt-0.5 text-xs whitespace-nowrap text-muted">
-        {{ $t(`consoleAfterSale.fulfillment.${row.fulfillmentStatus}`) }}
-      </p>
-      <p v-if="row.failureCode" class="mt-0.5 text-xs whitespace-nowrap text-muted">{{ nameOf(row.failureCode) }}</p>
-      <p v-for="flag in flagsOf(row)" :key="flag" class="mt-0.5 text-xs font-medium whitespace-nowrap text-error">
-        {{ $t(`consoleOrders.flags.${flag}.name`) }}
-      </p>
-    </template>
-    <template #items="{ row }">
-      <span class="block max-w-[28rem] truncate text-toned">
-        <span :lang="catalogLanguage">{{ summary(row).name }}</span>
-        <template v-if="summary(row).more > 0">{{ $t('consoleOrders.andMore', { n: summary(row).more }) }}</template>
-      </span>
+    <template #date="{ row }"><time :datetime="row.createdAt" class="text-muted">{{ dateTime(row.createdAt) }}</time></template>
+    <template #customer="{ row }">
+      <span class="block max-w-44 truncate">{{ row.customerRecord?.name ?? row.shippingAddress?.fullName ?? row.customerRecord?.email ?? '–' }}</span>
     </template>
     <template #total="{ row }"><MoneyText :value="row.total" /></template>
-    <template #placed="{ row }"><TimeText :at="row.createdAt" class="text-muted" /></template>
+    <template #payment="{ row }">
+      <PaymentStatusTag v-if="row.paymentStatus" :status="row.paymentStatus" />
+      <p v-for="flag in flagsOf(row)" :key="flag" class="text-xs font-medium text-error">{{ $t(`consoleOrders.flags.${flag}.name`) }}</p>
+    </template>
+    <template #fulfillment="{ row }">
+      <OrderStatusTag :status="shownStatus(row)" :pickup="row.shippingMethod?.pickup" />
+      <p v-if="row.failureCode" class="text-xs whitespace-normal text-muted">{{ nameOf(row.failureCode) }}</p>
+    </template>
+    <template #tags="{ row }"><TagList :tags="row.tags" class="@min-[50rem]:max-w-36" /></template>
   </DataTable>
 </template>
+
+<style scoped>
+/* Where the columns do not fit, each order is a block of two columns. */
+@container (width < 50rem) {
+  :deep(tbody tr) {
+    display: grid;
+    grid-template-columns: auto auto;
+    gap: 0.125rem 0.5rem;
+    padding-block: 0.625rem;
+  }
+  :deep(tbody tr:has(.cell-select)) {
+    padding-left: 2rem;
+  }
+  :deep(td) {
+    padding: 0;
+  }
+  :deep(th:not(.cell-select)) {
+    display: none;
+  }
+  :deep(th.cell-select) {
+    padding-left: 0;
+  }
+  :deep(td.cell-select) {
+    position: absolute;
+    top: 0.625rem;
+    left: 0;
+  }
+  :deep(.cell-right) {
+    text-align: right;
+  }
+  :deep(.cell-wide) {
+    grid-column: span 2;
+  }
+}
+</style>

@@ -37,7 +37,7 @@ const columns = computed(() => [
           :to="{ name: 'console-order', params: { id: row.orderId } }"
           class="font-mono text-[0.8125rem] font-medium text-highlighted after:absolute after:inset-0 hover:underline"
         >
-          {{ row.orderNumber ?? row.orderId }}
+          {{ row.orderNumber ?? $t('consoleOrders.order') }}
         </RouterLink>
       </template>
       <template #amount="{ row }"><MoneyText v-if="row.refundDue" :value="row.refundDue" /></template>

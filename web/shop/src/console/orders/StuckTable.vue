@@ -10,6 +10,7 @@ import { useFilters } from '../parts/useFilters'
 import { useStuckSagas } from './useOrders'
 
 /** Stuck orders, each with its pending compensations. */
+defineProps<{ linksTo: 'console-order' | 'console-order-technical' }>()
 const { t } = useI18n()
 const { filters, withChanges } = useFilters('status')
 
@@ -40,7 +41,7 @@ const columns = computed(() => [
   >
     <template #order="{ row }">
       <ConsoleLink
-        :to="{ name: 'console-order', params: { id: row.orderId } }"
+        :to="{ name: linksTo, params: { id: row.orderId } }"
         class="font-mono text-[0.8125rem] font-medium whitespace-nowrap text-highlighted after:absolute after:inset-0 hover:underline"
       >
         {{ row.orderNumber }}

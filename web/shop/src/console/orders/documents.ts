@@ -22,10 +22,15 @@ export const OrderRowFields = graphql(`
       amount
       currencyCode
     }
-    items {
+    paymentStatus
+    tags
+    customerRecord {
       id
       name
-      quantity
+      email
+    }
+    shippingAddress {
+      fullName
     }
   }
 `)
@@ -33,16 +38,13 @@ export const OrderRowFields = graphql(`
 export const OrdersQuery = graphql(
   `
     query ConsoleOrders(
-      $first: Int!
-      $after: String
-      $status: OrderStatus
-      $q: String
-      $from: DateTime
-      $to: DateTime
-      $awaitingPayment: Boolean
-      $test: Boolean
+      $first: Int!, $after: String, $view: OrderView, $status: OrderStatus, $q: String, $from: DateTime, $to: DateTime,
+      $paymentStatus: OrderPaymentStatus, $fulfillmentStatus: FulfillmentStatus, $tag: String, $test: Boolean
     ) {
-      orders(first: $first, after: $after, status: $status, q: $q, from: $from, to: $to, awaitingPayment: $awaitingPayment, test: $test) {
+      orders(
+        first: $first, after: $after, view: $view, status: $status, q: $q, from: $from, to: $to,
+        paymentStatus: $paymentStatus, fulfillmentStatus: $fulfillmentStatus, tag: $tag, test: $test
+      ) {
         edges {
           node {
             ...OrderRowFields
@@ -121,7 +123,7 @@ export const SagaFields = graphql(`
       reason
       outcome
     }
-    events {
+    events @include(if: $withEvents) {
       eventId
       eventType
       service
@@ -204,7 +206,7 @@ export const PaymentFields = graphql(`
 
 export const OrderQuery = graphql(
   `
-    query ConsoleOrder($id: ID!, $withCustomer: Boolean!, $withSaga: Boolean!) {
+    query ConsoleOrder($id: ID!, $withSaga: Boolean!, $withEvents: Boolean!) {
       order(id: $id) {
         ...OrderRowFields
         ...OrderBreakdownFields
@@ -219,10 +221,13 @@ export const OrderQuery = graphql(
         cancellable
         paymentMethodKind
         paymentDueAt
-        customer @include(if: $withCustomer) {
+        paymentUrl
+        paidToStaff
+        customerRecord {
           id
+          name
           email
-          username
+          orderCount
         }
         payments {
           ...PaymentFields
@@ -231,8 +236,11 @@ export const OrderQuery = graphql(
           id
           product {
             id
+            sku
+            imageUrl
           }
           name
+          sku
           quantity
           shippedQuantity
           unshippedQuantity
@@ -268,10 +276,18 @@ export const OrderQuery = graphql(
           ...AddressFields
         }
         termsVersion
-        timeline {
-          event
-          at
+      }
+      orderHistory(orderId: $id) {
+        at
+        kind
+        byStaff
+        actor
+        text
+        amount {
+          amount
+          currencyCode
         }
+        emailId
       }
       saga(id: $id) @include(if: $withSaga) {
         ...SagaFields
@@ -335,17 +351,9 @@ export const ShipOrderMutation = graphql(
   [OrderRowFields],
 )
 
-export const ShipOrdersMutation = graphql(`
-  mutation ShipOrders($input: ShipOrdersInput!) {
-    shipOrders(input: $input) {
-      results {
-        orderId
-        userErrors {
-          code
-          field
-          message
-        }
-      }
+export const ResendOrderEmailMutation = graphql(`
+  mutation ResendOrderEmail($input: ResendOrderEmailInput!) {
+    resendOrderEmail(input: $input) {
       userErrors {
         code
         field

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { isShippableInBulk, transferOf } from './outcomes'
+import { flagsOf, isShippable, transferOf } from './outcomes'
 
 const order = (status: string, captured = '0.00', paymentMethodKind = 'BANK_TRANSFER') => ({
   status,
@@ -16,11 +16,11 @@ it('a bank transfer can be marked as paid once, also after its order has ended',
   expect(transferOf({ ...order('COMPENSATED'), payments: [] })).toBeNull()
 })
 
-it('an order is not shipped in bulk while a withdrawal is undecided, or if nothing is left', () => {
+it('an order is flagged while a withdrawal is undecided, and not shippable if nothing is left', () => {
   const confirmed = { id: 'order', status: 'CONFIRMED', fulfillmentStatus: 'PARTIALLY_FULFILLED' }
   const withReturn = (status: string, withdrawalId: string | null) => ({ ...confirmed, returns: [{ status, withdrawalId }] })
-  expect(isShippableInBulk(withReturn('REQUESTED', null))).toBe(true)
-  expect(isShippableInBulk(withReturn('DECLINED', 'withdrawal'))).toBe(true)
-  expect(isShippableInBulk(withReturn('REQUESTED', 'withdrawal'))).toBe(false)
-  expect(isShippableInBulk({ ...confirmed, fulfillmentStatus: 'NOTHING_TO_SHIP' })).toBe(false)
+  expect(flagsOf(withReturn('REQUESTED', null))).toEqual([])
+  expect(flagsOf(withReturn('DECLINED', 'withdrawal'))).toEqual([])
+  expect(flagsOf(withReturn('REQUESTED', 'withdrawal'))).toEqual(['WITHDRAWN'])
+  expect(isShippable({ ...confirmed, fulfillmentStatus: 'NOTHING_TO_SHIP' })).toBe(false)
 })

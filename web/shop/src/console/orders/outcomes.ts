@@ -8,13 +8,11 @@ interface Look {
 
 const UNKNOWN: Look = { icon: 'i-lucide-circle-help', tone: 'quiet' }
 
-/** The icon and tone of each order status. STUCK is a saga status. */
+/** The icon and tone of each order and fulfilment status. STUCK is a saga status. */
 const STATUS_LOOKS: Record<string, Look> = {
-  PENDING: { icon: 'i-lucide-circle-dashed', tone: 'busy' },
-  CART_VALIDATED: { icon: 'i-lucide-circle-dashed', tone: 'busy' },
-  INVENTORY_RESERVED: { icon: 'i-lucide-circle-dot-dashed', tone: 'busy' },
-  AWAITING_PAYMENT: { icon: 'i-lucide-clock', tone: 'busy' },
-  PAYMENT_PROCESSED: { icon: 'i-lucide-circle-dot-dashed', tone: 'busy' },
+  UNFULFILLED: { icon: 'i-lucide-package', tone: 'warning' },
+  PARTIALLY_FULFILLED: { icon: 'i-lucide-package-open', tone: 'warning' },
+  NOTHING_TO_SHIP: { icon: 'i-lucide-minus', tone: 'quiet' },
   CONFIRMED: { icon: 'i-lucide-circle-check', tone: 'good' },
   SHIPPED: { icon: 'i-lucide-truck', tone: 'good' },
   DELIVERED: { icon: 'i-lucide-package-check', tone: 'good' },
@@ -40,7 +38,6 @@ export const ORDER_STATUSES = [
   'DELIVERED',
   'CANCELLED',
   'COMPENSATED',
-  // These normally last a moment, so their tabs come last.
   'PENDING',
   'CART_VALIDATED',
   'INVENTORY_RESERVED',
@@ -64,10 +61,6 @@ interface Progress {
 /** Paid, and to be packed. */
 export const isShippable = ({ status, fulfillmentStatus }: Progress) => status === 'CONFIRMED' && fulfillmentStatus !== 'NOTHING_TO_SHIP'
 
-/** The fulfilment status, if it says more than the order's status does. */
-export const shownFulfillment = ({ status, fulfillmentStatus }: Progress) =>
-  isSold(status) && ['PARTIALLY_FULFILLED', 'NOTHING_TO_SHIP'].includes(fulfillmentStatus) ? fulfillmentStatus : null
-
 /** Prost only records the refunds of such an order. Staff send the money. */
 export const isPaidByTransfer = ({ paymentMethodKind }: { paymentMethodKind: string }) => paymentMethodKind === 'BANK_TRANSFER'
 
@@ -84,9 +77,6 @@ export const flagsOf = ({ payments, returns }: Flagged) => [
   ...(payments?.flatMap(({ flags }) => flags) ?? []),
 ]
 
-/** A flagged order is shipped from its own page, which asks first. */
-export const isShippableInBulk = (order: Flagged & Progress) => isShippable(order) && flagsOf(order).length === 0
-
 /** Paid, and either unshipped or in transit. */
 export const isSold = (status: string) => ['CONFIRMED', 'SHIPPED', 'DELIVERED'].includes(status)
 
@@ -98,6 +88,9 @@ const PAYMENT_LOOKS: Record<string, Look> = {
   PENDING: { icon: 'i-lucide-circle-dashed', tone: 'busy' },
   AUTHORIZED: { icon: 'i-lucide-circle-dot-dashed', tone: 'busy' },
   CAPTURED: { icon: 'i-lucide-circle-check', tone: 'good' },
+  PAID: { icon: 'i-lucide-circle-check', tone: 'good' },
+  REFUND_PENDING: { icon: 'i-lucide-undo-2', tone: 'warning' },
+  VOIDED: { icon: 'i-lucide-minus', tone: 'quiet' },
   DECLINED: { icon: 'i-lucide-circle-x', tone: 'bad' },
   FAILED: { icon: 'i-lucide-circle-x', tone: 'bad' },
   REFUNDED: { icon: 'i-lucide-undo-2', tone: 'quiet' },
@@ -111,9 +104,11 @@ const UNDECIDED = new Set(['PENDING', 'AUTHORIZED'])
 
 export const isDecided = ({ status }: { status: string }) => !UNDECIDED.has(status)
 
-/** The status to show: an order that waits for the shopper has its own. */
-export const shownStatus = ({ status, awaitingPayment }: { status: string; awaitingPayment: boolean }) =>
-  awaitingPayment ? 'AWAITING_PAYMENT' : status
+/** The fulfilment status, or the order's own once that says more. */
+export function shownStatus({ status, fulfillmentStatus }: Progress) {
+  if (status === 'FAILED') return 'COMPENSATED'
+  return ['SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLING', 'CANCELLED'].includes(status) ? status : fulfillmentStatus
+}
 
 interface Transferred {
   status: string

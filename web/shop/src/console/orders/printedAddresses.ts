@@ -5,16 +5,15 @@ interface Addressed {
   addressStamp: string | null
 }
 
-/** The address fingerprints of the packing slips printed in this browser, by order, newest last. */
+/** The address fingerprints of the packing slips and labels made in this browser, by order, newest last. */
 const printed = useLocalStorage<[id: string, stamp: string][]>('prost.printed', [])
 
 /** Enough for a few days of packing. An older slip counts as printed elsewhere. */
-const MOST = 1000
+const MOST = 2000
 
-export function notePrinted({ id, addressStamp }: Addressed) {
-  if (!addressStamp) return
-  const others = printed.value.filter(([known]) => known !== id)
-  printed.value = [...others, [id, addressStamp] as [string, string]].slice(-MOST)
+export function notePrinted(...orders: Addressed[]) {
+  const stamps = new Map(orders.flatMap(({ id, addressStamp }) => (addressStamp ? [[id, addressStamp] as const] : [])))
+  printed.value = [...printed.value.filter(([id]) => !stamps.has(id)), ...stamps].slice(-MOST)
 }
 
 /** The fingerprint of the address that the user saw: the printed one, or else the one on screen. */

@@ -7,13 +7,18 @@ interface Failure {
 
 /** Codes whose reason adds nothing. Other reasons name products, or have unknown codes. */
 const SAID_BY_NAME = ['PAYMENT_DECLINED', 'EXPIRED', 'ORDER_CALLED_OFF', 'INVALID_PAYMENT_METHOD', 'PAYMENT_UNAVAILABLE']
+/** A reason with an id is only shown under "Technical details". */
+const UUID = /[\da-f]{8}(-[\da-f]{4}){3}/
 
 /** Why an order or payment failed: the translated code, and the service's English reason if it adds detail. */
 export function useFailures() {
   const { t, te } = useI18n()
   return {
     nameOf: (code: string) => (te(`consoleOrders.failure.${code}`) ? t(`consoleOrders.failure.${code}`) : code),
+    /** Automatic refunds have a code as their reason. */
+    refundReasonOf: (reason: string | null) =>
+      reason === 'order_cancelled' || reason === 'order_failed' ? t(`consoleOrders.refund.reasons.${reason}`) : reason,
     detailOf: ({ failureCode, failureReason }: Failure) =>
-      failureCode !== null && SAID_BY_NAME.includes(failureCode) ? null : failureReason,
+      SAID_BY_NAME.includes(failureCode ?? '') || UUID.test(failureReason ?? '') ? null : failureReason,
   }
 }

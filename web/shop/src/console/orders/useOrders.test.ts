@@ -19,7 +19,7 @@ interface Story {
   itemRefund?: string
   handledAt?: string | null
   /** The field of the order that is unavailable. */
-  unknown?: 'payments' | 'customer'
+  unknown?: 'payments' | 'customerRecord'
 }
 
 const HANDLED = '2026-11-20T09:00:00Z'
@@ -28,7 +28,7 @@ const HANDLED = '2026-11-20T09:00:00Z'
 function responseFor({ status = 'DELIVERED', payment = 'CAPTURED', refunds = [], itemRefund, handledAt = HANDLED, unknown }: Story) {
   const payments = [{ status: payment, refunds: refunds.map((refund) => ({ status: refund })) }]
   const afterSale = { refunds: itemRefund ? [{ id: 'refund', status: itemRefund, amount: { amount: '1.00' } }] : [], invoices: [{ refundId: null }] }
-  const data = { order: { status, customer: {}, payments, ...afterSale }, saga: { status, events: [{ deliveries: [{ handledAt }] }] } }
+  const data = { order: { status, customerRecord: {}, payments, ...afterSale }, saga: { status, events: [{ deliveries: [{ handledAt }] }] } }
   if (!unknown) return data
   const order = { ...data.order, [unknown]: null }
   return new ErrorResponse({ ...data, order }, { message: 'a service is down', path: ['order', unknown] })
@@ -108,7 +108,7 @@ describe('an order in the console', () => {
   })
 
   it('is not shown while its customer is unavailable, who would appear deleted', async () => {
-    const { order, error } = await following({ unknown: 'customer' })
+    const { order, error } = await following({ unknown: 'customerRecord' })
     expect([order.value, error.value]).toEqual([undefined, expect.anything()])
   })
 })

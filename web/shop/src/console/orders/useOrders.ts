@@ -5,6 +5,7 @@ import type { MaybeRefOrGetter } from 'vue'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
 import { useSession } from '@/account/useSession'
 import { PackingSlipQuery } from '../afterSale/documents'
+import type { PackingSlipFields } from '../afterSale/documents'
 import { awaitsCreditNote } from '../afterSale/progress'
 import { usePolledQuery } from '../parts/usePolledQuery'
 import { OrderQuery, OrdersQuery, StuckQuery } from './documents'
@@ -13,6 +14,8 @@ import type { PaymentFields } from './documents'
 import { isAtRest, isDecided, shownStatus } from './outcomes'
 
 export type ConsoleOrder = NonNullable<ResultOf<typeof OrderQuery>['order']>
+export type HistoryEntry = NonNullable<ResultOf<typeof OrderQuery>['orderHistory']>[number]
+export type SlipOrder = ResultOf<typeof PackingSlipFields>
 export type ConsoleItem = ConsoleOrder['items'][number]
 export type ConsoleParcel = ConsoleOrder['fulfillments'][number]
 export type ConsolePayment = ResultOf<typeof PaymentFields>
@@ -64,9 +67,9 @@ export function useStuckSagas(variables: MaybeRefOrGetter<VariablesOf<typeof Stu
  * An order with its saga. It is polled quickly while the saga, a payment, a refund or a delivery is pending, and shown
  * without its payments while they are unavailable.
  */
-export function useOrder(id: MaybeRefOrGetter<string>) {
+export function useOrder(id: MaybeRefOrGetter<string>, { withEvents = false } = {}) {
   const { can } = useSession()
-  const variables = computed(() => ({ id: toValue(id), withCustomer: can('CUSTOMERS_READ'), withSaga: can('SYSTEM_READ') }))
+  const variables = computed(() => ({ id: toValue(id), withEvents, withSaga: can('SYSTEM_READ') }))
   const everyMs = shallowRef(MOVING_EVERY_MS)
   const { data, error, fetching, refresh } = usePolledQuery(
     { query: OrderQuery, variables },
@@ -93,6 +96,7 @@ export function useOrder(id: MaybeRefOrGetter<string>) {
   watch(isSettled, (settled) => (everyMs.value = settled ? RESTING_EVERY_MS : MOVING_EVERY_MS), { immediate: true })
   return {
     order,
+    history: computed(() => data.value?.orderHistory ?? []),
     saga: computed(() => data.value?.saga),
     events: computed(() => data.value?.saga?.events ?? []),
     acts: computed(() => data.value?.saga?.acts ?? []),

@@ -42,7 +42,7 @@ const { shop } = useShop()
 const days = computed(() => DAYS.find((candidate) => String(candidate) === filters.value.days) ?? 30)
 const reports = useReports(days)
 const { isKnown } = reports
-const latest = useOrders({ first: LATEST })
+const latest = useOrders({ first: LATEST, view: 'ALL' })
 
 const period = computed(() => ({ from: reports.days.value[0]?.day ?? '', to: reports.days.value.at(-1)?.day ?? '' }))
 const labels = computed(() => reports.days.value.map(({ day }) => calendarDay(day)))
@@ -134,7 +134,7 @@ const asMoney = computed(() => {
         </section>
       </div>
 
-      <div class="grid gap-x-10 gap-y-10 xl:grid-cols-[minmax(0,1fr)_22rem]">
+      <div class="space-y-10">
         <section class="min-w-0">
           <SectionHead :title="$t('consoleOverview.latest')">
             <RouterLink :to="{ name: 'console-orders' }" class="text-sm text-primary hover:underline">
@@ -156,7 +156,7 @@ const asMoney = computed(() => {
               >
                 {{ product.name }}
               </ConsoleLink>
-              <span class="figures ml-auto text-muted">{{ $t('consoleOverview.units', product.units) }}</span>
+              <span class="figures ml-auto shrink-0 text-muted">{{ $t('consoleOverview.units', product.units) }}</span>
               <MoneyText :value="product.revenue" class="figures w-20 text-right" />
             </li>
           </ol>

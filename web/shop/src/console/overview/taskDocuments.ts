@@ -3,7 +3,7 @@ import { graphql } from '@/graphql/tada'
 
 export const OrderTasksQuery = graphql(`
   query OrderTasks($test: Boolean) {
-    toShip: orders(first: 100, status: CONFIRMED, test: $test) {
+    toShip: orders(first: 100, view: TO_SHIP, test: $test) {
       edges {
         cursor
       }

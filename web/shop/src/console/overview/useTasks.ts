@@ -21,7 +21,7 @@ export interface Task {
   to: RouteLocationRaw
 }
 
-const ordersIn = (status: string) => ({ name: 'console-orders', query: { status } })
+const ordersIn = (query: Record<string, string>) => ({ name: 'console-orders', query })
 
 /** The staff's open work. Refunds and withdrawals are listed only if the shop can have any, or has some. */
 export function useTasks() {
@@ -42,15 +42,15 @@ export function useTasks() {
         count: counts?.toShip.edges.length,
         hasMore: counts?.toShip.pageInfo.hasNextPage,
         hasFailed,
-        to: ordersIn('CONFIRMED'),
+        to: ordersIn({ view: 'TO_SHIP' }),
       },
-      { name: 'awaiting', count: counts?.awaitingPaymentCount, hasFailed, to: { name: 'console-orders', query: { awaitingPayment: 'true' } } },
+      { name: 'awaiting', count: counts?.awaitingPaymentCount, hasFailed, to: ordersIn({ view: 'UNPAID' }) },
       {
         name: 'refunds',
         count: refundCount,
         hasMore: refundCount === MAX_REFUNDS_DUE,
         hasFailed: refunds.error.value !== undefined,
-        to: ordersIn('REFUND_DUE'),
+        to: ordersIn({ status: 'REFUND_DUE' }),
       },
       { name: 'withdrawals', count: counts?.openWithdrawalCount, hasFailed, to: '/console/withdrawals' },
       {

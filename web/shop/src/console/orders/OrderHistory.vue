@@ -1,0 +1,109 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useAction } from '@/graphql/useAction'
+import ActionErrors from '@/ui/ActionErrors.vue'
+import { useFormat } from '@/ui/useFormat'
+import { useSession } from '@/account/useSession'
+import { AddOrderNoteMutation, DeleteOrderNoteMutation } from '../afterSale/documents'
+import ActionDialog from '../parts/ActionDialog.vue'
+import SectionHead from '../parts/SectionHead.vue'
+import { ResendOrderEmailMutation } from './documents'
+import { useHistoryTexts } from './useHistoryTexts'
+import type { ConsoleOrder, HistoryEntry } from './useOrders'
+
+/** What happened to an order, newest first, with its notes and emails. */
+const props = defineProps<{ order: ConsoleOrder; entries: readonly HistoryEntry[] }>()
+const emit = defineEmits<{ tried: [] }>()
+
+const text = ref('')
+const deleting = ref<string | null>(null)
+const resending = ref<string | null>(null)
+const { dateTime } = useFormat()
+const { can } = useSession()
+const addition = useAction(AddOrderNoteMutation)
+const deletion = useAction(DeleteOrderNoteMutation)
+const resend = useAction(ResendOrderEmailMutation)
+const textsOf = useHistoryTexts(() => props.order.shippingMethod?.pickup === true)
+
+const noteOf = (entry: HistoryEntry) => props.order.notes?.find((note) => note.createdAt === entry.at && note.text === entry.text)
+const rows = computed(() => props.entries.map((entry) => ({ ...entry, ...textsOf(entry), noteId: noteOf(entry)?.id })))
+
+async function sendAgain(emailId: string) {
+  if (await resend.run({ orderId: props.order.id, emailId })) resending.value = null
+  emit('tried')
+}
+
+async function add() {
+  if (await addition.run({ orderId: props.order.id, text: text.value.trim() })) text.value = ''
+  emit('tried')
+}
+
+async function remove(id: string) {
+  if (await deletion.run({ id })) deleting.value = null
+  emit('tried')
+}
+</script>
+
+<template>
+  <section>
+    <SectionHead :title="$t('consoleOrders.history.title')" />
+    <form v-if="can('ORDERS_WRITE')" class="mb-5 space-y-3" @submit.prevent="add">
+      <UFormField :label="$t('consoleAfterSale.notes.label')" :help="$t('consoleAfterSale.notes.help')">
+        <UTextarea v-model="text" :rows="2" maxlength="2000" class="w-full" />
+      </UFormField>
+      <ActionErrors domain="console" :errors="addition.userErrors.value" :fault="addition.fault.value" />
+      <UButton type="submit" color="neutral" variant="outline" size="sm" :disabled="text.trim() === ''" :loading="addition.pending.value">
+        {{ $t('consoleAfterSale.notes.add') }}
+      </UButton>
+    </form>
+    <ol class="divide-y divide-(--ui-border-muted) border-y border-default text-sm">
+      <li v-for="(row, index) in rows" :key="rows.length - index" class="flex items-start justify-between gap-4 py-2.5">
+        <div :id="`history-${index}`" class="wrap-anywhere">
+          <p :class="row.kind.endsWith('.failed') ? 'text-error' : 'text-highlighted'">{{ row.sentence }}</p>
+          <p v-if="row.detail" class="my-1 border-l-2 border-accented pl-3 whitespace-pre-line text-toned">{{ row.detail }}</p>
+          <time :datetime="row.at" class="text-xs text-muted">{{ dateTime(row.at) }}</time>
+        </div>
+        <div v-if="can('ORDERS_WRITE')" class="shrink-0">
+          <UButton v-if="row.emailId" :aria-describedby="`history-${index}`" color="neutral" variant="outline" size="sm" @click="resending = row.emailId">
+            {{ $t('consoleOrders.history.resend.action') }}
+          </UButton>
+          <UButton
+            v-else-if="row.noteId"
+            :aria-label="$t('consoleAfterSale.notes.delete.action')"
+            :aria-describedby="`history-${index}`"
+            color="neutral"
+            variant="ghost"
+            size="sm"
+            icon="i-lucide-trash-2"
+            @click="deleting = row.noteId"
+          />
+        </div>
+      </li>
+    </ol>
+    <ActionDialog
+      v-if="resending"
+      open
+      :title="$t('consoleOrders.history.resend.title')"
+      :text="$t('consoleOrders.history.resend.text')"
+      :confirm="$t('consoleOrders.history.resend.action')"
+      :pending="resend.pending.value"
+      :errors="resend.userErrors.value"
+      :fault="resend.fault.value"
+      @update:open="resending = null"
+      @confirm="sendAgain(resending)"
+    />
+    <ActionDialog
+      v-if="deleting"
+      open
+      destructive
+      :title="$t('consoleAfterSale.notes.delete.title')"
+      :text="$t('consoleAfterSale.notes.delete.text')"
+      :confirm="$t('consoleAfterSale.notes.delete.action')"
+      :pending="deletion.pending.value"
+      :errors="deletion.userErrors.value"
+      :fault="deletion.fault.value"
+      @update:open="deleting = null"
+      @confirm="remove(deleting)"
+    />
+  </section>
+</template>

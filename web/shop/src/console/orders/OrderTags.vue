@@ -1,0 +1,50 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { useAction } from '@/graphql/useAction'
+import { useSession } from '@/account/useSession'
+import ActionDialog from '../parts/ActionDialog.vue'
+import SectionHead from '../parts/SectionHead.vue'
+import TagList from '../parts/TagList.vue'
+import TagsField from '../parts/TagsField.vue'
+import { TagOrdersMutation } from './bulk/documents'
+
+const props = defineProps<{ id: string; tags: readonly string[] }>()
+const emit = defineEmits<{ tried: [] }>()
+const { can } = useSession()
+const { run, pending, userErrors, fault } = useAction(TagOrdersMutation)
+const edit = ref<{ before: string[]; after: string[] } | null>(null)
+
+// The server ignores case and accents, so removing "vip" would also remove a new "VIP".
+const without = (tags: string[], others: string[]) =>
+  tags.filter((tag) => others.every((other) => other.trim().localeCompare(tag.trim(), 'en', { sensitivity: 'base' }) !== 0))
+
+async function save(before: string[], after: string[]) {
+  if (await run({ orderIds: [props.id], add: without(after, before), remove: without(before, after) })) edit.value = null
+  emit('tried')
+}
+</script>
+
+<template>
+  <section v-if="tags.length > 0 || can('ORDERS_WRITE')">
+    <SectionHead :title="$t('console.tags.label')">
+      <UButton v-if="can('ORDERS_WRITE')" color="neutral" variant="outline" size="sm" @click="edit = { before: [...tags], after: [...tags] }">
+        {{ $t('consoleOrders.tags.edit') }}
+      </UButton>
+    </SectionHead>
+    <TagList :tags="tags" />
+    <ActionDialog
+      v-if="edit"
+      open
+      :title="$t('consoleOrders.tags.edit')"
+      :text="$t('consoleOrders.tags.text')"
+      :confirm="$t('console.save')"
+      :pending="pending"
+      :errors="userErrors"
+      :fault="fault"
+      @update:open="edit = null"
+      @confirm="save(edit.before, edit.after)"
+    >
+      <TagsField v-model="edit.after" />
+    </ActionDialog>
+  </section>
+</template>

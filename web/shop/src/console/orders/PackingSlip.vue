@@ -1,0 +1,65 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
+import AddressLines from '@/checkout/AddressLines.vue'
+import PriceBreakdown from '@/checkout/PriceBreakdown.vue'
+import ShippingMethodText from '@/checkout/ShippingMethodText.vue'
+import MetadataList from '@/ui/MetadataList.vue'
+import MoneyText from '@/ui/MoneyText.vue'
+import { useFormat } from '@/ui/useFormat'
+import { slipLines } from '../afterSale/progress'
+import SlipSender from './SlipSender.vue'
+import type { ConsoleParcel, SlipOrder } from './useOrders'
+
+/** A printable packing slip, white in both themes. It shows prices only on request, because many parcels are gifts. */
+const props = defineProps<{ order: SlipOrder; parcel?: ConsoleParcel; isPriced: boolean }>()
+const { date } = useFormat()
+const catalogLanguage = useCatalogLanguage()
+
+const lines = computed(() => slipLines<SlipOrder['items'][number]>(props.order.items, props.parcel))
+/** The order's totals belong only on a slip that lists all of it. */
+const isWhole = computed(() => lines.value.length === props.order.items.length && lines.value.every((line) => line.packed === line.quantity))
+</script>
+
+<template>
+  <article class="light max-w-3xl bg-default p-6 text-default ring ring-default sm:p-10 print:max-w-none print:p-0 print:ring-0">
+    <SlipSender />
+    <h2 class="text-heading font-semibold text-highlighted">{{ $t('consoleOrders.title', { id: order.number }) }}</h2>
+    <p v-if="order.test" class="mt-1 font-semibold text-highlighted">{{ $t('consoleOrders.test.text') }}</p>
+    <p v-if="parcel" class="mt-1 font-semibold text-highlighted">{{ $t('consoleAfterSale.parcels.name', { n: parcel.number }) }}</p>
+    <p class="mt-1 text-sm">{{ $t('consoleOrders.placed') }} {{ date(order.createdAt) }}</p>
+    <AddressLines v-if="order.shippingAddress" :address="order.shippingAddress" class="mt-8 text-highlighted" />
+    <div v-if="order.shippingMethod" class="mt-6">
+      <h3 class="text-sm text-muted">{{ $t(order.shippingMethod.pickup ? 'checkout.charges.pickup' : 'checkout.delivery.legend') }}</h3>
+      <ShippingMethodText :method="order.shippingMethod" />
+    </div>
+    <div v-if="order.customerNote" class="mt-6">
+      <h3 class="text-sm text-muted">{{ $t('consoleOrders.customerNote') }}</h3>
+      <p class="wrap-anywhere whitespace-pre-line">{{ order.customerNote }}</p>
+    </div>
+    <MetadataList :entries="order.metadata" class="mt-6" />
+    <table class="mt-8 w-full text-left text-sm">
+      <thead class="border-b border-inverted">
+        <tr>
+          <th scope="col" class="w-24 py-2 pr-4">{{ $t('consoleOrders.quantity') }}</th>
+          <th scope="col" class="py-2 pr-4">{{ $t('consoleOrders.item') }}</th>
+          <th scope="col" class="py-2">{{ $t('consoleProducts.sku') }}</th>
+          <th v-if="isPriced" scope="col" class="py-2 pl-4 text-right">{{ $t(`consoleOrders.slip.${isWhole ? 'price' : 'unitPrice'}`) }}</th>
+        </tr>
+      </thead>
+      <tbody class="divide-y divide-default">
+        <tr v-for="item in lines" :key="item.id" class="break-inside-avoid align-baseline">
+          <td class="figures py-2.5 pr-4 font-semibold text-highlighted">{{ item.packed }}</td>
+          <td class="py-2.5 pr-4 [overflow-wrap:anywhere]">
+            <span :lang="catalogLanguage">{{ item.name }}</span>
+            <MetadataList :entries="item.metadata" />
+            <span v-if="!item.requiresShipping" class="block text-xs font-semibold">{{ $t('consoleOrders.slip.notShipped') }}</span>
+          </td>
+          <td class="py-2.5 font-mono text-xs [overflow-wrap:anywhere]">{{ item.sku ?? item.product?.sku ?? '–' }}</td>
+          <td v-if="isPriced" class="figures py-2.5 pl-4 text-right"><MoneyText :value="isWhole ? item.lineTotal : item.unitPrice" /></td>
+        </tr>
+      </tbody>
+    </table>
+    <PriceBreakdown v-if="isPriced && isWhole" :prices="order" class="figures break-inside-avoid border-t border-inverted pt-3" />
+  </article>
+</template>

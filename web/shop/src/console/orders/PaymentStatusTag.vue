@@ -1,0 +1,10 @@
+<script setup lang="ts">
+import OutcomeTag from '../parts/OutcomeTag.vue'
+import { lookOfPayment } from './outcomes'
+
+defineProps<{ status: string }>()
+</script>
+
+<template>
+  <OutcomeTag :text="$t(`consoleOrders.paymentStatus.${status}`)" v-bind="lookOfPayment(status)" />
+</template>

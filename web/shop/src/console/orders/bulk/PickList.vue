@@ -1,0 +1,33 @@
+<script setup lang="ts">
+import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
+import { pickLines } from './packing'
+import type { PickedOrder } from './packing'
+
+defineProps<{ orders: readonly PickedOrder[] }>()
+const catalogLanguage = useCatalogLanguage()
+</script>
+
+<template>
+  <article class="light max-w-3xl bg-default p-4 text-default ring ring-default sm:p-10 print:max-w-none print:p-0 print:ring-0">
+    <h2 class="text-heading font-semibold text-highlighted">{{ $t('consoleOrders.print.pickTitle', orders.length) }}</h2>
+    <table class="mt-6 w-full text-left text-sm">
+      <thead class="border-b border-inverted">
+        <tr>
+          <th scope="col" class="w-20 py-2 pr-4">{{ $t('consoleOrders.quantity') }}</th>
+          <th scope="col" class="w-1/4 py-2 pr-4">{{ $t('consoleProducts.sku') }}</th>
+          <th scope="col" class="py-2">{{ $t('consoleOrders.item') }}</th>
+        </tr>
+      </thead>
+      <tbody class="divide-y divide-default">
+        <tr v-for="(line, index) in pickLines(orders)" :key="index" class="break-inside-avoid align-baseline">
+          <td class="figures py-2.5 pr-4 font-semibold text-highlighted">{{ line.quantity }}</td>
+          <td class="py-2.5 pr-4 font-mono text-xs wrap-anywhere">{{ line.sku || '–' }}</td>
+          <td class="py-2.5 wrap-anywhere">
+            <p :lang="catalogLanguage">{{ line.name }}</p>
+            <p class="flex flex-wrap gap-x-2 text-xs text-muted"><span v-for="number in line.orders" :key="number">{{ number }}</span></p>
+          </td>
+        </tr>
+      </tbody>
+    </table>
+  </article>
+</template>

@@ -1,0 +1,55 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import ActionErrors from '@/ui/ActionErrors.vue'
+import OrderReport from './OrderReport.vue'
+import type { ReportRow } from './OrderReport.vue'
+import { useShipments } from './useShipments'
+import type { Shipment } from './useShipments'
+
+/** A dialog that ships the rows that have a `shipment`. Progress and results then replace the form in its slot. */
+const props = defineProps<{ title: string; rows: readonly (ReportRow & { shipment: Shipment | null })[]; disabled?: boolean }>()
+const emit = defineEmits<{ done: []; close: [] }>()
+const { run, results, shippedCount, pending, userErrors, fault } = useShipments()
+
+const shipments = computed(() => props.rows.flatMap(({ shipment }) => shipment ?? []))
+const hasStarted = computed(() => pending.value || results.size > 0)
+const isDone = computed(() => results.size > 0 && results.size === shipments.value.length)
+const report = computed(() => props.rows.map((row) => ({ ...row, ...results.get(row.shipment?.id ?? '') })))
+
+async function ship() {
+  await run(shipments.value)
+  if (results.size > 0) emit('done')
+}
+</script>
+
+<template>
+  <UModal
+    open
+    :title="title"
+    :description="$t('consoleOrders.shipments.text')"
+    :dismissible="!pending"
+    :close="!pending"
+    :ui="{ description: 'mt-2 text-toned', content: 'max-w-2xl' }"
+    @update:open="emit('close')"
+  >
+    <template #body>
+      <!-- Not a form: barcode scanners end a number with Enter, which must not ship the orders. -->
+      <div class="space-y-5">
+        <div v-show="!hasStarted" class="space-y-5"><slot /></div>
+        <div role="status" class="font-medium text-highlighted empty:m-0">
+          <p v-if="hasStarted">{{ $t('consoleOrders.shipments.report', { n: shippedCount, total: rows.length }) }}</p>
+          <p v-else-if="rows.length > 0">{{ $t('consoleOrders.shipments.ready', { n: shipments.length, total: rows.length }) }}</p>
+        </div>
+        <UProgress v-if="pending" :model-value="results.size" :max="shipments.length" />
+        <OrderReport :rows="report.filter((row) => hasStarted || row.line || !row.shipment)" />
+        <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
+        <div class="flex flex-wrap justify-end gap-2">
+          <UButton v-if="!isDone" color="neutral" variant="ghost" :disabled="pending" @click="emit('close')">{{ $t('console.cancel') }}</UButton>
+          <UButton :loading="pending" :disabled="disabled || shipments.length === 0" @click="isDone ? emit('close') : ship()">
+            {{ isDone ? $t('console.done') : $t('consoleOrders.shipments.action', shipments.length - results.size) }}
+          </UButton>
+        </div>
+      </div>
+    </template>
+  </UModal>
+</template>

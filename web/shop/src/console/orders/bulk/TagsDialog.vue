@@ -1,0 +1,46 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { useAction } from '@/graphql/useAction'
+import ActionDialog from '../../parts/ActionDialog.vue'
+import TagsField from '../../parts/TagsField.vue'
+import { batchesOf } from './batches'
+import { TagOrdersMutation } from './documents'
+
+/** Adds and removes tags on the selected orders. */
+const props = defineProps<{ ids: readonly string[] }>()
+const emit = defineEmits<{ tried: []; close: [] }>()
+const { run, pending, userErrors, fault } = useAction(TagOrdersMutation)
+const add = ref<string[]>([])
+const remove = ref<string[]>([])
+const doneCount = ref(0)
+
+async function save() {
+  const changes = { add: [...add.value], remove: [...remove.value] }
+  if (changes.add.length + changes.remove.length === 0) return emit('close')
+  doneCount.value = 0
+  for (const orderIds of batchesOf(props.ids)) {
+    if (!(await run({ orderIds, ...changes }))) break
+    doneCount.value += orderIds.length
+  }
+  emit('tried')
+  if (doneCount.value === props.ids.length) emit('close')
+}
+</script>
+
+<template>
+  <ActionDialog
+    open
+    :title="$t('consoleOrders.tags.title', ids.length)"
+    :text="$t('consoleOrders.tags.text')"
+    :confirm="$t('console.save')"
+    :pending="pending"
+    :errors="userErrors"
+    :fault="fault"
+    @update:open="pending || emit('close')"
+    @confirm="save"
+  >
+    <TagsField v-model="add" :label="$t('consoleOrders.tags.add')" />
+    <TagsField v-model="remove" :label="$t('consoleOrders.tags.remove')" />
+    <p role="status" class="text-sm">{{ doneCount > 0 ? $t('consoleOrders.tags.progress', { n: doneCount, total: ids.length }) : '' }}</p>
+  </ActionDialog>
+</template>

@@ -1,0 +1,216 @@
+import { AddressFields } from '@/checkout/documents'
+import { graphql } from '@/graphql/tada'
+import { PackingSlipFields } from '../../afterSale/documents'
+
+export const MatchingOrdersQuery = graphql(`
+  query MatchingOrders(
+    $after: String, $view: OrderView, $status: OrderStatus, $q: String, $from: DateTime, $to: DateTime,
+    $paymentStatus: OrderPaymentStatus, $fulfillmentStatus: FulfillmentStatus, $tag: String, $test: Boolean
+  ) {
+    orders(
+      first: 100, after: $after, view: $view, status: $status, q: $q, from: $from, to: $to,
+      paymentStatus: $paymentStatus, fulfillmentStatus: $fulfillmentStatus, tag: $tag, test: $test
+    ) {
+      edges {
+        node {
+          id
+        }
+      }
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+    }
+  }
+`)
+
+export const OrderExportQuery = graphql(
+  `
+    query OrderExport(
+      $after: String, $view: OrderView, $status: OrderStatus, $q: String, $from: DateTime, $to: DateTime,
+      $paymentStatus: OrderPaymentStatus, $fulfillmentStatus: FulfillmentStatus, $tag: String, $test: Boolean
+    ) {
+      orders(
+        first: 100, after: $after, view: $view, status: $status, q: $q, from: $from, to: $to,
+        paymentStatus: $paymentStatus, fulfillmentStatus: $fulfillmentStatus, tag: $tag, test: $test
+      ) {
+        edges {
+          node {
+            id
+            number
+            createdAt
+            test
+            paymentStatus
+            fulfillmentStatus
+            tags
+            customerRecord {
+              id
+              name
+              email
+            }
+            shippingMethod {
+              name
+            }
+            shippingAddress {
+              ...AddressFields
+            }
+            billingAddress {
+              ...AddressFields
+            }
+            discountTotal {
+              amount
+            }
+            subtotal {
+              amount
+            }
+            shippingTotal {
+              amount
+            }
+            taxTotal {
+              amount
+            }
+            includedTax {
+              amount
+            }
+            total {
+              amount
+              currencyCode
+            }
+            items {
+              id
+              name
+              sku
+              quantity
+              unitPrice {
+                amount
+              }
+              discount {
+                amount
+              }
+              tax {
+                amount
+              }
+              total {
+                amount
+              }
+            }
+          }
+        }
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+      }
+    }
+  `,
+  [AddressFields],
+)
+
+export const OrdersToShipQuery = graphql(
+  `
+    query OrdersToShip($ids: [ID!]!) {
+      ordersByIds(ids: $ids) {
+        id
+        number
+        status
+        test
+        fulfillmentStatus
+        addressStamp
+        customerRecord {
+          id
+          email
+        }
+        shippingMethod {
+          pickup
+        }
+        shippingAddress {
+          ...AddressFields
+        }
+        items {
+          id
+          unshippedQuantity
+          requiresShipping
+          product {
+            id
+            weightGrams
+          }
+        }
+        payments {
+          id
+          flags
+        }
+        returns {
+          id
+          status
+          withdrawalId
+        }
+      }
+    }
+  `,
+  [AddressFields],
+)
+
+export const PackingSlipsQuery = graphql(
+  `
+    query PackingSlips($ids: [ID!]!) {
+      ordersByIds(ids: $ids) {
+        ...PackingSlipFields
+      }
+    }
+  `,
+  [PackingSlipFields],
+)
+
+export const TrackingFileQuery = graphql(`
+  query TrackingFile($content: String!, $carrier: String) {
+    trackingFilePreview(contentBase64: $content, carrier: $carrier) {
+      rows {
+        line
+        orderNumber
+        orderId
+        recipient
+        status
+        tracking {
+          carrier
+          number
+          url
+        }
+      }
+      userErrors {
+        message
+      }
+    }
+  }
+`)
+
+export const ShipOrdersMutation = graphql(`
+  mutation ShipOrders($input: ShipOrdersInput!) {
+    shipOrders(input: $input) {
+      results {
+        orderId
+        userErrors {
+          code
+          field
+          message
+        }
+      }
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const TagOrdersMutation = graphql(`
+  mutation TagOrders($input: TagOrdersInput!) {
+    tagOrders(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)

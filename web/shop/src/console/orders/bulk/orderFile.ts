@@ -1,0 +1,56 @@
+import type { ResultOf } from '@/graphql/tada'
+import { csvDecimal } from '../../parts/csv'
+import type { OrderExportQuery } from './documents'
+
+export type ExportedOrder = ResultOf<typeof OrderExportQuery>['orders']['edges'][number]['node']
+
+const ADDRESS = {
+  name: 'fullName',
+  company: 'company',
+  address_1: 'line1',
+  address_2: 'line2',
+  postal_code: 'postalCode',
+  city: 'city',
+  region: 'regionCode',
+  country: 'countryCode',
+  phone: 'phone',
+} as const
+const ITEM_AMOUNTS = { item_price: 'unitPrice', item_discount: 'discount', item_tax: 'tax', item_total: 'total' } as const
+const ORDER_AMOUNTS = { discount: 'discountTotal', subtotal: 'subtotal', shipping: 'shippingTotal', added_tax: 'taxTotal', included_tax: 'includedTax', total: 'total' } as const
+
+export const ADDRESS_COLUMNS = Object.keys(ADDRESS)
+export const addressCells = (address: ExportedOrder['shippingAddress']) => Object.values(ADDRESS).map((field) => address?.[field] ?? '')
+
+export const ORDER_COLUMNS = [
+  ...['order_number', 'date', 'customer', 'email', 'payment_status', 'fulfillment_status', 'tags', 'test', 'currency'],
+  ...Object.keys(ORDER_AMOUNTS),
+  ...['item_name', 'item_sku', 'item_quantity'],
+  ...Object.keys(ITEM_AMOUNTS),
+  'shipping_method',
+  ...['shipping', 'billing'].flatMap((kind) => ADDRESS_COLUMNS.map((column) => `${kind}_${column}`)),
+]
+
+/** A row per line item. Only the first has the order's amounts, so that their columns can be summed. */
+export function orderRows(order: ExportedOrder, region: string, timeZone: string): string[][] {
+  // Swedish dates read 2026-11-20 14:03:07, which every spreadsheet understands.
+  const date = new Date(order.createdAt).toLocaleString('sv-SE', { timeZone })
+  return order.items.map((item, index) => [
+    order.number,
+    date,
+    order.customerRecord?.name ?? order.shippingAddress?.fullName ?? '',
+    order.customerRecord?.email ?? '',
+    order.paymentStatus?.toLowerCase() ?? '',
+    order.fulfillmentStatus.toLowerCase(),
+    order.tags?.join(', ') ?? '',
+    String(order.test),
+    order.total.currencyCode,
+    ...Object.values(ORDER_AMOUNTS).map((field) => (index === 0 ? csvDecimal(order[field].amount, region) : '')),
+    item.name,
+    item.sku ?? '',
+    String(item.quantity),
+    ...Object.values(ITEM_AMOUNTS).map((field) => csvDecimal(item[field].amount, region)),
+    order.shippingMethod?.name ?? '',
+    ...addressCells(order.shippingAddress),
+    ...addressCells(order.billingAddress ?? order.shippingAddress),
+  ])
+}

@@ -1,0 +1,61 @@
+import type { ResultOf } from '@/graphql/tada'
+import { csvDecimal } from '../../parts/csv'
+import { flagsOf, isShippable } from '../outcomes'
+import type { OrdersToShipQuery } from './documents'
+import { ADDRESS_COLUMNS, addressCells } from './orderFile'
+
+export type OrderToShip = ResultOf<typeof OrdersToShipQuery>['ordersByIds'][number]
+
+interface Units {
+  unshippedQuantity: number
+  requiresShipping: boolean
+}
+
+export const isToPack = (item: Units) => item.requiresShipping && item.unshippedQuantity > 0
+
+/** Why an order cannot be shipped in bulk. One that needs a review is shipped from its own page. */
+export function whyNotShipped(order: OrderToShip, shop: { live: boolean }) {
+  if (!isShippable(order)) return 'NOT_SHIPPABLE'
+  return flagsOf(order).length > 0 || (order.test && shop.live) ? 'NEEDS_REVIEW' : null
+}
+
+export function whyNoLabel(order: OrderToShip) {
+  if (!isShippable(order)) return 'NOT_SHIPPABLE'
+  if (order.shippingMethod?.pickup) return 'PICKUP'
+  return order.shippingAddress && order.items.some(isToPack) ? null : 'NOTHING_TO_SHIP'
+}
+
+/** The weight of the unshipped units, or null if that of one is unknown. */
+export function weightGrams({ items }: OrderToShip) {
+  const grams = items.filter(isToPack).reduce((sum, item) => sum + (item.product?.weightGrams ?? NaN) * item.unshippedQuantity, 0)
+  return Number.isNaN(grams) ? null : grams
+}
+
+export const LABEL_COLUMNS = ['order_number', ...ADDRESS_COLUMNS, 'email', 'weight_kg', 'weight_g']
+
+export function labelRow(order: OrderToShip, region: string) {
+  const grams = weightGrams(order)
+  const weights = grams === null ? ['', ''] : [csvDecimal((grams / 1000).toFixed(3), region), String(grams)]
+  return [order.number, ...addressCells(order.shippingAddress), order.customerRecord?.email ?? '', ...weights]
+}
+
+export interface PickedOrder {
+  number: string
+  items: readonly (Units & { name: string; sku: string | null; product: { sku: string } | null })[]
+}
+
+/** The unshipped units, summed and sorted by SKU. Custom lines have none, and are summed by name. */
+export function pickLines(orders: readonly PickedOrder[]) {
+  const lines = new Map<string, { sku: string; name: string; quantity: number; orders: Set<string> }>()
+  for (const { number, items } of orders) {
+    for (const item of items.filter(isToPack)) {
+      const sku = item.sku ?? item.product?.sku ?? ''
+      const key = sku ? `sku ${sku}` : `name ${item.name}`
+      const line = lines.get(key) ?? { sku, name: item.name, quantity: 0, orders: new Set<string>() }
+      line.quantity += item.unshippedQuantity
+      line.orders.add(number)
+      lines.set(key, line)
+    }
+  }
+  return [...lines.values()].sort((a, b) => a.sku.localeCompare(b.sku, 'en', { numeric: true }))
+}

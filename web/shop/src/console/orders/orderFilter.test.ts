@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest'
+import { setShop } from '@/shop/useShop'
+import { NO_FILTERS, filterOf } from './orderFilter'
+
+it.each([
+  [{}, { view: 'ALL', test: null }],
+  [{ q: 'Ohm' }, { view: null, status: null }],
+  [{ view: 'TO_SHIP' }, { view: 'TO_SHIP', test: false }],
+  [{ status: 'CONFIRMED' }, { view: 'TO_SHIP', status: null }],
+  [{ status: 'COMPENSATED' }, { view: null, status: 'COMPENSATED' }],
+  [{ awaitingPayment: 'true' }, { view: 'UNPAID' }],
+  [{ view: 'x', payment: 'x' }, { view: 'ALL', paymentStatus: null }],
+])('in a live shop, the URL parameters %j ask for %j', (parameters, filter) => {
+  setShop({ live: true })
+  expect(filterOf({ ...NO_FILTERS, ...parameters })).toMatchObject(filter)
+})
