@@ -1,7 +1,6 @@
 import { useQuery } from '@urql/vue'
 import type { CombinedError } from '@urql/core'
-import { until } from '@vueuse/core'
-import { computed, nextTick, ref } from 'vue'
+import { computed, nextTick, ref, watch } from 'vue'
 import { useSession } from '@/account/useSession'
 import { isOrderUnconfirmed } from '@/checkout/useAttempt'
 import { useAction } from '@/graphql/useAction'
@@ -129,7 +128,7 @@ function useCurrentCart() {
     if (isGuest.value) return { id: unlessRefused(guestId.value) }
     // An account's cart is queried one tick after the session is known, and again when it changes.
     await nextTick()
-    while (fetching.value) await until(fetching).toBe(false)
+    while (fetching.value) await new Promise((resolve) => watch(fetching, resolve, { once: true, flush: 'sync' }))
     // If none is known, a failed order may have reopened one.
     if (refused || !cart.value) await refresh()
     const id = unlessRefused(cart.value?.id)

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useQuery } from '@urql/vue'
-import { useTimeout } from '@vueuse/core'
-import { computed, defineAsyncComponent } from 'vue'
+import { useTimeoutFn } from '@vueuse/core'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import { useRoute } from 'vue-router'
 import AddressLines from '@/checkout/AddressLines.vue'
 import ShippingMethodText from '@/checkout/ShippingMethodText.vue'
@@ -39,10 +39,11 @@ const { data, error, executeQuery } = query
 
 const order = computed(() => data.value?.linkedOrder)
 const hasReturned = route.query.payment === 'returned'
-const isCheckOver = useTimeout(CHECK_TIMEOUT_MS)
+const isChecking = ref(hasReturned)
+useTimeoutFn(() => (isChecking.value = false), CHECK_TIMEOUT_MS)
 const outcome = computed(() => {
   if (!order.value) return null
-  if (order.value.awaitingPayment && hasReturned && !isCheckOver.value) return 'checking'
+  if (order.value.awaitingPayment && isChecking.value) return 'checking'
   return order.value.failureCode === 'EXPIRED' ? 'expired' : outcomeOf(order.value)
 })
 const isAboutToChange = computed(() => {
@@ -103,7 +104,8 @@ function pay(url: string) {
           <ParcelLink :tracking="order.tracking" class="mt-1" />
         </section>
         <OrderLegalLinks :order="order" />
-        <section>
+        <p v-if="route.query.from === 'guest-orders'" class="text-sm text-muted">{{ $t('orders.guest.change') }}</p>
+        <section v-else>
           <p class="text-sm text-muted">{{ $t('orders.link.readOnly') }}</p>
           <UButton :to="{ name: 'order', params: { id } }" color="neutral" variant="outline" class="mt-3">
             {{ $t('orders.link.manage') }}

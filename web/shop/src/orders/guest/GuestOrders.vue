@@ -40,7 +40,7 @@ async function send() {
       <li v-for="order in guest.orders" :key="order.id" class="relative flex items-center gap-5 py-4">
         <div class="min-w-0 flex-1">
           <RouterLink
-            :to="{ name: 'linked-order', params: { id: order.id }, hash: `#token=${order.token}` }"
+            :to="{ name: 'linked-order', params: { id: order.id }, query: { from: 'guest-orders' }, hash: `#token=${order.token}` }"
             class="font-medium text-highlighted after:absolute after:inset-0 hover:underline"
           >
             {{ order.number }}
