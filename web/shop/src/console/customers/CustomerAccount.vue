@@ -12,6 +12,8 @@ import type { Account } from './useCustomers'
 const props = defineProps<{ account: Account }>()
 defineEmits<{ emailChanged: [] }>()
 const { can, isAdmin } = useSession()
+/** A guest who creates an account may keep a generated username. */
+const hasUsername = computed(() => !props.account.username.startsWith('guest-'))
 const isStaff = computed(() => props.account.permissions.length > 0)
 /** Only an admin changes the account of an admin or a staff member. */
 const canEdit = computed(() => isAdmin.value || (can('CUSTOMERS_WRITE') && !isStaff.value))
@@ -22,8 +24,10 @@ const dialog = ref<'email' | 'role' | null>(null)
   <section v-if="!account.isGuest">
     <SectionHead :title="$t('consoleCustomers.account')" />
     <DetailList class="wrap-anywhere">
-      <dt>{{ $t('consoleCustomers.username') }}</dt>
-      <dd>{{ account.username }}</dd>
+      <template v-if="hasUsername">
+        <dt>{{ $t('consoleCustomers.username') }}</dt>
+        <dd>{{ account.username }}</dd>
+      </template>
       <dt>{{ $t('consoleCustomers.role') }}</dt>
       <dd>{{ $t(`consoleCustomers.roles.${account.role === 'USER' && isStaff ? 'STAFF' : account.role}`) }}</dd>
       <dt>{{ $t('consoleCustomers.verified') }}</dt>

@@ -103,6 +103,11 @@ export const CustomerOrdersQuery = graphql(
         edges {
           node {
             ...OrderRowFields
+            items {
+              id
+              name
+              quantity
+            }
           }
         }
         pageInfo {

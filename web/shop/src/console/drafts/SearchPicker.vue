@@ -1,6 +1,6 @@
 <script setup lang="ts" generic="Item extends { id: string }">
 import type { CombinedError } from '@urql/core'
-import { watchDebounced } from '@vueuse/core'
+import { refDebounced } from '@vueuse/core'
 import { computed, ref, useId, watch } from 'vue'
 import { useFaultText } from '@/ui/useErrorText'
 
@@ -22,7 +22,7 @@ const isBusy = computed(() => props.fetching || search.value !== text.value.trim
 /** Never the results of an earlier text, which a quick Enter would pick. */
 const options = computed(() => (isOpen.value && !isBusy.value ? props.items : []))
 
-watchDebounced(text, () => (search.value = text.value.trim()), { debounce: SEARCH_DELAY_MS })
+watch(refDebounced(text, SEARCH_DELAY_MS), (settled) => (search.value = settled.trim()))
 watch(text, () => (active.value = 0))
 
 function move(step: number) {
