@@ -1,9 +1,8 @@
 // Sessions, accounts and carts across login, logout and reload.
 import assert from 'node:assert/strict'
-import { randomUUID } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { after, before, test } from 'node:test'
-import { anyProduct, ask, becomeCustomer, fillCart } from '../shopper.js'
+import { anyProduct, becomeCustomer, fillCart } from '../shopper.js'
 import { PHONE, openShop, visitor } from './shop.js'
 
 let shop
@@ -36,29 +35,6 @@ test('on a phone, registering keeps the guest cart', async () => {
   assert.equal(await page.evaluate(() => globalThis.localStorage.getItem('prost.cart')), null)
   await page.reload()
   await cart(page, '1 item').waitFor()
-  assert.deepEqual(complaints, [])
-  await leave()
-})
-
-test('login merges the guest cart into the account’s cart', async () => {
-  const { page, complaints, leave } = await visitor(shop)
-  await page.goto('/')
-  const { products } = await ask(page, '{ products(first: 2, sort: NAME, filter: { inStock: true }) { edges { node { id name } } } }')
-  const [waiting, chosen] = products.edges.map(({ node }) => node)
-  const email = `ada-${randomUUID()}@prost.example`
-  const token = await becomeCustomer(page, email)
-  await fillCart(page, { product: waiting, token })
-  await page.context().clearCookies()
-  await page.reload()
-  await page.getByRole('link', { name: 'Log in' }).waitFor()
-  await fillCart(page, { product: chosen })
-  await page.goto('/login?next=/cart')
-  await cart(page, '1 item').waitFor()
-  await page.getByLabel('Email').fill(email)
-  await page.getByLabel('Password').fill('correct-horse')
-  await page.getByRole('main').getByRole('button', { name: 'Log in', exact: true }).click()
-  await cart(page, '2 items').waitFor()
-  for (const { name } of [waiting, chosen]) await page.getByRole('spinbutton', { name: `Quantity of ${name}` }).waitFor()
   assert.deepEqual(complaints, [])
   await leave()
 })

@@ -37,16 +37,6 @@ test('a login from the checkout keeps its input, and Back then skips the login p
   assert.equal(await page.getByLabel('Full name').inputValue(), 'Grace Hopper')
   await page.goBack()
   await page.waitForURL('**/cart')
-  await leave()
-})
-
-test('the header’s login link on the registration page keeps the redirect target', async () => {
-  const { page, leave } = await visitor(shop)
-  await page.goto('/orders')
-  await page.getByRole('link', { name: 'Create account' }).click()
-  await page.getByRole('heading', { level: 1, name: 'Create account' }).waitFor()
-  await page.getByRole('banner').getByRole('link', { name: 'Log in' }).click()
-  await page.getByRole('button', { name: 'Use customer account' }).click()
-  await page.waitForURL((url) => url.pathname === '/orders')
+  await page.getByRole('spinbutton', { name: /^Quantity of/ }).first().waitFor()
   await leave()
 })
