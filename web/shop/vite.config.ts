@@ -7,6 +7,7 @@ import vue from '@vitejs/plugin-vue'
 import { defineConfig } from 'vite'
 import { compress } from './scripts/compress.js'
 import { consoleIcons } from './scripts/consoleIcons.js'
+import { consoleVueUse } from './scripts/consoleVueUse.js'
 import { contentSecurityPolicy } from './scripts/contentSecurityPolicy.js'
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url))
@@ -67,6 +68,7 @@ export default defineConfig({
       fullInstall: false,
     }),
     consoleIcons(here('./src/console')),
+    consoleVueUse(here('./src/console')),
     compress(GROUPS.map(({ name }) => name)),
   ],
   define: {
