@@ -45,7 +45,8 @@ const RULES: &[(&str, &str)] = &[
                                AND r.provider_ref IS DISTINCT FROM 'returned elsewhere') sent
          WHERE o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED')
            AND (c.charges IS DISTINCT FROM 1 OR c.net + sent.refunded <> o.total)
-           AND NOT EXISTS (SELECT FROM payments.payments p WHERE p.order_id = o.id AND p.status = 'captured'
+           AND NOT EXISTS (SELECT FROM payments.payments p WHERE p.order_id = o.id
+                               AND p.status IN ('captured', 'partially_refunded', 'refunded')
                            AND (p.provider = 'manual' OR p.amount = 0) AND p.captured = o.total)",
     ),
     (
