@@ -14,7 +14,8 @@ import PaymentStatusTag from './PaymentStatusTag.vue'
 import TestTag from './TestTag.vue'
 import { useFailures } from './useFailures'
 
-type OrderRow = ResultOf<typeof OrderRowFields>
+/** The list of one customer loads the items, and shows them in place of the name. */
+type OrderRow = ResultOf<typeof OrderRowFields> & { items?: readonly { name: string; quantity: number }[] }
 
 const props = defineProps<{ orders: readonly OrderRow[]; fetching: boolean; emptyText?: string }>()
 /** The ids of the selected orders. Without this model, there are no checkboxes. */
@@ -36,7 +37,7 @@ const columns = computed(() => [
   ...(chosen.value ? [{ id: 'select', header: t('consoleOrders.shipments.select'), class: 'cell-select w-8' }] : []),
   { id: 'order', header: t('consoleOrders.order') },
   { id: 'date', header: t('consoleOrders.date'), class: 'cell-right' },
-  { id: 'customer', header: t('consoleOrders.customer') },
+  { id: 'customer', header: t(props.orders[0]?.items ? 'consoleOrders.items' : 'consoleOrders.customer') },
   { id: 'total', header: t('consoleOrders.total'), class: 'cell-right', numeric: true },
   { id: 'payment', header: t('consoleOrders.payments.title') },
   { id: 'fulfillment', header: t('consoleOrders.fulfillment'), class: 'cell-right' },
@@ -81,7 +82,8 @@ const columns = computed(() => [
     </template>
     <template #date="{ row }"><time :datetime="row.createdAt" class="text-muted">{{ dateTime(row.createdAt) }}</time></template>
     <template #customer="{ row }">
-      <span class="block max-w-44 truncate">{{ row.customerRecord?.name ?? row.shippingAddress?.fullName ?? row.customerRecord?.email ?? '–' }}</span>
+      <span v-if="row.items" class="line-clamp-2 whitespace-normal">{{ row.items.map((item) => `${item.quantity} × ${item.name}`).join(', ') }}</span>
+      <span v-else class="block max-w-44 truncate">{{ row.customerRecord?.name ?? row.shippingAddress?.fullName ?? row.customerRecord?.email ?? '–' }}</span>
     </template>
     <template #total="{ row }"><MoneyText :value="row.total" /></template>
     <template #payment="{ row }">
