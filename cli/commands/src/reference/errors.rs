@@ -31,6 +31,7 @@ const API: &[(&str, u16, &str)] = &[
     ("invalid_path", 400, "a value in the path has the wrong format"),
     ("invalid_query", 400, "a query parameter is invalid"),
     ("invalid_signature", 400, "the Stripe webhook's signature is missing, wrong or too old"),
+    ("invalid_tracking_file", 422, "the tracking file is unreadable, lacks a column, or has no rows or too many"),
     ("method_not_allowed", 405, "this HTTP method is not allowed for this path"),
     (
         "order_address_erased",
