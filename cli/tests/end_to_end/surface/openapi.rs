@@ -43,6 +43,10 @@ pub async fn file_routes(world: &World) -> Vec<Operation> {
 async fn operations_of(world: &World, service: &'static str) -> Vec<Operation> {
     let mut all = Vec::new();
     let document = world.succeed(world.request(service, Method::GET, "/openapi.json")).await.json;
+    for rest in document.to_string().split("\"$ref\":\"#").skip(1) {
+        let reference = rest.split('"').next().unwrap_or_default();
+        assert!(document.pointer(reference).is_some(), "{service} does not define {reference}");
+    }
     let paths = document["paths"].as_object().into_iter().flatten();
     for (path, operations) in paths.filter(|(path, _)| !MONITORING.contains(&path.as_str())) {
         for (method, operation) in operations.as_object().expect("operations by method") {

@@ -73,6 +73,7 @@ async fn the_openapi_document_is_complete() {
         "/discounts",
         "/discounts/{id}",
         "/discounts/{id}/codes",
+        "/order-prices",
         "/page-previews",
         "/pages",
         "/pages/{slug}",
