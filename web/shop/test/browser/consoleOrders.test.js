@@ -31,7 +31,7 @@ test('orders are found, tagged, printed and exported, and shipped from a trackin
     await dialog.getByLabel('Add tags').fill('Monday')
     await press(dialog, 'Save')
     await page.getByRole('table').getByText('Monday').nth(1).waitFor()
-    assert.match(await download(page, 'Export'), new RegExp(`${first},.*,demo@prost.example,paid,unfulfilled,Monday,`))
+    assert.match(await download(page, 'Export'), new RegExp(`${first},.*,demo@prost.example,confirmed,paid,unfulfilled,Monday,`))
     await press(page, 'Export for labels')
     assert.match(await download(page, 'Export 2 orders'), new RegExp(`${first},Anna Ohm,,Am Hof 1,,50667,Cologne,`))
 
@@ -49,7 +49,7 @@ test('orders are found, tagged, printed and exported, and shipped from a trackin
     await assertAccessible(page)
     await press(dialog, 'Done')
 
-    // Printing the new address lets the order ship. The list keeps its search and selection meanwhile.
+    // A label with the new address lets the order ship. The list keeps its search and selection meanwhile.
     await page.getByRole('checkbox', { name: `Select order ${moved}` }).click()
     await page.getByRole('link', { name: 'Packing slips' }).click()
     await page.getByText('Neumarkt 2').waitFor()
@@ -58,6 +58,8 @@ test('orders are found, tagged, printed and exported, and shipped from a trackin
     await page.emulateMedia({ media: 'screen' })
     await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')))
     await page.getByRole('main').getByRole('link', { name: 'Orders', exact: true }).click()
+    await press(page, 'Export for labels')
+    assert.match(await download(page, 'Export 1 order'), /Neumarkt 2/)
     await press(page, 'Mark as shipped')
     await dialog.getByLabel('Shipping carrier').fill('UPS')
     await dialog.getByLabel(`Tracking number for ${moved}`).fill('1Z99')

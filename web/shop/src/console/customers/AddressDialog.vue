@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import type { CombinedError } from '@urql/core'
 import { computed, ref } from 'vue'
 import { emptyAddress, toForm, toInput } from '@/checkout/address'
 import type { AddressForm } from '@/checkout/address'
@@ -8,16 +9,19 @@ import { useAddressForm } from '@/checkout/useAddressForm'
 import { useAction } from '@/graphql/useAction'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
-import { splitErrors } from '../parts/problems'
-import { UpdateCustomerMutation } from './documents'
+import { CHANGED_ELSEWHERE, splitErrors } from '../parts/problems'
+import { useReading } from '../parts/useReading'
+import { CustomerQuery, UpdateCustomerMutation } from './documents'
 import type { CustomerDetails } from './useCustomers'
 
 /** Edits or removes the saved address at an index. An index after the last one adds an address. */
 const props = defineProps<{ customer: CustomerDetails; at: number }>()
 const emit = defineEmits<{ close: [] }>()
+const read = useReading()
 const { run, pending, userErrors, fault } = useAction(UpdateCustomerMutation)
 
 const saved = props.customer.savedAddresses.map(toForm)
+const opened = JSON.stringify(saved)
 const others = saved.filter((_, at) => at !== props.at)
 const form = useAddressForm('shipping', saved[props.at] ?? { ...emptyAddress(), fullName: props.customer.name ?? '' })
 const movesFirst = ref(false)
@@ -25,7 +29,15 @@ const everywhere = reachOf([], '')
 const errors = computed(() => splitErrors(userErrors.value, Object.keys(form.values)))
 
 async function store(addresses: AddressForm[]) {
-  if (await run({ id: props.customer.id, addresses: addresses.map(toInput) })) emit('close')
+  const { id } = props.customer
+  try {
+    // The mutation replaces the whole list.
+    const { customer } = await read(CustomerQuery, { id })
+    if (customer && JSON.stringify(customer.savedAddresses.map(toForm)) !== opened) userErrors.value = [CHANGED_ELSEWHERE]
+    else if (await run({ id, addresses: addresses.map(toInput) })) emit('close')
+  } catch (error) {
+    fault.value = error as CombinedError
+  }
 }
 
 function save() {

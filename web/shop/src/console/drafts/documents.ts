@@ -20,6 +20,7 @@ export const DraftFields = graphql(
   `
     fragment DraftFields on DraftOrder @_unmask {
       id
+      updatedAt
       email
       language
       items {

@@ -23,10 +23,10 @@ it('creates one draft on a double click', async () => {
 })
 
 it('repeats an unanswered creation unchanged, and then saves later edits', async () => {
-  const { save, requests } = editor(LOST, SAVED, SAVED)
+  const { save, requests } = editor(LOST, SAVED, SAVED.payload, SAVED)
   expect([await save(content('a')), await save(content('b'))]).toEqual([false, true])
   expect(requests[1]).toEqual(requests[0])
-  expect(requests[2]).toMatchObject({ operationName: 'UpdateDraftOrder', variables: { input: { id: 'draft', email: 'b' } } })
+  expect(requests[3]).toMatchObject({ operationName: 'UpdateDraftOrder', variables: { input: { id: 'draft', email: 'b' } } })
 })
 
 it('opens the order of an unanswered completion instead of saving again', async () => {
@@ -39,8 +39,15 @@ it('opens the order of an unanswered completion instead of saving again', async 
 })
 
 it('opens the order of a draft that was completed elsewhere', async () => {
-  const { save, onOrdered } = editor(SAVED, { payload: { userErrors: [{ code: 'DRAFT_ORDER_COMPLETED' }] } }, ORDERED)
+  const { save, onOrdered } = editor(SAVED, SAVED.payload, { payload: { userErrors: [{ code: 'DRAFT_ORDER_COMPLETED' }] } }, ORDERED)
   await save(content('a'))
   await save(content('b'))
   expect(onOrdered).toHaveBeenCalledWith('order')
+})
+
+it('does not overwrite a colleague’s changes', async () => {
+  const { save, errors, requests } = editor(SAVED, { draftOrder: { id: 'draft', updatedAt: '2026-11-20T10:00:00Z' } })
+  await save(content('a'))
+  expect(await save(content('b'))).toBe(false)
+  expect([errors.value[0]?.code, requests.length]).toEqual(['CHANGED_ELSEWHERE', 2])
 })

@@ -3,6 +3,7 @@ import { ref, shallowRef } from 'vue'
 import type { UserError } from '@/graphql/errors'
 import type { VariablesOf } from '@/graphql/tada'
 import { useAction } from '@/graphql/useAction'
+import { CHANGED_ELSEWHERE } from '../parts/problems'
 import { useReading } from '../parts/useReading'
 import { CompleteDraftOrderMutation, CreateDraftOrderMutation, DraftQuery, UpdateDraftOrderMutation } from './documents'
 import type { Draft } from './draftForm'
@@ -44,9 +45,15 @@ export function useDraftActions(initial: Draft | null, onOrdered: (orderId: stri
 
   async function save(content: Content): Promise<boolean> {
     if (!saved.value) return create(content)
-    const { id } = saved.value
+    const { id, updatedAt } = saved.value
     // An unanswered completion may have placed an order that has failed since. Saving would reopen the draft unnoticed.
     if (completion.fault.value && (await openOrder(id))) return false
+    // After an unanswered update, a newer draft may be this form's own.
+    const current = update.fault.value ? null : (await read(DraftQuery, { id })).draftOrder
+    if (current && current.updatedAt !== updatedAt) {
+      errors.value = [CHANGED_ELSEWHERE]
+      return false
+    }
     const draft = (await update.run({ id, ...content }))?.draftOrder
     report(update)
     if (errors.value.some(({ code }) => code === 'DRAFT_ORDER_COMPLETED')) await openOrder(id)

@@ -39,3 +39,6 @@ export function splitErrors(errors: readonly UserError[], fields: readonly strin
   })
   return { atFields: placed.filter(({ field }) => field), general: placed.filter(({ field }) => !field) }
 }
+
+/** For a form that would overwrite what was saved after it opened. */
+export const CHANGED_ELSEWHERE: UserError = { code: 'CHANGED_ELSEWHERE', field: null, message: 'this was changed elsewhere' }

@@ -7,7 +7,7 @@ import { useSession } from '@/account/useSession'
 import ActionDialog from '../../parts/ActionDialog.vue'
 import { writeCarrierCsv } from '../../parts/csv'
 import { save } from '../../parts/download'
-import { notePrinted } from '../printedAddresses'
+import { noteLabelled } from '../printedAddresses'
 import OrderReport from './OrderReport.vue'
 import type { ReportRow } from './OrderReport.vue'
 import { LABEL_COLUMNS, labelRow, weightGrams, whyNoLabel, whyNotShipped } from './packing'
@@ -33,7 +33,7 @@ const remarks = computed(() =>
 
 function download() {
   save('labels.csv', 'text/csv', writeCarrierCsv(LABEL_COLUMNS, labelled.value.map((order) => labelRow(order, region.value)), region.value))
-  notePrinted(...labelled.value)
+  noteLabelled(...labelled.value)
   emit('close')
 }
 </script>

@@ -8,7 +8,7 @@ import PageHead from '../../parts/PageHead.vue'
 import { useFilters } from '../../parts/useFilters'
 import { useLongRead } from '../../parts/useLongRead'
 import { useReading } from '../../parts/useReading'
-import { isShippable, isSold } from '../outcomes'
+import { isShippable } from '../outcomes'
 import PackingSlip from '../PackingSlip.vue'
 import { notePrinted } from '../printedAddresses'
 import type { SlipOrder } from '../useOrders'
@@ -33,8 +33,7 @@ const orders = shallowRef<SlipOrder[]>([])
 const load = async () => (orders.value = (await collect(ordersOf(selected, (ids) => read(PackingSlipsQuery, { ids })))) ?? [])
 void load()
 
-const isPrinted = (order: SlipOrder) =>
-  isPickList.value ? isShippable(order) && order.items.some(isToPack) : isSold(order.status) && order.fulfillmentStatus !== 'NOTHING_TO_SHIP'
+const isPrinted = (order: SlipOrder) => isShippable(order) && order.items.some(isToPack)
 const printed = computed(() => orders.value.filter(isPrinted))
 const leftOut = computed(() => orders.value.filter((order) => !isPrinted(order)).map(({ number }) => number))
 

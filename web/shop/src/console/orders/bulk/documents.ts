@@ -39,6 +39,13 @@ export const OrderExportQuery = graphql(
             id
             number
             createdAt
+            status
+            refunds {
+              status
+              amount {
+                amount
+              }
+            }
             test
             paymentStatus
             fulfillmentStatus
@@ -81,6 +88,7 @@ export const OrderExportQuery = graphql(
               name
               sku
               quantity
+              cancelledQuantity
               unitPrice {
                 amount
               }

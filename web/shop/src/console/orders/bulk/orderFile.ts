@@ -1,4 +1,5 @@
 import type { ResultOf } from '@/graphql/tada'
+import { digitsOfCurrency, fromMinor, toMinor } from '@/ui/money'
 import { csvDecimal } from '../../parts/csv'
 import type { OrderExportQuery } from './documents'
 
@@ -22,13 +23,19 @@ export const ADDRESS_COLUMNS = Object.keys(ADDRESS)
 export const addressCells = (address: ExportedOrder['shippingAddress']) => Object.values(ADDRESS).map((field) => address?.[field] ?? '')
 
 export const ORDER_COLUMNS = [
-  ...['order_number', 'date', 'customer', 'email', 'payment_status', 'fulfillment_status', 'tags', 'test', 'currency'],
+  ...['order_number', 'date', 'customer', 'email', 'status', 'payment_status', 'fulfillment_status', 'tags', 'test', 'currency'],
   ...Object.keys(ORDER_AMOUNTS),
-  ...['item_name', 'item_sku', 'item_quantity'],
+  ...['refunded', 'item_name', 'item_sku', 'item_quantity', 'item_cancelled'],
   ...Object.keys(ITEM_AMOUNTS),
   'shipping_method',
   ...['shipping', 'billing'].flatMap((kind) => ADDRESS_COLUMNS.map((column) => `${kind}_${column}`)),
 ]
+
+function refundedOf({ refunds, total }: ExportedOrder): string {
+  const digits = digitsOfCurrency(total.currencyCode)
+  const paid = refunds.filter(({ status }) => status === 'SUCCEEDED')
+  return fromMinor(paid.reduce((sum, { amount }) => sum + (toMinor(amount.amount, digits) ?? 0n), 0n), digits)
+}
 
 /** A row per line item. Only the first has the order's amounts, so that their columns can be summed. */
 export function orderRows(order: ExportedOrder, region: string, timeZone: string): string[][] {
@@ -39,15 +46,18 @@ export function orderRows(order: ExportedOrder, region: string, timeZone: string
     date,
     order.customerRecord?.name ?? order.shippingAddress?.fullName ?? '',
     order.customerRecord?.email ?? '',
+    order.status.toLowerCase(),
     order.paymentStatus?.toLowerCase() ?? '',
     order.fulfillmentStatus.toLowerCase(),
     order.tags?.join(', ') ?? '',
     String(order.test),
     order.total.currencyCode,
     ...Object.values(ORDER_AMOUNTS).map((field) => (index === 0 ? csvDecimal(order[field].amount, region) : '')),
+    index === 0 ? csvDecimal(refundedOf(order), region) : '',
     item.name,
     item.sku ?? '',
     String(item.quantity),
+    String(item.cancelledQuantity),
     ...Object.values(ITEM_AMOUNTS).map((field) => csvDecimal(item[field].amount, region)),
     order.shippingMethod?.name ?? '',
     ...addressCells(order.shippingAddress),

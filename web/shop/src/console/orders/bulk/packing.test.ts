@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { labelRow, pickLines, whyNoLabel, whyNotShipped } from './packing'
 import type { OrderToShip } from './packing'
 
-const mug = { name: 'Mug', sku: 'MUG', unshippedQuantity: 2, requiresShipping: true, product: { sku: 'MUG', weightGrams: 625 } }
+const mug = { name: 'Mug', sku: 'MUG', unshippedQuantity: 2, requiresShipping: true, product: { id: 'mug', sku: 'MUG', weightGrams: 625 } }
 const custom = { ...mug, name: 'Gift box', sku: null, product: null }
 const download = { ...custom, requiresShipping: false }
 const order = (changes: object) =>
@@ -23,10 +23,11 @@ it('disputed orders, and test orders of a live shop, are not shipped in bulk', (
   expect(orders.map((it) => whyNotShipped(it, { live: true }))).toEqual([null, 'NEEDS_REVIEW', 'NEEDS_REVIEW'])
 })
 
-it('a pick list sums units by SKU, and keeps different custom lines apart', () => {
+it('a pick list sums units by SKU, and keeps different products and custom lines apart', () => {
   const lines = pickLines([
     { number: 'P-1', items: [mug, custom, download] },
     { number: 'P-2', items: [{ ...mug, name: 'Renamed' }, { ...custom, name: 'Card' }] },
+    { number: 'P-3', items: [{ ...mug, name: 'Cup', product: { id: 'cup', sku: 'MUG' } }] },
   ])
-  expect(lines.map(({ name, quantity }) => `${quantity} ${name}`)).toEqual(['2 Gift box', '2 Card', '4 Mug'])
+  expect(lines.map(({ name, quantity }) => `${quantity} ${name}`)).toEqual(['2 Gift box', '2 Card', '4 Mug', '2 Cup'])
 })

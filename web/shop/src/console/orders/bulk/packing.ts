@@ -41,7 +41,7 @@ export function labelRow(order: OrderToShip, region: string) {
 
 export interface PickedOrder {
   number: string
-  items: readonly (Units & { name: string; sku: string | null; product: { sku: string } | null })[]
+  items: readonly (Units & { name: string; sku: string | null; product: { id: string; sku: string } | null })[]
 }
 
 /** The unshipped units, summed and sorted by SKU. Custom lines have none, and are summed by name. */
@@ -50,7 +50,7 @@ export function pickLines(orders: readonly PickedOrder[]) {
   for (const { number, items } of orders) {
     for (const item of items.filter(isToPack)) {
       const sku = item.sku ?? item.product?.sku ?? ''
-      const key = sku ? `sku ${sku}` : `name ${item.name}`
+      const key = sku ? `sku ${sku} of ${item.product?.id}` : `name ${item.name}`
       const line = lines.get(key) ?? { sku, name: item.name, quantity: 0, orders: new Set<string>() }
       line.quantity += item.unshippedQuantity
       line.orders.add(number)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { createI18n } from 'vue-i18n'
 import { onTestPage } from '@/graphql/onTestPage'
-import { notePrinted } from '../printedAddresses'
+import { noteLabelled, notePrinted } from '../printedAddresses'
 import { useShipments } from './useShipments'
 
 const i18n = createI18n({ legacy: false, locale: 'en', missingWarn: false, fallbackWarn: false })
@@ -50,4 +50,12 @@ it('sends the address fingerprint of the printed slip, even if the address was c
   notePrinted(shown('printed'))
   await run([shown('printed')])
   expect(sent.map(({ expectedAddressStamp }) => expectedAddressStamp)).toEqual(['OLD', 'A', 'A'])
+})
+
+it('a new slip does not hide an outdated label', async () => {
+  const { run, sent } = shipping()
+  noteLabelled({ id: 'labelled', addressStamp: 'OLD' })
+  notePrinted(shown('labelled'))
+  await run([shown('labelled')])
+  expect(sent[0]?.expectedAddressStamp).toBe('OLD')
 })

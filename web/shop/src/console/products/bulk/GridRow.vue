@@ -54,6 +54,9 @@ const isInvalid = (column: Column) => (problem.value ? problem.value.name === co
         {{ $t('consoleProducts.grid.current', { value: cellsOf(row.variant)[column] || '–' }) }}
       </p>
     </div>
+    <p v-if="row.variant.backorderedQuantity" class="col-span-full text-xs text-toned sm:text-right">
+      {{ $t('consoleProducts.grid.backordered', { n: row.variant.backorderedQuantity }) }}
+    </p>
     <p v-if="message" :id="messageId" class="col-span-full text-error sm:text-right">{{ message }}</p>
   </li>
 </template>

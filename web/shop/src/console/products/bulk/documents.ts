@@ -16,6 +16,7 @@ export const BulkVariantFields = graphql(`
       currencyCode
     }
     stockQuantity
+    backorderedQuantity
     stockPolicy
   }
 `)

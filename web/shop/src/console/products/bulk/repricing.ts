@@ -39,8 +39,9 @@ function newPrice(price: bigint, currencyCode: string, { mode, amount, rounding 
   const unit = 10n ** BigInt(digitsOfCurrency(currencyCode))
   const gap = rounding === 'ninetyNine' ? unit / 100n : 0n
   const rounded = ((exact + gap + unit / 2n) / unit) * unit - gap
-  // Rounding must not make a product free, or reverse the change.
-  return rounded <= 0n || (rounded - price) * sign < 0n ? exact : rounded
+  // Rounding must not cancel or reverse the change, or move a small price by more than a tenth.
+  const isClose = rounded * 10n >= exact * 9n && rounded * 10n <= exact * 11n
+  return isClose && (rounded - price) * sign > 0n ? rounded : exact
 }
 
 /** The variants whose price changes, each with its new price. */

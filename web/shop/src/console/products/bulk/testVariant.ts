@@ -10,5 +10,6 @@ export const variant = (id: string, amount = '10.00', currencyCode = 'EUR'): Var
   price: { amount, currencyCode },
   compareAtPrice: null,
   stockQuantity: 5,
+  backorderedQuantity: 0,
   stockPolicy: 'TRACKED',
 })
