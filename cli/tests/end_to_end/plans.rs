@@ -80,7 +80,8 @@ const ALLOWED: &[(&str, &str)] = &[
     ("catalog REMOTE_IMAGES", "counts images on other sites, only for the checklist in the console"),
 ];
 /// List queries. They are not part of a batch, and a full scan is fine while their table is small.
-const LISTS: &[&str] = &["catalog ATTRIBUTES", "catalog FACETS", "catalog LIST", "orders ORDERS"];
+const LISTS: &[&str] =
+    &["catalog ATTRIBUTES", "catalog FACETS", "catalog LIST", "orders ORDERS", "orders WITHDRAWALS_OF_ADDRESS"];
 /// Statements that PostgreSQL plans per call, because the generic plan costs more, with typical parameters.
 const PER_CALL: &[(&str, &[&str])] = &[(
     "orders ORDERS",

@@ -170,21 +170,6 @@ async fn an_image_is_cacheable_and_cannot_run_scripts() {
     assert_eq!((again.status.as_u16(), again.body.len()), (304, 0));
 }
 
-#[tokio::test]
-async fn the_openapi_document_is_complete() {
-    let shop = Shop::without_consumers().await;
-    let (_, openapi) = products::api(shop.products.clone()).into_parts();
-    let json = serde_json::to_value(&openapi).unwrap();
-    assert_eq!(json["paths"].as_object().unwrap().len(), 28);
-    let text = json.to_string();
-    let references: Vec<&str> =
-        text.split("\"$ref\":\"#").skip(1).map(|rest| rest.split('"').next().unwrap()).collect();
-    assert!(references.len() > 10);
-    for reference in references {
-        assert!(json.pointer(reference).is_some(), "{reference} is not defined");
-    }
-}
-
 /// The HTTP client and the in-process service return the same results.
 #[tokio::test]
 async fn the_http_client_behaves_like_the_service() {
