@@ -116,6 +116,10 @@ async fn published(shop: &Shop) -> Vec<Message> {
 async fn send_again(shop: &Shop, random: &mut SmallRng, duplicates: &mut usize) {
     let mut messages = published(shop).await;
     messages.shuffle(random);
+    // Each change of exchange opens a connection.
+    for batch in messages.chunks_mut(50) {
+        batch.sort_by(|one, other| one.0.cmp(&other.0));
+    }
     for together in messages.chunk_by(|one, next| one.0 == next.0) {
         let copied: Vec<(&str, &str)> = together.iter().map(|(_, key, body)| (key.as_str(), body.as_str())).collect();
         shop.publish(&together[0].0, &copied).await;
