@@ -13,7 +13,7 @@ use service::Error;
 use super::inputs::OrderTermsInput;
 use super::queries::DraftOrder;
 
-/// What staff enter in a draft.
+/// The editable fields of a draft.
 #[derive(InputObject)]
 struct DraftContentInput {
     /// The customer's email address.

@@ -22,7 +22,7 @@ use uuid::Uuid;
 pub struct OrderHistoryEntry {
     /// When it happened.
     at: DateTime,
-    /// What happened: order.create, order.pay, order.fail, order.cancel, order.cancel_items, order.correct_address,
+    /// The action: order.create, order.pay, order.fail, order.cancel, order.cancel_items, order.correct_address,
     /// order.ship, order.deliver, order.add_note, fulfillment.update, fulfillment.cancel, refund.pending, refund.succeeded,
     /// refund.failed, return.create, return.approve, return.decline, return.receive, return.close, email.pending,
     /// email.sent, email.failed, or draft_order.save for manual prices. Later releases may add kinds.

@@ -121,7 +121,7 @@ fn is_line(text: &str, (): &()) -> garde::Result {
     if text.contains(char::is_control) { Err(garde::Error::new("must not contain control characters")) } else { Ok(()) }
 }
 
-/// What the orders service stores under a customer's email address, apart from orders.
+/// The data stored under a customer's email address, apart from orders.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct CustomerData {
     /// The record.

@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 
 use crate::{Order, OrdersClient};
 
-/// What staff enter in a draft.
+/// The editable fields of a draft.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct DraftContent {
@@ -27,7 +27,7 @@ pub struct DraftContent {
 pub struct DraftOrder {
     /// Draft id.
     pub id: DraftOrderId,
-    /// What staff entered.
+    /// The editable fields.
     pub content: DraftContent,
     /// Its price when it was last saved.
     pub priced: PricedOrder,

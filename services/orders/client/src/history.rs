@@ -14,7 +14,7 @@ use crate::OrdersClient;
 pub struct HistoryEntry {
     /// When it happened.
     pub at: DateTime<Utc>,
-    /// What happened, such as `order.ship`. Later releases may add kinds.
+    /// The action, such as `order.ship`. Later releases may add kinds.
     pub kind: String,
     /// The staff member or API key, as in the audit log; null if the customer or the shop did it.
     pub actor: Option<String>,

@@ -1,4 +1,4 @@
-//! What the order list shows to staff beside the order itself: customer, payment status and tags.
+//! Staff-only columns of the order list: customer, payment status and tags.
 
 use events::{CustomerId, OrderId};
 use garde::Validate;

@@ -16,7 +16,7 @@ database::statements! {
         WHERE number = ANY ($1)";
 }
 
-/// What decides whether a row can ship an order.
+/// The order state that a tracking row is checked against.
 pub struct Candidate {
     pub id: OrderId,
     pub test: bool,
