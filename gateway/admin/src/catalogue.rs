@@ -7,3 +7,4 @@ pub mod import_types;
 pub mod imports;
 pub mod inputs;
 pub mod mutations;
+pub mod redirects;

@@ -1,5 +1,6 @@
 //! Products, variants, categories and stock.
 
+pub mod category_rules;
 pub mod details;
 pub mod groups;
 pub mod list;

@@ -169,6 +169,7 @@ struct Batches {
     past_prices: Batch<ProductId, Vec<PastPrice>>,
     attribute_facets: Batch<ProductFilter, Arc<AttributeFacets>>,
     categories: Batch<CategoryId, Category>,
+    category_covers: Batch<CategoryId, String>,
     category_products: Batch<(CategoryId, PageArguments), Connection<Product>>,
     facets: Batch<ProductFilter, Arc<ProductFacets>>,
     category_facets: Batch<CategoryId, Arc<ProductFacets>>,
@@ -318,6 +319,16 @@ impl Loaders {
             Ok(found.into_iter().map(|category| (category.id, Category::from(category))).collect())
         };
         self.batches().categories.load(id, fetch).await
+    }
+
+    /// Loads the image of one of a category's products; `None` if none that can be bought has one.
+    pub async fn category_cover(&self, caller: &Caller, id: CategoryId) -> Result<Option<String>, Error> {
+        let (products, caller) = (self.clients.products.clone(), caller.clone());
+        let fetch = async move |ids: Vec<CategoryId>| {
+            let found = products.category_covers(&caller, &ids).await?;
+            Ok(found.into_iter().map(|cover| (cover.category_id, cover.url)).collect())
+        };
+        self.batches().category_covers.load(id, fetch).await
     }
 
     /// Loads a page of a category's products.

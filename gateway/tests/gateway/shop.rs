@@ -73,12 +73,10 @@ pub struct Shop {
 impl Shop {
     pub fn new() -> Arc<Shop> {
         let category = |n: usize| Category {
-            id: CategoryId::new(),
-            name: format!("Category {n}"),
-            parent_id: None,
-            description: None,
+            slug: format!("category-{n}"),
             created_at: time(),
             updated_at: time(),
+            ..Category::new(CategoryId::new(), format!("Category {n}"))
         };
         let categories: Vec<Category> = (0..3).map(category).collect();
         let product = |n: usize| Product {

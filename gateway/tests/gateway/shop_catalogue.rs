@@ -3,10 +3,10 @@
 use async_trait::async_trait;
 use events::*;
 use products_client::{
-    CatalogueVersion, Category, CategoryCount, CategoryFacets, CategoryProducts, CreateCategory, CreateProduct,
-    NewPicture, Picture, Precondition, Product, ProductFacets, ProductFilter, ProductsApi, RelatedProducts,
-    RelatedQuery, StockAdjustment, StockEntry, StockHistory, SuggestionQuery, UpdateCategory, UpdateProduct,
-    UploadedPicture,
+    CatalogueVersion, Category, CategoryCount, CategoryCover, CategoryFacets, CategoryList, CategoryProducts,
+    CreateCategory, CreateProduct, NewPicture, Picture, Precondition, Product, ProductFacets, ProductFilter,
+    ProductsApi, RelatedProducts, RelatedQuery, StockAdjustment, StockEntry, StockHistory, SuggestionQuery,
+    UpdateCategory, UpdateProduct, UploadedPicture,
 };
 use service::{Caller, Error, Page, PageQuery};
 
@@ -141,6 +141,19 @@ impl ProductsApi for Shop {
         self.called(caller, "category")?;
         let found = self.categories.iter().find(|category| category.id == id);
         found.cloned().ok_or_else(|| Error::not_found("category_not_found", "there is no such category"))
+    }
+    async fn category_by_slug(&self, caller: &Caller, slug: &str) -> Result<Category, Error> {
+        self.called(caller, "category_by_slug")?;
+        let found = self.categories.iter().find(|category| category.slug == slug);
+        found.cloned().ok_or_else(|| Error::not_found("category_not_found", "there is no such category"))
+    }
+    async fn largest_categories(&self, caller: &Caller) -> Result<CategoryList, Error> {
+        self.called(caller, "largest_categories")?;
+        Ok(CategoryList { items: self.categories.clone() })
+    }
+    async fn category_covers(&self, caller: &Caller, _: &[CategoryId]) -> Result<Vec<CategoryCover>, Error> {
+        self.called(caller, "category_covers")?;
+        Ok(Vec::new())
     }
     async fn categories_by_ids(&self, caller: &Caller, ids: &[CategoryId]) -> Result<Vec<Category>, Error> {
         self.called(caller, "categories_by_ids")?;

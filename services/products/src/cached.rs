@@ -11,8 +11,8 @@ use cache::{Backend, Cache, Limits, Tag};
 use events::{CategoryId, ProductGroupId, ProductId};
 use moka::future::Cache as Pictures;
 use products_client::{
-    AttributeFacets, Category, Picture, Product, ProductFacets, ProductFilter, ProductGroup, RelatedQuery,
-    SuggestionQuery,
+    AttributeFacets, Category, CategoryCover, Picture, Product, ProductFacets, ProductFilter, ProductGroup,
+    RelatedQuery, SuggestionQuery,
 };
 use serde::{Deserialize, Serialize};
 use service::{Error, Page, PageQuery};
@@ -57,6 +57,12 @@ pub struct Cached {
     pub categories: Cache<CategoryId, Category>,
     /// Pages of the categories.
     pub category_pages: Cache<CategoryPage, Page<Category>>,
+    /// Category ids by slug.
+    pub category_slugs: Cache<String, CategoryId>,
+    /// The largest categories, under one key.
+    pub largest_categories: Cache<String, Vec<Category>>,
+    /// Covers of several categories.
+    pub covers: Cache<FacetsKey, Vec<CategoryCover>>,
     /// Images by file name and size, weighted by their bytes.
     pub pictures: Pictures<(String, Option<u32>), Picture>,
     /// Facets of product lists.
@@ -79,6 +85,9 @@ impl Cached {
             products: Cache::new("product", &backend, limits(PRODUCTS)),
             categories: Cache::new("category", &backend, limits(LISTS)),
             category_pages: Cache::new("categories", &backend, limits(LISTS)),
+            category_slugs: Cache::new("category_slug", &backend, limits(LISTS)),
+            largest_categories: Cache::new("largest_categories", &backend, limits(LISTS)),
+            covers: Cache::new("covers", &backend, limits(LISTS)),
             pictures: Pictures::builder()
                 .weigher(|_, picture: &Picture| u32::try_from(picture.bytes.len()).unwrap_or(u32::MAX))
                 .max_capacity(PICTURE_BYTES)
@@ -139,7 +148,7 @@ impl Cached {
 pub enum ListKey {
     /// One page of the products that pass a filter.
     Filter(ProductFilter, PageQuery),
-    /// One page, sorted by name, for each of several categories.
+    /// One page for each of several categories.
     Categories(Vec<CategoryId>, PageQuery),
     /// Search suggestions.
     Suggestions(SuggestionQuery),

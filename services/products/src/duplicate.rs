@@ -9,6 +9,7 @@ use service::Error;
 
 use crate::editor::{Editor, use_categories};
 use crate::model::entry::{EventVersion, distinct};
+use crate::model::presentation::Presentation;
 use crate::model::variants::{Group, Visibility, no_group};
 use crate::repository::{batch, groups, metadata};
 
@@ -33,7 +34,10 @@ pub async fn create(
     ids.sort_unstable();
     let id = ProductGroupId(ids.first().ok_or_else(no_group)?.0);
     let group = groups::create(tx, id, &name).await?;
-    let group = Group { description_html: source.description_html, images: source.images, ..group };
+    // Two pages should not have the same texts for search engines.
+    let presentation =
+        Presentation { image_alts: source.image_alts, swatches: source.swatches, ..Presentation::default() };
+    let group = Group { description_html: source.description_html, images: source.images, presentation, ..group };
     let mut variants: Vec<Product> =
         originals.iter().zip(ids).map(|(original, id)| model::variant(original, id, &group)).collect();
     for (variant, sku) in variants.iter_mut().zip(free_skus(tx, &originals).await?.unwrap_or_default()) {

@@ -1,6 +1,7 @@
 //! The transactions that create, change and delete products.
 //!
-//! Locks are taken in one order: categories, groups, products by id, then uploads. Sales lock only products, also by id.
+//! Locks are taken in one order: categories, groups, products by id, redirects, then uploads. Sales lock only products,
+//! also by id.
 
 use std::mem::take;
 

@@ -59,7 +59,7 @@ impl GroupsApi for Products {
 
     async fn attribute_facets(&self, caller: &Caller, filter: &ProductFilter) -> Result<AttributeFacets, Error> {
         check_may_list(caller, filter)?;
-        let filter = ProductFilter { sort: None, ..filter.clone() };
+        let filter = ProductFilter { sort: None, ..self.with_category_id(caller, filter).await? };
         let search = Search::of_facets(&filter, self.config.shop.get().currency)?;
         let count = || async {
             let db = self.database.read().await?;
@@ -137,16 +137,17 @@ async fn update(
     let (changed, after) = variants::changed_group(&group, &before, change.clone())?;
     let changes_safety = groups::set_safety(tx, id, &change).await?;
     let old_gallery = before.first().map(|first| group.gallery(first)).unwrap_or_default();
-    replace_images(tx, old_gallery, &changed.images).await?;
-    // Exports carry the versions of variants only, so these must also reflect a new slug, formatting or safety field.
-    let changes_page =
-        changes_safety || (&changed.slug, &changed.description_html) != (&group.slug, &group.description_html);
+    // Exports carry the versions of variants only, so these must also reflect the fields that only the group has.
+    let changes_page = changes_safety
+        || changed.presentation != group.presentation
+        || (&changed.slug, &changed.description_html) != (&group.slug, &group.description_html);
     let edited = if changes_page { after } else { differing(&before, after) };
     if changed != group || !edited.is_empty() {
-        groups::update(tx, &[changed]).await?;
+        groups::update(tx, std::slice::from_ref(&changed)).await?;
         editor.write(tx, &edited).await?;
         crate::sync::repository::list_variants_again(tx, &[id]).await?;
     }
+    replace_images(tx, old_gallery, &changed.images).await?;
     groups::summaries(tx, &[id], Visibility::All).await?.pop().ok_or_else(no_group)
 }
 

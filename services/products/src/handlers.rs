@@ -1,24 +1,26 @@
 //! Implementation of [`ProductsApi`]. Each write validates the input and runs one transaction.
 
 use async_trait::async_trait;
-use database::{Connection, Transaction, outbox};
+use database::{Connection, outbox};
 use events::{CategoryId, ProductId};
 use futures_util::future::try_join_all;
 use products_client::{
-    CatalogueVersion, Category, CategoryFacets, CategoryProducts, CreateCategory, CreateProduct, MAX_IDS, MAX_LISTS,
-    NewPicture, Picture, PictureQuery, Precondition, Product, ProductFacets, ProductFilter, ProductsApi,
-    ProductsClient, RelatedProducts, RelatedQuery, StockAdjustment, StockEntry, StockHistory, SuggestionQuery,
-    UpdateCategory, UpdateProduct, UploadedPicture, check_picture_name, is_upload_name,
+    CatalogueVersion, Category, CategoryCover, CategoryFacets, CategoryList, CategoryProducts, CreateCategory,
+    CreateProduct, MAX_IDS, MAX_LISTS, NewPicture, Picture, PictureQuery, Precondition, Product, ProductFacets,
+    ProductFilter, ProductsApi, ProductsClient, RelatedProducts, RelatedQuery, StockAdjustment, StockEntry,
+    StockHistory, SuggestionQuery, UpdateCategory, UpdateProduct, UploadedPicture, check_picture_name, is_upload_name,
 };
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, Permission, validate};
+use service::{Caller, Error, Found, Page, PageQuery, Permission, validate};
 
 use crate::cached::{
     AVAILABILITY, CATALOGUE, CATEGORIES, CategoryPage, FacetsKey, ListKey, STOCK, product_tag, stock_tags,
 };
+use crate::categories::{edits, reads};
 use crate::editor::{Editor, no_product};
+use crate::model::category::no_category;
 use crate::model::entry::{self, StockChange};
-use crate::model::list::{Position, Search, Unit, related, visibility};
+use crate::model::list::{Search, Unit, related, visibility};
 use crate::model::picture::{self, Upload, no_picture};
 use crate::model::variants::Visibility;
 use crate::model::words::{Matching, Words};
@@ -42,9 +44,14 @@ impl ProductsApi for Products {
         page: &PageQuery,
     ) -> Result<Page<Product>, Error> {
         check_may_list(caller, filter)?;
-        let search = Search::parse(filter, page, self.config.shop.get().currency)?;
+        let filter = &self.with_category_id(caller, filter).await?;
         let list = || async {
             let db = self.database.read().await?;
+            let category = match filter.category.filter(|_| filter.sort.is_none()) {
+                Some(id) => categories::find_many(&db, &[id]).await?.pop(),
+                None => None,
+            };
+            let search = Search::in_category(filter, category.as_ref(), page, self.config.shop.get().currency)?;
             let search = resolved(&db, search).await?;
             Ok(vec![search.page(page, list::list(&db, &search).await?)?])
         };
@@ -55,7 +62,7 @@ impl ProductsApi for Products {
 
     async fn facets(&self, caller: &Caller, filter: &ProductFilter) -> Result<ProductFacets, Error> {
         check_may_list(caller, filter)?;
-        let filter = ProductFilter { sort: None, ..filter.clone() };
+        let filter = ProductFilter { sort: None, ..self.with_category_id(caller, filter).await? };
         let search = Search::of_facets(&filter, self.config.shop.get().currency)?;
         let count = || async {
             let db = self.database.read().await?;
@@ -74,20 +81,21 @@ impl ProductsApi for Products {
             let filter = ProductFilter { category: Some(id), ..Default::default() };
             Search::of_facets(&filter, self.config.shop.get().currency)
         };
-        let searches = ids.iter().copied().map(of_category).collect::<Result<Vec<_>, _>>()?;
+        let wanted = entry::distinct(ids.iter().copied());
+        let searches = wanted.iter().copied().map(of_category).collect::<Result<Vec<_>, _>>()?;
         let count = || async {
             let db = self.database.read().await?;
             let searches = try_join_all(searches.into_iter().map(|search| resolved(&db, search))).await?;
             facets::facets(&db, &searches).await
         };
-        let key = FacetsKey::Categories(ids.to_vec());
+        let key = FacetsKey::Categories(wanted.clone());
         let tags = key.tags();
         let found = self.cached.facets.get_or_load(key, tags, count).await?;
-        let of_category = |(category_id, facets): (&CategoryId, &ProductFacets)| CategoryFacets {
-            category_id: *category_id,
-            facets: facets.clone(),
+        let of_category = |id: &CategoryId| {
+            let facets = found.get(wanted.iter().position(|wanted| wanted == id)?)?.clone();
+            Some(CategoryFacets { category_id: *id, facets })
         };
-        Ok(ids.iter().zip(found.iter()).map(of_category).collect())
+        Ok(ids.iter().filter_map(of_category).collect())
     }
 
     async fn suggestions(&self, _caller: &Caller, query: &SuggestionQuery) -> Result<Vec<Product>, Error> {
@@ -142,16 +150,9 @@ impl ProductsApi for Products {
         page: &PageQuery,
     ) -> Result<Vec<CategoryProducts>, Error> {
         check_count(ids.len(), MAX_LISTS)?;
-        let after = match page.after::<Position>()? {
-            None => None,
-            Some(Position::Name(name, id)) => Some((name, id)),
-            Some(_) => {
-                return Err(Error::bad_request("invalid_cursor", "the cursor belongs to a different sort order"));
-            }
-        };
         let list = || async {
             let db = self.database.read().await?;
-            catalogue::of_categories(&db, ids, page, after).await
+            reads::pages(&db, ids, page, self.config.shop.get().currency).await
         };
         let key = ListKey::Categories(ids.to_vec(), page.clone());
         let pages = self.cached.list(key, list, |ids| self.find_many(ids)).await?;
@@ -208,6 +209,39 @@ impl ProductsApi for Products {
         found.into_iter().next().ok_or_else(no_category)
     }
 
+    async fn category_by_slug(&self, caller: &Caller, slug: &str) -> Result<Category, Error> {
+        if slug.contains('\0') {
+            return Err(no_category());
+        }
+        let find =
+            || async { categories::find_by_slug(&self.database.read().await?, slug).await?.ok_or_else(no_category) };
+        let id = self.cached.category_slugs.get_or_load(slug.to_owned(), &[CATEGORIES], find).await?;
+        self.category(caller, *id).await
+    }
+
+    async fn largest_categories(&self, caller: &Caller) -> Result<CategoryList, Error> {
+        let rank = || async {
+            let facets = self.facets(caller, &reads::for_sale(None)).await?;
+            reads::largest(&self.database.read().await?, &facets).await
+        };
+        let found = self
+            .cached
+            .largest_categories
+            .get_or_load(String::new(), &[CATALOGUE, CATEGORIES, AVAILABILITY], rank)
+            .await?;
+        Ok(CategoryList { items: Vec::clone(&found) })
+    }
+
+    async fn category_covers(&self, _caller: &Caller, ids: &[CategoryId]) -> Result<Vec<CategoryCover>, Error> {
+        check_count(ids.len(), MAX_LISTS)?;
+        let currency = self.config.shop.get().currency;
+        let find = || async { reads::covers(&self.database.read().await?, ids, currency).await };
+        let key = FacetsKey::Categories(ids.to_vec());
+        let tags = key.tags();
+        let found = self.cached.covers.get_or_load(key, tags, find).await?;
+        Ok(Vec::clone(&found))
+    }
+
     async fn categories_by_ids(&self, _caller: &Caller, ids: &[CategoryId]) -> Result<Vec<Category>, Error> {
         check_count(ids.len(), MAX_IDS)?;
         let find = async |ids: Vec<CategoryId>| {
@@ -223,16 +257,7 @@ impl ProductsApi for Products {
         validate(&new)?;
         let operation = Operation::new(ProductsClient::CREATE_CATEGORY, caller, None, &new)?;
         let cache = self.cached.backend.clone();
-        idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move {
-                let id = CategoryId::new();
-                categories::lock_tree(tx).await?;
-                check_parent(tx, id, new.parent_id).await?;
-                tx.keep_until_end(cache.changing(vec![CATEGORIES]).await);
-                categories::insert(tx, id, &new).await
-            })
-        })
-        .await
+        idempotency::write(&self.database, operation, move |tx| Box::pin(edits::create(tx, cache, new))).await
     }
 
     async fn update_category(
@@ -245,44 +270,13 @@ impl ProductsApi for Products {
         let input = (id, &change);
         let operation = Operation::new(ProductsClient::UPDATE_CATEGORY, caller, None, &input)?;
         let cache = self.cached.backend.clone();
-        idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move {
-                categories::lock_tree(tx).await?;
-                check_parent(tx, id, change.parent_id.flatten()).await?;
-                let category = categories::find_locked(tx, id).await?.ok_or_else(no_category)?;
-                let changed = entry::changed_category(&category, change);
-                if changed == category {
-                    return Ok(category);
-                }
-                // Invalidate product lists too, because search matches products by their category's name.
-                tx.keep_until_end(cache.changing(vec![CATEGORIES, CATALOGUE]).await);
-                if changed.name != category.name {
-                    categories::rename_in_products(tx, id, &changed.name).await?;
-                }
-                categories::update(tx, &changed).await
-            })
-        })
-        .await
+        idempotency::write(&self.database, operation, move |tx| Box::pin(edits::update(tx, cache, id, change))).await
     }
 
     async fn delete_category(&self, caller: &Caller, id: CategoryId) -> Result<Category, Error> {
         let operation = Operation::new(ProductsClient::DELETE_CATEGORY, caller, None, &id)?;
         let cache = self.cached.backend.clone();
-        idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move {
-                categories::lock_tree(tx).await?;
-                let category = categories::find_locked(tx, id).await?.ok_or_else(no_category)?;
-                entry::check_empty(categories::count_products(tx, id).await?)?;
-                if categories::has_children(tx, id).await? {
-                    let message = "this category has subcategories; move or delete them first";
-                    return Err(Error::conflict("category_not_empty", message));
-                }
-                tx.keep_until_end(cache.changing(vec![CATEGORIES]).await);
-                categories::delete(tx, id).await?;
-                Ok(category)
-            })
-        })
-        .await
+        idempotency::write(&self.database, operation, move |tx| Box::pin(edits::delete(tx, cache, id))).await
     }
 
     async fn adjust_stock_if(
@@ -361,6 +355,24 @@ impl ProductsApi for Products {
 }
 
 impl Products {
+    /// The filter with its category's id in place of the slug.
+    pub(crate) async fn with_category_id(
+        &self,
+        caller: &Caller,
+        filter: &ProductFilter,
+    ) -> Result<ProductFilter, Error> {
+        let mut filter = filter.clone();
+        let Some(slug) = filter.category_slug.take() else { return Ok(filter) };
+        if filter.category.is_some() {
+            return Err(Error::invalid("category_slug", "one_of", "give the category's id or its slug, not both"));
+        }
+        match self.category_by_slug(caller, &slug).await.found()? {
+            Some(category) => filter.category = Some(category.id),
+            None => filter.categories = Some(Vec::new()),
+        }
+        Ok(filter)
+    }
+
     async fn find_picture(&self, file: &str, query: PictureQuery) -> Result<Picture, Error> {
         check_picture_name(file)?;
         let size = picture::size(file, query);
@@ -378,13 +390,6 @@ impl Products {
     }
 }
 
-/// Errors: 422 if `parent` does not exist, is `id` or lies below it, or the tree would get too deep.
-async fn check_parent(tx: &Transaction, id: CategoryId, parent: Option<CategoryId>) -> Result<(), Error> {
-    let Some(parent) = parent else { return Ok(()) };
-    let (ancestors, levels_below) = categories::position(tx, parent, id).await?;
-    entry::check_position(id, &ancestors, levels_below)
-}
-
 /// Errors: 401 or 403 if the filter asks for drafts and the caller is no admin.
 pub(crate) fn check_may_list(caller: &Caller, filter: &ProductFilter) -> Result<(), Error> {
     if visibility(filter) != Visibility::Published {
@@ -393,14 +398,11 @@ pub(crate) fn check_may_list(caller: &Caller, filter: &ProductFilter) -> Result<
     Ok(())
 }
 
-/// Completes a search: adds subcategories, and accepts misspellings if its first page has almost no exact matches.
+/// Completes a search: adds subcategories and rules, and accepts misspellings if its first page has almost no
+/// exact matches.
 pub(crate) async fn resolved(db: &Connection, mut search: Search) -> Result<Search, Error> {
-    if let Some(ids) = &search.categories {
-        let (family, membership) = categories::expand(db, ids).await?;
-        (search.categories, search.membership) = (Some(family), membership);
-    }
-    if let Some(ids) = &search.also_in {
-        search.also_in = Some(categories::expand(db, ids).await?.0);
+    for set in &mut search.categories {
+        *set = categories::expand(db, &set.ids).await?;
     }
     if let Some(words) = search.fuzzy_candidate() {
         search.matching = choose_matching(db, words, search.visibility).await?;
@@ -413,10 +415,6 @@ async fn choose_matching(db: &Connection, words: &Words, visibility: Visibility)
     let is_enough =
         !words.can_be_similar() || list::count_exact(db, words, visibility).await? >= Words::MIN_EXACT_MATCHES;
     Ok(if is_enough { Matching::Exact } else { Matching::Similar })
-}
-
-fn no_category() -> Error {
-    Error::not_found("category_not_found", "category not found")
 }
 
 pub(crate) fn check_count(count: usize, most: usize) -> Result<(), Error> {

@@ -12,6 +12,7 @@
 //! An expired reservation is released by its saga, never by this service. See [`background`].
 
 mod cached;
+mod categories;
 pub mod consumers;
 mod demo_data;
 mod duplicate;
@@ -22,6 +23,7 @@ mod images;
 pub mod imports;
 pub mod model;
 mod presence;
+mod redirects;
 pub mod repository;
 mod seed;
 mod sync;
@@ -41,6 +43,7 @@ use include_dir::{Dir, include_dir};
 pub use model::entry::EventVersion;
 use presence::Presence;
 use products_client::demo_data::DemoDataApi;
+use products_client::redirects::RedirectsApi;
 use products_client::sync::ProductSyncApi;
 use products_client::{GroupsApi, Product, ProductsApi};
 pub use repository::statements;
@@ -74,6 +77,7 @@ pub const TABLES: &[&str] = &[
     "import_downloads",
     "imported_variants",
     "change_feed",
+    "redirects",
 ];
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
@@ -83,6 +87,7 @@ pub fn api(products: Arc<Products>) -> Api {
     Api::default()
         .with::<dyn ProductsApi>(products.clone())
         .with::<dyn GroupsApi>(products.clone())
+        .with::<dyn RedirectsApi>(products.clone())
         .with::<dyn DemoDataApi>(products.clone())
         .with::<dyn ProductSyncApi>(products)
 }

@@ -1,6 +1,6 @@
 //! All SQL of the service: functions on a connection, unqualified table names (`search_path` is the schema).
 //!
-//! Lookups by product id write `num_nulls(deleted_at) = 1` for "not deleted". With `deleted_at IS NULL` and no statistics
+//! Lookups by id write `num_nulls(deleted_at) = 1` for "not deleted". With `deleted_at IS NULL` and no statistics
 //! yet, the planner expects the partial indexes to be almost empty, and scans one of them instead of the primary key.
 
 pub mod attributes;
@@ -38,6 +38,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         metadata::ALL,
         pictures::ALL,
         presence::ALL,
+        crate::redirects::repository::ALL,
         seed::ALL,
         stock::ALL,
     ]

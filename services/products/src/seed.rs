@@ -11,6 +11,7 @@ use service::Error;
 use crate::Products;
 use crate::cached::{CATALOGUE, CATEGORIES};
 use crate::model::entry::{self, EventVersion};
+use crate::model::presentation::Presentation;
 use crate::model::variants::{Group, variant_name};
 use crate::presence::Presence;
 use crate::repository::{batch, groups, seed as rows, stock};
@@ -131,6 +132,7 @@ async fn add_group(tx: &Transaction, demo: &DemoGroup, category: Option<Category
         slug: demo.slug.to_owned(),
         description_html: None,
         images: demo.gallery().iter().map(|(package, view)| image_url(package, *view)).collect(),
+        presentation: Presentation::default(),
         version: 1,
     };
     let variants = demo.variants.iter().map(|variant| new_variant(demo, variant, group.id, category));

@@ -74,6 +74,11 @@ pub fn converted<T, U>(
     field.as_opt_ref().map(|value| value.map(convert).transpose()).transpose()
 }
 
+/// A list that null empties; `None` if the field is left out.
+pub fn replaced_list<T>(field: MaybeUndefined<Vec<T>>) -> Option<Vec<T>> {
+    (!field.is_undefined()).then(|| field.take().unwrap_or_default())
+}
+
 /// Parses the field `categoryIds`.
 pub fn category_ids(ids: Option<&[ID]>) -> Result<Option<Vec<CategoryId>>, Error> {
     ids.map(|ids| ids.iter().map(|id| id_of(id, "category_ids")).collect()).transpose()

@@ -3,13 +3,13 @@
 use async_graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result};
 use gateway_core::payload;
 use gateway_core::scalars::{Decimal, MoneyInput, id_of};
-use gateway_shop::catalogue::groups::ProductGroup;
+use gateway_shop::catalogue::groups::{ImageAlt, ProductGroup, Swatch};
 use gateway_shop::catalogue::types::Product;
 use gateway_shop::scope::Scope;
 use products_client::{BulkUpdate, DuplicateGroup, GroupsApi, OptionChange, ProductsClient, UpdateGroup};
 use service::Error;
 
-use crate::catalogue::details::category_ids;
+use crate::catalogue::details::{category_ids, replaced_list};
 
 /// Changes to a group and all its variants. Fields that are left out keep their value; null clears it.
 #[derive(Debug, InputObject)]
@@ -18,7 +18,7 @@ pub struct UpdateProductGroupInput {
     id: ID,
     /// The product's name without options, 1 to 255 characters.
     name: Option<String>,
-    /// Unique name for URLs: lower-case letters, digits and hyphens.
+    /// Unique name for URLs: lower-case letters, digits and hyphens. A change adds a redirect.
     slug: Option<String>,
     /// Plain description, up to 50,000 characters. Changing it alone removes the formatted one.
     description: MaybeUndefined<String>,
@@ -31,6 +31,14 @@ pub struct UpdateProductGroupInput {
     manufacturer: MaybeUndefined<String>,
     /// Warnings and safety information, as plain text of up to 10,000 characters.
     safety_information: MaybeUndefined<String>,
+    /// The page title for search engines, up to 255 characters.
+    seo_title: MaybeUndefined<String>,
+    /// The page description for search engines, up to 1,000 characters.
+    seo_description: MaybeUndefined<String>,
+    /// The complete new list of up to 250 alt texts.
+    image_alts: MaybeUndefined<Vec<ImageAlt>>,
+    /// The complete new list of up to 250 swatches.
+    swatches: MaybeUndefined<Vec<Swatch>>,
     /// Up to 250 tags for search and filters.
     tags: Option<Vec<String>>,
     /// Up to 50 categories, the main one first.
@@ -61,6 +69,8 @@ pub struct GroupOptionInput {
 impl UpdateProductGroupInput {
     fn change(self) -> Result<UpdateGroup, Error> {
         let option = |GroupOptionInput { name, previous_name, value }| OptionChange { name, previous_name, value };
+        let alt = |ImageAlt { url, alt }| products_client::ImageAlt { url, alt };
+        let swatch = |Swatch { value, color }| products_client::Swatch { value, color };
         Ok(UpdateGroup {
             name: self.name,
             slug: self.slug,
@@ -69,6 +79,10 @@ impl UpdateProductGroupInput {
             brand: self.brand.into(),
             manufacturer: self.manufacturer.into(),
             safety_information: self.safety_information.into(),
+            seo_title: self.seo_title.into(),
+            seo_description: self.seo_description.into(),
+            image_alts: replaced_list(self.image_alts).map(|alts| alts.into_iter().map(alt).collect()),
+            swatches: replaced_list(self.swatches).map(|swatches| swatches.into_iter().map(swatch).collect()),
             tags: self.tags,
             category_ids: category_ids(self.category_ids.as_deref())?,
             images: self.images,
@@ -198,7 +212,7 @@ impl GroupMutations {
     }
 
     /// Duplicates a product and all its variants as a draft (CATALOGUE_WRITE). The duplicate gets new SKUs, and no
-    /// stock, barcodes or private metadata.
+    /// stock, barcodes, private metadata or texts for search engines.
     async fn duplicate_product_group(
         &self,
         ctx: &Context<'_>,

@@ -3,15 +3,18 @@
 use async_graphql::{ID, InputObject, MaybeUndefined};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use events::ProductGroupId;
 use gateway_core::scalars::{MoneyInput, id_of};
+use gateway_shop::catalogue::category_rules::CategorySort;
 use gateway_shop::integrations::metadata;
 use gateway_shop::integrations::metadata::MetadataInput;
 use products_client::{
-    CreateCategory, CreateProduct, NewPicture, Precondition, StockAdjustment, UpdateCategory, UpdateProduct,
+    CategoryRules, CreateCategory, CreateProduct, NewPicture, Precondition, StockAdjustment, UpdateCategory,
+    UpdateProduct,
 };
 use service::Error;
 
-use crate::catalogue::details::{DetailsInput, converted};
+use crate::catalogue::details::{DetailsInput, converted, replaced_list};
 
 /// Input for `createProduct`.
 #[derive(Debug, InputObject)]
@@ -221,6 +224,20 @@ pub struct CreateCategoryInput {
     description: Option<String>,
     /// The id of the parent category. Categories nest up to 10 levels deep.
     parent_id: Option<ID>,
+    /// Unique name for URLs: lower-case letters, digits and hyphens, but not "all".
+    /// Derived from the name by default.
+    slug: Option<String>,
+    /// The category's image: a path on this server, or an https URL.
+    image_url: Option<String>,
+    /// Formatted description, up to 20,000 characters. It is sanitised, and the start of its text becomes the
+    /// description unless that is given.
+    description_html: Option<String>,
+    /// The default order of the category's products.
+    sort: Option<CategorySort>,
+    /// The ids of up to 1,000 product groups that come first if the sort is MANUAL. This adds none to the category.
+    product_order: Option<Vec<ID>>,
+    /// Products that match these rules are in the category too. A discount on the category does not cover them.
+    rules: Option<CategoryRulesInput>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     pub idempotency_key: Option<String>,
 }
@@ -229,11 +246,21 @@ impl CreateCategoryInput {
     /// Converts the input to the products service's request.
     pub fn category(self) -> Result<CreateCategory, Error> {
         let parent_id = self.parent_id.map(|id| id_of(&id, "parent_id")).transpose()?;
-        Ok(CreateCategory { name: self.name, description: self.description, parent_id })
+        Ok(CreateCategory {
+            name: self.name,
+            description: self.description,
+            parent_id,
+            slug: self.slug,
+            image_url: self.image_url,
+            description_html: self.description_html,
+            sort: self.sort.map(Into::into),
+            product_order: product_order(self.product_order)?,
+            rules: self.rules.map(CategoryRulesInput::rules),
+        })
     }
 }
 
-/// Input for `updateCategory`. Omitted fields keep their value; null clears the description.
+/// Input for `updateCategory`. Omitted fields keep their value; null clears it.
 #[derive(Debug, InputObject)]
 pub struct UpdateCategoryInput {
     /// The category's id.
@@ -244,6 +271,20 @@ pub struct UpdateCategoryInput {
     description: MaybeUndefined<String>,
     /// The id of the parent category; null moves the category to the top level.
     parent_id: MaybeUndefined<ID>,
+    /// Unique name for URLs: lower-case letters, digits and hyphens, but not "all".
+    /// A change adds a redirect; null derives it from the name again.
+    slug: MaybeUndefined<String>,
+    /// The category's image: a path on this server, or an https URL.
+    image_url: MaybeUndefined<String>,
+    /// Formatted description, up to 20,000 characters. It is sanitised, and the start of its text becomes the
+    /// description unless that is given.
+    description_html: MaybeUndefined<String>,
+    /// The default order of the category's products.
+    sort: MaybeUndefined<CategorySort>,
+    /// The ids of up to 1,000 product groups that come first if the sort is MANUAL. This adds none to the category.
+    product_order: MaybeUndefined<Vec<ID>>,
+    /// Products that match these rules are in the category too. A discount on the category does not cover them.
+    rules: MaybeUndefined<CategoryRulesInput>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     pub idempotency_key: Option<String>,
 }
@@ -252,8 +293,43 @@ impl UpdateCategoryInput {
     /// Converts the input to the products service's request.
     pub fn change(self) -> Result<UpdateCategory, Error> {
         let parent_id = converted(&self.parent_id, |id| id_of(id, "parent_id"))?;
-        Ok(UpdateCategory { name: self.name, description: self.description.into(), parent_id })
+        Ok(UpdateCategory {
+            name: self.name,
+            description: self.description.into(),
+            parent_id,
+            slug: self.slug.into(),
+            image_url: self.image_url.into(),
+            description_html: self.description_html.into(),
+            sort: self.sort.map_value(products_client::CategorySort::from).into(),
+            product_order: product_order(replaced_list(self.product_order))?,
+            rules: self.rules.map_value(CategoryRulesInput::rules).into(),
+        })
     }
+}
+
+/// Conditions that fill a category. Set at least one; a product must meet each one that is set.
+#[derive(Debug, InputObject)]
+pub struct CategoryRulesInput {
+    /// The product must have one of these tags, ignoring case and accents; 50 at most.
+    tags: Option<Vec<String>>,
+    /// The product must be of one of these brands, ignoring case and accents; 50 at most.
+    brands: Option<Vec<String>>,
+    /// If true, the product must have a compare-at price.
+    on_sale: Option<bool>,
+}
+
+impl CategoryRulesInput {
+    fn rules(self) -> CategoryRules {
+        CategoryRules {
+            tags: self.tags.unwrap_or_default(),
+            brands: self.brands.unwrap_or_default(),
+            on_sale: self.on_sale.unwrap_or_default(),
+        }
+    }
+}
+
+fn product_order(ids: Option<Vec<ID>>) -> Result<Option<Vec<ProductGroupId>>, Error> {
+    ids.map(|ids| ids.iter().map(|id| id_of(id, "product_order")).collect()).transpose()
 }
 
 /// Input for `deleteCategory`.

@@ -176,7 +176,7 @@ impl ProductMutations {
         CreateCategoryPayload::new(create.await.map(Category::from))
     }
 
-    /// Changes a category's name, description or parent (CATALOGUE_WRITE).
+    /// Changes a category (CATALOGUE_WRITE).
     async fn update_category(
         &self,
         ctx: &Context<'_>,

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use async_graphql::{Context, ID, Object, Result, SimpleObject};
+use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use gateway_core::errors::{fault, found, or_null};
 use gateway_core::scalars::Money;
 use products_client::GroupsApi;
@@ -53,6 +53,26 @@ impl ProductGroup {
     /// Warnings and safety information, as plain text with line breaks.
     async fn safety_information(&self) -> Option<&str> {
         self.0.safety_information.as_deref()
+    }
+
+    /// The page title for search engines; null if the name is used.
+    async fn seo_title(&self) -> Option<&str> {
+        self.0.seo_title.as_deref()
+    }
+
+    /// The page description for search engines; null if the description is used.
+    async fn seo_description(&self) -> Option<&str> {
+        self.0.seo_description.as_deref()
+    }
+
+    /// The alt texts of those images that have one.
+    async fn image_alts(&self) -> Vec<ImageAlt> {
+        self.0.image_alts.iter().cloned().map(|image| ImageAlt { url: image.url, alt: image.alt }).collect()
+    }
+
+    /// The colours of those option values that were given one.
+    async fn swatches(&self) -> Vec<Swatch> {
+        self.0.swatches.iter().cloned().map(|swatch| Swatch { value: swatch.value, color: swatch.color }).collect()
     }
 
     /// The gallery: paths on this server, or https URLs.
@@ -107,6 +127,26 @@ impl ProductGroup {
         let scope = Scope::of(ctx);
         scope.loaders.variants(&scope.caller, self.0.id).await.map_err(fault)
     }
+}
+
+/// The alt text of a product image.
+#[derive(Debug, SimpleObject, InputObject)]
+#[graphql(input_name = "ImageAltInput")]
+pub struct ImageAlt {
+    /// The image's address, as the product has it.
+    pub url: String,
+    /// Describes the image, in up to 512 characters.
+    pub alt: String,
+}
+
+/// The colour of an option value.
+#[derive(Debug, SimpleObject, InputObject)]
+#[graphql(input_name = "SwatchInput")]
+pub struct Swatch {
+    /// The option value, such as Navy.
+    pub value: String,
+    /// The colour, as #rrggbb.
+    pub color: String,
 }
 
 /// An option of a product group.

@@ -19,6 +19,8 @@ use crate::scope::Scope;
 pub struct ProductFilter {
     /// Only products in this category or its subcategories.
     category_id: Option<ID>,
+    /// Like categoryId, by the category's slug; give only one of them. An unknown slug matches no product.
+    category_slug: Option<String>,
     /// Only products in any of these categories or their subcategories; 100 at most.
     category_ids: Option<Vec<ID>>,
     /// Searches name, description, SKU, barcode, brand and tags. The last word may be a prefix. Supports "quoted
@@ -61,6 +63,7 @@ impl ProductFilter {
         let currency = self.currency_code.map(|code| code.parse()).transpose();
         Ok(products_client::ProductFilter {
             category,
+            category_slug: self.category_slug,
             categories,
             q: self.q,
             min_price: self.min_price.map(|price| price.0),

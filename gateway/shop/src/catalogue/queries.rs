@@ -24,9 +24,8 @@ impl ProductQueries {
         #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
         #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
         #[graphql(desc = "Filters and search text. No filter by default.")] filter: Option<ProductFilter>,
-        #[graphql(desc = "The sort order. Defaults to RELEVANCE with a search, otherwise NEWEST.")] sort: Option<
-            ProductSort,
-        >,
+        #[graphql(desc = "The sort order. Defaults to RELEVANCE with a search, otherwise Category.sort or NEWEST.")]
+        sort: Option<ProductSort>,
     ) -> Result<ProductConnection> {
         let scope = Scope::of(ctx);
         let page = PageArguments::new(ctx, first, after).map_err(fault)?;
@@ -70,6 +69,16 @@ impl ProductQueries {
         let scope = Scope::of(ctx);
         let categories = scope.clients.products.all_categories(&scope.caller).await.map_err(fault)?;
         Ok(categories.into_iter().map(Category::from).collect())
+    }
+
+    /// A category by slug; null if it does not exist.
+    async fn category_by_slug(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The category's slug.")] slug: String,
+    ) -> Option<Category> {
+        let scope = Scope::of(ctx);
+        found(ctx, scope.clients.products.category_by_slug(&scope.caller, &slug).await).map(Category::from)
     }
 
     /// A category by id; null if it does not exist.

@@ -9,6 +9,7 @@ use gateway_core::errors::{fault, or_null};
 use gateway_core::scalars::{DateTime, Decimal, Money};
 use service::Permission;
 
+use crate::catalogue::category_rules::{CategoryRules, CategorySort};
 use crate::catalogue::details::{NetContent, PastPrice, ProductOption, StockPolicy, UnitPrice};
 use crate::catalogue::groups::ProductGroup;
 use crate::catalogue::list::{ListSource, ProductConnection};
@@ -193,7 +194,7 @@ impl Product {
         or_null(ctx, load.await).as_ref().map(items)
     }
 
-    /// All its categories, the main one first.
+    /// The categories that it is assigned to, the main one first. Those that list it only by their rules are left out.
     #[graphql(complexity = "1 + 4 * child_complexity")]
     async fn categories(&self, ctx: &Context<'_>) -> Result<Vec<Category>> {
         let scope = Scope::of(ctx);
@@ -286,7 +287,47 @@ impl Category {
         self.0.description.as_deref()
     }
 
-    /// The products in this category and its subcategories, sorted by name.
+    /// The description as sanitised HTML; null if there is only plain text.
+    async fn description_html(&self) -> Option<&str> {
+        self.0.description_html.as_deref()
+    }
+
+    /// Unique name for URLs, as in /collections/SLUG. A rename does not change it.
+    async fn slug(&self) -> &str {
+        &self.0.slug
+    }
+
+    /// The category's own image: a path on this server, or an https URL.
+    async fn image_url(&self) -> Option<&str> {
+        self.0.image_url.as_deref()
+    }
+
+    /// The category's own image, or else that of one of its products that can be bought.
+    async fn cover_url(&self, ctx: &Context<'_>) -> Option<String> {
+        if self.0.image_url.is_some() {
+            return self.0.image_url.clone();
+        }
+        let scope = Scope::of(ctx);
+        or_null(ctx, scope.loaders.category_cover(&scope.caller, self.0.id).await).flatten()
+    }
+
+    /// The order of the category's products in a list without a sort order or search text.
+    async fn sort(&self) -> Option<CategorySort> {
+        self.0.sort.map(Into::into)
+    }
+
+    /// The ids of the product groups that come first if the sort is MANUAL.
+    async fn product_order(&self) -> Vec<ID> {
+        self.0.product_order.iter().map(|id| id.to_string().into()).collect()
+    }
+
+    /// Products that match these rules are in the category, besides those assigned by hand.
+    async fn rules(&self) -> Option<CategoryRules> {
+        let products_client::CategoryRules { tags, brands, on_sale } = self.0.rules.clone()?;
+        Some(CategoryRules { tags, brands, on_sale })
+    }
+
+    /// The products in this category and its subcategories, in the category's order or else by name.
     #[graphql(complexity = "cost(first, child_complexity)")]
     async fn products(
         &self,

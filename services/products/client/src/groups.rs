@@ -8,8 +8,8 @@ use service::{Caller, Error};
 use utoipa::ToSchema;
 
 use crate::rules::{
-    MAX_CATEGORIES, MAX_DESCRIPTION_CHARS, MAX_HTML_CHARS, MAX_IMAGES, MAX_TAGS, is_label, is_picture_url, is_price,
-    is_slug, named,
+    MAX_CATEGORIES, MAX_DESCRIPTION_CHARS, MAX_HTML_CHARS, MAX_IMAGES, MAX_TAGS, is_color, is_label, is_line,
+    is_picture_url, is_price, is_slug, named,
 };
 use crate::variant::are_option_names;
 use crate::{AttributeFacets, MAX_LISTS, PastPrice, Product, ProductFilter, ProductsClient};
@@ -103,6 +103,18 @@ pub struct ProductGroup {
     /// Warnings and safety information, as plain text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub safety_information: Option<String>,
+    /// The page title for search engines.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub seo_title: Option<String>,
+    /// The page description for search engines.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub seo_description: Option<String>,
+    /// The alt texts of those images that have one.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub image_alts: Vec<ImageAlt>,
+    /// The colours of those option values that have one.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub swatches: Vec<Swatch>,
     /// The gallery.
     pub images: Vec<String>,
     /// The options with their values; empty for a simple product.
@@ -121,6 +133,34 @@ pub struct ProductGroup {
     pub stock_quantity: Option<i32>,
     /// Increases with every change to the group as a whole.
     pub version: i64,
+}
+
+/// The alt text of an image.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct ImageAlt {
+    /// The image's address, as the product has it.
+    #[garde(custom(is_picture_url))]
+    #[schema(max_length = 2048)]
+    pub url: String,
+    /// Describes the image. A blank text is not stored.
+    #[garde(length(chars, max = 512), custom(is_line))]
+    #[schema(max_length = 512)]
+    pub alt: String,
+}
+
+/// The colour of an option value.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Swatch {
+    /// The option value, such as Navy.
+    #[garde(custom(is_label))]
+    #[schema(min_length = 1, max_length = 255)]
+    pub value: String,
+    /// The colour, as `#rrggbb`.
+    #[garde(custom(is_color))]
+    #[schema(pattern = "^#[0-9a-fA-F]{6}$")]
+    pub color: String,
 }
 
 /// An option of a group.
@@ -171,6 +211,26 @@ pub struct UpdateGroup {
     #[garde(inner(inner(length(chars, max = 10_000))))]
     #[schema(value_type = Option<String>, max_length = 10000)]
     pub safety_information: Option<Option<String>>,
+    /// The page title for search engines.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(inner(inner(length(chars, max = 255), custom(is_line))))]
+    #[schema(value_type = Option<String>, max_length = 255)]
+    pub seo_title: Option<Option<String>>,
+    /// The page description for search engines.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(inner(inner(length(chars, max = 1000))))]
+    #[schema(value_type = Option<String>, max_length = 1000)]
+    pub seo_description: Option<Option<String>>,
+    /// The complete new list of alt texts.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(dive, length(max = 250))]
+    #[schema(max_items = 250)]
+    pub image_alts: Option<Vec<ImageAlt>>,
+    /// The complete new list of swatches.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(dive, length(max = 250))]
+    #[schema(max_items = 250)]
+    pub swatches: Option<Vec<Swatch>>,
     /// Tags for search and filters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = MAX_TAGS), inner(custom(is_label))))]

@@ -1,9 +1,11 @@
 //! Interface of the products service: its operations, their types, and [`ProductsClient`].
 
+mod categories;
 pub mod demo_data;
 mod edits;
 mod groups;
 pub mod imports;
+pub mod redirects;
 mod rest;
 mod rules;
 mod search;
@@ -12,11 +14,15 @@ mod types;
 mod uploads;
 mod variant;
 
+pub use categories::{
+    Category, CategoryCover, CategoryList, CategoryProducts, CategoryRules, CategorySort, CreateCategory,
+    UpdateCategory,
+};
 pub use edits::{CreateProduct, UpdateProduct};
 use events::{CategoryId, ProductId};
 pub use groups::{
-    AffectedVariants, BulkUpdate, DuplicateGroup, GroupOption, GroupsApi, OptionChange, ProductGroup, SlugQuery,
-    UpdateGroup,
+    AffectedVariants, BulkUpdate, DuplicateGroup, GroupOption, GroupsApi, ImageAlt, OptionChange, ProductGroup,
+    SlugQuery, Swatch, UpdateGroup,
 };
 pub use rest::product_changed;
 pub use rules::{
@@ -29,9 +35,8 @@ pub use search::{
 use service::ids::{UpTo100, UpTo1000};
 use service::{Caller, Error, Page, PageQuery};
 pub use types::{
-    CatalogueVersion, Category, CategoryProducts, CreateCategory, NewPicture, Picture, Precondition, Product,
-    StockAdjustment, StockEntry, StockHistory, UPLOADS, UpdateCategory, UploadedPicture, is_picture_name,
-    is_upload_name,
+    CatalogueVersion, NewPicture, Picture, Precondition, Product, StockAdjustment, StockEntry, StockHistory, UPLOADS,
+    UploadedPicture, is_picture_name, is_upload_name,
 };
 pub use uploads::{
     MAX_PICTURE_BYTES, PICTURE_UPLOAD, PictureFile, PictureQuery, check_picture_name, picture_too_large,
@@ -104,7 +109,7 @@ pub trait ProductsApi: Send + Sync {
         #[param(UpTo1000, description = "Comma-separated ids, at most 1000")] ids: &[ProductId],
     ) -> Result<Vec<Product>, Error>;
 
-    /// Returns one page of products for each of several categories, sorted by name.
+    /// Returns one page of products for each of several categories, in its default order or else by name.
     #[get("/categories/products", public, tag = "categories")]
     async fn products_by_categories(
         &self,
@@ -156,6 +161,30 @@ pub trait ProductsApi: Send + Sync {
     #[get("/categories/{id}", public, id = "get_category", tag = "categories")]
     async fn category(&self, caller: &Caller, #[param(Uuid)] id: CategoryId) -> Result<Category, Error>;
 
+    /// Returns the category with a slug.
+    #[get("/categories/by-slug", public, tag = "categories", errors(404))]
+    async fn category_by_slug(
+        &self,
+        caller: &Caller,
+        #[query(SlugQuery.slug)]
+        #[param(String)]
+        slug: &str,
+    ) -> Result<Category, Error>;
+
+    /// Lists up to 12 top-level categories by their number of products that can be bought, omitting those without any.
+    ///
+    /// If there is only one, its subcategories take its place.
+    #[get("/categories/largest", public, tag = "categories")]
+    async fn largest_categories(&self, caller: &Caller) -> Result<CategoryList, Error>;
+
+    /// Returns for each category the image of a product that can be bought, omitting categories without one.
+    #[get("/categories/covers", public, tag = "categories")]
+    async fn category_covers(
+        &self,
+        caller: &Caller,
+        #[param(UpTo100, description = "Comma-separated category ids, at most 100")] ids: &[CategoryId],
+    ) -> Result<Vec<CategoryCover>, Error>;
+
     /// Returns several categories by id, omitting those that do not exist.
     #[get("/categories/batch", public, tag = "categories")]
     async fn categories_by_ids(
@@ -166,13 +195,13 @@ pub trait ProductsApi: Send + Sync {
 
     /// Creates a category ({access}).
     #[post("/categories", staff(CatalogueWrite), status = 201, tag = "categories", respond = rest::create_category,
-        errors(409 = "`category_name_already_exists`"))]
+        errors(409 = "`category_name_already_exists`, `slug_already_exists`"))]
     async fn create_category(&self, caller: &Caller, category: CreateCategory) -> Result<Category, Error>;
 
-    /// Updates a category's name, description or parent ({access}).
+    /// Updates a category ({access}).
     // Search finds the category's products by its new name as soon as this returns.
     #[patch("/categories/{id}", staff(CatalogueWrite), tag = "categories",
-        errors(409 = "`category_name_already_exists`"))]
+        errors(409 = "`category_name_already_exists`, `slug_already_exists`"))]
     async fn update_category(
         &self,
         caller: &Caller,

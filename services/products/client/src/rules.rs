@@ -44,6 +44,17 @@ pub(crate) fn is_label(text: &str, (): &()) -> garde::Result {
     Ok(())
 }
 
+pub(crate) fn is_line(text: &str, (): &()) -> garde::Result {
+    if text.contains(char::is_control) { Err(garde::Error::new("must be one line of text")) } else { Ok(()) }
+}
+
+pub(crate) fn is_color(color: &str, (): &()) -> garde::Result {
+    match color.strip_prefix('#') {
+        Some(digits) if digits.len() == 6 && digits.bytes().all(|digit| digit.is_ascii_hexdigit()) => Ok(()),
+        Some(_) | None => Err(garde::Error::new("must be a colour such as #1a2b3c")),
+    }
+}
+
 /// A tax class is trimmed before it is stored.
 pub(crate) fn is_tax_class(class: &str, (): &()) -> garde::Result {
     let class = class.trim();

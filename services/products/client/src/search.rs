@@ -14,6 +14,10 @@ pub struct ProductFilter {
     /// Only products in this category or its subcategories.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub category: Option<CategoryId>,
+    /// Like `category`, by its slug; give only one of them. An unknown slug matches no product.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(max_length = 255)]
+    pub category_slug: Option<String>,
     /// Only products in any of these categories or their subcategories: up to 100 ids, separated by commas.
     #[serde(default, skip_serializing_if = "Option::is_none", with = "service::ids::optional")]
     #[param(value_type = Option<service::ids::UpTo100>, inline)]
@@ -39,7 +43,7 @@ pub struct ProductFilter {
     /// `true`: only products in stock; `false`: only sold-out products.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub in_stock: Option<bool>,
-    /// Sort order. Defaults to `relevance` if `q` is given, otherwise `newest`.
+    /// Sort order. Defaults to `relevance` if `q` is given, otherwise to the category's order or `newest`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(inline)]
     pub sort: Option<ProductSort>,

@@ -8,7 +8,7 @@ use service::Page;
 use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::rules::{named, not_blank};
+use crate::rules::not_blank;
 use crate::{NetContent, ProductOption, StockPolicy};
 
 /// Version of the public catalogue without its stock. See [`crate::ProductsApi::version`].
@@ -194,73 +194,6 @@ impl Precondition {
             Precondition::AnyOf(tags) => tags.iter().map(Precondition::header).collect::<Vec<_>>().join(", "),
         }
     }
-}
-
-/// A category of the catalogue.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct Category {
-    /// Category id.
-    pub id: CategoryId,
-    /// Unique among its siblings, ignoring case.
-    pub name: String,
-    /// The category that contains it; null at the top.
-    #[serde(default)]
-    pub parent_id: Option<CategoryId>,
-    /// Short description.
-    pub description: Option<String>,
-    /// When the category was created.
-    pub created_at: DateTime<Utc>,
-    /// When it was last changed.
-    pub updated_at: DateTime<Utc>,
-}
-
-/// A new category.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
-#[serde(deny_unknown_fields)]
-pub struct CreateCategory {
-    /// Unique among its siblings, ignoring case.
-    #[garde(length(chars, max = 100), custom(not_blank))]
-    #[schema(min_length = 1, max_length = 100)]
-    pub name: String,
-    /// Short description.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(length(chars, max = 2000))]
-    #[schema(max_length = 2000)]
-    pub description: Option<String>,
-    /// The category that contains it; categories nest up to 10 levels deep.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(skip)]
-    pub parent_id: Option<CategoryId>,
-}
-
-/// A category update. Omitted fields are unchanged; `null` removes the description.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
-#[serde(deny_unknown_fields)]
-pub struct UpdateCategory {
-    /// Unique among its siblings, ignoring case.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(length(chars, max = 100), inner(custom(not_blank)))]
-    #[schema(min_length = 1, max_length = 100)]
-    pub name: Option<String>,
-    /// Short description. `null` removes it.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
-    #[garde(inner(length(chars, max = 2000)))]
-    #[schema(value_type = Option<String>, max_length = 2000)]
-    pub description: Option<Option<String>>,
-    /// The category that contains it; `null` moves it to the top.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
-    #[garde(skip)]
-    #[schema(value_type = Option<CategoryId>)]
-    pub parent_id: Option<Option<CategoryId>>,
-}
-
-/// A page of one category's products.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
-pub struct CategoryProducts {
-    /// Id of the requested category.
-    pub category_id: CategoryId,
-    /// The category's products, sorted by name. The cursors also work in the product list with `sort=name`.
-    pub products: Page<Product>,
 }
 
 /// A stock adjustment. Give exactly one of `set` and `adjust`.

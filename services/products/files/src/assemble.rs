@@ -8,7 +8,7 @@ pub(crate) use self::unique::make_unique;
 use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::Row;
-use crate::values::{self, description, metadata, price, text};
+use crate::values::{self, description, metadata, presentation, price, text};
 use crate::{Assumed, Field, IssueCode, Product, Variant, limits};
 
 /// Builds a product. A product that cannot be read rejects all its rows, and a variant only its own.
@@ -61,14 +61,23 @@ pub(crate) fn product<'a, T>(
         }
     }
     // Any format can have these columns through a mapping. Empty cells clear only in the product's own row.
-    let block = |column, max_chars| {
+    let source = |column| {
         let filled = std::iter::once(&first_row).chain(variant_rows).find(|row| row.peek(column).is_some());
-        let source = filled.or(Some(&first_row).filter(|row| row.field(Column::Name) != Field::Empty));
-        source.map_or(Field::Absent, |&row| text::block(row, column, max_chars))
+        filled.copied().or(Some(first_row).filter(|row| row.field(Column::Name) != Field::Empty))
     };
-    let manufacturer = block(Column::Manufacturer, limits::MANUFACTURER_CHARS);
-    let safety_information = block(Column::SafetyInformation, limits::SAFETY_INFORMATION_CHARS);
-    let mut product = Product { line: first_row.line(), manufacturer, safety_information, variants, ..product };
+    let block = |column, max_chars| source(column).map_or(Field::Absent, |row| text::block(row, column, max_chars));
+    let seo = |column, max| source(column).map_or(Field::Absent, |row| presentation::seo_text(row, column, max));
+    let mut product = Product {
+        line: first_row.line(),
+        manufacturer: block(Column::Manufacturer, limits::MANUFACTURER_CHARS),
+        safety_information: block(Column::SafetyInformation, limits::SAFETY_INFORMATION_CHARS),
+        seo_title: seo(Column::SeoTitle, limits::TEXT_CHARS),
+        seo_description: seo(Column::SeoDescription, limits::SEO_DESCRIPTION_CHARS),
+        image_alts: source(Column::ImageAlts).and_then(presentation::alts_of_cell).or(product.image_alts),
+        swatches: source(Column::Swatches).and_then(presentation::swatches),
+        variants,
+        ..product
+    };
     options::align(&mut product, first_row);
     if product.variants.is_empty() {
         return None;

@@ -81,6 +81,13 @@ pub(crate) enum Column {
     SafetyInformation,
     Metadata,
     PrivateMetadata,
+    SeoTitle,
+    SeoDescription,
+    /// The alt text of the row's image.
+    ImageAlt,
+    /// The alt texts of all images.
+    ImageAlts,
+    Swatches,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -113,9 +120,20 @@ impl Column {
         }
     }
 
-    /// Whether the column is one of Prost's that other files often have too, so that it does not show the format.
+    /// Whether the column is one that files of any format can have, so that it does not show the format.
     pub fn is_generic(self) -> bool {
-        matches!(self, Column::Manufacturer | Column::SafetyInformation | Column::Metadata | Column::PrivateMetadata)
+        matches!(
+            self,
+            Column::Manufacturer
+                | Column::SafetyInformation
+                | Column::Metadata
+                | Column::PrivateMetadata
+                | Column::SeoTitle
+                | Column::SeoDescription
+                | Column::ImageAlt
+                | Column::ImageAlts
+                | Column::Swatches
+        )
     }
 
     pub fn holds_numbers(self) -> bool {
@@ -200,7 +218,10 @@ pub(crate) struct Vocabulary {
 
 impl Vocabulary {
     pub fn new(options: &ReadOptions) -> Self {
-        let english = headings::WOOCOMMERCE.iter().map(|&(heading, column)| (heading.to_owned(), column));
+        let english = headings::WOOCOMMERCE
+            .iter()
+            .chain(headings::WOOCOMMERCE_PLUGINS)
+            .map(|&(heading, column)| (heading.to_owned(), column));
         Vocabulary {
             shopify: Dictionary::new(headings::SHOPIFY.iter().copied()),
             woocommerce: Dictionary::new(english.chain(translations::all())),

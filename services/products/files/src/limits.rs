@@ -12,6 +12,12 @@ pub const DESCRIPTION_HTML_CHARS: usize = 100_000;
 pub const MANUFACTURER_CHARS: usize = 2_000;
 /// Length of safety information.
 pub const SAFETY_INFORMATION_CHARS: usize = 10_000;
+/// Length of a description for search engines.
+pub const SEO_DESCRIPTION_CHARS: usize = 1_000;
+/// Length of an image's alt text.
+pub const ALT_CHARS: usize = 512;
+/// Swatches per product.
+pub const SWATCHES: usize = 250;
 /// Tags per product.
 pub const TAGS: usize = 250;
 /// Categories per product.

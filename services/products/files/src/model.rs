@@ -3,6 +3,7 @@
 //! `None` and [`Field::Absent`] mean that the file does not say, so a re-import keeps the shop's value. An empty list
 //! and [`Field::Empty`] clear it. Everything that [`read`](crate::read) returns is within the [`limits`](crate::limits).
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::str::FromStr;
 
@@ -144,6 +145,14 @@ pub struct Product {
     pub manufacturer: Field<String>,
     /// Warnings, as plain text.
     pub safety_information: Field<String>,
+    /// The page title for search engines.
+    pub seo_title: Field<String>,
+    /// The page description for search engines.
+    pub seo_description: Field<String>,
+    /// Alt texts by image address.
+    pub image_alts: Option<BTreeMap<String, String>>,
+    /// Colours as `#rrggbb`, by option value.
+    pub swatches: Option<BTreeMap<String, String>>,
     /// Tags, without duplicates.
     pub tags: Option<Vec<String>>,
     /// Categories, without duplicates. The first is the main one.

@@ -8,6 +8,7 @@ pub(crate) mod images;
 pub(crate) mod list;
 pub(crate) mod metadata;
 pub(crate) mod number;
+pub(crate) mod presentation;
 pub(crate) mod price;
 pub(crate) mod quantity;
 pub(crate) mod tax;

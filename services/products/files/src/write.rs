@@ -6,13 +6,13 @@ use events::Money;
 use rust_decimal::Decimal;
 use tables::needs_apostrophe;
 
-use crate::values::{images, list, metadata, text};
+use crate::values::{images, list, metadata, presentation, text};
 use crate::{CategoryPath, DecimalSeparator, Field, Product, Variant};
 
 /// Without it, spreadsheets read UTF-8 as their region's legacy encoding.
 const BYTE_ORDER_MARK: &str = "\u{feff}";
 
-const COLUMNS: usize = 36;
+const COLUMNS: usize = 40;
 
 /// The first ten are the columns of files from before variants, in their order.
 const HEADINGS: [&str; COLUMNS] = [
@@ -52,6 +52,10 @@ const HEADINGS: [&str; COLUMNS] = [
     "safety_information",
     "metadata",
     "private_metadata",
+    "seo_title",
+    "seo_description",
+    "image_alts",
+    "swatches",
 ];
 
 /// Writes products one by one, so that an export needs no more memory than its largest product.
@@ -148,6 +152,10 @@ fn row(product: &Product, variant: &Variant, separator: DecimalSeparator) -> [St
         field(&product.safety_information),
         metadata::write(&variant.metadata),
         metadata::write(&variant.private_metadata),
+        field(&product.seo_title),
+        field(&product.seo_description),
+        presentation::write(product.image_alts.as_ref()),
+        presentation::write(product.swatches.as_ref()),
     ]
 }
 

@@ -18,7 +18,7 @@ database::statements! {
             AND g.version = 1 AND variants.is_unedited";
     /// Locks the top-level categories that have one of these names with its description.
     LOCK_UNEDITED_CATEGORIES = "SELECT id FROM categories
-        WHERE parent_id IS NULL AND deleted_at IS NULL
+        WHERE parent_id IS NULL AND deleted_at IS NULL AND num_nonnulls(image_url, description_html, sort, rules) = 0
             AND (name, description) IN (SELECT * FROM unnest($1::text[], $2::text[]))
         ORDER BY id FOR NO KEY UPDATE";
 }

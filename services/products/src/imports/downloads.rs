@@ -168,7 +168,7 @@ async fn replace_urls(tx: &Transaction, editor: &Editor, groups: Vec<Group>, sto
     }
     let variants = groups::lock_variants(tx, &Vec::from_iter(groups.iter().map(|group| group.id))).await?;
     let changed = variants.iter().filter_map(|old| Some(stored.in_variant(old)).filter(|new| new != old));
-    let groups = groups.into_iter().map(|group| Group { images: stored.gallery(&group.images), ..group });
+    let groups = groups.into_iter().map(|group| stored.in_group(group));
     // Every group is written: its new version keeps an editor who loaded it earlier from restoring the URLs.
     groups::update(tx, &Vec::from_iter(groups)).await?;
     editor.write(tx, &Vec::from_iter(changed)).await?;

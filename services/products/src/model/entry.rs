@@ -2,13 +2,10 @@
 
 use std::collections::HashSet;
 
-use catalogue_files::limits::CATEGORY_DEPTH;
 use events::{
     CategoryId, CorrelationId, Draft, Money, ProductCreated, ProductCreatedV1, ProductId, ProductUpdated, StockChanged,
 };
-use products_client::{
-    Category, CreateProduct, Precondition, Product, StockAdjustment, UpdateCategory, UpdateProduct, product_changed,
-};
+use products_client::{CreateProduct, Precondition, Product, StockAdjustment, UpdateProduct, product_changed};
 use service::Error;
 
 use super::variants::variant_name;
@@ -222,42 +219,6 @@ pub fn distinct<T: PartialEq>(items: impl IntoIterator<Item = T>) -> Vec<T> {
         }
     }
     distinct
-}
-
-/// The category with what `change` names replaced.
-pub fn changed_category(category: &Category, change: UpdateCategory) -> Category {
-    let UpdateCategory { name, description, parent_id } = change;
-    Category {
-        name: name.map_or_else(|| category.name.clone(), |name| name.trim().to_owned()),
-        description: description.unwrap_or_else(|| category.description.clone()),
-        parent_id: parent_id.unwrap_or(category.parent_id),
-        ..category.clone()
-    }
-}
-
-/// Checks a new parent, given as the path from it to the top, for a category with `levels_below` levels of its own.
-pub fn check_position(id: CategoryId, ancestors: &[CategoryId], levels_below: usize) -> Result<(), Error> {
-    let (code, message) = if ancestors.is_empty() {
-        ("unknown", "category not found".to_owned())
-    } else if ancestors.contains(&id) {
-        ("cycle", "a category cannot be moved into itself or one of its subcategories".to_owned())
-    } else if ancestors.len() + 1 + levels_below > CATEGORY_DEPTH {
-        ("too_deep", format!("categories nest at most {CATEGORY_DEPTH} levels deep"))
-    } else {
-        return Ok(());
-    };
-    Err(Error::invalid("parent_id", code, message))
-}
-
-/// Checks that a category has no products, before it is deleted.
-pub fn check_empty(products: i64) -> Result<(), Error> {
-    let standing = match products {
-        0 => return Ok(()),
-        1 => "a product is".to_owned(),
-        _ => format!("{products} products are"),
-    };
-    let message = format!("{standing} in this category; remove all products from it before deleting it");
-    Err(Error::conflict("category_not_empty", message))
 }
 
 /// Builds a product's image list: the main image first, without duplicates.

@@ -1,7 +1,7 @@
 //! Validated product list queries: filters, sort order and cursor.
 
-use events::{CategoryId, Currency, Money, ProductId};
-use products_client::{Product, ProductFilter, ProductOption, ProductSort};
+use events::{CategoryId, Currency, Money, ProductGroupId, ProductId};
+use products_client::{Category, CategoryRules, CategorySort, Product, ProductFilter, ProductOption, ProductSort};
 use serde::{Deserialize, Serialize};
 use service::{Error, Page, PageQuery};
 
@@ -17,12 +17,8 @@ const MAX_OPTION_NAMES: usize = 10;
 /// A validated search.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Search {
-    /// Only of any of these categories.
-    pub categories: Option<Vec<CategoryId>>,
-    /// A second set of categories, if the filter gives both a list and a single one.
-    pub also_in: Option<Vec<CategoryId>>,
-    /// Whether further categories must be searched too.
-    pub membership: Membership,
+    /// A product must be in each of these sets. There are two if the filter gives both a list and a single category.
+    pub categories: Vec<CategorySet>,
     /// Whether drafts are listed.
     pub visibility: Visibility,
     /// Whether variants or groups are listed.
@@ -49,10 +45,23 @@ pub struct Search {
     pub in_stock: Option<bool>,
     /// Sort order. Relevance is used only with a search text.
     pub order: ProductSort,
+    /// The groups of a manual order, which come before all others.
+    pub pinned: Vec<ProductGroupId>,
     /// The last product before the page.
     pub after: Option<Position>,
     /// How many rows to fetch.
     pub rows: i64,
+}
+
+/// Categories of which a product must be in one.
+#[derive(Debug, Clone, PartialEq)]
+pub struct CategorySet {
+    /// The categories.
+    pub ids: Vec<CategoryId>,
+    /// Whether further categories must be searched too.
+    pub membership: Membership,
+    /// The rules of those that have any.
+    pub rules: Vec<CategoryRules>,
 }
 
 /// The columns that a category filter must check. The main category alone allows an ordered index scan.
@@ -105,6 +114,8 @@ pub enum Position {
     PriceDesc(Money, ProductId),
     /// In [`ProductSort::Relevance`]: the negated rank.
     Relevance(f32, ProductId),
+    /// Among the [`Search::pinned`] groups, by their number.
+    Pinned(f32, ProductId),
 }
 
 /// A product and how well it matches.
@@ -112,30 +123,42 @@ pub enum Position {
 pub struct Listed {
     /// The product.
     pub product: Product,
-    /// The negated rank, or 0 if the list is not sorted by relevance.
+    /// The negated rank in a list by relevance, the number of a pinned group from 1, or else 0.
     pub score: f32,
 }
 
 impl Search {
     /// Validates a filter and a page query. Prices are in the shop's currency unless the filter names another.
     pub fn parse(filter: &ProductFilter, page: &PageQuery, shops: Currency) -> Result<Search, Error> {
+        Search::in_category(filter, None, page, shops)
+    }
+
+    /// Like [`Search::parse`]. Without a sort order or search text, the category's order applies.
+    pub fn in_category(
+        filter: &ProductFilter,
+        category: Option<&Category>,
+        page: &PageQuery,
+        shops: Currency,
+    ) -> Result<Search, Error> {
         let words = filter.q.as_deref().map(Words::parse).transpose()?.flatten();
         let currency = filter.currency.unwrap_or(shops);
+        let category = category.filter(|_| filter.sort.is_none() && words.is_none());
+        let manual = category.filter(|category| category.sort == Some(CategorySort::Manual));
         let order = match (filter.sort, &words) {
             (None | Some(ProductSort::Relevance), Some(_)) => ProductSort::Relevance,
-            (None | Some(ProductSort::Relevance), None) => ProductSort::Newest,
+            (None | Some(ProductSort::Relevance), None) => match category.and_then(|category| category.sort) {
+                None | Some(CategorySort::Manual | CategorySort::Newest) => ProductSort::Newest,
+                Some(CategorySort::Name) => ProductSort::Name,
+                Some(CategorySort::PriceAsc) => ProductSort::PriceAsc,
+                Some(CategorySort::PriceDesc) => ProductSort::PriceDesc,
+            },
             (Some(sort), _) => sort,
         };
         let after: Option<Cursor> = page.after()?;
-        let one = filter.category.map(|id| vec![id]);
-        let (categories, also_in) = match choices("categories", &filter.categories)? {
-            Some(any) => (Some(any), one),
-            None => (one, None),
-        };
+        let sets = choices("categories", &filter.categories)?.into_iter().chain(filter.category.map(|id| vec![id]));
         let search = Search {
-            categories,
-            also_in,
-            membership: Membership::Main,
+            categories: sets.map(|ids| CategorySet { ids, membership: Membership::Main, rules: Vec::new() }).collect(),
+            pinned: manual.map(|category| category.product_order.clone()).unwrap_or_default(),
             visibility: visibility(filter),
             unit: Unit::of(filter.grouped),
             brands: choices("brands", &filter.brands)?,
@@ -153,9 +176,8 @@ impl Search {
             rows: page.rows()?,
         };
         match &search.after {
-            Some(place) if place.order() != order => {
-                Err(Error::bad_request("invalid_cursor", "the cursor belongs to a different sort order"))
-            }
+            Some(place) if place.order() != order => Err(wrong_cursor()),
+            Some(Position::Pinned(..)) if manual.is_none() => Err(wrong_cursor()),
             Some(_) | None => Ok(search),
         }
     }
@@ -175,6 +197,11 @@ impl Search {
         Ok(Page::new(query, rows, |row| Cursor { place: Position::of(row, self.order), matching: self.matching })?
             .map(|row| row.product))
     }
+}
+
+/// 400.
+pub fn wrong_cursor() -> Error {
+    Error::bad_request("invalid_cursor", "the cursor belongs to a different sort order")
 }
 
 /// Returns the visibility that a filter requests; all but [`Visibility::Published`] need an admin.
@@ -213,6 +240,7 @@ impl Position {
     fn of(row: &Listed, order: ProductSort) -> Position {
         let Listed { product, score } = row;
         match order {
+            ProductSort::Newest if *score > 0.0 => Position::Pinned(*score, product.id),
             ProductSort::Newest => Position::Newest(product.id),
             ProductSort::Name => Position::by_name(product),
             ProductSort::PriceAsc => Position::PriceAsc(product.price, product.id),
@@ -223,7 +251,7 @@ impl Position {
 
     fn order(&self) -> ProductSort {
         match self {
-            Position::Newest(_) => ProductSort::Newest,
+            Position::Newest(_) | Position::Pinned(..) => ProductSort::Newest,
             Position::Name(..) => ProductSort::Name,
             Position::PriceAsc(..) => ProductSort::PriceAsc,
             Position::PriceDesc(..) => ProductSort::PriceDesc,

@@ -10,6 +10,7 @@ use serde::Serialize;
 use service::Error;
 
 use super::entry::{distinct, gallery, replace, set_categories, set_price};
+use super::presentation::Presentation;
 
 /// Maximum length of a variant's name.
 pub const MAX_NAME_CHARS: usize = 200;
@@ -29,6 +30,9 @@ pub struct Group {
     pub description_html: Option<String>,
     /// The gallery. A simple product uses its variant's images: see [`Group::gallery`].
     pub images: Vec<String>,
+    /// Texts for search engines, alt texts and swatches.
+    #[serde(flatten)]
+    pub presentation: Presentation,
     /// Increases with every write.
     pub version: i64,
 }
@@ -83,7 +87,7 @@ pub fn variant_name(title: &str, options: &[ProductOption]) -> String {
     shortened(&(shortened(title, room) + &suffix), MAX_NAME_CHARS)
 }
 
-fn shortened(text: &str, max_chars: usize) -> String {
+pub(super) fn shortened(text: &str, max_chars: usize) -> String {
     if text.chars().count() <= max_chars {
         text.to_owned()
     } else {
@@ -147,11 +151,13 @@ pub fn changed_group(group: &Group, variants: &[Product], change: UpdateGroup) -
     if change.expected_version.is_some_and(|version| version != group.version) {
         return Err(product_changed());
     }
+    let presentation = group.presentation.clone().edited(&change)?;
     let is_described = change.description.is_some() || change.description_html.is_some();
     let description = Description { text: first.description.clone(), html: group.description_html.clone() }
         .edited(change.description, change.description_html)?;
     let (title, old_gallery) = (group.title(first), group.gallery(first));
-    let changed = Group {
+    let mut changed = Group {
+        presentation,
         name: change.name.unwrap_or_else(|| title.to_owned()),
         slug: change.slug.unwrap_or_else(|| group.slug.clone()),
         description_html: description.html,
@@ -175,6 +181,12 @@ pub fn changed_group(group: &Group, variants: &[Product], change: UpdateGroup) -
         replace(&mut variant.brand, change.brand.clone());
         replace(&mut variant.tags, change.tags.clone().map(distinct));
         replace(&mut variant.draft, change.draft);
+    }
+    if changed.images != old_gallery {
+        changed
+            .presentation
+            .image_alts
+            .retain(|image| edited.iter().any(|variant| variant.images.contains(&image.url)));
     }
     Ok((changed, edited))
 }

@@ -14,10 +14,35 @@ use super::samples::{COUNTED, Samples};
 use super::statement::Statement;
 use crate::model::list::{Search, Unit};
 
+/// The SQL that finds the categories of a counted product.
+struct Members {
+    /// Further columns of the samples.
+    columns: &'static str,
+    /// A query for `ids`, with one row per `key` of `SAMPLE`.
+    rows: &'static str,
+}
+
+const ASSIGNED: Members =
+    Members { columns: "", rows: "SELECT DISTINCT ON (key) key, ids FROM SAMPLE ORDER BY key, ids" };
+/// A group is on sale if one of its variants is.
+const ASSIGNED_OR_BY_RULES: Members = Members {
+    columns: ", p.tags, p.brand, (p.compare_at_price > p.price) IS TRUE AS is_on_sale",
+    rows: "WITH rule AS MATERIALIZED (
+            SELECT id, fold_labels(tags) AS tags, fold_labels(brands) AS brands, on_sale
+            FROM categories, jsonb_to_record(rules) AS r (tags text[], brands text[], on_sale boolean)
+            WHERE rules IS NOT NULL AND deleted_at IS NULL)
+        SELECT ids || ARRAY(SELECT id FROM rule WHERE (p.is_on_sale OR NOT rule.on_sale)
+            AND (cardinality(rule.brands) = 0 OR p.brand = ANY(rule.brands))
+            AND (cardinality(rule.tags) = 0 OR p.tags && rule.tags)) AS ids
+        FROM (SELECT DISTINCT ON (key) ids, fold_labels(tags) AS tags, fold_text(brand) AS brand, is_on_sale
+              FROM SAMPLE ORDER BY key, is_on_sale DESC, ids) p",
+};
+
 /// Computes the facets of each search.
 pub async fn facets(db: &Connection, searches: &[Search]) -> Result<Vec<ProductFacets>, Error> {
     let Some(first) = searches.first() else { return Ok(Vec::new()) };
-    let rows = statement(first, searches).query(db).await?;
+    let members = if super::categories::count_with_rules(db).await? > 0 { &ASSIGNED_OR_BY_RULES } else { &ASSIGNED };
+    let rows = statement(first, searches, members).query(db).await?;
     rows.iter().zip(searches).map(|(row, search)| read(row, search.currency)).collect()
 }
 
@@ -47,14 +72,15 @@ fn read(row: &Row, currency: Currency) -> Result<ProductFacets, Error> {
 }
 
 /// The searches differ only in their categories, so the category counts are computed once for all of them.
-fn statement(first: &Search, searches: &[Search]) -> Statement {
+fn statement(first: &Search, searches: &[Search], members: &Members) -> Statement {
     let mut samples = Samples::default();
-    let categorised = samples.add_counted(Search { categories: None, also_in: None, ..first.clone() });
+    let categorised = samples.add_counted(Search { categories: Vec::new(), ..first.clone() });
     let counts: Vec<String> = searches.iter().map(|search| total_and_stock(&mut samples, search)).collect();
-    let mut sql = samples.begin(
-        "p.other_category_ids || p.category_id AS ids, p.stock_quantity > 0 OR p.stock_policy <> 'tracked' AS is_in_stock",
-    );
-    sql.add(&categories(&categorised));
+    let mut sql = samples.begin(&format!(
+        "p.other_category_ids || p.category_id AS ids, p.stock_quantity > 0 OR p.stock_policy <> 'tracked' AS is_in_stock{}",
+        members.columns
+    ));
+    sql.add(&categories(&categorised, members));
     for (nth, (search, counts)) in searches.iter().zip(counts).enumerate() {
         sql.add(if nth == 0 { "" } else { " UNION ALL " });
         sql.add(&format!("SELECT {nth} AS nth, * FROM category, {counts}"));
@@ -80,13 +106,14 @@ fn total_and_stock(samples: &mut Samples, search: &Search) -> String {
 }
 
 /// A product counts once in each of its categories and their ancestors.
-fn categories(sample: &str) -> String {
+fn categories(sample: &str, members: &Members) -> String {
+    let rows = members.rows.replace("SAMPLE", sample);
     format!(
         ",
         -- Products with the same categories are counted together.
         sets AS MATERIALIZED (
             SELECT row_number() OVER () AS nth, ids, count(*) AS count
-            FROM (SELECT DISTINCT ON (key) key, ids FROM {sample} ORDER BY key, ids) once GROUP BY ids),
+            FROM ({rows}) once GROUP BY ids),
         member (nth, count, category_id) AS (
             SELECT nth, count, unnest(ids) FROM sets
             UNION SELECT nth, count, (SELECT parent_id FROM categories WHERE id = category_id) FROM member
@@ -124,10 +151,10 @@ fn prices(sql: &mut Statement, search: &Search) {
 pub fn examples() -> &'static [String] {
     static EXAMPLES: LazyLock<Vec<String>> = LazyLock::new(|| {
         let searches = searches(ProductSort::Newest);
-        let several = statement(&searches[0], &searches).into_sql();
+        let several = statement(&searches[0], &searches, &ASSIGNED_OR_BY_RULES).into_sql();
         searches
             .iter()
-            .map(|search| statement(search, std::slice::from_ref(search)).into_sql())
+            .map(|search| statement(search, std::slice::from_ref(search), &ASSIGNED).into_sql())
             .chain([several])
             .collect()
     });

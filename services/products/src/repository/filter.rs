@@ -3,15 +3,12 @@
 use tokio_postgres::types::Json;
 
 use super::statement::Statement;
-use crate::model::list::{Membership, Search};
+use crate::model::list::{CategorySet, Membership, Search};
 use crate::model::variants::Visibility;
 use crate::model::words::{Matching, Syntax, Words};
 
 /// Ends `FROM (SELECT id, max(similarity) AS similarity FROM (…`.
 pub const ALIKE: &str = ") found GROUP BY id) alike JOIN products p ON p.id = alike.id WHERE p.deleted_at IS NULL";
-
-const IN_ANY_CATEGORY: &str =
-    " AND (p.category_id = ANY(?) OR p.other_category_ids && ? AND p.other_category_ids <> '{}')";
 
 /// `FROM … WHERE …`: the variants that pass the search, as `p`. If misspellings count, `alike.similarity` rates them.
 pub fn matches(sql: &mut Statement, search: &Search) {
@@ -113,17 +110,36 @@ pub fn is_visible(sql: &mut Statement, visibility: Visibility) {
     });
 }
 
+/// `AND …`: `p` is assigned to one of the categories, or matches the rules of one.
+fn is_in_categories(sql: &mut Statement, set: &CategorySet) {
+    sql.add(" AND (");
+    match (set.ids.as_slice(), set.membership) {
+        ([id], Membership::Main) => sql.bind("p.category_id = ?", *id),
+        (ids, Membership::Main) => sql.bind("p.category_id = ANY(?)", ids.to_vec()),
+        (ids, Membership::Any) => {
+            sql.bind(
+                "p.category_id = ANY(?) OR p.other_category_ids && ? AND p.other_category_ids <> '{}'",
+                ids.to_vec(),
+            );
+        }
+    }
+    for rules in &set.rules {
+        // A generic plan would fold the rule's labels again for every row.
+        sql.replan();
+        sql.add(if rules.on_sale { " OR p.compare_at_price > p.price" } else { " OR true" });
+        if !rules.tags.is_empty() {
+            sql.bind(" AND p.tags <> '{}' AND fold_labels(p.tags) && fold_labels(?)", rules.tags.clone());
+        }
+        if !rules.brands.is_empty() {
+            sql.bind(" AND p.brand IS NOT NULL AND fold_text(p.brand) = ANY(fold_labels(?))", rules.brands.clone());
+        }
+    }
+    sql.add(")");
+}
+
 fn filter(sql: &mut Statement, search: &Search) {
     is_visible(sql, search.visibility);
-    match (search.categories.as_deref(), search.membership) {
-        (None, _) => {}
-        (Some([category]), Membership::Main) => sql.bind(" AND p.category_id = ?", *category),
-        (Some(categories), Membership::Main) => sql.bind(" AND p.category_id = ANY(?)", categories.to_vec()),
-        (Some(categories), Membership::Any) => sql.bind(IN_ANY_CATEGORY, categories.to_vec()),
-    }
-    if let Some(categories) = &search.also_in {
-        sql.bind(IN_ANY_CATEGORY, categories.clone());
-    }
+    search.categories.iter().for_each(|set| is_in_categories(sql, set));
     if search.min_price.or(search.max_price).is_some() {
         sql.bind(" AND p.currency = ?", search.currency.code());
     }

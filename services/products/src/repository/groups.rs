@@ -8,13 +8,14 @@ use tokio_postgres::types::Json;
 
 use super::{price, product, product_columns};
 use crate::model::entry;
+use crate::model::presentation::Presentation;
 use crate::model::variants::{Group, Visibility};
 
 database::statements! {
     /// Groups with the figures of their variants; `$2` includes drafts. Prices are those in the first variant's currency.
     SUMMARIES = "SELECT g.id, g.name, g.slug, g.description_html, g.images, g.version, first.name AS first_name,
             first.image_url AS first_image_url, first.images AS first_images, first.currency, g.manufacturer,
-            g.safety_information, figures.*
+            g.safety_information, g.seo_title, g.seo_description, g.image_alts, g.swatches, figures.*
         FROM product_groups g
         CROSS JOIN LATERAL (
             SELECT name, image_url, images, currency FROM products
@@ -34,8 +35,8 @@ database::statements! {
     /// The group of a product, which never changes.
     OF_PRODUCT = "SELECT group_id FROM products WHERE id = $1 AND num_nulls(deleted_at) = 1";
     /// Locks groups in the order of their ids.
-    LOCK = "SELECT id, name, slug, description_html, images, version FROM product_groups
-        WHERE id = ANY($1) AND deleted_at IS NULL ORDER BY id FOR NO KEY UPDATE";
+    LOCK = "SELECT id, name, slug, description_html, images, version, seo_title, seo_description, image_alts, swatches
+        FROM product_groups WHERE id = ANY($1) AND num_nulls(deleted_at) = 1 ORDER BY id FOR NO KEY UPDATE";
     /// The variants of a group, oldest first.
     VARIANTS = concat!("SELECT ", product_columns!(),
         " FROM products p WHERE p.group_id = $1 AND p.deleted_at IS NULL ORDER BY p.id");
@@ -51,11 +52,13 @@ database::statements! {
     /// A group with a slug derived from its name.
     CREATE: WriteSql = "SELECT create_product_group($1, $2)";
     /// New groups.
-    INSERT = "INSERT INTO product_groups (id, name, slug, description_html, images)
-        SELECT id, name, slug, description_html, images FROM jsonb_populate_recordset(NULL::product_groups, $1)";
+    INSERT = "INSERT INTO product_groups (id, name, slug, description_html, images, seo_title, seo_description, image_alts, swatches)
+        SELECT id, name, slug, description_html, images, seo_title, seo_description, image_alts, swatches
+        FROM jsonb_populate_recordset(NULL::product_groups, $1)";
     /// Changed groups.
     UPDATE = "UPDATE product_groups g
         SET (name, slug, description_html, images) = (r.name, r.slug, r.description_html, r.images),
+            (seo_title, seo_description, image_alts, swatches) = (r.seo_title, r.seo_description, r.image_alts, r.swatches),
             version = g.version + 1
         FROM jsonb_populate_recordset(NULL::product_groups, $1) r WHERE g.id = r.id AND g.id = ANY($2)";
     /// A null parameter keeps its column, and an empty one clears it. Matches no row if nothing would change.
@@ -93,6 +96,7 @@ fn summary(row: &Row) -> Result<ProductGroup, Error> {
         (row.get("name"), row.get("images"))
     };
     let stock_quantity: Option<i64> = row.get("stock_quantity");
+    let Presentation { seo_title, seo_description, image_alts, swatches } = presentation(row);
     Ok(ProductGroup {
         id: row.get("id"),
         name,
@@ -100,6 +104,10 @@ fn summary(row: &Row) -> Result<ProductGroup, Error> {
         description_html: row.get("description_html"),
         manufacturer: row.get("manufacturer"),
         safety_information: row.get("safety_information"),
+        seo_title,
+        seo_description,
+        image_alts,
+        swatches,
         images,
         options,
         variant_count: row.get("variant_count"),
@@ -110,6 +118,28 @@ fn summary(row: &Row) -> Result<ProductGroup, Error> {
         stock_quantity: stock_quantity.map(|units| i32::try_from(units).unwrap_or(i32::MAX)),
         version: row.get("version"),
     })
+}
+
+/// Reads a row of `product_groups`.
+pub(crate) fn group(row: &Row) -> Group {
+    Group {
+        id: row.get("id"),
+        name: row.get("name"),
+        slug: row.get("slug"),
+        description_html: row.get("description_html"),
+        images: row.get("images"),
+        presentation: presentation(row),
+        version: row.get("version"),
+    }
+}
+
+fn presentation(row: &Row) -> Presentation {
+    Presentation {
+        seo_title: row.get("seo_title"),
+        seo_description: row.get("seo_description"),
+        image_alts: row.get::<_, Json<_>>("image_alts").0,
+        swatches: row.get::<_, Json<_>>("swatches").0,
+    }
 }
 
 fn options(variants: &[Vec<ProductOption>]) -> Vec<GroupOption> {
@@ -127,14 +157,6 @@ pub async fn find_by_slug(db: &Connection, slug: &str) -> Result<Option<ProductG
 
 /// Locks groups until the transaction ends. Lock a group before its variants.
 pub async fn lock(tx: &Transaction, ids: &[ProductGroupId]) -> Result<Vec<Group>, Error> {
-    let group = |row: &Row| Group {
-        id: row.get("id"),
-        name: row.get("name"),
-        slug: row.get("slug"),
-        description_html: row.get("description_html"),
-        images: row.get("images"),
-        version: row.get("version"),
-    };
     Ok(tx.query(LOCK, &[&ids]).await?.iter().map(group).collect())
 }
 

@@ -11,17 +11,44 @@ use service::Error;
 use super::filter::{ALIKE, firsts_of_groups, has_words, is_first_of_group, is_visible, matches, query};
 use super::statement::Statement;
 use super::{product, product_columns};
-use crate::model::list::{Listed, Membership, Position, Search, Unit};
+use crate::model::list::{CategorySet, Listed, Membership, Position, Search, Unit};
 use crate::model::variants::Visibility;
 use crate::model::words::{Matching, Syntax, Words};
 
 /// Maximum number of matches from which suggestions are chosen.
 const CONSIDERED: i64 = 500;
+/// Maximum number of variants that are read for a cover or a rough count.
+const SAMPLED: i64 = 1000;
 
-/// Reads the rows of a page, plus one to detect a next page.
+/// Reads the rows of a page, plus at least one to detect a next page.
 pub async fn list(db: &Connection, search: &Search) -> Result<Vec<Listed>, Error> {
-    let rows = list_statement(search).query(db).await?;
+    let mut rows = Vec::new();
+    if !search.pinned.is_empty() && matches!(search.after, None | Some(Position::Pinned(..))) {
+        rows = pinned_statement(search).query(db).await?;
+    }
+    if (rows.len() as i64) < search.rows {
+        rows.extend(list_statement(search).query(db).await?);
+    }
     rows.iter().map(|row| Ok(Listed { product: product(row)?, score: row.get("score") })).collect()
+}
+
+/// The pinned groups have a statement of their own, so that the others can still be read in index order.
+fn pinned_statement(search: &Search) -> Statement {
+    let mut sql = Statement::default();
+    sql.replan();
+    sql.add(concat!("SELECT * FROM (SELECT ", product_columns!()));
+    sql.bind(", array_position(?::uuid[], p.group_id)::real AS score", search.pinned.clone());
+    matches(&mut sql, search);
+    if search.unit == Unit::Group {
+        is_first_of_group(&mut sql, search);
+    }
+    sql.bind(") p WHERE p.group_id = ANY(?)", search.pinned.clone());
+    if let Some(Position::Pinned(number, id)) = search.after {
+        sql.bind(" AND (p.score, p.id) > (?", number);
+        sql.bind(", ?)", id);
+    }
+    sql.bind(" ORDER BY p.score, p.id LIMIT ?", search.rows);
+    sql
 }
 
 fn list_statement(search: &Search) -> Statement {
@@ -41,6 +68,10 @@ fn list_statement(search: &Search) -> Statement {
         }
     }
     sql.add(") p WHERE true");
+    if !search.pinned.is_empty() {
+        sql.replan();
+        sql.bind(" AND p.group_id <> ALL(?)", search.pinned.clone());
+    }
     after_position(&mut sql, search.after.as_ref());
     sql.add(match search.order {
         ProductSort::Newest => " ORDER BY p.id DESC",
@@ -75,7 +106,7 @@ fn score(sql: &mut Statement, words: &Words, matching: Matching) {
 
 fn after_position(sql: &mut Statement, after: Option<&Position>) {
     match after {
-        None => {}
+        None | Some(Position::Pinned(..)) => {}
         Some(Position::Newest(id)) => sql.bind(" AND p.id < ?", *id),
         Some(Position::Name(name, id)) => {
             sql.bind(r#" AND (fold_text(p.name) COLLATE "C", p.id) > (fold_text(?)"#, name.clone());
@@ -94,6 +125,26 @@ fn after_position(sql: &mut Statement, after: Option<&Position>) {
             sql.bind(", ?)", *id);
         }
     }
+}
+
+/// The image of the first pinned product that has one, or else of the newest, among the newest [`SAMPLED`] matches.
+pub async fn first_image(db: &Connection, search: &Search) -> Result<Option<String>, Error> {
+    let mut sql = Statement::default();
+    sql.replan();
+    sql.add("SELECT image_url FROM (SELECT p.id, p.group_id, p.image_url");
+    matches(&mut sql, search);
+    sql.bind(" ORDER BY p.id DESC LIMIT ?) p WHERE image_url IS NOT NULL", SAMPLED);
+    sql.bind(" ORDER BY array_position(?::uuid[], group_id), group_id DESC, id LIMIT 1", search.pinned.clone());
+    Ok(sql.query(db).await?.first().map(|row| row.get(0)))
+}
+
+/// Counts the groups among up to [`SAMPLED`] matching variants.
+pub async fn count_some(db: &Connection, search: &Search) -> Result<i32, Error> {
+    let mut sql = Statement::default();
+    sql.add("WITH matching AS MATERIALIZED (SELECT p.group_id");
+    matches(&mut sql, search);
+    sql.bind(") SELECT count(DISTINCT group_id)::int FROM (SELECT * FROM matching LIMIT ?) few", SAMPLED);
+    Ok(sql.query(db).await?.first().map_or(0, |row| row.get(0)))
 }
 
 /// Counts exact matches of the text, ignoring other filters, up to [`Words::MIN_EXACT_MATCHES`].
@@ -211,10 +262,15 @@ pub(super) fn searches(order: ProductSort) -> Vec<Search> {
     for (words, matching) in readings() {
         for filters in 0..9 {
             let given = |filter: u8| filters == filter || filters == 8;
+            let set = |ids, membership| CategorySet { ids, membership, rules: Vec::new() };
+            let membership = if filters == 8 { Membership::Any } else { Membership::Main };
+            let sets = [
+                given(1).then(|| set(vec![CategoryId::new(); usize::from(filters)], membership)),
+                given(7).then(|| set(Vec::new(), Membership::Any)),
+            ];
             searches.push(Search {
-                categories: given(1).then(|| vec![CategoryId::new(); usize::from(filters)]),
-                also_in: given(7).then(Vec::new),
-                membership: if filters == 8 { Membership::Any } else { Membership::Main },
+                categories: sets.into_iter().flatten().collect(),
+                pinned: Vec::new(),
                 visibility: Visibility::Published,
                 unit: if given(6) { Unit::Group } else { Unit::Variant },
                 brands: given(7).then(Vec::new),

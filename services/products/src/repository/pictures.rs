@@ -25,8 +25,8 @@ database::statements! {
     TOUCH = "UPDATE pictures SET used_at = now()
         FROM (SELECT file FROM pictures WHERE file = ANY($1) ORDER BY file FOR NO KEY UPDATE) touched
         WHERE pictures.file = touched.file";
-    /// Deletes uploads that no product shows, deleted products included. A writer touches an image before it gives it to
-    /// a product, so the row is then locked or no longer old. EXCEPT, because NOT IN takes quadratic time once the
+    /// Deletes uploads that no category or product shows, deleted products included. A writer touches an image before
+    /// it uses it, so the row is then locked or no longer old. EXCEPT, because NOT IN takes quadratic time once the
     /// list exceeds `work_mem`.
     PRUNE = "DELETE FROM pictures USING (
             SELECT file FROM pictures
@@ -37,6 +37,8 @@ database::statements! {
                   EXCEPT
                   SELECT substr(image, length($2::text) + 1) FROM (
                       SELECT image FROM products p CROSS JOIN LATERAL unnest(p.images || p.image_url) AS image
+                      UNION ALL
+                      SELECT image_url FROM categories WHERE deleted_at IS NULL
                       UNION ALL
                       SELECT image FROM product_groups g CROSS JOIN LATERAL unnest(g.images) AS image
                       WHERE EXISTS (SELECT FROM products WHERE group_id = g.id AND options <> '[]')) shown

@@ -143,7 +143,7 @@ async fn cached_reads_need_no_database() {
     let shop = Shop::without_consumers().await;
     let database = shop.db.database(products::SERVICE, products::SCHEMA);
     let service = Products::with_cache(database.clone(), Default::default(), trusted());
-    let category = CreateCategory { name: "Tea".into(), description: None, parent_id: None };
+    let category = CreateCategory { name: "Tea".into(), ..Default::default() };
     let category = service.create_category(&shop.admin, category).await.unwrap();
     let new = CreateProduct { category_id: Some(category.id), ..new_product("TEA", 3) };
     let tea = service.create_product(&shop.admin, new).await.unwrap();
@@ -194,7 +194,7 @@ async fn every_write_is_seen_at_once() {
     assert_eq!(shop.products.product(anyone, tea.id).await.unwrap_err().code, "product_not_found");
 
     assert!(shop.products.all_categories(anyone).await.unwrap().is_empty());
-    let category = CreateCategory { name: "Tea".into(), description: None, parent_id: None };
+    let category = CreateCategory { name: "Tea".into(), ..Default::default() };
     shop.products.create_category(&shop.admin, category).await.unwrap();
     assert_eq!(shop.products.all_categories(anyone).await.unwrap().len(), 1);
 }
@@ -310,10 +310,10 @@ async fn every_edit_changes_the_catalogue_version_and_no_read_does() {
     let shop = single_process().await;
     let (products, admin) = (&shop.products, &shop.admin);
     let mut seen = vec![products.version().unwrap()];
-    let category = CreateCategory { name: "Tea".into(), description: None, parent_id: None };
+    let category = CreateCategory { name: "Tea".into(), ..Default::default() };
     let category = products.create_category(admin, category).await.unwrap().id;
     another_version(&shop, &mut seen, "a new category").await;
-    let rename = UpdateCategory { name: Some("Coffee".into()), description: None, parent_id: None };
+    let rename = UpdateCategory { name: Some("Coffee".into()), ..Default::default() };
     products.update_category(admin, category, rename).await.unwrap();
     another_version(&shop, &mut seen, "another name of a category").await;
     products.delete_category(admin, category).await.unwrap();

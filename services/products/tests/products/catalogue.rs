@@ -23,7 +23,7 @@ fn refusal(status: u16, code: &str) -> (u16, String) {
 #[tokio::test]
 async fn a_new_product_is_readable_and_has_an_event_and_stock_history() {
     let shop = Shop::without_consumers().await;
-    let category = CreateCategory { name: "Tea".into(), description: None, parent_id: None };
+    let category = CreateCategory { name: "Tea".into(), ..Default::default() };
     let category = shop.products.create_category(&shop.admin, category).await.unwrap();
     let new = CreateProduct {
         description: Some("A fine tea".into()),
@@ -66,7 +66,7 @@ async fn a_sku_is_unique_among_undeleted_products() {
 #[tokio::test]
 async fn an_edit_requires_the_current_version() {
     let shop = Shop::without_consumers().await;
-    let category = CreateCategory { name: "Tea".into(), description: None, parent_id: None };
+    let category = CreateCategory { name: "Tea".into(), ..Default::default() };
     let category = shop.products.create_category(&shop.admin, category).await.unwrap();
     let new = CreateProduct { category_id: Some(category.id), description: Some("?".into()), ..new_product("A", 3) };
     let product = shop.products.create_product(&shop.admin, new).await.unwrap();
@@ -178,8 +178,7 @@ async fn only_one_of_two_concurrent_edits_succeeds() {
 async fn category_names_are_unique_ignoring_case() {
     let shop = Shop::without_consumers().await;
     let create = |name: &str| {
-        shop.products
-            .create_category(&shop.admin, CreateCategory { name: name.to_owned(), description: None, parent_id: None })
+        shop.products.create_category(&shop.admin, CreateCategory { name: name.to_owned(), ..Default::default() })
     };
     let mut ids = Vec::new();
     for name in ["Tea", "beer", "Coffee"] {
@@ -203,8 +202,11 @@ async fn category_names_are_unique_ignoring_case() {
 async fn renaming_a_category_updates_its_products_immediately() {
     let shop = Shop::without_consumers().await;
     let (products, admin, anyone) = (&shop.products, &shop.admin, &shop.anyone);
-    let new =
-        |name: &str| CreateCategory { name: name.to_owned(), description: Some("Leaves".to_owned()), parent_id: None };
+    let new = |name: &str| CreateCategory {
+        name: name.to_owned(),
+        description: Some("Leaves".to_owned()),
+        ..Default::default()
+    };
     let [tea, coffee] = [new("Tea"), new("Coffee")].map(|new| products.create_category(admin, new));
     let (tea, coffee) = (tea.await.unwrap(), coffee.await.unwrap());
     let inside = CreateProduct { category_id: Some(tea.id), ..new_product("A", 1) };
@@ -217,7 +219,7 @@ async fn renaming_a_category_updates_its_products_immediately() {
         products.all_categories(anyone).await.unwrap().into_iter().map(|category| category.name).collect()
     };
     assert_eq!((found("tea").await.len(), names().await), (1, vec!["Coffee".to_owned(), "Tea".to_owned()]));
-    let named = |name: &str| UpdateCategory { name: Some(name.to_owned()), description: None, parent_id: None };
+    let named = |name: &str| UpdateCategory { name: Some(name.to_owned()), ..Default::default() };
 
     let renamed = products.update_category(admin, tea.id, named(" Infusions ")).await.unwrap();
     assert_eq!((renamed.name.as_str(), renamed.description.as_deref()), ("Infusions", Some("Leaves")));
@@ -227,7 +229,7 @@ async fn renaming_a_category_updates_its_products_immediately() {
 
     let taken = refusal(409, "category_name_already_exists");
     assert_eq!(code(products.update_category(admin, tea.id, named("COFFEE")).await), taken);
-    let bare = UpdateCategory { name: None, description: Some(None), parent_id: None };
+    let bare = UpdateCategory { description: Some(None), ..Default::default() };
     assert_eq!(products.update_category(admin, coffee.id, bare).await.unwrap().description, None);
     let nothing = UpdateCategory::default();
     assert_eq!(products.update_category(admin, tea.id, nothing.clone()).await.unwrap(), renamed);
@@ -239,7 +241,7 @@ async fn renaming_a_category_updates_its_products_immediately() {
 async fn only_an_empty_category_is_deleted() {
     let shop = Shop::without_consumers().await;
     let (products, admin) = (&shop.products, &shop.admin);
-    let new = || CreateCategory { name: "Tea".into(), description: None, parent_id: None };
+    let new = || CreateCategory { name: "Tea".into(), ..Default::default() };
     let tea = products.create_category(admin, new()).await.unwrap();
     let inside = CreateProduct { category_id: Some(tea.id), ..new_product("A", 1) };
     let inside = products.create_product(admin, inside).await.unwrap();
@@ -266,7 +268,7 @@ async fn only_an_empty_category_is_deleted() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn renaming_or_deleting_a_category_is_safe_during_product_writes() {
     let shop = Arc::new(Shop::without_consumers().await);
-    let new = CreateCategory { name: "Name 0".into(), description: None, parent_id: None };
+    let new = CreateCategory { name: "Name 0".into(), ..Default::default() };
     let id = shop.products.create_category(&shop.admin, new).await.unwrap().id;
     let is_in = Some(Some(id));
     let writers = (0..4).map(|writer| {
@@ -284,7 +286,7 @@ async fn renaming_or_deleting_a_category_is_safe_during_product_writes() {
     });
     let writers: Vec<_> = writers.collect();
     for n in 1..=30 {
-        let name = UpdateCategory { name: Some(format!("Name {n}")), description: None, parent_id: None };
+        let name = UpdateCategory { name: Some(format!("Name {n}")), ..Default::default() };
         shop.products.update_category(&shop.admin, id, name).await.unwrap();
     }
     for writer in writers {
@@ -296,7 +298,7 @@ async fn renaming_or_deleting_a_category_is_safe_during_product_writes() {
     assert_eq!(counts, [("Name 30".to_owned(), 40)]);
 
     for n in 0..20 {
-        let new = CreateCategory { name: format!("Short-lived {n}"), description: None, parent_id: None };
+        let new = CreateCategory { name: format!("Short-lived {n}"), ..Default::default() };
         let id = shop.products.create_category(&shop.admin, new).await.unwrap().id;
         let inside = CreateProduct { category_id: Some(id), ..new_product(&format!("LATE-{n}"), 1) };
         let (made, deleted) = tokio::join!(

@@ -7,7 +7,7 @@ use service::{Error, PageQuery};
 use crate::support::{Shop, new_product};
 
 async fn category(shop: &Shop, name: &str, parent_id: Option<CategoryId>) -> Result<CategoryId, Error> {
-    let new = CreateCategory { name: name.into(), description: None, parent_id };
+    let new = CreateCategory { name: name.into(), parent_id, ..Default::default() };
     Ok(shop.products.create_category(&shop.admin, new).await?.id)
 }
 

@@ -181,13 +181,13 @@ async fn the_http_client_behaves_like_the_service() {
     let http = ProductsClient::http(&url).unwrap();
     let local: &dyn ProductsApi = &*shop.products;
 
-    let category = CreateCategory { name: "Tea".into(), description: Some("Leaves".into()), parent_id: None };
+    let category = CreateCategory { name: "Tea".into(), description: Some("Leaves".into()), ..Default::default() };
     let category = http.create_category(&shop.admin, category).await.unwrap();
-    let change = UpdateCategory { name: Some("Fine tea".into()), description: Some(None), parent_id: None };
+    let change = UpdateCategory { name: Some("Fine tea".into()), description: Some(None), ..Default::default() };
     let category = http.update_category(&shop.admin, category.id, change).await.unwrap();
     assert_eq!((category.name.as_str(), &category.description), ("Fine tea", &None));
     assert_eq!(http.delete_category(&shop.admin, category.id).await, Ok(category.clone()));
-    let category = CreateCategory { name: "Tea".into(), description: Some("Leaves".into()), parent_id: None };
+    let category = CreateCategory { name: "Tea".into(), description: Some("Leaves".into()), ..Default::default() };
     let category = http.create_category(&shop.admin, category).await.unwrap();
     let mut made: Vec<Product> = Vec::new();
     for n in 0..3 {

@@ -134,7 +134,7 @@ async fn products_of_several_categories_are_listed_in_one_call() {
     let shop = Shop::without_consumers().await;
     let mut categories = Vec::new();
     for name in ["Tea", "Coffee", "Empty"] {
-        let category = CreateCategory { name: name.into(), description: None, parent_id: None };
+        let category = CreateCategory { name: name.into(), ..Default::default() };
         categories.push(shop.products.create_category(&shop.admin, category).await.unwrap().id);
     }
     for n in 0..5 {

@@ -4,6 +4,7 @@
 
 mod caching;
 mod catalogue;
+mod category_pages;
 mod category_tree;
 mod demo;
 mod duplicate;
@@ -12,6 +13,7 @@ mod imports;
 mod lists;
 mod paging;
 mod plans;
+mod redirects;
 mod reservations;
 mod schema;
 mod search;

@@ -39,7 +39,7 @@ async fn write_between_pages(owner: &Client, last: Uuid, new: NewIds) {
 #[tokio::test]
 async fn pages_of_products_survive_writes_in_every_order() {
     let shop = Shop::without_consumers().await;
-    let category = CreateCategory { name: "Tea".to_owned(), description: None, parent_id: None };
+    let category = CreateCategory { name: "Tea".to_owned(), ..Default::default() };
     let category = shop.products.create_category(&shop.admin, category).await.unwrap().id;
     for (number, (name, price)) in [
         ("Verbena tea", "3.00"),
@@ -98,7 +98,7 @@ async fn pages_of_products_survive_writes_in_every_order() {
 async fn pages_of_categories_survive_writes() {
     let shop = Shop::without_consumers().await;
     for number in 0..5 {
-        let category = CreateCategory { name: format!("Kind {number}"), description: None, parent_id: None };
+        let category = CreateCategory { name: format!("Kind {number}"), ..Default::default() };
         shop.products.create_category(&shop.admin, category).await.unwrap();
     }
     let products = shop.another(Backend::in_process()).await;

@@ -112,6 +112,7 @@ async fn searches_use_indexes() {
     let query = RelatedQuery { ids: ids.iter().map(|product| product.id).collect(), limit: Some(24) };
     let read = || async { service.related_products(anyone, &query).await.unwrap() };
     measured.assert_indexed("related products", SETTLED, read).await;
+    assert_eq!(service.largest_categories(anyone).await.unwrap().items.len(), 12);
     let whole = service.facets(anyone, &ProductFilter::default()).await.unwrap();
     assert_eq!((whole.total_count, whole.total_count_is_exact), (10_000, false));
     assert!(!whole.categories_are_exact && !whole.stock_is_exact);

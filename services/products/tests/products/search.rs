@@ -260,7 +260,7 @@ fn without_trigrams() -> migrate::Migrations {
 }
 
 async fn category(shop: &Shop, name: &str) -> events::CategoryId {
-    let new = CreateCategory { name: name.into(), description: None, parent_id: None };
+    let new = CreateCategory { name: name.into(), ..Default::default() };
     shop.products.create_category(&shop.admin, new).await.unwrap().id
 }
 

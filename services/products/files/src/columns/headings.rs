@@ -53,6 +53,9 @@ pub(super) const SHOPIFY: &[(&str, Column)] = &[
     ("Image Position", ImagePosition),
     ("Variant Image", VariantImage),
     ("Variant image URL", VariantImage),
+    ("Image Alt Text", ImageAlt),
+    ("SEO Title", SeoTitle),
+    ("SEO Description", SeoDescription),
 ];
 
 pub(super) const WOOCOMMERCE: &[(&str, Column)] = &[
@@ -89,6 +92,15 @@ pub(super) const WOOCOMMERCE: &[(&str, Column)] = &[
     ("Attribute 2 value(s)", OptionValue(2)),
     ("Attribute 3 name", OptionName(3)),
     ("Attribute 3 value(s)", OptionValue(3)),
+];
+
+/// Yoast SEO, Rank Math and Variation Swatches.
+pub(super) const WOOCOMMERCE_PLUGINS: &[(&str, Column)] = &[
+    ("Meta: _yoast_wpseo_title", SeoTitle),
+    ("Meta: _yoast_wpseo_metadesc", SeoDescription),
+    ("Meta: rank_math_title", SeoTitle),
+    ("Meta: rank_math_description", SeoDescription),
+    ("Swatches Attributes", Swatches),
 ];
 
 pub(super) const VENDURE: &[(&str, Column)] = &[
@@ -177,6 +189,10 @@ pub(super) const PROST: &[(&str, Column)] = &[
     ("safety_information", SafetyInformation),
     ("metadata", Metadata),
     ("private_metadata", PrivateMetadata),
+    ("seo_title", SeoTitle),
+    ("seo_description", SeoDescription),
+    ("image_alts", ImageAlts),
+    ("swatches", Swatches),
     ("stock_counted", StockCounted),
 ];
 

@@ -146,7 +146,9 @@ fn woocommerce_type_position(headings: &[Heading], first_row: Record<'_>, vocabu
 }
 
 fn detect_format(headings: &[Heading], type_position: Option<usize>, vocabulary: &Vocabulary) -> Format {
-    let is_generic = |key: &Key| vocabulary.prost.get(key).is_some_and(|(column, _)| column.is_generic());
+    let dictionaries = [&vocabulary.prost, &vocabulary.shopify, &vocabulary.woocommerce];
+    let is_generic =
+        |key: &Key| dictionaries.iter().filter_map(|one| one.get(key)).any(|(column, _)| column.is_generic());
     let keys = || headings.iter().filter_map(Heading::key).filter(|key| !is_generic(key));
     let has = |patterns: &[&str]| keys().any(|key| patterns.contains(&key.pattern.as_str()));
     let known = |format| keys().filter(|key| vocabulary.of(format).get(key).is_some()).count();

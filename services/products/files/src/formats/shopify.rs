@@ -6,7 +6,7 @@ use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::{Row, Sheet};
 use crate::values::tax::Tax;
-use crate::values::{self, description, images, list, price, quantity, text};
+use crate::values::{self, description, images, list, presentation, price, quantity, text};
 use crate::{CategoryPath, Field, OptionValue, Product, Variant, assemble};
 
 /// Product-level values that apply to its variants.
@@ -40,6 +40,7 @@ fn is_variant(row: Row<'_>) -> bool {
 fn product(group: &Group<'_>) -> Result<(Product, Shared), Rejection> {
     let (text_row, first) = (group.source(Column::Description), group.first());
     let (description, description_html) = description::from_html(text_row, text_row.field(Column::Description));
+    let images = first.peek(Column::Name).and_then(|_| gallery(group));
     let product = Product {
         handle: text::handle(first),
         name: text::short(group.source(Column::Name), Column::Name),
@@ -48,7 +49,8 @@ fn product(group: &Group<'_>) -> Result<(Product, Shared), Rejection> {
         brand: text::short_field(group.source(Column::Brand), Column::Brand),
         tags: list::tags_column(group.source(Column::Tags)),
         categories: categories(group),
-        images: if first.peek(Column::Name).is_some() { gallery(group) } else { None },
+        image_alts: images.as_ref().and_then(|_| presentation::alts_of_rows(first, &group.rows)),
+        images,
         ..Product::default()
     };
     let is_published = values::flag(group.source(Column::Published), Column::Published, &[])?;

@@ -59,7 +59,7 @@ pub(crate) fn single(row: Row<'_>, address: Field<impl AsRef<str>>) -> Field<Str
     }
 }
 
-fn check(row: Row<'_>, address: &str) -> Result<String, &'static str> {
+pub(super) fn check(row: Row<'_>, address: &str) -> Result<String, &'static str> {
     let after = |scheme: &'static str| {
         let (start, rest) = address.split_at_checked(scheme.len())?;
         start.eq_ignore_ascii_case(scheme).then_some((scheme, rest))

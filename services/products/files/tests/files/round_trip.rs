@@ -95,6 +95,8 @@ prop_compose! {
 prop_compose! {
     fn product()(
         (manufacturer, safety_information) in (field(line()), field(vec(line(), 1..3))),
+        (seo_title, seo_description) in (field(line()), field(line())),
+        (alts, swatches) in (btree_map(image(), line(), 0..3), btree_map(line(), "#[0-9a-f]{6}", 0..3)),
         (name, brand, tags) in (line(), field(line()), vec(line(), 0..4)),
         (lines, markup) in (field(vec(line(), 1..3)), option::of(line())),
         (categories, images) in (vec(vec(line(), 1..4), 0..4), vec(image(), 0..4)),
@@ -113,6 +115,10 @@ prop_compose! {
             brand,
             manufacturer,
             safety_information: safety_information.map(|lines| lines.join("\n")),
+            seo_title,
+            seo_description,
+            image_alts: Some(alts),
+            swatches: Some(swatches),
             tags: Some(distinct(tags)),
             categories: Some(distinct(categories)),
             images: Some(distinct(images)),

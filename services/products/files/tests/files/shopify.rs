@@ -39,7 +39,7 @@ fn new_headings_are_read() {
     assert_eq!(variants.iter().flat_map(|v| v.stock_policy).collect::<Vec<_>>(), [Tracked, Backorder, Untracked]);
     assert_eq!(variants[0].barcode, text("0123"));
     assert_eq!(variants[0].net_content, Field::Value(NetContent { amount: 750.into(), unit: Unit::Ml }));
-    assert_eq!(catalogue.unused_columns, ["SEO title"]);
+    assert_eq!(wine.seo_title, text("x"));
 }
 
 #[test]

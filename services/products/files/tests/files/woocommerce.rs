@@ -196,3 +196,16 @@ fn ids_dates_and_names_are_read_as_spreadsheets_write_them() {
     let expected = ["[Size=S] A 5.00 (was 9.00)", "[Size=M] B 9.00", "[Size=L] C 5.00 (was 9.00)", "[Size=XL] D 9.00"];
     assert_eq!(summary(&catalogue), expected.map(|variant| format!("Wool cap {variant}")));
 }
+
+#[test]
+fn columns_of_seo_and_swatch_plugins_are_read() {
+    let catalogue = read(
+        r##"Type,SKU,Name,Regular price,Meta: _yoast_wpseo_title,Meta: rank_math_description,Swatches Attributes
+simple,C,Cap,5,%%title%% %%sep%%,80% wool &amp; 20% silk,"{""Colour"":{""terms"":{""Navy"":{""color"":""#00A""},""Tartan"":{""color"":""""}}}}"
+"##,
+    );
+    let cap = &catalogue.products[0];
+    assert!(cap.seo_title.is_absent());
+    assert_eq!(cap.seo_description, text("80% wool & 20% silk"));
+    assert_eq!(cap.swatches, Some([("Navy".to_owned(), "#0000aa".to_owned())].into()));
+}

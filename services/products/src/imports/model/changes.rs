@@ -6,6 +6,7 @@ use products_client::{NetContent, Product, ProductOption};
 
 use super::export;
 use super::snapshot::Safety;
+use crate::model::presentation::Presentation;
 use crate::model::variants::Group;
 
 const VALUE_CHARS: usize = 80;
@@ -48,6 +49,17 @@ impl Changes {
     pub fn compare_groups(&mut self, from: &Group, to: &Group) {
         self.compare("handle", &from.slug, &to.slug, String::clone);
         self.compare("description", &from.description_html, &to.description_html, |one| list(one, String::clone));
+        self.compare_presentation(&from.presentation, &to.presentation);
+    }
+
+    /// Adds the texts for search engines, alt texts and swatches.
+    pub fn compare_presentation(&mut self, from: &Presentation, to: &Presentation) {
+        self.compare("seo_title", &from.seo_title, &to.seo_title, |one| list(one, String::clone));
+        self.compare("seo_description", &from.seo_description, &to.seo_description, |one| list(one, String::clone));
+        self.compare("image_alts", &from.image_alts, &to.image_alts, |all| list(all, |image| image.alt.clone()));
+        self.compare("swatches", &from.swatches, &to.swatches, |all| {
+            list(all, |one| format!("{}: {}", one.value, one.color))
+        });
     }
 
     /// Adds the safety fields.

@@ -1,5 +1,7 @@
 //! Converts the shop's products to the model of `catalogue_files`.
 
+use std::collections::BTreeMap;
+
 use catalogue_files as file;
 use events::{Metadata, MetadataChange, ProductGroupId};
 use products_client::imports::DecimalSeparator;
@@ -7,10 +9,12 @@ use products_client::{ContentUnit, NetContent, Product, StockPolicy};
 
 use super::categories::Tree;
 use super::snapshot::ShopProduct;
+use crate::model::presentation::Presentation;
 
 /// A product as it is exported; `None` if it has no variants.
 pub fn product(shop: &ShopProduct, categories: &Tree) -> Option<file::Product> {
     let first = shop.variants.first()?;
+    let presentation = &shop.group.presentation;
     Some(file::Product {
         line: 0,
         handle: Some(shop.group.slug.clone()),
@@ -21,6 +25,10 @@ pub fn product(shop: &ShopProduct, categories: &Tree) -> Option<file::Product> {
         brand: first.brand.clone().into(),
         manufacturer: shop.safety.manufacturer.clone().into(),
         safety_information: shop.safety.information.clone().into(),
+        seo_title: presentation.seo_title.clone().into(),
+        seo_description: presentation.seo_description.clone().into(),
+        image_alts: Some(image_alts(presentation)),
+        swatches: Some(swatches(presentation)),
         tags: Some(first.tags.clone()),
         categories: Some(first.category_ids.iter().map(|id| categories.path(*id)).collect()),
         images: Some(shop.gallery().to_vec()),
@@ -59,6 +67,16 @@ fn variant(shop: &ShopProduct, variant: &Product) -> file::Variant {
         id: Some(variant.id.to_string()),
         version: Some(variant.version),
     }
+}
+
+/// The alt texts by image.
+pub fn image_alts(presentation: &Presentation) -> BTreeMap<String, String> {
+    presentation.image_alts.iter().map(|image| (image.url.clone(), image.alt.clone())).collect()
+}
+
+/// The colours by option value.
+pub fn swatches(presentation: &Presentation) -> BTreeMap<String, String> {
+    presentation.swatches.iter().map(|swatch| (swatch.value.clone(), swatch.color.clone())).collect()
 }
 
 fn entries(metadata: &Metadata) -> Vec<MetadataChange> {

@@ -10,6 +10,7 @@ use events::ProductGroupId;
 use products_client::Product;
 
 use crate::model::entry;
+use crate::model::variants::Group;
 
 /// The waits before the second, third and fourth attempt of a download.
 const RETRY_DELAYS: [Duration; 3] = [Duration::from_secs(1), Duration::from_secs(4), Duration::from_secs(15)];
@@ -54,10 +55,24 @@ impl Stored {
         Product { image_url, images: self.gallery(&variant.images), ..variant.clone() }
     }
 
+    /// A group of the shop with its downloaded images, which keep their alt texts.
+    pub fn in_group(&self, mut group: Group) -> Group {
+        group.images = self.gallery(&group.images);
+        let mut seen = HashSet::new();
+        group.presentation.image_alts.retain_mut(|image| {
+            image.url = self.shown(&image.url);
+            seen.insert(image.url.clone())
+        });
+        group
+    }
+
     /// A product of a file with the addresses that the shop shows.
     pub fn in_file(&self, product: &file::Product) -> file::Product {
         let mut product = product.clone();
         product.images = product.images.map(|images| self.gallery(&images));
+        // Reversed, so that the first text wins for two URLs of one image, as in `in_group`.
+        let shown = |(url, alt): (String, String)| (self.shown(&url), alt);
+        product.image_alts = product.image_alts.map(|alts| alts.into_iter().rev().map(shown).collect());
         for row in &mut product.variants {
             if let Field::Value(address) = &mut row.image {
                 *address = self.shown(address);

@@ -4,12 +4,13 @@ use std::cmp::Ordering;
 
 use catalogue_files::{self as file, Field};
 use events::{CategoryId, Currency, Money, ZERO_TAX_CLASS, tax_class_key};
-use products_client::{ContentUnit, NetContent, Product, ProductOption, StockPolicy};
+use products_client::{ContentUnit, ImageAlt, NetContent, Product, ProductOption, StockPolicy, Swatch};
 use rust_decimal::Decimal;
 
 use super::export;
 use super::snapshot::LastImport;
 use crate::model::entry::distinct;
+use crate::model::presentation::Presentation;
 
 /// Applies the fields that all variants of a product share, except name and images.
 pub fn shared_fields(variant: &mut Product, product: &file::Product, category_ids: Option<&[CategoryId]>) {
@@ -24,6 +25,19 @@ pub fn shared_fields(variant: &mut Product, product: &file::Product, category_id
         variant.category_ids = distinct(ids.iter().chain(more).copied());
         variant.category_id = ids.first().copied();
     }
+}
+
+/// Applies the texts for search engines, alt texts and swatches. A list that differs only in its order stays.
+pub fn presentation(mut shown: Presentation, product: &file::Product) -> Presentation {
+    apply(&product.seo_title, &mut shown.seo_title);
+    apply(&product.seo_description, &mut shown.seo_description);
+    if let Some(alts) = product.image_alts.clone().filter(|alts| *alts != export::image_alts(&shown)) {
+        shown.image_alts = alts.into_iter().map(|(url, alt)| ImageAlt { url, alt }).collect();
+    }
+    if let Some(swatches) = product.swatches.clone().filter(|swatches| *swatches != export::swatches(&shown)) {
+        shown.swatches = swatches.into_iter().map(|(value, color)| Swatch { value, color }).collect();
+    }
+    shown
 }
 
 /// The row as it applies to an existing variant: the values that the file only assumes are the shop's.

@@ -8,12 +8,12 @@ use service::Error;
 
 use crate::imports::model::categories::{Node, Tree};
 use crate::imports::model::snapshot::{Safety, ShopProduct};
-use crate::model::variants::Group;
-use crate::repository::{product, product_columns};
+use crate::repository::{groups, product, product_columns};
 
 database::statements! {
-    READ_GROUPS = "SELECT id, name, slug, description_html, images, version, manufacturer, safety_information
-        FROM product_groups WHERE id = ANY($1) AND deleted_at IS NULL";
+    READ_GROUPS = "SELECT id, name, slug, description_html, images, version, manufacturer, safety_information,
+            seo_title, seo_description, image_alts, swatches
+        FROM product_groups WHERE id = ANY($1) AND num_nulls(deleted_at) = 1";
     VARIANT_IDS = "SELECT id FROM products WHERE group_id = ANY($1) AND deleted_at IS NULL";
     READ_VARIANTS = concat!("SELECT ", product_columns!(),
         ", p.private_metadata FROM products p WHERE p.id = ANY($1) AND num_nulls(p.deleted_at) = 1 ORDER BY p.id");
@@ -46,14 +46,7 @@ pub async fn products(
 ) -> Result<BTreeMap<ProductGroupId, ShopProduct>, Error> {
     let mut products = BTreeMap::new();
     for row in db.query(READ_GROUPS, &[&group_ids]).await? {
-        let group = Group {
-            id: row.get("id"),
-            name: row.get("name"),
-            slug: row.get("slug"),
-            description_html: row.get("description_html"),
-            images: row.get("images"),
-            version: row.get("version"),
-        };
+        let group = groups::group(&row);
         let safety = Safety { manufacturer: row.get("manufacturer"), information: row.get("safety_information") };
         products
             .insert(group.id, ShopProduct { group, safety, private_metadata: HashMap::new(), variants: Vec::new() });

@@ -180,3 +180,16 @@ async fn downloads_can_be_cancelled_and_do_not_block_other_imports() {
     assert_eq!((cancelled.status, cancelled.summary.unwrap().created), (ImportStatus::Cancelled, 1));
     assert_eq!(importer.count("import_downloads").await, 0);
 }
+
+#[tokio::test]
+async fn an_alt_text_follows_its_downloaded_image() {
+    let (importer, host) = (importer_for_loopback().await, Host::start().await);
+    let file =
+        host.file("cap,Cap,Title,Default Title,C,5,@front.jpg,Red cap\n").replace("Variant Image", "Image Alt Text");
+    importer.import_with(&file, downloading()).await;
+    let group = importer.shop.products.group_by_slug(&importer.shop.anyone, "cap").await.unwrap();
+    assert!(group.images[0].starts_with("/pictures/"));
+    assert_eq!((&group.image_alts[0].url, group.image_alts[0].alt.as_str()), (&group.images[0], "Red cap"));
+    importer.import_with(&file, downloading()).await.has([0, 0, 1, 0]);
+    importer.import(&importer.export().await).await.has([0, 0, 1, 0]);
+}

@@ -90,6 +90,7 @@ fn whole(context: Context<'_>) -> Result<PlannedProduct, String> {
         let has_options = rows.iter().flatten().any(|row| !row.variant.options.is_empty());
         let (old, new) = (&shop.group, &context.group);
         (&old.slug, &old.description_html) != (&new.slug, &new.description_html)
+            || old.presentation != new.presentation
             || (has_options && (&old.name, &old.images) != (&new.name, &new.images))
     };
     // Writing the group raises its version, so that an editor who loaded it before the import gets a conflict.
@@ -120,6 +121,7 @@ fn one_variant(full: &Context<'_>, existing: &Product) -> Result<PlannedProduct,
     }
     let mut changes = Changes::default();
     changes.compare_variants(existing, &ignored, |_| String::new());
+    changes.compare_presentation(&context.group.presentation, &full.group.presentation);
     changes.compare_safety(&context.safety, &full.safety);
     let fields: Vec<String> = changes.0.into_iter().map(|change| change.field).collect();
     let notice = format!(
@@ -178,12 +180,14 @@ impl<'a> Context<'a> {
         // The product page would show the outdated HTML instead of a new text.
         description_html.take_if(|_| product.description.value().is_some_and(|text| Some(text) != old_text));
         merge::apply(&product.description_html, &mut description_html);
+        let presentation = shop.map(|shop| shop.group.presentation.clone()).unwrap_or_default();
         let group = Group {
             id,
             slug: slug.unwrap_or_else(|| free_slug(id, &name, snapshot, rules)),
             name,
             description_html,
             images: product.images.as_deref().or(shop.map(ShopProduct::gallery)).unwrap_or_default().to_vec(),
+            presentation: merge::presentation(presentation, product),
             version: shop.map_or(1, |shop| shop.group.version),
         };
         let mut safety = shop.map(|shop| shop.safety.clone()).unwrap_or_default();

@@ -1,0 +1,236 @@
+//! Categories, and the requests that create or change one.
+
+use chrono::{DateTime, Utc};
+use events::{CategoryId, ProductGroupId};
+use garde::Validate;
+use serde::{Deserialize, Serialize};
+use service::Page;
+use utoipa::ToSchema;
+
+use crate::Product;
+use crate::rules::{is_label, is_picture_url, is_slug, named, not_blank};
+
+/// A category of the catalogue.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Category {
+    /// Category id.
+    pub id: CategoryId,
+    /// Unique among its siblings, ignoring case.
+    pub name: String,
+    /// The category that contains it; null at the top.
+    #[serde(default)]
+    pub parent_id: Option<CategoryId>,
+    /// Short description.
+    pub description: Option<String>,
+    /// When the category was created.
+    pub created_at: DateTime<Utc>,
+    /// When it was last changed.
+    pub updated_at: DateTime<Utc>,
+    /// Unique name for URLs. A rename does not change it.
+    // Empty in a response that a release without slugs stored.
+    #[serde(default)]
+    pub slug: String,
+    /// Its image: a path on the gateway, or an https URL.
+    #[serde(default)]
+    pub image_url: Option<String>,
+    /// Sanitised HTML; null if the description is plain text.
+    #[serde(default)]
+    pub description_html: Option<String>,
+    /// The order of its products in a list without a sort order or search text.
+    #[serde(default)]
+    pub sort: Option<CategorySort>,
+    /// The product groups that come first in the manual order.
+    #[serde(default)]
+    pub product_order: Vec<ProductGroupId>,
+    /// Products that match are members, besides those assigned by hand.
+    #[serde(default)]
+    pub rules: Option<CategoryRules>,
+}
+
+impl Category {
+    /// A top-level category that has only a name.
+    pub fn new(id: CategoryId, name: impl Into<String>) -> Category {
+        let now = Utc::now();
+        Category {
+            id,
+            name: name.into(),
+            parent_id: None,
+            description: None,
+            created_at: now,
+            updated_at: now,
+            slug: String::new(),
+            image_url: None,
+            description_html: None,
+            sort: None,
+            product_order: Vec::new(),
+            rules: None,
+        }
+    }
+}
+
+/// The default order of a category's products.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum CategorySort {
+    /// Those in `product_order`, then the others, newest first.
+    Manual,
+    /// Most recently added first.
+    Newest,
+    /// By name.
+    Name,
+    /// Cheapest first.
+    PriceAsc,
+    /// Most expensive first.
+    PriceDesc,
+}
+
+/// Conditions that fill a category. A product must meet each one that is set. Case and accents are ignored.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct CategoryRules {
+    /// It has one of these tags.
+    #[serde(default)]
+    #[garde(length(max = 50), inner(custom(is_label)))]
+    #[schema(max_items = 50, min_length = 1, max_length = 255)]
+    pub tags: Vec<String>,
+    /// It is of one of these brands.
+    #[serde(default)]
+    #[garde(length(max = 50), inner(custom(is_label)))]
+    #[schema(max_items = 50, min_length = 1, max_length = 255)]
+    pub brands: Vec<String>,
+    /// It has a compare-at price.
+    #[serde(default)]
+    #[garde(skip)]
+    pub on_sale: bool,
+}
+
+/// A new category.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct CreateCategory {
+    /// Unique among its siblings, ignoring case.
+    #[garde(length(chars, max = 100), custom(not_blank))]
+    #[schema(min_length = 1, max_length = 100)]
+    pub name: String,
+    /// Short description.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(length(chars, max = 2000))]
+    #[schema(max_length = 2000)]
+    pub description: Option<String>,
+    /// The category that contains it; categories nest up to 10 levels deep.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub parent_id: Option<CategoryId>,
+    /// Unique name for URLs. Derived from the name by default.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(custom(is_category_slug)))]
+    #[schema(min_length = 1, max_length = 255)]
+    pub slug: Option<String>,
+    /// Its image: a path on the gateway, or an https URL.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(custom(is_picture_url)))]
+    #[schema(max_length = 2048)]
+    pub image_url: Option<String>,
+    /// Formatted description. It is sanitised, and the start of its text becomes `description` unless that is given.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(chars, max = 20_000)))]
+    #[schema(max_length = 20000)]
+    pub description_html: Option<String>,
+    /// The default order of its products.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub sort: Option<CategorySort>,
+    /// The product groups that come first in the manual order.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(max = 1000)))]
+    #[schema(max_items = 1000)]
+    pub product_order: Option<Vec<ProductGroupId>>,
+    /// Products that match are members, besides those assigned by hand.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(dive)]
+    pub rules: Option<CategoryRules>,
+}
+
+/// A category update. Omitted fields are unchanged; `null` clears a field.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct UpdateCategory {
+    /// Unique among its siblings, ignoring case.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(length(chars, max = 100), inner(custom(not_blank)))]
+    #[schema(min_length = 1, max_length = 100)]
+    pub name: Option<String>,
+    /// Short description. `null` removes it.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(inner(length(chars, max = 2000)))]
+    #[schema(value_type = Option<String>, max_length = 2000)]
+    pub description: Option<Option<String>>,
+    /// The category that contains it; `null` moves it to the top.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(skip)]
+    #[schema(value_type = Option<CategoryId>)]
+    pub parent_id: Option<Option<CategoryId>>,
+    /// Unique name for URLs. `null` derives it from the name again. A change adds a redirect.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(inner(inner(custom(is_category_slug))))]
+    #[schema(value_type = Option<String>, min_length = 1, max_length = 255)]
+    pub slug: Option<Option<String>>,
+    /// Its image: a path on the gateway, or an https URL.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(inner(inner(custom(is_picture_url))))]
+    #[schema(value_type = Option<String>, max_length = 2048)]
+    pub image_url: Option<Option<String>>,
+    /// Formatted description. It is sanitised, and the start of its text becomes `description` unless that is given.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(inner(inner(length(chars, max = 20_000))))]
+    #[schema(value_type = Option<String>, max_length = 20000)]
+    pub description_html: Option<Option<String>>,
+    /// The default order of its products.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(skip)]
+    #[schema(value_type = Option<CategorySort>)]
+    pub sort: Option<Option<CategorySort>>,
+    /// The product groups that come first in the manual order.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(max = 1000)))]
+    #[schema(max_items = 1000)]
+    pub product_order: Option<Vec<ProductGroupId>>,
+    /// Products that match are members, besides those assigned by hand.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(dive)]
+    #[schema(value_type = Option<CategoryRules>)]
+    pub rules: Option<Option<CategoryRules>>,
+}
+
+/// A page of one category's products.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct CategoryProducts {
+    /// Id of the requested category.
+    pub category_id: CategoryId,
+    /// The category's products, in its default order or else by name. The cursors also work in the product list with
+    /// the same order.
+    pub products: Page<Product>,
+}
+
+/// Several categories.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct CategoryList {
+    /// The categories.
+    pub items: Vec<Category>,
+}
+
+/// A product image that can stand for a category.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct CategoryCover {
+    /// Id of the requested category.
+    pub category_id: CategoryId,
+    /// A path on the gateway, or an https URL.
+    pub url: String,
+}
+
+fn is_category_slug(slug: &str, (): &()) -> garde::Result {
+    if slug == "all" {
+        return Err(garde::Error::new("must not be \"all\", which is the list of all products"));
+    }
+    is_slug(slug, &())
+}

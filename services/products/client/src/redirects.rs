@@ -1,0 +1,102 @@
+//! Redirects from paths that the shop does not have.
+
+use chrono::{DateTime, Utc};
+use garde::Validate;
+use serde::{Deserialize, Serialize};
+use service::{Caller, Error, Page, PageQuery};
+use utoipa::{IntoParams, ToSchema};
+use uuid::Uuid;
+
+use crate::ProductsClient;
+use crate::rules::is_line;
+
+/// Redirects. Changing the slug of a product or category adds one.
+#[service::api(client = ProductsClient, tag = "redirects")]
+pub trait RedirectsApi: Send + Sync {
+    /// Lists redirects, newest first ({access}).
+    #[get("/redirects", staff(CatalogueRead), id = "list_redirects")]
+    async fn redirects(
+        &self,
+        caller: &Caller,
+        filter: &RedirectFilter,
+        page: &PageQuery,
+    ) -> Result<Page<Redirect>, Error>;
+
+    /// Creates a redirect ({access}).
+    #[post("/redirects", staff(CatalogueWrite), status = 201, errors(409 = "`redirect_exists`, `redirect_loop`"))]
+    async fn create_redirect(&self, caller: &Caller, redirect: CreateRedirect) -> Result<Redirect, Error>;
+
+    /// Deletes a redirect, and returns it ({access}).
+    #[delete("/redirects/{id}", staff(CatalogueWrite))]
+    async fn delete_redirect(&self, caller: &Caller, #[param(Uuid)] id: RedirectId) -> Result<Redirect, Error>;
+
+    /// Returns the target of each path, following chains of redirects.
+    #[post("/redirects/lookup", public, ignores_key)]
+    async fn resolve_redirects(&self, caller: &Caller, lookup: ResolveRedirects) -> Result<RedirectTargets, Error>;
+}
+
+/// Id of a redirect.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(transparent)]
+pub struct RedirectId(pub Uuid);
+
+impl std::fmt::Display for RedirectId {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        self.0.fmt(f)
+    }
+}
+
+/// A redirect. It applies while the shop has no page at `from`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Redirect {
+    /// Its id.
+    pub id: RedirectId,
+    /// The old path: percent-decoded, in lower case, and without a trailing slash.
+    pub from: String,
+    /// A path, or an http or https URL.
+    pub to: String,
+    /// When it was created.
+    pub created_at: DateTime<Utc>,
+}
+
+/// A new redirect.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct CreateRedirect {
+    /// The old path, or a URL with that path, without a query string.
+    #[garde(length(chars, max = 2048))]
+    #[schema(min_length = 1, max_length = 2048)]
+    pub from: String,
+    /// A path, or an http or https URL.
+    #[garde(length(chars, max = 2048))]
+    #[schema(min_length = 1, max_length = 2048)]
+    pub to: String,
+}
+
+/// Filter of the list of redirects.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, Validate)]
+#[into_params(parameter_in = Query)]
+pub struct RedirectFilter {
+    /// Only redirects whose path or target contains this text, ignoring case.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(length(chars, max = 200), inner(custom(is_line)))]
+    #[param(max_length = 200)]
+    pub q: Option<String>,
+}
+
+/// A lookup of redirects.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct ResolveRedirects {
+    /// Up to 200 paths as browsers send them. An invalid or overlong one has no target.
+    #[garde(length(max = 200), inner(length(chars, max = 65_536)))]
+    #[schema(max_items = 200, max_length = 65536)]
+    pub paths: Vec<String>,
+}
+
+/// The result of a lookup.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct RedirectTargets {
+    /// For each path, the value of a `Location` header; null without a redirect.
+    pub targets: Vec<Option<String>>,
+}

@@ -1,0 +1,85 @@
+//! SQL for redirects.
+
+use database::{Connection, Row, Transaction};
+use products_client::redirects::{Redirect, RedirectId};
+use service::{Error, OnConstraint, Page, PageQuery};
+
+use super::model::NewRedirect;
+
+database::statements! {
+    LIST_REDIRECTS = "SELECT id, from_path, target, created_at, number FROM redirects
+        WHERE number < $1 AND (strpos(from_path, $2) > 0 OR strpos(lower(target), $2) > 0) ORDER BY number DESC LIMIT $3";
+    LOCK_REDIRECTS = "SELECT pg_advisory_xact_lock('redirects'::regclass::oid::int, 0)";
+    CLOSES_LOOP = "WITH RECURSIVE chain (path) AS (
+            SELECT $2::text UNION SELECT (SELECT target_path FROM redirects WHERE from_path = path) FROM chain)
+        SELECT EXISTS (SELECT FROM chain WHERE path = $1)";
+    COUNT_MANUAL_REDIRECTS = "SELECT count(*) FROM redirects WHERE NOT is_automatic";
+    INSERT_REDIRECT = "INSERT INTO redirects (from_path, target, target_path) VALUES ($1, $2, $3)
+        RETURNING id, from_path, target, created_at";
+    DELETE_REDIRECT = "DELETE FROM redirects WHERE id = $1 RETURNING id, from_path, target, created_at";
+    /// A chain ends at a product or category that shoppers can see, at a content page, which may exist in another
+    /// service, and after 20 steps. The browser asks again from there.
+    RESOLVE_REDIRECTS = "SELECT (
+            WITH RECURSIVE chain (target, path, step) AS (
+                SELECT target, target_path, 1 FROM redirects WHERE from_path = wanted.path
+                UNION ALL
+                SELECT r.target, r.target_path, step + 1
+                FROM chain, LATERAL (SELECT * FROM redirects WHERE from_path = chain.path OFFSET 0) r
+                WHERE step < 20 AND chain.path !~ '^/pages/[^/]+$'
+                  AND NOT EXISTS (SELECT FROM categories
+                      WHERE slug = substring(chain.path FROM '^/collections/(.+)') AND deleted_at IS NULL OFFSET 0)
+                  AND NOT EXISTS (SELECT FROM products WHERE num_nulls(deleted_at) = 1 AND NOT is_draft AND group_id = (
+                      SELECT id FROM product_groups
+                      WHERE slug = substring(chain.path FROM '^/products/(.+)') AND deleted_at IS NULL) OFFSET 0))
+            SELECT target FROM chain ORDER BY step DESC LIMIT 1)
+        FROM unnest($1::text[]) WITH ORDINALITY AS wanted (path, nth) ORDER BY nth";
+}
+
+/// Reads a page of the redirects that contain a lower-case text.
+pub async fn list(db: &Connection, text: &str, page: &PageQuery) -> Result<Page<Redirect>, Error> {
+    let before = page.after()?.unwrap_or(i64::MAX);
+    let rows = db.query(LIST_REDIRECTS, &[&before, &text, &page.rows()?]).await?;
+    Ok(Page::new(page, rows, |row| row.get::<_, i64>("number"))?.map(|row| redirect(&row)))
+}
+
+/// Keeps others, and slug changes, from adding redirects until the transaction ends.
+pub async fn lock(tx: &Transaction) -> Result<(), Error> {
+    tx.execute(LOCK_REDIRECTS, &[]).await?;
+    Ok(())
+}
+
+/// Whether the target is the old path, or is redirected to it.
+pub async fn closes_loop(tx: &Transaction, new: &NewRedirect) -> Result<bool, Error> {
+    Ok(tx.query_one(CLOSES_LOOP, &[&new.from_path, &new.target_path]).await?.get(0))
+}
+
+/// Counts the redirects that staff created.
+pub async fn count_manual(tx: &Transaction) -> Result<i64, Error> {
+    Ok(tx.query_one(COUNT_MANUAL_REDIRECTS, &[]).await?.get(0))
+}
+
+/// Errors: 409 `redirect_exists`.
+pub async fn insert(tx: &Transaction, new: &NewRedirect) -> Result<Redirect, Error> {
+    let row = tx.query_one(INSERT_REDIRECT, &[&new.from_path, &new.target, &new.target_path]).await;
+    let exists = || Error::conflict("redirect_exists", "this path already has a redirect");
+    Ok(redirect(&row.on_constraint("redirects_from", exists)?))
+}
+
+/// Deletes a redirect if it exists, and returns it.
+pub async fn delete(tx: &Transaction, id: RedirectId) -> Result<Option<Redirect>, Error> {
+    Ok(tx.query_opt(DELETE_REDIRECT, &[&id.0]).await?.as_ref().map(redirect))
+}
+
+/// The target at the end of each path's chain.
+pub async fn resolve(db: &Connection, paths: &[Option<String>]) -> Result<Vec<Option<String>>, Error> {
+    Ok(db.query(RESOLVE_REDIRECTS, &[&paths]).await?.iter().map(|row| row.get(0)).collect())
+}
+
+fn redirect(row: &Row) -> Redirect {
+    Redirect {
+        id: RedirectId(row.get("id")),
+        from: row.get("from_path"),
+        to: row.get("target"),
+        created_at: row.get("created_at"),
+    }
+}
