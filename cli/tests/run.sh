@@ -74,7 +74,7 @@ slow_rust_tests() {
     fi
 }
 
-doc_tests() (cd "$root" && cargo test --workspace --locked --doc --quiet)
+doc_tests() (cd "$root" && RUSTDOC=$root/cli/tests/rustdoc.sh cargo test --workspace --locked --doc --quiet)
 
 # cargo-deny from the path, or from where an earlier run put it.
 find_deny() {
@@ -255,16 +255,6 @@ web_script() (need_node && cd "$root/web/$1" && install_web && "${npm[@]}" run -
 # Checks the examples' types and lints them, with the ESLint of web/shop. A browser test runs them.
 example_checks() (need_node && cd "$root/examples" && install_web && "${npm[@]}" run --silent test)
 
-# A short load: whether bench still works, and no order fails under it. It says nothing about speed: this is a debug build.
-bench_smoke() {
-    local report completed errors
-    report=$("$binary" --data-dir "$scratch/load" bench checkout --clients 8 --seconds 3 --runs 1 --json) || return 1
-    completed=$(sed -n 's/.*"completed": *\([0-9]*\).*/\1/p' <<<"$report")
-    errors=$(sed -n 's/.*"errors": *\([0-9]*\).*/\1/p' <<<"$report")
-    say "$completed orders confirmed, $errors errors"
-    [ "$errors" = 0 ] && [ "${completed:-0}" -gt 0 ]
-}
-
 # The servers that the tests started and left for each other, and the shops of tests that were cut off.
 clean_up() {
     local folder job
@@ -322,13 +312,12 @@ slow_steps() {
     step "slow Rust tests" slow_rust_tests
     step "documentation tests" doc_tests
     browser_steps
-    step "benchmark smoke test" bench_smoke
 }
 
 every_test() {
     binary=$target/debug/prost
-    scratch=$target/test-shops
-    export TESTKIT_DIR=$target/test-servers
+    scratch=${TEST_DATA_DIR:-$target}/test-shops
+    export TESTKIT_DIR=${TEST_DATA_DIR:-$target}/test-servers
     trap clean_up EXIT
     quick_steps
     if passed_so_far; then slow_steps; else not_run "all later steps" "a quick check failed"; fi

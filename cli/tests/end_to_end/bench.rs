@@ -1,5 +1,4 @@
-//! Smoke tests of `prost bench`: runs each scenario briefly and checks its responses, not its speed. `./prost test`
-//! runs `checkout` itself.
+//! Smoke tests of `prost bench`: runs each scenario briefly and checks its responses, not its speed.
 
 use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};
@@ -52,6 +51,7 @@ fn every_scenario_runs_without_errors() {
     let scenarios = [
         "purchase",
         "purchase-email",
+        "checkout",
         "latency",
         "catalog",
         "catalog-signed-in",

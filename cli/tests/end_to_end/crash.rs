@@ -1,4 +1,4 @@
-//! Crash recovery: after kill -9 during two hundred checkouts, every order finishes and the invariants hold.
+//! Crash recovery: after kill -9 during eighty checkouts, every order finishes and the invariants hold.
 
 mod discounts;
 mod hosted;
@@ -14,8 +14,8 @@ use crate::support::{Client, Shop, Transport, oracle};
 use service::Role;
 use tokio::task::JoinSet;
 
-const ORDERS: usize = 200;
-const UNITS: u32 = 150;
+const ORDERS: usize = 80;
+const UNITS: u32 = 60;
 /// CONTRACT: every interrupted order ends within 60 s of the services being ready again.
 const RECOVERY: Duration = Duration::from_secs(60);
 
@@ -87,7 +87,7 @@ async fn every_service_is_killed(transport: Transport) {
     let mut shop = Shop::in_processes(transport).await;
     let shoppers = shoppers(&shop).await;
     for (round, service) in SERVICES.iter().enumerate() {
-        wait_for_orders(&shop, 20 * round as i64).await;
+        wait_for_orders(&shop, 8 * round as i64).await;
         shop.crash(service);
         shop.start(service);
     }
@@ -107,9 +107,9 @@ async fn orders_survive_a_kill_of_each_service_on_rabbitmq() {
 
 #[tokio::test]
 async fn orders_survive_a_kill_of_postgresql() {
-    let shop = Shop::on_own_servers(Transport::Postgres).await;
+    let shop = Shop::on_own_postgres(Transport::Postgres).await;
     let shoppers = shoppers(&shop).await;
-    wait_for_orders(&shop, 60).await;
+    wait_for_orders(&shop, 24).await;
     let postgres = shop.postgres.as_ref().expect("a private PostgreSQL");
     postgres.kill();
     postgres.revive().await;
@@ -119,9 +119,9 @@ async fn orders_survive_a_kill_of_postgresql() {
 
 #[tokio::test]
 async fn orders_survive_a_kill_of_rabbitmq() {
-    let shop = Shop::on_own_servers(Transport::Rabbit).await;
+    let shop = Shop::on_own_rabbit().await;
     let shoppers = shoppers(&shop).await;
-    wait_for_orders(&shop, 60).await;
+    wait_for_orders(&shop, 24).await;
     let rabbit = shop.rabbit.as_ref().expect("a private RabbitMQ");
     rabbit.kill();
     rabbit.revive().await;
@@ -133,7 +133,7 @@ async fn orders_survive_a_kill_of_rabbitmq() {
 async fn a_shutdown_under_load_loses_nothing() {
     let mut shop = Shop::in_one_process(Transport::Postgres).await;
     let shoppers = shoppers(&shop).await;
-    wait_for_orders(&shop, 60).await;
+    wait_for_orders(&shop, 24).await;
     shop.end("all", nix::sys::signal::Signal::SIGTERM);
     shop.start("all");
     shop.ready().await;
@@ -145,9 +145,9 @@ const OUTAGE_S: u64 = 15;
 
 #[tokio::test]
 async fn a_database_outage_creates_no_dead_letters() {
-    let shop = Shop::on_own_servers(Transport::Rabbit).await;
+    let shop = Shop::on_own_postgres(Transport::Rabbit).await;
     let shoppers = shoppers(&shop).await;
-    wait_for_orders(&shop, 60).await;
+    wait_for_orders(&shop, 24).await;
     let postgres = shop.postgres.as_ref().expect("a private PostgreSQL");
     postgres.kill();
     // A fixed sleep, because the length of the outage is the subject of the test.

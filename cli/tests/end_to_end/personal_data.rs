@@ -59,7 +59,7 @@ async fn everywhere(shop: &Shop, text: &str) -> BTreeSet<String> {
 
 #[tokio::test]
 async fn personal_data_is_stored_as_documented_until_the_account_is_closed() {
-    let shop = Shop::on_own_servers(Transport::Postgres).await;
+    let shop = Shop::on_own_postgres(Transport::Postgres).await;
     log_every_statement(&shop).await;
     let admin = shop.client().signed_in(Role::Admin);
     let product = admin.create_product("Assam", "6.10", 5).await;

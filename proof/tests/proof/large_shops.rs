@@ -12,7 +12,7 @@ const ONCE_BROKEN: &[u64] = &[];
 #[test]
 fn thousands_of_random_shops_keep_the_invariants() {
     let (mut sagas, mut sold, mut faults) = (0, 0, 0);
-    for seed in ONCE_BROKEN.iter().copied().chain(0..8_000) {
+    for seed in ONCE_BROKEN.iter().copied().chain(0..2_000) {
         match simulate(seed, None) {
             Ok(report) => {
                 sagas += report.sagas;

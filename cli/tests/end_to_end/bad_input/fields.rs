@@ -77,7 +77,8 @@ impl<'a> Target<'a> {
         for input in &self.inputs {
             // A percentage may have more digits than money.
             let is_amount = input.type_name == "Decimal" && !input.pointer.to_lowercase().ends_with("percent");
-            let bad = values(input.kind).into_iter().chain(is_amount.then(amounts).into_iter().flatten());
+            let field = format!("{}{}", self.rule.name, input.pointer);
+            let bad = values(input.kind, &field).into_iter().chain(is_amount.then(amounts).into_iter().flatten());
             cases.extend(bad.map(|bad| self.case(input, &bad)));
             let must = if input.is_required { Must::Refuse } else { Must::Survive };
             let what = |what: &str| format!("{what} at {}", input.pointer);

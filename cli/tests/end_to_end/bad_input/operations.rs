@@ -155,7 +155,7 @@ impl<'a> Target<'a> {
     fn in_body(&self, body: &Value, input: &Input) -> Vec<BadRequest> {
         let kind = kind(&input.schema);
         let is_amount = input.pointer.ends_with("/amount") && kind == Kind::Formatted;
-        let mut all = values(kind);
+        let mut all = values(kind, &format!("{}{}", self.name(), input.pointer));
         all.extend(if is_amount { amounts() } else { Vec::new() });
         let case = |bad: Bad| BadRequest {
             what: format!("{} at {}", bad.what, input.pointer),

@@ -5,6 +5,9 @@ use serde_json::{Map, Value, json};
 /// Above every length limit.
 const TOO_LONG: usize = 100_001;
 
+/// A field gets one in this many of the values that shared code handles.
+const SAMPLE: usize = 4;
+
 /// Fragments of the values below, used to detect them in logs.
 pub const MARKERS: [&str; 7] =
     ["drop table", "<script>", "etc/passwd", "set-cookie", "or%201=1", "\u{202e}", "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx"];
@@ -70,8 +73,25 @@ fn of_other_types(kind: Kind) -> Vec<Bad> {
     all.into_iter().filter(|(of, what, _)| !is_own(*of, what)).map(|(_, what, raw)| ill_typed(what, raw)).collect()
 }
 
-/// Returns all bad values for a field of this type.
-pub fn values(kind: Kind) -> Vec<Bad> {
+/// Returns the bad values for one field: those that need a check of its own, and a sample of the others, which the
+/// field's name selects. `BAD_INPUT=all` selects every value.
+pub fn values(kind: Kind, field: &str) -> Vec<Bad> {
+    let is_exhaustive = std::env::var("BAD_INPUT").is_ok_and(|value| value == "all");
+    let offset: usize = field.bytes().map(usize::from).sum();
+    let is_selected = |index: usize| is_exhaustive || (offset + index).is_multiple_of(SAMPLE);
+    let numbered = all_values(kind).into_iter().enumerate();
+    numbered.filter(|(index, bad)| is_selected(*index) || needs_own_check(kind, bad)).map(|(_, bad)| bad).collect()
+}
+
+fn needs_own_check(kind: Kind, bad: &Bad) -> bool {
+    match kind {
+        Kind::Text => ["a NUL", "too long a text", "nothing", "blanks"].contains(&bad.what),
+        Kind::Integer => !bad.is_ill_typed,
+        Kind::Formatted | Kind::Boolean | Kind::Object | Kind::List => false,
+    }
+}
+
+fn all_values(kind: Kind) -> Vec<Bad> {
     let own = match kind {
         Kind::Text => texts(),
         Kind::Formatted => texts().into_iter().map(|bad| Bad { must: Must::Refuse, ..bad }).collect(),

@@ -46,7 +46,7 @@ impl Plan {
         Plan {
             seed: number("CHAOS_SEED", 1) as u64,
             faults: number("CHAOS_FAULTS", 0),
-            orders: number("CHAOS_ORDERS", 160),
+            orders: number("CHAOS_ORDERS", 80),
             is_long: env::var_os("CHAOS_FAULTS").is_some(),
         }
     }

@@ -6,12 +6,13 @@ use service::Role;
 use testkit::{eventually, reserve_ports};
 use tokio::task::JoinSet;
 
-use super::{ORDERS, RECOVERY};
+use super::RECOVERY;
 use crate::support::hosted::persist;
 use crate::support::shop::is_ready;
 use crate::support::{Client, Shop, Transport, oracle};
 
 const LIMIT: usize = 10;
+const ORDERS: usize = 200;
 
 const BLOCKED: &str = "SELECT count(*) FROM pg_stat_activity
     WHERE datname = current_database() AND cardinality(pg_blocking_pids(pid)) > 0";

@@ -70,7 +70,9 @@ impl Deployment {
                     self.until_healthy(&needed).await;
                 }
             }
-            self.start(&name).await;
+            if !self.running.contains_key(&name) {
+                self.start(&name).await;
+            }
         }
         for name in wanted {
             self.until_healthy(name).await;

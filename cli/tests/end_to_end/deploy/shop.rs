@@ -1,5 +1,5 @@
 //! The simulated deployment: it takes orders, each login has its service's permissions, and a single service starts
-//! with its dependencies.
+//! with its dependencies. One test covers all of it, because the servers are slow to start.
 
 use std::time::Duration;
 
@@ -13,8 +13,10 @@ use service::Role;
 const SOON: Duration = Duration::from_secs(60);
 
 #[tokio::test]
-async fn the_deployed_shop_takes_orders_with_least_privilege_logins() {
+async fn the_deployed_shop_takes_orders_with_least_privilege_logins_and_rotated_secrets() {
     let mut deployment = Deployment::prepare().await;
+    deployment.up(&["cart"]).await;
+    assert_eq!(deployment.running(), ["cart", "products", "redis"], "a service starts only its dependencies");
     deployment.up(&["gateway"]).await;
     let client = Client::new(deployment.gateway());
     let product = client.signed_in(Role::Admin).create_product("Oolong", "4.20", 50).await;
@@ -35,11 +37,8 @@ async fn the_deployed_shop_takes_orders_with_least_privilege_logins() {
     brokers_logins_are_confined(&deployment).await;
     databases_logins_are_confined(&deployment).await;
 
-    // Migrating again, as the next deployment does, changes nothing.
-    deployment.up(&["migrate"]).await;
-    let cart = shopper.cart_with(&product, 1).await;
-    let order = shopper.checkout(&cart, "pm_card_visa").await;
-    shopper.order_in(&order, &["CONFIRMED"], SOON).await;
+    // This also migrates again, as the next deployment does.
+    Box::pin(secrets_are_rotated_without_logging_anybody_out(&mut deployment)).await;
 
     for name in ["gateway", "orders", "cart", "products", "users", "payments", "analytics"] {
         deployment.stop(name).await;
@@ -97,11 +96,8 @@ async fn databases_logins_are_confined(deployment: &Deployment) {
 }
 
 /// Follows the steps in `docs/operations.md`.
-#[tokio::test]
-async fn secrets_are_rotated_without_logging_anybody_out() {
+async fn secrets_are_rotated_without_logging_anybody_out(deployment: &mut Deployment) {
     const RESTART_ORDER: [&str; 7] = ["users", "products", "cart", "orders", "payments", "analytics", "gateway"];
-    let mut deployment = Deployment::prepare().await;
-    deployment.up(&["gateway"]).await;
     let client = Client::new(deployment.gateway());
     let product = client.signed_in(Role::Admin).create_product("Sencha", "7.20", 50).await;
     let shopper = client.signed_in(Role::User);
@@ -136,12 +132,4 @@ async fn secrets_are_rotated_without_logging_anybody_out() {
             sells().await;
         }
     }
-}
-
-#[tokio::test]
-async fn a_single_service_starts_with_only_its_dependencies() {
-    let mut deployment = Deployment::prepare().await;
-    deployment.up(&["cart"]).await;
-    assert_eq!(deployment.running(), ["cart", "products", "redis"]);
-    deployment.stop("cart").await;
 }

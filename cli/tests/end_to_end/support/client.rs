@@ -19,7 +19,8 @@ use super::shop::JWT_SECRET;
 pub fn http() -> reqwest::Client {
     static TLS: Once = Once::new();
     TLS.call_once(|| rustls::crypto::ring::default_provider().install_default().expect("installed once"));
-    reqwest::Client::new()
+    // Test shops speak plain HTTP, and reading the system's root certificates is slow.
+    reqwest::Client::builder().tls_certs_only([]).build().expect("an HTTP client")
 }
 
 /// A GraphQL client with an optional token.

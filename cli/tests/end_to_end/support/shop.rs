@@ -117,14 +117,16 @@ impl Shop {
         (shop, logins)
     }
 
-    /// Starts one process per service, on dedicated servers that the test may kill.
-    pub async fn on_own_servers(transport: Transport) -> Shop {
-        let postgres = PrivatePostgres::start().await;
-        let rabbit = match transport {
-            Transport::Rabbit => Some(PrivateRabbit::start().await),
-            Transport::Postgres => None,
-        };
-        let mut shop = Shop::prepare(transport, Some(postgres), rabbit).await;
+    /// Starts one process per service, on a dedicated PostgreSQL that the test may kill.
+    pub async fn on_own_postgres(transport: Transport) -> Shop {
+        let mut shop = Shop::prepare(transport, Some(PrivatePostgres::start().await), None).await;
+        shop.start_each().await;
+        shop
+    }
+
+    /// Starts one process per service, on a dedicated RabbitMQ that the test may kill.
+    pub async fn on_own_rabbit() -> Shop {
+        let mut shop = Shop::prepare(Transport::Rabbit, None, Some(PrivateRabbit::start().await)).await;
         shop.start_each().await;
         shop
     }

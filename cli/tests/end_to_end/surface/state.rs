@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use testkit::eventually;
-use tokio_postgres::Client;
+use tokio_postgres::{Client, Statement};
 
 use super::World;
 use crate::support::oracle;
@@ -93,8 +93,8 @@ impl State {
     }
 }
 
-/// The query for the fingerprints of a database.
-pub async fn fingerprint(database: &Client) -> String {
+/// Prepares the query for the fingerprints of a database, which is slow to plan.
+pub async fn fingerprint(database: &Client) -> Statement {
     let sql = "SELECT n.nspname || '.' || c.relname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
                WHERE c.relkind IN ('r', 'p') AND NOT c.relispartition
                  AND n.nspname NOT LIKE 'pg\\_%' AND n.nspname <> 'information_schema' ORDER BY 1";
@@ -105,5 +105,6 @@ pub async fn fingerprint(database: &Client) -> String {
             "SELECT '{table}', count(*) || ' ' || coalesce(sum(hashtextextended(t::text, 0)::numeric), 0) FROM {table} t"
         )
     };
-    tables.map(print).collect::<Vec<_>>().join(" UNION ALL ")
+    let query = tables.map(print).collect::<Vec<_>>().join(" UNION ALL ");
+    database.prepare(&query).await.expect("prepare the fingerprints")
 }

@@ -8,7 +8,7 @@ use reqwest::{Method, RequestBuilder};
 use serde_json::json;
 use service::{Claims, Role, TokenKeys};
 use testkit::connect;
-use tokio_postgres::Client;
+use tokio_postgres::{Client, Statement};
 
 use super::state;
 use super::{Response, fixtures::PASSWORD};
@@ -21,7 +21,7 @@ pub struct World {
     pub shop: Shop,
     pub database: Client,
     pub analytics: Client,
-    pub fingerprints: BTreeMap<&'static str, String>,
+    pub fingerprints: BTreeMap<&'static str, Statement>,
     pub keys: TokenKeys,
     pub http: reqwest::Client,
 }
