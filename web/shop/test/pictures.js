@@ -1,12 +1,13 @@
-// Screenshots for the project's README: the home page, an order in progress, and the same order in the console.
+// Screenshots of the demo shop for the project's README and the manual.
 //
-//   SHOP=http://127.0.0.1:8080 npm run pictures      → docs/pictures/*.webp
+//   SHOP=http://127.0.0.1:8080 npm run pictures [name…]      → docs/pictures/*.webp
 import { Buffer } from 'node:buffer'
 import { mkdirSync, writeFileSync } from 'node:fs'
-import { env } from 'node:process'
+import { argv, env } from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { chromium } from 'playwright-core'
 import { logInAsOperator } from './browser/operator.js'
+import { settled, trackRequests } from './browser/settled.js'
 import { consoleRoutes } from './consoleRoutes.js'
 import { buy } from './shopper.js'
 
@@ -32,6 +33,15 @@ const PICTURES = {
     await page.getByRole('link', { name: 'Technical details' }).click()
     await page.getByRole('option').last().scrollIntoViewIfNeeded()
   },
+  async sections(page) {
+    await logInAsOperator(page, '/console/storefront')
+    await page.frameLocator('iframe').getByRole('heading', { level: 1 }).waitFor()
+  },
+  async category(page) {
+    await logInAsOperator(page, '/console/categories')
+    await page.getByRole('link', { name: 'Coffee' }).click()
+    await page.getByLabel('Order in the store').selectOption('Manual')
+  },
 }
 
 /** Playwright cannot write WebP, but the browser can. */
@@ -52,10 +62,12 @@ async function toWebp(png) {
 mkdirSync(folder, { recursive: true })
 try {
   for (const [name, prepare] of Object.entries(PICTURES)) {
+    if (argv.length > 2 && !argv.includes(name)) continue
     const options = { baseURL: shop, locale: 'en-GB', colorScheme: 'light', reducedMotion: 'reduce' }
     const page = await browser.newPage({ ...options, viewport: { width: 1280, height: 800 } })
+    trackRequests(page)
     await prepare(page)
-    await page.waitForLoadState('networkidle')
+    await settled(page)
     writeFileSync(`${folder}/${name}.webp`, await toWebp(await page.screenshot()))
     await page.close()
   }

@@ -7,6 +7,7 @@ import { useSession } from '@/account/useSession'
 import ConsoleNav from './ConsoleNav.vue'
 import ConsoleTools from './ConsoleTools.vue'
 import FindBox from './find/FindBox.vue'
+import PasswordReminder from './storefront/PasswordReminder.vue'
 
 const { can } = useSession()
 const { testMode } = useShop()
@@ -33,8 +34,9 @@ const { testMode } = useShop()
       <ConsoleTools class="hidden px-3 pb-4 lg:flex" />
     </header>
     <main id="content" tabindex="-1" class="min-w-0 px-4 py-6 sm:px-8 lg:py-8 print:p-0">
-      <div class="mx-auto max-w-[78rem]">
+      <div class="mx-auto" :class="{ 'max-w-[78rem]': $route.name !== 'console-storefront' }">
         <TestBanner v-if="testMode" class="mb-5 rounded" />
+        <PasswordReminder />
         <RouterView />
       </div>
     </main>

@@ -5,8 +5,10 @@ import ThemeSwitch from '@/app/shell/ThemeSwitch.vue'
 
 <template>
   <div class="flex items-center gap-1">
+    <!-- A full page load, because the cached menus and sections may have been edited. -->
     <UButton
-      :to="{ name: 'home' }"
+      to="/"
+      external
       color="neutral"
       variant="ghost"
       icon="i-lucide-store"

@@ -28,7 +28,16 @@ const SECTIONS: (NavPage & { icon: string; pages?: NavPage[] })[] = [
   },
   { name: 'console-customers', text: 'console.customers', icon: 'i-lucide-users-round' },
   { name: 'console-discounts', text: 'consoleDiscounts.title', icon: 'i-lucide-ticket-percent' },
-  { name: 'console-pages', text: 'consolePages.title', icon: 'i-lucide-file-text' },
+  {
+    name: 'console-storefront',
+    text: 'consoleStorefront.title',
+    icon: 'i-lucide-store',
+    pages: [
+      { name: 'console-menus', text: 'consoleStorefront.menus.title' },
+      { name: 'console-pages', text: 'consolePages.title' },
+      { name: 'console-redirects', text: 'consoleRedirects.title' },
+    ],
+  },
   {
     name: 'console-books',
     text: 'consoleBooks.title',

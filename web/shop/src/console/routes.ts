@@ -138,6 +138,13 @@ export const consoleRoutes: RouteRecordRaw[] = [
         meta: { title: 'console.categories', permission: 'CATALOGUE_READ' },
       },
       {
+        path: 'categories/:id',
+        name: 'console-category',
+        component: () => import('./products/category/CategoryPage.vue'),
+        props: true,
+        meta: { title: 'consoleProducts.categoryPage.title', permission: 'CATALOGUE_READ' },
+      },
+      {
         path: 'discounts',
         name: 'console-discounts',
         component: () => import('./discounts/DiscountsPage.vue'),
@@ -179,6 +186,24 @@ export const consoleRoutes: RouteRecordRaw[] = [
         name: 'console-settings',
         component: () => import('./settings/SettingsPage.vue'),
         meta: { title: 'consoleSettings.title', permission: 'SETTINGS_READ' },
+      },
+      {
+        path: 'storefront',
+        name: 'console-storefront',
+        component: () => import('./storefront/StorefrontPage.vue'),
+        meta: { title: 'consoleStorefront.title', permission: 'SETTINGS_READ' },
+      },
+      {
+        path: 'menus',
+        name: 'console-menus',
+        component: () => import('./storefront/MenusPage.vue'),
+        meta: { title: 'consoleStorefront.menus.title', permission: 'SETTINGS_READ' },
+      },
+      {
+        path: 'redirects',
+        name: 'console-redirects',
+        component: () => import('./redirects/RedirectsPage.vue'),
+        meta: { title: 'consoleRedirects.title', permission: 'CATALOGUE_READ' },
       },
       {
         path: 'pages',

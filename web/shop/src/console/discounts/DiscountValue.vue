@@ -72,11 +72,11 @@ watch(
             :search-label="$t('consoleDiscounts.searchProducts')"
             :chosen="products"
             :max="MAX_SELECTED"
-            groups
             @add="form.productGroupIds = [...form.productGroupIds, $event]"
             @remove="remove"
           />
           <CategoryPicker v-model="form.categoryIds" :label="$t('consoleDiscounts.fields.categoryIds')" />
+          <p class="text-muted">{{ $t('consoleDiscounts.help.categoryIds') }}</p>
         </template>
       </div>
     </UFormField>

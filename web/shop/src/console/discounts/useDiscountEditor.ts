@@ -7,7 +7,7 @@ import { changesOf, formOf, termsOf } from './discountForm'
 import type { Discount } from './discountForm'
 import { CreateDiscountMutation, UpdateDiscountMutation } from './documents'
 
-const FIELDS = 'code name percent amount minSubtotal minQuantity startsOn endsOn usageLimit perCustomerLimit priority'.split(' ')
+const FIELDS = 'code name percent amount selection minSubtotal minQuantity startsOn endsOn usageLimit perCustomerLimit priority'.split(' ')
 
 /** The form of a discount, or of a new one. */
 export function useDiscountEditor(discount: () => Discount | undefined) {
@@ -43,7 +43,10 @@ export function useDiscountEditor(discount: () => Discount | undefined) {
   }
 
   const errors = computed(() => {
-    const named = userErrors.value.map((error) => (error.code === 'DISCOUNT_CODE_TAKEN' ? { ...error, field: ['code'] } : error))
+    const named = userErrors.value.map((error) => {
+      if (error.field?.includes('categoryIds')) return { ...error, field: ['selection'] }
+      return error.code === 'DISCOUNT_CODE_TAKEN' ? { ...error, field: ['code'] } : error
+    })
     return splitErrors(named, FIELDS)
   })
 

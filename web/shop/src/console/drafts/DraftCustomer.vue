@@ -12,7 +12,7 @@ import TextField from '@/ui/TextField.vue'
 import { useCustomers } from '../customers/useCustomers'
 import type { Customer } from '../customers/useCustomers'
 import SectionHead from '../parts/SectionHead.vue'
-import SearchPicker from './SearchPicker.vue'
+import SearchPicker from '../parts/SearchPicker.vue'
 import type { DraftFormState } from './useDraftForm'
 
 /** A draft's customer and addresses. A known address shows as text until it is edited. */

@@ -1,13 +1,13 @@
 <script setup lang="ts">
-import { useEventListener } from '@vueuse/core'
 import { computed, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { onBeforeRouteLeave, useRouter } from 'vue-router'
+import { useRouter } from 'vue-router'
 import type { RouteLocationRaw } from 'vue-router'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useSendsEmail } from '@/account/useSendsEmail'
 import FieldForm from '@/ui/FieldForm.vue'
 import type { Customer } from '../customers/useCustomers'
+import { useLeaveWarning } from '../parts/useLeaveWarning'
 import CompleteDialog from './CompleteDialog.vue'
 import DeleteDraft from './DeleteDraft.vue'
 import DraftCharges from './DraftCharges.vue'
@@ -31,8 +31,7 @@ const { saved, pending, errors, fault, save, complete } = useDraftActions(props.
 const entered = computed(() => JSON.stringify(editor.content))
 const lastSaved = ref(entered.value)
 const isDirty = computed(() => entered.value !== lastSaved.value)
-onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consoleProducts.leave')))
-useEventListener('beforeunload', (event) => isDirty.value && event.preventDefault())
+useLeaveWarning(() => isDirty.value)
 watch(entered, () => (errors.value = []))
 
 function leave(to: RouteLocationRaw) {

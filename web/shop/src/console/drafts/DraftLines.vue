@@ -10,7 +10,7 @@ import { useTaxClasses } from '../products/useProducts'
 import { isShort, lineTotal, withLine } from './draftForm'
 import type { Line } from './draftForm'
 import ProductSummary from './ProductSummary.vue'
-import SearchPicker from './SearchPicker.vue'
+import SearchPicker from '../parts/SearchPicker.vue'
 import { useProductSearch } from './useDrafts'
 
 const props = defineProps<{ currency: string }>()

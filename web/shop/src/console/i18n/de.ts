@@ -13,14 +13,16 @@ import orders from '../orders/i18n/de.json'
 import overview from '../overview/i18n/de.json'
 import pages from '../pages/i18n/de.json'
 import products from '../products/i18n/de.json'
+import redirects from '../redirects/i18n/de.json'
 import returns from '../returns/i18n/de.json'
 import security from '../security/i18n/de.json'
 import settings from '../settings/i18n/de.json'
 import setup from '../setup/i18n/de.json'
 import staff from '../staff/i18n/de.json'
+import storefront from '../storefront/i18n/de.json'
 import taxes from '../taxes/i18n/de.json'
 import webhooks from '../webhooks/i18n/de.json'
 import withdrawals from '../withdrawals/i18n/de.json'
 import shell from './de.json'
 
-export default { ...shell, ...settings, ...setup, ...overview, ...orders, ...afterSale, ...returns, ...products, ...imports, ...invoices, ...messages, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...pages, ...withdrawals, ...staff, ...security, ...apiKeys, ...webhooks, ...metadata }
+export default { ...shell, ...settings, ...setup, ...overview, ...orders, ...afterSale, ...returns, ...products, ...imports, ...invoices, ...messages, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...pages, ...storefront, ...redirects, ...withdrawals, ...staff, ...security, ...apiKeys, ...webhooks, ...metadata }

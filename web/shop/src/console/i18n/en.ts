@@ -13,14 +13,16 @@ import orders from '../orders/i18n/en.json'
 import overview from '../overview/i18n/en.json'
 import pages from '../pages/i18n/en.json'
 import products from '../products/i18n/en.json'
+import redirects from '../redirects/i18n/en.json'
 import returns from '../returns/i18n/en.json'
 import security from '../security/i18n/en.json'
 import settings from '../settings/i18n/en.json'
 import setup from '../setup/i18n/en.json'
 import staff from '../staff/i18n/en.json'
+import storefront from '../storefront/i18n/en.json'
 import taxes from '../taxes/i18n/en.json'
 import webhooks from '../webhooks/i18n/en.json'
 import withdrawals from '../withdrawals/i18n/en.json'
 import shell from './en.json'
 
-export default { ...shell, ...settings, ...setup, ...overview, ...orders, ...afterSale, ...returns, ...products, ...imports, ...invoices, ...messages, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...pages, ...withdrawals, ...staff, ...security, ...apiKeys, ...webhooks, ...metadata }
+export default { ...shell, ...settings, ...setup, ...overview, ...orders, ...afterSale, ...returns, ...products, ...imports, ...invoices, ...messages, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...pages, ...storefront, ...redirects, ...withdrawals, ...staff, ...security, ...apiKeys, ...webhooks, ...metadata }

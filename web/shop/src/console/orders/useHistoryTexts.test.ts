@@ -17,8 +17,8 @@ it.each([
   expect(used({ at: '', byStaff: false, actor: null, text: null, amount: null, emailId: null, ...entry })).toEqual({ sentence, detail })
 })
 
-it('every email to a customer has a name', () => {
+it('every email to an order’s customer has a name', () => {
   const files = readdirSync(join(import.meta.dirname, '../../../../../services/orders/templates'))
-  const templates = files.flatMap((file) => /^(?!_|staff_)(\w+)\.en\.txt$/.exec(file)?.[1] ?? [])
+  const templates = files.flatMap((file) => /^(?!_|staff_|newsletter_)(\w+)\.en\.txt$/.exec(file)?.[1] ?? [])
   expect(Object.keys(en.consoleOrders.history.emails).sort()).toEqual([...templates, 'other'].sort())
 })

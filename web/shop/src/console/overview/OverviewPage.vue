@@ -25,6 +25,7 @@ import NetSales from './NetSales.vue'
 import SystemAlert from './SystemAlert.vue'
 import TaskTiles from './TaskTiles.vue'
 import { useReports } from './useReports'
+import VisitorReport from './VisitorReport.vue'
 
 // The chart library is as large as the rest of the console, so the figures do not wait for it.
 const BarChart = defineAsyncComponent(() => import('./BarChart.vue'))
@@ -119,6 +120,8 @@ const asMoney = computed(() => {
           />
         </div>
       </section>
+
+      <VisitorReport :days="reports.days.value" />
 
       <div class="grid gap-x-10 gap-y-10 lg:grid-cols-2">
         <section>

@@ -39,3 +39,23 @@ export const ReportsQuery = graphql(`
     }
   }
 `)
+
+export const VisitorsQuery = graphql(`
+  query Visitors($from: Date!, $to: Date!) {
+    visitors(from: $from, to: $to) {
+      visits
+      conversionRate
+      days {
+        day
+        visits
+      }
+      sources {
+        source
+        medium
+        campaign
+        visits
+        orders
+      }
+    }
+  }
+`)

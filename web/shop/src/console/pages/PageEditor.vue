@@ -52,6 +52,7 @@ onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consolePages.leave'
     <PageHead :title="$t(slug ? 'consolePages.edit' : 'consolePages.new')" :up="{ to: { name: 'console-pages' }, text: $t('consolePages.title') }">
       <template v-if="slug && state === 'ready'" #default>
         <UButton :to="`/pages/${slug}`" color="neutral" variant="ghost" icon="i-lucide-store">{{ $t('consoleProducts.inShop') }}</UButton>
+        <UButton :to="{ name: 'console-storefront', query: { page: slug } }" color="neutral" variant="outline" icon="i-lucide-panel-top">{{ $t('consoleStorefront.sections') }}</UButton>
         <UButton v-if="can('SETTINGS_WRITE')" color="neutral" variant="outline" icon="i-lucide-trash-2" @click="isDeleting = true">{{ $t('consolePages.delete') }}</UButton>
       </template>
     </PageHead>

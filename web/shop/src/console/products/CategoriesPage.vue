@@ -19,7 +19,6 @@ import { possibleParents } from './categoryTree'
 import type { CategoryNode } from './categoryTree'
 import DeleteCategoryDialog from './DeleteCategoryDialog.vue'
 import { CreateCategoryMutation } from './documents'
-import EditCategoryDialog from './EditCategoryDialog.vue'
 import { useCategoryCounts, useCategoryTree } from './useProducts'
 
 const { can } = useSession()
@@ -43,16 +42,10 @@ const rows = computed(() => categories.value.filter(({ ancestorIds }) => !ancest
 const toggle = (id: string) => collapsed.value.delete(id) || collapsed.value.add(id)
 const isNested = computed(() => categories.value.some(({ hasChildren }) => hasChildren))
 
-const editing = shallowRef<CategoryNode | null>(null)
 const deleting = shallowRef<CategoryNode | null>(null)
 
-function close() {
-  editing.value = null
-  deleting.value = null
-}
-
 function finish() {
-  close()
+  deleting.value = null
   counts.retry()
   return retry()
 }
@@ -104,7 +97,7 @@ async function create() {
             />
             <span v-else-if="isNested" class="w-6 shrink-0" />
             <RouterLink
-              :to="{ name: 'console-products', query: { category: row.id } }"
+              :to="{ name: 'console-category', params: { id: row.id } }"
               :lang="catalogLanguage"
               :aria-label="row.path"
               class="font-medium whitespace-normal text-highlighted after:absolute after:inset-0 hover:underline"
@@ -119,14 +112,6 @@ async function create() {
         <template #count="{ row }">{{ counts.countOf(row.id) ?? '–' }}{{ counts.countOf(row.id) && !counts.areExact.value ? '+' : '' }}</template>
         <template #actions="{ row }">
           <div class="relative z-10 flex">
-            <UButton
-              icon="i-lucide-pencil"
-              color="neutral"
-              variant="ghost"
-              size="sm"
-              :aria-label="$t('consoleProducts.categories.edit.of', { name: row.path })"
-              @click="editing = row"
-            />
             <UButton
               icon="i-lucide-trash-2"
               color="neutral"
@@ -159,6 +144,5 @@ async function create() {
       </UForm>
     </section>
   </div>
-  <EditCategoryDialog v-if="editing" :category="editing" :categories="categories" @done="finish" @close="close" />
-  <DeleteCategoryDialog v-if="deleting" :category="deleting" :count="counts.countOf(deleting.id) ?? 0" @done="finish" @close="close" />
+  <DeleteCategoryDialog v-if="deleting" :category="deleting" :count="counts.countOf(deleting.id) ?? 0" @done="finish" @close="deleting = null" />
 </template>

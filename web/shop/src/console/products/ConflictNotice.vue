@@ -32,6 +32,8 @@ function shown(form: ProductForm, field: Field): string {
     description: form.description.format === 'html' ? form.description.text.replace(/<[^>]*>/g, ' ') : form.description.text,
     images: t('consoleProducts.images.count', form.images.length),
     imageUrl: t('consoleProducts.images.count', form.imageUrl ? 1 : 0),
+    imageAlts: form.imageAlts.map(({ alt }) => alt).join(', '),
+    swatches: form.swatches.map(({ value, color }) => `${value} ${color}`).join(', '),
     tags: form.tags.join(', '),
     categoryIds: form.categoryIds.map(pathOf).join(', '),
     options: titleOf(form.options),

@@ -5,12 +5,15 @@ import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
+import SaveBar from '../parts/SaveBar.vue'
 import ConflictNotice from './ConflictNotice.vue'
 import OptionValueFields from './OptionValueFields.vue'
 import { problemsOf } from './productForm'
 import type { Product, Scope } from './productForm'
 import ProductFields from './ProductFields.vue'
+import SearchListing from './SearchListing.vue'
 import StatusSelect from './StatusSelect.vue'
+import SwatchFields from './SwatchFields.vue'
 import { useProductEditor } from './useProductEditor'
 import { stateOf, useProductRules } from './useProductRules'
 import { useProductReload } from './useProducts'
@@ -50,19 +53,13 @@ onBeforeRouteLeave(() => changeCount.value === 0 || window.confirm(t('consolePro
     </template>
     <ProductFields v-else v-model:form="form" :saved="original">
       <VariantFields v-if="scope === 'simple'" v-model:form="form" />
+      <SwatchFields v-model="form.swatches" :options="product.group.options" />
+      <template #aside><SearchListing v-model:form="form" :description="product.description" /></template>
     </ProductFields>
     <ConflictNotice v-if="isConflict" :id="product.id" :scope="scope" :form="form" :original="original" @adopt="adopt" />
     <div class="space-y-3 border-t border-default bg-default py-3" :class="changeCount > 0 && ['sticky z-10', scope === 'variant' ? '-bottom-4 sm:-bottom-6' : 'bottom-0']">
       <ActionErrors domain="console" :errors="errors.general" :fault="fault" />
-      <div class="flex flex-wrap items-center gap-x-3 gap-y-2">
-        <UButton type="submit" :loading="pending" :disabled="changeCount === 0">{{ $t('console.save') }}</UButton>
-        <UButton v-if="changeCount > 0" color="neutral" variant="ghost" :disabled="pending" @click="discard">
-          {{ $t('consoleProducts.discard') }}
-        </UButton>
-        <p class="text-sm text-muted" role="status">
-          {{ changeCount > 0 ? $t('consoleProducts.unsaved', changeCount) : $t('consoleProducts.allSaved') }}
-        </p>
-      </div>
+      <SaveBar :change-count="changeCount" :pending="pending" @discard="discard" />
     </div>
   </FieldForm>
 </template>

@@ -1,4 +1,6 @@
 <script setup lang="ts">
+import { IMAGE_TYPES } from './useUploads'
+
 /** A tile that opens the file chooser. */
 defineProps<{ multiple?: boolean }>()
 const emit = defineEmits<{ choose: [files: File[]] }>()
@@ -17,6 +19,6 @@ function choose(event: Event) {
   >
     <UIcon name="i-lucide-image-plus" class="size-5" />
     {{ $t('consoleProducts.images.add') }}
-    <input type="file" class="sr-only" accept="image/jpeg,image/png,image/webp,image/gif,image/avif" :multiple="multiple" @change="choose" />
+    <input type="file" class="sr-only" :accept="IMAGE_TYPES" :multiple="multiple" @change="choose" />
   </label>
 </template>

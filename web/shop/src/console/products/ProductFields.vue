@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import AltTexts from './AltTexts.vue'
 import CategoryPicker from './CategoryPicker.vue'
 import DescriptionField from './DescriptionField.vue'
 import FormSection from './FormSection.vue'
@@ -6,7 +7,7 @@ import ImagesField from './ImagesField.vue'
 import type { ProductForm } from './productForm'
 import StatusSelect from './StatusSelect.vue'
 
-/** The fields that all variants of a product share. The slot continues the main column. */
+/** The fields that all variants of a product share. The slots continue the two columns. */
 defineProps<{ saved?: ProductForm }>()
 const form = defineModel<ProductForm>('form', { required: true })
 </script>
@@ -21,6 +22,7 @@ const form = defineModel<ProductForm>('form', { required: true })
       <UFormField name="images" :label="$t('consoleProducts.fields.images')" :help="$t('consoleProducts.images.help')">
         <ImagesField v-model="form.images" />
       </UFormField>
+      <AltTexts v-if="saved && form.images.length > 0" v-model="form.imageAlts" :images="form.images" />
       <slot />
     </div>
     <div class="min-w-0 space-y-5">
@@ -37,6 +39,7 @@ const form = defineModel<ProductForm>('form', { required: true })
           <UInput v-model="form.slug" class="w-full" autocomplete="off" autocapitalize="off" spellcheck="false" />
         </UFormField>
       </FormSection>
+      <slot name="aside" />
     </div>
   </div>
 </template>

@@ -3,20 +3,19 @@ import { computed, ref } from 'vue'
 import { useSuggestions } from '@/catalog/useCatalog'
 import type { ProductSummary } from '@/catalog/useCatalog'
 
-/** Chosen products, and a search that adds more. With `groups`, the ids are those of products with all their variants. */
+/** Chosen products, and a search that adds more. The ids are those of products with all their variants. */
 const props = defineProps<{
   label: string
   searchLabel: string
   chosen: readonly { id: string; name: string }[]
   max: number
-  groups?: boolean
 }>()
 const emit = defineEmits<{ add: [id: string]; remove: [id: string] }>()
 
 const search = ref('')
 const { suggestions, fetching } = useSuggestions(search)
 
-const idOf = (product: ProductSummary) => (props.groups ? (product.group?.id ?? product.id) : product.id)
+const idOf = (product: ProductSummary) => product.group?.id ?? product.id
 const matches = computed(() => suggestions.value.filter((product) => !props.chosen.some(({ id }) => id === idOf(product))))
 const hasNoMatch = computed(() => search.value.trim().length > 1 && !fetching.value && matches.value.length === 0)
 </script>

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { possibleParents, treeOf } from './categoryTree'
 
-const category = (id: string, parentId: string | null = null) => ({ id, name: id, description: null, parentId })
+const category = (id: string, parentId: string | null = null) => ({ id, name: id, slug: id, description: null, parentId })
 const ids = (nodes: { id: string }[]) => nodes.map(({ id }) => id)
 const tree = treeOf([category('Bikes'), category('Parts'), category('Rims', 'Wheels'), category('Wheels', 'Parts')])
 

@@ -1,6 +1,7 @@
 export interface Category {
   id: string
   name: string
+  slug: string
   description: string | null
   parentId: string | null
 }

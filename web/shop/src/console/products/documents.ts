@@ -93,6 +93,16 @@ export const ProductFormFields = graphql(
         descriptionHtml
         manufacturer
         safetyInformation
+        seoTitle
+        seoDescription
+        imageAlts {
+          url
+          alt
+        }
+        swatches {
+          value
+          color
+        }
         images
         version
         variantCount
@@ -320,6 +330,7 @@ export const CategoryTreeQuery = graphql(`
     categories {
       id
       name
+      slug
       description
       parentId
     }
@@ -359,24 +370,6 @@ export const CurrenciesQuery = graphql(`
 export const CreateCategoryMutation = graphql(`
   mutation CreateCategory($input: CreateCategoryInput!) {
     createCategory(input: $input) {
-      category {
-        id
-        name
-        description
-        parentId
-      }
-      userErrors {
-        code
-        field
-        message
-      }
-    }
-  }
-`)
-
-export const UpdateCategoryMutation = graphql(`
-  mutation UpdateCategory($input: UpdateCategoryInput!) {
-    updateCategory(input: $input) {
       category {
         id
         name

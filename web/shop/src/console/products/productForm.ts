@@ -34,6 +34,10 @@ export interface ProductForm {
   brand: string
   tags: string[]
   categoryIds: string[]
+  seoTitle: string
+  seoDescription: string
+  imageAlts: { url: string; alt: string }[]
+  swatches: { value: string; color: string }[]
   options: { name: string; value: string }[]
   /** The image of one variant. */
   imageUrl: string
@@ -66,7 +70,7 @@ const MAX_LABEL_LENGTH = 255
 const MAX_TAX_CLASS_LENGTH = 100
 const MAX_DESCRIPTION_LENGTH = { plain: 50_000, html: 100_000 }
 const MAX_ITEMS = { images: 250, tags: 250, categoryIds: 50 }
-const SLUG = /^[\p{Ll}\p{Lo}\p{Lm}\p{M}\p{N}-]+$/u
+export const SLUG = /^[\p{Ll}\p{Lo}\p{Lm}\p{M}\p{N}-]+$/u
 
 export function emptyForm(currencyCode: string): ProductForm {
   return {
@@ -78,6 +82,10 @@ export function emptyForm(currencyCode: string): ProductForm {
     brand: '',
     tags: [],
     categoryIds: [],
+    seoTitle: '',
+    seoDescription: '',
+    imageAlts: [],
+    swatches: [],
     options: [],
     imageUrl: '',
     sku: '',
@@ -111,6 +119,10 @@ export function formOf(product: Product, scope: Scope): ProductForm {
     brand: product.brand ?? '',
     tags: [...product.tags],
     categoryIds: product.categories.map(({ id }) => id),
+    seoTitle: group.seoTitle ?? '',
+    seoDescription: group.seoDescription ?? '',
+    imageAlts: group.imageAlts.map(({ url, alt }) => ({ url, alt })),
+    swatches: group.swatches.map(({ value, color }) => ({ value, color })),
   }
   if (scope === 'group') return { ...emptyForm(''), ...shared, name: group.name, images: [...group.images], status: statusOf(group) }
 
@@ -197,7 +209,7 @@ export function problemsOf(form: ProductForm, original?: ProductForm): Problem[]
 export const moneyOf = (price: string, currencyCode: string) => ({ amount: decimalOf(price), currencyCode })
 
 /** The server derives the plain text from HTML, so a formatted description never sends `description`. */
-function descriptionInput({ format, text }: Description) {
+export function descriptionInput({ format, text }: Description) {
   const trimmed = text.trim() || null
   return format === 'html' && trimmed ? { descriptionHtml: trimmed } : { description: trimmed, descriptionHtml: null }
 }
@@ -206,6 +218,7 @@ function descriptionInput({ format, text }: Description) {
 function inputsOf(form: ProductForm) {
   const [imageUrl = null, ...images] = form.images
   const { amount, unit } = form.netContent
+  const alts = form.imageAlts.map(({ url, alt }) => ({ url, alt: alt.trim() })).filter(({ alt }) => alt)
   return {
     name: { name: form.name.trim() },
     slug: form.slug.trim() ? { slug: form.slug.trim() } : {},
@@ -215,6 +228,10 @@ function inputsOf(form: ProductForm) {
     brand: { brand: form.brand.trim() || null },
     tags: { tags: [...new Set(form.tags.map((tag) => tag.trim()).filter(Boolean))] },
     categoryIds: { categoryIds: form.categoryIds },
+    seoTitle: { seoTitle: form.seoTitle.trim() || null },
+    seoDescription: { seoDescription: form.seoDescription.replace(/\s+/g, ' ').trim() || null },
+    imageAlts: { imageAlts: alts.sort((a, b) => a.url.localeCompare(b.url)) },
+    swatches: { swatches: [...form.swatches].sort((a, b) => a.value.localeCompare(b.value)) },
     options: form.options.length > 0 ? { options: form.options.map(({ name, value }) => ({ name, value: value.trim() })) } : {},
     imageUrl: { imageUrl: form.imageUrl || null },
     sku: { sku: form.sku.trim() },
@@ -227,7 +244,7 @@ function inputsOf(form: ProductForm) {
     requiresShipping: { requiresShipping: form.requiresShipping },
     taxClass: { taxClass: form.taxClass.trim() || null },
     netContent: { netContent: amount.trim() ? { amount: decimalOf(amount), unit } : null },
-  } satisfies Record<Field, Partial<UpdateInput>>
+  } satisfies Record<Field, Partial<UpdateInput> | Partial<GroupInput>>
 }
 
 export function changedFields(form: ProductForm, original: ProductForm): Field[] {
@@ -289,6 +306,15 @@ export function toGroupInput(id: string, form: ProductForm, original: ProductFor
     ...(changed.includes('images') && { images: form.images }),
   }
 }
+
+/** `form` without its changes to the fields that only `updateProductGroup` takes. */
+export const withoutGroupChanges = (form: ProductForm, { seoTitle, seoDescription, imageAlts, swatches }: ProductForm): ProductForm => ({
+  ...form,
+  seoTitle,
+  seoDescription,
+  imageAlts,
+  swatches,
+})
 
 /** The fields that someone else changed, and those among them that this form changes to another value. */
 export function conflictOf(form: ProductForm, original: ProductForm, theirs: ProductForm) {

@@ -1,7 +1,7 @@
 import { computed, ref, watch } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import { UpdateProductGroupMutation, UpdateProductMutation } from './documents'
-import { changedFields, conflictOf, formOf, mergeOnto, toGroupInput, toUpdateInput, versionOf } from './productForm'
+import { changedFields, conflictOf, formOf, mergeOnto, toGroupInput, toUpdateInput, versionOf, withoutGroupChanges } from './productForm'
 import type { Product, ProductForm, Scope } from './productForm'
 import { placeErrors } from './useProductRules'
 
@@ -9,7 +9,7 @@ import { placeErrors } from './useProductRules'
 export function useProductEditor(product: () => Product, scope: Scope, reload: () => Promise<Product | null>) {
   const variantUpdate = useAction(UpdateProductMutation)
   const groupUpdate = useAction(UpdateProductGroupMutation)
-  const { userErrors, fault } = scope === 'group' ? groupUpdate : variantUpdate
+  const userErrors = computed(() => [...variantUpdate.userErrors.value, ...groupUpdate.userErrors.value])
 
   const original = ref(formOf(product(), scope))
   const form = ref(formOf(product(), scope))
@@ -22,7 +22,10 @@ export function useProductEditor(product: () => Product, scope: Scope, reload: (
     original.value = formOf(newer, scope)
     version.value = versionOf(newer, scope)
     form.value = next
-    userErrors.value = []
+    for (const update of [variantUpdate, groupUpdate]) {
+      update.userErrors.value = []
+      update.fault.value = undefined
+    }
   }
 
   // Dialogs on the same page change the product, too. Fields changed on both sides are left to conflict on saving.
@@ -34,20 +37,30 @@ export function useProductEditor(product: () => Product, scope: Scope, reload: (
     else if (conflict.both.length === 0) adopt(newer, mergeOnto(form.value, original.value, theirs))
   })
 
-  /** Returns whether the changes were saved. */
+  /** Continues from what was saved, and keeps what the form has beyond `sent`. */
+  async function adoptSaved(sent: ProductForm) {
+    const saved = await reload()
+    if (saved) adopt(saved, mergeOnto(form.value, sent, formOf(saved, scope)))
+    return saved
+  }
+
+  /** Returns whether the changes were saved. A product without options can need both mutations. */
   async function save() {
     if (pending.value) return false
     pending.value = true
     try {
       const sent: ProductForm = JSON.parse(JSON.stringify(form.value))
-      const isSaved =
-        scope === 'group'
-          ? await groupUpdate.run(toGroupInput(product().group.id, sent, original.value, version.value))
-          : await variantUpdate.run(toUpdateInput(product().id, sent, original.value, version.value))
-      if (!isSaved) return false
-      const saved = await reload()
-      // Keeps what was typed while the request was under way.
-      if (saved) adopt(saved, mergeOnto(form.value, sent, formOf(saved, scope)))
+      const ofVariant = scope === 'group' ? original.value : withoutGroupChanges(sent, original.value)
+      let groupVersion = scope === 'group' ? version.value : product().group.version
+      if (changedFields(ofVariant, original.value).length > 0) {
+        if (!(await variantUpdate.run(toUpdateInput(product().id, ofVariant, original.value, version.value)))) return false
+        groupVersion = (await adoptSaved(ofVariant))?.group.version ?? groupVersion
+      }
+      if (changedFields(sent, ofVariant).length > 0) {
+        const expected = mergeOnto(sent, ofVariant, original.value)
+        if (!(await groupUpdate.run(toGroupInput(product().group.id, sent, ofVariant, groupVersion)))) return false
+        await adoptSaved(expected)
+      }
       return true
     } finally {
       pending.value = false
@@ -61,7 +74,7 @@ export function useProductEditor(product: () => Product, scope: Scope, reload: (
     errors: computed(() => placeErrors(userErrors.value.filter(({ code }) => code !== 'PRODUCT_CHANGED'), scope)),
     isConflict,
     pending,
-    fault,
+    fault: computed(() => variantUpdate.fault.value ?? groupUpdate.fault.value),
     adopt,
     discard: () => adopt(product(), formOf(product(), scope)),
     save,

@@ -2,6 +2,8 @@ import { inject, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { sessionKey } from '@/graphql/session'
 
+export const IMAGE_TYPES = 'image/jpeg,image/png,image/webp,image/gif,image/avif'
+
 const MAX_BYTES = 25_000_000
 /** Message keys by HTTP status. */
 const REASONS: Record<number, string> = {

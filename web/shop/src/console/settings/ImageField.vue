@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { useTemplateRef, watch } from 'vue'
 import ProductImage from '@/ui/ProductImage.vue'
 import ImageUpload from '../products/ImageUpload.vue'
 import { useUploads } from '../products/useUploads'
@@ -8,11 +9,17 @@ defineProps<{ name: string; label: string; help: string }>()
 const url = defineModel<string>({ required: true })
 
 const { add, uploading, failures } = useUploads((uploaded) => (url.value = uploaded))
+
+// The upload tile and the remove button replace each other, and pass the focus on.
+const field = useTemplateRef('field')
+watch(url, () => {
+  if (field.value?.contains(document.activeElement)) requestAnimationFrame(() => field.value?.querySelector<HTMLElement>('button, input')?.focus())
+})
 </script>
 
 <template>
   <UFormField :name="name" :help="help">
-    <fieldset>
+    <fieldset ref="field">
       <legend class="mb-1 font-medium text-default">{{ label }}</legend>
       <div class="flex items-center gap-3">
         <ProductImage v-if="url" :src="url" :alt="label" class="size-24 rounded" />

@@ -1,19 +1,18 @@
 <script setup lang="ts">
-import { computed, onMounted, shallowRef } from 'vue'
+import { computed, shallowRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { onBeforeRouteLeave, useRoute } from 'vue-router'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
 import TextField from '@/ui/TextField.vue'
-import CategoryPicker from '../products/CategoryPicker.vue'
+import SaveBar from '../parts/SaveBar.vue'
 import AccentField from './AccentField.vue'
 import ImageField from './ImageField.vue'
 import InvoiceFields from './InvoiceFields.vue'
-import ProductPicker from './ProductPicker.vue'
 import RegionFields from './RegionFields.vue'
 import SellerFields from './SellerFields.vue'
-import { MAX_FEATURED, problemsOf } from './settingsForm'
+import { problemsOf } from './settingsForm'
 import type { Settings } from './settingsForm'
 import SettingsSection from './SettingsSection.vue'
 import { useSettingsEditor } from './useSettings'
@@ -31,7 +30,7 @@ const { form, changeCount, errors, pending, fault, save, discard } = useSettings
 const warnings = shallowRef<readonly string[]>([])
 const state = computed(() => Object.fromEntries(Object.entries(form.value).map(([name, value]) => [name, String(value)])))
 const rules = () =>
-  problemsOf(form.value).map(({ name, problem }) => ({ name, message: t(`consoleSettings.problems.${problem}`, { max: MAX_FEATURED }) }))
+  problemsOf(form.value).map(({ name, problem }) => ({ name, message: t(`consoleSettings.problems.${problem}`) }))
 
 async function submit() {
   if (changeCount.value === 0) return
@@ -41,7 +40,7 @@ async function submit() {
 }
 
 // The section that a link names does not exist until the settings have loaded.
-onMounted(() => requestAnimationFrame(() => document.getElementById(route.hash.slice(1))?.scrollIntoView()))
+watch(() => route.hash, (hash) => requestAnimationFrame(() => document.getElementById(hash.slice(1))?.scrollIntoView()), { immediate: true })
 onBeforeRouteLeave(() => changeCount.value === 0 || window.confirm(t('consoleProducts.leave')))
 </script>
 
@@ -57,16 +56,22 @@ onBeforeRouteLeave(() => changeCount.value === 0 || window.confirm(t('consolePro
     <SettingsSection id="seller"><SellerFields v-model:form="form" /></SettingsSection>
 
     <SettingsSection id="home">
-      <TextField v-model="form['home.headline']" name="home.headline" :label="$t('consoleSettings.fields.headline')" :help="$t('consoleSettings.help.headline')" />
       <UFormField name="home.text" :label="$t('consoleSettings.fields.text')" :help="$t('consoleSettings.help.text')">
-        <UTextarea v-model="form['home.text']" :rows="4" class="w-full" />
+        <UTextarea v-model="form['home.text']" :rows="3" class="w-full" />
       </UFormField>
-      <ImageField v-model="form['home.imageUrl']" name="home.imageUrl" :label="$t('consoleSettings.fields.imageUrl')" :help="$t('consoleSettings.help.imageUrl')" />
-      <UFormField name="home.featuredCategoryIds" :help="$t('consoleSettings.help.featuredCategoryIds', { max: MAX_FEATURED })">
-        <CategoryPicker v-model="form['home.featuredCategoryIds']" :label="$t('consoleSettings.fields.featuredCategoryIds')" />
+      <UButton :to="{ name: 'console-storefront' }" color="neutral" variant="outline">{{ $t('consoleSettings.editHome') }}</UButton>
+    </SettingsSection>
+
+    <SettingsSection id="password">
+      <UFormField name="passwordPage.enabled">
+        <label class="flex items-center gap-2">
+          <input v-model="form['passwordPage.enabled']" type="checkbox" class="size-4 shrink-0 accent-primary" />
+          {{ $t('consoleSettings.fields.passwordPage') }}
+        </label>
       </UFormField>
-      <UFormField name="home.featuredProductIds" :help="$t('consoleSettings.help.featuredProductIds', { max: MAX_FEATURED })">
-        <ProductPicker v-model="form['home.featuredProductIds']" />
+      <TextField v-model="form['passwordPage.password']" name="passwordPage.password" :label="$t('consoleSettings.fields.password')" :help="$t('consoleSettings.help.password')" autocapitalize="off" spellcheck="false" />
+      <UFormField name="passwordPage.message" :label="$t('consoleSettings.fields.message')">
+        <UTextarea v-model="form['passwordPage.message']" :rows="3" class="w-full" />
       </UFormField>
     </SettingsSection>
 
@@ -110,15 +115,7 @@ onBeforeRouteLeave(() => changeCount.value === 0 || window.confirm(t('consolePro
     <div class="space-y-3 border-t border-default bg-default py-3" :class="{ 'sticky bottom-0 z-10': changeCount > 0 || warnings.length > 0 }">
       <ActionErrors domain="console" :errors="errors.general" :fault="fault" />
       <p v-for="warning in warnings" :key="warning" role="alert" lang="en" class="text-sm text-warning">{{ warning }}</p>
-      <div class="flex flex-wrap items-center gap-x-3 gap-y-2">
-        <UButton type="submit" :loading="pending" :disabled="changeCount === 0">{{ $t('console.save') }}</UButton>
-        <UButton v-if="changeCount > 0" color="neutral" variant="ghost" :disabled="pending" @click="discard">
-          {{ $t('consoleProducts.discard') }}
-        </UButton>
-        <p class="text-sm text-muted" role="status">
-          {{ changeCount > 0 ? $t('consoleProducts.unsaved', changeCount) : $t('consoleProducts.allSaved') }}
-        </p>
-      </div>
+      <SaveBar :change-count="changeCount" :pending="pending" @discard="discard" />
     </div>
   </FieldForm>
 </template>

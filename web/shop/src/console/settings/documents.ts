@@ -29,11 +29,18 @@ export const SettingsFields = graphql(`
       registration
     }
     home {
-      headline
       text
-      imageUrl
-      featuredCategoryIds
-      featuredProductIds
+    }
+    theme {
+      fonts
+      corners
+      announcement
+      announcementUrl
+    }
+    passwordPage {
+      enabled
+      password
+      message
     }
     bankTransfer {
       enabled

@@ -5,11 +5,10 @@ import type { SaveSettingsMutation, SettingsFields } from './documents'
 export type Settings = ResultOf<typeof SettingsFields>
 type SettingsInput = VariablesOf<typeof SaveSettingsMutation>['input']
 
-export const MAX_FEATURED = 12
 const MAX_RETURN_DAYS = 365
 
 /** The settings as the form edits them. Each key is the field's path in `UpdateShopInput`. */
-export function formOf({ seller, home, bankTransfer, invoices, returns, ...shop }: Settings) {
+export function formOf({ seller, home, theme, passwordPage, bankTransfer, invoices, returns, ...shop }: Settings) {
   return {
     name: shop.name,
     logoUrl: shop.logoUrl ?? '',
@@ -29,11 +28,14 @@ export function formOf({ seller, home, bankTransfer, invoices, returns, ...shop 
     'seller.phone': seller.phone ?? '',
     'seller.vatId': seller.vatId ?? '',
     'seller.registration': seller.registration ?? '',
-    'home.headline': home.headline ?? '',
     'home.text': home.text ?? '',
-    'home.imageUrl': home.imageUrl ?? '',
-    'home.featuredCategoryIds': [...home.featuredCategoryIds],
-    'home.featuredProductIds': [...home.featuredProductIds],
+    'theme.fonts': theme.fonts as string,
+    'theme.corners': theme.corners as string,
+    'theme.announcement': theme.announcement ?? '',
+    'theme.announcementUrl': theme.announcementUrl ?? '',
+    'passwordPage.enabled': passwordPage.enabled,
+    'passwordPage.password': passwordPage.password ?? '',
+    'passwordPage.message': passwordPage.message ?? '',
     'bankTransfer.enabled': bankTransfer.enabled,
     'bankTransfer.days': String(bankTransfer.days),
     'bankTransfer.instructions': bankTransfer.instructions ?? '',
@@ -90,7 +92,6 @@ export function problemsOf(form: SettingsForm): { name: Field; problem: string }
   const checks: [Field, string, boolean][] = [
     ['name', 'name', form.name.trim() === ''],
     ['accentColor', 'color', form.accentColor.trim() !== '' && !isColor(form.accentColor)],
-    ['home.featuredCategoryIds', 'featured', form['home.featuredCategoryIds'].length > MAX_FEATURED],
     ['bankTransfer.instructions', 'instructions', form['bankTransfer.enabled'] && form['bankTransfer.instructions'].trim() === ''],
     // The server's error for a field named `days` would be shown with the limits of a bank transfer.
     ['returns.days', 'returnDays', Number(form['returns.days']) > MAX_RETURN_DAYS],
@@ -100,7 +101,7 @@ export function problemsOf(form: SettingsForm): { name: Field; problem: string }
 }
 
 /** Sorts the server's errors into those of a field, including an entry of a list, and the others. */
-export function placeErrors(errors: readonly UserError[], form: SettingsForm) {
+export function placeErrors(errors: readonly UserError[], form: object) {
   const placed = errors.map((error) => {
     const path = `${error.field?.join('.')}.`
     return { ...error, field: Object.keys(form).find((field) => path.startsWith(`${field}.`))?.split('.') ?? null }

@@ -5,19 +5,29 @@ import { computed, ref, useId, watch } from 'vue'
 import { useFaultText } from '@/ui/useErrorText'
 
 /** A combobox over a server's search results. Nuxt UI's InputMenu would add its styles to the storefront's style sheet. */
-const props = defineProps<{ name: string; label: string; placeholder: string; items: readonly Item[]; fetching: boolean; fault?: CombinedError }>()
+const props = defineProps<{
+  name: string
+  label: string
+  placeholder: string
+  items: readonly Item[]
+  fetching: boolean
+  fault?: CombinedError
+  maxlength?: number
+  /** Whether a text shows results. By default, all but the empty one do. */
+  opensFor?: (text: string) => boolean
+}>()
 const emit = defineEmits<{ pick: [item: Item] }>()
 defineSlots<{ default: (scope: { item: Item }) => unknown }>()
 const search = defineModel<string>('search', { required: true })
+const text = defineModel<string>('text', { default: '' })
 
 const SEARCH_DELAY_MS = 200
 
 const id = useId()
 const faultText = useFaultText()
-const text = ref('')
-const hasFocus = ref(false)
+const isInUse = ref(false)
 const active = ref(0)
-const isOpen = computed(() => hasFocus.value && text.value.trim() !== '')
+const isOpen = computed(() => isInUse.value && (props.opensFor ?? Boolean)(text.value.trim()))
 const isBusy = computed(() => props.fetching || search.value !== text.value.trim())
 /** Never the results of an earlier text, which a quick Enter would pick. */
 const options = computed(() => (isOpen.value && !isBusy.value ? props.items : []))
@@ -26,8 +36,14 @@ watch(refDebounced(text, SEARCH_DELAY_MS), (settled) => (search.value = settled.
 watch(text, () => (active.value = 0))
 
 function move(step: number) {
+  isInUse.value = true
   active.value = Math.max(0, Math.min(active.value + step, options.value.length - 1))
   document.getElementById(`${id}-${active.value}`)?.scrollIntoView({ block: 'nearest' })
+}
+
+function dismiss() {
+  if (isOpen.value) text.value = ''
+  isInUse.value = false
 }
 
 function pick(item?: Item) {
@@ -45,18 +61,19 @@ function pick(item?: Item) {
       icon="i-lucide-search"
       size="lg"
       class="w-full"
-      maxlength="200"
+      :maxlength="maxlength ?? 200"
       aria-autocomplete="list"
       :placeholder="placeholder"
       :aria-expanded="options.length > 0"
       :aria-controls="id"
       :aria-activedescendant="options.length > 0 ? `${id}-${active}` : undefined"
-      @focus="hasFocus = true"
-      @blur="hasFocus = false"
+      @focus="isInUse = true"
+      @input="isInUse = true"
+      @blur="isInUse = false"
       @keydown.down.prevent="move(1)"
       @keydown.up.prevent="move(-1)"
       @keydown.enter.prevent="pick(options[active])"
-      @keydown.esc="text = ''"
+      @keydown.esc="dismiss"
     />
     <div v-show="isOpen" class="absolute inset-x-0 top-10 z-20 rounded-md bg-default shadow-lg ring ring-accented" @mousedown.prevent>
       <ul v-show="options.length > 0" :id="id" role="listbox" tabindex="-1" :aria-label="label" class="max-h-80 overflow-y-auto p-1">

@@ -1,0 +1,89 @@
+<script setup lang="ts">
+import { computed, shallowRef, useTemplateRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useSession } from '@/account/useSession'
+import FaultNotice from '@/ui/FaultNotice.vue'
+import DataTable from '../parts/DataTable.vue'
+import IconButton from '../parts/IconButton.vue'
+import LoadingLines from '../parts/LoadingLines.vue'
+import PageHead from '../parts/PageHead.vue'
+import PageTurner from '../parts/PageTurner.vue'
+import SearchBox from '../parts/SearchBox.vue'
+import SectionHead from '../parts/SectionHead.vue'
+import TimeText from '../parts/TimeText.vue'
+import { useFilters } from '../parts/useFilters'
+import { usePolledQuery } from '../parts/usePolledQuery'
+import DeleteRedirectDialog from './DeleteRedirectDialog.vue'
+import { MissingPathsQuery, RedirectsQuery } from './documents'
+import RedirectForm from './RedirectForm.vue'
+
+const EVERY_MS = 15_000
+
+const { can } = useSession()
+const { t } = useI18n()
+const { filters, retype, withChanges } = useFilters('q')
+const variables = computed(() => ({ q: filters.value.q || null, after: filters.value.after || null }))
+const { data, error, fetching, refresh } = usePolledQuery({ query: RedirectsQuery, variables }, EVERY_MS)
+const missing = usePolledQuery({ query: MissingPathsQuery, variables: {} }, EVERY_MS)
+
+const rows = computed(() => data.value?.redirects.edges.map(({ node }) => node) ?? [])
+type Row = (typeof rows.value)[number]
+const pageInfo = computed(() => data.value?.redirects.pageInfo)
+const paths = computed(() => missing.data.value?.missingPaths)
+const columns = computed(() => [
+  ...['from', 'to'].map((id) => ({ id, header: t(`consoleRedirects.${id}`), class: 'w-1/2 whitespace-normal wrap-anywhere' })),
+  ...(can('CATALOGUE_WRITE') ? [{ id: 'actions', header: t('consoleProducts.actions'), hideHeader: true, class: 'py-0' }] : []),
+])
+
+const form = useTemplateRef('form')
+const deleting = shallowRef<Row>()
+
+function finish() {
+  deleting.value = undefined
+  void refresh()
+  void missing.refresh()
+}
+</script>
+
+<template>
+  <PageHead :title="$t('consoleRedirects.title')" :text="$t('consoleRedirects.lead')" />
+  <RedirectForm v-if="can('CATALOGUE_WRITE')" ref="form" class="mb-8" @created="finish" />
+  <div class="grid gap-x-12 gap-y-10 xl:grid-cols-[minmax(0,1fr)_24rem]">
+    <div class="min-w-0">
+      <SearchBox :model-value="filters.q" :label="$t('consoleRedirects.search')" class="mb-4" @update:model-value="retype({ q: $event })" />
+      <FaultNotice v-if="error" :fault="error" @retry="refresh" />
+      <DataTable
+        v-else
+        :rows="rows"
+        :columns="columns"
+        :label="$t('consoleRedirects.title')"
+        :row-key="(row: Row) => row.id"
+        :fetching="fetching"
+        :empty="{ title: $t(filters.q ? 'consoleDrafts.noResults' : 'consoleRedirects.none') }"
+      >
+        <template #from="{ row }"><span class="font-medium text-highlighted">{{ row.from }}</span></template>
+        <template #to="{ row }">{{ row.to }}</template>
+        <template #actions="{ row }"><IconButton icon="i-lucide-trash-2" :label="$t('consoleProducts.delete.of', { name: row.from })" @click="deleting = row" /></template>
+      </DataTable>
+      <PageTurner :after="filters.after" :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null" :page-at="(after) => withChanges({ after })" />
+    </div>
+    <section class="min-w-0">
+      <SectionHead :title="$t('consoleRedirects.missing.title')" />
+      <FaultNotice v-if="missing.error.value" :fault="missing.error.value" @retry="missing.refresh" />
+      <LoadingLines v-else-if="!paths" :count="4" />
+      <p v-else-if="paths.length === 0" class="border-t border-default py-4 text-sm text-muted">{{ $t('consoleRedirects.missing.none') }}</p>
+      <ol v-else class="divide-y divide-default border-y border-default text-sm">
+        <li v-for="{ path, requests, lastRequestedAt } in paths" :key="path" class="flex items-center justify-between gap-3 py-2">
+          <div class="min-w-0">
+            <p class="font-medium wrap-anywhere text-highlighted">{{ path }}</p>
+            <p class="text-xs text-muted">{{ $t('consoleRedirects.missing.requests', requests) }} · <TimeText :at="lastRequestedAt" /></p>
+          </div>
+          <UButton v-if="can('CATALOGUE_WRITE')" color="neutral" variant="outline" size="sm" :aria-label="$t('consoleRedirects.missing.actionOf', { path })" @click="form?.startFrom(path)">
+            {{ $t('consoleRedirects.missing.action') }}
+          </UButton>
+        </li>
+      </ol>
+    </section>
+  </div>
+  <DeleteRedirectDialog v-if="deleting" :redirect="deleting" @close="finish" />
+</template>

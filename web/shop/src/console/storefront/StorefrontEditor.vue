@@ -1,0 +1,120 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { onBeforeRouteUpdate } from 'vue-router'
+import ActionErrors from '@/ui/ActionErrors.vue'
+import FaultNotice from '@/ui/FaultNotice.vue'
+import FieldForm from '@/ui/FieldForm.vue'
+import LoadingLines from '../parts/LoadingLines.vue'
+import ReadOnlyUnless from '../parts/ReadOnlyUnless.vue'
+import SectionHead from '../parts/SectionHead.vue'
+import { useLacks } from '../parts/useLacks'
+import { useLeaveWarning } from '../parts/useLeaveWarning'
+import FormSection from '../products/FormSection.vue'
+import { stateOf } from '../products/useProductRules'
+import type { Settings } from '../settings/settingsForm'
+import { useSettingsEditor } from '../settings/useSettings'
+import ConflictChoice from './ConflictChoice.vue'
+import { isLink } from './links'
+import LivePreview from './LivePreview.vue'
+import { errorKeyOf } from './nestedForm'
+import { invalidFields } from './sectionForm'
+import SectionOutline from './SectionOutline.vue'
+import ThemeFields from './ThemeFields.vue'
+import { useSectionsEditor } from './useSections'
+import type { Stage } from './useSections'
+
+/** Edits a page's sections and the theme, which has no draft. Give it a new key when the slug changes. */
+const props = defineProps<{ slug: string; settings: Settings }>()
+const emit = defineEmits<{ stale: [] }>()
+const { t } = useI18n()
+const isReadOnly = useLacks('SETTINGS_WRITE')
+const { items, head, state, errors, readFault, fault, pending, isDirty, isConflict, load, refresh, save } = useSectionsEditor(props.slug)
+const theme = useSettingsEditor(() => props.settings, () => emit('stale'))
+
+const openId = ref('')
+/** A narrow screen shows either the fields or the preview. */
+const showsPreview = ref(false)
+const stage = ref<Stage>('draft')
+
+const hasChanges = computed(() => isDirty.value || theme.changeCount.value > 0)
+const fieldErrors = computed(() => [...errors.value.atFields, ...theme.errors.value.atFields])
+const status = computed(() => {
+  if (pending.value || theme.pending.value) return 'saving'
+  if (hasChanges.value) return isDirty.value ? 'unsaved' : 'theme'
+  return head.value?.hasUnpublishedChanges ? 'draft' : 'published'
+})
+
+/** Shows an invalid field, so that the form can focus it. */
+function reveal(field?: readonly string[] | null) {
+  if (!field) return
+  showsPreview.value = false
+  openId.value = items.value[Number(field[1])]?.id ?? openId.value
+}
+
+function rules() {
+  const url = theme.form.value['theme.announcementUrl'].trim()
+  const names = [...invalidFields(items.value), ...(url === '' || isLink(url) ? [] : ['theme.announcementUrl'])]
+  reveal(names[0]?.split('.'))
+  return names.map((name) => ({ name, message: t(errorKeyOf(name)) }))
+}
+
+async function submit() {
+  const publishes = stage.value === 'published'
+  if ((isDirty.value || (publishes && head.value?.hasUnpublishedChanges)) && !(await save(stage.value))) return
+  if (publishes && theme.changeCount.value > 0) await theme.save()
+}
+
+async function overwrite() {
+  if (await refresh()) await submit()
+}
+
+async function discard() {
+  if (!window.confirm(t('consoleStorefront.discard'))) return
+  theme.discard()
+  await load()
+}
+
+watch(fieldErrors, ([first]) => reveal(first?.field))
+const mayLeave = useLeaveWarning(() => hasChanges.value)
+onBeforeRouteUpdate((to, from) => to.query.page === from.query.page || mayLeave())
+</script>
+
+<template>
+  <FieldForm v-if="head" :state="{ ...state, ...stateOf(theme.form.value) }" domain="consoleStorefront" :errors="fieldErrors" :rules="rules" @submit="submit">
+    <div class="sticky top-0 z-30 space-y-3 border-y border-default bg-default py-2.5">
+      <div class="flex flex-wrap items-center gap-2">
+        <div class="flex min-h-8 grow items-center gap-2 text-sm max-sm:w-full">
+          <span class="size-2 shrink-0 rounded-full" :class="status === 'published' ? 'bg-success' : 'bg-warning'" />
+          <p role="status" class="text-toned">{{ $t(`consoleStorefront.status.${status}`) }}</p>
+          <UButton v-if="hasChanges" color="neutral" variant="ghost" class="ml-auto" @click="discard">{{ $t('consoleProducts.discard') }}</UButton>
+        </div>
+        <UButton color="neutral" variant="outline" class="mr-auto lg:hidden" @click="showsPreview = !showsPreview">
+          {{ $t(showsPreview ? 'consolePages.write' : 'consolePages.preview') }}
+        </UButton>
+        <!-- Never disabled, so that they keep the focus. Enter in a field presses the first. -->
+        <template v-if="!isReadOnly">
+          <UButton type="submit" color="neutral" variant="outline" @click="stage = 'draft'">{{ $t('consoleStorefront.saveDraft') }}</UButton>
+          <UButton type="submit" @click="stage = 'published'">{{ $t('consoleStorefront.publish') }}</UButton>
+        </template>
+      </div>
+      <ActionErrors domain="console" :errors="[...errors.general, ...theme.errors.value.general]" :fault="fault ?? readFault ?? theme.fault.value" />
+      <ConflictChoice v-if="isConflict" @keep="overwrite" @load="load" />
+    </div>
+    <div class="grid items-start gap-6 lg:grid-cols-[22rem_minmax(0,1fr)]">
+      <div class="min-w-0 space-y-6" :class="{ 'max-lg:hidden': showsPreview }">
+        <section>
+          <SectionHead :title="$t('consoleStorefront.sections')" />
+          <p v-if="slug" class="mb-2 text-sm text-muted">{{ $t('consoleStorefront.belowText') }}</p>
+          <SectionOutline v-model="items" v-model:open-id="openId" :has-staff-email="Boolean(settings.notificationEmails?.length || settings.seller.email)" />
+        </section>
+        <FormSection :title="$t('consoleStorefront.theme.title')">
+          <ReadOnlyUnless permission="SETTINGS_WRITE"><ThemeFields :form="theme.form.value" /></ReadOnlyUnless>
+        </FormSection>
+      </div>
+      <LivePreview :slug="slug" :sections="items" :settings="theme.form.value" :open-id="openId" class="h-[calc(100dvh-7rem)] lg:sticky lg:top-18" :class="{ 'max-lg:hidden': !showsPreview }" />
+    </div>
+  </FieldForm>
+  <FaultNotice v-else-if="readFault" :fault="readFault" @retry="load" />
+  <LoadingLines v-else :count="8" />
+</template>

@@ -1,0 +1,41 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import FaultNotice from '@/ui/FaultNotice.vue'
+import SelectField from '@/ui/SelectField.vue'
+import LoadingLines from '../parts/LoadingLines.vue'
+import PageHead from '../parts/PageHead.vue'
+import { useFilters } from '../parts/useFilters'
+import { useSettings } from '../settings/useSettings'
+import StorefrontEditor from './StorefrontEditor.vue'
+import { useContentPages } from './useTargets'
+
+const { t } = useI18n()
+const { filters, change } = useFilters('page')
+const { settings, error, reload } = useSettings()
+const pages = useContentPages()
+
+const slug = computed(() => filters.value.page)
+const options = computed(() => [{ value: '', text: t('consoleStorefront.home') }, ...(pages.value ?? []).map((page) => ({ value: page.slug, text: page.title }))])
+const isMissing = computed(() => pages.value && !options.value.some(({ value }) => value === slug.value))
+
+const selected = ref('')
+watch(slug, (now) => (selected.value = now), { immediate: true })
+
+async function open(page: string) {
+  await change({ page })
+  // The user may have chosen to stay with unsaved changes.
+  selected.value = slug.value
+}
+</script>
+
+<template>
+  <PageHead :title="$t('consoleStorefront.title')">
+    <SelectField v-model="selected" :label="$t('consoleStorefront.link.kinds.page')" :options="options" label-hidden class="w-44" @update:model-value="open" />
+    <UButton :to="slug ? `/pages/${encodeURIComponent(slug)}` : '/'" target="_blank" color="neutral" variant="ghost" icon="i-lucide-external-link">{{ $t('consoleProducts.inShop') }}</UButton>
+  </PageHead>
+  <p v-if="isMissing" class="border-t border-default py-10 text-muted">{{ $t('console.errors.PAGE_NOT_FOUND') }}</p>
+  <StorefrontEditor v-else-if="settings" :key="slug" :slug="slug" :settings="settings" @stale="reload" />
+  <FaultNotice v-else-if="error" :fault="error" @retry="reload" />
+  <LoadingLines v-else :count="8" />
+</template>

@@ -1,0 +1,134 @@
+import { graphql } from '@/graphql/tada'
+import { SectionFields } from '@/sections/documents'
+
+export const LayoutFields = graphql(`
+  fragment LayoutFields on Layout @_unmask {
+    revision
+    hasUnpublishedChanges
+    sections {
+      kind
+      hidden
+      heading
+      text
+      imageUrl
+      imageAlt
+      mirrored
+      limit
+      categoryIds
+      productIds
+      link {
+        title
+        url
+      }
+      questions {
+        question
+        answer
+      }
+    }
+  }
+`)
+
+export const LayoutQuery = graphql(
+  `
+    query Layout($page: String) {
+      layout(page: $page) {
+        ...LayoutFields
+      }
+    }
+  `,
+  [LayoutFields],
+)
+
+export const SaveSectionsMutation = graphql(`
+  mutation SaveSections($input: SaveSectionsInput!) {
+    saveSections(input: $input) {
+      layout {
+        revision
+        hasUnpublishedChanges
+      }
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const SectionsPreviewQuery = graphql(
+  `
+    query SectionsPreview($sections: [SectionInput!]!) {
+      sectionsPreview(sections: $sections) {
+        ...SectionFields
+      }
+    }
+  `,
+  [SectionFields],
+)
+
+export const PreviewedPageQuery = graphql(`
+  query PreviewedPage($slug: String!) {
+    page(slug: $slug) {
+      title
+      html
+    }
+  }
+`)
+
+export const EditableMenuQuery = graphql(`
+  query EditableMenu($handle: String!) {
+    editableMenu(handle: $handle) {
+      automatic
+      revision
+      items {
+        title
+        url
+        items {
+          title
+          url
+        }
+      }
+    }
+  }
+`)
+
+export const SaveMenuMutation = graphql(`
+  mutation SaveMenu($input: SaveMenuInput!) {
+    saveMenu(input: $input) {
+      menu {
+        automatic
+        revision
+      }
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const ProductMatchesQuery = graphql(`
+  query ProductMatches($q: String!) {
+    suggestions(q: $q, first: 8, grouped: true) {
+      id
+      imageUrl
+      group {
+        id
+        name
+        slug
+      }
+    }
+  }
+`)
+
+export const PasswordPageQuery = graphql(`
+  query PasswordPageState {
+    shop {
+      id
+      passwordPage {
+        enabled
+      }
+    }
+  }
+`)

@@ -1,0 +1,18 @@
+import { useQuery } from '@urql/vue'
+import { computed } from 'vue'
+import { PageTableQuery } from '../pages/documents'
+import { ProductMatchesQuery } from './documents'
+
+/** The content pages, with the drafts for those who may see them. */
+export function useContentPages() {
+  const { data } = useQuery({ query: PageTableQuery, variables: {}, requestPolicy: 'cache-and-network' })
+  return computed(() => data.value?.pages)
+}
+
+/** The products that match a search. Each `id` is that of a variant. */
+export function useProductMatches(search: () => string) {
+  const pause = computed(() => search().length < 2)
+  const { data, error, fetching } = useQuery({ query: ProductMatchesQuery, variables: computed(() => ({ q: search() })), pause, requestPolicy: 'network-only' })
+  const found = computed(() => (pause.value ? [] : (data.value?.suggestions ?? [])))
+  return { products: computed(() => found.value.flatMap(({ id, imageUrl, group }) => (group ? [{ ...group, id, imageUrl }] : []))), error, fetching }
+}
