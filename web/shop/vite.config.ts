@@ -9,6 +9,7 @@ import { compress } from './scripts/compress.js'
 import { consoleIcons } from './scripts/consoleIcons.js'
 import { consoleVueUse } from './scripts/consoleVueUse.js'
 import { contentSecurityPolicy } from './scripts/contentSecurityPolicy.js'
+import { firstData } from './scripts/firstData.js'
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url))
 
@@ -26,9 +27,11 @@ const isOneOf = (files: string[]) => (id: string) => files.some((file) => id.end
  * slow.
  */
 const GROUPS = [
-  { name: 'headStart', test: isOneOf(['/src/app/headStart.ts', 'vite/preload-helper.js']), priority: 2 },
-  { name: 'shop', test: isOneOf(['/src/app/main.ts', '/src/app/shell/ShopLayout.vue', '/src/catalog/HomePage.vue']), priority: 1 },
-  { name: 'catalog', test: isOneOf(['/src/catalog/ProductListPage.vue', '/src/catalog/ProductPage.vue']) },
+  { name: 'headStart', test: isOneOf(['/src/app/headStart.ts', 'vite/preload-helper.js']), priority: 3 },
+  { name: 'shop', test: isOneOf(['/src/app/main.ts', '/src/app/shell/ShopLayout.vue', '/src/sections/HomePage.vue']), priority: 2 },
+  { name: 'catalog', test: isOneOf(['/src/catalog/ProductListPage.vue', '/src/catalog/ProductPage.vue']), priority: 1 },
+  // Nuxt UI's basics, which nearly every other page needs.
+  { name: 'controls', test: isOneOf(['Button', 'Form', 'FormField', 'Input', 'Skeleton'].map((name) => `/runtime/components/${name}.vue`)) },
 ]
 
 /** Nuxt UI bundles the default icons of all its components. No component in use needs these. */
@@ -69,6 +72,7 @@ export default defineConfig({
     }),
     consoleIcons(here('./src/console')),
     consoleVueUse(here('./src/console')),
+    firstData(here('./src')),
     compress(GROUPS.map(({ name }) => name)),
   ],
   define: {

@@ -4,24 +4,30 @@ import { ask, becomeCustomer, beginAsGuest, beginCheckout, buy, enterDetails, fi
 /** An id that does not exist. */
 const NOWHERE = '01a1f86a-0000-7000-8000-000000000000'
 
+/** The demo's pages whose speed is measured. */
+export const firstPages = { home: '/', category: '/collections/wine', product: '/products/sunday-roast' }
+
 // Every distinct storefront page, for screenshots and accessibility checks. `prepare` gets the page at its `path`, and
 // brings it into the state to check. Without a `path`, it opens a page itself.
 export const routes = [
   { name: 'home', path: '/' },
-  { name: 'products', path: '/products' },
+  { name: 'sections', path: '/preview', prepare: showSections },
+  { name: 'newsletter', path: '/newsletter#expired', prepare: confirmExpiredLink },
+  { name: 'categories', path: '/collections' },
+  { name: 'category', path: '/collections/wine' },
   { name: 'products-search', path: '/products?q=riesling' },
   {
-    name: 'product',
-    path: '/products?q=kabinett',
+    name: 'product-zoom',
+    path: '/products/sunday-roast',
     prepare: async (page) => {
-      await page.getByRole('link', { name: /Kabinett/ }).first().click()
-      await page.getByRole('heading', { level: 1, name: /Kabinett/ }).waitFor()
+      await page.getByRole('button', { name: 'Enlarge image' }).click()
+      await page.getByRole('dialog').getByRole('button', { name: 'Zoom in' }).click()
     },
   },
-  { name: 'product-variants', path: '/products/sunday-roast', prepare: (page) => page.getByRole('radio', { name: '1 kg' }).click() },
+  { name: 'product', path: '/products/sunday-roast', prepare: (page) => page.getByRole('radio', { name: '1 kg' }).click() },
   {
     name: 'search-suggestions',
-    path: '/',
+    path: '/cart',
     prepare: async (page) => {
       await page.getByRole('combobox').fill('ries')
       await page.getByRole('option').first().waitFor()
@@ -52,13 +58,12 @@ export const routes = [
     },
   },
   { name: 'cart-empty', path: '/cart' },
-  { name: 'cart', path: '/login', prepare: showCart },
+  { name: 'cart', prepare: showCart },
   {
     name: 'cart-drawer',
-    path: '/login',
     prepare: async (page) => {
       await fillCart(page)
-      await page.reload()
+      await page.goto('/login')
       await page.getByRole('button', { name: 'Cart, 1 item' }).click()
       await page.getByRole('dialog').getByRole('link', { name: 'Check out' }).waitFor()
     },
@@ -205,6 +210,22 @@ export const routes = [
     },
   },
 ]
+
+/** The kinds of section that the demo's home page lacks. */
+async function showSections(page) {
+  const { imageUrl } = (await ask(page, '{ products(first: 1) { edges { node { imageUrl } } } }')).products.edges[0].node
+  const link = { title: 'Our wines', url: '/collections/wine' }
+  const content = { text: 'From small growers.', imageUrl, link, questions: [{ question: 'Do you ship abroad?', answer: 'Yes.' }], products: [] }
+  const sections = ['HERO', 'IMAGE_WITH_TEXT', 'FAQ', 'CONTACT_FORM', 'NEWSLETTER'].map((kind) => ({ kind, ...content }))
+  const theme = { fonts: 'CLASSIC', corners: 'ROUND', announcement: 'Free shipping this week', announcementUrl: '/products' }
+  await page.evaluate((message) => globalThis.postMessage(message), { type: 'preview', sections, theme })
+  await page.getByText('Do you ship abroad?').click()
+}
+
+async function confirmExpiredLink(page) {
+  await page.getByRole('button', { name: 'Confirm subscription' }).click()
+  await page.getByRole('alert').getByText('This link is invalid or has expired.').waitFor()
+}
 
 /** Registers a customer and places an order through the API. Returns its id. */
 async function placeOwnOrder(page) {

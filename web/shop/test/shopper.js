@@ -25,11 +25,18 @@ export async function becomeCustomer(page, email) {
   return registerUser.token
 }
 
+/** Runs a function in the page. If none is open yet, opens the shop's cheapest document. */
+async function runInShop(page, work, argument) {
+  if (page.url() === 'about:blank') await page.goto('/robots.txt')
+  return page.evaluate(work, argument)
+}
+
 /** Returns an admin's token without changing the browser's session. */
 export async function adminToken(page) {
   const query = 'mutation ($input: LoginUserInput!) { loginUser(input: $input) { token } }'
   const input = { email: 'admin@prost.example', password: 'admin-password' }
-  return page.evaluate(
+  return runInShop(
+    page,
     async (body) => {
       const headers = { 'Content-Type': 'application/json' }
       const response = await fetch('/graphql', { method: 'POST', credentials: 'omit', headers, body })
@@ -57,7 +64,7 @@ export async function fillCart(page, { product, quantity = 1, token = null } = {
     { input: { productId: id, quantity } },
     token,
   )
-  if (!token) await page.evaluate((cart) => localStorage.setItem('prost.cart', cart), addToCart.cart.id)
+  if (!token) await runInShop(page, (cart) => localStorage.setItem('prost.cart', cart), addToCart.cart.id)
   return addToCart.cart.id
 }
 
@@ -72,9 +79,8 @@ export async function beginCheckout(page, options = {}) {
 
 /** Fills an anonymous cart, opens the checkout from the cart page, and enters an email address, which it returns. */
 export async function beginAsGuest(page, email = `guest-${randomUUID()}@prost.example`) {
-  await page.goto('/cart')
   await fillCart(page)
-  await page.reload()
+  await page.goto('/cart')
   await page.getByRole('link', { name: 'Check out' }).click()
   await page.getByLabel('Email').fill(email)
   return email

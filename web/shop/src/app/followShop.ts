@@ -10,9 +10,11 @@ const SETTINGS_WAIT_MS = 3_000
 /** The test banner moves the page down, so it is worth a short wait. */
 const BANNER_WAIT_MS = 150
 
+const CONSOLE_THEME = { fonts: 'MODERN', corners: 'SOFT' }
+
 const timeout = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms))
 
-/** Holds back the first page until the shop settings apply, and keeps colour, favicon and language in line with them. */
+/** Holds back the first page until the shop settings apply, and keeps colour, favicon, theme and language in line with them. */
 export function followShop(router: Router) {
   const { shop } = useShop()
   let branding: Awaited<ReturnType<typeof loadBranding>>
@@ -21,6 +23,10 @@ export function followShop(router: Router) {
     branding?.applyBranding(shop.value)
   }
   watch(shop, brand)
+  watch([shop, router.currentRoute], ([{ theme }, { path }]) => {
+    const { fonts, corners } = path.startsWith('/console') ? CONSOLE_THEME : theme
+    Object.assign(document.documentElement.dataset, { fonts, corners })
+  })
 
   const ready = Promise.all([
     restored,

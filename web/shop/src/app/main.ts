@@ -6,10 +6,8 @@ import { init as initIcons } from 'virtual:nuxt-ui-icons'
 import { forgetWithAccount } from '@/account/enteredData'
 import { refreshByCookie } from '@/account/refresh'
 import { followTabs } from '@/account/sessionTabs'
-import { preloadedResults } from '@/catalog/preloadedResults'
 import { listPage, productPage } from '@/catalog/pages'
 import { createGraphql } from '@/graphql/client'
-import { preloadsSettled } from '@/graphql/headStart'
 import { liveKey } from '@/graphql/live'
 import { createSession, sessionKey } from '@/graphql/session'
 import App from './App.vue'
@@ -21,7 +19,7 @@ const session = createSession(refreshByCookie)
 followTabs(session)
 forgetWithAccount(session)
 
-const { client, live, know } = createGraphql(session)
+const { client, live } = createGraphql(session)
 const router = createShopRouter(session)
 followShop(router)
 
@@ -33,12 +31,8 @@ app.provide(sessionKey, session)
 app.provide(liveKey, live)
 app.use(i18n).use(router).use(urql, client)
 
-/** How long to wait for preloaded data. Rendering a skeleton first and then the page takes a phone longer. */
-const PRELOAD_WAIT_MS = 100
-
 // Not awaited: the first page is in the same chunk, and would wait for this module to finish.
-void Promise.all([restored, router.isReady(), preloadsSettled(PRELOAD_WAIT_MS)]).then(() => {
-  know(preloadedResults())
+void Promise.all([restored, router.isReady()]).then(() => {
   app.mount('#app')
   setTimeout(loadCatalog, QUIET_AFTER_MS)
 })

@@ -45,7 +45,7 @@ describe('navigation', () => {
   it.each([
     ['/', '/products', true],
     ['/products', '/products?q=tea', true],
-    ['/products?category=coffee', '/products?category=tea', true],
+    ['/collections/coffee', '/collections/tea', true],
     ['/products?q=tea', '/products?q=tea&after=24', true],
     ['/products?q=tea', '/products?q=tea&sort=name', false],
     ['/console/orders?after=25', '/console/orders', true],

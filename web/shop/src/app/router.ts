@@ -11,6 +11,8 @@ import { demoRoutes } from '@/demo/routes'
 import { paymentReturn } from '@/orders/paymentReturn'
 import { orderRoutes } from '@/orders/routes'
 import { pageRoutes } from '@/pages/routes'
+import { sectionRoutes } from '@/sections/routes'
+import { dropFirstData } from '@/graphql/firstData'
 import type { Permission, Session } from '@/graphql/session'
 import { endFirstPage } from '@/ui/turns'
 import { i18n, restored } from './i18n'
@@ -34,6 +36,7 @@ const routes: RouteRecordRaw[] = [
     path: '/',
     component: () => import('./shell/ShopLayout.vue'),
     children: [
+      ...sectionRoutes,
       ...catalogRoutes,
       ...cartRoutes,
       ...checkoutRoutes,
@@ -85,6 +88,7 @@ export function createShopRouter(session: Session) {
     if (failure) return
     if (from.matched.length === 0 || !isNewPage(to, from)) return
     endFirstPage()
+    dropFirstData()
     dropServedTags(to.path)
     void focusPage(to)
   })
@@ -102,10 +106,10 @@ export function detour({ name, meta, matched, fullPath }: RouteLocationNormalize
   return start ? { name: start.name } : { name: 'console-denied', query: { next: fullPath } }
 }
 
-/** A new search or category also counts as a new page. Console lists search while typing, and do not. */
+/** A new search also counts as a new page. Console lists search while typing, and do not. */
 function isNewPage(to: RouteLocationNormalized, from: RouteLocationNormalized): boolean {
   if (to.path !== from.path) return true
-  return to.name === 'products' && (to.query.q !== from.query.q || to.query.category !== from.query.category)
+  return (to.name === 'products' || to.name === 'category') && to.query.q !== from.query.q
 }
 
 /** Focuses a new page's heading, for screen readers and the keyboard. */

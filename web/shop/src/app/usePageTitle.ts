@@ -1,7 +1,8 @@
 import { onScopeDispose, shallowRef, watchEffect } from 'vue'
 import { useShop } from '@/shop/useShop'
 
-type Title = () => string | undefined
+/** The shop's name is added to a title, unless it is `whole`. */
+type Title = () => string | { whole: string } | undefined
 
 /** The current page's own title. */
 const own = shallowRef<Title>()
@@ -21,6 +22,7 @@ export function usePageTitle(title: Title) {
 export function showTitles(ofRoute: Title) {
   watchEffect(() => {
     const title = own.value?.() ?? ofRoute()
-    if (title) document.title = [title, useShop().shop.value.name].filter(Boolean).join(' · ')
+    if (typeof title === 'object') document.title = title.whole
+    else if (title) document.title = [title, useShop().shop.value.name].filter(Boolean).join(' · ')
   })
 }

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import PlainButton from '@/ui/PlainButton.vue'
 import { useFormat } from '@/ui/useFormat'
 import { facetsOf } from './facets'
 import type { ListState } from './listState'
@@ -31,8 +32,7 @@ const clearAll = () => emit('change', { q: '', min: '', max: '', inStock: false,
 <template>
   <ul v-if="filters.length > 0" class="flex flex-wrap gap-2">
     <li v-for="filter in filters" :key="filter.text">
-      <UButton
-        color="neutral"
+      <PlainButton
         variant="soft"
         size="sm"
         trailing-icon="i-lucide-x"
@@ -41,12 +41,12 @@ const clearAll = () => emit('change', { q: '', min: '', max: '', inStock: false,
         @click="emit('change', filter.without)"
       >
         {{ filter.text }}
-      </UButton>
+      </PlainButton>
     </li>
     <li v-if="filters.length > 1">
-      <UButton color="neutral" variant="link" size="sm" class="underline underline-offset-4" @click="clearAll">
+      <PlainButton variant="ghost" size="sm" class="underline underline-offset-4" @click="clearAll">
         {{ $t('catalog.list.clearAll') }}
-      </UButton>
+      </PlainButton>
     </li>
   </ul>
 </template>

@@ -4,6 +4,7 @@ import { computed, ref, useTemplateRef, watch } from 'vue'
 import { useCart } from '@/cart/useCart'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import MoneyText from '@/ui/MoneyText.vue'
+import PlainButton from '@/ui/PlainButton.vue'
 import QuantityStepper from '@/ui/QuantityStepper.vue'
 import NamedText from './NamedText.vue'
 import { useCatalogLanguage } from './useCatalogLanguage'
@@ -39,16 +40,16 @@ async function add() {
   <form :aria-label="$t('catalog.product.add')" @submit.prevent="add">
     <div ref="place" class="flex items-stretch gap-3">
       <QuantityStepper v-model="quantity" :label="$t('catalog.product.quantity')" size="xl" />
-      <UButton
+      <PlainButton
         type="submit"
         size="xl"
-        class="grow justify-center"
+        class="grow"
         :loading="isAdding"
         :disabled="!isForSale"
         icon="i-lucide-shopping-basket"
       >
         {{ variant.inStock ? $t('catalog.product.add') : $t('catalog.product.soldOut') }}
-      </UButton>
+      </PlainButton>
     </div>
 
     <p role="status" class="mt-3 min-h-6 text-toned [overflow-wrap:anywhere]">
@@ -69,7 +70,7 @@ async function add() {
         </span>
         <MoneyText :value="variant.price" class="font-semibold text-highlighted" />
       </p>
-      <UButton type="submit" size="lg" class="shrink-0" :loading="isAdding">{{ $t('catalog.product.add') }}</UButton>
+      <PlainButton type="submit" size="lg" class="shrink-0" :loading="isAdding">{{ $t('catalog.product.add') }}</PlainButton>
     </div>
   </form>
 </template>

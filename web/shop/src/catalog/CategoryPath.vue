@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { RouterLink } from 'vue-router'
+import { categoryLink } from './categoryLink'
 import type { Category } from './useCatalog'
 import { useDepartmentText } from './useDepartmentText'
 
@@ -16,10 +17,10 @@ const { departmentText, departmentLang } = useDepartmentText()
           {{ $t('catalog.list.title') }}
         </RouterLink>
       </li>
-      <li v-for="{ id, name } in path" :key="id">
+      <li v-for="{ id, name, slug } in path" :key="id">
         <span aria-hidden="true" class="mx-2">/</span>
         <RouterLink
-          :to="{ name: 'products', query: { category: id } }"
+          :to="categoryLink(slug)"
           :aria-current="undefined"
           :lang="departmentLang(name)"
           class="inline-block py-1 underline-offset-4 hover:underline"

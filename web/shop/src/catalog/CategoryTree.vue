@@ -3,7 +3,7 @@ import { computed, ref, useTemplateRef, watchPostEffect } from 'vue'
 import { RouterLink } from 'vue-router'
 import { useFormat } from '@/ui/useFormat'
 import { treeRows } from './categoryTree'
-import { writeListState } from './listState'
+import { inCategory, listLink } from './listState'
 import type { ListState } from './listState'
 import ShowMore from './ShowMore.vue'
 import type { Category, Facets } from './useCatalog'
@@ -33,20 +33,24 @@ const counts = computed(() => new Map(props.facets?.categories.map(({ category, 
 const countOf = (id: string) => (props.facets?.categoriesAreExact ? (counts.value.get(id) ?? 0) : undefined)
 
 const isExpanded = ref(false)
-/** A long level is collapsed to its first categories that have results. */
+/** A long level is collapsed to the categories with the most results. */
 const rows = computed(() => {
-  const all = treeRows(props.categories, props.state.category).map((row) => ({ ...row, count: countOf(row.category.id), isExtra: false }))
+  const currentId = props.categories.find(({ slug }) => slug === props.state.category)?.id ?? ''
+  const all = treeRows(props.categories, currentId).map((row) => ({ ...row, count: countOf(row.category.id), isExtra: false }))
   for (const depth of new Set(all.map((row) => row.depth))) {
     const level = all.filter((row) => row.depth === depth)
     if (level.length <= LONGEST_LEVEL) continue
-    const shown = level.filter(({ count }) => count !== 0).slice(0, COLLAPSED_ROWS)
+    const shown = level
+      .filter(({ count }) => count !== 0)
+      .sort((a, b) => (b.count ?? 0) - (a.count ?? 0))
+      .slice(0, COLLAPSED_ROWS)
     for (const row of level) row.isExtra = !row.isOpen && !shown.includes(row)
   }
   return all
 })
 
 /** A category is a link: it can be opened in a tab of its own, and keeps the other filters. */
-const linkTo = (category: string) => ({ name: 'products', query: writeListState({ ...props.state, category, after: '' }) })
+const linkTo = (slug: string) => listLink(inCategory(props.state, slug))
 const LINK = 'flex items-baseline justify-between gap-3 rounded-md px-3 py-2 hover:bg-elevated lg:py-1.5'
 const CURRENT = 'bg-elevated font-semibold text-highlighted'
 
@@ -76,9 +80,9 @@ watchPostEffect(() => {
         :style="{ '--depth': Math.min(depth, 5) }"
       >
         <RouterLink
-          :to="linkTo(category.id)"
-          :aria-current="category.id === state.category ? 'page' : undefined"
-          :class="[LINK, category.id === state.category ? CURRENT : isOpen && 'font-semibold']"
+          :to="linkTo(category.slug)"
+          :aria-current="category.slug === state.category ? 'page' : undefined"
+          :class="[LINK, category.slug === state.category ? CURRENT : isOpen && 'font-semibold']"
         >
           <span :lang="departmentLang(category.name)" class="lg:[overflow-wrap:anywhere]">{{ departmentText(category.name) }}</span>
           <span v-if="count !== undefined" class="text-sm font-normal text-muted">{{ number(count) }}</span>

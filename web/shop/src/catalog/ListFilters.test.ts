@@ -1,14 +1,15 @@
 import { mount, RouterLinkStub } from '@vue/test-utils'
 import { expect, it } from 'vitest'
 import { createI18n } from 'vue-i18n'
+import CategoryTree from './CategoryTree.vue'
 import texts from './i18n/en.json'
 import ListFilters from './ListFilters.vue'
 import { readListState } from './listState'
 import type { Facets } from './useCatalog'
 
 const i18n = createI18n({ legacy: false, locale: 'en', messages: { en: texts } as never })
-const tea = { id: 'c1', name: 'Tea', description: null, parentId: null }
-const coffee = { id: 'c2', name: 'Coffee', description: null, parentId: null }
+const tea = { id: 'c1', name: 'Tea', slug: 'tea', parentId: null }
+const coffee = { id: 'c2', name: 'Coffee', slug: 'coffee', parentId: null }
 
 function shown(isExact: boolean) {
   const facets: Facets = {
@@ -23,11 +24,11 @@ function shown(isExact: boolean) {
     tags: [],
     options: [],
   }
-  const page = mount(ListFilters, {
-    props: { state: readListState({}), categories: [tea, coffee], awaiting: false, facets },
-    global: { plugins: [i18n], stubs: { RouterLink: RouterLinkStub, UInput: true } },
-  })
-  const departments = page.findAll('nav li').map((department) => department.text())
+  const props = { state: readListState({}), facets }
+  const global = { plugins: [i18n], stubs: { RouterLink: RouterLinkStub } }
+  const page = mount(ListFilters, { props, global })
+  const tree = mount(CategoryTree, { props: { ...props, categories: [tea, coffee], awaiting: false }, global })
+  const departments = tree.findAll('nav li').map((department) => department.text())
   return { departments, stock: page.get('label:has([type=checkbox])').text(), price: page.get('legend').text() }
 }
 

@@ -1,19 +1,31 @@
 <script setup lang="ts">
-import { computed, ref, useTemplateRef, watch } from 'vue'
-import LaterPart from '@/ui/LaterPart.vue'
+import { computed, defineAsyncComponent, ref, useTemplateRef, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import PlainButton from '@/ui/PlainButton.vue'
 import ProductImage from '@/ui/ProductImage.vue'
+import { useTurn } from '@/ui/turns'
 
-/** A product's images: one large, the others in a scrolling row. Arrow keys turn the page. */
+/** A product's images: large in a strip to swipe, and as thumbnails. Arrow keys turn the page, and a click zooms. */
 const props = defineProps<{
   images: readonly string[]
   /** The chosen variant's image, which the gallery turns to. It need not be among `images`. */
   featured: string | null
   name: string
+  alts: readonly { url: string; alt: string }[]
 }>()
+
+const ImageZoom = defineAsyncComponent(() => import('./ImageZoom.vue'))
+
+const { t } = useI18n()
+/** The buttons and the other images wait for the first image. */
+const isDue = useTurn()
+const isZoomed = ref(false)
 
 const all = computed(() => (props.featured && !props.images.includes(props.featured) ? [props.featured, ...props.images] : props.images))
 const hasSeveral = computed(() => all.value.length > 1)
 const at = ref(0)
+const altOf = (index: number) =>
+  props.alts.find(({ url }) => url === all.value[index])?.alt || t('catalog.product.picture', { name: props.name, n: index + 1, count: all.value.length })
 
 watch(
   [() => props.featured, () => props.images.join()],
@@ -29,22 +41,31 @@ function turn(by: number) {
 // The row is one stop of the Tab key, however long it is: the focus and the scroll position follow the current image.
 const row = useTemplateRef('row')
 watch(
-  [at, row],
+  [at, isDue, row],
   () => {
     const current = row.value?.querySelector<HTMLElement>('[aria-current=true]')
-    if (!row.value || !current) return
+    if (!row.value || !current || !isDue.value) return
     if (row.value.contains(document.activeElement)) current.focus({ preventScroll: true })
     row.value.scrollLeft = current.offsetLeft - (row.value.clientWidth - current.offsetWidth) / 2
   },
   { flush: 'post' },
 )
 
-/** Swiping changes the image. */
-const touchedAt = ref(0)
-const SWIPE_PX = 40
-function swiped(event: TouchEvent) {
-  const moved = (event.changedTouches[0]?.clientX ?? touchedAt.value) - touchedAt.value
-  if (Math.abs(moved) > SWIPE_PX) turn(moved < 0 ? 1 : -1)
+const strip = useTemplateRef('strip')
+/** The image that the strip is scrolled to. */
+let scrolledTo = 0
+watch(
+  [at, strip],
+  () => {
+    if (!strip.value || at.value === scrolledTo) return
+    scrolledTo = at.value
+    strip.value.scrollLeft = at.value * strip.value.clientWidth
+  },
+  { flush: 'post' },
+)
+
+function scrolled() {
+  if (strip.value) at.value = scrolledTo = Math.round(strip.value.scrollLeft / strip.value.clientWidth)
 }
 </script>
 
@@ -54,52 +75,45 @@ function swiped(event: TouchEvent) {
     @keydown.left.exact.prevent="turn(-1)"
     @keydown.right.exact.prevent="turn(1)"
   >
-    <div
-      class="relative"
-      @touchstart.passive="touchedAt = $event.changedTouches[0]?.clientX ?? 0"
-      @touchend.passive="swiped"
-    >
-      <ProductImage
-        :src="all[at]"
-        :alt="all[at] ? $t('catalog.product.picture', { name, n: at + 1, count: all.length }) : $t('catalog.product.noPicture')"
-        eager
-        size="large"
-        class="w-full rounded-md"
-      />
-      <LaterPart v-if="hasSeveral">
-        <div class="absolute right-3 bottom-3 flex items-center gap-2">
-          <span aria-hidden="true" class="rounded-md bg-default px-2.5 py-1.5 text-sm text-toned">{{ at + 1 }} / {{ all.length }}</span>
-          <UButton
-            color="neutral"
-            variant="solid"
-            icon="i-lucide-arrow-left"
-            :aria-label="$t('catalog.product.previous')"
-            @click="turn(-1)"
-          />
-          <UButton
-            color="neutral"
-            variant="solid"
-            icon="i-lucide-arrow-right"
-            :aria-label="$t('catalog.product.next')"
-            @click="turn(1)"
-          />
+    <ProductImage v-if="all.length === 0" :alt="$t('catalog.product.noPicture')" class="w-full rounded-md" />
+    <div v-else class="relative">
+      <div
+        ref="strip"
+        tabindex="0"
+        role="group"
+        :aria-label="name"
+        class="flex cursor-zoom-in snap-x snap-mandatory overflow-x-auto overscroll-x-contain rounded-md [scrollbar-width:none]"
+        @scroll.passive="scrolled"
+        @click="isZoomed = true"
+      >
+        <div v-for="(image, index) in all" :key="index" class="aspect-square w-full shrink-0 snap-center snap-always" :aria-hidden="index !== at">
+          <ProductImage v-if="Math.abs(index - at) <= (isDue ? 1 : 0)" :src="image" :alt="altOf(index)" :eager="index === at" size="large" class="w-full rounded-md" />
         </div>
-      </LaterPart>
+      </div>
+      <template v-if="isDue">
+        <PlainButton variant="soft" size="lg" icon="i-lucide-zoom-in" class="absolute top-3 right-3" :aria-label="$t('catalog.product.zoom')" @click="isZoomed = true" />
+        <div v-if="hasSeveral" class="absolute right-3 bottom-3 flex items-center rounded-md bg-elevated">
+          <PlainButton variant="soft" size="lg" icon="i-lucide-arrow-left" :aria-label="$t('catalog.product.previous')" @click="turn(-1)" />
+          <span aria-hidden="true" class="figures px-1 text-sm text-toned">{{ at + 1 }} / {{ all.length }}</span>
+          <PlainButton variant="soft" size="lg" icon="i-lucide-arrow-right" :aria-label="$t('catalog.product.next')" @click="turn(1)" />
+        </div>
+      </template>
     </div>
     <ul v-if="hasSeveral" ref="row" class="relative -mx-1.5 mt-1.5 flex gap-2 overflow-x-auto p-1.5 [scrollbar-width:thin]">
       <li v-for="(image, index) in all" :key="index" class="shrink-0">
         <button
           type="button"
-          class="block cursor-pointer overflow-hidden rounded-md border-2"
+          class="block size-17 cursor-pointer overflow-hidden rounded-md border-2 bg-elevated md:size-21"
           :class="index === at ? 'border-inverted' : 'border-transparent hover:border-accented'"
           :tabindex="index === at ? 0 : -1"
           :aria-label="$t('catalog.product.showPicture', { n: index + 1 })"
           :aria-current="index === at"
           @click="at = index"
         >
-          <ProductImage :src="image" class="size-16 md:size-20" />
+          <ProductImage v-if="isDue" :src="image" class="size-full" />
         </button>
       </li>
     </ul>
+    <ImageZoom v-if="isZoomed" :name="name" :src="all[at] ?? ''" :alt="altOf(at)" :several="hasSeveral" @turn="turn" @close="isZoomed = false" />
   </section>
 </template>

@@ -22,9 +22,9 @@ const later = computed(() => {
   <ul class="grid grid-cols-2 gap-x-4 gap-y-10 sm:gap-x-6 lg:grid-cols-3 xl:grid-cols-4">
     <template v-if="waiting && products.length === 0">
       <li v-for="index in SEEN" :key="index" aria-hidden="true">
-        <div class="aspect-square animate-pulse rounded-md bg-elevated" />
-        <div class="mt-3 h-5 w-2/3 animate-pulse rounded-md bg-elevated" />
-        <div class="mt-2 h-4 w-1/3 animate-pulse rounded-md bg-elevated" />
+        <div class="aspect-square skeleton" />
+        <div class="mt-3 h-5 w-2/3 skeleton" />
+        <div class="mt-2 h-4 w-1/3 skeleton" />
       </li>
     </template>
     <li v-for="(product, index) in first" :key="product.id">

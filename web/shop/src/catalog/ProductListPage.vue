@@ -1,95 +1,114 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
+import NotFoundPage from '@/app/NotFoundPage.vue'
 import { usePageTitle } from '@/app/usePageTitle'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import PageTurns from '@/ui/PageTurns.vue'
+import PlainButton from '@/ui/PlainButton.vue'
+import ProductImage from '@/ui/ProductImage.vue'
 import SelectField from '@/ui/SelectField.vue'
 import { useFormat } from '@/ui/useFormat'
 import ActiveFilters from './ActiveFilters.vue'
+import CategoryDescription from './CategoryDescription.vue'
+import { categoryLink } from './categoryLink'
 import CategoryPath from './CategoryPath.vue'
 import { pathTo } from './categoryTree'
+import CategoryTree from './CategoryTree.vue'
 import ListFilters from './ListFilters.vue'
-import { SORTS } from './listState'
+import { sortsOf } from './listState'
 import type { Sort } from './listState'
 import { useNamedDepartments } from './namedDepartments'
 import PriceNote from './PriceNote.vue'
 import ProductGrid from './ProductGrid.vue'
-import { FIRST_ROW } from './screen'
-import { useCategories, useProducts } from './useCatalog'
+import { FIRST_ROW, isWide } from './screen'
+import { useCategories, useCategory, useProducts } from './useCatalog'
 import { useDepartmentText } from './useDepartmentText'
 import { useListState } from './useListState'
 
+/** All products, search results, or the category with this slug. */
+const props = defineProps<{ slug?: string }>()
+
+const ModalPanel = defineAsyncComponent(() => import('@/ui/ModalPanel.vue'))
+
 const { t } = useI18n()
-const { state, change, pageAt, variables } = useListState()
 const { categories, fetching: awaitingCategories } = useCategories()
-const { products, pageInfo, facets, total, isTotalExact, error, fetching, retry } = useProducts(variables)
+const { state, change, pageAt, isRedirecting, variables } = useListState(() => props.slug, { categories, fetching: awaitingCategories })
+const details = useCategory(() => state.value.category)
+const { products, pageInfo, facets, total, isTotalExact, error, fetching, retry } = useProducts(variables, isRedirecting)
 const { number } = useFormat()
 const { departmentText, departmentLang } = useDepartmentText()
 
-const path = computed(() => pathTo(categories.value, state.value.category))
-const category = computed(() => path.value.at(-1))
+const isFiltering = ref(false)
+
+const category = computed(() => details.value ?? categories.value.find(({ slug }) => slug === props.slug))
+const path = computed(() => pathTo(categories.value, category.value?.id))
 /** A category's page uses the category's name as its heading. */
 const isDepartment = computed(() => category.value !== undefined && state.value.q === '')
 const title = computed(() => {
+  if (details.value === null) return t('app.notFound.title')
   if (state.value.q) return t('catalog.list.results', { q: state.value.q })
   return category.value ? departmentText(category.value.name) : t('catalog.list.title')
 })
 /** A search for "coffee" may mean the whole category. */
 const named = useNamedDepartments(categories, () => state.value.q)
 const isEmpty = computed(() => !fetching.value && products.value.length === 0)
-const sorts = computed(() =>
-  SORTS.filter((sort) => sort !== 'RELEVANCE' || state.value.q !== '').map((sort) => ({
-    value: sort,
-    text: t(`catalog.list.sorts.${sort}`),
-  })),
-)
+const sorts = computed(() => sortsOf(state.value).map((sort) => ({ value: sort, text: t(`catalog.list.sorts.${sort}`) })))
+const totalText = computed(() => {
+  const count = total.value ?? 0
+  return t(isTotalExact.value ? 'catalog.list.total' : 'catalog.list.totalOver', { n: number(count) }, count)
+})
 
 usePageTitle(() => title.value)
 </script>
 
 <template>
-  <div class="page" :class="state.category ? 'pt-2 md:pt-6' : 'pt-10 md:pt-14'">
-    <CategoryPath v-if="state.category" :path="isDepartment ? path.slice(0, -1) : path" class="mb-1" />
-    <h1
-      :lang="isDepartment ? departmentLang(category?.name) : undefined"
-      class="text-title font-semibold text-highlighted [overflow-wrap:anywhere]"
-    >
-      {{ title }}
-    </h1>
-    <p v-if="isDepartment && category?.description" :lang="departmentLang(category?.description)" class="mt-3 max-w-[52ch] text-lg text-muted">
-      {{ departmentText(category?.description) }}
-    </p>
+  <NotFoundPage v-if="details === null" />
+  <div v-else class="page" :class="state.category ? 'pt-4 md:pt-8' : 'pt-8 md:pt-14'">
+    <div class="flex gap-x-12 gap-y-5 max-md:flex-col md:items-center">
+      <div class="min-w-0 grow">
+        <CategoryPath v-if="state.category" :path="isDepartment ? path.slice(0, -1) : path" class="mb-1" />
+        <h1 :lang="isDepartment ? departmentLang(category?.name) : undefined" class="text-title font-semibold wrap-anywhere text-highlighted">
+          {{ title }}
+        </h1>
+        <CategoryDescription v-if="isDepartment && details" :text="details.description" :html="details.descriptionHtml" />
+      </div>
+      <ProductImage
+        v-if="isDepartment && details?.imageUrl"
+        :src="details.imageUrl"
+        eager
+        size="large"
+        class="aspect-[2/1]! w-full shrink-0 rounded-md object-cover! md:w-2/5"
+      />
+    </div>
     <p v-if="named.length > 0" class="mt-3 flex flex-wrap gap-x-4 text-lg text-muted">
       {{ $t('catalog.list.category') }}
       <RouterLink
-        v-for="{ id, name, label } in named"
-        :key="id"
-        :to="{ name: 'products', query: { category: id } }"
-        :lang="departmentLang(name)"
+        v-for="found in named"
+        :key="found.id"
+        :to="categoryLink(found.slug)"
+        :lang="departmentLang(found.name)"
         class="font-medium text-primary underline underline-offset-4"
       >
-        {{ label }}
+        {{ found.label }}
       </RouterLink>
     </p>
 
-    <div class="mt-6 grid grid-cols-1 gap-6 lg:mt-10 lg:grid-cols-[14rem_minmax(0,1fr)] lg:gap-12">
-      <ListFilters
-        :state="state"
-        :categories="categories"
-        :awaiting="awaitingCategories"
-        :facets="facets"
-        @change="change"
-      />
+    <div class="mt-6 grid grid-cols-1 gap-4 lg:mt-10 lg:grid-cols-[14rem_minmax(0,1fr)] lg:gap-12">
+      <div class="lg:space-y-7">
+        <CategoryTree :state="state" :categories="categories" :awaiting="awaitingCategories" :facets="facets" />
+        <ListFilters v-if="isWide && !isFiltering" :state="state" :facets="facets" @change="change" />
+      </div>
 
       <div>
         <p class="sr-only" role="status">{{ fetching ? $t('catalog.list.loading') : '' }}</p>
         <!-- Always rendered, so that the content below does not shift when the count loads. -->
-        <div class="mb-5 flex items-center gap-3">
-          <p v-if="total" class="text-muted">
-            {{ $t(isTotalExact ? 'catalog.list.total' : 'catalog.list.totalOver', { n: number(total) }, total) }}
-          </p>
+        <div class="mb-1 flex flex-wrap items-center gap-3 sm:mb-3">
+          <PlainButton variant="outline" size="lg" icon="i-lucide-sliders-horizontal" class="lg:hidden" aria-haspopup="dialog" @click="isFiltering = true">
+            {{ $t('catalog.list.filters') }}
+          </PlainButton>
+          <p class="min-h-5 text-muted max-sm:order-last max-sm:w-full max-sm:text-sm">{{ total ? totalText : '' }}</p>
           <SelectField
             :model-value="state.sort"
             :label="$t('catalog.list.sort')"
@@ -100,14 +119,14 @@ usePageTitle(() => title.value)
             @update:model-value="change({ sort: $event as Sort })"
           />
         </div>
-        <ActiveFilters :state="state" :currency="facets?.currencyCode" class="mb-6" @change="change" />
+        <ActiveFilters :state="state" :currency="facets?.currencyCode" class="my-3" @change="change" />
         <FaultNotice v-if="error && products.length === 0" :fault="error" @retry="retry" />
         <div v-else-if="isEmpty" class="py-10">
           <h2 class="text-heading font-semibold text-highlighted">{{ $t('catalog.list.empty.title') }}</h2>
           <p class="mt-3 max-w-prose text-muted">{{ $t('catalog.list.empty.text') }}</p>
-          <UButton :to="{ name: 'products' }" color="neutral" variant="outline" class="mt-6">
+          <PlainButton :to="{ name: 'products' }" variant="outline" class="mt-6">
             {{ $t('catalog.list.reset') }}
-          </UButton>
+          </PlainButton>
         </div>
         <template v-else>
           <h2 class="sr-only">{{ $t('catalog.list.products') }}</h2>
@@ -125,5 +144,13 @@ usePageTitle(() => title.value)
         />
       </div>
     </div>
+
+    <ModalPanel v-if="isFiltering" :title="$t('catalog.list.filters')" side="right" @close="isFiltering = false">
+      <ListFilters :state="state" :facets="facets" class="p-5" @change="change" />
+      <template #footer="{ close }">
+        <p role="status" class="text-sm text-muted">{{ totalText }}</p>
+        <PlainButton size="xl" @click="close">{{ $t('catalog.list.showResults') }}</PlainButton>
+      </template>
+    </ModalPanel>
   </div>
 </template>

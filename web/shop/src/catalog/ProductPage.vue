@@ -2,9 +2,11 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
+import { usePageDescription } from '@/app/usePageDescription'
 import { usePageTitle } from '@/app/usePageTitle'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import LaterPart from '@/ui/LaterPart.vue'
+import PlainButton from '@/ui/PlainButton.vue'
 import RichText from '@/ui/RichText.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useStructuredData } from '@/ui/useStructuredData'
@@ -32,7 +34,7 @@ const catalogLanguage = useCatalogLanguage()
 const { money } = useFormat()
 
 /** The gallery is square, and narrow enough to fit a low screen together with its thumbnails. */
-const COLUMNS = 'grid grid-cols-1 items-start gap-8 md:grid-cols-[min(56%,max(28rem,100dvh-13rem))_1fr] lg:gap-x-14'
+const COLUMNS = 'grid grid-cols-1 items-start gap-8 md:grid-cols-[min(56%,max(28rem,100dvh-19rem))_1fr] lg:gap-x-14'
 
 const SAFETY_FIELDS = ['manufacturer', 'safetyInformation'] as const
 
@@ -42,17 +44,21 @@ const LONG_NAME = 32
 /** Plain text is written with blank lines between paragraphs. */
 const paragraphs = computed(() => details.value?.description?.split(/\n\s*\n/) ?? [])
 
-usePageTitle(() => product.value?.name ?? (isGone.value ? t('catalog.product.gone.title') : undefined))
+usePageTitle(() => {
+  if (product.value?.seoTitle) return { whole: product.value.seoTitle }
+  return product.value?.name ?? (isGone.value ? t('catalog.product.gone.title') : undefined)
+})
+usePageDescription(() => product.value?.seoDescription)
 useStructuredData(() => product.value && structuredProduct(product.value, details.value?.description, window.location.origin))
 </script>
 
 <template>
-  <div class="page pt-5 md:pt-9">
+  <div class="page pt-5 md:pt-6">
     <template v-if="product && variant">
       <CategoryPath :path="pathTo(categories, variant.category?.id)" class="mb-4" />
 
       <article :key="product.id" :class="COLUMNS">
-        <PictureGallery :images="product.images" :featured="variant.imageUrl" :name="product.name" class="min-w-0 md:sticky md:top-24" />
+        <PictureGallery :images="product.images" :featured="variant.imageUrl" :name="product.name" :alts="product.imageAlts" class="min-w-0 md:sticky md:top-24" />
         <div class="min-w-0">
           <RouterLink
             v-if="variant.brand"
@@ -85,6 +91,7 @@ useStructuredData(() => product.value && structuredProduct(product.value, detail
           <OptionPicker
             v-if="product.options.length > 0"
             :options="product.options"
+            :swatches="product.swatches"
             :variants="variants"
             :variant="variant"
             class="mt-6"
@@ -123,17 +130,17 @@ useStructuredData(() => product.value && structuredProduct(product.value, detail
     <div v-else-if="isGone" class="py-20 md:py-32">
       <h1 class="text-title font-semibold text-highlighted">{{ $t('catalog.product.gone.title') }}</h1>
       <p class="mt-4 max-w-prose text-lg text-muted">{{ $t('catalog.product.gone.text') }}</p>
-      <UButton :to="{ name: 'products' }" size="lg" class="mt-8">{{ $t('catalog.home.browse') }}</UButton>
+      <PlainButton :to="{ name: 'products' }" size="lg" class="mt-8">{{ $t('catalog.shopAll') }}</PlainButton>
     </div>
 
     <div v-else class="pt-11" :class="COLUMNS" :aria-busy="waiting">
       <p class="sr-only" role="status">{{ $t('catalog.product.loading') }}</p>
-      <USkeleton class="aspect-square w-full" />
+      <div class="skeleton aspect-square w-full" />
       <div class="space-y-5">
-        <USkeleton class="h-12 w-4/5" />
-        <USkeleton class="h-8 w-28" />
-        <USkeleton class="h-12 w-full" />
-        <USkeleton class="h-32 w-full" />
+        <div class="skeleton h-12 w-4/5" />
+        <div class="skeleton h-8 w-28" />
+        <div class="skeleton h-12 w-full" />
+        <div class="skeleton h-32 w-full" />
       </div>
     </div>
   </div>

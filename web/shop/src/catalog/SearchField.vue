@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, useId, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
+import { categoryLink } from './categoryLink'
 import { useNamedDepartments } from './namedDepartments'
 import { cardLink } from './productLink'
 import SearchSuggestions from './SearchSuggestions.vue'
@@ -73,9 +74,9 @@ function search() {
   void router.push({ name: 'products', query: q ? { q } : {} })
 }
 
-function open({ id, product }: Choice) {
+function open({ department, product }: Choice) {
   close()
-  void router.push(product ? cardLink(product) : { name: 'products', query: { category: id } })
+  void router.push(product ? cardLink(product) : categoryLink(department.slug))
 }
 
 /** The list closes when the focus leaves the field and the list. */

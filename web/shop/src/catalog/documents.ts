@@ -50,8 +50,33 @@ export const CategoriesQuery = graphql(`
     categories {
       id
       name
-      description
+      slug
       parentId
+    }
+  }
+`)
+
+export const CategoryCoversQuery = graphql(`
+  query CategoryCovers {
+    categories {
+      id
+      name
+      slug
+      parentId
+      coverUrl
+    }
+  }
+`)
+
+export const CategoryQuery = graphql(`
+  query Category($slug: String!) {
+    categoryBySlug(slug: $slug) {
+      id
+      name
+      slug
+      description
+      descriptionHtml
+      imageUrl
     }
   }
 `)
@@ -119,7 +144,17 @@ export const ProductQuery = graphql(`
       name
       slug
       descriptionHtml
+      seoTitle
+      seoDescription
       images
+      imageAlts {
+        url
+        alt
+      }
+      swatches {
+        value
+        color
+      }
       options {
         name
         values
@@ -209,57 +244,6 @@ export const SuggestionsQuery = graphql(
     query Suggestions($q: String!) {
       suggestions(q: $q, first: 6, grouped: true) {
         ...ProductCardFields
-      }
-    }
-  `,
-  [ProductCardFields],
-)
-
-/** The home page in one request: each category with the image of its first product, the demo's two shelves, and what is new. */
-export const HomeQuery = graphql(
-  `
-    query Home($demo: Boolean!, $evening: String = "", $morning: String = "") {
-      categories {
-        id
-        name
-        description
-        parentId
-        products(first: 1) {
-          edges {
-            node {
-              id
-              imageUrl
-            }
-          }
-        }
-      }
-      evening: products(first: 3, filter: { q: $evening, inStock: true, grouped: true }) @include(if: $demo) {
-        edges {
-          node {
-            ...ProductCardFields
-          }
-        }
-      }
-      morning: products(first: 3, filter: { q: $morning, inStock: true, grouped: true }) @include(if: $demo) {
-        edges {
-          node {
-            ...ProductCardFields
-          }
-        }
-      }
-      any: products(first: 1) {
-        edges {
-          node {
-            id
-          }
-        }
-      }
-      fresh: products(first: 4, sort: NEWEST, filter: { inStock: true, grouped: true }) {
-        edges {
-          node {
-            ...ProductCardFields
-          }
-        }
       }
     }
   `,

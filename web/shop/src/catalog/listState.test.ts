@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { readListState, toVariables, writeListState } from './listState'
+import { inCategory, readListState, toVariables, writeListState } from './listState'
 
 describe('the state of the product list', () => {
   it('round-trips through the URL', () => {
-    const query = { q: 'riesling', category: 'c1', min: '5', max: '19.90', stock: 'in', sort: 'price_asc', after: 'x' }
+    const query = { q: 'riesling', min: '5', max: '19.90', stock: 'in', sort: 'price_asc', after: 'x' }
     expect(writeListState(readListState(query))).toEqual(query)
   })
 
@@ -27,6 +27,12 @@ describe('the state of the product list', () => {
     expect(state).toMatchObject({ min: '', max: '', sort: 'NEWEST', inStock: false, q: '' })
     const facets = readListState({ brand: [' ', null], tag: 'x'.repeat(256), 'option.': 'M', 'option.Size': '' })
     expect(facets).toMatchObject({ brands: [], tags: [], options: [] })
+  })
+
+  it('leaves a category’s order to the server, unless the shopper chose one', () => {
+    expect(toVariables(inCategory(readListState({}), 'tea'))).toMatchObject({ sort: null, filter: { categorySlug: 'tea' } })
+    expect(inCategory(readListState({}, 'tea'), '').sort).toBe('NEWEST')
+    expect(writeListState(inCategory(readListState({ sort: 'newest' }, 'tea'), 'wine'))).toEqual({ sort: 'newest' })
   })
 
   it('sends only the chosen filters', () => {

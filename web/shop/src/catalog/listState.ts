@@ -2,12 +2,14 @@ import type { LocationQuery, LocationQueryRaw } from 'vue-router'
 import type { VariablesOf } from '@/graphql/tada'
 import type { ProductsQuery } from './documents'
 
-export const SORTS = ['RELEVANCE', 'NEWEST', 'NAME', 'PRICE_ASC', 'PRICE_DESC'] as const
-export type Sort = (typeof SORTS)[number]
+const SORTS = ['NEWEST', 'NAME', 'PRICE_ASC', 'PRICE_DESC'] as const
+/** `FEATURED` is the order that the merchant gave a category. */
+export type Sort = (typeof SORTS)[number] | 'RELEVANCE' | 'FEATURED'
 
 /** The product list's state. It is kept only in the URL, so it survives links, reloads and Back. */
 export interface ListState {
   q: string
+  /** A slug, from the path. */
   category: string
   min: string
   max: string
@@ -28,7 +30,7 @@ const LONGEST_VALUE = 255
 
 const isValue = (text: string | null | undefined): text is string => !!text?.trim() && [...text].length <= LONGEST_VALUE
 
-export function readListState(query: LocationQuery): ListState {
+export function readListState(query: LocationQuery, category = ''): ListState {
   const text = (key: string) => (typeof query[key] === 'string' ? query[key].trim() : '')
   const price = (key: string) => (PRICE.test(text(key)) ? text(key) : '')
   const values = (key: string) => [...new Set([query[key]].flat().filter(isValue))]
@@ -37,35 +39,44 @@ export function readListState(query: LocationQuery): ListState {
   const sort = SORTS.find((candidate) => candidate === text('sort').toUpperCase())
   return {
     q,
-    category: text('category'),
+    category,
     min: price('min'),
     max: price('max'),
     inStock: text('stock') === 'in',
     brands: values('brand'),
     tags: values('tag'),
     options: optionNames.filter(isValue).flatMap((name) => values(OPTION + name).map((value) => ({ name, value }))),
-    sort: sort && (q || sort !== 'RELEVANCE') ? sort : defaultSort(q),
+    sort: sort ?? defaultSort({ q, category }),
     after: text('after'),
   }
 }
 
 /** The URL query for a state, without default values. */
 export function writeListState(state: ListState): LocationQueryRaw {
-  const { q, category, min, max, inStock, brands, tags, options, sort, after } = state
+  const { q, min, max, inStock, brands, tags, options, sort, after } = state
   const valuesOf = (name: string) => options.filter((option) => option.name === name).map(({ value }) => value)
   const query = {
     q,
-    category,
     min,
     max,
     stock: inStock ? 'in' : '',
     brand: brands,
     tag: tags,
     ...Object.fromEntries(options.map(({ name }) => [OPTION + name, valuesOf(name)])),
-    sort: sort === defaultSort(q) ? '' : sort.toLowerCase(),
+    sort: sort === defaultSort(state) ? '' : sort.toLowerCase(),
     after,
   }
   return Object.fromEntries(Object.entries(query).filter(([, value]) => value.length > 0))
+}
+
+export function listLink(state: ListState) {
+  const page = state.category ? { name: 'category', params: { slug: state.category } } : { name: 'products' }
+  return { ...page, query: writeListState(state) }
+}
+
+/** The list in another category, with the same filters, and the same order if the shopper chose it. */
+export function inCategory(state: ListState, category: string): ListState {
+  return { ...state, category, after: '', sort: state.sort === defaultSort(state) ? defaultSort({ q: state.q, category }) : state.sort }
 }
 
 const unlessEmpty = <T>(list: T[]) => (list.length > 0 ? list : null)
@@ -74,10 +85,10 @@ export function toVariables(state: ListState): VariablesOf<typeof ProductsQuery>
   return {
     first: PER_PAGE,
     after: state.after || null,
-    sort: state.sort,
+    sort: state.sort === 'FEATURED' ? null : state.sort,
     filter: {
       q: state.q || null,
-      categoryId: state.category || null,
+      categorySlug: state.category || null,
       minPrice: state.min || null,
       maxPrice: state.max || null,
       inStock: state.inStock || null,
@@ -89,7 +100,10 @@ export function toVariables(state: ListState): VariablesOf<typeof ProductsQuery>
   }
 }
 
-/** Search results are sorted by relevance, and other lists by age. */
-export function defaultSort(q: string): Sort {
-  return q ? 'RELEVANCE' : 'NEWEST'
+export function defaultSort({ q, category }: Pick<ListState, 'q' | 'category'>): Sort {
+  if (q) return 'RELEVANCE'
+  return category ? 'FEATURED' : 'NEWEST'
 }
+
+/** The orders that a list offers. */
+export const sortsOf = (state: ListState) => [...new Set([defaultSort(state), ...SORTS])]

@@ -10,6 +10,7 @@ const MOST_NAMED = 3
 export interface NamedDepartment {
   id: string
   name: string
+  slug: string
   /** With the parent's name, because names are unique only among siblings. */
   label: string
 }
@@ -33,9 +34,9 @@ export function useNamedDepartments(categories: MaybeRefOrGetter<readonly Catego
   return computed((): NamedDepartment[] => {
     const all = toValue(categories)
     const named = all.filter(({ name }) => [name, departmentText(name)].some((candidate) => isNamed(candidate, toValue(search))))
-    return named.slice(0, MOST_NAMED).map(({ id, name, parentId }) => {
+    return named.slice(0, MOST_NAMED).map(({ id, name, slug, parentId }) => {
       const parent = all.find((category) => category.id === parentId)
-      return { id, name, label: (parent ? `${departmentText(parent.name)} / ` : '') + departmentText(name) }
+      return { id, name, slug, label: (parent ? `${departmentText(parent.name)} / ` : '') + departmentText(name) }
     })
   })
 }

@@ -2,12 +2,11 @@ import type { RouteRecordRaw } from 'vue-router'
 import { listPage, productPage } from './pages'
 
 export const catalogRoutes: RouteRecordRaw[] = [
-  {
-    path: '',
-    name: 'home',
-    component: () => import('./HomePage.vue'),
-    meta: { title: 'catalog.home.documentTitle' },
-  },
+  { path: 'collections', name: 'categories', component: () => import('./CategoriesPage.vue'), meta: { title: 'catalog.categories' } },
+  { path: 'collections/:slug', name: 'category', component: listPage, props: true, meta: { title: 'catalog.list.category' } },
+  // Shopify's URLs.
+  { path: 'collections/all', redirect: { name: 'products' } },
+  { path: 'collections/:category/products/:slug', redirect: ({ params }) => ({ name: 'product', params: { slug: params.slug } }) },
   {
     path: 'products',
     name: 'products',

@@ -3,15 +3,12 @@ import { refDebounced } from '@vueuse/core'
 import { computed, toValue } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
-import { useShop } from '@/shop/useShop'
-import { CategoriesQuery, HomeQuery, ProductsQuery, SuggestionsQuery } from './documents'
+import { CategoriesQuery, CategoryCoversQuery, CategoryQuery, ProductsQuery, SuggestionsQuery } from './documents'
 import type { ProductCardFields } from './documents'
-import { homeVariables } from './shelves'
 
 export type ProductSummary = ResultOf<typeof ProductCardFields>
 export type Category = ResultOf<typeof CategoriesQuery>['categories'][number]
 export type Facets = ResultOf<typeof ProductsQuery>['products']['facets']
-export type Department = ResultOf<typeof HomeQuery>['categories'][number]
 
 const nodes = (connection: { edges: { node: ProductSummary }[] } | undefined) =>
   connection?.edges.map((edge) => edge.node) ?? []
@@ -21,28 +18,37 @@ export function useCategories(pause: MaybeRefOrGetter<boolean> = false) {
   return { categories: computed(() => data.value?.categories ?? []), fetching }
 }
 
-export function useHome() {
-  const { shop } = useShop()
-  const variables = computed(() => homeVariables(shop.value.demo))
-  const { data, error, fetching, executeQuery } = useQuery({ query: HomeQuery, variables })
+/** The top-level categories with their images; undefined until they are loaded. */
+export function useTopCategories() {
+  const { data, error, executeQuery } = useQuery({ query: CategoryCoversQuery, requestPolicy: 'cache-and-network' })
   return {
-    departments: computed(() => data.value?.categories ?? []),
-    evening: computed(() => nodes(data.value?.evening)),
-    morning: computed(() => nodes(data.value?.morning)),
-    fresh: computed(() => nodes(data.value?.fresh)),
-    /** Sold-out products count too. */
-    hasProducts: computed(() => (data.value?.any.edges.length ?? 0) > 0),
+    categories: computed(() => data.value?.categories.filter(({ parentId }) => !parentId)),
     error,
-    fetching,
     retry: () => executeQuery({ requestPolicy: 'network-only' }),
   }
 }
 
+/** A category by its slug: null if there is none, and undefined while it loads or without a slug. */
+export function useCategory(slug: () => string) {
+  const { data, fetching } = useQuery({
+    query: CategoryQuery,
+    variables: computed(() => ({ slug: slug() })),
+    pause: computed(() => !slug()),
+    requestPolicy: 'cache-and-network',
+  })
+  // The previous category stays in `data` until the next one has arrived.
+  return computed(() => {
+    const found = data.value?.categoryBySlug
+    return found?.slug === slug() || (slug() && !fetching.value) ? found : undefined
+  })
+}
+
 /** A page of the product list. */
-export function useProducts(variables: MaybeRefOrGetter<VariablesOf<typeof ProductsQuery>>) {
+export function useProducts(variables: MaybeRefOrGetter<VariablesOf<typeof ProductsQuery>>, pause: MaybeRefOrGetter<boolean>) {
   const { data, error, fetching, executeQuery } = useQuery({
     query: ProductsQuery,
     variables: computed(() => toValue(variables)),
+    pause: computed(() => toValue(pause)),
     requestPolicy: 'cache-and-network',
   })
   return {
@@ -52,7 +58,7 @@ export function useProducts(variables: MaybeRefOrGetter<VariablesOf<typeof Produ
     total: computed(() => data.value?.products.totalCount),
     isTotalExact: computed(() => data.value?.products.totalCountIsExact ?? true),
     error,
-    fetching,
+    fetching: computed(() => fetching.value || toValue(pause)),
     retry: () => executeQuery({ requestPolicy: 'network-only' }),
   }
 }

@@ -3,6 +3,7 @@ import { computed, toValue, watch } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import type { ResultOf } from '@/graphql/tada'
+import { useTurn } from '@/ui/turns'
 import { ProductQuery, ProductSlugQuery, VariantDetailsQuery } from './documents'
 import { chosenVariant, isId, variantLink } from './productLink'
 import { offeredVariants } from './variants'
@@ -57,10 +58,12 @@ export function useProduct(slug: MaybeRefOrGetter<string>) {
   const variants = computed(() => offeredVariants(product.value?.variants ?? []))
   const variant = computed(() => chosenVariant(variants.value, route.query.variant))
 
+  // Asked after the first image is painted, so that it does not delay it.
+  const isDue = useTurn()
   const { data: details } = useQuery({
     query: VariantDetailsQuery,
     variables: computed(() => ({ id: variant.value?.id ?? '' })),
-    pause: computed(() => !variant.value),
+    pause: computed(() => !variant.value || !isDue.value),
   })
 
   return {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { cardLink, chosenVariant } from './productLink'
+import { colourOf } from './swatches'
 import { offeredVariants, pickerOptions, variantAfter } from './variants'
 
 function variant(colour: string, size: string, inStock = true) {
@@ -68,4 +69,9 @@ describe('the variant in the URL', () => {
     const queryOf = (inStock: boolean, variantCount: number) => cardLink({ id: 'v1', inStock, group: { slug: 'mug', variantCount } }).query
     expect([queryOf(true, 2), queryOf(false, 2), queryOf(true, 1)]).toEqual([{ variant: 'v1' }, {}, {}])
   })
+})
+
+it('a swatch has the merchant’s colour, or else that of a common name', () => {
+  const colours = ['Red', 'Matte Black', 'Weiß', 'Black/Red'].map((value) => colourOf(value, [{ value: 'red', color: '#aa0000' }]))
+  expect(colours).toEqual(['#aa0000', '#1a1a1a', '#ffffff', undefined])
 })

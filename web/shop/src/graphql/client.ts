@@ -1,10 +1,10 @@
-import { Client, fetchExchange, ssrExchange, subscriptionExchange } from '@urql/core'
+import { Client, fetchExchange, getOperationName, mapExchange, ssrExchange, stringifyVariables, subscriptionExchange } from '@urql/core'
 import { authExchange } from '@urql/exchange-auth'
-import type { CombinedError, SSRData } from '@urql/core'
+import type { CombinedError } from '@urql/core'
 import { shallowRef, watch } from 'vue'
 import { createCache } from './cache'
 import { hasCode } from './errors'
-import { fetchOrTake } from './headStart'
+import { takeFirstData } from './firstData'
 import { createLive } from './live'
 import type { Session } from './session'
 import { newTrace } from './trace'
@@ -15,19 +15,17 @@ import { newTrace } from './trace'
  */
 export function createGraphql(session: Session) {
   const live = createLive(session)
-  const known = ssrExchange({ isClient: true })
   const client = shallowRef(newClient())
 
   function newClient() {
-    // The head start asks anonymously, so its responses lack the drafts that staff may see.
+    // The page's first data is anonymous, so it lacks the drafts that staff may see.
     const seesDrafts = session.can('CATALOGUE_READ') || session.can('SETTINGS_READ')
     return new Client({
       url: '/graphql',
-      fetch: seesDrafts ? undefined : fetchOrTake,
       preferGetMethod: false,
       exchanges: [
         createCache(),
-        ...(seesDrafts ? [] : [known]),
+        ...(seesDrafts ? [] : firstData()),
         authentication(session),
         fetchExchange,
         subscriptionExchange({ forwardSubscription: live.forward }),
@@ -45,12 +43,19 @@ export function createGraphql(session: Session) {
     { flush: 'sync' },
   )
 
-  return {
-    client,
-    live,
-    /** Adds preloaded responses by request key, which queries then get at once. */
-    know: (results: SSRData) => known.restoreData(results),
-  }
+  return { client, live }
+}
+
+/** Resolves a query at once if its result came with the page. */
+function firstData() {
+  const known = ssrExchange({ isClient: true })
+  const lookUp = mapExchange({
+    onOperation({ key, query, variables }) {
+      const data = takeFirstData(getOperationName(query), (sent) => stringifyVariables(sent) === stringifyVariables(variables ?? {}))
+      if (data) known.restoreData({ [key]: { data: JSON.stringify(data) } })
+    },
+  })
+  return [lookUp, known]
 }
 
 /** Adds the token and a trace id. Refreshes the token before it expires and when it is rejected. */

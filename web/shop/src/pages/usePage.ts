@@ -22,6 +22,7 @@ export function usePage(wanted: { readonly slug?: string; readonly version?: str
       if (active().fetching.value) return undefined
       return wanted.version ? byVersion.data.value?.terms : bySlug.data.value?.page
     }),
+    sections: computed(() => (wanted.version ? [] : (bySlug.data.value?.sections ?? []))),
     error: computed(() => active().error.value),
     retry: () => void active().executeQuery({ requestPolicy: 'network-only' }),
   }

@@ -24,12 +24,11 @@ export const ShopQuery = graphql(`
         vatId
         registration
       }
-      home {
-        headline
-        text
-        imageUrl
-        featuredCategoryIds
-        featuredProductIds
+      theme {
+        fonts
+        corners
+        announcement
+        announcementUrl
       }
       bankTransfer {
         enabled

@@ -1,17 +1,20 @@
 // Part of the head start, so it imports no library. A test compares these texts with `documents.ts`.
+import { takeFirstData } from '@/graphql/firstData'
 import type { ResultOf } from '@/graphql/tada'
 import type { ShopQuery, TestModeQuery } from './documents'
 
 type Loaded = ResultOf<typeof ShopQuery>['shop']
 /** The public shop settings. */
-export type Shop = Omit<Loaded, 'seller' | 'home'> & { seller: Partial<Loaded['seller']>; home: Partial<Loaded['home']> }
+export type Shop = Omit<Loaded, 'seller'> & { seller: Partial<Loaded['seller']> }
 
 export const SHOP_QUERY =
-  'query Shop{shop{name live demo logoUrl accentColor currency languages locale timeZone withdrawalForm maxOpenOrders lowStockThreshold seller{formatted countryCode email phone vatId registration}home{headline text imageUrl featuredCategoryIds featuredProductIds}bankTransfer{enabled days}}}'
+  'query Shop{shop{name live demo logoUrl accentColor currency languages locale timeZone withdrawalForm maxOpenOrders lowStockThreshold seller{formatted countryCode email phone vatId registration}theme{fonts corners announcement announcementUrl}bankTransfer{enabled days}}}'
 export const TEST_MODE_QUERY = 'query TestMode{paymentOptions{testMode}}'
 
-/** Returns the response's data, or `undefined` if the request fails. */
-async function request<Data>(query: string): Promise<Data | undefined> {
+/** Returns the data that came with the page or else from a request, or `undefined` if the request fails. */
+async function request<Data>(name: string, query: string): Promise<Data | undefined> {
+  const embedded = takeFirstData(name)
+  if (embedded) return embedded as Data
   try {
     const response = await fetch('/graphql', { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify({ query }) })
     return ((await response.json()) as { data?: Data }).data
@@ -20,10 +23,10 @@ async function request<Data>(query: string): Promise<Data | undefined> {
   }
 }
 
-export const loadShop = async (): Promise<Shop | undefined> => (await request<ResultOf<typeof ShopQuery>>(SHOP_QUERY))?.shop
+export const loadShop = async (): Promise<Shop | undefined> => (await request<ResultOf<typeof ShopQuery>>('Shop', SHOP_QUERY))?.shop
 
 /** A request of its own, so that a slow payments service does not delay the settings. */
-export const loadTestMode = async () => (await request<ResultOf<typeof TestModeQuery>>(TEST_MODE_QUERY))?.paymentOptions?.testMode
+export const loadTestMode = async () => (await request<ResultOf<typeof TestModeQuery>>('TestMode', TEST_MODE_QUERY))?.paymentOptions?.testMode
 
 let first: { shop: ReturnType<typeof loadShop>; testMode: ReturnType<typeof loadTestMode> } | undefined
 

@@ -19,7 +19,7 @@ const FALLBACK: Shop = {
   maxOpenOrders: 5,
   lowStockThreshold: 5,
   seller: {},
-  home: {},
+  theme: { fonts: 'MODERN', corners: 'SOFT', announcement: null, announcementUrl: null },
   bankTransfer: { enabled: false, days: 7 },
 }
 const RETRY_MS = 5_000

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { RouteLocationAsRelativeGeneric } from 'vue-router'
+import PlainButton from './PlainButton.vue'
 import { usePageTurns } from './usePageTurns'
 
 /** Pagination links for a forward-only list. */
@@ -20,22 +21,21 @@ const { first, previous, next: following } = usePageTurns(
 
 <template>
   <nav v-if="first || previous || following" :aria-label="label" class="flex flex-wrap items-center gap-2">
-    <UButton v-if="first" :to="first" color="neutral" variant="ghost" icon="i-lucide-arrow-left-to-line" :size="size">
+    <PlainButton v-if="first" :to="first" variant="ghost" icon="i-lucide-arrow-left-to-line" :size="size">
       {{ texts.first }}
-    </UButton>
-    <UButton v-if="previous" :to="previous" color="neutral" variant="outline" icon="i-lucide-arrow-left" :size="size">
+    </PlainButton>
+    <PlainButton v-if="previous" :to="previous" variant="outline" icon="i-lucide-arrow-left" :size="size">
       {{ texts.previous }}
-    </UButton>
-    <UButton
+    </PlainButton>
+    <PlainButton
       v-if="following"
       :to="following"
       class="ml-auto"
-      color="neutral"
       variant="outline"
       trailing-icon="i-lucide-arrow-right"
       :size="size"
     >
       {{ texts.next }}
-    </UButton>
+    </PlainButton>
   </nav>
 </template>

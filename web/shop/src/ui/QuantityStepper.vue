@@ -1,4 +1,6 @@
 <script setup lang="ts">
+import PlainButton from './PlainButton.vue'
+
 /** A quantity field with plus and minus buttons. Its maximum is the server's limit for a cart line. */
 const props = withDefaults(defineProps<{ label: string; max?: number; size?: 'md' | 'xl' }>(), { max: 999, size: 'md' })
 const quantity = defineModel<number>({ required: true })
@@ -18,8 +20,7 @@ function typed(event: Event) {
     class="flex w-32 items-center rounded-md border border-accented bg-default outline-offset-3 outline-primary has-[input:focus-visible]:outline-2"
     :class="size === 'xl' ? 'text-base' : 'text-sm'"
   >
-    <UButton
-      color="neutral"
+    <PlainButton
       variant="ghost"
       icon="i-lucide-minus"
       :size="size"
@@ -37,8 +38,7 @@ function typed(event: Event) {
       class="min-w-0 grow appearance-none self-stretch bg-transparent text-center text-highlighted outline-none [-moz-appearance:textfield] [&::-webkit-inner-spin-button]:appearance-none"
       @change="typed"
     />
-    <UButton
-      color="neutral"
+    <PlainButton
       variant="ghost"
       icon="i-lucide-plus"
       :size="size"

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * Formatted text. This is the only component that renders HTML: pass it nothing but `descriptionHtml` or a
- * page's `html`, which the server has sanitised.
+ * page's or section's `html`, which the server has sanitised.
  */
 defineProps<{ html: string }>()
 </script>

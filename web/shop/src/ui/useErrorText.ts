@@ -26,6 +26,7 @@ export function useFaultText() {
   return (fault: CombinedError): string => {
     if (fault.networkError) return t('ui.fault.offline')
     if (hasCode(fault, 'REQUEST_IN_FLIGHT')) return t('ui.errors.REQUEST_IN_FLIGHT')
+    if (hasCode(fault, 'STOREFRONT_LOCKED')) return t('ui.errors.STOREFRONT_LOCKED')
     if (hasCode(fault, 'FORBIDDEN')) return t('ui.fault.forbidden')
     return hasCode(fault, 'RATE_LIMITED') ? t('ui.fault.tooMany') : t('ui.fault.text')
   }

@@ -21,7 +21,6 @@ async function newCustomer(page) {
 
 test('on a phone, registering keeps the guest cart', async () => {
   const { page, complaints, leave } = await visitor(shop, PHONE)
-  await page.goto('/')
   await fillCart(page)
   await page.goto('/register')
   await cart(page, '1 item').waitFor()
@@ -41,7 +40,6 @@ test('on a phone, registering keeps the guest cart', async () => {
 
 test('guest items that do not fit into the account’s cart are listed until they are removed', async () => {
   const { page, complaints, leave } = await visitor(shop)
-  await page.goto('/')
   const product = await anyProduct(page)
   await fillCart(page, { product })
   await fillCart(page, { product, quantity: 999, token: await becomeCustomer(page) })

@@ -62,14 +62,18 @@ test('category and price filters narrow the list and stay in the URL', async () 
   await leave()
 })
 
-test('a product page has a keyboard-operable gallery and structured data, and adds to the cart', async () => {
+test('a product page has a gallery to swipe and zoom, has structured data, and adds to the cart', async () => {
   const { page, complaints, leave } = await visitor(shop)
   await load(page, '/products?q=kabinett')
   await page.getByRole('link', { name: /Kabinett/ }).first().click()
   const picture = page.getByRole('img', { name: /image 1 of 3/ })
   await picture.waitFor()
-  await page.getByRole('button', { name: 'Next image' }).focus()
-  await page.keyboard.press('ArrowLeft')
+  await picture.hover()
+  await page.mouse.wheel(500, 0)
+  await page.getByRole('img', { name: /image 2 of 3/ }).click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Next image' }).click()
+  await page.keyboard.press('Escape')
+  await page.getByRole('dialog').waitFor({ state: 'detached' })
   await page.getByRole('img', { name: /image 3 of 3/ }).waitFor()
 
   const described = JSON.parse(await page.locator('script[type="application/ld+json"]').textContent())

@@ -145,7 +145,6 @@ test('on a phone, a declined payment restores the cart and offers another method
 
 test('an item that sold out during checkout fails the order and is marked in the cart', async () => {
   const { page, leave } = await visitor(shop)
-  await page.goto('/')
   const [product, admin] = [await anyProduct(page), await adminToken(page)]
   await beginCheckout(page, { product })
   await enterDetails(page)
@@ -167,7 +166,6 @@ test('an item that sold out during checkout fails the order and is marked in the
 
 test('cart lines are changed, removed and restored, and show price changes', async () => {
   const { page, complaints, leave } = await visitor(shop)
-  await page.goto('/')
   const product = await anyProduct(page)
   await fillCart(page, { product })
   await page.goto('/cart')

@@ -34,7 +34,7 @@ test('without JavaScript, links lead from the home page to a category, and a pro
   const page = await context.newPage()
   await page.goto('/')
   assert.equal(await canonical(page), `${shop.origin}/`)
-  const link = page.locator('a[href*="category="]').first()
+  const link = page.locator('a[href^="/collections/"]').first()
   const [name, path] = [await link.textContent(), await link.getAttribute('href')]
   await page.goto(path)
   assert.equal(await page.title(), `${name} · Prost`)

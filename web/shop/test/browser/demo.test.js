@@ -30,7 +30,6 @@ for (const [button, result] of EXPERIMENTS) {
 
 test('the demo account and sample address complete an order without typing', async () => {
   const { page, complaints, leave } = await visitor(shop)
-  await page.goto('/')
   await fillCart(page)
   await page.goto('/checkout')
   await page.getByRole('main').getByRole('link', { name: 'Log in' }).click()

@@ -127,10 +127,10 @@ test('filter labels and errors are in German', async () => {
 
 test('the chosen language and theme survive a reload', async () => {
   const { page, leave } = await visitor(shop, { locale: 'de-DE' })
-  await page.goto('/')
-  await titled(page, 'Getränke und Gläser · Prost')
+  await page.goto('/collections')
+  await titled(page, 'Kategorien · Prost')
   await page.getByRole('button', { name: 'English' }).click()
-  await titled(page, 'Drinks and glassware · Prost')
+  await titled(page, 'Categories · Prost')
   await page.getByRole('button', { name: 'Deutsch' }).waitFor()
   await page.getByRole('button', { name: 'Switch to dark mode' }).click()
   await page.getByRole('button', { name: 'Switch to light mode' }).waitFor()

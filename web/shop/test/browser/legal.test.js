@@ -91,7 +91,6 @@ test('without JavaScript, a published page shows its content, and a draft does n
 
 test('a product shows its safety information and what its price includes', async () => {
   const { page, complaints, leave } = await visitor(shop)
-  await page.goto('/')
   const { id } = await anyProduct(page)
   await visitConsole(shop, `/console/products/${id}`, async (editor) => {
     await editor.getByLabel('Safety information').fill('Keep away from <children>')

@@ -24,7 +24,6 @@ test('the console requires a login, and a wrong password shows an error', async 
 
 test('a login from the checkout keeps its input, and Back then skips the login page', async () => {
   const { page, leave } = await visitor(shop)
-  await page.goto('/')
   await fillCart(page)
   await page.goto('/cart')
   await page.getByRole('link', { name: 'Check out' }).click()

@@ -37,7 +37,6 @@ const createProduct = (page, name, more) =>
 
 test('a shopper chooses a variant and buys it, and only its stock falls', async () => {
   const { page, complaints, leave } = await visitor(shop)
-  await page.goto('/')
   await becomeCustomer(page)
   const expected = await variantsOf(page, COFFEE)
   await page.goto('/products?q=%22sunday+roast%22')
@@ -82,13 +81,15 @@ test('a shopper chooses a variant and buys it, and only its stock falls', async 
 test('on a phone, facets narrow the list and stay in the URL', async () => {
   const { page, complaints, leave } = await visitor(shop, { device: 'phone' })
   await page.goto('/products')
-  await page.getByRole('button', { name: 'More filters' }).click()
+  await page.getByRole('button', { name: 'Filter', exact: true }).click()
   const check = (facet, value) => page.getByRole('group', { name: facet }).getByRole('checkbox', { name: value }).click()
   await check('Size', /^250 g/)
-  await page.getByText('2 products').waitFor()
+  await page.getByRole('dialog').getByText('2 products').waitFor()
   await check('Brand', /^Kessel & Korn/)
-  await page.getByText('1 product', { exact: true }).waitFor()
+  await page.getByRole('dialog').getByText('1 product', { exact: true }).waitFor()
   await assertAccessible(page)
+  await page.getByRole('button', { name: 'Show results' }).click()
+  await page.getByRole('dialog').waitFor({ state: 'detached' })
 
   await page.reload()
   await cards(page).getByRole('link', { name: 'Sunday Roast' }).waitFor()
@@ -102,14 +103,13 @@ test('on a phone, facets narrow the list and stay in the URL', async () => {
 for (const device of Object.keys(DEVICES)) {
   test(`on a ${device}, the category tree leads down and the breadcrumbs lead up`, async () => {
     const { page, complaints, leave } = await visitor(shop, { device })
-    await page.goto('/')
     const top = `Accessories ${device}`
     const parentId = await create(page, 'Category', { name: top })
     const categoryId = await create(page, 'Category', { name: 'Openers', parentId })
     await createProduct(page, `Opener ${device}`, { categoryId, stockQuantity: 9 })
 
-    await page.goto('/')
-    await page.getByRole('region', { name: 'Categories' }).getByRole('link', { name: top }).click()
+    await page.goto(`/products?category=${parentId}`)
+    await page.waitForURL(`/collections/accessories-${device}`)
     await heading(page, top)
     await page.getByRole('navigation', { name: 'Category', exact: true }).getByRole('link', { name: /^Openers/ }).click()
     await heading(page, 'Openers')
@@ -127,7 +127,6 @@ for (const device of Object.keys(DEVICES)) {
 
 test('a product on backorder can be ordered in any quantity, and its description is formatted', async () => {
   const { page, complaints, leave } = await visitor(shop)
-  await page.goto('/')
   const descriptionHtml = '<h1 style="color: red">Care</h1><ul><li>Keep it wet</li></ul>'
   await createProduct(page, 'Fass für Wein', { slug: 'fass-für-wein', stockPolicy: 'BACKORDER', descriptionHtml })
   await page.goto('/products/fass-für-wein')
@@ -145,7 +144,6 @@ test('a product on backorder can be ordered in any quantity, and its description
 
 test('a draft is not found by a shopper, and an admin can look at it but not buy it', async () => {
   const { page, leave } = await visitor(shop)
-  await page.goto('/')
   const id = await createProduct(page, 'Next Year', { draft: true, stockQuantity: 9 })
   await page.goto(`/products/${id}`)
   await heading(page, 'Product not found')

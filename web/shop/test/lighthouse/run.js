@@ -1,15 +1,25 @@
-// Runs Lighthouse on the home, list and product pages, as the gateway serves them, for a phone and a desktop.
+// Runs Lighthouse on the home, category and product pages, as the gateway serves them, for a phone and a desktop.
 //
 //   npm run build && npm run lighthouse
 //
 // A debug build of prost serves the latest web build, and a release build the embedded one. PROST names the binary.
-// SHOP=http://… measures a running shop instead. Performance depends on machine load, so the median of RUNS (default 3)
+// SHOP=http://… measures a running demo shop instead. Performance depends on machine load, so the median of RUNS (default 3)
 // counts. The run fails if a score is below its minimum.
 import process, { argv, env } from 'node:process'
 import { launch } from 'chrome-launcher'
-import lighthouse from 'lighthouse'
-import { startProst } from '../browser/shop.js'
-import { CHROME, DEVICES, LEAST, firstPages } from './judge.js'
+import lighthouse, { desktopConfig } from 'lighthouse'
+import { LOOPBACK_ONLY, startProst } from '../browser/shop.js'
+import { firstPages } from '../routes.js'
+
+/** The minimum score of each category. */
+const LEAST = { performance: 0.95, accessibility: 0.95, 'best-practices': 1, seo: 0.95 }
+
+const DEVICES = { phone: undefined, desktop: desktopConfig }
+
+const CHROME = {
+  chromePath: env.CHROMIUM ?? '/usr/bin/chromium',
+  chromeFlags: ['--headless=new', '--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage', ...LOOPBACK_ONLY],
+}
 
 const RUNS = Number(env.RUNS ?? 3)
 const wanted = argv.slice(2)
@@ -52,7 +62,7 @@ function print(page, device, { scores, faults }) {
 
 async function judgeAll(shop, port) {
   const verdicts = []
-  for (const [page, path] of Object.entries(await firstPages(shop))) {
+  for (const [page, path] of Object.entries(firstPages)) {
     if (wanted.length > 0 && !wanted.includes(page)) continue
     for (const device of Object.keys(DEVICES)) {
       const verdict = await judge(shop + path, device, port)

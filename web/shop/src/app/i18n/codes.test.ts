@@ -7,12 +7,12 @@ const ROOT = join(import.meta.dirname, '../../../../..')
 /** The services whose error codes a page can receive, and the domains whose `errors` may translate them. */
 const SOURCES: Record<string, string[]> = {
   'crates/service/src': ['ui'],
-  'services/cart/src': ['cart', 'checkout', 'console'],
-  'services/orders/src': ['checkout', 'console', 'orders', 'pages'],
+  'services/cart/src': ['cart', 'checkout', 'console', 'sections'],
+  'services/orders/src': ['checkout', 'console', 'orders', 'pages', 'sections'],
   'services/payments/src': ['console'],
   'services/products/client/src': ['console', 'consoleImports'],
   'services/products/src': ['console', 'consoleImports'],
-  'services/users/src': ['account', 'checkout', 'console'],
+  'services/users/src': ['account', 'checkout', 'console', 'sections'],
   'services/webhooks/src': ['console'],
 }
 

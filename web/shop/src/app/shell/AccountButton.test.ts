@@ -7,7 +7,6 @@ import AccountButton from './AccountButton.vue'
 vi.mock('@/account/useSession', () => ({ useSession: () => ({ user: ref(null) }) }))
 
 const page = { render: () => null }
-const Button = { props: ['to'], template: '<RouterLink :to="to" />' }
 
 it.each([
   ['/', '/login'],
@@ -21,7 +20,7 @@ it.each([
   const router = createRouter({ history: createMemoryHistory(), routes: [...routes, { path: '/:page*', component: page }] })
   await router.push(from)
   const button = mount(AccountButton, {
-    global: { plugins: [router], stubs: { Button }, mocks: { $t: (key: string) => key } },
+    global: { plugins: [router], mocks: { $t: (key: string) => key } },
   })
   expect(button.get('a').attributes('href')).toBe(login)
 })

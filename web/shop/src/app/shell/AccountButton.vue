@@ -3,6 +3,7 @@ import { computed, defineAsyncComponent } from 'vue'
 import { useRoute } from 'vue-router'
 import { loginFrom } from '@/account/loginFrom'
 import { useSession } from '@/account/useSession'
+import PlainButton from '@/ui/PlainButton.vue'
 
 const AccountMenu = defineAsyncComponent(() => import('./AccountMenu.vue'))
 
@@ -20,11 +21,10 @@ const login = computed(() => {
 
 <template>
   <AccountMenu v-if="user" :login="login" />
-  <UButton
+  <PlainButton
     v-else
     :to="login"
     :replace="isForm"
-    color="neutral"
     variant="ghost"
     icon="i-lucide-user-round"
     :aria-label="$t('app.login')"

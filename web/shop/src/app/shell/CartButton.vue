@@ -4,6 +4,7 @@ import { defineAsyncComponent, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { useCart } from '@/cart/useCart'
 import { useCartDrawer } from '@/cart/useCartDrawer'
+import PlainButton from '@/ui/PlainButton.vue'
 
 const CartDrawer = defineAsyncComponent(() => import('@/cart/CartDrawer.vue'))
 
@@ -28,21 +29,15 @@ function show() {
 </script>
 
 <template>
-  <UButton
-    color="neutral"
-    variant="ghost"
-    icon="i-lucide-shopping-basket"
-    class="relative"
-    :aria-label="$t('app.cart', count)"
-    @click="show"
-  >
+  <div class="relative flex">
+    <PlainButton variant="ghost" icon="i-lucide-shopping-basket" :aria-label="$t('app.cart', count)" @click="show" />
     <span
       v-if="count > 0"
-      class="absolute -top-0.5 -right-0.5 min-w-5 rounded-full bg-primary px-1 text-center text-xs leading-5 font-semibold text-inverted"
+      class="pointer-events-none absolute -top-1 -right-1.5 min-w-5 rounded-full bg-primary px-1 text-center text-xs leading-5 font-semibold text-inverted"
       aria-hidden="true"
     >
       {{ count > 99 ? '99+' : count }}
     </span>
-  </UButton>
+  </div>
   <CartDrawer v-if="isWanted" />
 </template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { LOCALES, useLocaleChoice } from '@/app/i18n'
+import PlainButton from '@/ui/PlainButton.vue'
 
 const { locale, choose } = useLocaleChoice()
 
@@ -9,12 +10,11 @@ const other = computed(() => LOCALES.find((candidate) => candidate !== locale.va
 </script>
 
 <template>
-  <UButton
-    color="neutral"
+  <PlainButton
     variant="ghost"
     :lang="other"
     @click="choose(other)"
   >
     {{ $t(`app.languages.${other}`) }}
-  </UButton>
+  </PlainButton>
 </template>

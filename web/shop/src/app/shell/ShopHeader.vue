@@ -1,41 +1,61 @@
 <script setup lang="ts">
+import { defineAsyncComponent, ref } from 'vue'
 import { RouterLink } from 'vue-router'
 import SearchField from '@/catalog/SearchField.vue'
 import ShopLogo from '@/shop/ShopLogo.vue'
 import { useShop } from '@/shop/useShop'
-import { useTurn } from '@/ui/turns'
-import HeaderTools from './HeaderTools.vue'
+import LaterPart from '@/ui/LaterPart.vue'
+import PlainButton from '@/ui/PlainButton.vue'
+import AccountButton from './AccountButton.vue'
+import CartButton from './CartButton.vue'
+import LanguageSwitch from './LanguageSwitch.vue'
+import ThemeSwitch from './ThemeSwitch.vue'
+import type { MenuItem } from './useMenus'
+
+defineProps<{ menu: readonly MenuItem[] }>()
+
+const MenuDrawer = defineAsyncComponent(() => import('./MenuDrawer.vue'))
 
 const { shop } = useShop()
-
-// The page renders first, then the tools, then the search field, whose position depends on them.
-const hasTools = useTurn()
-const hasField = useTurn()
+const isMenuOpen = ref(false)
 </script>
 
 <template>
   <header class="sticky top-0 z-30 border-b border-default bg-default">
-    <div class="page flex flex-wrap items-center gap-x-2 gap-y-3 py-3 md:h-(--ui-header-height) md:flex-nowrap md:py-0">
-      <RouterLink
-        :to="{ name: 'home' }"
-        :aria-label="$t('app.home', { name: shop.name })"
-        class="leading-tight md:max-w-64 md:shrink-0"
-        :class="[
-          shop.name.length > 8 ? 'text-base md:text-xl' : 'text-[1.625rem]',
-          shop.languages.length > 1 ? 'max-w-[max(5rem,100vw-17.5rem)]' : 'max-w-[calc(100vw-12.5rem)]',
-          { 'md:w-40': shop.logoUrl },
-        ]"
-      >
-        <ShopLogo />
-      </RouterLink>
-
-      <div class="order-last min-h-9 w-full md:order-none md:mx-auto md:max-w-md">
-        <SearchField v-if="hasField" />
+    <div class="page grid grid-cols-[minmax(0,1fr)_4.5rem] items-center gap-x-4 gap-y-2 py-2.5 md:h-(--ui-header-height) md:grid-cols-3 md:py-0">
+      <div class="flex min-w-0 items-center gap-1">
+        <PlainButton
+          variant="ghost"
+          size="xl"
+          icon="i-lucide-menu"
+          class="-ml-3 lg:hidden"
+          aria-haspopup="dialog"
+          :aria-label="$t('app.openMenu')"
+          @click="isMenuOpen = true"
+        />
+        <RouterLink
+          :to="{ name: 'home' }"
+          :aria-label="$t('app.home', { name: shop.name })"
+          class="min-w-0 leading-tight"
+          :class="shop.name.length > 14 ? 'text-lg md:text-xl' : 'text-[1.625rem]'"
+        >
+          <ShopLogo />
+        </RouterLink>
       </div>
 
-      <div class="ml-auto flex min-h-8 items-center gap-1 md:ml-0">
-        <HeaderTools v-if="hasTools" />
+      <div class="min-h-9 max-md:order-last max-md:col-span-2">
+        <LaterPart><SearchField /></LaterPart>
+      </div>
+
+      <div data-tools class="flex h-8 items-center justify-end gap-2">
+        <LaterPart>
+          <LanguageSwitch v-if="shop.languages.length > 1" class="max-md:hidden" />
+          <ThemeSwitch class="max-md:hidden" />
+          <div class="flex size-8"><AccountButton /></div>
+          <CartButton />
+        </LaterPart>
       </div>
     </div>
+    <MenuDrawer v-if="isMenuOpen" :items="menu" @close="isMenuOpen = false" />
   </header>
 </template>

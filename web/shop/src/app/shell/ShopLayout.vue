@@ -1,13 +1,18 @@
 <script setup lang="ts">
 import { RouterView } from 'vue-router'
+import { isWide } from '@/catalog/screen'
 import TestBanner from '@/shop/TestBanner.vue'
 import { useShop } from '@/shop/useShop'
 import LaterPart from '@/ui/LaterPart.vue'
 import { usePageTurn } from '@/ui/turns'
+import AnnouncementBar from './AnnouncementBar.vue'
+import MainMenu from './MainMenu.vue'
 import ShopFooter from './ShopFooter.vue'
 import ShopHeader from './ShopHeader.vue'
+import { useMenus } from './useMenus'
 
-const { testMode } = useShop()
+const { shop, testMode } = useShop()
+const { main, footer, isFooterAutomatic } = useMenus()
 const hasPage = usePageTurn()
 </script>
 
@@ -20,10 +25,13 @@ const hasPage = usePageTurn()
       {{ $t('app.skip') }}
     </a>
     <aside v-if="testMode" :aria-label="$t('app.testMode.title')"><TestBanner /></aside>
-    <ShopHeader />
-    <main id="content" class="flex-1" tabindex="-1">
+    <AnnouncementBar v-if="shop.theme.announcement" :text="shop.theme.announcement" :url="shop.theme.announcementUrl" />
+    <ShopHeader :menu="main" />
+    <MainMenu v-if="isWide" :items="main" />
+    <!-- Fills the screen, so that the footer stays out of view while the page loads. -->
+    <main id="content" class="min-h-[calc(100dvh-11rem)] flex-1" tabindex="-1">
       <RouterView v-if="hasPage" />
     </main>
-    <LaterPart><ShopFooter /></LaterPart>
+    <LaterPart v-if="hasPage"><ShopFooter :menu="footer" :automatic="isFooterAutomatic" /></LaterPart>
   </div>
 </template>

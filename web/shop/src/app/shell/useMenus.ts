@@ -1,0 +1,35 @@
+import { useQuery } from '@urql/vue'
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useDepartmentText } from '@/catalog/useDepartmentText'
+import { MenusQuery } from './documents'
+
+interface Link {
+  title: string
+  url: string
+  lang?: string
+}
+
+export interface MenuItem extends Link {
+  items: Link[]
+}
+
+/** The main and footer menus. An automatic menu ends with all products, which is also all that remains after an error. */
+export function useMenus() {
+  const { t } = useI18n()
+  const { departmentText, departmentLang } = useDepartmentText()
+  const { data, error } = useQuery({ query: MenusQuery, requestPolicy: 'cache-and-network' })
+  const translated = ({ title, url }: Link) => ({ title: departmentText(title), url, lang: departmentLang(title) })
+
+  function itemsOf(handle: 'main' | 'footer'): MenuItem[] {
+    const menu = data.value?.[handle]
+    const items = menu?.items.map((item) => ({ ...translated(item), items: item.items.map(translated) })) ?? []
+    return (menu?.automatic ?? error.value) ? [...items, { title: t('app.allProducts'), url: '/products', items: [] }] : items
+  }
+
+  return {
+    main: computed(() => itemsOf('main')),
+    footer: computed(() => itemsOf('footer')),
+    isFooterAutomatic: computed(() => data.value?.footer.automatic ?? true),
+  }
+}

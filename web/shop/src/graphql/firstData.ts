@@ -1,0 +1,21 @@
+// The query results that the gateway sends in a public page's HTML. Part of the head start, so it imports no library.
+
+interface Result {
+  operationName: string
+  variables?: object
+  data: object
+}
+
+let results = JSON.parse(document.getElementById('first-data')?.textContent ?? '[]') as Result[]
+
+/** Returns a query's data once, if the page came with it. */
+export function takeFirstData(name: string | undefined, matches: (variables: object) => boolean = () => true): object | undefined {
+  const found = results.find(({ operationName, variables }) => operationName === name && matches(variables ?? {}))
+  results = results.filter((result) => result !== found)
+  return found?.data
+}
+
+/** Results that the first page did not use would be outdated on a later one. */
+export function dropFirstData() {
+  results = []
+}

@@ -1,0 +1,54 @@
+<script setup lang="ts">
+import { useEventListener } from '@vueuse/core'
+import { onMounted, shallowRef, watch } from 'vue'
+import { onBeforeRouteLeave } from 'vue-router'
+import { setShop, useShop } from '@/shop/useShop'
+import RichText from '@/ui/RichText.vue'
+import { endFirstPage } from '@/ui/turns'
+import type { PreviewMessage, PreviewReady } from './preview'
+import SectionList from './SectionList.vue'
+
+/** Shows the unsaved sections and theme that the console's editor sends to its frame. */
+const { shop } = useShop()
+const shown = shallowRef<PreviewMessage>()
+
+// Sections must render at once, to be scrolled to.
+endFirstPage()
+
+useEventListener('message', ({ origin, source, data }: MessageEvent<PreviewMessage | undefined>) => {
+  if (origin !== location.origin || source !== window.parent || data?.type !== 'preview') return
+  shown.value = data
+  setShop({ ...shop.value, theme: data.theme })
+})
+onMounted(() => window.parent.postMessage({ type: 'preview-ready' } satisfies PreviewReady, location.origin))
+
+watch(
+  [() => shown.value?.focus, () => shown.value?.sections.length],
+  ([index]) => {
+    const section = document.querySelector<HTMLElement>(`[data-section="${index}"]`)
+    // `scrollIntoView` would scroll the editor too.
+    if (section) window.scrollTo({ top: index === 0 && !shown.value?.page ? 0 : section.offsetTop - (document.querySelector('header')?.offsetHeight ?? 0) })
+  },
+  { flush: 'post' },
+)
+
+/** Links, forms and the header's tools do nothing. Menus and questions still open. */
+function block(event: Event) {
+  if (!(event.target as Element).closest('a, form, [data-tools]')) return
+  event.preventDefault()
+  event.stopPropagation()
+}
+
+if (window.parent !== window) {
+  useEventListener(['click', 'auxclick', 'submit'], block, { capture: true })
+  onBeforeRouteLeave(() => false)
+}
+</script>
+
+<template>
+  <article v-if="shown?.page" class="page pt-10 md:pt-14">
+    <h1 class="text-title font-semibold wrap-anywhere text-highlighted">{{ shown.page.title }}</h1>
+    <RichText :html="shown.page.html" class="mt-8 max-w-prose text-toned empty:hidden" />
+  </article>
+  <SectionList :sections="shown?.sections ?? []" :titled="Boolean(shown?.page)" />
+</template>

@@ -1,0 +1,41 @@
+import { mount } from '@vue/test-utils'
+import { expect, it } from 'vitest'
+import { createI18n } from 'vue-i18n'
+import { createMemoryHistory, createRouter, RouterLink } from 'vue-router'
+import en from '@/app/i18n/en'
+import { setShop } from '@/shop/useShop'
+import { endFirstPage } from '@/ui/turns'
+import type { Section } from './documents'
+import SectionList from './SectionList.vue'
+
+const component = { render: () => null }
+const routes = [{ path: '/products', component }, { path: '/:unknown(.*)*', name: 'not-found', component }]
+const BLANK = { hidden: false, mirrored: false, productIds: [], questions: [], products: [], categories: [] }
+
+function show(sections: Partial<Section>[], props = {}) {
+  setShop({ name: 'Acme' })
+  endFirstPage()
+  const plugins = [createI18n({ legacy: false, locale: 'en', messages: { en } as never }), createRouter({ history: createMemoryHistory(), routes })]
+  return mount(SectionList, { props: { sections: sections.map((section) => ({ ...BLANK, ...section }) as Section), ...props }, global: { plugins, stubs: { Icon: true } } })
+}
+
+const hero = (heading: string): Partial<Section> => ({ kind: 'HERO', heading })
+
+it.each<[Partial<Section>[], string]>([
+  [[], 'Acme'],
+  [[hero('<b>One'), hero('Two')], '<b>One'],
+  [[{ kind: 'FAQ' }, hero('One')], 'Acme'],
+  [[{ ...hero('One'), hidden: true }, hero('Two')], 'Two'],
+])('%j has one h1, %s, unless the page has its own', (sections, heading) => {
+  expect(show(sections).findAll('h1').map((found) => found.text())).toEqual([heading])
+  expect(show(sections, { titled: true }).find('h1').exists()).toBe(false)
+})
+
+it.each([
+  ['/products?tag=new', true],
+  ['/blogs/news', false],
+  ['https://shop.example/products', false],
+])('a link to %s stays in the app: %s', (url, isInApp) => {
+  const page = show([{ kind: 'HERO', link: { title: 'Go', url } }])
+  expect([page.get('a').attributes('href'), page.findComponent(RouterLink).exists()]).toEqual([url, isInApp])
+})

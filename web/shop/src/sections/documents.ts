@@ -1,0 +1,97 @@
+import { ProductCardFields } from '@/catalog/documents'
+import { graphql } from '@/graphql/tada'
+import type { ResultOf } from '@/graphql/tada'
+
+export const SectionFields = graphql(
+  `
+    fragment SectionFields on Section @_unmask {
+      kind
+      hidden
+      heading
+      text
+      html
+      imageUrl
+      imageAlt
+      mirrored
+      link {
+        title
+        url
+      }
+      productIds
+      questions {
+        question
+        answer
+      }
+      products {
+        ...ProductCardFields
+      }
+      categories {
+        id
+        name
+        slug
+        coverUrl
+      }
+    }
+  `,
+  [ProductCardFields],
+)
+
+export type Section = ResultOf<typeof SectionFields>
+
+/** The home page's sections, and whether the shop has any product. */
+export const HomeQuery = graphql(
+  `
+    query Home {
+      sections {
+        ...SectionFields
+      }
+      products(first: 1) {
+        edges {
+          node {
+            id
+          }
+        }
+      }
+    }
+  `,
+  [SectionFields],
+)
+
+export const SendContactMessageMutation = graphql(`
+  mutation SendContactMessage($input: SendContactMessageInput!) {
+    sendContactMessage(input: $input) {
+      accepted
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const SubscribeToNewsletterMutation = graphql(`
+  mutation SubscribeToNewsletter($input: SubscribeToNewsletterInput!) {
+    subscribeToNewsletter(input: $input) {
+      accepted
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const ConfirmNewsletterMutation = graphql(`
+  mutation ConfirmNewsletter($input: ConfirmNewsletterInput!) {
+    confirmNewsletter(input: $input) {
+      accepted
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
