@@ -24,6 +24,6 @@ INSERT INTO order_items (order_id, product_id, name, quantity, price, currency) 
 INSERT INTO order_tags SELECT id, '{Gift}', '{gift}' FROM loaded WHERE n % 101 = 0;
 INSERT INTO returns (id, order_id, number, status, reason, created_at, updated_at)
     SELECT id, id, n, 'CLOSED', 'OTHER', at, at FROM loaded WHERE n % 53 = 0;
-INSERT INTO order_refunds (id, order_id, kind, status, amount, tax, currency, created_at)
-    SELECT id, id, 'amount', 'succeeded', 10 + n % 2 * 10, 0, 'EUR', at FROM loaded WHERE n % 53 = 0;
+INSERT INTO order_refunds (id, order_id, kind, status, amount, tax, currency, created_at, succeeded_at)
+    SELECT id, id, 'amount', 'succeeded', 10 + n % 2 * 10, 0, 'EUR', at, at FROM loaded WHERE n % 53 = 0;
 ANALYZE;
