@@ -29,7 +29,7 @@ use gateway_site::assets::accepts_html;
 use products_client::ProductsApi;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
-use service::{Caller, Error, HoldsToken};
+use service::{Caller, Error, HoldsToken, Permission};
 use traces::Span;
 
 use crate::document::{asks_only_for, check_arguments, check_defaults, check_variables, operation, with_defaults};
@@ -191,6 +191,8 @@ pub enum RequestTransport {
     Post,
     /// Queries and subscriptions.
     WebSocket,
+    /// Queries for a page of the storefront, which has checked the password itself.
+    Page,
 }
 
 impl RequestTransport {
@@ -282,6 +284,9 @@ impl Gateway {
         check_variables(&document, &variables).map_err(Refused::Document)?;
         if let Some(operation) = operation {
             check_arguments(operation, &document.fragments, &variables).map_err(Refused::Document)?;
+            if !self.gate.is_open() && !caller.is_staff() && transport != RequestTransport::Page {
+                Box::pin(self.check_gate(&document, operation, &session)).await.map_err(Refused::Document)?;
+            }
         }
         let meter = self.executor.meter(&document, operation, &variables);
         let span = operation.map_or_else(Span::none, spans::begin);
@@ -293,6 +298,7 @@ impl Gateway {
             demo: self.config.demo.clone(),
             current_shop: self.config.shop.clone(),
             live: self.live.clone(),
+            visitors: self.visitors.clone(),
             loaders: Loaders::new(self.clients.clone(), meter.clone()),
         });
         let (name, has_directives) = (parameters.operation_name, text.contains('@'));
@@ -302,6 +308,7 @@ impl Gateway {
 
     async fn respond(&self, parameters: Parameters, context: RequestContext<'_>) -> axum::response::Response {
         let RequestContext { caller, invalid_token, session, transport, media_type, cache_key } = context;
+        let edits_content = caller.can(Permission::SettingsWrite) || caller.can(Permission::CatalogueWrite);
         let prepared = self.prepare(parameters, caller, session.clone(), transport).await;
         // An unknown hash may be that of a session mutation.
         let may_ignore_token = match &prepared {
@@ -330,6 +337,9 @@ impl Gateway {
             Dependencies::track(execution).await
         };
         spans::end(prepared.span, &response);
+        if edits_content && prepared.kind == Some(OperationType::Mutation) {
+            self.pages.clear();
+        }
         record(prepared.kind, &response.errors, started);
         let status = if is_request_error(&response) { media_type.refusal() } else { StatusCode::OK };
         let json = match to_json(&response) {
@@ -467,6 +477,7 @@ pub async fn post(State(gateway): State<Arc<Gateway>>, request: axum::extract::R
     if parts.headers.get(ORIGIN).is_some_and(|origin| gateway.config.allowed_origins.contains(origin)) {
         session.expect_foreign();
     }
+    let staff_headers = caller.is_staff().then(|| parts.headers.clone());
     // The extractor rejects bodies that are not JSON (415, 400) or too large (413), in the standard error format.
     let request = axum::extract::Request::from_parts(parts, body);
     let service::Json(body) = match service::Json::<Box<RawValue>>::from_request(request, &()).await {
@@ -477,7 +488,7 @@ pub async fn post(State(gateway): State<Arc<Gateway>>, request: axum::extract::R
     // Read the version after the whole body has arrived, so that a slow client gets nothing older than responses sent
     // in the meantime.
     let is_anonymous = caller.claims.is_none() && invalid_token.is_none();
-    let version = gateway.clients.products.version().filter(|_| is_anonymous);
+    let version = gateway.clients.products.version().filter(|_| is_anonymous && gateway.gate.is_open());
     let cache_key = version.map(|version| CacheKey { body: body.get(), version });
     if let Some(cache_key) = cache_key
         && let Some(json) = gateway.response_cache.get(cache_key).await
@@ -496,7 +507,12 @@ pub async fn post(State(gateway): State<Arc<Gateway>>, request: axum::extract::R
                 media_type,
                 cache_key,
             };
-            gateway.respond(parameters, context).await
+            let mut response = gateway.respond(parameters, context).await;
+            // A page load has no token, so staff need the password page's cookie too.
+            if let Some(cookie) = staff_headers.and_then(|headers| gateway.gate.cookie(&headers)) {
+                response.headers_mut().append(SET_COOKIE, cookie);
+            }
+            response
         }
         Err(message) => bad_request(message, media_type),
     }
@@ -522,7 +538,7 @@ pub async fn get(State(gateway): State<Arc<Gateway>>, request: axum::extract::Re
     };
     match query.parameters() {
         Ok(parameters) => {
-            let session = Arc::default();
+            let session = Arc::new(Session::of(&parts.headers));
             let context = RequestContext {
                 caller,
                 invalid_token: None,

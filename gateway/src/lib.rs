@@ -14,6 +14,7 @@ mod response_cache;
 mod routes;
 mod schema;
 mod spans;
+mod storefront;
 mod websocket;
 
 use std::sync::Arc;
@@ -25,13 +26,16 @@ use axum::middleware::from_fn_with_state;
 use axum::routing::get;
 pub use gateway_admin::settings::demo::poison_over;
 pub use gateway_core::clients::{Clients, Operated};
+use gateway_core::gate::Gate;
 use gateway_core::live::LiveOrders;
 pub use gateway_core::live::{TapSource, tap_source};
 pub use gateway_core::meter::{MAX_COMPLEXITY, ResponseLimits};
+use gateway_core::visitors::Visitors;
 pub use gateway_shop::settings::demo::{Demo, DemoLogin, SendPoison};
+use gateway_site::PageCache;
 pub use gateway_site::{WebFile, WebFiles};
 use service::{ConcurrencyLimiter, Shutdown, TokenKeys};
-use shop_settings::CurrentShop;
+use shop_settings::{CurrentShop, Shop};
 use tokio::sync::Semaphore;
 
 pub use crate::document::{DocumentLimits, Documents};
@@ -79,8 +83,10 @@ pub struct GatewayConfig {
 impl GatewayConfig {
     /// Returns the default configuration: standard limits, and no additional origins.
     pub fn new(keys: TokenKeys) -> Self {
+        let shop = CurrentShop::default();
+        shop.set(Shop::default());
         Self {
-            shop: CurrentShop::default(),
+            shop,
             keys,
             allowed_origins: Vec::new(),
             document: DocumentLimits::default(),
@@ -106,6 +112,9 @@ pub struct Gateway {
     persisted: PersistedQueries,
     response_cache: ResponseCache,
     live: LiveOrders,
+    gate: Gate,
+    visitors: Arc<Visitors>,
+    pages: Arc<PageCache>,
     book_downloads: Arc<Semaphore>,
     places: ConcurrencyLimiter,
     shutdown: Shutdown,
@@ -117,6 +126,9 @@ impl Gateway {
     pub fn new(clients: Clients, tap: TapSource, config: GatewayConfig, shutdown: Shutdown) -> Arc<Gateway> {
         Arc::new(Gateway {
             key_exchange: KeyExchange::new(clients.users.clone(), config.keys.clone()),
+            gate: Gate { shop: config.shop.clone(), settings: clients.settings.clone(), keys: config.keys.clone() },
+            visitors: Visitors::start(clients.analytics.clone(), config.keys.clone(), &shutdown),
+            pages: Arc::new(PageCache::new(config.response_cache_max_age)),
             clients: Arc::new(clients),
             executor: Executor::new(&config),
             persisted: PersistedQueries::default(),
@@ -137,14 +149,12 @@ pub fn router(gateway: Arc<Gateway>) -> Router {
     let sdl: axum::body::Bytes = sdl().into();
     let schema = async move || ([(CONTENT_TYPE, "text/plain; charset=utf-8")], sdl);
     let events = async || ([(CONTENT_TYPE, "application/json")], asyncapi::DOCUMENT);
-    let GatewayConfig { shop, shop_url, web, response_cache_max_age, .. } = gateway.config.clone();
-    let site = gateway_site::Site::new(gateway.clients.clone(), shop, shop_url, web, response_cache_max_age);
     Router::new()
         .route("/graphql", get(http::get).post(http::post))
         .route("/schema.graphql", get(schema))
         .route("/asyncapi.json", get(events))
         .merge(routes::router())
         .with_state(gateway.clone())
-        .merge(gateway_site::router(site))
+        .merge(gateway_site::router(storefront::site(gateway.clone())))
         .layer(from_fn_with_state(gateway, accept_keys))
 }

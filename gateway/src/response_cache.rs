@@ -16,7 +16,8 @@ use products_client::CatalogueVersion;
 use crate::document::asks_only_for;
 
 /// The fields of `Query` that depend only on the catalogue. A test lists all types that are reachable from them.
-const CATALOGUE_FIELDS: [&str; 6] = ["products", "product", "productGroup", "suggestions", "categories", "category"];
+const CATALOGUE_FIELDS: [&str; 7] =
+    ["products", "product", "productGroup", "suggestions", "categories", "category", "categoryBySlug"];
 /// Maximum total size of all cached requests and responses.
 const MAX_BYTES: u64 = 8 * 1024 * 1024;
 /// Maximum size of one request with its response; larger ones are not cached. The cache enforces its capacity at least

@@ -22,6 +22,7 @@ use gateway_admin::catalogue::group_mutations::GroupMutations;
 use gateway_admin::catalogue::import_mutations::ImportMutations;
 use gateway_admin::catalogue::imports::ImportQueries;
 use gateway_admin::catalogue::mutations::ProductMutations;
+use gateway_admin::catalogue::redirects::{RedirectMutations, RedirectQueries};
 use gateway_admin::customers::mutations::CustomerMutations;
 use gateway_admin::customers::queries::CustomerQueries;
 use gateway_admin::drafts::mutations::DraftMutations;
@@ -44,6 +45,8 @@ use gateway_admin::settings::demo::DemoMutations;
 use gateway_admin::settings::pages::{PageMutations, PagePreviewQueries};
 use gateway_admin::settings::setup::{SetupMutations, SetupQueries};
 use gateway_admin::settings::shop::ShopMutations;
+use gateway_admin::storefront::editor::{EditorMutations, EditorQueries};
+use gateway_admin::storefront::visitors::VisitorQueries;
 use gateway_admin::system::mutations::OperationMutations;
 use gateway_admin::system::queries::OperationQueries;
 use gateway_shop::accounts::address_book::{AddressBookMutations, AddressBookQueries};
@@ -69,12 +72,16 @@ use gateway_shop::pricing::shipping::ShippingQueries;
 use gateway_shop::settings::demo::DemoQueries;
 use gateway_shop::settings::pages::PageQueries;
 use gateway_shop::settings::shop::ShopQueries;
+use gateway_shop::storefront::forms::FormMutations;
+use gateway_shop::storefront::menus::MenuQueries;
+use gateway_shop::storefront::sections::SectionQueries;
 
 /// The root of all queries. A name in parentheses, such as "(ORDERS_READ)", is the permission that a field needs. An
 /// ADMIN has them all.
 #[derive(MergedObject, Default)]
 #[graphql(name = "Query")]
 pub struct Query(
+    StorefrontQueries,
     DailyWorkQueries,
     CatalogueQueries,
     PricingQueries,
@@ -98,6 +105,9 @@ struct CatalogueQueries(
 );
 
 #[derive(MergedObject, Default)]
+struct StorefrontQueries(MenuQueries, SectionQueries, EditorQueries, VisitorQueries);
+
+#[derive(MergedObject, Default)]
 struct DailyWorkQueries(CustomerQueries, GuestOrderQueries, DraftQueries, BulkOrderQueries, HistoryQueries);
 
 #[derive(MergedObject, Default)]
@@ -113,7 +123,7 @@ struct AfterSaleQueries(BookQueries, InvoiceQueries, RefundQueries, ReturnQuerie
 struct AccessQueries(StaffQueries, ApiKeyQueries, AddressBookQueries);
 
 #[derive(MergedObject, Default)]
-struct IntegrationQueries(WebhookQueries, SyncQueries);
+struct IntegrationQueries(RedirectQueries, WebhookQueries, SyncQueries);
 
 #[derive(MergedObject, Default)]
 struct AdminQueries(UserQueries, SetupQueries, OperationQueries, ReportQueries, DemoQueries);
@@ -123,6 +133,7 @@ struct AdminQueries(UserQueries, SetupQueries, OperationQueries, ReportQueries, 
 #[derive(MergedObject, Default)]
 #[graphql(name = "Mutation")]
 pub struct Mutation(
+    StorefrontMutations,
     DailyWorkMutations,
     CatalogueMutations,
     PricingMutations,
@@ -135,6 +146,9 @@ pub struct Mutation(
 
 #[derive(MergedObject, Default)]
 struct CatalogueMutations(ProductMutations, GroupMutations, ImportMutations, PageMutations, ShopMutations);
+
+#[derive(MergedObject, Default)]
+struct StorefrontMutations(EditorMutations, FormMutations);
 
 #[derive(MergedObject, Default)]
 struct DailyWorkMutations(
@@ -174,7 +188,7 @@ struct AfterSaleMutations(
 struct AccessMutations(StaffMutations, TotpMutations, ApiKeyMutations, AddressBookMutations);
 
 #[derive(MergedObject, Default)]
-struct IntegrationMutations(WebhookMutations, SyncMutations, MetadataMutations);
+struct IntegrationMutations(RedirectMutations, WebhookMutations, SyncMutations, MetadataMutations);
 
 #[derive(MergedObject, Default)]
 struct AdminMutations(

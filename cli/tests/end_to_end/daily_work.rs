@@ -1,8 +1,9 @@
-//! Customers, draft orders and the order list, through the gateway.
+//! Customers, draft orders, the order list and the storefront, through the gateway.
 
 mod customers;
 mod drafts;
 mod orders;
+mod storefront;
 
 use std::time::Duration;
 

@@ -143,8 +143,9 @@ impl Mailer {
             .map_err(|error| Fault::local(Effect::Fail, error))?;
         let Some(written) = written else { return Ok(None) };
         let mut builder = Message::builder().from(self.sender(&shop));
-        if let Some(seller) = shop.seller.email.as_deref().and_then(|email| email.parse::<Address>().ok()) {
-            builder = builder.reply_to(Mailbox::new(None, seller));
+        let reply_to = data["reply_to"].as_str().or(shop.seller.email.as_deref());
+        if let Some(address) = reply_to.and_then(|email| email.parse::<Address>().ok()) {
+            builder = builder.reply_to(Mailbox::new(None, address));
         }
         let mut body = MultiPart::alternative_plain_html(written.text, written.html);
         if !files.is_empty() {

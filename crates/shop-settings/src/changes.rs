@@ -5,6 +5,7 @@ use garde::Validate;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::storefront::{PasswordPageChanges, ThemeChanges};
 use crate::{InvoiceTiming, rules};
 
 /// Changes to the shop settings. An absent field keeps its value, and an empty text clears it.
@@ -80,6 +81,14 @@ pub struct ShopChanges {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]
     pub invoices: Option<InvoiceChanges>,
+    /// The storefront's appearance.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(dive)]
+    pub theme: Option<ThemeChanges>,
+    /// The password page.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(dive)]
+    pub password_page: Option<PasswordPageChanges>,
 }
 
 /// Changes to the seller's details.

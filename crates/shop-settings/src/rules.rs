@@ -7,35 +7,38 @@ fn require(condition: bool, message: &'static str) -> garde::Result {
     if condition { Ok(()) } else { Err(garde::Error::new(message)) }
 }
 
+/// Rejects blank text.
 pub fn filled(text: &str, (): &()) -> garde::Result {
     require(!text.trim().is_empty(), "must not be empty")
 }
 
+/// Accepts one line of text.
 pub fn line(text: &str, (): &()) -> garde::Result {
     require(!text.contains(char::is_control), "must be one line, without control characters")
 }
 
+/// Accepts text with line breaks.
 pub fn lines(text: &str, (): &()) -> garde::Result {
     let is_forbidden = |character: char| character.is_control() && !matches!(character, '\n' | '\r' | '\t');
     require(!text.contains(is_forbidden), "must not contain control characters")
 }
 
-pub fn email(text: &str, (): &()) -> garde::Result {
+pub(crate) fn email(text: &str, (): &()) -> garde::Result {
     let is_valid = text.is_empty() || garde::rules::email::parse_email(text).is_ok();
     require(is_valid && text.len() <= 254 && !text.contains(char::is_control), "must be an email address")
 }
 
-pub fn country(text: &str, (): &()) -> garde::Result {
+pub(crate) fn country(text: &str, (): &()) -> garde::Result {
     require(text.is_empty() || addresses::country(text).is_some(), "must be a two-letter country code, such as US")
 }
 
-pub fn color(text: &str, (): &()) -> garde::Result {
+pub(crate) fn color(text: &str, (): &()) -> garde::Result {
     let is_hex = |digits: &str| digits.len() == 6 && digits.bytes().all(|byte| byte.is_ascii_hexdigit());
     require(text.is_empty() || text.strip_prefix('#').is_some_and(is_hex), "must be a colour such as #1a7f5a")
 }
 
 /// Accepts the prefix of invoice numbers, which also becomes part of file names.
-pub fn prefix(text: &str, (): &()) -> garde::Result {
+pub(crate) fn prefix(text: &str, (): &()) -> garde::Result {
     let is_word = |word: &str| !word.is_empty() && word.bytes().all(|byte| matches!(byte, b'A'..=b'Z' | b'0'..=b'9'));
     require(
         text.is_empty() || text.split('-').all(is_word),
@@ -43,18 +46,31 @@ pub fn prefix(text: &str, (): &()) -> garde::Result {
     )
 }
 
+/// Accepts a path, or an http, https or mailto URL. Browsers read `//host` and `/\host` as other sites.
+pub fn link(text: &str, (): &()) -> garde::Result {
+    let lower = text.to_ascii_lowercase();
+    let rest = ["https://", "http://", "mailto:", "/"].iter().find_map(|start| lower.strip_prefix(start));
+    let is_link = rest.is_some_and(|rest| !rest.starts_with('/') && (!rest.is_empty() || text == "/"));
+    let is_plain = !text.contains(|c: char| c.is_control() || c.is_whitespace() || c == '\\');
+    require(
+        text.is_empty() || (is_link && is_plain),
+        "must be a path such as /pages/about, or start with https://, http:// or mailto:, and have no spaces",
+    )
+}
+
+/// Accepts the URL of an upload, or an https URL.
 pub fn image_url(text: &str, (): &()) -> garde::Result {
     let rest = text.strip_prefix("/pictures/").or_else(|| text.strip_prefix("https://"));
     let is_url = rest.is_some_and(|rest| !rest.is_empty() && rest.bytes().all(|byte| byte.is_ascii_graphic()));
     require(text.is_empty() || is_url, "must be the URL of an uploaded image, or start with https://")
 }
 
-pub fn language(text: &str, (): &()) -> garde::Result {
+pub(crate) fn language(text: &str, (): &()) -> garde::Result {
     require(Language::ALL.iter().any(|language| language.as_str() == text), "must be en or de")
 }
 
 /// Accepts a language with an optional script and region, which every browser's `Intl` can parse.
-pub fn locale(text: &str, (): &()) -> garde::Result {
+pub(crate) fn locale(text: &str, (): &()) -> garde::Result {
     let letters = |part: &str, count: usize| part.len() == count && part.bytes().all(|byte| byte.is_ascii_alphabetic());
     let is_region =
         |part: &str| letters(part, 2) || (part.len() == 3 && part.bytes().all(|byte| byte.is_ascii_digit()));
@@ -65,6 +81,6 @@ pub fn locale(text: &str, (): &()) -> garde::Result {
     require(text.is_empty() || (has_language && parts.next().is_none()), "must be a locale such as en-US or de-CH")
 }
 
-pub fn time_zone(text: &str, (): &()) -> garde::Result {
+pub(crate) fn time_zone(text: &str, (): &()) -> garde::Result {
     require(text.parse::<Tz>().is_ok(), "must be an IANA time zone, such as America/New_York")
 }

@@ -5,6 +5,8 @@ use events::{CategoryId, Currency, Language, ProductId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::{PasswordPage, Theme};
+
 /// The settings of a shop. A setting that the merchant has not set has its default.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(default)]
@@ -33,7 +35,7 @@ pub struct Shop {
     /// IANA time zone of reports and of dates in emails.
     #[schema(value_type = String, examples("America/New_York"))]
     pub time_zone: Tz,
-    /// Content of the home page.
+    /// Content of the home page, until it has published sections.
     pub home: Home,
     /// Payment by bank transfer.
     pub bank_transfer: BankTransfer,
@@ -49,6 +51,12 @@ pub struct Shop {
     pub returns: ReturnSettings,
     /// Invoices and credit notes.
     pub invoices: InvoiceSettings,
+    /// The storefront's appearance.
+    pub theme: Theme,
+    /// The page that hides the storefront from the public.
+    pub password_page: PasswordPage,
+    /// URLs of the uploads that sections show. They change without a new revision.
+    pub section_images: Vec<String>,
 }
 
 impl Default for Shop {
@@ -73,6 +81,9 @@ impl Default for Shop {
             withdrawal_form: false,
             returns: ReturnSettings::default(),
             invoices: InvoiceSettings::default(),
+            theme: Theme::default(),
+            password_page: PasswordPage::default(),
+            section_images: Vec::new(),
         }
     }
 }
@@ -91,7 +102,7 @@ impl Shop {
 
     /// Returns the URLs of the shop's own images.
     pub fn image_urls(&self) -> impl Iterator<Item = &str> {
-        self.logo_url.iter().chain(&self.home.image_url).map(String::as_str)
+        self.logo_url.iter().chain(&self.home.image_url).chain(&self.section_images).map(String::as_str)
     }
 
     /// Returns the addresses that staff emails go to: `notification_emails`, or else the seller's.

@@ -10,4 +10,5 @@ pub mod integrations;
 pub mod orders;
 pub mod pricing;
 pub mod settings;
+pub mod storefront;
 pub mod system;

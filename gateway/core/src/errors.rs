@@ -48,6 +48,8 @@ fn field_of(code: &str) -> Option<&'static str> {
         "username_already_exists" => Some("username"),
         "sku_already_exists" => Some("sku"),
         "slug_already_exists" => Some("slug"),
+        "redirect_exists" => Some("from"),
+        "redirect_loop" => Some("to"),
         "page_exists" => Some("slug"),
         "discount_code_taken" => Some("code"),
         "variant_already_exists" => Some("options"),

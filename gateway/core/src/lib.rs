@@ -3,8 +3,11 @@
 pub mod clients;
 pub mod connections;
 pub mod errors;
+pub mod gate;
 pub mod live;
 pub mod meter;
 pub mod order_view;
+pub mod paths;
 pub mod scalars;
 pub mod session;
+pub mod visitors;

@@ -12,7 +12,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, PoisonError};
 
 use axum::http::HeaderMap;
-use axum::http::header::{ACCEPT_LANGUAGE, COOKIE, HOST, HeaderValue, ORIGIN};
+use axum::http::header::{ACCEPT_LANGUAGE, COOKIE, HOST, HeaderValue, ORIGIN, USER_AGENT};
 use chrono::{DateTime, Utc};
 use events::Language;
 use service::FORWARDED_HOST;
@@ -46,6 +46,10 @@ pub struct Session {
     presented: Option<Secret>,
     leaving: Mutex<Option<HeaderValue>>,
     is_begun: AtomicBool,
+    /// The cookie of the password page.
+    pub(crate) pass: Option<Secret>,
+    pub(crate) user_agent: Option<HeaderValue>,
+    host: Option<HeaderValue>,
 }
 
 /// The origin of a request.
@@ -69,14 +73,23 @@ impl Session {
             Some(origin) if origin.as_bytes().starts_with(b"https://") => Page::Https,
             Some(_) => Page::Http,
         };
-        let presented = if page == Page::Foreign { None } else { token(headers) };
+        let presented = if page == Page::Foreign { None } else { token(headers, NAME) };
         let accepted = headers.get(ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok());
         let language = accepted.and_then(Language::accepted);
         let mismatch = (page == Page::Foreign).then(|| {
             let [origin, host, forwarded] = ["origin", "host", FORWARDED_HOST].map(|name| first_value(headers, name));
             format!("Origin {origin:.200}, Host {host:.200}, trusted X-Forwarded-Host {forwarded:.200}")
         });
-        Session { page, mismatch, language, presented, ..Session::default() }
+        let (pass, user_agent) = (token(headers, crate::gate::COOKIE), headers.get(USER_AGENT).cloned());
+        let host = headers.get(FORWARDED_HOST).or(headers.get(HOST)).cloned();
+        Session { page, mismatch, language, presented, pass, user_agent, host, ..Session::default() }
+    }
+
+    /// Reduces a URL on the request's own host to its path, because staff paste links from the address bar.
+    pub fn localised(&self, url: &str) -> String {
+        let rest = ["https://", "http://"].iter().find_map(|scheme| url.trim().strip_prefix(scheme));
+        let path = rest.and_then(|rest| rest.strip_prefix(self.host.as_ref()?.to_str().ok()?));
+        path.filter(|path| path.starts_with('/')).unwrap_or(url).to_owned()
     }
 
     /// Logs no warning about the missing cookie: for an origin that the operator has listed as another one.
@@ -161,10 +174,10 @@ fn first_value<'a>(headers: &'a HeaderMap, name: &str) -> &'a str {
     line.and_then(|line| line.split(',').next()).unwrap_or_default().trim()
 }
 
-fn token(headers: &HeaderMap) -> Option<Secret> {
+fn token(headers: &HeaderMap, wanted: &str) -> Option<Secret> {
     let cookies = headers.get_all(COOKIE).iter().filter_map(|value| value.to_str().ok());
     let mut pairs = cookies.flat_map(|value| value.split(';')).filter_map(|cookie| cookie.trim().split_once('='));
-    let (_, token) = pairs.find(|(name, _)| *name == NAME)?;
+    let (_, token) = pairs.find(|(name, _)| *name == wanted)?;
     let is_token =
         !token.is_empty() && token.len() <= MAX_TOKEN_BYTES && token.bytes().all(|b| b.is_ascii_alphanumeric());
     is_token.then(|| Secret::new(token))

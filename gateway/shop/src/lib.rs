@@ -11,3 +11,4 @@ pub mod orders;
 pub mod pricing;
 pub mod scope;
 pub mod settings;
+pub mod storefront;

@@ -8,6 +8,7 @@ use events::Language;
 use gateway_core::clients::Clients;
 use gateway_core::live::LiveOrders;
 use gateway_core::session::Session;
+use gateway_core::visitors::Visitors;
 use service::{Caller, Endpoint, Error, IdempotencyKey, TokenKeys};
 use shop_settings::{CurrentShop, Shop};
 
@@ -48,6 +49,8 @@ pub struct ScopeFields {
     pub current_shop: CurrentShop,
     /// Live order updates.
     pub live: LiveOrders,
+    /// The visit counter.
+    pub visitors: Arc<Visitors>,
     /// Batches and caches the loads of nested fields.
     pub loaders: Loaders,
 }
@@ -68,6 +71,11 @@ impl Scope {
     /// Returns the shop settings.
     pub fn shop(&self) -> Arc<Shop> {
         self.current_shop.get()
+    }
+
+    /// Returns the caller without a login, for fields that show staff no more than shoppers.
+    pub fn visitor(&self) -> Caller {
+        Caller { claims: None, token: None, ..self.caller.clone() }
     }
 
     /// Returns the caller with the idempotency key from a mutation's input. The HTTP request's key is ignored, because

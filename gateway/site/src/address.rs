@@ -1,16 +1,11 @@
-//! Addresses of the storefront: its origin, the routes that have public content, and their canonical paths.
+//! Addresses of the storefront: its origin, and the routes that have public content.
 
 use axum::extract::Query;
 use axum::http::header::HOST;
 use axum::http::{HeaderMap, Uri};
 use events::{CategoryId, ProductId};
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
-use products_client::{Product, ProductGroup};
+use gateway_core::paths::decoded;
 
-/// Characters that are escaped in a path segment.
-const SEGMENT: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-');
-/// Maximum length of a product's slug, in characters.
-const MAX_SLUG_CHARS: usize = 255;
 /// Maximum length of a host name with its port, in bytes.
 const MAX_HOST_BYTES: usize = 259;
 
@@ -57,8 +52,14 @@ pub enum Route {
     Home,
     /// The list of all products.
     Products,
-    /// The products of a category.
+    /// The list of categories.
+    Categories,
+    /// The products of a category, by its slug.
+    Collection(String),
+    /// The products of a category, by its id.
     Category(CategoryId),
+    /// A path of Shopify's, with the path that it leads to.
+    Moved(String),
     /// A product, by its slug or by the id of a variant, with the chosen variant.
     Product(String, Option<ProductId>),
     /// A content page, by its slug.
@@ -72,13 +73,22 @@ pub enum Route {
 }
 
 impl Route {
+    /// Returns a public page's name in the bundle's `first-data.json`, and its slug.
+    pub fn page(&self) -> Option<(&'static str, &str)> {
+        match self {
+            Route::Home => Some(("home", "")),
+            Route::Products => Some(("products", "")),
+            Route::Categories | Route::Category(_) => Some(("categories", "")),
+            Route::Collection(slug) => Some(("category", slug)),
+            Route::Product(slug, _) => Some(("product", slug)),
+            Route::Page(slug) => Some(("page", slug)),
+            Route::Moved(_) | Route::Missing | Route::Unlisted | Route::Unknown => None,
+        }
+    }
+
     /// Returns the route of a request's URL.
     pub fn of(uri: &Uri) -> Route {
-        let query = Query::<Vec<(String, String)>>::try_from_uri(uri).map(|query| query.0).unwrap_or_default();
-        let parameter = |wanted: &str| {
-            let found = query.iter().find(|(name, _)| name == wanted);
-            found.map(|(_, value)| value.trim()).filter(|value| !value.is_empty())
-        };
+        let parameter = |name: &str| parameter(uri, name);
         let path = uri.path().strip_suffix('/').unwrap_or(uri.path());
         let segments: Vec<&str> = path.split('/').skip(1).collect();
         match segments.as_slice() {
@@ -91,8 +101,12 @@ impl Route {
                 let variant = parameter("variant").and_then(|id| id.parse().ok());
                 decoded(slug).map_or(Route::Missing, |slug| Route::Product(slug, variant))
             }
+            ["collections"] => Route::Categories,
+            ["collections", "all"] => Route::Moved("/products".to_owned()),
+            ["collections", slug] => decoded(slug).map_or(Route::Missing, Route::Collection),
+            ["collections", _, "products", slug] => Route::Moved(format!("/products/{slug}")),
             ["pages", slug] if cart_client::pages::is_slug(slug) => Route::Page((*slug).to_owned()),
-            ["products" | "pages", ..] => Route::Missing,
+            ["products" | "collections" | "pages", ..] => Route::Missing,
             _ if APP_PATHS.lines().any(|pattern| matches(pattern, &segments)) => Route::Unlisted,
             _ => Route::Unknown,
         }
@@ -107,29 +121,9 @@ fn matches(pattern: &str, segments: &[&str]) -> bool {
     parts().count() == segments.len() && parts().zip(segments).all(fits)
 }
 
-fn decoded(slug: &str) -> Option<String> {
-    let slug = percent_decode_str(slug).decode_utf8().ok()?;
-    let is_possible = (1..=MAX_SLUG_CHARS).contains(&slug.chars().count()) && !slug.contains(char::is_control);
-    is_possible.then(|| slug.into_owned())
-}
-
-/// Returns the canonical path of a product.
-pub fn product_path(group: &ProductGroup) -> String {
-    format!("/products/{}", utf8_percent_encode(&group.slug, SEGMENT))
-}
-
-/// Returns the path of a product with this variant chosen.
-pub fn variant_path(group: &ProductGroup, variant: &Product) -> String {
-    let path = product_path(group);
-    if group.options.is_empty() { path } else { format!("{path}?variant={}", variant.id) }
-}
-
-/// Returns the canonical path of a category.
-pub fn category_path(id: CategoryId) -> String {
-    format!("/products?category={id}")
-}
-
-/// Returns the canonical path of a content page, whose slug needs no escaping.
-pub fn page_path(slug: &str) -> String {
-    format!("/pages/{slug}")
+/// Returns the first value of a query parameter, unless it is blank.
+pub fn parameter(uri: &Uri, wanted: &str) -> Option<String> {
+    let Query(query) = Query::<Vec<(String, String)>>::try_from_uri(uri).ok()?;
+    let (_, value) = query.iter().find(|(name, _)| name == wanted)?;
+    Some(value.trim().to_owned()).filter(|value| !value.is_empty())
 }

@@ -3,6 +3,7 @@
 use cart_client::pages::PagesApi;
 use events::{Language, Money, ProductId};
 use gateway_core::clients::Clients;
+use gateway_core::paths::{category_path, page_path, product_path, variant_path};
 use products_client::{Category, GroupsApi, Product, ProductFilter, ProductGroup, ProductsApi};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -10,7 +11,7 @@ use service::pagination::MAX_LIMIT;
 use service::{Error, PageQuery};
 use shop_settings::Shop;
 
-use crate::address::{Origin, Route, category_path, page_path, product_path, variant_path};
+use crate::address::{Origin, Route};
 use crate::catalogue::{Availability, gtin, listed, property_of, shortened, visitor};
 
 /// Number of products that a list links to, as on the app's first page. The sitemap has the rest.
@@ -25,6 +26,10 @@ const MAX_DESCRIPTION_CHARS: usize = 5_000;
 pub struct Content {
     /// The heading; `None` for the shop's name.
     pub title: Option<String>,
+    /// The merchant's title for search engines, which is used without the shop's name.
+    pub seo_title: Option<String>,
+    /// The merchant's description for search engines.
+    pub seo_description: Option<String>,
     /// The canonical URL.
     pub url: Option<String>,
     /// The main text, with blank lines between paragraphs. Its start is the page's description.
@@ -34,8 +39,10 @@ pub struct Content {
     pub html: Option<String>,
     /// The absolute URL of the preview image.
     pub image: Option<String>,
-    /// A product's image as it is stored. A path loads from whichever host served the page.
+    /// The page's image as it is stored. A path loads from whichever host served the page.
     pub image_src: Option<String>,
+    /// That image's alt text.
+    pub image_alt: Option<String>,
     /// A product's price: amount and currency code.
     pub price: Option<(String, &'static str)>,
     /// Links to categories, products, variants and pages.
@@ -66,22 +73,27 @@ impl Describer<'_> {
     pub async fn read(&self, clients: &Clients, route: &Route) -> Result<Content, Error> {
         match route {
             Route::Home => {
-                let (links, pages) = tokio::join!(self.catalogue_links(clients, None), page_links(clients));
                 // The home page needs only the settings, so it does without the links of a service that is down.
-                let found = [links, pages].into_iter().filter_map(|links| {
-                    links.inspect_err(|error| tracing::debug!(%error, "home page served without some links")).ok()
-                });
-                Ok(Content { links: found.flatten().collect(), ..self.home() })
+                let links = page_links(clients).await;
+                let links = links.inspect_err(|error| tracing::debug!(%error, "home page served without its links"));
+                Ok(Content { links: links.unwrap_or_default(), ..self.home() })
             }
             Route::Products => {
                 let links = self.catalogue_links(clients, None).await?;
                 Ok(Content { links, ..self.plain("CollectionPage", "/products", self.products_title(), "") })
             }
-            Route::Category(id) => {
-                let category = clients.products.category(&visitor(), *id).await?;
-                let links = self.catalogue_links(clients, Some(&category)).await?;
-                let text = category.description.as_deref().unwrap_or_default();
-                Ok(Content { links, ..self.plain("CollectionPage", &category_path(*id), &category.name, text) })
+            Route::Categories => {
+                let categories = clients.products.all_categories(&visitor()).await?;
+                let links =
+                    categories.into_iter().filter(|category| category.parent_id.is_none()).map(category_link).collect();
+                Ok(Content {
+                    links,
+                    ..self.plain("CollectionPage", "/collections", self.translated("Categories", "Kategorien"), "")
+                })
+            }
+            Route::Category(id) => self.category(clients, clients.products.category(&visitor(), *id).await?).await,
+            Route::Collection(slug) => {
+                self.category(clients, clients.products.category_by_slug(&visitor(), slug).await?).await
             }
             Route::Product(slug, chosen) => {
                 let (group, named) = find_product(clients, slug).await?;
@@ -93,7 +105,7 @@ impl Describer<'_> {
                 let content = self.plain("WebPage", &page_path(slug), &page.title, &page.text);
                 Ok(Content { html: Some(page.html), ..content })
             }
-            Route::Missing | Route::Unknown => Err(missing()),
+            Route::Moved(_) | Route::Missing | Route::Unknown => Err(missing()),
             Route::Unlisted => Ok(Content::default()),
         }
     }
@@ -144,6 +156,14 @@ impl Describer<'_> {
         }
     }
 
+    async fn category(&self, clients: &Clients, category: Category) -> Result<Content, Error> {
+        let links = self.catalogue_links(clients, Some(&category)).await?;
+        let text = category.description.as_deref().unwrap_or_default();
+        let plain = self.plain("CollectionPage", &category_path(&category), &category.name, text);
+        let image = category.image_url.as_deref().map(|url| self.origin.url(url)).or(plain.image);
+        Ok(Content { links, html: category.description_html, image, image_src: category.image_url, ..plain })
+    }
+
     /// Returns links to the subcategories and first products of a category, or of the whole catalogue.
     async fn catalogue_links(&self, clients: &Clients, category: Option<&Category>) -> Result<Vec<Link>, Error> {
         let parent = category.map(|category| category.id);
@@ -152,7 +172,7 @@ impl Describer<'_> {
         let (categories, products) =
             tokio::try_join!(clients.products.categories(&caller, &many), listed(clients, &filter, &some))?;
         let children = categories.items.into_iter().filter(|category| category.parent_id == parent);
-        let children = children.map(|child| Link { path: category_path(child.id), name: child.name, note: None });
+        let children = children.map(category_link);
         let products = products.items.into_iter().map(|item| Link {
             path: product_path(&item.group),
             name: item.group.name.clone(),
@@ -173,6 +193,9 @@ impl Describer<'_> {
             url: Some(self.origin.url(&product_path(group))),
             text: shown.description.clone().unwrap_or_default(),
             html: None,
+            seo_title: group.seo_title.clone(),
+            seo_description: group.seo_description.clone(),
+            image_alt: group.image_alts.iter().find(|alt| Some(&alt.url) == image).map(|alt| alt.alt.clone()),
             image: image.map(|url| self.origin.url(url)),
             image_src: image.cloned(),
             price: Some((shown.price.amount(), shown.price.currency().code())),
@@ -243,6 +266,10 @@ impl Describer<'_> {
         }
         without_nulls(product)
     }
+}
+
+fn category_link(category: Category) -> Link {
+    Link { path: category_path(&category), name: category.name, note: None }
 }
 
 async fn page_links(clients: &Clients) -> Result<Vec<Link>, Error> {

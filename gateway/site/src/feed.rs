@@ -13,6 +13,7 @@ use axum::response::{IntoResponse, Response};
 use events::Money;
 use futures_util::{StreamExt, TryStreamExt, stream};
 use gateway_core::clients::Clients;
+use gateway_core::paths::variant_path;
 use products_client::{ContentUnit, NetContent, ProductFilter};
 use serde_json::json;
 use service::pagination::MAX_LIMIT;
@@ -20,7 +21,7 @@ use service::{Error, PageQuery};
 use shop_settings::Shop;
 use tokio::sync::OwnedSemaphorePermit;
 
-use crate::address::{Origin, variant_path};
+use crate::address::Origin;
 use crate::catalogue::{Availability, Listed, gtin, listed, property_of, shortened};
 use crate::templates::render;
 use crate::{Site, XML};
@@ -45,9 +46,9 @@ const MAX_ADDITIONAL_IMAGES: usize = 10;
 /// A failure after the first page breaks the connection: Google would remove the products that a shortened feed lacks.
 pub async fn google(State(site): State<Arc<Site>>, headers: HeaderMap) -> Result<Response, Error> {
     let busy = |_| Error::too_many_requests("too many feed downloads are in progress", Duration::from_secs(60));
-    let permit = site.feed_downloads.clone().try_acquire_owned().map_err(busy)?;
+    let permit = site.state.feed_downloads.clone().try_acquire_owned().map_err(busy)?;
     let origin = site.origin(&headers);
-    let opening = start(&site.shop.get(), &origin)?;
+    let opening = start(&site.gate.shop.get(), &origin)?;
     let mut download = Download {
         clients: site.clients.clone(),
         origin,

@@ -8,30 +8,43 @@ pub mod assets;
 mod catalogue;
 mod content;
 mod feed;
+mod first_data;
 mod graphiql;
 mod page;
+mod password;
+mod redirects;
 mod sitemap;
 mod templates;
 #[cfg(test)]
 mod tests;
+mod visits;
 
 use std::sync::Arc;
-use std::time::Duration;
 
 pub use assets::{WebFile, WebFiles};
 use axum::Router;
-use axum::extract::State;
-use axum::http::header::{ACCEPT, CACHE_CONTROL, CONTENT_SECURITY_POLICY, ETAG, HeaderValue, VARY};
-use axum::http::{HeaderMap, Method, StatusCode, Uri};
-use axum::response::{Html, IntoResponse, Response};
+use axum::extract::{FromRequestParts, State};
+use axum::http::header::{
+    ACCEPT, AUTHORIZATION, CACHE_CONTROL, CONTENT_SECURITY_POLICY, ETAG, HeaderValue, VARY, X_FRAME_OPTIONS,
+};
+use axum::http::request::Parts;
+use axum::http::{HeaderMap, Method, StatusCode};
+use axum::middleware::from_fn_with_state;
+use axum::response::{Html, IntoResponse, Redirect, Response};
 use axum::routing::get;
+use futures_util::future::BoxFuture;
 use gateway_core::clients::Clients;
-use shop_settings::CurrentShop;
+use gateway_core::gate::Gate;
+use gateway_core::session::Session;
+use gateway_core::visitors::Visitors;
+use serde_json::Value;
+use service::{Caller, Error};
 use tokio::sync::Semaphore;
 
 use crate::address::{Origin, Route};
 use crate::assets::{WebBundle, accepts_html, is_known, path_not_found};
-use crate::page::{PageCache, Rendered};
+pub use crate::page::PageCache;
+use crate::page::Rendered;
 use crate::sitemap::SitemapCache;
 
 static SHOP: WebBundle = WebBundle { folder: "shop", policy: POLICY, not_built: NOT_BUILT };
@@ -40,7 +53,8 @@ static SHOP: WebBundle = WebBundle { folder: "shop", policy: POLICY, not_built: 
 /// `https` URL. `'self'` covers WebSockets to the same host.
 const POLICY: HeaderValue = HeaderValue::from_static(
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' https: data: blob:; font-src 'self'; \
-     connect-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'",
+     connect-src 'self'; frame-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'self'; \
+     frame-ancestors 'none'",
 );
 
 const NOT_BUILT: &str = "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><title>The shop's pages are not built</title>\n\
@@ -52,39 +66,41 @@ const NOT_BUILT: &str = "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-
 
 const XML: &str = "application/xml; charset=utf-8";
 
-/// The caches and limits of the storefront's pages, sitemap and feed.
+/// The dependencies of the storefront's pages, sitemap and feed.
 pub struct Site {
-    clients: Arc<Clients>,
-    shop: CurrentShop,
-    shop_url: Option<String>,
-    web: WebFiles,
-    pages: PageCache,
+    /// The service clients.
+    pub clients: Arc<Clients>,
+    /// The shop settings, and the check of the password page.
+    pub gate: Gate,
+    /// The visit counter.
+    pub visitors: Arc<Visitors>,
+    /// The rendered pages.
+    pub pages: Arc<PageCache>,
+    /// The origin of absolute URLs. Without it, they use the request's `Host`.
+    pub shop_url: Option<String>,
+    /// The built web app.
+    pub web: WebFiles,
+    /// Runs a GraphQL request without a login, and returns its data if there are no errors.
+    pub query: Box<dyn Fn(Value) -> BoxFuture<'static, Option<Value>> + Send + Sync>,
+    /// The site's own caches and limits.
+    pub state: SiteState,
+}
+
+/// The caches and limits of the sitemap, the feed and the password page.
+pub struct SiteState {
     sitemap: SitemapCache,
     feed_downloads: Arc<Semaphore>,
+    failures: password::Failures,
+}
+
+impl Default for SiteState {
+    fn default() -> SiteState {
+        let feed_downloads = Arc::new(Semaphore::new(feed::MAX_DOWNLOADS));
+        SiteState { sitemap: SitemapCache::default(), feed_downloads, failures: password::failures() }
+    }
 }
 
 impl Site {
-    /// Creates the state. Without `shop_url`, absolute URLs use the request's `Host`. A rendered page is reused
-    /// for at most `max_age`.
-    pub fn new(
-        clients: Arc<Clients>,
-        shop: CurrentShop,
-        shop_url: Option<String>,
-        web: WebFiles,
-        max_age: Duration,
-    ) -> Site {
-        let feed_downloads = Arc::new(Semaphore::new(feed::MAX_DOWNLOADS));
-        Site {
-            clients,
-            shop,
-            shop_url,
-            web,
-            pages: PageCache::new(max_age),
-            sitemap: SitemapCache::default(),
-            feed_downloads,
-        }
-    }
-
     fn origin(&self, headers: &HeaderMap) -> Origin {
         Origin::of(self.shop_url.as_deref(), headers)
     }
@@ -92,42 +108,78 @@ impl Site {
 
 /// Returns the routes, with a fallback for every other path.
 pub fn router(site: Site) -> Router {
+    let site = Arc::new(site);
     Router::new()
+        .route("/sitemap.xml", get(sitemap::sitemap))
+        .route("/feeds/google.xml", get(feed::google))
+        .route_layer(from_fn_with_state(site.clone(), password::guard))
+        .route("/password", get(Redirect::to("/")).post(password::enter))
         .route("/graphiql", get(graphiql::page))
         .route("/graphiql/", get(graphiql::page))
         .route("/graphiql/{*file}", get(graphiql::asset))
         .route("/robots.txt", get(sitemap::robots))
-        .route("/sitemap.xml", get(sitemap::sitemap))
-        .route("/feeds/google.xml", get(feed::google))
         .fallback(page_or_file)
-        .with_state(Arc::new(site))
+        .with_state(site)
 }
 
 /// Fallback handler. Serves a file of the bundle if the path names one, and the app's page for a browser navigation or
-/// a public page, with status 404 if the app has no such page. Everything else is a 404 in JSON.
-async fn page_or_file(State(site): State<Arc<Site>>, method: Method, uri: Uri, headers: HeaderMap) -> Response {
+/// a public page, with a redirect or status 404 if the app has no such page. Everything else is a 404 in JSON.
+async fn page_or_file(State(site): State<Arc<Site>>, mut request: Parts) -> Result<Response, Error> {
+    // Pages are the same for everyone, and a proxy's basic authentication is no token.
+    request.headers.remove(AUTHORIZATION);
+    let caller = Caller::from_request_parts(&mut request, &()).await;
+    let Parts { method, uri, headers, .. } = request;
+    let (path, route) = (uri.path().trim_matches('/'), Route::of(&uri));
     if method != Method::GET && method != Method::HEAD {
-        return path_not_found().into_response();
+        return Err(path_not_found());
     }
-    let path = uri.path().trim_start_matches('/');
-    let route = Route::of(&uri);
     if route == Route::Unknown
         && let Some(file) = SHOP.file(site.web, path, &headers)
     {
-        return file;
+        return Ok(file);
     }
-    let is_public = !matches!(route, Route::Unlisted | Route::Unknown);
-    let is_page = accepts_html(&headers) || (is_public && accepts_any(&headers));
+    let is_page = accepts_html(&headers) || (route != Route::Unlisted && accepts_any(&headers));
     // A missing asset must be a 404: the browser would try to run the page as a script.
     if !is_page || path.starts_with("assets/") {
-        return path_not_found().into_response();
+        return Err(path_not_found());
     }
-    let Some(shell) = SHOP.find(site.web, "index.html") else { return SHOP.page(site.web, &headers) };
-    let shell = String::from_utf8_lossy(&shell.bytes);
-    match site.pages.get(&site, &shell, route, site.origin(&headers)).await {
-        Ok(page) => respond(page, &headers),
-        Err(error) => error.into_response(),
+    let is_storefront = route != Route::Unlisted || ["products", "cart", "checkout"].contains(&path);
+    if is_storefront && let Some(prompt) = password::prompt(&site, &uri, &headers).await? {
+        return Ok(prompt);
     }
+    if let Route::Moved(target) = &route {
+        return Ok(redirects::moved(target, &uri));
+    }
+    let (shell, origin) = (SHOP.find(site.web, "index.html"), site.origin(&headers));
+    let text = shell.as_ref().map(|shell| String::from_utf8_lossy(&shell.bytes)).unwrap_or_default();
+    let page = site.pages.get(&site, &text, route.clone(), origin.clone()).await?;
+    if page.status == StatusCode::NOT_FOUND {
+        if let Some(redirect) = redirects::find(&site, &uri).await {
+            return Ok(redirect);
+        }
+        if route == Route::Unknown && !accepts_html(&headers) {
+            return Err(path_not_found());
+        }
+    }
+    if is_storefront
+        && page.status == StatusCode::OK
+        && method == Method::GET
+        && let (Ok(caller), Some(source)) = (caller, visits::source(&uri, &headers, &origin))
+    {
+        site.visitors.page_loaded(&caller, &Session::of(&headers), source).await;
+    }
+    Ok(match shell {
+        None => SHOP.page(site.web, &headers),
+        Some(_) if path == "preview" => framed(page),
+        Some(_) => respond(page, &headers),
+    })
+}
+
+/// Responds with the one page that the console may show in a frame.
+fn framed(page: Rendered) -> Response {
+    let policy =
+        String::from_utf8_lossy(SHOP.policy.as_bytes()).replace("frame-ancestors 'none'", "frame-ancestors 'self'");
+    ([(CONTENT_SECURITY_POLICY, policy.as_str()), (X_FRAME_OPTIONS, "SAMEORIGIN")], Html(page.html)).into_response()
 }
 
 /// Whether the request accepts any type, as link preview bots and `curl` do.

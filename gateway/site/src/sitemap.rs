@@ -9,6 +9,7 @@ use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use axum::response::{IntoResponse, Response};
 use cart_client::pages::PagesApi;
 use gateway_core::clients::Clients;
+use gateway_core::paths::{category_path, page_path, product_path};
 use products_client::{ProductFilter, ProductsApi};
 use serde::Deserialize;
 use serde_json::json;
@@ -16,7 +17,7 @@ use service::pagination::MAX_LIMIT;
 use service::{Error, PageQuery, Query};
 use tokio::sync::Mutex;
 
-use crate::address::{Origin, category_path, page_path, product_path};
+use crate::address::Origin;
 use crate::assets::path_not_found;
 use crate::catalogue::{listed, visitor};
 use crate::templates::render;
@@ -62,7 +63,7 @@ async fn read_paths(clients: &Clients) -> Result<Vec<String>, Error> {
     let pages = clients.cart.list_pages(&caller).await?;
     paths.extend(pages.items.iter().map(|page| page_path(&page.slug)));
     let categories = clients.products.all_categories(&caller).await?;
-    paths.extend(categories.iter().map(|category| category_path(category.id)));
+    paths.extend(categories.iter().map(category_path));
     let filter = ProductFilter { grouped: Some(true), ..ProductFilter::default() };
     let (mut query, mut bytes) = (PageQuery::first(MAX_LIMIT), 0);
     while bytes < MAX_BYTES {
@@ -94,7 +95,7 @@ pub async fn sitemap(
     Query(part): Query<Part>,
     headers: HeaderMap,
 ) -> Result<Response, Error> {
-    let paths = site.sitemap.paths(site.clients.clone()).await?;
+    let paths = site.state.sitemap.paths(site.clients.clone()).await?;
     let xml = document(&paths, part.page, &site.origin(&headers))?;
     Ok(([(CONTENT_TYPE, XML), (CACHE_CONTROL, "no-cache")], xml).into_response())
 }
@@ -114,6 +115,10 @@ pub fn document(paths: &[String], page: Option<usize>, origin: &Origin) -> Resul
 /// `GET /robots.txt`. It allows `/graphql`, which crawlers that run the app need.
 pub async fn robots(State(site): State<Arc<Site>>, headers: HeaderMap) -> Response {
     let rules = "User-agent: *\nDisallow: /console\nDisallow: /checkout\nDisallow: /account\nDisallow: /orders\n";
-    let text = format!("{rules}\nSitemap: {}\n", site.origin(&headers).url("/sitemap.xml"));
+    let text = if site.gate.shop.get().password_page.enabled {
+        "User-agent: *\nDisallow: /\n".to_owned()
+    } else {
+        format!("{rules}\nSitemap: {}\n", site.origin(&headers).url("/sitemap.xml"))
+    };
     ([(CACHE_CONTROL, "no-cache")], text).into_response()
 }

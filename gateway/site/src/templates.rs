@@ -11,6 +11,8 @@ static TEMPLATES: LazyLock<Environment<'static>> = LazyLock::new(|| {
     for (name, source) in [
         ("head.html", include_str!("templates/head.html")),
         ("body.html", include_str!("templates/body.html")),
+        ("section.html", include_str!("templates/section.html")),
+        ("password.html", include_str!("templates/password.html")),
         ("sitemap.xml", include_str!("templates/sitemap.xml")),
         ("feed_start.xml", include_str!("templates/feed_start.xml")),
         ("feed_items.xml", include_str!("templates/feed_items.xml")),

@@ -10,6 +10,7 @@ use shop_settings::Shop;
 use crate::address::{APP_PATHS, Origin, Route};
 use crate::catalogue::Listed;
 use crate::content::Describer;
+use crate::first_data::FirstData;
 use crate::page::{Outcome, fill};
 use crate::{feed, sitemap};
 
@@ -42,7 +43,7 @@ fn shirt() -> (ProductGroup, Vec<Product>) {
 }
 
 fn parsed(describer: &Describer<'_>, outcome: Outcome) -> (StatusCode, Html) {
-    let page = fill(SHELL, describer, outcome).unwrap();
+    let page = fill(SHELL, describer, outcome, &FirstData::default()).unwrap();
     (page.status, Html::parse_document(std::str::from_utf8(&page.html).unwrap()))
 }
 
@@ -113,7 +114,9 @@ fn urls_have_routes() {
         ("/products?q=tea", Route::Unlisted),
         ("/orders/1", Route::Unlisted),
         ("/Cart/", Route::Unlisted),
-        ("/collections/helmet", Route::Unknown),
+        ("/collections/helmet/", Route::Collection("helmet".to_owned())),
+        ("/collections/all/products/a", Route::Moved("/products/a".to_owned())),
+        ("/collections/helmet/red", Route::Missing),
         ("/checkout/thanks", Route::Unknown),
         ("/console/orders//slip", Route::Unknown),
         ("/console/nothing", Route::Unknown),

@@ -16,6 +16,13 @@ const NOT_FORWARDED: &str = "sendPoisonMessage";
 
 /// Mutations that the fake shop does not implement; they are tested end to end.
 const OF_REAL_SERVICES: &[&str] = &[
+    "createRedirect",
+    "deleteRedirect",
+    "saveMenu",
+    "saveSections",
+    "sendContactMessage",
+    "subscribeToNewsletter",
+    "confirmNewsletter",
     "createCustomer",
     "updateCustomer",
     "eraseCustomer",

@@ -238,10 +238,12 @@ async fn request_headers_affect_only_the_headers_of_a_cached_response() {
 
 /// Lists all types that are reachable from the cached fields. Before adding one, make sure that its content cannot
 /// change without the catalogue's version changing, and that it is the same for all anonymous callers.
-const TYPES: [&str; 20] = [
+const TYPES: [&str; 23] = [
     "Category",
     "CategoryFacet",
+    "CategoryRules",
     "GroupOption",
+    "ImageAlt",
     "MetadataItem",
     "Money",
     "NetContent",
@@ -257,6 +259,7 @@ const TYPES: [&str; 20] = [
     "StockChange",
     "StockChangeConnection",
     "StockChangeEdge",
+    "Swatch",
     "UnitPrice",
     "ValueCount",
 ];

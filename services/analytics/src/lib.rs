@@ -8,11 +8,13 @@ mod rebuild;
 mod reports;
 mod repository;
 mod time_zone;
+mod visits;
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use analytics_client::AnalyticsApi;
+use analytics_client::visits::VisitsApi;
 use consumers::Recorder;
 use database::Database;
 use database::migrate::{MigrateError, Migrations};
@@ -29,14 +31,24 @@ pub const SERVICE: &str = "analytics";
 /// Database schema name. The service has its own database.
 pub const SCHEMA: &str = "public";
 /// Tables that the service requires, besides those common to every schema.
-pub const TABLES: &[&str] =
-    &["events_archive", "facts", "reports", "generations", "webhooks", "webhook_messages", "webhook_deliveries"];
+pub const TABLES: &[&str] = &[
+    "events_archive",
+    "facts",
+    "reports",
+    "generations",
+    "webhooks",
+    "webhook_messages",
+    "webhook_deliveries",
+    "visits",
+    "visit_orders",
+    "missing_paths",
+];
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 
 /// Returns the service's operations.
 pub fn api(analytics: Arc<Analytics>) -> Api {
-    Api::default().with::<dyn AnalyticsApi>(analytics)
+    Api::default().with::<dyn AnalyticsApi>(analytics.clone()).with::<dyn VisitsApi>(analytics)
 }
 
 /// Returns the migrations of the service's schema.
@@ -46,7 +58,7 @@ pub fn migrations() -> Result<Migrations, MigrateError> {
 
 /// Returns every SQL statement with its name.
 pub fn statements() -> Vec<(&'static str, &'static str)> {
-    repository::ALL.to_vec()
+    [repository::ALL, visits::repository::ALL].concat()
 }
 
 /// Returns one consumer per exchange, covering all events. `others` handle each batch in the same transaction.

@@ -43,6 +43,7 @@ use cart_client::pages::PagesApi;
 use cart_client::quotes::QuotesApi;
 use cart_client::shipping::ShippingApi;
 use cart_client::staff_orders::StaffOrdersApi;
+use cart_client::storefront::StorefrontApi;
 use cart_client::taxes::TaxesApi;
 use catalogue::Catalogue;
 use checkout::Checkouts;
@@ -81,6 +82,8 @@ pub const TABLES: &[&str] = &[
     "wrong_codes",
     "pages",
     "page_versions",
+    "menus",
+    "layouts",
     "saga_states",
     "inventory_locks",
     "shop_settings",
@@ -100,6 +103,7 @@ pub fn api(carts: Arc<Carts>) -> Api {
         .with::<dyn DemoSamplesApi>(carts.clone())
         .with::<dyn DiscountsApi>(carts.clone())
         .with::<dyn PagesApi>(carts.clone())
+        .with::<dyn StorefrontApi>(carts.clone())
         .with::<dyn QuotesApi>(carts.clone())
         .with::<dyn ShippingApi>(carts.clone())
         .with::<dyn StaffOrdersApi>(carts.clone())

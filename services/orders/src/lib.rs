@@ -12,6 +12,7 @@ mod declines;
 pub mod drafts;
 mod durations;
 mod emails;
+mod forms;
 pub mod fulfillments;
 mod handlers;
 mod history;
@@ -90,6 +91,7 @@ pub const TABLES: &[&str] = &[
     "returns",
     "return_items",
     "withdrawals",
+    "form_submissions",
     "invoices",
     "invoice_logos",
     "invoice_series",
@@ -152,6 +154,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         privacy::ALL,
         returns::repository::ALL,
         withdrawals::repository::ALL,
+        forms::repository::ALL,
         books::repository::ALL,
         tax_report::repository::ALL,
         pruning::ALL,

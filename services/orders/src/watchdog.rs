@@ -26,7 +26,9 @@ pub fn background(service: Arc<Orders>, transport: Transport, shutdown: Cancella
         let old_texts = returns::repository::old_texts(service.config.addresses_kept_days);
         let erase = old_texts.scan_daily(&service.database, "forget the texts of returns", &shutdown);
         let old_drafts = crate::drafts::repository::old(service.config.addresses_kept_days);
+        let old_submissions = crate::forms::repository::old();
         tokio::join!(
+            old_submissions.scan_daily(&service.database, "delete old form submissions", &shutdown),
             old_drafts.scan_daily(&service.database, "delete old draft orders", &shutdown),
             watch(&service, &transport, &shutdown),
             erase,

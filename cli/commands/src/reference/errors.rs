@@ -72,6 +72,10 @@ const GRAPHQL: &[(&str, &str)] = &[
     ("OPERATION_NOT_ALLOWED", "A mutation was sent by GET, or a subscription without a WebSocket"),
     ("PERSISTED_QUERY_NOT_FOUND", "The hash of a persisted query is unknown; repeat the request with its `query`"),
     ("PERSISTED_QUERY_NOT_SUPPORTED", "The version of a persisted query is not 1; send its `query`"),
+    (
+        "STOREFRONT_LOCKED",
+        "The password page is on, and the caller has neither its cookie nor a staff token or API key",
+    ),
     ("RATE_LIMITED", "The 429 error `too_many_requests`. `extensions.retryAfter` is the delay in seconds"),
     ("TOKEN_LIMIT_EXCEEDED", "The document has more tokens than `GRAPHQL_MAX_TOKENS`, or a name is too long"),
     ("TOO_MANY_OPERATIONS", "The WebSocket already runs `WEBSOCKET_MAX_OPERATIONS` operations"),

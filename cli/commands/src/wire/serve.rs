@@ -14,6 +14,7 @@ use messaging::{Brokers, Consumer, Relay, Transport, Wakes};
 use operations::{Operations, OperationsApi};
 use orders_client::customers::CustomersApi;
 use orders_client::drafts::DraftOrdersApi;
+use orders_client::forms::FormsApi;
 use orders_client::history::OrderHistoryApi;
 use orders_client::invoices::InvoicesApi;
 use orders_client::refunds::RefundsApi;
@@ -374,6 +375,7 @@ impl<'a> Process<'a> {
                     .with::<dyn InvoicesApi>(orders::invoices::Invoices::new(links.clone()))
                     .with::<dyn RefundsApi>(refunds.clone())
                     .with::<dyn ReturnsApi>(orders::returns::Returns::new(links.clone(), payments.clone()))
+                    .with::<dyn FormsApi>(links.clone())
                     .with::<dyn WithdrawalsApi>(orders::withdrawals::Withdrawals::new(links.clone()));
                 self.tasks.spawn("refund sync", orders::refunds::sync_with_payments(refunds, token.clone()));
                 let logos = orders::invoices::LogoCopier::new(self.clients.of::<ProductsClient>(ServiceName::Products));

@@ -14,16 +14,18 @@ use crate::surface::{Response, World};
 /// Operations other than GET that take no key. Each login returns a new token, and a refresh token is its own key. A
 /// rebuild cannot be stopped twice, and a Stripe webhook only triggers a read. Viewing an order by its link, previews
 /// and tax comparisons change nothing. Removing the demo and sending a test email can simply be repeated.
-const WITHOUT_KEY: [(&str, Method, &str); 19] = [
+const WITHOUT_KEY: [(&str, Method, &str); 21] = [
     ("cart", Method::POST, "/order-prices"),
     ("orders", Method::POST, "/tracking-file-previews"),
     ("cart", Method::DELETE, "/demo-samples"),
     ("cart", Method::POST, "/page-previews"),
+    ("cart", Method::POST, "/section-previews"),
     ("cart", Method::POST, "/tax-comparisons"),
     ("users", Method::DELETE, "/setup/demo-logins"),
     ("users", Method::POST, "/setup/test-email"),
     ("products", Method::DELETE, "/demo-data"),
     ("products", Method::POST, "/products/sku-lookup"),
+    ("products", Method::POST, "/redirects/lookup"),
     ("users", Method::POST, "/api-keys/token"),
     ("users", Method::POST, "/login"),
     ("users", Method::POST, "/refresh"),

@@ -205,9 +205,11 @@ fn is_empty(value: &Value) -> bool {
 }
 
 /// Error codes for a feature or resource that this shop or caller lacks.
-const ABSENT: [&str; 9] = [
+const ABSENT: [&str; 11] = [
     "INVALID_VERIFICATION_TOKEN",
     "WITHDRAWAL_FORM_DISABLED",
+    "FORM_UNAVAILABLE",
+    "INVALID_LINK",
     "INVALID_SETUP_TOKEN",
     "NO_DEMO",
     "NO_GUEST",

@@ -47,6 +47,7 @@ impl<'a> Fixtures<'a> {
             "group",
             "slug",
             "category",
+            "category_slug",
             "unique",
             "sku",
             "uuid",
@@ -107,7 +108,12 @@ impl<'a> Fixtures<'a> {
             "product" => self.product().await,
             "product_sku" => self.product_sku().await,
             "group" | "slug" => return self.group().await,
-            "category" => self.category().await,
+            "category" => self.in_catalogue("/categories", json!({"name": unique})).await,
+            "category_slug" => {
+                self.in_catalogue("/categories", json!({"name": unique})).await;
+                unique
+            }
+            "redirect" => self.in_catalogue("/redirects", json!({"from": format!("/{unique}"), "to": "/"})).await,
             "picture" => self.picture().await,
             "upload" => self.upload().await,
             "import" => self.import().await,
@@ -193,11 +199,9 @@ impl<'a> Fixtures<'a> {
         self.made.insert("slug".to_owned(), group["slug"].as_str().expect("a slug").to_owned());
     }
 
-    async fn category(&self) -> String {
+    async fn in_catalogue(&self, path: &str, new: Value) -> String {
         let admin = self.world.person(Role::Admin).await;
-        let category = json!({"name": Uuid::now_v7().simple().to_string()});
-        let request =
-            self.world.request("products", Method::POST, "/categories").bearer_auth(&admin.token).json(&category);
+        let request = self.world.request("products", Method::POST, path).bearer_auth(&admin.token).json(&new);
         id_of(&self.world.succeed(request).await.json)
     }
 

@@ -115,6 +115,7 @@ pub fn rules() -> Vec<Rule> {
         metadata(),
         discounts(),
         pages(),
+        storefront(),
         taxes(),
         orders(),
         returns(),
@@ -294,6 +295,15 @@ fn products() -> Vec<Rule> {
         post("products", "/categories", staff(CatalogueWrite))
             .body(json!({"name": "$unique", "description": "All of it."}))
             .responds(201),
+        get("products", "/redirects", staff(CatalogueRead)).at("/redirects?q=old&limit=5"),
+        post("products", "/redirects", staff(CatalogueWrite))
+            .body(json!({"from": "/$unique", "to": "/products"}))
+            .responds(201),
+        delete("products", "/redirects/{id}", staff(CatalogueWrite)).at("/redirects/$redirect"),
+        post("products", "/redirects/lookup", PUBLIC).body(json!({"paths": ["/old"]})),
+        get("products", "/categories/by-slug", PUBLIC).at("/categories/by-slug?slug=$category_slug"),
+        get("products", "/categories/largest", PUBLIC),
+        get("products", "/categories/covers", PUBLIC).at("/categories/covers?ids=$category"),
         get("products", "/categories/batch", PUBLIC).at("/categories/batch?ids=$category"),
         get("products", "/categories/facets", PUBLIC).at("/categories/facets?ids=$category"),
         get("products", "/categories/products", PUBLIC).at("/categories/products?ids=$category&limit=5"),
@@ -386,7 +396,7 @@ fn taxes() -> Vec<Rule> {
         delete("cart", "/demo-samples", ADMIN),
         delete("cart", "/tax-rates/{id}", staff(SettingsWrite)).at("/tax-rates/$tax_rate"),
         post("cart", "/tax-rate-imports", staff(SettingsWrite)).upload("text/csv", b"IS,,,,11,VSK,1,0,1,books"),
-        get("cart", "/tax-classes", staff(SettingsRead).or(CatalogueRead)),
+        get("cart", "/tax-classes", staff(SettingsRead).or(CatalogueRead).or(OrdersWrite)),
         post("cart", "/tax-comparisons", SIGNED_IN).body(comparison),
     ]
 }
@@ -424,6 +434,30 @@ fn metadata() -> Vec<Rule> {
         get("orders", "/order-private-metadata", staff(OrdersRead)).at("/order-private-metadata?ids=$order"),
         get("users", "/users/metadata", listed(CustomersRead)).at("/users/metadata?ids=$user"),
         patch("users", "/profile/{id}/metadata", own_or(CustomersWrite)).at("/profile/$user/metadata").body(change),
+    ]
+}
+
+fn storefront() -> Vec<Rule> {
+    let link = json!({"title": "Tea", "url": "/products"});
+    let sections = json!({"sections": [{"kind": "hero", "heading": "Tea", "link": link}]});
+    let visits = json!({"source": {"name": "example.com", "medium": "", "campaign": ""}, "visits": 1, "order_ids": []});
+    let counts = json!({"sources": [visits], "missing_paths": [{"path": "/old", "requests": 1}]});
+    vec![
+        get("cart", "/menus/{handle}", PUBLIC).at("/menus/main"),
+        put("cart", "/menus/{handle}", staff(SettingsWrite)).at("/menus/main").body(json!({"items": [{"link": link}]})),
+        get("cart", "/sections", PUBLIC),
+        get("cart", "/layout", staff(SettingsRead)),
+        put("cart", "/layout", staff(SettingsWrite)).body(sections.clone()),
+        post("cart", "/section-previews", staff(SettingsRead)).body(sections),
+        post("analytics", "/visits", ADMIN).body(counts).responds(204),
+        get("analytics", "/visits", staff(OrdersRead)).at("/visits?from=2026-01-01&to=2026-01-31&limit=5"),
+        get("analytics", "/missing-paths", staff(CatalogueRead)),
+        // This shop sends no email.
+        post("orders", "/contact-messages", PUBLIC)
+            .body(json!({"name": "Ada", "email": "$email", "message": "Hello"}))
+            .responds(409),
+        post("orders", "/newsletter/sign-ups", PUBLIC).body(json!({"email": "$email"})).responds(409),
+        post("orders", "/newsletter/confirmations", ABSENT).body(json!({"token": "$unique"})),
     ]
 }
 

@@ -109,7 +109,8 @@ impl RedirectMutations {
         let scope = Scope::of_mutation(ctx);
         let create = async {
             let caller = scope.caller_for(ProductsClient::CREATE_REDIRECT, input.idempotency_key.as_deref())?;
-            scope.clients.products.create_redirect(&caller, CreateRedirect { from: input.from, to: input.to }).await
+            let redirect = CreateRedirect { from: input.from, to: scope.session.localised(&input.to) };
+            scope.clients.products.create_redirect(&caller, redirect).await
         };
         CreateRedirectPayload::new(create.await.map(Redirect::from))
     }

@@ -83,7 +83,8 @@ impl TaxQueries {
         Ok(arguments.connection(page.map_err(fault)?, TaxRate::from))
     }
 
-    /// The tax classes: standard, zero-rate, and then the others that have a rate (SETTINGS_READ or CATALOGUE_READ).
+    /// The tax classes: standard, zero-rate, and then the others that have a rate (SETTINGS_READ, CATALOGUE_READ or
+    /// ORDERS_WRITE).
     #[graphql(complexity = 100)]
     async fn tax_classes(&self, ctx: &Context<'_>) -> Result<Vec<String>> {
         let scope = Scope::of(ctx);

@@ -4,8 +4,12 @@ use std::str::FromStr;
 
 use async_graphql::{ID, InputObject, MaybeUndefined};
 use gateway_shop::settings::types::InvoiceTiming;
+use gateway_shop::storefront::theme::{CornerStyle, FontPair};
 use service::Error;
-use shop_settings::{BankTransferChanges, HomeChanges, InvoiceChanges, ReturnChanges, SellerChanges, ShopChanges};
+use shop_settings::{
+    BankTransferChanges, HomeChanges, InvoiceChanges, PasswordPageChanges, ReturnChanges, SellerChanges, ShopChanges,
+    ThemeChanges,
+};
 
 /// Input for `updateShop`. An omitted field keeps its value. Null or "" clears an optional text.
 #[derive(InputObject)]
@@ -29,8 +33,12 @@ pub struct UpdateShopInput {
     locale: MaybeUndefined<String>,
     /// The IANA time zone of reports and emails, e.g. America/New_York.
     time_zone: Option<String>,
-    /// The content of the home page.
+    /// The content of the home page's default sections, which apply until `saveSections` publishes others.
     home: Option<HomePageInput>,
+    /// The storefront's appearance.
+    theme: Option<ThemeInput>,
+    /// The page that hides the storefront from the public.
+    password_page: Option<PasswordPageInput>,
     /// The settings for payment by bank transfer.
     bank_transfer: Option<BankTransferInput>,
     /// Whether the storefront offers the withdrawal form.
@@ -126,6 +134,30 @@ struct InvoiceSettingsInput {
     footer: MaybeUndefined<String>,
 }
 
+/// Changes to the storefront's appearance.
+#[derive(InputObject)]
+struct ThemeInput {
+    /// The fonts of headings and text.
+    fonts: Option<FontPair>,
+    /// The corners of buttons, fields and images.
+    corners: Option<CornerStyle>,
+    /// The text of the bar above the header, up to 200 characters.
+    announcement: MaybeUndefined<String>,
+    /// The link of that bar: a path, or an http, https or mailto URL.
+    announcement_url: MaybeUndefined<String>,
+}
+
+/// Changes to the password page.
+#[derive(InputObject)]
+struct PasswordPageInput {
+    /// Whether visitors need the password. Staff and API keys never do.
+    enabled: Option<bool>,
+    /// The text for visitors, up to 500 characters.
+    message: MaybeUndefined<String>,
+    /// The password, 6 to 100 characters. Staff can read it. Changing it locks out all visitors again.
+    password: MaybeUndefined<String>,
+}
+
 impl UpdateShopInput {
     /// Converts the input. The cart service checks the values.
     pub fn changes(self) -> Result<ShopChanges, Error> {
@@ -150,6 +182,17 @@ impl UpdateShopInput {
             withdrawal_form: self.withdrawal_form,
             returns: self.returns.map(ReturnSettingsInput::changes).transpose()?,
             invoices: self.invoices.map(InvoiceSettingsInput::changes),
+            theme: self.theme.map(|theme| ThemeChanges {
+                fonts: theme.fonts.map(Into::into),
+                corners: theme.corners.map(Into::into),
+                announcement: text(theme.announcement),
+                announcement_url: text(theme.announcement_url),
+            }),
+            password_page: self.password_page.map(|page| PasswordPageChanges {
+                enabled: page.enabled,
+                message: text(page.message),
+                password: text(page.password),
+            }),
         })
     }
 }
@@ -217,7 +260,7 @@ fn count(field: &str, value: Option<i32>) -> Result<Option<u32>, Error> {
     value.map(u32::try_from).transpose().map_err(|_| Error::invalid(field, "invalid", "must not be negative"))
 }
 
-fn ids<T: FromStr>(field: &str, ids: Option<Vec<ID>>) -> Result<Option<Vec<T>>, Error> {
+pub(crate) fn ids<T: FromStr>(field: &str, ids: Option<Vec<ID>>) -> Result<Option<Vec<T>>, Error> {
     let parse = |id: &ID| id.as_str().parse().map_err(|_| Error::invalid(field, "invalid", "must be a list of ids"));
     ids.map(|ids| ids.iter().map(parse).collect()).transpose()
 }

@@ -8,7 +8,7 @@ use gateway_shop::scope::Scope;
 use gateway_shop::settings::types::ShopType;
 use products_client::{PictureQuery, ProductsApi, UPLOADS, is_upload_name};
 use service::{Error, Found};
-use shop_settings::{SettingsApi, SettingsClient, ShopChanges};
+use shop_settings::{SettingsApi, SettingsClient};
 
 use crate::settings::checklist::Facts;
 use crate::settings::demo_changes;
@@ -42,7 +42,9 @@ impl ShopMutations {
         let update = async {
             let caller = scope.caller_for(SettingsClient::UPDATE_SHOP, input.idempotency_key.as_deref())?;
             let changes = input.changes()?;
-            check_uploads(scope, &changes).await?;
+            check_upload(scope, "logo_url", changes.logo_url.as_deref()).await?;
+            check_upload(scope, "home.image_url", changes.home.as_ref().and_then(|home| home.image_url.as_deref()))
+                .await?;
             // Before the change, which revokes a demo admin's token.
             let facts = if changes.live == Some(true) { Some(Facts::gather(scope).await) } else { None };
             let of_demo = demo_changes::warnings(scope, facts.and_then(|facts| facts.accounts), &scope.shop()).await;
@@ -59,17 +61,10 @@ impl ShopMutations {
 }
 
 /// Refuses a new image URL that names no upload, e.g. because it was unused for too long.
-async fn check_uploads(scope: &Scope, changes: &ShopChanges) -> Result<(), Error> {
-    let (current, products) = (scope.shop(), &scope.clients.products);
-    let home_image = changes.home.as_ref().and_then(|home| home.image_url.as_deref());
-    for (field, url) in [("logo_url", changes.logo_url.as_deref()), ("home.image_url", home_image)] {
-        let new = url.filter(|url| current.image_urls().all(|known| known != *url));
-        let Some(file) = new.and_then(|url| url.strip_prefix(UPLOADS)) else { continue };
-        let exists = is_upload_name(file)
-            && products.picture(&scope.caller, file, PictureQuery::default()).await.found()?.is_some();
-        if !exists {
-            return Err(Error::invalid(field, "invalid", "no such image; upload it again"));
-        }
-    }
-    Ok(())
+pub(crate) async fn check_upload(scope: &Scope, field: &str, url: Option<&str>) -> Result<(), Error> {
+    let new = url.filter(|url| scope.shop().image_urls().all(|known| known != *url));
+    let Some(file) = new.and_then(|url| url.strip_prefix(UPLOADS)) else { return Ok(()) };
+    let exists = is_upload_name(file)
+        && scope.clients.products.picture(&scope.caller, file, PictureQuery::default()).await.found()?.is_some();
+    if exists { Ok(()) } else { Err(Error::invalid(field, "invalid", "no such image; upload it again")) }
 }

@@ -124,7 +124,9 @@ impl OrderMutations {
                 newsletter_consent: input.newsletter_consent.unwrap_or_default(),
                 shipping_method_id: input.shipping_method_id.map(|id| id_of(&id, "shipping_method_id")).transpose()?,
             };
-            scope.clients.orders.place(&caller, order).await
+            let order = scope.clients.orders.place(&caller, order).await?;
+            scope.visitors.order_placed(&caller, &scope.session, order.id).await;
+            Ok(order)
         };
         CheckoutPayload::new(place.await.map(|order| Order::new(order, scope.caller.clone())))
     }

@@ -8,6 +8,7 @@ use service::Permission;
 use shop_settings::{BankTransfer, Home, ReturnSettings, Seller, Shop};
 
 use crate::scope::Scope;
+use crate::storefront::theme::{PasswordPage, Theme};
 
 /// The shop's settings.
 pub struct ShopType(pub Arc<Shop>);
@@ -75,7 +76,17 @@ impl ShopType {
         self.0.time_zone.name()
     }
 
-    /// The content of the home page.
+    /// The storefront's appearance.
+    async fn theme(&self) -> Theme {
+        self.0.theme.clone().into()
+    }
+
+    /// The page that hides the storefront from the public.
+    async fn password_page(&self) -> PasswordPage<'_> {
+        PasswordPage(&self.0.password_page)
+    }
+
+    /// The content of the home page's default sections, which apply until `saveSections` publishes others.
     async fn home(&self) -> HomeType<'_> {
         HomeType(&self.0.home)
     }

@@ -2,6 +2,7 @@
 
 mod api;
 mod types;
+pub mod visits;
 
 pub use api::AnalyticsApi;
 pub use types::*;

@@ -8,6 +8,7 @@ pub mod pages;
 pub mod quotes;
 pub mod shipping;
 pub mod staff_orders;
+pub mod storefront;
 pub mod taxes;
 mod types;
 

@@ -247,7 +247,7 @@ pub trait TaxesApi: Send + Sync {
     ) -> Result<Page<TaxRate>, Error>;
 
     /// Lists the tax classes ({access}).
-    #[get("/tax-classes", staff(SettingsRead, CatalogueRead), id = "list_tax_classes")]
+    #[get("/tax-classes", staff(SettingsRead, CatalogueRead, OrdersWrite), id = "list_tax_classes")]
     async fn tax_classes(&self, caller: &Caller) -> Result<TaxClassList, Error>;
 
     /// Creates a tax rate, or replaces the one with the same place, class and priority ({access}).

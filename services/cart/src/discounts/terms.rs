@@ -69,8 +69,16 @@ pub fn updated(old: DiscountTerms, new: UpdateDiscount) -> Result<DiscountTerms,
 }
 
 /// Checks that each chosen category exists. One that the discount already had may have been deleted since.
+///
+/// A new one must have no rules at or below it: carts know only the categories that a product is assigned to.
 pub fn check_categories(chosen: &[CategoryId], before: &[CategoryId], all: &[Category]) -> Result<(), Error> {
-    match chosen.iter().find(|id| !before.contains(id) && !all.iter().any(|category| category.id == **id)) {
+    let added: Vec<CategoryId> = chosen.iter().copied().filter(|id| !before.contains(id)).collect();
+    let covered = with_subcategories(&added, all);
+    if let Some(Category { name, .. }) = all.iter().find(|one| one.rules.is_some() && covered.contains(&one.id)) {
+        let message = format!("a discount cannot cover {name}, which is filled by rules; choose its products instead");
+        return Err(Error::invalid("category_ids", "invalid", message));
+    }
+    match added.iter().find(|id| !all.iter().any(|category| category.id == **id)) {
         Some(id) => Err(Error::invalid("category_ids", "invalid", format!("the category {id} does not exist"))),
         None => Ok(()),
     }

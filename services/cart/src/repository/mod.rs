@@ -16,6 +16,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         crate::discounts::repository::ALL,
         crate::discounts::wrong_codes::ALL,
         crate::shop::pages::repository::ALL,
+        crate::shop::storefront::repository::ALL,
         crate::pruning::ALL,
         crate::rules::ALL,
         crate::shop::settings::repository::ALL,

@@ -1,7 +1,7 @@
 //! Content pages: the implementation of [`PagesApi`]. The cart service stores them because checkout verifies the accepted
 //! terms. See ADR 43 in `docs/adr`.
 
-mod markdown;
+pub(super) mod markdown;
 mod model;
 pub(crate) mod repository;
 

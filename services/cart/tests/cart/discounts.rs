@@ -350,14 +350,7 @@ async fn a_code_that_does_not_apply_is_not_stored_and_a_cart_has_at_most_five() 
 #[tokio::test]
 async fn a_category_includes_its_subcategories_even_later_ones() {
     let shop = Shop::open().await;
-    let category = |parent_id: Option<CategoryId>| Category {
-        id: CategoryId::new(),
-        name: "Tea".to_owned(),
-        parent_id,
-        description: None,
-        created_at: Utc::now(),
-        updated_at: Utc::now(),
-    };
+    let category = |parent_id: Option<CategoryId>| Category { parent_id, ..Category::new(CategoryId::new(), "Tea") };
     let tea = category(None);
     let green = category(Some(tea.id));
     let matcha = category(Some(green.id));

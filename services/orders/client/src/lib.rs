@@ -5,6 +5,7 @@ pub mod books;
 pub mod changes;
 pub mod customers;
 pub mod drafts;
+pub mod forms;
 pub mod fulfillments;
 pub mod history;
 pub mod invoices;

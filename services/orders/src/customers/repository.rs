@@ -40,7 +40,8 @@ database::statements! {
     ERASE_ADDRESS = "WITH drafts AS (
                 DELETE FROM draft_orders
                 WHERE lower(email) = lower($1) OR order_id = ANY (ARRAY(SELECT id FROM orders WHERE user_id = ANY ($2)))),
-            receipts AS (DELETE FROM mails WHERE lower(data -> 'withdrawal' ->> 'email') = lower($1))
+            forms AS (DELETE FROM form_submissions WHERE lower(email) = lower($1)),
+        receipts AS (DELETE FROM mails WHERE lower(coalesce(data -> 'withdrawal', data -> 'form') ->> 'email') = lower($1))
         DELETE FROM withdrawals
         WHERE lower(email) = lower($1) OR sender_id = ANY ($2) OR customer_id = ANY ($2) AND return_id IS NOT NULL
         RETURNING done_at IS NULL AS is_open";

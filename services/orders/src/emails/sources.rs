@@ -82,8 +82,8 @@ impl Recipients for Sources {
     }
 
     async fn data(&self, email: &Due) -> Result<Option<Value>, Error> {
-        // A withdrawal's emails carry their own data, and may name no order.
-        if email.data["withdrawal"].is_object() {
+        // The emails of a form carry their own data, and may name no order.
+        if email.data["withdrawal"].is_object() || email.data["form"].is_object() {
             return Ok(Some(email.data.clone()));
         }
         let id: OrderId = serde_json::from_value(email.data["order_id"].clone()).map_err(Error::internal)?;

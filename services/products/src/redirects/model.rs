@@ -92,7 +92,11 @@ pub fn location(target: &str) -> Option<String> {
 
 fn key(url: &Url) -> Option<String> {
     let decoded = percent_decode_str(url.path()).decode_utf8().ok()?.to_lowercase();
-    let segments: Vec<&str> = decoded.split('/').filter(|segment| !segment.is_empty()).collect();
+    let mut segments: Vec<&str> = decoded.split('/').filter(|segment| !segment.is_empty()).collect();
+    // The gateway sends this form on to the product's own path.
+    if let ["collections", _, "products", _] = segments[..] {
+        segments.drain(..2);
+    }
     Some(format!("/{}", segments.join("/"))).filter(|key| key.len() <= MAX_BYTES && !key.contains(char::is_control))
 }
 

@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use ammonia::Builder;
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
 use service::Error;
+use shop_settings::rules;
 
 /// Maximum nesting of quotes, lists and emphasis. Sanitising takes quadratic time in it.
 const MAX_DEPTH: usize = 50;
@@ -25,6 +26,36 @@ pub struct Rendered {
 ///
 /// Errors: 422 if the source is nested too deeply or contains NUL.
 pub fn render(source: &str) -> Result<Rendered, Error> {
+    let html = sanitiser().clean(&unsafe_html(source)?).to_string();
+    Ok(Rendered { text: plain_text(&html), html })
+}
+
+/// Like [`render`], but keeps images. Errors: also 422 for an image that the storefront cannot load.
+pub fn render_with_images(source: &str) -> Result<String, Error> {
+    let mut sanitiser = sanitiser();
+    sanitiser.add_tags(["img"]).set_tag_attribute_value("img", "loading", "lazy");
+    let html = sanitiser.clean(&unsafe_html(source)?).to_string();
+    if image_urls(&html).any(|url| url.is_empty() || rules::image_url(url, &()).is_err()) {
+        return Err(Error::invalid("markdown", "invalid", "each image must be uploaded, or start with https://"));
+    }
+    Ok(html)
+}
+
+/// Returns the sources of the images in sanitised HTML.
+pub fn image_urls(html: &str) -> impl Iterator<Item = &str> {
+    html.split("<img").skip(1).map(|tag| {
+        let value = tag.split_once(" src=\"").and_then(|(_, rest)| rest.split_once('"'));
+        value.unwrap_or_default().0
+    })
+}
+
+fn sanitiser() -> Builder<'static> {
+    let mut builder = Builder::default();
+    builder.tags(ELEMENTS.split(' ').collect()).url_schemes(HashSet::from(["http", "https", "mailto", "tel"]));
+    builder
+}
+
+fn unsafe_html(source: &str) -> Result<String, Error> {
     if source.contains('\0') {
         return Err(Error::invalid("markdown", "invalid", "must not contain NUL characters"));
     }
@@ -32,12 +63,7 @@ pub fn render(source: &str) -> Result<Rendered, Error> {
     check_depth(&events)?;
     let mut unsafe_html = String::new();
     html::push_html(&mut unsafe_html, events.into_iter());
-    let html = Builder::default()
-        .tags(ELEMENTS.split(' ').collect())
-        .url_schemes(HashSet::from(["http", "https", "mailto", "tel"]))
-        .clean(&unsafe_html)
-        .to_string();
-    Ok(Rendered { text: plain_text(&html), html })
+    Ok(unsafe_html)
 }
 
 /// Keeps line breaks, and leaves `h1` to the page's title.

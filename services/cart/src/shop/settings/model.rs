@@ -32,7 +32,10 @@ impl Stored {
         changes.languages.iter_mut().for_each(Vec::dedup);
         let mut next = Stored { revision: self.revision + 1, settings: self.settings.clone() };
         merge(&mut next.settings, &serde_json::to_value(changes).map_err(Error::internal)?);
-        let transfer = next.shop(defaults)?.bank_transfer;
+        let Shop { bank_transfer: transfer, password_page, .. } = next.shop(defaults)?;
+        if password_page.password.map_or(password_page.enabled, |password| password.chars().count() < 6) {
+            return Err(Error::invalid("password_page.password", "too_short", "must have at least 6 characters"));
+        }
         if transfer.enabled && transfer.instructions.is_empty() {
             let message = "bank transfer needs instructions that name the account";
             return Err(Error::invalid("bank_transfer.instructions", "required", message));

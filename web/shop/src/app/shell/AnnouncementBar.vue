@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
-import SiteLink from '@/ui/SiteLink.vue'
 
 defineProps<{ text: string; url: string | null }>()
 const catalogLanguage = useCatalogLanguage()
@@ -8,10 +7,11 @@ const catalogLanguage = useCatalogLanguage()
 
 <template>
   <aside :aria-label="$t('app.announcement')" class="bg-primary text-center text-sm font-medium wrap-anywhere text-inverted print:hidden">
-    <SiteLink v-if="url" :url="url" :lang="catalogLanguage" class="page block py-2 underline-offset-4 -outline-offset-4 outline-current hover:underline">
+    <!-- A full load, so that the link follows the redirect of a changed slug. -->
+    <a v-if="url" :href="url" :lang="catalogLanguage" class="page block py-2 underline-offset-4 -outline-offset-4 outline-current hover:underline">
       {{ text }}
       <UIcon name="i-lucide-arrow-right" class="inline size-4" />
-    </SiteLink>
+    </a>
     <p v-else :lang="catalogLanguage" class="page py-2">{{ text }}</p>
   </aside>
 </template>

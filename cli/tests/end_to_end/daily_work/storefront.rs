@@ -1,0 +1,239 @@
+//! Menus, sections, redirects, forms, visits and the password page.
+
+use reqwest::redirect::Policy;
+use reqwest::{Method, RequestBuilder};
+use serde_json::{Value, json};
+use service::Role;
+use testkit::eventually;
+
+use super::{Desk, Processes, SOON, assert_refused, get};
+use crate::support::drafts::address_of;
+
+const FIREFOX: &str = "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0";
+
+/// A browser that follows no redirects.
+struct Browser(reqwest::Client, String);
+
+impl Browser {
+    fn of(desk: &Desk) -> Browser {
+        let client = reqwest::Client::builder().redirect(Policy::none()).user_agent(FIREFOX).build().expect("a client");
+        Browser(client, desk.shop.url("gateway"))
+    }
+
+    fn request(&self, method: Method, path: &str) -> RequestBuilder {
+        self.0.request(method, format!("{}{path}", self.1)).header("accept", "text/html, */*")
+    }
+
+    async fn open(&self, path: &str, headers: &[(&str, &str)]) -> reqwest::Response {
+        let request = headers
+            .iter()
+            .fold(self.request(Method::GET, path), |request, (name, value)| request.header(*name, *value));
+        request.send().await.expect("a response")
+    }
+
+    async fn graphql(&self, (name, value): (&str, &str), query: &str, variables: Value) -> Value {
+        let request = self.request(Method::POST, "/graphql").header(name, value);
+        request
+            .json(&json!({"query": query, "variables": variables}))
+            .send()
+            .await
+            .expect("a response")
+            .json()
+            .await
+            .expect("JSON")
+    }
+
+    async fn enter(&self, form: &'static str) -> reqwest::Response {
+        let request =
+            self.request(Method::POST, "/password").header("content-type", "application/x-www-form-urlencoded");
+        request.body(form).send().await.expect("a response")
+    }
+}
+
+fn link(title: &str, url: &str) -> Value {
+    json!({"title": title, "url": url})
+}
+
+#[tokio::test]
+async fn links_follow_their_targets_and_only_published_sections_are_public() {
+    let desk = Desk::open(Processes::Separate).await;
+    let (admin, public, browser) = (&desk.admin, desk.shop.client(), Browser::of(&desk));
+    let id =
+        admin.mutate("CreateCategory", "category { id }", json!({"name": "Green tea"})).await["category"]["id"].take();
+    let menu = r#"menu(handle: "main") { items { title url } }"#;
+    desk.wait_for(menu, json!({"items": []})).await;
+    let page = json!({"slug": "about", "title": "About", "kind": "OTHER", "markdown": "Tea.", "published": false});
+    admin.mutate("SavePage", "", page).await;
+    let shop = json!({"title": "Green tea", "url": "/collections/green-tea?sort=name", "items": [link("<i>Best", "/products/assam")]});
+    admin.mutate("SaveMenu", "", json!({"handle": "main", "items": [shop, link("Us", "/pages/about")]})).await;
+    for url in ["javascript:alert(1)", "//example.com", "/\\example.com", "/\t/example.com", "example.com"] {
+        assert_refused(admin, "SaveMenu", json!({"handle": "main", "items": [link("A", url)]}), "must be a path").await;
+    }
+    assert_refused(admin, "SaveMenu", json!({"handle": "main", "items": [], "expectedRevision": 0}), "CONTENT_CHANGED")
+        .await;
+    admin.mutate("UpdateCategory", "", json!({"id": id, "name": "Sencha", "slug": "sencha"})).await;
+    desk.wait_for(menu, json!({"items": [link("Sencha", "/collections/sencha?sort=name")]})).await;
+    assert_eq!(desk.get(r#"editableMenu(handle: "main") { items { title } }"#).await["items"][1]["title"], "Us");
+    for (from, to) in [
+        ("/collections/green-tea?utm_source=a", "/collections/sencha?utm_source=a"),
+        ("/collections/all", "/products"),
+        ("/collections/sencha/products/assam", "/products/assam"),
+    ] {
+        let response = browser.open(from, &[]).await;
+        assert_eq!((response.status().as_u16(), response.headers()["location"].to_str().unwrap()), (301, to));
+    }
+    admin.mutate("DeleteCategory", "", json!({"id": id})).await;
+    desk.wait_for(menu, json!({"items": [link("<i>Best", "/products/assam")]})).await;
+
+    let upload = format!("/pictures/{}.png", "a".repeat(64));
+    let sections = json!([
+        {"kind": "FAQ", "questions": [{"question": "<i>Why?", "answer": "</script><i>"}]},
+        {"kind": "RICH_TEXT", "text": format!("**Fresh** ![Leaves]({upload}) <script>secret()</script>")},
+        {"kind": "HERO", "heading": "secret", "hidden": true},
+    ]);
+    admin.mutate("SaveSections", "", json!({"sections": sections})).await;
+    assert_eq!(get(&public, "sections { products { name } }").await[2], json!({"products": [{"name": "Assam"}]}));
+    for page in [None, Some("about")] {
+        admin.mutate("SaveSections", "", json!({"page": page, "sections": sections, "publish": true})).await;
+    }
+    assert_eq!(get(&public, r#"sections(page: "about") { kind }"#).await, json!([]));
+    let kept =
+        desk.shop.database.owner().await.query_one("SELECT settings FROM cart.shop_settings", &[]).await.unwrap();
+    assert_eq!(kept.get::<_, Value>(0)["section_images"], json!([upload]));
+    let html = eventually(SOON, || async {
+        let html = browser.open("/", &[]).await.text().await.unwrap();
+        let expected =
+            ["<summary>&lt;i&gt;Why?", "<strong>Fresh", r#"<a href="/products/assam">&lt;i&gt;Best"#, "first-data"];
+        if expected.iter().all(|text| html.contains(text)) { Ok(html) } else { Err(html) }
+    })
+    .await;
+    assert!(!html.contains("<i>") && !html.contains("secret"), "{html}");
+    for (section, reason) in [
+        (json!({"kind": "FAQ", "limit": 3}), "does not apply"),
+        (json!({"kind": "RICH_TEXT", "text": "![a](http://example.com/a.png)"}), "must be uploaded"),
+        (json!({"kind": "HERO", "imageUrl": "/pictures/none.png"}), "no such image"),
+    ] {
+        assert_refused(admin, "SaveSections", json!({"sections": [section]}), reason).await;
+    }
+    assert_refused(admin, "SaveSections", json!({"page": "none", "sections": []}), "PAGE_NOT_FOUND").await;
+    admin.mutate("DeletePage", "", json!({"slug": "about"})).await;
+}
+
+#[tokio::test]
+async fn the_password_hides_pages_feeds_and_the_catalogue_until_it_is_entered() {
+    let desk = Desk::open(Processes::One).await;
+    let browser = Browser::of(&desk);
+    let code = async |cookie: &str, query: &str| {
+        browser.graphql(("cookie", cookie), query, json!({})).await["errors"][0]["extensions"]["code"].take()
+    };
+    let products = "{ products { totalCount } }";
+    assert_eq!(code("", products).await, Value::Null);
+    assert_refused(&desk.admin, "UpdateShop", json!({"passwordPage": {"enabled": true}}), "at least 6").await;
+    desk.admin.mutate("UpdateShop", "", json!({"passwordPage": {"enabled": true, "password": "darjeeling"}})).await;
+    for query in [
+        products,
+        "{ ...F } fragment F on Query { shop: categories { id } }",
+        r#"{ cart(id: "a") { items { product { related { id } } } } }"#,
+    ] {
+        assert_eq!(code("", query).await, "STOREFRONT_LOCKED", "{query}");
+    }
+    assert!(desk.shop.client().signed_in(Role::User).try_graphql(products, json!({})).await.is_err());
+    assert_eq!(desk.get("products { totalCount }").await["totalCount"], 1);
+    let login = browser.open("/login", &[]).await;
+    assert!(login.status() == 200 && !login.text().await.unwrap().contains("Assam"));
+
+    let entered = browser.enter("password=darjeeling&next=//example.com").await;
+    assert_eq!(entered.headers()["location"], "/");
+    let cookie = entered.headers()["set-cookie"].to_str().unwrap().split(';').next().unwrap();
+    for path in ["/", "/index.html", "/products/assam", "/collections", "/sitemap.xml", "/feeds/google.xml"] {
+        assert_eq!(browser.open(path, &[("cookie", cookie)]).await.status(), 200, "{path}");
+        assert_eq!(browser.open(path, &[]).await.status(), 403, "{path}");
+    }
+    assert_eq!((code(cookie, products).await, code("", products).await), (Value::Null, json!("STOREFRONT_LOCKED")));
+    desk.admin.mutate("UpdateShop", "", json!({"passwordPage": {"password": "oolong"}})).await;
+    assert_eq!(code(cookie, products).await, "STOREFRONT_LOCKED");
+    for _ in 0..10 {
+        assert_eq!(browser.enter("password=darjeeling").await.status(), 403);
+    }
+    assert_eq!(browser.enter("password=oolong").await.status(), 429);
+}
+
+#[tokio::test]
+async fn visits_are_counted_with_their_confirmed_orders_in_bounded_storage() {
+    let desk = Desk::open(Processes::One).await;
+    let browser = Browser::of(&desk);
+    browser.open("/", &[("user-agent", "Mozilla/5.0 (compatible; Googlebot/2.1)")]).await;
+    browser.open("/", &[("referer", "https://www.example.com/a")]).await;
+    for path in ["/?utm_source=Mail&utm_campaign=spring", "/products", "/old", "/old", "/older", "/.env"] {
+        assert!(!browser.open(path, &[]).await.headers().contains_key("set-cookie"));
+    }
+    for method in ["pm_card_chargeDeclined", "pm_card_visa"] {
+        let guest = desk.shop.client().mutate("ContinueAsGuest", "token", json!({"email": "ines@example.com"})).await;
+        let token = guest["token"].as_str().unwrap();
+        let cart = desk.shop.client().with_token(token).cart_with(&desk.product, 1).await;
+        let input = json!({"input": {"cartId": cart, "paymentMethod": method, "shippingAddress": address_of("Ines")}});
+        let checkout = "mutation($input: CheckoutInput!) { checkout(input: $input) { order { id } } }";
+        let placed = browser.graphql(("authorization", &format!("Bearer {token}")), checkout, input).await;
+        assert!(placed["data"]["checkout"]["order"].is_object(), "{placed}");
+    }
+    let today = chrono::Utc::now().date_naive();
+    let visitors = format!(r#"visitors(from: "{}", to: "{}")"#, today.pred_opt().unwrap(), today.succ_opt().unwrap());
+    let sources = json!([{"source": "example.com", "campaign": null, "orders": 0}, {"source": "mail", "campaign": "spring", "orders": 1}]);
+    let report = format!("{visitors} {{ visits conversionRate sources {{ source campaign orders }} }}");
+    desk.wait_for(&report, json!({"visits": 2, "conversionRate": 0.5, "sources": sources})).await;
+    assert_eq!(desk.get("missingPaths { path requests }").await[0], json!({"path": "/old", "requests": 2}));
+    for to in [format!("{}/products/a", browser.1), "/collections/all/products/a".to_owned()] {
+        assert_refused(&desk.admin, "CreateRedirect", json!({"from": "/products/a", "to": to}), "REDIRECT_LOOP").await;
+    }
+    desk.admin.mutate("CreateRedirect", "", json!({"from": "/old", "to": "/products"})).await;
+    assert_eq!(desk.get("missingPaths { path }").await, json!([{"path": "/older"}]));
+    assert_eq!(browser.open("/old", &[]).await.status(), 301);
+
+    let (analytics, connection) =
+        tokio_postgres::connect(desk.shop.analytics_url(), tokio_postgres::NoTls).await.unwrap();
+    tokio::spawn(connection);
+    let fill = format!(
+        "INSERT INTO missing_paths SELECT '/' || n, 9 FROM generate_series(1, 1500) AS n;
+         INSERT INTO visits SELECT date '{today}' + n % 2, jsonb_build_object('name', n::text, 'medium', '', 'campaign', ''), 0
+         FROM generate_series(1, 400) AS n"
+    );
+    analytics.batch_execute(&fill).await.unwrap();
+    browser.open("/new", &[]).await;
+    browser.open("/?utm_source=invented", &[]).await;
+    assert!(desk.get(&report).await.to_string().contains("(other)"));
+    let bounded = "SELECT count(*) <= 1000 AND bool_or(path = '/new') FROM missing_paths";
+    assert!(analytics.query_one(bounded, &[]).await.unwrap().get::<_, bool>(0));
+}
+
+#[tokio::test]
+async fn forms_email_staff_and_subscribe_only_after_confirmation() {
+    let mut desk = Desk::open(Processes::One).await;
+    let (public, email) = (desk.shop.client(), "ines@example.com");
+    let message = json!({"name": "Ines", "email": email, "message": "<b>Hello</b>\nDo you ship?"});
+    assert_refused(&public, "SendContactMessage", message.clone(), "FORM_UNAVAILABLE").await;
+    desk.admin.mutate("UpdateShop", "", json!({"notificationEmails": ["staff@shop.test"]})).await;
+    public.mutate("SendContactMessage", "", message.clone()).await;
+    let received = desk.mail.next_email().await;
+    assert_eq!(received.to, ["staff@shop.test"]);
+    assert!(received.text.contains("> Do you ship?") && !received.html.contains("<b>Hello"), "{}", received.html);
+
+    public.mutate("SubscribeToNewsletter", "", json!({"email": email})).await;
+    let text = desk.mail.next_email().await.text;
+    let token = text.split_once("/newsletter#").unwrap().1.split_whitespace().next().unwrap();
+    assert_refused(&public, "ConfirmNewsletter", json!({"token": token[..40]}), "INVALID_LINK").await;
+    let subscribers = "customers(newsletterConsent: true)";
+    assert!(desk.list(subscribers, "id").await.is_empty());
+    public.mutate("ConfirmNewsletter", "", json!({"token": token})).await;
+    let id = desk.list(subscribers, "id").await.remove(0);
+    desk.admin.mutate("UpdateCustomer", "", json!({"id": id, "newsletterConsent": false})).await;
+    public.mutate("ConfirmNewsletter", "", json!({"token": token})).await;
+    assert!(desk.list(subscribers, "id").await.is_empty());
+
+    for _ in 1..5 {
+        public.mutate("SendContactMessage", "", message.clone()).await;
+    }
+    assert_refused(&public, "SendContactMessage", message, "RATE_LIMITED").await;
+    desk.admin.mutate("EraseCustomer", "", json!({"id": id})).await;
+    let left = "SELECT id FROM orders.form_submissions UNION SELECT id FROM orders.mails";
+    assert!(desk.shop.database.owner().await.query(left, &[]).await.unwrap().is_empty());
+}

@@ -1,0 +1,106 @@
+//! Settings of the storefront's theme and password page.
+
+use std::fmt;
+
+use garde::Validate;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::rules;
+
+/// A pair of fonts for headings and text.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum FontPair {
+    /// Sans-serif throughout.
+    #[default]
+    Modern,
+    /// Serif headings.
+    Classic,
+    /// High-contrast headings.
+    Elegant,
+    /// Rounded letters.
+    Friendly,
+}
+
+/// The corners of buttons, fields and images.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum CornerStyle {
+    /// Not rounded.
+    Square,
+    /// Slightly rounded.
+    #[default]
+    Soft,
+    /// Strongly rounded.
+    Round,
+}
+
+/// The storefront's appearance.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(default)]
+pub struct Theme {
+    /// Fonts.
+    pub fonts: FontPair,
+    /// Corners.
+    pub corners: CornerStyle,
+    /// Text of the bar above the header.
+    pub announcement: Option<String>,
+    /// Link of that bar.
+    pub announcement_url: Option<String>,
+}
+
+/// Changes to the theme.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct ThemeChanges {
+    /// Fonts.
+    #[garde(skip)]
+    pub fonts: Option<FontPair>,
+    /// Corners.
+    #[garde(skip)]
+    pub corners: Option<CornerStyle>,
+    /// Text of the bar above the header.
+    #[garde(inner(length(chars, max = 200), custom(rules::line)))]
+    #[schema(max_length = 200)]
+    pub announcement: Option<String>,
+    /// Link of that bar: a path, or an http, https or mailto URL.
+    #[garde(inner(length(chars, max = 2048), custom(rules::link)))]
+    #[schema(max_length = 2048)]
+    pub announcement_url: Option<String>,
+}
+
+/// The page that hides the storefront from the public.
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(default)]
+pub struct PasswordPage {
+    /// Whether visitors need the password.
+    pub enabled: bool,
+    /// Text for visitors.
+    pub message: Option<String>,
+    /// Not hashed, because staff look it up to pass it on. Never absent while enabled.
+    pub password: Option<String>,
+}
+
+impl fmt::Debug for PasswordPage {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("PasswordPage").field("enabled", &self.enabled).finish_non_exhaustive()
+    }
+}
+
+/// Changes to the password page.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct PasswordPageChanges {
+    /// Whether visitors need the password.
+    #[garde(skip)]
+    pub enabled: Option<bool>,
+    /// Text for visitors.
+    #[garde(inner(length(chars, max = 500), custom(rules::lines)))]
+    #[schema(max_length = 500)]
+    pub message: Option<String>,
+    /// At least 6 characters. Changing it locks out all visitors again.
+    #[garde(inner(length(chars, max = 100), custom(rules::line)))]
+    #[schema(max_length = 100)]
+    pub password: Option<String>,
+}

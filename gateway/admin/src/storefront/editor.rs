@@ -1,0 +1,204 @@
+//! Drafts, previews and mutations of menus and sections.
+
+use async_graphql::{Context, InputObject, Object, Result, SimpleObject};
+use cart_client::CartClient;
+use cart_client::storefront::{self, LayoutQuery, MenuItem, PreviewSections, SaveMenu, SaveSections, StorefrontApi};
+use gateway_core::errors::fault;
+use gateway_core::payload;
+use gateway_shop::scope::Scope;
+use gateway_shop::storefront::default_sections;
+use gateway_shop::storefront::links::bind;
+use gateway_shop::storefront::menus::{Menu, parse_handle};
+use gateway_shop::storefront::sections::Section;
+use service::{Caller, Error, Permission, validate};
+
+use super::inputs::{self, MenuItemInput, SectionInput};
+use crate::settings::shop::check_upload;
+
+/// The draft of a page's sections.
+#[derive(SimpleObject)]
+pub struct Layout {
+    /// The number of saves so far. Pass it to `saveSections` as `expectedRevision`.
+    revision: i32,
+    /// Whether the draft differs from the published sections.
+    has_unpublished_changes: bool,
+    /// The sections, with the hidden ones.
+    sections: Vec<Section>,
+}
+
+impl Layout {
+    async fn resolve(scope: &Scope, saved: storefront::Layout) -> Result<Layout, Error> {
+        let sections = Section::resolve(&scope.clients, &editor(scope)?, saved.sections).await?;
+        Ok(Layout { revision: saved.revision, has_unpublished_changes: saved.has_unpublished_changes, sections })
+    }
+}
+
+/// Returns a caller who sees all link targets. Otherwise staff without CATALOGUE_READ would drop links to drafts.
+fn editor(scope: &Scope) -> Result<Caller, Error> {
+    scope.caller.require(Permission::SettingsRead)?;
+    Caller::of_service("gateway", &scope.keys)
+}
+
+/// The editor's queries.
+#[derive(Default)]
+pub struct EditorQueries;
+
+#[Object]
+impl EditorQueries {
+    /// A menu with its links to unpublished products and pages (SETTINGS_READ).
+    #[graphql(complexity = "500 + 10 * child_complexity")]
+    async fn editable_menu(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The menu's place: main or footer.")] handle: String,
+    ) -> Result<Menu> {
+        let scope = Scope::of(ctx);
+        Menu::read(&scope.clients, &editor(scope).map_err(fault)?, &handle).await.map_err(fault)
+    }
+
+    /// The draft of a page's sections, or its default sections until one is saved (SETTINGS_READ).
+    #[graphql(complexity = "1000 + 5 * child_complexity")]
+    async fn layout(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "A content page's slug. The home page by default.")] page: Option<String>,
+    ) -> Result<Layout> {
+        let (scope, query) = (Scope::of(ctx), LayoutQuery { page });
+        let read = async {
+            CartClient::GET_LAYOUT.authorise(&scope.caller)?;
+            let mut layout = scope.clients.cart.get_layout(&scope.caller, &query).await?;
+            if layout.revision == 0 {
+                layout.sections = default_sections::of(scope, &query).await?;
+            }
+            Layout::resolve(scope, layout).await
+        };
+        read.await.map_err(fault)
+    }
+
+    /// Sections as `saveSections` would render them (SETTINGS_READ).
+    #[graphql(complexity = "1000 + 5 * child_complexity")]
+    async fn sections_preview(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "Up to 25 sections.")] sections: Vec<SectionInput>,
+    ) -> Result<Vec<Section>> {
+        let scope = Scope::of(ctx);
+        let preview = async {
+            CartClient::PREVIEW_SECTIONS.authorise(&scope.caller)?;
+            let input = PreviewSections { sections: inputs::sections(sections)? };
+            let rendered = scope.clients.cart.preview_sections(&scope.caller, input).await?;
+            Section::resolve(&scope.clients, &scope.caller, rendered.sections.unwrap_or_default()).await
+        };
+        preview.await.map_err(fault)
+    }
+}
+
+/// Input for `saveMenu`.
+#[derive(InputObject)]
+pub struct SaveMenuInput {
+    /// The menu's place: main or footer.
+    handle: String,
+    /// Up to 30 items, with at most 100 links on both levels. Without items, the menu shows the largest categories.
+    items: Vec<MenuItemInput>,
+    /// The `Menu.revision` that this one replaces. If it is outdated, the userError is CONTENT_CHANGED.
+    expected_revision: Option<i32>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+/// Input for `saveSections`.
+#[derive(InputObject)]
+pub struct SaveSectionsInput {
+    /// A content page's slug. The home page by default.
+    page: Option<String>,
+    /// Up to 25 sections, in order.
+    sections: Vec<SectionInput>,
+    /// Whether to show them to shoppers. By default, only the draft changes.
+    publish: Option<bool>,
+    /// The `Layout.revision` that this one replaces. If it is outdated, the userError is CONTENT_CHANGED.
+    expected_revision: Option<i32>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+payload! {
+    /// The result of `saveMenu`.
+    SaveMenuPayload {
+        /// The saved menu; null if there are userErrors.
+        menu: Menu
+    }
+}
+
+payload! {
+    /// The result of `saveSections`.
+    SaveSectionsPayload {
+        /// The saved draft; null if there are userErrors.
+        layout: Layout
+    }
+}
+
+/// The editor's mutations.
+#[derive(Default)]
+pub struct EditorMutations;
+
+#[Object]
+impl EditorMutations {
+    /// Replaces a menu (SETTINGS_WRITE).
+    async fn save_menu(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The whole menu.")] input: SaveMenuInput,
+    ) -> Result<SaveMenuPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let save = async {
+            let caller = scope.caller_for(CartClient::SAVE_MENU, input.idempotency_key.as_deref())?;
+            let (handle, editor) = (parse_handle(&input.handle)?, editor(scope)?);
+            let items = input.items.into_iter().map(MenuItem::from).collect();
+            let mut menu = SaveMenu { items, expected_revision: input.expected_revision };
+            // Before the lookups, whose number it limits.
+            validate(&menu).map_err(at_menu_input)?;
+            for item in &mut menu.items {
+                for link in item.items.iter_mut().chain([&mut item.link]) {
+                    bind(scope, &editor, link).await?;
+                }
+            }
+            let saved = scope.clients.cart.save_menu(&caller, handle, menu).await?;
+            Menu::resolve(&scope.clients, &editor, handle, saved).await
+        };
+        SaveMenuPayload::new(save.await)
+    }
+
+    /// Replaces the draft of a page's sections, and optionally publishes it (SETTINGS_WRITE).
+    async fn save_sections(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "All sections of the page.")] input: SaveSectionsInput,
+    ) -> Result<SaveSectionsPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let save = async {
+            let caller = scope.caller_for(CartClient::SAVE_SECTIONS, input.idempotency_key.as_deref())?;
+            let mut layout = SaveSections {
+                page: input.page,
+                sections: inputs::sections(input.sections)?,
+                publish: input.publish.unwrap_or_default(),
+                expected_revision: input.expected_revision,
+            };
+            // Before the lookups, whose number it limits.
+            validate(&layout)?;
+            for (index, section) in layout.sections.iter_mut().enumerate() {
+                check_upload(scope, &format!("sections[{index}].image_url"), section.image_url.as_deref()).await?;
+                if let Some(link) = &mut section.link {
+                    bind(scope, &editor(scope)?, link).await?;
+                }
+            }
+            Layout::resolve(scope, scope.clients.cart.save_sections(&caller, layout).await?).await
+        };
+        SaveSectionsPayload::new(save.await)
+    }
+}
+
+/// Renames an error's fields for `MenuItemInput`, which has no nested `link`.
+fn at_menu_input(mut error: Error) -> Error {
+    error.fields.iter_mut().for_each(|field| field.field = field.field.replace(".link.", "."));
+    error
+}

@@ -1,0 +1,197 @@
+//! Sections of the home page and of content pages.
+
+use async_graphql::{ComplexObject, Context, Enum, ID, Object, Result, SimpleObject};
+use cart_client::storefront::{self, LayoutQuery, RenderedSection, StorefrontApi};
+use gateway_core::clients::Clients;
+use gateway_core::errors::fault;
+use products_client::{ProductFilter, ProductsApi};
+use service::{Caller, Error, Found, PageQuery};
+
+use crate::catalogue::types::{Category, Product};
+use crate::scope::Scope;
+use crate::storefront::default_sections;
+use crate::storefront::links::{SiteLink, Targets};
+use crate::storefront::menus::largest_categories;
+
+/// Maximum number of products or categories in a section.
+const MAX_ITEMS: u16 = 12;
+
+/// The kind of a section.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "cart_client::storefront::SectionKind")]
+pub enum SectionKind {
+    /// A large headline with an image or products.
+    Hero,
+    /// An image beside text.
+    ImageWithText,
+    /// Chosen products, those of a category, or the newest.
+    ProductRow,
+    /// Chosen categories, or the largest.
+    CategoryTiles,
+    /// Markdown with images.
+    RichText,
+    /// Questions and answers.
+    Faq,
+    /// A form that emails staff.
+    ContactForm,
+    /// The newsletter sign-up.
+    Newsletter,
+}
+
+/// An entry of an FAQ.
+#[derive(SimpleObject)]
+struct Question {
+    /// The question, as plain text.
+    question: String,
+    /// The answer, as plain text with line breaks.
+    answer: String,
+}
+
+/// A part of the home page or of a content page. Fields that its kind does not use are null or empty.
+#[derive(SimpleObject)]
+#[graphql(complex)]
+pub struct Section {
+    /// The section's kind.
+    kind: SectionKind,
+    /// Whether publishing leaves the section out.
+    hidden: bool,
+    /// The heading; null if the storefront chooses one.
+    heading: Option<String>,
+    /// Plain text with line breaks. For RICH_TEXT the Markdown, which `sections` leaves out.
+    text: Option<String>,
+    /// The content of RICH_TEXT, as sanitised HTML.
+    html: Option<String>,
+    /// The image's URL.
+    image_url: Option<String>,
+    /// The image's alt text.
+    image_alt: Option<String>,
+    /// Whether the text and the images change sides.
+    mirrored: bool,
+    /// The button; also null if its target is gone.
+    link: Option<SiteLink>,
+    /// The maximum number of products or categories; null for all chosen ones, or else 4 products or 6 categories.
+    limit: Option<i32>,
+    /// The ids of the chosen categories.
+    category_ids: Vec<ID>,
+    /// The ids of the chosen variants.
+    product_ids: Vec<ID>,
+    /// The entries of an FAQ.
+    questions: Vec<Question>,
+}
+
+#[ComplexObject]
+impl Section {
+    /// The products of a PRODUCT_ROW, or up to 3 for a HERO without an image.
+    #[graphql(complexity = "100 + 8 * child_complexity")]
+    async fn products(&self, ctx: &Context<'_>) -> Result<Vec<Product>> {
+        let count = match self.kind {
+            SectionKind::ProductRow => self.count(&self.product_ids, 4),
+            SectionKind::Hero if self.image_url.is_none() => 3,
+            _ => return Ok(Vec::new()),
+        };
+        let mut products = self.candidates(Scope::of(ctx)).await.map_err(fault)?;
+        products.retain(|product| self.kind != SectionKind::Hero || product.image_url.is_some());
+        Ok(products.into_iter().take(count).map(Product::from).collect())
+    }
+
+    /// The categories of CATEGORY_TILES, or the category of a PRODUCT_ROW.
+    #[graphql(complexity = "100 + 6 * child_complexity")]
+    async fn categories(&self, ctx: &Context<'_>) -> Result<Vec<Category>> {
+        let (scope, ids) = (Scope::of(ctx), parsed(&self.category_ids));
+        let mut found = Vec::new();
+        if !ids.is_empty() {
+            found = scope.clients.products.categories_by_ids(&scope.visitor(), &ids).await.map_err(fault)?;
+            found.sort_by_key(|category| ids.iter().position(|id| *id == category.id));
+        }
+        if found.is_empty() && self.takes_others(&self.category_ids) && self.kind == SectionKind::CategoryTiles {
+            found = largest_categories(&scope.clients, &scope.visitor()).await.map_err(fault)?;
+        }
+        Ok(found.into_iter().take(self.count(&self.category_ids, 6)).map(Category::from).collect())
+    }
+}
+
+impl Section {
+    /// Converts sections, with the links whose targets `caller` can see.
+    pub async fn resolve(
+        clients: &Clients,
+        caller: &Caller,
+        sections: Vec<RenderedSection>,
+    ) -> Result<Vec<Section>, Error> {
+        let links: Vec<_> = sections.iter().filter_map(|rendered| rendered.section.link.as_ref()).collect();
+        let targets = Targets::of(clients, caller, &links).await?;
+        let question = |storefront::Question { question, answer }| Question { question, answer };
+        let convert = |RenderedSection { section, html }| Section {
+            kind: section.kind.into(),
+            hidden: section.hidden,
+            heading: section.heading,
+            text: section.text,
+            html,
+            image_url: section.image_url,
+            image_alt: section.image_alt,
+            mirrored: section.mirrored,
+            link: section.link.and_then(|link| targets.resolve(&link)),
+            limit: section.limit,
+            category_ids: section.category_ids.iter().map(ID::from).collect(),
+            product_ids: section.product_ids.iter().map(ID::from).collect(),
+            questions: section.questions.into_iter().map(question).collect(),
+        };
+        Ok(sections.into_iter().map(convert).collect())
+    }
+
+    /// Whether other items may replace chosen ones that are gone. The merchant's own words might not suit them.
+    fn takes_others(&self, chosen: &[ID]) -> bool {
+        chosen.is_empty() || (self.heading.is_none() && self.text.is_none())
+    }
+
+    fn count(&self, chosen: &[ID], default: usize) -> usize {
+        self.limit.and_then(|limit| limit.try_into().ok()).unwrap_or(chosen.len().max(default))
+    }
+
+    /// Returns the chosen products that are published; or else the first of the list, in stock if any is.
+    async fn candidates(&self, scope: &Scope) -> Result<Vec<products_client::Product>, Error> {
+        let (products, caller, ids) = (&scope.clients.products, scope.visitor(), parsed(&self.product_ids));
+        let mut found = Vec::new();
+        if !ids.is_empty() {
+            found = products.products_by_ids(&caller, &ids).await?;
+            found.sort_by_key(|product| ids.iter().position(|id| *id == product.id));
+        }
+        for in_stock in [Some(true), None] {
+            if found.is_empty() && self.takes_others(&self.product_ids) {
+                let category = parsed(&self.category_ids).pop();
+                let filter = ProductFilter { category, in_stock, grouped: Some(true), ..ProductFilter::default() };
+                found = products.products(&caller, &filter, &PageQuery::first(MAX_ITEMS)).await?.items;
+            }
+        }
+        Ok(found)
+    }
+}
+
+fn parsed<T: std::str::FromStr>(ids: &[ID]) -> Vec<T> {
+    ids.iter().flat_map(|id| id.parse()).collect()
+}
+
+/// The query for a page's sections.
+#[derive(Default)]
+pub struct SectionQueries;
+
+#[Object]
+impl SectionQueries {
+    /// The sections that shoppers see on a page. On a content page, they follow its own text.
+    #[graphql(complexity = "1000 + 5 * child_complexity")]
+    async fn sections(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "A content page's slug. The home page by default.")] page: Option<String>,
+    ) -> Result<Vec<Section>> {
+        let (scope, query) = (Scope::of(ctx), LayoutQuery { page });
+        let read = async {
+            let published = scope.clients.cart.list_sections(&scope.visitor(), &query).await.found()?;
+            let sections = match published.and_then(|list| list.sections) {
+                Some(sections) => sections,
+                None => default_sections::of(scope, &query).await?,
+            };
+            Section::resolve(&scope.clients, &scope.visitor(), sections).await
+        };
+        read.await.map_err(fault)
+    }
+}

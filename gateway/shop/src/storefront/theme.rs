@@ -1,0 +1,75 @@
+//! GraphQL types of the theme and the password page.
+
+use async_graphql::{Context, Enum, Object, SimpleObject};
+use gateway_core::errors::or_null;
+use service::Permission;
+
+use crate::scope::Scope;
+
+/// A pair of fonts for headings and text.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "shop_settings::FontPair")]
+pub enum FontPair {
+    /// Sans-serif throughout.
+    Modern,
+    /// Serif headings.
+    Classic,
+    /// High-contrast headings.
+    Elegant,
+    /// Rounded letters.
+    Friendly,
+}
+
+/// The corners of buttons, fields and images.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "shop_settings::CornerStyle")]
+pub enum CornerStyle {
+    /// Not rounded.
+    Square,
+    /// Slightly rounded.
+    Soft,
+    /// Strongly rounded.
+    Round,
+}
+
+/// The storefront's appearance.
+#[derive(SimpleObject)]
+pub struct Theme {
+    /// The fonts of headings and text.
+    fonts: FontPair,
+    /// The corners of buttons, fields and images.
+    corners: CornerStyle,
+    /// The text of the bar above the header.
+    announcement: Option<String>,
+    /// The link of the bar above the header.
+    announcement_url: Option<String>,
+}
+
+impl From<shop_settings::Theme> for Theme {
+    fn from(theme: shop_settings::Theme) -> Theme {
+        let shop_settings::Theme { fonts, corners, announcement, announcement_url } = theme;
+        Theme { fonts: fonts.into(), corners: corners.into(), announcement, announcement_url }
+    }
+}
+
+/// The settings of the password page.
+pub struct PasswordPage<'a>(pub &'a shop_settings::PasswordPage);
+
+/// The page that hides the storefront from the public.
+#[Object]
+impl PasswordPage<'_> {
+    /// Whether visitors need the password. Without it, requests for the catalogue fail with STOREFRONT_LOCKED.
+    async fn enabled(&self) -> bool {
+        self.0.enabled
+    }
+
+    /// The text for visitors.
+    async fn message(&self) -> Option<&str> {
+        self.0.message.as_deref()
+    }
+
+    /// The password (SETTINGS_READ).
+    async fn password(&self, ctx: &Context<'_>) -> Option<&str> {
+        or_null(ctx, Scope::of(ctx).caller.require(Permission::SettingsRead)).and(self.0.password.as_deref())
+    }
+}

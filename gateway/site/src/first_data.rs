@@ -1,0 +1,107 @@
+//! The GraphQL results that a public page is sent with: the app's first queries, and the menus and sections for clients
+//! without JavaScript. The app lists its queries in the bundle, so that the gateway need not know them.
+
+use std::collections::HashMap;
+
+use futures_util::future::join_all;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use tokio::time::{Instant, timeout_at};
+
+use crate::address::Route;
+use crate::{SHOP, Site};
+
+const NAVIGATION: &str = "query Navigation($page: String, $hasSections: Boolean!) {
+    main: menu(handle: \"main\") { items { title url items { title url } } }
+    footer: menu(handle: \"footer\") { items { title url items { title url } } }
+    sections(page: $page) @include(if: $hasSections) {
+        kind heading text html imageUrl imageAlt link { title url } questions { question answer }
+        categories { name slug } products { group { name slug } price { amount currencyCode } } } }";
+
+/// The bundle's `first-data.json`.
+#[derive(Default, Deserialize)]
+struct Manifest {
+    routes: HashMap<String, Preloads>,
+    /// Tags that preload each font pair.
+    fonts: HashMap<String, String>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Preloads {
+    head: String,
+    queries: Vec<Query>,
+}
+
+#[derive(Deserialize)]
+struct Query {
+    image: Option<Image>,
+    #[serde(flatten)]
+    request: Value,
+}
+
+/// The possible places of the page's largest image in a result.
+#[derive(Deserialize)]
+struct Image {
+    pointers: Vec<String>,
+    sizes: String,
+}
+
+/// The additions to a page.
+#[derive(Default, Serialize)]
+pub struct FirstData {
+    /// Tags from the bundle.
+    head: String,
+    /// The largest image's URL and `sizes`.
+    image: Option<(String, String)>,
+    /// The menus and sections.
+    pub navigation: Value,
+    /// The app's requests, each with its `data`.
+    #[serde(skip)]
+    pub results: Vec<Value>,
+}
+
+impl FirstData {
+    /// Runs a page's queries. One that fails or misses the deadline is left to the app.
+    pub async fn read(site: &Site, route: &Route, fonts: &str, deadline: Instant) -> FirstData {
+        let Manifest { mut routes, fonts: mut font_tags } = manifest(site);
+        let mut first = FirstData { head: font_tags.remove(fonts).unwrap_or_default(), ..FirstData::default() };
+        let Some((name, slug)) = route.page() else { return first };
+        let mut queries = Vec::new();
+        for preloads in [routes.remove("all"), routes.remove(name)].into_iter().flatten() {
+            first.head.push_str(&preloads.head);
+            queries.extend(preloads.queries);
+        }
+        queries.iter_mut().for_each(|query| insert_slug(&mut query.request, slug));
+        let page = matches!(route, Route::Page(_)).then_some(slug);
+        let navigation = json!({"query": NAVIGATION, "variables": {"page": page, "hasSections": page.is_some() || *route == Route::Home}});
+        let requests: Vec<Value> = queries.iter().map(|query| query.request.clone()).chain([navigation]).collect();
+        let mut results =
+            join_all(requests.into_iter().map(|request| timeout_at(deadline, (site.query)(request)))).await;
+        first.navigation = results.pop().and_then(Result::ok).flatten().unwrap_or_default();
+        for (Query { image, mut request }, result) in queries.into_iter().zip(results) {
+            let Ok(Some(data)) = result else { continue };
+            if let Some(Image { pointers, sizes }) = image.filter(|_| first.image.is_none()) {
+                let url = pointers.iter().find_map(|pointer| data.pointer(pointer)?.as_str());
+                first.image = url.map(|url| (url.to_owned(), sizes));
+            }
+            request["data"] = data;
+            first.results.push(request);
+        }
+        first
+    }
+}
+
+fn manifest(site: &Site) -> Manifest {
+    let Some(file) = SHOP.find(site.web, "first-data.json") else { return Manifest::default() };
+    let parsed = serde_json::from_slice(&file.bytes);
+    parsed.inspect_err(|error| tracing::warn!(%error, "the bundle's first-data.json is invalid")).unwrap_or_default()
+}
+
+fn insert_slug(value: &mut Value, slug: &str) {
+    match value {
+        Value::String(text) if text == "$slug" => slug.clone_into(text),
+        Value::Object(fields) => fields.values_mut().for_each(|field| insert_slug(field, slug)),
+        _ => {}
+    }
+}

@@ -1,0 +1,301 @@
+//! The storefront's menus, and the sections of its home page and content pages.
+
+use events::{CategoryId, ProductGroupId, ProductId};
+use garde::Validate;
+use serde::{Deserialize, Serialize};
+use service::{Caller, Error};
+use shop_settings::rules;
+use utoipa::{IntoParams, ToSchema};
+
+use crate::CartClient;
+
+/// Maximum number of links in a menu, on both levels together.
+pub const MAX_MENU_LINKS: usize = 100;
+
+/// A link. With a category, product or page as its target, the gateway shows that target's current URL.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Link {
+    /// The link's text.
+    #[garde(length(chars, max = 100), custom(rules::filled), custom(rules::line))]
+    #[schema(min_length = 1, max_length = 100)]
+    pub title: String,
+    /// A path, or an http, https or mailto URL.
+    #[garde(length(chars, min = 1, max = 2048), custom(rules::link))]
+    #[schema(min_length = 1, max_length = 2048)]
+    pub url: String,
+    /// The target, if it is a category.
+    #[garde(skip)]
+    pub category_id: Option<CategoryId>,
+    /// The target, if it is a product.
+    #[garde(skip)]
+    pub group_id: Option<ProductGroupId>,
+    /// The target's slug, if it is a content page.
+    #[garde(inner(length(chars, max = 60), custom(rules::line)))]
+    #[schema(max_length = 60)]
+    pub page: Option<String>,
+    /// Whether the target's current name replaces `title`.
+    #[serde(default)]
+    #[garde(skip)]
+    pub follows_name: bool,
+}
+
+/// The place of a menu.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum MenuHandle {
+    /// The header.
+    Main,
+    /// The footer.
+    Footer,
+}
+
+impl MenuHandle {
+    /// Returns the name in URLs and in the database.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            MenuHandle::Main => "main",
+            MenuHandle::Footer => "footer",
+        }
+    }
+}
+
+impl std::fmt::Display for MenuHandle {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(self.as_str())
+    }
+}
+
+/// An entry on a menu's first level.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct MenuItem {
+    /// Its link.
+    #[garde(dive)]
+    pub link: Link,
+    /// The second level.
+    #[serde(default)]
+    #[garde(length(max = 30), dive)]
+    #[schema(max_items = 30)]
+    pub items: Vec<Link>,
+}
+
+/// A menu as it was saved.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Menu {
+    /// Number of saves so far.
+    pub revision: i32,
+    /// The first level.
+    pub items: Vec<MenuItem>,
+}
+
+/// Request to replace a menu.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct SaveMenu {
+    /// The first level. Both levels together have at most 100 links.
+    #[garde(length(max = 30), dive, custom(has_few_links))]
+    #[schema(max_items = 30)]
+    pub items: Vec<MenuItem>,
+    /// The revision that this one replaces.
+    #[garde(range(min = 0))]
+    #[schema(minimum = 0, maximum = 2_147_483_647)]
+    pub expected_revision: Option<i32>,
+}
+
+fn has_few_links(items: &[MenuItem], (): &()) -> garde::Result {
+    if items.iter().map(|item| 1 + item.items.len()).sum::<usize>() > MAX_MENU_LINKS {
+        return Err(garde::Error::new(format!("a menu has at most {MAX_MENU_LINKS} links")));
+    }
+    Ok(())
+}
+
+/// The kind of a section.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum SectionKind {
+    /// A large headline with an image or products.
+    #[default]
+    Hero,
+    /// An image beside text.
+    ImageWithText,
+    /// Chosen products, those of a category, or the newest.
+    ProductRow,
+    /// Chosen categories, or the largest.
+    CategoryTiles,
+    /// Markdown with images.
+    RichText,
+    /// Questions and answers.
+    Faq,
+    /// A form that emails staff.
+    ContactForm,
+    /// The newsletter sign-up.
+    Newsletter,
+}
+
+/// An entry of an FAQ.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Question {
+    /// Plain text.
+    #[garde(length(chars, max = 200), custom(rules::filled), custom(rules::line))]
+    #[schema(min_length = 1, max_length = 200)]
+    pub question: String,
+    /// Plain text with line breaks.
+    #[garde(length(chars, max = 2000), custom(rules::filled), custom(rules::lines))]
+    #[schema(min_length = 1, max_length = 2000)]
+    pub answer: String,
+}
+
+/// A part of a page. A field that its kind does not use is refused.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Section {
+    /// Kind.
+    #[garde(skip)]
+    pub kind: SectionKind,
+    /// Whether publishing leaves it out.
+    #[serde(default)]
+    #[garde(skip)]
+    pub hidden: bool,
+    /// Heading.
+    #[garde(inner(length(chars, max = 120), custom(rules::line)))]
+    #[schema(max_length = 120)]
+    pub heading: Option<String>,
+    /// Markdown for rich text, and otherwise up to 2,000 characters of plain text.
+    #[garde(inner(length(chars, max = 20_000), custom(rules::lines)))]
+    #[schema(max_length = 20_000)]
+    pub text: Option<String>,
+    /// URL of the image: `/pictures/…` or `https://…`.
+    #[garde(inner(length(chars, max = 2048), custom(rules::image_url)))]
+    #[schema(max_length = 2048)]
+    pub image_url: Option<String>,
+    /// The image's alt text.
+    #[garde(inner(length(chars, max = 512), custom(rules::line)))]
+    #[schema(max_length = 512)]
+    pub image_alt: Option<String>,
+    /// Whether the text and the images change sides.
+    #[serde(default)]
+    #[garde(skip)]
+    pub mirrored: bool,
+    /// The button.
+    #[garde(dive)]
+    pub link: Option<Link>,
+    /// Maximum number of products or categories.
+    #[garde(range(min = 1, max = 12))]
+    #[schema(minimum = 1, maximum = 12)]
+    pub limit: Option<i32>,
+    /// Chosen categories.
+    #[serde(default)]
+    #[garde(length(max = 12))]
+    #[schema(max_items = 12)]
+    pub category_ids: Vec<CategoryId>,
+    /// Chosen variants.
+    #[serde(default)]
+    #[garde(length(max = 12))]
+    #[schema(max_items = 12)]
+    pub product_ids: Vec<ProductId>,
+    /// The entries of an FAQ.
+    #[serde(default)]
+    #[garde(length(max = 30), dive)]
+    #[schema(max_items = 30)]
+    pub questions: Vec<Question>,
+}
+
+/// A section with its rich text rendered.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct RenderedSection {
+    /// The section.
+    pub section: Section,
+    /// Sanitised HTML.
+    pub html: Option<String>,
+}
+
+/// Selects a page's sections.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, Validate)]
+#[into_params(parameter_in = Query)]
+pub struct LayoutQuery {
+    /// A content page's slug. The home page by default.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(chars, min = 1, max = 60), custom(rules::line)))]
+    #[param(min_length = 1, max_length = 60)]
+    pub page: Option<String>,
+}
+
+/// The draft of a page's sections.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Layout {
+    /// Number of saves so far.
+    pub revision: i32,
+    /// Whether the draft differs from the published sections.
+    pub has_unpublished_changes: bool,
+    /// The sections, with the hidden ones.
+    pub sections: Vec<RenderedSection>,
+}
+
+/// Sections, ready to be shown.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct SectionList {
+    /// The sections; absent if the page has never published any.
+    pub sections: Option<Vec<RenderedSection>>,
+}
+
+/// Request to replace the draft of a page's sections.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct SaveSections {
+    /// A content page's slug. The home page by default.
+    #[garde(inner(length(chars, min = 1, max = 60), custom(rules::line)))]
+    #[schema(min_length = 1, max_length = 60)]
+    pub page: Option<String>,
+    /// All sections, in order.
+    #[garde(length(max = 25), dive)]
+    #[schema(max_items = 25)]
+    pub sections: Vec<Section>,
+    /// Whether to show them to shoppers.
+    #[serde(default)]
+    #[garde(skip)]
+    pub publish: bool,
+    /// The revision that this one replaces.
+    #[garde(range(min = 0))]
+    #[schema(minimum = 0, maximum = 2_147_483_647)]
+    pub expected_revision: Option<i32>,
+}
+
+/// Request to render sections without saving them.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct PreviewSections {
+    /// The sections.
+    #[garde(length(max = 25), dive)]
+    #[schema(max_items = 25)]
+    pub sections: Vec<Section>,
+}
+
+/// Reads and edits menus and sections. The gateway resolves their links, products and categories.
+#[service::api(client = CartClient, tag = "storefront")]
+pub trait StorefrontApi: Send + Sync {
+    /// Reads a menu.
+    #[get("/menus/{handle}", public)]
+    async fn get_menu(&self, caller: &Caller, handle: MenuHandle) -> Result<Menu, Error>;
+
+    /// Replaces a menu ({access}).
+    #[put("/menus/{handle}", staff(SettingsWrite), errors(409 = "`content_changed`"))]
+    async fn save_menu(&self, caller: &Caller, handle: MenuHandle, input: SaveMenu) -> Result<Menu, Error>;
+
+    /// Reads the sections that shoppers see on a page.
+    #[get("/sections", public)]
+    async fn list_sections(&self, caller: &Caller, query: &LayoutQuery) -> Result<SectionList, Error>;
+
+    /// Reads the draft of a page's sections ({access}).
+    #[get("/layout", staff(SettingsRead))]
+    async fn get_layout(&self, caller: &Caller, query: &LayoutQuery) -> Result<Layout, Error>;
+
+    /// Replaces the draft of a page's sections, and optionally publishes it ({access}).
+    #[put("/layout", staff(SettingsWrite), errors(404 = "`page_not_found`", 409 = "`content_changed`"))]
+    async fn save_sections(&self, caller: &Caller, input: SaveSections) -> Result<Layout, Error>;
+
+    /// Renders sections as saving them would ({access}). Changes nothing.
+    #[post("/section-previews", staff(SettingsRead), ignores_key)]
+    async fn preview_sections(&self, caller: &Caller, input: PreviewSections) -> Result<SectionList, Error>;
+}

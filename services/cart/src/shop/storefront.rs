@@ -1,0 +1,92 @@
+//! Menus and sections: the implementation of [`StorefrontApi`]. See ADR 58 in `docs/adr`.
+
+mod model;
+pub(crate) mod repository;
+
+use async_trait::async_trait;
+use cart_client::CartClient;
+use cart_client::storefront::{
+    Layout, LayoutQuery, Menu, MenuHandle, PreviewSections, RenderedSection, SaveMenu, SaveSections, Section,
+    SectionList, StorefrontApi,
+};
+use database::audit::{self, Action, Operator, Subject};
+use service::idempotency::{self, Operation};
+use service::{Caller, Error, validate};
+use uuid::Uuid;
+
+use super::pages;
+use crate::Carts;
+
+const SAVE_MENU: Action = Action::named("menu.save");
+const SAVE_SECTIONS: Action = Action::named("sections.save");
+
+#[async_trait]
+impl StorefrontApi for Carts {
+    async fn get_menu(&self, _caller: &Caller, handle: MenuHandle) -> Result<Menu, Error> {
+        let db = self.database.read().await?;
+        repository::menu(&db, handle).await
+    }
+
+    async fn save_menu(&self, caller: &Caller, handle: MenuHandle, input: SaveMenu) -> Result<Menu, Error> {
+        validate(&input)?;
+        let operation = Operation::new(CartClient::SAVE_MENU, caller, None, &(handle, &input))?;
+        let operator = Operator { actor: caller.actor()?, reason: Some(handle.to_string()) };
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                pages::repository::lock(tx).await?;
+                let revision =
+                    model::next_revision(repository::menu(tx, handle).await?.revision, input.expected_revision)?;
+                let menu = Menu { revision, items: input.items };
+                repository::save_menu(tx, handle, &menu).await?;
+                audit::record(tx, &operator, SAVE_MENU, &[Subject::new(Uuid::nil())], audit::Outcome::Done).await?;
+                Ok(menu)
+            })
+        })
+        .await
+    }
+
+    async fn list_sections(&self, _caller: &Caller, query: &LayoutQuery) -> Result<SectionList, Error> {
+        validate(query)?;
+        let db = self.database.read().await?;
+        Ok(SectionList { sections: repository::published(&db, query.page.as_deref()).await?.map(model::for_shoppers) })
+    }
+
+    async fn get_layout(&self, _caller: &Caller, query: &LayoutQuery) -> Result<Layout, Error> {
+        validate(query)?;
+        let db = self.database.read().await?;
+        repository::layout(&db, query.page.as_deref()).await
+    }
+
+    async fn save_sections(&self, caller: &Caller, input: SaveSections) -> Result<Layout, Error> {
+        validate(&input)?;
+        let operation = Operation::new(CartClient::SAVE_SECTIONS, caller, None, &input)?;
+        let path = input.page.as_ref().map_or_else(|| "/".to_owned(), |slug| format!("/pages/{slug}"));
+        let operator = Operator { actor: caller.actor()?, reason: Some(path) };
+        let sections = render(input.sections).await?;
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let page = input.page.as_deref();
+                pages::repository::lock(tx).await?;
+                let revision =
+                    model::next_revision(repository::layout(tx, page).await?.revision, input.expected_revision)?;
+                repository::save_draft(tx, page, revision, &sections).await?;
+                if input.publish {
+                    repository::publish(tx, page).await?;
+                }
+                model::check_uploads(repository::list_uploads_in_settings(tx).await?)?;
+                audit::record(tx, &operator, SAVE_SECTIONS, &[Subject::new(Uuid::nil())], audit::Outcome::Done).await?;
+                repository::layout(tx, page).await
+            })
+        })
+        .await
+    }
+
+    async fn preview_sections(&self, _caller: &Caller, input: PreviewSections) -> Result<SectionList, Error> {
+        validate(&input)?;
+        Ok(SectionList { sections: Some(render(input.sections).await?) })
+    }
+}
+
+async fn render(sections: Vec<Section>) -> Result<Vec<RenderedSection>, Error> {
+    tokio::task::spawn_blocking(move || model::render(sections)).await.map_err(Error::internal)?
+}

@@ -1,0 +1,66 @@
+//! The storefront's contact form and newsletter sign-up.
+
+use events::Language;
+use garde::Validate;
+use serde::{Deserialize, Serialize};
+use service::{Caller, Error};
+use shop_settings::rules;
+use utoipa::ToSchema;
+
+use crate::OrdersClient;
+
+/// A message to staff.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct ContactMessage {
+    /// The sender's name.
+    #[garde(length(chars, max = 200), custom(rules::filled), custom(rules::line))]
+    #[schema(min_length = 1, max_length = 200)]
+    pub name: String,
+    /// The address that a reply goes to.
+    #[garde(skip)]
+    #[schema(max_length = 254, example = "ines@example.com")]
+    pub email: String,
+    /// Plain text.
+    #[garde(length(chars, max = 5000), custom(rules::filled), custom(rules::lines))]
+    #[schema(min_length = 1, max_length = 5000)]
+    pub message: String,
+}
+
+/// Request for the newsletter.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewsletterSignUp {
+    /// The subscriber's address.
+    #[schema(max_length = 254, example = "ines@example.com")]
+    pub email: String,
+    /// Language of the confirmation email. Defaults to the shop's.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub language: Option<Language>,
+}
+
+/// Confirmation of a sign-up.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct NewsletterConfirmation {
+    /// The token from the email's link.
+    #[garde(length(chars, max = 200))]
+    #[schema(max_length = 200)]
+    pub token: String,
+}
+
+/// Receives the storefront's forms, which need no login.
+#[service::api(client = OrdersClient, tag = "forms")]
+pub trait FormsApi: Send + Sync {
+    /// Emails a message to staff.
+    #[post("/contact-messages", public, errors(409 = "`form_unavailable`", 429 = "too many messages"))]
+    async fn send_contact_message(&self, caller: &Caller, input: ContactMessage) -> Result<(), Error>;
+
+    /// Emails a link that confirms the sign-up.
+    #[post("/newsletter/sign-ups", public, errors(409 = "`form_unavailable`", 429 = "too many sign-ups"))]
+    async fn subscribe_to_newsletter(&self, caller: &Caller, input: NewsletterSignUp) -> Result<(), Error>;
+
+    /// Records the consent in the customer record of the address. A link is valid for 7 days, and takes effect once.
+    #[post("/newsletter/confirmations", public, errors(404 = "`invalid_link`"))]
+    async fn confirm_newsletter(&self, caller: &Caller, input: NewsletterConfirmation) -> Result<(), Error>;
+}
