@@ -63,6 +63,7 @@ export const CategoryCoversQuery = graphql(`
       name
       slug
       parentId
+      imageUrl
       coverUrl
     }
   }

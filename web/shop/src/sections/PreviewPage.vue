@@ -22,15 +22,15 @@ useEventListener('message', ({ origin, source, data }: MessageEvent<PreviewMessa
 })
 onMounted(() => window.parent.postMessage({ type: 'preview-ready' } satisfies PreviewReady, location.origin))
 
-watch(
-  [() => shown.value?.focus, () => shown.value?.sections.length],
-  ([index]) => {
-    const section = document.querySelector<HTMLElement>(`[data-section="${index}"]`)
-    // `scrollIntoView` would scroll the editor too.
-    if (section) window.scrollTo({ top: index === 0 && !shown.value?.page ? 0 : section.offsetTop - (document.querySelector('header')?.offsetHeight ?? 0) })
-  },
-  { flush: 'post' },
-)
+function scrollToFocus() {
+  const index = shown.value?.focus
+  const section = document.querySelector<HTMLElement>(`[data-section="${index}"]`)
+  // `scrollIntoView` would scroll the editor too.
+  if (section) window.scrollTo({ top: index === 0 && !shown.value?.page ? 0 : section.offsetTop - (document.querySelector('header')?.offsetHeight ?? 0) })
+}
+
+watch([() => shown.value?.focus, () => shown.value?.sections.length], scrollToFocus, { flush: 'post' })
+useEventListener('resize', scrollToFocus)
 
 /** Links, forms and the header's tools do nothing. Menus and questions still open. */
 function block(event: Event) {

@@ -29,6 +29,7 @@ export const SectionFields = graphql(
         id
         name
         slug
+        imageUrl
         coverUrl
       }
     }

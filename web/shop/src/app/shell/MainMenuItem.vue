@@ -29,7 +29,7 @@ function escape() {
 useEventListener(
   () => (isOpen.value ? document : null),
   ['pointerdown', 'focusin'],
-  ({ target }) => (isOpen.value = Boolean(root.value?.contains(target as Node))),
+  ({ target }) => (isOpen.value &&= Boolean(root.value?.contains(target as Node))),
 )
 </script>
 
