@@ -71,9 +71,9 @@ test('a menu item is added, and a missing path becomes a redirect', async () => 
   await follow('Redirects')
   await button('Redirect /old-beans').click()
   await pickCategory('Coffee')
+  await assertAccessible(page)
   await page.keyboard.press('Enter')
   await page.getByRole('cell', { name: '/collections/coffee' }).waitFor()
-  await assertAccessible(page)
 })
 
 test('a category is ordered by hand, and a product gets a search listing together with a price', async () => {
@@ -82,7 +82,7 @@ test('a category is ordered by hand, and a product gets a search listing togethe
   await follow('Coffee')
   await page.getByLabel('Order in the store').selectOption('Manual')
   const third = page.getByRole('list', { name: 'Products' }).getByRole('listitem').nth(2)
-  const firstProduct = await third.locator('[lang]').innerText()
+  const firstProduct = (await third.innerText()).split('\n')[0]
   await third.getByRole('button', { name: 'to the top' }).click()
   await save()
 
@@ -98,7 +98,7 @@ test('a shopper sees the changes, until the password page is turned on', async (
   const { page: shopper } = await visitor(shop)
   await shopper.goto('/')
   await shopper.locator('html[data-fonts=CLASSIC]').getByRole('heading', { name: 'Roasted <b>here' }).waitFor()
-  await shopper.getByRole('banner').getByRole('link', { name: 'Beans', includeHidden: true }).first().waitFor({ state: 'attached' })
+  await shopper.getByRole('navigation').getByRole('link', { name: 'Beans' }).waitFor()
   await shopper.goto('/old-beans')
   const first = shopper.getByRole('main').locator('a[href^="/products/"]').first()
   assert.match(await publicHtml(await first.getAttribute('href')), /<title>Our best beans/)

@@ -59,7 +59,7 @@ const nameOf = (source: string | null) => (source === '(other)' ? t('consoleOver
         </thead>
         <tbody class="divide-y divide-(--ui-border-muted)">
           <tr v-for="(row, index) in report.sources.slice(0, showsAll ? undefined : SHOWN_AT_FIRST)" :key="index">
-            <td class="py-2 wrap-anywhere">{{ nameOf(row.source) }} <span class="text-muted">{{ [row.medium, row.campaign].filter(Boolean).join(' · ') }}</span></td>
+            <td class="py-2 wrap-anywhere">{{ nameOf(row.source) }} <span class="block text-xs text-muted">{{ [row.medium, row.campaign].filter(Boolean).join(' · ') }}</span></td>
             <td class="figures py-2 pl-3 text-right text-highlighted">{{ number(row.visits) }}</td>
             <td class="figures py-2 pl-3 text-right text-muted">{{ number(row.orders) }}</td>
             <td class="figures py-2 pl-3 text-right text-muted">{{ rate(row.visits > 0 ? row.orders / row.visits : null) }}</td>

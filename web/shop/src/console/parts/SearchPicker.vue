@@ -41,6 +41,12 @@ function move(step: number) {
   document.getElementById(`${id}-${active.value}`)?.scrollIntoView({ block: 'nearest' })
 }
 
+/** A text that is no search, such as a URL, submits the form. */
+function enter(event: KeyboardEvent) {
+  if (isOpen.value || text.value.trim() === '') event.preventDefault()
+  pick(options.value[active.value])
+}
+
 function dismiss() {
   if (isOpen.value) text.value = ''
   isInUse.value = false
@@ -72,7 +78,7 @@ function pick(item?: Item) {
       @blur="isInUse = false"
       @keydown.down.prevent="move(1)"
       @keydown.up.prevent="move(-1)"
-      @keydown.enter.prevent="pick(options[active])"
+      @keydown.enter="enter"
       @keydown.esc="dismiss"
     />
     <div v-show="isOpen" class="absolute inset-x-0 top-10 z-20 rounded-md bg-default shadow-lg ring ring-accented" @mousedown.prevent>

@@ -54,7 +54,7 @@ onBeforeRouteLeave(() => changeCount.value === 0 || window.confirm(t('consolePro
     <ProductFields v-else v-model:form="form" :saved="original">
       <VariantFields v-if="scope === 'simple'" v-model:form="form" />
       <SwatchFields v-model="form.swatches" :options="product.group.options" />
-      <template #aside><SearchListing v-model:form="form" :description="product.description" /></template>
+      <SearchListing v-model:form="form" :description="product.description" />
     </ProductFields>
     <ConflictNotice v-if="isConflict" :id="product.id" :scope="scope" :form="form" :original="original" @adopt="adopt" />
     <div class="space-y-3 border-t border-default bg-default py-3" :class="changeCount > 0 && ['sticky z-10', scope === 'variant' ? '-bottom-4 sm:-bottom-6' : 'bottom-0']">

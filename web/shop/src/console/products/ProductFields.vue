@@ -7,7 +7,7 @@ import ImagesField from './ImagesField.vue'
 import type { ProductForm } from './productForm'
 import StatusSelect from './StatusSelect.vue'
 
-/** The fields that all variants of a product share. The slots continue the two columns. */
+/** The fields that all variants of a product share. The slot continues the main column. */
 defineProps<{ saved?: ProductForm }>()
 const form = defineModel<ProductForm>('form', { required: true })
 </script>
@@ -39,7 +39,6 @@ const form = defineModel<ProductForm>('form', { required: true })
           <UInput v-model="form.slug" class="w-full" autocomplete="off" autocapitalize="off" spellcheck="false" />
         </UFormField>
       </FormSection>
-      <slot name="aside" />
     </div>
   </div>
 </template>

@@ -35,7 +35,7 @@ function addTo(list: MenuEntry[]) {
     <SortableList v-model="entries" :label="label" :name-of="nameOf" :readonly="isReadOnly" removable>
       <template #default="{ item }">
         <RowToggle :id="item.id" v-model="openId" :title="nameOf(item)" :detail="item.url" icon="i-lucide-pencil" />
-        <IconButton v-if="!nested" icon="i-lucide-list-plus" :label="$t('consoleStorefront.menus.addBelow', { name: nameOf(item) })" :disabled="isFull(item.items)" @click="addTo(item.items)" />
+        <IconButton v-if="!nested" icon="i-lucide-plus" :label="$t('consoleStorefront.menus.addBelow', { name: nameOf(item) })" :disabled="isFull(item.items)" @click="addTo(item.items)" />
       </template>
       <template #below="{ item, index }">
         <div v-if="item.id === openId" :id="item.id" class="mb-3 grid gap-3 rounded-md border border-default p-3 sm:grid-cols-2">
