@@ -28,6 +28,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("operations testkit", "events database messaging service");
     allow("testkit", "servers");
     allow(&format!("shop-settings {clients}"), "events service");
+    allow(&clients, "shop-settings");
     allow("mail", "events database service shop-settings");
 
     allow(SERVICES, "events traces database messaging service shop-settings");

@@ -52,11 +52,18 @@ pub struct Shop {
     /// Invoices and credit notes.
     pub invoices: InvoiceSettings,
     /// The storefront's appearance.
+    #[serde(skip_serializing_if = "is_default")]
     pub theme: Theme,
     /// The page that hides the storefront from the public.
+    #[serde(skip_serializing_if = "is_default")]
     pub password_page: PasswordPage,
     /// URLs of the uploads that sections show. They change without a new revision.
+    #[serde(skip_serializing_if = "is_default")]
     pub section_images: Vec<String>,
+}
+
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
 }
 
 impl Default for Shop {

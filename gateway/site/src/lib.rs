@@ -179,7 +179,7 @@ async fn page_or_file(State(site): State<Arc<Site>>, mut request: Parts) -> Resu
 fn framed(page: Rendered) -> Response {
     let policy =
         String::from_utf8_lossy(SHOP.policy.as_bytes()).replace("frame-ancestors 'none'", "frame-ancestors 'self'");
-    ([(CONTENT_SECURITY_POLICY, policy.as_str()), (X_FRAME_OPTIONS, "SAMEORIGIN")], Html(page.html)).into_response()
+    ([(CONTENT_SECURITY_POLICY, policy.as_str()), (X_FRAME_OPTIONS, "sameorigin")], Html(page.html)).into_response()
 }
 
 /// Whether the request accepts any type, as link preview bots and `curl` do.

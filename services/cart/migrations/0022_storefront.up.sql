@@ -7,7 +7,7 @@ CREATE TABLE menus (
 
 CREATE TABLE layouts (
     slug             text    PRIMARY KEY, -- empty for the home page
-    page             text    CONSTRAINT layouts_page REFERENCES pages ON DELETE CASCADE,
+    page             text    UNIQUE CONSTRAINT layouts_page REFERENCES pages ON DELETE CASCADE,
     revision         integer NOT NULL,
     draft            jsonb   NOT NULL,
     draft_images     text[]  NOT NULL,

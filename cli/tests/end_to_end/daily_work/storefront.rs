@@ -124,7 +124,7 @@ async fn the_password_hides_pages_feeds_and_the_catalogue_until_it_is_entered() 
     let desk = Desk::open(Processes::One).await;
     let browser = Browser::of(&desk);
     let code = async |cookie: &str, query: &str| {
-        browser.graphql(("cookie", cookie), query, json!({})).await["errors"][0]["extensions"]["code"].take()
+        browser.graphql(("cookie", cookie), query, json!({})).await["errors"][0]["extensions"]["code"].clone()
     };
     let products = "{ products { totalCount } }";
     assert_eq!(code("", products).await, Value::Null);

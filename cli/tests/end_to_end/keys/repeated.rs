@@ -43,7 +43,10 @@ const WITHOUT_KEY: [(&str, Method, &str); 21] = [
 const ANONYMOUS: [&str; 3] = ["/register", "/guests", "/invitation/accept"];
 
 /// This shop refuses these, for example because it sends no email. The tests of users and cart repeat them.
-const REFUSED: [(Method, &str); 8] = [
+const REFUSED: [(Method, &str); 11] = [
+    (Method::POST, "/contact-messages"),
+    (Method::POST, "/newsletter/sign-ups"),
+    (Method::POST, "/newsletter/confirmations"),
     (Method::POST, "/email/verify"),
     (Method::POST, "/email/verification"),
     (Method::POST, "/orders/{id}/emails"),

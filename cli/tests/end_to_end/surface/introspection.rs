@@ -85,7 +85,9 @@ impl Schema {
         }
         let depth =
             if above.first().is_some_and(|first| SHALLOW.0.contains(&first.as_str())) { SHALLOW.1 } else { DEPTH };
-        if above.len() == depth || above.iter().any(|name| name == type_name) {
+        // Far below a root, categories would only repeat public fields, at great cost.
+        let is_far_category = type_name == "Category" && above.len() > 1;
+        if is_far_category || above.len() == depth || above.iter().any(|name| name == type_name) {
             return " { __typename }".to_owned();
         }
         above.push(type_name.to_owned());

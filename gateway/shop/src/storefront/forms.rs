@@ -40,8 +40,24 @@ pub struct ConfirmNewsletterInput {
 }
 
 payload! {
-    /// The result of a storefront form.
-    FormPayload {
+    /// The result of `sendContactMessage`.
+    SendContactMessagePayload {
+        /// True on success; null if there are userErrors.
+        accepted: bool
+    }
+}
+
+payload! {
+    /// The result of `subscribeToNewsletter`.
+    SubscribeToNewsletterPayload {
+        /// True on success; null if there are userErrors.
+        accepted: bool
+    }
+}
+
+payload! {
+    /// The result of `confirmNewsletter`.
+    ConfirmNewsletterPayload {
         /// True on success; null if there are userErrors.
         accepted: bool
     }
@@ -58,14 +74,14 @@ impl FormMutations {
         &self,
         ctx: &Context<'_>,
         #[graphql(desc = "The message and its sender.")] input: SendContactMessageInput,
-    ) -> Result<FormPayload> {
+    ) -> Result<SendContactMessagePayload> {
         let scope = Scope::of_mutation(ctx);
         let send = async {
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
             let message = ContactMessage { name: input.name, email: input.email, message: input.message };
             scope.clients.orders.send_contact_message(&caller, message).await
         };
-        FormPayload::new(send.await.map(|()| true))
+        SendContactMessagePayload::new(send.await.map(|()| true))
     }
 
     /// Emails a link for `confirmNewsletter`. Needs no login. A client network may send 10 in an hour.
@@ -73,14 +89,14 @@ impl FormMutations {
         &self,
         ctx: &Context<'_>,
         #[graphql(desc = "The subscriber.")] input: SubscribeToNewsletterInput,
-    ) -> Result<FormPayload> {
+    ) -> Result<SubscribeToNewsletterPayload> {
         let scope = Scope::of_mutation(ctx);
         let subscribe = async {
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
             let sign_up = NewsletterSignUp { email: input.email, language: scope.language(input.language)? };
             scope.clients.orders.subscribe_to_newsletter(&caller, sign_up).await
         };
-        FormPayload::new(subscribe.await.map(|()| true))
+        SubscribeToNewsletterPayload::new(subscribe.await.map(|()| true))
     }
 
     /// Records a subscriber's consent in their customer record. A link is valid for 7 days, and takes effect once.
@@ -88,12 +104,12 @@ impl FormMutations {
         &self,
         ctx: &Context<'_>,
         #[graphql(desc = "The link's token.")] input: ConfirmNewsletterInput,
-    ) -> Result<FormPayload> {
+    ) -> Result<ConfirmNewsletterPayload> {
         let scope = Scope::of_mutation(ctx);
         let confirm = async {
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
             scope.clients.orders.confirm_newsletter(&caller, NewsletterConfirmation { token: input.token }).await
         };
-        FormPayload::new(confirm.await.map(|()| true))
+        ConfirmNewsletterPayload::new(confirm.await.map(|()| true))
     }
 }

@@ -41,7 +41,7 @@ pub struct Link {
 }
 
 /// The place of a menu.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum MenuHandle {
     /// The header.
@@ -277,11 +277,20 @@ pub struct PreviewSections {
 pub trait StorefrontApi: Send + Sync {
     /// Reads a menu.
     #[get("/menus/{handle}", public)]
-    async fn get_menu(&self, caller: &Caller, handle: MenuHandle) -> Result<Menu, Error>;
+    async fn get_menu(
+        &self,
+        caller: &Caller,
+        #[param(String, pattern = "^(main|footer)$")] handle: MenuHandle,
+    ) -> Result<Menu, Error>;
 
     /// Replaces a menu ({access}).
     #[put("/menus/{handle}", staff(SettingsWrite), errors(409 = "`content_changed`"))]
-    async fn save_menu(&self, caller: &Caller, handle: MenuHandle, input: SaveMenu) -> Result<Menu, Error>;
+    async fn save_menu(
+        &self,
+        caller: &Caller,
+        #[param(String, pattern = "^(main|footer)$")] handle: MenuHandle,
+        input: SaveMenu,
+    ) -> Result<Menu, Error>;
 
     /// Reads the sections that shoppers see on a page.
     #[get("/sections", public)]

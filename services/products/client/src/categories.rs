@@ -28,22 +28,22 @@ pub struct Category {
     pub updated_at: DateTime<Utc>,
     /// Unique name for URLs. A rename does not change it.
     // Empty in a response that a release without slugs stored.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "String::is_empty")]
     pub slug: String,
     /// Its image: a path on the gateway, or an https URL.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub image_url: Option<String>,
-    /// Sanitised HTML; null if the description is plain text.
-    #[serde(default)]
+    /// Sanitised HTML; absent if the description is plain text.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub description_html: Option<String>,
     /// The order of its products in a list without a sort order or search text.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sort: Option<CategorySort>,
     /// The product groups that come first in the manual order.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub product_order: Vec<ProductGroupId>,
     /// Products that match are members, besides those assigned by hand.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub rules: Option<CategoryRules>,
 }
 

@@ -118,7 +118,7 @@ async fn pages_of_categories_survive_writes() {
             (high, format!("Zz {high}")),
         ];
         for (id, name) in others {
-            copy_row(&shop.owner, "catalog.categories", "id", last, json!({"id": id, "name": name})).await;
+            copy_row(&shop.owner, "catalog.categories", "id", last, json!({"id": id, "name": name, "slug": id})).await;
         }
         shop.owner.execute("UPDATE catalog.categories SET description = 'new'", &[]).await.unwrap();
     })

@@ -1,5 +1,7 @@
 //! Rules for applying changes to the stored settings, and the stored settings to the defaults.
 
+use std::collections::BTreeSet;
+
 use serde_json::{Value, json};
 use service::Error;
 use shop_settings::{Shop, ShopChanges};
@@ -68,8 +70,13 @@ fn merge(target: &mut Value, patch: &Value) {
 pub fn describe(old: &Shop, new: &Shop) -> Result<String, Error> {
     let old = serde_json::to_value(old).map_err(Error::internal)?;
     let new = serde_json::to_value(new).map_err(Error::internal)?;
-    let changed =
-        new.as_object().into_iter().flatten().filter(|(name, value)| *name != "revision" && old[*name] != **value);
+    // A setting with its default value can be absent.
+    let all: BTreeSet<&String> =
+        [&old, &new].into_iter().filter_map(Value::as_object).flat_map(|fields| fields.keys()).collect();
+    let changed = all
+        .into_iter()
+        .map(|name| (name, &new[name]))
+        .filter(|(name, value)| *name != "revision" && old[*name] != **value);
     let names: Vec<String> = changed
         .map(|(name, value)| if value.is_boolean() { format!("{name}: {value}") } else { name.clone() })
         .collect();

@@ -17,8 +17,10 @@ use crate::repository::{categories, groups};
 macro_rules! categories_by_name {
     () => {
         "SELECT id, parent_id, name FROM categories
-         WHERE (fold_text(name) COLLATE \"C\") = ANY (ARRAY(SELECT fold_text(wanted) FROM unnest($1::text[]) AS wanted))
-           AND deleted_at IS NULL"
+         WHERE id = ANY (ARRAY(SELECT named.id FROM unnest($1::text[]) AS wanted, LATERAL (
+                 SELECT id FROM categories WHERE fold_text(name) COLLATE \"C\" = fold_text(wanted) AND deleted_at IS NULL
+                 ORDER BY id OFFSET 0) AS named))
+           AND num_nulls(deleted_at) = 1"
     };
 }
 
