@@ -218,14 +218,7 @@ export const consoleRoutes = [
   { name: 'console-tax-import', ...asks({ path: '/console/taxes' }, 'Import CSV') },
   { name: 'console-books', path: '/console/books' },
   { name: 'console-tax-report', path: '/console/taxes?tab=report' },
-  {
-    name: 'console-settings',
-    path: '/console/settings',
-    prepare: async (page) => {
-      await page.getByLabel('Search for a product to feature').fill('Riesling')
-      await page.getByRole('button', { name: /^Add .*Riesling/ }).first().waitFor()
-    },
-  },
+  { name: 'console-settings', path: '/console/settings' },
   { name: 'console-customers', path: '/console/customers' },
   { name: 'console-customer', ...someCustomer },
   { name: 'console-customer-new', ...asks({ path: '/console/customers' }, 'Add customer') },

@@ -160,7 +160,7 @@ test('previews HTML only after the server has sanitised it', () =>
     assert.ok(await button(page, 'Show editor').isDisabled())
     await save(page)
     await button(page, 'Show editor').click()
-    assert.equal(await page.getByRole('textbox', { name: 'Description' }).innerHTML(), '<h3>Care</h3>')
+    assert.equal(await page.getByRole('textbox', { name: 'Description', exact: true }).innerHTML(), '<h3>Care</h3>')
   }))
 
 const withImportPage = (work) => visitConsole(shop, '/console/products/import', work)
