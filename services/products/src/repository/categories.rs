@@ -69,11 +69,11 @@ database::statements! {
         WHERE id = ANY($1) AND num_nulls(deleted_at) = 1 AND (sort IS NOT NULL OR id IN (SELECT id FROM ruled))");
     /// Inserts a category. A trigger generates a missing slug.
     INSERT = concat!("INSERT INTO categories (id, slug, ", edited_columns!(), ")
-        SELECT id, nullif(slug, ''), ", edited_columns!(), " FROM jsonb_populate_record(NULL::categories, $1)
+        SELECT id, nullif(slug, ''), ", edited_columns!(), " FROM jsonb_populate_record(NULL::categories, jsonb_build_object('product_order', '[]'::jsonb) || $1::jsonb)
         RETURNING ", columns!());
     /// Updates a category.
     UPDATE = concat!("UPDATE categories SET updated_at = now(), (slug, ", edited_columns!(), ")
-            = (SELECT nullif(slug, ''), ", edited_columns!(), " FROM jsonb_populate_record(NULL::categories, $2))
+            = (SELECT nullif(slug, ''), ", edited_columns!(), " FROM jsonb_populate_record(NULL::categories, jsonb_build_object('product_order', '[]'::jsonb) || $2::jsonb))
         WHERE id = $1 RETURNING ", columns!());
     /// Updates the category name stored in products. Locks them in id order, as sales do.
     RENAME_IN_PRODUCTS = "UPDATE products SET category_name = $2 WHERE id = ANY (ARRAY(

@@ -3219,6 +3219,40 @@ export type introspection = {
         "isOneOf": false
       },
       {
+        "kind": "OBJECT",
+        "name": "ConfirmNewsletterPayload",
+        "fields": [
+          {
+            "name": "accepted",
+            "type": {
+              "kind": "SCALAR",
+              "name": "Boolean"
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
+            "name": "userErrors",
+            "type": {
+              "kind": "NON_NULL",
+              "ofType": {
+                "kind": "LIST",
+                "ofType": {
+                  "kind": "NON_NULL",
+                  "ofType": {
+                    "kind": "OBJECT",
+                    "name": "UserError"
+                  }
+                }
+              }
+            },
+            "args": [],
+            "isDeprecated": false
+          }
+        ],
+        "interfaces": []
+      },
+      {
         "kind": "INPUT_OBJECT",
         "name": "ConfirmTotpSetupInput",
         "inputFields": [
@@ -3907,13 +3941,6 @@ export type introspection = {
             }
           },
           {
-            "name": "idempotencyKey",
-            "type": {
-              "kind": "SCALAR",
-              "name": "String"
-            }
-          },
-          {
             "name": "slug",
             "type": {
               "kind": "SCALAR",
@@ -3959,6 +3986,13 @@ export type introspection = {
             "type": {
               "kind": "INPUT_OBJECT",
               "name": "CategoryRulesInput"
+            }
+          },
+          {
+            "name": "idempotencyKey",
+            "type": {
+              "kind": "SCALAR",
+              "name": "String"
             }
           }
         ],
@@ -8707,40 +8741,6 @@ export type introspection = {
       },
       {
         "kind": "OBJECT",
-        "name": "FormPayload",
-        "fields": [
-          {
-            "name": "accepted",
-            "type": {
-              "kind": "SCALAR",
-              "name": "Boolean"
-            },
-            "args": [],
-            "isDeprecated": false
-          },
-          {
-            "name": "userErrors",
-            "type": {
-              "kind": "NON_NULL",
-              "ofType": {
-                "kind": "LIST",
-                "ofType": {
-                  "kind": "NON_NULL",
-                  "ofType": {
-                    "kind": "OBJECT",
-                    "name": "UserError"
-                  }
-                }
-              }
-            },
-            "args": [],
-            "isDeprecated": false
-          }
-        ],
-        "interfaces": []
-      },
-      {
-        "kind": "OBJECT",
         "name": "Fulfillment",
         "fields": [
           {
@@ -11869,7 +11869,7 @@ export type introspection = {
               "kind": "NON_NULL",
               "ofType": {
                 "kind": "OBJECT",
-                "name": "FormPayload"
+                "name": "ConfirmNewsletterPayload"
               }
             },
             "args": [
@@ -13697,7 +13697,7 @@ export type introspection = {
               "kind": "NON_NULL",
               "ofType": {
                 "kind": "OBJECT",
-                "name": "FormPayload"
+                "name": "SendContactMessagePayload"
               }
             },
             "args": [
@@ -13924,7 +13924,7 @@ export type introspection = {
               "kind": "NON_NULL",
               "ofType": {
                 "kind": "OBJECT",
-                "name": "FormPayload"
+                "name": "SubscribeToNewsletterPayload"
               }
             },
             "args": [
@@ -18276,6 +18276,13 @@ export type introspection = {
             }
           },
           {
+            "name": "categorySlug",
+            "type": {
+              "kind": "SCALAR",
+              "name": "String"
+            }
+          },
+          {
             "name": "categoryIds",
             "type": {
               "kind": "LIST",
@@ -18388,13 +18395,6 @@ export type introspection = {
             "type": {
               "kind": "SCALAR",
               "name": "Int"
-            }
-          },
-          {
-            "name": "categorySlug",
-            "type": {
-              "kind": "SCALAR",
-              "name": "String"
             }
           }
         ],
@@ -26722,6 +26722,40 @@ export type introspection = {
         "isOneOf": false
       },
       {
+        "kind": "OBJECT",
+        "name": "SendContactMessagePayload",
+        "fields": [
+          {
+            "name": "accepted",
+            "type": {
+              "kind": "SCALAR",
+              "name": "Boolean"
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
+            "name": "userErrors",
+            "type": {
+              "kind": "NON_NULL",
+              "ofType": {
+                "kind": "LIST",
+                "ofType": {
+                  "kind": "NON_NULL",
+                  "ofType": {
+                    "kind": "OBJECT",
+                    "name": "UserError"
+                  }
+                }
+              }
+            },
+            "args": [],
+            "isDeprecated": false
+          }
+        ],
+        "interfaces": []
+      },
+      {
         "kind": "INPUT_OBJECT",
         "name": "SendPoisonMessageInput",
         "inputFields": [
@@ -28961,6 +28995,40 @@ export type introspection = {
       },
       {
         "kind": "OBJECT",
+        "name": "SubscribeToNewsletterPayload",
+        "fields": [
+          {
+            "name": "accepted",
+            "type": {
+              "kind": "SCALAR",
+              "name": "Boolean"
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
+            "name": "userErrors",
+            "type": {
+              "kind": "NON_NULL",
+              "ofType": {
+                "kind": "LIST",
+                "ofType": {
+                  "kind": "NON_NULL",
+                  "ofType": {
+                    "kind": "OBJECT",
+                    "name": "UserError"
+                  }
+                }
+              }
+            },
+            "args": [],
+            "isDeprecated": false
+          }
+        ],
+        "interfaces": []
+      },
+      {
+        "kind": "OBJECT",
         "name": "Subscription",
         "fields": [
           {
@@ -30672,13 +30740,6 @@ export type introspection = {
             }
           },
           {
-            "name": "idempotencyKey",
-            "type": {
-              "kind": "SCALAR",
-              "name": "String"
-            }
-          },
-          {
             "name": "slug",
             "type": {
               "kind": "SCALAR",
@@ -30724,6 +30785,13 @@ export type introspection = {
             "type": {
               "kind": "INPUT_OBJECT",
               "name": "CategoryRulesInput"
+            }
+          },
+          {
+            "name": "idempotencyKey",
+            "type": {
+              "kind": "SCALAR",
+              "name": "String"
             }
           }
         ],
@@ -31520,6 +31588,46 @@ export type introspection = {
             }
           },
           {
+            "name": "seoTitle",
+            "type": {
+              "kind": "SCALAR",
+              "name": "String"
+            }
+          },
+          {
+            "name": "seoDescription",
+            "type": {
+              "kind": "SCALAR",
+              "name": "String"
+            }
+          },
+          {
+            "name": "imageAlts",
+            "type": {
+              "kind": "LIST",
+              "ofType": {
+                "kind": "NON_NULL",
+                "ofType": {
+                  "kind": "INPUT_OBJECT",
+                  "name": "ImageAltInput"
+                }
+              }
+            }
+          },
+          {
+            "name": "swatches",
+            "type": {
+              "kind": "LIST",
+              "ofType": {
+                "kind": "NON_NULL",
+                "ofType": {
+                  "kind": "INPUT_OBJECT",
+                  "name": "SwatchInput"
+                }
+              }
+            }
+          },
+          {
             "name": "tags",
             "type": {
               "kind": "LIST",
@@ -31590,46 +31698,6 @@ export type introspection = {
             "type": {
               "kind": "SCALAR",
               "name": "String"
-            }
-          },
-          {
-            "name": "seoTitle",
-            "type": {
-              "kind": "SCALAR",
-              "name": "String"
-            }
-          },
-          {
-            "name": "seoDescription",
-            "type": {
-              "kind": "SCALAR",
-              "name": "String"
-            }
-          },
-          {
-            "name": "imageAlts",
-            "type": {
-              "kind": "LIST",
-              "ofType": {
-                "kind": "NON_NULL",
-                "ofType": {
-                  "kind": "INPUT_OBJECT",
-                  "name": "ImageAltInput"
-                }
-              }
-            }
-          },
-          {
-            "name": "swatches",
-            "type": {
-              "kind": "LIST",
-              "ofType": {
-                "kind": "NON_NULL",
-                "ofType": {
-                  "kind": "INPUT_OBJECT",
-                  "name": "SwatchInput"
-                }
-              }
             }
           }
         ],
@@ -32520,6 +32588,20 @@ export type introspection = {
             }
           },
           {
+            "name": "theme",
+            "type": {
+              "kind": "INPUT_OBJECT",
+              "name": "ThemeInput"
+            }
+          },
+          {
+            "name": "passwordPage",
+            "type": {
+              "kind": "INPUT_OBJECT",
+              "name": "PasswordPageInput"
+            }
+          },
+          {
             "name": "bankTransfer",
             "type": {
               "kind": "INPUT_OBJECT",
@@ -32586,20 +32668,6 @@ export type introspection = {
             "type": {
               "kind": "SCALAR",
               "name": "String"
-            }
-          },
-          {
-            "name": "theme",
-            "type": {
-              "kind": "INPUT_OBJECT",
-              "name": "ThemeInput"
-            }
-          },
-          {
-            "name": "passwordPage",
-            "type": {
-              "kind": "INPUT_OBJECT",
-              "name": "PasswordPageInput"
             }
           }
         ],
