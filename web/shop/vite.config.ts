@@ -105,6 +105,9 @@ export default defineConfig({
     environment: 'happy-dom',
     include: ['src/**/*.test.ts'],
     setupFiles: ['src/testSetup.ts'],
+    // Compiling a lazily imported component takes many seconds on a busy host.
+    hookTimeout: 60_000,
+    testTimeout: 30_000,
     // Each file gets its own VM context, which is much cheaper than its own process.
     pool: 'vmThreads',
     // With one worker, the default on two cores, Vitest 4 runs all files in one context, where they share mocks and modules.

@@ -124,7 +124,7 @@ fn vary(body: &mut Value) -> bool {
         return true;
     }
     members.iter_mut().any(|(name, value)| match value {
-        Value::String(text) if FREE.contains(&name.as_str()) => {
+        Value::String(text) if FREE.contains(&name.as_str()) || (name == "to" && text.starts_with('/')) => {
             text.push('x');
             true
         }
@@ -152,6 +152,9 @@ fn vary(body: &mut Value) -> bool {
         }
         Value::Object(_) => vary(value),
         Value::Array(list) if ["orders", "metadata"].contains(&name.as_str()) => list.iter_mut().any(vary),
+        Value::Array(list) if name == "sources" || list.iter().any(|one| one["link"].is_object()) => {
+            list.pop().is_some()
+        }
         Value::Array(ids) if name == "user_ids" || name == "add" => ids.pop().is_some(),
         _ => false,
     })
