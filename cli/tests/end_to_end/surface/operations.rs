@@ -299,7 +299,7 @@ fn products() -> Vec<Rule> {
         post("products", "/redirects", staff(CatalogueWrite))
             .body(json!({"from": "/$unique", "to": "/products"}))
             .responds(201),
-        delete("products", "/redirects/{id}", staff(CatalogueWrite)).at("/redirects/$redirect"),
+        delete("products", "/redirects/{id}", staff(CatalogueWrite)).at("/redirects/$redirect").responds(200),
         post("products", "/redirects/lookup", PUBLIC).body(json!({"paths": ["/old"]})),
         get("products", "/categories/by-slug", PUBLIC).at("/categories/by-slug?slug=$category_slug"),
         get("products", "/categories/largest", PUBLIC),
