@@ -155,12 +155,8 @@ impl PostgresServer {
         remove_unfinished(data).await?;
         let random = folder::new_secret();
         let unfinished = data.with_extension(format!("{UNFINISHED}-{}", &random[..8]));
-        let password = self.folder().join("password.initdb");
-        folder::write_secret(&password, &folder::secret(&self.password_file())?)?;
         let password_for_initdb = data.with_file_name("password.initdb");
-        if password_for_initdb != password {
-            std::fs::rename(&password, &password_for_initdb).map_err(Error::file("move", &password))?;
-        }
+        folder::write_secret(&password_for_initdb, &folder::secret(&self.password_file())?)?;
         if let Some(user) = user {
             nix::unistd::chown(&password_for_initdb, Some(user.uid.into()), Some(user.gid.into()))
                 .map_err(|e| Error::file("change the owner of", &password_for_initdb)(e.into()))?;
