@@ -65,7 +65,7 @@ watch(
     </template>
     <template v-if="cart && count > 0" #footer>
       <div class="min-h-8"><DrawerTotal :cart="cart" :settling="isSettling" /></div>
-      <PriceNote :currency-code="cart.total.currencyCode" class="text-right" />
+      <PriceNote v-if="cart.items.some(({ product }) => !product?.giftCard)" :currency-code="cart.total.currencyCode" class="text-right" />
       <div class="mt-4 grid grid-cols-2 gap-3">
         <UButton :to="{ name: 'cart' }" color="neutral" variant="outline" size="lg" block @click="isOpen = false">
           {{ $t('cart.show') }}

@@ -9,6 +9,7 @@ import UnpaidOrders from '@/checkout/UnpaidOrders.vue'
 import { useCartPrices } from '@/checkout/useCartPrices'
 import { useDestinations } from '@/checkout/useDestinations'
 import { useEntered } from '@/checkout/useEntered'
+import { useGiftCards } from '@/checkout/useGiftCards'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
@@ -27,6 +28,7 @@ const { t } = useI18n()
 const { money } = useFormat()
 const { destinations } = useDestinations()
 const entered = useEntered()
+const giftCards = useGiftCards(cart)
 const { priced, prices, isBusy, error: pricesFault } = useCartPrices(cart)
 const codes = computed(() => priced.value?.discountCodes ?? [])
 /** An applied code that lowers no item's price is for shipping, which only the checkout can price. */
@@ -72,7 +74,7 @@ onMounted(refresh)
             <span class="shrink-0">{{ $t('cart.count', count) }}</span>
             <span class="text-right text-sm">{{ shippingText }}</span>
           </p>
-          <DiscountCodes :key="cart.id" :cart-id="cart.id" :codes="codes" class="border-t border-default py-4" />
+          <DiscountCodes :key="cart.id" :cart-id="cart.id" :codes="codes" :gift-cards="giftCards" class="border-t border-default py-4" />
           <ActionErrors :errors="[]" :fault="pricesFault" domain="checkout" class="mb-4" />
           <PriceBreakdown
             v-if="prices"
@@ -81,7 +83,7 @@ onMounted(refresh)
             :total-label="outlook?.isTaxAdded ? $t('checkout.outlook.beforeTax') : undefined"
             class="border-t border-default py-4"
           />
-          <PriceNote :currency-code="cart.total.currencyCode" tax-only class="-mt-3 mb-4 text-right" />
+          <PriceNote v-if="cart.items.some(({ product }) => !product?.giftCard)" :currency-code="cart.total.currencyCode" tax-only class="-mt-3 mb-4 text-right" />
           <p v-if="needsALook" class="mb-4 text-sm text-warning">{{ $t('cart.needsALook') }}</p>
           <UButton :to="{ name: 'checkout' }" size="xl" block :disabled="isSettling">{{ $t('cart.checkout') }}</UButton>
           <p class="mt-4 text-sm text-muted">{{ $t('cart.notHeld') }}</p>

@@ -29,6 +29,7 @@ export const CartFields = graphql(`
         id
         imageUrl
         draft
+        giftCard
         stockQuantity
         stockPolicy
         inStock

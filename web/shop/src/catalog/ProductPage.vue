@@ -81,7 +81,8 @@ useStructuredData(() => product.value && structuredProduct(product.value, detail
               <SalePrice :price="variant.price" :compare-at-price="variant.compareAtPrice" class="text-heading" />
               <UnitPrice v-if="variant.unitPrice" :value="variant.unitPrice" />
             </p>
-            <PriceNote :currency-code="variant.price.currencyCode" class="mt-1" />
+            <p v-if="variant.giftCard" class="mt-1 text-sm text-muted">{{ $t('catalog.price.giftCard') }}</p>
+            <PriceNote v-else :currency-code="variant.price.currencyCode" class="mt-1" />
             <p v-if="variant.lowestPriorPrice" class="mt-1 text-sm text-muted">
               {{ $t('catalog.price.lowestPrior', { price: money(variant.lowestPriorPrice) }) }}
             </p>

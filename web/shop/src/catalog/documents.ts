@@ -165,6 +165,7 @@ export const ProductQuery = graphql(`
         name
         sku
         draft
+        giftCard
         brand
         imageUrl
         stockQuantity

@@ -9,6 +9,7 @@ const variant: Variant = {
   sku: 'W-1',
   barcode: '12345678',
   draft: false,
+  giftCard: false,
   brand: null,
   options: [],
   price: { amount: '12.90', currencyCode: 'EUR' },

@@ -21,7 +21,7 @@ const { t } = useI18n()
 const { user } = useSession()
 const { shop } = useShop()
 const errorText = useErrorText('checkout')
-const { form, entered, reach, methods, paymentMethod, errors, isUnderWay, placeOrder } = props.checkout
+const { form, entered, reach, payment, paymentMethod, errors, isUnderWay, placeOrder } = props.checkout
 const { methodId, options, chosen, isUnavailable } = props.checkout.shipping
 const { saved, canSave } = props.checkout.addresses
 
@@ -84,7 +84,7 @@ const preventSubmit = (event: KeyboardEvent) => void (event.target instanceof HT
         :error="unavailableText ?? errorAt('shippingMethodId')"
         @update:model-value="methodId = $event"
       />
-      <PaymentChoice v-model="paymentMethod" :methods="methods" :error="errorAt('paymentMethod')" />
+      <PaymentChoice v-model="paymentMethod" :payment="payment" :error="errorAt('paymentMethod')" />
       <UFormField name="note" :label="$t('checkout.note')" :hint="$t('ui.optional')">
         <UTextarea v-model="entered.note" :rows="2" :maxrows="8" autoresize size="lg" autocomplete="off" class="w-full" />
       </UFormField>

@@ -22,7 +22,7 @@ const { error, fetching, refresh, joinHidden, unmerged } = useCart()
 // A login on the way here may have left the guest's items behind.
 onMounted(joinHidden)
 const checkout = useCheckout()
-const { cart, isUnderWay, errors, isReachKnown, charges, prices, codes, taxKind, quoteFault, refreshQuote } = checkout
+const { cart, isUnderWay, errors, isReachKnown, charges, prices, codes, giftCards, split, payment, taxKind, quoteFault, refreshQuote } = checkout
 const formId = useId()
 
 const summary = computed(
@@ -52,7 +52,7 @@ watch(useSession().user, (now, before) => void (before && before.id !== now?.id 
         <div class="min-w-0">
           <CartUnmerged v-if="unmerged && !isUnderWay" v-bind="unmerged" class="mb-8" />
           <SummaryToggle v-if="summary" :total="charges && charges.total" class="mb-8 lg:hidden">
-            <CheckoutSummary v-bind="summary" class="pb-4" />
+            <CheckoutSummary v-bind="summary" :split="split" class="pb-4" />
           </SummaryToggle>
           <CheckoutForm :id="formId" :checkout="checkout" />
         </div>
@@ -60,8 +60,15 @@ watch(useSession().user, (now, before) => void (before && before.id !== now?.id 
         <section :aria-label="$t('checkout.summary')" class="min-w-0 lg:sticky lg:top-24">
           <template v-if="summary">
             <h2 class="mb-4 text-xl font-semibold text-highlighted">{{ $t('checkout.summary') }}</h2>
-            <CheckoutSummary v-bind="summary">
-              <DiscountCodes :cart-id="summary.cart.id" :codes="codes" :disabled="isUnderWay" class="mt-5 border-t border-default pt-4" />
+            <CheckoutSummary v-bind="summary" :split="split">
+              <DiscountCodes
+                :cart-id="summary.cart.id"
+                :codes="codes"
+                :gift-cards="giftCards"
+                :label="payment.options.value?.giftCards ? $t('checkout.giftCards.label') : undefined"
+                :disabled="isUnderWay"
+                class="mt-5 border-t border-default pt-4"
+              />
             </CheckoutSummary>
           </template>
           <p role="status" class="sr-only">{{ charges ? $t('checkout.charges.announcement', { total: money(charges.total) }) : '' }}</p>

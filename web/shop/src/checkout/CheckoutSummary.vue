@@ -4,12 +4,14 @@ import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import MetadataList from '@/ui/MetadataList.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import ProductImage from '@/ui/ProductImage.vue'
+import AmountRows from './AmountRows.vue'
 import type { Prices } from './breakdown'
 import type { TaxKind } from './destinations'
+import type { Split } from './giftCards'
 import PriceBreakdown from './PriceBreakdown.vue'
 
 /** The order summary: items, the slot, and prices for the entered address. */
-defineProps<{ cart: Cart; prices: Prices; busy: boolean; taxKind: TaxKind }>()
+defineProps<{ cart: Cart; prices: Prices; busy: boolean; taxKind: TaxKind; split?: Split }>()
 const catalogLanguage = useCatalogLanguage()
 </script>
 
@@ -28,5 +30,13 @@ const catalogLanguage = useCatalogLanguage()
     </ul>
     <slot />
     <PriceBreakdown :prices="prices" :busy="busy" :expected-tax="taxKind" class="mt-5 border-t border-default pt-4" />
+    <AmountRows
+      v-if="split?.shares.length && prices.total"
+      :deductions="split.shares.map(({ lastCharacters, amount }) => ({ label: $t('checkout.giftCards.one', { lastCharacters }), amount }))"
+      :label="$t('checkout.giftCards.left')"
+      :result="split.left"
+      :busy="busy"
+      class="mt-4"
+    />
   </div>
 </template>

@@ -8,17 +8,18 @@ import ActionErrors from '@/ui/ActionErrors.vue'
 import { useFormat } from '@/ui/useFormat'
 import BlockingCodes from './BlockingCodes.vue'
 import { limitOf, waitText } from './limits'
+import { isManual } from './paymentMethods'
 import TermsNotice from './TermsNotice.vue'
 import type { Checkout } from './useCheckout'
 import { isDiscountError } from './useDiscountCodes'
 
 /** The button that submits the checkout's form, with the terms and the errors that belong to no field. */
 const props = defineProps<{ checkout: Checkout; formId: string }>()
-const { cart, total, pages, methods, paymentMethod, blocking, errors, fault, isUnconfirmed, isUnderWay } = props.checkout
+const { cart, total, pages, methods, paymentMethod, giftCards, split, blocking, errors, fault, isUnconfirmed, isUnderWay } = props.checkout
 const { t, locale } = useI18n()
 const { money } = useFormat()
 
-const BUTTONS: Record<string, string> = { bank_transfer: 'byTransfer', none: 'free' }
+const BUTTONS: Record<string, string> = { gift_card: 'byGiftCard', none: 'free' }
 
 const needsALook = computed(() => cart.value?.items.some((line) => warningsOf(line).length > 0))
 const isQuoting = computed(() => total.value === undefined && !fault.value)
@@ -28,7 +29,8 @@ const limit = computed(() => limitOf(fault.value))
 const label = computed(() => {
   if (isUnconfirmed.value) return t('checkout.order.again')
   if (isUnderWay.value) return t('checkout.order.sending')
-  if (total.value) return t(`checkout.order.${BUTTONS[paymentMethod.value ?? ''] ?? 'pay'}`, { total: money(total.value) })
+  const button = isManual(paymentMethod.value) ? 'payLater' : (BUTTONS[paymentMethod.value ?? ''] ?? 'pay')
+  if (total.value) return t(`checkout.order.${button}`, { total: money(split.value?.left ?? total.value) })
   if (total.value === null) return t('checkout.order.undeliverable')
   return t(isQuoting.value ? 'checkout.order.calculating' : 'ui.retry')
 })
@@ -39,6 +41,7 @@ const label = computed(() => {
     <TermsNotice v-if="pages" :pages="pages" />
     <BlockingCodes v-if="cart && blocking.length > 0" :cart-id="cart.id" :codes="blocking" class="mt-6" />
     <p v-if="cart?.items.some(loweredPrice)" class="mt-6 text-sm text-muted">{{ $t('checkout.order.lowered') }}</p>
+    <p v-if="giftCards.hasChanged.value" role="alert" class="mt-6 text-sm text-warning">{{ $t('checkout.giftCards.changed') }}</p>
     <p v-if="needsALook && !isUnderWay" class="mt-6 text-sm text-warning">
       {{ $t('checkout.order.needsALook') }}
       <RouterLink :to="{ name: 'cart' }" class="font-medium underline underline-offset-4">{{ $t('checkout.order.toCart') }}</RouterLink>
@@ -65,7 +68,7 @@ const label = computed(() => {
     >
       {{ label }}
     </UButton>
-    <p v-if="paymentMethod === 'hosted' || paymentMethod === 'bank_transfer'" class="mt-3 text-sm text-muted">
+    <p v-if="$te(`checkout.methods.${paymentMethod}.next`)" class="mt-3 text-sm text-muted">
       {{ $t(`checkout.methods.${paymentMethod}.next`) }}
     </p>
     <p class="mt-3 text-sm text-muted">{{ $t('checkout.order.note') }}</p>

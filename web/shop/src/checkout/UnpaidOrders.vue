@@ -10,9 +10,9 @@ const orders = useUnpaidOrders()
 
 <template>
   <ul v-if="orders.length > 0" class="space-y-5">
-    <li v-for="{ id, number, total } in orders" :key="id" class="border-l-2 border-primary py-1 pl-4 text-sm">
+    <li v-for="{ id, number, balanceDue } in orders" :key="id" class="border-l-2 border-primary py-1 pl-4 text-sm">
       <p class="font-medium text-highlighted">{{ $t('checkout.unpaid.title', { number }) }}</p>
-      <p class="mt-0.5 text-muted">{{ $t('checkout.unpaid.text', { total: money(total) }) }}</p>
+      <p class="mt-0.5 text-muted">{{ $t('checkout.unpaid.text', { total: money(balanceDue) }) }}</p>
       <div class="mt-3 flex flex-wrap gap-3">
         <UButton :to="{ name: 'order', params: { id } }" @click="intendToPay(id)">{{ $t('checkout.unpaid.resume') }}</UButton>
         <UButton :to="{ name: 'order', params: { id } }" color="neutral" variant="outline">{{ $t('checkout.unpaid.view') }}</UButton>

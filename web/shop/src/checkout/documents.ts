@@ -325,6 +325,25 @@ export const RemoveDiscountCodeMutation = graphql(`
   }
 `)
 
+export const CheckGiftCardMutation = graphql(`
+  mutation CheckGiftCard($input: CheckGiftCardInput!) {
+    checkGiftCard(input: $input) {
+      giftCard {
+        lastCharacters
+        balance {
+          amount
+          currencyCode
+        }
+      }
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
 export const CheckoutMutation = graphql(`
   mutation Checkout($input: CheckoutInput!) {
     checkout(input: $input) {
@@ -345,8 +364,23 @@ export const PaymentOptionsQuery = graphql(`
   query PaymentOptions {
     paymentOptions {
       hosted
+      otherMethods
+      paypal
       bankTransfer
+      cashOnDelivery
+      payAtPickup
+      giftCards
       testCards
+    }
+    shop {
+      id
+      cashOnDelivery {
+        countryCodes
+        maxTotal {
+          amount
+          currencyCode
+        }
+      }
     }
   }
 `)
@@ -362,7 +396,8 @@ export const UnpaidOrdersQuery = graphql(`
             number
             awaitingPayment
             paymentMethodKind
-            total {
+            paymentProcessing
+            balanceDue {
               amount
               currencyCode
             }

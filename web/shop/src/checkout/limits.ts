@@ -1,6 +1,6 @@
 import type { CombinedError } from '@urql/core'
 
-const LIMITS = ['TOO_MANY_GUESTS', 'TOO_MANY_DECLINED_PAYMENTS', 'RATE_LIMITED']
+const LIMITS = ['TOO_MANY_GUESTS', 'TOO_MANY_DECLINED_PAYMENTS', 'TOO_MANY_GIFT_CARD_ATTEMPTS', 'RATE_LIMITED']
 
 /** The limit that refused a request, if one did, and the seconds until a retry. */
 export function limitOf(fault: CombinedError | undefined) {

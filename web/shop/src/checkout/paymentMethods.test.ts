@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { offeredMethods } from './paymentMethods'
+import { obstacleTo, offeredMethods } from './paymentMethods'
+import type { PaymentMethod, Purchase } from './paymentMethods'
 
 const ALL = { hosted: true, bankTransfer: true, testCards: true }
 
@@ -12,4 +13,20 @@ it('the demo defaults to a test card, and any other shop to the hosted page', ()
 it('only what the shop accepts is offered', () => {
   expect(offeredMethods({ ...ALL, testCards: false }, true)).toEqual(['hosted', 'bank_transfer'])
   expect(offeredMethods({ hosted: false, bankTransfer: false, testCards: false }, false)).toEqual([])
+})
+
+it.each<[PaymentMethod, Partial<Purchase>, string | null]>([
+  ['cash_on_delivery', {}, null],
+  ['cash_on_delivery', { total: { amount: '100.01', currencyCode: 'EUR' } }, 'total'],
+  ['cash_on_delivery', { total: { amount: '1.00', currencyCode: 'USD' } }, 'total'],
+  ['cash_on_delivery', { countryCode: 'AT' }, 'country'],
+  ['cash_on_delivery', { handover: 'pickup' }, 'shipping'],
+  ['cash_on_delivery', { buysGiftCards: true }, 'giftCards'],
+  ['pay_at_pickup', {}, 'pickup'],
+  ['pay_at_pickup', { handover: 'pickup', countryCode: 'AT' }, null],
+  ['paypal', { buysGiftCards: true }, null],
+])('the obstacle to %s for %j is %s', (method, change, obstacle) => {
+  const total = { amount: '100.00', currencyCode: 'EUR' }
+  const purchase: Purchase = { total, countryCode: 'DE', handover: 'shipping', buysGiftCards: false, ...change }
+  expect(obstacleTo(method, purchase, { countryCodes: ['DE'], maxTotal: total })).toBe(obstacle)
 })

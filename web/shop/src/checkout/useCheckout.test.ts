@@ -40,7 +40,8 @@ function respondTo(operationName: string, cart: object | string | null) {
 }
 
 /** Mounts the checkout of a customer with a filled cart. The mock shop can lose or delay responses. */
-async function checkingOut(shop: { losesResponses: boolean; takesMs?: number; cartId?: string | null }) {
+async function checkingOut(shop: { losesResponses: boolean; takesMs?: number; cartId?: string | null; cardBalance?: string }) {
+  const inputs: object[] = []
   const keys: string[] = []
   const quoted: string[] = []
   const router = createRouter({ history: createMemoryHistory(), routes })
@@ -53,6 +54,9 @@ async function checkingOut(shop: { losesResponses: boolean; takesMs?: number; ca
       await new Promise((resolve) => setTimeout(resolve, shop.takesMs ?? 0))
       const result = respondTo(operationName, cartOf(shop.cartId))
       if (result) return result
+      const giftCard = { lastCharacters: 'AB12', balance: { ...TOTAL, amount: shop.cardBalance } }
+      if (operationName === 'CheckGiftCard') return { checkGiftCard: { giftCard, userErrors: [] } }
+      inputs.push(variables.input)
       keys.push(variables.input.idempotencyKey)
       if (shop.losesResponses) throw new TypeError('the connection was lost')
       return { checkout: { order: { id: 'an-order', status: 'PENDING' }, userErrors: [] } }
@@ -61,7 +65,7 @@ async function checkingOut(shop: { losesResponses: boolean; takesMs?: number; ca
   )
   // The cart loads first, and then its quote.
   await vi.advanceTimersByTimeAsync(2 * (shop.takesMs ?? 0) + 1)
-  return { ...used, keys, quoted, opened, path: () => router.currentRoute.value.path }
+  return { ...used, inputs, keys, quoted, opened, path: () => router.currentRoute.value.path }
 }
 
 describe('a checkout whose response is lost', () => {
@@ -209,5 +213,41 @@ describe('an order', () => {
 
     used.form.shipping.setCountry('AT')
     await vi.waitFor(() => expect(used.errors.value).toEqual([]))
+  })
+})
+
+describe('a checkout with two gift cards worth more than the order', () => {
+  beforeEach(() => {
+    vi.useFakeTimers()
+    sessionStorage.clear()
+    sessionStorage.setItem('prost.checkout', JSON.stringify({ address: ADA, paymentMethod: 'pm_card_visa' }))
+  })
+  afterEach(() => void vi.useRealTimers())
+
+  const finish = (work: Promise<unknown>) => Promise.all([work, vi.advanceTimersByTimeAsync(100)])
+
+  async function withCards() {
+    const shop = { losesResponses: false, cardBalance: '10.00' }
+    const checkout = await checkingOut(shop)
+    for (const code of ['FIRST', 'SECOND', 'SECOND']) await finish(checkout.giftCards.add(code))
+    return { ...checkout, shop }
+  }
+
+  it('needs no other payment, and keeps the cards only for a retry of that cart', async () => {
+    const { split, placeOrder, inputs, shop } = await withCards()
+    expect(split.value?.shares.map(({ amount }) => amount.amount)).toEqual(['10.00', '6.90'])
+    await finish(placeOrder())
+    expect(inputs).toMatchObject([{ paymentMethod: 'none', giftCardCodes: ['FIRST', 'SECOND'], expectedTotal: WITH_SHIPPING }])
+    expect((await checkingOut(shop)).giftCards.cards.value).toHaveLength(2)
+    expect((await checkingOut({ ...shop, cartId: 'next-cart' })).giftCards.cards.value).toEqual([])
+  })
+
+  it('shows the new amount instead of ordering if they were spent meanwhile', async () => {
+    const { split, placeOrder, inputs, shop, giftCards } = await withCards()
+    shop.cardBalance = '5.00'
+    await finish(placeOrder())
+    expect([inputs, giftCards.hasChanged.value, split.value?.left.amount]).toEqual([[], true, '6.90'])
+    await finish(placeOrder())
+    expect(inputs).toMatchObject([{ paymentMethod: 'pm_card_visa' }])
   })
 })

@@ -1,11 +1,16 @@
 import { computed, watch } from 'vue'
+import type { Cart } from '@/cart/useCart'
 import type { UserError } from '@/graphql/errors'
 import { usePageLinks } from '@/pages/usePageLinks'
 import { NOT_SERVED, ofAddress } from './address'
+import type { Prices } from './breakdown'
+import { splitTotal } from './giftCards'
+import type { Purchase } from './paymentMethods'
 import { useCheckoutForm } from './useCheckoutForm'
 import { useDelivery } from './useDelivery'
 import { blockingCodes, isDiscountError } from './useDiscountCodes'
 import { useEntered } from './useEntered'
+import { useGiftCards } from './useGiftCards'
 import { useKnownAddresses } from './useKnownAddresses'
 import { useOrdering } from './useOrdering'
 import { usePaymentMethods } from './usePaymentMethods'
@@ -22,11 +27,26 @@ function located(error: UserError): UserError {
 
 const outdatesQuote = (error: UserError) => ['CART_CHANGED', NOT_SERVED, 'SHIPPING_METHOD_UNAVAILABLE'].includes(error.code) || isDiscountError(error)
 
+function purchaseOf(cart: Cart | null, prices: Prices | undefined, countryCode: string): Purchase | undefined {
+  if (!cart || !prices) return undefined
+  const handover = prices.shippingMethod?.pickup ? 'pickup' : 'shipping'
+  const buysGiftCards = cart.items.some(({ product }) => product?.giftCard)
+  return { total: prices.total ?? cart.total, countryCode, handover: prices.requiresShipping ? handover : null, buysGiftCards }
+}
+
 /** The checkout page: its form, its quote, and the order that confirms both. */
 export function useCheckout() {
   const entered = useEntered()
   const ordering = useOrdering({
-    sending: ({ cartId }) => void Object.assign(entered.value, { email: undefined, sentCartId: cartId }),
+    // If a gift card was spent elsewhere, the other payment would be higher than the button says.
+    isCurrent: async (): Promise<boolean> => {
+      await giftCards.refresh()
+      return !giftCards.hasChanged.value
+    },
+    sending: ({ cartId }): void => {
+      Object.assign(entered.value, { email: undefined, sentCartId: cartId })
+      giftCards.markSent(cartId)
+    },
     placed: async ({ shippingAddress }): Promise<void> => {
       if (entered.value.saveAddress && addresses.canSave.value) await addresses.save(shippingAddress)
       entered.value.saveAddress = false
@@ -34,7 +54,8 @@ export function useCheckout() {
     refused: async (errors): Promise<void> => {
       if (errors.some(outdatesQuote)) await delivery.refreshQuote()
       if (errors.some(({ code }) => code === 'TERMS_CHANGED')) await refreshPages()
-      if (errors.some(({ code }) => code === 'PAYMENT_METHOD_UNAVAILABLE')) await refreshMethods()
+      if (errors.some(({ code }) => code === 'PAYMENT_METHOD_UNAVAILABLE')) await payment.refresh()
+      if (errors.some(({ code }) => code.startsWith('GIFT_CARD_'))) await giftCards.refresh()
     },
   })
   const { cart, isUnconfirmed, isUnderWay, userErrors } = ordering
@@ -42,7 +63,11 @@ export function useCheckout() {
   const addresses = useKnownAddresses(form.shipping)
   const delivery = useDelivery(cart, form.shipping, entered, isUnderWay)
   const { pages, error: pagesFault, refresh: refreshPages } = usePageLinks()
-  const { methods, refresh: refreshMethods } = usePaymentMethods(computed(() => delivery.prices.value?.total ?? cart.value?.total))
+  const giftCards = useGiftCards(cart)
+  const purchase = computed(() => purchaseOf(cart.value, delivery.prices.value, form.shipping.values.countryCode))
+  const split = computed(() => purchase.value && splitTotal(purchase.value.total, giftCards.cards.value))
+  const payment = usePaymentMethods(purchase, computed(() => split.value?.left))
+  const { methods } = payment
   const paymentMethod = computed({
     get: () => methods.value?.find((method) => method === entered.value.paymentMethod) ?? methods.value?.[0],
     set: (method) => (entered.value.paymentMethod = method ?? null),
@@ -51,7 +76,8 @@ export function useCheckout() {
   const total = computed(() => pages.value && methods.value && delivery.charges.value && delivery.charges.value.total)
 
   // Editing clears earlier errors.
-  watch([entered, codeChanges], () => void (isUnderWay.value || (userErrors.value = [])), { deep: true })
+  watch([entered, codeChanges, giftCards.cards], () => void (isUnderWay.value || (userErrors.value = [])), { deep: true })
+  watch(() => cart.value?.id, (id) => void (id && !isUnderWay.value && giftCards.refresh()), { immediate: true })
   watch(delivery.isGone, (gone) => void (gone && ordering.refreshCart()))
 
   async function placeOrder() {
@@ -62,7 +88,8 @@ export function useCheckout() {
     const input = {
       ...form.result(),
       cartId: cart.value.id,
-      paymentMethod: paymentMethod.value,
+      paymentMethod: paymentMethod.value === 'gift_card' ? 'none' : paymentMethod.value,
+      giftCardCodes: giftCards.cards.value.length > 0 ? giftCards.cards.value.map(({ code }) => code) : undefined,
       shippingMethodId: delivery.shipping.methodId.value ?? undefined,
       expectedTotal: { amount: total.value.amount, currencyCode: total.value.currencyCode },
       language: document.documentElement.lang,
@@ -76,7 +103,7 @@ export function useCheckout() {
   const blocking = computed(() => (isUnderWay.value ? [] : blockingCodes(delivery.codes.value, userErrors.value)))
   const fault = computed(() => ordering.fault.value ?? delivery.quoteFault.value ?? (pages.value ? undefined : pagesFault.value))
   const status = { isUnconfirmed, isUnderWay, errors, blocking, fault }
-  return { ...delivery, ...status, cart, entered, form, addresses, pages, methods, paymentMethod, total, placeOrder }
+  return { ...delivery, ...status, cart, entered, form, addresses, pages, methods, payment, paymentMethod, giftCards, split, total, placeOrder }
 }
 
 export type Checkout = ReturnType<typeof useCheckout>

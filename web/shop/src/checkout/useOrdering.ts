@@ -11,6 +11,7 @@ import type { Attempt } from '@/graphql/useAction'
 import { CheckoutMutation } from './documents'
 import { limitOf } from './limits'
 import { intendToPay } from './paymentIntent'
+import { hasPage } from './paymentMethods'
 import { useAttempt } from './useAttempt'
 import { useGuest } from './useGuest'
 import { contentOf } from './useQuote'
@@ -19,6 +20,8 @@ type Input = Omit<VariablesOf<typeof CheckoutMutation>['input'], 'idempotencyKey
 
 /** The page stays locked until each of these has finished. */
 interface Hooks {
+  /** Whether the page still shows what would be ordered. If not, nothing is sent. */
+  isCurrent: () => Promise<boolean>
   sending: (input: Input) => void
   placed: (input: Input) => Promise<unknown>
   refused: (errors: readonly UserError[]) => Promise<unknown>
@@ -63,12 +66,13 @@ export function useOrdering(hooks: Hooks) {
     if (anonymousCartId.value === input.cartId) anonymousCartId.value = null
     else void refresh()
     await hooks.placed(input)
-    if (input.paymentMethod === 'hosted') intendToPay(order.id)
+    if (hasPage(input.paymentMethod)) intendToPay(order.id)
     await router.replace({ name: 'order', params: { id: order.id } })
   }
 
   async function sendFirst(input: Input, email: string) {
     held.value = cart.value
+    if (!(await hooks.isCurrent())) return
     const failure = await identify(email)
     userErrors.value = failure?.errors ?? []
     fault.value = failure?.fault

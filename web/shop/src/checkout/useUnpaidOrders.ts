@@ -10,6 +10,6 @@ export function useUnpaidOrders() {
   return computed(() => {
     const me = data.value?.me
     const orders = me && me.id === user.value?.id ? me.orders.edges.map(({ node }) => node) : []
-    return orders.filter(({ awaitingPayment, paymentMethodKind }) => awaitingPayment && paymentMethodKind === 'HOSTED')
+    return orders.filter((order) => order.awaitingPayment && !order.paymentProcessing && order.paymentMethodKind === 'HOSTED')
   })
 }

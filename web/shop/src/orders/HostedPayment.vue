@@ -1,30 +1,27 @@
 <script setup lang="ts">
 import { toRef, watch } from 'vue'
-import { useRoute } from 'vue-router'
 import { useFormat } from '@/ui/useFormat'
 import { useHostedPayment } from './useHostedPayment'
-import type { PaymentPhase } from './useHostedPayment'
 import type { Order } from './useOrder'
 
 /** Takes the shopper to an unpaid order's payment page, and lets one who left it resume or cancel. */
-const props = defineProps<{ order: Order }>()
-const emit = defineEmits<{ phase: [phase: PaymentPhase]; cancel: [] }>()
+const props = defineProps<{ order: Order; hasReturned: boolean }>()
+const emit = defineEmits<{ redirecting: [isRedirecting: boolean]; cancel: [] }>()
 
 const { money, deadline } = useFormat()
-const hasReturned = useRoute().query.payment === 'returned'
 const isAwaited = toRef(() => props.order.awaitingPayment)
-const { phase, url, isLoading, open } = useHostedPayment(props.order.id, isAwaited, hasReturned)
-watch(phase, (now) => emit('phase', now), { immediate: true })
+const { isRedirecting, url, isLoading, open } = useHostedPayment(props.order.id, isAwaited)
+watch(isRedirecting, (now) => emit('redirecting', now), { immediate: true })
 </script>
 
 <template>
-  <div v-if="!phase" class="max-w-prose space-y-4">
+  <div v-if="!isRedirecting" class="max-w-prose space-y-4">
     <p v-if="hasReturned">{{ $t('orders.hosted.unconfirmed') }}</p>
     <p v-else-if="isAwaited && !url && !isLoading">{{ $t('orders.hosted.unavailable') }}</p>
     <p v-if="order.paymentDueAt" class="text-muted">{{ $t('orders.hosted.due', { at: deadline(order.paymentDueAt) }) }}</p>
     <div class="flex flex-wrap gap-3">
       <UButton v-if="url || isLoading" size="lg" :loading="isLoading" @click="open">
-        {{ $t('orders.hosted.resume', { total: money(order.total) }) }}
+        {{ $t('orders.hosted.resume', { total: money(order.balanceDue) }) }}
       </UButton>
       <UButton color="neutral" variant="outline" size="lg" @click="$emit('cancel')">{{ $t('orders.cancel.open') }}</UButton>
     </div>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { useQuery } from '@urql/vue'
-import { useTimeoutFn } from '@vueuse/core'
-import { computed, defineAsyncComponent, ref } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import { useRoute } from 'vue-router'
 import AddressLines from '@/checkout/AddressLines.vue'
 import ShippingMethodText from '@/checkout/ShippingMethodText.vue'
@@ -13,18 +12,19 @@ import BankTransfer from './BankTransfer.vue'
 import { LinkedOrderQuery } from './documents'
 import OrderItems from './OrderItems.vue'
 import OrderLegalLinks from './OrderLegalLinks.vue'
+import OrderPayments from './OrderPayments.vue'
 import ParcelLink from './ParcelLink.vue'
 import { keepLinkToken } from './paymentReturn'
 import PaymentReturnText from './PaymentReturnText.vue'
-import { isMoving, outcomeOf } from './progress'
+import { hasBalanceDue, isMoving, outcomeOf } from './progress'
+import { usePaymentReturn } from './usePaymentReturn'
 
+const BalanceDue = defineAsyncComponent(() => import('./BalanceDue.vue'))
 const OrderAfterSale = defineAsyncComponent(() => import('./OrderAfterSale.vue'))
 
 /** The page behind the link in an order's emails. The token is in the fragment, which browsers never send. */
 const POLL_MS = 15_000
 const FAST_POLL_MS = 2_000
-/** After this long without a confirmation, a visitor who is back from the payment page gets the pay button again. */
-const CHECK_TIMEOUT_MS = 20_000
 
 const route = useRoute()
 const { dateTime, deadline, money } = useFormat()
@@ -38,17 +38,15 @@ const query = useQuery({
 const { data, error, executeQuery } = query
 
 const order = computed(() => data.value?.linkedOrder)
-const hasReturned = route.query.payment === 'returned'
-const isChecking = ref(hasReturned)
-useTimeoutFn(() => (isChecking.value = false), CHECK_TIMEOUT_MS)
+const { isUnconfirmed, isChecking } = usePaymentReturn(order, token)
 const outcome = computed(() => {
   if (!order.value) return null
-  if (order.value.awaitingPayment && isChecking.value) return 'checking'
+  if (isChecking.value) return 'checking'
   return order.value.failureCode === 'EXPIRED' ? 'expired' : outcomeOf(order.value)
 })
 const isAboutToChange = computed(() => {
-  if (!order.value || !isMoving(order.value.status) || order.value.bankTransfer) return false
-  return outcome.value === 'checking' || !order.value.paymentUrl
+  if (!order.value || order.value.paymentProcessing) return false
+  return isChecking.value || (isMoving(order.value.status) && !order.value.bankTransfer && !order.value.paymentUrl)
 })
 usePolling(query, () => (isAboutToChange.value ? FAST_POLL_MS : POLL_MS))
 
@@ -67,19 +65,27 @@ function pay(url: string) {
       <h1 class="mt-2 text-title font-semibold text-highlighted">
         {{ outcome ? $t(`orders.outcome.${outcome}.title`) : $t('orders.one') }}
       </h1>
-      <p v-if="outcome === 'checking' || outcome === 'expired'" class="mt-3 max-w-prose text-lg text-muted">
+      <p v-if="outcome === 'checking' || outcome === 'expired' || outcome === 'processing'" class="mt-3 max-w-prose text-lg text-muted">
         {{ $t(`orders.outcome.${outcome}.text`) }}
       </p>
     </div>
 
     <div v-if="order && outcome === 'awaitingPayment' && !order.bankTransfer" class="mt-6 max-w-prose space-y-4">
-      <p v-if="hasReturned">{{ $t('orders.hosted.unconfirmed') }}</p>
+      <p v-if="isUnconfirmed">{{ $t('orders.hosted.unconfirmed') }}</p>
       <p v-else-if="!order.paymentUrl">{{ $t('orders.hosted.unavailable') }}</p>
       <p v-if="order.paymentDueAt" class="text-muted">{{ $t('orders.hosted.due', { at: deadline(order.paymentDueAt) }) }}</p>
       <UButton v-if="order.paymentUrl" size="xl" @click="pay(order.paymentUrl)">
-        {{ $t('orders.link.pay', { total: money(order.total) }) }}
+        {{ $t('orders.link.pay', { total: money(order.balanceDue) }) }}
       </UButton>
     </div>
+    <BalanceDue
+      v-if="order && hasBalanceDue(order) && !isChecking"
+      :order="order"
+      :token="token"
+      :has-returned="isUnconfirmed"
+      class="mt-8"
+      @refused="executeQuery()"
+    />
     <BankTransfer v-if="order?.bankTransfer" :transfer="order.bankTransfer" class="mt-10" />
     <div v-if="order" class="mt-10 grid gap-x-16 gap-y-12 lg:grid-cols-[1fr_20rem]">
       <div class="min-w-0 space-y-8">
@@ -104,6 +110,10 @@ function pay(url: string) {
           <ParcelLink :tracking="order.tracking" class="mt-1" />
         </section>
         <OrderLegalLinks :order="order" />
+        <section v-if="order.payments?.length !== 0">
+          <h2 class="text-sm text-muted">{{ $t('orders.paymentTitle') }}</h2>
+          <OrderPayments :payments="order.payments" :order-refunds="order.refunds" class="mt-1" />
+        </section>
         <p v-if="route.query.from === 'guest-orders'" class="text-sm text-muted">{{ $t('orders.guest.change') }}</p>
         <section v-else>
           <p class="text-sm text-muted">{{ $t('orders.link.readOnly') }}</p>

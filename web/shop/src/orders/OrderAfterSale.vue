@@ -2,8 +2,10 @@
 import { computed } from 'vue'
 import { isZero } from '@/ui/money'
 import { useFormat } from '@/ui/useFormat'
-import { separateParcels, shownRefunds } from './afterSale'
+import { paidOut, separateParcels, shownRefunds } from './afterSale'
 import type { AfterSale } from './afterSale'
+import OrderEdits from './OrderEdits.vue'
+import OrderGiftCard from './OrderGiftCard.vue'
 import OrderInvoices from './OrderInvoices.vue'
 import OrderReturns from './OrderReturns.vue'
 import OrderSection from './OrderSection.vue'
@@ -11,19 +13,25 @@ import ParcelLink from './ParcelLink.vue'
 import type { Collectable } from './progress'
 import UnitList from './UnitList.vue'
 
-/** An order's parcels, returns, refunds and invoices. `token` is the order link's, on the page that needs no login. */
+/** An order's gift cards, edits, parcels, returns, refunds and invoices. `token` is the order link's, on the page that needs no login. */
 const props = defineProps<{ order: AfterSale & Collectable; token?: string }>()
 defineEmits<{ changed: [] }>()
 const { date, money } = useFormat()
 
 const parcels = computed(() => separateParcels(props.order))
 const handover = computed(() => (props.order.shippingMethod?.pickup ? 'pickup' : 'shipping'))
-// The owner's page lists refunds of a plain amount with the payment, which an order link does not show.
-const refunds = computed(() => shownRefunds(props.order).filter(({ byItem }) => byItem || props.token))
+// Refunds of a plain amount are listed with their payment. An edit that paid nothing out is listed only as an edit.
+const refunds = computed(() => shownRefunds(props.order).filter((refund) => refund.byItem && !(refund.editId && isZero(paidOut(refund).amount))))
 </script>
 
 <template>
   <div class="space-y-8">
+    <OrderSection v-if="order.giftCards?.length" :title="$t('orders.giftCards.title')">
+      <OrderGiftCard v-for="card in order.giftCards" :key="card.id" :card="card" :order-id="order.id" :token="token" />
+    </OrderSection>
+
+    <OrderEdits v-if="order.edits.length > 0" :edits="order.edits" />
+
     <OrderSection v-if="parcels.length > 0" :title="$t(`orders.parcels.${handover}.title`)">
       <li v-for="parcel in parcels" :key="parcel.id" class="py-4">
         <p class="font-medium text-highlighted">
@@ -39,14 +47,20 @@ const refunds = computed(() => shownRefunds(props.order).filter(({ byItem }) => 
     <OrderSection v-if="refunds.length > 0" :title="$t('orders.refunds.title')">
       <li v-for="refund in refunds" :key="refund.id" class="py-4">
         <p class="font-medium text-highlighted">
-          {{ $t(`orders.refund.${refund.status}`, { amount: money(refund.amount), date: date(refund.createdAt) }) }}
+          {{
+            isZero(paidOut(refund).amount)
+              ? $t('orders.refunds.offset', { amount: money(refund.offset) })
+              : $t(`orders.refund.${refund.status}`, { amount: money(paidOut(refund)), date: date(refund.createdAt) })
+          }}
         </p>
-        <template v-if="refund.byItem">
-          <UnitList :items="refund.items" />
-          <p v-if="!isZero(refund.shipping.amount)" class="mt-1 text-sm text-muted">
-            {{ $t('orders.refunds.shipping', { amount: money(refund.shipping) }) }}
-          </p>
-        </template>
+        <p v-if="refund.storeCredit" class="mt-1 text-sm text-muted">{{ $t('orders.refunds.storeCredit') }}</p>
+        <UnitList :items="refund.items" />
+        <p v-if="!isZero(refund.shipping.amount)" class="mt-1 text-sm text-muted">
+          {{ $t('orders.refunds.shipping', { amount: money(refund.shipping) }) }}
+        </p>
+        <p v-if="!isZero(refund.offset.amount) && !isZero(paidOut(refund).amount)" class="mt-1 text-sm text-muted">
+          {{ $t('orders.refunds.offset', { amount: money(refund.offset) }) }}
+        </p>
       </li>
     </OrderSection>
 

@@ -4,18 +4,20 @@ import { useCart } from '@/cart/useCart'
 import type { Wanted } from '@/cart/useCart'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import { plainEntries } from '@/ui/metadata'
+import { itemsAfterEdits } from './afterSale'
 import type { Order } from './useOrder'
 
 /** Adds an order's items to the cart at current prices, except those that are no longer sold. */
 const props = defineProps<{ order: Order }>()
 const { addAll, addErrors, addFault } = useCart()
 
+const items = computed(() => itemsAfterEdits(props.order))
 const sold = computed(() =>
-  props.order.items.flatMap(({ product, quantity, metadata }): Wanted[] =>
+  items.value.flatMap(({ product, quantity, metadata }): Wanted[] =>
     product ? [{ productId: product.id, quantity, metadata: plainEntries(metadata) }] : [],
   ),
 )
-const isIncomplete = computed(() => sold.value.length < props.order.items.length)
+const isIncomplete = computed(() => sold.value.length < items.value.length)
 
 /** The items that a lost connection left out. The next press continues with them. */
 const left = ref<readonly Wanted[]>([])

@@ -1,9 +1,12 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
+import AmountRows from '@/checkout/AmountRows.vue'
 import type { Prices } from '@/checkout/breakdown'
 import PriceBreakdown from '@/checkout/PriceBreakdown.vue'
 import MetadataList from '@/ui/MetadataList.vue'
+import { isZero, remaining } from '@/ui/money'
 import MoneyText from '@/ui/MoneyText.vue'
 import ProductImage from '@/ui/ProductImage.vue'
 import { useFormat } from '@/ui/useFormat'
@@ -11,9 +14,13 @@ import { unitCounts } from './afterSale'
 import type { Order } from './useOrder'
 
 /** An order's items, at the prices that were paid. */
-defineProps<{ order: Pick<Order, 'items' | 'fulfillmentStatus'> & Prices }>()
+const props = defineProps<{ order: Pick<Order, 'items' | 'fulfillmentStatus' | 'total' | 'currentTotal' | 'edits' | 'balanceDue'> & Prices }>()
 const { money } = useFormat()
 const catalogLanguage = useCatalogLanguage()
+
+const removed = computed(() => ({ ...props.order.total, amount: remaining(props.order.total.amount, props.order.currentTotal.amount) }))
+/** The total includes removed units, so after an edit or with a balance due it is not what the shopper pays. */
+const showsCurrentTotal = computed(() => !isZero(removed.value.amount) && (props.order.edits.length > 0 || !isZero(props.order.balanceDue.amount)))
 </script>
 
 <template>
@@ -36,6 +43,7 @@ const catalogLanguage = useCatalogLanguage()
           <p class="mt-0.5 text-sm text-muted">
             {{ $t('orders.pieces', { n: item.quantity, price: money(item.unitPrice) }) }}
           </p>
+          <p v-if="item.editId" class="text-sm text-toned">{{ $t('orders.units.added') }}</p>
           <p v-for="{ key, count } in unitCounts(item, order)" :key="key" class="text-sm text-toned">
             {{ $t(`orders.units.${key}`, { n: count }) }}
           </p>
@@ -44,5 +52,11 @@ const catalogLanguage = useCatalogLanguage()
       </li>
     </ul>
     <PriceBreakdown :prices="order" class="py-4" />
+    <AmountRows
+      v-if="showsCurrentTotal"
+      :deductions="[{ label: $t('orders.edits.deducted'), amount: removed }]"
+      :label="$t('orders.edits.currentTotal')"
+      :result="order.currentTotal"
+    />
   </section>
 </template>

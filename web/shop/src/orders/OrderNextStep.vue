@@ -15,7 +15,7 @@ watchEffect(() => {
 </script>
 
 <template>
-  <div v-if="outcome === 'declined'" class="flex flex-wrap gap-3">
+  <div v-if="outcome === 'declined' || outcome === 'giftCardUnavailable'" class="flex flex-wrap gap-3">
     <UButton :to="{ name: 'checkout' }" size="lg">{{ $t('orders.next.payOtherwise') }}</UButton>
     <UButton :to="{ name: 'cart' }" color="neutral" variant="outline" size="lg">{{ $t('orders.next.toCart') }}</UButton>
   </div>

@@ -11,7 +11,7 @@ const order = ref<object | null>(null)
 const isInCart = ref<boolean | null>(false)
 
 vi.mock('vue-router', async (original) => ({ ...(await original<object>()), useRoute: () => ({ params: {} }) }))
-vi.mock('./useOrder', () => ({ useOrder: () => ({ order, isInCart, fetching: ref(true) }) }))
+vi.mock('./useOrder', () => ({ useOrder: () => ({ order, isInCart, isChecking: ref(false), fetching: ref(true) }) }))
 
 const stubs = ['OrderNextStep', 'OrderStages', 'OrderItems', 'OrderPayments', 'OrderTimeline', 'OrderAgain', 'USkeleton']
 

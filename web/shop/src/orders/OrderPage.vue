@@ -24,11 +24,11 @@ import OrderSteps from './OrderSteps.vue'
 import OrderTimeline from './OrderTimeline.vue'
 import ParcelLink from './ParcelLink.vue'
 import PaymentReturnText from './PaymentReturnText.vue'
-import { isForward, isMoving, outcomeOf, partialState } from './progress'
-import type { PaymentPhase } from './useHostedPayment'
+import { hasBalanceDue, isForward, isMoving, outcomeOf, partialState } from './progress'
 import { useOrder } from './useOrder'
 
 const AddressDialog = defineAsyncComponent(() => import('./AddressDialog.vue'))
+const BalanceDue = defineAsyncComponent(() => import('./BalanceDue.vue'))
 const CancelDialog = defineAsyncComponent(() => import('./CancelDialog.vue'))
 const OrderAfterSale = defineAsyncComponent(() => import('./OrderAfterSale.vue'))
 const KeepAccountOffer = defineAsyncComponent(async () => {
@@ -40,13 +40,17 @@ const { t } = useI18n()
 const route = useRoute()
 const { shop } = useShop()
 const { dateTime } = useFormat()
-const { order, isInCart, error, fetching, read, isCutOff, cancellation } = useOrder(() => String(route.params.id))
+const { order, isInCart, error, fetching, read, isCutOff, cancellation, isUnconfirmed, isChecking } = useOrder(() => String(route.params.id))
 
 const outcome = computed(() => order.value && outcomeOf(order.value))
-const itemRefundIds = computed(() => order.value?.refunds.filter(({ byItem }) => byItem).map(({ id }) => id))
-const isHosted = computed(() => order.value?.paymentMethodKind === 'HOSTED' && isForward(order.value.status))
-const phase = ref<PaymentPhase>(null)
-const headline = computed(() => (isHosted.value && phase.value) || outcome.value)
+const isHosted = computed(() => order.value?.paymentMethodKind === 'HOSTED' && isForward(order.value.status) && !order.value.paymentProcessing)
+const isRedirecting = ref(false)
+const headline = computed(() => {
+  if (isChecking.value) return 'checking'
+  return isHosted.value && isRedirecting.value ? 'redirecting' : outcome.value
+})
+// Bought gift cards can be spent at once, so only staff can take them back.
+const isCancellable = computed(() => order.value?.cancellable && (isForward(order.value.status) || !order.value.items.some(({ giftCard }) => giftCard)))
 /** Fixed on load, so that the offer stays in place to show its confirmation. */
 const isGuest = useSession().user.value?.isGuest
 const isCancelling = ref(false)
@@ -70,7 +74,16 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
 
     <template v-if="order && outcome">
       <OrderNextStep v-if="isInCart" :outcome="outcome" :payments="order.payments" class="mt-6" />
-      <HostedPayment v-if="isHosted" :key="order.id" :order="order" class="mt-6" @phase="phase = $event" @cancel="isCancelling = true" />
+      <HostedPayment
+        v-if="isHosted && !isChecking"
+        :key="order.id"
+        :order="order"
+        :has-returned="isUnconfirmed"
+        class="mt-6"
+        @redirecting="isRedirecting = $event"
+        @cancel="isCancelling = true"
+      />
+      <BalanceDue v-if="hasBalanceDue(order) && !isChecking" :order="order" :has-returned="isUnconfirmed" class="mt-8" @refused="read" />
       <BankTransfer v-if="order.bankTransfer" :transfer="order.bankTransfer" class="mt-10" />
 
       <OrderStages v-if="shop.demo && !order.awaitingPayment" :order="order" :started-at="order.createdAt" class="mt-10" />
@@ -120,10 +133,10 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
           <OrderLegalLinks :order="order" />
           <section v-if="order.payments?.length !== 0">
             <h2 class="text-sm text-muted">{{ $t('orders.paymentTitle') }}</h2>
-            <OrderPayments :payments="order.payments" :except="itemRefundIds" class="mt-1" />
+            <OrderPayments :payments="order.payments" :order-refunds="order.refunds" class="mt-1" />
           </section>
           <OrderAgain v-if="!isMoving(order.status) && isInCart === false" :key="order.id" :order="order" />
-          <UButton v-if="order.cancellable && !isHosted" color="neutral" variant="outline" size="lg" @click="isCancelling = true">
+          <UButton v-if="isCancellable && !isHosted" color="neutral" variant="outline" size="lg" @click="isCancelling = true">
             {{ $t('orders.cancel.open') }}
           </UButton>
         </div>

@@ -5,17 +5,20 @@ import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import MoneyText from '@/ui/MoneyText.vue'
 import ProductImage from '@/ui/ProductImage.vue'
 import { useFormat } from '@/ui/useFormat'
+import { hasBalanceDue } from './progress'
 import StatusText from './StatusText.vue'
 import type { OrderSummary } from './useOrders'
 
 /** An order in the list: image, items, status and total. The whole row is one link. */
 const props = defineProps<{ order: OrderSummary }>()
-const { date } = useFormat()
+const { date, money } = useFormat()
 const catalogLanguage = useCatalogLanguage()
 
 const SHOWN = 3
 const pictures = computed(() => props.order.items.slice(0, SHOWN).map(({ product }) => product?.imageUrl))
 const names = computed(() => props.order.items.map(({ name }) => name))
+// After a swap, the total counts both the old and the new item.
+const total = computed(() => (props.order.items.some(({ editId }) => editId) ? props.order.currentTotal : props.order.total))
 </script>
 
 <template>
@@ -36,9 +39,10 @@ const names = computed(() => props.order.items.map(({ name }) => name))
         <span :lang="catalogLanguage">{{ names[0] }}</span>{{ names.length > 1 ? ` ${$t('orders.more', { n: names.length - 1 })}` : '' }}
       </RouterLink>
       <p class="mt-0.5 text-sm text-muted">{{ order.number }} · {{ date(order.createdAt) }}</p>
+      <p v-if="hasBalanceDue(order)" class="mt-0.5 text-sm text-toned">{{ $t('orders.balance.amount', { amount: money(order.balanceDue) }) }}</p>
       <StatusText :order="order" class="mt-1 text-sm sm:hidden" />
     </div>
     <StatusText :order="order" class="w-40 max-sm:hidden" />
-    <MoneyText :value="order.total" class="text-right font-medium text-highlighted sm:w-28" />
+    <MoneyText :value="total" class="text-right font-medium text-highlighted sm:w-28" />
   </li>
 </template>

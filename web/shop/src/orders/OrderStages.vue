@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useFormat } from '@/ui/useFormat'
-import { stagesOf } from './progress'
+import { hasBalanceDue, stagesOf } from './progress'
 import type { OrderProgress, StageState } from './progress'
 
 /** The saga's stages: completed, pending and compensated. */
@@ -36,7 +36,7 @@ const after = (at: string) => seconds(Math.max(0, Date.parse(at) - Date.parse(pr
       <UIcon :name="LOOKS[state].icon" class="mt-0.5 size-5 shrink-0" :class="LOOKS[state].tint" />
       <div>
         <p class="font-medium" :class="state === 'waiting' || state === 'never' ? 'text-muted' : 'text-highlighted'">
-          {{ $t(`orders.stage.${name}.${state}`) }}
+          {{ $t(name === 'payment' && hasBalanceDue(order) ? 'orders.balance.title' : `orders.stage.${name}.${state}`) }}
         </p>
         <p class="mt-0.5 text-sm text-muted">
           {{ $t(`orders.service.${service}`) }}<template v-if="at"> · {{ $t('orders.seconds', { s: after(at) }) }}</template>

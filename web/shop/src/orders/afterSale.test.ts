@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { returnRequest, separateParcels, shownRefunds, unitCounts } from './afterSale'
+import { itemsAfterEdits, returnRequest, separateParcels, shownRefunds, unitCounts } from './afterSale'
 import type { AfterSale } from './afterSale'
 
 const item = (counts: object) =>
@@ -36,4 +36,10 @@ it('requests the items with a quantity, and names those with an invalid one', ()
   const items = ['a', 'b', 'c'].map((id) => ({ id, returnableQuantity: 2 }))
   expect(returnRequest(items, { a: ' 2 ', b: '0', c: '' })).toEqual({ items: [{ itemId: 'a', quantity: 2 }], invalid: [] })
   for (const typed of ['3', '-1', '1.5', 'one']) expect(returnRequest(items, { b: typed }).invalid).toEqual([items[1]])
+})
+
+it('leaves out the units that an edit removed, but not those that were only refunded', () => {
+  const refund = (editId: string | null, itemId: string, quantity: number) => ({ editId, items: [{ itemId, quantity }] })
+  const refunds = [refund('edit', 'small', 3), refund('edit', 'large', 1), refund(null, 'large', 1)] as AfterSale['refunds']
+  expect(itemsAfterEdits({ items: [item({ id: 'small' }), item({ id: 'large' })], refunds })).toMatchObject([{ id: 'large', quantity: 2 }])
 })

@@ -1,11 +1,11 @@
 import type { ResultOf } from '@/graphql/tada'
-import { isZero } from '@/ui/money'
+import { isZero, remaining } from '@/ui/money'
 import type { OrderQuery } from './documents'
 
-/** The parcels, returns, refunds and invoices of an order, as its owner and an order link both read them. */
+/** The gift cards, edits, parcels, returns, refunds and invoices of an order, as its owner and an order link both read them. */
 export type AfterSale = Pick<
   NonNullable<ResultOf<typeof OrderQuery>['order']>,
-  'id' | 'items' | 'fulfillments' | 'refunds' | 'returns' | 'returnableUntil' | 'invoices'
+  'id' | 'items' | 'fulfillments' | 'refunds' | 'returns' | 'returnableUntil' | 'invoices' | 'edits' | 'giftCards'
 >
 type Item = AfterSale['items'][number]
 
@@ -22,8 +22,19 @@ export function shownRefunds({ refunds, items }: Pick<AfterSale, 'refunds' | 'it
   return refunds.filter(({ amount, status }, index) => !isZero(amount.amount) && (status !== 'FAILED' || isRefundDue || index > lastGood))
 }
 
+/** The part of a refund that is paid out, and not deducted from the balance due. */
+export const paidOut = ({ amount, offset }: AfterSale['refunds'][number]) => ({ ...amount, amount: remaining(amount.amount, offset.amount) })
+
+/** The order's lines without the units that edits and exchanges took out. */
+export function itemsAfterEdits({ items, refunds }: Pick<AfterSale, 'items' | 'refunds'>) {
+  const removed = refunds.flatMap((refund) => (refund.editId ? refund.items : []))
+  const leftOf = ({ id, quantity }: Item) => removed.reduce((left, unit) => (unit.itemId === id ? left - unit.quantity : left), quantity)
+  return items.map((item) => ({ ...item, quantity: leftOf(item) })).filter(({ quantity }) => quantity > 0)
+}
+
 export const hasAfterSale = (order: AfterSale) =>
-  Boolean(order.returnableUntil) || [separateParcels(order), order.returns, order.refunds, order.invoices].some((list) => list.length > 0)
+  Boolean(order.returnableUntil) ||
+  [separateParcels(order), order.returns, order.refunds, order.invoices, order.edits, order.giftCards].some((list) => list?.length)
 
 /** The counts to show below a line, with their keys below `orders.units`. Unshipped units count once a part has left. */
 export function unitCounts(item: Item, order: { fulfillmentStatus: string }) {

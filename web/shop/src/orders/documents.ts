@@ -1,65 +1,94 @@
 import { AddressFields, AppliedDiscountFields, ChosenShippingFields, OrderBreakdownFields, TaxLineFields } from '@/checkout/documents'
 import { graphql } from '@/graphql/tada'
+import {
+  OrderEditsFields,
+  OrderGiftCardsFields,
+  OrderInvoicesFields,
+  OrderRefundFields,
+  OrderReturnsFields,
+  OrderUnitFields,
+  ParcelFields,
+} from './afterSaleFields'
 
-/** The fields that change during the saga. The subscription resends them after every change. */
-export const OrderProgressFields = graphql(`
-  fragment OrderProgressFields on Order @_unmask {
+const OrderPaymentsFields = graphql(`
+  fragment OrderPaymentsFields on Payment @_unmask {
     id
     status
-    cancellable
-    paymentMethodKind
-    awaitingPayment
-    paymentDueAt
-    bankTransfer {
-      instructions
-      reference
-      dueAt
-      amount {
-        amount
-        currencyCode
-      }
+    method
+    methodUsed
+    processing
+    amount {
+      amount
+      currencyCode
     }
-    failureCode
-    failureReason
-    updatedAt
-    shippedAt
-    deliveredAt
-    timeline {
-      event
-      at
-      service
-      detail
+    captured {
+      amount
+      currencyCode
     }
-    payments {
+    refunds {
       id
       status
-      method
+      overpayment
+      storeCredit
+      createdAt
       amount {
         amount
         currencyCode
       }
-      captured {
+    }
+  }
+`)
+
+/** The fields that change during the saga. The subscription resends them after every change. */
+export const OrderProgressFields = graphql(
+  `
+    fragment OrderProgressFields on Order @_unmask {
+      id
+      status
+      cancellable
+      paymentMethod
+      paymentMethodKind
+      paymentProcessing
+      balanceDue {
         amount
         currencyCode
       }
-      refunds {
-        id
-        status
-        createdAt
+      awaitingPayment
+      paymentDueAt
+      bankTransfer {
+        instructions
+        reference
+        dueAt
         amount {
           amount
           currencyCode
         }
       }
+      failureCode
+      failureReason
+      updatedAt
+      shippedAt
+      deliveredAt
+      timeline {
+        event
+        at
+        service
+        detail
+      }
+      payments {
+        ...OrderPaymentsFields
+      }
     }
-  }
-`)
+  `,
+  [OrderPaymentsFields],
+)
 
 export const OrderItemFields = graphql(`
   fragment OrderItemFields on OrderItem @_unmask {
     id
     name
     quantity
+    editId
     unitPrice {
       amount
       currencyCode
@@ -71,90 +100,6 @@ export const OrderItemFields = graphql(`
     product {
       id
       imageUrl
-    }
-  }
-`)
-
-const OrderUnitFields = graphql(`
-  fragment OrderUnitFields on OrderItem @_unmask {
-    shippedQuantity
-    unshippedQuantity
-    cancelledQuantity
-    returnedQuantity
-    returnableQuantity
-    refundFailedQuantity
-  }
-`)
-
-const ParcelFields = graphql(`
-  fragment ParcelFields on Fulfillment @_unmask {
-    id
-    number
-    createdAt
-    cancelledAt
-    items {
-      itemId
-      name
-      quantity
-    }
-    tracking {
-      carrier
-      number
-      url
-    }
-  }
-`)
-
-const OrderRefundFields = graphql(`
-  fragment OrderRefundFields on OrderRefund @_unmask {
-    id
-    status
-    byItem
-    createdAt
-    amount {
-      amount
-      currencyCode
-    }
-    shipping {
-      amount
-      currencyCode
-    }
-    items {
-      itemId
-      name
-      quantity
-    }
-  }
-`)
-
-const OrderReturnsFields = graphql(`
-  fragment OrderReturnsFields on Return @_unmask {
-    id
-    number
-    status
-    reason
-    comment
-    staffMessage
-    refundId
-    createdAt
-    items {
-      itemId
-      name
-      quantity
-    }
-  }
-`)
-
-const OrderInvoicesFields = graphql(`
-  fragment OrderInvoicesFields on Invoice @_unmask {
-    id
-    kind
-    number
-    issuedOn
-    pdfUrl
-    total {
-      amount
-      currencyCode
     }
   }
 `)
@@ -186,6 +131,16 @@ export const OrderQuery = graphql(
           ...OrderReturnsFields
         }
         returnableUntil
+        edits {
+          ...OrderEditsFields
+        }
+        giftCards {
+          ...OrderGiftCardsFields
+        }
+        currentTotal {
+          amount
+          currencyCode
+        }
         invoices {
           ...OrderInvoicesFields
         }
@@ -215,6 +170,8 @@ export const OrderQuery = graphql(
     OrderRefundFields,
     OrderReturnsFields,
     OrderInvoicesFields,
+    OrderEditsFields,
+    OrderGiftCardsFields,
   ],
 )
 
@@ -229,6 +186,15 @@ export const LinkedOrderQuery = graphql(
         awaitingPayment
         paymentDueAt
         paymentUrl
+        paymentMethod
+        paymentProcessing
+        balanceDue {
+          amount
+          currencyCode
+        }
+        payments {
+          ...OrderPaymentsFields
+        }
         bankTransfer {
           instructions
           reference
@@ -258,6 +224,16 @@ export const LinkedOrderQuery = graphql(
           ...OrderReturnsFields
         }
         returnableUntil
+        edits {
+          ...OrderEditsFields
+        }
+        giftCards {
+          ...OrderGiftCardsFields
+        }
+        currentTotal {
+          amount
+          currencyCode
+        }
         invoices {
           ...OrderInvoicesFields
         }
@@ -311,6 +287,7 @@ export const LinkedOrderQuery = graphql(
     }
   `,
   [
+    OrderPaymentsFields,
     OrderItemFields,
     AddressFields,
     AppliedDiscountFields,
@@ -321,6 +298,8 @@ export const LinkedOrderQuery = graphql(
     OrderRefundFields,
     OrderReturnsFields,
     OrderInvoicesFields,
+    OrderEditsFields,
+    OrderGiftCardsFields,
   ],
 )
 
@@ -347,6 +326,15 @@ export const OrdersQuery = graphql(
             status
             fulfillmentStatus
             awaitingPayment
+            paymentProcessing
+            balanceDue {
+              amount
+              currencyCode
+            }
+            currentTotal {
+              amount
+              currencyCode
+            }
             createdAt
             shippingMethod {
               pickup
@@ -425,6 +413,32 @@ export const PaymentUrlQuery = graphql(`
 export const CheckPaymentMutation = graphql(`
   mutation CheckPayment($input: CheckPaymentInput!) {
     checkPayment(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const PayOrderBalanceMutation = graphql(`
+  mutation PayOrderBalance($input: PayOrderBalanceInput!) {
+    payOrderBalance(input: $input) {
+      paymentUrl
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const RevealGiftCardMutation = graphql(`
+  mutation RevealGiftCard($input: RevealGiftCardInput!) {
+    revealGiftCard(input: $input) {
+      code
       userErrors {
         code
         field

@@ -110,8 +110,26 @@ describe('the outcome of an order', () => {
 })
 
 it('an order that the shopper pays later is awaited, and never promises a refund unpaid', () => {
-  const transfer = { paymentMethodKind: 'BANK_TRANSFER', failureCode: null } as const
+  const transfer = { paymentMethod: 'bank_transfer', failureCode: null } as const
   expect(outcomeOf({ ...transfer, status: 'INVENTORY_RESERVED', awaitingPayment: true })).toBe('awaitingTransfer')
   expect(outcomeOf({ ...transfer, status: 'COMPENSATED', failureCode: 'EXPIRED' })).toBe('expired')
-  expect(outcomeOf({ ...transfer, status: 'CANCELLED', timeline: [] })).toBe('cancelledUnpaid')
+  expect(outcomeOf({ ...transfer, status: 'CANCELLED', payments: [] })).toBe('cancelledUnpaid')
+})
+
+const FIVE = { amount: '5.00', currencyCode: 'EUR' }
+
+it.each([
+  ['processing', { status: 'INVENTORY_RESERVED', paymentMethod: 'hosted', awaitingPayment: true, paymentProcessing: true }],
+  ['confirmedDue', { status: 'CONFIRMED', paymentMethod: 'cash_on_delivery', balanceDue: FIVE }],
+  ['confirmed', { status: 'CONFIRMED', paymentMethod: 'gift_card' }],
+  ['cancelledUnpaid', { status: 'CANCELLED', paymentMethod: 'cash_on_delivery', payments: [{ captured: { amount: '0.00' } }] }],
+  ['cancelled', { status: 'CANCELLED', paymentMethod: 'paypal', payments: [{ captured: { amount: '0.00' } }, { captured: FIVE }] }],
+  ['giftCardUnavailable', { status: 'COMPENSATED', failureCode: 'GIFT_CARD_UNAVAILABLE' }],
+])('the outcome is %s for %j', (outcome, order) => {
+  expect(outcomeOf(order as Parameters<typeof outcomeOf>[0])).toBe(outcome)
+})
+
+it('an order is not refunded while one of its payments is kept', () => {
+  const payments = [{ status: 'REFUNDED' }, { status: 'CAPTURED' }] as OrderProgress['payments']
+  expect(stagesOf({ status: 'CONFIRMED', timeline: timeline('PaymentProcessed', 'PaymentRefunded'), payments })[2]?.state).toBe('done')
 })

@@ -1,5 +1,7 @@
 import type { Cart } from '@/cart/useCart'
+import { hasPage, isManual } from '@/checkout/paymentMethods'
 import type { ResultOf } from '@/graphql/tada'
+import { isZero } from '@/ui/money'
 import type { OrderProgressFields } from './documents'
 
 export type OrderProgress = ResultOf<typeof OrderProgressFields>
@@ -58,6 +60,10 @@ export const isForward = (status: OrderStatus) => FORWARD.includes(status)
 /** Whether compensation has finished. The cart is then reopened, unless the order had been confirmed. */
 export const isCompensated = (status: OrderStatus) => status === 'COMPENSATED' || status === 'CANCELLED'
 
+/** Whether a confirmed order has yet to be paid in full. */
+export const hasBalanceDue = ({ status, balanceDue }: Pick<OrderProgress, 'status'> & Partial<Pick<OrderProgress, 'balanceDue'>>) =>
+  !isMoving(status) && !isZero(balanceDue?.amount ?? '0')
+
 interface Returned {
   timeline: readonly Pick<TimelineEntry, 'event'>[]
   items: readonly { product: { id: string } | null }[]
@@ -73,11 +79,14 @@ export function isBackInCart({ timeline, items }: Returned, cart: Pick<Cart, 'it
 type OrderHistory = Pick<OrderProgress, 'status' | 'timeline' | 'payments'>
 
 /**
- * Whether the order is fully refunded. A partial refund has the same event, so this reads the payment. While that is
+ * Whether the order is fully refunded. A partial refund has the same event, so this reads the payments. While they are
  * unavailable, only a compensated order counts as refunded.
  */
-const isPaidBack = ({ status, payments }: OrderHistory) =>
-  payments?.some((payment) => payment.status === 'REFUNDED') ?? isCompensated(status)
+function isPaidBack({ status, payments }: OrderHistory) {
+  if (!payments) return isCompensated(status)
+  const has = (state: string) => payments.some((payment) => payment.status === state)
+  return !has('CAPTURED') && !has('PARTIALLY_REFUNDED') && (has('REFUNDED') || isCompensated(status))
+}
 
 /** Each stage's state, derived from the order's events. */
 export function stagesOf(order: OrderHistory): Stage[] {
@@ -108,8 +117,11 @@ export type Outcome =
   | 'moving'
   | 'awaitingPayment'
   | 'awaitingTransfer'
+  | 'processing'
   | 'confirmed'
   | 'confirmedFree'
+  | 'confirmedDue'
+  | 'confirmedGiftCards'
   | 'partlyShipped'
   | 'partlyReady'
   | 'shipped'
@@ -119,6 +131,7 @@ export type Outcome =
   | 'compensating'
   | 'declined'
   | 'paymentUnavailable'
+  | 'giftCardUnavailable'
   | 'outOfStock'
   | 'priceChanged'
   | 'unavailable'
@@ -132,6 +145,7 @@ const FAILURES: Record<string, Outcome> = {
   PAYMENT_DECLINED: 'declined',
   AUTHENTICATION_REQUIRED: 'declined',
   PAYMENT_UNAVAILABLE: 'paymentUnavailable',
+  GIFT_CARD_UNAVAILABLE: 'giftCardUnavailable',
   OUT_OF_STOCK: 'outOfStock',
   PRICE_CHANGED: 'priceChanged',
   PRODUCT_UNAVAILABLE: 'unavailable',
@@ -154,14 +168,21 @@ export function partialState({ status, fulfillmentStatus, shippingMethod }: Ship
 
 /** An order link's page knows only part of this. */
 type Concluded = Pick<OrderProgress, 'status' | 'failureCode'> &
-  Partial<Pick<OrderProgress, 'awaitingPayment' | 'paymentMethodKind' | 'timeline'>> &
-  Shippable
+  Partial<Pick<OrderProgress, 'awaitingPayment' | 'paymentMethod' | 'paymentProcessing' | 'balanceDue' | 'payments'>> &
+  Shippable & { items?: readonly { giftCard: boolean }[] }
+
+function confirmationOf(order: Concluded): Outcome {
+  if (hasBalanceDue(order)) return 'confirmedDue'
+  if (order.items?.some(({ giftCard }) => giftCard)) return 'confirmedGiftCards'
+  return order.paymentMethod === 'none' ? 'confirmedFree' : 'confirmed'
+}
 
 export function outcomeOf(order: Concluded): Outcome {
-  const { status, failureCode, awaitingPayment, paymentMethodKind: kind, timeline, shippingMethod } = order
-  if (awaitingPayment) return kind === 'BANK_TRANSFER' ? 'awaitingTransfer' : 'awaitingPayment'
-  const isDeferred = kind === 'HOSTED' || kind === 'BANK_TRANSFER'
-  const isUnpaid = kind === 'NONE' || (isDeferred && !timeline?.some(({ event }) => event === 'PaymentProcessed'))
+  const { status, failureCode, awaitingPayment, paymentMethod, payments, shippingMethod } = order
+  if (order.paymentProcessing && isForward(status)) return 'processing'
+  if (awaitingPayment) return paymentMethod === 'bank_transfer' ? 'awaitingTransfer' : 'awaitingPayment'
+  const isDeferred = hasPage(paymentMethod) || isManual(paymentMethod)
+  const isUnpaid = (isDeferred || paymentMethod === 'none') && payments?.every(({ captured, processing }) => isZero(captured.amount) && !processing)
   switch (status) {
     case 'PENDING':
     case 'CART_VALIDATED':
@@ -169,7 +190,7 @@ export function outcomeOf(order: Concluded): Outcome {
     case 'PAYMENT_PROCESSED':
       return 'moving'
     case 'CONFIRMED':
-      return partialState(order) ?? (kind === 'NONE' ? 'confirmedFree' : 'confirmed')
+      return partialState(order) ?? confirmationOf(order)
     case 'SHIPPED':
       return shippingMethod?.pickup ? 'readyForPickup' : 'shipped'
     case 'DELIVERED':

@@ -16,3 +16,7 @@ it.each<[OrderStatus, string[]]>([
 it.each<OrderStatus>(['FAILED', 'COMPENSATED', 'CANCELLING', 'CANCELLED'])('an order in status %s has no steps', (status) => {
   expect(stepsOf(order(status))).toEqual([])
 })
+
+it('cash on delivery is confirmed, not paid, before it ships', () => {
+  expect(stepsOf({ ...order('SHIPPED'), paymentMethod: 'cash_on_delivery' })[1]?.name).toBe('confirmed')
+})

@@ -8,6 +8,8 @@ import { ErrorResponse, onTestPage } from '@/graphql/onTestPage'
 import { grant, onSession } from '@/graphql/testSession'
 import { useOrder } from './useOrder'
 
+vi.mock('./usePaymentReturn', () => ({ usePaymentReturn: () => ({ isUnconfirmed: ref(false) }) }))
+
 beforeEach(() => {
   vi.useFakeTimers()
 })

@@ -3,16 +3,18 @@ import { refDebounced, useTimeoutFn, useWindowFocus } from '@vueuse/core'
 import { computed, inject, ref, toValue, watch } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
 import { useCart } from '@/cart/useCart'
+import { isManual } from '@/checkout/paymentMethods'
 import { liveKey } from '@/graphql/live'
 import { useAction } from '@/graphql/useAction'
 import { usePolling } from '@/graphql/usePolling'
 import type { ResultOf } from '@/graphql/tada'
 import { CancelOrderMutation, OrderQuery, OrderStatusSubscription } from './documents'
 import { isBackInCart, isMoving, isCompensated } from './progress'
+import { usePaymentReturn } from './usePaymentReturn'
 
 export type Order = NonNullable<ResultOf<typeof OrderQuery>['order']>
 
-/** The poll interval without a subscription, or while a refund may be pending. */
+/** The poll interval without a subscription, or while a payment or refund may be pending. */
 const POLL_MS = 2_500
 
 /** Shorter interruptions are not shown. */
@@ -22,13 +24,13 @@ const LOST_NOTICE_DELAY_MS = 1_000
 const INVOICE_DELAY_MS = 4_000
 
 /**
- * A refund by line is known to the order before it reaches the payment. Staff refund a bank transfer by hand, which takes
+ * A refund by line is known to the order before it reaches the payment. Staff refund transfers and cash by hand, which takes
  * too long to watch.
  */
 function mayHavePendingRefund({ payments, refunds }: Order) {
   if (payments === null) return true
-  if (payments.some(({ method }) => method === 'bank_transfer')) return false
-  const all = [...payments.flatMap((payment) => payment.refunds), ...refunds.filter(({ byItem }) => byItem)]
+  const online = payments.filter(({ method }) => !isManual(method))
+  const all = [...online.flatMap((payment) => payment.refunds), ...refunds.filter(({ byItem }) => byItem && online.length === payments.length)]
   return all.some(({ status }) => status === 'PENDING')
 }
 
@@ -60,9 +62,10 @@ export function useOrder(id: MaybeRefOrGetter<string>) {
   const isLost = computed(() => isUnderWay.value && live?.state.value === 'lost')
   const isLostForLong = refDebounced(isLost, LOST_NOTICE_DELAY_MS)
   const mayBeRefunding = computed(() => order.value !== null && mayHavePendingRefund(order.value))
+  const paymentReturn = usePaymentReturn(order)
   const polling = usePolling(query, POLL_MS, { immediate: false })
   watch(
-    () => isOutOfTouch.value || mayBeRefunding.value,
+    () => isOutOfTouch.value || mayBeRefunding.value || paymentReturn.isUnconfirmed.value,
     (isNeeded) => (isNeeded ? polling.resume() : polling.pause()),
     { immediate: true },
   )
@@ -110,5 +113,6 @@ export function useOrder(id: MaybeRefOrGetter<string>) {
     /** Whether the page may be missing updates. */
     isCutOff: computed(() => isLost.value && isLostForLong.value),
     cancellation,
+    ...paymentReturn,
   }
 }

@@ -9,7 +9,7 @@ const SOURCES: Record<string, string[]> = {
   'crates/service/src': ['ui'],
   'services/cart/src': ['cart', 'checkout', 'console', 'sections'],
   'services/orders/src': ['checkout', 'console', 'orders', 'pages', 'sections'],
-  'services/payments/src': ['console'],
+  'services/payments/src': ['checkout', 'console', 'orders'],
   'services/products/client/src': ['console', 'consoleImports'],
   'services/products/src': ['console', 'consoleImports'],
   'services/users/src': ['account', 'checkout', 'console', 'sections'],

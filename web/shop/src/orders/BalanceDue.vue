@@ -1,0 +1,66 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { hasPage, isPayLater } from '@/checkout/paymentMethods'
+import { usePaymentOptions } from '@/checkout/usePaymentMethods'
+import { useAction } from '@/graphql/useAction'
+import ActionErrors from '@/ui/ActionErrors.vue'
+import { useFormat } from '@/ui/useFormat'
+import { PayOrderBalanceMutation } from './documents'
+import { keepLinkToken } from './paymentReturn'
+import type { Order } from './useOrder'
+
+/** What is left to pay for a confirmed order, and how to pay it. `token` is the order link's. */
+const props = defineProps<{
+  order: Pick<Order, 'id' | 'number' | 'status' | 'balanceDue' | 'paymentMethod' | 'paymentProcessing'>
+  hasReturned: boolean
+  token?: string
+}>()
+const emit = defineEmits<{ refused: [] }>()
+const { money } = useFormat()
+const { offered, options } = usePaymentOptions()
+const { run, pending, payload, userErrors, fault } = useAction(PayOrderBalanceMutation)
+
+/** The order's own method comes first. */
+const methods = computed(() => offered.value?.filter(hasPage).sort((a, b) => Number(b === props.order.paymentMethod) - Number(a === props.order.paymentMethod)))
+const labelOf = (method: string) => `orders.balance.pay.${method === 'hosted' && options.value?.otherMethods ? 'online' : method}`
+
+async function pay(paymentMethod: string) {
+  const { order, token } = props
+  const url = (await run({ orderId: order.id, paymentMethod, token, language: document.documentElement.lang }))?.paymentUrl
+  if (!url) return emit('refused')
+  if (token) keepLinkToken(order.id, token)
+  location.assign(url)
+}
+</script>
+
+<template>
+  <section class="max-w-prose space-y-3 border-l-2 border-primary py-1 pl-4">
+    <h2 class="text-xl font-semibold text-highlighted">{{ $t('orders.balance.amount', { amount: money(order.balanceDue) }) }}</h2>
+    <p v-if="order.paymentProcessing">{{ $t('orders.balance.processing') }}</p>
+    <!-- No buttons: the carrier would collect the amount as well. -->
+    <p v-else-if="isPayLater(order.paymentMethod)">
+      {{ $t(order.status === 'DELIVERED' ? 'orders.balance.unrecorded' : `checkout.methods.${order.paymentMethod}.text`) }}
+    </p>
+    <template v-else>
+      <p v-if="hasReturned">{{ $t('orders.hosted.unconfirmed') }}</p>
+      <p v-if="order.paymentMethod === 'bank_transfer'">{{ $t('orders.balance.transfer', { number: order.number }) }}</p>
+      <p v-else-if="methods?.length === 0">{{ $t('orders.balance.contact') }}</p>
+      <div v-if="methods?.length !== 0" class="flex min-h-9 flex-wrap gap-3">
+        <UButton
+          v-for="(method, index) in methods"
+          :key="method"
+          size="lg"
+          :color="index === 0 ? 'primary' : 'neutral'"
+          :variant="index === 0 ? 'solid' : 'outline'"
+          :disabled="pending"
+          loading-auto
+          @click="pay(method)"
+        >
+          {{ $t(labelOf(method)) }}
+        </UButton>
+      </div>
+      <p v-if="payload && !payload.paymentUrl && userErrors.length === 0" role="alert">{{ $t('orders.balance.notReady') }}</p>
+      <ActionErrors :errors="userErrors" :fault="fault" domain="orders" />
+    </template>
+  </section>
+</template>

@@ -1,0 +1,130 @@
+// What happens to an order after its sale. The owner's page and the order link read the same fields.
+import { graphql } from '@/graphql/tada'
+
+export const OrderUnitFields = graphql(`
+  fragment OrderUnitFields on OrderItem @_unmask {
+    shippedQuantity
+    unshippedQuantity
+    cancelledQuantity
+    returnedQuantity
+    returnableQuantity
+    refundFailedQuantity
+    giftCard
+  }
+`)
+
+export const ParcelFields = graphql(`
+  fragment ParcelFields on Fulfillment @_unmask {
+    id
+    number
+    createdAt
+    cancelledAt
+    items {
+      itemId
+      name
+      quantity
+    }
+    tracking {
+      carrier
+      number
+      url
+    }
+  }
+`)
+
+export const OrderRefundFields = graphql(`
+  fragment OrderRefundFields on OrderRefund @_unmask {
+    id
+    status
+    byItem
+    editId
+    storeCredit
+    offset {
+      amount
+      currencyCode
+    }
+    createdAt
+    amount {
+      amount
+      currencyCode
+    }
+    shipping {
+      amount
+      currencyCode
+    }
+    items {
+      itemId
+      name
+      quantity
+    }
+  }
+`)
+
+export const OrderReturnsFields = graphql(`
+  fragment OrderReturnsFields on Return @_unmask {
+    id
+    number
+    status
+    reason
+    comment
+    staffMessage
+    refundId
+    createdAt
+    items {
+      itemId
+      name
+      quantity
+    }
+  }
+`)
+
+export const OrderInvoicesFields = graphql(`
+  fragment OrderInvoicesFields on Invoice @_unmask {
+    id
+    kind
+    number
+    issuedOn
+    pdfUrl
+    total {
+      amount
+      currencyCode
+    }
+  }
+`)
+
+export const OrderEditsFields = graphql(`
+  fragment OrderEditsFields on OrderEdit @_unmask {
+    id
+    createdAt
+    returnId
+    added {
+      name
+      quantity
+    }
+    removed {
+      name
+      quantity
+    }
+    difference {
+      amount
+      currencyCode
+    }
+  }
+`)
+
+export const OrderGiftCardsFields = graphql(`
+  fragment OrderGiftCardsFields on GiftCard @_unmask {
+    id
+    source
+    lastCharacters
+    disabled
+    amount {
+      amount
+      currencyCode
+    }
+    balance {
+      amount
+      currencyCode
+    }
+  }
+`)
