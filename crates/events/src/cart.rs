@@ -7,8 +7,8 @@ use utoipa::ToSchema;
 
 use crate::envelope::event;
 use crate::{
-    CartId, CorrelationId, Currency, Language, MetadataWithLines, Money, NetworkId, OrderId, PriceBreakdown, ProductId,
-    UserId,
+    CartId, CorrelationId, Currency, GiftCardUse, Language, MetadataWithLines, Money, NetworkId, OrderId,
+    PriceBreakdown, ProductId, UserId,
 };
 
 /// A product was added to a cart, or more units of it were added.
@@ -248,9 +248,13 @@ pub struct CartCheckoutInitiated {
     /// and no rate other than `tax_rate`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub breakdown: Option<Box<PriceBreakdown>>,
-    /// Payment method to charge: `hosted`, `bank_transfer`, `none`, or a card token such as `pm_card_visa`.
+    /// Payment method to charge: `hosted`, `paypal`, `bank_transfer`, `cash_on_delivery`, `pay_at_pickup`, `gift_card`,
+    /// `none`, or a card token such as `pm_card_visa`.
     #[schema(examples("pm_card_visa"))]
     pub payment_method: String,
+    /// The gift cards that pay first, in this order; absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub gift_cards: Vec<GiftCardUse>,
     /// Number of days that the shopper has to pay. Only set for a bank transfer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(examples(7))]
@@ -297,7 +301,13 @@ impl CartCheckoutInitiated {
 
     /// Returns whether the order will wait for the shopper to pay: on a hosted page or by bank transfer.
     pub fn waits_for_shopper(&self) -> bool {
-        crate::payment_method::is_deferred(&self.payment_method) && !self.total.is_zero()
+        crate::payment_method::is_deferred(&self.payment_method) && !self.left_to_pay().is_zero()
+    }
+
+    /// Returns the part of the total that gift cards do not cover.
+    pub fn left_to_pay(&self) -> Money {
+        let rest = self.gift_cards.iter().try_fold(self.total, |rest, card| rest.minus(card.amount));
+        rest.ok().filter(|rest| !rest.is_negative()).unwrap_or(Money::zero(self.total.currency()))
     }
 
     /// Returns whether staff entered the order.

@@ -83,8 +83,12 @@ id!(/// Id of an order, assigned by the cart service at checkout.
     OrderId, now_v7, "01994b5e-9a3f-7a6c-93b7-1d5e8f4c2a09");
 id!(/// Id of a stock reservation, which covers all line items of one order.
     ReservationId, now_v7, "01994b5e-9b88-74d5-bc12-a70e3f9d6c48");
-id!(/// Id of a payment. An order has at most one.
+id!(/// Id of a payment.
     PaymentId, now_v7, "01994b5e-9c5a-7e93-84fd-52b6c0e9d71f");
+id!(/// Id of a gift card. It is no secret, and cannot be used to pay.
+    GiftCardId, now_v7, "01994a04-2d93-7c68-b1e5-7f30a9c4d812");
+id!(/// Id of an edit of a confirmed order.
+    OrderEditId, now_v7, "01994b61-47be-7a05-9d28-c6e1f3805b74");
 id!(/// Id of a refund.
     RefundId, now_v7, "01994b71-28d4-7b6f-a5c3-e94d0718f2ba");
 id!(/// Id of a discount. Time-ordered, so discounts of one priority apply in the order of their creation.
@@ -103,7 +107,7 @@ id!(/// Id of an order's line item.
     OrderItemId, new_v4, "5b0e7c43-91da-5f26-8a47-d3c1906e2f58");
 
 impl OrderItemId {
-    /// Returns the id of a product's line in an order. An order has one line per product, so the id needs no storage.
+    /// Returns the id of an order's line from its key, which is the product id unless an edit added the line.
     pub fn of(order: OrderId, product: ProductId) -> OrderItemId {
         OrderItemId(Uuid::new_v5(&order.0, product.0.as_bytes()))
     }

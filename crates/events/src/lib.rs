@@ -6,6 +6,7 @@
 
 mod cart;
 mod envelope;
+mod gift_cards;
 mod id;
 mod language;
 mod metadata;
@@ -23,6 +24,7 @@ mod versions;
 
 pub use cart::*;
 pub use envelope::{DecodeError, Draft, Envelope, Event};
+pub use gift_cards::*;
 pub use id::*;
 pub use language::Language;
 pub use metadata::{

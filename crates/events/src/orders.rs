@@ -10,7 +10,8 @@ use utoipa::ToSchema;
 use crate::cart::filled;
 use crate::envelope::event;
 use crate::{
-    CartId, DiscountSaving, Language, Money, OrderId, OrderLine, OrderStatus, ProductId, RefundId, StockLine, UserId,
+    CartId, DiscountSaving, GiftCardLine, GiftCardUse, Language, Money, OrderEditId, OrderId, OrderLine, OrderStatus,
+    ProductId, RefundId, RefundedGiftCards, StockLine, UserId,
 };
 
 /// An order was validated and placed. Asks the products service to reserve its stock.
@@ -47,9 +48,10 @@ pub struct PaymentRequested {
     /// Statuses that the order passed through in this change, oldest first.
     #[schema(examples(json!(["INVENTORY_RESERVED"])))]
     pub statuses: Vec<OrderStatus>,
-    /// Amount to capture.
+    /// Amount to capture, including the share of gift cards.
     pub amount: Money,
-    /// Payment method to charge: `hosted`, `bank_transfer`, `none`, or a card token such as `pm_card_visa`.
+    /// Payment method to charge: `hosted`, `paypal`, `bank_transfer`, `cash_on_delivery`, `pay_at_pickup`, `gift_card`,
+    /// `none`, or a card token such as `pm_card_visa`.
     #[schema(examples("pm_card_visa"))]
     pub payment_method: String,
     /// Payment deadline, after which the saga gives up. It is earlier than the expiry of the stock reservation.
@@ -68,6 +70,12 @@ pub struct PaymentRequested {
     /// True if staff already have the money of this `bank_transfer`, so that it is captured at once; otherwise absent.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub received: bool,
+    /// The gift cards that pay first, in this order; absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub gift_cards: Vec<GiftCardUse>,
+    /// The gift cards to issue once the order is paid; absent if it sells none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub gift_cards_sold: Vec<GiftCardLine>,
 }
 event!(PaymentRequested, Orders, "order.payment_requested", "order", order_id);
 
@@ -227,8 +235,56 @@ pub struct ItemRefundRequested {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(examples(true))]
     pub record_later: bool,
+    /// The order's total with all lines that edits have added; absent if it was never edited.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub order_total: Option<Money>,
+    /// Where the money goes; if absent, back to the payments, gift cards last.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub destination: Option<RefundDestination>,
+    /// The sold gift cards that it refunds. If they are spent, the refund fails.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub gift_cards_sold: Vec<RefundedGiftCards>,
 }
 event!(ItemRefundRequested, Orders, "order.item_refund_requested", "order", order_id);
+
+/// Where staff send a refund.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum RefundDestination {
+    /// Back to the order's payments, beginning with its gift cards.
+    GiftCardsFirst,
+    /// To a new gift card.
+    StoreCredit,
+}
+
+/// Staff edited a confirmed order. Removed units are reported as a refund.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct OrderEdited {
+    /// Id of the order.
+    pub order_id: OrderId,
+    /// Id of the edit.
+    pub edit_id: OrderEditId,
+    /// The added line items.
+    pub lines: Vec<OrderLine>,
+    /// The price of the added line items, including tax.
+    pub added: Money,
+    /// The order's total with all lines that edits have added so far.
+    pub total: Money,
+    /// The refund that the edit requested for removed or returned units; absent if it requested none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub refund_id: Option<RefundId>,
+}
+event!(OrderEdited, Orders, "order.edited", "order", order_id);
+
+/// Asks the products service to keep an order's stock reserved while its payment is delayed.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct ReservationExtensionRequested {
+    /// Id of the order.
+    pub order_id: OrderId,
+    /// The order's new payment deadline.
+    pub due_at: DateTime<Utc>,
+}
+event!(ReservationExtensionRequested, Orders, "order.reservation_extension_requested", "order", order_id);
 
 /// The refunded units of one line item.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]

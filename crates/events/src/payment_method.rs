@@ -4,12 +4,35 @@
 pub const HOSTED: &str = "hosted";
 /// The shopper pays by bank transfer, and staff mark the order as paid.
 pub const BANK_TRANSFER: &str = "bank_transfer";
-/// No payment details. Only for a total of 0.00.
+/// The shopper approves the payment on PayPal's page.
+pub const PAYPAL: &str = "paypal";
+/// The shopper pays the carrier. The order is confirmed with a balance due.
+pub const CASH_ON_DELIVERY: &str = "cash_on_delivery";
+/// The shopper pays when collecting the order. It is confirmed with a balance due.
+pub const PAY_AT_PICKUP: &str = "pay_at_pickup";
+/// A gift card. As an order's method, it means that gift cards cover the total.
+pub const GIFT_CARD: &str = "gift_card";
+/// No payment details. Only if nothing is left to pay.
 pub const NONE: &str = "none";
 /// Money that staff have already received. Only an order that staff enter can have it.
 pub const PAID: &str = "paid";
 
 /// Returns whether the shopper pays after checkout, so that the order waits for them.
 pub fn is_deferred(method: &str) -> bool {
-    matches!(method, HOSTED | BANK_TRANSFER)
+    has_page(method) || method == BANK_TRANSFER
+}
+
+/// Returns whether the shopper pays on a provider's page.
+pub fn has_page(method: &str) -> bool {
+    matches!(method, HOSTED | PAYPAL)
+}
+
+/// Returns whether the order is confirmed before it is paid.
+pub fn is_pay_later(method: &str) -> bool {
+    matches!(method, CASH_ON_DELIVERY | PAY_AT_PICKUP)
+}
+
+/// Returns whether staff record the payment and send its refunds, so that no provider is called.
+pub fn is_manual(method: &str) -> bool {
+    is_pay_later(method) || method == BANK_TRANSFER
 }

@@ -1,20 +1,24 @@
 //! Events published by the payments service.
 
+use chrono::{DateTime, Utc};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::envelope::event;
 use crate::{Money, OrderId, PaymentId};
 
-/// The payment for an order was captured.
+/// The payment for an order was captured, or the order may ship with a balance due.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct PaymentProcessed {
     /// Id of the order that was paid.
     pub order_id: OrderId,
     /// Id of the payment.
     pub payment_id: PaymentId,
-    /// Amount captured.
+    /// Amount captured, over all payments of the order.
     pub amount: Money,
+    /// Amount that the customer pays later; absent if the order is paid in full.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub balance_due: Option<Money>,
     /// True if the test provider or a Stripe test key handled the payment, so that no money moved; otherwise absent.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(examples(true))]
@@ -49,10 +53,11 @@ pub struct PaymentRefunded {
     pub order_id: OrderId,
     /// Id of the payment; null if the order never had one.
     pub payment_id: Option<PaymentId>,
-    /// Amount of this refund; null if nothing had been captured, or everything had already been refunded.
+    /// Amount of this refund; null if nothing had been captured, or everything had already been refunded. Also null for
+    /// a returned overpayment, which is no part of the sale.
     pub amount: Option<Money>,
     /// True if the shop retains none of the money paid for the order, or if staff must send the rest of a cancelled
-    /// order's bank transfer back by hand.
+    /// order's bank transfer back by hand. Also true if a delayed payment will be refunded when it arrives.
     #[schema(examples(true))]
     pub complete: bool,
 }
@@ -70,3 +75,29 @@ pub struct RefundReturned {
     pub amount: Money,
 }
 event!(RefundReturned, Payments, "payment.refund_returned", "order", order_id);
+
+/// The shopper has paid with a method whose result takes days, such as a SEPA debit.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct PaymentDelayed {
+    /// Id of the order.
+    pub order_id: OrderId,
+    /// Id of the payment.
+    pub payment_id: PaymentId,
+    /// Until when the order should wait for the result.
+    pub due_at: DateTime<Utc>,
+}
+event!(PaymentDelayed, Payments, "payment.delayed", "order", order_id);
+
+/// The amount that a customer has yet to pay for an order changed, or a refund was offset against it.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct BalanceChanged {
+    /// Id of the order.
+    pub order_id: OrderId,
+    /// Amount that is due now.
+    pub balance_due: Money,
+    /// Money that arrived with this change.
+    pub received: Money,
+    /// Amount of refunds that this change deducted from the balance instead of paying it out.
+    pub offset: Money,
+}
+event!(BalanceChanged, Payments, "payment.balance_changed", "order", order_id);

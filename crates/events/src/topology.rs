@@ -140,10 +140,15 @@ events! {
     OrderDelivered,
     OrderDeleted,
     OrderMarkedAsTest,
+    OrderEdited,
+    ReservationExtensionRequested,
     PaymentProcessed,
     PaymentFailed,
     PaymentRefunded,
     RefundReturned,
+    PaymentDelayed,
+    BalanceChanged,
+    GiftCardIssued,
 }
 
 /// A durable queue: one service's subscription to one exchange.
@@ -210,6 +215,9 @@ pub const QUEUES: &[Queue] = &[
             PaymentFailed::ROUTING_KEY,
             PaymentRefunded::ROUTING_KEY,
             RefundReturned::ROUTING_KEY,
+            PaymentDelayed::ROUTING_KEY,
+            BalanceChanged::ROUTING_KEY,
+            GiftCardIssued::ROUTING_KEY,
         ],
     ),
     queue(
@@ -220,13 +228,19 @@ pub const QUEUES: &[Queue] = &[
             OrderConfirmed::ROUTING_KEY,
             ReleaseRequested::ROUTING_KEY,
             RestockRequested::ROUTING_KEY,
+            ReservationExtensionRequested::ROUTING_KEY,
             OrderDeleted::ROUTING_KEY,
         ],
     ),
     queue(
         "payments",
         Exchange::Orders,
-        &[PaymentRequested::ROUTING_KEY, RefundRequested::ROUTING_KEY, ItemRefundRequested::ROUTING_KEY],
+        &[
+            PaymentRequested::ROUTING_KEY,
+            RefundRequested::ROUTING_KEY,
+            ItemRefundRequested::ROUTING_KEY,
+            OrderEdited::ROUTING_KEY,
+        ],
     ),
     queue(
         "cart",

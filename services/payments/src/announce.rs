@@ -6,7 +6,11 @@ use crate::SERVICE;
 use crate::model::{Payment, Refund, SagaReply};
 
 /// Builds the event that reports `reply` to the order. `cause` is the request that it replies to.
-pub(crate) fn reply(payment: &Payment, reply: SagaReply, cause: Option<EventId>) -> Draft {
+/// `None` if the order's account replies instead.
+pub(crate) fn reply(payment: &Payment, reply: SagaReply, cause: Option<EventId>) -> Option<Draft> {
+    if payment.in_account {
+        return None;
+    }
     let bill = payment.bill.as_ref();
     let draft = match (reply, bill) {
         (SagaReply::Processed, Some(bill)) => {
@@ -14,6 +18,7 @@ pub(crate) fn reply(payment: &Payment, reply: SagaReply, cause: Option<EventId>)
                 order_id: payment.order_id,
                 payment_id: payment.id,
                 amount: bill.captured,
+                balance_due: None,
                 test: payment.test,
             };
             Draft::new(&event, payment.version, payment.correlation_id, SERVICE)
@@ -40,7 +45,7 @@ pub(crate) fn reply(payment: &Payment, reply: SagaReply, cause: Option<EventId>)
             Draft::new(&event, payment.version, payment.correlation_id, SERVICE)
         }
     };
-    caused(draft, cause)
+    Some(caused(draft, cause))
 }
 
 /// Builds the event for a successful refund.
@@ -48,19 +53,19 @@ pub(crate) fn refunded(payment: &Payment, refund: &Refund) -> Draft {
     let event = PaymentRefunded {
         order_id: payment.order_id,
         payment_id: Some(payment.id),
-        amount: Some(refund.amount),
-        complete: payment.is_all_back(),
+        amount: (!refund.overpayment).then_some(refund.amount),
+        complete: payment.is_all_back() && !payment.in_account,
     };
     caused(Draft::new(&event, payment.version, payment.correlation_id, SERVICE), refund.requested_by)
 }
 
-/// Builds the event for a refund that was returned to the shop or reverted.
-pub(crate) fn refund_returned(payment: &Payment, refund: &Refund) -> Draft {
+/// Builds the event for a refund that was returned to the shop or reverted. An overpayment has none.
+pub(crate) fn refund_returned(payment: &Payment, refund: &Refund) -> Option<Draft> {
     let event = RefundReturned { order_id: payment.order_id, payment_id: payment.id, amount: refund.amount };
-    Draft::new(&event, payment.version, payment.correlation_id, SERVICE)
+    (!refund.overpayment).then(|| Draft::new(&event, payment.version, payment.correlation_id, SERVICE))
 }
 
-fn caused(draft: Draft, cause: Option<EventId>) -> Draft {
+pub(crate) fn caused(draft: Draft, cause: Option<EventId>) -> Draft {
     match cause {
         Some(cause) => draft.caused_by(cause),
         None => draft,

@@ -18,11 +18,11 @@ use tokio_util::sync::CancellationToken;
 pub(crate) use repository::{ALL, catch_up, disputes_of, save_disputes, schedule, watch_expired};
 
 use crate::gauges::refunds_failed;
+use crate::hosted;
 use crate::provider::{Activity, PaymentProvider, UnknownOutcome};
 use crate::recorder::begin_refund;
 use crate::repository::{StoreError, insert_refunds, lock_payment, lock_refunds, save_payments, save_refunds};
 use crate::worker::Worker;
-use crate::{hosted, stripe};
 use model::Books;
 
 /// The rounds of 30 days, the time within which a bank can return a refund.
@@ -39,10 +39,12 @@ pub(crate) enum Checked {
 
 /// Runs due checks until `shutdown`, one at a time to stay far below the provider's rate limit.
 pub(crate) async fn run(worker: &Worker, shutdown: &CancellationToken) {
-    let Some(provider) = worker.providers.named(stripe::NAME) else { return };
+    if !worker.providers.names().iter().any(|name| !repository::BUILT_IN.contains(name)) {
+        return;
+    }
     let checks = async {
         loop {
-            if let Err(error) = run_due(worker, provider).await {
+            if let Err(error) = run_due(worker).await {
                 tracing::warn!(%error, "failed to poll for due payment checks");
             }
             tokio::time::sleep(worker.config.sweep).await;
@@ -51,8 +53,9 @@ pub(crate) async fn run(worker: &Worker, shutdown: &CancellationToken) {
     shutdown.run_until_cancelled(checks).await;
 }
 
-async fn run_due(worker: &Worker, provider: &Arc<dyn PaymentProvider>) -> Result<(), StoreError> {
-    while let Some((payment_id, currency)) = repository::claim(&worker.database).await? {
+async fn run_due(worker: &Worker) -> Result<(), StoreError> {
+    while let Some((payment_id, currency, name)) = repository::claim(&worker.database).await? {
+        let Some(provider) = worker.providers.named(&name) else { continue };
         let (checked, rounds) = match hosted::expired_charge(worker, payment_id).await? {
             Some(charge) => (worker.in_time(hosted::refund_if_paid(worker, provider, &charge)).await, ROUNDS_OF_A_DAY),
             None => (worker.in_time(check(worker, provider, payment_id, currency)).await, ROUNDS_OF_A_MONTH),

@@ -2,15 +2,16 @@
 //!
 //! The handler only stores the requests. The worker calls the provider after the commit.
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use async_trait::async_trait;
 use database::{Transaction, outbox};
-use events::payment_method::{self, BANK_TRANSFER};
+use events::payment_method;
 use events::topology::{Exchange, QUEUES};
 use events::{
-    DecodeError, Envelope, Event, EventId, ItemRefundRequested, OrderId, PaymentId, PaymentRequested, RefundRequested,
+    DecodeError, Envelope, Event, EventId, ItemRefundRequested, OrderEdited, OrderId, PaymentId, PaymentRequested,
+    RefundRequested,
 };
 use messaging::{Consumer, Handler, HandlerError};
 use payments_client::hosted::MANUAL_PROVIDER;
@@ -21,7 +22,7 @@ use crate::provider::Charge;
 use crate::recorder::begin_refund;
 use crate::repository::{self, NewPayment, NewRefundRequest, StoreError};
 use crate::worker::{Call, Worker};
-use crate::{Payments, SERVICE, announce, hosted, item_refunds};
+use crate::{Payments, SERVICE, accounts, announce, hosted, item_refunds};
 
 /// Returns the consumers of this service.
 pub fn consumers(service: &Arc<Payments>) -> Vec<Consumer> {
@@ -52,6 +53,13 @@ impl Handler for OrdersHandler {
                 refunds.push(new_refund_request(envelope)?);
             } else if envelope.is::<ItemRefundRequested>() {
                 by_item.push(envelope.decode()?);
+            } else if envelope.is::<OrderEdited>() {
+                // The request for an edit's refund carries the new total itself.
+                if let OrderEdited { order_id, total, refund_id: None, .. } = envelope.decode()? {
+                    Box::pin(accounts::adjust(tx, &self.worker, order_id, Some(total), None)).await?;
+                    let worker = Arc::clone(&self.worker);
+                    tx.after_commit(move || worker.nudge());
+                }
             } else {
                 return Err(DecodeError::UnknownType(envelope.event_type.clone()).into());
             }
@@ -75,32 +83,46 @@ impl OrdersHandler {
     /// Stores payment requests. As many as there are free slots are pre-leased to this process and charged after the
     /// commit. A request that arrives after its order's deadline, e.g. after a consumer outage, is never charged.
     async fn request_payments(&self, tx: &Transaction, wanted: Vec<NewPayment>) -> Result<(), StoreError> {
-        let (transfers, mut wanted): (Vec<NewPayment>, Vec<NewPayment>) =
-            wanted.into_iter().partition(|new| new.method == BANK_TRANSFER && !new.amount.is_zero());
-        let (lease, free) = (Uuid::new_v4(), self.worker.free_slots());
-        for new in wanted.iter_mut().take(free) {
-            new.lease = Some(lease);
+        let (providers, lease_time) = (&self.worker.providers, self.worker.config.lease);
+        let (lease, mut free, mut leaves_some) = (Uuid::new_v4(), self.worker.free_slots(), false);
+        let mut by_provider: BTreeMap<&str, Vec<NewPayment>> = BTreeMap::new();
+        for mut new in wanted {
+            let provider = providers.name_for(&new.method, new.amount);
+            // A gift card can still decline the payment.
+            if free > 0 && provider == providers.current().name() && !new.needs_account() {
+                new.lease = Some(lease);
+                free -= 1;
+            }
+            leaves_some |= new.lease.is_none() && provider != MANUAL_PROVIDER;
+            by_provider.entry(provider).or_default().push(new);
         }
-        let leaves_some = free < wanted.len();
-        let (provider, lease_time) = (self.worker.providers.current().name(), self.worker.config.lease);
-        let mut stored = repository::insert_payments(tx, &wanted, provider, lease_time).await?;
-        if !transfers.is_empty() {
-            stored.extend(repository::insert_payments(tx, &transfers, MANUAL_PROVIDER, lease_time).await?);
-            wanted.extend(transfers);
+        let mut stored = HashMap::new();
+        for (provider, wanted) in &by_provider {
+            stored.extend(repository::insert_payments(tx, wanted, provider, lease_time).await?);
         }
-        let is_deferred = |new: &&NewPayment| payment_method::is_deferred(&new.method) && stored.contains_key(&new.id);
+        let wanted: Vec<NewPayment> = by_provider.into_values().flatten().collect();
+        let is_deferred = |new: &&NewPayment| {
+            (payment_method::is_deferred(&new.method) || new.needs_account()) && stored.contains_key(&new.id)
+        };
         let deferred: Vec<&NewPayment> = wanted.iter().filter(is_deferred).collect();
         hosted::store_details(tx, &deferred).await?;
-        let mut received = Vec::new();
+        let (mut received, mut with_account) = (Vec::new(), Vec::new());
         let (mut calls, mut late, mut repeated) = (Vec::new(), Vec::new(), Vec::new());
         for new in wanted {
-            match stored.remove(&new.id) {
+            let is_late = stored.remove(&new.id);
+            if new.needs_account() && is_late.is_some_and(|is_late| !is_late || new.received) {
+                with_account.push(new.clone());
+            }
+            match is_late {
                 None => repeated.push(new),
                 Some(_) if new.received => received.push(new.order_id),
                 Some(true) => late.push(new),
                 Some(false) if new.lease.is_some() => calls.push(charge(new)),
                 Some(false) => {}
             }
+        }
+        if !with_account.is_empty() {
+            Box::pin(accounts::open(tx, &self.worker, &with_account)).await?;
         }
         if !received.is_empty() {
             hosted::capture_received(tx, &received).await?;
@@ -109,7 +131,7 @@ impl OrdersHandler {
             expire_payments(tx, &late).await?;
         }
         if !repeated.is_empty() {
-            reply_again(tx, &repeated).await?;
+            reply_again(tx, &self.worker, &repeated).await?;
         }
         let worker = Arc::clone(&self.worker);
         tx.after_commit(move || {
@@ -124,7 +146,7 @@ impl OrdersHandler {
     async fn refund_items(&self, tx: &Transaction, mut wanted: Vec<ItemRefundRequested>) -> Result<(), HandlerError> {
         wanted.sort_by_key(|request| (request.order_id, request.refund_id));
         for request in wanted {
-            item_refunds::store(tx, &self.worker.providers, request).await?;
+            item_refunds::store(tx, &self.worker, request).await?;
         }
         let worker = Arc::clone(&self.worker);
         tx.after_commit(move || worker.nudge());
@@ -146,7 +168,10 @@ impl OrdersHandler {
         repository::insert_refunds(tx, &refunds).await?;
         outbox::record(tx, &drafts).await?;
         let worker = Arc::clone(&self.worker);
-        tx.after_commit(move || worker.nudge());
+        tx.after_commit(move || {
+            worker.nudge();
+            worker.review_due.notify_one();
+        });
         Ok(())
     }
 }
@@ -160,7 +185,7 @@ async fn expire_payments(tx: &Transaction, late: &[NewPayment]) -> Result<(), St
         tracing::warn!(order_id = %payment.order_id, correlation_id = %payment.correlation_id,
             "payment request arrived after the order's deadline; not charging");
         let reply = payment.expire();
-        drafts.push(announce::reply(payment, reply, payment.requested_by));
+        drafts.extend(announce::reply(payment, reply, payment.requested_by));
     }
     repository::save_payments(tx, &payments.iter().collect::<Vec<_>>()).await?;
     outbox::record(tx, &drafts).await?;
@@ -168,15 +193,18 @@ async fn expire_payments(tx: &Transaction, late: &[NewPayment]) -> Result<(), St
 }
 
 /// Replies to duplicate payment requests by publishing the result again, if it is known.
-async fn reply_again(tx: &Transaction, repeated: &[NewPayment]) -> Result<(), StoreError> {
+async fn reply_again(tx: &Transaction, worker: &Worker, repeated: &[NewPayment]) -> Result<(), StoreError> {
     let causes: HashMap<OrderId, EventId> = repeated.iter().map(|new| (new.order_id, new.requested_by)).collect();
     let orders: Vec<OrderId> = causes.keys().copied().collect();
     let payments = repository::lock_payments_of_orders(tx, &orders).await?;
+    for payment in payments.iter().filter(|payment| payment.in_account) {
+        Box::pin(accounts::reply_again(tx, worker, payment.order_id)).await?;
+    }
     let drafts: Vec<_> = payments
         .iter()
         .filter_map(|payment| {
             let cause = causes.get(&payment.order_id).copied();
-            payment.repeated_reply().map(|reply| announce::reply(payment, reply, cause))
+            payment.repeated_reply().and_then(|reply| announce::reply(payment, reply, cause))
         })
         .collect();
     outbox::record(tx, &drafts).await?;
@@ -184,7 +212,7 @@ async fn reply_again(tx: &Transaction, repeated: &[NewPayment]) -> Result<(), St
 }
 
 fn new_payment(envelope: &Envelope) -> Result<NewPayment, HandlerError> {
-    let event: PaymentRequested = envelope.decode()?;
+    let mut event: PaymentRequested = envelope.decode()?;
     if event.amount.is_negative() {
         return Err(HandlerError::Reject(format!("{} has a negative amount", PaymentRequested::TYPE)));
     }
@@ -194,7 +222,7 @@ fn new_payment(envelope: &Envelope) -> Result<NewPayment, HandlerError> {
         id: PaymentId(event.order_id.uuid()),
         order_id: event.order_id,
         user_id: event.user_id,
-        amount: event.amount,
+        amount: accounts::cover(event.amount, &mut event.gift_cards).map_err(StoreError::from)?,
         method: event.payment_method,
         correlation_id: envelope.correlation_id,
         requested_by: envelope.event_id,
@@ -204,6 +232,8 @@ fn new_payment(envelope: &Envelope) -> Result<NewPayment, HandlerError> {
         email: event.email,
         language: event.language,
         received: event.received,
+        gift_cards: event.gift_cards,
+        gift_cards_sold: event.gift_cards_sold,
     })
 }
 

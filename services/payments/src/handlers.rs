@@ -2,7 +2,6 @@
 
 use std::slice;
 use std::sync::Arc;
-use std::time::Duration;
 
 use async_trait::async_trait;
 use axum::body::Bytes;
@@ -18,7 +17,7 @@ use service::{Caller, Error, Page, Permission, idempotency};
 use crate::model::{self, RefundRefusal};
 use crate::provider::{PaymentProvider, ReversalOutcome};
 use crate::repository::{self, StoreError, shown};
-use crate::{Payments, announce, checks, hosted, stripe};
+use crate::{Payments, announce, checks};
 
 pub(crate) const MAX_REASON_CHARS: usize = 500;
 const REFUND: Action = Action::named("payment.refund");
@@ -47,6 +46,7 @@ impl PaymentsApi for Payments {
             .find_each(ids)
             .await?
             .into_iter()
+            .flatten()
             .filter_map(|payment| shown::visible(payment, owner))
             .collect())
     }
@@ -111,34 +111,7 @@ impl PaymentsApi for Payments {
     }
 
     async fn hear_stripe(&self, _: &Caller, signature: &str, event: Bytes) -> Result<(), Error> {
-        let secret = self.worker.config.stripe_webhook_secret.as_ref().ok_or_else(|| {
-            let message = "Stripe webhooks are disabled because STRIPE_WEBHOOK_SECRET is not set";
-            Error::not_found("webhooks_not_configured", message)
-        })?;
-        stripe::verify_now(secret, signature, &event)
-            .map_err(|untrusted| Error::bad_request("invalid_signature", untrusted.to_string()))?;
-        let provider = self.worker.providers.named(stripe::NAME).ok_or_else(|| provider_missing(stripe::NAME))?;
-        let about = self.worker.in_time(provider.webhook_subject(&event)).await.map_err(Error::unavailable)?;
-        if let Some(payment_id) = about.reversed {
-            let dispute = about.dispute.clone();
-            let scheduled = self.database.write(move |tx| {
-                Box::pin(async move {
-                    if repository::lock_payment(tx, payment_id).await?.is_none() {
-                        return Ok(());
-                    }
-                    checks::save_disputes(tx, payment_id, dispute.as_slice()).await?;
-                    checks::schedule(tx, &[payment_id]).await
-                })
-            });
-            scheduled.await?;
-        }
-        if let Some(payment_id) = about.payment {
-            hosted::read_soon(&self.worker, payment_id, Duration::ZERO).await?;
-        }
-        if stripe::make_due(&self.database, &about).await? {
-            self.worker.nudge();
-        }
-        Ok(())
+        self.hear("stripe", signature, &event).await
     }
 }
 
@@ -169,7 +142,15 @@ async fn insert_pending_refund(
     admin: UserId,
 ) -> Result<model::Refund, Error> {
     let amount = payment.refund_some(request.amount).map_err(refused)?;
-    let refund = model::Refund { asked_by: Some(admin), ..model::Refund::new(payment.id, amount, request.reason) };
+    let mut refund = model::Refund { asked_by: Some(admin), ..model::Refund::new(payment.id, amount, request.reason) };
+    // A new attempt at returning an overpayment replaces the failed one, and stays out of the books too.
+    let is_retried = |it: &model::Refund| it.overpayment && it.status == RefundStatus::Failed && it.amount == amount;
+    if payment.in_account
+        && let Some(failed) = repository::lock_refunds(tx, payment.id).await?.into_iter().find(is_retried)
+    {
+        repository::save_refunds(tx, &[model::Refund { overpayment: false, ..failed }]).await?;
+        refund.overpayment = true;
+    }
     repository::insert_refunds(tx, slice::from_ref(&refund)).await?;
     Ok(refund)
 }
@@ -239,7 +220,7 @@ async fn take_back(
 ) -> Result<(), Error> {
     let (mut payment, mut refund) = lock_refund(tx, payment_id, refund_id).await?;
     if model::take_back_booking(&mut payment, &mut refund).map_err(refused)? {
-        outbox::record(tx, &[announce::refund_returned(&payment, &refund)]).await?;
+        outbox::record(tx, announce::refund_returned(&payment, &refund).as_slice()).await?;
         repository::save_payments(tx, &[&payment]).await?;
         repository::save_refunds(tx, &[refund]).await?;
         // The record may have stood for a refund at the provider.

@@ -11,8 +11,9 @@ use std::time::Duration;
 
 use database::{Transaction, outbox};
 use events::{OrderId, PaymentId};
+pub(crate) use handlers::not_manual;
 use payments_client::PaymentStatus;
-pub(crate) use repository::{ALL, store_details, wait};
+pub(crate) use repository::{ALL, delay, note_method, store_details, wait};
 
 use crate::announce;
 use crate::checks::{self, Checked};
@@ -30,7 +31,8 @@ pub(crate) async fn read_page(
     provider: &Arc<dyn PaymentProvider>,
     charge: &Charge,
 ) -> Result<ChargeOutcome, UnknownOutcome> {
-    let page = repository::page_request(&worker.database, charge.key, shop_url(worker)).await;
+    let page =
+        repository::page_request(&worker.database, charge.key, shop_url(worker), &worker.config.shop.get()).await;
     let page = page.map_err(|error| UnknownOutcome(format!("cannot read the payment: {error}")))?;
     provider.hosted_page(charge, &page).await
 }
@@ -56,7 +58,7 @@ pub(crate) async fn capture_received(tx: &Transaction, orders: &[OrderId]) -> Re
     for mut payment in lock_payments_of_orders(tx, orders).await? {
         if let Verdict::Settle(_, reply) = payment.receive("received by staff".to_owned()) {
             save_payments(tx, &[&payment]).await?;
-            outbox::record(tx, &[announce::reply(&payment, reply, payment.requested_by)]).await?;
+            outbox::record(tx, announce::reply(&payment, reply, payment.requested_by).as_slice()).await?;
         }
     }
     Ok(())

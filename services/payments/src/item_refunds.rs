@@ -13,29 +13,30 @@ use crate::handlers::provider_missing;
 use crate::model::{RETURNED_ELSEWHERE, Refund, settle_refund};
 use crate::provider::ReversalOutcome;
 use crate::repository::{self, StoreError};
-use crate::{Providers, announce};
+use crate::worker::Worker;
+use crate::{accounts, announce};
 
 /// Stores a requested refund once: as pending, or as failed if it is refused. The refund of a bank transfer is recorded
 /// as made by hand, unless staff will record it later.
-pub(crate) async fn store(
-    tx: &Transaction,
-    providers: &Providers,
-    request: ItemRefundRequested,
-) -> Result<(), HandlerError> {
-    let ItemRefundRequested { order_id, refund_id, amount, reason, asked_by, record_later } = request;
+pub(crate) async fn store(tx: &Transaction, worker: &Worker, request: ItemRefundRequested) -> Result<(), HandlerError> {
+    let ItemRefundRequested { order_id, refund_id, amount, asked_by, record_later, order_total, .. } = request;
     if amount.is_negative() || amount.is_zero() {
         return Err(HandlerError::Reject(format!("{} has no positive amount", ItemRefundRequested::TYPE)));
     }
     let Some((provider, mut payment)) = repository::lock_payment_of_order(tx, order_id).await? else {
         return Err(HandlerError::Reject(format!("order {order_id} has no payment to refund")));
     };
+    if payment.in_account || order_total.is_some() || request.destination.is_some() {
+        return Box::pin(accounts::adjust(tx, worker, order_id, order_total, Some(&request))).await;
+    }
     if repository::lock_refunds(tx, payment.id).await?.iter().any(|refund| refund.id == refund_id) {
         return Ok(());
     }
-    let mut refund = Refund { id: refund_id, asked_by: Some(asked_by), ..Refund::new(payment.id, amount, reason) };
+    let mut refund =
+        Refund { id: refund_id, asked_by: Some(asked_by), ..Refund::new(payment.id, amount, request.reason) };
     repository::insert_refunds(tx, slice::from_ref(&refund)).await?;
     let is_manual = provider == MANUAL_PROVIDER;
-    let refusal = if is_manual || providers.named(&provider).is_some() {
+    let refusal = if is_manual || worker.providers.named(&provider).is_some() {
         payment.refund_some(Some(amount)).err().map(|refusal| refusal.to_string())
     } else {
         Some(provider_missing(&provider).message.to_string())

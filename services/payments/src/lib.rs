@@ -4,10 +4,14 @@
 //! id as idempotency key, and stores the result together with its event. If the response is lost, it retries with the
 //! same key until the outcome is known.
 
+/// Public for the `proof` crate.
+#[doc(hidden)]
+pub mod accounts;
 mod announce;
 mod checks;
 mod consumers;
 mod gauges;
+mod gift_cards;
 mod handlers;
 mod hosted;
 mod item_refunds;
@@ -15,12 +19,15 @@ mod live;
 /// Public for the `proof` crate, which calls these functions.
 #[doc(hidden)]
 pub mod model;
+mod page;
+mod paypal;
 mod provider;
 mod recorder;
 mod repository;
 mod stalled;
 mod stripe;
 mod test_provider;
+mod webhooks;
 mod worker;
 
 use std::sync::Arc;
@@ -30,8 +37,12 @@ use database::migrate::{MigrateError, Migrations};
 use database::{BoxFuture, Database, Lookup};
 use events::OrderId;
 use include_dir::{Dir, include_dir};
+use payments_client::accounts::AccountsApi;
+use payments_client::gift_cards::GiftCardsApi;
 use payments_client::hosted::HostedPaymentsApi;
+use payments_client::paypal::PayPalApi;
 use payments_client::{PaymentsApi, StalledRefundsApi};
+pub use paypal::{PayPal, PayPalConfig};
 pub use provider::{
     Activity, Charge, ChargeOutcome, PageRequest, PaymentProvider, ProviderRefund, Providers, Reversal,
     ReversalOutcome, UnknownOutcome, WebhookSubject,
@@ -53,6 +64,13 @@ pub const TABLES: &[&str] = &[
     "payments",
     "refunds",
     "disputes",
+    "accounts",
+    "account_credits",
+    "gift_cards",
+    "gift_card_codes",
+    "gift_card_entries",
+    "gift_card_attempts",
+    "paypal_orders",
     "payment_checks",
     "shop_mode",
     "stripe_intents",
@@ -70,6 +88,9 @@ pub fn api(payments: Arc<Payments>) -> Api {
     Api::default()
         .with::<dyn PaymentsApi>(payments.clone())
         .with::<dyn HostedPaymentsApi>(payments.clone())
+        .with::<dyn AccountsApi>(payments.clone())
+        .with::<dyn GiftCardsApi>(payments.clone())
+        .with::<dyn PayPalApi>(payments.clone())
         .with::<dyn StalledRefundsApi>(payments)
 }
 
@@ -83,7 +104,11 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
     [
         repository::ALL,
         repository::shown::ALL,
+        accounts::ALL,
         checks::ALL,
+        gift_cards::ALL,
+        paypal::ALL,
+        webhooks::ALL,
         gauges::ALL,
         hosted::ALL,
         live::ALL,
@@ -96,7 +121,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
 /// The payments service.
 pub struct Payments {
     database: Database,
-    by_order: Lookup<OrderId, payments_client::Payment, service::Error>,
+    by_order: Lookup<OrderId, Vec<payments_client::Payment>, service::Error>,
     worker: Arc<Worker>,
     responses: Mutex<mpsc::Receiver<ProviderResponse>>,
 }
@@ -105,6 +130,7 @@ impl Payments {
     /// Creates the service. `providers` are called only while [`background`] runs.
     pub fn new(database: Database, providers: Providers, config: PaymentsConfig) -> Arc<Payments> {
         let (sender, responses) = mpsc::channel(config.concurrency.max(1));
+        let providers = providers.and(Arc::new(gift_cards::GiftCardProvider::new(database.clone())));
         let worker = Arc::new(Worker::new(database.clone(), providers, config, sender));
         let by_order = Lookup::new(database.clone(), |db, ids| {
             Box::pin(async { Ok(repository::shown::payments_of_orders(db, ids).await?) })
@@ -127,6 +153,7 @@ pub fn background(service: Arc<Payments>, shutdown: CancellationToken) -> BoxFut
         tokio::join!(
             work,
             recorder::run(&service.worker, &mut responses, &finished),
+            accounts::run(&service.worker, &shutdown),
             checks::run(&service.worker, &shutdown),
             live::run(&service.worker, &shutdown),
             count

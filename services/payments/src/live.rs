@@ -3,7 +3,8 @@
 
 use std::time::Duration;
 
-use database::{Database, Error};
+use database::{Connection, Database, Error};
+use shop_settings::CurrentShop;
 use tokio_util::sync::CancellationToken;
 
 use crate::worker::Worker;
@@ -18,11 +19,21 @@ database::statements! {
 
 /// Returns whether the shop is live.
 pub(crate) async fn is_live(worker: &Worker) -> Result<bool, Error> {
-    if let Some(shop) = worker.config.shop.loaded() {
-        return Ok(shop.live);
+    match worker.config.shop.loaded() {
+        Some(shop) => Ok(shop.live),
+        None => {
+            let db = worker.database.read().await?;
+            is_live_on(&db, &worker.config.shop).await
+        }
     }
-    let row = worker.database.read().await?.query_opt(STORED_MODE, &[]).await?;
-    Ok(row.is_some_and(|row| row.get("live")))
+}
+
+/// Like [`is_live`], for a caller that holds a connection.
+pub(crate) async fn is_live_on(db: &Connection, shop: &CurrentShop) -> Result<bool, Error> {
+    match shop.loaded() {
+        Some(shop) => Ok(shop.live),
+        None => Ok(db.query_opt(STORED_MODE, &[]).await?.is_some_and(|row| row.get("live"))),
+    }
 }
 
 /// Stores each change of the setting until `shutdown`.

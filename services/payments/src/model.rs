@@ -2,13 +2,13 @@
 
 use std::time::Duration;
 
-use events::payment_method::{BANK_TRANSFER, HOSTED};
+use events::payment_method;
 use events::{CorrelationId, Currency, EventId, Money, MoneyError, OrderId, PaymentId, RefundId, UserId};
 use payments_client::{PaymentStatus, RefundOrigin, RefundStatus};
 
 use crate::provider::{ChargeOutcome, ReversalOutcome, UnknownOutcome};
 
-/// The payment of one order.
+/// A payment of an order.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Payment {
     pub id: PaymentId,
@@ -31,6 +31,10 @@ pub struct Payment {
     pub is_overdue: bool,
     /// Whether the charge was settled without real money.
     pub test: bool,
+    /// Whether the shopper paid with a method whose result takes days.
+    pub processing: bool,
+    /// Whether the order has an account, which replies to the saga and starts the refunds in this payment's place.
+    pub in_account: bool,
 }
 
 /// Amounts due, captured and refunded.
@@ -70,6 +74,11 @@ impl Failure {
         }
     }
 
+    /// Failure for a payment on delivery that refunds or other payments have made unnecessary.
+    pub fn nothing_due() -> Failure {
+        Failure { code: "NOTHING_DUE".to_owned(), reason: "Nothing is left to pay.".to_owned() }
+    }
+
     /// Failure for an order that was cancelled before it was charged.
     pub fn called_off() -> Failure {
         Failure {
@@ -97,6 +106,10 @@ pub struct Refund {
     pub origin: RefundOrigin,
     /// How often an admin asked for a new idempotency key.
     pub resends: u32,
+    /// The order's refund of which this is a part.
+    pub part_of: Option<RefundId>,
+    /// Whether it returns money beyond the order's total.
+    pub overpayment: bool,
 }
 
 /// Number of attempts without a definite response after which a refund is stalled.
@@ -118,6 +131,8 @@ impl Refund {
             attempts: 0,
             origin: RefundOrigin::Shop,
             resends: 0,
+            part_of: None,
+            overpayment: false,
         }
     }
 
@@ -162,7 +177,7 @@ pub enum SagaReply {
     NothingCaptured,
     /// `PaymentRefunded`: the payment was already fully refunded.
     AllRefunded,
-    /// `PaymentRefunded`: staff must send a bank transfer back by hand, and the order does not wait for that.
+    /// `PaymentRefunded`: the order waits neither for staff to send a transfer back, nor for a delayed payment.
     RefundDue,
 }
 
@@ -175,7 +190,7 @@ pub enum Verdict {
     CaptureAndRefund,
     /// Outcome unknown: retry with the same idempotency key.
     AskAgain,
-    /// The shopper has yet to pay. This is no fault: read again later, or when there is a reason.
+    /// The shopper or their bank has yet to pay. This is no fault: read again later, or when there is a reason.
     Wait,
     /// Already settled, and the response does not conflict.
     Keep,
@@ -185,7 +200,7 @@ pub enum Verdict {
 
 /// Decides how to handle a provider's response to a charge. An unknown outcome is never a failure.
 pub fn settle(status: PaymentStatus, request: Request, said: &Result<ChargeOutcome, UnknownOutcome>) -> Verdict {
-    use ChargeOutcome::{Captured, Declined, Open, Voided};
+    use ChargeOutcome::{Captured, Declined, Open, Processing, Voided};
     use PaymentStatus as S;
     match (status, request, said) {
         (S::Pending | S::Authorized, Request::Pay, Ok(Captured { .. })) => {
@@ -203,7 +218,7 @@ pub fn settle(status: PaymentStatus, request: Request, said: &Result<ChargeOutco
             Verdict::Settle(S::Failed, SagaReply::NothingCaptured)
         }
         (S::Pending | S::Authorized, Request::Pay | Request::Refund, Err(UnknownOutcome(_))) => Verdict::AskAgain,
-        (S::Pending | S::Authorized, Request::Pay | Request::Refund, Ok(Open { .. })) => Verdict::Wait,
+        (S::Pending | S::Authorized, Request::Pay | Request::Refund, Ok(Open { .. } | Processing)) => Verdict::Wait,
 
         (S::Captured | S::Refunded | S::PartiallyRefunded, Request::Pay | Request::Refund, Ok(Captured { .. }))
         | (S::Declined, Request::Pay | Request::Refund, Ok(Declined { .. }))
@@ -212,7 +227,7 @@ pub fn settle(status: PaymentStatus, request: Request, said: &Result<ChargeOutco
         (
             S::Captured | S::Refunded | S::PartiallyRefunded | S::Declined | S::Failed,
             Request::Pay | Request::Refund,
-            Ok(Open { .. }) | Err(UnknownOutcome(_)),
+            Ok(Open { .. } | Processing) | Err(UnknownOutcome(_)),
         ) => Verdict::Keep,
 
         (
@@ -267,6 +282,23 @@ impl Payment {
         }
     }
 
+    /// Returns whether the payment has ended without a capture.
+    pub fn has_failed(&self) -> bool {
+        matches!(self.status, PaymentStatus::Declined | PaymentStatus::Failed)
+    }
+
+    /// Returns the payment method; empty for a tombstone.
+    pub fn method(&self) -> &str {
+        self.bill.as_ref().map_or("", |bill| &bill.method)
+    }
+
+    /// Changes the amount of a payment that staff have yet to record.
+    pub fn resize(&mut self, amount: Money) {
+        if let Some(bill) = &mut self.bill {
+            bill.amount = amount;
+        }
+    }
+
     pub fn request(&self) -> Request {
         if self.refund_request.is_some() { Request::Refund } else { Request::Pay }
     }
@@ -285,14 +317,17 @@ impl Payment {
                 self.note(said);
             }
             Verdict::AskAgain => self.attempts += 1,
-            Verdict::Wait => self.attempts = 0,
+            Verdict::Wait => {
+                self.attempts = 0;
+                self.note(said);
+            }
             Verdict::Keep | Verdict::Contradiction => {}
         }
         verdict
     }
 
     /// Records money that the shopper paid on a hosted page or by transfer. Unlike a charge, it can arrive after the
-    /// payment has failed. It is then captured and refunded, as if the order had asked for that.
+    /// payment has failed. It is then captured and refunded, as if the order had asked for that, unless an account decides.
     pub fn receive(&mut self, reference: String) -> Verdict {
         let said = Ok(ChargeOutcome::Captured { reference });
         if self.status != PaymentStatus::Failed || self.bill.is_none() {
@@ -301,7 +336,7 @@ impl Payment {
         self.status = PaymentStatus::Captured;
         self.failure = None;
         self.note(&said);
-        if self.refund_request.is_none() {
+        if self.refund_request.is_none() && !self.in_account {
             let reason = "paid after the order expired".to_owned();
             self.refund_request = self.requested_by.map(|requested_by| RefundRequest { requested_by, reason });
         }
@@ -310,12 +345,12 @@ impl Payment {
 
     /// Returns whether the shopper pays on the provider's page.
     pub fn is_hosted(&self) -> bool {
-        self.bill.as_ref().is_some_and(|bill| bill.method == HOSTED && !bill.amount.is_zero())
+        self.bill.as_ref().is_some_and(|bill| payment_method::has_page(&bill.method) && !bill.amount.is_zero())
     }
 
-    /// Returns whether the shopper pays by bank transfer. No provider is called for such a payment.
+    /// Returns whether the shopper pays by bank transfer or in cash. No provider is called for such a payment.
     pub fn is_manual(&self) -> bool {
-        self.bill.as_ref().is_some_and(|bill| bill.method == BANK_TRANSFER && !bill.amount.is_zero())
+        self.bill.as_ref().is_some_and(|bill| payment_method::is_manual(&bill.method) && !bill.amount.is_zero())
     }
 
     /// Returns the amount that staff must send back by hand, if any: the pending refunds of a bank transfer, or all
@@ -346,6 +381,7 @@ impl Payment {
                     Request::Refund => Failure::called_off(),
                 });
             }
+            Ok(ChargeOutcome::Processing) => self.processing = true,
             Ok(ChargeOutcome::Open { .. }) | Err(UnknownOutcome(_)) => {}
         }
     }
@@ -391,6 +427,7 @@ impl Payment {
             self.settle(&Ok(ChargeOutcome::Voided));
         }
         let plan = match (self.status, &mut self.bill) {
+            (S::Pending | S::Authorized, _) if self.processing => RefundPlan::Reply(SagaReply::RefundDue),
             (S::Pending | S::Authorized, _) => RefundPlan::Wait,
             (S::Declined | S::Failed, _) | (S::Captured | S::PartiallyRefunded | S::Refunded, None) => {
                 RefundPlan::Reply(SagaReply::NothingCaptured)
@@ -524,6 +561,10 @@ pub fn settle_refund(
 
 /// Stored in place of the provider's reference for a manual refund.
 pub const RETURNED_ELSEWHERE: &str = "returned elsewhere";
+/// Stored in place of the provider's reference for a refund to a new gift card.
+pub const STORE_CREDIT: &str = "store credit";
+/// Stored in place of the provider's reference for a payment that staff recorded.
+pub const MARKED_PAID: &str = "marked as paid";
 
 /// Divides an amount that staff have sent among a bank transfer's pending refunds: one of exactly that amount, or else
 /// the oldest that fit. Returns those refunds, and the rest of the amount.

@@ -1,14 +1,18 @@
 //! Payment provider interface.
 //!
 //! A call can fail without revealing whether it took effect. Every call therefore carries an idempotency key: repeating
-//! it returns the first result and has no further effect.
+//! it returns the first result and has no further effect. If the provider forgets keys, the implementation must look
+//! the result up before it repeats a request.
 
 use std::sync::Arc;
 
 use async_trait::async_trait;
 use chrono::{DateTime, Utc};
+use events::payment_method::{self, HOSTED};
 use events::{Currency, Money, OrderId, PaymentId, RefundId};
+use payments_client::hosted::{MANUAL_PROVIDER, ProviderStatus};
 use payments_client::{Dispute, RefundStatus};
+use service::Error;
 
 /// A charge request.
 #[derive(Debug, Clone, PartialEq)]
@@ -36,6 +40,8 @@ pub struct PageRequest {
     pub due_at: DateTime<Utc>,
     /// The storefront's URL, without a trailing slash.
     pub shop_url: String,
+    /// Whether to offer every method that is enabled at the provider, instead of only cards.
+    pub all_methods: bool,
 }
 
 /// A refund request.
@@ -90,7 +96,7 @@ pub struct WebhookSubject {
     pub dispute: Option<Dispute>,
 }
 
-/// Result of a charge. All but `Open` are final: repeated calls return the same result.
+/// Result of a charge. All but `Open` and `Processing` are final: repeated calls return the same result.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ChargeOutcome {
     /// Captured, exactly once.
@@ -107,6 +113,8 @@ pub enum ChargeOutcome {
     },
     /// Not charged, and this key can never be charged.
     Voided,
+    /// The shopper has paid with a method whose result takes days. It cannot be voided.
+    Processing,
     /// The shopper has yet to pay on a hosted page.
     Open {
         /// URL of the page.
@@ -117,7 +125,11 @@ pub enum ChargeOutcome {
 impl ChargeOutcome {
     /// Returns the failure for a payment that the shop's configuration prevents.
     pub(crate) fn unavailable() -> ChargeOutcome {
-        crate::stripe::unavailable()
+        ChargeOutcome::Declined {
+            code: "PAYMENT_UNAVAILABLE".to_owned(),
+            reason: "This store cannot take payments at the moment. You have not been charged. Please try again later."
+                .to_owned(),
+        }
     }
 }
 
@@ -147,6 +159,11 @@ pub enum ReversalOutcome {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
 pub struct UnknownOutcome(pub String);
+
+/// Returns the error for a webhook that the shop has no secret or id to verify.
+pub(crate) fn webhooks_not_configured(provider: &str) -> Error {
+    Error::not_found("webhooks_not_configured", format!("webhooks of `{provider}` are not configured"))
+}
 
 /// An external payment provider. Every call is idempotent by its key.
 #[async_trait]
@@ -179,6 +196,16 @@ pub trait PaymentProvider: Send + Sync {
         Ok(WebhookSubject::default())
     }
 
+    /// Checks that a webhook event comes from the provider. `signature` has whatever its route read from the headers.
+    ///
+    /// Errors: 400 `invalid_signature`; 404 `webhooks_not_configured`; 503 if the provider must be asked and is down.
+    async fn verify_webhook(&self, _signature: &str, _event: &[u8]) -> Result<(), Error> {
+        Err(webhooks_not_configured(self.name()))
+    }
+
+    /// Adds the provider's settings, without secrets, to the public status.
+    fn describe(&self, _status: &mut ProviderStatus) {}
+
     /// Returns whether this provider's charges are real. If not, their orders are test orders.
     fn moves_real_money(&self) -> bool {
         false
@@ -195,25 +222,38 @@ pub trait PaymentProvider: Send + Sync {
 #[derive(Clone)]
 pub struct Providers {
     current: Arc<dyn PaymentProvider>,
-    earlier: Vec<Arc<dyn PaymentProvider>>,
+    others: Vec<Arc<dyn PaymentProvider>>,
 }
 
 impl Providers {
-    /// Creates a set in which `current` handles all new payments.
+    /// Creates a set in which `current` handles new card and hosted payments.
     pub fn new(current: Arc<dyn PaymentProvider>) -> Providers {
-        Providers { current, earlier: Vec::new() }
+        Providers { current, others: Vec::new() }
     }
 
-    /// Adds a former provider, which handles only its existing payments.
+    /// Registers a provider. It handles its existing payments, and new ones whose page method is its name.
     #[must_use]
-    pub fn and_earlier(mut self, provider: Arc<dyn PaymentProvider>) -> Providers {
-        self.earlier.push(provider);
+    pub fn and(mut self, provider: Arc<dyn PaymentProvider>) -> Providers {
+        self.others.push(provider);
         self
     }
 
     /// Returns the provider for new payments.
     pub(crate) fn current(&self) -> &Arc<dyn PaymentProvider> {
         &self.current
+    }
+
+    /// Returns the provider that charges `method`, if it is configured.
+    pub(crate) fn for_method(&self, method: &str) -> Option<&Arc<dyn PaymentProvider>> {
+        if payment_method::has_page(method) && method != HOSTED { self.named(method) } else { Some(&self.current) }
+    }
+
+    /// Returns the provider name of a new payment. The worker declines a method whose own provider is missing.
+    pub(crate) fn name_for(&self, method: &str, amount: Money) -> &'static str {
+        if payment_method::is_manual(method) && !amount.is_zero() {
+            return MANUAL_PROVIDER;
+        }
+        self.for_method(method).unwrap_or(&self.current).name()
     }
 
     /// Returns the provider with this name, if it is configured.
@@ -226,7 +266,7 @@ impl Providers {
         self.all().map(|provider| provider.name()).collect()
     }
 
-    fn all(&self) -> impl Iterator<Item = &Arc<dyn PaymentProvider>> {
-        std::iter::once(&self.current).chain(&self.earlier)
+    pub(crate) fn all(&self) -> impl Iterator<Item = &Arc<dyn PaymentProvider>> {
+        std::iter::once(&self.current).chain(&self.others)
     }
 }

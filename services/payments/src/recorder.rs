@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use database::{Transaction, outbox};
-use events::{Draft, PaymentId, RefundId};
+use events::{Draft, PaymentDelayed, PaymentId, RefundId};
 use payments_client::{PaymentStatus, RefundStatus};
 use tokio::sync::mpsc;
 use tokio_util::sync::CancellationToken;
@@ -16,7 +16,7 @@ use crate::model::{Payment, Refund, RefundPlan, RefundVerdict, STALLED_AFTER, Ve
 use crate::provider::{ChargeOutcome, ReversalOutcome, UnknownOutcome};
 use crate::repository::{self, StoreError};
 use crate::worker::{ProviderResponse, Worker};
-use crate::{announce, checks, hosted};
+use crate::{SERVICE, announce, checks, hosted};
 
 /// Maximum responses per transaction.
 const BATCH: usize = 200;
@@ -98,10 +98,11 @@ async fn record(worker: &Arc<Worker>, batch: Vec<ProviderResponse>) -> Result<()
             Box::pin(async move {
                 let mut drafts = Vec::with_capacity(charges.len() + reversals.len());
                 if !charges.is_empty() {
-                    record_charges(tx, nudged, &charges, &mut drafts).await?;
+                    record_charges(tx, Arc::clone(&nudged), &charges, &mut drafts).await?;
                 }
                 if !reversals.is_empty() {
                     record_refunds(tx, &reversals, &mut drafts).await?;
+                    tx.after_commit(move || nudged.review_due.notify_one());
                 }
                 Ok(outbox::record_with(tx, Vec::new(), &drafts).await?)
             })
@@ -119,19 +120,38 @@ async fn record_charges(
     let mut payments = repository::lock_leased_payments(tx, &held).await?;
     let mut refunds: Vec<Refund> = Vec::new();
     let mut waiting: HashMap<PaymentId, &str> = HashMap::new();
+    let mut delayed: Vec<PaymentId> = Vec::new();
     for payment in &mut payments {
         let Some((_, said, test)) = charges.get(&payment.id) else { continue };
         if !payment.is_settled() {
             payment.test = *test;
         }
+        let was_processing = payment.processing;
         let verdict = payment.settle(said);
         trace(payment, verdict, said);
         match verdict {
             Verdict::Settle(_, reply) => {
                 let refund_request = payment.refund_request.as_ref().map(|request| request.requested_by);
-                drafts.push(announce::reply(payment, reply, refund_request.or(payment.requested_by)));
+                drafts.extend(announce::reply(payment, reply, refund_request.or(payment.requested_by)));
             }
             Verdict::CaptureAndRefund => begin_refund(payment, &mut refunds, drafts)?,
+            Verdict::Wait if payment.processing => {
+                let due_at = hosted::delay(tx, payment.id).await?;
+                delayed.push(payment.id);
+                if was_processing {
+                    continue;
+                }
+                if payment.refund_request.is_some() {
+                    begin_refund(payment, &mut refunds, drafts)?;
+                } else if payment.id.uuid() == payment.order_id.uuid() {
+                    // Only the checkout payment, which has the order's id, keeps the order waiting.
+                    let event = PaymentDelayed { order_id: payment.order_id, payment_id: payment.id, due_at };
+                    drafts.push(announce::caused(
+                        Draft::new(&event, 1, payment.correlation_id, SERVICE),
+                        payment.requested_by,
+                    ));
+                }
+            }
             Verdict::Wait => {
                 if let Ok(ChargeOutcome::Open { url }) = said {
                     waiting.insert(payment.id, url);
@@ -140,7 +160,10 @@ async fn record_charges(
             Verdict::AskAgain | Verdict::Keep | Verdict::Contradiction => {}
         }
     }
-    let changed: Vec<&Payment> = payments.iter().filter(|payment| !waiting.contains_key(&payment.id)).collect();
+    let changed: Vec<&Payment> = payments
+        .iter()
+        .filter(|payment| !waiting.contains_key(&payment.id) && !delayed.contains(&payment.id))
+        .collect();
     repository::save_payments(tx, &changed).await?;
     repository::insert_refunds(tx, &refunds).await?;
     hosted::wait(tx, &waiting).await?;
@@ -149,6 +172,10 @@ async fn record_charges(
     };
     checks::watch_expired(tx, &hosted_in(PaymentStatus::Failed)).await?;
     checks::catch_up(tx, &hosted_in(PaymentStatus::Captured)).await?;
+    if payments.iter().any(|payment| payment.in_account) {
+        let worker = Arc::clone(&worker);
+        tx.after_commit(move || worker.review_due.notify_one());
+    }
     let is_cancelled = |payment: &Payment| waiting.contains_key(&payment.id) && payment.refund_request.is_some();
     if !refunds.is_empty() || payments.iter().any(is_cancelled) {
         tx.after_commit(move || worker.nudge());
@@ -157,12 +184,15 @@ async fn record_charges(
 }
 
 /// Handles an order's refund request: starts a refund, or replies that there is nothing to refund. A started refund
-/// replies when it completes.
+/// replies when it completes. If the order has an account, its next review does this.
 pub(crate) fn begin_refund(
     payment: &mut Payment,
     refunds: &mut Vec<Refund>,
     drafts: &mut Vec<Draft>,
 ) -> Result<(), StoreError> {
+    if payment.in_account {
+        return Ok(());
+    }
     let plan = payment.refund_all()?;
     let Some(request) = payment.refund_request.clone() else { return Ok(()) };
     match plan {
@@ -171,7 +201,7 @@ pub(crate) fn begin_refund(
             let refund = Refund::new(payment.id, amount, request.reason);
             refunds.push(Refund { requested_by: Some(request.requested_by), ..refund });
         }
-        RefundPlan::Reply(reply) => drafts.push(announce::reply(payment, reply, Some(request.requested_by))),
+        RefundPlan::Reply(reply) => drafts.extend(announce::reply(payment, reply, Some(request.requested_by))),
     }
     Ok(())
 }

@@ -6,7 +6,8 @@ use std::time::Duration;
 use chrono::{DateTime, Utc};
 use database::{Command, Connection, Row, Transaction};
 use events::{
-    CorrelationId, Currency, EventId, Language, Money, MoneyError, OrderId, PaymentId, RefundId, TraceParent, UserId,
+    CorrelationId, Currency, EventId, GiftCardLine, GiftCardUse, Language, Money, MoneyError, OrderId, PaymentId,
+    RefundId, TraceParent, UserId,
 };
 use messaging::HandlerError;
 use payments_client::{PaymentStatus, RefundStatus};
@@ -37,7 +38,8 @@ macro_rules! is_test {
 macro_rules! payment_columns {
     () => {
         concat!(
-            "payments.id, payments.order_id, payments.user_id, payments.amount, payments.currency,
+            "payments.id, coalesce(payments.order_id, payments.added_to) AS order_id, payments.in_account,
+             payments.processing, payments.user_id, payments.amount, payments.currency,
          payments.payment_method, payments.provider_ref, payments.status, payments.captured, payments.promised,
          payments.refunded, payments.failure_code, payments.failure_reason, payments.correlation_id,
          payments.requested_by, payments.refund_requested_by, payments.refund_reason, payments.attempts,
@@ -54,7 +56,8 @@ macro_rules! refund_columns {
          refunds.currency AS refund_currency, refunds.reason, refunds.status AS refund_status,
          refunds.provider_ref AS refund_provider_ref, refunds.failure_reason AS refund_failure_reason,
          refunds.asked_by, refunds.requested_by AS refund_cause, refunds.attempts AS refund_attempts,
-         refunds.origin, refunds.resends"
+         refunds.origin, refunds.resends,
+         refunds.part_of, refunds.overpayment"
     };
 }
 
@@ -83,6 +86,7 @@ database::statements! {
          ORDER BY order_id
          ON CONFLICT (order_id) DO UPDATE
          SET refund_requested_by = excluded.refund_requested_by, refund_reason = excluded.refund_reason,
+             needs_review = payments.in_account,
              next_attempt_at = CASE WHEN payments.lease IS NULL THEN now() ELSE payments.next_attempt_at END,
              updated_at = now()
          RETURNING ", payment_columns!());
@@ -91,12 +95,14 @@ database::statements! {
     LOCK_PAYMENT = concat!("SELECT provider, ", payment_columns!(), " FROM payments WHERE id = $1 FOR UPDATE");
     LOCK_PAYMENT_OF_ORDER = concat!("SELECT provider, ", payment_columns!(),
         " FROM payments WHERE order_id = $1 FOR UPDATE");
+    LOCK_ADDED_PAYMENTS =
+        concat!("SELECT provider, ", payment_columns!(), " FROM payments WHERE added_to = $1 ORDER BY id FOR UPDATE");
     FIND_PAYMENT = concat!("SELECT ", payment_columns!(), " FROM payments WHERE id = $1");
     /// Locks only the payments whose lease is still held.
     LOCK_LEASED_PAYMENTS = concat!("SELECT ", payment_columns!(),
         " FROM payments JOIN unnest($1::uuid[], $2::uuid[]) AS held (id, lease)
             ON payments.id = held.id AND payments.lease = held.lease
-          ORDER BY payments.order_id FOR UPDATE OF payments");
+          ORDER BY coalesce(payments.order_id, payments.added_to), payments.order_id, payments.id FOR UPDATE OF payments");
     CLAIM_PAYMENTS = concat!(
         "WITH due AS (
              SELECT id FROM payments
@@ -108,7 +114,7 @@ database::statements! {
     SAVE_PAYMENTS = "UPDATE payments
          SET status = new.status, captured = new.captured, promised = new.promised, refunded = new.refunded,
              provider_ref = new.provider_ref, failure_code = new.failure_code, failure_reason = new.failure_reason,
-             attempts = new.attempts, version = new.version, lease = NULL,
+             attempts = new.attempts, version = new.version, needs_review = in_account, lease = NULL,
              email = CASE WHEN new.status = 'pending' THEN payments.email END,
              test = CASE WHEN new.status <> 'pending' THEN new.test END,
              next_attempt_at = now() + new.wait_s * interval '1 second', updated_at = now()
@@ -118,10 +124,10 @@ database::statements! {
              version, wait_s, test)
          WHERE payments.id = new.id";
     INSERT_REFUNDS = "INSERT INTO refunds (id, payment_id, amount, currency, reason, status, asked_by, requested_by,
-             origin)
-         SELECT id, payment_id, amount, currency, reason, 'pending', asked_by, requested_by, origin
-         FROM unnest($1::uuid[], $2::uuid[], $3::numeric[], $4::text[], $5::text[], $6::uuid[], $7::uuid[], $8::text[])
-             AS new (id, payment_id, amount, currency, reason, asked_by, requested_by, origin)";
+             origin, part_of, overpayment)
+         SELECT id, payment_id, amount, currency, reason, 'pending', asked_by, requested_by, origin, part_of, overpayment
+         FROM unnest($1::uuid[], $2::uuid[], $3::numeric[], $4::text[], $5::text[], $6::uuid[], $7::uuid[], $8::text[], $9::uuid[], $10::boolean[])
+             AS new (id, payment_id, amount, currency, reason, asked_by, requested_by, origin, part_of, overpayment)";
     CLAIM_REFUNDS = concat!(
         "WITH due AS (
              SELECT refunds.id, payments.provider FROM refunds JOIN payments ON payments.id = refunds.payment_id
@@ -132,7 +138,8 @@ database::statements! {
          RETURNING due.provider, ", refund_columns!());
     /// Locks the payments of the given refunds. Payments are always locked before refunds.
     LOCK_PAYMENTS_OF_REFUNDS = concat!("SELECT ", payment_columns!(),
-        " FROM payments WHERE id IN (SELECT payment_id FROM refunds WHERE id = ANY($1)) ORDER BY order_id FOR UPDATE");
+        " FROM payments WHERE id IN (SELECT payment_id FROM refunds WHERE id = ANY($1))
+         ORDER BY coalesce(payments.order_id, added_to), payments.order_id, id FOR UPDATE");
     LOCK_LEASED_REFUNDS = concat!("SELECT ", refund_columns!(),
         " FROM refunds JOIN unnest($1::uuid[], $2::uuid[]) AS held (id, lease)
             ON refunds.id = held.id AND refunds.lease = held.lease
@@ -140,11 +147,11 @@ database::statements! {
     /// A refund that started at the provider is never due, so that no worker of any release sends it.
     SAVE_REFUNDS = "UPDATE refunds
          SET status = new.status, provider_ref = new.provider_ref, failure_reason = new.failure_reason,
-             attempts = new.attempts, resends = new.resends, lease = NULL, updated_at = now(),
+             attempts = new.attempts, resends = new.resends, overpayment = new.overpayment, lease = NULL, updated_at = now(),
              next_attempt_at = CASE WHEN origin = 'shop' THEN now() + new.wait_s * interval '1 second'
                  ELSE 'infinity' END
-         FROM unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::int[], $6::float8[], $7::int[])
-             AS new (id, status, provider_ref, failure_reason, attempts, wait_s, resends)
+         FROM unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::int[], $6::float8[], $7::int[], $8::boolean[])
+             AS new (id, status, provider_ref, failure_reason, attempts, wait_s, resends, overpayment)
          WHERE refunds.id = new.id";
     /// All refunds of a payment, locked.
     LOCK_REFUNDS = concat!("SELECT ", refund_columns!(),
@@ -199,6 +206,17 @@ pub(crate) struct NewPayment {
     pub language: Option<Language>,
     /// Whether staff already have the money.
     pub received: bool,
+    /// The gift cards that pay the part of the order's total that is not in `amount`.
+    pub gift_cards: Vec<GiftCardUse>,
+    pub gift_cards_sold: Vec<GiftCardLine>,
+}
+
+impl NewPayment {
+    pub fn needs_account(&self) -> bool {
+        !self.gift_cards.is_empty()
+            || !self.gift_cards_sold.is_empty()
+            || events::payment_method::is_pay_later(&self.method)
+    }
 }
 
 /// An order's refund request, not yet stored.
@@ -256,7 +274,7 @@ pub(crate) async fn request_refunds(
     tx.run(&command).await?.iter().map(payment).collect()
 }
 
-/// Locks and returns the payments of these orders.
+/// Locks and returns the checkout payments of these orders.
 pub(crate) async fn lock_payments_of_orders(tx: &Transaction, orders: &[OrderId]) -> Result<Vec<Payment>, StoreError> {
     tx.query(LOCK_PAYMENTS_OF_ORDERS, &[&orders]).await?.iter().map(payment).collect()
 }
@@ -266,13 +284,18 @@ pub(crate) async fn lock_payment(tx: &Transaction, id: PaymentId) -> Result<Opti
     tx.query_opt(LOCK_PAYMENT, &[&id]).await?.as_ref().map(|row| Ok((row.get("provider"), payment(row)?))).transpose()
 }
 
-/// Locks and returns an order's payment with its provider's name.
+/// Locks and returns an order's checkout payment with its provider's name.
 pub(crate) async fn lock_payment_of_order(
     tx: &Transaction,
     id: OrderId,
 ) -> Result<Option<(String, Payment)>, StoreError> {
     let row = tx.query_opt(LOCK_PAYMENT_OF_ORDER, &[&id]).await?;
     row.as_ref().map(|row| Ok((row.get("provider"), payment(row)?))).transpose()
+}
+
+/// Locks and returns an order's further payments with their providers' names. Lock its checkout payment first.
+pub(crate) async fn lock_added_payments(tx: &Transaction, id: OrderId) -> Result<Vec<(String, Payment)>, StoreError> {
+    tx.query(LOCK_ADDED_PAYMENTS, &[&id]).await?.iter().map(|row| Ok((row.get("provider"), payment(row)?))).collect()
 }
 
 /// Returns a payment without locking it.
@@ -341,7 +364,9 @@ pub(crate) async fn insert_refunds(tx: &Transaction, refunds: &[Refund]) -> Resu
         .column(refunds, |refund| refund.reason.as_str())
         .column(refunds, |refund| refund.asked_by)
         .column(refunds, |refund| refund.requested_by)
-        .column(refunds, |refund| refund.origin.as_str());
+        .column(refunds, |refund| refund.origin.as_str())
+        .column(refunds, |refund| refund.part_of)
+        .column(refunds, |refund| refund.overpayment);
     tx.run(&command).await?;
     Ok(())
 }
@@ -386,7 +411,8 @@ pub(crate) async fn save_refunds(tx: &Transaction, refunds: &[Refund]) -> Result
         .column(refunds, |refund| refund.failure_reason.as_deref())
         .column(refunds, |refund| count(refund.attempts))
         .column(refunds, |refund| ask_again_after(refund.attempts).as_secs_f64())
-        .column(refunds, |refund| count(refund.resends));
+        .column(refunds, |refund| count(refund.resends))
+        .column(refunds, |refund| refund.overpayment);
     tx.run(&command).await?;
     Ok(())
 }
@@ -423,6 +449,8 @@ fn payment(row: &Row) -> Result<Payment, StoreError> {
         version: row.get("version"),
         is_overdue: row.get("is_overdue"),
         test: row.get("test"),
+        processing: row.get("processing"),
+        in_account: row.get("in_account"),
     })
 }
 
@@ -455,6 +483,8 @@ fn refund(row: &Row) -> Result<Refund, StoreError> {
         attempts: row.get::<_, i32>("refund_attempts").unsigned_abs(),
         origin: row.get::<_, &str>("origin").parse()?,
         resends: row.get::<_, i32>("resends").unsigned_abs(),
+        part_of: row.get("part_of"),
+        overpayment: row.get("overpayment"),
     })
 }
 

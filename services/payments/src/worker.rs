@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use database::Database;
-use events::payment_method::HOSTED;
+use events::payment_method::{self, HOSTED};
 use events::{PaymentId, RefundId};
 use service::Token;
 use shop_settings::CurrentShop;
@@ -39,8 +39,8 @@ pub struct PaymentsConfig {
     pub lease: Duration,
     /// How often the worker polls for due work.
     pub sweep: Duration,
-    /// Signing secret for `POST /webhooks/stripe`. Without it, all webhooks are rejected.
-    pub stripe_webhook_secret: Option<Token>,
+    /// The secret from which gift card codes are derived.
+    pub gift_card_secret: Token,
 }
 
 impl Default for PaymentsConfig {
@@ -53,7 +53,7 @@ impl Default for PaymentsConfig {
             call_timeout: Duration::from_secs(8),
             lease: Duration::from_secs(15),
             sweep: Duration::from_secs(1),
-            stripe_webhook_secret: None,
+            gift_card_secret: Token::new(Uuid::new_v4().to_string()),
         }
     }
 }
@@ -78,6 +78,8 @@ pub(crate) struct Worker {
     pub database: Database,
     pub providers: Providers,
     pub config: PaymentsConfig,
+    /// Wakes the review of accounts.
+    pub review_due: Notify,
     slots: Arc<Semaphore>,
     due: Notify,
     responses: mpsc::Sender<ProviderResponse>,
@@ -98,6 +100,7 @@ impl Worker {
             providers,
             config,
             due: Notify::new(),
+            review_due: Notify::new(),
             responses,
             calls: TaskTracker::new(),
         }
@@ -175,10 +178,12 @@ impl Worker {
             let outcome = provider.void(charge).await?;
             return Ok(if outcome == ChargeOutcome::Voided { ChargeOutcome::unavailable() } else { outcome });
         }
-        if charge.method == HOSTED {
+        if !payment_method::has_page(&charge.method) {
+            provider.charge(charge).await
+        } else if [HOSTED, provider.name()].contains(&charge.method.as_str()) {
             hosted::read_page(self, provider, charge).await
         } else {
-            provider.charge(charge).await
+            Ok(ChargeOutcome::unavailable())
         }
     }
 
@@ -206,7 +211,7 @@ impl Worker {
         provider: &Arc<dyn PaymentProvider>,
         id: PaymentId,
     ) -> Result<bool, UnknownOutcome> {
-        if !provider.moves_real_money() {
+        if !provider.moves_real_money() || provider.name() == payment_method::GIFT_CARD {
             return Ok(false);
         }
         let unreadable = |error: StoreError| UnknownOutcome(format!("cannot read the payment: {error}"));

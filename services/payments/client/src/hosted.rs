@@ -34,13 +34,13 @@ pub trait HostedPaymentsApi: Send + Sync {
     #[post("/order-payments/{order_id}/check", signed_in, ignores_key)]
     async fn check_payment(&self, caller: &Caller, #[param(Uuid)] order_id: OrderId) -> Result<Payment, Error>;
 
-    /// Record that an order's bank transfer has arrived in full ({access}). If the order has ended, its refund becomes
+    /// Record money that arrived for an order, by transfer or in cash ({access}). If the order has ended, its refund becomes
     /// due.
     // If the order was cancelled or has expired, the amount becomes `Payment::refund_due`. Repeating it has no effect.
     // Errors: 401; 403 without ORDERS_WRITE; 404 `payment_not_found`; 409 `payment_not_manual`; 422 for an invalid
     // note.
     #[post("/order-payments/{order_id}/mark-paid", staff(OrdersWrite),
-        errors(409 = "The order is not paid by bank transfer"))]
+        errors(409 = "The order is paid online and has no balance due, or `balance_changed`"))]
     async fn mark_paid(
         &self,
         caller: &Caller,
@@ -82,6 +82,9 @@ pub struct ProviderStatus {
     /// Stripe's settings; absent if the built-in test provider is used.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub stripe: Option<StripeStatus>,
+    /// PayPal's settings; absent if it is not configured.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub paypal: Option<crate::paypal::PayPalStatus>,
     /// Whether `SHOP_URL` is set. Otherwise Stripe sends shoppers back to a loopback address.
     pub return_url_set: bool,
 }
@@ -103,6 +106,15 @@ pub struct MarkPaid {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "statement 14, line 3", max_length = 500)]
     pub note: Option<String>,
+    /// The amount that arrived; by default, all that is due. Less leaves the rest due, and more is listed as a refund due.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub amount: Option<Money>,
+    /// Whether to confirm an order that waits for its transfer even if a balance stays due.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub confirm: bool,
+    /// The balance that staff were shown. If it differs now, the request fails with 409 `balance_changed`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub expected_balance_due: Option<Money>,
 }
 
 /// A payment page of the built-in test provider.

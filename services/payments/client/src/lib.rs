@@ -1,7 +1,10 @@
 //! Interface of the payments service: its operations, their types, and [`PaymentsClient`].
 
+pub mod accounts;
 mod activity;
+pub mod gift_cards;
 pub mod hosted;
+pub mod paypal;
 mod stalled;
 
 use std::fmt;
@@ -34,7 +37,7 @@ pub const STRIPE_SIGNATURE: HeaderName = HeaderName::from_static("stripe-signatu
 /// Operations of the payments service.
 #[service::api(client = PaymentsClient)]
 pub trait PaymentsApi: Send + Sync {
-    /// Get the payment of one of the caller's orders. With ORDERS_READ, it can be any order's payment.
+    /// Get the payments of one of the caller's orders. With ORDERS_READ, it can be any order.
     // The page is empty for another user's order, unless the caller has ORDERS_READ. Errors: 401 if not signed in.
     #[get("/payments", signed_in)]
     async fn payments_of_order(
@@ -163,7 +166,7 @@ impl FromStr for PaymentStatus {
     }
 }
 
-/// The payment of an order.
+/// A payment of an order. Lists have an order's checkout payment first.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct Payment {
     /// Payment id.
@@ -211,6 +214,16 @@ pub struct Payment {
     /// once its order was cancelled or has expired.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub refund_due: Option<Money>,
+    /// What the shopper used: the provider's name for the method, such as `sepa_debit`, or the last four characters of a
+    /// gift card's code.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub method_used: Option<String>,
+    /// True while the result of a delayed method is awaited; otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub processing: bool,
+    /// The order's account, on its checkout payment. Absent if this payment alone pays the order.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub account: Option<accounts::OrderAccount>,
     /// When the payment was requested.
     pub created_at: DateTime<Utc>,
     /// When the payment last changed.
@@ -276,6 +289,15 @@ pub struct Refund {
     /// Whether the refund is pending and its outcome is still unknown after several attempts. An admin can resolve it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub stalled: bool,
+    /// The order's refund of which this is a part; absent if the refund was not split.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub part_of: Option<RefundId>,
+    /// True if it returns money beyond the order's total; otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub overpayment: bool,
+    /// True if the amount went to a new gift card; otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub store_credit: bool,
     /// When the refund was requested.
     pub created_at: DateTime<Utc>,
     /// When the refund last changed.

@@ -70,7 +70,7 @@ impl Books {
                 }
                 (Pending | Succeeded, Failed) => {
                     if reopen_refund(&mut self.payment, refund)? {
-                        self.events.push(announce::refund_returned(&self.payment, refund));
+                        self.events.extend(announce::refund_returned(&self.payment, refund));
                     }
                     let reason = entry.failure_reason.clone().unwrap_or_default();
                     settle_refund(&mut self.payment, refund, &Ok(ReversalOutcome::Refused { reason }))?;

@@ -6,14 +6,17 @@ use payments_client::{Dispute, DisputeStatus};
 
 use crate::repository::StoreError;
 
+/// The providers at which nothing happens that the shop did not start.
+pub(super) const BUILT_IN: &[&str] =
+    &[crate::test_provider::NAME, payments_client::hosted::MANUAL_PROVIDER, events::payment_method::GIFT_CARD];
+
 database::statements! {
-    /// Only Stripe has refunds and disputes that the shop did not start.
     SCHEDULE = "INSERT INTO payment_checks (payment_id)
-         SELECT payment_id FROM stripe_intents WHERE payment_id = ANY($1) AND intent_id IS NOT NULL
+         SELECT id FROM payments WHERE id = ANY($1) AND provider <> ALL($2) AND amount > 0
          ON CONFLICT (payment_id) DO UPDATE SET rounds = 0, due_at = now()";
     /// The high round makes this a single check, unless it finds something.
     SCHEDULE_ONCE = "INSERT INTO payment_checks (payment_id, rounds)
-         SELECT payment_id, 100 FROM stripe_intents WHERE payment_id = ANY($1) AND intent_id IS NOT NULL
+         SELECT id, 100 FROM payments WHERE id = ANY($1) AND provider <> ALL($2) AND amount > 0
          ON CONFLICT (payment_id) DO UPDATE SET due_at = now()";
     /// Schedules the next round before this one reads, so a webhook that arrives meanwhile is not lost. The interval
     /// is 4 s, 16 s, 64 s and so on, up to a day.
@@ -21,15 +24,14 @@ database::statements! {
          SET rounds = rounds + 1, due_at = now() + least(4 ^ least(rounds + 1, 9), 86400) * interval '1 second'
          WHERE payment_id = (SELECT payment_id FROM payment_checks WHERE due_at <= now()
                              ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED)
-         RETURNING payment_id, (SELECT currency FROM payments WHERE id = payment_id) AS currency";
+         RETURNING payment_id, (SELECT currency FROM payments WHERE id = payment_id) AS currency,
+             (SELECT provider FROM payments WHERE id = payment_id) AS provider";
     RETRY_SOON = "UPDATE payment_checks
          SET rounds = least(rounds, 4), due_at = least(due_at, now() + interval '5 minutes') WHERE payment_id = $1";
     END_IF_OLD = "DELETE FROM payment_checks WHERE payment_id = $1 AND rounds > $2";
     /// Shoppers can trigger this, so a repeated request waits a second.
     WATCH_EXPIRED = "INSERT INTO payment_checks (payment_id)
-         SELECT payment_id FROM stripe_sessions
-         WHERE payment_id = ANY($1) AND session_id IS NOT NULL
-           AND (SELECT status FROM payments WHERE id = payment_id) = 'failed'
+         SELECT id FROM payments WHERE id = ANY($1) AND provider <> ALL($2) AND status = 'failed' AND payment_url IS NOT NULL
          ON CONFLICT (payment_id) DO UPDATE
          SET rounds = 0, due_at = least(payment_checks.due_at, now() + interval '1 second')";
     /// Reports arrive in any order, so a status only moves forward in the list `$8`.
@@ -44,7 +46,7 @@ database::statements! {
 /// Schedules an immediate check of these payments, which must be locked.
 pub(crate) async fn schedule(tx: &Transaction, payments: &[PaymentId]) -> Result<(), StoreError> {
     if !payments.is_empty() {
-        tx.execute(SCHEDULE, &[&payments]).await?;
+        tx.execute(SCHEDULE, &[&payments, &BUILT_IN]).await?;
     }
     Ok(())
 }
@@ -53,23 +55,23 @@ pub(crate) async fn schedule(tx: &Transaction, payments: &[PaymentId]) -> Result
 /// the webhook of an earlier refund or dispute could not schedule it.
 pub(crate) async fn catch_up(tx: &Transaction, payments: &[PaymentId]) -> Result<(), StoreError> {
     if !payments.is_empty() {
-        tx.execute(SCHEDULE_ONCE, &[&payments]).await?;
+        tx.execute(SCHEDULE_ONCE, &[&payments, &BUILT_IN]).await?;
     }
     Ok(())
 }
 
-/// Schedules an immediate check of those payments whose Checkout Session has expired.
+/// Schedules an immediate check of those payments whose page has expired.
 pub(crate) async fn watch_expired(tx: &Transaction, payments: &[PaymentId]) -> Result<(), StoreError> {
     if !payments.is_empty() {
-        tx.execute(WATCH_EXPIRED, &[&payments]).await?;
+        tx.execute(WATCH_EXPIRED, &[&payments, &BUILT_IN]).await?;
     }
     Ok(())
 }
 
 /// Takes the check that has been due longest.
-pub(super) async fn claim(database: &Database) -> Result<Option<(PaymentId, Currency)>, StoreError> {
+pub(super) async fn claim(database: &Database) -> Result<Option<(PaymentId, Currency, String)>, StoreError> {
     let Some(row) = database.write_autocommit().await?.query_opt(CLAIM, &[]).await? else { return Ok(None) };
-    Ok(Some((row.get("payment_id"), row.get::<_, &str>("currency").parse()?)))
+    Ok(Some((row.get("payment_id"), row.get::<_, &str>("currency").parse()?, row.get("provider"))))
 }
 
 /// Repeats a failed check within five minutes.

@@ -5,51 +5,49 @@ use std::time::Duration;
 use async_trait::async_trait;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Transaction, outbox};
-use events::{OrderId, PaymentId};
+use events::{OrderId, PaymentId, payment_method};
 use payments_client::hosted::{
-    HostedPaymentsApi, MarkPaid, ProviderStatus, StripeStatus, TestPage, check_token, test_page_not_found,
+    HostedPaymentsApi, MarkPaid, ProviderStatus, TestPage, check_token, test_page_not_found,
 };
 use payments_client::{Payment, PaymentsClient};
 use service::{Caller, Error, Permission, idempotency};
 
 use super::{read_soon, repository, shop_url};
 use crate::handlers::{MAX_REASON_CHARS, not_found};
-use crate::model::Verdict;
+use crate::model::{self, MARKED_PAID, Verdict};
+use crate::provider::UnknownOutcome;
 use crate::repository::{lock_payments_of_orders, save_payments, shown};
-use crate::{Payments, announce, live, stripe, test_provider};
+use crate::{Payments, accounts, announce, live, test_provider};
 
 const MARK_PAID: Action = Action::named("payment.mark_paid");
 /// Least time between two reads that a shopper triggers, to protect the provider's rate limit.
 const CHECK_PAUSE: Duration = Duration::from_secs(1);
-/// Stored in place of the provider's reference for a bank transfer.
-const MARKED_PAID: &str = "marked as paid";
 
 #[async_trait]
 impl HostedPaymentsApi for Payments {
     async fn provider_status(&self, _: &Caller) -> Result<ProviderStatus, Error> {
-        let config = &self.worker.config;
-        let stripe = self.worker.providers.named(stripe::NAME).map(|stripe| StripeStatus {
-            live_key: stripe.moves_real_money(),
-            webhook_secret: config.stripe_webhook_secret.is_some(),
-        });
-        Ok(ProviderStatus { stripe, return_url_set: config.shop_url.is_some() })
+        let mut status =
+            ProviderStatus { stripe: None, paypal: None, return_url_set: self.worker.config.shop_url.is_some() };
+        self.worker.providers.all().for_each(|provider| provider.describe(&mut status));
+        Ok(status)
     }
 
     async fn test_provider_connection(&self, _caller: &Caller) -> Result<(), Error> {
-        let Some(stripe) = self.worker.providers.named(stripe::NAME) else {
+        let Some(checked) = self.test_connection("stripe").await else {
             return Err(Error::not_found("stripe_not_configured", "STRIPE_SECRET_KEY is not set"));
         };
-        let currency = self.worker.config.shop.get().currency;
-        let checked = self.worker.in_time(stripe.check_connection(shop_url(&self.worker), currency)).await;
         checked.map_err(|cause| Error::conflict("stripe_connection_failed", format!("the Stripe test failed: {cause}")))
     }
 
     async fn check_payment(&self, caller: &Caller, order_id: OrderId) -> Result<Payment, Error> {
         let owner = caller.owner_filter(Permission::OrdersWrite)?;
-        let payment = self.by_order.find(order_id).await?;
-        let payment = payment.and_then(|payment| shown::visible(payment, owner)).ok_or_else(not_found)?;
-        read_soon(&self.worker, payment.id, CHECK_PAUSE).await?;
-        Ok(payment)
+        let payments = self.by_order.find(order_id).await?.into_iter().flatten();
+        let payments: Vec<Payment> = payments.filter_map(|payment| shown::visible(payment, owner)).collect();
+        // A page is closed before the next one opens, and is then watched for late money.
+        if let Some(latest) = payments.iter().rfind(|payment| payment_method::has_page(&payment.payment_method)) {
+            read_soon(&self.worker, latest.id, CHECK_PAUSE).await?;
+        }
+        payments.into_iter().next().ok_or_else(not_found)
     }
 
     async fn mark_paid(&self, caller: &Caller, order_id: OrderId, request: MarkPaid) -> Result<Payment, Error> {
@@ -59,10 +57,24 @@ impl HostedPaymentsApi for Payments {
         let reason = request.note.clone().filter(|note| !note.trim().is_empty());
         let operator = Operator { actor: caller.actor()?, reason };
         let operation = idempotency::Operation::new(PaymentsClient::MARK_PAID, caller, None, &(order_id, &request))?;
+        let providers = self.worker.providers.clone();
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
-                let id = record_transfer(tx, order_id, &operator).await?;
-                shown::payment_by_id(tx, id, None).await?.ok_or_else(not_found)
+                // The row lock decides a race with the order's cancellation or expiry.
+                let mut payment = lock_payments_of_orders(tx, &[order_id]).await?.pop().ok_or_else(not_found)?;
+                let expected = payment.bill.as_ref().ok_or_else(not_found)?.amount;
+                let mut amounts = request.amount.iter().chain(&request.expected_balance_due);
+                let recorded =
+                    if !payment.in_account && amounts.all(|amount| *amount == expected && !payment.is_settled()) {
+                        record_transfer(tx, &mut payment).await?
+                    } else {
+                        accounts::record_money(tx, &providers, order_id, &request).await?
+                    };
+                if let Some(id) = recorded {
+                    let subject = Subject::of_saga(id.uuid(), payment.correlation_id);
+                    audit::record(tx, &operator, MARK_PAID, &[subject], audit::Outcome::Done).await?;
+                }
+                shown::payment_by_id(tx, recorded.unwrap_or(payment.id), None).await?.ok_or_else(not_found)
             })
         })
         .await
@@ -86,6 +98,13 @@ impl HostedPaymentsApi for Payments {
 }
 
 impl Payments {
+    /// Tests the connection to a provider; `None` if it is not configured.
+    pub(crate) async fn test_connection(&self, name: &str) -> Option<Result<(), UnknownOutcome>> {
+        let currency = self.worker.config.shop.get().currency;
+        let check = self.worker.providers.named(name)?.check_connection(shop_url(&self.worker), currency);
+        Some(self.worker.in_time(check).await)
+    }
+
     async fn find_test_page(&self, token: &str) -> Result<(PaymentId, TestPage), Error> {
         check_token(token)?;
         if live::is_live(&self.worker).await? {
@@ -95,26 +114,25 @@ impl Payments {
     }
 }
 
-/// Records an order's bank transfer. The row lock decides a race with the order's cancellation or expiry.
-async fn record_transfer(tx: &Transaction, order_id: OrderId, operator: &Operator) -> Result<PaymentId, Error> {
-    let payment = lock_payments_of_orders(tx, &[order_id]).await?.pop();
-    let mut payment = payment.filter(|payment| payment.bill.is_some()).ok_or_else(not_found)?;
-    let not_manual = || Error::conflict("payment_not_manual", "only a bank transfer can be marked as paid");
+pub(crate) fn not_manual() -> Error {
+    Error::conflict("payment_not_manual", "only a bank transfer, cash or a balance due can be marked as paid")
+}
+
+/// Records the full bank transfer of an order without an account. Returns `None` if it was already recorded.
+async fn record_transfer(tx: &Transaction, payment: &mut model::Payment) -> Result<Option<PaymentId>, Error> {
     if !payment.is_manual() {
         return Err(not_manual());
     }
     match payment.receive(MARKED_PAID.to_owned()) {
         Verdict::Settle(_, reply) => {
-            outbox::record(tx, &[announce::reply(&payment, reply, payment.requested_by)]).await?;
+            outbox::record(tx, announce::reply(payment, reply, payment.requested_by).as_slice()).await?;
         }
         // The order has had its reply. The amount is now a refund that is due.
-        Verdict::CaptureAndRefund => repository::save_refund_request(tx, &payment).await?,
-        Verdict::Keep => return Ok(payment.id),
+        Verdict::CaptureAndRefund => repository::save_refund_request(tx, payment).await?,
+        Verdict::Keep => return Ok(None),
         // An earlier release sent this method to a provider, which declined it.
         Verdict::Contradiction | Verdict::AskAgain | Verdict::Wait => return Err(not_manual()),
     }
-    save_payments(tx, &[&payment]).await?;
-    let subject = Subject::of_saga(payment.id.uuid(), payment.correlation_id);
-    audit::record(tx, operator, MARK_PAID, &[subject], audit::Outcome::Done).await?;
-    Ok(payment.id)
+    save_payments(tx, &[payment]).await?;
+    Ok(Some(payment.id))
 }

@@ -3,8 +3,10 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
+use chrono::{DateTime, Utc};
 use database::{Command, Database, Error, Transaction};
 use events::{Language, PaymentId};
+use shop_settings::Shop;
 
 use crate::model::Payment;
 use crate::provider::PageRequest;
@@ -31,7 +33,14 @@ database::statements! {
     READ_SOON = "UPDATE payments
          SET polls = 0, next_attempt_at = CASE WHEN lease IS NOT NULL THEN next_attempt_at
              ELSE least(next_attempt_at, updated_at + $2::float8 * interval '1 second') END
-         WHERE id = $1 AND status = 'pending' AND payment_method = 'hosted'";
+         WHERE id = $1 AND status = 'pending' AND payment_method IN ('hosted', 'paypal')";
+    /// The reads of a delayed payment slow down to one an hour. A SEPA debit takes up to 14 business days.
+    DELAY = "UPDATE payments SET processing = true, email = NULL, attempts = 0, lease = NULL, polls = polls + 1,
+             needs_review = in_account, updated_at = now(),
+             due_at = CASE WHEN processing THEN due_at ELSE now() + interval '28 days' END,
+             next_attempt_at = now() + least(2 ^ least(polls + 1, 12), 3600) * interval '1 second'
+         WHERE id = $1 RETURNING due_at";
+    NOTE_METHOD = "UPDATE payments SET method_used = $2 WHERE id = $1 AND method_used IS DISTINCT FROM $2";
     SAVE_REFUND_REQUEST = "UPDATE payments SET refund_requested_by = $2, refund_reason = $3 WHERE id = $1";
 }
 
@@ -50,7 +59,12 @@ pub(crate) async fn store_details(tx: &Transaction, payments: &[&NewPayment]) ->
 }
 
 /// Loads the details of a payment's hosted page.
-pub(super) async fn page_request(database: &Database, id: PaymentId, shop_url: String) -> Result<PageRequest, Error> {
+pub(super) async fn page_request(
+    database: &Database,
+    id: PaymentId,
+    shop_url: String,
+    shop: &Shop,
+) -> Result<PageRequest, Error> {
     let row = database.read().await?.query_one(PAGE_REQUEST, &[&id]).await?;
     Ok(PageRequest {
         order_number: row.get("order_number"),
@@ -58,6 +72,7 @@ pub(super) async fn page_request(database: &Database, id: PaymentId, shop_url: S
         language: row.get("language"),
         due_at: row.get("due_at"),
         shop_url,
+        all_methods: shop.stripe_dashboard_methods,
     })
 }
 
@@ -80,5 +95,16 @@ pub(super) async fn save_refund_request(tx: &Transaction, payment: &Payment) -> 
     if let Some(request) = &payment.refund_request {
         tx.execute(SAVE_REFUND_REQUEST, &[&payment.id, &request.requested_by, &request.reason]).await?;
     }
+    Ok(())
+}
+
+/// Marks a locked payment as delayed, releases its lease and schedules its next read. Returns its new deadline.
+pub(crate) async fn delay(tx: &Transaction, id: PaymentId) -> Result<DateTime<Utc>, Error> {
+    Ok(tx.query_one(DELAY, &[&id]).await?.get("due_at"))
+}
+
+/// Stores the method that the shopper chose on a provider's page.
+pub(crate) async fn note_method(database: &Database, id: PaymentId, method: &str) -> Result<(), Error> {
+    database.write_autocommit().await?.execute(NOTE_METHOD, &[&id, &method]).await?;
     Ok(())
 }

@@ -28,6 +28,8 @@ fn payment(status: PaymentStatus, captured: i64) -> Payment {
         version: 0,
         is_overdue: false,
         test: false,
+        processing: false,
+        in_account: false,
     }
 }
 

@@ -26,7 +26,7 @@ macro_rules! select_payments {
         concat!(
             "SELECT ",
             payment_columns!(),
-            ", provider, order_number, payment_url, created_at, updated_at,
+            ", provider, order_number, payment_url, method_used, created_at, updated_at,
                 EXISTS (SELECT FROM refunds WHERE payment_id = payments.id OFFSET 0)
                 OR EXISTS (SELECT FROM disputes WHERE payment_id = payments.id OFFSET 0) AS has_reversals
             FROM payments WHERE "
@@ -36,6 +36,7 @@ macro_rules! select_payments {
 
 database::statements! {
     PAYMENTS_OF_ORDERS = concat!(select_payments!(), "order_id = ANY($1) AND amount IS NOT NULL");
+    ADDED_PAYMENTS = concat!(select_payments!(), "added_to = ANY($1) ORDER BY id");
     PAYMENT = concat!(select_payments!(), "id = $1 AND amount IS NOT NULL");
     COUNT_REFUNDS_DUE = concat!("SELECT count(*) FROM payments WHERE ", has_refund_due!());
     REFUNDS_DUE = concat!(select_payments!(), has_refund_due!(), " ORDER BY id LIMIT $1");
@@ -44,13 +45,25 @@ database::statements! {
     REFUND = concat!("SELECT ", refund_columns!(), ", created_at, updated_at FROM refunds WHERE id = $1");
 }
 
-/// Loads the payment of each of these orders, as staff see it.
+/// Loads the payments of each of these orders as staff see them, the checkout payment first.
 pub(crate) async fn payments_of_orders(
     db: &Connection,
     orders: &[OrderId],
-) -> Result<HashMap<OrderId, payments_client::Payment>, StoreError> {
-    let payments = all(db, &db.query_by_keys(PAYMENTS_OF_ORDERS, orders).await?).await?;
-    Ok(payments.into_iter().map(|payment| (payment.order_id, payment)).collect())
+) -> Result<HashMap<OrderId, Vec<payments_client::Payment>>, StoreError> {
+    let mut rows = db.query_by_keys(PAYMENTS_OF_ORDERS, orders).await?;
+    let with_account: Vec<OrderId> =
+        rows.iter().filter(|row| row.get("in_account")).map(|row| row.get("order_id")).collect();
+    let mut accounts = HashMap::new();
+    if !with_account.is_empty() {
+        accounts = crate::accounts::shown(db, &with_account).await?;
+        rows.extend(db.query_by_keys(ADDED_PAYMENTS, &with_account).await?);
+    }
+    let mut found: HashMap<OrderId, Vec<_>> = HashMap::new();
+    for payment in all(db, &rows).await? {
+        let account = accounts.remove(&payment.order_id);
+        found.entry(payment.order_id).or_default().push(payments_client::Payment { account, ..payment });
+    }
+    Ok(found)
 }
 
 /// Restricts a payment to what `owner` may see: only their own, and without the reasons of refunds. `None` is staff.
@@ -104,6 +117,7 @@ fn one(
 ) -> Result<Option<payments_client::Payment>, StoreError> {
     let payment = payment(row)?;
     let is_payable = !payment.is_settled() && payment.refund_request.is_none() && !payment.is_overdue;
+    let processing = payment.processing && !payment.is_settled();
     let refund_due = payment.refund_due();
     let Some(bill) = payment.bill else { return Ok(None) };
     let (failure_code, failure_reason) = payment.failure.map(|failure| (failure.code, failure.reason)).unzip();
@@ -124,8 +138,11 @@ fn one(
         refunds: refunds.iter().filter(|refund| refund.payment_id == payment.id).cloned().collect(),
         disputes: disputes.iter().filter(|(id, _)| *id == payment.id).map(|(_, dispute)| dispute.clone()).collect(),
         order_number: row.get("order_number"),
-        payment_url: row.get::<_, Option<String>>("payment_url").filter(|_| is_payable),
+        payment_url: row.get::<_, Option<String>>("payment_url").filter(|_| is_payable && !processing),
         refund_due,
+        method_used: row.get("method_used"),
+        processing,
+        account: None,
         created_at: row.get("created_at"),
         updated_at: row.get("updated_at"),
     }))
@@ -149,6 +166,9 @@ fn refund_of(row: &Row) -> Result<payments_client::Refund, StoreError> {
         failure_reason: refund.failure_reason,
         returned_elsewhere,
         origin: refund.origin,
+        part_of: refund.part_of,
+        overpayment: refund.overpayment,
+        store_credit: refund.provider_ref.as_deref() == Some(crate::model::STORE_CREDIT),
         stalled,
         created_at: row.get("created_at"),
         updated_at: row.get("updated_at"),

@@ -9,7 +9,17 @@ use crate::support::{Order, Shop, admin, caller, euro};
 
 fn request(order: &Order, refund_id: RefundId, amount: &str) -> Draft {
     let (amount, reason, asked_by) = (euro(amount), "damaged".to_owned(), UserId::new());
-    let event = ItemRefundRequested { order_id: order.id, refund_id, amount, reason, asked_by, record_later: false };
+    let event = ItemRefundRequested {
+        order_id: order.id,
+        refund_id,
+        amount,
+        reason,
+        asked_by,
+        record_later: false,
+        order_total: None,
+        destination: None,
+        gift_cards_sold: Vec::new(),
+    };
     Draft::new(&event, 2, order.correlation, "orders")
 }
 

@@ -17,7 +17,10 @@ async fn awaited(shop: &Shop) -> Order {
 }
 
 async fn mark_paid(shop: &Shop, order: &Order) -> Payment {
-    shop.service.mark_paid(&admin(), order.id, MarkPaid { note: Some("statement 14".to_owned()) }).await.unwrap()
+    shop.service
+        .mark_paid(&admin(), order.id, MarkPaid { note: Some("statement 14".to_owned()), ..MarkPaid::default() })
+        .await
+        .unwrap()
 }
 
 fn refund_of(amount: &str) -> CreateRefund {
@@ -39,6 +42,9 @@ async fn a_refund_to_record_later_is_due_until_staff_record_or_abandon_it() {
     let later = |amount: &str| CreateRefund { record_later: true, ..refund_of(amount) };
 
     let by_item = ItemRefundRequested {
+        order_total: None,
+        destination: None,
+        gift_cards_sold: Vec::new(),
         order_id: order.id,
         refund_id: RefundId::new(),
         amount: euro("3.00"),
@@ -91,7 +97,7 @@ async fn staff_mark_a_transfer_as_paid_once_and_record_its_refunds() {
     let shop = Shop::open().await;
     let order = awaited(&shop).await;
     assert_eq!(shop.status(&order).await, "pending");
-    let long = MarkPaid { note: Some("x".repeat(501)) };
+    let long = MarkPaid { note: Some("x".repeat(501)), ..MarkPaid::default() };
     assert_eq!(shop.service.mark_paid(&admin(), order.id, long).await.unwrap_err().status.as_u16(), 422);
 
     let payment = mark_paid(&shop, &order).await;

@@ -29,6 +29,8 @@ fn paid() -> Books {
         version: 1,
         is_overdue: false,
         test: false,
+        processing: false,
+        in_account: false,
     };
     Books::new(payment, Vec::new())
 }

@@ -1,0 +1,129 @@
+//! Payments of a balance: on a provider's page, or recorded by staff.
+
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use database::Transaction;
+use events::{OrderId, PaymentId, payment_method};
+use payments_client::accounts::{AccountsApi, PayBalance};
+use payments_client::hosted::MarkPaid;
+use payments_client::{Payment, PaymentStatus, PaymentsClient};
+use service::{Caller, Error, Permission, idempotency};
+
+use super::model::Stage;
+use super::repository::Locked;
+use crate::handlers::not_found;
+use crate::hosted::not_manual;
+use crate::repository::{StoreError, shown};
+use crate::worker::Worker;
+use crate::{Payments, Providers};
+
+/// An order with this many payments gets no further page.
+const MAX_PAGES: usize = 100;
+/// Higher, so that staff can still record money after a customer has used up the pages.
+const MAX_PAYMENTS: usize = 150;
+
+#[async_trait]
+impl AccountsApi for Payments {
+    async fn pay_balance(&self, caller: &Caller, order_id: OrderId, request: PayBalance) -> Result<Payment, Error> {
+        let owner = caller.owner_filter(Permission::OrdersWrite)?;
+        if !payment_method::has_page(&request.payment_method) {
+            return Err(Error::invalid("payment_method", "invalid", "payment_method must be `hosted` or `paypal`"));
+        }
+        let operation = idempotency::Operation::new(PaymentsClient::PAY_BALANCE, caller, None, &(order_id, &request))?;
+        let worker = Arc::clone(&self.worker);
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let locked = Locked::load(tx, order_id).await?;
+                let locked = locked.filter(|it| owner.is_none_or(|owner| owner == it.account.checkout().user_id));
+                let mut locked = locked.ok_or_else(not_found)?;
+                locked.language = request.language;
+                locked.account.review().map_err(StoreError::from)?;
+                let id = start_page(&worker, &mut locked, &request.payment_method)?;
+                locked.save(tx, &worker.providers).await?;
+                tx.after_commit(move || worker.nudge());
+                shown::payment_by_id(tx, id, owner).await?.ok_or_else(not_found)
+            })
+        })
+        .await
+    }
+}
+
+/// Returns the payment on whose page the balance of a reviewed account can be paid, which it adds if necessary.
+pub(super) fn start_page(worker: &Worker, locked: &mut Locked, method: &str) -> Result<PaymentId, Error> {
+    let is_test = locked.owner().test;
+    let account = &mut locked.account;
+    let due = account.due().map_err(StoreError::from)?;
+    if due.is_zero() || account.stage != Stage::Accepted {
+        return Err(Error::conflict("nothing_due", "this order is not confirmed, or has no balance due"));
+    }
+    if account.payments.iter().any(|payment| payment.processing && !payment.is_settled()) {
+        return Err(Error::conflict(
+            "payment_processing",
+            "a payment for this order is being processed; wait for its result",
+        ));
+    }
+    if let Some(page) = account.open_page().filter(|page| page.method() == method) {
+        return Ok(page.id);
+    }
+    let may_be_test = is_test || worker.config.shop.loaded().is_some_and(|shop| !shop.live);
+    if !worker.providers.for_method(method).is_some_and(|provider| may_be_test || provider.moves_real_money()) {
+        return Err(Error::conflict(
+            "payment_method_unavailable",
+            "this payment method is not available; choose another one",
+        ));
+    }
+    if account.payments.len() >= MAX_PAGES {
+        return Err(too_many_payments());
+    }
+    account.close_page();
+    Ok(account.add(PaymentId::new(), method, due).id)
+}
+
+/// Records money that staff received for an order. Returns its payment, or `None` if nothing was left to record.
+pub(crate) async fn record_money(
+    tx: &Transaction,
+    providers: &Providers,
+    order_id: OrderId,
+    request: &MarkPaid,
+) -> Result<Option<PaymentId>, Error> {
+    let mut locked = Locked::load(tx, order_id).await?.ok_or_else(not_found)?;
+    let account = &mut locked.account;
+    account.review().map_err(StoreError::from)?;
+    let due = account.due().map_err(StoreError::from)?;
+    if request.expected_balance_due.is_some_and(|expected| expected != due) {
+        return Err(Error::conflict(
+            "balance_changed",
+            format!("the balance due is now {due}; check it and try again"),
+        ));
+    }
+    let takes_transfers = account.payments.iter().any(|it| it.is_manual() && it.status != PaymentStatus::Declined);
+    if !takes_transfers && (account.stage != Stage::Accepted || due.is_zero()) {
+        return Err(not_manual());
+    }
+    let Some(amount) = request.amount.or(account.unrecorded()).or((!due.is_zero()).then_some(due)) else {
+        return Ok(None);
+    };
+    if amount.currency() != due.currency() || amount.minor() <= 0 {
+        return Err(Error::invalid("amount", "invalid", format!("amount must be above 0, in {}", due.currency())));
+    }
+    if account.captured().and_then(|captured| captured.plus(amount)).is_err() {
+        return Err(Error::invalid("amount", "invalid", "amount is too large"));
+    }
+    if account.payments.len() >= MAX_PAYMENTS {
+        return Err(too_many_payments());
+    }
+    let id = account.record(PaymentId::new(), amount);
+    if request.confirm {
+        if account.stage == Stage::Awaiting && amount.minor() < due.minor() && !locked.gift_cards_sold.is_empty() {
+            return Err(Error::invalid("confirm", "invalid", "an order that buys gift cards must be paid in full"));
+        }
+        account.accept();
+    }
+    locked.save(tx, providers).await?;
+    Ok(Some(id))
+}
+
+fn too_many_payments() -> Error {
+    Error::conflict("too_many_payments", "this order has too many payment attempts")
+}
