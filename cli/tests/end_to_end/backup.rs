@@ -143,14 +143,20 @@ async fn a_backup_under_load_opens_in_an_empty_data_folder() {
 
     // A data folder's backup has its secret, and opens in the same folder once the shop is stopped.
     let second = folder.file("second.zip");
+    let card = serde_json::json!({"amount": crate::support::drafts::eur("5.00")});
+    let card = admin.mutate("CreateGiftCard", "giftCard { id }", card).await["giftCard"]["id"].take();
     succeeded(&folder.prost(&["backup", &second]));
     assert_refused(&folder.prost(&["backup", &second]), "already exists");
     assert_refused(&folder.prost(&["restore", &second, "--yes"]), "the shop is running");
-    admin.mutate("UpdateShop", "shop { live }", serde_json::json!({"live": true, "name": "Teahouse"})).await;
+    admin.mutate("UpdateGiftCard", "", serde_json::json!({"id": card, "disabled": true})).await;
+    let changes =
+        serde_json::json!({"live": true, "name": "Teahouse", "passwordPage": {"enabled": true, "password": "opening"}});
+    admin.mutate("UpdateShop", "shop { live }", changes).await;
     succeeded(&folder.prost(&["down"]));
     std::fs::remove_file(folder.file("data/jwt-secret")).expect("delete the secret");
     let printed = succeeded(&folder.prost(&["restore", &second, "--yes"]));
     assert!(printed.contains("Mode: live") && printed.contains("as they were in the backup: name"), "{printed}");
+    assert!(printed.contains("stay spent or disabled: 1") && !printed.contains("password_page"), "{printed}");
     assert_eq!(std::fs::read_to_string(folder.file("data/jwt-secret")).expect("read").trim(), JWT_SECRET);
     let rotated = servers::new_secret();
     std::fs::write(folder.file("data/jwt-secret"), &rotated).expect("rotate the secret");

@@ -75,6 +75,16 @@ static PARTS: [Part; 8] = [
         merge: "INSERT INTO shop_mode (live) TABLE former_live_mode ON CONFLICT (only_row) DO UPDATE SET live = true",
     },
     Part {
+        service: payments::SERVICE,
+        subject: "spent and disabled gift cards",
+        source: Source::SameShop,
+        save: "CREATE TEMP TABLE former_gift_cards (id uuid, balance numeric, disabled boolean);
+            DO $$ BEGIN IF to_regclass('gift_cards') IS NOT NULL THEN
+                INSERT INTO former_gift_cards SELECT id, balance, disabled FROM gift_cards;
+            END IF; END $$",
+        merge: include_str!("keep/gift_cards.sql"),
+    },
+    Part {
         service: orders::SERVICE,
         subject: "order numbers",
         source: Source::AnyShop,

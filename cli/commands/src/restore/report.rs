@@ -18,6 +18,8 @@ const LOOK_BACK: TimeDelta = TimeDelta::days(1);
 
 const KNOWN_REFERENCES: &str =
     "SELECT provider_ref FROM payments.payments WHERE provider_ref = ANY ($1) AND captured > 0
+    UNION ALL SELECT intent_id FROM payments.stripe_intents JOIN payments.payments ON id = payment_id
+        WHERE intent_id = ANY ($1) AND status = 'pending' AND processing
     UNION ALL SELECT provider_ref FROM payments.refunds WHERE provider_ref = ANY ($1)";
 const LAST_NUMBERS: &str = "SELECT 'P-' || last_value FROM order_numbers WHERE is_called
     UNION ALL (SELECT series || '-' || lpad(last_sequence::text, greatest(6, length(last_sequence::text)), '0')
@@ -85,8 +87,20 @@ fn review_text(kept: &Kept, access: &[String], last_numbers: &[String]) -> Strin
     format!("{text}\nReview the restored shop:\n{}  Last numbers: {last}\n\n", list(access))
 }
 
-/// Lists the payments and refunds that Stripe has and the shop does not.
+/// Compares the shop's payments with those of its providers, as far as they can be listed.
 pub async fn payments(settings: &Settings, taken_at: DateTime<Utc>) -> Result<String> {
+    let mut text = at_stripe(settings, taken_at).await?;
+    if settings.paypal()?.is_some() {
+        let since = operator::time(taken_at);
+        text.push_str(&format!(
+            "Compare PayPal's activity since {since} (UTC) by hand, as docs/paypal.md describes.\n"
+        ));
+    }
+    Ok(text)
+}
+
+/// Lists the payments and refunds that Stripe has and the shop does not.
+async fn at_stripe(settings: &Settings, taken_at: DateTime<Utc>) -> Result<String> {
     let Some(stripe) = settings.stripe()? else {
         return Ok("Payments were not compared with Stripe, because STRIPE_SECRET_KEY is not set.\n".to_owned());
     };
