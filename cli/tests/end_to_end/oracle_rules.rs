@@ -16,6 +16,14 @@ const SOON: Duration = Duration::from_secs(60);
 /// protects invoices.
 const CORRUPTIONS: &[(&str, &str)] = &[
     (
+        "captured - overpaid + offset + due = a confirmed order's total, and any other order keeps only money that is due back",
+        "UPDATE payments.payments SET captured = captured - 0.01 WHERE provider = 'manual'",
+    ),
+    (
+        "a gift card has its amount, less its payments and withdrawals, plus its refunds",
+        "UPDATE payments.gift_cards SET balance = balance - 0.01",
+    ),
+    (
         "a customer's totals are those of the orders with their email address",
         r#"UPDATE orders.customers SET spent = '{"EUR": 1}'"#,
     ),
@@ -48,17 +56,17 @@ const CORRUPTIONS: &[(&str, &str)] = &[
         "UPDATE orders.saga_states SET compensation_log = '{ReopenRequested}' WHERE status = 'COMPENSATED'",
     ),
     (
-        "a confirmed order is paid in full, exactly once, less its refunds, in the provider's books",
+        "each payment of a confirmed order is captured exactly once, less its refunds, in the provider's books",
         "UPDATE payments.test_provider_charges SET refunded = 1
          WHERE order_id IN (SELECT id FROM orders.orders WHERE status = 'CONFIRMED')",
     ),
     (
-        "a confirmed order is paid in full, exactly once, less its refunds, in the provider's books",
+        "each payment of a confirmed order is captured exactly once, less its refunds, in the provider's books",
         "DELETE FROM payments.test_provider_charges
          WHERE order_id IN (SELECT id FROM orders.orders WHERE status = 'CONFIRMED')",
     ),
     (
-        "a confirmed order is paid in full, exactly once, less its refunds, in the provider's books",
+        "each payment of a confirmed order is captured exactly once, less its refunds, in the provider's books",
         "INSERT INTO payments.test_provider_charges (key, order_id, amount, currency, payment_method, status, refunded)
          SELECT gen_random_uuid(), order_id, amount, currency, payment_method, status, amount
          FROM payments.test_provider_charges
@@ -122,7 +130,7 @@ const CORRUPTIONS: &[(&str, &str)] = &[
          UPDATE cart.discounts SET used = used + 1",
     ),
     (
-        "no payment page still takes money",
+        "no payment page takes money that is not due",
         "INSERT INTO payments.test_provider_pages (key, token, order_id, amount, currency)
          VALUES (gen_random_uuid(), 'left open', gen_random_uuid(), 1, 'EUR')",
     ),
@@ -304,6 +312,7 @@ async fn each_corruption_violates_exactly_its_own_rule() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
     place_sample_orders(&shop).await;
     let admin = shop.client().signed_in(service::Role::Admin);
+    admin.mutate("CreateGiftCard", "", serde_json::json!({"amount": crate::support::drafts::eur("5.00")})).await;
     let order = admin.complete(&admin.draft("ines@example.com", serde_json::json!({})).await, "paid").await;
     admin.order_in(&order, &["CONFIRMED"], SOON).await;
     oracle::holds(&shop, 0, SOON).await;

@@ -15,6 +15,7 @@ use tokio::time::timeout;
 use uuid::Uuid;
 
 use super::after_sale;
+use super::mixed::Market;
 use crate::support::drafts::{draft_input, eur};
 use crate::support::hosted::Pages;
 use crate::support::promises::{Promise, Reported};
@@ -34,6 +35,8 @@ const SUBSCRIPTION_TIME: Duration = Duration::from_secs(2);
 const AFTER_SALE: f64 = 0.4;
 /// Share of the orders that staff enter.
 const BY_STAFF: f64 = 0.1;
+/// Every nth order has mixed payments and edits.
+const MIXED_EVERY: usize = 10;
 
 /// A running load of orders.
 pub struct Load {
@@ -46,6 +49,7 @@ pub struct Load {
 struct Goods {
     products: Vec<String>,
     code: String,
+    market: Market,
 }
 
 #[derive(Default)]
@@ -76,7 +80,8 @@ impl Load {
         }
         // Every order may use the code, so no checkout is refused.
         let code = admin.create_code("10", orders).await.text;
-        let goods = Goods { products, code };
+        let market = Market::open(admin, Pages::of(shop), products.clone(), (orders / MIXED_EVERY).clamp(3, 300)).await;
+        let goods = Goods { products, code, market };
         let progress = Arc::new(Progress::default());
         let mut shoppers = JoinSet::new();
         for number in 0..SHOPPERS {
@@ -147,7 +152,12 @@ async fn run_shopper(
                     .await;
             let shopper =
                 client.signed_in_as(serde_json::from_value(guest["user"]["id"].clone()).expect("a guest"), Role::User);
-            let promise = buy(&shopper, pages, &goods, &mut random).await;
+            let promise = if number % MIXED_EVERY == 1 {
+                let order = Box::pin(goods.market.trade(&shopper, 3, &mut random)).await.parse().expect("an id");
+                Promise { order, reported: Reported::PerhapsCancelled, disconnected: false }
+            } else {
+                buy(&shopper, pages, &goods, &mut random).await
+            };
             (shopper, promise)
         };
         if number.is_multiple_of(SUBSCRIBE_EVERY) {

@@ -10,6 +10,7 @@ mod duplicates;
 mod faults;
 mod infrastructure;
 mod load;
+pub mod mixed;
 mod report;
 mod soak;
 

@@ -27,7 +27,7 @@ const EXPIRE: [&str; 2] = [
 /// The addresses that a visit needs.
 #[derive(Clone)]
 pub struct Pages {
-    gateway: String,
+    pub gateway: String,
     database: String,
     http: reqwest::Client,
 }

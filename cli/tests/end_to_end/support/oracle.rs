@@ -35,30 +35,58 @@ const RULES: &[(&str, &str)] = &[
          WHERE status = 'STUCK' OR cardinality(compensation_log) > 0",
     ),
     (
-        "a confirmed order is paid in full, exactly once, less its refunds, in the provider's books",
-        "SELECT o.id || ' ' || coalesce(c.charges, 0) FROM orders.orders o
-         LEFT JOIN (SELECT order_id, count(*) AS charges, sum(amount - refunded) AS net
-                    FROM payments.test_provider_charges WHERE status = 'captured' GROUP BY order_id) c ON c.order_id = o.id
-         CROSS JOIN LATERAL (SELECT coalesce(sum(r.amount), 0) AS refunded
-                             FROM payments.payments p JOIN payments.refunds r ON r.payment_id = p.id
-                             WHERE p.order_id = o.id AND r.status = 'succeeded'
-                               AND r.provider_ref IS DISTINCT FROM 'returned elsewhere') sent
-         WHERE o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED')
-           AND (c.charges IS DISTINCT FROM 1 OR c.net + sent.refunded <> o.total)
-           AND NOT EXISTS (SELECT FROM payments.payments p WHERE p.order_id = o.id
-                               AND p.status IN ('captured', 'partially_refunded', 'refunded')
-                           AND (p.provider = 'manual' OR p.amount = 0) AND p.captured = o.total)",
+        "each payment of a confirmed order is captured exactly once, less its refunds, in the provider's books",
+        "WITH ours AS (
+             SELECT id AS key, coalesce(order_id, added_to) AS order_id, captured - (
+                 SELECT coalesce(sum(amount), 0) FROM payments.refunds WHERE payment_id = p.id AND status = 'succeeded'
+                     AND coalesce(provider_ref, '') NOT IN ('returned elsewhere', 'store credit')) AS net
+             FROM payments.payments p WHERE provider = 'test' AND captured > 0),
+         theirs AS (SELECT key, order_id, amount - refunded AS net FROM payments.test_provider_charges WHERE status = 'captured')
+         SELECT order_id::text FROM ours FULL JOIN theirs USING (key, order_id) JOIN orders.orders o ON o.id = order_id
+         WHERE o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED') AND ours.net IS DISTINCT FROM theirs.net",
+    ),
+    (
+        "captured - overpaid + offset + due = a confirmed order's total, and any other order keeps only money that is due back",
+        "WITH paid AS (
+             SELECT coalesce(order_id, added_to) AS order_id,
+                    sum(captured - (SELECT coalesce(sum(amount), 0) FROM payments.refunds WHERE payment_id = p.id AND overpayment)) AS net,
+                    bool_or(captured > refunded AND (provider <> 'manual' OR refund_requested_by IS NULL)) AS keeps
+             FROM payments.payments p GROUP BY 1)
+         SELECT concat_ws(' ', o.id, o.status, o.total, paid.net, a.offset_total, a.balance_due, o.balance_due)
+         FROM orders.orders o LEFT JOIN paid ON paid.order_id = o.id LEFT JOIN payments.accounts a ON a.order_id = o.id
+         WHERE coalesce(o.balance_due, 0) <> coalesce(a.balance_due, 0)
+            OR CASE WHEN o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED')
+               THEN paid.net + coalesce(a.offset_total + a.balance_due, 0) IS DISTINCT FROM o.total ELSE paid.keeps END",
+    ),
+    (
+        "a gift card has its amount, less its payments and withdrawals, plus its refunds",
+        "WITH spent AS (
+             SELECT provider_ref AS card, sum(captured - (
+                 SELECT coalesce(sum(amount), 0) FROM payments.refunds WHERE payment_id = p.id AND status = 'succeeded'
+                     AND provider_ref NOT IN ('returned elsewhere', 'store credit'))) AS net
+             FROM payments.payments p WHERE provider = 'gift_card' GROUP BY 1)
+         SELECT c.id::text FROM payments.gift_cards c LEFT JOIN spent ON spent.card = c.id::text,
+         LATERAL (SELECT sum(amount) AS total, coalesce(sum(amount) FILTER (WHERE kind = 'withdrawn'), 0) AS withdrawn
+                  FROM payments.gift_card_entries WHERE gift_card_id = c.id) entries
+         WHERE c.balance < 0 OR c.balance IS DISTINCT FROM entries.total
+            OR c.balance <> c.amount - coalesce(spent.net, 0) + entries.withdrawn
+         UNION ALL SELECT 'store credit'
+         WHERE (SELECT sum(amount) FROM payments.gift_cards WHERE source = 'store_credit')
+             IS DISTINCT FROM (SELECT sum(amount) FROM payments.refunds WHERE provider_ref = 'store credit')",
     ),
     (
         "an order's lines add up to its subtotal, and it costs at most what the shopper agreed to",
         "SELECT o.id::text FROM orders.orders o LEFT JOIN cart.saga_states agreed ON agreed.order_id = o.id
          WHERE o.subtotal <> (SELECT sum(price * quantity - discount) FROM orders.order_items i WHERE i.order_id = o.id)
-            OR o.total > (agreed.payload #>> '{total,amount}')::numeric",
+            OR o.total - (SELECT coalesce(sum(gross), 0) FROM orders.order_items WHERE order_id = o.id AND edit_id IS NOT NULL)
+               > (agreed.payload #>> '{total,amount}')::numeric",
     ),
     (
         "an order's stored lines, shipping and tax add up to its total and its tax",
         "SELECT o.id::text FROM orders.orders o,
-         LATERAL (SELECT sum(gross) AS gross, sum(tax) AS tax FROM orders.order_items WHERE order_id = o.id) goods,
+         LATERAL (SELECT sum(gross) AS gross, sum(tax) AS tax,
+                         coalesce(sum(gross) FILTER (WHERE price_details ->> 'tax_class' = 'prost-gift-card'), 0) AS cards
+                  FROM orders.order_items WHERE order_id = o.id) goods,
          LATERAL (SELECT coalesce(sum((part #>> '{gross,amount}')::numeric), 0) AS gross,
                          coalesce(sum((part #>> '{tax,amount}')::numeric), 0) AS tax
                   FROM jsonb_array_elements(o.price_details -> 'shipping_parts') AS part) shipping,
@@ -67,7 +95,7 @@ const RULES: &[(&str, &str)] = &[
          WHERE o.priced_subtotal = o.subtotal
            AND (goods.gross + shipping.gross IS DISTINCT FROM o.total
                 OR goods.tax + shipping.tax IS DISTINCT FROM o.tax_total + o.included_tax
-                OR rates.tax <> o.tax_total + o.included_tax OR rates.net + rates.tax <> o.total)",
+                OR rates.tax <> o.tax_total + o.included_tax OR rates.net + rates.tax + goods.cards <> o.total)",
     ),
     (
         "a limited discount counts its live redemptions",
@@ -93,12 +121,14 @@ const RULES: &[(&str, &str)] = &[
         "an order that is not confirmed keeps no money in the provider's books",
         "SELECT c.order_id::text FROM payments.test_provider_charges c LEFT JOIN orders.orders o ON o.id = c.order_id
          WHERE c.status = 'captured' AND c.amount <> c.refunded
+             + (SELECT coalesce(sum(amount), 0) FROM payments.refunds WHERE payment_id = c.key AND provider_ref = 'store credit')
            AND (o.id IS NULL OR o.status NOT IN ('CONFIRMED', 'SHIPPED', 'DELIVERED'))",
     ),
     (
-        "no payment page still takes money",
+        "no payment page takes money that is not due",
         "SELECT page.order_id::text FROM payments.test_provider_pages page
-         WHERE NOT EXISTS (SELECT FROM payments.test_provider_charges c WHERE c.key = page.key)",
+         WHERE NOT EXISTS (SELECT FROM payments.test_provider_charges c WHERE c.key = page.key)
+           AND NOT EXISTS (SELECT FROM payments.accounts a WHERE a.order_id = page.order_id AND a.balance_due = page.amount)",
     ),
     (
         "a payment's totals are those of its refunds",
@@ -154,12 +184,17 @@ const RULES: &[(&str, &str)] = &[
     (
         "no refund, refund check or invoice is waiting",
         "SELECT 'refund ' || id FROM payments.refunds WHERE status = 'pending'
+             AND NOT (overpayment AND (SELECT provider FROM payments.payments WHERE id = payment_id) = 'manual')
+         UNION ALL SELECT 'account ' || id FROM payments.payments WHERE needs_review
+         UNION ALL SELECT 'edit ' || id FROM orders.pending_edits
          UNION ALL SELECT 'check ' || order_id || ' after attempt ' || attempts FROM orders.sale_checks
          UNION ALL SELECT 'invoice ' || order_id FROM orders.invoices_due",
     ),
     (
         "products has restocked the units that a sold order counts",
-        "SELECT o.id::text FROM orders.orders o JOIN orders.order_items i ON i.order_id = o.id
+        "SELECT o.id::text FROM orders.orders o JOIN (
+             SELECT order_id, product_id, sum(restocked) AS restocked, sum(written_off) AS written_off
+             FROM orders.order_items GROUP BY 1, 2) i ON i.order_id = o.id
          JOIN catalog.inventory_reservations r ON r.order_id = o.id AND r.product_id = i.product_id
          WHERE o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED') AND (r.restocked, r.written_off) <> (i.restocked, i.written_off)
             OR o.status = 'CANCELLED' AND r.written_off < i.written_off",
@@ -168,10 +203,12 @@ const RULES: &[(&str, &str)] = &[
         "the ledger of an order that was confirmed has the refunds of its payment",
         // A refund of 0 never reaches payments.
         "WITH made AS (
-             SELECT r.id, p.order_id, r.amount, r.status
-             FROM payments.refunds r JOIN payments.payments p ON p.id = r.payment_id
-             WHERE r.status = 'succeeded'
-               AND p.order_id IN (SELECT order_id FROM orders.timeline WHERE event = 'OrderConfirmed')),
+             SELECT id, order_id, sum(amount) AS amount, 'succeeded' AS status FROM (
+                 SELECT coalesce(r.part_of, r.id) AS id, coalesce(p.order_id, p.added_to) AS order_id, r.amount
+                 FROM payments.refunds r JOIN payments.payments p ON p.id = r.payment_id
+                 WHERE r.status = 'succeeded' AND NOT r.overpayment
+                 UNION ALL SELECT id, order_id, offset_amount FROM payments.account_credits) parts
+             WHERE order_id IN (SELECT order_id FROM orders.timeline WHERE event = 'OrderConfirmed') GROUP BY 1, 2),
          booked AS (SELECT id, order_id, amount, status FROM orders.order_refunds
                     WHERE status <> 'failed' AND amount > 0 AND order_id IN (SELECT id FROM orders.orders))
          SELECT id || ' is not booked' FROM (TABLE made EXCEPT ALL TABLE booked) missing
@@ -189,7 +226,8 @@ const RULES: &[(&str, &str)] = &[
         "SELECT o.id::text FROM orders.orders o JOIN orders.order_items i ON i.order_id = o.id,
          LATERAL (SELECT coalesce(sum(p.quantity), 0) AS units, sum(p.gross) AS gross, sum(p.tax) AS tax
                   FROM orders.order_refunds r JOIN orders.order_refund_parts p ON p.refund_id = r.id
-                  WHERE r.order_id = o.id AND r.status <> 'failed' AND p.product_id = i.product_id) parts
+                  WHERE r.order_id = o.id AND r.status <> 'failed' AND p.product_id = i.product_id
+                    AND p.position = (SELECT count(*) FROM orders.order_items e WHERE e.order_id = i.order_id AND e.id < i.id)) parts
          WHERE parts.units <> i.refunded
             OR (o.priced_subtotal = o.subtotal AND (parts.gross > i.gross OR parts.tax > i.tax))",
     ),
@@ -201,7 +239,7 @@ const RULES: &[(&str, &str)] = &[
                          bool_or(i.shipped <> (SELECT coalesce(sum(unit.quantity), 0) FROM orders.fulfillments f
                                                JOIN orders.fulfillment_items unit ON unit.fulfillment_id = f.id
                                                WHERE f.order_id = i.order_id AND f.cancelled_at IS NULL
-                                                 AND unit.product_id = i.product_id)) AS differs
+                                                 AND unit.product_id = coalesce(i.line_key, i.product_id))) AS differs
                   FROM orders.order_items i WHERE i.order_id = o.id) units
          WHERE CASE WHEN o.has_parcels
                     THEN units.differs OR units.shipped = 0 OR (o.status = 'CONFIRMED') <> (units.unshipped > 0)
@@ -213,14 +251,16 @@ const RULES: &[(&str, &str)] = &[
          LATERAL (SELECT coalesce(sum(unit.quantity) FILTER (WHERE r.status IN ('REQUESTED', 'APPROVED')), 0) AS expected,
                          coalesce(sum(unit.received), 0) AS received
                   FROM orders.returns r JOIN orders.return_items unit ON unit.return_id = r.id
-                  WHERE r.order_id = i.order_id AND unit.product_id = i.product_id) units
+                  WHERE r.order_id = i.order_id AND unit.product_id = coalesce(i.line_key, i.product_id)) units
          WHERE units.expected <> i.in_return OR units.received <> i.returned",
     ),
     (
         "each order that was confirmed is in the books with its total and its tax, and no other order is",
-        "SELECT o.id::text FROM orders.orders o LEFT JOIN orders.sales s ON s.order_id = o.id
+        "SELECT o.id::text FROM orders.orders o LEFT JOIN orders.sales s ON s.order_id = o.id,
+         LATERAL (SELECT coalesce(sum(total), 0) AS total, coalesce(sum(tax), 0) AS tax
+                  FROM orders.sale_additions WHERE order_id = o.id) added
          WHERE CASE WHEN EXISTS (SELECT FROM orders.timeline WHERE order_id = o.id AND event = 'OrderConfirmed')
-             THEN (s.total, s.tax) IS DISTINCT FROM (o.total, o.tax_total + o.included_tax)
+             THEN (s.total + added.total, s.tax + added.tax) IS DISTINCT FROM (o.total, o.tax_total + o.included_tax)
              ELSE s.order_id IS NOT NULL END",
     ),
     (
@@ -235,9 +275,10 @@ const RULES: &[(&str, &str)] = &[
     (
         "an invoiced order was confirmed, and has one invoice with its total and its tax",
         // An invoice outlives its order.
-        "SELECT o.id::text FROM orders.orders o JOIN orders.invoices i ON i.order_id = o.id AND i.kind = 'invoice'
+        "SELECT o.id::text FROM orders.orders o JOIN orders.invoices i ON i.order_id = o.id AND i.kind IN ('invoice', 'supplement')
          GROUP BY o.id, o.total, o.tax_total, o.included_tax
-         HAVING count(*) > 1 OR sum(i.total) <> o.total OR sum(i.tax) <> o.tax_total + o.included_tax
+         HAVING count(*) FILTER (WHERE i.kind = 'invoice') <> 1
+             OR sum(i.total) <> o.total OR sum(i.tax) <> o.tax_total + o.included_tax
              OR NOT EXISTS (SELECT FROM orders.timeline WHERE order_id = o.id AND event = 'OrderConfirmed')",
     ),
     (
@@ -257,7 +298,8 @@ const RULES: &[(&str, &str)] = &[
         "a customer's totals are those of the orders with their email address",
         "WITH sums AS (
              SELECT lower(u.email) AS email, o.currency, count(*) AS orders, sum(o.total - p.refunded) AS net
-             FROM orders.orders o JOIN users.users u ON u.id = o.user_id JOIN payments.payments p ON p.order_id = o.id
+             FROM orders.orders o JOIN users.users u ON u.id = o.user_id CROSS JOIN LATERAL (
+                 SELECT coalesce(sum(amount), 0) AS refunded FROM orders.order_refunds WHERE order_id = o.id AND status <> 'failed') p
              WHERE o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED') GROUP BY 1, 2),
          due AS (SELECT email, sum(orders) AS orders, jsonb_object_agg(currency, net) AS spent FROM sums GROUP BY email)
          SELECT c.id || ' ' || c.spent FROM orders.customers c LEFT JOIN due ON due.email = lower(c.email)
