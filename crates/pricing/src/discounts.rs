@@ -8,7 +8,7 @@ use events::{
 };
 
 use crate::arithmetic::{HUNDRED_PERCENT, allocate, share};
-use crate::{Line, ShippingMethod};
+use crate::{Line, ShippingMethod, goods};
 
 /// A discount with the conditions that depend on the cart. The caller checks dates and usage limits.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -82,9 +82,12 @@ impl Discount {
         if fixed.iter().chain(&self.min_subtotal).any(|amount| amount.currency() != currency) {
             return Err(Skipped::OtherCurrency);
         }
-        let is_eligible = |at: &usize| self.selection.as_ref().is_none_or(|selection| selection.contains(&lines[*at]));
+        let is_eligible = |at: &usize| {
+            !lines[*at].is_gift_card()
+                && self.selection.as_ref().is_none_or(|selection| selection.contains(&lines[*at]))
+        };
         let eligible: Vec<usize> = (0..lines.len()).filter(is_eligible).collect();
-        if eligible.is_empty() && self.selection.is_some() {
+        if eligible.is_empty() && (self.selection.is_some() || !lines.is_empty()) {
             return Err(Skipped::NoEligibleProducts);
         }
         let sum: i64 = eligible.iter().map(|at| amounts[*at]).sum();
@@ -129,7 +132,7 @@ impl Reductions {
         for target in [DiscountTarget::Product, DiscountTarget::Order, DiscountTarget::Shipping] {
             let before = self.left.clone();
             if target == DiscountTarget::Shipping {
-                self.shipping = method.map_or(0, |method| method.cost(before.iter().sum()));
+                self.shipping = method.map_or(0, |method| method.cost(goods(lines, before.iter().sum())));
             }
             for discount in discounts.iter().filter(|discount| discount.target == target) {
                 match discount.eligible(self.currency, lines, &before) {

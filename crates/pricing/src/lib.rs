@@ -13,7 +13,8 @@ mod tax;
 use std::borrow::Cow;
 
 use events::{
-    AppliedRate, CategoryId, Currency, DiscountId, Money, MoneyError, PriceBreakdown, ProductGroupId, ProductId,
+    AppliedRate, CategoryId, Currency, DiscountId, GIFT_CARD_TAX_CLASS, Money, MoneyError, PriceBreakdown,
+    ProductGroupId, ProductId,
 };
 
 pub use checkout::{agreed_discounts, attach, breakdown_of, from_charges, with_lower_prices};
@@ -45,6 +46,19 @@ pub struct Line {
     pub rate: Option<AppliedRate>,
     /// The tax rate of the line's share of shipping, if it is not `rate`.
     pub shipping_rate: Option<AppliedRate>,
+}
+
+impl Line {
+    /// Returns whether the line sells gift cards. They get no discount, and count towards no minimum or maximum.
+    fn is_gift_card(&self) -> bool {
+        self.tax_class.as_deref() == Some(GIFT_CARD_TAX_CLASS)
+    }
+}
+
+/// Returns a subtotal without its gift cards, in minor units.
+fn goods(lines: &[Line], subtotal: i64) -> i64 {
+    let cards = lines.iter().filter(|line| line.is_gift_card());
+    subtotal - cards.map(|line| line.unit_price.minor() * i64::from(line.quantity)).sum::<i64>()
 }
 
 /// The input of [`price`].

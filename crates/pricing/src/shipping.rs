@@ -2,7 +2,7 @@
 
 use events::{AppliedRate, ChosenShipping, Money, Percent};
 
-use crate::{Line, Lines};
+use crate::{Line, Lines, goods};
 
 /// A shipping method. All limits are inclusive, and all amounts are in the cart's currency.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -70,11 +70,12 @@ impl ShippingMethod {
     pub(crate) fn check(&self, lines: &[Line], subtotal: Money) -> Result<(), Unavailable> {
         let shipped = lines.iter().filter(|line| line.requires_shipping);
         let grams: u128 = shipped.map(|line| u128::from(line.weight_grams) * u128::from(line.quantity)).sum();
+        let subtotal = goods(lines, subtotal.minor());
         let violations = [
             self.min_weight_grams.filter(|limit| grams < u128::from(*limit)).map(Unavailable::BelowWeight),
             self.max_weight_grams.filter(|limit| grams > u128::from(*limit)).map(Unavailable::AboveWeight),
-            self.min_subtotal.filter(|limit| subtotal.minor() < limit.minor()).map(Unavailable::BelowSubtotal),
-            self.max_subtotal.filter(|limit| subtotal.minor() > limit.minor()).map(Unavailable::AboveSubtotal),
+            self.min_subtotal.filter(|limit| subtotal < limit.minor()).map(Unavailable::BelowSubtotal),
+            self.max_subtotal.filter(|limit| subtotal > limit.minor()).map(Unavailable::AboveSubtotal),
         ];
         violations.into_iter().flatten().next().map_or(Ok(()), Err)
     }

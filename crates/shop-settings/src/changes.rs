@@ -1,8 +1,8 @@
 //! Changes to the shop settings.
 
-use events::{CategoryId, Currency, ProductId};
+use events::{CategoryId, Currency, Money, ProductId};
 use garde::Validate;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::ToSchema;
 
 use crate::storefront::{PasswordPageChanges, ThemeChanges};
@@ -58,6 +58,18 @@ pub struct ShopChanges {
     /// Payment by bank transfer.
     #[garde(dive)]
     pub bank_transfer: Option<BankTransferChanges>,
+    /// Payment to the carrier.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(dive)]
+    pub cash_on_delivery: Option<CashOnDeliveryChanges>,
+    /// Whether shoppers who collect their order can pay then.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub pay_at_pickup: Option<bool>,
+    /// Whether Stripe's page offers the methods enabled in Stripe's dashboard, instead of cards only.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub stripe_dashboard_methods: Option<bool>,
     /// Maximum number of a shopper's orders that wait for a hosted payment or a bank transfer.
     #[garde(range(min = 1, max = 100))]
     #[schema(minimum = 1, maximum = 100)]
@@ -182,6 +194,29 @@ pub struct BankTransferChanges {
     #[garde(inner(length(chars, max = 2000), custom(rules::lines)))]
     #[schema(max_length = 2000)]
     pub instructions: Option<String>,
+}
+
+/// Changes to cash on delivery.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct CashOnDeliveryChanges {
+    /// Whether checkout offers it.
+    #[garde(skip)]
+    pub enabled: Option<bool>,
+    /// ISO 3166-1 alpha-2 codes of the countries where it is offered; empty for all.
+    #[garde(length(max = 250), inner(inner(length(chars, min = 2, max = 2), custom(rules::country))))]
+    #[schema(max_items = 250, max_length = 2)]
+    pub country_codes: Option<Vec<String>>,
+    /// The highest order total, which must be more than 0. Null removes the limit.
+    #[serde(default, deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    #[schema(value_type = Option<Money>)]
+    pub max_total: Option<Option<Money>>,
+}
+
+/// Distinguishes null from an absent field.
+fn present<'de, T: Deserialize<'de>, D: Deserializer<'de>>(deserializer: D) -> Result<Option<T>, D::Error> {
+    T::deserialize(deserializer).map(Some)
 }
 
 /// Changes to the settings for returns.

@@ -9,8 +9,10 @@ pub mod rules;
 mod shop;
 mod storefront;
 
-pub use changes::{BankTransferChanges, HomeChanges, InvoiceChanges, ReturnChanges, SellerChanges, ShopChanges};
+pub use changes::{
+    BankTransferChanges, CashOnDeliveryChanges, HomeChanges, InvoiceChanges, ReturnChanges, SellerChanges, ShopChanges,
+};
 pub use client::{SettingsApi, SettingsClient};
 pub use current::CurrentShop;
-pub use shop::{BankTransfer, Home, InvoiceSettings, InvoiceTiming, ReturnSettings, Seller, Shop};
+pub use shop::{BankTransfer, CashOnDelivery, Home, InvoiceSettings, InvoiceTiming, ReturnSettings, Seller, Shop};
 pub use storefront::{CornerStyle, FontPair, PasswordPage, PasswordPageChanges, Theme, ThemeChanges};

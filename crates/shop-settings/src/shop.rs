@@ -1,7 +1,7 @@
 //! The settings of a shop.
 
 use chrono_tz::Tz;
-use events::{CategoryId, Currency, Language, ProductId};
+use events::{CategoryId, Currency, Language, Money, ProductId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -39,6 +39,15 @@ pub struct Shop {
     pub home: Home,
     /// Payment by bank transfer.
     pub bank_transfer: BankTransfer,
+    /// Payment to the carrier.
+    #[serde(skip_serializing_if = "is_default")]
+    pub cash_on_delivery: CashOnDelivery,
+    /// Whether shoppers who collect their order can pay then.
+    #[serde(skip_serializing_if = "is_default")]
+    pub pay_at_pickup: bool,
+    /// Whether Stripe's page offers the methods enabled in Stripe's dashboard, instead of cards only.
+    #[serde(skip_serializing_if = "is_default")]
+    pub stripe_dashboard_methods: bool,
     /// Maximum number of a shopper's orders that wait for a hosted payment or a bank transfer.
     pub max_open_orders: u32,
     /// Staff addresses that get an email for each new order and withdrawal.
@@ -82,6 +91,9 @@ impl Default for Shop {
             time_zone: Tz::UTC,
             home: Home::default(),
             bank_transfer: BankTransfer::default(),
+            cash_on_delivery: CashOnDelivery::default(),
+            pay_at_pickup: false,
+            stripe_dashboard_methods: false,
             max_open_orders: 5,
             notification_emails: Vec::new(),
             low_stock_threshold: 5,
@@ -100,6 +112,11 @@ impl Shop {
     pub fn language(&self, wanted: Option<Language>) -> Language {
         let offered = wanted.filter(|language| self.languages.contains(language));
         offered.or(self.languages.first().copied()).unwrap_or_default()
+    }
+
+    /// Returns whether checkout offers a way to pay that needs no payment provider.
+    pub fn takes_manual_payments(&self) -> bool {
+        self.bank_transfer.enabled || self.cash_on_delivery.enabled || self.pay_at_pickup
     }
 
     /// Returns whether new orders get an invoice.
@@ -192,6 +209,18 @@ impl Default for BankTransfer {
     fn default() -> BankTransfer {
         BankTransfer { enabled: false, days: 7, instructions: String::new() }
     }
+}
+
+/// Payment to the carrier.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(default)]
+pub struct CashOnDelivery {
+    /// Whether checkout offers it.
+    pub enabled: bool,
+    /// ISO 3166-1 alpha-2 codes of the countries where it is offered; empty for all.
+    pub country_codes: Vec<String>,
+    /// The highest order total. If it is set, orders in other currencies cannot use the method.
+    pub max_total: Option<Money>,
 }
 
 /// Settings for returns.

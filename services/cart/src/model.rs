@@ -30,6 +30,9 @@ pub use payment::{Shopper, with_payment_terms};
 pub use quote::StaleDetails;
 pub use repeat::check_repeat;
 
+/// Maximum number of gift cards that one order buys. Each gets its own email.
+const MAX_GIFT_CARDS: i32 = 20;
+
 /// Maximum number of lines in a cart.
 pub const MAX_LINES: usize = 100;
 
@@ -281,6 +284,10 @@ impl StoredCart {
         seller: Option<&Place>,
         discounts: &[&Discount],
     ) -> Result<CartCheckoutInitiated, Error> {
+        if self.gift_card_items().map(|item| item.quantity).sum::<i32>() > MAX_GIFT_CARDS {
+            let message = format!("an order can buy at most {MAX_GIFT_CARDS} gift cards");
+            return Err(Error::conflict("too_many_gift_cards", message));
+        }
         let customer_note = input.trimmed_note().map(str::to_owned);
         let mut shipping_address = input.shipping_address.tidy();
         let place = Place::of(&shipping_address).ok_or_else(|| Error::internal("a valid address has no country"))?;
@@ -288,7 +295,8 @@ impl StoredCart {
         let breakdown = self.price_for_checkout(discounts, delivery)?;
         let route = self.route(delivery)?;
         if let Some(route) = route.filter(|route| route.pickup_place.is_none()) {
-            let classes: Vec<Option<&str>> = breakdown.lines.iter().map(|line| line.tax_class.as_deref()).collect();
+            let taxed = breakdown.lines.iter().filter(|line| line.rate.is_some());
+            let classes: Vec<Option<&str>> = taxed.map(|line| line.tax_class.as_deref()).collect();
             if taxes.lacks_region(&place, &classes, route.zone.destination.rate.tax_percent) {
                 let message =
                     "the tax depends on the state or province, which the postal code does not settle; give it";
@@ -320,6 +328,7 @@ impl StoredCart {
             tax_rate: zone.map(Zone::tax_rate),
             breakdown: None,
             payment_method: input.payment_method.trim().to_owned(),
+            gift_cards: input.gift_cards,
             transfer_days: None,
             email: None,
             shipping_address,

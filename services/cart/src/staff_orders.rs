@@ -26,7 +26,7 @@ impl StaffOrdersApi for Carts {
         let shop = self.config.shop.get();
         let ids: Vec<ProductId> = terms.items.iter().filter_map(|item| item.product_id).collect();
         let cart = cart_of(&terms, &self.catalogue.on_sale(caller, &ids).await?, shop.currency)?;
-        let discount = terms.discount.map(|entered| discount(entered, cart.cart.total)).transpose()?;
+        let discount = terms.discount.map(|entered| discount(entered, &cart)).transpose()?;
         let db = self.database.read().await?;
         let rules = self.rules.current(&db).await?;
         let input = CheckoutCart {
@@ -39,6 +39,7 @@ impl StaffOrdersApi for Carts {
             note: None,
             newsletter_consent: false,
             language: None,
+            gift_cards: Vec::new(),
         };
         let seller = seller_place(&shop);
         let (zones, taxes, seller) = (&rules.zones, &rules.taxes, seller.as_ref());
@@ -128,7 +129,12 @@ fn checked(price: Money, currency: Currency, field: String) -> Result<Money, Err
 }
 
 /// A manual discount has the nil id, and no redemptions.
-fn discount(entered: ManualDiscount, items_total: Money) -> Result<Discount, Error> {
+fn discount(entered: ManualDiscount, cart: &StoredCart) -> Result<Discount, Error> {
+    let goods = cart.gift_card_items().try_fold(cart.cart.total, |rest, item| rest.minus(item.line_total));
+    let items_total = goods.map_err(Error::internal)?;
+    if items_total.is_zero() && !cart.cart.total.is_zero() {
+        return Err(Error::invalid("discount", "invalid", "gift cards cannot be discounted"));
+    }
     let fits = |amount: Money| {
         amount.currency() == items_total.currency() && (1..=items_total.minor()).contains(&amount.minor())
     };

@@ -326,3 +326,19 @@ fn only_shipped_goods_set_the_tax_on_shipping() {
         assert_eq!(case.price().breakdown.charges.included_tax, euros("14.40"), "{shipping_tax:?}");
     }
 }
+
+#[test]
+fn a_gift_card_gets_no_discount_and_reaches_no_threshold() {
+    let tax_class = Some(GIFT_CARD_TAX_CLASS.to_owned());
+    let card = Line { tax_class, requires_shipping: false, ..line(2, euros("50"), None) };
+    let lines = vec![line(1, euros("20"), rate("10")), card];
+    let fallen = [ProductPrice { product_id: lines[0].product_id, unit_price: euros("10") }];
+    let discounts = vec![percent(Order, "50"), Discount { min_subtotal: Some(euros("50")), ..fixed(Order, "5") }];
+    let method =
+        ShippingMethod { max_subtotal: Some(euros("10")), ..ShippingMethod::flat(euros("5"), Some(euros("50"))) };
+    let case = Case { discounts, shipping: Some(method), ..Case::of(lines) };
+    let priced = case.price();
+    assert_eq!(amounts(&priced.breakdown.lines, |line| line.gross), ["11.00", "100.00"]);
+    assert_eq!((priced.breakdown.total, priced.unavailable), (euros("116.50"), None));
+    assert_eq!(with_lower_prices(&case.checkout(), &fallen).unwrap().total, euros("111"));
+}

@@ -5,7 +5,8 @@ use std::str::FromStr;
 
 use chrono::{DateTime, Utc};
 use events::{
-    Address, CartId, CartItemId, Language, Metadata, MetadataChange, Money, ProductId, ShippingMethodId, UserId,
+    Address, CartId, CartItemId, GiftCardUse, Language, Metadata, MetadataChange, Money, ProductId, ShippingMethodId,
+    UserId,
 };
 use garde::Validate;
 use serde::{Deserialize, Serialize};
@@ -151,7 +152,8 @@ pub struct UpdateItem {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct CheckoutCart {
-    /// Payment method: `hosted`, `bank_transfer`, `none` (for a total of 0.00), or a card token such as `pm_card_visa`.
+    /// Payment method: `hosted`, `paypal`, `bank_transfer`, `cash_on_delivery`, `pay_at_pickup`, `none` (if nothing is
+    /// left to pay), or a card token such as `pm_card_visa`.
     #[schema(min_length = 1, max_length = 100)]
     #[garde(custom(names_a_method), length(chars, max = 100))]
     pub payment_method: String,
@@ -190,6 +192,12 @@ pub struct CheckoutCart {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub shipping_method_id: Option<ShippingMethodId>,
+    /// The gift cards that pay first, as `POST /gift-cards/resolve` returns them. Cards that the total does not need
+    /// stay untouched.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 5)]
+    #[garde(length(max = 5))]
+    pub gift_cards: Vec<GiftCardUse>,
 }
 
 impl CheckoutCart {

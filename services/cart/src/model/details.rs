@@ -1,6 +1,6 @@
 //! Product details in the cart's read model of the catalogue.
 
-use events::{CategoryId, ProductGroupId};
+use events::{CategoryId, GIFT_CARD_TAX_CLASS, ProductGroupId, tax_class_key};
 use serde::{Deserialize, Serialize};
 
 /// The facts about a product that discounts, tax rates and shipping methods depend on.
@@ -20,6 +20,16 @@ pub struct ProductDetails {
 }
 
 impl ProductDetails {
+    /// Whether the product is a gift card, which is neither taxed nor shipped.
+    pub fn is_gift_card(&self) -> bool {
+        self.tax_class.as_deref().is_some_and(|class| tax_class_key(class) == GIFT_CARD_TAX_CLASS)
+    }
+
+    /// Whether the product is shipped.
+    pub fn is_shipped(&self) -> bool {
+        !self.needs_no_shipping && !self.is_gift_card()
+    }
+
     /// Whether the source sent all details. Every product has a group, but events of older releases do not name it.
     pub fn is_complete(&self) -> bool {
         self.group_id.is_some()

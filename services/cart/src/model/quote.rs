@@ -31,8 +31,16 @@ impl StaleDetails {
 impl StoredCart {
     /// Returns whether any line is shipped. An empty cart is quoted with shipping, so it counts as shipped.
     pub fn requires_shipping(&self) -> bool {
-        let is_shipped = |item: &CartItem| self.details.get(&item.product_id).is_none_or(|it| !it.needs_no_shipping);
+        let is_shipped = |item: &CartItem| self.details.get(&item.product_id).is_none_or(ProductDetails::is_shipped);
         self.cart.items.is_empty() || self.cart.items.iter().any(is_shipped)
+    }
+
+    /// Returns the lines that sell gift cards.
+    pub fn gift_card_items(&self) -> impl Iterator<Item = &CartItem> {
+        self.cart
+            .items
+            .iter()
+            .filter(|item| self.details.get(&item.product_id).is_some_and(ProductDetails::is_gift_card))
     }
 
     /// Prices the cart with the usable `discounts`. Without a `delivery` there is no shipping and no tax. The caller
@@ -107,7 +115,8 @@ impl StoredCart {
     ) -> Line {
         let details: ProductDetails = self.details.get(&product_id).cloned().unwrap_or_default();
         let tax_class = details.tax_class.as_deref().map(tax_class_key).filter(|class| class != STANDARD_TAX_CLASS);
-        let rates = zone.map(|(route, to)| {
+        let requires_shipping = details.is_shipped();
+        let rates = zone.filter(|_| !details.is_gift_card()).map(|(route, to)| {
             let place = route.pickup_place.unwrap_or(to.place);
             to.taxes.rates(place, tax_class.as_deref(), route.zone.destination.rate.tax_percent)
         });
@@ -121,7 +130,7 @@ impl StoredCart {
             unit_price,
             quantity,
             weight_grams: details.weight_grams.unwrap_or(0),
-            requires_shipping: !details.needs_no_shipping,
+            requires_shipping,
             tax_class,
             rate: explained(rate),
             shipping_rate: explained(shipping_rate.flatten()),

@@ -2,6 +2,7 @@
 
 use cart_client::CheckoutCart;
 use cart_client::taxes::Place;
+use events::payment_method::GIFT_CARD;
 use events::{Address, CartCheckoutInitiated, ShippingMethodId};
 use service::Error;
 
@@ -9,10 +10,12 @@ use super::Zone;
 
 /// Checks that a request asks for the order that its cart already has.
 ///
-/// Errors: 409 `cart_has_open_order` for another payment method, address, shipping method, note or consent.
+/// Errors: 409 `cart_has_open_order` for another payment method, gift card, address, shipping method, note or consent.
 pub fn check_repeat(open: &CartCheckoutInitiated, input: &CheckoutCart, zones: &[Zone]) -> Result<(), Error> {
     let address = input.shipping_address.clone().tidy();
-    let difference = if input.payment_method.trim() != open.payment_method {
+    let difference = if !has_gift_cards(open, input) {
+        "gift card"
+    } else if input.payment_method.trim() != open.payment_method && open.payment_method != GIFT_CARD {
         "payment method"
     } else if address != open.shipping_address && address.with_derived_region() != open.shipping_address {
         "shipping address"
@@ -34,6 +37,12 @@ pub fn check_repeat(open: &CartCheckoutInitiated, input: &CheckoutCart, zones: &
             "this cart has the open order {order} with another {difference}; pay for that order, or cancel it first"
         ),
     ))
+}
+
+/// An order omits the cards that its total did not need. Amounts do not count, because the order has lowered them.
+fn has_gift_cards(open: &CartCheckoutInitiated, input: &CheckoutCart) -> bool {
+    let needed = if open.left_to_pay().is_zero() { open.gift_cards.len() } else { input.gift_cards.len() };
+    input.gift_cards.iter().take(needed).map(|card| card.id).eq(open.gift_cards.iter().map(|card| card.id))
 }
 
 /// The default method of the address's zone may be named or not, and an order records it only if it has details.

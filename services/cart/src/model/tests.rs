@@ -302,3 +302,58 @@ fn the_address_is_normalised_before_it_is_stored() {
     assert_eq!((tidied.full_name.as_str(), tidied.line2, tidied.postal_code.as_str()), ("Ada", None, "N1"));
     assert_eq!((tidied.country_code.as_str(), tidied.phone.as_deref()), ("GB", Some("123")));
 }
+
+fn with_details(mut cart: StoredCart, details: ProductDetails) -> StoredCart {
+    cart.details.insert(cart.cart.items[0].product_id, details);
+    cart
+}
+
+fn gift_card() -> ProductDetails {
+    ProductDetails { tax_class: Some(events::GIFT_CARD_TAX_CLASS.to_owned()), ..ProductDetails::default() }
+}
+
+fn britain() -> Zone {
+    zone("GB".parse().unwrap(), "20".parse().unwrap(), true)
+}
+
+fn ordered(cart: &StoredCart, zone: Zone) -> Result<CartCheckoutInitiated, Error> {
+    cart.snapshot(UserId::new(), to_london(), &[zone], &TaxTable::default(), None, &[])
+}
+
+#[test]
+fn an_order_buys_up_to_twenty_gift_cards_without_tax_or_shipping() {
+    let buy = |quantity| ordered(&with_details(cart_of(&[(1, 100, quantity)]), gift_card()), britain());
+    let breakdown = buy(20).unwrap().breakdown.unwrap();
+    assert_eq!((breakdown.total.minor(), breakdown.tax_lines.len(), breakdown.requires_shipping()), (2_000, 0, false));
+    assert_eq!(buy(21).unwrap_err().code, "too_many_gift_cards");
+}
+
+#[test]
+fn paying_later_depends_on_delivery_country_total_and_goods() {
+    let methods = |cart: &StoredCart, zone: Zone, country: &str| {
+        let max_total = Some(Money::from_minor(10_000, Currency::EUR).unwrap());
+        let cash_on_delivery =
+            shop_settings::CashOnDelivery { enabled: true, country_codes: vec![country.to_owned()], max_total };
+        let shop = shop_settings::Shop { cash_on_delivery, pay_at_pickup: true, ..Default::default() };
+        let checkout = ordered(cart, zone).unwrap();
+        let passes = |method: &&str| {
+            let checkout = CartCheckoutInitiated { payment_method: (*method).to_owned(), ..checkout.clone() };
+            with_payment_terms(checkout, &shop, None).is_ok()
+        };
+        ["cash_on_delivery", "pay_at_pickup"].into_iter().filter(passes).collect::<String>()
+    };
+    let pickup = || {
+        let mut zone = britain();
+        zone.methods[0].terms.pickup = true;
+        zone
+    };
+    let tea = cart_of(&[(1, 10_000, 1)]);
+    assert_eq!(methods(&tea, britain(), "GB"), "cash_on_delivery");
+    assert_eq!(methods(&tea, pickup(), "GB"), "pay_at_pickup");
+    assert_eq!(methods(&tea, britain(), "DE"), "");
+    assert_eq!(methods(&cart_of(&[(1, 10_001, 1)]), britain(), "GB"), "");
+    let download = with_details(tea, ProductDetails { needs_no_shipping: true, ..ProductDetails::default() });
+    for cart in [download, with_details(cart_of(&[(1, 100, 1), (2, 100, 1)]), gift_card())] {
+        assert_eq!([methods(&cart, britain(), "GB"), methods(&cart, pickup(), "GB")], ["", ""]);
+    }
+}

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use addresses::Country;
 use cart_client::taxes::{SetTaxRate, TaxRate};
-use events::{MAX_TAX_CLASS_CHARS, Percent, TaxCategory, TaxRateId, tax_class_key};
+use events::{GIFT_CARD_TAX_CLASS, MAX_TAX_CLASS_CHARS, Percent, TaxCategory, TaxRateId, tax_class_key};
 use service::FieldError;
 
 use super::places::{Pattern, letters_and_digits, postal_key, region_key};
@@ -42,6 +42,9 @@ pub fn checked(input: &SetTaxRate, warnings: &mut Vec<String>) -> Result<TaxRate
     let priority = u16::try_from(input.priority.unwrap_or(1)).ok().filter(|priority| *priority <= MAX_PRIORITY);
     let (category, exemption_reason) = category(input.percent, input.category, input.exemption_reason.as_deref())?;
     let class = text("tax_class", input.tax_class.as_deref(), MAX_TAX_CLASS_CHARS)?;
+    if class.is_some_and(|class| tax_class_key(class) == GIFT_CARD_TAX_CLASS) {
+        return Err(invalid("tax_class", "this class is reserved for gift cards, which are not taxed"));
+    }
     Ok(TaxRate {
         id: input.id.unwrap_or_else(TaxRateId::new),
         country_code: country.map(|country| country.code.to_owned()),

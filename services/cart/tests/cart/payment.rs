@@ -2,11 +2,11 @@
 
 use cart::CartConfig;
 use cart_client::{CartApi, CartStatus, CheckoutCart};
-use events::{CartCheckoutInitiated, ReopenRequested};
+use events::{CartCheckoutInitiated, GiftCardId, GiftCardUse, Money, ReopenRequested};
 use futures_util::future::join_all;
 use shop_settings::BankTransfer;
 
-use crate::support::{Shop, checkout, refusal};
+use crate::support::{Shop, checkout, eur, refusal, with_key};
 
 fn paying(method: &str) -> CheckoutCart {
     CheckoutCart { payment_method: method.to_owned(), ..checkout() }
@@ -20,7 +20,7 @@ fn reopen(of: &CartCheckoutInitiated) -> ReopenRequested {
 async fn an_unavailable_method_is_refused_unless_there_is_nothing_to_pay() {
     let shop = Shop::open().await;
     let (ada, coffee, sample) = (shop.shopper(), shop.product("4.00").await, shop.product("0.00").await);
-    for method in ["bank_transfer", "none"] {
+    for method in ["bank_transfer", "cash_on_delivery", "pay_at_pickup", "gift_card", "none"] {
         let cart = shop.cart_with(&ada, coffee, 1).await;
         assert_eq!(refusal(shop.carts.checkout(&ada, cart.id, paying(method)).await), "payment_method_unavailable");
         assert_eq!(shop.get(&ada, cart.id).await.status, CartStatus::Active);
@@ -89,4 +89,31 @@ async fn a_bank_transfer_is_not_overdue_and_does_not_displace_the_next_cart() {
     assert_eq!(current().await, Some(second.id));
     shop.carts.checkout(&ada, second.id, checkout()).await.expect("begun");
     assert_eq!(current().await, Some(first.id));
+}
+
+#[tokio::test]
+async fn gift_cards_pay_no_more_than_the_total_and_their_checkout_can_be_repeated() {
+    let shop = Shop::open().await;
+    let (ada, coffee) = (shop.shopper(), shop.product("25.00").await);
+    let cart = shop.cart_with(&ada, coffee, 1).await.id;
+    let card = |amount| GiftCardUse { id: GiftCardId::new(), proof: uuid::Uuid::nil(), amount };
+    let pay = async |key: &str, cards: &[GiftCardUse]| {
+        let input = CheckoutCart { gift_cards: cards.to_vec(), ..paying("none") };
+        shop.carts.checkout(&with_key(&ada, key), cart, input).await
+    };
+    let cards = ["20", "20", "20"].map(eur).map(card);
+    let emptied = cards.map(|card| GiftCardUse { amount: eur("0"), ..card });
+    let francs = card(Money::parse("30", "CHF".parse().unwrap()).unwrap());
+    assert_eq!(refusal(pay("short", &cards[..1]).await), "payment_method_unavailable");
+    assert_eq!(refusal(pay("twice", &[cards[0], cards[0]]).await), "validation_failed");
+    assert_eq!(refusal(pay("empty", &emptied).await), "gift_card_empty");
+    assert_eq!(refusal(pay("francs", &[francs]).await), "gift_card_currency");
+
+    let begun = pay("first", &cards).await.unwrap();
+    assert_eq!(begun.gift_cards, [cards[0], GiftCardUse { amount: eur("5"), ..cards[1] }]);
+    assert_eq!((begun.payment_method.as_str(), begun.total), ("gift_card", eur("25")));
+    for key in ["first", "second"] {
+        assert_eq!(pay(key, &emptied).await.unwrap(), begun);
+    }
+    assert_eq!(refusal(pay("other", &cards[1..]).await), "cart_has_open_order");
 }

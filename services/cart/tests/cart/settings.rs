@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use service::{Caller, Claims, Permissions, Role};
 use shop_settings::{CurrentShop, SettingsApi, ShopChanges};
 
-use crate::support::{Shop, with_key};
+use crate::support::{Shop, eur, with_key};
 
 fn changes(json: Value) -> ShopChanges {
     serde_json::from_value(json).expect("well-formed changes")
@@ -63,4 +63,22 @@ async fn only_an_admin_switches_to_test_mode() {
     assert!(settings.update_shop(&staff, changes(json!({"live": true}))).await.unwrap().live);
     assert_eq!(settings.update_shop(&staff, changes(json!({"live": false}))).await.unwrap_err().code, "forbidden");
     assert!(!settings.update_shop(&admin, changes(json!({"live": false}))).await.unwrap().live);
+}
+
+#[tokio::test]
+async fn cash_on_delivery_keeps_its_maximum_until_null_clears_it() {
+    let shop = Shop::open().await;
+    let admin = shop.someone(Role::Admin);
+    let settings = ShopSettings::new(shop.database.clone(), defaults("EUR"), CurrentShop::default());
+    let save = async |cash: Value| {
+        let saved = settings.update_shop(&admin, changes(json!({"cash_on_delivery": cash}))).await;
+        saved.map(|shop| shop.cash_on_delivery)
+    };
+    save(json!({"country_codes": ["de", "uk"], "max_total": eur("200")})).await.unwrap();
+    let saved = save(json!({"enabled": true})).await.unwrap();
+    assert_eq!((saved.country_codes.join(" "), saved.max_total), ("DE GB".to_owned(), Some(eur("200"))));
+    assert_eq!(save(json!({"max_total": null})).await.unwrap().max_total, None);
+    for invalid in [json!({"max_total": eur("0")}), json!({"country_codes": [""]}), json!({"country_codes": ["QQ"]})] {
+        assert_eq!(save(invalid).await.unwrap_err().code, "validation_failed");
+    }
 }

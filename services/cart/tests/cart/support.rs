@@ -204,6 +204,7 @@ pub fn created(product_id: ProductId, price: &str) -> ProductCreated {
 
 pub fn checkout() -> CheckoutCart {
     CheckoutCart {
+        gift_cards: Vec::new(),
         payment_method: "pm_card_visa".to_owned(),
         billing_address: None,
         shipping_address: Address {

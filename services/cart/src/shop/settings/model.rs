@@ -26,14 +26,23 @@ impl Stored {
         if changes.expected_revision.take().is_some_and(|expected| expected != self.revision) {
             return Err(Error::conflict("settings_changed", "the settings have changed since they were read"));
         }
-        if let Some(code) = changes.seller.as_mut().and_then(|seller| seller.country_code.as_mut())
-            && let Some(country) = addresses::country(code)
-        {
-            *code = country.code.to_string();
+        let max_total = changes.cash_on_delivery.as_ref().and_then(|cash| cash.max_total);
+        if max_total.flatten().is_some_and(|max| max.minor() <= 0) {
+            return Err(Error::invalid("cash_on_delivery.max_total", "out_of_range", "must be more than 0"));
+        }
+        let of_seller = changes.seller.as_mut().and_then(|seller| seller.country_code.as_mut());
+        let of_cash = changes.cash_on_delivery.as_mut().and_then(|cash| cash.country_codes.as_mut());
+        for code in of_cash.into_iter().flatten().chain(of_seller) {
+            if let Some(country) = addresses::country(code) {
+                *code = country.code.to_string();
+            }
         }
         changes.languages.iter_mut().for_each(Vec::dedup);
         let mut next = Stored { revision: self.revision + 1, settings: self.settings.clone() };
         merge(&mut next.settings, &serde_json::to_value(changes).map_err(Error::internal)?);
+        if max_total == Some(None) {
+            next.settings["cash_on_delivery"]["max_total"] = Value::Null;
+        }
         let Shop { bank_transfer: transfer, password_page, .. } = next.shop(defaults)?;
         if password_page.password.map_or(password_page.enabled, |password| password.chars().count() < 6) {
             return Err(Error::invalid("password_page.password", "too_short", "must have at least 6 characters"));
@@ -68,6 +77,9 @@ fn merge(target: &mut Value, patch: &Value) {
 
 /// Names the changed settings for the audit log, with the new value of each switch.
 pub fn describe(old: &Shop, new: &Shop) -> Result<String, Error> {
+    // Named apart from the theme, because going live checks who wrote it.
+    let announcement =
+        old.theme.announcement != new.theme.announcement || old.theme.announcement_url != new.theme.announcement_url;
     let old = serde_json::to_value(old).map_err(Error::internal)?;
     let new = serde_json::to_value(new).map_err(Error::internal)?;
     // A setting with its default value can be absent.
@@ -78,7 +90,14 @@ pub fn describe(old: &Shop, new: &Shop) -> Result<String, Error> {
         .map(|name| (name, &new[name]))
         .filter(|(name, value)| *name != "revision" && old[*name] != **value);
     let names: Vec<String> = changed
-        .map(|(name, value)| if value.is_boolean() { format!("{name}: {value}") } else { name.clone() })
+        .map(|(name, value)| {
+            if value.is_boolean() || old[name].is_boolean() {
+                format!("{name}: {}", value.as_bool().unwrap_or(false))
+            } else {
+                name.clone()
+            }
+        })
+        .chain(announcement.then(|| "announcement".to_owned()))
         .collect();
     Ok(if names.is_empty() { "no change".to_owned() } else { names.join(", ") })
 }
