@@ -83,18 +83,21 @@ pub(crate) fn product<'a, T>(
         return None;
     }
     withhold(&mut product, first_row);
+    if first_row.get(Column::GiftCard).and_then(values::parse_flag) == Some(true) {
+        for variant in &mut product.variants {
+            variant.tax_class = Field::Value(events::GIFT_CARD_TAX_CLASS.to_owned());
+            variant.requires_shipping = Some(false);
+        }
+    }
     Some(product)
 }
 
 /// Makes a draft of a product that must not be offered to everybody.
 fn withhold(product: &mut Product, row: Row<'_>) {
-    let reason = if row.get(Column::Visibility).is_some_and(|word| values::is_any(word, &["hidden"])) {
-        "The product is hidden from the catalogue, and Prost lists every published product"
-    } else if row.get(Column::GiftCard).and_then(values::parse_flag) == Some(true) {
-        "The product is a gift card, and Prost does not issue gift cards"
-    } else {
+    if !row.get(Column::Visibility).is_some_and(|word| values::is_any(word, &["hidden"])) {
         return;
-    };
+    }
+    let reason = "The product is hidden from the catalogue, and Prost lists every published product";
     row.notice(IssueCode::Withheld, format!("{reason}, so it is imported as a draft."));
     for variant in &mut product.variants {
         (variant.draft, variant.assumed.draft) = (Some(true), false);

@@ -3,7 +3,8 @@
 use std::collections::HashSet;
 
 use events::{
-    CategoryId, CorrelationId, Draft, Money, ProductCreated, ProductCreatedV1, ProductId, ProductUpdated, StockChanged,
+    CategoryId, CorrelationId, Draft, GIFT_CARD_TAX_CLASS, Money, ProductCreated, ProductCreatedV1, ProductId,
+    ProductUpdated, StockChanged, tax_class_key,
 };
 use products_client::{CreateProduct, Precondition, Product, StockAdjustment, UpdateProduct, product_changed};
 use service::Error;
@@ -134,11 +135,20 @@ pub fn changed(product: &Product, title: &str, change: UpdateProduct) -> Result<
     let trimmed = |class: String| Some(class.trim().to_owned()).filter(|class| !class.is_empty());
     replace(&mut changed.tax_class, change.tax_class.map(|class| class.and_then(trimmed)));
     replace(&mut changed.requires_shipping, change.requires_shipping);
+    normalize_gift_card(&mut changed);
     replace(&mut changed.barcode, change.barcode);
     replace(&mut changed.net_content, change.net_content);
     replace(&mut changed.brand, change.brand);
     replace(&mut changed.tags, change.tags.map(distinct));
     Ok(changed)
+}
+
+/// Gives a gift card the exact name of its tax class, and no shipping.
+pub fn normalize_gift_card(product: &mut Product) {
+    if product.tax_class.as_deref().is_some_and(|class| tax_class_key(class) == GIFT_CARD_TAX_CLASS) {
+        product.tax_class = Some(GIFT_CARD_TAX_CLASS.to_owned());
+        product.requires_shipping = false;
+    }
 }
 
 /// A new product. A further variant of a group inherits from `sibling` the shared fields that it does not give.

@@ -76,12 +76,13 @@ fn rows_that_cannot_be_sold_are_reported() {
 }
 
 #[test]
-fn a_gift_card_becomes_a_draft() {
+fn every_variant_of_a_gift_card_gets_the_reserved_tax_class() {
     let catalogue = read(
         "Handle,Title,Published,Option1 Name,Option1 Value,Variant SKU,Variant Price,Variant Inventory Qty,Gift Card\n\
          card,Card,true,Value,10,A,10,1,true\ncard,,,,25,B,25,1,\nmug,Mug,true,,,C,5,1,false\n",
     );
-    let expected = ["Card [Value=10] A 10.00 x1 draft", "Card [Value=25] B 25.00 x1 draft", "Mug C 5.00 x1"];
-    assert_eq!(summary(&catalogue), expected);
-    assert_eq!(issues(&catalogue, Notice), [(2, IssueCode::Withheld)]);
+    let variants = catalogue.products.iter().flat_map(|product| &product.variants);
+    let classes: Vec<_> = variants.map(|variant| variant.tax_class.value().map(String::as_str)).collect();
+    assert_eq!(classes, [Some("prost-gift-card"), Some("prost-gift-card"), None]);
+    assert_eq!(issues(&catalogue, Notice), []);
 }

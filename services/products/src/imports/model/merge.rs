@@ -9,7 +9,7 @@ use rust_decimal::Decimal;
 
 use super::export;
 use super::snapshot::LastImport;
-use crate::model::entry::distinct;
+use crate::model::entry::{distinct, normalize_gift_card};
 use crate::model::presentation::Presentation;
 
 /// Applies the fields that all variants of a product share, except name and images.
@@ -128,6 +128,7 @@ pub fn own_fields(
     }
     apply(&row.tax_class, &mut variant.tax_class);
     variant.requires_shipping = row.requires_shipping.unwrap_or(variant.requires_shipping);
+    normalize_gift_card(variant);
     apply(&row.barcode, &mut variant.barcode);
     apply(&row.net_content.map(net_content), &mut variant.net_content);
     match row.supplier_id.value().map(|id| (id, id.parse())) {
