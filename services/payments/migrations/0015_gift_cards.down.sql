@@ -1,0 +1,7 @@
+DROP TABLE gift_card_attempts, gift_card_entries, gift_card_codes, gift_cards;
+DELETE FROM operator_acts WHERE action LIKE 'gift_card.%';
+ALTER TABLE operator_acts
+    DROP CONSTRAINT operator_acts_action_check,
+    ADD CONSTRAINT operator_acts_action_check CHECK (action IN ('dead_letter.replay', 'dead_letter.discard',
+        'outbox.retry', 'outbox.discard', 'saga.retry', 'payment.refund', 'payment.take_back',
+        'payment.resend_refund', 'payment.abandon_refund', 'payment.mark_paid'));

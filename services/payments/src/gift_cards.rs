@@ -1,0 +1,129 @@
+//! Gift cards. This file has the ledger's operations, which run in the transaction of an order's account.
+//!
+//! A card's row is its lock. It is taken after the order's, and several cards are locked in id order.
+
+mod codes;
+mod handlers;
+mod model;
+mod provider;
+mod repository;
+
+use database::Transaction;
+use events::{
+    GiftCardId, GiftCardIssued, GiftCardLine, GiftCardUse, Money, OrderId, PaymentId, RefundId, RefundedGiftCards,
+    UserId,
+};
+use model::{Card, Entry, NewCard};
+use payments_client::gift_cards::{GiftCardSource, GiftCardTransactionKind};
+pub(crate) use provider::GiftCardProvider;
+pub(crate) use repository::{ALL, lock};
+use shop_settings::CurrentShop;
+use uuid::Uuid;
+
+use crate::live;
+use crate::repository::StoreError;
+
+/// The order for which a card is issued.
+pub(crate) struct Owner {
+    pub order_id: OrderId,
+    pub user_id: UserId,
+    /// Whether it is a test order.
+    pub test: bool,
+}
+
+/// A card that has paid.
+pub(crate) struct Debited {
+    pub last_characters: String,
+    pub test: bool,
+}
+
+/// Debits each card by its exact amount. Returns `None`, and changes nothing, if one of them cannot pay.
+pub(crate) async fn debit(
+    tx: &Transaction,
+    order_id: OrderId,
+    user_id: UserId,
+    uses: &[(PaymentId, GiftCardUse)],
+    shop: &CurrentShop,
+) -> Result<Option<Vec<Debited>>, StoreError> {
+    let ids: Vec<GiftCardId> = uses.iter().map(|(_, used)| used.id).collect();
+    let mut cards = lock(tx, &ids).await?;
+    if live::is_live_on(tx, shop).await? {
+        cards.retain(|card| !card.shown.test);
+    }
+    let (mut entries, mut debited) = (Vec::new(), Vec::new());
+    for (payment_id, used) in uses {
+        let Some(at) = cards.iter().position(|card| card.can_pay(used, user_id)) else { return Ok(None) };
+        let card = cards.swap_remove(at).shown;
+        entries.push(Entry {
+            id: payment_id.uuid(),
+            card: card.id,
+            kind: GiftCardTransactionKind::Spent,
+            amount: used.amount,
+            order_id: Some(order_id),
+        });
+        debited.push(Debited { last_characters: card.last_characters, test: card.test });
+    }
+    repository::post(tx, &entries).await?;
+    Ok(Some(debited))
+}
+
+/// Issues the cards that an order has bought, unless it has them already. A free product gives no card.
+pub(crate) async fn issue_sold(
+    tx: &Transaction,
+    owner: &Owner,
+    lines: &[GiftCardLine],
+) -> Result<Vec<GiftCardIssued>, StoreError> {
+    let mut issued = Vec::new();
+    if !repository::lock_sold(tx, owner.order_id).await?.is_empty() {
+        return Ok(issued);
+    }
+    for line in lines.iter().filter(|line| !line.value.is_zero()) {
+        let card =
+            NewCard { product_id: Some(line.product_id), ..NewCard::of(owner, GiftCardSource::Sold, line.value) };
+        for unit in 0..line.quantity {
+            let key = Uuid::new_v5(&owner.order_id.uuid(), format!("{} {unit}", line.product_id).as_bytes());
+            let gift_card_id = repository::issue(tx, &card, key).await?;
+            issued.push(GiftCardIssued { order_id: owner.order_id, gift_card_id, amount: line.value, refund_id: None });
+        }
+    }
+    Ok(issued)
+}
+
+/// Issues a card that pays a refund.
+pub(crate) async fn issue_credit(
+    tx: &Transaction,
+    owner: &Owner,
+    refund_id: RefundId,
+    amount: Money,
+) -> Result<GiftCardIssued, StoreError> {
+    let card = NewCard::of(owner, GiftCardSource::StoreCredit, amount);
+    let gift_card_id = repository::issue(tx, &card, Uuid::new_v5(&refund_id.uuid(), b"store credit")).await?;
+    Ok(GiftCardIssued { order_id: owner.order_id, gift_card_id, amount, refund_id: Some(refund_id) })
+}
+
+/// Takes refunded value off an order's cards. Returns false, and changes nothing, if too much of it is spent.
+pub(crate) async fn withdraw(
+    tx: &Transaction,
+    order_id: OrderId,
+    lines: &[RefundedGiftCards],
+) -> Result<bool, StoreError> {
+    let sold = repository::lock_sold(tx, order_id).await?;
+    let mut entries = Vec::new();
+    for line in lines {
+        let cards: Vec<&Card> = sold.iter().filter(|card| card.product_id == Some(line.product_id)).collect();
+        let earlier = repository::withdrawn(tx, &cards, line.total.currency()).await?;
+        let Some(more) = model::withdrawals(cards, line.total.minus(earlier)?)? else { return Ok(false) };
+        entries.extend(more);
+    }
+    repository::post(tx, &entries).await?;
+    Ok(true)
+}
+
+/// Empties and revokes the cards that an order has bought.
+pub(crate) async fn withdraw_all(tx: &Transaction, order_id: OrderId) -> Result<(), StoreError> {
+    let sold = repository::lock_sold(tx, order_id).await?;
+    let unspent = sold.iter().filter(|card| !card.shown.balance.is_zero());
+    let entries: Vec<Entry> = unspent.map(|card| card.withdrawal(card.shown.balance)).collect();
+    repository::post(tx, &entries).await?;
+    repository::revoke_sold(tx, order_id).await
+}

@@ -1,0 +1,66 @@
+//! Gift cards as a payment provider. It only refunds: a card is debited when its payment is stored.
+
+use async_trait::async_trait;
+use database::{Database, Transaction};
+use events::payment_method::GIFT_CARD;
+use payments_client::gift_cards::GiftCardTransactionKind;
+
+use super::model::Entry;
+use super::repository;
+use crate::provider::{Charge, ChargeOutcome, PaymentProvider, Reversal, ReversalOutcome, UnknownOutcome};
+use crate::repository::StoreError;
+
+pub(crate) struct GiftCardProvider {
+    database: Database,
+}
+
+impl GiftCardProvider {
+    pub fn new(database: Database) -> GiftCardProvider {
+        GiftCardProvider { database }
+    }
+}
+
+#[async_trait]
+impl PaymentProvider for GiftCardProvider {
+    fn name(&self) -> &'static str {
+        GIFT_CARD
+    }
+
+    async fn charge(&self, _charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
+        Ok(ChargeOutcome::unavailable())
+    }
+
+    async fn void(&self, _charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
+        Ok(ChargeOutcome::Voided)
+    }
+
+    async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, UnknownOutcome> {
+        let reversal = reversal.clone();
+        let outcome = self.database.write(move |tx| Box::pin(credit(tx, reversal))).await;
+        outcome.map_err(|error| UnknownOutcome(error.to_string()))
+    }
+
+    fn moves_real_money(&self) -> bool {
+        true
+    }
+}
+
+async fn credit(tx: &Transaction, reversal: Reversal) -> Result<ReversalOutcome, StoreError> {
+    let refused = |reason: &str| Ok(ReversalOutcome::Refused { reason: reason.to_owned() });
+    let Some(card) = repository::lock_debited(tx, reversal.charge).await? else {
+        return refused("no gift card made this payment");
+    };
+    let debit = repository::debit(tx, &reversal).await?;
+    if !debit.has_refund {
+        let Reversal { key, amount, .. } = reversal;
+        if amount.minor() > debit.refundable.minor() {
+            return refused("the refund exceeds what the gift card paid");
+        }
+        let kind = GiftCardTransactionKind::Refunded;
+        let mut entries = vec![Entry { id: key.uuid(), card: card.shown.id, kind, amount, order_id: debit.order_id }];
+        // The card's buyer has this money back already.
+        entries.extend(card.revoked.then(|| card.withdrawal(amount)));
+        repository::post(tx, &entries).await?;
+    }
+    Ok(ReversalOutcome::Reversed { reference: reversal.key.to_string() })
+}

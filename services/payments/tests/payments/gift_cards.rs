@@ -1,0 +1,167 @@
+//! Gift cards: codes, the limit on wrong ones, the ledger and the report.
+
+use chrono::{TimeDelta, Utc};
+use events::{Draft, GiftCardId, GiftCardUse, ItemRefundRequested, PaymentRequested, ProductId, RefundId, UserId};
+use futures_util::future::join_all;
+use payments::Providers;
+use payments_client::gift_cards::{
+    CheckGiftCard, CreateGiftCard, GiftCard, GiftCardCode, GiftCardFilter, GiftCardPeriod, GiftCardWithCode,
+    GiftCardsApi, ResolveGiftCards, UpdateGiftCard,
+};
+use serde_json::{Value, json};
+use service::{IdempotencyKey, PageQuery, Role};
+use testkit::eventually;
+
+use crate::support::{Order, SOON, Shop, admin, caller, euro, fast_polling, test_provider};
+
+async fn create(shop: &Shop, amount: &str) -> GiftCardWithCode {
+    shop.service.create_gift_card(&admin(), CreateGiftCard { amount: euro(amount), note: None }).await.unwrap()
+}
+
+async fn read(shop: &Shop, id: GiftCardId) -> GiftCard {
+    shop.service.gift_card(&admin(), id).await.unwrap()
+}
+
+/// Returns the balance, or the error code.
+async fn check(shop: &Shop, code: &str) -> String {
+    let request = CheckGiftCard { code: GiftCardCode(code.to_owned()) };
+    let result = shop.service.check_gift_card(&caller(UserId::new(), Role::User), request).await;
+    result.map_or_else(|error| error.code.to_string(), |card| card.balance.amount())
+}
+
+async fn resolve(shop: &Shop, order: &Order, codes: &[&GiftCardCode]) -> Vec<GiftCardUse> {
+    let request = ResolveGiftCards { gift_card_codes: codes.iter().copied().cloned().collect() };
+    shop.service.resolve_gift_cards(&caller(order.user, Role::User), request).await.unwrap()
+}
+
+/// Requests an order's payment, and returns the type of the reply.
+async fn pay(shop: &Shop, order: &Order, cards: &[GiftCardUse], sold: &[Value]) -> String {
+    let request = json!({"order_id": order.id, "user_id": order.user, "statuses": [], "amount": order.amount,
+        "payment_method": order.method, "due_at": order.due_at, "gift_cards": cards, "gift_cards_sold": sold});
+    let request: PaymentRequested = serde_json::from_value(request).unwrap();
+    shop.send(vec![Draft::new(&request, 1, order.correlation, "orders")]).await;
+    eventually(SOON, || async {
+        let mut names = shop.events_of(order).await.into_iter().map(|(name, _)| name);
+        names.find(|name| name == "PaymentProcessed" || name == "PaymentFailed").ok_or_else(|| "no reply".to_owned())
+    })
+    .await
+}
+
+/// Returns opening, sold, given, spent, refunded, withdrawn and outstanding, for days relative to today.
+async fn report(shop: &Shop, from: i64, to: i64) -> Option<[i64; 7]> {
+    let [from, to] = [from, to].map(|days| Utc::now().date_naive() + TimeDelta::days(days));
+    let row = shop.service.gift_card_report(&admin(), GiftCardPeriod { from, to }).await.unwrap().pop()?;
+    let amounts = [row.opening, row.sold, row.given, row.spent, row.refunded, row.withdrawn, row.outstanding];
+    Some(amounts.map(|amount| amount.minor() / 100))
+}
+
+#[tokio::test]
+async fn a_code_is_replayed_without_being_stored_and_survives_a_new_secret() {
+    let shop = Shop::open().await;
+    let staff = admin().with_idempotency_key(Some(IdempotencyKey::new("1").unwrap()));
+    let request = CreateGiftCard { amount: euro("50"), note: Some("Raffle prize".to_owned()) };
+    let created = shop.service.create_gift_card(&staff, request.clone()).await.unwrap();
+    assert_eq!(shop.service.create_gift_card(&staff, request).await.unwrap(), created);
+    let (id, code) = (created.gift_card.id, &created.code.0);
+    let dump = "SELECT schema_to_xml('payments', false, false, '')::text";
+    let stored = shop.owner.query_one(dump, &[]).await.unwrap().get::<_, String>(0).replace('-', "");
+    assert!(stored.contains("gift_card.create") && !stored.contains(&code[..19].replace('-', "")));
+    assert_eq!(check(&shop, &code.to_lowercase().replace('-', " ").replace('0', "o")).await, "50.00");
+    for (search, count) in [(code[20..].to_lowercase(), 1), ("RAFFLE".to_owned(), 1), ("%".to_owned(), 0)] {
+        let page = shop.service.gift_cards(&staff, GiftCardFilter { search: Some(search) }, PageQuery::default()).await;
+        assert_eq!(page.unwrap().items.len(), count);
+    }
+
+    // Each default configuration has its own secret.
+    let shop = Shop::open_on(shop.close().await, fast_polling(), |db| Providers::new(test_provider(db))).await;
+    let second = shop.service.gift_card_code(&admin(), id).await.unwrap().code;
+    assert!(second != created.code && second.0.ends_with(&created.gift_card.last_characters));
+    assert_eq!(resolve(&shop, &Order::new("gift_card", "1"), &[&created.code, &second]).await.len(), 1);
+}
+
+#[tokio::test]
+async fn parallel_wrong_codes_stop_at_the_limit_which_also_blocks_valid_ones() {
+    let shop = Shop::open().await;
+    let code = create(&shop, "5").await.code.0;
+    let results = join_all((0..30).map(|_| check(&shop, "WRONG"))).await;
+    assert_eq!(results.iter().filter(|code| *code == "gift_card_not_found").count(), 10);
+    assert_eq!(check(&shop, &code).await, "too_many_gift_card_attempts");
+    shop.owner.batch_execute("UPDATE payments.gift_card_attempts SET window_ends = now()").await.unwrap();
+    assert_eq!(check(&shop, &code).await, "5.00");
+}
+
+#[tokio::test]
+async fn no_card_is_debited_if_one_is_disabled_short_repeated_or_resolved_by_another_user() {
+    let shop = Shop::open().await;
+    let (good, other) = (create(&shop, "10").await, create(&shop, "10").await);
+    let order = Order::new("pm_card_visa", "30");
+    let uses = resolve(&shop, &order, &[&good.code, &other.code]).await;
+    let foreign = resolve(&shop, &Order::new("gift_card", "10"), &[&other.code]).await[0];
+    for second in [foreign, uses[0], GiftCardUse { amount: euro("10.01"), ..uses[1] }] {
+        let order = Order { user: order.user, ..Order::new("pm_card_visa", "30") };
+        assert_eq!(pay(&shop, &order, &[uses[0], second], &[]).await, "PaymentFailed");
+    }
+    let disable = UpdateGiftCard { disabled: Some(true), note: None };
+    shop.service.update_gift_card(&admin(), other.gift_card.id, disable).await.unwrap();
+    assert_eq!(pay(&shop, &order, &uses, &[]).await, "PaymentFailed");
+    assert_eq!(check(&shop, &other.code.0).await, "gift_card_disabled");
+    assert_eq!(read(&shop, good.gift_card.id).await, good.gift_card);
+}
+
+#[tokio::test]
+async fn a_live_shop_refuses_test_cards_and_leaves_them_out_of_the_report() {
+    let config = fast_polling();
+    let settings = config.shop.clone();
+    let shop = Shop::open_with(config, |provider| provider).await;
+    let (early, order) = (create(&shop, "50").await, Order::new("gift_card", "50"));
+    let uses = resolve(&shop, &order, &[&early.code]).await;
+    settings.set(shop_settings::Shop { live: true, ..Default::default() });
+    assert_eq!(check(&shop, &early.code.0).await, "gift_card_disabled");
+    assert_eq!(pay(&shop, &order, &uses, &[]).await, "PaymentFailed");
+    assert!(!shop.service.gift_card_status(&admin()).await.unwrap().issued);
+
+    let (real, order) = (create(&shop, "20").await, Order::new("gift_card", "5"));
+    assert_eq!(pay(&shop, &order, &resolve(&shop, &order, &[&real.code]).await, &[]).await, "PaymentProcessed");
+    assert_eq!(report(&shop, -3, -2).await, None);
+    assert_eq!(report(&shop, -1, 0).await, Some([0, 0, 20, 5, 0, 0, 15]));
+    assert_eq!(report(&shop, 1, 1).await, Some([15, 0, 0, 0, 0, 0, 15]));
+}
+
+#[tokio::test]
+async fn refunding_a_purchase_withdraws_only_unspent_value_and_cancelling_it_revokes_the_cards() {
+    let shop = Shop::open().await;
+    let (purchase, product) = (Order::new("pm_card_visa", "50"), ProductId::new());
+    pay(&shop, &purchase, &[], &[json!({"product_id": product, "quantity": 2, "value": euro("25")})]).await;
+    let cards_for =
+        async |user| shop.service.gift_cards_of_orders(&caller(user, Role::User), &[purchase.id]).await.unwrap();
+    let cards = cards_for(purchase.user).await;
+    assert!(cards.len() == 2 && cards.iter().all(|card| card.test && card.transactions.is_none()));
+    assert_eq!(cards_for(UserId::new()).await, []);
+    let code = shop.service.gift_card_code(&admin(), cards[1].id).await.unwrap().code;
+    let spending = Order::new("gift_card", "10");
+    pay(&shop, &spending, &resolve(&shop, &spending, &[&code]).await, &[]).await;
+
+    // The second refund would need the spent amount.
+    for total in ["25", "50"] {
+        let refund = json!({"order_id": purchase.id, "refund_id": RefundId::new(),
+            "amount": euro("25"), "reason": "unwanted", "asked_by": UserId::new(),
+            "gift_cards_sold": [{"product_id": product, "total": euro(total)}]});
+        let refund: ItemRefundRequested = serde_json::from_value(refund).unwrap();
+        shop.send(vec![Draft::new(&refund, 2, purchase.correlation, "orders")]).await;
+        shop.wait_until_idle().await;
+        assert_eq!(check(&shop, &code.0).await, "15.00");
+        assert_eq!(report(&shop, -1, 0).await, Some([0, 50, 0, 10, 0, 25, 15]));
+    }
+
+    for (order, expected) in [(&purchase, [0, 50, 0, 10, 0, 40, 0]), (&spending, [0, 50, 0, 10, 10, 50, 0])] {
+        shop.request_refund(order).await;
+        eventually(SOON, || async {
+            let totals = report(&shop, -1, 0).await;
+            if totals == Some(expected) { Ok(()) } else { Err(format!("{totals:?}")) }
+        })
+        .await;
+    }
+    let enable = UpdateGiftCard { disabled: Some(false), note: None };
+    let refused = shop.service.update_gift_card(&admin(), cards[1].id, enable).await.unwrap_err();
+    assert_eq!(refused.code, "gift_card_disabled");
+}
