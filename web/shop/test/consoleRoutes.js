@@ -155,6 +155,7 @@ export const consoleRoutes = [
   { name: 'console-packing-slip', ...packs },
   { name: 'console-refund-wrong', ...refundsTooMuch },
   { name: 'console-cancel-items', ...cancelsItems },
+  { name: 'console-edit-order', ...asks(confirmed, 'Edit order') },
   { name: 'console-after-sale', ...afterSale },
   { name: 'console-receive-return', ...asks(afterSale, 'Mark as received') },
   { name: 'console-returns', path: '/console/returns' },
@@ -191,6 +192,7 @@ export const consoleRoutes = [
       await page.getByRole('button', { name: /^Import (one|\d)/ }).waitFor()
     },
   },
+  { name: 'console-gift-card-new', ...asks({ path: '/console/gift-cards' }, 'Create gift card') },
   { name: 'console-categories', path: '/console/categories' },
   { name: 'console-category', path: '/console/categories', prepare: opens('Coffee', 'Coffee') },
   { name: 'console-storefront', path: '/console/storefront', prepare: (page) => page.getByRole('list', { name: 'Sections' }).getByRole('button').first().click() },
@@ -307,7 +309,7 @@ async function showAfterSale(page) {
       }),
       refunds: one('OrderRefund', {
         status: 'FAILED', byItem: true, reason: null, failureReason: 'the card has expired', returnId: null,
-        amount, tax: zero, shipping: zero, items: items('OrderRefundItem'),
+        editId: null, storeCredit: false, offset: zero, amount, tax: zero, shipping: zero, items: items('OrderRefundItem'),
       }),
       invoices: one('Invoice', {
         kind: 'INVOICE', number: 'INV-2026-000001', issuedOn: '2026-11-20', refundId: null, correctsNumber: null,

@@ -24,6 +24,7 @@ const SECTIONS: (NavPage & { icon: string; pages?: NavPage[] })[] = [
     pages: [
       { name: 'console-inventory', text: 'consoleProducts.grid.title' },
       { name: 'console-categories', text: 'console.categories' },
+      { name: 'console-gift-cards', text: 'consoleGiftCards.title' },
     ],
   },
   { name: 'console-customers', text: 'console.customers', icon: 'i-lucide-users-round' },

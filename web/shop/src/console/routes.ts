@@ -95,6 +95,19 @@ export const consoleRoutes: RouteRecordRaw[] = [
         meta: { title: 'consoleDrafts.draft', permission: 'ORDERS_WRITE' },
       },
       {
+        path: 'gift-cards',
+        name: 'console-gift-cards',
+        component: () => import('./giftCards/GiftCardsPage.vue'),
+        meta: { title: 'consoleGiftCards.title', permission: 'REFUNDS_READ' },
+      },
+      {
+        path: 'gift-cards/:id',
+        name: 'console-gift-card',
+        component: () => import('./giftCards/GiftCardPage.vue'),
+        props: true,
+        meta: { title: 'consoleGiftCards.card', permission: 'REFUNDS_READ' },
+      },
+      {
         path: 'invoices',
         name: 'console-invoices',
         component: () => import('./invoices/InvoicesPage.vue'),

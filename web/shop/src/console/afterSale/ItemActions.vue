@@ -1,20 +1,23 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { isZero, remaining } from '@/ui/money'
+import { isZero } from '@/ui/money'
 import { useSession } from '@/account/useSession'
-import { isSold } from '../orders/outcomes'
+import EditOrderDialog from '../edits/EditOrderDialog.vue'
+import { hasBalance, isSold } from '../orders/outcomes'
 import type { ConsoleItem, ConsoleOrder } from '../orders/useOrders'
 import CreateReturnDialog from '../returns/CreateReturnDialog.vue'
 import ItemAmountDialog from './ItemAmountDialog.vue'
 import ItemRefundDialog from './ItemRefundDialog.vue'
+import { refundablePayments } from './payout'
 
-/** The buttons that refund, cancel or return some of an order's units. */
+/** The buttons that edit an order, or refund, cancel or return some of its units. */
 const props = defineProps<{ order: ConsoleOrder }>()
 const emit = defineEmits<{ tried: [] }>()
 const { can } = useSession()
 
-type Action = 'refund' | 'amount' | 'cancel' | 'return'
+type Action = 'edit' | 'refund' | 'amount' | 'cancel' | 'return'
 const TEXTS = {
+  edit: 'consoleEdits.edit.action',
   refund: 'consoleAfterSale.refund.action',
   amount: 'consoleAfterSale.amount.action',
   cancel: 'consoleAfterSale.cancel.action',
@@ -22,12 +25,13 @@ const TEXTS = {
 }
 
 const possible = computed(() => {
-  const { status, payments, shippingTotal } = props.order
+  const { status, editable, shippingTotal } = props.order
   const items: readonly ConsoleItem[] = props.order.items
-  const hasMoneyLeft = payments?.some(({ captured, refunded }) => !isZero(remaining(captured.amount, refunded.amount))) ?? false
+  const hasMoneyLeft = refundablePayments(props.order).length > 0 || hasBalance(props.order)
   const offers: [Action, boolean][] = [
+    ['edit', editable && can('ORDERS_WRITE')],
     ['refund', items.some((item) => item.refundableQuantity > 0) || (isSold(status) && hasMoneyLeft && !isZero(shippingTotal.amount))],
-    ['amount', isSold(status) && hasMoneyLeft && items.some((item) => item.refundedQuantity < item.quantity)],
+    ['amount', isSold(status) && hasMoneyLeft && items.some((item) => !item.giftCard && item.refundedQuantity < item.quantity)],
     ['cancel', items.some((item) => item.unshippedQuantity > 0)],
     ['return', items.some((item) => item.returnableQuantity > 0)],
   ]
@@ -44,6 +48,7 @@ const asked = ref<Action | null>(null)
       {{ $t(TEXTS[action]) }}
     </UButton>
     <CreateReturnDialog v-if="asked === 'return'" :order="order" @tried="emit('tried')" @close="asked = null" />
+    <EditOrderDialog v-else-if="asked === 'edit'" :order="order" @tried="emit('tried')" @close="asked = null" />
     <ItemAmountDialog v-else-if="asked === 'amount'" :order="order" @tried="emit('tried')" @close="asked = null" />
     <ItemRefundDialog v-else-if="asked" :order="order" :mode="asked" @tried="emit('tried')" @close="asked = null" />
   </div>

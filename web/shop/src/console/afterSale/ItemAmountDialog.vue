@@ -1,34 +1,33 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
-import { isZero } from '@/ui/money'
 import SelectField from '@/ui/SelectField.vue'
-import { useFormat } from '@/ui/useFormat'
-import { isPaidByTransfer } from '../orders/outcomes'
+import { isPaidDirectly } from '../orders/outcomes'
 import type { ConsoleItem, ConsoleOrder } from '../orders/useOrders'
 import ActionDialog from '../parts/ActionDialog.vue'
-import { readMoney } from '../parts/numbers'
+import { readPositiveMoney } from '../parts/numbers'
 import { RefundOrderItemsMutation } from './documents'
+import DestinationSelect from './DestinationSelect.vue'
+import type { Destination } from './payout'
+import PayoutNote from './PayoutNote.vue'
+import { lineName } from './quantities'
 import { useFinish } from './useFinish'
 
 /** Refunds part of one line's price, while the customer keeps its units. */
 const props = defineProps<{ order: ConsoleOrder }>()
 const emit = defineEmits<{ tried: []; close: [] }>()
 const finish = useFinish(emit)
-const { money } = useFormat()
 const { run, pending, userErrors, fault } = useAction(RefundOrderItemsMutation)
 
 const items: readonly ConsoleItem[] = props.order.items
-const options = items.filter((item) => item.refundedQuantity < item.quantity).map(({ id, name }) => ({ value: id, text: name }))
+const options = items.filter((item) => !item.giftCard && item.refundedQuantity < item.quantity).map((item) => ({ value: item.id, text: lineName(item, items) }))
 const { currencyCode } = props.order.total
 
 const itemId = ref(options[0]?.value ?? '')
 const typed = ref('')
+const destination = ref<Destination>('')
 const reason = ref('')
-const amount = computed(() => {
-  const read = readMoney(typed.value, currencyCode)
-  return read && !isZero(read.amount) ? read : null
-})
+const amount = computed(() => readPositiveMoney(typed.value, currencyCode))
 
 async function confirm() {
   if (!amount.value) return
@@ -37,7 +36,8 @@ async function confirm() {
     items: [],
     amounts: [{ itemId: itemId.value, amount: amount.value }],
     reason: reason.value.trim() || null,
-    recordLater: isPaidByTransfer(props.order),
+    destination: destination.value || null,
+    recordLater: isPaidDirectly(props.order),
   })
   finish(payload, 'consoleAfterSale.refund.done')
 }
@@ -65,11 +65,10 @@ async function confirm() {
     >
       <UInput v-model="typed" inputmode="decimal" class="w-40" autocomplete="off" />
     </UFormField>
+    <DestinationSelect v-model="destination" :order="order" />
     <UFormField :label="$t('consoleOrders.reason')" :hint="$t('consoleOrders.optional')">
       <UInput v-model="reason" maxlength="500" class="w-full" />
     </UFormField>
-    <p v-if="amount && isPaidByTransfer(order)" class="border-l-2 border-warning pl-3 text-sm">
-      {{ $t('consoleAfterSale.preview.manual', { amount: money(amount) }) }}
-    </p>
+    <PayoutNote v-if="amount" :order="order" :amount="amount" :offset="order.balanceDue" :destination="destination" />
   </ActionDialog>
 </template>

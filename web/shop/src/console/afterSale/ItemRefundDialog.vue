@@ -3,10 +3,12 @@ import { computed, ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { isZero } from '@/ui/money'
-import { isPaidByTransfer } from '../orders/outcomes'
+import { isPaidDirectly } from '../orders/outcomes'
 import type { ConsoleItem, ConsoleOrder } from '../orders/useOrders'
 import ActionDialog from '../parts/ActionDialog.vue'
 import { CancelOrderItemsMutation, RefundOrderItemsMutation } from './documents'
+import DestinationSelect from './DestinationSelect.vue'
+import type { Destination } from './payout'
 import { chosenItems, linesOf } from './quantities'
 import type { Typed } from './quantities'
 import QuantityPicker from './QuantityPicker.vue'
@@ -32,6 +34,7 @@ const typed = ref<Typed>({})
 const restock = ref(isCancelling || items.every((item) => item.shippedQuantity === 0))
 const refundShipping = ref(false)
 const onlyShipped = ref(false)
+const destination = ref<Destination>('')
 const reason = ref('')
 
 const selection = computed(() => {
@@ -50,8 +53,8 @@ const { pending, userErrors, fault: actionFault } = isCancelling ? cancel : refu
 async function confirm() {
   if (!selection.value || !preview.value) return
   const { amount, currencyCode } = preview.value.amount
-  const recordLater = isPaidByTransfer(props.order)
-  const input = { ...selection.value, reason: reason.value.trim() || null, expectedAmount: { amount, currencyCode }, recordLater }
+  const payout = { recordLater: isPaidDirectly(props.order), destination: destination.value || null }
+  const input = { ...selection.value, reason: reason.value.trim() || null, expectedAmount: { amount, currencyCode }, ...payout }
   const payload = await (isCancelling ? cancel.run(input) : refund.run({ ...input, onlyShipped: onlyShipped.value }))
   if (userErrors.value.length > 0) void reload()
   finish(payload, `consoleAfterSale.${props.mode}.done`)
@@ -83,10 +86,11 @@ async function confirm() {
       <UCheckbox v-if="lines.length > 0" v-model="restock" :label="$t('consoleAfterSale.restock')" />
       <UCheckbox v-if="!isZero(order.shippingTotal.amount)" v-model="refundShipping" :label="$t('consoleAfterSale.refundShipping')" />
     </div>
+    <DestinationSelect v-model="destination" :order="order" />
     <UFormField :label="$t('consoleOrders.reason')" :hint="$t('consoleOrders.optional')">
       <UInput v-model="reason" maxlength="500" class="w-full" />
     </UFormField>
     <FaultNotice v-if="fault" :fault="fault" @retry="reload" />
-    <RefundSummary v-else-if="errors.length === 0" :preview="preview" :loading="loading" :manual="isPaidByTransfer(order)" />
+    <RefundSummary v-else-if="errors.length === 0" :preview="preview" :loading="loading" :order="order" :destination="destination" />
   </ActionDialog>
 </template>

@@ -1,9 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import MoneyText from '@/ui/MoneyText.vue'
-import { isZero } from '@/ui/money'
+import { isZero, remaining } from '@/ui/money'
 import { useFormat } from '@/ui/useFormat'
-import { isPaidByTransfer } from '../orders/outcomes'
 import type { ConsoleOrder } from '../orders/useOrders'
 import OutcomeTag from '../parts/OutcomeTag.vue'
 import SectionHead from '../parts/SectionHead.vue'
@@ -14,6 +13,8 @@ import UnitList from './UnitList.vue'
 const props = defineProps<{ order: ConsoleOrder }>()
 const { money } = useFormat()
 
+type Refund = ConsoleOrder['refunds'][number]
+
 const LOOKS = {
   PENDING: { icon: 'i-lucide-circle-dashed', tone: 'busy' },
   SUCCEEDED: { icon: 'i-lucide-undo-2', tone: 'quiet' },
@@ -21,6 +22,8 @@ const LOOKS = {
 } as const
 
 const refunds = computed(() => props.order.refunds.filter(({ byItem }) => byItem))
+const payoutOf = ({ amount, offset }: Refund) => ({ ...amount, amount: remaining(amount.amount, offset.amount) })
+const isAllOffset = (refund: Refund) => refund.status === 'SUCCEEDED' && !isZero(refund.offset.amount) && isZero(payoutOf(refund).amount)
 const returnNumber = (returnId: string | null) => props.order.returns.find(({ id }) => id === returnId)?.number
 </script>
 
@@ -31,7 +34,7 @@ const returnNumber = (returnId: string | null) => props.order.returns.find(({ id
       <li v-for="refund in refunds" :key="refund.id" class="space-y-1.5 py-3">
         <div class="flex flex-wrap items-baseline gap-x-5">
           <OutcomeTag
-            :text="$t(`consoleAfterSale.refunds.status.${refund.status}`)"
+            :text="$t(`consoleAfterSale.refunds.status.${isAllOffset(refund) ? 'OFFSET' : refund.status}`)"
             :icon="LOOKS[refund.status].icon"
             :tone="LOOKS[refund.status].tone"
           />
@@ -48,11 +51,16 @@ const returnNumber = (returnId: string | null) => props.order.returns.find(({ id
         <p v-if="returnNumber(refund.returnId)" class="text-muted">
           {{ $t('consoleAfterSale.refunds.forReturn', { number: returnNumber(refund.returnId) }) }}
         </p>
+        <p v-else-if="refund.editId" class="text-muted">{{ $t('consoleAfterSale.refunds.forEdit') }}</p>
         <p v-else-if="refund.reason" class="text-muted [overflow-wrap:anywhere]">{{ refund.reason }}</p>
+        <p v-if="!isZero(refund.offset.amount)" class="text-muted">{{ $t('consoleAfterSale.refunds.offset', { amount: money(refund.offset) }) }}</p>
+        <p v-if="refund.storeCredit && !isAllOffset(refund)" class="text-muted">
+          {{ $t('consoleAfterSale.refunds.storeCredit', { amount: money(payoutOf(refund)) }) }}
+        </p>
         <template v-if="refund.status === 'FAILED'">
           <p v-if="refund.failureReason" lang="en" class="text-error">{{ refund.failureReason }}</p>
         </template>
-        <p v-else-if="isPaidByTransfer(order) && refund.status === 'PENDING'" class="border-l-2 border-warning pl-3">
+        <p v-else-if="order.payments?.some(({ refundDue }) => refundDue) && refund.status === 'PENDING'" class="border-l-2 border-warning pl-3">
           {{ $t('consoleAfterSale.refunds.manual') }}
         </p>
       </li>

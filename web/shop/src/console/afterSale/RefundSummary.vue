@@ -3,10 +3,13 @@ import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import MoneyText from '@/ui/MoneyText.vue'
 import { isZero } from '@/ui/money'
 import { useFormat } from '@/ui/useFormat'
+import type { ConsoleOrder } from '../orders/useOrders'
+import type { Destination } from './payout'
+import PayoutNote from './PayoutNote.vue'
 import type { Preview } from './useRefundPreview'
 
-/** The amount and the side effects of a refund that is not confirmed yet. `manual`: the order was paid by bank transfer. */
-defineProps<{ preview: Preview | null; loading: boolean; manual: boolean }>()
+/** The amount and the side effects of a refund that is not confirmed yet. */
+defineProps<{ preview: Preview | null; loading: boolean; order: ConsoleOrder; destination: Destination }>()
 const { money } = useFormat()
 const catalogLanguage = useCatalogLanguage()
 </script>
@@ -31,9 +34,7 @@ const catalogLanguage = useCatalogLanguage()
       <p v-if="!isZero(preview.tax.amount)">{{ $t('consoleAfterSale.preview.tax', { amount: money(preview.tax) }) }}</p>
       <p v-if="preview.cancelsOrder">{{ $t('consoleAfterSale.preview.cancelsOrder') }}</p>
       <p v-else-if="preview.cancelledQuantity > 0">{{ $t('consoleAfterSale.preview.cancels', preview.cancelledQuantity) }}</p>
-      <p v-if="manual && !isZero(preview.amount.amount)" class="border-l-2 border-warning pl-3 font-medium text-highlighted">
-        {{ $t('consoleAfterSale.preview.manual', { amount: money(preview.amount) }) }}
-      </p>
+      <PayoutNote :order="order" :amount="preview.amount" :offset="preview.offset" :destination="destination" />
     </template>
     <p v-else>{{ $t(`consoleAfterSale.preview.${loading ? 'loading' : 'empty'}`) }}</p>
   </div>

@@ -1,18 +1,29 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { ConsoleItem } from '../orders/useOrders'
+import type { ConsoleItem, ConsoleOrder } from '../orders/useOrders'
 
 /** What became of a line's units. Renders nothing for a line that is untouched. */
-const props = defineProps<{ item: ConsoleItem }>()
+const props = defineProps<{ item: ConsoleItem; refunds: ConsoleOrder['refunds'] }>()
+
+/** The line's units that edits took out. The API counts them as refunded, even if no money moved. */
+const editedOut = (kind: 'removed' | 'exchanged') =>
+  props.refunds
+    .filter(({ editId, returnId, status }) => editId && status !== 'FAILED' && (returnId ? 'exchanged' : 'removed') === kind)
+    .flatMap(({ items }) => items.filter(({ itemId }) => itemId === props.item.id))
+    .reduce((sum, { quantity }) => sum + quantity, 0)
 
 const counts = computed(() => {
   const { item } = props
+  const [removed, exchanged] = [editedOut('removed'), editedOut('exchanged')]
   return Object.entries({
+    added: item.editId ? item.quantity : 0,
     shipped: item.shippedQuantity,
     unshipped: item.unshippedQuantity < item.quantity ? item.unshippedQuantity : 0,
-    cancelled: item.cancelledQuantity,
+    removed,
+    cancelled: item.cancelledQuantity - removed,
     returned: item.returnedQuantity,
-    refunded: item.refundedQuantity,
+    exchanged,
+    refunded: item.refundedQuantity - removed - exchanged,
     refundFailed: item.refundFailedQuantity,
   }).filter(([, n]) => n > 0)
 })

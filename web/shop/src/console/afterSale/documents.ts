@@ -33,6 +33,12 @@ export const AfterSaleFields = graphql(
         reason
         failureReason
         returnId
+        editId
+        storeCredit
+        offset {
+          amount
+          currencyCode
+        }
         createdAt
         amount {
           amount
@@ -88,6 +94,11 @@ export const PackingSlipFields = graphql(
       createdAt
       addressStamp
       customerNote
+      paymentMethod
+      balanceDue {
+        amount
+        currencyCode
+      }
       metadata {
         key
         value
@@ -146,6 +157,10 @@ export const RefundPreviewQuery = graphql(`
       preview {
         cancelledQuantity
         cancelsOrder
+        offset {
+          amount
+          currencyCode
+        }
         amount {
           amount
           currencyCode

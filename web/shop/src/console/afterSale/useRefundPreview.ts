@@ -1,48 +1,12 @@
-import type { CombinedError } from '@urql/core'
-import { onScopeDispose, shallowRef, watch } from 'vue'
-import type { UserError } from '@/graphql/errors'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
 import { useReading } from '../parts/useReading'
 import { RefundPreviewQuery } from './documents'
+import { usePreview } from './usePreview'
 
 export type PreviewInput = VariablesOf<typeof RefundPreviewQuery>['input']
 export type Preview = NonNullable<ResultOf<typeof RefundPreviewQuery>['refundPreview']['preview']>
 
-/**
- * What a refund would amount to. `preview` always belongs to the current input, and is null while it loads.
- *
- * It is not polled: after a lost response, the same amount must be sent again so that the idempotency key is reused.
- */
 export function useRefundPreview(input: () => PreviewInput | null) {
   const read = useReading()
-  const preview = shallowRef<Preview | null>(null)
-  const errors = shallowRef<readonly UserError[]>([])
-  const fault = shallowRef<CombinedError>()
-  const loading = shallowRef(false)
-  let latest = 0
-
-  async function reload() {
-    const request = ++latest
-    const asked = input()
-    preview.value = null
-    errors.value = []
-    fault.value = undefined
-    loading.value = asked !== null
-    if (!asked) return
-    try {
-      const { refundPreview } = await read(RefundPreviewQuery, { input: asked })
-      if (request !== latest) return
-      preview.value = refundPreview.preview
-      errors.value = refundPreview.userErrors
-    } catch (error) {
-      if (request !== latest) return
-      fault.value = error as CombinedError
-    }
-    loading.value = false
-  }
-
-  watch(() => JSON.stringify(input()), reload, { immediate: true })
-  onScopeDispose(() => latest++)
-
-  return { preview, errors, fault, loading, reload }
+  return usePreview(input, async (asked) => (await read(RefundPreviewQuery, { input: asked })).refundPreview)
 }

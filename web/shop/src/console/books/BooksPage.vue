@@ -7,6 +7,7 @@ import SectionHead from '../parts/SectionHead.vue'
 import { useFilters } from '../parts/useFilters'
 import { usePeriod } from '../parts/usePeriod'
 import BookDownloads from './BookDownloads.vue'
+import GiftCardReport from './GiftCardReport.vue'
 import SalesSummary from './SalesSummary.vue'
 
 const { can } = useSession()
@@ -33,5 +34,6 @@ const { period, isInvalid } = usePeriod(filters)
       <SectionHead :title="$t('consoleBooks.downloads.title')" />
       <BookDownloads :from="period.from" :to="period.to" />
     </section>
+    <GiftCardReport v-if="can('REFUNDS_READ')" :from="period.from" :to="period.to" />
   </div>
 </template>

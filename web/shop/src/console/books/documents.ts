@@ -35,3 +35,42 @@ export const SalesSummaryQuery = graphql(`
     }
   }
 `)
+
+export const GiftCardReportQuery = graphql(`
+  query GiftCardReport($from: Date!, $to: Date!) {
+    giftCardReport(from: $from, to: $to) {
+      opening {
+        amount
+        currencyCode
+      }
+      sold {
+        amount
+        currencyCode
+      }
+      given {
+        amount
+        currencyCode
+      }
+      storeCredit {
+        amount
+        currencyCode
+      }
+      refunded {
+        amount
+        currencyCode
+      }
+      spent {
+        amount
+        currencyCode
+      }
+      withdrawn {
+        amount
+        currencyCode
+      }
+      outstanding {
+        amount
+        currencyCode
+      }
+    }
+  }
+`)

@@ -1,26 +1,23 @@
 <script setup lang="ts">
 import { computed, ref, toRefs, watchEffect } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { useSession } from '@/account/useSession'
 import { isSameAddress, toForm } from '@/checkout/address'
 import AddressInputs from '@/checkout/AddressInputs.vue'
 import AddressLines from '@/checkout/AddressLines.vue'
 import { reachOf } from '@/checkout/destinations'
-import { useShop } from '@/shop/useShop'
 import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import { useCustomers } from '../customers/useCustomers'
 import type { Customer } from '../customers/useCustomers'
 import SectionHead from '../parts/SectionHead.vue'
+import EmailLanguage from '../parts/EmailLanguage.vue'
 import SearchPicker from '../parts/SearchPicker.vue'
 import type { DraftFormState } from './useDraftForm'
 
 /** A draft's customer and addresses. A known address shows as text until it is edited. */
 const props = defineProps<{ editor: DraftFormState }>()
 const { form, shipping, billing, hasBilling, knownAddresses } = toRefs(props.editor)
-const { t, locale } = useI18n()
 const { can } = useSession()
-const { shop } = useShop()
 const search = ref('')
 const { customers, error, fetching } = useCustomers(() => ({ first: 10, q: search.value }), () => !search.value)
 const everywhere = reachOf([], '')
@@ -30,12 +27,6 @@ const known = computed(() => knownAddresses.value[knownAt.value])
 const addressOptions = computed(() => knownAddresses.value.map(({ formatted }, at) => ({ value: String(at), text: formatted.join(', ') })))
 const isEditing = ref(false)
 watchEffect(() => (isEditing.value ||= shipping.value.faults().length > 0))
-
-const languages = computed(() => {
-  const names = new Intl.DisplayNames(locale.value, { type: 'language' })
-  const offered = shop.value.languages.map((value) => ({ value, text: names.of(value) ?? value }))
-  return [{ value: '', text: t('consoleDrafts.defaultLanguage') }, ...offered]
-})
 
 function chooseAddress(at: string) {
   const address = knownAddresses.value[Number(at)]
@@ -67,7 +58,7 @@ function pick(customer: Customer) {
       <p class="text-toned">{{ [item.email, item.addresses[0]?.city].filter(Boolean).join(' · ') }}</p>
     </SearchPicker>
     <TextField v-model="form.email" name="email" :label="$t('consoleCustomers.email')" inputmode="email" autocapitalize="off" />
-    <SelectField v-if="shop.languages.length > 1" v-model="form.language" :label="$t('consoleDrafts.language')" :options="languages" large />
+    <EmailLanguage v-model="form.language" />
     <fieldset class="min-w-0 space-y-3">
       <legend class="pt-2 text-sm font-semibold text-highlighted">{{ $t('checkout.address.title') }}</legend>
       <SelectField

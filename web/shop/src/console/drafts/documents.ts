@@ -9,6 +9,7 @@ export const DraftProductFields = graphql(`
     imageUrl
     stockQuantity
     stockPolicy
+    giftCard
     price {
       amount
       currencyCode

@@ -3,7 +3,7 @@ import { formOf, isShort, lineTotal, problemsOf, termsOf, withLine } from './dra
 import type { Draft, DraftProduct } from './draftForm'
 
 const euros = (amount: string) => ({ amount, currencyCode: 'EUR' })
-const tea: DraftProduct = { id: 'tea', name: 'Tea', sku: 'T', imageUrl: null, stockQuantity: 1, stockPolicy: 'TRACKED', price: euros('1.10') }
+const tea: DraftProduct = { id: 'tea', name: 'Tea', sku: 'T', imageUrl: null, stockQuantity: 1, giftCard: false, stockPolicy: 'TRACKED', price: euros('1.10') }
 
 it('adds a listed product to its line, which is short only if stock is tracked', () => {
   const lines = withLine(withLine([], tea), tea)

@@ -5,6 +5,8 @@ import customers from '../customers/i18n/de.json'
 import destinations from '../destinations/i18n/de.json'
 import discounts from '../discounts/i18n/de.json'
 import drafts from '../drafts/i18n/de.json'
+import edits from '../edits/i18n/de.json'
+import giftCards from '../giftCards/i18n/de.json'
 import imports from '../imports/i18n/de.json'
 import invoices from '../invoices/i18n/de.json'
 import messages from '../messages/i18n/de.json'
@@ -25,4 +27,4 @@ import webhooks from '../webhooks/i18n/de.json'
 import withdrawals from '../withdrawals/i18n/de.json'
 import shell from './de.json'
 
-export default { ...shell, ...settings, ...setup, ...overview, ...orders, ...afterSale, ...returns, ...products, ...imports, ...invoices, ...messages, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...pages, ...storefront, ...redirects, ...withdrawals, ...staff, ...security, ...apiKeys, ...webhooks, ...metadata }
+export default { ...shell, ...settings, ...setup, ...overview, ...orders, ...afterSale, ...returns, ...edits, ...giftCards, ...products, ...imports, ...invoices, ...messages, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...pages, ...storefront, ...redirects, ...withdrawals, ...staff, ...security, ...apiKeys, ...webhooks, ...metadata }

@@ -19,9 +19,10 @@ const stubs = {
   TrackingInputs: true,
 }
 
-async function askToShip(flags: string[]) {
+async function askToShip(flags: string[], due = '0.00', paymentMethod = 'hosted') {
   const items = [{ id: 'tea', name: 'Tea', unshippedQuantity: 3 }]
-  const order = { id: 'order', status: 'CONFIRMED', items, payments: [{ flags }] } as unknown as ConsoleOrder
+  const balanceDue = { amount: due, currencyCode: 'EUR' }
+  const order = { id: 'order', status: 'CONFIRMED', items, balanceDue, paymentMethod, payments: [{ flags }] } as unknown as ConsoleOrder
   const i18n = createI18n({ legacy: false, locale: 'en', missingWarn: false, fallbackWarn: false })
   const page = mount(OrderActions, { props: { order, saga: null }, global: { plugins: [i18n, asStaff('ORDERS_WRITE')], stubs } })
   await page.get('button').trigger('click')
@@ -36,6 +37,11 @@ it('ships a flagged order only after an explicit confirmation', async () => {
   expect(dialog.attributes('data-disabled')).toBe('true')
   await dialog.get('#anyway').trigger('click')
   expect(dialog.attributes('data-disabled')).toBe('false')
+})
+
+it('asks before shipping with a balance, unless it is collected on delivery', async () => {
+  expect((await askToShip([], '5.00')).attributes('data-disabled')).toBe('true')
+  expect((await askToShip([], '5.00', 'cash_on_delivery')).attributes('data-disabled')).toBe('false')
 })
 
 it('ships the whole order unless fewer units are chosen', async () => {

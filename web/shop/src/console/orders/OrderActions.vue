@@ -2,6 +2,8 @@
 import { computed, ref, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
+import { isZero } from '@/ui/money'
+import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
 import { chosenItems, isEverything, linesOf, unitCount } from '../afterSale/quantities'
 import type { Line, Typed } from '../afterSale/quantities'
@@ -9,7 +11,7 @@ import QuantityPicker from '../afterSale/QuantityPicker.vue'
 import ActionDialog from '../parts/ActionDialog.vue'
 import PaymentFlags from './PaymentFlags.vue'
 import TrackingInputs from './TrackingInputs.vue'
-import { flagsOf, isShippable } from './outcomes'
+import { isPaidDirectly, isShippable, isToCollect, shippingFlagsOf } from './outcomes'
 import { parseTracking } from './tracking'
 import { useOrderActions } from './useOrderActions'
 import type { Act } from './useOrderActions'
@@ -20,6 +22,7 @@ const props = defineProps<{ order: ConsoleOrder; saga: ConsoleSaga | null }>()
 const emit = defineEmits<{ opened: []; done: [] }>()
 const { can } = useSession()
 const { t } = useI18n()
+const { money } = useFormat()
 const toast = useToast()
 const { acts, clearErrors, pending, userErrors, fault } = useOrderActions()
 
@@ -56,12 +59,16 @@ const chosen = computed(() => chosenItems(lines.value, quantities.value))
 const isPartial = computed(() => !isEverything(lines.value, quantities.value))
 const isIncomplete = computed(() => asked.value === 'ship' && (tracking.value === undefined || !chosen.value?.length))
 const shipsAnyway = ref(false)
-const needsConsent = computed(() => asked.value === 'ship' && flagsOf(props.order).length > 0)
+const needsConsent = computed(() => asked.value === 'ship' && shippingFlagsOf(props.order).length > 0)
 
-/** Cancelling moves no money for an unpaid order or a bank transfer. */
+/** Cancelling moves no money for an order that is unpaid, or was paid to staff. */
 function textOf(act: Act) {
-  if (act === 'cancel' && props.order.awaitingPayment) return 'unpaid'
-  return act === 'cancel' && props.order.paymentMethodKind === 'BANK_TRANSFER' ? 'manual' : 'text'
+  if (act !== 'cancel') return 'text'
+  const { awaitingPayment, paymentProcessing, payments, balanceDue } = props.order
+  if (paymentProcessing) return 'processing'
+  const received = payments?.filter(({ captured }) => !isZero(captured.amount))
+  if (received ? received.length === 0 && !isZero(balanceDue.amount) : awaitingPayment) return 'unpaid'
+  return (received?.some(({ manual }) => manual) ?? isPaidDirectly(props.order)) ? 'manual' : 'text'
 }
 
 function ask(act: Act) {
@@ -114,8 +121,11 @@ async function confirm(act: Act) {
     <UFormField v-if="asked === 'cancel'" :label="$t('consoleOrders.reason')" :hint="$t('consoleOrders.optional')">
       <UInput v-model="reason" maxlength="500" class="w-full" />
     </UFormField>
+    <p v-else-if="isToCollect(order)" class="border-l-2 border-warning pl-3 text-sm">
+      {{ $t('consoleOrders.balance.collect', { amount: money(order.balanceDue) }) }}
+    </p>
     <template v-if="needsConsent">
-      <PaymentFlags :order="order" />
+      <PaymentFlags :flags="shippingFlagsOf(order)" />
       <UCheckbox v-model="shipsAnyway" :label="$t('consoleOrders.flags.shipAnyway')" />
     </template>
     <template v-if="asked === 'ship'">

@@ -5,6 +5,7 @@ import ActionErrors from '@/ui/ActionErrors.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
 import { AddOrderNoteMutation, DeleteOrderNoteMutation } from '../afterSale/documents'
+import EditLines from '../edits/EditLines.vue'
 import ActionDialog from '../parts/ActionDialog.vue'
 import SectionHead from '../parts/SectionHead.vue'
 import { ResendOrderEmailMutation } from './documents'
@@ -26,7 +27,8 @@ const resend = useAction(ResendOrderEmailMutation)
 const textsOf = useHistoryTexts(() => props.order.shippingMethod?.pickup === true)
 
 const noteOf = (entry: HistoryEntry) => props.order.notes?.find((note) => note.createdAt === entry.at && note.text === entry.text)
-const rows = computed(() => props.entries.map((entry) => ({ ...entry, ...textsOf(entry), noteId: noteOf(entry)?.id })))
+const editOf = ({ kind, at }: HistoryEntry) => props.order.edits.find(({ createdAt }) => kind === 'order.edit' && createdAt === at)
+const rows = computed(() => props.entries.map((entry) => ({ ...entry, ...textsOf(entry), noteId: noteOf(entry)?.id, edit: editOf(entry) })))
 
 async function sendAgain(emailId: string) {
   if (await resend.run({ orderId: props.order.id, emailId })) resending.value = null
@@ -60,7 +62,8 @@ async function remove(id: string) {
       <li v-for="(row, index) in rows" :key="rows.length - index" class="flex items-start justify-between gap-4 py-2.5">
         <div :id="`history-${index}`" class="wrap-anywhere">
           <p :class="row.kind.endsWith('.failed') ? 'text-error' : 'text-highlighted'">{{ row.sentence }}</p>
-          <p v-if="row.detail" class="my-1 border-l-2 border-accented pl-3 whitespace-pre-line text-toned">{{ row.detail }}</p>
+          <EditLines v-if="row.edit" :edit="row.edit" class="my-1 border-l-2 border-accented pl-3 text-toned" />
+          <p v-else-if="row.detail" class="my-1 border-l-2 border-accented pl-3 whitespace-pre-line text-toned">{{ row.detail }}</p>
           <time :datetime="row.at" class="text-xs text-muted">{{ dateTime(row.at) }}</time>
         </div>
         <div v-if="can('ORDERS_WRITE')" class="shrink-0">

@@ -8,6 +8,7 @@ import ConsoleLink from '../parts/ConsoleLink.vue'
 import ItemActions from '../afterSale/ItemActions.vue'
 import UnitCounts from '../afterSale/UnitCounts.vue'
 import SectionHead from '../parts/SectionHead.vue'
+import OrderBalance from './OrderBalance.vue'
 import type { ConsoleOrder } from './useOrders'
 
 defineProps<{ order: ConsoleOrder }>()
@@ -48,13 +49,20 @@ const catalogLanguage = useCatalogLanguage()
               <p class="mt-1 text-xs font-medium text-muted">{{ $t('consoleMetadata.lists.privateMetadata') }}</p>
               <MetadataList :entries="item.privateMetadata" />
             </template>
-            <UnitCounts :item="item" />
+            <UnitCounts :item="item" :refunds="order.refunds" />
           </td>
           <td class="px-3 py-2.5 text-right whitespace-nowrap text-muted">{{ item.quantity }} × <MoneyText :value="item.unitPrice" /></td>
-          <td class="figures py-2.5 text-right"><MoneyText :value="item.lineTotal" /></td>
+          <td class="figures py-2.5 text-right" :class="{ 'text-muted line-through': item.cancelledQuantity === item.quantity }">
+            <MoneyText :value="item.lineTotal" />
+          </td>
         </tr>
       </tbody>
     </table>
-    <PriceBreakdown :prices="order" class="figures mt-3" />
+    <PriceBreakdown
+      :prices="order"
+      :total-label="order.edits.some(({ removed }) => removed.length > 0) ? $t('consoleOrders.balance.withRemoved') : undefined"
+      class="figures mt-3"
+    />
+    <OrderBalance :order="order" />
   </section>
 </template>

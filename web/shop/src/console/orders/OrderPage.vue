@@ -9,6 +9,7 @@ import FailedRefundNotice from '../afterSale/FailedRefundNotice.vue'
 import OrderInvoices from '../afterSale/OrderInvoices.vue'
 import OrderParcels from '../afterSale/OrderParcels.vue'
 import OrderRefunds from '../afterSale/OrderRefunds.vue'
+import OrderGiftCards from '../giftCards/OrderGiftCards.vue'
 import PageHead from '../parts/PageHead.vue'
 import OrderReturns from '../returns/OrderReturns.vue'
 import MarkPaid from './MarkPaid.vue'
@@ -22,7 +23,7 @@ import PaymentFlags from './PaymentFlags.vue'
 import PaymentNotice from './PaymentNotice.vue'
 import PaymentStatusTag from './PaymentStatusTag.vue'
 import TestTag from './TestTag.vue'
-import { isShippable } from './outcomes'
+import { flagsOf, isShippable } from './outcomes'
 import { useOrder } from './useOrders'
 
 const props = defineProps<{ id: string }>()
@@ -38,7 +39,7 @@ usePageTitle(() => title.value)
 <template>
   <PageHead :title="title" :text="order ? dateTime(order.createdAt) : undefined" :up="{ to: { name: 'console-orders' }, text: $t('console.orders') }">
     <template #beside>
-      <PaymentStatusTag v-if="order?.paymentStatus" :status="order.paymentStatus" />
+      <PaymentStatusTag v-if="order?.paymentStatus" :status="order.paymentProcessing ? 'PROCESSING' : order.paymentStatus" />
       <OrderStatusTag v-if="status" :status="status" :pickup="order?.shippingMethod?.pickup" />
       <TestTag v-if="order?.test" />
     </template>
@@ -51,7 +52,7 @@ usePageTitle(() => title.value)
     >
       {{ $t('consoleOrders.slip.title') }}
     </UButton>
-    <MarkPaid v-if="order && !order.paidToStaff && can('ORDERS_WRITE')" :order="order" @tried="changed" />
+    <MarkPaid v-if="order && can('ORDERS_WRITE')" :order="order" @tried="changed" />
     <OrderActions v-if="order" :order="order" :saga="saga ?? null" @opened="retry" @done="changed" />
   </PageHead>
 
@@ -63,8 +64,8 @@ usePageTitle(() => title.value)
   <p v-else-if="!order" class="max-w-prose border-t border-default py-10 text-muted">{{ $t('consoleOrders.unknown') }}</p>
 
   <div v-else :key="order.id" class="space-y-10">
-    <PaymentFlags :order="order" />
-    <PaymentNotice :order="order" />
+    <PaymentFlags :flags="flagsOf(order)" />
+    <PaymentNotice :order="order" @tried="changed" />
     <FailedRefundNotice :items="order.items" />
     <div class="grid grid-cols-1 gap-x-12 gap-y-10 lg:grid-cols-[minmax(0,1fr)_20rem] lg:grid-rows-[auto_1fr]">
       <div class="min-w-0 space-y-10">
@@ -72,7 +73,8 @@ usePageTitle(() => title.value)
         <OrderReturns :order="order" @tried="changed" />
         <OrderParcels :order="order" @tried="changed" />
         <OrderRefunds :order="order" />
-        <OrderPayments :payments="order.payments" :paid-to-staff="order.paidToStaff" @tried="changed" />
+        <OrderPayments :payments="order.payments" :order-method="order.paymentMethod" @tried="changed" />
+        <OrderGiftCards :order="order" />
         <OrderInvoices :order="order" @tried="changed" />
       </div>
       <OrderFacts :order="order" :saga="saga ?? null" class="lg:row-span-2" @tried="retry" />

@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import type { Attempt } from '@/graphql/useAction'
+import { usePaymentName } from '@/orders/usePaymentName'
 import MoneyText from '@/ui/MoneyText.vue'
 import { isZero, remaining } from '@/ui/money'
 import { useSession } from '@/account/useSession'
@@ -19,18 +20,31 @@ import { useFailures } from './useFailures'
 import type { ConsolePayment, ConsoleRefund, RefundInput, Resolution } from './useOrders'
 
 /** An order's charges and refunds; null while the payments service is unavailable. */
-defineProps<{ payments: readonly ConsolePayment[] | null; paidToStaff?: boolean }>()
+const props = defineProps<{ payments: readonly ConsolePayment[] | null; orderMethod?: string }>()
 const emit = defineEmits<{ tried: [] }>()
 
 const { can } = useSession()
 const { t } = useI18n()
+const paymentName = usePaymentName()
 const toast = useToast()
 const { nameOf, detailOf, refundReasonOf } = useFailures()
 const refunding = shallowRef<ConsolePayment | null>(null)
 /** The recorded refund that is about to be reversed. */
 const takingBack = shallowRef<{ paymentId: string; refund: ConsoleRefund } | null>(null)
-/** Any other method is the provider's id of a card. */
-const methodOf = ({ method }: ConsolePayment) => (['bank_transfer', 'none'].includes(method) ? method : 'hosted')
+const statusOf = ({ status, processing }: ConsolePayment) => (processing && status === 'PENDING' ? 'PROCESSING' : status)
+
+function methodOf({ method, methodUsed, manual }: ConsolePayment) {
+  // Money that staff record for another kind of order is stored as a transfer, however they received it.
+  if (manual && method !== props.orderMethod) return t('consoleOrders.payments.staff')
+  // Any other method is the provider's id of a card.
+  return paymentName({ method: manual || ['gift_card', 'paypal', 'none'].includes(method) ? method : 'hosted', methodUsed })
+}
+
+function reasonOf({ overpayment, origin, reason }: ConsoleRefund) {
+  if (overpayment) return t('consoleOrders.refund.overpayment')
+  return origin === 'SHOP' ? refundReasonOf(reason) : t(`consoleOrders.refund.origin.${origin}`)
+}
+
 const resolving = shallowRef<{ paymentId: string; refund: ConsoleRefund; resolution: Resolution } | null>(null)
 function resolutionsOf(payment: ConsolePayment, refund: ConsoleRefund): Resolution[] {
   if (!can('REFUNDS_WRITE')) return []
@@ -70,13 +84,9 @@ async function giveBack(input: RefundInput) {
     <ul v-else class="divide-y divide-(--ui-border-muted) border-y border-default text-sm">
       <li v-for="payment in payments" :key="payment.id" class="py-3">
         <div class="flex flex-wrap items-center gap-x-5 gap-y-1.5">
-          <OutcomeTag
-            :text="$t(`consoleOrders.payments.status.${payment.status}`)"
-            :icon="lookOfPayment(payment.status).icon"
-            :tone="lookOfPayment(payment.status).tone"
-          />
+          <OutcomeTag :text="$t(`consoleOrders.payments.status.${statusOf(payment)}`)" v-bind="lookOfPayment(statusOf(payment))" />
           <MoneyText :value="payment.amount" class="text-highlighted" />
-          <span class="text-muted">{{ $t(`consoleOrders.payments.method.${paidToStaff ? 'staff' : methodOf(payment)}`) }}</span>
+          <span class="text-muted">{{ methodOf(payment) }}</span>
           <TimeText :at="payment.createdAt" class="text-muted" />
           <UButton
             v-if="isRefundable(payment) && can('REFUNDS_WRITE')"
@@ -104,10 +114,10 @@ async function giveBack(input: RefundInput) {
           <li v-for="refund in payment.refunds" :key="refund.id" class="flex flex-wrap gap-x-4 text-muted">
             <span>−<MoneyText :value="refund.amount" /></span>
             <span>
-              {{ $t(`consoleOrders.refund.status.${refund.status}`) }}
+              {{ $t(`consoleOrders.refund.status.${refund.storeCredit ? 'STORE_CREDIT' : refund.status}`) }}
               <span v-if="refund.failureReason" lang="en">· {{ refund.failureReason }}</span>
             </span>
-            <span>{{ refund.origin === 'SHOP' ? refundReasonOf(refund.reason) : $t(`consoleOrders.refund.origin.${refund.origin}`) }}</span>
+            <span>{{ reasonOf(refund) }}</span>
             <UButton
               v-for="resolution in resolutionsOf(payment, refund)"
               :key="resolution"

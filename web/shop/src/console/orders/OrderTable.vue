@@ -9,7 +9,7 @@ import DataTable from '../parts/DataTable.vue'
 import TagList from '../parts/TagList.vue'
 import type { OrderRowFields } from './documents'
 import OrderStatusTag from './OrderStatusTag.vue'
-import { flagsOf, shownStatus } from './outcomes'
+import { flagsOf, hasBalance, shownStatus } from './outcomes'
 import PaymentStatusTag from './PaymentStatusTag.vue'
 import TestTag from './TestTag.vue'
 import { useFailures } from './useFailures'
@@ -22,7 +22,7 @@ const props = defineProps<{ orders: readonly OrderRow[]; fetching: boolean; empt
 const chosen = defineModel<readonly string[]>('chosen')
 const { t } = useI18n()
 const { nameOf } = useFailures()
-const { dateTime } = useFormat()
+const { dateTime, money } = useFormat()
 
 const shownIds = computed(() => props.orders.map(({ id }) => id))
 const isAllChosen = computed(() => shownIds.value.every((id) => chosen.value?.includes(id)))
@@ -85,9 +85,10 @@ const columns = computed(() => [
       <span v-if="row.items" class="line-clamp-2 whitespace-normal">{{ row.items.map((item) => `${item.quantity} × ${item.name}`).join(', ') }}</span>
       <span v-else class="block max-w-44 truncate">{{ row.customerRecord?.name ?? row.shippingAddress?.fullName ?? row.customerRecord?.email ?? '–' }}</span>
     </template>
-    <template #total="{ row }"><MoneyText :value="row.total" /></template>
+    <template #total="{ row }"><MoneyText :value="row.editIds.length > 0 ? row.currentTotal : row.total" /></template>
     <template #payment="{ row }">
       <PaymentStatusTag v-if="row.paymentStatus" :status="row.paymentStatus" />
+      <p v-if="hasBalance(row)" class="text-xs text-muted">{{ $t('consoleOrders.balance.short', { amount: money(row.balanceDue) }) }}</p>
       <p v-for="flag in flagsOf(row)" :key="flag" class="text-xs font-medium text-error">{{ $t(`consoleOrders.flags.${flag}.name`) }}</p>
     </template>
     <template #fulfillment="{ row }">

@@ -8,12 +8,13 @@ import MetadataList from '@/ui/MetadataList.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import { useFormat } from '@/ui/useFormat'
 import { slipLines } from '../afterSale/progress'
+import { isToCollect } from './outcomes'
 import SlipSender from './SlipSender.vue'
 import type { ConsoleParcel, SlipOrder } from './useOrders'
 
 /** A printable packing slip, white in both themes. It shows prices only on request, because many parcels are gifts. */
 const props = defineProps<{ order: SlipOrder; parcel?: ConsoleParcel; isPriced: boolean }>()
-const { date } = useFormat()
+const { date, money } = useFormat()
 const catalogLanguage = useCatalogLanguage()
 
 const lines = computed(() => slipLines<SlipOrder['items'][number]>(props.order.items, props.parcel))
@@ -33,6 +34,10 @@ const isWhole = computed(() => lines.value.length === props.order.items.length &
       <h3 class="text-sm text-muted">{{ $t(order.shippingMethod.pickup ? 'checkout.charges.pickup' : 'checkout.delivery.legend') }}</h3>
       <ShippingMethodText :method="order.shippingMethod" />
     </div>
+    <p v-if="isToCollect(order)" class="mt-6 border border-inverted p-3 text-sm">
+      <strong class="block text-base font-semibold text-highlighted">{{ $t('consoleOrders.slip.collect', { amount: money(order.balanceDue) }) }}</strong>
+      {{ $t(`checkout.methods.${order.paymentMethod}.name`) }} · {{ $t('consoleOrders.slip.collectOnce') }}
+    </p>
     <div v-if="order.customerNote" class="mt-6">
       <h3 class="text-sm text-muted">{{ $t('consoleOrders.customerNote') }}</h3>
       <p class="wrap-anywhere whitespace-pre-line">{{ order.customerNote }}</p>

@@ -1,11 +1,6 @@
 <script setup lang="ts">
-import { computed } from 'vue'
-import { flagsOf } from './outcomes'
-import type { Flagged } from './outcomes'
-
 /** The reasons to review an order before shipping, each with what to do. Renders nothing without any. */
-const props = defineProps<{ order: Flagged }>()
-const flags = computed(() => flagsOf(props.order))
+defineProps<{ flags: readonly string[] }>()
 </script>
 
 <template>

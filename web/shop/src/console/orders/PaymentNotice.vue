@@ -1,33 +1,41 @@
 <script setup lang="ts">
-import { useClipboard } from '@vueuse/core'
 import { computed } from 'vue'
+import { isZero, sumOf } from '@/ui/money'
 import { useFormat } from '@/ui/useFormat'
+import { hasBalance, isToCollect } from './outcomes'
+import PaymentLink from './PaymentLink.vue'
 import type { ConsoleOrder } from './useOrders'
 
-/** Says that an order waits for its payment, or that staff must send a refund. */
+/** Says that an order waits for a payment, or that staff must send a refund. */
 const props = defineProps<{ order: ConsoleOrder }>()
+const emit = defineEmits<{ tried: [] }>()
 const { money, dateTime } = useFormat()
-const { copy, copied } = useClipboard({ legacy: true })
-const refundDue = computed(() => props.order.payments?.find((payment) => payment.refundDue)?.refundDue)
-/** The URL of the test payment page can be relative. */
-const copyLink = (url: string) => copy(new URL(url, location.origin).href)
+
+const refundDue = computed(() => ({
+  amount: sumOf(props.order.payments?.flatMap((payment) => payment.refundDue?.amount ?? []) ?? []),
+  currencyCode: props.order.total.currencyCode,
+}))
+
+const awaited = computed(() => {
+  const { order } = props
+  if (hasBalance(order)) return `balance.${order.paymentProcessing ? 'processing' : isToCollect(order) ? order.paymentMethod : 'text'}`
+  if (!order.awaitingPayment || !order.paymentDueAt) return null
+  return `awaiting.${order.paymentProcessing ? 'processing' : order.paymentMethod === 'bank_transfer' ? 'transfer' : 'hosted'}`
+})
 </script>
 
 <template>
-  <p v-if="refundDue" role="alert" class="rounded border border-warning p-3 text-sm">
+  <p v-if="!isZero(refundDue.amount)" role="alert" class="rounded border border-warning p-3 text-sm">
     <strong class="block font-medium text-highlighted">{{ $t('consoleOrders.refundDue.name', { amount: money(refundDue) }) }}</strong>
     {{ $t('consoleOrders.refundDue.text') }}
   </p>
-  <p v-else-if="order.awaitingPayment && order.paymentDueAt" class="flex flex-wrap items-center justify-between gap-3 rounded border border-default p-3 text-sm">
-    {{
-      $t(`consoleOrders.awaiting.${order.paymentMethodKind === 'BANK_TRANSFER' ? 'transfer' : 'hosted'}`, {
-        amount: money(order.total),
-        reference: order.number,
-        at: dateTime(order.paymentDueAt),
-      })
-    }}
-    <UButton v-if="order.paymentUrl" color="neutral" variant="outline" size="sm" :icon="copied ? 'i-lucide-check' : 'i-lucide-copy'" @click="copyLink(order.paymentUrl)">
-      {{ $t(copied ? 'console.copied' : 'consoleOrders.awaiting.copy') }}
-    </UButton>
-  </p>
+  <div v-if="awaited" class="flex flex-wrap items-center justify-between gap-3 rounded border border-default p-3 text-sm">
+    <p>
+      <strong v-if="hasBalance(order)" class="block font-medium text-highlighted">
+        {{ $t('consoleOrders.balance.name', { amount: money(order.balanceDue) }) }}
+      </strong>
+      {{ $t(`consoleOrders.${awaited}`, { amount: money(order.balanceDue), reference: order.number, at: order.paymentDueAt && dateTime(order.paymentDueAt) }) }}
+    </p>
+    <PaymentLink v-if="!order.paymentProcessing" :order="order" @tried="emit('tried')" />
+  </div>
 </template>

@@ -24,6 +24,17 @@ export const OrderRowFields = graphql(`
     }
     paymentStatus
     tags
+    balanceDue {
+      amount
+      currencyCode
+    }
+    currentTotal {
+      amount
+      currencyCode
+    }
+    editIds: edits {
+      id
+    }
     customerRecord {
       id
       name
@@ -39,11 +50,11 @@ export const OrdersQuery = graphql(
   `
     query ConsoleOrders(
       $first: Int!, $after: String, $view: OrderView, $status: OrderStatus, $q: String, $from: DateTime, $to: DateTime,
-      $paymentStatus: OrderPaymentStatus, $fulfillmentStatus: FulfillmentStatus, $tag: String, $test: Boolean
+      $paymentStatus: OrderPaymentStatus, $fulfillmentStatus: FulfillmentStatus, $tag: String, $test: Boolean, $balanceDue: Boolean
     ) {
       orders(
         first: $first, after: $after, view: $view, status: $status, q: $q, from: $from, to: $to,
-        paymentStatus: $paymentStatus, fulfillmentStatus: $fulfillmentStatus, tag: $tag, test: $test
+        paymentStatus: $paymentStatus, fulfillmentStatus: $fulfillmentStatus, tag: $tag, test: $test, balanceDue: $balanceDue
       ) {
         edges {
           node {
@@ -156,6 +167,8 @@ export const PaymentFields = graphql(`
     id
     status
     method
+    methodUsed
+    processing
     createdAt
     failureCode
     failureReason
@@ -191,6 +204,8 @@ export const PaymentFields = graphql(`
       id
       origin
       stalled
+      overpayment
+      storeCredit
       status
       reason
       failureReason
@@ -220,6 +235,26 @@ export const OrderQuery = graphql(
         deliveredAt
         cancellable
         paymentMethodKind
+        paymentMethod
+        paymentProcessing
+        editable
+        edits {
+          id
+          returnId
+          createdAt
+          difference {
+            amount
+            currencyCode
+          }
+          added {
+            name
+            quantity
+          }
+          removed {
+            name
+            quantity
+          }
+        }
         paymentDueAt
         paymentUrl
         paidToStaff
@@ -238,6 +273,10 @@ export const OrderQuery = graphql(
             id
             sku
             imageUrl
+            options {
+              name
+              value
+            }
           }
           name
           sku
@@ -250,6 +289,8 @@ export const OrderQuery = graphql(
           refundableQuantity
           returnableQuantity
           refundFailedQuantity
+          editId
+          giftCard
           metadata {
             key
             value

@@ -2,9 +2,9 @@ import { useShop } from '@/shop/useShop'
 import { span } from './days'
 import { ORDER_STATUSES } from './outcomes'
 
-export const TABS = ['ALL', 'TO_SHIP', 'UNPAID', 'RETURNS', 'CANCELLED'] as const
+export const TABS = ['ALL', 'TO_SHIP', 'UNPAID', 'BALANCE_DUE', 'RETURNS', 'CANCELLED'] as const
 const VIEWS = [...TABS, 'FAILED_CHECKOUTS'] as const
-export const PAYMENT_STATUSES = ['PENDING', 'PAID', 'REFUND_PENDING', 'PARTIALLY_REFUNDED', 'REFUNDED', 'VOIDED'] as const
+export const PAYMENT_STATUSES = ['PENDING', 'UNPAID', 'PARTIALLY_PAID', 'PAID', 'REFUND_PENDING', 'PARTIALLY_REFUNDED', 'REFUNDED', 'VOIDED'] as const
 export const FULFILLMENT_STATUSES = ['UNFULFILLED', 'PARTIALLY_FULFILLED', 'FULFILLED', 'NOTHING_TO_SHIP'] as const
 
 /** The list's URL parameters. Only older links have `awaitingPayment`. */
@@ -32,13 +32,14 @@ export function filterOf(filters: Filters) {
   const view = oneOf(VIEWS, list)
   return {
     // Without a view, a search also finds failed checkouts.
-    view: view === 'ALL' && filters.q ? null : view,
+    view: view === 'BALANCE_DUE' || (view === 'ALL' && filters.q) ? null : view,
+    balanceDue: view === 'BALANCE_DUE' || null,
     status: view ? null : oneOf(ORDER_STATUSES, list),
     q: filters.q || null,
     paymentStatus: oneOf(PAYMENT_STATUSES, filters.payment),
     fulfillmentStatus: oneOf(FULFILLMENT_STATUSES, filters.fulfillment),
     tag: filters.tag || null,
-    test: view === 'TO_SHIP' && !filters.q && live ? false : null,
+    test: (view === 'TO_SHIP' || view === 'BALANCE_DUE') && !filters.q && live ? false : null,
     ...span(filters.from, filters.to, timeZone),
   }
 }

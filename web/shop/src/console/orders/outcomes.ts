@@ -1,4 +1,4 @@
-import { isZero } from '@/ui/money'
+import { isZero, remaining, sumOf } from '@/ui/money'
 import type { Tone } from '../parts/tones'
 
 interface Look {
@@ -58,11 +58,24 @@ interface Progress {
   fulfillmentStatus: string
 }
 
-/** Paid, and to be packed. */
+/** Confirmed, and to be packed. */
 export const isShippable = ({ status, fulfillmentStatus }: Progress) => status === 'CONFIRMED' && fulfillmentStatus !== 'NOTHING_TO_SHIP'
 
-/** Prost only records the refunds of such an order. Staff send the money. */
-export const isPaidByTransfer = ({ paymentMethodKind }: { paymentMethodKind: string }) => paymentMethodKind === 'BANK_TRANSFER'
+/** Whether staff take some of an order's money themselves. They also send its refunds, which Prost only records. */
+export const isPaidDirectly = ({ paymentMethodKind, payments }: { paymentMethodKind: string; payments: readonly { manual: boolean }[] | null }) =>
+  paymentMethodKind === 'BANK_TRANSFER' || (payments?.some(({ manual }) => manual) ?? false)
+
+interface Billed {
+  status: string
+  balanceDue: { amount: string }
+}
+
+/** Confirmed, but not paid in full. */
+export const hasBalance = ({ status, balanceDue }: Billed) => isSold(status) && !isZero(balanceDue.amount)
+
+/** Whether the customer pays a balance on delivery or at pickup. */
+export const isToCollect = (order: Billed & { paymentMethod: string }) =>
+  ['cash_on_delivery', 'pay_at_pickup'].includes(order.paymentMethod) && hasBalance(order)
 
 /** An order with its payments' flags and its returns, where the query asks for them. */
 export interface Flagged {
@@ -74,10 +87,16 @@ export interface Flagged {
 /** The reasons to review an order before shipping it. */
 export const flagsOf = ({ payments, returns }: Flagged) => [
   ...(returns?.some(({ status, withdrawalId }) => withdrawalId && status === 'REQUESTED') ? ['WITHDRAWN'] : []),
-  ...(payments?.flatMap(({ flags }) => flags) ?? []),
+  ...new Set(payments?.flatMap(({ flags }) => flags)),
 ]
 
-/** Paid, and either unshipped or in transit. */
+/** The same, with a balance that nobody will collect. */
+export const shippingFlagsOf = (order: Flagged & Billed & { paymentMethod: string }) => [
+  ...flagsOf(order),
+  ...(hasBalance(order) && !isToCollect(order) ? ['BALANCE_DUE'] : []),
+]
+
+/** Confirmed, and not cancelled since. */
 export const isSold = (status: string) => ['CONFIRMED', 'SHIPPED', 'DELIVERED'].includes(status)
 
 export const lookOfStatus = (status: string) => STATUS_LOOKS[status] ?? UNKNOWN
@@ -89,6 +108,9 @@ const PAYMENT_LOOKS: Record<string, Look> = {
   AUTHORIZED: { icon: 'i-lucide-circle-dot-dashed', tone: 'busy' },
   CAPTURED: { icon: 'i-lucide-circle-check', tone: 'good' },
   PAID: { icon: 'i-lucide-circle-check', tone: 'good' },
+  PROCESSING: { icon: 'i-lucide-clock', tone: 'busy' },
+  UNPAID: { icon: 'i-lucide-circle-dashed', tone: 'warning' },
+  PARTIALLY_PAID: { icon: 'i-lucide-circle-dot-dashed', tone: 'warning' },
   REFUND_PENDING: { icon: 'i-lucide-undo-2', tone: 'warning' },
   VOIDED: { icon: 'i-lucide-minus', tone: 'quiet' },
   DECLINED: { icon: 'i-lucide-circle-x', tone: 'bad' },
@@ -110,16 +132,23 @@ export function shownStatus({ status, fulfillmentStatus }: Progress) {
   return ['SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLING', 'CANCELLED'].includes(status) ? status : fulfillmentStatus
 }
 
-interface Transferred {
-  status: string
+interface Payable extends Billed {
   awaitingPayment: boolean
-  paymentMethodKind: string
+  paymentMethod: string
+  total: { amount: string }
+  edits: readonly unknown[]
   payments: readonly { captured: { amount: string } }[] | null
 }
 
-/** Whether a bank transfer can still be recorded: `awaited`, or `late` once its order is cancelled or has expired. */
-export function transferOf({ status, awaitingPayment, paymentMethodKind, payments }: Transferred) {
-  if (paymentMethodKind !== 'BANK_TRANSFER' || payments?.some(({ captured }) => !isZero(captured.amount))) return null
-  if (awaitingPayment) return 'awaited'
-  return payments?.length && ['CANCELLED', 'COMPENSATED'].includes(status) ? 'late' : null
+/** The money that staff can record: a `balance`, an `awaited` transfer, or a `late` one for an order that has ended. */
+export function receivableOf(order: Payable) {
+  if (hasBalance(order)) return { kind: 'balance', amount: order.balanceDue.amount } as const
+  if (order.paymentMethod !== 'bank_transfer') return null
+  if (order.awaitingPayment) return isZero(order.balanceDue.amount) ? null : ({ kind: 'awaited', amount: order.balanceDue.amount } as const)
+  // An edited order was confirmed, so its transfer has arrived.
+  if (!order.payments?.length || order.edits.length > 0 || !['CANCELLED', 'COMPENSATED'].includes(order.status)) return null
+  const amount = remaining(order.total.amount, sumOf(order.payments.map(({ captured }) => captured.amount)))
+  return isZero(amount) ? null : ({ kind: 'late', amount } as const)
 }
+
+export type Receivable = NonNullable<ReturnType<typeof receivableOf>>

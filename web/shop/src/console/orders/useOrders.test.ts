@@ -27,7 +27,8 @@ const HANDLED = '2026-11-20T09:00:00Z'
 /** An order with the fields that decide its poll interval. */
 function responseFor({ status = 'DELIVERED', payment = 'CAPTURED', refunds = [], itemRefund, handledAt = HANDLED, unknown }: Story) {
   const payments = [{ status: payment, refunds: refunds.map((refund) => ({ status: refund })) }]
-  const afterSale = { refunds: itemRefund ? [{ id: 'refund', status: itemRefund, amount: { amount: '1.00' } }] : [], invoices: [{ refundId: null }] }
+  const balanceDue = { amount: '0.00' }
+  const afterSale = { balanceDue, refunds: itemRefund ? [{ id: 'refund', status: itemRefund, amount: { amount: '1.00' } }] : [], invoices: [{ refundId: null }] }
   const data = { order: { status, customerRecord: {}, payments, ...afterSale }, saga: { status, events: [{ deliveries: [{ handledAt }] }] } }
   if (!unknown) return data
   const order = { ...data.order, [unknown]: null }

@@ -11,7 +11,7 @@ import { usePolledQuery } from '../parts/usePolledQuery'
 import { OrderQuery, OrdersQuery, StuckQuery } from './documents'
 import type { RefundPaymentMutation } from '../payments/documents'
 import type { PaymentFields } from './documents'
-import { isAtRest, isDecided, shownStatus } from './outcomes'
+import { hasBalance, isAtRest, isDecided, shownStatus } from './outcomes'
 
 export type ConsoleOrder = NonNullable<ResultOf<typeof OrderQuery>['order']>
 export type HistoryEntry = NonNullable<ResultOf<typeof OrderQuery>['orderHistory']>[number]
@@ -85,11 +85,12 @@ export function useOrder(id: MaybeRefOrGetter<string>, { withEvents = false } = 
     const areDecided = (refunds: readonly { status: string }[]) => isDue || refunds.every(isDecided)
     if (order.value && (!areDecided(order.value.refunds) || awaitsCreditNote(order.value))) return false
     // The shopper may take days.
-    if (order.value?.awaitingPayment) return order.value.payments?.every(({ status }) => status === 'PENDING') ?? false
+    if (order.value?.awaitingPayment) return order.value.payments?.every(({ status }) => status !== 'AUTHORIZED') ?? false
+    const isOwed = order.value && hasBalance(order.value)
     const deliveries = data.value?.saga?.events?.flatMap((event) => event.deliveries) ?? []
     return (
       isAtRest(order.value?.status ?? '') &&
-      (order.value?.payments?.every((payment) => isDecided(payment) && areDecided(payment.refunds)) ?? false) &&
+      (order.value?.payments?.every((payment) => (isOwed || payment.processing || isDecided(payment)) && areDecided(payment.refunds)) ?? false) &&
       deliveries.every((delivery) => delivery.handledAt !== null)
     )
   })

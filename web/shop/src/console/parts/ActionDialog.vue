@@ -11,6 +11,7 @@ defineProps<{
   /** Styles the action as destructive. */
   destructive?: boolean
   disabled?: boolean
+  wide?: boolean
   pending: boolean
   errors: readonly UserError[]
   fault?: CombinedError
@@ -20,7 +21,7 @@ const open = defineModel<boolean>('open', { required: true })
 </script>
 
 <template>
-  <UModal v-model:open="open" :title="title" :description="text" :ui="{ description: 'mt-2 text-toned', content: 'max-w-md' }">
+  <UModal v-model:open="open" :title="title" :description="text" :ui="{ description: 'mt-2 text-toned', content: wide ? 'max-w-2xl' : 'max-w-md' }">
     <template #title><slot name="title">{{ title }}</slot></template>
     <template #body>
       <form class="space-y-5" @submit.prevent="emit('confirm')">

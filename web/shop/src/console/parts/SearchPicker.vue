@@ -47,8 +47,12 @@ function enter(event: KeyboardEvent) {
   pick(options.value[active.value])
 }
 
-function dismiss() {
-  if (isOpen.value) text.value = ''
+function dismiss(event: KeyboardEvent) {
+  if (isOpen.value) {
+    text.value = ''
+    // A dialog around the field stays open.
+    event.stopPropagation()
+  }
   isInUse.value = false
 }
 

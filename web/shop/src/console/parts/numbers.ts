@@ -1,4 +1,4 @@
-import { digitsOfCurrency, fromMinor, toMinor } from '@/ui/money'
+import { digitsOfCurrency, fromMinor, isZero, toMinor } from '@/ui/money'
 
 // Parsers for typed numbers. Each returns null if the text is invalid or negative.
 
@@ -13,6 +13,11 @@ export function readMoney(text: string, currencyCode: string) {
   const digits = digitsOfCurrency(currencyCode)
   const minor = toMinor(text, digits)
   return minor === null || minor < 0n ? null : { amount: fromMinor(minor, digits), currencyCode }
+}
+
+export function readPositiveMoney(text: string, currencyCode: string) {
+  const money = readMoney(text, currencyCode)
+  return money && !isZero(money.amount) ? money : null
 }
 
 export function readInteger(text: string, min: number, max: number): number | null {

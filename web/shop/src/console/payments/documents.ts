@@ -66,3 +66,15 @@ export const MarkOrderPaidMutation = graphql(`
     }
   }
 `)
+
+export const PayOrderBalanceMutation = graphql(`
+  mutation ConsolePayOrderBalance($input: PayOrderBalanceInput!) {
+    payOrderBalance(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)

@@ -3,7 +3,7 @@ import { computed, useId, watchEffect } from 'vue'
 import { useI18n } from 'vue-i18n'
 import SelectField from '@/ui/SelectField.vue'
 import FormSection from './FormSection.vue'
-import { CONTENT_UNITS, STOCK_POLICIES } from './productForm'
+import { CONTENT_UNITS, GIFT_CARD_TAX_CLASS, STOCK_POLICIES } from './productForm'
 import type { ProductForm } from './productForm'
 import { useCurrencies, useTaxClasses } from './useProducts'
 
@@ -22,6 +22,17 @@ const currencyOptions = computed(() => {
   return [...codes].map((code) => ({ value: code, text: code }))
 })
 watchEffect(() => (form.value.currencyCode ||= ownCurrency.value))
+
+/** Restored if the gift card box is cleared again. */
+let asGoods: Partial<ProductForm> = { taxClass: '', requiresShipping: true }
+const isGiftCard = computed(() => form.value.taxClass === GIFT_CARD_TAX_CLASS)
+
+function toggleGiftCard() {
+  if (isGiftCard.value) return void Object.assign(form.value, asGoods)
+  const { taxClass, requiresShipping, stockPolicy } = form.value
+  asGoods = { taxClass, requiresShipping, stockPolicy }
+  Object.assign(form.value, { taxClass: GIFT_CARD_TAX_CLASS, requiresShipping: false, stockPolicy: 'UNTRACKED' })
+}
 
 const policyOptions = computed(() => STOCK_POLICIES.map((value) => ({ value, text: t(`consoleProducts.policies.${value}`) })))
 const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: t(`consoleProducts.units.${value}`) })))
@@ -50,12 +61,19 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
           @update:model-value="form.netContent.unit = $event as ProductForm['netContent']['unit']"
         />
       </div>
-      <UFormField name="taxClass" :label="$t('consoleProducts.fields.taxClass')" :help="$t('consoleProducts.help.taxClass')">
+      <UFormField v-if="!isGiftCard" name="taxClass" :label="$t('consoleProducts.fields.taxClass')" :help="$t('consoleProducts.help.taxClass')">
         <UInput v-model="form.taxClass" :list="taxClassList" class="w-full" autocomplete="off" spellcheck="false" />
         <datalist :id="taxClassList">
           <option v-for="taxClass in taxClasses" :key="taxClass" :value="taxClass" />
         </datalist>
       </UFormField>
+      <UCheckbox
+        :model-value="isGiftCard"
+        :label="$t('consoleProducts.fields.giftCard')"
+        :description="$t('consoleProducts.help.giftCard')"
+        class="sm:col-span-2"
+        @update:model-value="toggleGiftCard"
+      />
     </div>
   </FormSection>
   <FormSection :title="$t('consoleProducts.sections.inventory')">
@@ -78,7 +96,7 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
       <UFormField name="weightGrams" :label="$t('consoleProducts.fields.weightGrams')">
         <UInput v-model="form.weightGrams" inputmode="numeric" class="w-full" autocomplete="off" />
       </UFormField>
-      <UFormField name="requiresShipping" class="sm:col-span-2">
+      <UFormField v-if="!isGiftCard" name="requiresShipping" class="sm:col-span-2">
         <UCheckbox
           v-model="form.requiresShipping"
           :label="$t('consoleProducts.fields.requiresShipping')"

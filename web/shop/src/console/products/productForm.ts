@@ -329,3 +329,6 @@ export function mergeOnto(form: ProductForm, original: ProductForm, theirs: Prod
   const mine = changedFields(form, original)
   return { ...theirs, ...Object.fromEntries(mine.map((field) => [field, form[field]])) }
 }
+
+/** The reserved tax class that makes a variant a gift card. */
+export const GIFT_CARD_TAX_CLASS = 'prost-gift-card'

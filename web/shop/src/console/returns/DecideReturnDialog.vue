@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import UnitList from '../afterSale/UnitList.vue'
 import { useFinish } from '../afterSale/useFinish'
-import { isPaidByTransfer } from '../orders/outcomes'
+import { isPaidDirectly } from '../orders/outcomes'
 import type { ConsoleItem, ConsoleOrder } from '../orders/useOrders'
 import ActionDialog from '../parts/ActionDialog.vue'
 import { ApproveReturnMutation, CloseReturnMutation, DeclineReturnMutation } from './documents'
@@ -33,7 +33,7 @@ async function confirm() {
   const text = message.value.trim()
   const input = { id: request.id, message: text || null }
   const run = {
-    approve: () => actions.approve.run({ ...input, recordLater: isPaidByTransfer(props.order) }),
+    approve: () => actions.approve.run({ ...input, recordLater: isPaidDirectly(props.order) }),
     decline: () => actions.decline.run({ ...input, message: text }),
     close: () => actions.close.run(input),
   }
@@ -56,7 +56,7 @@ async function confirm() {
     @confirm="confirm"
   >
     <UnitList :items="cancelled" class="text-sm" />
-    <p v-if="cancelled.length > 0 && isPaidByTransfer(order)" class="border-l-2 border-warning pl-3 text-sm font-medium text-highlighted">
+    <p v-if="cancelled.length > 0 && isPaidDirectly(order)" class="border-l-2 border-warning pl-3 text-sm font-medium text-highlighted">
       {{ $t('consoleReturns.approve.manual') }}
     </p>
     <UFormField

@@ -2,6 +2,7 @@
 import { shallowRef, watch } from 'vue'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import { useSession } from '@/account/useSession'
+import EditOrderDialog from '../edits/EditOrderDialog.vue'
 import type { ConsoleItem, ConsoleOrder } from '../orders/useOrders'
 import SectionHead from '../parts/SectionHead.vue'
 import TimeText from '../parts/TimeText.vue'
@@ -55,6 +56,12 @@ watch(
           </li>
         </ul>
         <p v-else class="text-muted">{{ $t('consoleReturns.noItems') }}</p>
+        <template v-for="edit in order.edits" :key="edit.id">
+          <p v-if="edit.returnId === request.id">
+            <span class="text-muted">{{ $t('consoleReturns.exchange.for') }}:</span>
+            {{ edit.added.map(({ quantity, name }) => `${quantity} × ${name}`).join(', ') }}
+          </p>
+        </template>
         <p v-if="request.comment" class="whitespace-pre-line">
           <span class="text-muted">{{ $t('consoleReturns.comment') }}:</span> {{ request.comment }}
         </p>
@@ -79,6 +86,7 @@ watch(
     <template v-if="asked">
       <ReceiveReturnDialog v-if="asked.step === 'receive'" :request="asked.request" v-on="listeners" />
       <RefundReturnDialog v-else-if="asked.step === 'refund'" :order="order" :request="asked.request" v-on="listeners" />
+      <EditOrderDialog v-else-if="asked.step === 'exchange'" :order="order" :request="asked.request" v-on="listeners" />
       <DecideReturnDialog v-else :order="order" :request="asked.request" :step="asked.step" v-on="listeners" />
     </template>
   </section>

@@ -3,10 +3,12 @@ import { ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { isZero } from '@/ui/money'
+import DestinationSelect from '../afterSale/DestinationSelect.vue'
+import type { Destination } from '../afterSale/payout'
 import RefundSummary from '../afterSale/RefundSummary.vue'
 import { useFinish } from '../afterSale/useFinish'
 import { useRefundPreview } from '../afterSale/useRefundPreview'
-import { isPaidByTransfer } from '../orders/outcomes'
+import { isPaidDirectly } from '../orders/outcomes'
 import type { ConsoleOrder } from '../orders/useOrders'
 import ActionDialog from '../parts/ActionDialog.vue'
 import { RefundReturnMutation } from './documents'
@@ -18,6 +20,7 @@ const emit = defineEmits<{ tried: []; close: [] }>()
 const finish = useFinish(emit)
 const { run, pending, userErrors, fault: actionFault } = useAction(RefundReturnMutation)
 
+const destination = ref<Destination>('')
 const refundShipping = ref(false)
 const { preview, errors, fault, loading, reload } = useRefundPreview(() => ({
   orderId: props.order.id,
@@ -33,7 +36,8 @@ async function confirm() {
     id: props.request.id,
     refundShipping: refundShipping.value,
     expectedAmount: { amount, currencyCode },
-    recordLater: isPaidByTransfer(props.order),
+    destination: destination.value || null,
+    recordLater: isPaidDirectly(props.order),
   })
   if (userErrors.value.length > 0) void reload()
   finish(payload, 'consoleReturns.refund.done')
@@ -55,7 +59,8 @@ async function confirm() {
     @confirm="confirm"
   >
     <UCheckbox v-if="!isZero(order.shippingTotal.amount)" v-model="refundShipping" :label="$t('consoleAfterSale.refundShipping')" />
+    <DestinationSelect v-model="destination" :order="order" />
     <FaultNotice v-if="fault" :fault="fault" @retry="reload" />
-    <RefundSummary v-else-if="errors.length === 0" :preview="preview" :loading="loading" :manual="isPaidByTransfer(order)" />
+    <RefundSummary v-else-if="errors.length === 0" :preview="preview" :loading="loading" :order="order" :destination="destination" />
   </ActionDialog>
 </template>

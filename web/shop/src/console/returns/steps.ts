@@ -3,7 +3,7 @@ import type { ResultOf } from '@/graphql/tada'
 import type { ReturnFields } from './documents'
 
 export type ConsoleReturn = ResultOf<typeof ReturnFields>
-export type Step = 'approve' | 'decline' | 'receive' | 'refund' | 'close'
+export type Step = 'approve' | 'decline' | 'receive' | 'refund' | 'exchange' | 'close'
 
 export const RETURN_STATUSES = ['REQUESTED', 'APPROVED', 'RECEIVED', 'CLOSED', 'DECLINED'] as const
 
@@ -11,7 +11,7 @@ export const RETURN_STATUSES = ['REQUESTED', 'APPROVED', 'RECEIVED', 'CLOSED', '
 const STEPS: Record<ConsoleReturn['status'], readonly Step[]> = {
   REQUESTED: ['approve', 'decline'],
   APPROVED: ['receive', 'close'],
-  RECEIVED: ['refund', 'close'],
+  RECEIVED: ['refund', 'exchange', 'close'],
   CLOSED: [],
   DECLINED: [],
 }
@@ -24,7 +24,7 @@ export function stepsOf(
 ): Step[] {
   return STEPS[status].filter((step) => {
     if (step === 'refund') return can('REFUNDS_WRITE')
-    const refunds = step === 'approve' && withdrawalId !== null && hasUnshippedUnits
+    const refunds = step === 'exchange' || (step === 'approve' && withdrawalId !== null && hasUnshippedUnits)
     return can('ORDERS_WRITE') && (!refunds || can('REFUNDS_WRITE'))
   })
 }

@@ -8,8 +8,10 @@ import FieldForm from '@/ui/FieldForm.vue'
 import TextField from '@/ui/TextField.vue'
 import SaveBar from '../parts/SaveBar.vue'
 import AccentField from './AccentField.vue'
+import CheckField from './CheckField.vue'
 import ImageField from './ImageField.vue'
 import InvoiceFields from './InvoiceFields.vue'
+import PaymentFields from './PaymentFields.vue'
 import RegionFields from './RegionFields.vue'
 import SellerFields from './SellerFields.vue'
 import { problemsOf } from './settingsForm'
@@ -63,31 +65,14 @@ onBeforeRouteLeave(() => changeCount.value === 0 || window.confirm(t('consolePro
     </SettingsSection>
 
     <SettingsSection id="password">
-      <UFormField name="passwordPage.enabled">
-        <label class="flex items-center gap-2">
-          <input v-model="form['passwordPage.enabled']" type="checkbox" class="size-4 shrink-0 accent-primary" />
-          {{ $t('consoleSettings.fields.passwordPage') }}
-        </label>
-      </UFormField>
+      <CheckField v-model="form['passwordPage.enabled']" name="passwordPage.enabled" :label="$t('consoleSettings.fields.passwordPage')" />
       <TextField v-model="form['passwordPage.password']" name="passwordPage.password" :label="$t('consoleSettings.fields.password')" :help="$t('consoleSettings.help.password')" autocapitalize="off" spellcheck="false" />
       <UFormField name="passwordPage.message" :label="$t('consoleSettings.fields.message')">
         <UTextarea v-model="form['passwordPage.message']" :rows="3" class="w-full" />
       </UFormField>
     </SettingsSection>
 
-    <SettingsSection id="payments">
-      <UFormField name="bankTransfer.enabled">
-        <label class="flex items-center gap-2">
-          <input v-model="form['bankTransfer.enabled']" type="checkbox" class="size-4 shrink-0 accent-primary" />
-          {{ $t('consoleSettings.fields.enabled') }}
-        </label>
-      </UFormField>
-      <UFormField name="bankTransfer.instructions" :label="$t('consoleSettings.fields.instructions')" :help="$t('consoleSettings.help.instructions')">
-        <UTextarea v-model="form['bankTransfer.instructions']" :rows="4" class="w-full" />
-      </UFormField>
-      <TextField v-model="form['bankTransfer.days']" name="bankTransfer.days" :label="$t('consoleSettings.fields.days')" :help="$t('consoleSettings.help.days')" inputmode="numeric" class="max-w-32" />
-      <TextField v-model="form.maxOpenOrders" name="maxOpenOrders" :label="$t('consoleSettings.fields.maxOpenOrders')" :help="$t('consoleSettings.help.maxOpenOrders')" inputmode="numeric" class="max-w-32" />
-    </SettingsSection>
+    <SettingsSection id="payments"><PaymentFields v-model:form="form" /></SettingsSection>
 
     <SettingsSection id="invoices"><InvoiceFields v-model:form="form" :saved="settings.invoices" /></SettingsSection>
 
@@ -104,12 +89,7 @@ onBeforeRouteLeave(() => changeCount.value === 0 || window.confirm(t('consolePro
     </SettingsSection>
 
     <SettingsSection id="legal">
-      <UFormField name="withdrawalForm" :help="$t('consoleSettings.help.withdrawalForm')">
-        <label class="flex items-center gap-2">
-          <input v-model="form.withdrawalForm" type="checkbox" class="size-4 shrink-0 accent-primary" />
-          {{ $t('consoleSettings.fields.withdrawalForm') }}
-        </label>
-      </UFormField>
+      <CheckField v-model="form.withdrawalForm" name="withdrawalForm" :label="$t('consoleSettings.fields.withdrawalForm')" :help="$t('consoleSettings.help.withdrawalForm')" />
     </SettingsSection>
 
     <div class="space-y-3 border-t border-default bg-default py-3" :class="{ 'sticky bottom-0 z-10': changeCount > 0 || warnings.length > 0 }">

@@ -47,6 +47,16 @@ export const SettingsFields = graphql(`
       days
       instructions
     }
+    cashOnDelivery {
+      enabled
+      countryCodes
+      maxTotal {
+        amount
+        currencyCode
+      }
+    }
+    payAtPickup
+    stripeDashboardMethods
     invoices {
       timing
       invoicePrefix

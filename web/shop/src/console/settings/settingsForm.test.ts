@@ -16,6 +16,7 @@ const saved = formOf({
   theme: { fonts: 'MODERN', corners: 'SOFT' },
   passwordPage: { enabled: false },
   bankTransfer: { enabled: false, days: 7 },
+  cashOnDelivery: { enabled: false, countryCodes: [] },
   invoices: { timing: 'CONFIRMATION', invoicePrefix: 'INV', creditNotePrefix: 'CN' },
   returns: { days: 30, instructions: '' },
 } as unknown as Settings)
@@ -41,6 +42,13 @@ it('sends only the changed fields, in the types of the API', () => {
     invoices: { timing: 'SHIPMENT' },
     returns: { days: 0 },
   })
+})
+
+it('sends the maximum for cash on delivery in the shop’s currency, and clears it with null', () => {
+  const limited = { ...saved, 'cashOnDelivery.maxTotal': '99,5' }
+  expect(inputOf({ ...limited, currency: 'CHF' }, limited).cashOnDelivery).toEqual({ maxTotal: { amount: '99.50', currencyCode: 'CHF' } })
+  expect(inputOf(saved, limited)).toEqual({ cashOnDelivery: { maxTotal: null } })
+  expect(problemsOf({ ...saved, 'cashOnDelivery.maxTotal': 'ten' })).toHaveLength(1)
 })
 
 it('keeps own edits on top of newer settings', () => {

@@ -1,5 +1,6 @@
 import type { UserError } from '@/graphql/errors'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
+import { readPositiveMoney } from '../parts/numbers'
 import type { SaveSettingsMutation, SettingsFields } from './documents'
 
 export type Settings = ResultOf<typeof SettingsFields>
@@ -8,7 +9,7 @@ type SettingsInput = VariablesOf<typeof SaveSettingsMutation>['input']
 const MAX_RETURN_DAYS = 365
 
 /** The settings as the form edits them. Each key is the field's path in `UpdateShopInput`. */
-export function formOf({ seller, home, theme, passwordPage, bankTransfer, invoices, returns, ...shop }: Settings) {
+export function formOf({ seller, home, theme, passwordPage, bankTransfer, cashOnDelivery, invoices, returns, ...shop }: Settings) {
   return {
     name: shop.name,
     logoUrl: shop.logoUrl ?? '',
@@ -39,6 +40,11 @@ export function formOf({ seller, home, theme, passwordPage, bankTransfer, invoic
     'bankTransfer.enabled': bankTransfer.enabled,
     'bankTransfer.days': String(bankTransfer.days),
     'bankTransfer.instructions': bankTransfer.instructions ?? '',
+    'cashOnDelivery.enabled': cashOnDelivery.enabled,
+    'cashOnDelivery.countryCodes': cashOnDelivery.countryCodes.join(),
+    'cashOnDelivery.maxTotal': cashOnDelivery.maxTotal?.amount ?? '',
+    payAtPickup: shop.payAtPickup,
+    stripeDashboardMethods: shop.stripeDashboardMethods,
     maxOpenOrders: String(shop.maxOpenOrders),
     'invoices.timing': invoices.timing as string,
     'invoices.invoicePrefix': invoices.invoicePrefix,
@@ -55,8 +61,9 @@ export function formOf({ seller, home, theme, passwordPage, bankTransfer, invoic
 export type SettingsForm = ReturnType<typeof formOf>
 type Field = keyof SettingsForm
 
+const MAX_TOTAL = 'cashOnDelivery.maxTotal'
 const NUMBERS: readonly Field[] = ['bankTransfer.days', 'returns.days', 'maxOpenOrders', 'lowStockThreshold']
-const LISTS: readonly Field[] = ['languages', 'notificationEmails']
+const LISTS: readonly Field[] = ['languages', 'notificationEmails', 'cashOnDelivery.countryCodes']
 
 export const changedFields = (form: SettingsForm, saved: SettingsForm) =>
   (Object.keys(form) as Field[]).filter((field) => String(form[field]) !== String(saved[field]))
@@ -70,6 +77,7 @@ export const rebase = (form: SettingsForm, before: SettingsForm, newer: Settings
 function valueOf(form: SettingsForm, field: Field) {
   const value = form[field]
   if (typeof value !== 'string') return value
+  if (field === MAX_TOTAL) return readPositiveMoney(value, form.currency)
   if (NUMBERS.includes(field)) return Number(value)
   return LISTS.includes(field) ? value.split(/[\s,;]+/).filter(Boolean) : value.trim()
 }
@@ -77,7 +85,9 @@ function valueOf(form: SettingsForm, field: Field) {
 /** Only the changed fields, so that the others keep following their defaults. */
 export function inputOf(form: SettingsForm, saved: SettingsForm): SettingsInput {
   const input: Record<string, unknown> = {}
-  for (const field of changedFields(form, saved)) {
+  // The maximum is in the shop's currency, and follows a change of it.
+  const following: Field[] = form.currency !== saved.currency && form[MAX_TOTAL] ? [MAX_TOTAL] : []
+  for (const field of [...changedFields(form, saved), ...following]) {
     const [outer = '', inner] = field.split('.')
     const value = valueOf(form, field)
     input[outer] = inner ? { ...(input[outer] as object | undefined), [inner]: value } : value
@@ -93,6 +103,7 @@ export function problemsOf(form: SettingsForm): { name: Field; problem: string }
     ['name', 'name', form.name.trim() === ''],
     ['accentColor', 'color', form.accentColor.trim() !== '' && !isColor(form.accentColor)],
     ['bankTransfer.instructions', 'instructions', form['bankTransfer.enabled'] && form['bankTransfer.instructions'].trim() === ''],
+    [MAX_TOTAL, 'maxTotal', form[MAX_TOTAL].trim() !== '' && !valueOf(form, MAX_TOTAL)],
     // The server's error for a field named `days` would be shown with the limits of a bank transfer.
     ['returns.days', 'returnDays', Number(form['returns.days']) > MAX_RETURN_DAYS],
     ...NUMBERS.map((field): [Field, string, boolean] => [field, 'number', !/^\d{1,9}$/.test(String(form[field]).trim())]),

@@ -4,14 +4,14 @@ import ActionErrors from '@/ui/ActionErrors.vue'
 import { useConnectionTest } from './useSetup'
 import type { ExternalService } from './useSetup'
 
-defineProps<{ service: ExternalService }>()
+const props = defineProps<{ service: ExternalService }>()
 const { user } = useSession()
-const { run, result, userErrors, fault, pending } = useConnectionTest()
+const { run, result, userErrors, fault, pending } = useConnectionTest(props.service)
 </script>
 
 <template>
   <div class="space-y-2">
-    <UButton color="neutral" variant="outline" :loading="pending" @click="run(service)">
+    <UButton color="neutral" variant="outline" :loading="pending" @click="run()">
       {{ $t(`consoleSetup.connection.${service}.action`) }}
     </UButton>
     <p role="status" class="text-sm [overflow-wrap:anywhere]" :class="result?.failure ? 'text-error' : 'text-success'">

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useShop } from '@/shop/useShop'
@@ -14,6 +14,7 @@ import { useMayOpen } from '../parts/useMayOpen'
 import ConnectionTest from './ConnectionTest.vue'
 import LiveDialog from './LiveDialog.vue'
 import OwnAdminNotice from './OwnAdminNotice.vue'
+import ProviderStatus from './ProviderStatus.vue'
 import RemoveDemoDialog from './RemoveDemoDialog.vue'
 import { useSetup } from './useSetup'
 
@@ -39,12 +40,6 @@ function stateOf(done: boolean | null) {
   if (done) return { text: t('consoleSetup.state.done'), icon: 'i-lucide-check', tone: 'good' } as const
   return { text: t('consoleSetup.state.open'), icon: 'i-lucide-circle', tone: 'quiet' } as const
 }
-
-const stripeNotes = computed(() => {
-  const stripe = setup.value?.stripe
-  if (!stripe) return setup.value?.warnings.some(({ code }) => code === 'INCOMPLETE') ? [] : ['missing']
-  return [stripe.liveKey ? 'liveKey' : 'testKey', ...(stripe.webhookSecret ? [] : ['noWebhook']), ...(stripe.shopUrl ? [] : ['noShopUrl'])]
-})
 
 const dialog = ref<'live' | 'test' | 'demo' | null>(null)
 
@@ -85,8 +80,8 @@ function finish() {
           {{ $t('consoleSetup.remoteImages', { n: number(setup.remoteImages) }, setup.remoteImages) }}
         </p>
         <template v-else-if="kind === 'PAYMENTS'">
-          <p v-for="note in stripeNotes" :key="note" class="text-sm text-toned">{{ $t(`consoleSetup.stripe.${note}`) }}</p>
-          <ConnectionTest v-if="setup.stripe && can('SETTINGS_WRITE')" service="STRIPE" />
+          <ProviderStatus :setup="setup" provider="stripe" />
+          <ProviderStatus :setup="setup" provider="paypal" />
         </template>
         <template v-else-if="kind === 'EMAIL' && done !== null">
           <p class="text-sm text-toned">{{ $t(`consoleSetup.smtp.${done ? 'set' : 'missing'}`) }}</p>

@@ -17,6 +17,11 @@ export const SetupQuery = graphql(`
         webhookSecret
         shopUrl
       }
+      paypal {
+        live
+        webhookId
+        shopUrl
+      }
       remoteImages
       hasDemoData
       callerIsDemo
@@ -28,6 +33,21 @@ export const SetupQuery = graphql(`
 export const TestConnectionMutation = graphql(`
   mutation TestConnection($input: TestConnectionInput!) {
     testConnection(input: $input) {
+      test {
+        failure
+      }
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const TestPayPalConnectionMutation = graphql(`
+  mutation TestPayPalConnection {
+    testPayPalConnection {
       test {
         failure
       }

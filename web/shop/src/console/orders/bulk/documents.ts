@@ -5,11 +5,11 @@ import { PackingSlipFields } from '../../afterSale/documents'
 export const MatchingOrdersQuery = graphql(`
   query MatchingOrders(
     $after: String, $view: OrderView, $status: OrderStatus, $q: String, $from: DateTime, $to: DateTime,
-    $paymentStatus: OrderPaymentStatus, $fulfillmentStatus: FulfillmentStatus, $tag: String, $test: Boolean
+    $paymentStatus: OrderPaymentStatus, $fulfillmentStatus: FulfillmentStatus, $tag: String, $test: Boolean, $balanceDue: Boolean
   ) {
     orders(
       first: 100, after: $after, view: $view, status: $status, q: $q, from: $from, to: $to,
-      paymentStatus: $paymentStatus, fulfillmentStatus: $fulfillmentStatus, tag: $tag, test: $test
+      paymentStatus: $paymentStatus, fulfillmentStatus: $fulfillmentStatus, tag: $tag, test: $test, balanceDue: $balanceDue
     ) {
       edges {
         node {
@@ -28,11 +28,11 @@ export const OrderExportQuery = graphql(
   `
     query OrderExport(
       $after: String, $view: OrderView, $status: OrderStatus, $q: String, $from: DateTime, $to: DateTime,
-      $paymentStatus: OrderPaymentStatus, $fulfillmentStatus: FulfillmentStatus, $tag: String, $test: Boolean
+      $paymentStatus: OrderPaymentStatus, $fulfillmentStatus: FulfillmentStatus, $tag: String, $test: Boolean, $balanceDue: Boolean
     ) {
       orders(
         first: 100, after: $after, view: $view, status: $status, q: $q, from: $from, to: $to,
-        paymentStatus: $paymentStatus, fulfillmentStatus: $fulfillmentStatus, tag: $tag, test: $test
+        paymentStatus: $paymentStatus, fulfillmentStatus: $fulfillmentStatus, tag: $tag, test: $test, balanceDue: $balanceDue
       ) {
         edges {
           node {
@@ -124,6 +124,11 @@ export const OrdersToShipQuery = graphql(
         test
         fulfillmentStatus
         addressStamp
+        paymentMethod
+        balanceDue {
+          amount
+          currencyCode
+        }
         customerRecord {
           id
           email

@@ -6,11 +6,16 @@ const mug = { name: 'Mug', sku: 'MUG', unshippedQuantity: 2, requiresShipping: t
 const custom = { ...mug, name: 'Gift box', sku: null, product: null }
 const download = { ...custom, requiresShipping: false }
 const order = (changes: object) =>
-  ({ status: 'CONFIRMED', fulfillmentStatus: 'UNFULFILLED', shippingAddress: {}, items: [mug], ...changes }) as unknown as OrderToShip
+  ({ status: 'CONFIRMED', fulfillmentStatus: 'UNFULFILLED', balanceDue: { amount: '0.00' }, shippingAddress: {}, items: [mug], ...changes }) as unknown as OrderToShip
 
 it('a label has the weight of the unshipped units, or none if one is unknown', () => {
-  expect(labelRow(order({ items: [mug, download, { ...custom, unshippedQuantity: 0 }] }), 'de-DE').slice(-2)).toEqual(['1,250', '1250'])
-  expect(labelRow(order({ items: [mug, custom] }), 'en-GB').slice(-2)).toEqual(['', ''])
+  expect(labelRow(order({ items: [mug, download, { ...custom, unshippedQuantity: 0 }] }), 'de-DE').slice(-3, -1)).toEqual(['1,250', '1250'])
+  expect(labelRow(order({ items: [mug, custom] }), 'en-GB').slice(-3, -1)).toEqual(['', ''])
+})
+
+it('a label has the balance only for cash on delivery', () => {
+  const orders = ['cash_on_delivery', 'hosted'].map((paymentMethod) => order({ paymentMethod, balanceDue: { amount: '12.50' } }))
+  expect(orders.map((it) => labelRow(it, 'de-DE').at(-1))).toEqual(['12,50', ''])
 })
 
 it('unpaid orders, pickups and downloads get no label', () => {

@@ -1,6 +1,6 @@
 import type { ResultOf } from '@/graphql/tada'
 import { csvDecimal } from '../../parts/csv'
-import { flagsOf, isShippable } from '../outcomes'
+import { isShippable, isToCollect, shippingFlagsOf } from '../outcomes'
 import type { OrdersToShipQuery } from './documents'
 import { ADDRESS_COLUMNS, addressCells } from './orderFile'
 
@@ -16,7 +16,7 @@ export const isToPack = (item: Units) => item.requiresShipping && item.unshipped
 /** Why an order cannot be shipped in bulk. One that needs a review is shipped from its own page. */
 export function whyNotShipped(order: OrderToShip, shop: { live: boolean }) {
   if (!isShippable(order)) return 'NOT_SHIPPABLE'
-  return flagsOf(order).length > 0 || (order.test && shop.live) ? 'NEEDS_REVIEW' : null
+  return shippingFlagsOf(order).length > 0 || (order.test && shop.live) ? 'NEEDS_REVIEW' : null
 }
 
 export function whyNoLabel(order: OrderToShip) {
@@ -31,12 +31,13 @@ export function weightGrams({ items }: OrderToShip) {
   return Number.isNaN(grams) ? null : grams
 }
 
-export const LABEL_COLUMNS = ['order_number', ...ADDRESS_COLUMNS, 'email', 'weight_kg', 'weight_g']
+export const LABEL_COLUMNS = ['order_number', ...ADDRESS_COLUMNS, 'email', 'weight_kg', 'weight_g', 'cash_on_delivery']
 
 export function labelRow(order: OrderToShip, region: string) {
   const grams = weightGrams(order)
   const weights = grams === null ? ['', ''] : [csvDecimal((grams / 1000).toFixed(3), region), String(grams)]
-  return [order.number, ...addressCells(order.shippingAddress), order.customerRecord?.email ?? '', ...weights]
+  const toCollect = isToCollect(order) ? csvDecimal(order.balanceDue.amount, region) : ''
+  return [order.number, ...addressCells(order.shippingAddress), order.customerRecord?.email ?? '', ...weights, toCollect]
 }
 
 export interface PickedOrder {

@@ -1,0 +1,130 @@
+<script setup lang="ts">
+import { computed, ref, shallowRef } from 'vue'
+import { useAction } from '@/graphql/useAction'
+import FaultNotice from '@/ui/FaultNotice.vue'
+import { isZero } from '@/ui/money'
+import MoneyText from '@/ui/MoneyText.vue'
+import DestinationSelect from '../afterSale/DestinationSelect.vue'
+import type { Destination } from '../afterSale/payout'
+import PayoutNote from '../afterSale/PayoutNote.vue'
+import { useFinish } from '../afterSale/useFinish'
+import { usePreview } from '../afterSale/usePreview'
+import type { DraftProduct } from '../drafts/draftForm'
+import ProductSummary from '../drafts/ProductSummary.vue'
+import { useProductSearch } from '../drafts/useDrafts'
+import { isPaidDirectly } from '../orders/outcomes'
+import type { ConsoleOrder } from '../orders/useOrders'
+import ActionDialog from '../parts/ActionDialog.vue'
+import SearchPicker from '../parts/SearchPicker.vue'
+import { useReading } from '../parts/useReading'
+import type { ConsoleReturn } from '../returns/steps'
+import { EditOrderMutation, OrderEditPreviewQuery } from './documents'
+import { changesOf, quantityOf, rowsOf, withUnits } from './editForm'
+import type { Row } from './editForm'
+import EditLines from './EditLines.vue'
+import EditRow from './EditRow.vue'
+
+/** Edits an order's unshipped units, or exchanges those of a return (`request`), at the difference that its preview shows. */
+const props = defineProps<{ order: ConsoleOrder; request?: ConsoleReturn }>()
+const emit = defineEmits<{ tried: []; close: [] }>()
+
+const finish = useFinish(emit)
+const read = useReading()
+const { run, pending, userErrors, fault: actionFault } = useAction(EditOrderMutation)
+const mode = props.request ? 'exchange' : 'edit'
+
+// Read once, so that a retry after a lost response is the same request.
+const returned = props.request ? rowsOf(props.order.items, props.request) : []
+const rows = shallowRef(props.request ? [] : rowsOf(props.order.items))
+const destination = ref<Destination>('')
+const notifyCustomer = ref(true)
+
+const search = ref('')
+const { products, error: searchFault, fetching } = useProductSearch(search)
+
+const edit = computed(() => {
+  const changes = changesOf(rows.value)
+  return changes && { orderId: props.order.id, returnId: props.request?.id, ...changes }
+})
+const { preview, errors, fault, loading, reload } = usePreview(
+  () => edit.value,
+  async (input) => (await read(OrderEditPreviewQuery, { input })).orderEditPreview,
+)
+const refunds = computed(() => preview.value !== null && !isZero(preview.value.refund.amount))
+
+function change(changed: Row[]) {
+  rows.value = changed
+  userErrors.value = []
+}
+
+const add = (product: DraftProduct, quantity: number) => change(withUnits(rows.value, product, quantity))
+const type = (row: Row, typed: string) => change(rows.value.map((it) => (it === row ? { ...row, typed } : it)))
+const remove = (row: Row) => (row.item ? type(row, '0') : change(rows.value.filter((it) => it !== row)))
+
+function swap(row: Row, variant: DraftProduct) {
+  remove(row)
+  add(variant, quantityOf(row) ?? row.before)
+}
+
+async function confirm() {
+  if (!edit.value || !preview.value) return
+  const { amount, currencyCode } = preview.value.difference
+  const payload = await run({
+    ...edit.value,
+    expectedDifference: { amount, currencyCode },
+    destination: (refunds.value && destination.value) || null,
+    recordLater: isPaidDirectly(props.order),
+    notifyCustomer: notifyCustomer.value,
+  })
+  if (userErrors.value.length > 0) void reload()
+  finish(payload, `consoleEdits.${mode}.done`)
+}
+</script>
+
+<template>
+  <ActionDialog
+    open
+    wide
+    :title="$t(`consoleEdits.${mode}.title`, { number: (request ?? order).number })"
+    :text="$t(`consoleEdits.${mode}.text`)"
+    :confirm="$t(`consoleEdits.${mode}.confirm`)"
+    :disabled="!preview"
+    :pending="pending"
+    :errors="errors.length > 0 ? errors : userErrors"
+    :fault="actionFault"
+    @update:open="emit('close')"
+    @confirm="confirm"
+  >
+    <SearchPicker
+      v-slot="{ item }"
+      v-model:search="search"
+      name="add"
+      :label="$t('consoleDrafts.addProduct')"
+      :placeholder="$t('consoleDrafts.productHint')"
+      :items="products.filter(({ giftCard }) => !giftCard)"
+      :fetching="fetching"
+      :fault="searchFault"
+      @pick="add($event, 1)"
+    >
+      <ProductSummary :product="item" />
+    </SearchPicker>
+    <div v-if="returned.length + rows.length > 0" class="divide-y divide-(--ui-border-muted) border-y border-default">
+      <EditRow v-for="row in returned" :key="row.key" :row="row" returned @swap="add($event, row.before)" />
+      <EditRow v-for="row in rows" :key="row.key" :row="row" @type="type(row, $event)" @remove="remove(row)" @swap="swap(row, $event)" />
+    </div>
+    <FaultNotice v-if="fault" :fault="fault" @retry="reload" />
+    <div v-else-if="errors.length === 0" role="status" class="min-h-28 space-y-2 rounded bg-muted p-3 text-sm">
+      <template v-if="preview">
+        <EditLines :edit="preview" />
+        <p class="flex justify-between gap-4 font-semibold text-highlighted">
+          {{ $t(`consoleEdits.${refunds ? 'refund' : 'due'}`) }}
+          <MoneyText :value="refunds ? preview.refund : preview.balanceDue" class="figures" />
+        </p>
+        <PayoutNote :order="order" :amount="preview.refund" :destination="destination" />
+      </template>
+      <p v-else>{{ $t(loading ? 'consoleAfterSale.preview.loading' : `consoleEdits.${mode}.empty`) }}</p>
+    </div>
+    <DestinationSelect v-if="refunds" v-model="destination" :order="order" />
+    <UCheckbox v-model="notifyCustomer" :label="$t('consoleEdits.notify')" :description="$t('consoleEdits.notifyText')" />
+  </ActionDialog>
+</template>

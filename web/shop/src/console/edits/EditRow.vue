@@ -1,0 +1,76 @@
+<script setup lang="ts">
+import { computed, ref, useTemplateRef } from 'vue'
+import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
+import MetadataList from '@/ui/MetadataList.vue'
+import MoneyText from '@/ui/MoneyText.vue'
+import ProductImage from '@/ui/ProductImage.vue'
+import { isShort } from '../drafts/draftForm'
+import type { DraftProduct } from '../drafts/draftForm'
+import ProductSummary from '../drafts/ProductSummary.vue'
+import IconButton from '../parts/IconButton.vue'
+import { quantityOf } from './editForm'
+import type { Row } from './editForm'
+import VariantChoice from './VariantChoice.vue'
+
+/** A line of an edit. The quantity of a `returned` line is fixed. */
+const props = defineProps<{ row: Row; returned?: boolean }>()
+const emit = defineEmits<{ type: [quantity: string]; remove: []; swap: [variant: DraftProduct] }>()
+
+const catalogLanguage = useCatalogLanguage()
+const group = useTemplateRef('group')
+const isSwapping = ref(false)
+const quantity = computed(() => quantityOf(props.row))
+const isRemoved = computed(() => props.row.before > 0 && quantity.value === 0)
+const swappable = computed(() => {
+  const { product, giftCard } = props.row.item ?? {}
+  return product && !giftCard && quantity.value && (props.returned || product.options.length > 0) ? product : null
+})
+
+function swap(variant: DraftProduct) {
+  isSwapping.value = false
+  group.value?.focus()
+  emit('swap', variant)
+}
+</script>
+
+<template>
+  <div ref="group" role="group" tabindex="-1" :aria-label="row.name" class="flex flex-wrap items-center justify-end gap-2 py-2.5 text-sm">
+    <ProductSummary v-if="row.product" :product="row.product" class="flex-1 basis-64" />
+    <div v-else-if="row.item" class="flex flex-1 basis-64 items-center gap-3">
+      <ProductImage :src="row.item.product?.imageUrl" class="size-11 shrink-0 rounded" />
+      <div class="min-w-0 wrap-anywhere">
+        <p :lang="catalogLanguage" class="font-medium" :class="isRemoved ? 'text-muted line-through' : 'text-highlighted'">{{ row.name }}</p>
+        <p class="text-toned">
+          {{ $t(`consoleAfterSale.units.${returned ? 'returned' : 'unshipped'}`, { n: row.before }) }} · <MoneyText :value="row.item.unitPrice" />
+        </p>
+        <MetadataList :entries="row.item.metadata" />
+      </div>
+    </div>
+    <UButton v-if="swappable" color="neutral" variant="outline" icon="i-lucide-arrow-left-right" :aria-expanded="isSwapping" @click="isSwapping = !isSwapping">
+      {{ $t(`consoleEdits.${returned ? 'replace' : 'swap'}`) }}
+    </UButton>
+    <template v-if="!returned">
+      <!-- Enter would save the edit, which cannot be undone. -->
+      <UInput
+        :model-value="row.typed"
+        type="number"
+        min="0"
+        :max="row.max"
+        :aria-label="$t('consoleAfterSale.picker.quantity', { name: row.name })"
+        class="w-20"
+        @update:model-value="emit('type', String($event ?? ''))"
+        @keydown.enter.prevent
+      />
+      <IconButton
+        :icon="isRemoved ? 'i-lucide-undo-2' : 'i-lucide-x'"
+        :label="$t(isRemoved ? 'consoleEdits.keep' : 'consoleDrafts.remove', { name: row.name })"
+        @click="isRemoved ? emit('type', String(row.before)) : emit('remove')"
+      />
+    </template>
+    <p v-if="quantity === null" role="alert" class="w-full text-error">{{ $t('consoleAfterSale.picker.invalid', { n: row.max }) }}</p>
+    <p v-else-if="row.product && isShort({ product: row.product, quantity })" role="alert" class="w-full text-warning">
+      {{ $t('consoleEdits.short', { n: row.product.stockQuantity }) }}
+    </p>
+    <VariantChoice v-if="swappable && isSwapping" :product-id="swappable.id" :with-same="returned" @pick="swap" />
+  </div>
+</template>

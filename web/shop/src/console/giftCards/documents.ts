@@ -1,0 +1,120 @@
+import { graphql } from '@/graphql/tada'
+
+export const GiftCardFields = graphql(`
+  fragment ConsoleGiftCardFields on GiftCard @_unmask {
+    id
+    lastCharacters
+    disabled
+    test
+    source
+    orderId
+    note
+    createdAt
+    amount {
+      amount
+      currencyCode
+    }
+    balance {
+      amount
+      currencyCode
+    }
+  }
+`)
+
+export const GiftCardsQuery = graphql(
+  `
+    query ConsoleGiftCards($after: String, $search: String) {
+      giftCards(first: 25, after: $after, search: $search) {
+        edges {
+          node {
+            ...ConsoleGiftCardFields
+          }
+        }
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+      }
+    }
+  `,
+  [GiftCardFields],
+)
+
+export const GiftCardQuery = graphql(
+  `
+    query ConsoleGiftCard($id: ID!) {
+      giftCard(id: $id) {
+        ...ConsoleGiftCardFields
+        transactions {
+          kind
+          orderId
+          createdAt
+          amount {
+            amount
+            currencyCode
+          }
+        }
+      }
+    }
+  `,
+  [GiftCardFields],
+)
+
+export const OrderGiftCardsQuery = graphql(
+  `
+    query ConsoleOrderGiftCards($id: ID!) {
+      order(id: $id) {
+        id
+        giftCards {
+          ...ConsoleGiftCardFields
+        }
+      }
+    }
+  `,
+  [GiftCardFields],
+)
+
+export const CreateGiftCardMutation = graphql(`
+  mutation CreateGiftCard($input: CreateGiftCardInput!) {
+    createGiftCard(input: $input) {
+      giftCard {
+        id
+      }
+      code
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const UpdateGiftCardMutation = graphql(`
+  mutation UpdateGiftCard($input: UpdateGiftCardInput!) {
+    updateGiftCard(input: $input) {
+      giftCard {
+        id
+        disabled
+        note
+      }
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const SendGiftCardMutation = graphql(`
+  mutation SendGiftCard($input: SendGiftCardInput!) {
+    sendGiftCard(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
