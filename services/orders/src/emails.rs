@@ -6,6 +6,7 @@ mod images;
 mod legal;
 mod sources;
 
+use events::GiftCardIssued;
 use events::payment_method::BANK_TRANSFER;
 use mail::Mail;
 use serde_json::json;
@@ -19,8 +20,12 @@ const CONFIRMED: &str = "order_confirmed";
 const CANCELLED: &str = "order_cancelled";
 const INSTRUCTIONS: &str = "order_bank_transfer";
 const PAYMENT_LINK: &str = "order_payment_link";
+const PROCESSING: &str = "order_payment_processing";
+const EXPIRED: &str = "order_expired";
 const FAILED: &str = "order_failed";
 const STAFF: &str = "staff_new_order";
+/// Template of the email with a gift card's code.
+pub const GIFT_CARD: &str = "gift_card";
 
 /// Returns the emails for a saga command, to the shopper and to staff. `saga` is still in the state before the command.
 pub fn for_command(saga: &Stored, command: &Command, shop: &Shop) -> Vec<Mail> {
@@ -37,16 +42,25 @@ pub fn for_command(saga: &Stored, command: &Command, shop: &Shop) -> Vec<Mail> {
     emails
 }
 
+/// Returns the email with a gift card that an order bought or got as store credit.
+pub fn for_gift_card(saga: &Stored, issued: &GiftCardIssued, shop: &Shop) -> Mail {
+    let data = json!({ "order_id": saga.order_id, "gift_card_id": issued.gift_card_id });
+    Mail::new(GIFT_CARD, issued.gift_card_id.uuid(), saga.snapshot.user_id, shop.language(saga.snapshot.language), data)
+}
+
+fn about(template: &'static str, saga: &Stored, shop: &Shop) -> Mail {
+    let language = shop.language(saga.snapshot.language);
+    Mail::new(template, saga.order_id.uuid(), saga.snapshot.user_id, language, json!({ "order_id": saga.order_id }))
+}
+
 /// Failure and cancellation emails are sent only after all compensations complete.
 fn to_shopper(saga: &Stored, command: &Command, shop: &Shop, is_transfer: bool) -> Option<Mail> {
-    let email = |template: &'static str| {
-        let language = shop.language(saga.snapshot.language);
-        Mail::new(template, saga.order_id.uuid(), saga.snapshot.user_id, language, json!({ "order_id": saga.order_id }))
-    };
+    let email = |template| about(template, saga, shop);
     let is_by_staff = saga.snapshot.is_by_staff();
     match command {
         Command::RequestPayment if is_transfer => Some(email(INSTRUCTIONS)),
         Command::RequestPayment => (is_by_staff && saga.snapshot.waits_for_shopper()).then(|| email(PAYMENT_LINK)),
+        Command::ExtendReservation => Some(email(PROCESSING)),
         Command::Confirm => Some(email(CONFIRMED)),
         Command::EndCancelled => {
             let mut cancelled = email(CANCELLED);
@@ -56,12 +70,16 @@ fn to_shopper(saga: &Stored, command: &Command, shop: &Shop, is_transfer: bool) 
         }
         // Only this transition knows the cause. The shared id keeps the failure email from being queued as well.
         Command::Fail => has_expired_unpaid(saga).then(|| Mail {
-            template: "order_expired",
+            template: EXPIRED,
             data: json!({ "order_id": saga.order_id, "by_staff": is_by_staff }),
             ..email(FAILED)
         }),
-        // Staff see a failure at once, and the customer has no cart to return to.
-        Command::RollBack => (!is_by_staff).then(|| email(FAILED)),
+        // Staff see the failure of an order that they enter at once, unless its payment is declined later.
+        Command::RollBack if is_by_staff => {
+            let is_declined = saga.failure.as_ref().is_some_and(|failure| failure.code == "PAYMENT_DECLINED");
+            is_declined.then(|| Mail { data: json!({ "order_id": saga.order_id, "by_staff": true }), ..email(FAILED) })
+        }
+        Command::RollBack => Some(email(FAILED)),
         // Each parcel has its own email.
         Command::Place | Command::Ask(_) | Command::Ship | Command::Deliver => None,
     }

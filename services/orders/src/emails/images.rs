@@ -15,8 +15,16 @@ use tokio::time::timeout;
 /// How long an email waits for the products service.
 const TIMEOUT: Duration = Duration::from_secs(2);
 /// The lists in template data whose entries name a line item, by `item_id` or `id`.
-const LISTS: [&str; 6] =
-    ["/order/items", "/parcel/items", "/to_come", "/refund/items", "/refund/cancelled", "/return/items"];
+const LISTS: [&str; 8] = [
+    "/order/items",
+    "/parcel/items",
+    "/to_come",
+    "/refund/items",
+    "/refund/cancelled",
+    "/return/items",
+    "/edit/added",
+    "/edit/removed",
+];
 
 type Urls = Arc<HashMap<ProductId, String>>;
 

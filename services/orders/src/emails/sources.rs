@@ -6,10 +6,12 @@ use async_trait::async_trait;
 use cart_client::pages::PagesApi;
 use chrono::Utc;
 use database::Batcher;
-use events::{Money, OrderId, UserId};
+use events::{Money, OrderId, UserId, payment_method};
 use mail::{Attachment, Due, Mailer, Recipient, Recipients};
 use orders_client::{Order, PaymentMethodKind};
 use payments_client::PaymentsApi;
+use payments_client::accounts::account_of;
+use payments_client::hosted::MANUAL_PROVIDER;
 use products_client::ProductsApi;
 use serde_json::{Value, json};
 use service::{Caller, Error, TokenKeys};
@@ -18,7 +20,9 @@ use users_client::User;
 
 use super::images::Images;
 use super::legal::LegalTexts;
-use super::{CANCELLED, CONFIRMED, INSTRUCTIONS, PAYMENT_LINK, STAFF, carriers};
+use super::{
+    CANCELLED, CONFIRMED, EXPIRED, FAILED, GIFT_CARD, INSTRUCTIONS, PAYMENT_LINK, PROCESSING, STAFF, carriers,
+};
 use crate::links::{self, Links};
 use crate::{Orders, SERVICE};
 
@@ -42,7 +46,9 @@ impl Sources {
             crate::returns::emails::add_data(&self.orders, email, &mut data).await?;
             return Ok(Some(data));
         }
-        if [INSTRUCTIONS, PAYMENT_LINK].contains(&email.template.as_str()) && !order.awaiting_payment {
+        if [INSTRUCTIONS, PAYMENT_LINK].contains(&email.template.as_str()) && !order.awaiting_payment
+            || email.template == PROCESSING && !order.payment_processing
+        {
             // Paid or cancelled in the meantime.
             return Ok(None);
         }
@@ -52,8 +58,11 @@ impl Sources {
         let was_paid = email.data["was_paid"].as_bool().unwrap_or(true);
         let mut data =
             json!({ "number": order.number_or_short(), "order_path": path, "was_paid": was_paid, "order": order });
-        if email.template == CANCELLED {
-            data["refund_due"] = json!(self.refund_due(order).await?);
+        if [CANCELLED, EXPIRED, FAILED].contains(&email.template.as_str()) {
+            self.add_repayment(order, &mut data).await?;
+        }
+        if order.balance_due.is_some() {
+            data["transfer"] = json!({ "instructions": self.orders.config.shop.get().bank_transfer.instructions });
         }
         data["test"] = json!(order.test);
         data["by_staff"] = json!(email.data["by_staff"] == true);
@@ -65,13 +74,35 @@ impl Sources {
         crate::fulfillments::email_data(&self.orders, email, order, data).await
     }
 
-    /// Returns what staff still have to send back of a bank transfer. The order's own ledger can lag behind this.
-    async fn refund_due(&self, order: &Order) -> Result<Option<Money>, Error> {
-        if order.payment_method_kind != PaymentMethodKind::BankTransfer {
-            return Ok(None);
+    /// Adds where the money of an ended order goes. The order's own ledger can lag behind this.
+    async fn add_repayment(&self, order: &Order, data: &mut Value) -> Result<(), Error> {
+        data["refund_due"] = Value::Null;
+        let is_split = order.gift_card_total.is_some()
+            || order.edited
+            || order.has_store_credit
+            || payment_method::is_pay_later(order.payment_method_name());
+        if !is_split && order.payment_method_kind != PaymentMethodKind::BankTransfer {
+            return Ok(());
         }
-        let caller = Caller::of_service(SERVICE, &self.keys)?;
-        Ok(self.payments.payments_of_orders(&caller, &[order.id]).await?.pop().and_then(|payment| payment.refund_due))
+        let payments = self.payments.payments_of_orders(&Caller::of_service(SERVICE, &self.keys)?, &[order.id]).await?;
+        if !is_split && account_of(&payments).is_none() {
+            data["refund_due"] = json!(payments.first().and_then(|payment| payment.refund_due));
+            return Ok(());
+        }
+        // An expiry is emailed before its refunds are requested.
+        let (mut by_hand, mut gift_cards, mut online) = (0, false, false);
+        for payment in payments.iter().filter(|payment| payment.processing || !payment.captured.is_zero()) {
+            match payment.provider.as_str() {
+                MANUAL_PROVIDER => by_hand += payment.captured.minor() - payment.refunded.minor(),
+                payment_method::GIFT_CARD => gift_cards = true,
+                _ => online = true,
+            }
+        }
+        if by_hand > 0 {
+            data["refund_due"] = json!(Money::from_minor(by_hand, order.total.currency()).map_err(Error::internal)?);
+        }
+        data["repayment"] = json!({ "gift_cards": gift_cards, "online": online });
+        Ok(())
     }
 }
 
@@ -85,6 +116,9 @@ impl Recipients for Sources {
         // The emails of a form carry their own data, and may name no order.
         if email.data["withdrawal"].is_object() || email.data["form"].is_object() {
             return Ok(Some(email.data.clone()));
+        }
+        if email.template == GIFT_CARD {
+            return self.orders.gift_card_email(email).await;
         }
         let id: OrderId = serde_json::from_value(email.data["order_id"].clone()).map_err(Error::internal)?;
         let Some(order) = self.orders.by_id.find(id).await? else { return Ok(None) };

@@ -181,6 +181,27 @@ async fn the_note_is_emailed_only_once_the_order_is_paid() {
     assert!(server.next_email().await.text.contains("Our IBAN has changed"));
 }
 
+#[tokio::test]
+async fn a_cash_order_is_asked_for_its_balance_and_gets_no_copy_of_its_note() {
+    let (shop, _payments, mut server) = shop_with_delivery().await;
+    let mut it = crate::prices::discounted(&shop, "10", "4.90");
+    it.0.payment_method = events::payment_method::CASH_ON_DELIVERY.to_owned();
+    it.0.customer_note = Some("Our IBAN has changed".to_owned());
+    let accepted = events::PaymentProcessed {
+        order_id: it.id(),
+        payment_id: events::PaymentId::new(),
+        amount: events::Money::zero(it.0.total.currency()),
+        balance_due: Some(it.0.total),
+        test: false,
+    };
+    for event in [it.initiated(), it.reserved(), events::Draft::new(&accepted, 1, it.0.correlation_id, "payments")] {
+        shop.deliver_events(vec![event]).await;
+    }
+    let text = server.next_email().await.text;
+    assert!(text.contains("Please pay €43.12 on delivery."), "{text}");
+    assert!(!text.contains("received your payment") && !text.contains("has changed"), "{text}");
+}
+
 #[test]
 fn every_template_renders_its_examples() {
     let env = service::Env::map([

@@ -1,0 +1,46 @@
+//! A gift card from its purchase to its emails and its use.
+
+use serde_json::json;
+use service::Role;
+use testkit::MailServer;
+
+use crate::chaos::mixed::checkout_input;
+use crate::support::drafts::eur;
+use crate::support::{Shop, Transport};
+
+/// Returns the text of the next email that contains `wanted`.
+async fn email_with(mail: &mut MailServer, wanted: &str) -> String {
+    loop {
+        let text = mail.next_email().await.text;
+        if text.contains(wanted) {
+            return text;
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_bought_gift_card_is_emailed_pays_an_order_and_can_be_sent_again() {
+    let mut mail = MailServer::start().await;
+    let settings = [("SMTP_URL", mail.url()), ("MAIL_FROM", "orders@shop.test"), ("SHOP_URL", "https://shop.test")];
+    let shop = Shop::in_processes_with(Transport::Postgres, &settings).await;
+    let (admin, guest) = (shop.client().signed_in(Role::Admin), shop.client().as_guest("ines@reader.test").await);
+    let card = json!({"name": "Gift card", "sku": "GIFT", "price": eur("25.00"), "stockQuantity": 5,
+        "taxClass": "prost-gift-card"});
+    let card = admin.mutate("CreateProduct", "product { id }", card).await;
+    guest.checkout(&guest.cart_with(card["product"]["id"].as_str().expect("an id"), 1).await, "pm_card_visa").await;
+    let text = email_with(&mut mail, "Code: ").await;
+    assert!(text.contains("Balance: €25.00") && !text.contains("#token="), "{text}");
+    let code = text.lines().find_map(|line| line.strip_prefix("Code: ")).expect("a code");
+
+    let cart = json!(guest.cart_with(&admin.create_product("Ceylon", "10.00", 9).await, 1).await);
+    let order = guest.mutate("Checkout", "order { id }", checkout_input(&cart, "none", &[&json!(code)])).await;
+    email_with(&mut mail, "Paid with gift card: €10.00").await;
+
+    let cards = admin.graphql("{ giftCards(first: 1) { edges { node { id } } } }", json!({})).await;
+    let send = json!({"id": cards["giftCards"]["edges"][0]["node"]["id"], "email": "mira@reader.test"});
+    admin.mutate("SendGiftCard", "", send).await;
+    assert!(email_with(&mut mail, code).await.contains("Balance: €15.00"));
+
+    guest.mutate("CancelOrder", "", json!({"id": order["order"]["id"]})).await;
+    email_with(&mut mail, "goes back to that card").await;
+}

@@ -1,0 +1,77 @@
+//! Delivery of gift card codes: by email, and on the page of the order that has the card.
+
+use std::fmt;
+
+use events::{GiftCardId, Language, OrderId};
+use garde::Validate;
+use serde::{Deserialize, Serialize};
+use service::{Caller, Error};
+use utoipa::ToSchema;
+
+use crate::OrdersClient;
+
+/// Operations that hand out a gift card's code.
+#[service::api(client = OrdersClient)]
+pub trait OrderGiftCardsApi: Send + Sync {
+    /// Email a gift card's code and balance ({access}).
+    #[post("/gift-card-emails/{id}", staff(RefundsWrite), errors(409 = "`no_mail` or `gift_card_disabled`"))]
+    async fn send_gift_card(&self, caller: &Caller, id: GiftCardId, input: SendGiftCard) -> Result<(), Error>;
+
+    /// Get the code of a gift card that an order bought or got as store credit. For its customer, or with its link's token.
+    #[post("/orders/{id}/gift-card-code", public, ignores_key, errors(409 = "`gift_card_disabled`"))]
+    async fn reveal_gift_card(
+        &self,
+        caller: &Caller,
+        id: OrderId,
+        input: RevealGiftCard,
+    ) -> Result<RevealedGiftCard, Error>;
+}
+
+/// Request to email a gift card.
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct SendGiftCard {
+    /// The recipient's address.
+    #[garde(custom(is_address))]
+    #[schema(max_length = 254, example = "ines@example.com")]
+    pub email: String,
+    /// Language of the email. Defaults to the shop's.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub language: Option<Language>,
+}
+
+fn is_address(text: &str, (): &()) -> garde::Result {
+    service::email_address::parse(text).map(drop).map_err(|error| garde::Error::new(error.message.to_string()))
+}
+
+/// Request for a gift card's code. `Debug` does not print the token.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct RevealGiftCard {
+    /// Id of the gift card.
+    pub gift_card_id: GiftCardId,
+    /// The `token` in the fragment of the order's link. The order's customer needs none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 200)]
+    pub token: Option<String>,
+}
+
+impl fmt::Debug for RevealGiftCard {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("RevealGiftCard(…)")
+    }
+}
+
+/// A gift card's code. `Debug` does not print it.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct RevealedGiftCard {
+    /// The code. Anyone who knows it can spend the balance.
+    pub code: String,
+}
+
+impl fmt::Debug for RevealedGiftCard {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("RevealedGiftCard(…)")
+    }
+}
