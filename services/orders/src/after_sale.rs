@@ -3,6 +3,7 @@
 //! A feature locks the order with [`Sale::lock`], changes the [`Sale`] in memory, and writes it with [`Sale::save`]. After
 //! an error the `Sale` may be half changed, and must be dropped.
 
+mod edit;
 mod ledger;
 pub(crate) mod repository;
 mod sale;
@@ -11,6 +12,7 @@ mod sync;
 mod tests;
 mod units;
 
+pub use edit::{Addition, Removal};
 pub use ledger::{Refund, RefundKind, RefundOptions, RefundPart};
 pub use sale::{Line, Sale};
 pub use sync::PaymentView;

@@ -216,6 +216,17 @@ async fn update(tx: &Transaction, caller: &Caller, id: FulfillmentId, tracking: 
     Ok(order)
 }
 
+/// Stores the parcel of an order that the previous release shipped, before the order gets more to ship.
+pub(crate) async fn store_implicit(tx: &Transaction, sale: &mut Sale) -> Result<(), Error> {
+    if std::mem::take(&mut sale.has_implicit_parcel) {
+        let parcels = repository::of_orders(tx, &[sale.order.id], None).await?;
+        if let Some(parcel) = model::newest(&parcels) {
+            repository::insert(tx, &sale.order, parcel).await?;
+        }
+    }
+    Ok(())
+}
+
 /// Locks a fulfilment's order. Returns it with all its fulfilments, and the position of this one among them.
 async fn lock(tx: &Transaction, id: FulfillmentId) -> Result<(Sale, Vec<Fulfillment>, usize), Error> {
     let missing = || Error::not_found("fulfillment_not_found", "fulfilment not found");

@@ -53,8 +53,8 @@ async fn update(tx: &Transaction, caller: &Caller, id: OrderId, input: UpdateOrd
         Some(item_id) => {
             let unknown = || Error::invalid("item_id", "invalid", "must be a line item of this order");
             let item = order.items.iter().find(|item| item.id == Some(item_id)).ok_or_else(unknown)?;
-            let private = lists.line(item.product_id).cloned().unwrap_or_default();
-            (Some(item.product_id), (item.metadata.clone(), private), Metadata::MAX_LINE_BYTES)
+            let private = lists.line(item.line_key()).cloned().unwrap_or_default();
+            (Some(item.line_key()), (item.metadata.clone(), private), Metadata::MAX_LINE_BYTES)
         }
     };
     let changes = UpdateMetadata { metadata: input.metadata, private_metadata: input.private_metadata };

@@ -2,7 +2,8 @@
 
 use events::{
     AppliedDiscount, AppliedRate, CartCheckoutInitiated, Charges, ChosenShipping, DiscountSaving, DiscountTarget,
-    Money, OrderId, OrderItemId, OrderLine, Percent, PriceBreakdown, PricedLine, ShippingPart, TaxComponent, TaxLine,
+    GIFT_CARD_TAX_CLASS, Money, MoneyError, OrderEditId, OrderId, OrderItemId, OrderLine, Percent, PriceBreakdown,
+    PricedLine, ShippingPart, TaxComponent, TaxLine,
 };
 use orders_client::fulfillments::ItemUnits;
 use orders_client::{Order, OrderItem};
@@ -17,11 +18,11 @@ pub struct Prices {
 }
 
 /// The column `orders.price_details`.
-#[derive(Default, PartialEq, Serialize, Deserialize)]
+#[derive(Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct OrderDetails {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    tax_included: bool,
+    pub(crate) tax_included: bool,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     discounts: Vec<AppliedDiscount>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -31,6 +32,23 @@ pub struct OrderDetails {
     pub shipping_parts: Vec<ShippingPart>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     tax_lines: Vec<TaxLine>,
+}
+
+impl OrderDetails {
+    /// Adds the tax of an edit's lines to an order that had `earlier` lines. Its discounts stay with those.
+    pub fn extend(&mut self, earlier: usize, added: &[TaxLine]) -> Result<(), MoneyError> {
+        for line in added {
+            match self.tax_lines.iter_mut().find(|known| known.rate == line.rate) {
+                Some(known) => (known.net, known.amount) = (known.net.plus(line.net)?, known.amount.plus(line.amount)?),
+                None => self.tax_lines.push(line.clone()),
+            }
+        }
+        self.tax_lines.sort_by_key(|line| std::cmp::Reverse(line.rate.percent));
+        for discount in self.discounts.iter_mut().filter(|discount| discount.lines.is_empty()) {
+            discount.lines = (0..).take(earlier).collect();
+        }
+        Ok(())
+    }
 }
 
 /// The column `order_items.price_details`: the parts of a [`PricedLine`] that have no column.
@@ -108,13 +126,19 @@ impl Prices {
         order.tax_lines = TaxLine::per_tax(&tax_lines);
         order.shipping_method = shipping_method;
         for (item, line) in order.items.iter_mut().zip(self.lines) {
-            item.discount = Some(line.discount);
-            item.tax = Some(line.tax);
-            item.total = Some(line.gross);
-            item.tax_rate = line.rate;
-            item.requires_shipping = !line.needs_no_shipping;
+            fill_item(item, line);
         }
     }
+}
+
+/// Sets the breakdown fields of a line item.
+pub fn fill_item(item: &mut OrderItem, line: PricedLine) {
+    item.discount = Some(line.discount);
+    item.tax = Some(line.tax);
+    item.total = Some(line.gross);
+    item.gift_card = is_gift_card(&line);
+    item.tax_rate = line.rate;
+    item.requires_shipping = !line.needs_no_shipping;
 }
 
 /// Builds a line item, for [`Prices::fill`] to complete.
@@ -131,10 +155,23 @@ pub fn item(order_id: OrderId, line: OrderLine) -> OrderItem {
         tax: None,
         total: None,
         tax_rate: None,
+        gift_card: false,
+        edit_id: None,
         units: Some(ItemUnits::default()),
         metadata: events::Metadata::default(),
         requires_shipping: true,
     }
+}
+
+/// Marks a line item as added by an edit, which gives it an id of its own.
+pub fn mark_added(item: &mut OrderItem, order_id: OrderId, edit_id: OrderEditId) {
+    item.edit_id = Some(edit_id);
+    item.id = Some(OrderItemId::of(order_id, item.line_key()));
+}
+
+/// Returns whether a line sells gift cards.
+pub fn is_gift_card(line: &PricedLine) -> bool {
+    line.tax_class.as_deref() == Some(GIFT_CARD_TAX_CLASS)
 }
 
 /// Returns what each of a checkout's discounts saved.

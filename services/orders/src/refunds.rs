@@ -11,6 +11,7 @@ use database::audit::{self, Action, Operator, Subject};
 use database::{Connection, Transaction};
 use events::OrderId;
 use mail::Due;
+pub(crate) use model::settlement;
 use model::{Audience, Selection};
 use orders_client::refunds::{
     CancelOrderItems, MAX_ORDERS, OrderRefund, OrderRefundStatus, PreviewRefund, RefundOrderItems, RefundPreview,
@@ -53,8 +54,7 @@ impl Refunds {
     }
 
     async fn view(&self, caller: &Caller, id: OrderId) -> Result<PaymentView, Error> {
-        let mut views = PaymentView::fetch(&self.orders.database, &*self.payments, caller, &[id]).await?;
-        views.remove(&id).ok_or_else(not_found)
+        PaymentView::for_refund(&self.orders, &*self.payments, caller, id).await
     }
 
     async fn run(&self, caller: &Caller, operation: Operation, request: Request) -> Result<RefundedOrder, Error> {
@@ -132,6 +132,7 @@ impl RefundsApi for Refunds {
             amounts: input.amounts,
             restock: input.restock,
             record_later: input.record_later,
+            destination: input.destination,
             reason: input.reason,
             expected_amount: input.expected_amount,
             ..RefundOptions::by(admin)
@@ -154,6 +155,7 @@ impl RefundsApi for Refunds {
             shipping: input.refund_shipping,
             restock: input.restock.unwrap_or(true),
             record_later: input.record_later,
+            destination: input.destination,
             reason: input.reason,
             expected_amount: input.expected_amount,
             ..RefundOptions::by(admin)
@@ -190,11 +192,14 @@ pub(crate) async fn for_shopper(db: &Connection, order: &Order) -> Result<Vec<Or
     Ok(refunds.iter().map(|refund| model::shown(order, refund, Audience::Shopper)).collect())
 }
 
-/// Adds the variables about refunds to the data of an order's email.
+/// Adds the variables about refunds and edits to the data of an order's email.
 pub(crate) async fn add_email_data(orders: &Orders, email: &Due, order: &Order, data: &mut Value) -> Result<(), Error> {
-    if email.template == model::EMAIL {
-        data["refund"] = email.data["refund"].clone();
-    } else if email.template == "order_cancelled" {
+    for name in ["refund", "settlement", "edit"] {
+        if let Some(value) = email.data.get(name).filter(|value| !value.is_null()) {
+            data[name] = value.clone();
+        }
+    }
+    if email.template == "order_cancelled" {
         let db = orders.database.read().await?;
         // Without an earlier refund, the cancellation's own is the whole total.
         let is_part = |refund: &OrderRefund| {

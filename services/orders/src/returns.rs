@@ -13,7 +13,7 @@ use events::{OrderId, ReturnId};
 use model::Effects;
 use orders_client::returns::{
     ApproveReturn, DeclineReturn, MAX_ORDERS, OpenReturns, OrderReturns, ReceiveReturn, RefundReturn, RequestReturn,
-    Return, ReturnFilter, ReturnMessage, ReturnReason, ReturnStep, ReturnsApi,
+    Return, ReturnFilter, ReturnMessage, ReturnReason, ReturnStatus, ReturnStep, ReturnsApi,
 };
 use orders_client::{ItemQuantity, OpenLink, OrderLinksApi, OrdersClient};
 use payments_client::PaymentsApi;
@@ -59,7 +59,7 @@ impl Returns {
             matches!((step, it.withdrawal_id), (ReturnStep::Refund(_), _) | (ReturnStep::Approve(_), Some(_)))
         };
         let Some(order) = found.filter(may_refund).map(|it| it.order_id) else { return Ok(None) };
-        Ok(PaymentView::fetch(&self.orders.database, self.payments.as_ref(), caller, &[order]).await?.remove(&order))
+        PaymentView::for_refund(&self.orders, &*self.payments, caller, order).await.map(Some)
     }
 
     async fn take_step(&self, caller: &Caller, id: ReturnId, step: ReturnStep) -> Result<Return, Error> {
@@ -147,6 +147,18 @@ pub(crate) async fn refundable_items(
     Ok(model::quantities(&found, |item| item.received_quantity))
 }
 
+/// Closes the return whose units an edit has exchanged.
+pub(crate) async fn close_exchanged(tx: &Transaction, sale: &mut Sale, id: ReturnId) -> Result<(), Error> {
+    let received = repository::find(tx, id).await?.ok_or_else(no_return)?;
+    let closed = Return { status: ReturnStatus::Closed, updated_at: sale.now, ..received };
+    repository::save(tx, &sale.order, &closed).await?;
+    if closed.withdrawal_id.is_some() {
+        withdrawals::repository::complete_with_return(tx, id).await?;
+    }
+    sale.note("ReturnClosed", Some(closed.number));
+    Ok(())
+}
+
 /// Returns the route, audit action and email template of a step.
 fn names(step: &ReturnStep) -> (&'static Endpoint, &'static str, &'static str) {
     match step {
@@ -174,6 +186,11 @@ async fn request(
     opened.comment = model::tidy(input.comment.as_deref());
     if caller.can(Permission::OrdersWrite) {
         record_audit_entry(tx, caller, "return.create", &sale).await?;
+    } else if sale.positions(&input.items)?.iter().any(|(position, _)| sale.is_gift_card_at(*position)) {
+        return Err(Error::conflict(
+            "gift_card_not_returnable",
+            "a gift card cannot be returned online; contact the shop",
+        ));
     } else if earlier.returnable_until.is_none() {
         return Err(Error::conflict("return_period_over", "the return period of this order is over"));
     } else if config.sends_email && !shop.staff_emails().is_empty() {

@@ -14,7 +14,7 @@ use database::{Transaction, outbox};
 use events::topology::QUEUES;
 use events::{
     DecodeError, Draft, Envelope, Event, OrderConfirmed, OrderDeleted, OrderId, OrderPlaced, ProductId,
-    ReleaseRequested, ReservationId, RestockRequested,
+    ReleaseRequested, ReservationExtensionRequested, ReservationId, RestockRequested,
 };
 use messaging::{Consumer, Handler, HandlerError};
 
@@ -47,9 +47,14 @@ impl Handler for OrderEvents {
     async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         let (deletions, batch): (Vec<_>, Vec<_>) = batch.iter().partition(|envelope| envelope.is::<OrderDeleted>());
         let deleted = deletions.into_iter().map(Envelope::decode).collect::<Result<Vec<OrderDeleted>, _>>()?;
+        let (extensions, batch): (Vec<_>, Vec<_>) =
+            batch.into_iter().partition(|envelope| envelope.is::<ReservationExtensionRequested>());
+        let extended: Vec<ReservationExtensionRequested> =
+            extensions.into_iter().map(Envelope::decode).collect::<Result<_, _>>()?;
         let requests = batch.iter().copied().map(request).collect::<Result<Vec<_>, _>>()?;
-        let order_ids: BTreeSet<OrderId> =
+        let mut order_ids: BTreeSet<OrderId> =
             requests.iter().map(Request::order_id).chain(deleted.iter().map(|order| order.order_id)).collect();
+        order_ids.extend(extended.iter().map(|request| request.order_id));
         let order_ids = Vec::from_iter(order_ids);
         let mut orders = stock::lock_orders(tx, &order_ids).await?;
         if requests.iter().any(|request| matches!(request, Request::Release(..) | Request::Restock(..))) {
@@ -80,9 +85,15 @@ impl Handler for OrderEvents {
             tx.keep_until_end(self.cache.changing(tags.collect()).await);
         }
         let write = (!changes.is_empty()).then(|| stock::write(&changes));
+        let extend = (!extended.is_empty()).then(|| stock::extend(&extended, self.hold_for));
         let forget = (!deleted.is_empty()).then(|| stock::forget(&deleted));
-        let commands =
-            write.into_iter().chain(stock::restock(&changes)).chain(stock::correct(&changes)).chain(forget).collect();
+        let commands = write
+            .into_iter()
+            .chain(stock::restock(&changes))
+            .chain(stock::correct(&changes))
+            .chain(extend)
+            .chain(forget)
+            .collect();
         outbox::record_with(tx, commands, &replies).await.map_err(|error| match error.constraint() {
             Some(stock::DECIDED_ONCE) => HandlerError::Retry("another replica is processing the same order".to_owned()),
             _ => error.into(),

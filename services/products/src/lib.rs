@@ -22,6 +22,7 @@ mod handlers;
 mod images;
 pub mod imports;
 pub mod model;
+mod order_stock;
 mod presence;
 mod redirects;
 pub mod repository;
@@ -43,6 +44,7 @@ use include_dir::{Dir, include_dir};
 pub use model::entry::EventVersion;
 use presence::Presence;
 use products_client::demo_data::DemoDataApi;
+use products_client::order_stock::OrderStockApi;
 use products_client::redirects::RedirectsApi;
 use products_client::sync::ProductSyncApi;
 use products_client::{GroupsApi, Product, ProductsApi};
@@ -69,6 +71,7 @@ pub const TABLES: &[&str] = &[
     "picture_sources",
     "inventory_history",
     "order_holds",
+    "edit_holds",
     "inventory_reservations",
     "past_sales",
     "imports",
@@ -89,6 +92,7 @@ pub fn api(products: Arc<Products>) -> Api {
         .with::<dyn GroupsApi>(products.clone())
         .with::<dyn RedirectsApi>(products.clone())
         .with::<dyn DemoDataApi>(products.clone())
+        .with::<dyn OrderStockApi>(products.clone())
         .with::<dyn ProductSyncApi>(products)
 }
 

@@ -48,6 +48,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
     let attributes = attributes::examples().iter().map(|sql| ("ATTRIBUTES", sql.as_str()));
     let fixed = fixed.into_iter().chain(crate::demo_data::repository::ALL.iter().copied());
     let fixed = fixed.chain(crate::sync::repository::ALL.iter().copied());
+    let fixed = fixed.chain(crate::order_stock::repository::ALL.iter().copied());
     fixed.chain(lists).chain(facets).chain(attributes).chain(crate::imports::statements()).collect()
 }
 

@@ -1,7 +1,7 @@
 //! Refunds by line item, and the cancellation of unshipped units.
 
 use chrono::{DateTime, Utc};
-use events::{Money, OrderId, OrderItemId, RefundId, ReturnId};
+use events::{Money, OrderEditId, OrderId, OrderItemId, RefundDestination, RefundId, ReturnId};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use utoipa::{IntoParams, ToSchema};
@@ -66,6 +66,15 @@ pub struct OrderRefund {
     /// The return that it refunds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub return_id: Option<ReturnId>,
+    /// The edit that made it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub edit_id: Option<OrderEditId>,
+    /// The part of `amount` that is deducted from the balance due instead of being paid out; absent if none is.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub offset: Option<Money>,
+    /// True if it is paid as a new gift card; otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub store_credit: bool,
     /// When the refund was requested.
     pub created_at: DateTime<Utc>,
 }
@@ -111,6 +120,9 @@ pub struct RefundOrderItems {
     /// made at once.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub record_later: bool,
+    /// Where the money goes; by default back to the payments, gift cards last.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub destination: Option<RefundDestination>,
 }
 
 /// Body of `POST /orders/{id}/cancel-items`.
@@ -138,6 +150,9 @@ pub struct CancelOrderItems {
     /// made at once.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub record_later: bool,
+    /// Where the money goes; by default back to the payments, gift cards last.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub destination: Option<RefundDestination>,
 }
 
 /// Body of `POST /orders/{id}/refund-preview`.
@@ -179,6 +194,9 @@ pub struct RefundPreview {
     pub shipping: Money,
     /// The shipping cost that is not yet refunded, with its tax.
     pub refundable_shipping: Money,
+    /// The part of `amount` that is deducted from the balance due instead of being paid out; absent if none is.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub offset: Option<Money>,
     /// The shares of the line items.
     pub items: Vec<OrderRefundItem>,
     /// Number of unshipped units that would no longer ship.

@@ -1,7 +1,7 @@
 //! Returns: shipped units that a shopper sends back, and that staff approve, receive and refund.
 
 use chrono::{DateTime, Utc};
-use events::{Money, OrderId, OrderItemId, RefundId, ReturnId};
+use events::{Money, OrderId, OrderItemId, RefundDestination, RefundId, ReturnId};
 use garde::Validate;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
@@ -206,6 +206,9 @@ pub struct RefundReturn {
     /// The previewed amount. If the refund would differ, the request fails with 409.
     #[serde(default)]
     pub expected_amount: Option<Money>,
+    /// Where the money goes; by default back to the payments, gift cards last.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub destination: Option<RefundDestination>,
     /// Only for a bank transfer: leaves the refund pending and due until staff record it. By default it is recorded as
     /// made at once.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]

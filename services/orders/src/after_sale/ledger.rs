@@ -2,7 +2,8 @@
 
 use chrono::{DateTime, Utc};
 use events::{
-    AppliedRate, ItemRefundRequested, Money, OrderItemsRefunded, ProductId, RefundId, RefundedLine, ReturnId, UserId,
+    AppliedRate, ItemRefundRequested, Money, OrderEditId, OrderItemsRefunded, ProductId, RefundDestination, RefundId,
+    RefundedGiftCards, RefundedLine, ReturnId, UserId,
 };
 use orders_client::refunds::ItemAmount;
 use orders_client::{ItemQuantity, PaymentMethodKind};
@@ -49,6 +50,14 @@ pub struct Refund {
     pub asked_by: Option<UserId>,
     /// Whether a refund by line of a bank transfer stays pending until staff record it.
     pub record_later: bool,
+    /// The part of `amount` that reduces the balance instead of being paid out. Predicted until payments has decided it.
+    pub offset: Money,
+    /// Where staff sent the money.
+    pub destination: Option<RefundDestination>,
+    /// The edit that made it.
+    pub edit_id: Option<OrderEditId>,
+    /// The failed refund of which this part was made nonetheless.
+    pub part_of: Option<RefundId>,
     /// Why it failed.
     pub failure_reason: Option<String>,
     /// When it was requested.
@@ -71,6 +80,16 @@ pub struct RefundPart {
 }
 
 impl Refund {
+    /// Returns the amount that the customer receives.
+    pub fn paid_out(&self) -> Money {
+        self.amount.minus(self.offset).expect("the offset is a part of the amount")
+    }
+
+    /// Returns whether the customer receives a new gift card.
+    pub fn is_store_credit(&self) -> bool {
+        self.destination == Some(RefundDestination::StoreCredit) && self.offset != self.amount
+    }
+
     /// Returns the refunded shipping, including tax.
     pub fn shipping(&self) -> Money {
         let parts = self.parts.iter().filter(|part| part.product_id.is_none());
@@ -91,6 +110,10 @@ pub struct RefundOptions {
     pub restock: bool,
     /// Whether the refund of a bank transfer stays pending until staff record it.
     pub record_later: bool,
+    /// Where the money goes.
+    pub destination: Option<RefundDestination>,
+    /// The edit that makes it.
+    pub edit_id: Option<OrderEditId>,
     /// The reason, at most 500 characters.
     pub reason: Option<String>,
     /// The amount that the admin was shown.
@@ -110,6 +133,8 @@ impl RefundOptions {
             record_later: false,
             reason: None,
             expected_amount: None,
+            destination: None,
+            edit_id: None,
             return_id: None,
         }
     }
@@ -137,6 +162,16 @@ impl Sale {
     /// Returns the part of the shipping cost that is not refunded, including tax.
     pub fn refundable_shipping(&self) -> Money {
         Share::sum(self.order.total.currency(), self.balances()[self.lines.len()..].iter().map(Balance::rest)).gross
+    }
+
+    /// Returns the part of a new refund that would be deducted from the balance due.
+    pub fn offset_of(&self, amount: Money) -> Money {
+        std::cmp::min_by_key(amount, self.order.amount_due(), |amount| amount.minor())
+    }
+
+    /// Returns whether the line at a [`RefundPart::position`] sells gift cards.
+    pub fn is_gift_card_at(&self, position: usize) -> bool {
+        self.order.items.get(position).is_some_and(|item| item.gift_card)
     }
 
     /// Returns the tax rate of the line or shipping part at a [`RefundPart::position`].
@@ -188,6 +223,25 @@ impl Sale {
         self.add_refund(items, items, options)
     }
 
+    /// Checks that the sold gift cards still hold all that a cancellation would refund for them.
+    ///
+    /// Errors: `gift_card_spent`.
+    pub fn require_all_unspent(&self) -> Result<(), Error> {
+        self.require_unspent(&Vec::from_iter(self.balances().iter().map(Balance::rest)))
+    }
+
+    /// Refuses at once a refund that the payments service would fail.
+    fn require_unspent(&self, shares: &[Share]) -> Result<(), Error> {
+        let cards = shares.iter().enumerate().filter(|(position, _)| self.is_gift_card_at(*position));
+        let wanted: i64 = cards.map(|(_, share)| share.gross.minor()).sum();
+        match self.unspent_gift_cards {
+            Some(left) if self.state.is_sold() && left.minor() < wanted => {
+                Err(Error::conflict("gift_card_spent", format!("the gift cards of this order have only {left} left")))
+            }
+            _ => Ok(()),
+        }
+    }
+
     fn require_sold(&self) -> Result<(), Error> {
         let message = "only the items of a confirmed, shipped or delivered order can be refunded";
         if self.state.is_sold() { Ok(()) } else { Err(Error::conflict("order_not_refundable", message)) }
@@ -203,7 +257,11 @@ impl Sale {
         if reason.as_ref().is_some_and(|reason| reason.chars().count() > MAX_REASON_CHARS) {
             return Err(Error::invalid("reason", "too_long", "reason must be at most 500 characters"));
         }
-        if options.record_later && self.order.payment_method_kind != PaymentMethodKind::BankTransfer {
+        // The balance of an edit can have been paid by transfer.
+        if options.record_later
+            && !self.order.edited
+            && self.order.payment_method_kind != PaymentMethodKind::BankTransfer
+        {
             return Err(Error::invalid("record_later", "invalid", "is only for a bank transfer"));
         }
         if self.refunds.len() >= MAX_REFUNDS {
@@ -211,11 +269,14 @@ impl Sale {
             return Err(Error::conflict("too_many_refunds", message));
         }
         let shares = self.shares_of(items, &options)?;
+        self.require_unspent(&shares)?;
         let mut refund = Refund {
             reason,
             return_id: options.return_id,
             asked_by: Some(options.asked_by),
             record_later: options.record_later,
+            destination: options.destination,
+            edit_id: options.edit_id,
             ..self.new_refund(RefundId::new(), RefundKind::Items, shares)
         };
         if refund.parts.is_empty() {
@@ -225,6 +286,8 @@ impl Sale {
             let message = format!("the refund is now {}; check it and try again", refund.amount);
             return Err(Error::conflict("refund_amount_changed", message));
         }
+        refund.offset = self.offset_of(refund.amount);
+        self.set_balance(self.order.amount_due().minus(refund.offset).map_err(Error::internal)?);
         if refund.amount.is_zero() {
             (refund.status, refund.succeeded_at) = (RefundStatus::Succeeded, Some(self.now));
             self.publish_and_note(&self.items_refunded(&refund));
@@ -244,7 +307,7 @@ impl Sale {
         let balances = self.balances();
         let mut shares = vec![Share::zero(self.order.total.currency()); self.lines.len()];
         for (position, quantity) in self.positions(items)? {
-            let share = balances[position].units(quantity, self.granted_on(position));
+            let share = self.share_of_units(position, balances[position], quantity);
             shares[position] = share.ok_or_else(|| Error::internal("an item's counts contradict its refunds"))?;
         }
         for &ItemAmount { item_id, amount } in &options.amounts {
@@ -269,6 +332,23 @@ impl Sale {
             require_items(items)?;
         }
         Ok(shares)
+    }
+
+    /// Returns the refund for units of a line, less what a partly failed refund has already paid for them.
+    fn share_of_units(&self, position: usize, balance: Balance, quantity: u32) -> Option<Share> {
+        let zero = Money::zero(self.order.total.currency());
+        let mut advance = zero;
+        for refund in self.refunds.iter().filter(|it| it.status != RefundStatus::Failed) {
+            match refund.parts.iter().find(|part| part.position == position) {
+                Some(part) if refund.part_of.is_some() => advance = advance.plus(part.share.gross).ok()?,
+                Some(part) if part.share.quantity > 0 => advance = zero,
+                _ => {}
+            }
+        }
+        let refunded = Share { gross: balance.refunded.gross.minus(advance).ok()?, ..balance.refunded };
+        let whole = Balance { refunded, ..balance }.units(quantity, self.granted_on(position))?.gross;
+        let rest = whole.minus(advance).ok().filter(|rest| !rest.is_negative()).unwrap_or(zero);
+        Some(Share { quantity, ..balance.part(rest)? })
     }
 
     /// Returns the sum of the amounts that staff refunded on a line without units.
@@ -298,6 +378,10 @@ impl Sale {
             return_id: None,
             asked_by: None,
             record_later: false,
+            offset: Money::zero(gross.currency()),
+            destination: None,
+            edit_id: None,
+            part_of: None,
             failure_reason: None,
             created_at: self.now,
             succeeded_at: None,
@@ -314,7 +398,22 @@ impl Sale {
             reason: refund.reason.clone().unwrap_or_else(|| default_reason.to_owned()),
             asked_by: refund.asked_by.unwrap_or(self.order.user_id),
             record_later: refund.record_later,
+            order_total: self.order.edited.then_some(self.order.total),
+            destination: refund.destination,
+            gift_cards_sold: self.gift_cards_in(refund),
         }
+    }
+
+    /// Returns the gift card lines of a refund, each with its refunds up to and including this one.
+    fn gift_cards_in(&self, refund: &Refund) -> Vec<RefundedGiftCards> {
+        let total = |part: &RefundPart| {
+            let earlier =
+                self.refunds.iter().take_while(|it| it.id != refund.id).filter(|it| it.status != RefundStatus::Failed);
+            let parts = earlier.flat_map(|it| &it.parts).filter(|it| it.position == part.position).chain([part]);
+            let total = Share::sum(refund.amount.currency(), parts.map(|it| it.share)).gross;
+            Some(RefundedGiftCards { product_id: part.product_id?, total })
+        };
+        refund.parts.iter().filter(|part| self.is_gift_card_at(part.position)).filter_map(total).collect()
     }
 
     pub(super) fn items_refunded(&self, refund: &Refund) -> OrderItemsRefunded {

@@ -31,7 +31,8 @@ database::statements! {
     /// One statement, so that a refund is never seen without its parts. Every refund has at least one.
     REFUNDS = "SELECT r.order_id, r.id, r.kind, r.status, r.amount, r.tax, r.currency, r.reason, r.return_id, r.asked_by,
                       r.failure_reason, r.created_at, r.succeeded_at, r.failed_at, p.position, p.product_id, p.quantity,
-                      p.gross AS part_gross, p.tax AS part_tax, r.record_later
+                      p.gross AS part_gross, p.tax AS part_tax, r.record_later, r.offset_amount, r.edit_id,
+            r.part_of, to_jsonb(r.destination) AS destination
         FROM order_refunds r JOIN order_refund_parts p ON p.refund_id = r.id
         WHERE r.order_id = ANY ($1) ORDER BY r.order_id, r.created_at, r.id, p.position";
     REVISIONS = "SELECT id, refunds_revision, (SELECT token FROM sale_checks WHERE order_id = orders.id) AS token
@@ -39,7 +40,9 @@ database::statements! {
     TOUCH = "UPDATE orders
         SET version = greatest(version, $2), updated_at = CASE WHEN $2 > version THEN now() ELSE updated_at END,
             has_parcels = $3, refunds_revision = $4,
-            shipped_at = CASE WHEN status <> 'CONFIRMED' THEN shipped_at END
+            shipped_at = CASE WHEN status <> 'CONFIRMED' THEN shipped_at END,
+            delivered_at = CASE WHEN status <> 'CONFIRMED' THEN delivered_at END,
+            balance_due = $5, has_store_credit = has_store_credit OR $6
         WHERE id = $1";
     SAVE_UNITS = "UPDATE order_items i
         SET shipped = u.shipped, cancelled = u.cancelled, in_return = u.in_return, returned = u.returned,
@@ -47,15 +50,17 @@ database::statements! {
             written_off = u.written_off
         FROM unnest($2::uuid[], $3::int[], $4::int[], $5::int[], $6::int[], $7::int[], $8::int[], $9::int[], $10::int[],
                     $11::int[])
-            AS u (product_id, shipped, cancelled, in_return, returned, credited, refunded, refund_failed, restocked,
+            AS u (line_key, shipped, cancelled, in_return, returned, credited, refunded, refund_failed, restocked,
                   written_off)
-        WHERE i.order_id = $1 AND i.product_id = u.product_id";
+        WHERE i.order_id = $1 AND coalesce(i.line_key, i.product_id) = u.line_key";
     SAVE_REFUND = "WITH refund AS (
             INSERT INTO order_refunds (id, order_id, kind, status, amount, tax, currency, reason, return_id, asked_by,
-                                       failure_reason, created_at, succeeded_at, failed_at, record_later)
-            VALUES ($1, $2, $3, $4, $5, $6, $7::text, $8, $9, $10, $11, $12, $13, $14, $22)
+                                       failure_reason, created_at, succeeded_at, failed_at, record_later,
+                offset_amount, destination, edit_id, part_of)
+            VALUES ($1, $2, $3, $4, $5, $6, $7::text, $8, $9, $10, $11, $12, $13, $14, $22,
+                $24, $25::jsonb #>> '{}', $26, $27)
             ON CONFLICT (id) DO UPDATE SET status = excluded.status, failure_reason = excluded.failure_reason,
-                succeeded_at = excluded.succeeded_at, failed_at = excluded.failed_at)
+                succeeded_at = excluded.succeeded_at, failed_at = excluded.failed_at, offset_amount = excluded.offset_amount)
         INSERT INTO order_refund_parts (refund_id, currency, position, product_id, quantity, gross, tax, tax_percent,
                                         tax_category, tax_rate)
         SELECT $1, $7::text, part.*
@@ -112,9 +117,12 @@ impl Sale {
     pub async fn read(db: &Connection, id: OrderId) -> Result<Sale, Error> {
         let order = repository::order(db, id).await?.ok_or_else(not_found)?;
         let commands =
-            [Command::read(SALE).with(id), Command::read(UNITS).with(id), Command::read(REFUNDS).with(vec![id])];
+            [Command::read(SALE).with(id), Command::read(REFUNDS).with(vec![id]), Command::read(UNITS).with(id)];
         let rows = db.all(&commands).await?;
         let row = rows[0].first().ok_or_else(not_found)?;
+        if rows[2].len() != order.items.len() {
+            return Err(Error::unavailable("the order was edited while it was read"));
+        }
         let pending: Vec<String> = row.get("compensation_log");
         let state = model::state_from(row.get("status"), row.get("ending"), &pending, row.get("asked"))
             .ok_or_else(|| Error::internal(format!("the saga of order {id} cannot be read")))?;
@@ -130,13 +138,14 @@ impl Sale {
             was_confirmed: state.is_sold() || row.get("was_confirmed"),
             state: if state == State::Confirmed && has_parcels { State::PartlyShipped } else { state },
             language: row.get::<_, Option<Json<_>>>("language").and_then(|Json(language)| language),
-            lines: rows[1].iter().map(line).collect::<Result<_, database::Error>>()?,
+            lines: rows[2].iter().map(line).collect::<Result<_, database::Error>>()?,
             shipping: shipping_parts(row, &order),
-            refunds: refunds_from(&rows[2])?.remove(&id).unwrap_or_default(),
+            refunds: refunds_from(&rows[1])?.remove(&id).unwrap_or_default(),
             has_implicit_parcel: is_shipped && !has_parcels,
             now: row.get("now"),
             refunds_revision: row.get("refunds_revision"),
             copied_at: row.get("copied_at"),
+            unspent_gift_cards: None,
             changes: Changes::default(),
             order,
         })
@@ -161,12 +170,14 @@ impl Sale {
         }
         let mut commands = Vec::new();
         // A plain refund changes only the ledger, and not the order.
-        let is_changed = changes.has_new_units || !timeline.is_empty();
+        let is_changed = changes.has_new_units || changes.has_new_balance || !timeline.is_empty();
         if is_changed || !changes.refunds.is_empty() {
             let version = self.order.version + i64::from(is_changed);
             let has_parcels = !self.has_implicit_parcel && self.lines.iter().any(|line| line.units.shipped > 0);
-            let revision = self.refunds_revision + i64::from(!changes.refunds.is_empty());
-            commands.push(Command::new(TOUCH).with(order_id).with(version).with(has_parcels).with(revision));
+            let revision = self.refunds_revision + i64::from(changes.is_revision());
+            let balance = self.order.balance_due.filter(|_| !changes.cancels_order).map(Money::decimal);
+            let touch = Command::new(TOUCH).with(order_id).with(version).with(has_parcels).with(revision);
+            commands.push(touch.with(balance).with(self.refunds.iter().any(Refund::is_store_credit)));
         }
         commands.extend(changes.has_new_units.then(|| self.save_units()));
         let refunds = self.refunds.iter().filter(|refund| changes.refunds.contains(&refund.id));
@@ -203,7 +214,7 @@ impl Sale {
             |units| units.refund_failed,
             |units| units.restocked,
         ];
-        let command = Command::new(SAVE_UNITS).with(self.order.id).column(&self.order.items, |item| item.product_id);
+        let command = Command::new(SAVE_UNITS).with(self.order.id).column(&self.order.items, OrderItem::line_key);
         counts
             .iter()
             .fold(command, |command, count| command.column(&self.lines, |line| count(&line.units).cast_signed()))
@@ -242,6 +253,10 @@ impl Sale {
                 let rate = self.rate_at(part.position);
                 rate.filter(|rate| !rate.components.is_empty() || rate.percent.has_four_decimals()).map(Json)
             })
+            .with(refund.offset.decimal())
+            .with(refund.destination.map(Json))
+            .with(refund.edit_id)
+            .with(refund.part_of)
     }
 }
 
@@ -286,6 +301,10 @@ fn refunds_from(rows: &[Row]) -> Result<HashMap<OrderId, Vec<Refund>>, Error> {
             return_id: row.get("return_id"),
             asked_by: row.get("asked_by"),
             record_later: row.get("record_later"),
+            offset: money(row, "offset_amount")?,
+            destination: row.get::<_, Option<Json<_>>>("destination").map(|Json(destination)| destination),
+            edit_id: row.get("edit_id"),
+            part_of: row.get("part_of"),
             failure_reason: row.get("failure_reason"),
             created_at: row.get("created_at"),
             succeeded_at: row.get("succeeded_at"),
@@ -306,8 +325,11 @@ fn part_from(row: &Row) -> Result<RefundPart, Error> {
 
 /// Returns a view without refunds for each order that exists.
 pub(super) async fn empty_views(db: &Connection, ids: &[OrderId]) -> Result<HashMap<OrderId, PaymentView>, Error> {
-    let view =
-        |row: &Row| PaymentView { revision: row.get("refunds_revision"), check: row.get("token"), refunds: vec![] };
+    let view = |row: &Row| PaymentView {
+        revision: row.get("refunds_revision"),
+        check: row.get("token"),
+        ..PaymentView::default()
+    };
     Ok(db.query(REVISIONS, &[&ids]).await?.iter().map(|row| (row.get("id"), view(row))).collect())
 }
 

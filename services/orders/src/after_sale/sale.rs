@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use chrono::{DateTime, Utc};
 use events::{
-    Draft, Event, EventId, Language, OrderUpdated, RefundId, RestockRequested, ShippingPart, StockLine, Tracking,
+    Draft, Event, EventId, Language, Money, OrderUpdated, RefundId, RestockRequested, ShippingPart, StockLine, Tracking,
 };
 use orders_client::{ItemQuantity, Order};
 use service::Error;
@@ -20,16 +20,23 @@ use crate::saga::{self, Input, State};
 pub struct Line {
     /// The unit counts.
     pub units: Units,
-    /// The highest value of `units.restocked` that the products service has confirmed.
+    /// The highest total of `units.restocked`, over the lines of this product, that the products service has confirmed.
     pub restock_confirmed: u32,
     /// Cancelled units that were not restocked.
     pub written_off: u32,
 }
 
+impl Line {
+    /// Returns the counts of a line that was just sold.
+    pub fn new(ordered: u32) -> Line {
+        Line { units: Units { ordered, ..Units::default() }, restock_confirmed: 0, written_off: 0 }
+    }
+}
+
 /// An order with everything that happened to it after the sale.
 #[derive(Debug, Clone)]
 pub struct Sale {
-    /// The order as it was loaded. Changes to the `Sale` do not update it.
+    /// The order as it was loaded. Only its balance, and the lines and totals of an edit, follow the changes.
     pub order: Order,
     /// The saga's state as it was loaded.
     pub state: State,
@@ -50,6 +57,8 @@ pub struct Sale {
     pub(super) refunds_revision: i64,
     /// When the sale was entered in the books, if an older release made it.
     pub(super) copied_at: Option<DateTime<Utc>>,
+    /// The balance of the gift cards that the order sold, if [`Sale::sync`] was given it.
+    pub(super) unspent_gift_cards: Option<Money>,
     pub(super) changes: Changes,
 }
 
@@ -57,6 +66,10 @@ pub struct Sale {
 #[derive(Debug, Clone, Default)]
 pub(super) struct Changes {
     pub has_new_units: bool,
+    pub has_new_balance: bool,
+
+    /// Whether [`Sale::sync`] found that payments lacks the lines of an edit.
+    pub has_unknown_edit: bool,
     pub has_first_parcel: bool,
     pub has_restock: bool,
     pub has_write_off: bool,
@@ -74,6 +87,13 @@ pub(super) struct Changes {
     pub cancels_order: bool,
     pub drafts: Vec<Draft>,
     pub timeline: Vec<(Cause, Option<String>)>,
+}
+
+impl Changes {
+    /// Returns whether earlier views of the payments are outdated.
+    pub fn is_revision(&self) -> bool {
+        !self.refunds.is_empty() || self.has_new_balance
+    }
 }
 
 impl Sale {
@@ -152,11 +172,12 @@ impl Sale {
 
     /// Cancels the whole order: the saga refunds all that is left, and releases the units that were left to ship.
     ///
-    /// Errors: `order_not_cancellable`.
+    /// Errors: `order_not_cancellable`, `gift_card_spent`.
     pub fn cancel_order(&mut self) -> Result<(), Error> {
         if self.state != State::Confirmed {
             return Err(Error::conflict("order_not_cancellable", "this order can no longer be cancelled"));
         }
+        self.require_all_unspent()?;
         self.changes.cancels_order = true;
         Ok(())
     }
@@ -221,11 +242,33 @@ impl Sale {
         Ok(())
     }
 
-    /// Returns the restocked totals of the lines for which the products service has not confirmed them.
+    /// Sets the order's copy of its balance. A later check compares it with the payments service.
+    pub(super) fn set_balance(&mut self, due: Money) {
+        let due = Some(due).filter(|due| !due.is_zero());
+        if std::mem::replace(&mut self.order.balance_due, due) != due {
+            (self.changes.has_new_balance, self.changes.needs_check) = (true, true);
+        }
+    }
+
+    /// Adds up a count over the lines of each product, without totals of 0.
+    pub(super) fn per_product(&self, count: impl Fn(&Line) -> u32) -> Vec<StockLine> {
+        let mut totals: Vec<StockLine> = Vec::new();
+        for (item, line) in self.order.items.iter().zip(&self.lines).filter(|(_, line)| count(line) > 0) {
+            match totals.iter_mut().find(|total| total.product_id == item.product_id) {
+                Some(total) => total.quantity += count(line),
+                None => totals.push(StockLine { product_id: item.product_id, quantity: count(line) }),
+            }
+        }
+        totals
+    }
+
+    /// Returns the restocked totals that the products service has not confirmed.
     pub(super) fn unconfirmed_restocks(&self) -> Vec<StockLine> {
-        let lines = self.order.items.iter().zip(&self.lines);
-        let open = lines.filter(|(_, line)| line.units.restocked > line.restock_confirmed);
-        open.map(|(item, line)| StockLine { product_id: item.product_id, quantity: line.units.restocked }).collect()
+        let mut totals = self.per_product(|line| line.units.restocked);
+        for (item, line) in self.order.items.iter().zip(&self.lines) {
+            totals.retain(|total| total.product_id != item.product_id || total.quantity > line.restock_confirmed);
+        }
+        totals
     }
 
     /// Records that the units which were cancelled since `before` do not go back into stock.
@@ -237,13 +280,10 @@ impl Sale {
     }
 
     pub(super) fn restock_request(&self) -> RestockRequested {
-        let lines = self.order.items.iter().zip(&self.lines).filter(|(_, line)| line.written_off > 0);
-        let written_off =
-            lines.map(|(item, line)| StockLine { product_id: item.product_id, quantity: line.written_off });
         RestockRequested {
             order_id: self.order.id,
             lines: self.unconfirmed_restocks(),
-            written_off: written_off.collect(),
+            written_off: self.per_product(|line| line.written_off),
         }
     }
 
@@ -259,7 +299,7 @@ impl Sale {
     /// Publishes `OrderUpdated` if units changed, unless the saga's step publishes an event for the change.
     pub(super) fn publish_update(&mut self) {
         let has_event = self.saga_step().is_some_and(|step| matches!(step.input, Input::Ship | Input::Cancel));
-        if self.changes.has_new_units && !has_event {
+        if (self.changes.has_new_units || self.changes.has_new_balance) && !has_event {
             self.publish(&OrderUpdated { order_id: self.order.id });
         }
     }

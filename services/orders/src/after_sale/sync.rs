@@ -1,25 +1,36 @@
-//! Brings an order's refund ledger in line with its payment. It compares states, so events may be late, lost or doubled.
+//! Brings an order's refund ledger and balance in line with its payments. It compares states, so events may be late,
+//! lost or doubled.
 
 use std::collections::HashMap;
 
 use database::Database;
-use events::OrderId;
+use events::{Money, OrderId, payment_method};
 use orders_client::PaymentMethodKind;
+use payments_client::accounts::{OrderAccount, account_of, refunds_of_sale};
 use payments_client::{PaymentsApi, RefundStatus};
+use pricing::refunds::{Balance, Share, split};
 use service::{Caller, Error};
 use uuid::Uuid;
 
 use super::{Refund, RefundKind, Sale, repository};
+use crate::Orders;
+use crate::handlers::not_found;
 use crate::saga::State;
 
-/// The refunds of an order's payment, as read outside a transaction.
-#[derive(Debug, Clone)]
+/// The refunds and the account of an order's payments, as read outside a transaction.
+#[derive(Debug, Clone, Default)]
 pub struct PaymentView {
     /// The order's `refunds_revision` before the payment was read.
     pub(super) revision: i64,
     /// The token of the order's row in `sale_checks` before the payment was read.
     pub(super) check: Option<Uuid>,
-    pub(super) refunds: Vec<payments_client::Refund>,
+    /// Each refund of the sale, with its offset.
+    pub(super) refunds: Vec<(payments_client::Refund, Money)>,
+    pub(super) account: Option<OrderAccount>,
+    /// Whether staff must send a pending refund.
+    pub(super) has_refund_due: bool,
+    /// The balance of the gift cards that the order sold, if it was read.
+    pub(super) unspent_gift_cards: Option<Money>,
 }
 
 impl PaymentView {
@@ -34,12 +45,29 @@ impl PaymentView {
         let db = database.read().await?;
         let mut views = repository::empty_views(&db, ids).await?;
         drop(db);
-        for payment in payments.payments_of_orders(&caller.with_idempotency_key(None), ids).await? {
-            if let Some(view) = views.get_mut(&payment.order_id) {
-                view.refunds = payment.refunds;
-            }
+        let mut all = payments.payments_of_orders(&caller.with_idempotency_key(None), ids).await?;
+        for (id, view) in &mut views {
+            let own: Vec<_> = all.extract_if(.., |payment| payment.order_id == *id).collect();
+            let manual = own.iter().filter(|payment| payment_method::is_manual(&payment.payment_method));
+            view.has_refund_due = manual.flat_map(|it| &it.refunds).any(|it| it.status == RefundStatus::Pending);
+            (view.refunds, view.account) = (refunds_of_sale(&own), account_of(&own).cloned());
         }
         Ok(views)
+    }
+
+    /// Reads the payments of one order, and the gift cards that it sold.
+    ///
+    /// Errors: `order_not_found`.
+    pub async fn for_refund(
+        orders: &Orders,
+        payments: &dyn PaymentsApi,
+        caller: &Caller,
+        id: OrderId,
+    ) -> Result<PaymentView, Error> {
+        let view =
+            PaymentView::fetch(&orders.database, payments, caller, &[id]).await?.remove(&id).ok_or_else(not_found)?;
+        let order = orders.by_id.find(id).await?.ok_or_else(not_found)?;
+        Ok(PaymentView { unspent_gift_cards: orders.unspent_gift_cards(&order).await?, ..view })
     }
 }
 
@@ -49,39 +77,42 @@ impl Sale {
     ///
     /// Returns `false`, and changes nothing, if the ledger has changed since the view was read.
     pub fn sync(&mut self, view: &PaymentView) -> bool {
+        self.unspent_gift_cards = view.unspent_gift_cards;
         if view.revision != self.refunds_revision {
             return false;
         }
+        self.follow_account(view);
         if !self.was_confirmed {
+            // After a short transfer, the order can wait for days.
+            self.changes.waits_for_staff = self.order.awaiting_payment && view.account.is_some();
             // A refund can overtake the confirmation.
             self.changes.finished_check = view.check.filter(|_| self.state != State::InventoryReserved);
             return true;
         }
         // Known refunds first: one that failed makes room for others.
-        view.refunds.iter().for_each(|actual| self.follow(actual));
+        view.refunds.iter().for_each(|(actual, offset)| self.follow(actual, *offset));
         let mut is_complete = true;
-        for actual in view.refunds.iter().filter(|actual| actual.status != RefundStatus::Failed) {
-            is_complete &= self.refunds.iter().any(|refund| refund.id == actual.id) || self.adopt(actual);
+        for (actual, offset) in view.refunds.iter().filter(|(actual, _)| actual.status != RefundStatus::Failed) {
+            is_complete &= self.refunds.iter().any(|refund| refund.id == actual.id) || self.adopt(actual, *offset);
         }
-        let pending = || self.refunds.iter().filter(|refund| refund.status == RefundStatus::Pending);
-        let is_unknown = |refund: &&Refund| view.refunds.iter().all(|actual| actual.id != refund.id);
-        let unknown = pending().filter(|refund| refund.kind == RefundKind::Items).filter(is_unknown);
-        self.changes.unknown_refunds = unknown.map(|refund| refund.id).collect();
-        let is_pending = pending().next().is_some();
-        if is_complete && !is_pending && self.unconfirmed_restocks().is_empty() {
+        let is_pending = self.refunds.iter().any(|refund| refund.status == RefundStatus::Pending);
+        if is_complete && !is_pending && !self.has_pending_requests() {
             self.changes.finished_check = view.check;
         } else {
             // A refund that fails has no event.
             self.changes.needs_check |= view.check.is_none();
             let is_transfer = self.order.payment_method_kind == PaymentMethodKind::BankTransfer;
-            self.changes.waits_for_staff = is_transfer && is_complete && !self.has_pending_requests();
+            self.changes.waits_for_staff =
+                (is_transfer || view.has_refund_due) && is_complete && !self.has_pending_requests();
         }
         true
     }
 
     /// Returns whether [`Sale::sync`] found a request that the payments or products service has not processed.
     pub fn has_pending_requests(&self) -> bool {
-        !self.changes.unknown_refunds.is_empty() || !self.unconfirmed_restocks().is_empty()
+        self.changes.has_unknown_edit
+            || !self.changes.unknown_refunds.is_empty()
+            || !self.unconfirmed_restocks().is_empty()
     }
 
     /// Publishes the unanswered requests again. Call it after [`Sale::sync`].
@@ -89,26 +120,83 @@ impl Sale {
         let unknown = self.refunds.iter().filter(|refund| self.changes.unknown_refunds.contains(&refund.id));
         let requests: Vec<_> = unknown.map(|refund| self.request_for(refund)).collect();
         requests.iter().for_each(|request| self.publish(request));
+        // A refund request carries the total itself.
+        if self.changes.has_unknown_edit && requests.is_empty() {
+            self.repeat_total();
+        }
         let request = self.restock_request();
         if !request.lines.is_empty() {
             self.publish(&request);
         }
     }
 
+    /// Finds the requests that payments has not processed. If there are none, its balance replaces the predicted one.
+    fn follow_account(&mut self, view: &PaymentView) {
+        let requested =
+            self.refunds.iter().filter(|it| it.status == RefundStatus::Pending && it.kind == RefundKind::Items);
+        let unknown = requested.map(|it| it.id).filter(|id| view.refunds.iter().all(|(actual, _)| actual.id != *id));
+        self.changes.unknown_refunds = unknown.collect();
+        let has_grown = self.order.items.iter().any(|item| item.edit_id.is_some() && !item.line_total.is_zero());
+        let is_behind = view.account.as_ref().is_none_or(|account| account.billed.minor() < self.order.total.minor());
+        self.changes.has_unknown_edit = has_grown && is_behind;
+        let Some(account) = view.account.as_ref().filter(|_| !is_behind && self.changes.unknown_refunds.is_empty())
+        else {
+            return;
+        };
+        // The saga clears the balance when it confirms a paid order, or ends one.
+        if self.state.is_sold() || self.state == State::InventoryReserved && !account.balance_due.is_zero() {
+            self.set_balance(account.balance_due);
+        }
+    }
+
     /// Adds a refund that started in the payments service. Returns `false` if it does not fit: payments will then refuse
     /// a pending refund by line, which makes room.
-    fn adopt(&mut self, actual: &payments_client::Refund) -> bool {
-        let Some(shares) = pricing::refunds::split(actual.amount, &self.balances()) else { return false };
+    fn adopt(&mut self, actual: &payments_client::Refund, offset: Money) -> bool {
+        let Some(shares) = self.split_part(actual).or_else(|| self.split_plain(actual.amount)) else { return false };
         let refund = self.new_refund(actual.id, RefundKind::Amount, shares);
-        self.refunds.push(Refund { reason: Some(actual.reason.clone()), created_at: actual.created_at, ..refund });
+        self.refunds.push(Refund {
+            reason: Some(actual.reason.clone()),
+            created_at: actual.created_at,
+            part_of: actual.part_of,
+            ..refund
+        });
         self.changes.refunds.insert(actual.id);
-        self.follow(actual);
+        self.follow(actual, offset);
         true
     }
 
+    /// Splits the surviving part of a failed refund over that refund's lines, so that a new attempt pays only the rest.
+    fn split_part(&self, actual: &payments_client::Refund) -> Option<Vec<Share>> {
+        let failed = self.refunds.iter().find(|refund| Some(refund.id) == actual.part_of)?;
+        let (balances, nothing) = (self.balances(), Share::zero(actual.amount.currency()));
+        let weights = Vec::from_iter(failed.parts.iter().map(|part| Balance { paid: part.share, refunded: nothing }));
+        let mut shares = vec![nothing; balances.len()];
+        for (part, share) in failed.parts.iter().zip(split(actual.amount, &weights)?) {
+            shares[part.position] = balances[part.position].part(share.gross)?;
+        }
+        Some(shares)
+    }
+
+    /// Splits a plain amount. It withdraws no gift card, so it falls on their lines last.
+    fn split_plain(&self, amount: Money) -> Option<Vec<Share>> {
+        let (mut goods, mut cards) = (self.balances(), self.balances());
+        for (position, (good, card)) in goods.iter_mut().zip(&mut cards).enumerate() {
+            let left_out = if self.is_gift_card_at(position) { good } else { card };
+            left_out.refunded = left_out.paid;
+        }
+        split(amount, &goods).or_else(|| {
+            let (currency, all_goods) = (amount.currency(), goods.iter().map(Balance::rest));
+            let rest = amount.minus(Share::sum(currency, all_goods.clone()).gross).ok()?;
+            Some(all_goods.zip(split(rest, &cards)?).map(|(good, card)| Share::sum(currency, [good, card])).collect())
+        })
+    }
+
     /// Moves a known refund to its status in the payments service. `Failed` is final.
-    fn follow(&mut self, actual: &payments_client::Refund) {
+    fn follow(&mut self, actual: &payments_client::Refund, offset: Money) {
         let Some(refund) = self.refunds.iter_mut().find(|refund| refund.id == actual.id) else { return };
+        if std::mem::replace(&mut refund.offset, offset) != offset {
+            self.changes.refunds.insert(refund.id);
+        }
         if refund.status == actual.status || refund.status == RefundStatus::Failed {
             return;
         }

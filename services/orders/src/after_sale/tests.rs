@@ -1,4 +1,4 @@
-//! Model check and property test of parcels, cancellations, returns and refunds.
+//! Model check and property test of parcels, edits, cancellations, returns and refunds.
 
 mod world;
 
@@ -9,13 +9,13 @@ use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::RngSeed;
 
-use world::{Action, CHANGES, Change, World};
+use world::{Action, CHANGES, Change, Edit, World};
 
 /// Explores every interleaving of the background steps with up to `budget` actions of staff or failures of refunds.
 /// Returns the number of states.
 fn explore(start: World, budget: u8) -> usize {
     let mut costly = Vec::from(CHANGES.map(|change| Action::Change(change, 0, 1)));
-    costly.extend([Action::CancelOrder, Action::RefundAmount(60)]);
+    costly.extend([Action::CancelOrder, Action::RefundAmount(60), Action::PayBalance]);
     costly.extend((0..2).map(|at| Action::Provider(at, RefundStatus::Failed)));
     let mut seen = HashSet::new();
     // Free steps go to the front, so a state is first visited with the largest budget that can reach it.
@@ -54,6 +54,32 @@ fn no_interleaving_loses_or_doubles_money_or_stock() {
     }
 }
 
+#[test]
+fn no_interleaving_after_a_swap_loses_or_doubles_money_or_stock() {
+    for cents in [500, 1500] {
+        let mut world = World::new(&[(2, 999, "19")], 100, 490, true);
+        world.apply(Action::Edit(Edit::Swap, 0, cents)).unwrap();
+        assert!(explore(world, 1) > 50);
+    }
+}
+
+#[test]
+fn repeating_a_partly_failed_refund_pays_only_the_failed_part() {
+    let mut world = World::new(&[(2, 5000, "19")], 0, 490, true);
+    for action in [
+        Action::Edit(Edit::Swap, 0, 3000),
+        Action::RefundRequestArrives(0),
+        Action::Provider(0, RefundStatus::Failed),
+        Action::ReadPayment,
+        Action::Sync,
+        Action::Change(Change::RefundAndRestock, 0, 1),
+        Action::Change(Change::Cancel, 0, 1),
+    ] {
+        world.apply(action).unwrap();
+    }
+    assert_eq!(Vec::from_iter(world.sale.refunds[2..].iter().map(|refund| refund.amount.minor())), [2000, 5000]);
+}
+
 fn worlds() -> impl Strategy<Value = World> {
     let price = || prop_oneof![1 => 0..5_i64, 4 => 0..20_000_i64];
     let lines = prop::collection::vec((1..6_u32, price(), select(vec!["0", "7", "8.875", "19"])), 1..4);
@@ -62,10 +88,13 @@ fn worlds() -> impl Strategy<Value = World> {
 }
 
 fn actions() -> impl Strategy<Value = Action> {
-    let change = (select(CHANGES.to_vec()), 0..3_usize, 1..3_u32);
+    let change = (select(CHANGES.to_vec()), 0..4_usize, 1..3_u32);
     prop_oneof![
         60 => change.prop_map(|(change, line, quantity)| Action::Change(change, line, quantity)),
         1 => Just(Action::CancelOrder),
+        9 => (select(vec![Edit::Add, Edit::Swap, Edit::Exchange]), 0..4_usize, 0..20_000_i64)
+            .prop_map(|(edit, line, cents)| Action::Edit(edit, line, cents)),
+        4 => select(vec![Action::EditArrives(0), Action::EditArrives(1), Action::PayBalance]),
         3 => (1..=100_i64).prop_map(Action::RefundAmount),
         4 => (0..3_usize, 1..9_000_i64).prop_map(|(line, cents)| Action::RefundOnLine(line, cents)),
         12 => (0..5_usize).prop_map(Action::RefundRequestArrives),

@@ -140,6 +140,7 @@ pub fn saga_input(state: &State, lines: &[Units]) -> Option<Input> {
         (State::Confirmed, true, true) => Some(Input::ShipPart),
         (State::Confirmed | State::PartlyShipped, true, false) => Some(Input::Ship),
         (State::Shipped, true, true) => Some(Input::CancelParcel),
+        (State::Delivered, true, true) => Some(Input::AddUnits),
         (State::PartlyShipped | State::Shipped, false, _) => Some(Input::CancelOnlyParcel),
         _ => None,
     }

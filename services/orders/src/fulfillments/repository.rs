@@ -4,22 +4,21 @@
 
 use database::{Command, Connection, Error, Row, Transaction};
 use events::{FulfillmentId, OrderId, OrderItemId, Tracking, UserId};
-use orders_client::Order;
 use orders_client::fulfillments::{Fulfillment, FulfillmentItem};
+use orders_client::{Order, OrderItem};
 use tokio_postgres::types::Json;
 
 database::statements! {
     /// One row per item of each fulfilment.
-    FULFILLMENTS = "SELECT f.id, f.order_id, f.number, f.tracking, f.created_at, f.cancelled_at, i.id AS line, i.product_id,
+    FULFILLMENTS = "SELECT f.id, f.order_id, f.number, f.tracking, f.created_at, f.cancelled_at, i.id AS line, p.product_id,
                i.name, i.sku, p.quantity
         FROM orders o JOIN fulfillments f ON f.order_id = o.id
             JOIN fulfillment_items p ON p.fulfillment_id = f.id
-            JOIN order_items i ON i.order_id = o.id AND i.product_id = p.product_id
+            JOIN order_items i ON i.order_id = o.id AND coalesce(i.line_key, i.product_id) = p.product_id
         WHERE o.id = ANY ($1) AND ($2::uuid IS NULL OR o.user_id = $2)
         UNION ALL
         SELECT o.id, o.id, (SELECT count(*)::int + 1 FROM fulfillments WHERE order_id = o.id),
-               (SELECT tracking FROM parcels WHERE order_id = o.id), coalesce(o.shipped_at, o.updated_at), NULL, i.id,
-               i.product_id, i.name, i.sku, i.quantity - i.cancelled
+               (SELECT tracking FROM parcels WHERE order_id = o.id), coalesce(o.shipped_at, o.updated_at), NULL, i.id, coalesce(i.line_key, i.product_id), i.name, i.sku, i.quantity - i.cancelled
         FROM orders o JOIN order_items i ON i.order_id = o.id
         WHERE o.id = ANY ($1) AND ($2::uuid IS NULL OR o.user_id = $2) AND o.status IN ('SHIPPED', 'DELIVERED')
           AND NOT o.has_parcels AND i.quantity > i.cancelled
@@ -74,9 +73,8 @@ pub async fn order_of(db: &Connection, id: FulfillmentId) -> Result<Option<Order
 
 /// Stores a fulfilment of `order` with its items.
 pub async fn insert(tx: &Transaction, order: &Order, parcel: &Fulfillment) -> Result<(), Error> {
-    let product = |item: &FulfillmentItem| {
-        order.items.iter().find(|line| line.id == Some(item.item_id)).map(|line| line.product_id)
-    };
+    let product =
+        |item: &FulfillmentItem| order.items.iter().find(|line| line.id == Some(item.item_id)).map(OrderItem::line_key);
     let command = Command::new(INSERT_FULFILLMENT)
         .with(parcel.id)
         .with(order.id)

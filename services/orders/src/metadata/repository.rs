@@ -8,12 +8,12 @@ use events::{Metadata, MetadataWithLines, OrderId, ProductId};
 database::statements! {
     PRIVATE_METADATA = "SELECT id AS order_id, NULL::uuid AS product_id, private_metadata FROM orders
         WHERE id = ANY ($1) AND private_metadata IS NOT NULL
-        UNION ALL SELECT order_id, product_id, private_metadata FROM order_items
+        UNION ALL SELECT order_id, coalesce(line_key, product_id), private_metadata FROM order_items
         WHERE order_id = ANY ($1) AND private_metadata IS NOT NULL";
-    /// Saves the lists of the item of product $2, or of the order if $2 is null. The order's version rises either way.
+    /// Saves the lists of the item with key $2, or of the order if $2 is null. The order's version rises either way.
     SAVE_METADATA = "WITH item AS (
             UPDATE order_items SET metadata = $3::jsonb, private_metadata = $4::jsonb
-            WHERE order_id = $1 AND product_id = $2::uuid)
+            WHERE order_id = $1 AND coalesce(line_key, product_id) = $2::uuid)
         UPDATE orders SET version = version + 1, updated_at = now(),
             metadata = CASE WHEN $2::uuid IS NULL THEN $3::jsonb ELSE metadata END,
             private_metadata = CASE WHEN $2::uuid IS NULL THEN $4::jsonb ELSE private_metadata END
@@ -41,7 +41,7 @@ pub async fn private(db: &Connection, ids: &[OrderId]) -> Result<BTreeMap<OrderI
     Ok(found)
 }
 
-/// Saves both lists of a locked order, or of its item of this product.
+/// Saves both lists of a locked order, or of its item with this line key.
 pub async fn save(
     tx: &Transaction,
     id: OrderId,

@@ -1,6 +1,6 @@
 //! Decisions about refunds by line item, and their API types and email. No I/O.
 
-use events::OrderItemId;
+use events::{Money, OrderItemId, RefundDestination};
 use mail::Mail;
 use orders_client::refunds::{OrderRefund, OrderRefundItem, OrderRefundStatus, PreviewRefund, RefundPreview};
 use orders_client::{ItemQuantity, Order};
@@ -87,6 +87,7 @@ pub(super) fn apply(sale: &mut Sale, selection: Selection, options: RefundOption
         amount: total.gross,
         tax: total.tax,
         shipping: Share::sum(currency, shipping).gross,
+        offset: unless_zero(refund.as_ref().map_or_else(|| sale.offset_of(total.gross), |refund| refund.offset)),
         refundable_shipping,
         items: items(&sale.order, shares.iter().copied()),
         cancelled_quantity: cancelled.iter().sum(),
@@ -105,6 +106,10 @@ fn cancel(sale: &mut Sale, items: Option<Vec<ItemQuantity>>, options: RefundOpti
     if !(is_everything && options.restock) {
         let options = RefundOptions { shipping: options.shipping || is_everything, ..options };
         return sale.cancel_units(&items, options).map(Some);
+    }
+    if options.destination == Some(RefundDestination::StoreCredit) {
+        let message = "a cancelled order is refunded to its payments; refund the items to give store credit";
+        return Err(Error::invalid("destination", "invalid", message));
     }
     let left = Share::sum(sale.order.total.currency(), sale.balances().iter().map(Balance::rest)).gross;
     if options.expected_amount.is_some_and(|expected| expected != left) {
@@ -148,12 +153,27 @@ pub(super) fn shown(order: &Order, refund: &Refund, audience: Audience) -> Order
         amount: refund.amount,
         tax: refund.tax,
         shipping: refund.shipping(),
-        items: items(order, shares_of(refund)),
+        items: items(order, refund.parts.iter().filter(|it| it.product_id.is_some()).map(|it| (it.position, it.share))),
         reason: refund.reason.clone().filter(|_| is_staff),
         failure_reason: refund.failure_reason.clone().filter(|_| is_staff),
         return_id: refund.return_id,
+        edit_id: refund.edit_id,
+        offset: unless_zero(refund.offset),
+        store_credit: refund.is_store_credit(),
         created_at: refund.created_at,
     }
+}
+
+fn unless_zero(amount: Money) -> Option<Money> {
+    (!amount.is_zero()).then_some(amount)
+}
+
+/// Describes a refund for an email, unless all of it goes back to the order's payments.
+pub(crate) fn settlement(refund: &Refund) -> Option<Value> {
+    let (offset, paid_out, store_credit) =
+        (unless_zero(refund.offset), unless_zero(refund.paid_out()), refund.is_store_credit());
+    (offset.is_some() || store_credit)
+        .then(|| json!({ "offset": offset, "paid_out": paid_out, "store_credit": store_credit }))
 }
 
 /// Returns the email about a new refund, unless it returns no money and cancels nothing.
@@ -164,6 +184,6 @@ pub(super) fn email(sale: &Sale, applied: &Applied, shop: &Shop) -> Option<Mail>
     let cancelled: Vec<Value> =
         lines.map(|(item, quantity)| json!({ "item_id": item.id, "name": item.name, "quantity": quantity })).collect();
     let details = json!({ "amount": amount, "tax": tax, "shipping": shipping, "items": items, "cancelled": cancelled });
-    let data = json!({ "order_id": sale.order.id, "refund": details });
+    let data = json!({ "order_id": sale.order.id, "refund": details, "settlement": settlement(refund) });
     Some(Mail::new(EMAIL, refund.id.uuid(), sale.order.user_id, shop.language(sale.language), data))
 }

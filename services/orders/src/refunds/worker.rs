@@ -73,7 +73,7 @@ impl Refunds {
 async fn apply(tx: &Transaction, config: &OrdersConfig, check: &Check, view: &PaymentView) -> Result<(), Error> {
     let mut sale = Box::pin(Sale::lock(tx, check.order_id)).await?;
     if sale.sync(view) && check.attempts >= REPEAT_FROM_ATTEMPT && sale.has_pending_requests() {
-        tracing::warn!(order_id = %check.order_id, "a refund or restock request is unanswered; repeating it");
+        tracing::warn!(order_id = %check.order_id, "an edit, refund or restock request is unanswered; repeating it");
         sale.ask_again();
     }
     Box::pin(sale.save(tx, config)).await

@@ -1,12 +1,12 @@
 //! The state machine of a return, the return period, and the effect of each step on the order. No I/O.
 
 use chrono::{DateTime, TimeDelta, Utc};
-use events::{Money, ReturnId, UserId};
+use events::{ReturnId, UserId};
 use orders_client::ItemQuantity;
 use orders_client::returns::{ReceiveReturn, Return, ReturnItem, ReturnReason, ReturnStatus, ReturnStep};
 use service::Error;
 
-use crate::after_sale::{RefundOptions, Sale};
+use crate::after_sale::{Refund, RefundOptions, Sale};
 use crate::saga::{self, Input};
 
 /// Maximum number of returns of one order.
@@ -85,8 +85,8 @@ pub fn can_withdraw(sale: &Sale) -> bool {
 /// The effects of a step, besides the changes to the return and its sale.
 #[derive(Debug, Default)]
 pub struct Effects {
-    /// The amount that the step refunds by line.
-    pub refunded: Option<Money>,
+    /// The refund by line that the step makes.
+    pub refunded: Option<Refund>,
     /// The message that the step sends to the shopper.
     pub message: Option<String>,
     /// Whether the saga has to cancel the whole order, which may be unpaid.
@@ -122,11 +122,12 @@ pub fn advance(sale: &mut Sale, changed: &mut Return, step: &ReturnStep, admin: 
                 expected_amount: input.expected_amount,
                 reason: Some(format!("Return {}", changed.number)),
                 return_id: Some(changed.id),
+                destination: input.destination,
                 record_later: input.record_later,
                 ..RefundOptions::by(admin)
             };
             let refund = sale.refund_returned(&quantities(changed, |item| item.received_quantity), options)?;
-            (changed.refund_id, effects.refunded) = (Some(refund.id), Some(refund.amount));
+            (changed.refund_id, effects.refunded) = (Some(refund.id), Some(refund));
         }
         ReturnStep::Approve(_) | ReturnStep::Decline(_) | ReturnStep::Close(_) => {}
     }
@@ -155,10 +156,12 @@ fn withdraw(sale: &mut Sale, changed: &mut Return, options: RefundOptions) -> Re
     }
     let cancels_order = saga::next(&sale.state, Input::Cancel).is_ok();
     let mut effects = Effects { cancels_order, ..Effects::default() };
-    if !cancels_order && !unshipped.is_empty() {
+    if cancels_order {
+        sale.require_all_unspent()?;
+    } else if !unshipped.is_empty() {
         let reason = Some(format!("Withdrawal {}", changed.number));
         let options = RefundOptions { restock: true, reason, ..options };
-        effects.refunded = Some(sale.cancel_units(&unshipped, options)?.amount);
+        effects.refunded = Some(sale.cancel_units(&unshipped, options)?);
     }
     Ok(effects)
 }

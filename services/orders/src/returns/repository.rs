@@ -2,8 +2,8 @@
 
 use database::{Command, Connection, Error, OldRows, Row, Transaction};
 use events::{OrderId, OrderItemId, ProductId, ReturnId, UserId};
-use orders_client::Order;
 use orders_client::returns::{OrderReturns, Return, ReturnItem, ReturnStatus};
+use orders_client::{Order, OrderItem};
 use shop_settings::Shop;
 use tokio_postgres::types::Json;
 
@@ -14,9 +14,10 @@ macro_rules! select_returns {
         "SELECT r.id, r.order_id, r.number, to_jsonb(r.status) AS status, to_jsonb(r.reason) AS reason, r.comment,
                 r.staff_message, r.withdrawal_id, r.created_at, r.updated_at,
                 (SELECT id FROM order_refunds WHERE return_id = r.id) AS refund_id,
-                (SELECT coalesce(jsonb_agg(jsonb_build_array(i.product_id, i.name, i.sku, t.quantity, t.received,
+                (SELECT coalesce(jsonb_agg(jsonb_build_array(t.product_id, i.name, i.sku, t.quantity, t.received,
                                                              t.restocked) ORDER BY i.id), '[]')
-                 FROM return_items t JOIN order_items i ON i.order_id = r.order_id AND i.product_id = t.product_id
+                 FROM return_items t JOIN order_items i ON i.order_id = r.order_id
+            AND coalesce(i.line_key, i.product_id) = t.product_id
                  WHERE t.return_id = r.id) AS items
          FROM returns r "
     };
@@ -37,7 +38,8 @@ database::statements! {
             coalesce(o.delivered_at,
                      (SELECT max(created_at) FROM fulfillments WHERE order_id = o.id AND cancelled_at IS NULL),
                      o.shipped_at) AS since,
-            EXISTS (SELECT FROM order_items i WHERE i.order_id = o.id AND i.in_return + i.returned + i.credited <
+            EXISTS (SELECT FROM order_items i WHERE i.order_id = o.id
+                AND i.price_details ->> 'tax_class' IS DISTINCT FROM $3 AND i.in_return + i.returned + i.credited <
                     CASE WHEN o.status IN ('SHIPPED', 'DELIVERED') THEN i.quantity - i.cancelled ELSE i.shipped END)
                 AS has_units
         FROM orders o WHERE o.id = ANY ($1) AND ($2::uuid IS NULL OR o.user_id = $2)";
@@ -110,7 +112,7 @@ pub async fn of_orders(
     ids: &[OrderId],
     owner: Option<UserId>,
 ) -> Result<Vec<OrderReturns>, Error> {
-    let orders = db.query(RETURN_ELIGIBILITY, &[&ids, &owner]).await?;
+    let orders = db.query(RETURN_ELIGIBILITY, &[&ids, &owner, &events::GIFT_CARD_TAX_CLASS]).await?;
     let ids: Vec<OrderId> = orders.iter().map(|order| order.get("id")).collect();
     let mut all: Vec<Return> = db.query(RETURNS_OF_ORDERS, &[&ids]).await?.iter().map(return_from).collect();
     let with_returns = |order: &Row| {
@@ -126,7 +128,7 @@ pub async fn of_orders(
 /// Stores a new or changed return of `order`.
 pub async fn save(tx: &Transaction, order: &Order, saved: &Return) -> Result<(), Error> {
     let product =
-        |item: &ReturnItem| order.items.iter().find(|line| line.id == Some(item.item_id)).map(|line| line.product_id);
+        |item: &ReturnItem| order.items.iter().find(|line| line.id == Some(item.item_id)).map(OrderItem::line_key);
     let command = Command::new(SAVE_RETURN)
         .with(saved.id)
         .with(saved.order_id)
@@ -146,7 +148,7 @@ pub async fn save(tx: &Transaction, order: &Order, saved: &Return) -> Result<(),
     Ok(())
 }
 
-/// Product id, name, SKU, and the requested, received and restocked quantities.
+/// Line key, name, SKU, and the requested, received and restocked quantities.
 type StoredItem = (ProductId, String, Option<String>, u32, u32, u32);
 
 fn return_from(row: &Row) -> Return {

@@ -5,6 +5,7 @@ pub mod demo_data;
 mod edits;
 mod groups;
 pub mod imports;
+pub mod order_stock;
 pub mod redirects;
 mod rest;
 mod rules;

@@ -90,7 +90,7 @@ pub struct OnShelf {
 
 impl OnShelf {
     /// The most that an order can buy now.
-    fn sellable(&self) -> i64 {
+    pub(crate) fn sellable(&self) -> i64 {
         match self.policy {
             StockPolicy::Tracked => self.available.into(),
             StockPolicy::Backorder => (i64::from(self.available) + i64::from(MAX_UNITS)).min(i32::MAX.into()),

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use database::{Command, Connection, Row, Transaction};
-use events::{OrderDeleted, OrderId, ProductGroupId, ProductId, RefusedLine, StockLine};
+use events::{OrderDeleted, OrderId, ProductGroupId, ProductId, RefusedLine, ReservationExtensionRequested, StockLine};
 use messaging::HandlerError;
 use products_client::{StockEntry, StockHistory};
 use service::{Error, OnConstraint, Page, PageQuery};
@@ -76,6 +76,13 @@ database::statements! {
         FROM unnest($1::uuid[], $2::uuid[], $3::int[], $4::int[])
             AS line (order_id, product_id, restocked, written_off)
         WHERE r.order_id = line.order_id AND r.product_id = line.product_id";
+    EXTEND = "WITH holds AS (
+            UPDATE order_holds o SET expires_at = later.expires_at, updated_at = now()
+            FROM (SELECT order_id, max(due_at) + $3::float8 * interval '1 second' AS expires_at
+                  FROM unnest($1::uuid[], $2::timestamptz[]) AS request (order_id, due_at) GROUP BY order_id) AS later
+            WHERE o.order_id = later.order_id AND o.status = 'held' AND o.expires_at < later.expires_at
+            RETURNING o.order_id, o.expires_at)
+        UPDATE inventory_reservations r SET expires_at = holds.expires_at FROM holds WHERE r.order_id = holds.order_id";
     LATER_UNITS = "SELECT wanted.order_id, wanted.product_id, (
             SELECT coalesce(sum(quantity - restocked - written_off), 0)::bigint FROM inventory_reservations r
             WHERE r.product_id = wanted.product_id AND r.order_id > wanted.order_id AND r.order_id <> ALL ($3::uuid[])
@@ -277,6 +284,11 @@ pub fn correct(changes: &Changes) -> Option<Command<'_>> {
             .column(corrections, |it| it.available)
             .column(corrections, |it| it.reason())
     })
+}
+
+/// Builds the statement that keeps locked reservations until `margin` after their orders' new deadlines.
+pub fn extend(requests: &[ReservationExtensionRequested], margin: Duration) -> Command<'_> {
+    Command::new(EXTEND).column(requests, |it| it.order_id).column(requests, |it| it.due_at).with(margin.as_secs_f64())
 }
 
 /// Builds the statement that deletes the locked reservations of deleted orders and adds their units to `past_sales`.

@@ -11,6 +11,7 @@ mod duplicate;
 mod http;
 mod imports;
 mod lists;
+mod order_stock;
 mod paging;
 mod plans;
 mod redirects;

@@ -1,0 +1,136 @@
+//! Edits of confirmed orders, and exchanges.
+
+use chrono::{DateTime, Utc};
+use events::{Money, OrderEditId, OrderId, OrderItemId, ProductId, RefundDestination, ReturnId};
+use garde::Validate;
+use serde::{Deserialize, Serialize};
+use service::{Caller, Error};
+use utoipa::ToSchema;
+
+use crate::{ItemQuantity, ListTimelines, Order, OrdersClient};
+
+/// Units to add to an order, at the product's current price.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct AddedItem {
+    /// Id of the product.
+    #[garde(skip)]
+    pub product_id: ProductId,
+    /// Number of units.
+    #[garde(range(min = 1, max = 999))]
+    #[schema(example = 1, minimum = 1, maximum = 999)]
+    pub quantity: u32,
+}
+
+/// Request to edit an order, or to preview that.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+#[garde(allow_unvalidated)]
+pub struct EditOrder {
+    /// The products to add, each at most once. Each becomes a new line item.
+    #[serde(default)]
+    #[garde(length(max = 50), dive)]
+    #[schema(max_items = 50)]
+    pub add: Vec<AddedItem>,
+    /// The unshipped units to remove, each line item at most once. They go back into stock.
+    #[serde(default)]
+    #[garde(length(max = 100))]
+    #[schema(max_items = 100)]
+    pub remove: Vec<ItemQuantity>,
+    /// A received return to exchange for the added products. Not together with `remove`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub return_id: Option<ReturnId>,
+    /// The difference of the preview. If it differs now, the request fails with 409 `edit_amount_changed`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub expected_difference: Option<Money>,
+    /// Where a refund goes; by default back to the payments, gift cards last.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub destination: Option<RefundDestination>,
+    /// Leaves a refund that staff must send pending and due until they record it. By default it is recorded at once.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub record_later: bool,
+    /// Whether to email the customer; true by default.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub notify_customer: Option<bool>,
+}
+
+/// Units that an edit adds or removes.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct OrderEditLine {
+    /// Id of the line item. In a preview, that of an added line is provisional.
+    pub item_id: OrderItemId,
+    /// The product's name.
+    pub name: String,
+    /// Number of units.
+    pub quantity: u32,
+    /// Amount, including tax.
+    pub amount: Money,
+    /// Tax included in `amount`.
+    pub tax: Money,
+}
+
+/// An edit of an order.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct OrderEdit {
+    /// Id of the edit.
+    pub id: OrderEditId,
+    /// Id of the order.
+    pub order_id: OrderId,
+    /// The added units.
+    pub added: Vec<OrderEditLine>,
+    /// The removed or returned units.
+    pub removed: Vec<OrderEditLine>,
+    /// The added amount less the removed one; negative if the order became cheaper.
+    pub difference: Money,
+    /// The return, if the edit is an exchange.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub return_id: Option<ReturnId>,
+    /// When the edit was made.
+    pub created_at: DateTime<Utc>,
+}
+
+/// The effect that an edit would have.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct OrderEditPreview {
+    /// The added units.
+    pub added: Vec<OrderEditLine>,
+    /// The removed or returned units.
+    pub removed: Vec<OrderEditLine>,
+    /// The added amount less the removed one; negative if the order becomes cheaper.
+    pub difference: Money,
+    /// Amount that is paid out to the customer.
+    pub refund: Money,
+    /// The order's balance afterwards.
+    pub balance_due: Money,
+}
+
+/// The result of an edit.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct EditedOrder {
+    /// The order afterwards.
+    pub order: Order,
+    /// The edit.
+    pub edit: OrderEdit,
+}
+
+/// Adds and removes units of confirmed orders.
+#[service::api(client = OrdersClient)]
+pub trait OrderEditsApi: Send + Sync {
+    /// List the edits of several orders, oldest first. Omits orders that the caller may not see.
+    #[get("/orders/edits", signed_in, id = "list_order_edits")]
+    async fn edits_of_orders(
+        &self,
+        caller: &Caller,
+        #[query(ListTimelines.ids)] ids: &[OrderId],
+    ) -> Result<Vec<OrderEdit>, Error>;
+
+    /// Compute an edit without making it ({access}). It does not check the stock.
+    #[post("/orders/{id}/edit-preview", staff(OrdersWrite), ignores_key,
+        errors(409 = "the order's status or its units do not allow this edit"))]
+    async fn preview_edit(&self, caller: &Caller, id: OrderId, input: EditOrder) -> Result<OrderEditPreview, Error>;
+
+    /// Edit an order, or exchange a return ({access}). Removing or exchanging units also needs REFUNDS_WRITE.
+    #[post("/orders/{id}/edits", staff(OrdersWrite), status = 201,
+        errors(409 = "`out_of_stock`, `order_not_editable`, `quantity_unavailable` or `edit_amount_changed`"))]
+    async fn edit_order(&self, caller: &Caller, id: OrderId, input: EditOrder) -> Result<EditedOrder, Error>;
+}

@@ -1,0 +1,162 @@
+//! Order edits and exchanges: the implementation of [`OrderEditsApi`]. See ADR 60.
+
+mod model;
+mod price;
+pub(crate) mod repository;
+mod stock;
+
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use cart_client::staff_orders::{OrderTerms, StaffOrdersApi};
+use database::audit::Action;
+use database::{Connection, Transaction};
+use events::{OrderEditId, OrderId};
+use model::Plan;
+use orders_client::edits::{AddedItem, EditOrder, EditedOrder, OrderEdit, OrderEditPreview, OrderEditsApi};
+use orders_client::{Order, OrdersClient};
+use payments_client::PaymentsApi;
+use products_client::order_stock::OrderStockApi;
+use service::idempotency::{self, Operation};
+use service::{Caller, Error, Permission, TokenKeys};
+pub use stock::release_abandoned;
+
+use crate::after_sale::{Addition, PaymentView, Removal, Sale};
+use crate::handlers::{not_found, record_audit_entry};
+use crate::{Orders, OrdersConfig, SERVICE, books, fulfillments, returns};
+
+const EDIT: Action = Action::named("order.edit");
+
+/// Edits orders.
+pub struct Edits {
+    orders: Arc<Orders>,
+    pricing: Arc<dyn StaffOrdersApi>,
+    stock: Arc<dyn OrderStockApi>,
+    payments: Arc<dyn PaymentsApi>,
+    keys: TokenKeys,
+}
+
+#[async_trait]
+impl OrderEditsApi for Edits {
+    async fn edits_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<OrderEdit>, Error> {
+        let owner = caller.owner_filter(Permission::OrdersRead)?;
+        fulfillments::model::check_batch(ids)?;
+        let db = self.orders.database.read().await?;
+        Ok(repository::of_orders(&db, ids, owner).await?)
+    }
+
+    async fn preview_edit(&self, caller: &Caller, id: OrderId, input: EditOrder) -> Result<OrderEditPreview, Error> {
+        model::check(&input)?;
+        let (_, preview) = Box::pin(self.plan(caller, id, OrderEditId::new(), input)).await?;
+        Ok(preview)
+    }
+
+    async fn edit_order(&self, caller: &Caller, id: OrderId, input: EditOrder) -> Result<EditedOrder, Error> {
+        model::check(&input)?;
+        if !input.remove.is_empty() || input.return_id.is_some() {
+            caller.require(Permission::RefundsWrite)?;
+        }
+        let operation = Operation::new(OrdersClient::EDIT_ORDER, caller, None, &(id, &input))?;
+        if let Some(response) = self.orders.stored_responses.to(&operation).await? {
+            return response;
+        }
+        let edit_id = OrderEditId::new();
+        let plan = match Box::pin(self.plan(caller, id, edit_id, input)).await {
+            Ok((plan, _)) => self.take_stock(&plan).await.map(|()| plan),
+            Err(error) => Err(error),
+        };
+        let (caller, config) = (caller.clone(), self.orders.config.clone());
+        // A refusal goes through the transaction too, so that all requests with one key get the same response.
+        let result: Result<EditedOrder, Error> = idempotency::write(&self.orders.database, operation, move |tx| {
+            Box::pin(async move { carry_out(tx, &config, &caller, plan?).await })
+        })
+        .await;
+        if !result.as_ref().is_ok_and(|edited| edited.edit.id == edit_id) {
+            self.abandon(edit_id).await;
+        }
+        result
+    }
+}
+
+impl Edits {
+    /// Creates the feature. `keys` sign the calls to `stock` and `payments`. A task must run [`release_abandoned`].
+    pub fn new(
+        orders: Arc<Orders>,
+        pricing: Arc<dyn StaffOrdersApi>,
+        stock: Arc<dyn OrderStockApi>,
+        payments: Arc<dyn PaymentsApi>,
+        keys: TokenKeys,
+    ) -> Arc<Edits> {
+        Arc::new(Edits { orders, pricing, stock, payments, keys })
+    }
+
+    /// Asks the other services, and tries the edit in memory.
+    async fn plan(
+        &self,
+        caller: &Caller,
+        order_id: OrderId,
+        id: OrderEditId,
+        input: EditOrder,
+    ) -> Result<(Plan, OrderEditPreview), Error> {
+        let (admin, service) = (caller.authenticated()?.user_id, Caller::of_service(SERVICE, &self.keys)?);
+        let view = PaymentView::for_refund(&self.orders, &*self.payments, &service, order_id).await?;
+        let db = self.orders.database.read().await?;
+        let mut sale = Box::pin(Sale::read(&db, order_id)).await?;
+        let removal = removal(&db, order_id, &input).await?;
+        drop(db);
+        sale.require_editable(&removal)?;
+        let addition = Box::pin(self.price(caller, &sale.order, &input.add)).await?;
+        let units = model::added_units(&sale.order, &input.add);
+        let plan = Plan { id, order_id, admin, input, view, addition, units };
+        let preview = plan.apply(&mut sale, &removal)?;
+        Ok((plan, preview))
+    }
+
+    async fn price(&self, caller: &Caller, order: &Order, add: &[AddedItem]) -> Result<Option<Addition>, Error> {
+        if add.is_empty() {
+            return Ok(None);
+        }
+        let db = self.orders.database.read().await?;
+        let details = repository::price_details(&db, order.id).await?;
+        drop(db);
+        let (caller, terms) = (caller.with_idempotency_key(None), price::terms(order, add)?);
+        let mut quote = self.pricing.price_order(&caller, terms.clone()).await;
+        if quote.as_ref().is_err_and(|error| error.code == "shipping_method_unavailable") {
+            quote = self.pricing.price_order(&caller, OrderTerms { shipping_method_id: None, ..terms }).await;
+        }
+        price::addition(order, &details, quote.map_err(price::refusal)?).map(Some)
+    }
+}
+
+async fn removal(db: &Connection, order_id: OrderId, input: &EditOrder) -> Result<Removal, Error> {
+    Ok(match input.return_id {
+        Some(id) => Removal::Returned(returns::refundable_items(db, order_id, id).await?),
+        None => Removal::Unshipped(input.remove.clone()),
+    })
+}
+
+async fn carry_out(tx: &Transaction, config: &OrdersConfig, caller: &Caller, plan: Plan) -> Result<EditedOrder, Error> {
+    let (id, order_id, return_id) = (plan.id, plan.order_id, plan.input.return_id);
+    let mut sale = Box::pin(Sale::lock(tx, order_id)).await?;
+    let preview = plan.apply(&mut sale, &removal(tx, order_id, &plan.input).await?)?;
+    let email = config.sends_email.then(|| plan.email(&sale, &preview, &config.shop.get())).flatten();
+    let OrderEditPreview { added, removed, difference, .. } = preview;
+    let edit = OrderEdit { id, order_id, added, removed, difference, return_id, created_at: sale.now };
+    repository::insert(tx, &edit).await?;
+    if let Some(addition) = &plan.addition {
+        if !repository::keep_stock(tx, id).await? {
+            return Err(Error::unavailable("the edit took too long, and its stock was given back"));
+        }
+        fulfillments::store_implicit(tx, &mut sale).await?;
+        repository::add_lines(tx, &sale.order, id, addition).await?;
+        tx.all(&books::record_edit(config, order_id, id, &addition.price.tax_lines)).await?;
+    }
+    if let Some(return_id) = return_id {
+        returns::close_exchanged(tx, &mut sale, return_id).await?;
+    }
+    Box::pin(sale.save(tx, config)).await?;
+    mail::record(tx, email.as_slice()).await?;
+    let order = crate::repository::order(tx, order_id).await?.ok_or_else(not_found)?;
+    record_audit_entry(tx, caller, EDIT, &order, None).await?;
+    Ok(EditedOrder { order, edit })
+}

@@ -1,0 +1,66 @@
+//! The stock of added units. An edit is recorded as pending before it takes any, so that a crash loses none.
+
+use std::sync::Arc;
+
+use database::BoxFuture;
+use events::OrderEditId;
+use products_client::order_stock::{GiveBackStock, TakeStock};
+use service::{Caller, Error};
+use tokio_util::sync::CancellationToken;
+
+use super::{Edits, Plan, repository};
+use crate::SERVICE;
+
+/// Gives back the stock of interrupted edits until `shutdown`. Several instances can run at once.
+pub fn release_abandoned(edits: Arc<Edits>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+    Box::pin(async move {
+        let rounds = async {
+            loop {
+                tokio::time::sleep(edits.orders.config.watch_interval).await;
+                if let Err(error) = edits.abandon_overdue().await {
+                    tracing::warn!(?error, "failed to look for interrupted edits; retrying");
+                }
+            }
+        };
+        shutdown.run_until_cancelled(rounds).await;
+    })
+}
+
+impl Edits {
+    pub(super) async fn take_stock(&self, plan: &Plan) -> Result<(), Error> {
+        if plan.units.is_empty() {
+            return Ok(());
+        }
+        let (order_id, edit_id) = (plan.order_id, plan.id);
+        self.orders.database.write(move |tx| Box::pin(repository::begin(tx, edit_id, order_id))).await?;
+        let request = TakeStock { order_id, edit_id, lines: plan.units.clone() };
+        self.stock.take_stock(&Caller::of_service(SERVICE, &self.keys)?, request).await
+    }
+
+    /// Abandons a batch of the edits that have been pending for too long.
+    pub async fn abandon_overdue(&self) -> Result<(), Error> {
+        let db = self.orders.database.read().await?;
+        let overdue = repository::overdue(&db).await?;
+        drop(db);
+        for id in overdue {
+            self.abandon(id).await;
+        }
+        Ok(())
+    }
+
+    /// Gives back an edit's stock, unless the edit was applied. After a failure, the edit stays pending.
+    pub(super) async fn abandon(&self, edit_id: OrderEditId) {
+        let database = &self.orders.database;
+        let attempt = async {
+            if let Some(order_id) = database.write(move |tx| Box::pin(repository::abandon(tx, edit_id))).await? {
+                let caller = Caller::of_service(SERVICE, &self.keys)?;
+                self.stock.give_back_stock(&caller, GiveBackStock { order_id, edit_id }).await?;
+                database.write(move |tx| Box::pin(repository::forget(tx, edit_id))).await?;
+            }
+            Ok::<_, Error>(())
+        };
+        if let Err(error) = attempt.await {
+            tracing::warn!(%edit_id, ?error, "failed to give back the stock of an edit; retrying later");
+        }
+    }
+}

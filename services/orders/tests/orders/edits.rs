@@ -1,0 +1,247 @@
+//! Order edits and exchanges, with stubs for the cart's prices and the products' stock.
+
+use std::collections::BTreeSet;
+use std::sync::atomic::{AtomicBool, Ordering::SeqCst};
+use std::sync::{Arc, Mutex};
+
+use async_trait::async_trait;
+use cart_client::staff_orders::{OrderTerms, PricedOrder, StaffOrdersApi};
+use events::{Charges, OrderEditId, OrderLine, OrderStatus, ProductId, RefundDestination, TaxRate};
+use orders::OrdersConfig;
+use orders::edits::Edits;
+use orders::returns::Returns;
+use orders_client::edits::{AddedItem, EditOrder, EditedOrder, OrderEditsApi};
+use orders_client::fulfillments::FulfillmentsApi;
+use orders_client::refunds::{RefundOrderItems, RefundsApi};
+use orders_client::returns::{RequestReturn, ReturnReason, ReturnsApi};
+use orders_client::{ItemQuantity, OrdersApi, ShipOrder};
+use products_client::order_stock::{GiveBackStock, OrderStockApi, TakeStock};
+use serde_json::{Value, json};
+use service::{Caller, Error, Permission};
+use tokio::sync::Barrier;
+
+use crate::payments::{FakePayments, keys};
+use crate::prices::{confirm, discounted, plain};
+use crate::support::{Checkout, Shop, eur, refusal, with_key};
+
+/// Every product costs 11.00 including 10 % tax, and has 5 units.
+struct Catalogue {
+    taken: Mutex<BTreeSet<OrderEditId>>,
+    /// If set, the next edit meets the test at `pause` twice after it has taken its stock.
+    pauses: AtomicBool,
+    pause: Barrier,
+}
+
+#[async_trait]
+impl StaffOrdersApi for Catalogue {
+    async fn price_order(&self, _: &Caller, terms: OrderTerms) -> Result<PricedOrder, Error> {
+        let (mut snapshot, item) = (Checkout::new().0, &terms.items[0]);
+        let (product_id, quantity) = (item.product_id.unwrap(), item.quantity.cast_unsigned());
+        snapshot.lines = vec![OrderLine { product_id, quantity, unit_price: eur("11"), ..snapshot.lines.remove(0) }];
+        let charges =
+            Charges { shipping_total: eur("0"), tax_total: eur("0"), included_tax: eur("1").times(quantity).unwrap() };
+        let rate = TaxRate { thousandths: 10_000, included: true };
+        let breakdown = pricing::from_charges(&snapshot.lines, charges, Some(rate)).unwrap();
+        Ok(PricedOrder { snapshot, breakdown, shipping_methods: Vec::new() })
+    }
+}
+
+#[async_trait]
+impl OrderStockApi for Catalogue {
+    async fn take_stock(&self, _: &Caller, input: TakeStock) -> Result<(), Error> {
+        if input.lines[0].quantity > 5 {
+            return Err(Error::conflict("out_of_stock", "5 in stock"));
+        }
+        self.taken.lock().unwrap().insert(input.edit_id);
+        if self.pauses.swap(false, SeqCst) {
+            self.pause.wait().await;
+            self.pause.wait().await;
+        }
+        Ok(())
+    }
+
+    async fn give_back_stock(&self, _: &Caller, input: GiveBackStock) -> Result<(), Error> {
+        self.taken.lock().unwrap().remove(&input.edit_id);
+        Ok(())
+    }
+}
+
+struct Desk {
+    shop: Shop,
+    catalogue: Arc<Catalogue>,
+    payments: Arc<FakePayments>,
+    edits: Arc<Edits>,
+}
+
+impl Desk {
+    async fn open() -> Desk {
+        let shop = Shop::closed(OrdersConfig { sends_email: true, ..OrdersConfig::default() }).await;
+        shop.consume(&shop.orders);
+        let catalogue = Arc::new(Catalogue { taken: Mutex::default(), pauses: false.into(), pause: Barrier::new(2) });
+        let payments = FakePayments::of(&shop);
+        let edits = Edits::new(shop.orders.clone(), catalogue.clone(), catalogue.clone(), payments.clone(), keys());
+        Desk { shop, catalogue, payments, edits }
+    }
+
+    /// Three units for 26.97, a book for 11.25 and shipping for 4.90: 43.12 including tax.
+    async fn order(&self) -> Checkout {
+        let it = discounted(&self.shop, "10", "4.90");
+        confirm(&self.shop, &it).await;
+        it
+    }
+
+    async fn units(&self, it: &Checkout, quantities: &[u32]) -> Vec<ItemQuantity> {
+        let lines = self.shop.order(it).await.items.into_iter().zip(quantities).filter(|(_, quantity)| **quantity > 0);
+        lines.map(|(item, &quantity)| ItemQuantity { item_id: item.id.unwrap(), quantity }).collect()
+    }
+
+    /// Adds units of the first line's product, and removes these quantities of the lines.
+    async fn swap(&self, it: &Checkout, quantity: u32, remove: &[u32]) -> EditOrder {
+        let add = (quantity > 0).then_some(AddedItem { product_id: it.0.lines[0].product_id, quantity });
+        EditOrder { add: Vec::from_iter(add), remove: self.units(it, remove).await, ..EditOrder::default() }
+    }
+
+    async fn edit(&self, it: &Checkout, input: EditOrder) -> Result<EditedOrder, Error> {
+        self.edits.edit_order(&self.shop.admin, it.id(), input).await
+    }
+
+    async fn last(&self, it: &Checkout, event_type: &str) -> Value {
+        self.shop.events_of(it).await.iter().rfind(|(found, _)| found == event_type).unwrap().1["payload"].clone()
+    }
+
+    async fn assert_no_edit(&self) {
+        let rows = "SELECT (SELECT count(*) FROM orders.order_edits) + (SELECT count(*) FROM orders.pending_edits)";
+        assert_eq!(self.shop.number(rows).await, 0);
+        assert!(self.catalogue.taken.lock().unwrap().is_empty());
+    }
+}
+
+#[tokio::test]
+async fn a_swap_matches_its_preview_and_moves_only_the_difference() {
+    let desk = Desk::open().await;
+    let (it, admin) = (desk.order().await, with_key(&desk.shop.admin, "swap"));
+    let input = desk.swap(&it, 4, &[3, 1]).await;
+    let preview = desk.edits.preview_edit(&admin, it.id(), input.clone()).await.unwrap();
+    assert_eq!([preview.difference, preview.refund, preview.balance_due], ["5.78", "0", "5.78"].map(eur));
+    desk.assert_no_edit().await;
+
+    let edit = || desk.edits.edit_order(&admin, it.id(), input.clone());
+    let (first, second) = tokio::join!(edit(), edit());
+    let EditedOrder { order, edit } = first.unwrap();
+    assert_eq!((&second.unwrap().edit, &edit.removed), (&edit, &preview.removed));
+    assert_eq!(*desk.catalogue.taken.lock().unwrap(), [edit.id].into());
+    assert_eq!(
+        (order.status, order.total, order.balance_due),
+        (OrderStatus::Confirmed, eur("87.12"), Some(eur("5.78")))
+    );
+    assert_eq!(
+        (order.items[2].id, order.items[2].tax, order.tax_lines[1].amount),
+        (Some(edit.added[0].item_id), Some(eur("4")), eur("4"))
+    );
+    assert_eq!(desk.last(&it, "ItemRefundRequested").await["order_total"], json!(order.total));
+    assert_eq!(desk.edits.edits_of_orders(&desk.shop.user(order.user_id), &[order.id]).await.unwrap(), [edit]);
+    assert!(desk.edits.edits_of_orders(&desk.shop.shopper(), &[order.id]).await.unwrap().is_empty());
+
+    let destination = Some(RefundDestination::StoreCredit);
+    let input = EditOrder { destination, notify_customer: Some(false), ..desk.swap(&it, 0, &[0, 0, 1]).await };
+    let order = desk.edit(&it, input).await.unwrap().order;
+    assert_eq!((order.balance_due, order.has_store_credit), (None, true));
+    let refunds = desk.payments.feature().refunds_of_orders(&admin, &[order.id]).await.unwrap();
+    assert_eq!((refunds[1].offset, refunds[1].store_credit), (Some(eur("5.78")), true));
+    assert_eq!(desk.last(&it, "RestockRequested").await["lines"][0]["quantity"], 4, "the total of both lines");
+    assert_eq!(desk.shop.number("SELECT count(*) FROM orders.mails WHERE template = 'order_edited'").await, 1);
+}
+
+#[tokio::test]
+async fn an_added_line_has_the_tax_mode_of_its_order_and_no_share_of_earlier_refunds() {
+    let desk = Desk::open().await;
+    let (refunds, admin) = (desk.payments.feature(), &desk.shop.admin);
+    for (it, unit_price) in [(plain(&desk.shop), "10"), (discounted(&desk.shop, "10", "4.90"), "11")] {
+        confirm(&desk.shop, &it).await;
+        let shipping = RefundOrderItems { refund_shipping: true, ..RefundOrderItems::default() };
+        refunds.refund_items(admin, it.id(), shipping.clone()).await.unwrap();
+        let add = vec![AddedItem { product_id: ProductId::new(), quantity: 1 }];
+        let order = desk.edit(&it, EditOrder { add, ..EditOrder::default() }).await.unwrap().order;
+        assert_eq!((order.items[2].unit_price, order.balance_due), (eur(unit_price), Some(eur("11"))));
+        assert_eq!(refusal(refunds.refund_items(admin, it.id(), shipping).await), "nothing_to_refund");
+        let undo = desk.edits.preview_edit(admin, it.id(), desk.swap(&it, 0, &[0, 0, 1]).await).await.unwrap();
+        assert_eq!([undo.refund, undo.balance_due, undo.removed[0].tax], ["0", "0", "1"].map(eur));
+    }
+}
+
+#[tokio::test]
+async fn a_refused_edit_changes_nothing() {
+    let desk = Desk::open().await;
+    let it = desk.order().await;
+    let before = desk.shop.order(&it).await;
+    for (input, code) in [
+        (desk.swap(&it, 6, &[1]).await, "out_of_stock"),
+        (desk.swap(&it, 1, &[4]).await, "quantity_unavailable"),
+        (desk.swap(&it, 0, &[3, 1]).await, "order_not_editable"),
+        (EditOrder::default(), "validation_failed"),
+        (EditOrder { expected_difference: Some(eur("1")), ..desk.swap(&it, 1, &[]).await }, "edit_amount_changed"),
+    ] {
+        assert_eq!(refusal(desk.edit(&it, input).await), code);
+    }
+    let packer = desk.shop.key(&[Permission::OrdersWrite]);
+    assert_eq!(desk.edits.edit_order(&packer, it.id(), desk.swap(&it, 1, &[1]).await).await.unwrap_err().status, 403);
+    assert_eq!(desk.shop.order(&it).await, before);
+    desk.assert_no_edit().await;
+}
+
+#[tokio::test]
+async fn an_edit_that_loses_a_race_gives_its_stock_back() {
+    enum Winner {
+        Parcel,
+        Cancellation,
+        Worker,
+    }
+    let desk = Desk::open().await;
+    let shop = &desk.shop;
+    for (winner, status) in [(Winner::Parcel, 409), (Winner::Cancellation, 409), (Winner::Worker, 503)] {
+        let it = desk.order().await;
+        let input = desk.swap(&it, 1, &[1]).await;
+        desk.catalogue.pauses.store(true, SeqCst);
+        let overtake = async {
+            desk.catalogue.pause.wait().await;
+            match winner {
+                Winner::Parcel => drop(shop.orders.ship(&shop.admin, it.id(), ShipOrder::default()).await.unwrap()),
+                Winner::Cancellation => drop(shop.cancel(&it, None).await.unwrap()),
+                Winner::Worker => {
+                    shop.owner.batch_execute("UPDATE orders.pending_edits SET due_at = now()").await.unwrap();
+                    desk.edits.abandon_overdue().await.unwrap();
+                    desk.assert_no_edit().await;
+                }
+            }
+            desk.catalogue.pause.wait().await;
+        };
+        let lose = async { assert_eq!(desk.edit(&it, input).await.unwrap_err().status, status) };
+        tokio::join!(lose, overtake);
+        desk.assert_no_edit().await;
+    }
+}
+
+#[tokio::test]
+async fn an_exchange_makes_a_delivered_order_shippable_again() {
+    let desk = Desk::open().await;
+    let (it, shop, admin) = (desk.order().await, &desk.shop, &desk.shop.admin);
+    let returns = Returns::new(crate::returns::links(shop).await, desk.payments.clone());
+    // The second round sends the replacement back too.
+    for (quantities, difference) in [([1, 0, 0], "2.01"), ([0, 0, 1], "0")] {
+        shop.orders.ship(admin, it.id(), ShipOrder::default()).await.unwrap();
+        shop.orders.deliver(admin, it.id()).await.unwrap();
+        let items = desk.units(&it, &quantities).await;
+        let request = RequestReturn { items, reason: ReturnReason::Damaged, comment: None, token: None };
+        let id = returns.request_return(admin, it.id(), request).await.unwrap().id;
+        let input = EditOrder { return_id: Some(id), ..desk.swap(&it, 1, &[]).await };
+        returns.approve_return(admin, id, Default::default()).await.unwrap();
+        assert_eq!(refusal(desk.edit(&it, input.clone()).await), "return_step_not_allowed");
+        returns.receive_return(admin, id, Default::default()).await.unwrap();
+        let EditedOrder { order, edit } = desk.edit(&it, input.clone()).await.unwrap();
+        assert_eq!((order.status, order.delivered_at, order.cancellable), (OrderStatus::Confirmed, None, false));
+        assert_eq!((edit.difference, order.balance_due), (eur(difference), Some(eur("2.01"))));
+        assert_eq!(refusal(desk.edit(&it, input).await), "return_step_not_allowed");
+    }
+    let parcels = shop.client().await.fulfillments(admin, &[it.id()]).await.unwrap();
+    assert_eq!(Vec::from_iter(parcels.iter().map(|parcel| parcel.items.len())), [2, 1]);
+}
