@@ -107,20 +107,42 @@ impl BatchChanges {
                 let event: PaymentRefunded = envelope.decode()?;
                 if let Some(amount) = event.amount {
                     let refund = Refund { at, amount };
-                    self.order(event.order_id, OrderChange::Refunded { version, refund });
+                    let source = event.payment_id.map(|id| id.uuid()).unwrap_or_default();
+                    self.order(event.order_id, OrderChange::Refunded { source, version, refund });
                 }
             }
             RefundReturned::TYPE => {
                 let event: RefundReturned = envelope.decode()?;
                 let amount = Money::zero(event.amount.currency()).minus(event.amount);
                 let refund = Refund { at, amount: amount.map_err(|error| unusable(envelope, error))? };
-                self.order(event.order_id, OrderChange::Refunded { version, refund });
+                self.order(event.order_id, OrderChange::Refunded { source: event.payment_id.uuid(), version, refund });
             }
             OrderItemsRefunded::TYPE => {
                 let OrderItemsRefunded { order_id, refund_id, lines, reversed } = envelope.decode()?;
                 let units = lines.iter().map(|line| (line.product_id, line.quantity)).collect();
-                let refund = ItemRefund { units, reversed };
+                let refund = ItemRefund { units, amounts: lines.iter().map(|line| line.gross).collect(), at, reversed };
                 self.order(order_id, OrderChange::ItemsRefunded { id: refund_id.uuid(), refund });
+            }
+            PaymentRequested::TYPE => {
+                let PaymentRequested { order_id, gift_cards_sold, .. } = envelope.decode()?;
+                if !gift_cards_sold.is_empty() {
+                    self.order(order_id, OrderChange::SellsGiftCards(gift_cards_sold));
+                }
+            }
+            OrderEdited::TYPE => {
+                let event: OrderEdited = envelope.decode()?;
+                // A repeated event has no lines.
+                if !event.lines.is_empty() {
+                    let added = Sale { at, total: event.added, lines: event.lines };
+                    self.order(event.order_id, OrderChange::Edited { id: event.edit_id.uuid(), added });
+                }
+            }
+            BalanceChanged::TYPE => {
+                let BalanceChanged { order_id, offset, .. } = envelope.decode()?;
+                if !offset.is_zero() {
+                    let (source, refund) = (envelope.event_id.uuid(), Refund { at, amount: offset });
+                    self.order(order_id, OrderChange::Refunded { source, version, refund });
+                }
             }
             _ => archive_only(envelope)?,
         }
@@ -138,7 +160,9 @@ fn archive_only(envelope: &Envelope) -> Result<(), DecodeError> {
         OrderPlaced::TYPE => envelope.decode::<OrderPlaced>().map(drop),
         OrderUpdated::TYPE => envelope.decode::<OrderUpdated>().map(drop),
         OrderDeleted::TYPE => envelope.decode::<OrderDeleted>().map(drop),
-        PaymentRequested::TYPE => envelope.decode::<PaymentRequested>().map(drop),
+        PaymentDelayed::TYPE => envelope.decode::<PaymentDelayed>().map(drop),
+        ReservationExtensionRequested::TYPE => envelope.decode::<ReservationExtensionRequested>().map(drop),
+        GiftCardIssued::TYPE => envelope.decode::<GiftCardIssued>().map(drop),
         RefundRequested::TYPE => envelope.decode::<RefundRequested>().map(drop),
         ReleaseRequested::TYPE => envelope.decode::<ReleaseRequested>().map(drop),
         ReopenRequested::TYPE => envelope.decode::<ReopenRequested>().map(drop),

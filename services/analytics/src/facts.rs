@@ -4,12 +4,12 @@
 //! report figures are a pure function of the facts, and each batch adds the difference between the figures before and
 //! after it. Reports are exact regardless of delivery order.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use analytics_client::{Outcome, ReportName};
 use chrono::{DateTime, NaiveDate, Utc};
 use chrono_tz::Tz;
-use events::{Money, OrderLine, ProductId};
+use events::{GiftCardLine, Money, OrderLine, ProductId};
 use rust_decimal::Decimal;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -111,7 +111,7 @@ fn earliest(known: &mut Option<DateTime<Utc>>, at: DateTime<Utc>) {
     *known = Some(known.map_or(at, |known| known.min(at)));
 }
 
-/// A confirmed order.
+/// A confirmed order, or the lines that an edit added to one.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Sale {
     pub at: DateTime<Utc>,
@@ -130,6 +130,11 @@ pub(crate) struct Refund {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct ItemRefund {
     pub units: Vec<(ProductId, u32)>,
+    /// The amount of each entry of `units`; empty if an older release merged the refund.
+    #[serde(default)]
+    pub amounts: Vec<Money>,
+    #[serde(default)]
+    pub at: DateTime<Utc>,
     /// A reversal is final.
     pub reversed: bool,
 }
@@ -156,6 +161,18 @@ pub(crate) struct OrderFacts {
     shipped_at: Option<DateTime<Utc>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     delivered_at: Option<DateTime<Utc>>,
+    /// Keyed by edit id.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    edits: BTreeMap<Uuid, Sale>,
+    /// The lines that sell gift cards, which are not revenue.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    gift_cards: Vec<GiftCardLine>,
+    /// The source of `refunds`. Older releases knew only one, and did not store it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    refund_source: Option<Uuid>,
+    /// Like `refunds`, for each other source.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    further_refunds: BTreeMap<Uuid, BTreeMap<i64, Refund>>,
     /// Keyed by payment version.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     refunds: BTreeMap<i64, Refund>,
@@ -165,6 +182,9 @@ pub(crate) struct OrderFacts {
     /// False if an older release merged all the refunds: the figures that it stored include a fully refunded order.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     deducts_refunds: bool,
+    /// Derived from the other facts, for the visitor report's SQL.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    refunded_in_full: bool,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     test: bool,
 }
@@ -177,12 +197,15 @@ pub(crate) enum OrderChange {
     Paid(DateTime<Utc>),
     MarkedAsTest,
     Confirmed(Sale),
+    Edited { id: Uuid, added: Sale },
+    SellsGiftCards(Vec<GiftCardLine>),
     Failed { code: String },
     RolledBack(DateTime<Utc>),
     Cancelled(DateTime<Utc>),
     Shipped(DateTime<Utc>),
     Delivered(DateTime<Utc>),
-    Refunded { version: i64, refund: Refund },
+    // `source` is the payment, or the event of an offset against the balance due.
+    Refunded { source: Uuid, version: i64, refund: Refund },
     ItemsRefunded { id: Uuid, refund: ItemRefund },
 }
 
@@ -200,6 +223,12 @@ impl Facts for OrderFacts {
                     self.sale = Some(sale);
                 }
             }
+            OrderChange::Edited { id, added } => {
+                let at = added.at;
+                let known = self.edits.entry(id).or_insert(added);
+                known.at = known.at.min(at);
+            }
+            OrderChange::SellsGiftCards(lines) => self.gift_cards = lines,
             OrderChange::Failed { code } => {
                 if self.failure_code.as_ref().is_none_or(|known| code < *known) {
                     self.failure_code = Some(code);
@@ -210,12 +239,16 @@ impl Facts for OrderFacts {
             OrderChange::Shipped(at) => earliest(&mut self.shipped_at, at),
             OrderChange::Delivered(at) => earliest(&mut self.delivered_at, at),
             OrderChange::ItemsRefunded { id, refund } => {
-                let reversed = refund.reversed;
-                self.item_refunds.entry(id).or_insert(refund).reversed |= reversed;
+                let ItemRefund { at, reversed, .. } = refund;
+                let known = self.item_refunds.entry(id).or_insert(refund);
+                (known.at, known.reversed) = (known.at.min(at), known.reversed || reversed);
             }
-            OrderChange::Refunded { version, refund } => {
+            OrderChange::Refunded { source, version, refund } => {
                 self.deducts_refunds = true;
-                let known = self.refunds.entry(version).or_insert(refund);
+                let is_first = *self.refund_source.get_or_insert(source) == source;
+                let refunds =
+                    if is_first { &mut self.refunds } else { self.further_refunds.entry(source).or_default() };
+                let known = refunds.entry(version).or_insert(refund);
                 known.at = known.at.min(refund.at);
                 // Duplicates from older releases carry the cumulative refunded amount, so keep the smaller one.
                 if refund.amount.minor() < known.amount.minor() {
@@ -223,14 +256,14 @@ impl Facts for OrderFacts {
                 }
             }
         }
+        self.refunded_in_full = self.sale.as_ref().is_some_and(|sale| self.is_refunded(sale));
     }
 
     fn figures(&self, zone: Tz) -> Tally {
         let mut tally = Tally::default();
         if let Some(sale) = &self.sale {
-            let kept = self.sales(sale, zone, &mut tally);
-            let is_refunded = self.deducts_refunds && kept.is_zero() && !sale.total.is_zero();
-            if self.cancelled_at.is_none() && !is_refunded {
+            self.sales(sale, zone, &mut tally);
+            if self.cancelled_at.is_none() && !(self.deducts_refunds && self.is_refunded(sale)) {
                 self.products(sale, zone, &mut tally);
             }
         }
@@ -249,45 +282,99 @@ pub(crate) const REFUNDED: &str = "refunded";
 pub(crate) const CANCELLED: &str = "cancelled";
 
 impl OrderFacts {
-    /// Returns the amount that was not refunded.
-    fn sales(&self, sale: &Sale, zone: Tz, tally: &mut Tally) -> Decimal {
+    fn total(&self, sale: &Sale) -> Decimal {
+        self.edits.values().chain([sale]).map(|part| part.total.decimal()).sum()
+    }
+
+    fn is_gift_card(&self, product_id: ProductId) -> bool {
+        self.gift_cards.iter().any(|line| line.product_id == product_id)
+    }
+
+    fn is_refunded(&self, sale: &Sale) -> bool {
+        let refunded: Decimal = self.all_refunds(sale).iter().map(|(_, amount)| amount).sum();
+        !refunded.is_zero() && refunded == self.total(sale)
+    }
+
+    /// Returns the time and amount of each refund, oldest first.
+    fn all_refunds(&self, sale: &Sale) -> Vec<(DateTime<Utc>, Decimal)> {
+        let all = self.further_refunds.values().chain([&self.refunds]).flat_map(BTreeMap::values);
+        let all = all.filter(|refund| refund.amount.currency() == sale.total.currency());
+        let mut refunds: Vec<_> = all.map(|refund| (refund.at, refund.amount.decimal())).collect();
+        if !self.further_refunds.is_empty() {
+            refunds.sort_unstable();
+        }
+        // Cap refunds at the order total: events from older releases repeat earlier refunds.
+        let mut left = self.total(sale);
+        for (_, amount) in &mut refunds {
+            *amount = left.min(*amount);
+            left -= *amount;
+        }
+        refunds
+    }
+
+    /// Returns the refunds without their gift card lines. Orders reports the lines just after the money has moved.
+    fn refunds_of_revenue(&self, sale: &Sale) -> Vec<(DateTime<Utc>, Decimal)> {
+        let mut refunds = self.all_refunds(sale);
+        for by_line in self.item_refunds.values().filter(|refund| !refund.reversed) {
+            let cards = by_line.units.iter().zip(&by_line.amounts).filter(|((id, _), _)| self.is_gift_card(*id));
+            let mut left: Decimal = cards.map(|(_, amount)| amount.decimal()).sum();
+            let mut nearest: Vec<_> = refunds.iter_mut().filter(|(_, amount)| *amount > Decimal::ZERO).collect();
+            nearest.sort_by_key(|(at, _)| (*at - by_line.at).abs());
+            for (_, amount) in nearest {
+                let share = left.min(*amount);
+                *amount -= share;
+                left -= share;
+            }
+        }
+        refunds
+    }
+
+    fn sales(&self, sale: &Sale, zone: Tz, tally: &mut Tally) {
         let currency = sale.total.currency().code();
-        let mut add = |at: DateTime<Utc>, dimension: &str, amount: Decimal| {
-            let count = if amount.is_sign_negative() { -1 } else { 1 };
+        let mut add = |at: DateTime<Utc>, dimension: &str, count: i64, amount: Decimal| {
             let figures = Figures { count, amount, ..Figures::default() };
             tally.add(ReportName::SalesPerDay, day_of(at, zone), dimension, currency, figures);
         };
-        add(sale.at, GROSS, sale.total.decimal());
+        let cards: Decimal =
+            self.gift_cards.iter().map(|line| line.value.decimal() * Decimal::from(line.quantity)).sum();
+        add(sale.at, GROSS, 1, sale.total.decimal() - cards);
+        self.edits.values().for_each(|edit| add(edit.at, GROSS, 0, edit.total.decimal()));
         if let Some(at) = self.cancelled_at {
-            add(at, CANCELLED, Decimal::ZERO);
+            add(at, CANCELLED, 1, Decimal::ZERO);
         }
-        // Cap refunds at the order total: events from older releases repeat earlier refunds.
-        let mut left = sale.total.decimal();
-        for refund in self.refunds.values().filter(|refund| refund.amount.currency() == sale.total.currency()) {
-            let amount = refund.amount.decimal().min(left);
-            if !amount.is_zero() {
-                add(refund.at, REFUNDED, amount);
-                left -= amount;
+        // A plain amount refunds gift cards last.
+        let (revenue, mut refunded) = (self.total(sale) - cards, Decimal::ZERO);
+        for (at, amount) in self.refunds_of_revenue(sale) {
+            let counted = revenue.min(refunded + amount) - revenue.min(refunded);
+            refunded += amount;
+            if !counted.is_zero() {
+                add(at, REFUNDED, if counted.is_sign_negative() { -1 } else { 1 }, counted);
             }
         }
-        left
     }
 
     /// Dimension: the product. Count: orders, quantity: units, amount: line totals after discounts. Excludes refunded
     /// units.
     fn products(&self, sale: &Sale, zone: Tz, tally: &mut Tally) {
-        for line in &sale.lines {
-            let refunded = self.item_refunds.values().filter(|refund| !refund.reversed).flat_map(|it| &it.units);
-            let kept = refunded
-                .filter(|(product_id, _)| *product_id == line.product_id)
-                .fold(line.quantity, |kept, (_, units)| kept.saturating_sub(*units));
+        let mut refunded: BTreeMap<ProductId, u32> = BTreeMap::new();
+        for (product_id, units) in self.item_refunds.values().filter(|it| !it.reversed).flat_map(|it| &it.units) {
+            let sum = refunded.entry(*product_id).or_default();
+            *sum = sum.saturating_add(*units);
+        }
+        let mut counted = BTreeSet::new();
+        let lines = [sale].into_iter().chain(self.edits.values()).flat_map(|part| &part.lines);
+        for line in lines.filter(|line| !self.is_gift_card(line.product_id)) {
+            // An edit can add a product again. Its oldest units count as refunded first.
+            let refunded = refunded.entry(line.product_id).or_default();
+            let kept = line.quantity.saturating_sub(*refunded);
+            *refunded -= line.quantity - kept;
             if kept == 0 {
                 continue;
             }
             let ordered = Decimal::from(line.quantity);
             let total = line.unit_price.decimal() * ordered - line.discount.map_or(Decimal::ZERO, Money::decimal);
             let figures = Figures {
-                count: 1,
+                count: i64::from(counted.insert(line.product_id)),
                 quantity: i64::from(kept),
                 amount: (total * Decimal::from(kept) / ordered).round_dp(line.unit_price.currency().digits()),
                 label: Some(line.name.clone()),

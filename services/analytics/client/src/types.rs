@@ -218,7 +218,7 @@ pub struct AbandonedDay {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum Outcome {
-    /// Paid, and not cancelled since.
+    /// Confirmed, and not cancelled since.
     Confirmed,
     /// Failed and fully compensated.
     Compensated,

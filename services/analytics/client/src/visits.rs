@@ -96,7 +96,7 @@ pub struct VisitorDay {
     pub day: NaiveDate,
     /// Number of visits.
     pub visits: i64,
-    /// Number of visitors' orders that were confirmed.
+    /// Number of visitors' orders that were confirmed, and neither cancelled nor refunded in full.
     pub orders: i64,
 }
 
@@ -107,7 +107,7 @@ pub struct VisitorSource {
     pub source: VisitSource,
     /// Number of visits.
     pub visits: i64,
-    /// Number of visitors' orders that were confirmed.
+    /// Number of visitors' orders that were confirmed, and neither cancelled nor refunded in full.
     pub orders: i64,
 }
 

@@ -26,16 +26,39 @@ fn sale(minor: i64) -> Sale {
 }
 
 fn refund(version: i64, minute: i64, minor: i64) -> OrderChange {
-    OrderChange::Refunded { version, refund: Refund { at: at(minute), amount: eur(minor) } }
+    refund_from(1, version, minute, minor)
+}
+
+fn refund_from(source: u128, version: i64, minute: i64, minor: i64) -> OrderChange {
+    OrderChange::Refunded {
+        source: Uuid::from_u128(source),
+        version,
+        refund: Refund { at: at(minute), amount: eur(minor) },
+    }
+}
+
+/// Adds two more units on the next day.
+fn edit(minor: i64) -> OrderChange {
+    OrderChange::Edited { id: Uuid::nil(), added: Sale { at: at(121), ..sale(minor) } }
+}
+
+fn gift_cards(minor: i64) -> OrderChange {
+    OrderChange::SellsGiftCards(vec![GiftCardLine {
+        product_id: ProductId(Uuid::nil()),
+        quantity: 2,
+        value: eur(minor / 2),
+    }])
 }
 
 fn unit_refund(id: u128) -> OrderChange {
-    let refund = ItemRefund { units: vec![(ProductId(Uuid::nil()), 1)], reversed: false };
+    let refund =
+        ItemRefund { units: vec![(ProductId(Uuid::nil()), 1)], amounts: vec![eur(1000)], at: at(126), reversed: false };
     OrderChange::ItemsRefunded { id: Uuid::from_u128(id), refund }
 }
 
 fn reversal(id: u128) -> OrderChange {
-    let refund = ItemRefund { units: vec![(ProductId(Uuid::nil()), 1)], reversed: true };
+    let refund =
+        ItemRefund { units: vec![(ProductId(Uuid::nil()), 1)], amounts: vec![eur(1000)], at: at(128), reversed: true };
     OrderChange::ItemsRefunded { id: Uuid::from_u128(id), refund }
 }
 
@@ -84,6 +107,9 @@ fn order_history() -> Vec<OrderChange> {
         unit_refund(1),
         unit_refund(2),
         reversal(2),
+        edit(3000),
+        gift_cards(1000),
+        refund_from(2, 3, 91, 700),
     ]
 }
 
@@ -260,4 +286,39 @@ fn a_sale_counts_on_its_local_day() {
         let days: Vec<String> = tally.rows().map(|(key, _)| key.day.to_string()).collect();
         assert!(!days.is_empty() && days.iter().all(|counted| counted == day), "{at} in {zone}: {days:?}");
     }
+}
+
+fn sales_rows(facts: &OrderFacts) -> Vec<String> {
+    let tally = facts.figures(Tz::UTC);
+    of(ReportName::SalesPerDay, &tally)
+        .iter()
+        .map(|(name, count, _, amount)| format!("{count} {name} {amount}"))
+        .collect()
+}
+
+#[test]
+fn an_edit_adds_revenue_on_its_own_day_and_no_order() {
+    let mut facts: OrderFacts =
+        known([OrderChange::Confirmed(sale(2000)), edit(3000), unit_refund(1), refund(2, 125, 1000)]);
+    assert_eq!(sales_rows(&facts), ["1 gross 20", "0 gross 30", "1 refunded 10"]);
+    assert_eq!(
+        of(ReportName::TopProducts, &facts.figures(Tz::UTC)),
+        [(&*Uuid::nil().to_string(), 1, 3, "40".to_owned())]
+    );
+
+    facts.merge(refund_from(2, 2, 130, 1000));
+    assert!(!facts.refunded_in_full);
+    facts.merge(refund_from(3, 2, 130, 3000));
+    assert!(facts.refunded_in_full, "payments with equal versions count separately");
+}
+
+#[test]
+fn sold_gift_cards_and_their_refunds_are_not_revenue() {
+    let sold = OrderChange::Confirmed(Sale { total: eur(5000), ..sale(2000) });
+    let mut facts: OrderFacts =
+        known([sold, gift_cards(2000), refund(2, 10, 500), refund(3, 125, 1000), unit_refund(1)]);
+    assert_eq!(sales_rows(&facts), ["1 gross 30", "1 refunded 5"]);
+    assert_eq!(of(ReportName::TopProducts, &facts.figures(Tz::UTC)), []);
+    facts.merge(refund(4, 200, 3500));
+    assert_eq!(sales_rows(&facts), ["1 gross 30", "1 refunded 5", "1 refunded 25"]);
 }

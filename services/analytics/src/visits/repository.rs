@@ -36,7 +36,8 @@ database::statements! {
             SELECT day, source, visits, 0 AS orders FROM visits WHERE day BETWEEN $1 AND $2
             UNION ALL
             SELECT day, source, 0, 1 FROM visit_orders WHERE day BETWEEN $1 AND $2 AND (
-                SELECT state -> 'sale' IS NOT NULL AND NOT ($3 AND state -> 'test' IS NOT NULL) FROM facts
+                SELECT state -> 'sale' IS NOT NULL AND NOT ($3 AND state -> 'test' IS NOT NULL)
+                   AND state -> 'cancelled_at' IS NULL AND state -> 'refunded_in_full' IS NULL FROM facts
                 WHERE generation = (SELECT shown FROM generations) AND id = order_id))
         SELECT day, NULL AS source, sum(visits)::bigint AS visits, sum(orders) AS orders FROM counted GROUP BY day
         UNION ALL
@@ -60,7 +61,7 @@ pub async fn add(tx: &Transaction, day: NaiveDate, batch: &VisitBatch) -> Result
     Ok(())
 }
 
-/// Sums the visits and confirmed orders of a period.
+/// Sums the visits of a period, and their orders that are still sold.
 pub(crate) async fn report(db: &Connection, shop: &Shop, range: Range) -> Result<VisitorReport, Error> {
     let mut report = VisitorReport::default();
     for row in db.query(VISITOR_REPORT, &[&range.from, &range.to, &shop.live, &range.limit]).await? {

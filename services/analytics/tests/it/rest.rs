@@ -1,12 +1,13 @@
 //! REST API tests through the HTTP client.
 
+use analytics_client::visits::{CountedVisits, VisitBatch, VisitsApi};
 use analytics_client::{AnalyticsApi, AnalyticsClient, ReportName, ReportQuery, Rows};
 use events::{CorrelationId, ProductId};
 use service::server::{AppConfig, DRAIN_TIMEOUT, app, serve};
 use service::{Caller, Error, IdempotencyKey, Role};
 use tokio_util::sync::CancellationToken;
 
-use crate::support::{Story, World, at};
+use crate::support::{Story, World, at, eur};
 
 fn code<T: std::fmt::Debug>(result: Result<T, Error>) -> (u16, String) {
     let error = result.unwrap_err();
@@ -72,4 +73,23 @@ async fn reports_are_for_admins() {
     world.stop().await;
     shutdown.cancel();
     server.await.unwrap().unwrap();
+}
+
+#[tokio::test]
+async fn only_orders_that_are_still_sold_count_as_conversions_and_net_sales() {
+    let world = World::new().await;
+    world.start();
+    let [kept, refunded, cancelled] = [(); 3].map(|()| Story::new(ProductId::new(), 1));
+    for events in [kept.edited(eur("12.90")), refunded.edited(eur("25.80")), cancelled.cancelled()] {
+        world.publish(&events).await;
+    }
+    world.idle().await;
+    assert_eq!(world.dead_letters().await, 0);
+    let Rows::SalesPerDay(days) = world.report(ReportName::SalesPerDay).await else { panic!("sales") };
+    assert_eq!((days[0].orders, days[0].gross, days[0].net), (3, eur("64.50"), eur("12.90")));
+
+    let (admin, order_ids) = (world.caller(Role::Admin), vec![kept.order_id, refunded.order_id, cancelled.order_id]);
+    let sources = vec![CountedVisits { visits: 3, order_ids, ..CountedVisits::default() }];
+    world.analytics.count_visits(&admin, VisitBatch { sources, ..VisitBatch::default() }).await.unwrap();
+    assert_eq!(world.analytics.visitor_report(&admin, ReportQuery::default()).await.unwrap().days[0].orders, 1);
 }

@@ -198,6 +198,7 @@ impl Story {
             breakdown: None,
             payment_method: "pm_card_visa".into(),
             transfer_days: None,
+            gift_cards: Vec::new(),
             email: Some("ada@example.com".into()),
             billing_address: Some(shipping_address.clone()),
             shipping_address,
@@ -246,13 +247,21 @@ impl Story {
             email: Some("ada@example.com".into()),
             language: None,
             received: false,
+            gift_cards: Vec::new(),
+            gift_cards_sold: Vec::new(),
         };
         self.draft(&event, 3, 2)
     }
 
     pub fn confirmed(&self) -> Vec<Draft> {
-        let payment_id = PaymentId::new();
-        let processed = PaymentProcessed { order_id: self.order_id, payment_id, amount: self.total, test: self.test };
+        let payment_id = PaymentId(self.order_id.uuid());
+        let processed = PaymentProcessed {
+            order_id: self.order_id,
+            payment_id,
+            amount: self.total,
+            balance_due: None,
+            test: self.test,
+        };
         let confirmed = OrderConfirmed {
             order_id: self.order_id,
             user_id: self.user_id,
@@ -272,7 +281,7 @@ impl Story {
         let (order_id, cart_id, user_id) = (self.order_id, self.cart_id, self.user_id);
         let code = "PAYMENT_DECLINED".to_owned();
         let reason = "The card was declined".to_owned();
-        let payment_id = PaymentId::new();
+        let payment_id = PaymentId(self.order_id.uuid());
         let declined =
             PaymentFailed { order_id, payment_id, code: code.clone(), reason: reason.clone(), test: self.test };
         let failed = OrderFailed { order_id, user_id, cart_id, statuses: vec![OrderStatus::Failed], code, reason };
@@ -292,12 +301,33 @@ impl Story {
 
     /// Events for a refund of five that the bank returns, followed by a second refund that succeeds.
     pub fn refunded_twice(&self) -> Vec<Draft> {
-        let (order_id, payment_id, amount) = (self.order_id, PaymentId::new(), eur("5.00"));
+        let (order_id, payment_id, amount) = (self.order_id, PaymentId(self.order_id.uuid()), eur("5.00"));
         let refunded =
             PaymentRefunded { order_id, payment_id: Some(payment_id), amount: Some(amount), complete: false };
         let returned = RefundReturned { order_id, payment_id, amount };
         let mut drafts = self.confirmed();
         drafts.extend([self.draft(&refunded, 2, 8), self.draft(&returned, 3, 9), self.draft(&refunded, 4, 10)]);
+        drafts
+    }
+
+    /// Events for a delayed payment, an edit that doubles the order, and an offset of `removed` against its balance.
+    pub fn edited(&self, removed: Money) -> Vec<Draft> {
+        let (order_id, added, due_at) = (self.order_id, self.total, at(90));
+        let (edit_id, total) = (OrderEditId::new(), added.times(2).unwrap());
+        let edit = OrderEdited { order_id, edit_id, lines: self.lines.clone(), added, total, refund_id: None };
+        let mut drafts = self.confirmed();
+        drafts.extend([
+            self.draft(&PaymentDelayed { order_id, payment_id: PaymentId::new(), due_at }, 1, 2),
+            self.draft(&ReservationExtensionRequested { order_id, due_at }, 3, 2),
+            self.draft(
+                &GiftCardIssued { order_id, gift_card_id: GiftCardId::new(), amount: added, refund_id: None },
+                2,
+                4,
+            ),
+            self.draft(&OrderEdited { lines: Vec::new(), added: eur("0"), ..edit }, 6, 6),
+            self.draft(&edit, 5, 5),
+            self.draft(&BalanceChanged { order_id, balance_due: eur("0"), received: eur("0"), offset: removed }, 3, 6),
+        ]);
         drafts
     }
 
@@ -309,7 +339,7 @@ impl Story {
     pub fn cancelled(&self) -> Vec<Draft> {
         let refunded = PaymentRefunded {
             order_id: self.order_id,
-            payment_id: Some(PaymentId::new()),
+            payment_id: Some(PaymentId(self.order_id.uuid())),
             amount: Some(self.total),
             complete: true,
         };
