@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use chrono::{DateTime, Utc};
 use events::{
-    DecodeError, Envelope, Event, OrderCancelled, OrderConfirmed, OrderDelivered, OrderShipped, OrderStatus,
-    OrderUpdated, PaymentRefunded, ProductCreated, ProductUpdated, RefundRequested, StockChanged, StockReleased,
-    StockReserved, StockRestocked,
+    DecodeError, Envelope, Event, OrderCancelled, OrderConfirmed, OrderDelivered, OrderEdited, OrderShipped,
+    OrderStatus, OrderUpdated, PaymentRefunded, ProductCreated, ProductUpdated, RefundRequested, StockChanged,
+    StockReleased, StockReserved, StockRestocked,
 };
 use uuid::Uuid;
 
@@ -67,6 +67,7 @@ fn candidates(envelope: &Envelope) -> &'static [EventType] {
     match envelope.event_type.as_str() {
         OrderConfirmed::TYPE => &[EventType::OrderConfirmed],
         OrderUpdated::TYPE | RefundRequested::TYPE => &[EventType::OrderUpdated],
+        OrderEdited::TYPE => &[EventType::OrderEdited, EventType::OrderUpdated],
         OrderShipped::TYPE => &[EventType::OrderShipped, EventType::OrderUpdated],
         OrderDelivered::TYPE => &[EventType::OrderDelivered, EventType::OrderUpdated],
         OrderCancelled::TYPE => &[EventType::OrderCancelled, EventType::OrderUpdated],
@@ -105,10 +106,19 @@ fn messages_of(kind: EventType, envelope: &Envelope) -> Result<Vec<Message>, Dec
             });
         }
         PaymentRefunded::TYPE => {
-            let PaymentRefunded { amount, complete, .. } = envelope.decode::<PaymentRefunded>()?;
-            let refunded =
-                |amount| Message { refund: Some(Refund { amount, complete }), ..Message::of_order(kind, envelope) };
+            let PaymentRefunded { payment_id, amount, complete, .. } = envelope.decode::<PaymentRefunded>()?;
+            let message = Message::of_order(kind, envelope);
+            // Each payment of an order has its own versions.
+            let id = payment_id.map_or(message.id, |payment| Uuid::new_v5(&message.id, payment.uuid().as_bytes()));
+            let refunded = |amount| Message { id, refund: Some(Refund { amount, complete }), ..message };
             return Ok(amount.map(refunded).into_iter().collect());
+        }
+        // Without lines or a refund, the event only repeats the total for the payments service.
+        OrderEdited::TYPE => {
+            let OrderEdited { lines, refund_id, .. } = envelope.decode::<OrderEdited>()?;
+            return Ok(Vec::from_iter(
+                (!lines.is_empty() || refund_id.is_some()).then(|| Message::of_order(kind, envelope)),
+            ));
         }
         // A warehouse must stop now, but `OrderCancelled` waits for the refund, which can take days.
         RefundRequested::TYPE => {
@@ -213,6 +223,26 @@ mod tests {
         let repeated = [request(OrderStatus::Cancelling, 5), request(OrderStatus::Cancelling, 6)];
         assert_eq!(sent(&repeated), ["order.updated"]);
         assert!(sent(&[request(OrderStatus::Failed, 4)]).is_empty());
+    }
+
+    #[test]
+    fn an_edit_is_announced_once_and_its_refund_once_per_payment() {
+        let (order_id, total) = (OrderId::new(), events::Money::parse("5.00", events::Currency::EUR).unwrap());
+        let edit_id = events::OrderEditId::new();
+        let edited = OrderEdited { order_id, edit_id, lines: Vec::new(), added: total, total, refund_id: None };
+        assert!(sent(&[envelope(&edited)], DateTime::UNIX_EPOCH).is_empty());
+        let edited = OrderEdited { refund_id: Some(events::RefundId::new()), ..edited };
+        let part = || PaymentRefunded {
+            order_id,
+            payment_id: Some(events::PaymentId::new()),
+            amount: Some(total),
+            complete: false,
+        };
+        let batch = [envelope(&edited), envelope(&OrderUpdated { order_id }), envelope(&part()), envelope(&part())];
+        assert_eq!(
+            sent(&batch, DateTime::UNIX_EPOCH),
+            ["order.edited", "order.refunded", "order.refunded", "order.updated"]
+        );
     }
 
     #[test]

@@ -43,6 +43,7 @@ impl Source {
 pub enum EventType {
     OrderConfirmed,
     OrderUpdated,
+    OrderEdited,
     OrderShipped,
     OrderDelivered,
     OrderCancelled,
@@ -56,9 +57,10 @@ pub enum EventType {
 
 impl EventType {
     /// The types that a webhook can subscribe to.
-    pub const OFFERED: [EventType; 10] = [
+    pub const OFFERED: [EventType; 11] = [
         Self::OrderConfirmed,
         Self::OrderUpdated,
+        Self::OrderEdited,
         Self::OrderShipped,
         Self::OrderDelivered,
         Self::OrderCancelled,
@@ -77,6 +79,7 @@ impl EventType {
         match self {
             Self::OrderConfirmed => "order.confirmed",
             Self::OrderUpdated => "order.updated",
+            Self::OrderEdited => "order.edited",
             Self::OrderShipped => "order.shipped",
             Self::OrderDelivered => "order.delivered",
             Self::OrderCancelled => "order.cancelled",
@@ -91,10 +94,11 @@ impl EventType {
 
     pub fn description(self) -> &'static str {
         match self {
-            Self::OrderConfirmed => "An order was paid and is ready to ship.",
+            Self::OrderConfirmed => "An order is ready to ship. It is paid, unless it has a balance due.",
             Self::OrderUpdated => {
-                "An order's addresses, units, tracking or metadata changed, or it is being cancelled."
+                "An order's addresses, units, balance due, tracking or metadata changed, or it is being cancelled."
             }
+            Self::OrderEdited => "Staff edited an order, or exchanged its items.",
             Self::OrderShipped => "The last unit of an order was shipped.",
             Self::OrderDelivered => "An order was marked as delivered.",
             Self::OrderCancelled => "An order was cancelled.",
@@ -112,6 +116,7 @@ impl EventType {
         match self {
             Self::OrderConfirmed
             | Self::OrderUpdated
+            | Self::OrderEdited
             | Self::OrderShipped
             | Self::OrderDelivered
             | Self::OrderCancelled
@@ -128,6 +133,7 @@ impl EventType {
         match self {
             Self::OrderConfirmed
             | Self::OrderUpdated
+            | Self::OrderEdited
             | Self::OrderShipped
             | Self::OrderDelivered
             | Self::OrderCancelled

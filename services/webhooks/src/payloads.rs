@@ -3,7 +3,8 @@
 
 use chrono::{DateTime, Utc};
 use events::{
-    CategoryId, Metadata, Money, OrderId, OrderItemId, OrderStatus, ProductGroupId, ProductId, ShippingMethodId, UserId,
+    CategoryId, Metadata, Money, OrderEditId, OrderId, OrderItemId, OrderStatus, ProductGroupId, ProductId,
+    ShippingMethodId, UserId,
 };
 use orders_client::fulfillments::FulfillmentStatus;
 use serde::{Deserialize, Serialize};
@@ -62,6 +63,9 @@ pub struct Order<'a> {
     tax_total: Money,
     included_tax: Option<Money>,
     total: Money,
+    payment_method: &'a str,
+    gift_card_total: Money,
+    balance_due: Money,
     tracking: Option<Tracking<'a>>,
     customer_note: Option<&'a str>,
     newsletter_consent_at: Option<DateTime<Utc>>,
@@ -117,6 +121,8 @@ struct Item<'a> {
     tax: Option<Money>,
     total: Option<Money>,
     requires_shipping: bool,
+    gift_card: bool,
+    edit_id: Option<OrderEditId>,
     metadata: &'a Metadata,
 }
 
@@ -151,6 +157,9 @@ impl<'a> Order<'a> {
             tax_total: order.tax_total,
             included_tax: order.included_tax,
             total: order.total,
+            payment_method: order.payment_method_name(),
+            gift_card_total: order.gift_card_total.unwrap_or(Money::zero(order.total.currency())),
+            balance_due: order.amount_due(),
             tracking: order.tracking.as_ref().map(|tracking| Tracking {
                 carrier: &tracking.carrier,
                 number: &tracking.number,
@@ -203,6 +212,8 @@ fn item(item: &orders_client::OrderItem, status: OrderStatus) -> Item<'_> {
         tax: item.tax,
         total: item.total,
         requires_shipping: item.requires_shipping,
+        gift_card: item.gift_card,
+        edit_id: item.edit_id,
         metadata: &item.metadata,
     }
 }
