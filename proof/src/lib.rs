@@ -7,11 +7,13 @@
 //! happen between any two steps. Tests on the real system check that PostgreSQL and RabbitMQ provide those guarantees.
 //!
 //! - [`model`] explores every interleaving in small shops.
+//! - [`accounts`] does the same for one order with several payments.
 //! - [`simulation`] runs large shops with random actions from a seed.
 //! - [`oracle`] defines the invariants.
 //! - [`setup::Mistake`] injects one bug at a time into the model, to show that the checks detect it.
 //! - [`mutants`] does the same with the production code and its tests.
 
+pub mod accounts;
 pub mod action;
 pub mod message;
 pub mod model;

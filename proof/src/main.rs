@@ -1,6 +1,8 @@
 //! `prost-sim`: the command line for model checking, simulation, replaying a seed, and mutation testing.
 
 use std::collections::BTreeSet;
+use std::fmt::Debug;
+use std::hash::Hash;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -71,27 +73,35 @@ fn main() -> ExitCode {
 }
 
 fn explore(states: Option<usize>) -> bool {
-    let mut total = 0;
-    let mut well = true;
-    for shop in small_shops(None) {
-        let begun = Instant::now();
-        let name = shop.name;
-        eprintln!("exploring: {name}");
-        let mut checker = shop.checker().threads(std::thread::available_parallelism().map_or(1, Into::into));
-        if let Some(states) = states {
-            checker = checker.target_state_count(states);
-        }
-        let checked = checker.spawn_bfs().join();
-        let (unique, seconds) = (checked.unique_state_count(), begun.elapsed().as_secs_f32());
-        println!("{unique:>12} states, depth {:>3}, {seconds:>6.0} s: {name}", checked.max_depth());
-        total += unique;
-        for (promise, path) in checked.discoveries() {
-            well = false;
-            println!("VIOLATED: {promise}\n{path}");
-        }
+    let accounts = proof::accounts::scenarios(4).into_iter().map(|scenario| check(scenario.name, scenario, states));
+    let results: Vec<_> =
+        accounts.chain(small_shops(None).into_iter().map(|shop| check(shop.name, shop, states))).collect();
+    println!("{:>12} states in total", results.iter().map(|(unique, _)| unique).sum::<usize>());
+    results.iter().all(|(_, holds)| *holds)
+}
+
+/// Explores a model. Returns its number of states, and whether all invariants hold.
+fn check<M>(name: &str, model: M, states: Option<usize>) -> (usize, bool)
+where
+    M: Model<State: Clone + Debug + Hash + PartialEq + Send + Sync, Action: Clone + Debug + PartialEq>
+        + Send
+        + Sync
+        + 'static,
+{
+    let begun = Instant::now();
+    eprintln!("exploring: {name}");
+    let mut checker = model.checker().threads(std::thread::available_parallelism().map_or(1, Into::into));
+    if let Some(states) = states {
+        checker = checker.target_state_count(states);
     }
-    println!("{total:>12} states in total");
-    well
+    let checked = checker.spawn_bfs().join();
+    let (unique, seconds) = (checked.unique_state_count(), begun.elapsed().as_secs_f32());
+    println!("{unique:>12} states, depth {:>3}, {seconds:>6.0} s: {name}", checked.max_depth());
+    let violations = checked.discoveries();
+    for (promise, path) in &violations {
+        println!("VIOLATED: {promise}\n{path}");
+    }
+    (unique, violations.is_empty())
 }
 
 fn simulate_all(from: u64, seeds: u64) -> bool {

@@ -2,9 +2,9 @@
 
 use events::topology::{EVENTS, QUEUES};
 use events::{
-    CartCheckoutInitiated, CartReopened, DiscountReleaseRequested, Event, OrderConfirmed, OrderPlaced, PaymentFailed,
-    PaymentProcessed, PaymentRefunded, PaymentRequested, RefundRequested, ReleaseRequested, ReopenRequested,
-    StockReleased, StockReservationFailed, StockReserved,
+    CartCheckoutInitiated, CartReopened, DiscountReleaseRequested, Event, OrderConfirmed, OrderPlaced, PaymentDelayed,
+    PaymentFailed, PaymentProcessed, PaymentRefunded, PaymentRequested, RefundRequested, ReleaseRequested,
+    ReopenRequested, ReservationExtensionRequested, StockReleased, StockReservationFailed, StockReserved,
 };
 
 /// A service that takes part in a checkout.
@@ -52,6 +52,8 @@ pub enum Kind {
     StockReleased,
     PaymentProcessed,
     PaymentFailed,
+    PaymentDelayed,
+    ExtensionRequested,
     /// `PaymentRefunded` for the full amount.
     Refunded,
     /// `PaymentRefunded` for part of the amount.
@@ -78,6 +80,8 @@ impl Kind {
             Kind::StockReleased => StockReleased::TYPE,
             Kind::PaymentProcessed => PaymentProcessed::TYPE,
             Kind::PaymentFailed => PaymentFailed::TYPE,
+            Kind::PaymentDelayed => PaymentDelayed::TYPE,
+            Kind::ExtensionRequested => ReservationExtensionRequested::TYPE,
             Kind::Refunded | Kind::PartlyRefunded => PaymentRefunded::TYPE,
             Kind::CartReopened => CartReopened::TYPE,
             Kind::Poison => return None,
@@ -92,12 +96,13 @@ impl Kind {
             | Kind::StockRefused
             | Kind::PaymentProcessed
             | Kind::PaymentFailed
+            | Kind::PaymentDelayed
             | Kind::Refunded
             | Kind::PartlyRefunded
             | Kind::CartReopened => &[Service::Orders],
             // The cart's read model of stock reservations affects no decision, and is omitted.
             Kind::StockReserved | Kind::StockReleased => &[Service::Orders],
-            Kind::OrderPlaced | Kind::ReleaseRequested => &[Service::Products],
+            Kind::OrderPlaced | Kind::ReleaseRequested | Kind::ExtensionRequested => &[Service::Products],
             Kind::PaymentRequested | Kind::RefundRequested => &[Service::Payments],
             Kind::OrderConfirmed => &[Service::Cart, Service::Products],
             Kind::ReopenRequested | Kind::DiscountReleaseRequested => &[Service::Cart],

@@ -124,6 +124,10 @@ pub fn small_shops(mistake: Option<Mistake>) -> Vec<SmallShop> {
             replicas: single,
             budget: Budget { faults: 1, deadlines: 0, commands: 1 },
         },
+        SmallShop {
+            budget: Budget { faults: 1, deadlines: 0, commands: 1 },
+            ..waiting("a delayed payment, a fault and a user command", Method::Delayed)
+        },
     ]
 }
 

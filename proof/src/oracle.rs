@@ -98,8 +98,8 @@ fn wrong_with(world: &World, order: usize) -> Option<Violation> {
     if world.holds[order] == Some(ReservationRow::Committed) && captures == 0 {
         return Some("stock was sold without payment");
     }
-    // Late money cannot have been refunded before it arrived. The final check covers it.
-    let is_late = world.payments[order].as_ref().is_some_and(|row| row.late);
+    // An order does not wait for late or delayed money. The final check covers it.
+    let is_late = world.payments[order].as_ref().is_some_and(|row| row.late || row.processing);
     let kept = if is_late { 0 } else { unflagged(world, order) };
     let asked =
         |kind| world.recorded.contains(&Message { order: u8::try_from(order).unwrap_or(u8::MAX), kind, nth: 0 });

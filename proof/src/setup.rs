@@ -35,6 +35,8 @@ pub enum Method {
     Card,
     /// The provider's hosted page.
     Hosted,
+    /// The hosted page, with a method whose result takes days.
+    Delayed,
     /// A bank transfer.
     Transfer,
 }

@@ -187,6 +187,7 @@ fn shop(random: &mut SmallRng, code_limit: Option<u8>, mistake: Option<Mistake>)
             let method = match random.random_range(0..8) {
                 0 => Method::Hosted,
                 1 => Method::Transfer,
+                2 => Method::Delayed,
                 _ => Method::Card,
             };
             OrderPlan { cart: number % carts, lines, method }

@@ -99,6 +99,8 @@ pub struct PaymentRow {
     pub page: Page,
     /// Whether the deadline of a hosted payment has passed.
     pub overdue: bool,
+    /// Whether the provider has reported that the payment is delayed.
+    pub processing: bool,
     /// Whether the money arrived after the payment had failed.
     pub late: bool,
     /// False for a tombstone: the order was cancelled before its payment was requested.
@@ -144,6 +146,8 @@ pub struct RefundRow {
 pub enum ChargeEntry {
     /// The charge was captured.
     Captured,
+    /// The result of a delayed payment is open. It cannot be voided.
+    Processing,
     /// The charge was declined.
     Declined,
     /// The charge was voided before any capture.

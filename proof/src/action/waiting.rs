@@ -1,4 +1,4 @@
-//! Payments that wait for the shopper: hosted pages and bank transfers.
+//! Payments that wait for the shopper: hosted pages, delayed methods and bank transfers.
 
 use payments_client::PaymentStatus;
 
@@ -18,6 +18,10 @@ pub enum Waiting {
     Prompt,
     /// The payment's own deadline passes, so its page is to be expired.
     Lapse,
+    /// The bank decides a delayed payment. Only the provider knows so far.
+    Decide(ChargeEntry),
+    /// The regular poll of a delayed payment becomes due.
+    Poll,
     /// Staff mark the awaited bank transfer as paid.
     MarkPaid,
     /// Money arrives after the payment has failed, and the payments service learns of it.
@@ -31,10 +35,13 @@ impl World {
             return;
         };
         let is_open = row.status == PaymentStatus::Pending;
+        let is_undecided = self.charges[usize::from(order)] == [ChargeEntry::Processing];
         let enabled = [
+            (Waiting::Decide(ChargeEntry::Captured), is_undecided),
+            (Waiting::Decide(ChargeEntry::Declined), is_undecided),
             (Waiting::Pay, row.page != Page::Unknown && self.charges[usize::from(order)].is_empty()),
-            (Waiting::Prompt, is_open && row.page == Page::Waiting),
-            (Waiting::Lapse, is_open && row.method == Method::Hosted && !row.overdue),
+            (if row.processing { Waiting::Poll } else { Waiting::Prompt }, is_open && row.page == Page::Waiting),
+            (Waiting::Lapse, is_open && row.method != Method::Transfer && !row.overdue),
             (Waiting::MarkPaid, is_open && row.method == Method::Transfer),
             (Waiting::PayLate, row.status == PaymentStatus::Failed && self.left.commands > 0),
         ];
@@ -44,8 +51,12 @@ impl World {
     pub(super) fn wait(&mut self, setup: &Setup, order: u8, step: Waiting) {
         let Some(row) = &mut self.payments[usize::from(order)] else { return };
         match step {
+            Waiting::Pay if row.method == Method::Delayed => {
+                self.charges[usize::from(order)].push(ChargeEntry::Processing)
+            }
+            Waiting::Decide(outcome) => self.charges[usize::from(order)] = vec![outcome],
             Waiting::Pay => self.charges[usize::from(order)].push(ChargeEntry::Captured),
-            Waiting::Prompt => row.page = Page::Prompted,
+            Waiting::Prompt | Waiting::Poll => row.page = Page::Prompted,
             Waiting::Lapse => row.overdue = true,
             Waiting::MarkPaid | Waiting::PayLate => {
                 if step == Waiting::PayLate {

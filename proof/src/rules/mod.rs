@@ -48,6 +48,6 @@ pub(crate) fn apply(
 }
 
 /// Returns the UUID for an entity's number. Different kinds of entity are distinguished by their id types.
-fn id(number: u8) -> Uuid {
+pub(crate) fn id(number: u8) -> Uuid {
     Uuid::from_u128(u128::from(number) + 1)
 }

@@ -16,6 +16,7 @@ pub(crate) fn handle(world: &mut World, setup: &Setup, message: Message) -> Resu
         Kind::StockReleased => Input::StockReleased,
         Kind::PaymentProcessed => Input::PaymentProcessed,
         Kind::PaymentFailed => Input::PaymentFailed,
+        Kind::PaymentDelayed => Input::PaymentDelayed,
         Kind::Refunded => Input::Refunded,
         Kind::PartlyRefunded => Input::PartlyRefunded,
         Kind::CartReopened => Input::CartReopened,
@@ -26,6 +27,7 @@ pub(crate) fn handle(world: &mut World, setup: &Setup, message: Message) -> Resu
         | Kind::ReleaseRequested
         | Kind::ReopenRequested
         | Kind::DiscountReleaseRequested
+        | Kind::ExtensionRequested
         | Kind::Poison => return Err(Refusal::Reject),
     };
     // `POST /orders` usually created the order already. If the service crashed before that, the event creates it.
@@ -50,6 +52,7 @@ fn said_by(setup: &Setup, command: Command) -> Option<Kind> {
     match command {
         Command::Place => Some(Kind::OrderPlaced),
         Command::RequestPayment => Some(Kind::PaymentRequested),
+        Command::ExtendReservation => Some(Kind::ExtensionRequested),
         Command::Confirm => Some(Kind::OrderConfirmed),
         Command::Ask(Compensation::Refund) => Some(Kind::RefundRequested),
         Command::Ask(Compensation::Release) => Some(Kind::ReleaseRequested),

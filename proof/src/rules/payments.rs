@@ -47,6 +47,7 @@ impl PaymentRow {
             method: Method::Card,
             page: Page::Unknown,
             overdue: false,
+            processing: false,
             late: false,
             billed: true,
             called_off: false,
@@ -61,8 +62,8 @@ impl PaymentRow {
     /// Returns the next provider call that is needed and not leased, if any.
     pub(crate) fn due(&self) -> Option<Call> {
         let open = matches!(self.status, PaymentStatus::Pending | PaymentStatus::Authorized);
-        let rests =
-            self.method == Method::Transfer || (self.page == Page::Waiting && self.charge_call() == Call::Charge);
+        let rests = self.method == Method::Transfer
+            || (self.page == Page::Waiting && (self.processing || self.charge_call() == Call::Charge));
         if open && !rests && self.lease.is_none() {
             return Some(self.charge_call());
         }
@@ -141,7 +142,7 @@ pub(crate) fn ask_provider(world: &mut World, setup: &Setup, task: Task, outcome
     let order = usize::from(task.order);
     let books = &mut world.charges[order];
     match task.call {
-        Call::Charge if setup.orders[order].method == Method::Hosted => {
+        Call::Charge if setup.orders[order].method != Method::Card => {
             books.first().copied().map_or(ProviderResponse::Open, ProviderResponse::Charge)
         }
         Call::Charge if setup.has(Mistake::ChargeWithoutKey) => {
@@ -171,8 +172,14 @@ pub(crate) fn settle(row: &mut PaymentRow, setup: &Setup, task: Task, response: 
     match task.call {
         Call::Charge | Call::Void => {
             let verdict = payment.settle(&charge_outcome(setup, response));
+            let is_newly_delayed = payment.processing && !row.processing;
             store(row, &payment);
-            carry_out(row, task.order, verdict)
+            let kinds = carry_out(row, task.order, verdict);
+            match (is_newly_delayed, row.called_off) {
+                (true, true) => begin_refund(row, task.order),
+                (true, false) => vec![Kind::PaymentDelayed],
+                (false, _) => kinds,
+            }
         }
         Call::Reverse(number) => {
             let mut refund = refund(row, task.order, number);
@@ -197,13 +204,19 @@ pub(crate) fn settle(row: &mut PaymentRow, setup: &Setup, task: Task, response: 
     }
 }
 
+/// Returns the response that the provider gives for its record.
+pub(crate) fn outcome_of(entry: ChargeEntry) -> ChargeOutcome {
+    match entry {
+        ChargeEntry::Captured => ChargeOutcome::Captured { reference: String::new() },
+        ChargeEntry::Processing => ChargeOutcome::Processing,
+        ChargeEntry::Declined => ChargeOutcome::Declined { code: String::new(), reason: String::new() },
+        ChargeEntry::Voided => ChargeOutcome::Voided,
+    }
+}
+
 fn charge_outcome(setup: &Setup, response: ProviderResponse) -> Result<ChargeOutcome, UnknownOutcome> {
     match response {
-        ProviderResponse::Charge(ChargeEntry::Captured) => Ok(ChargeOutcome::Captured { reference: String::new() }),
-        ProviderResponse::Charge(ChargeEntry::Declined) => {
-            Ok(ChargeOutcome::Declined { code: String::new(), reason: String::new() })
-        }
-        ProviderResponse::Charge(ChargeEntry::Voided) => Ok(ChargeOutcome::Voided),
+        ProviderResponse::Charge(entry) => Ok(outcome_of(entry)),
         ProviderResponse::Open => Ok(ChargeOutcome::Open { url: String::new() }),
         ProviderResponse::UnknownOutcome if setup.has(Mistake::SilenceIsADecline) => {
             Ok(ChargeOutcome::Declined { code: String::new(), reason: String::new() })
@@ -220,10 +233,16 @@ fn kind_of(reply: SagaReply) -> Kind {
     }
 }
 
+/// Returns a checkout payment that was just requested.
+pub(crate) fn requested(method: &str, amount: u8) -> Payment {
+    let new = payment(&PaymentRow::new(PaymentStatus::Pending), 0);
+    Payment { bill: new.bill.map(|bill| Bill { amount: money(amount), method: method.to_owned(), ..bill }), ..new }
+}
+
 fn payment(row: &PaymentRow, order: u8) -> Payment {
     let method = match row.method {
         Method::Card => "",
-        Method::Hosted => HOSTED,
+        Method::Hosted | Method::Delayed => HOSTED,
         Method::Transfer => BANK_TRANSFER,
     };
     let bill = row.billed.then(|| Bill {
@@ -250,6 +269,8 @@ fn payment(row: &PaymentRow, order: u8) -> Payment {
         version: 0,
         is_overdue: row.overdue,
         test: false,
+        processing: row.processing,
+        in_account: false,
     }
 }
 
@@ -268,12 +289,15 @@ fn refund(row: &PaymentRow, order: u8, number: u8) -> Refund {
         attempts: 0,
         origin: payments_client::RefundOrigin::Shop,
         resends: 0,
+        part_of: None,
+        overpayment: false,
     }
 }
 
 fn store(row: &mut PaymentRow, payment: &Payment) {
     let minor = |money: Money| u8::try_from(money.minor()).unwrap_or(u8::MAX);
     row.status = payment.status;
+    row.processing = payment.processing;
     if let Some(bill) = &payment.bill {
         row.captured = minor(bill.captured);
         row.promised = minor(bill.promised);
@@ -281,6 +305,6 @@ fn store(row: &mut PaymentRow, payment: &Payment) {
     }
 }
 
-fn money(minor: u8) -> Money {
+pub(crate) fn money(minor: u8) -> Money {
     Money::from_minor(i64::from(minor), EUR).expect("small amounts")
 }

@@ -16,6 +16,10 @@ use crate::world::{ReservationRow, World};
 
 /// Handles an event from the orders service, and returns the events to publish.
 pub(crate) fn handle(world: &mut World, setup: &Setup, message: Message) -> Result<Vec<Kind>, Refusal> {
+    // The model has no clock, so its reservations do not expire.
+    if message.kind == Kind::ExtensionRequested {
+        return Ok(Vec::new());
+    }
     let units = world.shelf.clone();
     decide(world, setup, message, &units)
 }

@@ -1,5 +1,6 @@
 //! Tests of the checkout model, and checks that the mutant patches are up to date.
 
+mod accounts;
 mod against_sql;
 mod large_shops;
 mod mutants;

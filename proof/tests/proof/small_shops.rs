@@ -58,7 +58,7 @@ fn a_valid_final_state_is_reachable_from_every_state() {
     let with = |number: usize, budget| SmallShop { budget, ..small_shops(None).swap_remove(number) };
     let one_order = with(0, Budget { faults: 1, deadlines: 1, commands: 0 });
     let two_orders = [2, 3].into_iter().flat_map(|number| budgets.map(|budget| with(number, budget)));
-    let waiting = [5, 6].into_iter().flat_map(|number| [budgets[0], budgets[2]].map(|budget| with(number, budget)));
+    let waiting = [5, 6, 8].into_iter().flat_map(|number| [budgets[0], budgets[2]].map(|budget| with(number, budget)));
     for shop in two_orders.chain([one_order]).chain(waiting) {
         let (states, dead_end) = dead_end_of(&shop);
         println!("{states} states, each can reach a valid final state: {}, with {:?}", shop.name, shop.budget);
@@ -78,7 +78,7 @@ fn is_automatic(action: &Action, before: &World, after: &World) -> bool {
     match action {
         Action::Fault(Fault::RelayPauses(..) | Fault::WorkerPauses(..)) => before.left == after.left,
         Action::Fault(_) | Action::UserCommand(..) | Action::RefundPart(_) => false,
-        Action::Waiting(_, step) => *step == Waiting::Lapse,
+        Action::Waiting(_, step) => matches!(step, Waiting::Lapse | Waiting::Decide(_) | Waiting::Poll),
         _ => true,
     }
 }
