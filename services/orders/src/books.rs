@@ -7,12 +7,28 @@ pub(crate) mod repository;
 use std::sync::Arc;
 
 use async_trait::async_trait;
+use database::Command;
+use events::{OrderEditId, OrderId, TaxLine};
 use orders_client::books::{Book, BookPage, BookQuery, BooksApi, SalesSummary};
 use orders_client::tax_report::TaxPeriod;
 use service::{Caller, Error};
 
-use crate::Orders;
+use crate::invoices::{self, Reason};
+use crate::{Orders, OrdersConfig};
 use model::Period;
+
+/// Builds the commands that enter an edit's added lines in the books, and queue their invoice. The lines must be stored,
+/// and `tax_lines` must cover only them.
+pub(crate) fn record_edit(
+    config: &OrdersConfig,
+    order_id: OrderId,
+    edit_id: OrderEditId,
+    tax_lines: &[TaxLine],
+) -> Vec<Command<'static>> {
+    let mut commands = vec![repository::record_addition(order_id, edit_id, tax_lines)];
+    commands.extend(invoices::queue(config, &[order_id], Reason::Refund));
+    commands
+}
 
 /// Builds the sales summary and the CSV files from the sales, the refund ledger and invoices.
 pub struct Books {

@@ -1,6 +1,7 @@
 //! Invoices and credit notes: the implementation of [`InvoicesApi`], and the worker that issues them. See ADR 48 in
 //! `docs/adr`.
 
+mod content;
 pub(crate) mod emails;
 mod logos;
 mod model;
@@ -138,7 +139,7 @@ async fn request(tx: &Transaction, shop: &Shop, operator: &Operator, order_id: O
             "the order's address was erased, and an invoice needs it",
         ));
     }
-    if model::invoice_of(&books, shop, Utc::now().date_naive()).is_none() {
+    if content::invoice_of(&books, shop, Utc::now().date_naive()).is_none() {
         return Err(Error::conflict(
             "tax_rate_unknown",
             "the order has tax but no recorded rate, and an invoice needs one",

@@ -12,7 +12,8 @@ use std::sync::Arc;
 
 use chrono::{TimeDelta, Utc};
 use database::BoxFuture;
-use events::{OrderDeleted, OrderId, OrderStatus};
+use events::{Money, OrderDeleted, OrderId, OrderStatus};
+use payments_client::accounts::account_of;
 use payments_client::{MAX_ORDERS, Payment, PaymentStatus, PaymentsApi, Refund, RefundStatus};
 pub(crate) use repository::ALL;
 use service::{Caller, Error, TokenKeys};
@@ -30,7 +31,7 @@ const MOST_DIFFERING: usize = 1_000;
 /// Kind of mismatch between an order and its payment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Difference {
-    /// The order is confirmed, but nothing was captured.
+    /// The order is confirmed, but its total is neither captured nor due.
     ConfirmedWithoutCapture,
     /// The order failed or was cancelled, but was not fully refunded.
     CapturedThoughCompensated,
@@ -46,17 +47,11 @@ impl Difference {
         }
     }
 
-    /// Returns the mismatch, if any. `payment` is the payment's status and whether the shop still has any of the money
-    /// (never the case for a payment of zero).
-    fn between(order: OrderStatus, payment: Option<(PaymentStatus, Kept)>) -> Option<Difference> {
-        use PaymentStatus::{Authorized, Captured, Declined, Failed, PartiallyRefunded, Pending, Refunded};
-        let was_captured = match payment {
-            Some((Captured | PartiallyRefunded | Refunded, _)) => true,
-            Some((Pending | Authorized | Declined | Failed, _)) | None => false,
-        };
-        let is_kept = matches!(payment, Some((_, Kept::Something)));
+    /// Returns the mismatch between an order and its payments, if any.
+    fn between(order: OrderStatus, payments: &[Payment]) -> Option<Difference> {
+        let is_kept = payments.iter().any(keeps_money);
         match order {
-            OrderStatus::Confirmed | OrderStatus::Shipped | OrderStatus::Delivered if !was_captured => {
+            OrderStatus::Confirmed | OrderStatus::Shipped | OrderStatus::Delivered if !is_covered(payments) => {
                 Some(Difference::ConfirmedWithoutCapture)
             }
             OrderStatus::Compensated | OrderStatus::Cancelled if is_kept => Some(Difference::CapturedThoughCompensated),
@@ -65,24 +60,23 @@ impl Difference {
     }
 }
 
-/// Whether the shop has captured money that it has neither refunded nor listed for staff to send back by hand.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Kept {
-    Something,
-    Nothing,
+/// Returns whether an order's total was captured, or is accounted for as due or offset.
+fn is_covered(payments: &[Payment]) -> bool {
+    use PaymentStatus::{Captured, PartiallyRefunded, Refunded};
+    let Some(account) = account_of(payments) else {
+        return payments.iter().any(|payment| matches!(payment.status, Captured | PartiallyRefunded | Refunded));
+    };
+    let parts =
+        payments.iter().map(|payment| payment.captured).chain(account.credits.iter().map(|credit| credit.offset));
+    parts.chain([account.balance_due]).map(Money::minor).sum::<i64>() >= account.billed.minor()
 }
 
-impl Kept {
-    fn of(payment: &Payment) -> Kept {
-        if payment.captured == payment.refunded || payment.refund_due.is_some() {
-            Kept::Nothing
-        } else {
-            Kept::Something
-        }
-    }
+/// Returns whether the shop has captured money that it has neither refunded nor listed for staff to send back by hand.
+fn keeps_money(payment: &Payment) -> bool {
+    payment.captured != payment.refunded && payment.refund_due.is_none()
 }
 
-/// Returns whether the payment is unchanged for [`QUIET_DAYS`], with nothing in progress and no refund outstanding.
+/// Returns whether the payment is unchanged for [`QUIET_DAYS`], with nothing in progress and no refund or balance due.
 fn is_at_rest(payment: &Payment) -> bool {
     let makes_up = |later: &Refund, failed: &Refund| {
         later.status == RefundStatus::Succeeded
@@ -92,13 +86,12 @@ fn is_at_rest(payment: &Payment) -> bool {
     let is_over = |refund: &Refund| match refund.status {
         RefundStatus::Pending => false,
         RefundStatus::Succeeded => true,
-        RefundStatus::Failed => {
-            Kept::of(payment) == Kept::Nothing || payment.refunds.iter().any(|later| makes_up(later, refund))
-        }
+        RefundStatus::Failed => !keeps_money(payment) || payment.refunds.iter().any(|later| makes_up(later, refund)),
     };
     payment.updated_at < Utc::now() - TimeDelta::days(QUIET_DAYS.into())
         && !matches!(payment.status, PaymentStatus::Pending | PaymentStatus::Authorized)
         && payment.refund_due.is_none()
+        && payment.account.as_ref().is_none_or(|account| account.balance_due.is_zero())
         && payment.refunds.iter().all(is_over)
         && !payment.disputes.iter().any(|dispute| dispute.status.is_undecided())
 }
@@ -204,23 +197,25 @@ impl Reconciler {
     ) -> Result<Vec<OrderId>, Error> {
         let ids: Vec<OrderId> = orders.iter().map(|(id, _)| *id).collect();
         let found = payments.payments_of_orders(caller, &ids).await?;
-        let tests: Vec<OrderId> = found.iter().filter(|payment| payment.test).map(|payment| payment.order_id).collect();
+        let mut of_order: HashMap<OrderId, Vec<Payment>> = HashMap::new();
+        found.into_iter().for_each(|payment| of_order.entry(payment.order_id).or_default().push(payment));
+        // Only the checkout payment makes a test order.
+        let tests: Vec<OrderId> = of_order.iter().filter(|(_, payments)| payments[0].test).map(|(id, _)| *id).collect();
         if !tests.is_empty() {
             service.database.write(move |tx| Box::pin(repository::mark_as_test(tx, tests))).await?;
         }
-        let of_order: HashMap<OrderId, &Payment> = found.iter().map(|payment| (payment.order_id, payment)).collect();
+
         let mut settled = Vec::new();
         for (order_id, status) in orders {
-            let whole = of_order.get(order_id).copied();
-            let payment = whole.map(|payment| (payment.status, Kept::of(payment)));
-            let Some(difference) = Difference::between(*status, payment) else {
+            let payments = of_order.remove(order_id).unwrap_or_default();
+            let Some(difference) = Difference::between(*status, &payments) else {
                 self.differing.remove(order_id);
-                settled.extend(whole.is_none_or(is_at_rest).then_some(*order_id));
+                settled.extend(payments.iter().all(is_at_rest).then_some(*order_id));
                 continue;
             };
             if self.differing.len() < MOST_DIFFERING && self.differing.insert(*order_id, difference) != Some(difference)
             {
-                tracing::error!(%order_id, order = status.as_str(), payment = payment.map(|(status, _)| status.as_str()),
+                tracing::error!(%order_id, order = status.as_str(), payment = payments.first().map(|it| it.status.as_str()),
                     difference = difference.as_str(), "an order and its payment contradict each other");
             }
         }
@@ -231,54 +226,27 @@ impl Reconciler {
 
 #[cfg(test)]
 mod tests {
+    use PaymentStatus::{Captured, Declined, PartiallyRefunded, Pending, Refunded};
+    use payments_client::accounts::OrderAccount;
+
     use super::*;
 
-    #[test]
-    fn a_sold_order_must_be_paid_and_a_compensated_order_must_not() {
-        use PaymentStatus::{Captured, Declined, PartiallyRefunded, Pending, Refunded};
-        let captured = [
-            (Captured, Kept::Something),
-            (PartiallyRefunded, Kept::Something),
-            (Refunded, Kept::Nothing),
-            (Captured, Kept::Nothing), // a free order
-        ];
-        let not_captured = [None, Some((Pending, Kept::Nothing)), Some((Declined, Kept::Nothing))];
-        for order in [OrderStatus::Confirmed, OrderStatus::Shipped, OrderStatus::Delivered] {
-            for payment in captured {
-                assert_eq!(Difference::between(order, Some(payment)), None, "{order:?} {payment:?}");
-            }
-            for payment in not_captured {
-                let difference = Difference::between(order, payment);
-                assert_eq!(difference, Some(Difference::ConfirmedWithoutCapture), "{order:?} {payment:?}");
-            }
-        }
-        for order in [OrderStatus::Compensated, OrderStatus::Cancelled] {
-            for payment in not_captured {
-                assert_eq!(Difference::between(order, payment), None, "{order:?} {payment:?}");
-            }
-            for payment in captured {
-                let kept = (payment.1 == Kept::Something).then_some(Difference::CapturedThoughCompensated);
-                assert_eq!(Difference::between(order, Some(payment)), kept, "{order:?} {payment:?}");
-            }
-        }
-        let captured = Some((Captured, Kept::Something));
-        assert_eq!(Difference::between(OrderStatus::Failed, captured), None, "its refund is still pending");
+    fn euro(amount: &str) -> Money {
+        Money::parse(amount, events::Currency::EUR).unwrap()
     }
 
-    #[test]
-    fn a_refund_that_is_due_raises_no_alert_but_keeps_its_order() {
-        let euro = |amount: &str| events::Money::parse(amount, events::Currency::EUR).unwrap();
+    fn payment(status: PaymentStatus, captured: &str, refunded: &str) -> Payment {
         let long_ago = Utc::now() - TimeDelta::days(400);
-        let kept = Payment {
+        Payment {
             id: events::PaymentId::new(),
             order_id: OrderId::new(),
             user_id: events::UserId::new(),
             amount: euro("20.00"),
             payment_method: "bank_transfer".to_owned(),
             provider: "manual".to_owned(),
-            status: PaymentStatus::Captured,
-            captured: euro("20.00"),
-            refunded: euro("0.00"),
+            status,
+            captured: euro(captured),
+            refunded: euro(refunded),
             failure_code: None,
             failure_reason: None,
             correlation_id: events::CorrelationId::new(),
@@ -288,13 +256,51 @@ mod tests {
             order_number: None,
             payment_url: None,
             refund_due: None,
+            method_used: None,
+            processing: false,
+            account: None,
             created_at: long_ago,
             updated_at: long_ago,
-        };
-        let due = Payment { refund_due: Some(euro("20.00")), ..kept.clone() };
-        let difference =
-            |payment: &Payment| Difference::between(OrderStatus::Cancelled, Some((payment.status, Kept::of(payment))));
-        assert_eq!((difference(&kept), is_at_rest(&kept)), (Some(Difference::CapturedThoughCompensated), true));
-        assert_eq!((difference(&due), is_at_rest(&due)), (None, false));
+        }
+    }
+
+    fn with_balance(due: &str, payment: Payment) -> Payment {
+        Payment {
+            account: Some(OrderAccount { billed: euro("30"), balance_due: euro(due), credits: Vec::new() }),
+            ..payment
+        }
+    }
+
+    #[test]
+    fn a_sold_order_must_be_paid_or_due_and_a_compensated_order_must_keep_nothing() {
+        let (unpaid, kept) = (Some(Difference::ConfirmedWithoutCapture), Some(Difference::CapturedThoughCompensated));
+        for (payments, if_sold, if_ended) in [
+            (vec![payment(Captured, "20", "0")], None, kept),
+            (vec![payment(PartiallyRefunded, "20", "5")], None, kept),
+            (vec![payment(Refunded, "20", "20")], None, None),
+            (vec![payment(Captured, "0", "0")], None, None),
+            (vec![], unpaid, None),
+            (vec![payment(Pending, "0", "0")], unpaid, None),
+            (vec![payment(Declined, "0", "0")], unpaid, None),
+            (vec![with_balance("30", payment(Pending, "0", "0"))], None, None),
+            (vec![with_balance("0", payment(Refunded, "20", "20")), payment(Captured, "10", "0")], None, kept),
+            (vec![with_balance("0", payment(Declined, "0", "0")), payment(Captured, "10", "0")], unpaid, kept),
+        ] {
+            for order in [OrderStatus::Confirmed, OrderStatus::Shipped, OrderStatus::Delivered] {
+                assert_eq!(Difference::between(order, &payments), if_sold, "{order:?} {payments:?}");
+            }
+            for order in [OrderStatus::Compensated, OrderStatus::Cancelled] {
+                assert_eq!(Difference::between(order, &payments), if_ended, "{order:?} {payments:?}");
+            }
+            assert_eq!(Difference::between(OrderStatus::Failed, &payments), None, "its refund is still pending");
+        }
+    }
+
+    #[test]
+    fn a_refund_or_balance_that_is_due_raises_no_alert_but_keeps_its_order() {
+        let paid = || payment(Captured, "20", "0");
+        let due = Payment { refund_due: Some(euro("20")), ..paid() };
+        assert_eq!([&paid(), &due, &with_balance("10", paid())].map(is_at_rest), [true, false, false]);
+        assert_eq!(Difference::between(OrderStatus::Cancelled, &[due]), None);
     }
 }

@@ -267,7 +267,7 @@ impl AbandonedCarts {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[graphql(remote = "analytics_client::Outcome")]
 pub enum Outcome {
-    /// Paid, and not cancelled since.
+    /// Confirmed, and not cancelled since.
     Confirmed,
     /// Failed, and all completed steps were reversed.
     Compensated,

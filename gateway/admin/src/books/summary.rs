@@ -14,8 +14,8 @@ pub struct BookQueries;
 
 #[Object]
 impl BookQueries {
-    /// The sales of a period, with one entry per currency (ORDERS_READ). Orders count on the day they were paid, and
-    /// refunds on the day they succeeded.
+    /// The sales of a period, with one entry per currency (ORDERS_READ). Orders count on the day they were confirmed, and
+    /// refunds on the day they succeeded. Items that an edit added count on its day. Sold gift cards do not count.
     #[graphql(complexity = "1000 + child_complexity")]
     async fn sales_summary(
         &self,

@@ -10,7 +10,7 @@ use uuid::Uuid;
 use crate::OrdersClient;
 use crate::tax_report::TaxPeriod;
 
-/// The sales of a period in one currency. Orders count when they were paid, and refunds when they succeeded.
+/// The sales of a period in one currency. Orders count when they were confirmed, and refunds when they succeeded.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct SalesSummary {
     /// Number of confirmed orders, including those that were cancelled later.
@@ -35,7 +35,7 @@ pub struct SalesSummary {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Book {
-    /// Confirmed orders, by the day on which they were paid.
+    /// Confirmed orders, by the day on which they were confirmed.
     Orders,
     /// Refunds and their reversals, by the day on which the money moved.
     Refunds,

@@ -43,7 +43,7 @@ impl TaxPeriod {
     }
 }
 
-/// The tax on the orders that were paid in a period, minus the refunds that succeeded in it.
+/// The tax on the orders that were confirmed in a period, minus the refunds that succeeded in it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct TaxReport {
     /// The rows, by currency, country, region and falling rate.

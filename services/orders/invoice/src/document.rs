@@ -54,8 +54,14 @@ pub struct Invoice {
     pub shipping: Vec<Shipping>,
     /// How the order was paid.
     pub payment: PaymentMeans,
-    /// For a credit note its invoice, and for a correction its credit note.
+    /// Absent if `payment` paid, or got back, the whole total.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub settlement: Option<Settlement>,
+    /// For a credit note its invoice, for a correction its credit note, and for a supplement the order's first invoice.
     pub corrects: Option<Reference>,
+    /// The later invoices of a credit note that has lines from several.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub also_corrects: Vec<Reference>,
     /// The merchant's closing text. It may have several lines.
     pub footer: Option<String>,
 }
@@ -66,6 +72,8 @@ pub struct Invoice {
 pub enum Kind {
     /// The invoice of an order.
     Invoice,
+    /// The invoice of the lines that an edit added.
+    Supplement,
     /// The credit note of a refund.
     CreditNote,
     /// An invoice that cancels a credit note, because its refund was reversed.
@@ -150,6 +158,9 @@ pub struct Line {
     pub discount: Money,
     /// The tax rate.
     pub rate: AppliedRate,
+    /// True if the line sells gift cards, which are not revenue.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub gift_card: bool,
 }
 
 /// The share of shipping at one tax rate.
@@ -173,8 +184,37 @@ pub enum PaymentMeans {
     Online,
     /// By bank transfer.
     BankTransfer,
+    /// With PayPal.
+    #[serde(rename = "paypal")]
+    PayPal,
+    /// To the carrier.
+    CashOnDelivery,
+    /// When the order is collected.
+    AtPickup,
     /// Nothing was paid, or the method is unknown.
     None,
+}
+
+/// The parts of a document's total that its payment means did not move, on the date of issue.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Settlement {
+    /// Gift cards paid this much of an invoice, and the payment means paid the rest.
+    GiftCards(Money),
+    /// An invoice that was not paid in full at checkout. Its rest was paid, or offset against credit notes.
+    Balance {
+        /// Paid with gift cards.
+        gift_cards: Money,
+        /// Left to pay.
+        due: Money,
+    },
+    /// A credit note. Its rest was refunded.
+    Credit {
+        /// Deducted from the order's balance due.
+        offset: Money,
+        /// Issued as a gift card.
+        store_credit: Money,
+    },
 }
 
 /// An earlier document.
@@ -209,6 +249,14 @@ impl Totals {
 }
 
 impl Invoice {
+    /// Returns the amount that was left to pay on the date of issue.
+    pub fn due(&self) -> Money {
+        match self.settlement {
+            Some(Settlement::Balance { due, .. }) => due,
+            _ => Money::zero(self.currency),
+        }
+    }
+
     /// Adds up the lines and shipping. Tax is the sum of what was charged, and is never calculated again.
     ///
     /// Fails if an amount is in another currency, or a sum is out of range.

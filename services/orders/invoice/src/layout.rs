@@ -36,7 +36,7 @@ pub fn lay_out(invoice: &Invoice, logo: Option<&Logo>, fonts: &Fonts<'_>) -> Res
     letterhead(&mut pages, invoice);
     items(&mut pages, invoice);
     summary(&mut pages, invoice, &totals);
-    notes(&mut pages, invoice);
+    notes(&mut pages, invoice, &totals);
     Ok(pages.finish(|page, count| {
         let position = invoice.text(format!("Page {page} of {count}"), format!("Seite {page} von {count}"));
         vec![
@@ -213,7 +213,7 @@ fn items(pages: &mut Pages<'_, '_>, invoice: &Invoice) {
 fn summary(pages: &mut Pages<'_, '_>, invoice: &Invoice, totals: &Totals) {
     const START: f32 = MIDDLE - 70.0;
     let code = invoice.currency.code();
-    let money = |amount: Money| format!("{}\u{a0}{code}", invoice.decimal(amount.decimal()));
+    let money = |amount: Money| invoice.money(amount.decimal());
     let entries = totals.taxes.iter().map(|group| {
         let name = group.rate.name.as_deref().unwrap_or(invoice.text("Tax", "USt."));
         let (net, tax) = (group.net.decimal(), group.amount.decimal());
@@ -248,14 +248,16 @@ fn summary(pages: &mut Pages<'_, '_>, invoice: &Invoice, totals: &Totals) {
     pages.rule(START, DARK);
     let label = match invoice.kind {
         Kind::CreditNote => invoice.text("Total credited", "Erstattungsbetrag"),
-        Kind::Invoice | Kind::Correction => invoice.text("Total", "Gesamtbetrag"),
+        Kind::Invoice | Kind::Supplement | Kind::Correction => invoice.text("Total", "Gesamtbetrag"),
     };
     pages.add(sum(TOTAL, label, totals.total));
 }
 
-fn notes(pages: &mut Pages<'_, '_>, invoice: &Invoice) {
+fn notes(pages: &mut Pages<'_, '_>, invoice: &Invoice, totals: &Totals) {
     pages.space(20.0);
-    paragraph(pages, BODY, invoice.payment_note());
+    for note in invoice.payment_notes(totals.total) {
+        paragraph(pages, BODY, note);
+    }
     pages.space(10.0);
     for line in invoice.footer.iter().flat_map(|footer| footer.lines()) {
         if line.trim().is_empty() {

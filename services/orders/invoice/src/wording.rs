@@ -1,10 +1,10 @@
 //! The texts and number formats of a document in English and German, and the cleaning of users' text.
 
 use chrono::NaiveDate;
-use events::{AppliedRate, Language, Percent, TaxCategory};
+use events::{AppliedRate, Language, Money, Percent, TaxCategory};
 use rust_decimal::Decimal;
 
-use crate::{Invoice, Kind, PaymentMeans};
+use crate::{Invoice, Kind, PaymentMeans, Settlement};
 
 /// Returns text as one line, without the characters that XML forbids or that change the direction of other text.
 pub fn clean(text: &str) -> String {
@@ -33,8 +33,8 @@ impl Invoice {
     pub(crate) fn title(&self) -> &'static str {
         match self.kind {
             Kind::CreditNote if self.test => self.text("Test credit note", "Test-Korrektur"),
-            Kind::Invoice | Kind::Correction if self.test => self.text("Test invoice", "Testrechnung"),
-            Kind::Invoice => self.text("Invoice", "Rechnung"),
+            _ if self.test => self.text("Test invoice", "Testrechnung"),
+            Kind::Invoice | Kind::Supplement => self.text("Invoice", "Rechnung"),
             // In German tax law, a "Gutschrift" is an invoice that the buyer issues.
             Kind::CreditNote => self.text("Credit note", "Rechnungskorrektur"),
             Kind::Correction => self.text("Correcting invoice", "Korrekturrechnung"),
@@ -55,7 +55,11 @@ impl Invoice {
     pub(crate) fn correction_note(&self) -> Option<String> {
         let corrected = self.corrects.as_ref()?;
         let (number, date) = (&corrected.number, self.date(corrected.issued_on));
-        Some(match self.kind {
+        let mut note = match self.kind {
+            Kind::Supplement => self.text(
+                format!("This invoice adds items to invoice {number} of {date}."),
+                format!("Diese Rechnung ergänzt die Rechnung {number} vom {date} um weitere Artikel."),
+            ),
             Kind::Correction => self.text(
                 format!("This invoice cancels credit note {number} of {date}, because the refund was reversed."),
                 format!("Diese Rechnung hebt die Rechnungskorrektur {number} vom {date} auf, weil die Erstattung zurückgebucht wurde."),
@@ -64,12 +68,20 @@ impl Invoice {
                 format!("This credit note corrects invoice {number} of {date}."),
                 format!("Dieser Beleg korrigiert die Rechnung {number} vom {date}."),
             ),
-        })
+        };
+        for further in &self.also_corrects {
+            let (number, date) = (&further.number, self.date(further.issued_on));
+            note += &self.text(
+                format!(" It also corrects invoice {number} of {date}."),
+                format!(" Er korrigiert auch die Rechnung {number} vom {date}."),
+            );
+        }
+        Some(note)
     }
 
     /// Returns the notice that stands in for the date of supply, in an invoice that was issued before it.
     pub(crate) fn advance_note(&self) -> Option<String> {
-        if self.version < 2 || self.kind != Kind::Invoice || self.delivered_on.is_some() {
+        if self.version < 2 || !matches!(self.kind, Kind::Invoice | Kind::Supplement) || self.delivered_on.is_some() {
             return None;
         }
         let pending =
@@ -86,18 +98,63 @@ impl Invoice {
         Some(if self.version < 2 { country.name } else { self.text(country.name, country.german_name()) })
     }
 
-    pub(crate) fn payment_note(&self) -> &'static str {
-        match (self.kind, self.payment) {
-            (Kind::CreditNote, _) => self.text("The amount has been refunded.", "Der Betrag wurde erstattet."),
-            (Kind::Correction, _) | (_, PaymentMeans::None) => {
-                self.text("No payment is due.", "Es ist keine Zahlung fällig.")
+    /// Returns the words that complete "paid …".
+    fn means(&self) -> Option<&'static str> {
+        Some(match self.payment {
+            PaymentMeans::Card => self.text("by card", "per Karte"),
+            PaymentMeans::Online => "online",
+            PaymentMeans::PayPal => self.text("with PayPal", "mit PayPal"),
+            PaymentMeans::BankTransfer => self.text("by bank transfer", "per Überweisung"),
+            PaymentMeans::CashOnDelivery => self.text("on delivery", "per Nachnahme"),
+            PaymentMeans::AtPickup => self.text("at pickup", "bei Abholung"),
+            PaymentMeans::None => return None,
+        })
+    }
+
+    /// Returns the sentences that say how the document's `total` is settled.
+    pub(crate) fn payment_notes(&self, total: Money) -> Vec<String> {
+        let nothing_due = self.text("No payment is due.", "Es ist keine Zahlung fällig.").to_owned();
+        let Some(settlement) = self.settlement else {
+            return vec![match (self.kind, self.means()) {
+                (Kind::CreditNote, _) => {
+                    self.text("The amount has been refunded.", "Der Betrag wurde erstattet.").to_owned()
+                }
+                (Kind::Correction, _) | (_, None) => nothing_due,
+                (_, Some(means)) => {
+                    self.text(format!("Paid in full {means}."), format!("Vollständig {means} bezahlt."))
+                }
+            }];
+        };
+        let with_means =
+            |label: &str| self.means().map_or_else(|| label.to_owned(), |means| format!("{label} {means}"));
+        let (paid, payable) =
+            (with_means(self.text("Paid", "Bezahlt")), with_means(self.text("Amount due", "Zu zahlen")));
+        let by_cards = self.text("Paid by gift card", "Bezahlt mit Geschenkkarte");
+        let rest = |one: Money, other: Money| total.decimal() - one.decimal() - other.decimal();
+        let parts = match settlement {
+            Settlement::GiftCards(cards) => {
+                vec![(by_cards, cards.decimal()), (&*paid, total.decimal() - cards.decimal())]
             }
-            (_, PaymentMeans::Card) => self.text("Paid in full by card.", "Vollständig per Karte bezahlt."),
-            (_, PaymentMeans::Online) => self.text("Paid in full online.", "Vollständig online bezahlt."),
-            (_, PaymentMeans::BankTransfer) => {
-                self.text("Paid in full by bank transfer.", "Vollständig per Überweisung bezahlt.")
-            }
-        }
+            Settlement::Balance { gift_cards, due } => vec![
+                (by_cards, gift_cards.decimal()),
+                (self.text("Already paid or offset", "Bereits bezahlt oder verrechnet"), rest(gift_cards, due)),
+                (&*payable, due.decimal()),
+            ],
+            Settlement::Credit { offset, store_credit } => vec![
+                (
+                    self.text("Offset against this order's invoices", "Mit Rechnungen dieser Bestellung verrechnet"),
+                    offset.decimal(),
+                ),
+                (self.text("Issued as store credit", "Als Guthaben ausgestellt"), store_credit.decimal()),
+                (self.text("Refunded", "Erstattet"), rest(offset, store_credit)),
+            ],
+        };
+        let parts = parts.into_iter().filter(|(_, amount)| !amount.is_zero());
+        let is_paid = self.kind != Kind::CreditNote && self.due().is_zero();
+        parts
+            .map(|(label, amount)| format!("{label}: {}.", self.money(amount)))
+            .chain(is_paid.then_some(nothing_due))
+            .collect()
     }
 
     /// Returns why no tax is charged, for the categories that need a reason.
@@ -109,6 +166,10 @@ impl Invoice {
         };
         let reason = rate.exemption_reason.as_deref().map(clean).filter(|reason| !reason.is_empty());
         Some(reason.unwrap_or_else(|| default.to_owned()))
+    }
+
+    pub(crate) fn money(&self, amount: Decimal) -> String {
+        format!("{}\u{a0}{}", self.decimal(amount), self.currency.code())
     }
 
     pub(crate) fn date(&self, date: NaiveDate) -> String {

@@ -28,6 +28,7 @@ pub fn xml(invoice: &Invoice) -> Option<String> {
         tax: part.tax,
         discount: Money::zero(invoice.currency),
         rate: part.rate.clone(),
+        gift_card: false,
     };
     let shipping_lines: Vec<Line> = invoice.shipping.iter().map(as_line).collect();
     let (lines, charges) =
@@ -73,7 +74,7 @@ fn round(number: Decimal, places: u32) -> Decimal {
 
 fn header(xml: &mut Writer, invoice: &Invoice, totals: &Totals) {
     let type_code = match invoice.kind {
-        Kind::Invoice => "380",
+        Kind::Invoice | Kind::Supplement => "380",
         Kind::CreditNote => "381",
         Kind::Correction => "384",
     };
@@ -194,9 +195,10 @@ fn settlement(xml: &mut Writer, invoice: &Invoice, charges: &[Shipping], totals:
     // UNTDID 4461. The codes for a credit transfer (30, 58) would require the seller's account number.
     let means = match invoice.payment {
         PaymentMeans::Card => "48",
-        PaymentMeans::Online => "68",
+        PaymentMeans::CashOnDelivery => "10",
+        PaymentMeans::Online | PaymentMeans::PayPal => "68",
         PaymentMeans::BankTransfer => "42",
-        PaymentMeans::None => "1",
+        PaymentMeans::AtPickup | PaymentMeans::None => "1",
     };
     xml.value("InvoiceCurrencyCode", invoice.currency.code());
     xml.value("SpecifiedTradeSettlementPaymentMeans/TypeCode", means);
@@ -220,18 +222,19 @@ fn settlement(xml: &mut Writer, invoice: &Invoice, charges: &[Shipping], totals:
             xml.group("CategoryTradeTax", |xml| rate(xml, &part.rate));
         });
     }
-    xml.value("SpecifiedTradePaymentTerms/Description", invoice.payment_note());
+    xml.value("SpecifiedTradePaymentTerms/Description", invoice.payment_notes(totals.total).join(" "));
     let charged: Decimal = charges.iter().map(net).sum();
+    let prepaid = totals.total.minus(invoice.due()).unwrap_or(totals.total);
     xml.group("SpecifiedTradeSettlementHeaderMonetarySummation", |xml| {
         xml.value("LineTotalAmount", totals.net.decimal() - charged);
         xml.value("ChargeTotalAmount", charged);
         xml.value("TaxBasisTotalAmount", totals.net.amount());
         xml.value(&format!(r#"TaxTotalAmount currencyID="{}""#, invoice.currency.code()), totals.tax.amount());
         xml.value("GrandTotalAmount", totals.total.amount());
-        xml.value("TotalPrepaidAmount", totals.total.amount());
-        xml.value("DuePayableAmount", Money::zero(invoice.currency).amount());
+        xml.value("TotalPrepaidAmount", prepaid.amount());
+        xml.value("DuePayableAmount", invoice.due().amount());
     });
-    if let Some(corrected) = &invoice.corrects {
+    for corrected in invoice.corrects.iter().chain(&invoice.also_corrects) {
         xml.group("InvoiceReferencedDocument", |xml| {
             xml.value("IssuerAssignedID", &corrected.number);
             xml.date("FormattedIssueDateTime/qdt:DateTimeString", corrected.issued_on);

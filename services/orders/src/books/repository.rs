@@ -1,8 +1,8 @@
 //! SQL of the books. Related rows are read by correlated subqueries, so that no plan joins a whole table.
 
 use chrono::{DateTime, NaiveDate, Utc};
-use database::{Connection, Row};
-use events::{Currency, Money, OrderId, Percent, TaxCategory, TaxLine};
+use database::{Command, Connection, Row};
+use events::{Currency, Money, OrderEditId, OrderId, Percent, TaxCategory, TaxLine};
 use invoice::{Invoice, Kind};
 use orders_client::OrderNumber;
 use rust_decimal::Decimal;
@@ -25,8 +25,35 @@ macro_rules! is_counted {
 }
 pub(crate) use is_counted;
 
+/// The condition on a refund's part that it is no gift card of its sale.
+macro_rules! is_revenue {
+    () => {
+        "(product_id = ANY (gift_card_products)) IS NOT TRUE"
+    };
+}
+pub(crate) use is_revenue;
+
+/// The subquery `sold`: the sales of `$1..$2` without their gift cards, and the lines that edits added in it.
+macro_rules! sold {
+    () => {
+        concat!(
+            "(SELECT currency, country_code, region_code, 1 AS orders, goods, discounts, tax,
+                     total - gift_cards AS total, gift_cards, tax_lines
+            FROM sales WHERE sold_at >= $1 AND sold_at < $2 AND ",
+            is_counted!(),
+            " UNION ALL
+            SELECT currency, country_code, region_code, 0, total - tax, 0, tax, total, 0, tax_lines
+            FROM sale_additions AS added CROSS JOIN LATERAL (
+                SELECT country_code, region_code FROM sales WHERE order_id = added.order_id AND ",
+            is_counted!(),
+            " LIMIT 1) AS sale WHERE sold_at >= $1 AND sold_at < $2) AS sold"
+        )
+    };
+}
+pub(crate) use sold;
+
 /// The subquery `movement`: the refunds that succeeded in `$1..$2` with `sign` -1, and those reversed in it with 1. Each
-/// has the country and region of its sale.
+/// has the country, region and gift cards of its sale.
 macro_rules! refund_movements {
     () => {
         concat!(
@@ -36,8 +63,7 @@ macro_rules! refund_movements {
                 SELECT id, order_id, 1 FROM order_refunds
                 WHERE failed_at >= $1 AND failed_at < $2 AND succeeded_at IS NOT NULL) AS moved
             CROSS JOIN LATERAL (
-                SELECT country_code, region_code FROM sales
-                WHERE order_id = moved.order_id AND ",
+                SELECT country_code, region_code, gift_card_products FROM sales WHERE order_id = moved.order_id AND ",
             is_counted!(),
             " LIMIT 1) AS sale) AS movement"
         )
@@ -46,14 +72,22 @@ macro_rules! refund_movements {
 pub(crate) use refund_movements;
 
 /// The columns of a row of `sales` that [`order_cells`] reads, and `test`. Names are those that the order has now.
+/// `$invoice` selects one of the order's invoices.
 macro_rules! sale_columns {
     () => {
-        "order_id, order_number, country_code, region_code, payment_method, test,
-         (SELECT number FROM invoices WHERE order_id = sales.order_id AND kind = 'invoice') AS invoice_number,
+        sale_columns!("kind = 'invoice'")
+    };
+    ($invoice:literal) => {
+        concat!(
+            "order_id, order_number, country_code, region_code, payment_method, test,
+         (SELECT number FROM invoices WHERE order_id = sales.order_id AND ",
+            $invoice,
+            ") AS invoice_number,
          (SELECT coalesce(billing_address, shipping_address) ->> 'full_name' FROM orders WHERE id = sales.order_id)
              AS customer,
          (SELECT coalesce(billing_address, shipping_address) ->> 'company' FROM orders WHERE id = sales.order_id)
              AS company"
+        )
     };
 }
 
@@ -69,24 +103,33 @@ macro_rules! later_refunds {
 // `$1..$2` is the period. A page starts after the entry with id `$4`, and has `$5` entries. Its limit is a subquery, which
 // hides it from the planner: if that expects fewer rows than the limit, it sorts the rest of the period for every page.
 database::statements! {
+    RECORD_ADDITION = "INSERT INTO sale_additions (edit_id, order_id, currency, tax, total, tax_lines)
+        SELECT edit_id, order_id, (SELECT currency FROM orders WHERE id = $1), sum(tax), sum(gross), nullif($3::jsonb, '[]')
+        FROM order_items WHERE order_id = $1 AND edit_id = $2 GROUP BY edit_id, order_id";
     SALES_SUMS = concat!("SELECT currency::text AS currency, sum(orders) AS orders, sum(goods) AS goods,
                sum(discounts) AS discounts, sum(refunds) AS refunds, sum(tax) AS tax, sum(total) AS total
         FROM (
-            SELECT currency, 1 AS orders, goods, discounts, 0::numeric AS refunds, tax, total
-            FROM sales WHERE sold_at >= $1 AND sold_at < $2 AND ", is_counted!(), "
+            SELECT currency, orders, goods, discounts, 0::numeric AS refunds, tax, total FROM ", sold!(), "
             UNION ALL
             SELECT currency, 0, 0, 0, CASE WHEN product_id IS NULL THEN 0 ELSE sign * (tax - gross) END,
                    sign * tax, sign * gross
             FROM ", refund_movements!(), " CROSS JOIN LATERAL (
                 SELECT currency, product_id, gross, tax FROM order_refund_parts
-                WHERE refund_id = movement.id OFFSET 0) AS part) AS entry
+                WHERE refund_id = movement.id AND ", is_revenue!(), " OFFSET 0) AS part) AS entry
         GROUP BY 1 ORDER BY 1");
-    BOOK_ORDERS = concat!("SELECT ", sale_columns!(), ", sold_at, currency::text AS currency, total - tax AS net, tax,
-               tax_lines, (SELECT status FROM orders WHERE id = sales.order_id) AS status
-        FROM sales
-        WHERE (sold_at, order_id) > (greatest($1::timestamptz, (SELECT sold_at FROM sales WHERE order_id = $4)), $4)
-          AND sold_at < $2 AND ", is_counted!(), "
-        ORDER BY sold_at, order_id LIMIT (SELECT $5::bigint)");
+    BOOK_ORDERS = concat!("WITH page (start) AS (SELECT greatest($1::timestamptz,
+            (SELECT sold_at FROM sales WHERE order_id = $4), (SELECT sold_at FROM sale_additions WHERE edit_id = $4)))
+        (SELECT order_id AS id, ", sale_columns!(), ", sold_at, currency::text AS currency,
+                total - gift_cards - tax AS net, tax, tax_lines, (SELECT status FROM orders WHERE id = sales.order_id) AS status
+         FROM sales WHERE (sold_at, order_id) > ((SELECT start FROM page), $4) AND sold_at < $2 AND ", is_counted!(), "
+         ORDER BY sold_at, order_id LIMIT (SELECT $5::bigint))
+        UNION ALL
+        (SELECT edit_id, sale.*, sold_at, currency, total - tax, tax, tax_lines, 'edit'
+         FROM sale_additions AS added CROSS JOIN LATERAL (SELECT ", sale_columns!("refund_id = added.edit_id AND kind = 'supplement'"), "
+             FROM sales WHERE order_id = added.order_id AND ", is_counted!(), " LIMIT 1) AS sale
+         WHERE (sold_at, edit_id) > ((SELECT start FROM page), $4) AND sold_at < $2
+         ORDER BY sold_at, edit_id LIMIT (SELECT $5::bigint))
+        ORDER BY sold_at, id LIMIT $5");
     /// Returns one row per movement and rate. The reversals of an earlier period's refunds come first.
     BOOK_REFUNDS = concat!("SELECT refund.id, refund.currency::text AS currency, reason, moved_at, sign, sale.*, part.*,
                (SELECT number FROM invoices WHERE order_id = refund.order_id AND coalesce(refund_id, order_id) = refund.id
@@ -97,14 +140,15 @@ database::statements! {
               ORDER BY succeeded_at, id LIMIT $5) AS refund
         JOIN LATERAL (VALUES (succeeded_at, -1), (failed_at, 1)) AS movement (moved_at, sign)
             ON moved_at >= $1 AND moved_at < $2
-        CROSS JOIN LATERAL (SELECT ", sale_columns!(), " FROM sales WHERE order_id = refund.order_id LIMIT 1) AS sale
+        CROSS JOIN LATERAL (SELECT ", sale_columns!(), ", gift_card_products
+            FROM sales WHERE order_id = refund.order_id LIMIT 1) AS sale
         LEFT JOIN LATERAL (
             SELECT coalesce((tax_rate ->> 'percent')::numeric, tax_percent) AS tax_percent, tax_category,
                    sign * sum(gross - tax) AS net, sign * sum(tax) AS tax
-            FROM order_refund_parts WHERE refund_id = refund.id GROUP BY 1, 2) AS part ON true
+            FROM order_refund_parts WHERE refund_id = refund.id AND ", is_revenue!(), " GROUP BY 1, 2) AS part ON true
         ORDER BY succeeded_at, refund.id, sign, tax_percent DESC NULLS LAST, tax_category");
     /// `$2` is the last day. A test order's document from a real series is always listed, so that the series has no gap.
-    BOOK_INVOICES = concat!("SELECT id, order_id, refund_id, document,
+    BOOK_INVOICES = concat!("SELECT id, order_id, CASE WHEN kind <> 'supplement' THEN refund_id END AS refund_id, document,
                test OR (SELECT test FROM sales WHERE order_id = invoices.order_id) IS TRUE AS test
         FROM invoices
         WHERE (issued_on, id) > (greatest($1::date, (SELECT issued_on FROM invoices WHERE id = $4)), $4)
@@ -120,6 +164,11 @@ pub struct Page {
     pub entries: Vec<Entry>,
     /// The last entry's id, if the page is full.
     pub next: Option<Uuid>,
+}
+
+/// Builds the command that enters the stored lines of an edit.
+pub fn record_addition(order_id: OrderId, edit_id: OrderEditId, tax_lines: &[TaxLine]) -> Command<'static> {
+    Command::new(RECORD_ADDITION).with(order_id).with(edit_id).with(Json(tax_lines.to_vec()))
 }
 
 /// Sums the sales and refunds of a period, per currency.
@@ -139,7 +188,7 @@ pub async fn sums(db: &Connection, period: &Period) -> Result<Vec<Sums>, Error> 
     rows.iter().map(sums).collect()
 }
 
-/// Reads a page of the orders that were confirmed in a period.
+/// Reads a page of the orders that were confirmed, and the edits that added lines, in a period.
 pub async fn orders(db: &Connection, period: &Period, after: Option<Uuid>) -> Result<Page, Error> {
     const COLUMNS: &[&str] = &[
         "date",
@@ -165,7 +214,7 @@ pub async fn orders(db: &Connection, period: &Period, after: Option<Uuid>) -> Re
         cells.extend(order_cells(row));
         entries.push(Entry { cells, amounts, test: row.get("test") });
     }
-    let next = rows.get(usize::from(PAGE_ENTRIES) - 1).map(|row| row.get("order_id"));
+    let next = rows.get(usize::from(PAGE_ENTRIES) - 1).map(|row| row.get("id"));
     Ok(Page { columns: COLUMNS, entries, next })
 }
 
@@ -227,11 +276,15 @@ pub async fn invoices(db: &Connection, period: &Period, after: Option<Uuid>) -> 
 }
 
 fn invoice_entry(row: &Row) -> Result<Entry, Error> {
-    let Json(document) = row.try_get::<_, Json<Invoice>>("document").map_err(Error::internal)?;
+    let Json(mut document) = row.try_get::<_, Json<Invoice>>("document").map_err(Error::internal)?;
+    // Gift cards get a row without a rate, so that they are not taken for tax-free revenue.
+    let cards = document.lines.extract_if(.., |line| line.gift_card).map(|line| line.gross);
+    let net = Money::sum(document.currency, cards).map_err(Error::internal)?;
+    let cards = (!net.is_zero()).then(|| Taxed { rate: None, net, tax: Money::zero(document.currency) });
     let tax_lines = document.totals().map_err(Error::internal)?.tax_lines;
-    let stated = tax_lines.iter().map(Taxed::from);
+    let stated = tax_lines.iter().map(Taxed::from).chain(cards);
     let (kind, amounts): (&str, Vec<Taxed>) = match document.kind {
-        Kind::Invoice => ("invoice", stated.collect()),
+        Kind::Invoice | Kind::Supplement => ("invoice", stated.collect()),
         Kind::Correction => ("correction", stated.collect()),
         Kind::CreditNote => {
             ("credit_note", stated.map(Taxed::negated).collect::<Result<_, _>>().map_err(Error::internal)?)
@@ -241,7 +294,13 @@ fn invoice_entry(row: &Row) -> Result<Entry, Error> {
         document.issued_on.to_string(),
         kind.to_owned(),
         document.number,
-        document.corrects.map(|corrected| corrected.number).unwrap_or_default(),
+        document
+            .corrects
+            .iter()
+            .chain(&document.also_corrects)
+            .map(|it| it.number.as_str())
+            .collect::<Vec<_>>()
+            .join(" "),
         document.order_number,
         document.buyer.name,
         document.buyer.company.unwrap_or_default(),

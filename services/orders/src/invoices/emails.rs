@@ -15,8 +15,10 @@ use crate::Orders;
 pub(super) fn of(draft: &Draft) -> Mail {
     let document = &draft.document;
     let template = if document.kind == Kind::CreditNote { "credit_note" } else { "invoice" };
-    let corrects = document.corrects.as_ref().map(|earlier| &earlier.number);
-    let invoice = json!({ "id": draft.id, "number": document.number, "corrects_number": corrects });
+    let is_supplement = document.kind == Kind::Supplement;
+    let corrects = document.corrects.as_ref().filter(|_| !is_supplement).map(|earlier| &earlier.number);
+    let invoice = json!({ "id": draft.id, "number": document.number, "corrects_number": corrects,
+        "is_supplement": is_supplement, "is_due": !document.due().is_zero() });
     let data = json!({ "order_id": draft.order_id, "invoice": invoice });
     Mail::new(template, draft.id.uuid(), draft.user_id, document.language, data)
 }

@@ -1,18 +1,18 @@
-//! Invoice decisions: which documents an order lacks, what they state, and their numbers.
+//! Invoice decisions: which documents an order lacks, and their numbers.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::{DateTime, Datelike, NaiveDate, Utc};
-use events::{AppliedRate, InvoiceId, Language, Money, OrderId, Percent, RefundId, ShippingPart, UserId};
-use invoice::{Invoice, Kind, Line, Party, PaymentMeans, Reference, Shipping};
+use events::{InvoiceId, Language, OrderEditId, OrderId, RefundId, ShippingPart, UserId};
+use invoice::{Invoice, Kind, Reference};
 use orders_client::invoices::InvoiceFilter;
-use orders_client::{Order, OrderItem, OrderNumber, PaymentMethodKind};
-use pricing::refunds::Share;
+use orders_client::{Order, OrderItem, OrderNumber};
 use service::Error;
-use shop_settings::{InvoiceTiming, Seller, Shop};
+use shop_settings::{InvoiceTiming, Shop};
 use uuid::Uuid;
 
-use crate::after_sale::{Refund, RefundKind, RefundPart};
+use super::content;
+use crate::after_sale::Refund;
 
 const FIRST_DAY: NaiveDate = NaiveDate::from_ymd_opt(2000, 1, 1).expect("a valid date");
 const LAST_DAY: NaiveDate = NaiveDate::from_ymd_opt(9999, 12, 31).expect("a valid date");
@@ -26,7 +26,7 @@ pub enum Reason {
     Confirmation,
     /// Its first parcel was shipped.
     Shipment,
-    /// A refund succeeded or was reversed.
+    /// A refund succeeded or was reversed, or an edit added lines. Only an invoiced order gets a document for it.
     Refund,
 }
 
@@ -69,10 +69,26 @@ pub struct Books {
     pub shipping: Vec<ShippingPart>,
     /// Its refunds, oldest first.
     pub refunds: Vec<Refund>,
-    /// Its invoice.
+    /// Its first invoice.
     pub invoice: Option<Invoice>,
-    /// Its credit notes and corrections.
-    pub notes: Vec<(RefundId, Kind, Reference)>,
+    /// The numbers of all its documents.
+    pub issued: BTreeMap<Subject, Reference>,
+}
+
+/// The event that a document records. An order has at most one document for each.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Subject {
+    Checkout,
+    Edit(OrderEditId),
+    Refund(RefundId),
+    Reversal(RefundId),
+}
+
+impl Subject {
+    /// Returns the subject of the invoice that has this line.
+    fn of(item: &OrderItem) -> Subject {
+        item.edit_id.map_or(Subject::Checkout, Subject::Edit)
+    }
 }
 
 /// A document to store. [`number`] completes it.
@@ -83,8 +99,10 @@ pub struct Draft {
     pub order_id: OrderId,
     /// The order's customer.
     pub user_id: UserId,
-    /// The refund of a credit note or correction.
-    pub refund_id: Option<RefundId>,
+    /// The event that it records.
+    pub subject: Subject,
+    /// The order's earlier documents that it names. Those without a reference are drafts, too.
+    pub earlier: Vec<(Subject, Option<Reference>)>,
     /// Prefix and year. Test documents have series of their own.
     pub series: String,
     /// Position in the series, from 1.
@@ -105,18 +123,19 @@ pub struct Reserved {
 ///
 /// Errors: a refund does not match the invoice.
 pub fn missing(books: &Books, reasons: &[Reason], shop: &Shop, today: NaiveDate) -> Result<Vec<Draft>, Error> {
-    let draft = |refund_id: Option<RefundId>, document: Invoice| {
+    let draft = |subject: Subject, earlier: &[Subject], document: Invoice| {
         let settings = &shop.invoices;
         let prefix =
             if document.kind == Kind::CreditNote { &settings.credit_note_prefix } else { &settings.invoice_prefix };
         let (order_id, user_id) = (books.order.id, books.order.user_id);
         let series = format!("{}{prefix}-{}", if document.test { "TEST-" } else { "" }, today.year());
-        Draft { id: InvoiceId::new(), order_id, user_id, refund_id, series, sequence: 0, document }
+        let earlier = earlier.iter().map(|it| (*it, books.issued.get(it).cloned())).collect();
+        Draft { id: InvoiceId::new(), order_id, user_id, subject, earlier, series, sequence: 0, document }
     };
     let mut drafts = Vec::new();
     if books.invoice.is_none() && reasons.iter().any(|reason| reason.decided(Some(shop)) == Some(Reason::Invoice)) {
-        match invoice_of(books, shop, today) {
-            Some(document) => drafts.push(draft(None, document)),
+        match content::invoice_of(books, shop, today) {
+            Some(document) => drafts.push(draft(Subject::Checkout, &[], document)),
             None => {
                 tracing::warn!(order_id = %books.order.id, "no invoice: a tax rate or the seller's details are missing")
             }
@@ -125,160 +144,53 @@ pub fn missing(books: &Books, reasons: &[Reason], shop: &Shop, today: NaiveDate)
     let Some(invoice) = books.invoice.as_ref().or(drafts.first().map(|first| &first.document)) else {
         return Ok(Vec::new());
     };
-    let mut notes = Vec::new();
-    for refund in books.refunds.iter().filter(|refund| refund.succeeded_at.is_some() && !refund.amount.is_zero()) {
-        let issued = |kind: Kind| books.notes.iter().find(|note| (note.0, note.1) == (refund.id, kind));
-        let (kind, corrects) = match (refund.failed_at, issued(Kind::CreditNote)) {
-            (None, None) => (Kind::CreditNote, books.invoice.as_ref().map(reference)),
-            (Some(_), Some((_, _, note))) if issued(Kind::Correction).is_none() => {
-                (Kind::Correction, Some(note.clone()))
-            }
-            _ => continue,
-        };
-        notes.push(draft(
-            Some(refund.id),
-            Invoice { kind, corrects, ..refunded(invoice, refund, &books.refunds, shop)? },
-        ));
+    let is_issued = |subject: Subject| books.issued.contains_key(&subject);
+    let mismatch = |subject: Subject| Error::internal(format!("{subject:?} has a part without a line or tax rate"));
+    let (items, mut further) = (&books.order.items, Vec::new());
+    for added in items.chunk_by(|one, other| one.edit_id == other.edit_id).skip(1) {
+        let subject = Subject::of(&added[0]);
+        if !is_issued(subject) {
+            let document = content::supplement(books, invoice, added, shop).ok_or_else(|| mismatch(subject))?;
+            further.push(draft(subject, &[Subject::Checkout], document));
+        }
     }
-    drafts.extend(notes);
+    for refund in books.refunds.iter().filter(|refund| refund.succeeded_at.is_some() && !refund.amount.is_zero()) {
+        let (credit, reversal) = (Subject::Refund(refund.id), Subject::Reversal(refund.id));
+        let note = || content::credit_note(books, invoice, refund, shop).ok_or_else(|| mismatch(credit));
+        if refund.failed_at.is_none() && !is_issued(credit) {
+            let invoices: BTreeSet<Subject> = refund
+                .parts
+                .iter()
+                .map(|part| items.get(part.position).map_or(Subject::Checkout, Subject::of))
+                .collect();
+            further.push(draft(credit, &Vec::from_iter(invoices), note()?));
+        } else if refund.failed_at.is_some() && is_issued(credit) && !is_issued(reversal) {
+            further.push(draft(reversal, &[credit], Invoice { kind: Kind::Correction, settlement: None, ..note()? }));
+        }
+    }
+    drafts.extend(further);
     Ok(drafts)
 }
 
-/// Gives each draft its number and date. A credit note whose invoice is among the drafts must follow it directly, or
-/// after the order's other credit notes.
+/// Gives each draft its number, date and references. A draft must follow those that it names.
 pub fn number(drafts: &mut [Draft], mut reserved: BTreeMap<String, Reserved>) {
-    let mut last_invoice = None;
+    let mut numbered: BTreeMap<(OrderId, Subject), Reference> = BTreeMap::new();
     for draft in drafts {
         let series = reserved.get_mut(&draft.series).expect("every draft's series has reserved numbers");
         draft.sequence = series.next;
         series.next += 1;
         let document = &mut draft.document;
         (document.number, document.issued_on) = (format!("{}-{:06}", draft.series, draft.sequence), series.issued_on);
-        if document.kind == Kind::Invoice {
-            last_invoice = Some(reference(document));
-        } else if document.corrects.is_none() {
-            document.corrects.clone_from(&last_invoice);
-        }
+        let mut earlier = draft
+            .earlier
+            .iter()
+            .map(|(subject, issued)| issued.as_ref().unwrap_or_else(|| &numbered[&(draft.order_id, *subject)]).clone());
+        (document.corrects, document.also_corrects) = (earlier.next(), earlier.collect());
+        numbered.insert(
+            (draft.order_id, draft.subject),
+            Reference { number: document.number.clone(), issued_on: document.issued_on },
+        );
     }
-}
-
-/// Builds an order's invoice, without a number or logo. It has one line or shipping part for each of the order's, in the same
-/// order. `None` if the seller's details are incomplete, or the order has tax without a recorded rate.
-pub fn invoice_of(books: &Books, shop: &Shop, today: NaiveDate) -> Option<Invoice> {
-    let order = &books.order;
-    let day = |at: DateTime<Utc>| at.with_timezone(&shop.time_zone).date_naive();
-    let line = |item: &OrderItem| {
-        Some(Line {
-            name: item.name.clone(),
-            sku: item.sku.clone(),
-            quantity: item.quantity,
-            gross: item.total?,
-            tax: item.tax?,
-            discount: item.discount?,
-            rate: rate(item.tax_rate.as_ref(), item.tax?)?,
-        })
-    };
-    let shipping = |part: &ShippingPart| {
-        Some(Shipping { gross: part.gross, tax: part.tax, rate: rate(part.rate.as_ref(), part.tax)? })
-    };
-    let is_sent = order.requires_shipping && !order.shipping_method.as_ref().is_some_and(|method| method.pickup);
-    Some(Invoice {
-        version: invoice::VERSION,
-        kind: Kind::Invoice,
-        test: order.test,
-        number: String::new(),
-        issued_on: today,
-        order_number: order.number_or_short(),
-        ordered_on: day(order.created_at),
-        // With nothing to ship, no later event marks the supply.
-        delivered_on: order.shipped_at.or(books.paid_at.filter(|_| !order.requires_shipping)).map(day),
-        paid_on: books.paid_at.filter(|_| !order.total.is_zero()).map(day),
-        logo: None,
-        language: shop.language(books.language),
-        currency: order.total.currency(),
-        tax_included: books.tax_included,
-        seller: seller(&shop.seller)?,
-        buyer: order.billing_address.as_ref().or(order.shipping_address.as_ref()).map(Party::from).unwrap_or_default(),
-        ship_to: order.shipping_address.as_ref().filter(|_| is_sent).map(Party::from),
-        lines: order.items.iter().map(line).collect::<Option<_>>()?,
-        shipping: books.shipping.iter().map(shipping).collect::<Option<_>>()?,
-        payment: match order.payment_method_kind {
-            _ if order.paid_to_staff => PaymentMeans::None,
-            PaymentMethodKind::Card => PaymentMeans::Card,
-            PaymentMethodKind::Hosted => PaymentMeans::Online,
-            PaymentMethodKind::BankTransfer => PaymentMeans::BankTransfer,
-            PaymentMethodKind::None => PaymentMeans::None,
-        },
-        corrects: None,
-        footer: shop.invoices.footer.clone(),
-    })
-}
-
-/// Returns the recorded rate, or a zero rate for an untaxed amount.
-fn rate(recorded: Option<&AppliedRate>, tax: Money) -> Option<AppliedRate> {
-    recorded.cloned().or_else(|| tax.is_zero().then(|| AppliedRate::plain(Percent::ZERO)))
-}
-
-fn seller(seller: &Seller) -> Option<Party> {
-    let seller = seller.clone();
-    Some(Party {
-        name: seller.company?,
-        company: None,
-        line1: seller.line1?,
-        line2: seller.line2,
-        city: seller.city?,
-        region_code: seller.region_code,
-        postal_code: seller.postal_code.unwrap_or_default(),
-        country_code: seller.country_code?,
-        email: seller.email,
-        phone: seller.phone,
-        vat_id: Some(seller.vat_id?),
-        registration: seller.registration,
-    })
-}
-
-/// Reduces an invoice to the parts of a refund. The buyer comes from the invoice, because the order's address may have
-/// been erased.
-fn refunded(invoice: &Invoice, refund: &Refund, ledger: &[Refund], shop: &Shop) -> Result<Invoice, Error> {
-    let (mut lines, mut shipping) = (Vec::new(), Vec::new());
-    for part in &refund.parts {
-        let (gross, tax) = (part.share.gross, part.share.tax);
-        if let Some(line) = invoice.lines.get(part.position) {
-            let quantity = credited_units(line, part, refund, ledger);
-            lines.push(Line { quantity, gross, tax, discount: Money::zero(invoice.currency), ..line.clone() });
-        } else if let Some(charged) = invoice.shipping.get(part.position - invoice.lines.len()) {
-            shipping.push(Shipping { gross, tax, rate: charged.rate.clone() });
-        } else {
-            return Err(Error::internal(format!("refund {} has a part that its invoice lacks", refund.id)));
-        }
-    }
-    let seller = seller(&shop.seller).unwrap_or_else(|| invoice.seller.clone());
-    Ok(Invoice {
-        version: invoice::VERSION,
-        lines,
-        shipping,
-        seller,
-        footer: shop.invoices.footer.clone(),
-        ..invoice.clone()
-    })
-}
-
-/// Returns the units that a part of a refund credits. A plain amount names none, but if it takes all that is left of a
-/// line, as a cancellation does, it credits the units that earlier refunds have not.
-fn credited_units(line: &Line, part: &RefundPart, refund: &Refund, ledger: &[Refund]) -> u32 {
-    if refund.kind == RefundKind::Items {
-        return part.share.quantity;
-    }
-    // As the ledger stood when the refund was made, so that a correction repeats its credit note.
-    let earlier = ledger.iter().take_while(|it| it.id != refund.id);
-    let earlier = earlier.filter(|it| it.failed_at.is_none_or(|at| at > refund.created_at));
-    let shares = earlier.flat_map(|it| &it.parts).filter(|it| it.position == part.position).map(|it| it.share);
-    let taken = Share::sum(line.gross.currency(), shares.chain([part.share]));
-    if taken.gross == line.gross { line.quantity.saturating_sub(taken.quantity) } else { 0 }
-}
-
-fn reference(document: &Invoice) -> Reference {
-    Reference { number: document.number.clone(), issued_on: document.issued_on }
 }
 
 /// A validated filter and page position.

@@ -11,7 +11,7 @@ use orders_client::invoices::{Invoice, InvoiceKind};
 use service::Error;
 use tokio_postgres::types::Json;
 
-use super::model::{Books, Draft, Reason, Reserved, Selection};
+use super::model::{Books, Draft, Reason, Reserved, Selection, Subject};
 use crate::after_sale::repository::{refunds_of, shipping_parts};
 use crate::repository::{by_id, money};
 
@@ -115,20 +115,23 @@ pub async fn books(db: &Connection, ids: &[OrderId]) -> Result<HashMap<OrderId, 
             shipping: shipping_parts(row, &order),
             refunds: refunds.remove(&id).unwrap_or_default(),
             invoice: None,
-            notes: Vec::new(),
+            issued: BTreeMap::new(),
             order,
         };
         all.insert(id, books);
     }
     for row in &rows[1] {
         let Some(books) = all.get_mut(&row.get::<_, OrderId>("order_id")) else { continue };
-        match kind(row) {
-            Kind::Invoice => books.invoice = Some(document(row)?),
-            kind => {
-                let reference = Reference { number: row.get("number"), issued_on: row.get("issued_on") };
-                books.notes.push((row.get("refund_id"), kind, reference));
+        let subject = match kind(row) {
+            Kind::Invoice => {
+                books.invoice = Some(document(row)?);
+                Subject::Checkout
             }
-        }
+            Kind::Supplement => Subject::Edit(row.get("refund_id")),
+            Kind::CreditNote => Subject::Refund(row.get("refund_id")),
+            Kind::Correction => Subject::Reversal(row.get("refund_id")),
+        };
+        books.issued.insert(subject, Reference { number: row.get("number"), issued_on: row.get("issued_on") });
     }
     Ok(all)
 }
@@ -167,7 +170,11 @@ pub async fn insert(tx: &Transaction, drafts: &[Draft], emails: &[Mail]) -> Resu
         .column(drafts, |it| it.order_id)
         .column(drafts, |it| it.document.order_number.as_str())
         .column(drafts, |it| it.user_id)
-        .column(drafts, |it| it.refund_id)
+        .column(drafts, |it| match it.subject {
+            Subject::Checkout => None,
+            Subject::Edit(id) => Some(id.uuid()),
+            Subject::Refund(id) | Subject::Reversal(id) => Some(id.uuid()),
+        })
         .column(drafts, |it| it.document.corrects.as_ref().map(|earlier| earlier.number.as_str()))
         .column(drafts, |it| it.document.buyer.company.as_ref().unwrap_or(&it.document.buyer.name).as_str())
         .column(drafts, |it| it.document.currency.code())
@@ -251,6 +258,7 @@ fn document(row: &Row) -> Result<invoice::Invoice, database::Error> {
 fn kind_name(kind: Kind) -> &'static str {
     match kind {
         Kind::Invoice => "invoice",
+        Kind::Supplement => "supplement",
         Kind::CreditNote => "credit_note",
         Kind::Correction => "correction",
     }
@@ -258,11 +266,13 @@ fn kind_name(kind: Kind) -> &'static str {
 
 fn kind(row: &Row) -> Kind {
     let name: &str = row.get("kind");
-    let kinds = [Kind::Invoice, Kind::CreditNote, Kind::Correction];
+    let kinds = [Kind::Invoice, Kind::Supplement, Kind::CreditNote, Kind::Correction];
     kinds.into_iter().find(|kind| kind_name(*kind) == name).expect("the column's CHECK allows only known kinds")
 }
 
 fn summary(row: &Row) -> Result<Invoice, database::Error> {
+    let (refund_id, corrects_number) =
+        if kind(row) == Kind::Supplement { (None, None) } else { (row.get("refund_id"), row.get("corrects_number")) };
     Ok(Invoice {
         id: row.get("id"),
         kind: if kind(row) == Kind::CreditNote { InvoiceKind::CreditNote } else { InvoiceKind::Invoice },
@@ -274,8 +284,8 @@ fn summary(row: &Row) -> Result<Invoice, database::Error> {
         net: money(row, "net")?,
         tax: money(row, "tax")?,
         total: money(row, "total")?,
-        refund_id: row.get("refund_id"),
-        corrects_number: row.get("corrects_number"),
+        refund_id,
+        corrects_number,
         has_xml: row.get("has_xml"),
         test: row.get("test"),
     })

@@ -7,7 +7,7 @@ use rust_decimal::Decimal;
 use service::Error;
 
 use crate::books::model::Period;
-use crate::books::repository::{is_counted, refund_movements};
+use crate::books::repository::{is_counted, is_revenue, refund_movements, sold};
 
 database::statements! {
     /// An order without valid tax lines counts as one line without a rate. A rate with components gives a row for each,
@@ -23,9 +23,9 @@ database::statements! {
                    tax_line #> '{rate,components}' AS components,
                    scale((tax_line #>> '{net,amount}')::numeric) AS digits,
                    coalesce((tax_line #>> '{net,amount}')::numeric, total - tax) AS net,
-                   coalesce((tax_line #>> '{amount,amount}')::numeric, tax) AS tax, 1 AS sign, 1 AS orders
-            FROM sales LEFT JOIN LATERAL jsonb_array_elements(tax_lines) AS lines (tax_line) ON true
-            WHERE sold_at >= $1 AND sold_at < $2 AND ", is_counted!(), "
+                   coalesce((tax_line #>> '{amount,amount}')::numeric, tax) AS tax, 1 AS sign, orders
+            FROM ", sold!(), " LEFT JOIN LATERAL jsonb_array_elements(tax_lines) AS lines (tax_line) ON true
+            WHERE total > 0 OR gift_cards = 0
             UNION ALL
             SELECT currency, country_code, region_code, percent, tax_category, components,
                    CASE WHEN components IS NOT NULL THEN (SELECT scale((tax_lines #>> '{0,net,amount}')::numeric)
@@ -35,7 +35,7 @@ database::statements! {
             CROSS JOIN LATERAL (
                 SELECT currency, coalesce((tax_rate ->> 'percent')::numeric, tax_percent) AS percent, tax_category,
                        tax_rate -> 'components' AS components, sum(gross - tax) AS net, sum(tax) AS tax
-                FROM order_refund_parts WHERE refund_id = movement.id AND gross > 0 GROUP BY 1, 2, 3, 4) AS part) AS entry
+                FROM order_refund_parts WHERE refund_id = movement.id AND gross > 0 AND ", is_revenue!(), " GROUP BY 1, 2, 3, 4) AS part) AS entry
         LEFT JOIN LATERAL (
             SELECT name, percent,
                    CASE WHEN nth = jsonb_array_length(components) THEN entry.tax ELSE least(entry.tax, sum(own) OVER upto) END

@@ -6,21 +6,27 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use axum::extract::Query;
 use axum::routing::get;
 use axum::{Json, Router};
+use cart_client::staff_orders::{OrderTerms, PricedOrder, StaffOrdersApi};
 use chrono::{DateTime, Utc};
-use events::{AppliedRate, Charges, Currency, Language, OrderItemId, OrderStatus};
+use events::{AppliedRate, Charges, Currency, GIFT_CARD_TAX_CLASS, Language, OrderItemId, OrderStatus, PriceBreakdown};
 use orders::OrdersConfig;
+use orders::edits::Edits;
 use orders::invoices::{Invoices, LogoCopier};
 use orders::links::Links;
+use orders_client::books::Book;
+use orders_client::edits::{AddedItem, EditOrder, OrderEditsApi};
 use orders_client::invoices::InvoiceFormat::{Pdf, Xml};
 use orders_client::invoices::{Invoice, InvoiceFilter, InvoiceKind, InvoicesApi};
 use orders_client::refunds::{RefundOrderItems, RefundsApi};
 use orders_client::{ItemQuantity, OpenLink, OrderLinksApi, OrdersApi, ShipOrder};
 use pricing::{Basket, Line, ShippingTax};
-use service::{Caller, PageQuery, Role};
+use products_client::order_stock::{GiveBackStock, OrderStockApi, TakeStock};
+use service::{Caller, Error, PageQuery, Role};
 use shop_settings::{CurrentShop, InvoiceSettings, InvoiceTiming, Seller};
 use testkit::eventually;
 use users_client::{ByIds, User};
 
+use crate::books::{around, file, summary};
 use crate::payments::{FakePayments, keys};
 use crate::prices::{confirm, discounted};
 use crate::support::{Checkout, SOON, Shop, eur, listen, refusal};
@@ -445,4 +451,130 @@ async fn the_buyer_gets_the_pdf_by_email_and_with_the_order_link() {
     }
     f.is_closed.store(true, Ordering::SeqCst);
     assert_eq!(refusal(f.invoices.invoice_file(&anonymous, id, Pdf, Some(token)).await), "invoice_not_found");
+}
+
+/// Prices one unit per tax class at 11.00, including 10 % tax unless it is a gift card.
+fn priced(classes: &[&str]) -> (Checkout, PriceBreakdown) {
+    let (mut checkout, mut lines) = (Checkout::new().0, Vec::new());
+    checkout.lines.truncate(classes.len());
+    for (line, &class) in checkout.lines.iter_mut().zip(classes) {
+        (line.quantity, line.unit_price) = (1, eur("11"));
+        let is_goods = class != GIFT_CARD_TAX_CLASS;
+        lines.push(Line {
+            product_id: line.product_id,
+            group_id: None,
+            category_ids: Vec::new(),
+            unit_price: line.unit_price,
+            quantity: 1,
+            weight_grams: 0,
+            requires_shipping: is_goods,
+            tax_class: Some(class.to_owned()),
+            rate: is_goods.then(|| AppliedRate::plain("10".parse().unwrap())),
+            shipping_rate: None,
+        });
+    }
+    let basket = Basket {
+        currency: Currency::EUR,
+        lines: &lines,
+        discounts: &[],
+        shipping: None,
+        tax_included: true,
+        shipping_tax: ShippingTax::Proportional,
+    };
+    let breakdown = pricing::price(&basket).unwrap().breakdown;
+    checkout.charges = Some(Charges::none(Currency::EUR));
+    pricing::attach(&mut checkout, breakdown.clone()).unwrap();
+    (Checkout(checkout), breakdown)
+}
+
+/// Has every product in stock, at the price of [`priced`].
+struct Catalogue;
+
+#[async_trait::async_trait]
+impl StaffOrdersApi for Catalogue {
+    async fn price_order(&self, _: &Caller, terms: OrderTerms) -> Result<PricedOrder, Error> {
+        let (Checkout(mut snapshot), breakdown) = priced(&["tea"]);
+        snapshot.lines[0].product_id = terms.items[0].product_id.unwrap();
+        Ok(PricedOrder { snapshot, breakdown, shipping_methods: Vec::new() })
+    }
+}
+
+#[async_trait::async_trait]
+impl OrderStockApi for Catalogue {
+    async fn take_stock(&self, _: &Caller, _: TakeStock) -> Result<(), Error> {
+        Ok(())
+    }
+
+    async fn give_back_stock(&self, _: &Caller, _: GiveBackStock) -> Result<(), Error> {
+        Ok(())
+    }
+}
+
+#[tokio::test]
+async fn an_edit_gets_its_own_invoice_and_its_own_day_in_the_books() {
+    let f = Fixture::open(InvoiceTiming::Confirmation).await;
+    let (it, payments) = (discounted(&f.shop, "10", "4.90"), FakePayments::of(&f.shop));
+    confirm(&f.shop, &it).await;
+    f.execute("UPDATE orders.sales SET sold_at = now() - interval '10 days'").await;
+    let ended = summary(&f.shop, around(10)).await;
+
+    let edits = Edits::new(f.shop.orders.clone(), Arc::new(Catalogue), Arc::new(Catalogue), payments.clone(), keys());
+    let product_id = it.0.lines[0].product_id;
+    let remove = vec![ItemQuantity { item_id: OrderItemId::of(it.id(), product_id), quantity: 1 }];
+    let swap = EditOrder { add: vec![AddedItem { product_id, quantity: 1 }], remove, ..EditOrder::default() };
+    edits.edit_order(&f.shop.admin, it.id(), swap).await.unwrap();
+    assert!(f.xml(&it, 0).await.contains("Paid in full by card"));
+    let added = f.xml(&it, 1).await;
+    assert!(added.contains("DuePayableAmount>2.01") && added.contains("to invoice INV-2031-000001"), "{added}");
+
+    payments.settle(&f.shop, &it).await;
+    assert_eq!(summary(&f.shop, around(10)).await, ended);
+    let (orders, amounts) = summary(&f.shop, around(0)).await;
+    assert_eq!((orders, &*amounts.join(" ")), (0, "10.00 0.00 7.55 2.45 0.00 -0.44 2.01"));
+    let columns = ["status", "invoice_number", "tax_percent", "gross"];
+    assert_eq!(file(&f.shop, Book::Orders, around(0), &columns).await, ["edit INV-2031-000002 10 11.00"]);
+
+    f.shop.cancel(&it, None).await.unwrap();
+    payments.settle(&f.shop, &it).await;
+    let expected = [
+        "INV-2031-000001: 37.44 + 5.68",
+        "INV-2031-000002: 10.00 + 1.00",
+        "CN-2031-000001: 7.55 + 1.44 for INV-2031-000001",
+        "CN-2031-000002: 39.89 + 5.24 for INV-2031-000001",
+    ];
+    assert_eq!(f.documents(&it).await, expected);
+    assert!(f.xml(&it, 3).await.contains("also corrects invoice INV-2031-000002"));
+}
+
+#[tokio::test]
+async fn a_sold_gift_card_is_invoiced_but_is_neither_taxed_nor_revenue() {
+    let f = Fixture::open(InvoiceTiming::Confirmation).await;
+    let (it, payments) = (priced(&["tea", GIFT_CARD_TAX_CLASS]).0, FakePayments::of(&f.shop));
+    confirm(&f.shop, &it).await;
+    assert_eq!(summary(&f.shop, around(0)).await.1, ["10.00", "0.00", "0.00", "10.00", "0.00", "1.00", "11.00"]);
+    payments.refund_amount(&it, "22.00").await;
+    payments.settle(&f.shop, &it).await;
+    assert_eq!(summary(&f.shop, around(0)).await.1, ["10.00", "0.00", "10.00", "0.00", "0.00", "0.00", "0.00"]);
+
+    f.shop.orders.issue_due_invoices(Utc::now()).await.unwrap();
+    let rows = async |book| file(&f.shop, book, around(0), &["vat_category", "gross"]).await;
+    assert_eq!([rows(Book::Orders).await, rows(Book::Refunds).await], [["S 11.00"], ["S -11.00"]]);
+    assert_eq!(rows(Book::Invoices).await, ["S 11.00", " 11.00", "S -11.00", " -11.00"]);
+    assert!(f.xml(&it, 0).await.contains("Gift card, taxed when it is spent"));
+}
+
+#[tokio::test]
+async fn the_invoice_of_an_unpaid_order_states_what_is_due() {
+    let f = Fixture::open(InvoiceTiming::Confirmation).await;
+    let (mut it, _) = priced(&["tea"]);
+    it.0.payment_method = "cash_on_delivery".to_owned();
+    let (order_id, payment_id) = (it.id(), events::PaymentId::new());
+    let event =
+        events::PaymentProcessed { order_id, payment_id, amount: eur("0"), balance_due: Some(eur("11")), test: false };
+    for event in [it.initiated(), it.reserved(), events::Draft::new(&event, 1, it.0.correlation_id, "payments")] {
+        f.shop.deliver_events(vec![event]).await;
+    }
+    let xml = f.xml(&it, 0).await;
+    assert!(xml.contains("Amount due on delivery: 11.00") && !xml.contains("Advance payment"), "{xml}");
+    assert_eq!(file(&f.shop, Book::Orders, around(0), &["payment_method"]).await, ["cash_on_delivery"]);
 }

@@ -91,6 +91,11 @@ async fn documents_pass_the_official_rules_and_state_what_was_charged() {
         ("exempt.pdf", &["Education; Postage"]),
         ("scripts.pdf", &["Русский", "山田", "녹차", "<b>A & B</b> ]]> control"]),
         ("dinar.pdf", &["1.100"]),
+        ("order.pdf", &["Paid in full by card."]),
+        ("unpaid.pdf", &["Paid by gift card: 10.00", "Amount due on delivery: 33.12"]),
+        ("supplement.pdf", &["adds items to invoice INV-2026-000001", "or offset: 8.06", "Amount due: 2.00"]),
+        ("offset.pdf", &["INV-2026-000002", "invoices: 2.00", "Refunded: 8.06"]),
+        ("gift-cards.pdf", &["Voucher", "Paid with PayPal: 58.12"]),
     ] {
         let page = results[name]["pages"][0].as_str().unwrap();
         texts.iter().for_each(|text| assert!(page.contains(text), "{name} lacks {text}: {page}"));

@@ -4,7 +4,7 @@ use events::{
     AppliedRate, Currency, DiscountId, DiscountTarget, DiscountValue, Language, Money, Percent, PriceBreakdown,
     ProductId, TaxCategory,
 };
-use invoice::{Invoice, Kind, Line, Party, PaymentMeans, Reference, Shipping};
+use invoice::{Invoice, Kind, Line, Party, PaymentMeans, Reference, Settlement, Shipping};
 use rand::rngs::StdRng;
 use rand::{RngExt, SeedableRng};
 
@@ -21,7 +21,16 @@ fn untaxed(category: TaxCategory, reason: Option<&str>) -> AppliedRate {
 }
 
 fn line(name: &str, quantity: u32, gross: &str, tax: &str, rate: AppliedRate) -> Line {
-    Line { name: name.into(), sku: None, quantity, gross: euros(gross), tax: euros(tax), discount: euros("0"), rate }
+    Line {
+        name: name.into(),
+        sku: None,
+        quantity,
+        gross: euros(gross),
+        tax: euros(tax),
+        discount: euros("0"),
+        rate,
+        gift_card: false,
+    }
 }
 
 fn party(name: &str, line1: &str, postal_code: &str, city: &str, country_code: &str) -> Party {
@@ -65,7 +74,9 @@ pub fn order() -> Invoice {
             Shipping { gross: euros("1.55"), tax: euros("0.10"), rate: rate("7") },
         ],
         payment: PaymentMeans::Card,
+        settlement: None,
         corrects: None,
+        also_corrects: Vec::new(),
         footer: Some("Thank you for your order.\nManaging director: Ada Lovelace".into()),
     }
 }
@@ -163,8 +174,31 @@ pub fn all() -> Vec<(&'static str, Invoice, [&'static str; 3])> {
     let abroad = party("Zoë Müller", "Neubaugasse 4", "1070", "Wien", "AT");
     let logo = Some("/pictures/logo.png".to_owned());
     let advance = Invoice { delivered_on: None, logo, ship_to: Some(abroad), ..order() };
+    let balance = |cards, due| Some(Settlement::Balance { gift_cards: euros(cards), due: euros(due) });
+    let unpaid =
+        Invoice { payment: PaymentMeans::CashOnDelivery, settlement: balance("10", "33.12"), paid_on: None, ..order() };
+    let supplement = Invoice {
+        payment: PaymentMeans::None,
+        settlement: balance("0", "2"),
+        ..correcting(Kind::Supplement, "INV-2026-000002", "INV-2026-000001")
+    };
+    let offset = Invoice {
+        settlement: Some(Settlement::Credit { offset: euros("2"), store_credit: euros("0") }),
+        also_corrects: vec![Reference { number: supplement.number.clone(), issued_on: supplement.issued_on }],
+        ..credit_note.clone()
+    };
+    let mut gift_cards =
+        Invoice { payment: PaymentMeans::PayPal, settlement: Some(Settlement::GiftCards(euros("10"))), ..order() };
+    gift_cards.lines.push(Line {
+        gift_card: true,
+        ..line("Gift card", 1, "25", "0", untaxed(TaxCategory::Exempt, Some("Voucher")))
+    });
     vec![
         ("order", order(), ["37.44", "5.68", "43.12"]),
+        ("unpaid", unpaid, ["37.44", "5.68", "43.12"]),
+        ("supplement", supplement, ["8.55", "1.51", "10.06"]),
+        ("offset", offset, ["8.55", "1.51", "10.06"]),
+        ("gift-cards", gift_cards, ["62.44", "5.68", "68.12"]),
         ("two-taxes", two_taxes(), ["240.00", "23.84", "263.84"]),
         (
             "german",
@@ -245,6 +279,7 @@ pub fn random(seed: u64) -> (Invoice, PriceBreakdown) {
         tax: priced.tax,
         discount: priced.discount,
         rate: priced.rate.clone().unwrap(),
+        gift_card: false,
     });
     let shipping = price.shipping_parts.iter();
     let shipping = shipping.map(|it| Shipping { gross: it.gross, tax: it.tax, rate: it.rate.clone().unwrap() });
