@@ -1,5 +1,5 @@
 //! Order links: the signed links in order emails, which show one order without a login. Emails get forwarded, so a
-//! link changes nothing except to request a return, which staff decide on.
+//! link changes nothing except to pay a balance and to request a return. It also reveals the order's gift cards.
 
 mod token;
 
@@ -29,6 +29,13 @@ impl Links {
         Arc::new(Links { orders, keys, users })
     }
 
+    /// Returns the order of a valid link. Errors: 404.
+    pub(crate) async fn order_of(&self, id: OrderId, token: &str) -> Result<Order, Error> {
+        let order = self.orders.by_id.find(id).await?.ok_or_else(not_found)?;
+        let customer = self.customer(order.user_id).await?.ok_or_else(not_found)?;
+        if token::is_valid(&self.keys, token, id, &customer.email, Utc::now()) { Ok(order) } else { Err(not_found()) }
+    }
+
     /// Returns a customer's account; `None` if it is closed.
     pub(crate) async fn customer(&self, id: UserId) -> Result<Option<User>, Error> {
         let caller = Caller::of_service(SERVICE, &self.keys)?;
@@ -39,12 +46,7 @@ impl Links {
 #[async_trait]
 impl OrderLinksApi for Links {
     async fn open(&self, _: &Caller, id: OrderId, link: OpenLink) -> Result<LinkedOrder, Error> {
-        let order = self.orders.by_id.find(id).await?.ok_or_else(not_found)?;
-        let customer = self.customer(order.user_id).await?.ok_or_else(not_found)?;
-        let is_valid = token::is_valid(&self.keys, &link.token, id, &customer.email, Utc::now());
-        if !is_valid {
-            return Err(not_found());
-        }
+        let order = self.order_of(id, &link.token).await?;
         let db = self.orders.database.read().await?;
         let refunds = crate::refunds::for_shopper(&db, &order).await?;
         let invoices = crate::invoices::repository::of_orders(&db, &[id], None).await?;
@@ -52,7 +54,9 @@ impl OrderLinksApi for Links {
         let found =
             crate::returns::repository::of_orders(&db, &self.orders.config.shop.get(), &[id], None).await?.pop();
         let (returns, returnable_until) = found.map(|it| (it.returns, it.returnable_until)).unwrap_or_default();
-        Ok(LinkedOrder { returns, returnable_until, fulfillments, invoices, refunds, ..linked(order) })
+        let edits =
+            if order.edited { crate::edits::repository::of_orders(&db, &[id], None).await? } else { Vec::new() };
+        Ok(LinkedOrder { returns, edits, returnable_until, fulfillments, invoices, refunds, ..linked(order) })
     }
 }
 
@@ -61,6 +65,12 @@ fn linked(order: Order) -> LinkedOrder {
         id: order.id,
         number: order.number_or_short(),
         status: order.status,
+        balance_due: Some(order.amount_due()).filter(|due| !due.is_zero()),
+        gift_card_total: order.gift_card_total,
+        payment_method: order.payment_method_name().to_owned(),
+        payment_processing: order.payment_processing,
+        has_gift_cards: order.has_gift_cards(),
+        edits: Vec::new(),
         fulfillment_status: order.fulfillment_status,
         fulfillments: Vec::new(),
         failure_code: order.failure_code,

@@ -83,6 +83,24 @@ pub struct LinkedOrder {
     pub included_tax: Money,
     /// Amount to pay: subtotal, shipping and added tax.
     pub total: Money,
+    /// Amount that the customer has yet to pay; absent if nothing is due.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub balance_due: Option<Money>,
+    /// Amount that gift cards pay; absent if there are none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub gift_card_total: Option<Money>,
+    /// The checkout's payment method, which is `card` for any card token. Absent only in responses from the previous release.
+    #[serde(default)]
+    pub payment_method: String,
+    /// True while the result of a delayed checkout payment is awaited; otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub payment_processing: bool,
+    /// True if the order bought gift cards or got store credit; otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_gift_cards: bool,
+    /// Edits, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub edits: Vec<crate::edits::OrderEdit>,
     /// Refunds, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub refunds: Vec<OrderRefund>,

@@ -1,4 +1,4 @@
-//! Staff-only columns of the order list: customer, payment status and tags.
+//! Further columns of the order list: customer, payment status and tags.
 
 use events::{CustomerId, OrderId};
 use garde::Validate;
@@ -14,9 +14,9 @@ use crate::{ListTimelines, OrdersClient};
 pub enum OrderView {
     /// All orders except failed checkouts.
     All,
-    /// Paid orders with units left to ship.
+    /// Confirmed orders with units left to ship.
     ToShip,
-    /// Orders that wait for the customer to pay.
+    /// Orders that wait for the customer to pay, or have a balance due.
     Unpaid,
     /// Orders with a return.
     Returns,
@@ -32,6 +32,10 @@ pub enum OrderView {
 pub enum OrderPaymentStatus {
     /// The payment has not arrived yet.
     Pending,
+    /// Confirmed, and no money has arrived yet.
+    Unpaid,
+    /// Some money has arrived, and a balance is due.
+    PartiallyPaid,
     /// Paid in full.
     Paid,
     /// A refund has yet to be sent.
@@ -44,14 +48,14 @@ pub enum OrderPaymentStatus {
     Voided,
 }
 
-/// The facts about an order that only staff see.
+/// An order's payment status, and the facts that only staff see.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct OrderSummary {
     /// Order id.
     pub order_id: OrderId,
     /// Whether it is paid.
     pub payment_status: OrderPaymentStatus,
-    /// Tags, in alphabetical order.
+    /// Tags, in alphabetical order; empty without ORDERS_READ.
     pub tags: Vec<String>,
     /// The customer; null without CUSTOMERS_READ, or once they are erased.
     pub customer: Option<CustomerSummary>,
@@ -66,7 +70,7 @@ pub struct CustomerSummary {
     pub name: Option<String>,
     /// Email address.
     pub email: String,
-    /// Number of paid orders that are not cancelled.
+    /// Number of confirmed orders that are not cancelled.
     pub order_count: i32,
 }
 
@@ -101,8 +105,8 @@ pub fn is_tag(text: &str, (): &()) -> garde::Result {
 /// Summarises and tags orders.
 #[service::api(client = OrdersClient)]
 pub trait OrderSummariesApi: Send + Sync {
-    /// Get the customer, payment status and tags of up to 100 orders ({access}).
-    #[get("/orders/summaries", staff(OrdersRead))]
+    /// Get the customer, payment status and tags of up to 100 orders. Omits other users' orders without ORDERS_READ.
+    #[get("/orders/summaries", signed_in)]
     async fn order_summaries(
         &self,
         caller: &Caller,

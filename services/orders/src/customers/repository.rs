@@ -34,7 +34,7 @@ database::statements! {
             consent = CASE WHEN $7 AND consent_at IS NOT NULL THEN consent ELSE coalesce($7, consent) END,
             consent_set_at = CASE WHEN NOT $7 OR $7 AND consent_at IS NULL THEN now() ELSE consent_set_at END
         WHERE id = $1";
-    OPEN_CLAIMS = concat!("SELECT id FROM orders WHERE user_id = ANY ($1) AND (", payment_status!(), " = 'REFUND_PENDING'
+    OPEN_CLAIMS = concat!("SELECT id FROM orders WHERE user_id = ANY ($1) AND (", payment_status!(), " = 'REFUND_PENDING' OR balance_due IS NOT NULL
         OR (SELECT bool_or(status NOT IN ('DECLINED', 'CLOSED')) FROM returns WHERE order_id = orders.id))");
     /// The users' ids find what was stored under an earlier address.
     ERASE_ADDRESS = "WITH drafts AS (
@@ -148,7 +148,7 @@ pub async fn edit(tx: &Transaction, id: CustomerId, fields: CustomerFields) -> R
         .map(drop)
 }
 
-/// Returns whether any of these users has an unfinished return or refund.
+/// Returns whether any of these users has a balance due, or an unfinished return or refund.
 pub async fn has_open_claim(db: &Connection, users: &[UserId]) -> Result<bool, Error> {
     Ok(!db.query(OPEN_CLAIMS, &[&users]).await?.is_empty())
 }

@@ -10,10 +10,17 @@ use crate::repository::money;
 
 database::statements! {
     /// The facts come from the order's tables, which outlive the audit log. An audit entry of the same kind and time
-    /// names their actor.
+    /// names their actor. The amount of `PaymentProcessed` includes earlier short transfers, which have their own entries.
     HISTORY = "WITH o AS (SELECT * FROM orders WHERE id = $1),
         acts AS (SELECT acted_at, action, actor, reason FROM operator_acts WHERE correlation_id = (SELECT saga_correlation_id FROM o)),
         steps AS (SELECT event, detail, at FROM timeline WHERE order_id = $1),
+        received AS (SELECT event, at, substring(detail FROM '^([0-9.]+) [A-Z]{3}$')::numeric AS amount FROM steps
+                     WHERE event IN ('PaymentProcessed', 'BalanceChanged')),
+        at_checkout AS (
+            SELECT coalesce((SELECT min(amount) FROM received WHERE event = 'PaymentProcessed'),
+                            (SELECT total FROM sales WHERE order_id = $1), total)
+                - (SELECT coalesce(sum(amount), 0) FROM received
+                   WHERE at < (SELECT min(at) FROM received WHERE event = 'PaymentProcessed')) AS paid FROM o),
         parcel AS (SELECT id, tracking, created_at, cancelled_at FROM fulfillments WHERE order_id = $1),
         emails AS (
             SELECT id, template, data, recorded_at,
@@ -23,7 +30,11 @@ database::statements! {
         facts (at, kind, actor, text, amount, email_id) AS (
             SELECT created_at, 'order.create', entered_by, NULL::text, NULL::numeric, NULL::uuid FROM o
             UNION ALL SELECT coalesce((SELECT sold_at FROM sales WHERE order_id = $1 AND copied_at IS NULL), at), 'order.pay',
-                CASE WHEN payment_method = 'paid' THEN entered_by END, NULL, total, NULL FROM steps, o WHERE event = 'OrderConfirmed'
+                CASE WHEN payment_method = 'paid' THEN entered_by END, NULL, paid, NULL
+                FROM steps, o, at_checkout WHERE event = 'OrderConfirmed' AND (paid > 0 OR total = 0)
+            UNION ALL SELECT at, 'order.pay', NULL, NULL, amount, NULL FROM received WHERE event = 'BalanceChanged' AND amount > 0
+            UNION ALL SELECT (edit ->> 'created_at')::timestamptz, 'order.edit', NULL, NULL, NULL, NULL
+                FROM order_edits WHERE order_id = $1
             UNION ALL SELECT at, 'order.fail', NULL, detail, NULL, NULL FROM steps WHERE event = 'OrderFailed'
             UNION ALL SELECT at, 'order.correct_address', NULL, NULL, NULL, NULL FROM steps WHERE event = 'AddressCorrected'
             UNION ALL SELECT coalesce((SELECT min(created_at) FROM compensation_log WHERE order_id = $1), updated_at), 'order.cancel',
@@ -33,8 +44,8 @@ database::statements! {
                 WHERE shipped_at IS NOT NULL AND NOT EXISTS (SELECT FROM parcel)
             UNION ALL SELECT cancelled_at, 'fulfillment.cancel', NULL, NULL, NULL, NULL FROM parcel WHERE cancelled_at IS NOT NULL
             UNION ALL SELECT delivered_at, 'order.deliver', NULL, NULL, NULL, NULL FROM o WHERE delivered_at IS NOT NULL
-            UNION ALL SELECT created_at, 'refund.' || status, asked_by::text, nullif(reason, 'order_cancelled'), amount, NULL
-                FROM order_refunds WHERE order_id = $1 AND amount > 0
+            UNION ALL SELECT created_at, 'refund.' || status, asked_by::text, nullif(reason, 'order_cancelled'), amount - offset_amount, NULL
+                FROM order_refunds WHERE order_id = $1 AND amount > offset_amount
             UNION ALL SELECT created_at, 'order.add_note', author, text, NULL, NULL FROM order_notes WHERE order_id = $1
             UNION ALL SELECT created_at, 'return.create', NULL, number, NULL, NULL FROM returns WHERE order_id = $1
             UNION ALL SELECT acted_at, action, actor, reason, NULL, NULL FROM acts
@@ -43,8 +54,8 @@ database::statements! {
             UNION ALL SELECT recorded_at, 'email.' || state,
                 (SELECT min(actor) FROM acts WHERE action = 'order.resend_email' AND acted_at = recorded_at), template, NULL,
                 CASE WHEN state = 'pending' OR shipping_address IS NULL
-                          OR template IN ('order_bank_transfer', 'order_payment_link') AND status <> 'INVENTORY_RESERVED'
-                          OR template = 'order_confirmed' AND status IN ('CANCELLING', 'CANCELLED')
+                          OR template IN ('order_bank_transfer', 'order_payment_link', 'order_payment_processing') AND status <> 'INVENTORY_RESERVED'
+                          OR template IN ('order_confirmed', 'order_edited') AND status IN ('CANCELLING', 'CANCELLED')
                           OR data ->> 'fulfillment_id' IN (SELECT id::text FROM parcel WHERE cancelled_at IS NOT NULL)
                      THEN NULL ELSE emails.id END
                 FROM emails, o)

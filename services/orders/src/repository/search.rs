@@ -27,13 +27,16 @@ const RECIPIENTS: Words = Words { table: "order_keys", key: "order_id", column: 
 const FAILED: &str = "status IN ('FAILED', 'COMPENSATED')";
 const CANCELLED: &str = "status IN ('CANCELLING', 'CANCELLED')";
 const IN_CHECKOUT: &str = "status IN ('PENDING', 'CART_VALIDATED', 'INVENTORY_RESERVED')";
+const HAS_BALANCE: &str = "(balance_due IS NOT NULL AND status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED'))";
 /// A failed order that staff have known of.
 const LAPSED: &str = "(entered_by IS NOT NULL OR payment_method = 'bank_transfer' AND failure_code = 'EXPIRED')";
 /// A provider's refund is complete when its order is cancelled, unless it fails later or has yet to be booked.
 const MAY_OWE_REFUND: &str = "id = ANY (ARRAY(
-    SELECT id FROM orders WHERE status = 'CANCELLING' OR status = 'CANCELLED' AND payment_method IN ('bank_transfer', 'paid')
+    SELECT id FROM orders WHERE status = 'CANCELLING' OR status = 'CANCELLED' AND (edited
+        OR payment_method IN ('bank_transfer', 'paid', 'cash_on_delivery', 'pay_at_pickup'))
     UNION ALL SELECT order_id FROM order_refunds WHERE succeeded_at IS NULL OR failed_at IS NOT NULL
     UNION ALL SELECT order_id FROM sale_checks))";
+const HAS_OFFSET: &str = "id IN (SELECT order_id FROM order_refunds WHERE offset_amount > 0)";
 /// Units are only ever cancelled with a refund.
 const HAS_UNITS: &str =
     "(refunds_revision = 0 OR (SELECT bool_or(cancelled < quantity) FROM order_items WHERE order_id = orders.id))";
@@ -75,8 +78,9 @@ pub async fn candidates(
     listing.with(concat!(awaiting_payment!(), " = ?"), &filter.awaiting_payment);
     listing.with("test = ?", &filter.test);
     listing.with("id IN (SELECT order_id FROM order_tags WHERE keys @> ARRAY[fold_text(trim(?))])", &filter.tag);
+    let balance = filter.balance_due.map(|is_due| format!("{HAS_BALANCE} = {is_due}"));
     let conditions =
-        [filter.view.map(in_view), filter.payment_status.map(paid), filter.fulfillment_status.map(fulfilled)];
+        [balance, filter.view.map(in_view), filter.payment_status.map(paid), filter.fulfillment_status.map(fulfilled)];
     conditions.iter().flatten().for_each(|condition| listing.and(condition));
     let listed = match &filter.recipient {
         Some(name) => listing.search(db, &RECIPIENTS, name).await?,
@@ -89,7 +93,7 @@ fn in_view(view: OrderView) -> String {
     match view {
         OrderView::All => format!("NOT {FAILED} OR {LAPSED}"),
         OrderView::ToShip => format!("status = 'CONFIRMED' AND {HAS_UNITS}"),
-        OrderView::Unpaid => awaiting_payment!().to_owned(),
+        OrderView::Unpaid => format!("{} OR {HAS_BALANCE}", awaiting_payment!()),
         OrderView::Returns => "id IN (SELECT order_id FROM returns)".to_owned(),
         OrderView::Cancelled => format!("{CANCELLED} OR {FAILED} AND {LAPSED}"),
         OrderView::FailedCheckouts => format!("{FAILED} AND {LAPSED} IS NOT TRUE"),
@@ -102,11 +106,13 @@ fn paid(status: OrderPaymentStatus) -> String {
     let refunded = "id IN (SELECT order_id FROM order_refunds)".to_owned();
     let (narrowed, name) = match status {
         OrderPaymentStatus::Pending => (IN_CHECKOUT.to_owned(), "PENDING"),
+        OrderPaymentStatus::Unpaid => (HAS_BALANCE.to_owned(), "UNPAID"),
+        OrderPaymentStatus::PartiallyPaid => ("balance_due IS NOT NULL".to_owned(), "PARTIALLY_PAID"),
         OrderPaymentStatus::Paid => (format!("NOT {FAILED}"), "PAID"),
         OrderPaymentStatus::RefundPending => (MAY_OWE_REFUND.to_owned(), "REFUND_PENDING"),
         OrderPaymentStatus::PartiallyRefunded => (refunded, "PARTIALLY_REFUNDED"),
         OrderPaymentStatus::Refunded => (refunded, "REFUNDED"),
-        OrderPaymentStatus::Voided => (format!("{FAILED} OR {CANCELLED}"), "VOIDED"),
+        OrderPaymentStatus::Voided => (format!("{FAILED} OR {CANCELLED} OR {HAS_OFFSET}"), "VOIDED"),
     };
     format!("({narrowed}) AND nullif({} = '{name}', false) IS NOT NULL", payment_status!())
 }

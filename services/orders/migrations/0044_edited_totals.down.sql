@@ -1,0 +1,1 @@
+DROP TRIGGER edits_queue_buyers ON order_edits;
