@@ -1,10 +1,16 @@
-//! Warnings about access and recipients that anybody may have added while the shop was a demo.
+//! Warnings about access, recipients, content and gift cards that anybody may have added while the shop was a demo.
 //!
 //! The demo admin can act through the accounts and keys that it adds. So the warnings name everything that the audit log
 //! does not attribute to the caller's own account.
 
+use cart_client::pages::PagesApi;
+use cart_client::storefront::{LayoutQuery, MenuHandle, StorefrontApi};
 use gateway_shop::scope::Scope;
 use operations::{Act, ActFilter, OperationsApi};
+use payments_client::PaymentsClient;
+use payments_client::gift_cards::{GiftCardFilter, GiftCardsApi};
+use products_client::ProductsClient;
+use products_client::redirects::{Redirect, RedirectFilter, RedirectsApi};
 use service::{Caller, Error, PageQuery};
 use shop_settings::{SettingsClient, Shop};
 use users_client::UsersClient;
@@ -16,10 +22,10 @@ use webhooks_client::{WebhooksApi, WebhooksClient};
 
 use crate::settings::checklist::SetupWarning;
 
-/// Number of API keys, and of each service's audit entries, that are read. An older change counts as somebody else's.
+/// Number of items that are read of each list and audit log. An older change counts as somebody else's.
 const PAGE: u16 = 100;
 
-/// What gives access to the shop or receives its data, and who changed it.
+/// What a visitor of the demo could have left behind, and who changed it.
 #[derive(Debug, Default)]
 pub struct Grants {
     /// The caller as the audit log names them; `None` for a demo login.
@@ -32,6 +38,14 @@ pub struct Grants {
     pub api_keys: Vec<(Uuid, String)>,
     /// The webhooks, with their URLs.
     pub webhooks: Vec<(Uuid, String)>,
+    /// The handles of the menus that have saved items.
+    pub menus: Vec<String>,
+    /// The paths of the pages with saved sections, and whether their draft differs from what is published.
+    pub layouts: Vec<(String, bool)>,
+    /// The redirects.
+    pub redirects: Vec<Redirect>,
+    /// The enabled gift cards that have a balance, with their last characters.
+    pub gift_cards: Vec<(Uuid, String)>,
     /// Audit entries, each service's newest first.
     pub log: Vec<Act>,
 }
@@ -43,8 +57,8 @@ pub async fn warnings(scope: &Scope, accounts: Option<SetupStatus>, shop: &Shop)
         Ok(grants) => grants.warnings(shop),
         Err(error) => {
             let message = format!(
-                "this shop was a demo; review its staff, API keys, webhooks, bank details and notification addresses, \
-                 which could not be checked: {}",
+                "this shop was a demo; review its staff, API keys, webhooks, bank details, notification addresses, \
+                 storefront, redirects and gift cards, which could not be checked: {}",
                 error.message
             );
             vec![SetupWarning { code: "DEMO_UNCHECKED".to_owned(), message, items: Vec::new() }]
@@ -55,6 +69,47 @@ pub async fn warnings(scope: &Scope, accounts: Option<SetupStatus>, shop: &Shop)
 async fn audit_log(scope: &Scope, caller: &Caller, service: &str, about: Option<Uuid>) -> Result<Vec<Act>, Error> {
     let Some(found) = scope.clients.operations.iter().find(|one| one.service == service) else { return Ok(Vec::new()) };
     Ok(found.api.acts(caller, ActFilter { about }, PageQuery::first(PAGE)).await?.items)
+}
+
+async fn menus(scope: &Scope, caller: &Caller) -> Result<Vec<String>, Error> {
+    let mut saved = Vec::new();
+    for handle in [MenuHandle::Main, MenuHandle::Footer] {
+        if !scope.clients.cart.get_menu(caller, handle).await?.items.is_empty() {
+            saved.push(handle.to_string());
+        }
+    }
+    Ok(saved)
+}
+
+async fn layouts(scope: &Scope, caller: &Caller) -> Result<Vec<(String, bool)>, Error> {
+    let mut pages = vec![("/".to_owned(), None)];
+    for page in scope.clients.cart.list_pages(caller).await?.items {
+        pages.push((format!("/pages/{}", page.slug), Some(page.slug)));
+    }
+    let mut saved = Vec::new();
+    for (path, page) in pages {
+        let layout = scope.clients.cart.get_layout(caller, &LayoutQuery { page }).await?;
+        if layout.revision > 0 {
+            saved.push((path, layout.has_unpublished_changes));
+        }
+    }
+    Ok(saved)
+}
+
+/// Returns the newest redirects to other sites, and the newest within the shop.
+async fn redirects(scope: &Scope, caller: &Caller) -> Result<Vec<Redirect>, Error> {
+    let (products, page) = (&scope.clients.products, PageQuery::first(PAGE));
+    let external = products.redirects(caller, &RedirectFilter { q: Some("://".to_owned()) }, &page).await?.items;
+    let mut others = products.redirects(caller, &RedirectFilter::default(), &page).await?.items;
+    others.retain(|redirect| !external.contains(redirect));
+    Ok([external, others].concat())
+}
+
+async fn gift_cards(scope: &Scope, caller: &Caller) -> Result<Vec<(Uuid, String)>, Error> {
+    let page = scope.clients.payments.gift_cards(caller, GiftCardFilter::default(), PageQuery::first(PAGE)).await?;
+    let usable = page.items.into_iter().filter(|card| !card.disabled && !card.balance.is_zero());
+    let unread = page.next_cursor.map(|_| (Uuid::nil(), "…".to_owned()));
+    Ok(usable.map(|card| (card.id.uuid(), card.last_characters)).chain(unread).collect())
 }
 
 impl Grants {
@@ -68,6 +123,14 @@ impl Grants {
             audit_log(scope, &caller, WebhooksClient::SERVICE, None),
             audit_log(scope, &caller, SettingsClient::SERVICE, Some(Uuid::nil())),
         )?;
+        let (menus, layouts, redirects, gift_cards, redirect_log, card_log) = tokio::try_join!(
+            menus(scope, &caller),
+            layouts(scope, &caller),
+            redirects(scope, &caller),
+            gift_cards(scope, &caller),
+            audit_log(scope, &caller, ProductsClient::SERVICE, None),
+            audit_log(scope, &caller, PaymentsClient::SERVICE, None),
+        )?;
         let known = [caller.user_id(), accounts.demo_admin_id];
         let members = members.into_iter().filter(|member| !known.contains(&Some(member.id)));
         let keys = keys.items.into_iter().filter(|key| key.revoked_at.is_none());
@@ -77,7 +140,11 @@ impl Grants {
             members: members.map(|member| (member.id.uuid(), member.email)).collect(),
             api_keys: keys.map(|key| (key.id.uuid(), key.name)).collect(),
             webhooks: webhooks.into_iter().map(|webhook| (webhook.id, webhook.url)).collect(),
-            log: [access_log, webhook_log, settings_log].concat(),
+            menus,
+            layouts,
+            redirects,
+            gift_cards,
+            log: [access_log, webhook_log, settings_log, redirect_log, card_log].concat(),
         })
     }
 
@@ -98,12 +165,31 @@ impl Grants {
         bank.retain(|text| !text.is_empty() && is_foreign(self.last_editor("bank_transfer")));
         let source = if shop.notification_emails.is_empty() { "seller" } else { "notification_emails" };
         let recipients = if is_foreign(self.last_editor(source)) { shop.staff_emails().to_vec() } else { Vec::new() };
+        let menus = self.menus.iter().filter(|handle| is_foreign(self.editors("menu.save", handle).next()));
+        // Saving a draft leaves an earlier editor's sections published.
+        let layouts = self.layouts.iter().filter(|(path, is_draft)| {
+            let mut editors = self.editors("sections.save", path);
+            is_foreign(editors.next()) || (*is_draft && editors.any(|editor| is_foreign(Some(editor))))
+        });
+        let announcement = shop.theme.announcement.iter().chain(&shop.theme.announcement_url);
+        let announcement = announcement.filter(|_| is_foreign(self.last_editor("announcement")));
+        // A changed slug adds a redirect within the shop, without an audit entry.
+        let redirects = self.redirects.iter().filter(|redirect| {
+            let creator = self.last_actor(redirect.id.0, &["redirect.create"]);
+            is_foreign(creator) && (creator.is_some() || !redirect.to.starts_with('/'))
+        });
+        let gift_cards = names(&self.gift_cards, &|id| is_foreign(self.last_actor(id, &["gift_card.create"])));
         [
             ("DEMO_STAFF", "admins and staff", staff),
             ("DEMO_API_KEYS", "API keys", keys),
             ("DEMO_WEBHOOKS", "webhooks", webhooks),
             ("DEMO_BANK_DETAILS", "bank details", bank),
             ("DEMO_NOTIFICATIONS", "notification addresses", recipients),
+            ("DEMO_MENUS", "menus", menus.cloned().collect()),
+            ("DEMO_SECTIONS", "pages' sections", layouts.map(|(path, _)| path.clone()).collect()),
+            ("DEMO_ANNOUNCEMENT", "parts of the announcement", announcement.cloned().collect()),
+            ("DEMO_REDIRECTS", "redirects", redirects.map(|it| format!("{} → {}", it.from, it.to)).collect()),
+            ("DEMO_GIFT_CARDS", "gift cards", gift_cards),
         ]
         .into_iter()
         .filter(|(_, _, items)| !items.is_empty())
@@ -131,9 +217,13 @@ impl Grants {
         })?
     }
 
-    /// Returns who last changed a setting. An entry's reason lists the settings that it changed.
     fn last_editor(&self, setting: &str) -> Option<&str> {
-        let names_it = |act: &&Act| act.reason.iter().flat_map(|reason| reason.split(", ")).any(|name| name == setting);
-        self.log.iter().filter(|act| act.action == "shop.update").find(names_it).map(|act| act.actor.as_str())
+        self.editors("shop.update", setting).next()
+    }
+
+    /// Returns who changed a setting, menu or page, newest first. An entry's reason lists what it changed.
+    fn editors<'a>(&'a self, action: &str, name: &str) -> impl Iterator<Item = &'a str> {
+        let names_it = move |act: &Act| act.reason.iter().flat_map(|reason| reason.split(", ")).any(|it| it == name);
+        self.log.iter().filter(move |act| act.action == action && names_it(act)).map(|act| act.actor.as_str())
     }
 }
