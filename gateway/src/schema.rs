@@ -9,6 +9,7 @@ use gateway_admin::accounts::api_keys::{ApiKeyMutations, ApiKeyQueries};
 use gateway_admin::accounts::mutations::RoleMutations;
 use gateway_admin::accounts::staff::{StaffMutations, StaffQueries};
 use gateway_admin::accounts::totp::TotpMutations;
+use gateway_admin::after_sale::edits::{EditMutations, EditQueries};
 use gateway_admin::after_sale::fulfillments::FulfillmentMutations;
 use gateway_admin::after_sale::refunds::{RefundMutations, RefundQueries};
 use gateway_admin::after_sale::return_mutations::ReturnMutations;
@@ -27,6 +28,8 @@ use gateway_admin::customers::mutations::CustomerMutations;
 use gateway_admin::customers::queries::CustomerQueries;
 use gateway_admin::drafts::mutations::DraftMutations;
 use gateway_admin::drafts::queries::DraftQueries;
+use gateway_admin::gift_cards::mutations::GiftCardMutations;
+use gateway_admin::gift_cards::queries::GiftCardQueries;
 use gateway_admin::integrations::sync::{SyncMutations, SyncQueries};
 use gateway_admin::integrations::webhook_mutations::WebhookMutations;
 use gateway_admin::integrations::webhooks::WebhookQueries;
@@ -60,6 +63,7 @@ use gateway_shop::catalogue::groups::GroupQueries;
 use gateway_shop::catalogue::queries::ProductQueries;
 use gateway_shop::checkout::address::CountryQueries;
 use gateway_shop::checkout::cart::{CartMutations, CartQueries};
+use gateway_shop::gift_cards::mutations::GiftCardCodeMutations;
 use gateway_shop::integrations::metadata_mutations::MetadataMutations;
 use gateway_shop::orders::hosted_payments::{HostedPaymentMutations, HostedPaymentQueries};
 use gateway_shop::orders::links::OrderLinkQueries;
@@ -108,10 +112,24 @@ struct CatalogueQueries(
 struct StorefrontQueries(MenuQueries, SectionQueries, EditorQueries, VisitorQueries);
 
 #[derive(MergedObject, Default)]
-struct DailyWorkQueries(CustomerQueries, GuestOrderQueries, DraftQueries, BulkOrderQueries, HistoryQueries);
+struct DailyWorkQueries(
+    CustomerQueries,
+    GuestOrderQueries,
+    DraftQueries,
+    BulkOrderQueries,
+    HistoryQueries,
+    EditQueries,
+);
 
 #[derive(MergedObject, Default)]
-struct PricingQueries(DestinationQueries, DiscountQueries, ShippingQueries, TaxQueries, TaxReportQueries);
+struct PricingQueries(
+    DestinationQueries,
+    DiscountQueries,
+    ShippingQueries,
+    TaxQueries,
+    TaxReportQueries,
+    GiftCardQueries,
+);
 
 #[derive(MergedObject, Default)]
 struct SalesQueries(CartQueries, OrderQueries, OrderLinkQueries, HostedPaymentQueries, TransferQueries);
@@ -148,7 +166,7 @@ pub struct Mutation(
 struct CatalogueMutations(ProductMutations, GroupMutations, ImportMutations, PageMutations, ShopMutations);
 
 #[derive(MergedObject, Default)]
-struct StorefrontMutations(EditorMutations, FormMutations);
+struct StorefrontMutations(EditorMutations, FormMutations, GiftCardCodeMutations);
 
 #[derive(MergedObject, Default)]
 struct DailyWorkMutations(
@@ -157,10 +175,18 @@ struct DailyWorkMutations(
     DraftMutations,
     OrderTagMutations,
     OrderEmailMutations,
+    EditMutations,
 );
 
 #[derive(MergedObject, Default)]
-struct PricingMutations(DestinationMutations, DiscountMutations, CartCodeMutations, ShippingMutations, TaxMutations);
+struct PricingMutations(
+    DestinationMutations,
+    DiscountMutations,
+    CartCodeMutations,
+    ShippingMutations,
+    TaxMutations,
+    GiftCardMutations,
+);
 
 #[derive(MergedObject, Default)]
 struct SalesMutations(

@@ -1,11 +1,18 @@
 //! The signed links in order emails.
 
+use std::time::Duration;
+
 use serde_json::{Value, json};
 use service::Role;
-use testkit::MailServer;
+use testkit::{MailServer, eventually};
 
+use crate::support::after_sale::one_unit;
+use crate::support::client::http;
 use crate::support::{Shop, Transport};
+use crate::surface::World;
+use crate::surface::fixtures::Fixtures;
 
+const SOON: Duration = Duration::from_secs(30);
 const VIEW: &str = "query($id: ID!, $token: String!) { linkedOrder(id: $id, token: $token) {
     number status items { name } shippingAddress { fullName } } }";
 
@@ -60,4 +67,68 @@ async fn the_link_in_an_email_shows_a_guest_that_order_and_no_other() {
     assert_eq!(view(&order, &token).await["status"], "CONFIRMED");
     guest.graphql("mutation { deleteAccount(input: {}) { userErrors { code } } }", json!({})).await;
     assert_eq!(view(&order, &token).await, Value::Null);
+}
+
+#[tokio::test]
+async fn a_link_pays_a_balance_and_reveals_store_credit_but_hides_staff_texts() {
+    let world = World::open().await;
+    let owner = world.person(Role::User).await;
+    let names = json!(["$order", "$link", "$order_item", "$product"]);
+    let made = Fixtures::of(&world, "orders", &owner).fill_json(&names).await;
+    let [order, token, item, product] = [0, 1, 2, 3].map(|at| &made[at]);
+    let (admin, anonymous) = (world.shop.client().signed_in(Role::Admin), world.shop.client());
+    let query = "query($id: ID!, $token: String!) { linkedOrder(id: $id, token: $token) { balanceDue { amount }
+        currentTotal { amount } giftCards { id transactions { kind } } payments { method refunds { reason } } } }";
+    let view_when = async |is_ready: fn(&Value) -> bool| {
+        eventually(SOON, || async {
+            let view = anonymous.try_graphql(query, json!({"id": order, "token": token})).await?["linkedOrder"].take();
+            if is_ready(&view) { Ok(view) } else { Err(view.to_string()) }
+        })
+        .await
+    };
+
+    let edit = json!({"orderId": order, "add": [{"productId": product, "quantity": 1}]});
+    admin.mutate("EditOrder", "", edit).await;
+    let part = json!({"orderId": order, "amount": {"amount": "1.00", "currencyCode": "EUR"}});
+    let marked = admin.mutate("MarkOrderPaid", "order { balanceDue { amount } }", part).await;
+    assert_eq!(marked["order"]["balanceDue"]["amount"], "3.20");
+    let lists = "{ due: orders(balanceDue: true, view: UNPAID, paymentStatus: PARTIALLY_PAID) { edges { node { id } } }
+        others: orders(balanceDue: false) { edges { node { id } } } }";
+    let expected = json!({"due": {"edges": [{"node": {"id": order}}]}, "others": {"edges": []}});
+    assert_eq!(admin.graphql(lists, json!({})).await, expected);
+
+    let pay = |token: &Value| json!({"orderId": order, "paymentMethod": "hosted", "token": token});
+    let refusal = anonymous.try_mutate("PayOrderBalance", "", pay(&json!("wrong"))).await.expect_err("a wrong token");
+    assert!(refusal.contains("ORDER_NOT_FOUND"), "{refusal}");
+    let page = anonymous.mutate("PayOrderBalance", "paymentUrl", pay(token)).await;
+    let url = format!("{}{}", world.shop.url("gateway"), page["paymentUrl"].as_str().expect("a page"));
+    http().post(url).form(&[("outcome", "pay")]).send().await.expect("pay");
+    let checked = anonymous.mutate("CheckPayment", "order { id }", json!({"orderId": order, "token": token})).await;
+    assert_eq!(checked["order"], Value::Null);
+    view_when(|view| view["balanceDue"]["amount"] == "0.00").await;
+    let history = "query($id: ID!) { orderHistory(orderId: $id) { kind byStaff amount { amount } } }";
+    let paid = |amount: &str, by_staff| json!({"kind": "order.pay", "byStaff": by_staff, "amount": {"amount": amount}});
+    let other = |kind: &str, by_staff| json!({"kind": kind, "byStaff": by_staff, "amount": null});
+    let entries = [
+        paid("3.20", false),
+        paid("1.00", true),
+        other("order.edit", true),
+        paid("8.40", false),
+        other("order.create", false),
+    ];
+    eventually(SOON, || async {
+        let found = admin.try_graphql(history, json!({"id": order})).await?;
+        if found["orderHistory"] == json!(entries) { Ok(()) } else { Err(found.to_string()) }
+    })
+    .await;
+
+    let refund = json!({"orderId": order, "items": one_unit(item), "reason": "haggler", "destination": "STORE_CREDIT"});
+    admin.mutate("RefundOrderItems", "", refund).await;
+    let view = view_when(|view| view["giftCards"][0].is_object()).await;
+    assert_eq!(view["currentTotal"]["amount"], "8.40");
+    assert!(view["giftCards"][0]["transactions"].is_null() && !view.to_string().contains("haggler"), "{view}");
+    let reveal = json!({"orderId": order, "giftCardId": view["giftCards"][0]["id"], "token": token});
+    let code = anonymous.mutate("RevealGiftCard", "code", reveal).await["code"].take();
+    let card = anonymous.mutate("CheckGiftCard", "giftCard { balance { amount } }", json!({"code": code})).await;
+    assert_eq!(card["giftCard"]["balance"]["amount"], "4.20");
 }

@@ -8,9 +8,11 @@ use events::topology::EVENTS;
 use jsonschema::{Draft, Validator};
 use serde_json::{Value, json};
 use service::Role;
-use testkit::{Heard, Outsider, eventually};
+use testkit::{Heard, Outsider, PayPalPeer, eventually};
 
+use crate::paypal::control;
 use crate::pruning;
+use crate::support::after_sale::one_unit;
 use crate::support::client::http;
 use crate::support::{Shop, Transport};
 
@@ -18,13 +20,14 @@ const SOON: Duration = Duration::from_secs(60);
 
 #[tokio::test]
 async fn an_external_consumer_receives_every_event_as_documented() {
-    let shop = Shop::over(Transport::Rabbit, pruning::SETTINGS, None).await;
+    let paypal = PayPalPeer::start().await;
+    let shop = Shop::over(Transport::Rabbit, &[pruning::SETTINGS, &paypal.settings()[..]].concat(), None).await;
     let response = http().get(format!("{}/asyncapi.json", shop.url("gateway"))).send().await.expect("a response");
     let document: Value = response.json().await.expect("JSON");
     let broker = shop.broker.as_ref().expect("over RabbitMQ");
     let outsider = Outsider::bound(broker, &keys(&document)).await;
 
-    cause_every_event(&shop).await;
+    Box::pin(cause_every_event(&shop, &paypal)).await;
 
     let missing: RefCell<BTreeSet<&str>> = RefCell::new(EVENTS.iter().map(|event| event.event_type).collect());
     eventually(SOON, || async {
@@ -76,8 +79,9 @@ fn assert_valid(reference: &str, value: &Value, document: &Value) {
 }
 
 /// Causes every kind of event: shipped, declined, cancelled and out-of-stock orders, a refund that is taken back, a
-/// return, a cleared cart, a deleted order, and a test order that an older release confirmed.
-async fn cause_every_event(shop: &Shop) {
+/// return, store credit, an edit, a delayed payment, a cleared cart, a deleted order,
+/// and a test order that an older release confirmed.
+async fn cause_every_event(shop: &Shop, paypal: &PayPalPeer) {
     let (admin, shopper) = (shop.client().signed_in(Role::Admin), shop.client().signed_in(Role::User));
     let (tea, gone) = (admin.create_product("Oolong", "4.20", 50).await, admin.create_product("Pu-erh", "9", 0).await);
     let change = |name: &str, input: Value| {
@@ -114,6 +118,22 @@ async fn cause_every_event(shop: &Shop) {
     let mistaken = json!({"paymentId": booked["id"], "refundId": booked["refunds"][0]["id"], "reason": "not sent"});
     change("takeBackRefund", mistaken).await;
     Box::pin(admin.sell_and_take_back(&shopper, &tea)).await;
+    let edited = buy(&tea, "pm_card_visa", "CONFIRMED").await;
+    let items = one_unit(&admin.items_of(&edited).await[0]["id"]);
+    change("editOrder", json!({"orderId": edited, "add": [{"productId": tea, "quantity": 1}]})).await;
+    eventually(SOON, || admin.try_mutate("MarkOrderPaid", "", json!({"orderId": edited}))).await;
+    change("refundOrderItems", json!({"orderId": edited, "items": items, "destination": "STORE_CREDIT"})).await;
+
+    let delayed = buy(&tea, "paypal", "INVENTORY_RESERVED").await;
+    let page = eventually(SOON, || async {
+        let data =
+            shopper.try_graphql("query($id: ID!) { order(id: $id) { paymentUrl } }", json!({"id": delayed})).await?;
+        data["order"]["paymentUrl"].as_str().map(str::to_owned).ok_or_else(|| data.to_string())
+    })
+    .await;
+    control(paypal.url(), "approve", &[("id", page.rsplit('=').next().expect("an id")), ("outcome", "delay")]).await;
+    change("checkPayment", json!({"orderId": delayed})).await;
+
     buy(&tea, "pm_card_chargeDeclined", "COMPENSATED").await;
     let sold_out = buy(&gone, "pm_card_visa", "COMPENSATED").await;
     change("createDiscount", json!({"target": "ORDER", "percent": "10"})).await;

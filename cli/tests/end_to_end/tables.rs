@@ -52,6 +52,8 @@ const COLUMNS: &[(&str, &str)] = &[
     ("orders.returns", "id order_id number status reason created_at updated_at"),
     ("orders.invoices", "id kind series sequence number issued_on order_id refund_id currency net tax total document"),
     ("payments.payments", "id order_id status currency"),
+    ("payments.gift_cards", "id last_characters source currency amount balance disabled"),
+    ("payments.gift_card_entries", "id gift_card_id kind amount order_id"),
     ("payments.refunds", "id payment_id status currency"),
 ];
 
@@ -125,7 +127,7 @@ async fn foreign_keys_stay_in_their_schema_and_are_indexed(shop: &Shop) {
 }
 
 async fn every_amount_is_numeric_and_has_a_currency(shop: &Shop) {
-    // The test provider's refunds have the currency of their charge; they are not the shop's books.
+    // The test provider's refunds have the currency of their charge, and a gift card's entries that of their card.
     let sql =
         "SELECT c.table_schema || '.' || c.table_name AS place, c.column_name::text AS name, c.data_type::text AS kind,
                       c.numeric_scale AS scale,
@@ -136,7 +138,7 @@ async fn every_amount_is_numeric_and_has_a_currency(shop: &Shop) {
                FROM information_schema.columns c
                WHERE c.table_schema IN ('users', 'catalog', 'cart', 'orders', 'payments')
                  AND c.data_type IN ('numeric', 'money', 'real', 'double precision')
-                 AND c.table_name <> 'test_provider_refunds' AND c.column_name NOT LIKE '%percent'";
+                 AND c.table_name NOT IN ('test_provider_refunds', 'gift_card_entries') AND c.column_name NOT LIKE '%percent'";
     let prices = shop.database.owner().await.query(sql, &[]).await.expect("list the prices");
     assert!(prices.len() > 6, "only {} prices", prices.len());
     for price in prices {

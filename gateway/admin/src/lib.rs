@@ -6,6 +6,7 @@ pub mod books;
 pub mod catalogue;
 pub mod customers;
 pub mod drafts;
+pub mod gift_cards;
 pub mod integrations;
 pub mod orders;
 pub mod pricing;

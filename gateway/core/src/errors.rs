@@ -90,7 +90,12 @@ pub fn fault(error: Error) -> async_graphql::Error {
     let code = match error.status {
         StatusCode::UNAUTHORIZED => "UNAUTHENTICATED".to_owned(),
         StatusCode::FORBIDDEN => "FORBIDDEN".to_owned(),
-        StatusCode::TOO_MANY_REQUESTS if matches!(&*error.code, "too_many_guests" | "too_many_declined_payments") => {
+        StatusCode::TOO_MANY_REQUESTS
+            if matches!(
+                &*error.code,
+                "too_many_guests" | "too_many_declined_payments" | "too_many_gift_card_attempts"
+            ) =>
+        {
             error.code.to_uppercase()
         }
         StatusCode::TOO_MANY_REQUESTS => "RATE_LIMITED".to_owned(),

@@ -9,7 +9,7 @@ use shop_settings::{CurrentShop, SettingsApi, SettingsClient};
 use crate::session::Session;
 
 /// The root fields that the password hides. Logins and existing orders stay available.
-pub const HIDDEN_FIELDS: [&str; 17] = [
+pub const HIDDEN_FIELDS: [&str; 18] = [
     "products",
     "product",
     "productGroup",
@@ -25,6 +25,7 @@ pub const HIDDEN_FIELDS: [&str; 17] = [
     "createCart",
     "addToCart",
     "checkout",
+    "checkGiftCard",
     "sendContactMessage",
     "subscribeToNewsletter",
 ];

@@ -8,6 +8,7 @@ pub mod live;
 pub mod meter;
 pub mod order_view;
 pub mod paths;
+pub mod poll;
 pub mod scalars;
 pub mod session;
 pub mod visitors;

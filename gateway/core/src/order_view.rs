@@ -35,6 +35,12 @@ impl View {
         self.order.failure_code.is_some() || !moved.statuses.contains(&OrderStatus::Compensated)
     }
 
+    /// Whether the event may confirm the order with a balance due, which must be read.
+    pub fn lacks_balance(&self, moved: &Moved) -> bool {
+        self.order.payment_method_kind == PaymentMethodKind::BankTransfer
+            && moved.statuses.contains(&OrderStatus::Confirmed)
+    }
+
     /// Applies an event, and queues an update for each status that the order passed through.
     pub fn moved(&mut self, moved: &Moved) {
         if moved.version <= self.order.version || self.has_ended {
@@ -53,6 +59,10 @@ impl View {
                 self.order.awaiting_payment = false;
                 self.order.payment_due_at = None;
                 self.order.bank_transfer = None;
+                self.order.payment_processing = false;
+                if matches!(status, OrderStatus::Failed | OrderStatus::Cancelling | OrderStatus::Cancelled) {
+                    self.order.balance_due = None;
+                }
                 if *status == OrderStatus::Confirmed {
                     for item in &mut self.order.items {
                         let all = item.quantity;
@@ -97,6 +107,12 @@ mod tests {
             terms_version: None,
             customer_note: None,
             paid_to_staff: false,
+            payment_method: None,
+            payment_processing: false,
+            balance_due: None,
+            gift_card_total: None,
+            edited: false,
+            has_store_credit: false,
             newsletter_consent_at: None,
             fulfillment_status: None,
             id: OrderId::new(),

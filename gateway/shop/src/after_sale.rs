@@ -1,5 +1,6 @@
-//! Parcels, refunds, returns and withdrawals.
+//! Parcels, edits, refunds, returns and withdrawals.
 
+pub mod edits;
 pub mod fulfillments;
 pub mod quantities;
 pub mod refunds;

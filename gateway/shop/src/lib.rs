@@ -5,6 +5,7 @@ pub mod after_sale;
 pub mod books;
 pub mod catalogue;
 pub mod checkout;
+pub mod gift_cards;
 pub mod integrations;
 pub mod loaders;
 pub mod orders;

@@ -23,6 +23,7 @@ use futures_util::future::{BoxFuture, Shared, try_join_all};
 use gateway_core::clients::Clients;
 use gateway_core::connections::{Connection, PageArguments};
 use gateway_core::meter::Meter;
+use orders_client::edits::{OrderEdit, OrderEditsApi};
 use orders_client::fulfillments::{Fulfillment, FulfillmentsApi};
 use orders_client::invoices::InvoicesApi;
 use orders_client::metadata::OrderMetadataApi;
@@ -31,6 +32,7 @@ use orders_client::refunds::{OrderRefund, RefundsApi};
 use orders_client::returns::{OrderReturns, ReturnsApi};
 use orders_client::summaries::{OrderSummariesApi, OrderSummary};
 use orders_client::{OrdersApi, TimelineEntry};
+use payments_client::gift_cards::{GiftCard, GiftCardsApi};
 use payments_client::{Payment, PaymentsApi};
 use products_client::sync::{ProductSyncApi, SkuLookup};
 use products_client::{AttributeFacets, GroupsApi, PastPrice, ProductFacets, ProductFilter, ProductsApi, RelatedQuery};
@@ -180,6 +182,8 @@ struct Batches {
     summaries: Batch<OrderId, OrderSummary>,
     timelines: Batch<OrderId, Vec<TimelineEntry>>,
     payments: Batch<OrderId, Vec<Payment>>,
+    edits: Batch<OrderId, Vec<OrderEdit>>,
+    gift_cards: Batch<OrderId, Vec<GiftCard>>,
     refunds: Batch<OrderId, Vec<OrderRefund>>,
     invoices: Batch<OrderId, Vec<Invoice>>,
     returns: Batch<OrderId, OrderReturns>,
@@ -439,32 +443,20 @@ impl Loaders {
     /// Loads the fulfilments of an order, oldest first.
     pub async fn fulfillments(&self, caller: &Caller, id: OrderId) -> Result<Vec<Fulfillment>, Error> {
         let (client, caller) = (self.clients.orders.clone(), caller.clone());
-        let fetch = async move |ids: Vec<OrderId>| {
-            let mut of_orders: HashMap<OrderId, Vec<Fulfillment>> = HashMap::new();
-            for parcel in client.fulfillments(&caller, &ids).await? {
-                of_orders.entry(parcel.order_id).or_default().push(parcel);
-            }
-            Ok(of_orders)
-        };
+        let fetch =
+            async move |ids: Vec<OrderId>| Ok(by_order(client.fulfillments(&caller, &ids).await?, |it| it.order_id));
         Ok(self.batches().fulfillments.load(id, fetch).await?.unwrap_or_default())
     }
 
     /// Loads the staff notes of an order, oldest first.
     pub async fn notes(&self, caller: &Caller, id: OrderId) -> Result<Vec<OrderNote>, Error> {
         let (client, caller) = (self.clients.orders.clone(), caller.clone());
-        let fetch = async move |ids: Vec<OrderId>| {
-            let mut of_orders: HashMap<OrderId, Vec<OrderNote>> = HashMap::new();
-            for note in client.notes(&caller, &ids).await? {
-                of_orders.entry(note.order_id).or_default().push(note);
-            }
-            Ok(of_orders)
-        };
+        let fetch = async move |ids: Vec<OrderId>| Ok(by_order(client.notes(&caller, &ids).await?, |it| it.order_id));
         Ok(self.batches().notes.load(id, fetch).await?.unwrap_or_default())
     }
 
-    /// Loads the facts about an order that only staff see.
+    /// Loads an order's payment status and, for staff, its tags and customer.
     pub async fn summary(&self, caller: &Caller, id: OrderId) -> Result<Option<OrderSummary>, Error> {
-        caller.require(Permission::OrdersRead)?;
         let (client, caller) = (self.clients.orders.clone(), caller.clone());
         let fetch = async move |ids: Vec<OrderId>| {
             Ok(client.order_summaries(&caller, &ids).await?.into_iter().map(|found| (found.order_id, found)).collect())
@@ -476,24 +468,33 @@ impl Loaders {
     pub async fn payments(&self, caller: &Caller, id: OrderId) -> Result<Vec<Payment>, Error> {
         let (payments, caller) = (self.clients.payments.clone(), caller.clone());
         let fetch = async move |ids: Vec<OrderId>| {
-            let mut of_orders: HashMap<OrderId, Vec<Payment>> = HashMap::new();
-            for payment in payments.payments_of_orders(&caller, &ids).await? {
-                of_orders.entry(payment.order_id).or_default().push(payment);
-            }
-            Ok(of_orders)
+            Ok(by_order(payments.payments_of_orders(&caller, &ids).await?, |it| it.order_id))
         };
         Ok(self.batches().payments.load(id, fetch).await?.unwrap_or_default())
+    }
+
+    /// Loads the edits of an order, oldest first.
+    pub async fn edits(&self, caller: &Caller, id: OrderId) -> Result<Vec<OrderEdit>, Error> {
+        let (client, caller) = (self.clients.orders.clone(), caller.clone());
+        let fetch =
+            async move |ids: Vec<OrderId>| Ok(by_order(client.edits_of_orders(&caller, &ids).await?, |it| it.order_id));
+        Ok(self.batches().edits.load(id, fetch).await?.unwrap_or_default())
+    }
+
+    /// Loads the gift cards that an order bought or got as store credit.
+    pub async fn gift_cards(&self, caller: &Caller, id: OrderId) -> Result<Vec<GiftCard>, Error> {
+        let (client, caller) = (self.clients.payments.clone(), caller.clone());
+        let fetch = async move |ids: Vec<OrderId>| {
+            Ok(by_order(client.gift_cards_of_orders(&caller, &ids).await?, |it| it.order_id))
+        };
+        Ok(self.batches().gift_cards.load(id, fetch).await?.unwrap_or_default())
     }
 
     /// Loads the refunds of an order, oldest first.
     pub async fn refunds(&self, caller: &Caller, id: OrderId) -> Result<Vec<OrderRefund>, Error> {
         let (refunds, caller) = (self.clients.orders.clone(), caller.clone());
         let fetch = async move |ids: Vec<OrderId>| {
-            let mut of_orders: HashMap<OrderId, Vec<OrderRefund>> = HashMap::new();
-            for refund in refunds.refunds_of_orders(&caller, &ids).await? {
-                of_orders.entry(refund.order_id).or_default().push(refund);
-            }
-            Ok(of_orders)
+            Ok(by_order(refunds.refunds_of_orders(&caller, &ids).await?, |it| it.order_id))
         };
         Ok(self.batches().refunds.load(id, fetch).await?.unwrap_or_default())
     }
@@ -630,6 +631,17 @@ impl Loaders {
         let found = self.batches().user_orders.load((id, page.clone()), fetch).await?;
         Ok(found.unwrap_or_else(|| page.nothing()))
     }
+}
+
+/// Groups items by their order, and keeps their sequence.
+fn by_order<T, K: Into<Option<OrderId>>>(items: Vec<T>, order: impl Fn(&T) -> K) -> HashMap<OrderId, Vec<T>> {
+    let mut groups: HashMap<OrderId, Vec<T>> = HashMap::new();
+    for item in items {
+        if let Some(id) = order(&item).into() {
+            groups.entry(id).or_default().push(item);
+        }
+    }
+    groups
 }
 
 /// Groups ids by their arguments, such as the page, and makes one call per group.

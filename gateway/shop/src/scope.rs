@@ -87,8 +87,7 @@ impl Scope {
 
     /// Returns the language from a mutation's input, or else the browser's preferred language.
     pub fn language(&self, tag: Option<String>) -> Result<Option<Language>, Error> {
-        let named = tag.map(Language::try_from).transpose();
-        Ok(named.map_err(|error| Error::invalid("language", "too_long", error))?.or(self.session.language()))
+        Ok(parse_language(tag)?.or(self.session.language()))
     }
 
     /// Like [`Scope::caller_with_key`], but first checks the access to an operation, so that a caller without it learns
@@ -97,4 +96,9 @@ impl Scope {
         endpoint.authorise(&self.caller)?;
         self.caller_with_key(key)
     }
+}
+
+/// Parses the language in a mutation's input.
+pub fn parse_language(tag: Option<String>) -> Result<Option<Language>, Error> {
+    tag.map(Language::try_from).transpose().map_err(|error| Error::invalid("language", "too_long", error))
 }

@@ -4,6 +4,8 @@ use gateway_admin::settings::checklist::Facts;
 use gateway_admin::settings::demo_changes::Grants;
 use operations::Act;
 use payments_client::hosted::{ProviderStatus, StripeStatus};
+use payments_client::paypal::PayPalStatus;
+use products_client::redirects::{Redirect, RedirectId};
 use shop_settings::{Seller, Shop};
 use users_client::setup::SetupStatus;
 use uuid::Uuid;
@@ -29,7 +31,7 @@ fn warnings_name_the_unfinished_steps() {
         remote_images: Some(0),
         has_zones: Some(false),
         lacks_tax_reason: false,
-        provider: Some(ProviderStatus { stripe: None, return_url_set: false }),
+        provider: Some(ProviderStatus { stripe: None, paypal: None, return_url_set: false }),
         has_legal_pages: Some(false),
         has_open_test_orders: Some(true),
         is_demo_process: true,
@@ -49,6 +51,7 @@ fn warnings_name_the_unfinished_steps() {
         has_zones: Some(true),
         provider: Some(ProviderStatus {
             stripe: Some(StripeStatus { live_key, webhook_secret: true }),
+            paypal: None,
             return_url_set: true,
         }),
         has_legal_pages: Some(true),
@@ -60,6 +63,15 @@ fn warnings_name_the_unfinished_steps() {
     assert_eq!(codes(&Facts { remote_images: Some(3), ..ready(true) }, &shop), ["REMOTE_IMAGES"]);
     assert_eq!(codes(&Facts { lacks_tax_reason: true, ..ready(true) }, &shop), ["NO_TAX_REASON"]);
     assert_eq!(codes(&Facts::default(), &shop), ["INCOMPLETE"]);
+
+    let paypal = |live| {
+        let paypal = Some(PayPalStatus { live, webhook_id: true });
+        Facts { provider: Some(ProviderStatus { stripe: None, paypal, return_url_set: live }), ..ready(true) }
+    };
+    assert_eq!(codes(&paypal(true), &shop), Vec::<String>::new());
+    assert_eq!(codes(&paypal(false), &shop), ["PAYPAL_SANDBOX", "NO_SHOP_URL"]);
+    let offline = Facts { provider: demo.provider, ..ready(true) };
+    assert_eq!(codes(&offline, &Shop { pay_at_pickup: true, ..shop }), Vec::<String>::new());
 }
 
 #[test]
@@ -71,13 +83,34 @@ fn warnings_name_what_the_caller_did_not_add_to_a_demo() {
         serde_json::from_value(entry).unwrap()
     };
     let named = |all: &[(u128, &str)]| all.iter().map(|(n, name)| (id(*n), (*name).to_owned())).collect::<Vec<_>>();
+    let redirect = |n, to: &str| Redirect {
+        id: RedirectId(id(n)),
+        from: format!("/{n}"),
+        to: to.to_owned(),
+        created_at: chrono::Utc::now(),
+    };
     let grants = Grants {
         caller: Some("owner".to_owned()),
         demo_admin: Some("demo".to_owned()),
         members: named(&[(1, "promoted"), (2, "invited by demo"), (3, "invited by owner"), (4, "unlogged")]),
         api_keys: named(&[(5, "of demo"), (6, "of staff")]),
         webhooks: named(&[(7, "redirected"), (8, "reviewed")]),
+        menus: vec!["main".to_owned(), "footer".to_owned()],
+        layouts: vec![("/".to_owned(), true), ("/pages/about".to_owned(), false)],
+        redirects: vec![redirect(20, "/sale"), redirect(21, "/new-slug"), redirect(22, "https://example.com")],
+        gift_cards: named(&[(30, "DEMO"), (31, "MINE")]),
         log: vec![
+            entry("owner", "menu.save", 0, Some("footer")),
+            entry("demo", "menu.save", 0, Some("main")),
+            entry("owner", "sections.save", 0, Some("/")),
+            entry("demo", "sections.save", 0, Some("/")),
+            entry("owner", "sections.save", 0, Some("/pages/about")),
+            entry("demo", "sections.save", 0, Some("/pages/about")),
+            entry("owner", "shop.update", 0, Some("theme")),
+            entry("demo", "shop.update", 0, Some("theme, announcement")),
+            entry("demo", "redirect.create", 20, None),
+            entry("demo", "gift_card.create", 30, None),
+            entry("owner", "gift_card.create", 31, None),
             entry("demo", "user.set_role", 1, None),
             entry(&format!("user:{}", id(2)), "staff.accept_invitation", 12, None),
             entry("demo", "staff.invite", 12, None),
@@ -99,11 +132,17 @@ fn warnings_name_what_the_caller_did_not_add_to_a_demo() {
     let mut shop = Shop { notification_emails: vec!["owner@example.com".to_owned()], ..Shop::default() };
     shop.bank_transfer.instructions = "IBAN DE00".to_owned();
     shop.seller.email = Some("eve@example.com".to_owned());
+    shop.theme.announcement = Some("We have moved".to_owned());
     let expected = [
         "DEMO_STAFF: promoted; invited by demo; unlogged",
         "DEMO_API_KEYS: of staff",
         "DEMO_WEBHOOKS: redirected",
         "DEMO_BANK_DETAILS: IBAN DE00",
+        "DEMO_MENUS: main",
+        "DEMO_SECTIONS: /",
+        "DEMO_ANNOUNCEMENT: We have moved",
+        "DEMO_REDIRECTS: /20 → /sale; /22 → https://example.com",
+        "DEMO_GIFT_CARDS: DEMO",
     ];
     assert_eq!(items(&shop), expected);
     shop.notification_emails.clear();

@@ -16,6 +16,14 @@ const NOT_FORWARDED: &str = "sendPoisonMessage";
 
 /// Mutations that the fake shop does not implement; they are tested end to end.
 const OF_REAL_SERVICES: &[&str] = &[
+    "createGiftCard",
+    "updateGiftCard",
+    "sendGiftCard",
+    "checkGiftCard",
+    "revealGiftCard",
+    "payOrderBalance",
+    "editOrder",
+    "testPayPalConnection",
     "createRedirect",
     "deleteRedirect",
     "saveMenu",

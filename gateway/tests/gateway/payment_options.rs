@@ -13,7 +13,7 @@ fn a_live_shop_offers_cards_only_through_stripe() {
         (Some(true), false, (true, false, false)),
     ] {
         let stripe = live_key.map(|live_key| StripeStatus { live_key, webhook_secret: true });
-        let provider = ProviderStatus { stripe, return_url_set: true };
+        let provider = ProviderStatus { stripe, paypal: None, return_url_set: true };
         let options = PaymentOptions::new(provider, &Shop { live, ..Shop::default() });
         assert_eq!((options.hosted, options.test_cards, options.test_mode), expected, "{live_key:?} {live}");
     }

@@ -20,6 +20,9 @@ impl Shop {
             returned_elsewhere: false,
             origin: payments_client::RefundOrigin::Shop,
             stalled: false,
+            part_of: None,
+            overpayment: false,
+            store_credit: false,
             created_at: time(),
             updated_at: time(),
         };
@@ -42,6 +45,9 @@ impl Shop {
             order_number: None,
             payment_url: None,
             refund_due: None,
+            method_used: None,
+            processing: false,
+            account: None,
             created_at: time(),
             updated_at: time(),
         }

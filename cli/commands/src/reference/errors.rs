@@ -23,6 +23,7 @@ const CONSTRUCTORS: [(&str, u16); 5] =
 /// Status and meaning of the API codes whose message is built elsewhere, or depends on the case.
 const API: &[(&str, u16, &str)] = &[
     ("bad_request", 400, "the request is malformed"),
+    ("edit_amount_changed", 409, "the edit's difference is not the expected one"),
     ("forbidden", 403, "the caller lacks the required role"),
     ("fulfillment_not_cancellable", 409, "the order is delivered, or units of the parcel are in a return or refunded"),
     ("import_status_conflict", 409, "the import's status does not allow this step"),
@@ -30,7 +31,7 @@ const API: &[(&str, u16, &str)] = &[
     ("invalid_idempotency_key", 400, "the idempotency key is malformed, sent twice, or not random enough"),
     ("invalid_path", 400, "a value in the path has the wrong format"),
     ("invalid_query", 400, "a query parameter is invalid"),
-    ("invalid_signature", 400, "the Stripe webhook's signature is missing, wrong or too old"),
+    ("invalid_signature", 400, "the payment webhook's signature is missing, wrong or too old"),
     ("invalid_tracking_file", 422, "the tracking file is unreadable, lacks a column, or has no rows or too many"),
     ("method_not_allowed", 405, "this HTTP method is not allowed for this path"),
     (
@@ -49,6 +50,8 @@ const API: &[(&str, u16, &str)] = &[
     ("report_not_found", 404, "there is no report with this name"),
     ("return_step_not_allowed", 409, "the status of the return does not allow this step"),
     ("too_many_declined_payments", 429, "the network has reached `ORDERS_DECLINES_PER_NETWORK`"),
+    ("too_many_gift_card_attempts", 429, "the network has sent too many wrong gift card codes"),
+    ("too_many_gift_cards", 409, "the order would buy more than 20 gift cards"),
     ("too_many_guests", 429, "the network has reached `GUESTS_PER_NETWORK`"),
     ("too_many_refunds", 409, "the order has 500 refunds; refund the rest as a plain amount"),
     ("too_many_requests", 429, "a rate limit was exceeded; wait for the time in `Retry-After`"),
@@ -84,7 +87,10 @@ const GRAPHQL: &[(&str, &str)] = &[
 ];
 
 /// The code that gives orders and payments their failure codes, and the other capitalised literals in it.
-const FAILURE_SOURCES: [&str; 4] = [
+const FAILURE_SOURCES: [&str; 7] = [
+    "services/payments/src/accounts.rs",
+    "services/payments/src/page.rs",
+    "services/payments/src/provider.rs",
     "services/orders/src/model.rs",
     "services/payments/src/model.rs",
     "services/payments/src/stripe/responses.rs",
@@ -92,12 +98,17 @@ const FAILURE_SOURCES: [&str; 4] = [
 ];
 const SAGA_NAMES: [&str; 3] = ["CANCELLATION", "FAILURE", "STUCK"];
 
-/// Codes of the setup checklist's warnings, which are not errors.
-const SETUP_WARNINGS: [&str; 20] = [
+/// The gateway's other capitalised literals: the setup checklist's warnings, and a payment's failure code.
+const NOT_GRAPHQL_ERRORS: [&str; 27] = [
+    "DEMO_ANNOUNCEMENT",
     "DEMO_API_KEYS",
     "DEMO_BANK_DETAILS",
+    "DEMO_GIFT_CARDS",
+    "DEMO_MENUS",
     "DEMO_NOTIFICATIONS",
     "DEMO_PRODUCTS",
+    "DEMO_REDIRECTS",
+    "DEMO_SECTIONS",
     "DEMO_STAFF",
     "DEMO_UNCHECKED",
     "DEMO_WEBHOOKS",
@@ -107,7 +118,9 @@ const SETUP_WARNINGS: [&str; 20] = [
     "NO_OWN_ADMIN",
     "NO_SHOP_URL",
     "NO_TAX_REASON",
+    "NOTHING_DUE",
     "PAYMENTS",
+    "PAYPAL_SANDBOX",
     "PRODUCTS",
     "REMOTE_IMAGES",
     "SHIPPING",
@@ -118,17 +131,19 @@ const SETUP_WARNINGS: [&str; 20] = [
 
 /// Meanings of the failure codes.
 const FAILURES: &[(&str, &str)] = &[
-    ("AMOUNT_MISMATCH", "A Checkout Session was paid with another amount or currency, and has been refunded"),
-    ("AMOUNT_NOT_PAYABLE", "The amount cannot be sent to Stripe exactly in this currency"),
+    ("AMOUNT_MISMATCH", "A payment page was paid with another amount or currency, and has been refunded"),
+    ("AMOUNT_NOT_PAYABLE", "The amount cannot be sent to the provider exactly in this currency"),
     ("AMOUNT_TOO_LARGE", "The amount is above Stripe's limit"),
     ("AMOUNT_TOO_SMALL", "The amount is below Stripe's limit"),
     ("AUTHENTICATION_REQUIRED", "The bank requires 3-D Secure, which needs the payment method `hosted`"),
     ("EXPIRED", "The stock was not reserved, or the order not paid, before its deadline"),
+    ("GIFT_CARD_UNAVAILABLE", "A gift card was spent or disabled during the checkout"),
     ("INVALID_PAYMENT_METHOD", "The provider does not accept the payment method"),
+    ("NOTHING_DUE", "A payment was closed because nothing was left to pay; its order does not fail"),
     ("ORDER_CALLED_OFF", "The order was cancelled before it was paid"),
     ("OUT_OF_STOCK", "A line has too little stock"),
-    ("PAYMENT_DECLINED", "The bank declined the payment"),
-    ("PAYMENT_UNAVAILABLE", "The shop's Stripe account cannot take payments, or a live shop has no Stripe key"),
+    ("PAYMENT_DECLINED", "The bank or the provider declined the payment"),
+    ("PAYMENT_UNAVAILABLE", "The shop's account at the provider cannot take payments, or a live shop has none"),
     ("PRICE_CHANGED", "A price is now higher than the one in the cart"),
     ("PRODUCT_UNAVAILABLE", "A product was deleted or is a draft"),
 ];
@@ -139,7 +154,7 @@ pub fn page() -> String {
     TEMPLATE
         .replace("$API\n", &api_rows(&sources))
         .replace("$FIELDS", &field_codes(&sources))
-        .replace("$GRAPHQL\n", &described_rows(&["gateway"], GRAPHQL, &SETUP_WARNINGS))
+        .replace("$GRAPHQL\n", &described_rows(&["gateway"], GRAPHQL, &NOT_GRAPHQL_ERRORS))
         .replace("$FAILURES\n", &described_rows(&FAILURE_SOURCES, FAILURES, &SAGA_NAMES))
         .replace("$IMPORT_FILES\n", &variant_rows("services/products/files/src/error.rs"))
         .replace("$IMPORT_LINES\n", &variant_rows("services/products/files/src/issue.rs"))

@@ -11,7 +11,7 @@ use crate::surface::access::Outcome;
 use crate::surface::fields::{FieldRule, OPERATED, rules};
 use crate::surface::fixtures::Fixtures;
 use crate::surface::graphql::parse_result;
-use crate::surface::introspection::{Root, Schema, innermost};
+use crate::surface::introspection::{LARGE_DOCUMENTS, Root, Schema, innermost};
 use crate::surface::state::State;
 use crate::surface::{Log, Response, World};
 
@@ -205,7 +205,7 @@ fn kind(type_: &Value) -> Kind {
 #[tokio::test]
 async fn every_field_handles_invalid_input_safely() {
     let (log, file) = Log::new();
-    let world = World::with(&[("RUST_LOG", "debug")], Some(file)).await;
+    let world = World::with(&[&LARGE_DOCUMENTS[..], &[("RUST_LOG", "debug")]].concat(), Some(file)).await;
     let (schema, rules) = (Schema::of(&world).await, rules());
     let (roots, mut targets) = (schema.roots(), Vec::new());
     for root in &roots {

@@ -116,7 +116,8 @@ fn is_set_by_compose(name: &str) -> bool {
 
 #[test]
 fn every_setting_in_the_env_file_reaches_every_service() {
-    let is_setting = |name: &String| !is_set_by_compose(name) && !name.starts_with("STRIPE_");
+    let is_setting =
+        |name: &String| !is_set_by_compose(name) && !name.starts_with("STRIPE_") && !name.starts_with("PAYPAL_");
     let settings: BTreeSet<String> = documented().into_iter().filter(is_setting).collect();
     assert!(settings.len() > 60, "only {settings:?}");
     let mut env = fresh_env();

@@ -12,9 +12,9 @@ use crate::surface::state::State;
 use crate::surface::{Response, World};
 
 /// Operations other than GET that take no key. Each login returns a new token, and a refresh token is its own key. A
-/// rebuild cannot be stopped twice, and a Stripe webhook only triggers a read. Viewing an order by its link, previews
+/// rebuild cannot be stopped twice, and a payment webhook only triggers a read. Viewing an order by its link, previews
 /// and tax comparisons change nothing. Removing the demo and sending a test email can simply be repeated.
-const WITHOUT_KEY: [(&str, Method, &str); 21] = [
+const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("cart", Method::POST, "/order-prices"),
     ("orders", Method::POST, "/tracking-file-previews"),
     ("cart", Method::DELETE, "/demo-samples"),
@@ -37,19 +37,31 @@ const WITHOUT_KEY: [(&str, Method, &str); 21] = [
     ("payments", Method::POST, "/order-payments/{order_id}/check"),
     ("payments", Method::POST, "/test-payments/{token}"),
     ("users", Method::POST, "/invitation/preview"),
+    ("payments", Method::POST, "/webhooks/paypal"),
+    ("orders", Method::POST, "/orders/{id}/edit-preview"),
+    // These only read a gift card or its code.
+    ("payments", Method::POST, "/gift-cards/check"),
+    ("payments", Method::POST, "/gift-cards/resolve"),
+    ("payments", Method::POST, "/gift-cards/{id}/code"),
+    ("orders", Method::POST, "/orders/{id}/gift-card-code"),
+    // The edit's id is the key.
+    ("products", Method::POST, "/order-stock/take"),
+    ("products", Method::POST, "/order-stock/give-back"),
 ];
 
 /// These callers have no account yet, so the key is not scoped to a user.
 const ANONYMOUS: [&str; 3] = ["/register", "/guests", "/invitation/accept"];
 
-/// This shop refuses these, for example because it sends no email. The tests of users and cart repeat them.
-const REFUSED: [(Method, &str); 11] = [
+/// This shop refuses these, for example because it sends no email. The services' tests cover them.
+const REFUSED: &[(Method, &str)] = &[
+    (Method::POST, "/order-payments/{order_id}/pay-balance"),
     (Method::POST, "/contact-messages"),
     (Method::POST, "/newsletter/sign-ups"),
     (Method::POST, "/newsletter/confirmations"),
     (Method::POST, "/email/verify"),
     (Method::POST, "/email/verification"),
     (Method::POST, "/orders/{id}/emails"),
+    (Method::POST, "/gift-card-emails/{id}"),
     (Method::POST, "/withdrawals"),
     (Method::POST, "/setup/admin"),
     (Method::POST, "/password/forgotten"),

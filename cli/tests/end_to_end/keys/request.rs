@@ -141,7 +141,8 @@ fn vary(body: &mut Value) -> bool {
             true
         }
         Value::Bool(flag)
-            if ["tax_included", "reset_stock", "refund_shipping", "restock", "draft"].contains(&name.as_str()) =>
+            if ["tax_included", "reset_stock", "refund_shipping", "restock", "draft", "notify_customer"]
+                .contains(&name.as_str()) =>
         {
             *flag = !*flag;
             true

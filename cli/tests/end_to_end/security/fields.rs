@@ -10,7 +10,7 @@ use crate::surface::access::Outcome;
 use crate::surface::fields::{CROSSINGS, FieldRule, GUARDED, OPERATED, OWNED_TYPES, PUBLIC_TYPES, STAFF_TYPES, rules};
 use crate::surface::fixtures::Fixtures;
 use crate::surface::graphql::{GraphqlResult, parse_result};
-use crate::surface::introspection::{Root, Schema, innermost};
+use crate::surface::introspection::{LARGE_DOCUMENTS, Root, Schema, innermost};
 use crate::surface::state::State;
 use crate::surface::{Person, World};
 
@@ -205,7 +205,8 @@ fn is_empty(value: &Value) -> bool {
 }
 
 /// Error codes for a feature or resource that this shop or caller lacks.
-const ABSENT: [&str; 11] = [
+const ABSENT: [&str; 12] = [
+    "NOTHING_DUE",
     "INVALID_VERIFICATION_TOKEN",
     "WITHDRAWAL_FORM_DISABLED",
     "FORM_UNAVAILABLE",
@@ -225,7 +226,7 @@ fn ends_as_absent(code: &Value) -> bool {
 
 #[tokio::test]
 async fn every_field_enforces_its_access_rule() {
-    let world = World::open().await;
+    let world = World::with(&LARGE_DOCUMENTS, None).await;
     let (schema, rules) = (Schema::of(&world).await, rules());
     let roots = schema.roots();
     let (mut checks, mut owners, mut failures) = (Vec::new(), Vec::new(), Vec::new());

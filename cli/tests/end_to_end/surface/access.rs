@@ -46,6 +46,8 @@ pub const ADMIN: Access = Access { is_admin_only: true, ..Access::of([Unknown, F
 pub const OWN: Access = Access::of([Unknown, Hidden, Done, Hidden]);
 /// A change to a cart with an owner, which asks for no login.
 pub const CART_CHANGED: Access = Access::of([Hidden, Hidden, Done, Hidden]);
+/// Like [`OWN`], for an operation that asks for no login, because a link's token is enough.
+pub const HELD: Access = Access { anonymous: Hidden, ..OWN };
 /// A public operation whose resource this shop does not have.
 pub const ABSENT: Access = Access::of([Hidden; 4]);
 

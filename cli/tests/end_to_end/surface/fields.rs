@@ -16,6 +16,7 @@ pub const OPERATED: &str = "cart";
 /// Types that anyone may see.
 pub const PUBLIC_TYPES: &[&str] = &[
     "BankTransferSettings",
+    "CashOnDeliverySettings",
     "Category",
     "CategoryFacet",
     "CategoryRules",
@@ -25,6 +26,7 @@ pub const PUBLIC_TYPES: &[&str] = &[
     "Demo",
     "DemoLogin",
     "Destination",
+    "GiftCardBalance",
     "GroupOption",
     "HomePage",
     "ImageAlt",
@@ -77,6 +79,7 @@ pub const OWNED_TYPES: &[&str] = &[
     "Dispute",
     "Fulfillment",
     "FulfillmentItem",
+    "GiftCard",
     "GuestOrder",
     "GuestOrderConnection",
     "GuestOrderEdge",
@@ -85,6 +88,8 @@ pub const OWNED_TYPES: &[&str] = &[
     "Order",
     "OrderConnection",
     "OrderEdge",
+    "OrderEdit",
+    "OrderEditLine",
     "OrderItem",
     "OrderRefund",
     "OrderRefundItem",
@@ -133,6 +138,10 @@ pub const STAFF_TYPES: &[&str] = &[
     "DraftOrderPrices",
     "Findings",
     "Funnel",
+    "GiftCardConnection",
+    "GiftCardEdge",
+    "GiftCardTotals",
+    "GiftCardTransaction",
     "HandledDeadLetters",
     "HeadingMapping",
     "InvoiceConnection",
@@ -142,10 +151,12 @@ pub const STAFF_TYPES: &[&str] = &[
     "MissingPath",
     "OperatorAct",
     "OrderChangePage",
+    "OrderEditPreview",
     "OrderHistoryEntry",
     "OrderNote",
     "Outbox",
     "PastPrice",
+    "PayPalSetup",
     "ProductChange",
     "ProductChangePage",
     "ProductExport",
@@ -212,7 +223,6 @@ pub const GUARDED: &[(&str, Permission)] = &[
     ("CartItem.privateMetadata", OrdersRead),
     ("Order.customerRecord", OrdersRead),
     ("Order.notes", OrdersRead),
-    ("Order.paymentStatus", OrdersRead),
     ("Order.tags", OrdersRead),
     ("Order.privateMetadata", OrdersRead),
     ("OrderItem.privateMetadata", OrdersRead),
@@ -275,6 +285,8 @@ pub fn rules() -> Vec<FieldRule> {
         members(),
         webhooks(),
         shopping(),
+        gift_cards(),
+        edits(),
         parcels(),
         metadata(),
         discounts(),
@@ -418,6 +430,7 @@ fn accounts() -> Vec<FieldRule> {
             json!({"token": "$uuid", "email": "$unique@example.com", "username": "$unique", "password": PASSWORD}),
         ),
         change("Mutation.testConnection", staff(SettingsWrite), json!({"service": "STRIPE"})),
+        change("Mutation.testPayPalConnection", staff(SettingsWrite), json!({})),
         change("Mutation.removeDemoData", ADMIN, json!({})),
         with_cart(change("Mutation.loginUser", PUBLIC, json!({"email": "$email", "password": PASSWORD}))),
         change("Mutation.updateProfile", own_or(CustomersWrite), json!({"id": "$user", "username": "$unique"})),
@@ -571,6 +584,39 @@ fn shopping() -> Vec<FieldRule> {
         change("Mutation.checkPayment", own_or(OrdersWrite), json!({"orderId": "$order"})),
         change("Mutation.markOrderPaid", staff(OrdersWrite), json!({"orderId": "$transfer", "note": "statement 14"})),
         field("Subscription.orderStatus", own_or(OrdersRead), json!({"orderId": "$order"})),
+    ]
+}
+
+fn gift_cards() -> Vec<FieldRule> {
+    let new = json!({"amount": {"amount": "25.00", "currencyCode": "EUR"}, "note": "Raffle"});
+    vec![
+        field("Query.giftCard", staff(RefundsRead), json!({"id": "$gift_card"})),
+        field("Query.giftCards", staff(RefundsRead), json!({"first": 5, "search": "raffle"})),
+        field(
+            "Query.giftCardReport",
+            staff(OrdersRead).or(RefundsRead),
+            json!({"from": "2026-01-01", "to": "2026-12-31"}),
+        ),
+        change("Mutation.createGiftCard", staff(RefundsWrite), new),
+        change("Mutation.updateGiftCard", staff(RefundsWrite), json!({"id": "$gift_card", "note": "Lost"})),
+        // This shop sends no email.
+        change("Mutation.sendGiftCard", staff(RefundsWrite).absent(), json!({"id": "$gift_card", "email": "$email"})),
+        change("Mutation.checkGiftCard", PUBLIC, json!({"code": "$gift_card_code"})),
+        change("Mutation.revealGiftCard", HELD, json!({"orderId": "$credited", "giftCardId": "$store_credit"})),
+    ]
+}
+
+fn edits() -> Vec<FieldRule> {
+    let edit = json!({"orderId": "$order", "remove": [{"itemId": "$order_item", "quantity": 1}]});
+    vec![
+        change("Query.orderEditPreview", staff(OrdersWrite).and(RefundsWrite), edit.clone()),
+        change("Mutation.editOrder", staff(OrdersWrite).and(RefundsWrite), edit),
+        // The order is paid in full.
+        change(
+            "Mutation.payOrderBalance",
+            Access::of([Unknown, Hidden, Hidden, Hidden]),
+            json!({"orderId": "$order", "paymentMethod": "hosted"}),
+        ),
     ]
 }
 

@@ -130,6 +130,9 @@ impl<'a> Fixtures<'a> {
             "order" | "payment" => return self.order().await,
             "order_item" => self.order_item().await,
             "refunded" => self.refunded().await,
+            "edited" => self.edited().await,
+            "gift_card" | "gift_card_code" => return self.gift_card().await,
+            "credited" | "store_credit" => return self.store_credit().await,
             "link" => self.link().await,
             "page" | "page_version" => return self.page().await,
             "discount" | "discount_code" => return self.discount().await,
@@ -374,6 +377,41 @@ impl<'a> Fixtures<'a> {
         order
     }
 
+    /// The order, after an edit removed one of its units.
+    async fn edited(&mut self) -> String {
+        let edit = json!({"remove": [{"item_id": self.order_item().await, "quantity": 1}]});
+        self.post_to_order("edits", edit).await;
+        self.made["order"].clone()
+    }
+
+    /// A gift card that staff created. The input tests send many wrong codes from one address, so those are forgotten.
+    async fn gift_card(&mut self) {
+        let forget = "CREATE OR REPLACE FUNCTION payments.forget() RETURNS trigger LANGUAGE plpgsql
+                      AS 'BEGIN NEW.wrong = 0; RETURN NEW; END';
+                      CREATE OR REPLACE TRIGGER forget BEFORE UPDATE ON payments.gift_card_attempts
+                      FOR EACH ROW EXECUTE FUNCTION payments.forget()";
+        self.world.database.batch_execute(forget).await.expect("create a trigger");
+        let admin = self.world.person(Role::Admin).await;
+        let new = json!({"amount": {"amount": "25.00", "currency": "EUR"}, "note": "Raffle"});
+        let request = self.world.request("payments", Method::POST, "/gift-cards").bearer_auth(&admin.token);
+        let created = self.world.succeed(request.json(&new)).await.json;
+        self.made.insert("gift_card".to_owned(), id_of(&created["gift_card"]));
+        self.made.insert("gift_card_code".to_owned(), created["code"].as_str().expect("a code").to_owned());
+    }
+
+    /// The order, and the gift card that refunded one of its units.
+    async fn store_credit(&mut self) {
+        let items = json!([{"item_id": self.order_item().await, "quantity": 1}]);
+        self.post_to_order("refunds", json!({"items": items, "destination": "store_credit"})).await;
+        let order = self.made["order"].clone();
+        let sql = "SELECT id::text FROM payments.gift_cards WHERE order_id::text = $1";
+        let card = eventually(TIMEOUT, || async {
+            self.world.database.query_one(sql, &[&order]).await.map_err(|error| error.to_string())
+        })
+        .await;
+        self.made.extend([("credited".to_owned(), order), ("store_credit".to_owned(), card.get(0))]);
+    }
+
     /// A refund that was paid outside the provider.
     async fn booked(&mut self) -> String {
         if !self.made.contains_key("payment") {
@@ -425,6 +463,10 @@ impl<'a> Fixtures<'a> {
 
     async fn post_to_new_order(&mut self, resource: &str, body: Value) -> Value {
         self.order().await;
+        self.post_to_order(resource, body).await
+    }
+
+    async fn post_to_order(&self, resource: &str, body: Value) -> Value {
         let admin = self.world.person(Role::Admin).await;
         let uri = format!("/orders/{}/{resource}", self.made["order"]);
         self.world

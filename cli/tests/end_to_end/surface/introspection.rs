@@ -19,6 +19,9 @@ const NESTED: usize = 1;
 /// These types get a smaller depth, to stay within the complexity limit. Other fields reach their subtypes.
 const SHALLOW: ([&str; 2], usize) = (["Findings", "ProductGroup"], 2);
 
+/// Settings under which the gateway accepts a selection of all subfields.
+pub const LARGE_DOCUMENTS: [(&str, &str); 2] = [("GRAPHQL_MAX_TOKENS", "4000"), ("GRAPHQL_MAX_COMPLEXITY", "40000")];
+
 /// The types of the gateway's schema, by name.
 pub struct Schema(BTreeMap<String, Value>);
 

@@ -120,6 +120,8 @@ pub fn rules() -> Vec<Rule> {
         orders(),
         returns(),
         payments(),
+        gift_cards(),
+        edits(),
         analytics(),
         webhooks(),
         operators(),
@@ -609,12 +611,68 @@ fn payments() -> Vec<Rule> {
         post("payments", "/order-payments/{order_id}/mark-paid", staff(OrdersWrite))
             .at("/order-payments/$transfer/mark-paid")
             .body(json!({"note": "statement 14"})),
+        // The order is paid in full.
+        post("payments", "/order-payments/{order_id}/pay-balance", own_or(OrdersWrite))
+            .at("/order-payments/$order/pay-balance")
+            .body(json!({"payment_method": "hosted"}))
+            .responds(409),
+        // This shop has no PayPal account.
+        get("payments", "/payment-provider/paypal/connection", staff(SettingsWrite).absent()),
+        post("payments", "/webhooks/paypal", ABSENT).upload("application/json", b"{}"),
         get("payments", "/refunds-due", staff(RefundsRead)),
         // Nobody can guess a page's token.
         get("payments", "/test-payments/{token}", ABSENT).at("/test-payments/$unique"),
         post("payments", "/test-payments/{token}", ABSENT).at("/test-payments/$unique"),
         // It needs Stripe's signature of the raw body, and this shop has no Stripe key.
         post("payments", "/webhooks/stripe", ABSENT).upload("application/json", b"{}"),
+    ]
+}
+
+fn gift_cards() -> Vec<Rule> {
+    let new = json!({"amount": {"amount": "25.00", "currency": "EUR"}, "note": "Raffle"});
+    vec![
+        post("payments", "/gift-cards", staff(RefundsWrite)).body(new).responds(201),
+        get("payments", "/gift-cards", staff(RefundsRead)).at("/gift-cards?search=raffle&limit=5"),
+        get("payments", "/gift-cards/{id}", staff(RefundsRead)).at("/gift-cards/$gift_card"),
+        patch("payments", "/gift-cards/{id}", staff(RefundsWrite))
+            .at("/gift-cards/$gift_card")
+            .body(json!({"note": "Lost"})),
+        post("payments", "/gift-cards/{id}/code", ADMIN).at("/gift-cards/$gift_card/code"),
+        get("payments", "/gift-cards/by-orders", listed(OrdersRead)).at("/gift-cards/by-orders?ids=$credited"),
+        get("payments", "/gift-cards/status", PUBLIC),
+        get("payments", "/gift-cards/report", staff(OrdersRead).or(RefundsRead))
+            .at("/gift-cards/report?from=2026-01-01&to=2026-12-31"),
+        post("payments", "/gift-cards/check", PUBLIC).body(json!({"code": "$gift_card_code"})),
+        post("payments", "/gift-cards/resolve", SIGNED_IN).body(json!({"gift_card_codes": ["$gift_card_code"]})),
+        post("orders", "/orders/{id}/gift-card-code", HELD)
+            .at("/orders/$credited/gift-card-code")
+            .body(json!({"gift_card_id": "$store_credit"})),
+        // This shop sends no email.
+        post("orders", "/gift-card-emails/{id}", staff(RefundsWrite))
+            .at("/gift-card-emails/$gift_card")
+            .body(json!({"email": "$email"}))
+            .responds(409),
+    ]
+}
+
+fn edits() -> Vec<Rule> {
+    let edit = json!({"remove": [{"item_id": "$order_item", "quantity": 1}], "notify_customer": false});
+    let lines = json!([{"product_id": "$product", "quantity": 1, "ordered_before": 0}]);
+    vec![
+        get("orders", "/orders/edits", listed(OrdersRead)).at("/orders/edits?ids=$edited"),
+        post("orders", "/orders/{id}/edit-preview", staff(OrdersWrite).and(RefundsWrite))
+            .at("/orders/$order/edit-preview")
+            .body(edit.clone()),
+        post("orders", "/orders/{id}/edits", staff(OrdersWrite).and(RefundsWrite))
+            .at("/orders/$order/edits")
+            .body(edit)
+            .responds(201),
+        post("products", "/order-stock/take", ADMIN)
+            .body(json!({"order_id": "$order", "edit_id": "$uuid", "lines": lines}))
+            .responds(204),
+        post("products", "/order-stock/give-back", ADMIN)
+            .body(json!({"order_id": "$order", "edit_id": "$uuid"}))
+            .responds(204),
     ]
 }
 
@@ -695,7 +753,7 @@ fn daily_work() -> Vec<Rule> {
             .body(json!({"email_id": "$uuid"}))
             .responds(409),
         get("orders", "/orders/of-guests", SIGNED_IN),
-        get("orders", "/orders/summaries", staff(OrdersRead)).at("/orders/summaries?ids=$order"),
+        get("orders", "/orders/summaries", listed(OrdersRead)).at("/orders/summaries?ids=$order"),
         get("orders", "/orders/{id}/history", staff(OrdersRead)).at("/orders/$order/history"),
         post("orders", "/order-tags", staff(OrdersWrite))
             .body(json!({"order_ids": ["$order"], "add": ["gift"]}))

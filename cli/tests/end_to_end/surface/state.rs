@@ -17,7 +17,7 @@ const UNFINISHED: &str = "SELECT
     (SELECT count(*) FROM messaging.messages m JOIN messaging.queues q ON q.id = m.queue_id WHERE NOT q.transient)
   + (SELECT count(*) FROM messaging.delayed_messages)
   + (SELECT count(*) FROM catalog.imports WHERE status IN ('previewing', 'importing'))
-  + (SELECT count(*) FROM payments.payments WHERE status IN ('pending', 'authorized'))
+  + (SELECT count(*) FROM payments.payments WHERE status IN ('pending', 'authorized') OR needs_review)
   + (SELECT count(*) FROM payments.refunds WHERE status = 'pending' AND next_attempt_at < now() + interval '1 hour')
   + (SELECT count(*) FROM orders.invoices_due)
   + (SELECT count(*) FROM orders.sale_checks WHERE attempts < 3)
@@ -27,9 +27,9 @@ const UNFINISHED: &str = "SELECT
      WHERE failed_at IS NULL)";
 
 /// Tables that may change on their own: the gateway's own short-lived queues, the counts of failed logins and wrong
-/// discount codes, refund checks, webhook deliveries, and reports, which may be built anew in the background.
+/// codes, refund checks, webhook deliveries, and reports, which may be built anew in the background.
 /// Customer records follow other tables; a change by staff shows in the audit log.
-const VOLATILE: [&str; 15] = [
+const VOLATILE: [&str; 16] = [
     "users.user_changes",
     "orders.user_feed",
     "orders.customers",
@@ -39,6 +39,7 @@ const VOLATILE: [&str; 15] = [
     "messaging.bindings",
     "users.login_failures",
     "cart.wrong_codes",
+    "payments.gift_card_attempts",
     "orders.sale_checks",
     "public.facts",
     "public.generations",

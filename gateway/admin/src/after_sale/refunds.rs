@@ -1,18 +1,28 @@
 //! Previews and mutations of refunds by line item.
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use async_graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::scalars::{Money, MoneyInput, id_of};
 use gateway_shop::after_sale::quantities::{OrderItemQuantityInput, item_quantities};
 use gateway_shop::after_sale::refunds::{OrderRefund, OrderRefundItem};
-use gateway_shop::orders::order::Order;
+use gateway_shop::orders::order::{Order, or_zero};
 use gateway_shop::scope::Scope;
 use orders_client::refunds::{
     CancelOrderItems, ItemAmount, PreviewRefund, RefundOrderItems, RefundedOrder, RefundsApi,
 };
 use orders_client::{OrdersClient, refunds};
 use service::{Caller, Error};
+
+/// Where staff send a refund.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "events::RefundDestination")]
+pub enum RefundDestination {
+    /// Back to the order's payments, beginning with its gift cards.
+    GiftCardsFirst,
+    /// To a new gift card for the customer.
+    StoreCredit,
+}
 
 /// Preview of a refund: its amounts and units.
 #[derive(Debug, SimpleObject)]
@@ -25,6 +35,8 @@ pub struct RefundPreview {
     shipping: Money,
     /// The shipping cost that is not yet refunded, with its tax.
     refundable_shipping: Money,
+    /// The part of `amount` that is deducted from the balance due instead of being paid out.
+    offset: Money,
     /// The shares of the line items.
     items: Vec<OrderRefundItem>,
     /// The number of unshipped units that would no longer ship.
@@ -40,6 +52,7 @@ impl From<refunds::RefundPreview> for RefundPreview {
             tax: Money(preview.tax),
             shipping: Money(preview.shipping),
             refundable_shipping: Money(preview.refundable_shipping),
+            offset: or_zero(preview.offset, preview.amount.currency()),
             items: preview.items.into_iter().map(Into::into).collect(),
             cancelled_quantity: preview.cancelled_quantity,
             cancels_order: preview.cancels_order,
@@ -146,7 +159,9 @@ pub struct RefundOrderItemsInput {
     only_shipped: Option<bool>,
     /// The amount of `refundPreview`. If it differs now, nothing changes and the userError is REFUND_AMOUNT_CHANGED.
     expected_amount: Option<MoneyInput>,
-    /// Only for a bank transfer: true leaves the refund PENDING, and in `refundsDue` until `refundPayment` records it.
+    /// Where the refund goes. By default it goes back to the payments, newest first and gift cards last.
+    destination: Option<RefundDestination>,
+    /// For a transfer or cash: true leaves the refund PENDING, and in `refundsDue` until `refundPayment` records it.
     /// By default it is recorded as made at once.
     record_later: Option<bool>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
@@ -168,7 +183,9 @@ pub struct CancelOrderItemsInput {
     reason: Option<String>,
     /// The amount of `refundPreview`. If it differs now, nothing changes and the userError is REFUND_AMOUNT_CHANGED.
     expected_amount: Option<MoneyInput>,
-    /// Only for a bank transfer: true leaves the refund PENDING, and in `refundsDue` until `refundPayment` records it.
+    /// Where the refund goes. By default it goes back to the payments, newest first and gift cards last.
+    destination: Option<RefundDestination>,
+    /// For a transfer or cash: true leaves the refund PENDING, and in `refundsDue` until `refundPayment` records it.
     /// By default it is recorded as made at once.
     record_later: Option<bool>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
@@ -228,6 +245,7 @@ impl RefundMutations {
                 only_shipped: input.only_shipped.unwrap_or_default(),
                 reason: input.reason,
                 record_later: input.record_later.unwrap_or_default(),
+                destination: input.destination.map(Into::into),
                 expected_amount: input.expected_amount.map(|amount| amount.money("expected_amount")).transpose()?,
             };
             scope.clients.orders.refund_items(&caller, id, request).await
@@ -254,6 +272,7 @@ impl RefundMutations {
                 refund_shipping: input.refund_shipping.unwrap_or_default(),
                 reason: input.reason,
                 record_later: input.record_later.unwrap_or_default(),
+                destination: input.destination.map(Into::into),
                 expected_amount: input.expected_amount.map(|amount| amount.money("expected_amount")).transpose()?,
             };
             scope.clients.orders.cancel_items(&caller, id, request).await

@@ -12,6 +12,8 @@ use orders_client::returns::{
 };
 use service::{Endpoint, Error};
 
+use crate::after_sale::refunds::RefundDestination;
+
 /// Input for `approveReturn`.
 #[derive(Debug, InputObject)]
 pub struct ApproveReturnInput {
@@ -19,7 +21,7 @@ pub struct ApproveReturnInput {
     id: ID,
     /// A message to the shopper, up to 1,000 characters.
     message: Option<String>,
-    /// Only for a bank transfer: true leaves the refund of a withdrawal's unshipped units PENDING, and in `refundsDue`
+    /// For a transfer or cash: true leaves the refund of a withdrawal's unshipped units PENDING, and in `refundsDue`
     /// until `refundPayment` records it. By default it is recorded as made at once.
     record_later: Option<bool>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
@@ -61,7 +63,9 @@ pub struct RefundReturnInput {
     refund_shipping: Option<bool>,
     /// The amount that `refundPreview` showed. If the refund would differ, nothing is refunded.
     expected_amount: Option<MoneyInput>,
-    /// Only for a bank transfer: true leaves the refund PENDING, and in `refundsDue` until `refundPayment` records it.
+    /// Where the refund goes. By default it goes back to the payments, newest first and gift cards last.
+    destination: Option<RefundDestination>,
+    /// For a transfer or cash: true leaves the refund PENDING, and in `refundsDue` until `refundPayment` records it.
     /// By default it is recorded as made at once.
     record_later: Option<bool>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
@@ -179,6 +183,7 @@ impl ReturnMutations {
             Ok(ReturnStep::Refund(RefundReturn {
                 refund_shipping: input.refund_shipping.unwrap_or_default(),
                 record_later: input.record_later.unwrap_or_default(),
+                destination: input.destination.map(Into::into),
                 expected_amount: input.expected_amount.map(|amount| amount.money("expected_amount")).transpose()?,
             }))
         };

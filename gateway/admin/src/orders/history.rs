@@ -22,7 +22,7 @@ use uuid::Uuid;
 pub struct OrderHistoryEntry {
     /// When it happened.
     at: DateTime,
-    /// The action: order.create, order.pay, order.fail, order.cancel, order.cancel_items, order.correct_address,
+    /// The action: order.create, order.pay, order.edit, order.fail, order.cancel, order.cancel_items, order.correct_address,
     /// order.ship, order.deliver, order.add_note, fulfillment.update, fulfillment.cancel, refund.pending, refund.succeeded,
     /// refund.failed, return.create, return.approve, return.decline, return.receive, return.close, email.pending,
     /// email.sent, email.failed, or draft_order.save for manual prices. Later releases may add kinds.
@@ -60,8 +60,12 @@ async fn history(scope: &Scope, id: OrderId) -> Result<Vec<OrderHistoryEntry>, E
     let mut entries = scope.clients.orders.order_history(&scope.caller, id).await?;
     let service = Caller::of_service("gateway", &scope.keys)?;
     let acts = optional(payment_acts(scope, &service, id).await);
-    for entry in &mut entries {
-        entry.actor = entry.actor.take().or_else(|| payment_actor(entry, &acts));
+    let mut last_paid = None;
+    for entry in entries.iter_mut().rev() {
+        entry.actor = entry.actor.take().or_else(|| payment_actor(entry, last_paid, &acts));
+        if entry.kind == "order.pay" {
+            last_paid = Some(entry.at);
+        }
     }
     let ids = entries.iter().filter_map(|entry| id_in(entry.actor.as_deref()?)).collect();
     let names = optional(names(scope, &service, ids).await);
@@ -91,9 +95,14 @@ async fn payment_acts(scope: &Scope, service: &Caller, id: OrderId) -> Result<Ve
 }
 
 /// Transfers are marked as paid, and amounts are refunded, in the payments service. Such a refund has its entry's time.
-fn payment_actor(entry: &HistoryEntry, acts: &[Act]) -> Option<String> {
+/// A payment is marked after the one before it, and before its own entry.
+fn payment_actor(
+    entry: &HistoryEntry,
+    last_paid: Option<chrono::DateTime<chrono::Utc>>,
+    acts: &[Act],
+) -> Option<String> {
     let is_cause = |act: &&Act| match act.action.as_str() {
-        "payment.mark_paid" => entry.kind == "order.pay",
+        "payment.mark_paid" => entry.kind == "order.pay" && last_paid < Some(act.acted_at) && act.acted_at <= entry.at,
         "payment.refund" => entry.kind.starts_with("refund.") && act.acted_at == entry.at,
         _ => false,
     };

@@ -26,7 +26,7 @@ pub enum SetupStepKind {
     Products,
     /// At least one shipping and tax zone exists.
     Shipping,
-    /// Stripe or bank transfer is enabled.
+    /// Stripe, PayPal, bank transfer, cash on delivery or payment at pickup is enabled.
     Payments,
     /// A mail server is configured.
     Email,
@@ -48,10 +48,10 @@ pub struct SetupStep {
 /// A reason not to go live yet.
 #[derive(Debug, Clone, PartialEq, Eq, SimpleObject)]
 pub struct SetupWarning {
-    /// The kind of an open step, or STRIPE_TEST_KEY, NO_SHOP_URL, NO_TAX_REASON,
+    /// The kind of an open step, or STRIPE_TEST_KEY, PAYPAL_SANDBOX, NO_SHOP_URL, NO_TAX_REASON,
     /// DEMO_PRODUCTS, REMOTE_IMAGES, TEST_ORDERS, NO_OWN_ADMIN or INCOMPLETE.
-    /// In a shop that was a demo also DEMO_STAFF, DEMO_API_KEYS, DEMO_WEBHOOKS, DEMO_BANK_DETAILS, DEMO_NOTIFICATIONS or
-    /// DEMO_UNCHECKED.
+    /// In a shop that was a demo also DEMO_STAFF, DEMO_API_KEYS, DEMO_WEBHOOKS, DEMO_BANK_DETAILS, DEMO_NOTIFICATIONS,
+    /// DEMO_MENUS, DEMO_SECTIONS, DEMO_ANNOUNCEMENT, DEMO_REDIRECTS, DEMO_GIFT_CARDS or DEMO_UNCHECKED.
     pub code: String,
     /// A description in English, including the items.
     pub message: String,
@@ -70,6 +70,17 @@ pub struct StripeSetup {
     shop_url: bool,
 }
 
+/// PayPal's configuration, without secrets.
+#[derive(Debug, Clone, Copy, SimpleObject)]
+pub struct PayPalSetup {
+    /// Whether PAYPAL_MODE is live rather than sandbox.
+    live: bool,
+    /// Whether PAYPAL_WEBHOOK_ID is set.
+    webhook_id: bool,
+    /// Whether SHOP_URL is set, to which PayPal sends shoppers back.
+    shop_url: bool,
+}
+
 /// The setup checklist.
 #[derive(Debug, Clone, SimpleObject)]
 pub struct Setup {
@@ -79,6 +90,8 @@ pub struct Setup {
     pub warnings: Vec<SetupWarning>,
     /// Stripe's configuration; null without STRIPE_SECRET_KEY, or if the payments service did not respond.
     stripe: Option<StripeSetup>,
+    /// PayPal's configuration; null without PAYPAL_CLIENT_ID, or if the payments service did not respond.
+    paypal: Option<PayPalSetup>,
     /// Number of product images that are loaded from other sites; null if the products service did not respond.
     remote_images: Option<i32>,
     /// Whether `removeDemoData` has anything to do.
@@ -104,7 +117,7 @@ pub struct Facts {
     pub has_zones: Option<bool>,
     /// Whether a shipping zone charges no tax and gives no reason.
     pub lacks_tax_reason: bool,
-    /// The provider of card payments.
+    /// The payment providers.
     pub provider: Option<ProviderStatus>,
     /// Whether the legal pages are published.
     pub has_legal_pages: Option<bool>,
@@ -154,12 +167,17 @@ impl Facts {
             let shop_url = provider.return_url_set;
             provider.stripe.map(|it| StripeSetup { live_key: it.live_key, webhook_secret: it.webhook_secret, shop_url })
         });
+        let paypal = self.provider.and_then(|provider| {
+            let shop_url = provider.return_url_set;
+            provider.paypal.map(|it| PayPalSetup { live: it.live, webhook_id: it.webhook_id, shop_url })
+        });
         let has_demo_products = self.demo_variants.is_some_and(|count| count > 0);
         let needs_own_admin = self.accounts.is_some_and(|it| it.has_demo_logins && !it.has_own_admin);
         let open = steps.iter().filter(|step| step.done == Some(false)).filter_map(|step| step.kind.warning());
         let others = [
             (stripe.is_some_and(|stripe| !stripe.live_key), STRIPE_TEST_KEY),
-            (stripe.is_some_and(|stripe| !stripe.shop_url), NO_SHOP_URL),
+            (paypal.is_some_and(|paypal| !paypal.live), PAYPAL_SANDBOX),
+            (self.provider.is_some_and(|it| has_provider(it) && !it.return_url_set), NO_SHOP_URL),
             (self.lacks_tax_reason, NO_TAX_REASON),
             (has_demo_products, DEMO_PRODUCTS),
             (self.remote_images.is_some_and(|count| count > 0), REMOTE_IMAGES),
@@ -179,6 +197,7 @@ impl Facts {
             steps,
             warnings,
             stripe,
+            paypal,
             remote_images: self.remote_images,
             has_demo_data: has_demo_products
                 || self.accounts.is_some_and(|it| it.has_demo_logins)
@@ -192,8 +211,7 @@ impl Facts {
         let seller = &shop.seller;
         let has_details = shop.name != Shop::default().name
             && [&seller.line1, &seller.country_code, &seller.email].iter().all(|part| part.is_some());
-        let takes_money =
-            if shop.bank_transfer.enabled { Some(true) } else { self.provider.map(|it| it.stripe.is_some()) };
+        let takes_money = if shop.takes_manual_payments() { Some(true) } else { self.provider.map(has_provider) };
         let steps = [
             (SetupStepKind::ShopDetails, Some(has_details)),
             (SetupStepKind::Products, self.active_variants.zip(self.demo_variants).map(|(all, demo)| all > demo)),
@@ -205,6 +223,10 @@ impl Facts {
         ];
         steps.into_iter().map(|(kind, done)| SetupStep { kind, done }).collect()
     }
+}
+
+fn has_provider(status: ProviderStatus) -> bool {
+    status.stripe.is_some() || status.paypal.is_some()
 }
 
 async fn has_open_test_orders(scope: &Scope, caller: &Caller) -> Result<bool, Error> {
@@ -222,7 +244,8 @@ type Warning = (&'static str, &'static str);
 const STRIPE_TEST_KEY: Warning =
     ("STRIPE_TEST_KEY", "STRIPE_SECRET_KEY is a Stripe test key, so test cards are accepted and no money is collected");
 
-const NO_SHOP_URL: Warning = ("NO_SHOP_URL", "SHOP_URL is not set, so shoppers cannot return from Stripe to the shop");
+const PAYPAL_SANDBOX: Warning = ("PAYPAL_SANDBOX", "PAYPAL_MODE is sandbox, so PayPal collects no money");
+const NO_SHOP_URL: Warning = ("NO_SHOP_URL", "SHOP_URL is not set, so shoppers cannot return from the payment page");
 const NO_TAX_REASON: Warning =
     ("NO_TAX_REASON", "a shipping zone charges no tax and has no `taxCategory`, so its invoices give no reason");
 const DEMO_PRODUCTS: Warning = ("DEMO_PRODUCTS", "the demo's products are still for sale");
@@ -243,7 +266,9 @@ impl SetupStepKind {
             Self::ShopDetails => ("SHOP_DETAILS", "the shop's name, or the seller's address or email, is missing"),
             Self::Products => ("PRODUCTS", "the shop has no active product of its own"),
             Self::Shipping => ("SHIPPING", "there is no shipping zone, so orders ship worldwide, free and untaxed"),
-            Self::Payments => ("PAYMENTS", "shoppers cannot pay: set STRIPE_SECRET_KEY or enable bank transfer"),
+            Self::Payments => {
+                ("PAYMENTS", "shoppers cannot pay: set up Stripe or PayPal, or enable bank transfer or paying later")
+            }
             Self::Email => ("EMAIL", "SMTP_URL is not set, so the shop sends no email"),
             Self::LegalPages => ("LEGAL_PAGES", "the terms, privacy policy or returns policy is not published"),
             Self::GoLive => return None,

@@ -3,12 +3,13 @@
 use std::str::FromStr;
 
 use async_graphql::{ID, InputObject, MaybeUndefined};
+use gateway_core::scalars::MoneyInput;
 use gateway_shop::settings::types::InvoiceTiming;
 use gateway_shop::storefront::theme::{CornerStyle, FontPair};
 use service::Error;
 use shop_settings::{
-    BankTransferChanges, HomeChanges, InvoiceChanges, PasswordPageChanges, ReturnChanges, SellerChanges, ShopChanges,
-    ThemeChanges,
+    BankTransferChanges, CashOnDeliveryChanges, HomeChanges, InvoiceChanges, PasswordPageChanges, ReturnChanges,
+    SellerChanges, ShopChanges, ThemeChanges,
 };
 
 /// Input for `updateShop`. An omitted field keeps its value. Null or "" clears an optional text.
@@ -41,6 +42,12 @@ pub struct UpdateShopInput {
     password_page: Option<PasswordPageInput>,
     /// The settings for payment by bank transfer.
     bank_transfer: Option<BankTransferInput>,
+    /// The settings for cash on delivery.
+    cash_on_delivery: Option<CashOnDeliveryInput>,
+    /// Whether shoppers who collect their order can pay then.
+    pay_at_pickup: Option<bool>,
+    /// Whether Stripe's page offers the methods enabled in Stripe's dashboard, instead of cards only.
+    stripe_dashboard_methods: Option<bool>,
     /// Whether the storefront offers the withdrawal form.
     withdrawal_form: Option<bool>,
     /// The settings for returns.
@@ -112,6 +119,17 @@ struct BankTransferInput {
     instructions: MaybeUndefined<String>,
 }
 
+/// Changes to cash on delivery.
+#[derive(InputObject)]
+struct CashOnDeliveryInput {
+    /// Whether checkout offers cash on delivery.
+    enabled: Option<bool>,
+    /// The ISO 3166-1 alpha-2 codes of the countries where it is offered; empty for all.
+    country_codes: Option<Vec<String>>,
+    /// The highest order total, above 0. Null removes the limit.
+    max_total: MaybeUndefined<MoneyInput>,
+}
+
 /// Changes to the settings for returns.
 #[derive(InputObject)]
 struct ReturnSettingsInput {
@@ -176,6 +194,9 @@ impl UpdateShopInput {
             time_zone: self.time_zone,
             home: self.home.map(HomePageInput::changes).transpose()?,
             bank_transfer: self.bank_transfer.map(BankTransferInput::changes).transpose()?,
+            cash_on_delivery: self.cash_on_delivery.map(CashOnDeliveryInput::changes).transpose()?,
+            pay_at_pickup: self.pay_at_pickup,
+            stripe_dashboard_methods: self.stripe_dashboard_methods,
             max_open_orders: count("max_open_orders", self.max_open_orders)?,
             notification_emails: self.notification_emails,
             low_stock_threshold: count("low_stock_threshold", self.low_stock_threshold)?,
@@ -231,6 +252,17 @@ impl BankTransferInput {
     fn changes(self) -> Result<BankTransferChanges, Error> {
         let days = count("bank_transfer.days", self.days)?;
         Ok(BankTransferChanges { enabled: self.enabled, days, instructions: text(self.instructions) })
+    }
+}
+
+impl CashOnDeliveryInput {
+    fn changes(self) -> Result<CashOnDeliveryChanges, Error> {
+        let max_total = self.max_total.map_value(|total| total.money("cash_on_delivery.max_total")).transpose()?;
+        Ok(CashOnDeliveryChanges {
+            enabled: self.enabled,
+            country_codes: self.country_codes,
+            max_total: max_total.into(),
+        })
     }
 }
 

@@ -9,6 +9,7 @@ use gateway_shop::scope::Scope;
 use gateway_shop::session_payload;
 use payments_client::PaymentsClient;
 use payments_client::hosted::HostedPaymentsApi;
+use payments_client::paypal::PayPalApi;
 use products_client::demo_data::DemoDataApi;
 use service::Error;
 use shop_settings::{SettingsApi, ShopChanges};
@@ -88,6 +89,29 @@ payload! {
     }
 }
 
+/// Input for `testPayPalConnection`.
+#[derive(Debug, InputObject)]
+pub struct TestPayPalConnectionInput {
+    /// Idempotency key. This mutation is safe to repeat with or without one.
+    idempotency_key: Option<String>,
+}
+
+payload! {
+    /// The result of `testPayPalConnection`.
+    TestPayPalConnectionPayload {
+        /// The test's result; null if there are userErrors.
+        test: ConnectionTest
+    }
+}
+
+fn failure_of(test: Result<(), Error>) -> Result<Option<String>, Error> {
+    match test {
+        Ok(()) => Ok(None),
+        Err(error) if error.is_domain() => Ok(Some(error.message.to_string())),
+        Err(error) => Err(error),
+    }
+}
+
 /// Input for `removeDemoData`.
 #[derive(Debug, Default, InputObject)]
 pub struct RemoveDemoDataInput {
@@ -142,15 +166,26 @@ impl SetupMutations {
             let caller = scope.caller_for(PaymentsClient::TEST_PROVIDER_CONNECTION, None)?;
             let failure = match input.service {
                 ExternalService::Smtp => scope.clients.users.send_test_email(&caller).await?.failure,
-                ExternalService::Stripe => match scope.clients.payments.test_provider_connection(&caller).await {
-                    Ok(()) => None,
-                    Err(error) if error.is_domain() => Some(error.message.to_string()),
-                    Err(error) => return Err(error),
-                },
+                ExternalService::Stripe => failure_of(scope.clients.payments.test_provider_connection(&caller).await)?,
             };
             Ok::<_, Error>(ConnectionTest { failure })
         };
         TestConnectionPayload::new(test.await)
+    }
+
+    /// Tests the connection to PayPal (SETTINGS_WRITE). Each call creates a PayPal order that nobody is asked to pay.
+    async fn test_pay_pal_connection(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "An optional idempotency key.")] input: Option<TestPayPalConnectionInput>,
+    ) -> Result<TestPayPalConnectionPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let key = input.and_then(|input| input.idempotency_key);
+        let test = async {
+            let caller = scope.caller_for(PaymentsClient::TEST_PAYPAL_CONNECTION, key.as_deref())?;
+            failure_of(scope.clients.payments.test_paypal_connection(&caller).await)
+        };
+        TestPayPalConnectionPayload::new(test.await.map(|failure| ConnectionTest { failure }))
     }
 
     /// Deletes the demo logins and the demo products and categories that nobody has edited, and ends demo mode for good

@@ -7,6 +7,7 @@ use orders_client::invoices::{Invoice, InvoicesApi};
 use orders_client::returns::{Return, ReturnsApi};
 use orders_client::withdrawals::{Withdrawal, WithdrawalsApi};
 use orders_client::{Order, OrderFilter, OrdersApi, fulfillments, invoices, returns};
+use payments_client::gift_cards::{GiftCard, GiftCardsApi};
 use payments_client::{Payment, PaymentsApi};
 use serde::Serialize;
 use service::{Error, PageQuery, pagination};
@@ -33,6 +34,7 @@ pub struct Purchases {
     pub orders: Vec<Order>,
     fulfillments: Vec<Fulfillment>,
     payments: Vec<Payment>,
+    gift_cards: Vec<GiftCard>,
     invoices: Vec<Invoice>,
     returns: Vec<Return>,
 }
@@ -56,6 +58,7 @@ pub async fn purchases(scope: &Scope, filter: OrderFilter) -> Result<Purchases, 
     let orders = orders(scope, filter).await?;
     Ok(Purchases {
         payments: payments(scope, &orders).await?,
+        gift_cards: gift_cards(scope, &orders).await?,
         returns: returns_of(scope, &orders).await?,
         fulfillments: parcels(scope, &orders).await?,
         invoices: invoices_of(scope, &orders).await?,
@@ -81,6 +84,16 @@ async fn payments(scope: &Scope, orders: &[Order]) -> Result<Vec<Payment>, Error
         payments.extend(scope.clients.payments.payments_of_orders(&scope.caller, &ids).await?);
     }
     Ok(payments)
+}
+
+async fn gift_cards(scope: &Scope, orders: &[Order]) -> Result<Vec<GiftCard>, Error> {
+    let ids: Vec<OrderId> = orders.iter().filter(|order| order.has_gift_cards()).map(|order| order.id).collect();
+    let mut cards = Vec::new();
+    for some in ids.chunks(payments_client::MAX_ORDERS) {
+        cards.extend(scope.clients.payments.gift_cards_of_orders(&scope.caller, some).await?);
+    }
+    // The transactions can name other customers' orders.
+    Ok(cards.into_iter().map(|card| GiftCard { transactions: None, ..card }).collect())
 }
 
 async fn invoices_of(scope: &Scope, orders: &[Order]) -> Result<Vec<Invoice>, Error> {

@@ -1,8 +1,12 @@
 //! An order's refunds by line item.
 
-use async_graphql::{Enum, ID, SimpleObject};
+use async_graphql::{Enum, ID, Result, SimpleObject};
+use gateway_core::errors::fault;
 use gateway_core::scalars::{DateTime, Money};
 use orders_client::refunds;
+use service::Error;
+
+use crate::orders::order::or_zero;
 
 /// The status of an order's refund.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
@@ -46,7 +50,7 @@ impl From<refunds::OrderRefundItem> for OrderRefundItem {
 /// A refund of an order, divided among its line items and shipping.
 #[derive(Debug, Clone, SimpleObject)]
 pub struct OrderRefund {
-    /// The refund's id, which the payment's `Refund` has too.
+    /// The refund's id. In an order with one payment and no balance, the payment's `Refund` has it too.
     id: ID,
     /// The refund's status.
     status: RefundStatus,
@@ -66,6 +70,12 @@ pub struct OrderRefund {
     failure_reason: Option<String>,
     /// The id of the return that it refunds, if any.
     return_id: Option<ID>,
+    /// The id of the edit that made it, if any.
+    edit_id: Option<ID>,
+    /// The part of `amount` that is deducted from the balance due instead of being paid out.
+    offset: Money,
+    /// Whether it is paid as a new gift card.
+    store_credit: bool,
     /// When the refund was requested.
     created_at: DateTime,
 }
@@ -83,7 +93,17 @@ impl From<refunds::OrderRefund> for OrderRefund {
             reason: refund.reason,
             failure_reason: refund.failure_reason,
             return_id: refund.return_id.map(|id| id.to_string().into()),
+            edit_id: refund.edit_id.map(Into::into),
+            offset: or_zero(refund.offset, refund.amount.currency()),
+            store_credit: refund.store_credit,
             created_at: DateTime(refund.created_at),
         }
     }
+}
+
+/// Returns an order's total less its pending and succeeded refunds.
+pub(crate) fn current_total(total: events::Money, all: &[refunds::OrderRefund]) -> Result<Money> {
+    let mut counted = all.iter().filter(|refund| refund.status != refunds::OrderRefundStatus::Failed);
+    let rest = counted.try_fold(total, |rest, refund| rest.minus(refund.amount));
+    rest.map(Money).map_err(|error| fault(Error::internal(error)))
 }

@@ -159,6 +159,11 @@ impl Product {
         self.0.tax_class.as_deref()
     }
 
+    /// Whether each unit is a gift card worth its price. Such a product has the tax class prost-gift-card.
+    async fn gift_card(&self) -> bool {
+        self.0.tax_class.as_deref() == Some(events::GIFT_CARD_TAX_CLASS)
+    }
+
     /// False for a product that is not shipped, such as a download.
     async fn requires_shipping(&self) -> bool {
         self.0.requires_shipping

@@ -1,21 +1,26 @@
 //! GraphQL query for the signed links in order emails.
 
-use async_graphql::{Context, ID, Object};
+use async_graphql::{Context, ID, Object, Result};
 use events::OrderId;
 use gateway_core::errors::{found, or_null};
 use gateway_core::scalars::{DateTime, Money};
 use orders_client::{OpenLink, OrderLinksApi};
+use payments_client::PaymentsApi;
+use payments_client::gift_cards::{self, GiftCardsApi};
 use payments_client::hosted::HostedPaymentsApi;
-use service::Caller;
+use service::{Caller, Error};
 
+use crate::after_sale::edits::OrderEdit;
 use crate::after_sale::fulfillments::{Fulfillment, FulfillmentStatus};
-use crate::after_sale::refunds::OrderRefund;
+use crate::after_sale::refunds::{OrderRefund, current_total};
 use crate::after_sale::returns::Return;
 use crate::books::invoices::Invoice;
 use crate::checkout::address::Address;
+use crate::gift_cards::types::GiftCard;
 use crate::integrations::metadata;
 use crate::integrations::metadata::MetadataItem;
 use crate::orders::order::{OrderItem, OrderStatus, Tracking, or_zero};
+use crate::orders::payments::{Payment, open_page};
 use crate::orders::waiting::BankTransferInstructions;
 use crate::pricing::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
 use crate::scope::Scope;
@@ -44,6 +49,23 @@ impl OrderLinkQueries {
 
 /// The part of an order that the link in its emails shows.
 pub struct LinkedOrder(orders_client::LinkedOrder);
+
+impl LinkedOrder {
+    fn has_balance(&self) -> bool {
+        use events::OrderStatus::{Confirmed, Delivered, Shipped};
+        matches!(self.0.status, Confirmed | Shipped | Delivered) && self.0.balance_due.is_some_and(|due| !due.is_zero())
+    }
+
+    /// Reads the payments as their customer sees them. A loader would share the service's view with other fields.
+    async fn read_payments(&self, scope: &Scope) -> Result<Vec<payments_client::Payment>, Error> {
+        let caller = Caller::of_service("gateway", &scope.keys)?;
+        let mut payments = scope.clients.payments.payments_of_orders(&caller, &[self.0.id]).await?;
+        for refund in payments.iter_mut().flat_map(|payment| &mut payment.refunds) {
+            (refund.reason, refund.failure_reason) = (String::new(), None);
+        }
+        Ok(payments)
+    }
+}
 
 /// The part of an order that the link in its emails shows.
 #[Object]
@@ -98,14 +120,23 @@ impl LinkedOrder {
         self.0.bank_transfer.clone().map(Into::into)
     }
 
-    /// The page on which to pay; null unless a hosted payment is awaited and its page exists. Reading it makes the shop
-    /// check for the payment.
+    /// The open page on which to pay the order or its balance, if there is one. Reading it makes the shop check for the
+    /// payment.
     #[graphql(complexity = 5)]
     async fn payment_url(&self, ctx: &Context<'_>) -> Option<String> {
-        self.0.payment_due_at.filter(|_| self.0.bank_transfer.is_none())?;
+        if !self.has_balance() {
+            self.0.payment_due_at.filter(|_| self.0.bank_transfer.is_none())?;
+        }
         let scope = Scope::of(ctx);
         let caller = or_null(ctx, Caller::of_service("gateway", &scope.keys))?;
-        found(ctx, scope.clients.payments.check_payment(&caller, self.0.id).await)?.payment_url
+        found(ctx, scope.clients.payments.check_payment(&caller, self.0.id).await)?;
+        open_page(&or_null(ctx, self.read_payments(scope).await)?)
+    }
+
+    /// The order's payments with their refunds; null if the payments service is unavailable.
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn payments(&self, ctx: &Context<'_>) -> Option<Vec<Payment>> {
+        or_null(ctx, self.read_payments(Scope::of(ctx)).await).map(Payment::list)
     }
 
     /// Public metadata, sorted by key; at first that of the cart. Erased with the address.
@@ -176,9 +207,60 @@ impl LinkedOrder {
         Money(self.0.included_tax)
     }
 
-    /// The amount to pay: subtotal, shipping and added tax.
+    /// The subtotal, shipping and added tax. It includes cancelled and removed units; see `currentTotal`.
     async fn total(&self) -> Money {
         Money(self.0.total)
+    }
+
+    /// The amount that the customer has yet to pay; zero once the order is paid, has failed or is cancelled.
+    async fn balance_due(&self) -> Money {
+        or_zero(self.0.balance_due, self.0.total.currency())
+    }
+
+    /// The total less the pending and succeeded refunds, which include the units that edits removed.
+    async fn current_total(&self) -> Result<Money> {
+        current_total(self.0.total, &self.0.refunds)
+    }
+
+    /// The amount that gift cards pay.
+    async fn gift_card_total(&self) -> Money {
+        or_zero(self.0.gift_card_total, self.0.total.currency())
+    }
+
+    /// The payment method chosen at checkout: card, hosted, paypal, bank_transfer, cash_on_delivery, pay_at_pickup,
+    /// gift_card (if gift cards cover the total), paid (as entered by staff) or none. Later releases may add methods.
+    async fn payment_method(&self) -> &str {
+        &self.0.payment_method
+    }
+
+    /// Whether a delayed payment, such as a SEPA debit, is under way for the checkout or the balance.
+    async fn payment_processing(&self, ctx: &Context<'_>) -> bool {
+        if !self.has_balance() {
+            return self.0.payment_processing;
+        }
+        self.read_payments(Scope::of(ctx)).await.is_ok_and(|payments| payments.iter().any(|payment| payment.processing))
+    }
+
+    /// The order's edits and exchanges, oldest first.
+    async fn edits(&self) -> Vec<OrderEdit> {
+        self.0.edits.iter().cloned().map(Into::into).collect()
+    }
+
+    /// The gift cards that the order bought or got as store credit; null if the payments service is unavailable.
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn gift_cards(&self, ctx: &Context<'_>) -> Option<Vec<GiftCard>> {
+        if !self.0.has_gift_cards {
+            return Some(Vec::new());
+        }
+        let scope = Scope::of(ctx);
+        let caller = or_null(ctx, Caller::of_service("gateway", &scope.keys))?;
+        let cards = or_null(ctx, scope.clients.payments.gift_cards_of_orders(&caller, &[self.0.id]).await)?;
+        Some(
+            cards
+                .into_iter()
+                .map(|card| gift_cards::GiftCard { note: None, transactions: None, ..card }.into())
+                .collect(),
+        )
     }
 
     /// The order's refunds, oldest first. One of a plain amount may be missing while it is pending.

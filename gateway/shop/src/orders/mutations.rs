@@ -12,14 +12,18 @@ use crate::orders::order::Order;
 use crate::scope::Scope;
 
 /// Input for `checkout`.
-#[derive(Debug, InputObject)]
+#[derive(InputObject)]
 pub struct CheckoutInput {
     /// The id of the cart to check out.
     cart_id: ID,
-    /// The payment method: hosted, bank_transfer, none (for a total of 0.00), or a card token such as pm_card_visa. If
-    /// the shop does not accept it, the userError is PAYMENT_METHOD_UNAVAILABLE. A shopper who already has
-    /// `Shop.maxOpenOrders` unpaid hosted and bank transfer orders gets TOO_MANY_OPEN_ORDERS for another.
+    /// The payment method: hosted, paypal, bank_transfer, cash_on_delivery, pay_at_pickup, none (if nothing is left to
+    /// pay), or a card token such as pm_card_visa. If the shop does not accept it, the userError is
+    /// PAYMENT_METHOD_UNAVAILABLE. A shopper who already has `Shop.maxOpenOrders` orders that await payment gets
+    /// TOO_MANY_OPEN_ORDERS for another.
     payment_method: String,
+    /// The codes of up to 5 gift cards, which pay first. If they cover the total, `paymentMethod` is not used.
+    #[graphql(secret)]
+    gift_card_codes: Option<Vec<String>>,
     /// The shipping address.
     shipping_address: Address,
     /// The billing address, if it differs from the shipping address.
@@ -121,6 +125,7 @@ impl OrderMutations {
                 language: scope.language(input.language)?,
                 terms_version: input.terms_version.map(|id| id_of(&id, "terms_version")).transpose()?,
                 note: input.note,
+                gift_card_codes: input.gift_card_codes.unwrap_or_default(),
                 newsletter_consent: input.newsletter_consent.unwrap_or_default(),
                 shipping_method_id: input.shipping_method_id.map(|id| id_of(&id, "shipping_method_id")).transpose()?,
             };

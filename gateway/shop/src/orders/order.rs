@@ -10,17 +10,19 @@ use service::{Caller, Error, Page, PageQuery, Permission};
 
 use crate::accounts::permissions::is_own_or;
 use crate::accounts::user::User;
+use crate::after_sale::edits::OrderEdit;
 use crate::after_sale::fulfillments::{Fulfillment, FulfillmentStatus};
-use crate::after_sale::refunds::OrderRefund;
+use crate::after_sale::refunds::{OrderRefund, current_total};
 use crate::after_sale::returns::Return;
 use crate::books::invoices::Invoice;
 use crate::catalogue::types::Product;
 use crate::checkout::address::Address;
+use crate::gift_cards::types::GiftCard;
 use crate::integrations::metadata;
 use crate::integrations::metadata::MetadataItem;
 use crate::orders::by_address;
 use crate::orders::notes::OrderNote;
-use crate::orders::payments::Payment;
+use crate::orders::payments::{Payment, open_page};
 use crate::orders::summaries::{CustomerSummary, OrderPaymentStatus, OrderView};
 use crate::orders::waiting::{BankTransferInstructions, PaymentMethodKind};
 use crate::pricing::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
@@ -38,7 +40,7 @@ pub enum OrderStatus {
     InventoryReserved,
     /// Paid. A transient status that becomes CONFIRMED immediately.
     PaymentProcessed,
-    /// Paid and confirmed; ready to ship.
+    /// Ready to ship. It is paid unless it has a `balanceDue`.
     Confirmed,
     /// Shipped to the customer.
     Shipped,
@@ -66,10 +68,14 @@ impl Order {
         or_null(ctx, Scope::of(ctx).loaders.summary(&self.caller, self.order.id).await).flatten()
     }
 
-    /// Whether the order is not paid yet, so that it has no parcels, refunds, returns or invoices to load.
+    /// Whether the order is not confirmed yet, so that it has no parcels, refunds, returns or invoices to load.
     fn is_in_checkout(&self) -> bool {
         use events::OrderStatus::{CartValidated, InventoryReserved, Pending};
         matches!(self.order.status, Pending | CartValidated | InventoryReserved)
+    }
+
+    fn has_balance(&self) -> bool {
+        !self.is_in_checkout() && !self.order.amount_due().is_zero()
     }
 
     /// Wraps an order for a caller who is authorised to see it.
@@ -111,7 +117,7 @@ impl Order {
         self.order.status.into()
     }
 
-    /// Whether the test provider or a Stripe test key handled the payment, so that no money moved.
+    /// Whether the test provider, a Stripe test key or PayPal's sandbox handled the payment, so that no money moved.
     async fn test(&self) -> bool {
         self.order.test
     }
@@ -139,18 +145,20 @@ impl Order {
         or_null(ctx, notes).map(|notes| notes.into_iter().map(OrderNote::from).collect())
     }
 
-    /// Whether the order is paid or refunded (ORDERS_READ).
+    /// Whether the order is paid or refunded.
     async fn payment_status(&self, ctx: &Context<'_>) -> Option<OrderPaymentStatus> {
         Some(self.summary(ctx).await?.payment_status.into())
     }
 
     /// The tags that staff gave the order, in alphabetical order (ORDERS_READ).
     async fn tags(&self, ctx: &Context<'_>) -> Option<Vec<String>> {
+        or_null(ctx, self.caller.require(Permission::OrdersRead).map(|_| ()))?;
         Some(self.summary(ctx).await?.tags)
     }
 
     /// The record of the order's customer (ORDERS_READ). Null without CUSTOMERS_READ, or once the customer is erased.
     async fn customer_record(&self, ctx: &Context<'_>) -> Option<CustomerSummary> {
+        or_null(ctx, self.caller.require(Permission::OrdersRead).map(|_| ()))?;
         self.summary(ctx).await?.customer.map(Into::into)
     }
 
@@ -236,9 +244,67 @@ impl Order {
         Money(self.order.included_tax.unwrap_or_else(|| events::Money::zero(self.order.total.currency())))
     }
 
-    /// The amount to pay: subtotal, shipping and added tax.
+    /// The subtotal, shipping and added tax. It includes cancelled and removed units; see `currentTotal`.
     async fn total(&self) -> Money {
         Money(self.order.total)
+    }
+
+    /// The amount that the customer has yet to pay; zero once the order is paid, has failed or is cancelled.
+    async fn balance_due(&self) -> Money {
+        Money(self.order.amount_due())
+    }
+
+    /// The total less the pending and succeeded refunds, which include the units that edits removed.
+    async fn current_total(&self, ctx: &Context<'_>) -> Result<Money> {
+        if self.is_in_checkout() {
+            return Ok(Money(self.order.total));
+        }
+        let refunds = Scope::of(ctx).loaders.refunds(&self.caller, self.order.id).await.map_err(fault)?;
+        current_total(self.order.total, &refunds)
+    }
+
+    /// The amount that gift cards pay.
+    async fn gift_card_total(&self) -> Money {
+        or_zero(self.order.gift_card_total, self.order.total.currency())
+    }
+
+    /// The payment method chosen at checkout: card, hosted, paypal, bank_transfer, cash_on_delivery, pay_at_pickup,
+    /// gift_card (if gift cards cover the total), paid (as entered by staff) or none. Later releases may add methods.
+    async fn payment_method(&self) -> &str {
+        self.order.payment_method_name()
+    }
+
+    /// Whether a delayed payment, such as a SEPA debit, is under way for the checkout or the balance.
+    async fn payment_processing(&self, ctx: &Context<'_>) -> bool {
+        if !self.has_balance() {
+            return self.order.payment_processing;
+        }
+        let payments = Scope::of(ctx).loaders.payments(&self.caller, self.order.id).await;
+        payments.is_ok_and(|payments| payments.iter().any(|payment| payment.processing))
+    }
+
+    /// The order's edits and exchanges, oldest first.
+    async fn edits(&self, ctx: &Context<'_>) -> Result<Vec<OrderEdit>> {
+        if !self.order.edited {
+            return Ok(Vec::new());
+        }
+        let edits = Scope::of(ctx).loaders.edits(&self.caller, self.order.id).await.map_err(fault)?;
+        Ok(edits.into_iter().map(Into::into).collect())
+    }
+
+    /// The gift cards that the order bought or got as store credit; null if the payments service is unavailable.
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn gift_cards(&self, ctx: &Context<'_>) -> Option<Vec<GiftCard>> {
+        if !self.order.has_gift_cards() {
+            return Some(Vec::new());
+        }
+        let cards = or_null(ctx, Scope::of(ctx).loaders.gift_cards(&self.caller, self.order.id).await)?;
+        Some(cards.into_iter().map(Into::into).collect())
+    }
+
+    /// Whether `editOrder` can add and remove units. A return can be exchanged later, too.
+    async fn editable(&self) -> bool {
+        self.order.is_editable()
     }
 
     /// The shipping address.
@@ -315,7 +381,7 @@ impl Order {
     async fn payments(&self, ctx: &Context<'_>) -> Result<Option<Vec<Payment>>> {
         let scope = Scope::of(ctx);
         let payments = scope.loaders.payments(&self.caller, self.order.id).await;
-        Ok(or_null(ctx, payments).map(|payments| payments.into_iter().map(Payment).collect()))
+        Ok(or_null(ctx, payments).map(Payment::list))
     }
 
     /// The order's refunds, oldest first. One of a plain amount may be missing while it is pending.
@@ -347,15 +413,15 @@ impl Order {
         Ok(found.and_then(|found| found.returnable_until).map(DateTime))
     }
 
-    /// The URL of the page on which the shopper pays, while a hosted payment is open. It appears shortly after the stock
+    /// The URL of the open page on which the shopper pays the order or its balance. It appears shortly after the stock
     /// is reserved, without a change of status. The test provider's URL is relative to the gateway.
     #[graphql(complexity = 5)]
     async fn payment_url(&self, ctx: &Context<'_>) -> Option<String> {
-        if self.order.status != events::OrderStatus::InventoryReserved {
+        if self.order.status != events::OrderStatus::InventoryReserved && !self.has_balance() {
             return None;
         }
         let payments = Scope::of(ctx).loaders.payments(&self.caller, self.order.id).await;
-        or_null(ctx, payments)?.into_iter().find_map(|payment| payment.payment_url)
+        open_page(&or_null(ctx, payments)?)
     }
 
     /// When the order was placed.
@@ -438,6 +504,16 @@ impl OrderItem<'_> {
         self.0.sku.as_deref()
     }
 
+    /// Whether each unit is a gift card.
+    async fn gift_card(&self) -> bool {
+        self.0.gift_card
+    }
+
+    /// The id of the edit that added the line; null for a line of the checkout.
+    async fn edit_id(&self) -> Option<ID> {
+        self.0.edit_id.map(Into::into)
+    }
+
     /// The number of units.
     async fn quantity(&self) -> u32 {
         self.0.quantity
@@ -453,7 +529,7 @@ impl OrderItem<'_> {
     async fn private_metadata(&self, ctx: &Context<'_>) -> Option<Vec<MetadataItem>> {
         let scope = Scope::of(ctx);
         let lists = or_null(ctx, scope.loaders.private_order_metadata(&scope.caller, self.1).await)?;
-        Some(lists.line(self.0.product_id).map(metadata::items).unwrap_or_default())
+        Some(lists.line(self.0.line_key()).map(metadata::items).unwrap_or_default())
     }
 
     /// The number of units in fulfilments that are not cancelled.
@@ -603,6 +679,10 @@ impl OrderQueries {
         #[graphql(desc = "Only orders placed before this time.")] to: Option<DateTime>,
         #[graphql(desc = "Only orders that wait for a hosted payment or a bank transfer; if false, only the others.")]
         awaiting_payment: Option<bool>,
+        #[graphql(
+            desc = "Only confirmed orders with a balance due, shipped or not; if false, the others (ORDERS_READ)."
+        )]
+        balance_due: Option<bool>,
         #[graphql(desc = "Only test orders; if false, only the others.")] test: Option<bool>,
         #[graphql(desc = "If true, only the caller's own orders, even with ORDERS_READ.")] own: Option<bool>,
         #[graphql(desc = "Only the orders of this list (ORDERS_READ).")] view: Option<OrderView>,
@@ -623,6 +703,7 @@ impl OrderQueries {
             status: status.map(Into::into),
             awaiting_payment,
             test,
+            balance_due,
             user_id,
             tag,
             view: view.map(Into::into),

@@ -1,6 +1,7 @@
 //! GraphQL types for payments and refunds.
 
 use async_graphql::{Enum, ID, Object, SimpleObject};
+use events::payment_method;
 use gateway_core::scalars::{DateTime, Money};
 
 /// The status of a payment.
@@ -78,11 +79,35 @@ pub struct Dispute {
     created_at: DateTime,
 }
 
-/// The payment of an order.
+/// A payment of an order.
 #[derive(Debug, Clone)]
 pub struct Payment(pub payments_client::Payment);
 
-/// The payment of an order.
+impl Payment {
+    /// Lists an order's payments, without a checkout payment that had nothing left to pay or balance
+    /// pages that closed unused.
+    pub fn list(all: Vec<payments_client::Payment>) -> Vec<Payment> {
+        let has_several = all.len() > 1;
+        let is_shown = |(at, payment): &(usize, payments_client::Payment)| {
+            let has_failed = payment.status == payments_client::PaymentStatus::Failed;
+            let is_unused =
+                has_failed && payment_method::has_page(&payment.payment_method) && payment.refunds.is_empty();
+            if *at == 0 { !has_several || !payment.amount.is_zero() } else { !is_unused }
+        };
+        all.into_iter()
+            .enumerate()
+            .filter(|it| is_shown(it) && it.1.failure_code.as_deref() != Some("NOTHING_DUE"))
+            .map(|(_, payment)| Payment(payment))
+            .collect()
+    }
+}
+
+/// Returns the URL of the newest open page among an order's payments.
+pub(crate) fn open_page(payments: &[payments_client::Payment]) -> Option<String> {
+    payments.iter().rev().filter(|payment| !payment.processing).find_map(|payment| payment.payment_url.clone())
+}
+
+/// A payment of an order.
 #[Object]
 impl Payment {
     /// The payment's id.
@@ -95,7 +120,7 @@ impl Payment {
         self.0.order_id.to_string().into()
     }
 
-    /// The number of the payment's order; only set for hosted payments and bank transfers.
+    /// The number of the payment's order; null for a card token.
     async fn order_number(&self) -> Option<&str> {
         self.0.order_number.as_deref()
     }
@@ -120,17 +145,33 @@ impl Payment {
         Money(self.0.refunded)
     }
 
-    /// The payment method, e.g. pm_card_visa.
+    /// The payment method, e.g. hosted, paypal, gift_card or pm_card_visa.
     async fn method(&self) -> &str {
         &self.0.payment_method
     }
 
-    /// Whether this is a bank transfer. `refundPayment` then only records a refund that staff made by hand.
+    /// The provider's name, e.g. stripe, paypal, gift_card or manual.
+    async fn provider(&self) -> &str {
+        &self.0.provider
+    }
+
+    /// What the shopper used: the provider's name for the method, e.g. sepa_debit, or the last four characters of a gift
+    /// card's code.
+    async fn method_used(&self) -> Option<&str> {
+        self.0.method_used.as_deref()
+    }
+
+    /// Whether the result of a delayed method, such as a SEPA debit, is awaited.
+    async fn processing(&self) -> bool {
+        self.0.processing
+    }
+
+    /// Whether this is a bank transfer or cash. `refundPayment` then only records a refund that staff made by hand.
     async fn manual(&self) -> bool {
         self.0.is_manual()
     }
 
-    /// The amount of a bank transfer that staff must send back by hand: its PENDING refunds, or all that is not refunded
+    /// The amount that staff must send back by hand: its PENDING refunds, or all that is not refunded
     /// once its order was cancelled or has expired.
     async fn refund_due(&self) -> Option<Money> {
         self.0.refund_due.map(Money)
@@ -209,6 +250,16 @@ impl Refund<'_> {
     /// Whether an admin recorded this refund as made outside the shop. `takeBackRefund` can reverse such a refund.
     async fn returned_elsewhere(&self) -> bool {
         self.0.returned_elsewhere
+    }
+
+    /// Whether it returns money that arrived beyond the order's total.
+    async fn overpayment(&self) -> bool {
+        self.0.overpayment
+    }
+
+    /// Whether the amount went to a new gift card.
+    async fn store_credit(&self) -> bool {
+        self.0.store_credit
     }
 
     /// Where the refund started.

@@ -73,7 +73,15 @@ impl Subscriber {
             }
             match self.changes.next().await {
                 None => return Some(Err(Error::unavailable("live order updates have stopped"))),
-                Some(Change::Moved(moved)) if self.view.can_follow(&moved) => self.view.moved(&moved),
+                Some(Change::Moved(moved)) if self.view.can_follow(&moved) => {
+                    if self.view.lacks_balance(&moved) {
+                        match read(&self.scope.clients, &self.scope.caller, self.id).await {
+                            Ok(order) => self.view.order.balance_due = order.balance_due,
+                            Err(error) => return Some(Err(error)),
+                        }
+                    }
+                    self.view.moved(&moved);
+                }
                 Some(Change::Moved(_) | Change::Unknown) => {
                     match read(&self.scope.clients, &self.scope.caller, self.id).await {
                         Ok(order) => self.view.read(order),

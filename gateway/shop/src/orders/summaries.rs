@@ -9,9 +9,9 @@ use orders_client::summaries;
 pub enum OrderView {
     /// All orders except failed checkouts.
     All,
-    /// Paid orders with units left to ship.
+    /// Confirmed orders with units left to ship.
     ToShip,
-    /// Orders that wait for the customer to pay.
+    /// Orders that wait for the customer to pay, or have a balance due.
     Unpaid,
     /// Orders with a return.
     Returns,
@@ -27,6 +27,10 @@ pub enum OrderView {
 pub enum OrderPaymentStatus {
     /// The payment has not arrived yet.
     Pending,
+    /// Confirmed, and no money has arrived yet.
+    Unpaid,
+    /// Some money has arrived, and a balance is due.
+    PartiallyPaid,
     /// Paid in full.
     Paid,
     /// A refund has yet to be sent.

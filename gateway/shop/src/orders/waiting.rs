@@ -9,11 +9,11 @@ use gateway_core::scalars::{DateTime, Money};
 pub enum PaymentMethodKind {
     /// A card token such as pm_card_visa, charged at once.
     Card,
-    /// The payment provider's hosted page.
+    /// The payment provider's hosted page, or PayPal's.
     Hosted,
-    /// A bank transfer.
+    /// A bank transfer, cash on delivery or payment at pickup.
     BankTransfer,
-    /// No payment details, for a total of 0.00.
+    /// No payment details, for a total of 0.00 or one that gift cards cover.
     None,
 }
 

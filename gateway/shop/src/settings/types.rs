@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
-use async_graphql::{Context, Enum, ID, Object};
+use async_graphql::{Context, Enum, ID, Object, SimpleObject};
 use gateway_core::errors::or_null;
+use gateway_core::scalars::Money;
 use service::Permission;
-use shop_settings::{BankTransfer, Home, ReturnSettings, Seller, Shop};
+use shop_settings::{BankTransfer, CashOnDelivery, Home, ReturnSettings, Seller, Shop};
 
 use crate::scope::Scope;
 use crate::storefront::theme::{PasswordPage, Theme};
@@ -94,6 +95,22 @@ impl ShopType {
     /// The settings for payment by bank transfer.
     async fn bank_transfer(&self) -> BankTransferType<'_> {
         BankTransferType(&self.0.bank_transfer)
+    }
+
+    /// The settings for cash on delivery.
+    async fn cash_on_delivery(&self) -> CashOnDeliverySettings {
+        let CashOnDelivery { enabled, country_codes, max_total } = self.0.cash_on_delivery.clone();
+        CashOnDeliverySettings { enabled, country_codes, max_total: max_total.map(Money) }
+    }
+
+    /// Whether shoppers who collect their order can pay then.
+    async fn pay_at_pickup(&self) -> bool {
+        self.0.pay_at_pickup
+    }
+
+    /// Whether Stripe's page offers the methods enabled in Stripe's dashboard, instead of cards only.
+    async fn stripe_dashboard_methods(&self) -> bool {
+        self.0.stripe_dashboard_methods
     }
 
     /// Whether the storefront offers the withdrawal form.
@@ -234,6 +251,17 @@ impl HomeType<'_> {
     async fn featured_product_ids(&self) -> Vec<ID> {
         self.0.featured_product_ids.iter().map(ID::from).collect()
     }
+}
+
+/// The settings for cash on delivery.
+#[derive(SimpleObject)]
+pub struct CashOnDeliverySettings {
+    /// Whether checkout offers cash on delivery.
+    enabled: bool,
+    /// The ISO 3166-1 alpha-2 codes of the countries where it is offered; empty for all.
+    country_codes: Vec<String>,
+    /// The highest order total, before gift cards; null for no limit. It excludes orders in other currencies.
+    max_total: Option<Money>,
 }
 
 /// The settings for payment by bank transfer.

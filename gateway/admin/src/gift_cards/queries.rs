@@ -1,0 +1,87 @@
+//! The list of gift cards, and their report.
+
+use async_graphql::{Context, ID, Object, Result, SimpleObject};
+use gateway_core::connections::{Connection, PageArguments, cost};
+use gateway_core::errors::{fault, found};
+use gateway_core::scalars::{Date, Money};
+use gateway_shop::gift_cards::types::GiftCard;
+use gateway_shop::scope::Scope;
+use payments_client::gift_cards::{self, GiftCardFilter, GiftCardPeriod, GiftCardsApi};
+
+/// The movements of all gift cards of one currency in a period. No amount is negative.
+#[derive(SimpleObject)]
+pub struct GiftCardTotals {
+    /// The sum of all balances at the start.
+    opening: Money,
+    /// The value of the cards that customers bought.
+    sold: Money,
+    /// The value of the cards that staff created.
+    given: Money,
+    /// The value of the cards that paid refunds.
+    store_credit: Money,
+    /// The amount that cards paid for orders.
+    spent: Money,
+    /// The amount that went back to the cards that had paid.
+    refunded: Money,
+    /// The amount taken off cards whose purchase was refunded.
+    withdrawn: Money,
+    /// The sum of all balances at the end, including disabled cards.
+    outstanding: Money,
+}
+
+impl From<gift_cards::GiftCardTotals> for GiftCardTotals {
+    fn from(totals: gift_cards::GiftCardTotals) -> Self {
+        GiftCardTotals {
+            opening: Money(totals.opening),
+            sold: Money(totals.sold),
+            given: Money(totals.given),
+            store_credit: Money(totals.store_credit),
+            spent: Money(totals.spent),
+            refunded: Money(totals.refunded),
+            withdrawn: Money(totals.withdrawn),
+            outstanding: Money(totals.outstanding),
+        }
+    }
+}
+
+/// Gift card queries.
+#[derive(Default)]
+pub struct GiftCardQueries;
+
+#[Object]
+impl GiftCardQueries {
+    /// A gift card by id; null if there is none (REFUNDS_READ).
+    #[graphql(complexity = "10 + child_complexity")]
+    async fn gift_card(&self, ctx: &Context<'_>, #[graphql(desc = "The gift card's id.")] id: ID) -> Option<GiftCard> {
+        let scope = Scope::of(ctx);
+        found(ctx, scope.clients.payments.gift_card(&scope.caller, id.parse().ok()?).await).map(Into::into)
+    }
+
+    /// The gift cards, newest first (REFUNDS_READ).
+    #[graphql(complexity = "cost(first, child_complexity)")]
+    async fn gift_cards(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
+        #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
+        #[graphql(desc = "The last four characters of a code, or a part of a note.")] search: Option<String>,
+    ) -> Result<Connection<GiftCard>> {
+        let scope = Scope::of(ctx);
+        let page = PageArguments::new(ctx, first, after).map_err(fault)?;
+        let cards = scope.clients.payments.gift_cards(&scope.caller, GiftCardFilter { search }, page.query()).await;
+        Ok(page.connection(cards.map_err(fault)?, GiftCard::from))
+    }
+
+    /// The movements and the outstanding balance of all gift cards, for each currency (ORDERS_READ or REFUNDS_READ).
+    #[graphql(complexity = "1000 + child_complexity")]
+    async fn gift_card_report(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The first day, in the shop's time zone.")] from: Date,
+        #[graphql(desc = "The last day, inclusive.")] to: Date,
+    ) -> Result<Vec<GiftCardTotals>> {
+        let (scope, period) = (Scope::of(ctx), GiftCardPeriod { from: from.0, to: to.0 });
+        let totals = scope.clients.payments.gift_card_report(&scope.caller, period).await.map_err(fault)?;
+        Ok(totals.into_iter().map(Into::into).collect())
+    }
+}

@@ -1,0 +1,4 @@
+//! Gift cards.
+
+pub mod mutations;
+pub mod types;

@@ -1,0 +1,89 @@
+//! A gift card's balance and code. Both are mutations, which keeps codes out of URLs and caches.
+
+use async_graphql::{Context, ID, InputObject, Object, Result};
+use gateway_core::payload;
+use gateway_core::scalars::id_of;
+use orders_client::gift_cards::{OrderGiftCardsApi, RevealGiftCard};
+use payments_client::gift_cards::{CheckGiftCard, GiftCardCode, GiftCardsApi};
+
+use crate::gift_cards::types::GiftCardBalance;
+use crate::scope::Scope;
+
+/// Input for `checkGiftCard`.
+#[derive(InputObject)]
+pub struct CheckGiftCardInput {
+    /// The code. Case, spaces and dashes do not matter.
+    #[graphql(secret)]
+    code: String,
+    /// Idempotency key. This mutation is safe to repeat with or without one.
+    idempotency_key: Option<String>,
+}
+
+/// Input for `revealGiftCard`.
+#[derive(InputObject)]
+pub struct RevealGiftCardInput {
+    /// The order's id.
+    order_id: ID,
+    /// The id of one of the order's `giftCards`.
+    gift_card_id: ID,
+    /// The token of the link in the order's emails, instead of a login.
+    #[graphql(secret)]
+    token: Option<String>,
+    /// Idempotency key. This mutation is safe to repeat with or without one.
+    idempotency_key: Option<String>,
+}
+
+payload! {
+    /// The result of `checkGiftCard`.
+    CheckGiftCardPayload {
+        /// The gift card, which may be empty; null if there are userErrors.
+        gift_card: GiftCardBalance
+    }
+}
+
+payload! {
+    /// The result of `revealGiftCard`.
+    RevealGiftCardPayload {
+        /// The gift card's code; null if there are userErrors.
+        code: String
+    }
+}
+
+/// Shoppers' gift card mutations.
+#[derive(Default)]
+pub struct GiftCardCodeMutations;
+
+#[Object]
+impl GiftCardCodeMutations {
+    /// Returns the balance of the gift card with this code; needs no login. After too many wrong codes in the network,
+    /// the error is TOO_MANY_GIFT_CARD_ATTEMPTS, with the seconds to wait in `extensions.retryAfter`.
+    async fn check_gift_card(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The code.")] input: CheckGiftCardInput,
+    ) -> Result<CheckGiftCardPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let check = async {
+            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
+            scope.clients.payments.check_gift_card(&caller, CheckGiftCard { code: GiftCardCode(input.code) }).await
+        };
+        CheckGiftCardPayload::new(check.await.map(Into::into))
+    }
+
+    /// Returns the code of a gift card that an order bought or got as store credit. The caller is the order's customer,
+    /// or has the token of its link.
+    async fn reveal_gift_card(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The order and the gift card.")] input: RevealGiftCardInput,
+    ) -> Result<RevealGiftCardPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let reveal = async {
+            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
+            let request =
+                RevealGiftCard { gift_card_id: id_of(&input.gift_card_id, "gift_card_id")?, token: input.token };
+            scope.clients.orders.reveal_gift_card(&caller, id_of(&input.order_id, "order_id")?, request).await
+        };
+        RevealGiftCardPayload::new(reveal.await.map(|revealed| revealed.code))
+    }
+}

@@ -1,0 +1,115 @@
+//! GraphQL types for gift cards.
+
+use async_graphql::{Enum, ID, SimpleObject};
+use gateway_core::scalars::{DateTime, Money};
+use payments_client::gift_cards;
+
+/// A gift card, without its code.
+#[derive(SimpleObject)]
+pub struct GiftCard {
+    /// The gift card's id.
+    id: ID,
+    /// The last four characters of its code.
+    last_characters: String,
+    /// Its initial value.
+    amount: Money,
+    /// The amount that is left.
+    balance: Money,
+    /// Whether staff have disabled it, or its purchase was cancelled.
+    disabled: bool,
+    /// Whether it is a test card, which a live shop refuses.
+    test: bool,
+    /// How it was issued.
+    source: GiftCardSource,
+    /// The id of the order that bought it or got it as store credit.
+    order_id: Option<ID>,
+    /// The note for staff; null without REFUNDS_READ.
+    note: Option<String>,
+    /// When it was issued.
+    created_at: DateTime,
+    /// Its latest 100 transactions, oldest first; null without REFUNDS_READ.
+    transactions: Option<Vec<GiftCardTransaction>>,
+}
+
+impl From<gift_cards::GiftCard> for GiftCard {
+    fn from(card: gift_cards::GiftCard) -> Self {
+        GiftCard {
+            id: card.id.into(),
+            last_characters: card.last_characters,
+            amount: Money(card.amount),
+            balance: Money(card.balance),
+            disabled: card.disabled,
+            test: card.test,
+            source: card.source.into(),
+            order_id: card.order_id.map(Into::into),
+            note: card.note,
+            created_at: DateTime(card.created_at),
+            transactions: card.transactions.map(|all| all.into_iter().map(Into::into).collect()),
+        }
+    }
+}
+
+/// How a gift card was issued.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "gift_cards::GiftCardSource")]
+enum GiftCardSource {
+    /// Staff created it.
+    Staff,
+    /// A customer bought it.
+    Sold,
+    /// It pays a refund.
+    StoreCredit,
+}
+
+/// A change of a gift card's balance.
+#[derive(SimpleObject)]
+struct GiftCardTransaction {
+    /// Why the balance changed.
+    kind: GiftCardTransactionKind,
+    /// The change; negative if the balance fell.
+    amount: Money,
+    /// The id of the order that caused it.
+    order_id: Option<ID>,
+    /// When it happened.
+    created_at: DateTime,
+}
+
+impl From<gift_cards::GiftCardTransaction> for GiftCardTransaction {
+    fn from(entry: gift_cards::GiftCardTransaction) -> Self {
+        GiftCardTransaction {
+            kind: entry.kind.into(),
+            amount: Money(entry.amount),
+            order_id: entry.order_id.map(Into::into),
+            created_at: DateTime(entry.created_at),
+        }
+    }
+}
+
+/// Why a gift card's balance changed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "gift_cards::GiftCardTransactionKind")]
+enum GiftCardTransactionKind {
+    /// The card was issued.
+    Issued,
+    /// It paid for an order.
+    Spent,
+    /// An order that it paid for was refunded, was cancelled or failed.
+    Refunded,
+    /// Its purchase was refunded.
+    Withdrawn,
+}
+
+/// What the holder of a code can see of its gift card.
+#[derive(SimpleObject)]
+pub struct GiftCardBalance {
+    /// The last four characters of the code.
+    last_characters: String,
+    /// The amount that is left.
+    balance: Money,
+}
+
+impl From<gift_cards::GiftCardBalance> for GiftCardBalance {
+    fn from(card: gift_cards::GiftCardBalance) -> Self {
+        GiftCardBalance { last_characters: card.last_characters, balance: Money(card.balance) }
+    }
+}
