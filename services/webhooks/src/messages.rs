@@ -67,7 +67,7 @@ fn candidates(envelope: &Envelope) -> &'static [EventType] {
     match envelope.event_type.as_str() {
         OrderConfirmed::TYPE => &[EventType::OrderConfirmed],
         OrderUpdated::TYPE | RefundRequested::TYPE => &[EventType::OrderUpdated],
-        OrderEdited::TYPE => &[EventType::OrderEdited, EventType::OrderUpdated],
+        OrderEdited::TYPE => &[EventType::OrderEdited, EventType::OrderUpdated, EventType::InventoryChanged],
         OrderShipped::TYPE => &[EventType::OrderShipped, EventType::OrderUpdated],
         OrderDelivered::TYPE => &[EventType::OrderDelivered, EventType::OrderUpdated],
         OrderCancelled::TYPE => &[EventType::OrderCancelled, EventType::OrderUpdated],
@@ -112,6 +112,15 @@ fn messages_of(kind: EventType, envelope: &Envelope) -> Result<Vec<Message>, Dec
             let id = payment_id.map_or(message.id, |payment| Uuid::new_v5(&message.id, payment.uuid().as_bytes()));
             let refunded = |amount| Message { id, refund: Some(Refund { amount, complete }), ..message };
             return Ok(amount.map(refunded).into_iter().collect());
+        }
+        // The products service publishes no event for the stock that an edit takes.
+        OrderEdited::TYPE if kind == EventType::InventoryChanged => {
+            return Ok(envelope
+                .decode::<OrderEdited>()?
+                .lines
+                .iter()
+                .map(|line| about(line.product_id.uuid()))
+                .collect());
         }
         // Without lines or a refund, the event only repeats the total for the payments service.
         OrderEdited::TYPE => {
@@ -231,7 +240,8 @@ mod tests {
         let edit_id = events::OrderEditId::new();
         let edited = OrderEdited { order_id, edit_id, lines: Vec::new(), added: total, total, refund_id: None };
         assert!(sent(&[envelope(&edited)], DateTime::UNIX_EPOCH).is_empty());
-        let edited = OrderEdited { refund_id: Some(events::RefundId::new()), ..edited };
+        let line = json!({"product_id": ProductId::new(), "name": "Tea", "quantity": 1, "unit_price": total});
+        let edited = OrderEdited { lines: vec![serde_json::from_value(line).unwrap()], ..edited };
         let part = || PaymentRefunded {
             order_id,
             payment_id: Some(events::PaymentId::new()),
@@ -241,7 +251,7 @@ mod tests {
         let batch = [envelope(&edited), envelope(&OrderUpdated { order_id }), envelope(&part()), envelope(&part())];
         assert_eq!(
             sent(&batch, DateTime::UNIX_EPOCH),
-            ["order.edited", "order.refunded", "order.refunded", "order.updated"]
+            ["inventory.changed", "order.edited", "order.refunded", "order.refunded", "order.updated"]
         );
     }
 
