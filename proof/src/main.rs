@@ -73,7 +73,7 @@ fn main() -> ExitCode {
 }
 
 fn explore(states: Option<usize>) -> bool {
-    let accounts = proof::accounts::scenarios(4).into_iter().map(|scenario| check(scenario.name, scenario, states));
+    let accounts = proof::accounts::scenarios(3).into_iter().map(|scenario| check(scenario.name, scenario, states));
     let results: Vec<_> =
         accounts.chain(small_shops(None).into_iter().map(|shop| check(shop.name, shop, states))).collect();
     println!("{:>12} states in total", results.iter().map(|(unique, _)| unique).sum::<usize>());

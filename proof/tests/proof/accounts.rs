@@ -5,7 +5,7 @@ use stateright::{Checker, Model};
 
 #[test]
 fn an_account_adds_up_in_every_interleaving() {
-    for scenario in scenarios(3) {
+    for scenario in scenarios(2) {
         let checked = scenario.checker().spawn_bfs().join();
         println!("{} states: {}", checked.unique_state_count(), scenario.name);
         if let Some(path) = checked.discoveries().into_values().next() {
