@@ -27,14 +27,21 @@ async fn a_bought_gift_card_is_emailed_pays_an_order_and_can_be_sent_again() {
     let card = json!({"name": "Gift card", "sku": "GIFT", "price": eur("25.00"), "stockQuantity": 5,
         "taxClass": "prost-gift-card"});
     let card = admin.mutate("CreateProduct", "product { id }", card).await;
-    guest.checkout(&guest.cart_with(card["product"]["id"].as_str().expect("an id"), 1).await, "pm_card_visa").await;
+    let tea = admin.create_product("Ceylon", "10.00", 9).await;
+    let cart = guest.cart_with(&tea, 1).await;
+    guest.add(Some(&cart), card["product"]["id"].as_str().expect("an id"), 1).await;
+    let purchase = json!({"id": guest.checkout(&cart, "pm_card_visa").await});
     let text = email_with(&mut mail, "Code: ").await;
     assert!(text.contains("Balance: €25.00") && !text.contains("#token="), "{text}");
     let code = text.lines().find_map(|line| line.strip_prefix("Code: ")).expect("a code");
 
-    let cart = json!(guest.cart_with(&admin.create_product("Ceylon", "10.00", 9).await, 1).await);
+    let cart = json!(guest.cart_with(&tea, 1).await);
     let order = guest.mutate("Checkout", "order { id }", checkout_input(&cart, "none", &[&json!(code)])).await;
     email_with(&mut mail, "Paid with gift card: €10.00").await;
+    for (client, expected) in [(&guest, "ORDER_NOT_CANCELLABLE"), (&admin, "GIFT_CARD_SPENT")] {
+        let refusal = client.try_mutate("CancelOrder", "", purchase.clone()).await.expect_err("the card was issued");
+        assert!(refusal.contains(expected), "{refusal}");
+    }
 
     let cards = admin.graphql("{ giftCards(first: 1) { edges { node { id } } } }", json!({})).await;
     let send = json!({"id": cards["giftCards"]["edges"][0]["node"]["id"], "email": "mira@reader.test"});

@@ -69,24 +69,23 @@ fn to_shopper(saga: &Stored, command: &Command, shop: &Shop, is_transfer: bool) 
             Some(cancelled)
         }
         // Only this transition knows the cause. The shared id keeps the failure email from being queued as well.
-        Command::Fail => has_expired_unpaid(saga).then(|| Mail {
-            template: EXPIRED,
-            data: json!({ "order_id": saga.order_id, "by_staff": is_by_staff }),
-            ..email(FAILED)
-        }),
-        // Staff see the failure of an order that they enter at once, unless its payment is declined later.
-        Command::RollBack if is_by_staff => {
-            let is_declined = saga.failure.as_ref().is_some_and(|failure| failure.code == "PAYMENT_DECLINED");
-            is_declined.then(|| Mail { data: json!({ "order_id": saga.order_id, "by_staff": true }), ..email(FAILED) })
+        Command::Fail => {
+            let data = json!({ "order_id": saga.order_id, "by_staff": is_by_staff });
+            match failure_while_waiting(saga)? {
+                "EXPIRED" => Some(Mail { template: EXPIRED, data, ..email(FAILED) }),
+                "PAYMENT_DECLINED" if is_by_staff => Some(Mail { data, ..email(FAILED) }),
+                _ => None,
+            }
         }
-        Command::RollBack => Some(email(FAILED)),
+        // Staff see any other failure at once, and the customer has no cart to return to.
+        Command::RollBack => (!is_by_staff).then(|| email(FAILED)),
         // Each parcel has its own email.
         Command::Place | Command::Ask(_) | Command::Ship | Command::Deliver => None,
     }
 }
 
-fn has_expired_unpaid(saga: &Stored) -> bool {
-    saga.state == State::InventoryReserved
-        && saga.snapshot.waits_for_shopper()
-        && saga.failure.as_ref().is_some_and(|failure| failure.code == "EXPIRED")
+/// Returns the failure code of an order that was waiting for the shopper to pay.
+fn failure_while_waiting(saga: &Stored) -> Option<&str> {
+    let was_waiting = saga.state == State::InventoryReserved && saga.snapshot.waits_for_shopper();
+    saga.failure.as_ref().filter(|_| was_waiting).map(|failure| failure.code.as_str())
 }
