@@ -56,8 +56,9 @@ database::statements! {
             SELECT kind, amount, order_id, created_at FROM gift_card_entries WHERE gift_card_id = wanted.card
             ORDER BY created_at DESC LIMIT 100) AS latest
         ORDER BY created_at";
+    /// An entry without an order comes from a restore, and stands for spending since the backup.
     WITHDRAWN = "SELECT coalesce(-sum(amount), 0) AS withdrawn FROM gift_card_entries
-        WHERE gift_card_id = ANY($1) AND kind = 'withdrawn'";
+        WHERE gift_card_id = ANY($1) AND kind = 'withdrawn' AND order_id IS NOT NULL";
     DEBIT = "SELECT order_id, EXISTS (SELECT FROM gift_card_entries WHERE id = $2) AS has_refund,
             (SELECT -sum(amount) FROM gift_card_entries
              WHERE gift_card_id = debit.gift_card_id AND order_id = debit.order_id) AS refundable
@@ -205,7 +206,7 @@ pub(super) async fn add_transactions(db: &Connection, cards: &mut [GiftCard]) ->
     Ok(())
 }
 
-/// Returns the sum that has been withdrawn from these cards.
+/// Returns the sum that refunds have withdrawn from these cards.
 pub(super) async fn withdrawn(db: &Connection, cards: &[&Card], currency: Currency) -> Result<Money, StoreError> {
     let ids: Vec<GiftCardId> = cards.iter().map(|card| card.shown.id).collect();
     Ok(Money::from_decimal(db.query_one(WITHDRAWN, &[&ids]).await?.get("withdrawn"), currency)?)
