@@ -309,7 +309,13 @@ services:
       STRIPE_SECRET_KEY:
       STRIPE_WEBHOOK_SECRET:
       STRIPE_API_BASE:
-      # Stripe's payment page returns shoppers to this URL.
+      # Set these to offer PayPal.
+      PAYPAL_CLIENT_ID:
+      PAYPAL_CLIENT_SECRET:
+      PAYPAL_MODE:
+      PAYPAL_WEBHOOK_ID:
+      PAYPAL_API_BASE:
+      # Payment pages return shoppers to this URL.
       SHOP_URL:
     networks: [inside, outside]
     depends_on: *needs

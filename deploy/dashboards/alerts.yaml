@@ -102,8 +102,8 @@ groups:
         expr: increase(payments_configuration_errors_total[15m]) > 0
         labels: {severity: page}
         annotations:
-          summary: "Stripe rejects the shop's account or keys"
-          action: "The payments log has the cause (ERROR, `Stripe rejected`)"
+          summary: "Stripe or PayPal rejects the shop's account or keys"
+          action: "The payments log has the cause (ERROR, `Stripe rejected` or `PayPal rejected`)"
       - alert: ProstRefundOpen
         expr: max(refunds_oldest_open_age_seconds) > 86400
         for: 5m

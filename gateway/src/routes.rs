@@ -4,8 +4,8 @@ mod archive;
 pub mod books;
 mod callers;
 mod invoices;
+mod payment_webhooks;
 mod pictures;
-mod stripe_webhook;
 mod test_payments;
 mod uploads;
 
@@ -27,5 +27,6 @@ pub fn router() -> Router<Arc<Gateway>> {
         .route("/imports/{id}/chunks/{number}", put(uploads::upload_chunk))
         .route("/tax-rate-imports", post(uploads::import_file))
         .route("/test-payments/{token}", get(test_payments::show).post(test_payments::submit))
-        .route("/webhooks/stripe", post(stripe_webhook::stripe))
+        .route("/webhooks/paypal", post(payment_webhooks::paypal))
+        .route("/webhooks/stripe", post(payment_webhooks::stripe))
 }

@@ -254,6 +254,7 @@ async fn examine(settings: &Settings) -> Result<Vec<Finding>> {
     findings.extend(redis(settings).await);
     findings.extend(stranded(settings).await);
     findings.extend(stripe(settings).await?);
+    findings.extend(paypal(settings).await?);
     findings.extend(mail(settings).await?);
     for check in wire::check_schemas(settings).await? {
         let what = format!("tables of {}", check.service);
@@ -336,6 +337,19 @@ async fn stripe(settings: &Settings) -> Result<Option<Finding>> {
             "payments",
             unreachable.to_string(),
             "Check STRIPE_SECRET_KEY and that this machine can reach Stripe. Meanwhile orders are accepted and wait for payment",
+        ),
+    }))
+}
+
+/// Checks PayPal, if it is configured.
+async fn paypal(settings: &Settings) -> Result<Option<Finding>> {
+    let Some(config) = settings.paypal()? else { return Ok(None) };
+    Ok(Some(match config.check().await {
+        Ok(()) => Finding::good("paypal", format!("PayPal is reachable, in {}", config.mode())),
+        Err(unreachable) => Finding::bad(
+            "paypal",
+            unreachable.to_string(),
+            "Check PAYPAL_CLIENT_ID, PAYPAL_CLIENT_SECRET, PAYPAL_MODE and that this machine can reach PayPal",
         ),
     }))
 }

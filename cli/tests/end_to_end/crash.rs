@@ -3,6 +3,7 @@
 mod discounts;
 mod hosted;
 mod invoices;
+mod providers;
 mod webhooks;
 
 use std::cell::Cell;

@@ -10,14 +10,14 @@ use crate::support::{Shop, client::http};
 use crate::surface::Log;
 
 const SOON: Duration = Duration::from_secs(60);
-const KEY: &str = "sk_test_of_nobody";
+pub const KEY: &str = "sk_test_of_nobody";
 const WEBHOOK_SECRET: &str = "whsec_of_the_tests";
 
 /// Returns the amount at Stripe in cents: charges less refunds.
-async fn held(stripe: &StripePeer) -> i64 {
+pub async fn held(stripe: &StripePeer) -> i64 {
     let mut sums = [0, 0];
     for (path, sum) in ["payment_intents", "refunds"].iter().zip(&mut sums) {
-        let request = http().get(format!("{}/v1/{path}?limit=100", stripe.url())).bearer_auth(KEY);
+        let request = http().get(format!("{}/v1/{path}?limit=1000", stripe.url())).bearer_auth(KEY);
         let response: Value = request.send().await.expect("ask Stripe").json().await.expect("JSON");
         let done = response["data"].as_array().expect("a list").iter().filter(|object| object["status"] == "succeeded");
         *sum = done.map(|object| object["amount"].as_i64().expect("an amount")).sum();

@@ -15,7 +15,7 @@ from html import escape
 from aiohttp import web
 from localstripe import errors, resources
 from localstripe.errors import UserError
-from localstripe.resources import Event, PaymentIntent, PaymentMethod, Refund, StripeObject
+from localstripe.resources import Charge, Event, PaymentIntent, PaymentMethod, Refund, StripeObject
 from localstripe.webhooks import schedule_webhook
 
 # localstripe would save its state to a file in /tmp that every test shares.
@@ -215,16 +215,35 @@ class Session(StripeObject):
         self.metadata, self.locale = data.get("metadata", {}), data.get("locale")
         self.status, self.payment_status, self.payment_intent = "open", "unpaid", None
         self.managed_payments = {"enabled": managed}
+        self.payment_method_types = data.get("payment_method_types", ["card", "ideal", "sepa_debit"])
         # localstripe asks for no API key below /_config.
         self.url = f"{origin}/_config/pay/{self.id}"
         self._name = prices[0][0]["product_data"]["name"]
         self._intent_metadata = data.get("payment_intent_data", {}).get("metadata")
 
-    def _pay(self):
+    def _pay(self, method="card"):
+        if method not in self.payment_method_types:
+            raise UserError(400, "The page does not offer this method.")
         intent = PaymentIntent(amount=self.amount_total, currency=self.currency, metadata=self._intent_metadata)
-        confirm(intent.id, "pm_card_visa")
-        self.status, self.payment_status, self.payment_intent, self.url = "complete", "paid", intent.id, None
+        self.status, self.payment_intent, self.url = "complete", intent.id, None
+        if method == "sepa_debit":
+            # A new charge is pending, and its intent is processing.
+            intent.latest_charge = Charge(amount=intent.amount, currency=intent.currency, source="pm_card_visa")
+            intent.payment_method, intent.latest_charge.payment_intent = intent.latest_charge.payment_method, intent.id
+        else:
+            confirm(intent.id, "pm_card_visa")
+            self.payment_status = "paid"
+        intent.latest_charge.payment_method_details = {"type": method}
         schedule_webhook(Event("checkout.session.completed", self))
+
+    def _settle(self, outcome):
+        charge = PaymentIntent._api_retrieve(self.payment_intent).latest_charge
+        charge.status = outcome
+        if outcome == "succeeded":
+            self.payment_status = "paid"
+        else:
+            charge.failure_code, charge.failure_message = "insufficient_funds", "The debit was returned."
+        schedule_webhook(Event("checkout.session.async_payment_" + outcome, self))
 
     def _expire(self):
         self.status, self.url = "expired", None
@@ -249,15 +268,17 @@ def expire_session(id):
 async def pay_page(request):
     session = find_session(request.match_info["id"])
     outcome = (await request.post()).get("outcome")
-    if session.status == "open" and outcome == "pay":
-        session._pay()
+    if session.status == "open" and outcome not in (None, "decline"):
+        session._pay("card" if outcome == "pay" else outcome)
     if session.status == "complete":
         raise web.HTTPSeeOther(session.success_url)
     content = "<p>This page has expired.</p>"
     if session.status == "open":
         content = '<p role="alert">Your card was declined.</p>' if outcome == "decline" else ""
         content += """<form method="post"><button name="outcome" value="pay">Pay</button>
-            <button name="outcome" value="decline">Decline</button></form>"""
+            <button name="outcome" value="decline">Decline</button>"""
+        content += "".join(f'<button name="outcome" value="{name}">{name}</button>' for name in session.payment_method_types[1:])
+        content += "</form>"
     page = f"""<!doctype html><html lang="en"><meta name="viewport" content="width=device-width">
         <link rel="icon" href="data:,"><title>Stripe double</title><main><h1>{escape(session._name)}</h1>
         <p>{session.amount_total} {escape(session.currency)}, in minor units</p>{content}
@@ -494,8 +515,13 @@ async def control_disputes(form):
 async def control_pay_session(form):
     session = find_session(form["id"])
     session.amount_total = int(form.get("amount", session.amount_total))
-    session._pay()
+    session._pay(form.get("method", "card"))
     return session
+
+
+@control
+async def control_settle(form):
+    find_session(form["id"])._settle(form["outcome"])
 
 
 @control

@@ -31,6 +31,7 @@ const TYPES: [&str; 3] = ["stripe@20.1.0", "typescript@5.9.3", "@types/node@20.1
 /// - `POST /_config/return_refunds` fails all refunds so far, as when the shopper's bank returns the money.
 /// - `POST /_config/disputes` (`payment_intent`, `status`) opens or updates the payment's dispute, and returns it.
 /// - `POST /_config/pay_session` (`id`, optionally another `amount`) pays a session, even an expired one.
+///   With `method=sepa_debit`, it stays unpaid until `POST /_config/settle` (`id`, `outcome`: `succeeded` or `failed`).
 /// - `POST /_config/age_session` (`id`) lets a session reach its `expires_at`.
 /// - `POST /_config/typescript` returns the shop's requests, their responses and all events so far, for
 ///   [`StripePeer::check_types`].

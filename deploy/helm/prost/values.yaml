@@ -11,6 +11,7 @@ image:
 # An existing Secret whose keys are variables from docs/configuration.md. Each pod gets only the keys that it needs.
 #   Required: JWT_SECRET, DATABASE_URL, and the keys named under database, rabbitmq and redis
 #   Optional: JWT_SECRET_PREVIOUS, SMTP_URL, STRIPE_SECRET_KEY, STRIPE_WEBHOOK_SECRET,
+#             PAYPAL_CLIENT_ID, PAYPAL_CLIENT_SECRET, PAYPAL_MODE, PAYPAL_WEBHOOK_ID,
 #             OTEL_EXPORTER_OTLP_HEADERS, OTEL_EXPORTER_OTLP_TRACES_HEADERS
 secretName: prost
 
@@ -79,7 +80,7 @@ networkPolicy:
   monitoringFrom: []
   # Egress rules for PostgreSQL, RabbitMQ, Redis and a trace collector. If empty, egress is not restricted.
   serverEgress: []
-  # Further egress of users and orders (email), payments (Stripe), products (imported images) and analytics (webhooks).
+  # Further egress of users and orders (email), payments (Stripe, PayPal), products (imported images) and analytics (webhooks).
   internetEgress:
     - to:
         - ipBlock: {cidr: 0.0.0.0/0, except: [10.0.0.0/8, 100.64.0.0/10, 169.254.0.0/16, 172.16.0.0/12, 192.168.0.0/16]}

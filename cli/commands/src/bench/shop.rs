@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::time::Duration;
 
-use payments::StripeConfig;
+use payments::{PayPalConfig, StripeConfig};
 use servers::{PostgresServer, Progress};
 use service::Env;
 use tokio::process::Command;
@@ -197,8 +197,8 @@ async fn prost(
     let program =
         program.map_or_else(std::env::current_exe, std::path::absolute).map_err(Error::system("finding prost"))?;
     let mut command = Command::new(program);
-    // Load must never reach a real Stripe account or mail server.
-    for variable in StripeConfig::VARIABLES {
+    // Load must never reach a real payment provider or mail server.
+    for variable in StripeConfig::VARIABLES.into_iter().chain(PayPalConfig::VARIABLES) {
         command.env_remove(variable);
     }
     match mail_server {

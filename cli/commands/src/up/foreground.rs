@@ -189,6 +189,9 @@ async fn prepare(plan: &Plan, private: &[Arc<dyn Server>], progress: &Progress) 
     if let Some(stripe) = settings.stripe()? {
         progress.step(format!("payments go to Stripe in {}", stripe.mode));
     }
+    if let Some(paypal) = settings.paypal()? {
+        progress.step(format!("PayPal is offered in {}", paypal.mode()));
+    }
     progress.step("migrating the databases");
     let applied = wire::migrate_up(&settings, None).await?;
     if !applied.is_empty() {

@@ -13,7 +13,7 @@ use std::time::Duration;
 use database::{Login, PoolLimits, TlsOptions};
 use mail::MailConfig;
 use messaging::{Declares, RabbitConfig};
-use payments::StripeConfig;
+use payments::{PayPalConfig, StripeConfig};
 use service::server::AppConfig;
 use service::telemetry::LogFormat;
 use service::{ConfigError, Env, Revocations, TokenKeys};
@@ -85,7 +85,8 @@ impl Settings {
     }
 
     fn check_urls(&self) -> Result<(), Error> {
-        let shared = ["AMQP_URL", "REDIS_URL", "SMTP_URL", "SHOP_URL", "STRIPE_API_BASE"].map(str::to_owned);
+        let shared =
+            ["AMQP_URL", "REDIS_URL", "SMTP_URL", "SHOP_URL", "STRIPE_API_BASE", "PAYPAL_API_BASE"].map(str::to_owned);
         let own =
             ServiceName::ALL.into_iter().flat_map(|service| ["URL", "AMQP_URL"].map(|name| variable(service, name)));
         for name in shared.into_iter().chain(own) {
@@ -275,6 +276,11 @@ impl Settings {
             Some(url) => url,
             None => format!("http://{}:{}", self.host(), self.port(service)?),
         })
+    }
+
+    /// Returns the PayPal configuration, or `None` if PayPal is not offered.
+    pub fn paypal(&self) -> Result<Option<PayPalConfig>, Error> {
+        Ok(PayPalConfig::from_env(&self.env)?)
     }
 
     /// Returns the Stripe configuration, or `None` if the built-in test provider takes payments.

@@ -8,7 +8,7 @@ products: {port: 8081, calls: [users, cart], internet: true, consumer: true}
 cart: {port: 8082, calls: [users, products], consumer: true}
 users: {port: 8083, calls: [cart], internet: true, secrets: [SMTP_URL]}
 orders: {port: 8084, calls: [users, products, cart, payments], internet: true, consumer: true, secrets: [SMTP_URL]}
-payments: {port: 8085, calls: [users, cart], internet: true, consumer: true, secrets: [STRIPE_SECRET_KEY, STRIPE_WEBHOOK_SECRET]}
+payments: {port: 8085, calls: [users, cart], internet: true, consumer: true, secrets: [STRIPE_SECRET_KEY, STRIPE_WEBHOOK_SECRET, PAYPAL_CLIENT_ID, PAYPAL_CLIENT_SECRET, PAYPAL_MODE, PAYPAL_WEBHOOK_ID]}
 analytics: {port: 8086, calls: [users, products, cart, orders], internet: true, consumer: true}
 {{- end }}
 
@@ -68,7 +68,7 @@ labels:
   {{- $_ := set $plain (printf "%s_URL" (upper .)) (printf "http://%s-%s:%v" (include "prost.name" $root) . (get $services .).port) }}
 {{- end }}
 {{- range $key, $value := $values.settings }}
-  {{- if regexMatch "SECRET|(DATABASE|AMQP|REDIS|SMTP)_URL$|^OTEL_.*_HEADERS$" $key }}
+  {{- if regexMatch "SECRET|^PAYPAL_(CLIENT_ID|MODE|WEBHOOK_ID)$|(DATABASE|AMQP|REDIS|SMTP)_URL$|^OTEL_.*_HEADERS$" $key }}
     {{- fail (printf "settings.%s is a secret: put it in the Secret %s" $key $values.secretName) }}
   {{- else if regexMatch "^HOST$|(^|_)PORT$|^(USERS|PRODUCTS|CART|ORDERS|PAYMENTS|ANALYTICS)_URL$" $key }}
     {{- fail (printf "settings.%s is set by the chart: remove it" $key) }}

@@ -25,19 +25,18 @@ use database::Database;
 use events::payment_method::HOSTED;
 use events::{Currency, PaymentId};
 pub use movements::{Movement, MovementKind};
+use payments_client::hosted::{ProviderStatus, StripeStatus};
+pub(crate) use repository::ALL;
 use repository::Entry;
-pub(crate) use repository::{ALL, make_due};
-pub(crate) use responses::unavailable;
 use responses::{Intent, Next};
-use service::ConfigError;
+use service::{ConfigError, Error, Token};
 pub use settings::{StripeConfig, StripeMode};
-pub(crate) use webhook::verify_now;
 pub use webhook::{Untrusted, verify as verify_stripe_signature};
 
 use crate::gauges::misconfigurations;
 use crate::provider::{
     Activity, Charge, ChargeOutcome, PageRequest, PaymentProvider, Reversal, ReversalOutcome, UnknownOutcome,
-    WebhookSubject,
+    WebhookSubject, webhooks_not_configured,
 };
 
 /// Name stored in the `provider` column.
@@ -59,6 +58,7 @@ enum Begun {
 pub struct Stripe {
     api: Api,
     mode: StripeMode,
+    webhook_secret: Option<Token>,
     database: Database,
 }
 
@@ -67,7 +67,12 @@ impl Stripe {
     ///
     /// Errors: no HTTP client can be built for `STRIPE_API_BASE`.
     pub fn new(config: &StripeConfig, database: Database) -> Result<Stripe, ConfigError> {
-        Ok(Stripe { api: Api::new(config)?, mode: config.mode, database })
+        Ok(Stripe {
+            api: Api::new(config)?,
+            mode: config.mode,
+            webhook_secret: config.webhook_secret.clone(),
+            database,
+        })
     }
 
     /// Returns the charge's intent, creating it if necessary.
@@ -193,7 +198,7 @@ impl PaymentProvider for Stripe {
         match next {
             Next::Say(outcome) => Ok(outcome),
             // After a crash, an intent cancelled as not paid would read as a declined card.
-            Next::Decline(outcome) if outcome == responses::unavailable() => {
+            Next::Decline(outcome) if outcome == ChargeOutcome::unavailable() => {
                 self.cancel(&intent.id, responses::NOT_WANTED, outcome).await
             }
             Next::Decline(outcome) => self.cancel(&intent.id, responses::NOT_PAID, outcome).await,
@@ -228,6 +233,17 @@ impl PaymentProvider for Stripe {
         self.subject_of(event).await
     }
 
+    async fn verify_webhook(&self, signature: &str, event: &[u8]) -> Result<(), Error> {
+        let secret = self.webhook_secret.as_ref().ok_or_else(|| webhooks_not_configured(NAME))?;
+        webhook::verify_now(secret, signature, event)
+            .map_err(|untrusted| Error::bad_request("invalid_signature", untrusted.to_string()))
+    }
+
+    fn describe(&self, status: &mut ProviderStatus) {
+        status.stripe =
+            Some(StripeStatus { live_key: self.moves_real_money(), webhook_secret: self.webhook_secret.is_some() });
+    }
+
     fn moves_real_money(&self) -> bool {
         self.mode == StripeMode::Live
     }
@@ -239,7 +255,7 @@ impl PaymentProvider for Stripe {
 
 /// Logs the cause of a payment that failed because of the shop's configuration.
 fn log_if_unavailable(outcome: &ChargeOutcome, fault: &Fault) {
-    if *outcome == responses::unavailable() {
+    if *outcome == ChargeOutcome::unavailable() {
         log_misconfiguration(responses::rejection(fault));
     }
 }

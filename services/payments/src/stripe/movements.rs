@@ -8,7 +8,7 @@ use super::api::{Api, Reply};
 use super::{StripeConfig, amount, responses};
 use crate::provider::UnknownOutcome;
 
-/// A payment that succeeded, or a refund that has not failed.
+/// A payment that succeeded or is under way, or a refund that has not failed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Movement {
     /// Payment or refund.
@@ -57,7 +57,7 @@ struct Listed {
 impl Listed {
     fn into_movement(self, kind: MovementKind) -> Option<Movement> {
         let intent = match (kind, self.status.as_deref()) {
-            (MovementKind::Payment, Some("succeeded")) => self.id.clone(),
+            (MovementKind::Payment, Some("succeeded" | "processing")) => self.id.clone(),
             (MovementKind::Payment, _) | (MovementKind::Refund, Some("failed" | "canceled")) => return None,
             (MovementKind::Refund, _) => self.payment_intent?,
         };

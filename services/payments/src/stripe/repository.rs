@@ -4,7 +4,7 @@ use chrono::{DateTime, Utc};
 use database::{Database, Error};
 use events::PaymentId;
 
-use crate::provider::WebhookSubject;
+use crate::provider::PageRequest;
 
 database::statements! {
     INTENT = "SELECT intent_id FROM stripe_intents WHERE payment_id = $1";
@@ -15,13 +15,13 @@ database::statements! {
     SESSION = "SELECT session_id FROM stripe_sessions WHERE payment_id = $1";
     /// Stripe accepts an expiry 30 minutes to 24 hours ahead. It is later than the order's deadline, at which the
     /// session is expired by request. The stored value is kept for as long as Stripe accepts it.
-    SESSION_EXPIRY = "INSERT INTO stripe_sessions AS known (payment_id, expires_at)
-         VALUES ($1, least(greatest($2::timestamptz + interval '5 minutes', now() + interval '40 minutes'),
+    SESSION_TERMS = "INSERT INTO stripe_sessions AS known (payment_id, all_methods, expires_at)
+         VALUES ($1, $3, least(greatest($2::timestamptz + interval '5 minutes', now() + interval '40 minutes'),
                            now() + interval '23 hours 50 minutes'))
          ON CONFLICT (payment_id) DO UPDATE
          SET expires_at = CASE WHEN known.session_id IS NULL AND known.expires_at < now() + interval '35 minutes'
              THEN excluded.expires_at ELSE known.expires_at END
-         RETURNING expires_at";
+         RETURNING expires_at, all_methods";
     /// The first writer wins; later ones get its session.
     ENTER_SESSION = "UPDATE stripe_sessions SET session_id = coalesce(session_id, $2) WHERE payment_id = $1
          RETURNING session_id";
@@ -33,12 +33,6 @@ database::statements! {
     /// Scans payments one by one, newest first.
     LAST_PAID = "SELECT intent_id FROM stripe_intents
          WHERE (SELECT captured > 0 FROM payments WHERE id = payment_id) ORDER BY payment_id DESC LIMIT 1";
-    /// Skips leased payments: the call in progress will get the current status.
-    PAYMENT_IS_DUE = "UPDATE payments SET next_attempt_at = now()
-         WHERE id = $1 AND provider = $2 AND status IN ('pending', 'authorized') AND lease IS NULL";
-    REFUND_IS_DUE = "UPDATE refunds SET next_attempt_at = now() FROM payments
-         WHERE refunds.id = $1 AND payments.id = refunds.payment_id AND payments.provider = $2
-           AND refunds.status = 'pending' AND refunds.origin = 'shop' AND refunds.lease IS NULL";
 }
 
 /// A payment's entry in `stripe_intents`.
@@ -78,13 +72,18 @@ pub(super) async fn find_session(database: &Database, payment: PaymentId) -> Res
     Ok(row.and_then(|row| row.get("session_id")))
 }
 
-/// Stores and returns the `expires_at` for a payment's new Checkout Session.
-pub(super) async fn session_expiry(
+/// Stores and returns the `expires_at` and `all_methods` for a payment's new Checkout Session.
+pub(super) async fn session_terms(
     database: &Database,
     payment: PaymentId,
-    due_at: DateTime<Utc>,
-) -> Result<DateTime<Utc>, Error> {
-    Ok(database.write_autocommit().await?.query_one(SESSION_EXPIRY, &[&payment, &due_at]).await?.get("expires_at"))
+    page: &PageRequest,
+) -> Result<(DateTime<Utc>, bool), Error> {
+    let row = database
+        .write_autocommit()
+        .await?
+        .query_one(SESSION_TERMS, &[&payment, &page.due_at, &page.all_methods])
+        .await?;
+    Ok((row.get("expires_at"), row.get("all_methods")))
 }
 
 /// Stores a payment's Checkout Session unless it has one. Returns the stored session's id.
@@ -105,17 +104,4 @@ pub(super) async fn last_paid(database: &Database) -> Result<Option<String>, Err
 /// Returns the payment of an intent, if it is recorded.
 pub(super) async fn payment_of_intent(database: &Database, intent: &str) -> Result<Option<PaymentId>, Error> {
     Ok(database.read().await?.query_opt(PAYMENT_OF_INTENT, &[&intent]).await?.map(|row| row.get("payment_id")))
-}
-
-/// Schedules an immediate check of the event's payment or refund, if it is open. Returns `false` if the event names
-/// neither.
-pub(crate) async fn make_due(database: &Database, about: &WebhookSubject) -> Result<bool, Error> {
-    let db = database.write_autocommit().await?;
-    if let Some(refund) = about.refund {
-        db.execute(REFUND_IS_DUE, &[&refund, &super::NAME]).await?;
-    }
-    if let Some(payment) = about.payment {
-        db.execute(PAYMENT_IS_DUE, &[&payment, &super::NAME]).await?;
-    }
-    Ok(about.refund.is_some() || about.payment.is_some())
 }

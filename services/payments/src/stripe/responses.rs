@@ -6,6 +6,7 @@ use serde::Deserialize;
 
 use super::amount;
 use super::api::Fault;
+use crate::page::decline;
 use crate::provider::{ChargeOutcome, ProviderRefund, ReversalOutcome, UnknownOutcome};
 
 /// Stripe cancellation reasons: the charge was declined, or the order no longer needs it.
@@ -94,7 +95,7 @@ pub(super) fn not_made(fault: &Fault) -> Result<ChargeOutcome, UnknownOutcome> {
             "AMOUNT_TOO_LARGE",
             "The total is above the maximum for card payments. Please split your order.",
         )),
-        _ if is_shops_fault(fault) => Ok(unavailable()),
+        _ if is_shops_fault(fault) => Ok(ChargeOutcome::unavailable()),
         // Nothing that the shopper can fix, e.g. a currency that the account does not accept.
         _ => Err(rejection(fault)),
     }
@@ -103,7 +104,7 @@ pub(super) fn not_made(fault: &Fault) -> Result<ChargeOutcome, UnknownOutcome> {
 /// Interprets an error from confirming an intent. The payment method is blamed only if the error names it.
 pub(super) fn not_confirmed(fault: &Fault) -> Result<Next, UnknownOutcome> {
     match (fault.status, fault.code.as_deref(), fault.param.as_deref()) {
-        _ if is_shops_fault(fault) => Ok(Next::Decline(unavailable())),
+        _ if is_shops_fault(fault) => Ok(Next::Decline(ChargeOutcome::unavailable())),
         (402, _, _) => Ok(Next::Decline(declined(fault))),
         // A concurrent request changed the intent; its status will show the outcome.
         (_, Some("payment_intent_unexpected_state"), _) => {
@@ -116,7 +117,7 @@ pub(super) fn not_confirmed(fault: &Fault) -> Result<Next, UnknownOutcome> {
             "INVALID_PAYMENT_METHOD",
             "This payment method cannot be used. Please choose another one, or enter your card again.",
         ))),
-        _ => Ok(Next::Decline(unavailable())),
+        _ => Ok(Next::Decline(ChargeOutcome::unavailable())),
     }
 }
 
@@ -132,22 +133,24 @@ fn names_payment_method(fault: &Fault) -> bool {
     texts.any(|text| text.contains("payment_method") || text.contains("PaymentMethod"))
 }
 
-/// Returns the failure for a payment that the shop's configuration prevents.
-pub(crate) fn unavailable() -> ChargeOutcome {
-    decline(
-        "PAYMENT_UNAVAILABLE",
-        "This store cannot take payments at the moment. You have not been charged. Please try again later.",
-    )
-}
-
 /// Returns the decline for an amount that Stripe cannot represent in its currency.
 pub(super) fn not_payable() -> ChargeOutcome {
     decline("AMOUNT_NOT_PAYABLE", "This total cannot be paid by card in its currency.")
 }
 
-/// Returns the failure for a Checkout Session that was paid with another amount or currency than the order's.
-pub(super) fn mismatch() -> ChargeOutcome {
-    decline("AMOUNT_MISMATCH", "The amount paid differed from your order's total, so it has been refunded.")
+/// Interprets the intent of a Checkout Session that is complete but unpaid. The shopper cannot use it again.
+pub(super) fn delayed(intent: &Intent) -> Result<ChargeOutcome, UnknownOutcome> {
+    use IntentStatus as S;
+    match intent.status {
+        // A voucher or transfer requires action until the shopper has paid it.
+        S::Processing | S::RequiresAction => Ok(ChargeOutcome::Processing),
+        S::RequiresPaymentMethod | S::Canceled => {
+            Ok(decline("PAYMENT_DECLINED", "Your payment did not go through. Please use another payment method."))
+        }
+        S::Succeeded | S::RequiresConfirmation | S::RequiresCapture | S::Unknown => {
+            Err(UnknownOutcome(format!("{} is {:?}, but its session is unpaid", intent.id, intent.status)))
+        }
+    }
 }
 
 fn authentication_required() -> ChargeOutcome {
@@ -159,7 +162,7 @@ fn authentication_required() -> ChargeOutcome {
 
 fn declined(fault: &Fault) -> ChargeOutcome {
     let reason = match fault.decline_code.as_deref().or(fault.code.as_deref()) {
-        _ if is_shops_fault(fault) => return unavailable(),
+        _ if is_shops_fault(fault) => return ChargeOutcome::unavailable(),
         Some("authentication_required") => return authentication_required(),
         Some("insufficient_funds" | "withdrawal_count_limit_exceeded" | "card_velocity_exceeded") => {
             "Your card has insufficient funds or has reached its limit. Please use another card or payment method."
@@ -175,10 +178,6 @@ fn declined(fault: &Fault) -> ChargeOutcome {
         _ => "Your card was declined. Please use another card or payment method.",
     };
     decline("PAYMENT_DECLINED", reason)
-}
-
-fn decline(code: &str, reason: &str) -> ChargeOutcome {
-    ChargeOutcome::Declined { code: code.to_owned(), reason: reason.to_owned() }
 }
 
 /// Describes an error for the log.

@@ -3,18 +3,18 @@
 //! Creating a session moves no money, so duplicates are harmless: only the URL of the one in `stripe_sessions` is ever
 //! shown. A paid session's payment intent goes to `stripe_intents`, where refunds and disputes find it. See ADR 41.
 
-use chrono::{TimeDelta, Utc};
 use events::payment_method::HOSTED;
 use events::{Currency, Money, OrderId, PaymentId};
-use payments_client::hosted::{back_path, return_path};
-use reqwest::Url;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
+use serde_json::Value;
 
 use super::api::{Fault, Reply};
 use super::repository::{self, Entry};
 use super::{Stripe, StripeMode, amount, log_if_unavailable, log_misconfiguration, responses, storage_error};
 use crate::gauges::misconfigurations;
+use crate::hosted::note_method;
+use crate::page::mismatch;
 use crate::provider::{Charge, ChargeOutcome, PageRequest, UnknownOutcome};
 
 pub(super) const SESSIONS: &str = "/v1/checkout/sessions";
@@ -36,7 +36,9 @@ struct Session {
     currency: Option<String>,
     payment_intent: Option<String>,
     #[serde(default)]
-    managed_payments: serde_json::Value,
+    managed_payments: Value,
+    #[serde(default)]
+    payment_method_types: Vec<String>,
 }
 
 /// The meaning of a session's fields.
@@ -53,7 +55,11 @@ enum State<'a> {
         intent: &'a str,
     },
     Expired,
-    /// Completed but not paid yet, or a status that Stripe added after this code was written.
+    /// Completed with a delayed method, which is under way or has failed.
+    Delayed {
+        intent: &'a str,
+    },
+    /// A status that Stripe added after this code was written.
     Undecided,
 }
 
@@ -67,6 +73,7 @@ impl Session {
             (_, _, Some(intent)) if is_paid => State::Mismatch { intent },
             (Some("open"), Some(url), _) if !is_paid => State::Open { url },
             (Some("expired"), _, _) if !is_paid => State::Expired,
+            (Some("complete"), _, Some(intent)) if self.payment_status == "unpaid" => State::Delayed { intent },
             _ => State::Undecided,
         }
     }
@@ -83,13 +90,14 @@ impl Stripe {
             return self.read_session(charge, &id).await;
         }
         let Some(amount) = amount::of_stripe(charge.amount) else { return Ok(responses::not_payable()) };
-        let expires_at = repository::session_expiry(&self.database, charge.key, page.due_at).await;
-        let expires_at = expires_at.map_err(storage_error)?.timestamp();
-        let created = match self.create_session(charge, page, amount, expires_at).await? {
+        let (expires_at, all_methods) =
+            repository::session_terms(&self.database, charge.key, page).await.map_err(storage_error)?;
+        let page = PageRequest { all_methods, ..page.clone() };
+        let created = match self.create_session(charge, &page, amount, expires_at.timestamp()).await? {
             Reply::Object(session) => session,
             Reply::Refused(fault) => {
                 // The shopper is waiting for the page, so fail instead of retrying until the deadline.
-                let outcome = responses::not_made(&fault).unwrap_or_else(|_| responses::unavailable());
+                let outcome = responses::not_made(&fault).unwrap_or_else(|_| ChargeOutcome::unavailable());
                 log_if_unavailable(&outcome, &fault);
                 return Ok(outcome);
             }
@@ -121,13 +129,12 @@ impl Stripe {
 
     /// Creates a session with the form of a checkout, and expires it. Nothing is stored.
     pub(super) async fn try_session(&self, shop_url: String, currency: Currency) -> Result<(), UnknownOutcome> {
-        let (order_number, due_at) = (Some("(connection test)".to_owned()), Utc::now() + TimeDelta::hours(1));
-        let page = PageRequest { order_number, email: None, language: None, due_at, shop_url };
+        let page = PageRequest::of_connection_test(shop_url);
         let mut refusal = Fault::default();
         for amount in TEST_AMOUNTS {
             let (key, order_id) = (PaymentId::new(), OrderId::new());
             let charge = Charge { key, order_id, amount: Money::zero(currency), method: HOSTED.to_owned() };
-            refusal = match self.create_session(&charge, &page, amount, due_at.timestamp()).await? {
+            refusal = match self.create_session(&charge, &page, amount, page.due_at.timestamp()).await? {
                 Reply::Object(session) => return self.discard(&session).await,
                 Reply::Refused(fault) => fault,
             };
@@ -205,13 +212,33 @@ impl Stripe {
         match session.state(charge.amount) {
             State::Open { url } => Ok(ChargeOutcome::Open { url: url.to_owned() }),
             State::Paid { intent } => {
-                self.enter(charge.key, Entry::Intent(intent.to_owned())).await?;
+                self.record_intent(charge, session, intent).await?;
                 Ok(ChargeOutcome::Captured { reference: intent.to_owned() })
             }
             State::Mismatch { intent } => self.refund_mismatch(charge, intent).await,
+            State::Delayed { intent } => {
+                self.record_intent(charge, session, intent).await?;
+                responses::delayed(&self.look_at(intent).await?)
+            }
             State::Expired => Ok(ChargeOutcome::Voided),
             State::Undecided => Err(UnknownOutcome(format!("{} is neither open, paid nor expired", session.id))),
         }
+    }
+
+    /// Stores a completed session's intent, and the method that the shopper chose unless only cards were offered.
+    async fn record_intent(&self, charge: &Charge, session: &Session, intent: &str) -> Result<(), UnknownOutcome> {
+        self.enter(charge.key, Entry::Intent(intent.to_owned())).await?;
+        if session.payment_method_types.iter().all(|method| method == "card") {
+            return Ok(());
+        }
+        let response = self.api.get(&format!("/v1/payment_intents/{intent}"), &[("expand[]", "latest_charge")]).await?;
+        let Reply::Object(expanded) = response.read_if_permitted::<Value>()? else {
+            tracing::warn!(intent, "the payment method is unknown; allow STRIPE_SECRET_KEY to read charges");
+            return Ok(());
+        };
+        // A voucher or transfer has no charge until it is paid.
+        let Some(method) = expanded["latest_charge"]["payment_method_details"]["type"].as_str() else { return Ok(()) };
+        note_method(&self.database, charge.key, method).await.map_err(storage_error)
     }
 
     /// Refunds a payment of the wrong amount in full. That is safe to repeat: Stripe never refunds more than was paid.
@@ -224,23 +251,17 @@ impl Stripe {
             Reply::Refused(fault) if fault.code.as_deref() != Some("charge_already_refunded") => {
                 Err(responses::rejection(&fault))
             }
-            Reply::Object(_) | Reply::Refused(_) => Ok(responses::mismatch()),
+            Reply::Object(_) | Reply::Refused(_) => Ok(mismatch()),
         }
     }
 }
 
-/// Returns the form that creates a session: one line with the order's total, payable by card or wallet.
+/// Returns the form that creates a session: one line with the amount due.
 fn fields(charge: &Charge, page: &PageRequest, amount: i64, expires_at: i64) -> Vec<(&'static str, String)> {
     let order_id = charge.order_id;
-    let number = page.order_number.clone().unwrap_or_else(|| order_id.to_string());
-    let name = match page.language.as_deref() {
-        Some("de") => format!("Bestellung {number}"),
-        _ => format!("Order {number}"),
-    };
-    vec![
+    let name = page.title(order_id);
+    let mut fields = vec![
         ("mode", "payment".to_owned()),
-        // Naming the method keeps out delayed ones, which take days to confirm.
-        ("payment_method_types[]", "card".to_owned()),
         ("adaptive_pricing[enabled]", "false".to_owned()),
         ("line_items[0][quantity]", "1".to_owned()),
         ("line_items[0][price_data][currency]", charge.amount.currency().code().to_lowercase()),
@@ -248,21 +269,19 @@ fn fields(charge: &Charge, page: &PageRequest, amount: i64, expires_at: i64) -> 
         ("line_items[0][price_data][product_data][name]", name.clone()),
         ("expires_at", expires_at.to_string()),
         ("locale", page.language.clone().unwrap_or_else(|| "auto".to_owned())),
-        ("success_url", ascii_url(&page.shop_url, &return_path(order_id))),
-        ("cancel_url", ascii_url(&page.shop_url, &back_path(order_id))),
+        ("success_url", page.return_url(order_id)),
+        ("cancel_url", page.back_url(order_id)),
         ("metadata[payment_id]", charge.key.to_string()),
         ("metadata[order_id]", order_id.to_string()),
         ("payment_intent_data[description]", name),
         ("payment_intent_data[metadata][payment_id]", charge.key.to_string()),
         ("payment_intent_data[metadata][order_id]", order_id.to_string()),
-    ]
-}
-
-/// Returns a storefront URL with its host in Punycode and its path percent-encoded, because Stripe accepts only ASCII.
-/// An invalid URL is sent as it is, so that Stripe's error names it.
-fn ascii_url(shop_url: &str, path: &str) -> String {
-    let url = format!("{shop_url}{path}");
-    Url::parse(&url).map_or(url, String::from)
+    ];
+    // Without a list, Stripe offers the methods that are enabled in its dashboard.
+    if !page.all_methods {
+        fields.push(("payment_method_types[]", "card".to_owned()));
+    }
+    fields
 }
 
 #[cfg(test)]
@@ -270,21 +289,6 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-
-    #[test]
-    fn a_return_url_is_converted_to_ascii() {
-        for (shop_url, expected) in [
-            ("https://grüntee.example.com", "https://xn--grntee-4ya.example.com/orders?a=b"),
-            (
-                "https://GRÜNTEE.example.com:8443/tee/grün",
-                "https://xn--grntee-4ya.example.com:8443/tee/gr%C3%BCn/orders?a=b",
-            ),
-            ("https://xn--grntee-4ya.example.com/gr%C3%BCn", "https://xn--grntee-4ya.example.com/gr%C3%BCn/orders?a=b"),
-            ("http://127.0.0.1:8080", "http://127.0.0.1:8080/orders?a=b"),
-        ] {
-            assert_eq!(ascii_url(shop_url, "/orders?a=b"), expected);
-        }
-    }
 
     #[test]
     fn a_session_counts_as_paid_only_with_the_amount_and_currency_due() {
@@ -296,7 +300,7 @@ mod tests {
             ("complete", "paid", 1249, "eur", State::Mismatch { intent: "pi_1" }),
             ("complete", "paid", 1250, "usd", State::Mismatch { intent: "pi_1" }),
             ("expired", "unpaid", 1250, "eur", State::Expired),
-            ("complete", "unpaid", 1250, "eur", State::Undecided),
+            ("complete", "unpaid", 1250, "eur", State::Delayed { intent: "pi_1" }),
             ("complete", "no_payment_required", 0, "eur", State::Undecided),
         ] {
             let session = json!({"id": "cs_1", "status": status, "payment_status": payment_status,

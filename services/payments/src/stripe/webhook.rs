@@ -24,7 +24,7 @@ pub enum Untrusted {
 }
 
 /// Verifies an event's signature, and its age by the system clock.
-pub(crate) fn verify_now(secret: &Token, signature: &str, event: &[u8]) -> Result<(), Untrusted> {
+pub(super) fn verify_now(secret: &Token, signature: &str, event: &[u8]) -> Result<(), Untrusted> {
     verify(secret, signature, event, UNIX_EPOCH.elapsed().unwrap_or_default().as_secs())
 }
 

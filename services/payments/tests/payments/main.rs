@@ -2,11 +2,14 @@
 
 #![allow(clippy::unwrap_used, reason = "in a test it is the assertion")]
 
+mod accounts;
 mod charges;
 mod faults;
+mod gift_cards;
 mod hosted;
 mod http;
 mod item_refunds;
+mod paypal;
 mod refunds;
 mod schema;
 mod stripe;

@@ -6,9 +6,14 @@ use std::time::Duration;
 use chrono::{DateTime, Utc};
 use database::migrate::Migrations;
 use database::{Database, outbox};
-use events::{CorrelationId, Currency, Draft, Event, Money, OrderId, PaymentRequested, RefundRequested, UserId};
+use events::{
+    CorrelationId, Currency, Draft, Event, Money, OrderId, PaymentId, PaymentRequested, RefundRequested, UserId,
+};
 use messaging::Relay;
-use payments::{PaymentProvider, Payments, PaymentsConfig, Providers, TestProvider};
+use payments::{
+    Charge, ChargeOutcome, PageRequest, PaymentProvider, Payments, PaymentsConfig, Providers, TestProvider,
+    UnknownOutcome,
+};
 use serde_json::Value;
 use service::{Caller, Claims, Role};
 use testkit::{TestDatabase, drain_until_idle, eventually, foundation_with, publish_to_postgres};
@@ -38,6 +43,28 @@ pub fn euro(text: &str) -> Money {
 
 pub fn test_provider(database: &Database) -> Arc<dyn PaymentProvider> {
     Arc::new(TestProvider::new(database.clone(), Duration::from_millis(100)))
+}
+
+/// Returns a charge of 12.50, for a direct call to a provider.
+pub fn charge(method: &str) -> Charge {
+    Charge { key: PaymentId::new(), order_id: OrderId::new(), amount: euro("12.50"), method: method.to_owned() }
+}
+
+pub fn page() -> PageRequest {
+    PageRequest {
+        order_number: Some("P-100001".to_owned()),
+        email: None,
+        language: None,
+        due_at: Utc::now() + Duration::from_secs(600),
+        shop_url: "https://shop.test".to_owned(),
+        all_methods: false,
+    }
+}
+
+/// Returns the provider's id at the end of an open page's URL.
+pub fn page_id(outcome: Result<ChargeOutcome, UnknownOutcome>) -> String {
+    let Ok(ChargeOutcome::Open { url }) = outcome else { panic!("{outcome:?}") };
+    url.rsplit(['/', '=']).next().unwrap().to_owned()
 }
 
 pub struct Shop {
@@ -244,6 +271,8 @@ impl Order {
             email: self.email.clone(),
             language: None,
             received: false,
+            gift_cards: Vec::new(),
+            gift_cards_sold: Vec::new(),
         })
     }
 

@@ -5,12 +5,13 @@ use service::Env;
 use crate::service_name::ServiceName;
 
 /// Prefixes of Prost's variables, besides `<SERVICE>_`. Generic names such as `HOST` and `PORT` are not checked.
-const FAMILIES: [&str; 14] = [
+const FAMILIES: [&str; 15] = [
     "PROST_",
     "DATABASE_POOL_",
     "EVENTS_KEPT_",
     "JWT_",
     "STRIPE_",
+    "PAYPAL_",
     "BCRYPT_",
     "LOGIN_",
     "GUESTS_",

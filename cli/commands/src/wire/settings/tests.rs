@@ -86,13 +86,28 @@ fn tls_parameters_are_validated_and_ignored_when_comparing_databases() {
 }
 
 #[test]
+fn paypals_sandbox_is_refused_beside_a_live_stripe_key() {
+    for (key, mode, is_refused) in
+        [("sk_live_a", "sandbox", true), ("sk_live_a", "live", false), ("sk_test_a", "sandbox", false)]
+    {
+        let variables = [
+            ("STRIPE_SECRET_KEY", key),
+            ("PAYPAL_CLIENT_ID", "a"),
+            ("PAYPAL_CLIENT_SECRET", "b"),
+            ("PAYPAL_MODE", mode),
+        ];
+        assert_eq!(settings(&variables).is_err(), is_refused, "{key} {mode}");
+    }
+}
+
+#[test]
 fn a_secret_key_enables_stripe_and_invalid_stripe_settings_are_refused() {
     assert!(settings(&[]).unwrap().stripe().unwrap().is_none());
     let (key, secret) = (("STRIPE_SECRET_KEY", "sk_test_s3cret"), ("STRIPE_WEBHOOK_SECRET", "whsec_s3cret"));
     let settings_of = |variables: &[(&str, &str)]| settings(variables).map_err(|error| error.to_string());
     let both = settings_of(&[key, secret]).unwrap();
-    assert_eq!(both.stripe().unwrap().unwrap().webhook_secret, both.tunables.payments.stripe_webhook_secret);
-    assert!(!format!("{:?}", both.tunables).contains("s3cret"));
+    let stripe = both.stripe().unwrap().unwrap();
+    assert!(stripe.webhook_secret.is_some() && !format!("{stripe:?}").contains("s3cret"));
     for (variables, named) in
         [(vec![secret], "STRIPE_SECRET_KEY"), (vec![key, ("STRIPE_API_BASE", "s3cret")], "STRIPE_API_BASE")]
     {

@@ -10,7 +10,7 @@ use database::maintenance::Retention;
 use events::OrderDeleted;
 use gateway::{DocumentLimits, WebSocketLimits};
 use orders::OrdersConfig;
-use payments::{PaymentsConfig, StripeConfig};
+use payments::{PayPalConfig, PaymentsConfig, StripeConfig, StripeMode};
 use products::{EventVersion, ImageHosts, ProductsConfig};
 use service::{ConfigError, Env, Quota};
 use shop_settings::{CurrentShop, Shop};
@@ -193,6 +193,12 @@ fn orders_kept_days(env: &Env) -> Result<Option<i32>, ConfigError> {
 }
 
 fn payments(env: &Env, shop: &CurrentShop) -> Result<PaymentsConfig, ConfigError> {
+    // Every command refuses a provider's invalid settings, before it changes anything.
+    let has_live_key = StripeConfig::from_env(env)?.is_some_and(|stripe| stripe.mode == StripeMode::Live);
+    if PayPalConfig::from_env(env)?.is_some_and(|paypal| has_live_key && !paypal.live) {
+        let expected = "live beside a live Stripe key, because the sandbox lets anyone order without paying";
+        return Err(ConfigError::invalid("PAYPAL_MODE", "sandbox".to_owned(), expected));
+    }
     let default = PaymentsConfig::default();
     Ok(PaymentsConfig {
         shop: shop.clone(),
@@ -200,9 +206,8 @@ fn payments(env: &Env, shop: &CurrentShop) -> Result<PaymentsConfig, ConfigError
         call_timeout: seconds(env, "PAYMENTS_CALL_TIMEOUT_S", default.call_timeout)?,
         lease: seconds(env, "PAYMENTS_LEASE_S", default.lease)?,
         sweep: seconds(env, "PAYMENTS_SWEEP_S", default.sweep)?,
-        stripe_webhook_secret: StripeConfig::from_env(env)?.and_then(|stripe| stripe.webhook_secret),
         shop_url: mail::shop_url(env).ok(),
-        gateway_port: default.gateway_port,
+        ..default
     })
 }
 

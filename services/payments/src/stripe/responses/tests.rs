@@ -111,9 +111,12 @@ fn a_configuration_error_does_not_blame_the_card() {
         (402, r#""code": "card_declined", "decline_code": "test_mode_live_card""#),
     ] {
         let fault = fault(status, &format!(r#"{{"error": {{{error}}}}}"#));
-        assert_eq!(not_confirmed(&fault), Ok(Next::Decline(unavailable())), "{error}");
+        assert_eq!(not_confirmed(&fault), Ok(Next::Decline(ChargeOutcome::unavailable())), "{error}");
     }
-    assert_eq!(not_made(&fault(400, r#"{"error": {"code": "testmode_charges_only"}}"#)), Ok(unavailable()));
+    assert_eq!(
+        not_made(&fault(400, r#"{"error": {"code": "testmode_charges_only"}}"#)),
+        Ok(ChargeOutcome::unavailable())
+    );
 }
 
 #[test]

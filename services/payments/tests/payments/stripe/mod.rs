@@ -2,6 +2,7 @@
 
 mod charges;
 mod dashboard;
+mod delayed;
 mod double;
 mod movements;
 mod refunds;
@@ -9,12 +10,12 @@ mod sessions;
 mod stalled;
 mod switched;
 mod test_mode;
-mod webhooks;
+pub(crate) mod webhooks;
 
 use std::sync::Arc;
 
 use database::Database;
-use payments::{PaymentsConfig, Providers, Stripe, StripeConfig};
+use payments::{Providers, Stripe, StripeConfig};
 use payments_client::Payment;
 use serde_json::Value;
 use service::Env;
@@ -39,20 +40,15 @@ fn config(peer: &StripePeer) -> StripeConfig {
     StripeConfig::from_env(&Env::map(variables)).unwrap().unwrap()
 }
 
-/// Like [`fast_polling`], with a webhook secret.
-fn with_webhooks(peer: &StripePeer) -> PaymentsConfig {
-    PaymentsConfig { stripe_webhook_secret: config(peer).webhook_secret, ..fast_polling() }
-}
-
 impl StripeShop {
     async fn open() -> StripeShop {
         StripeShop::open_on(TestDatabase::new(&migrations()).await, StripePeer::start().await).await
     }
 
     async fn open_on(test: TestDatabase, peer: StripePeer) -> StripeShop {
-        let (config, shop_config) = (config(&peer), with_webhooks(&peer));
+        let config = config(&peer);
         let stripe = |database: &Database| Providers::new(Arc::new(Stripe::new(&config, database.clone()).unwrap()));
-        StripeShop { shop: Shop::open_on(test, shop_config, stripe).await, peer }
+        StripeShop { shop: Shop::open_on(test, fast_polling(), stripe).await, peer }
     }
 
     async fn paid(&self, amount: &str) -> Order {
@@ -114,7 +110,7 @@ async fn post(peer: &StripePeer, path: &str, form: &[(&str, &str)]) -> Vec<u8> {
 }
 
 /// Returns a client that needs no certificates.
-fn reqwest_client() -> reqwest::Client {
+pub(crate) fn reqwest_client() -> reqwest::Client {
     let url = "http://127.0.0.1".parse().unwrap();
     service::client::plain_client(&url, SOON).unwrap()
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use payments::{PaymentsConfig, Providers, Stripe, StripeConfig, StripeMode};
+use payments::{PageRequest, PaymentProvider, PaymentsConfig, Providers, Stripe, StripeConfig, StripeMode};
 use payments_client::hosted::{HostedPaymentsApi, MarkPaid};
 use payments_client::{CreateRefund, PaymentStatus, PaymentsApi};
 use serde_json::json;
@@ -12,8 +12,10 @@ use testkit::{StripePeer, TestDatabase};
 use tokio_util::sync::CancellationToken;
 
 use super::webhooks::{address, send};
-use super::{StripeShop, WEBHOOK_SECRET, config, list, post, with_webhooks};
-use crate::support::{Order, Shop, admin, caller, euro, migrations, test_provider};
+use super::{StripeShop, WEBHOOK_SECRET, config, list, post};
+use crate::support::{
+    Order, Shop, admin, caller, charge, euro, fast_polling, migrations, page, page_id, test_provider,
+};
 
 impl StripeShop {
     /// Requests a hosted payment of 12.50. Returns its order, and the id of the session whose URL is shown.
@@ -117,7 +119,7 @@ async fn every_kind_of_account_gets_one_session_and_stripe_is_never_the_seller()
 #[tokio::test]
 async fn the_connection_test_creates_and_expires_a_session_as_a_checkout_would() {
     let peer = StripePeer::start().await;
-    let settings = PaymentsConfig { shop_url: Some("https://grüntee.example.com".to_owned()), ..with_webhooks(&peer) };
+    let settings = PaymentsConfig { shop_url: Some("https://grüntee.example.com".to_owned()), ..fast_polling() };
     settings.shop.set(shop_settings::Shop { currency: "IDR".parse().unwrap(), ..Default::default() });
     let shop = Shop::open_on(TestDatabase::new(&migrations()).await, settings, |database| {
         Providers::new(Arc::new(Stripe::new(&config(&peer), database.clone()).unwrap()))
@@ -195,9 +197,8 @@ async fn open_test_pages_and_transfers_outlast_a_switch_to_stripe() {
     assert_eq!(shop.service.provider_status(&admin()).await.unwrap().stripe, None);
 
     let peer = StripePeer::start().await;
-    let shop = Shop::open_on(shop.close().await, with_webhooks(&peer), |database| {
-        Providers::new(Arc::new(Stripe::new(&config(&peer), database.clone()).unwrap()))
-            .and_earlier(test_provider(database))
+    let shop = Shop::open_on(shop.close().await, fast_polling(), |database| {
+        Providers::new(Arc::new(Stripe::new(&config(&peer), database.clone()).unwrap())).and(test_provider(database))
     })
     .await;
     let status = shop.service.provider_status(&admin()).await.unwrap().stripe.unwrap();
@@ -221,7 +222,7 @@ async fn sessions_of_a_test_key_end_unpaid_after_the_switch_to_a_live_key() {
 
     let StripeShop { shop, peer } = stripe;
     let live = StripeConfig { mode: StripeMode::Live, ..config(&peer) };
-    let shop = Shop::open_on(shop.close().await, with_webhooks(&peer), |database| {
+    let shop = Shop::open_on(shop.close().await, fast_polling(), |database| {
         Providers::new(Arc::new(Stripe::new(&live, database.clone()).unwrap()))
     })
     .await;
@@ -263,6 +264,13 @@ async fn all_traffic_fits_the_official_types_and_a_typo_does_not() {
     let dispute = [("payment_intent", intent["id"].as_str().unwrap()), ("status", "needs_response")];
     post(&stripe.peer, "/_config/disputes", &dispute).await;
     stripe.until(&order, |payment| payment.disputes.len() == 1 && payment.status == PaymentStatus::Refunded).await;
+
+    let provider = Stripe::new(&config(&stripe.peer), stripe.shop.database.clone()).unwrap();
+    let (charge, page) = (charge("hosted"), PageRequest { all_methods: true, ..page() });
+    let session = page_id(provider.hosted_page(&charge, &page).await);
+    post(&stripe.peer, "/_config/pay_session", &[("id", &session), ("method", "sepa_debit")]).await;
+    post(&stripe.peer, "/_config/settle", &[("id", &session), ("outcome", "failed")]).await;
+    provider.void(&charge).await.unwrap();
 
     let traffic = String::from_utf8(post(&stripe.peer, "/_config/typescript", &[]).await).unwrap();
     let create = traffic.lines().find(|line| line.contains("SessionCreateParams")).unwrap();

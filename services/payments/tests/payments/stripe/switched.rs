@@ -24,7 +24,7 @@ async fn after_a_switch_each_payment_stays_with_the_provider_that_took_it() {
 
     let config = config(&peer);
     let both = |database: &Database| {
-        Providers::new(Arc::new(Stripe::new(&config, database.clone()).unwrap())).and_earlier(test_provider(database))
+        Providers::new(Arc::new(Stripe::new(&config, database.clone()).unwrap())).and(test_provider(database))
     };
     let stripe = StripeShop { shop: Shop::open_on(test, fast_polling(), both).await, peer };
     let new = stripe.paid("9.00").await;

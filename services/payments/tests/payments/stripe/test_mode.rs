@@ -6,7 +6,7 @@ use payments::{Providers, Stripe, StripeConfig, StripeMode};
 use payments_client::PaymentStatus;
 use testkit::StripePeer;
 
-use super::{StripeShop, config, with_webhooks};
+use super::{StripeShop, config};
 use crate::support::{Order, Shop, fast_polling};
 
 const AS_AN_OLDER_RELEASE: &str = "UPDATE payments.payments SET test = NULL";
@@ -35,7 +35,7 @@ async fn a_payment_of_a_test_key_stays_a_test_and_can_be_refunded_under_a_live_k
     // Live mode has none of the objects of test mode.
     let peer = StripePeer::start().await;
     let live = StripeConfig { mode: StripeMode::Live, ..config(&peer) };
-    let shop = Shop::open_on(stripe.shop.close().await, with_webhooks(&peer), |database| {
+    let shop = Shop::open_on(stripe.shop.close().await, fast_polling(), |database| {
         Providers::new(Arc::new(Stripe::new(&live, database.clone()).unwrap()))
     })
     .await;

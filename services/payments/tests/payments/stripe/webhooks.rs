@@ -15,7 +15,7 @@ use super::{StripeShop, WEBHOOK_SECRET, post, reqwest_client};
 use crate::support::{Order, SOON, Shop, admin};
 
 /// Serves the webhook endpoint until the token is cancelled, and returns its URL.
-pub(super) async fn address(shop: &Shop, shutdown: &CancellationToken) -> String {
+pub(crate) async fn address(shop: &Shop, shutdown: &CancellationToken) -> String {
     let (router, _) = payments::api(shop.service.clone()).into_parts();
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}/webhooks/stripe", listener.local_addr().unwrap());

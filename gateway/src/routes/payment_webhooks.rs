@@ -1,9 +1,10 @@
-//! Stripe's webhook, forwarded unchanged to the payments service because the gateway is the only public entry point.
+//! Providers' webhooks, forwarded unchanged to the payments service because the gateway is the only public entry point.
 
 use std::sync::Arc;
 
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
+use payments_client::paypal::{PayPalApi, signature};
 use payments_client::{PaymentsApi, STRIPE_SIGNATURE};
 use service::{Binary, Caller, Error};
 
@@ -18,5 +19,16 @@ pub async fn stripe(
 ) -> Result<StatusCode, Error> {
     let signature = headers.get(STRIPE_SIGNATURE).and_then(|value| value.to_str().ok()).unwrap_or_default();
     gateway.clients.payments.hear_stripe(&caller, signature, event).await?;
+    Ok(StatusCode::OK)
+}
+
+/// `POST /webhooks/paypal`
+pub async fn paypal(
+    State(gateway): State<Arc<Gateway>>,
+    caller: Caller,
+    headers: HeaderMap,
+    Binary(event): Binary,
+) -> Result<StatusCode, Error> {
+    gateway.clients.payments.hear_paypal(&caller, &signature(&headers), event).await?;
     Ok(StatusCode::OK)
 }

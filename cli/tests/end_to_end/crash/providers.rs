@@ -1,0 +1,224 @@
+//! Crash recovery of PayPal payments and SEPA debits, with orders at every step when the kill comes.
+//!
+//! By default, the three services of the saga are killed together. `CRASH_EACH_SERVICE=1` kills every service alone, and
+//! also takes every step while that service is down.
+
+use serde_json::{Value, json};
+use service::Role;
+use testkit::{PayPalPeer, StripePeer, eventually};
+use tokio::task::JoinSet;
+
+use self::Step::{Cancel, CheckOut, Decline, Delay, Fail, Pay, Succeed};
+use super::RECOVERY;
+use crate::paypal::control;
+use crate::stripe;
+use crate::support::hosted::persist;
+use crate::support::shop::SERVICES;
+use crate::support::{Client, Shop, Transport, oracle};
+
+const PRICE_CENTS: i64 = 300;
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+enum Step {
+    CheckOut,
+    Pay,
+    Decline,
+    /// Pays with a delayed method, which goes on to `Succeed` or `Fail`.
+    Delay,
+    Succeed,
+    Fail,
+    Cancel,
+}
+
+/// A payment method, its steps, and the order's final status.
+type Script = (&'static str, &'static [Step], &'static str);
+
+const SCRIPTS: [Script; 8] = [
+    ("paypal", &[CheckOut, Pay], "CONFIRMED"),
+    ("paypal", &[CheckOut, Decline], "COMPENSATED"),
+    ("paypal", &[CheckOut, Cancel, Pay], "CANCELLED"),
+    ("paypal", &[CheckOut, Delay, Succeed, Cancel], "CANCELLED"),
+    ("paypal", &[CheckOut, Delay, Cancel, Succeed], "CANCELLED"),
+    ("hosted", &[CheckOut, Delay, Succeed], "CONFIRMED"),
+    ("hosted", &[CheckOut, Delay, Fail], "COMPENSATED"),
+    ("hosted", &[CheckOut, Delay, Cancel, Succeed], "CANCELLED"),
+];
+
+struct Purchase {
+    script: Script,
+    steps_done: usize,
+    shopper: Client,
+    cart: String,
+    order: String,
+    page: String,
+}
+
+impl Purchase {
+    async fn new(shop: &Shop, product: &str, script: Script) -> Purchase {
+        let shopper = shop.client().signed_in(Role::User);
+        let cart = shopper.cart_with(product, 1).await;
+        Purchase { script, steps_done: 0, shopper, cart, order: String::new(), page: String::new() }
+    }
+
+    /// Takes the steps up to, and not including, the one with the index `end`.
+    async fn advance(mut self, end: usize) -> Purchase {
+        for step in &self.script.1[self.steps_done..end] {
+            Box::pin(self.take(*step)).await;
+        }
+        Purchase { steps_done: end, ..self }
+    }
+
+    async fn finish(self) -> Script {
+        let script = self.script;
+        let order = self.advance(script.1.len()).await.until(|_| true).await;
+        assert_eq!(order["status"], script.2, "{script:?}");
+        script
+    }
+
+    /// Takes a step, and waits for its effect on the order.
+    async fn take(&mut self, step: Step) {
+        match step {
+            CheckOut => self.order = persist(|| self.check_out()).await,
+            Pay => self.at_provider("approve", ("outcome", "pay")).await,
+            Decline => self.at_provider("approve", ("outcome", "decline")).await,
+            Delay if self.script.0 == "paypal" => self.at_provider("approve", ("outcome", "delay")).await,
+            Delay => self.at_provider("pay_session", ("method", "sepa_debit")).await,
+            Succeed => self.at_provider("settle", ("outcome", "succeeded")).await,
+            Fail => self.at_provider("settle", ("outcome", "failed")).await,
+            Cancel => self.send("mutation($id: ID!) { cancelOrder(input: {id: $id}) { order { id } } }").await,
+        }
+        let order = self
+            .until(|order| match step {
+                CheckOut => order["paymentUrl"].is_string(),
+                Delay => order["paymentProcessing"] == true && order["status"] == "INVENTORY_RESERVED",
+                Cancel => order["status"] == "CANCELLED",
+                Pay | Decline | Succeed | Fail => {
+                    matches!(order["status"].as_str(), Some("CONFIRMED" | "COMPENSATED" | "CANCELLED"))
+                }
+            })
+            .await;
+        if step == CheckOut {
+            order["paymentUrl"].as_str().expect("a page").clone_into(&mut self.page);
+        }
+    }
+
+    async fn check_out(&self) -> Result<String, String> {
+        let payload = self.shopper.try_checkout(&self.cart, self.script.0, Some("the only checkout")).await?;
+        payload["order"]["id"].as_str().map(str::to_owned).ok_or_else(|| payload.to_string())
+    }
+
+    /// Changes the payment at its provider, and returns to the shop.
+    async fn at_provider(&self, route: &str, field: (&str, &str)) {
+        let origin = reqwest::Url::parse(&self.page).expect("a URL").origin().ascii_serialization();
+        control(&origin, route, &[("id", self.page.rsplit(['/', '=']).next().expect("an id")), field]).await;
+        self.send("mutation($id: ID!) { checkPayment(input: {orderId: $id}) { userErrors { code } } }").await;
+    }
+
+    async fn send(&self, mutation: &str) {
+        persist(|| self.shopper.try_graphql(mutation, json!({"id": self.order}))).await;
+    }
+
+    async fn until(&self, is_wanted: impl Fn(&Value) -> bool) -> Value {
+        let query = "query($id: ID!) { order(id: $id) { status paymentUrl paymentProcessing } }";
+        let wait = persist(|| async {
+            let order = self.shopper.try_graphql(query, json!({"id": self.order})).await?["order"].take();
+            if is_wanted(&order) { Ok(order) } else { Err(order.to_string()) }
+        });
+        let Ok(order) = tokio::time::timeout(RECOVERY, wait).await else {
+            panic!("{:?} is stuck: {:?}", self.script, self.shopper.try_graphql(query, json!({"id": self.order})).await)
+        };
+        order
+    }
+}
+
+/// Returns a purchase before each step of each script.
+async fn at_every_step(shop: &Shop, product: &str) -> Vec<Purchase> {
+    let mut purchases = JoinSet::new();
+    for script in SCRIPTS {
+        for step in 0..script.1.len() {
+            purchases.spawn(Purchase::new(shop, product, script).await.advance(step));
+        }
+    }
+    purchases.join_all().await
+}
+
+async fn payments_survive_kills(transport: Transport) {
+    let (paypal, stripe) = tokio::join!(PayPalPeer::start(), StripePeer::start());
+    let settings = [
+        ("STRIPE_SECRET_KEY", stripe::KEY),
+        ("STRIPE_API_BASE", stripe.url()),
+        ("PAYMENTS_CALL_TIMEOUT_S", "2"),
+        ("PAYMENTS_LEASE_S", "3"),
+    ];
+    let mut shop = Shop::in_processes_with(transport, &[settings, paypal.settings()].concat()).await;
+    control(paypal.url(), "settings", &[("webhook", &format!("{}/webhooks/paypal", shop.url("gateway")))]).await;
+    let admin = shop.client().signed_in(Role::Admin);
+    admin
+        .graphql("mutation { updateShop(input: {stripeDashboardMethods: true}) { userErrors { code } } }", json!({}))
+        .await;
+    let product = admin.create_product("Crash test", "3.00", 1_000).await;
+    wait_for_dashboard_methods(&shop, &product).await;
+
+    let is_complete = std::env::var_os("CRASH_EACH_SERVICE").is_some();
+    let rounds: Vec<&[&str]> =
+        if is_complete { SERVICES.chunks(1).collect() } else { vec![&["payments", "orders", "products"]] };
+    let mut ended = Vec::new();
+    for killed in rounds {
+        let delayed = if is_complete { at_every_step(&shop, &product).await } else { Vec::new() };
+        let interrupted = at_every_step(&shop, &product).await;
+        control(paypal.url(), "settings", &[("stall", "yes")]).await;
+        let mut purchases: JoinSet<Script> = interrupted.into_iter().map(Purchase::finish).collect();
+        // PayPal has created an order, taken money and refunded some, and the shop knows of none of it.
+        eventually(RECOVERY, || async {
+            let stalled = control(paypal.url(), "books", &[]).await["stalled"].to_string();
+            if ["orders", "capture", "refund"].iter().all(|call| stalled.contains(call)) {
+                Ok(())
+            } else {
+                Err(stalled)
+            }
+        })
+        .await;
+        for service in killed {
+            shop.crash(service);
+        }
+        for purchase in delayed {
+            purchases.spawn(purchase.finish());
+        }
+        control(paypal.url(), "settings", &[("stall", "")]).await;
+        for service in killed {
+            shop.start(service);
+        }
+        shop.ready().await;
+        ended.extend(purchases.join_all().await);
+    }
+
+    let sold = |method| ended.iter().filter(|script| (script.0, script.2) == (method, "CONFIRMED")).count() as i64;
+    let expected = json!([sold("paypal") * PRICE_CENTS, sold("hosted") * PRICE_CENTS]);
+    eventually(RECOVERY, || async {
+        let held = json!([control(paypal.url(), "books", &[]).await["net"], stripe::held(&stripe).await]);
+        if held == expected { Ok(()) } else { Err(format!("PayPal and Stripe hold {held}, not {expected}")) }
+    })
+    .await;
+    oracle::holds(&shop, 0, RECOVERY).await;
+}
+
+/// Opens and cancels Stripe pages until the payments service has heard of the setting.
+async fn wait_for_dashboard_methods(shop: &Shop, product: &str) {
+    let owner = shop.database.owner().await;
+    eventually(RECOVERY, || async {
+        Purchase::new(shop, product, ("hosted", &[CheckOut, Cancel], "CANCELLED")).await.finish().await;
+        let pages = oracle::count(&owner, "SELECT count(*) FROM payments.stripe_sessions WHERE all_methods").await;
+        if pages > 0 { Ok(()) } else { Err("only cards are offered".to_owned()) }
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn paypal_and_sepa_payments_survive_kills_at_every_step_on_postgres() {
+    Box::pin(payments_survive_kills(Transport::Postgres)).await;
+}
+
+#[tokio::test]
+async fn paypal_and_sepa_payments_survive_kills_at_every_step_on_rabbitmq() {
+    Box::pin(payments_survive_kills(Transport::Rabbit)).await;
+}

@@ -1,0 +1,2 @@
+DROP TABLE paypal_orders;
+ALTER TABLE stripe_sessions DROP COLUMN all_methods;

@@ -1,0 +1,114 @@
+//! PayPal payment provider (Orders v2): the shopper approves an order on PayPal's page, and the shop captures it.
+//!
+//! Creating an order moves no money, so duplicates are harmless: only the one in `paypal_orders` is ever captured, and
+//! PayPal captures an order at most once. PayPal cannot cancel an order, so that row also decides between a capture and
+//! a void. PayPal forgets request ids, so a read precedes every request that moves money.
+
+mod api;
+mod handlers;
+mod model;
+mod orders;
+mod refunds;
+mod repository;
+mod settings;
+mod webhook;
+
+use api::Api;
+use async_trait::async_trait;
+use database::Database;
+use events::{Currency, PaymentId};
+use payments_client::hosted::ProviderStatus;
+use payments_client::paypal::PayPalStatus;
+pub(crate) use repository::ALL;
+use service::{ConfigError, Error};
+pub use settings::PayPalConfig;
+use tokio::sync::Semaphore;
+
+use crate::gauges::misconfigurations;
+use crate::provider::{
+    Activity, Charge, ChargeOutcome, PageRequest, PaymentProvider, Reversal, ReversalOutcome, UnknownOutcome,
+    WebhookSubject,
+};
+
+/// Name stored in the `provider` column.
+const NAME: &str = events::payment_method::PAYPAL;
+
+/// Maximum concurrent verifications of webhooks. Anyone can cause one, and each is a request to PayPal.
+const MAX_VERIFICATIONS: usize = 8;
+
+/// Payment provider that uses PayPal.
+pub struct PayPal {
+    api: Api,
+    config: PayPalConfig,
+    database: Database,
+    verifications: Semaphore,
+}
+
+impl PayPal {
+    /// Creates a provider that records its orders in the `paypal_orders` table of `database`.
+    ///
+    /// Errors: no HTTP client can be built for `PAYPAL_API_BASE`.
+    pub fn new(config: &PayPalConfig, database: Database) -> Result<PayPal, ConfigError> {
+        let verifications = Semaphore::new(MAX_VERIFICATIONS);
+        Ok(PayPal { api: Api::new(config)?, config: config.clone(), database, verifications })
+    }
+}
+
+#[async_trait]
+impl PaymentProvider for PayPal {
+    fn name(&self) -> &'static str {
+        NAME
+    }
+
+    /// PayPal takes no card tokens.
+    async fn charge(&self, _charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
+        Ok(ChargeOutcome::unavailable())
+    }
+
+    async fn void(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
+        self.close(charge, model::Ending::Voided).await
+    }
+
+    async fn hosted_page(&self, charge: &Charge, page: &PageRequest) -> Result<ChargeOutcome, UnknownOutcome> {
+        self.advance(charge, page).await
+    }
+
+    async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, UnknownOutcome> {
+        self.send_refund(reversal).await
+    }
+
+    async fn activity(&self, charge: PaymentId, _currency: Currency) -> Result<Option<Activity>, UnknownOutcome> {
+        self.list_activity(charge).await
+    }
+
+    async fn webhook_subject(&self, event: &[u8]) -> Result<WebhookSubject, UnknownOutcome> {
+        self.subject_of(event).await
+    }
+
+    async fn verify_webhook(&self, signature: &str, event: &[u8]) -> Result<(), Error> {
+        self.verify(signature, event).await
+    }
+
+    fn describe(&self, status: &mut ProviderStatus) {
+        status.paypal = Some(PayPalStatus { live: self.config.live, webhook_id: self.config.webhook_id.is_some() });
+    }
+
+    fn moves_real_money(&self) -> bool {
+        self.config.live
+    }
+
+    async fn check_connection(&self, shop_url: String, currency: Currency) -> Result<(), UnknownOutcome> {
+        self.try_order(shop_url, currency).await
+    }
+}
+
+/// Logs an error that retries will not fix: the request or the configuration is wrong.
+fn log_misconfiguration(cause: String) -> UnknownOutcome {
+    tracing::error!(cause, "PayPal rejected the shop's request; check the configuration");
+    misconfigurations().increment(1);
+    UnknownOutcome(cause)
+}
+
+fn storage_error(error: database::Error) -> UnknownOutcome {
+    UnknownOutcome(format!("cannot read or store the PayPal order: {error}"))
+}

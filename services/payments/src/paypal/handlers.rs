@@ -1,0 +1,23 @@
+//! Implementation of [`PayPalApi`].
+
+use async_trait::async_trait;
+use axum::body::Bytes;
+use payments_client::paypal::PayPalApi;
+use service::{Caller, Error};
+
+use super::NAME;
+use crate::Payments;
+
+#[async_trait]
+impl PayPalApi for Payments {
+    async fn test_paypal_connection(&self, _: &Caller) -> Result<(), Error> {
+        let Some(checked) = self.test_connection(NAME).await else {
+            return Err(Error::not_found("paypal_not_configured", "PAYPAL_CLIENT_ID is not set"));
+        };
+        checked.map_err(|cause| Error::conflict("paypal_connection_failed", format!("the PayPal test failed: {cause}")))
+    }
+
+    async fn hear_paypal(&self, _: &Caller, signature: &str, event: Bytes) -> Result<(), Error> {
+        self.hear(NAME, signature, &event).await
+    }
+}

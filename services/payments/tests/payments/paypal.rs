@@ -1,0 +1,247 @@
+//! PayPal provider tests against a stateful fake PayPal server.
+
+use std::sync::Arc;
+
+use events::{Money, RefundId};
+use payments::{
+    Charge, ChargeOutcome, PayPal, PayPalConfig, PaymentProvider, Providers, Reversal, ReversalOutcome, UnknownOutcome,
+};
+use payments_client::paypal::PayPalApi;
+use payments_client::{PaymentFlag, PaymentStatus};
+use serde_json::{Value, json};
+use service::Env;
+use testkit::{PayPalPeer, TestDatabase, eventually};
+use tokio_util::sync::CancellationToken;
+
+use crate::stripe::reqwest_client;
+use crate::stripe::webhooks::address;
+use crate::support::{Order, SOON, Shop, admin, charge, euro, fast_polling, migrations, page, page_id, test_provider};
+
+fn config(peer: &PayPalPeer) -> PayPalConfig {
+    PayPalConfig::from_env(&Env::map(peer.settings())).unwrap().unwrap()
+}
+
+/// Calls a control route; see [`PayPalPeer`].
+async fn control(peer: &PayPalPeer, name: &str, form: &[(&str, &str)]) -> Value {
+    let response = reqwest_client().post(format!("{}/_config/{name}", peer.url())).form(form).send().await.unwrap();
+    response.error_for_status().unwrap().json().await.unwrap()
+}
+
+fn code(outcome: Result<ChargeOutcome, UnknownOutcome>) -> String {
+    let Ok(ChargeOutcome::Declined { code, .. }) = outcome else { panic!("{outcome:?}") };
+    code
+}
+
+/// The provider without a worker, so that a test decides each call.
+struct Fixture {
+    paypal: PayPal,
+    peer: PayPalPeer,
+    test: TestDatabase,
+}
+
+impl Fixture {
+    async fn new() -> Fixture {
+        let (test, peer) = (TestDatabase::new(&migrations()).await, PayPalPeer::start().await);
+        Fixture { paypal: PayPal::new(&config(&peer), test.database("payments", "payments")).unwrap(), peer, test }
+    }
+
+    async fn poll(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
+        self.paypal.hosted_page(charge, &page()).await
+    }
+
+    /// Returns a charge that the shopper has approved, and PayPal's id. All charges have the same order number.
+    async fn approved(&self, outcome: &str) -> (Charge, String) {
+        let charge = charge("paypal");
+        let id = page_id(self.poll(&charge).await);
+        control(&self.peer, "approve", &[("id", &id), ("outcome", outcome)]).await;
+        (charge, id)
+    }
+
+    async fn set(&self, name: &str, value: &str) {
+        control(&self.peer, "settings", &[(name, value)]).await;
+    }
+
+    async fn fail(&self, path: &str, how: &str) {
+        control(&self.peer, "faults", &[("path", path), ("how", how)]).await;
+    }
+
+    async fn net(&self) -> i64 {
+        control(&self.peer, "books", &[]).await["net"].as_i64().unwrap()
+    }
+}
+
+#[tokio::test]
+async fn each_payment_of_an_order_is_captured_once_after_its_request_id_is_forgotten() {
+    let it = Fixture::new().await;
+    for (hours, net) in [("10", 1250), ("20", 2500)] {
+        let (charge, _) = it.approved("pay").await;
+        it.fail("/capture", "lose").await;
+        it.poll(&charge).await.unwrap_err();
+        it.set("hours", hours).await;
+        let outcome = it.poll(&charge).await;
+        assert!(matches!(outcome, Ok(ChargeOutcome::Captured { .. })), "{outcome:?}");
+        assert_eq!((it.paypal.void(&charge).await, it.net().await), (outcome, net));
+    }
+}
+
+#[tokio::test]
+async fn a_voided_payment_is_never_captured() {
+    let it = Fixture::new().await;
+    for charge in [charge("paypal"), it.approved("pay").await.0] {
+        assert_eq!(it.paypal.void(&charge).await, Ok(ChargeOutcome::Voided));
+        assert_eq!(it.poll(&charge).await, Ok(ChargeOutcome::Voided));
+    }
+
+    // This void commits after the poll has read the order as open and approved.
+    let ((charge, _), voider) = (it.approved("pay").await, it.test.owner().await);
+    voider.batch_execute("BEGIN; UPDATE payments.paypal_orders SET state = 'voided'").await.unwrap();
+    let commit = async {
+        let blocked = "SELECT FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))";
+        eventually(SOON, || async { voider.query_one(blocked, &[]).await.map_err(|error| error.to_string()) }).await;
+        voider.batch_execute("COMMIT").await.unwrap();
+    };
+    tokio::join!(it.poll(&charge), commit).0.unwrap_err();
+    assert_eq!((it.poll(&charge).await, it.net().await), (Ok(ChargeOutcome::Voided), 0));
+}
+
+#[tokio::test]
+async fn a_void_reports_a_capture_that_is_in_flight() {
+    let it = Fixture::new().await;
+    let (charge, _) = it.approved("pay").await;
+    it.fail("/capture", "late").await;
+    it.poll(&charge).await.unwrap_err();
+    let outcome = it.paypal.void(&charge).await;
+    control(&it.peer, "complete", &[]).await;
+    assert!(matches!(outcome, Ok(ChargeOutcome::Captured { .. })), "{outcome:?}");
+    assert_eq!(it.net().await, 1250);
+}
+
+#[tokio::test]
+async fn a_pending_capture_is_processing_until_paypal_decides() {
+    let it = Fixture::new().await;
+    let (charge, id) = it.approved("delay").await;
+    assert_eq!(it.poll(&charge).await, Ok(ChargeOutcome::Processing));
+    assert_eq!(it.paypal.void(&charge).await, Ok(ChargeOutcome::Processing));
+    control(&it.peer, "settle", &[("id", &id), ("outcome", "failed")]).await;
+    assert_eq!(code(it.poll(&charge).await), "PAYMENT_DECLINED");
+}
+
+#[tokio::test]
+async fn a_lapsed_order_is_replaced_unless_its_capture_had_begun() {
+    let it = Fixture::new().await;
+    let ((open, first), (begun, _)) = (it.approved("pay").await, it.approved("pay").await);
+    it.fail("/capture", "late").await;
+    it.poll(&begun).await.unwrap_err();
+    it.set("hours", "4").await;
+    let second = page_id(it.poll(&open).await);
+    assert!(second != first && second == page_id(it.poll(&open).await));
+
+    // Another account cannot find the order either, whether or not it was captured.
+    let owner = it.test.owner().await;
+    let swap_account = "UPDATE payments.paypal_orders SET client_id = reverse(client_id)";
+    owner.batch_execute(swap_account).await.unwrap();
+    it.paypal.void(&begun).await.unwrap_err();
+    owner.batch_execute(swap_account).await.unwrap();
+    assert_eq!(it.poll(&begun).await, Ok(ChargeOutcome::Voided));
+}
+
+#[tokio::test]
+async fn a_refusal_is_final_and_keeps_no_money() {
+    let it = Fixture::new().await;
+    let (declined, id) = it.approved("decline").await;
+    assert_eq!(code(it.poll(&declined).await), "PAYMENT_DECLINED");
+    control(&it.peer, "approve", &[("id", &id), ("outcome", "pay")]).await;
+    let (changed, id) = it.approved("pay").await;
+    control(&it.peer, "approve", &[("id", &id), ("outcome", "pay"), ("amount", "1.00")]).await;
+    let in_currency =
+        |code: &str| Charge { amount: Money::parse("12.50", code.parse().unwrap()).unwrap(), ..charge("paypal") };
+    for (charge, expected) in [
+        (declined, "PAYMENT_DECLINED"),
+        (changed, "AMOUNT_MISMATCH"),
+        (in_currency("HUF"), "AMOUNT_NOT_PAYABLE"),
+        (in_currency("RON"), "PAYMENT_UNAVAILABLE"),
+    ] {
+        assert_eq!([code(it.poll(&charge).await), code(it.poll(&charge).await)], [expected; 2]);
+    }
+    assert_eq!(it.net().await, 0);
+}
+
+#[tokio::test]
+async fn a_refund_is_paid_once_whether_it_is_late_or_its_request_id_is_forgotten() {
+    let it = Fixture::new().await;
+    let (charge, _) = it.approved("pay").await;
+    it.poll(&charge).await.unwrap();
+    let reversal = |amount| Reversal { key: RefundId::new(), charge: charge.key, amount: euro(amount), resends: 0 };
+    for (how, hours, net) in [("late", "0", 1150), ("lose", "1100", 1050)] {
+        let reversal = reversal("1.00");
+        it.fail("/refund", how).await;
+        it.paypal.refund(&reversal).await.unwrap_err();
+        it.set("hours", hours).await;
+        assert!(matches!(it.paypal.refund(&reversal).await, Ok(ReversalOutcome::Reversed { .. })));
+        control(&it.peer, "complete", &[]).await;
+        assert_eq!(it.net().await, net, "{how}");
+    }
+    assert!(matches!(it.paypal.refund(&reversal("11.00")).await, Ok(ReversalOutcome::Refused { .. })));
+
+    // Without the order's list of refunds, one of unknown age needs an admin.
+    it.set("paid_orders", "gone").await;
+    it.paypal.refund(&reversal("1.00")).await.unwrap_err();
+    it.paypal.refund(&Reversal { resends: 1, ..reversal("1.00") }).await.unwrap();
+    assert_eq!(it.net().await, 950);
+}
+
+#[tokio::test]
+async fn webhooks_drive_a_payment_and_its_refunds_and_all_traffic_fits_the_official_sdk() {
+    let (Fixture { paypal, peer, test }, shutdown) = (Fixture::new().await, CancellationToken::new());
+    let shop =
+        Shop::open_on(test, fast_polling(), |database| Providers::new(test_provider(database)).and(Arc::new(paypal)))
+            .await;
+    shop.stop_polling().await;
+    let url = address(&shop, &shutdown).await.replace("stripe", "paypal");
+    control(&peer, "settings", &[("webhook", &url)]).await;
+    shop.service.test_paypal_connection(&admin()).await.unwrap();
+    control(&peer, "faults", &[("path", "/orders"), ("how", "PAYEE_ACCOUNT_RESTRICTED")]).await;
+    assert!(
+        shop.service.test_paypal_connection(&admin()).await.unwrap_err().message.contains("PAYEE_ACCOUNT_RESTRICTED")
+    );
+    for signature in ["", "a\nb\nc\nd\ne"] {
+        let refused = shop.service.hear_paypal(&admin(), signature, "{}".into()).await.unwrap_err();
+        assert!(refused.message.contains("signature"), "{refused:?}");
+    }
+
+    let order = Order::new("paypal", "12.50");
+    let url = shop.open_page(&order).await;
+    let id = ("id", url.rsplit('=').next().unwrap());
+    let returned = reqwest_client().post(&url).form(&[("outcome", "delay")]).send().await.unwrap();
+    assert!(
+        returned.headers()["location"].to_str().unwrap().contains(&format!("/orders/{}?payment=returned", order.id))
+    );
+    shop.wait_for_event(&order, "PaymentDelayed", 1).await;
+    control(&peer, "settle", &[id, ("outcome", "succeeded")]).await;
+    shop.wait_for_event(&order, "PaymentProcessed", 1).await;
+    control(&peer, "refund", &[id, ("amount", "2.50")]).await;
+    shop.wait_for_event(&order, "PaymentRefunded", 1).await;
+
+    control(&peer, "settings", &[("refunds", "PENDING")]).await;
+    shop.request_refund(&order).await;
+    eventually(SOON, || async {
+        let books = control(&peer, "books", &[]).await;
+        if books["net"] == 0 { Ok(()) } else { Err(books.to_string()) }
+    })
+    .await;
+    assert_eq!(shop.status(&order).await, "partially_refunded");
+    control(&peer, "settle", &[id, ("outcome", "succeeded")]).await;
+    shop.wait_for_event(&order, "PaymentRefunded", 2).await;
+    let shown = shop.shown(&order).await;
+    assert_eq!((shown.status, shown.refunds.len(), shown.test), (PaymentStatus::Refunded, 2, true));
+    assert_eq!(shown.flags(), [PaymentFlag::RefundedAtProvider]);
+
+    let mut traffic = control(&peer, "traffic", &[]).await.as_array().unwrap().clone();
+    let typos = ["cancel_url", "PAY_NOW"]
+        .map(|word| json!([traffic[0][0], traffic[0][1].as_str().unwrap().replace(word, "typo")]));
+    traffic.extend(typos);
+    let misfits = PayPalPeer::misfits(&json!(traffic).to_string()).await;
+    assert!(misfits.len() == 2 && misfits.iter().all(|misfit| misfit.contains("typo")), "{misfits:#?}");
+    shutdown.cancel();
+    shop.close().await;
+}
