@@ -108,7 +108,7 @@ struct Order {
     cancelled: bool,
 }
 
-/// Leaves out the ids of refunds, which are random, and fields that no decision reads.
+/// Leaves out what no decision reads, such as the ids and order of refunds, so that equivalent states count once.
 impl Hash for State {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         let State { account, needs_review, order, requests, handled, cash, left, broken } = self;
@@ -118,11 +118,22 @@ impl Hash for State {
             let amounts =
                 it.bill.as_ref().map(|it| [it.amount, it.captured, it.promised, it.refunded].map(events::Money::minor));
             let request = it.refund_request.as_ref().map(|request| request.requested_by);
-            (it.status, it.method(), amounts, request, it.is_overdue, it.processing).hash(hasher);
+            let wait = (!it.is_settled()).then_some((it.is_overdue && !it.processing, it.processing));
+            (it.status, it.method(), amounts, request, wait).hash(hasher);
         }
-        for it in &account.refunds {
-            (it.payment_id, it.amount.minor(), it.status, it.requested_by, it.overpayment).hash(hasher);
+        let mut open = Vec::new();
+        for it in account.refunds.iter().filter(|it| it.status != RefundStatus::Succeeded) {
+            open.push((
+                it.payment_id,
+                it.amount.minor(),
+                it.status == RefundStatus::Failed,
+                it.requested_by,
+                it.overpayment,
+            ));
         }
+        open.sort_unstable();
+        let overpaid: i64 = account.refunds.iter().filter(|it| it.overpayment).map(|it| it.amount.minor()).sum();
+        (open, overpaid).hash(hasher);
     }
 }
 
