@@ -46,6 +46,9 @@ const { preview, errors, fault, loading, reload } = useRefundPreview(
   () => selection.value && { ...selection.value, onlyShipped: onlyShipped.value, cancel: isCancelling },
 )
 
+/** A cancelled order is always refunded to its payments. */
+const isChoosable = computed<boolean>((last) => (preview.value ? !preview.value.cancelsOrder : (last ?? !isCancelling)))
+
 const refund = useAction(RefundOrderItemsMutation)
 const cancel = useAction(CancelOrderItemsMutation)
 const { pending, userErrors, fault: actionFault } = isCancelling ? cancel : refund
@@ -53,7 +56,7 @@ const { pending, userErrors, fault: actionFault } = isCancelling ? cancel : refu
 async function confirm() {
   if (!selection.value || !preview.value) return
   const { amount, currencyCode } = preview.value.amount
-  const payout = { recordLater: isPaidDirectly(props.order), destination: destination.value || null }
+  const payout = { recordLater: isPaidDirectly(props.order), destination: (isChoosable.value && destination.value) || null }
   const input = { ...selection.value, reason: reason.value.trim() || null, expectedAmount: { amount, currencyCode }, ...payout }
   const payload = await (isCancelling ? cancel.run(input) : refund.run({ ...input, onlyShipped: onlyShipped.value }))
   if (userErrors.value.length > 0) void reload()
@@ -86,11 +89,11 @@ async function confirm() {
       <UCheckbox v-if="lines.length > 0" v-model="restock" :label="$t('consoleAfterSale.restock')" />
       <UCheckbox v-if="!isZero(order.shippingTotal.amount)" v-model="refundShipping" :label="$t('consoleAfterSale.refundShipping')" />
     </div>
-    <DestinationSelect v-model="destination" :order="order" />
+    <DestinationSelect v-if="isChoosable" v-model="destination" :order="order" />
     <UFormField :label="$t('consoleOrders.reason')" :hint="$t('consoleOrders.optional')">
       <UInput v-model="reason" maxlength="500" class="w-full" />
     </UFormField>
     <FaultNotice v-if="fault" :fault="fault" @retry="reload" />
-    <RefundSummary v-else-if="errors.length === 0" :preview="preview" :loading="loading" :order="order" :destination="destination" />
+    <RefundSummary v-else-if="errors.length === 0" :preview="preview" :loading="loading" :order="order" :destination="isChoosable ? destination : ''" />
   </ActionDialog>
 </template>

@@ -19,7 +19,7 @@ const catalogLanguage = useCatalogLanguage()
     <template v-if="preview">
       <dl class="space-y-1">
         <div v-for="item in preview.items" :key="item.itemId" class="flex justify-between gap-4">
-          <dt :lang="catalogLanguage" class="[overflow-wrap:anywhere]">{{ item.quantity }} × {{ item.name }}</dt>
+          <dt :lang="catalogLanguage" class="[overflow-wrap:anywhere]">{{ item.quantity > 0 ? `${item.quantity} × ` : '' }}{{ item.name }}</dt>
           <dd class="figures"><MoneyText :value="item.amount" /></dd>
         </div>
         <div v-if="!isZero(preview.shipping.amount)" class="flex justify-between gap-4">

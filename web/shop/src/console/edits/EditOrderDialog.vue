@@ -12,7 +12,7 @@ import { usePreview } from '../afterSale/usePreview'
 import type { DraftProduct } from '../drafts/draftForm'
 import ProductSummary from '../drafts/ProductSummary.vue'
 import { useProductSearch } from '../drafts/useDrafts'
-import { isPaidDirectly } from '../orders/outcomes'
+import { hasBalance, isPaidDirectly } from '../orders/outcomes'
 import type { ConsoleOrder } from '../orders/useOrders'
 import ActionDialog from '../parts/ActionDialog.vue'
 import SearchPicker from '../parts/SearchPicker.vue'
@@ -116,6 +116,9 @@ async function confirm() {
     <div v-else-if="errors.length === 0" role="status" class="min-h-28 space-y-2 rounded bg-muted p-3 text-sm">
       <template v-if="preview">
         <EditLines :edit="preview" />
+        <p v-if="hasBalance(order)" class="flex justify-between gap-4">
+          {{ $t('consoleEdits.dueBefore') }} <MoneyText :value="order.balanceDue" class="figures" />
+        </p>
         <p class="flex justify-between gap-4 font-semibold text-highlighted">
           {{ $t(`consoleEdits.${refunds ? 'refund' : 'due'}`) }}
           <MoneyText :value="refunds ? preview.refund : preview.balanceDue" class="figures" />

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import PriceBreakdown from '@/checkout/PriceBreakdown.vue'
 import MetadataList from '@/ui/MetadataList.vue'
@@ -11,9 +12,11 @@ import SectionHead from '../parts/SectionHead.vue'
 import OrderBalance from './OrderBalance.vue'
 import type { ConsoleOrder } from './useOrders'
 
-defineProps<{ order: ConsoleOrder }>()
+const props = defineProps<{ order: ConsoleOrder }>()
 const emit = defineEmits<{ tried: [] }>()
 const catalogLanguage = useCatalogLanguage()
+/** The order's total then says little, and the current total stands out instead. */
+const hasRemoved = computed(() => props.order.edits.some(({ removed }) => removed.length > 0))
 </script>
 
 <template>
@@ -60,8 +63,9 @@ const catalogLanguage = useCatalogLanguage()
     </table>
     <PriceBreakdown
       :prices="order"
-      :total-label="order.edits.some(({ removed }) => removed.length > 0) ? $t('consoleOrders.balance.withRemoved') : undefined"
+      :total-label="hasRemoved ? $t('consoleOrders.balance.withRemoved') : undefined"
       class="figures mt-3"
+      :interim="hasRemoved"
     />
     <OrderBalance :order="order" />
   </section>

@@ -4,13 +4,13 @@ defineProps<{ flags: readonly string[] }>()
 </script>
 
 <template>
-  <ul v-if="flags.length > 0" role="alert" class="space-y-2 rounded border border-warning p-3 text-sm">
-    <li v-for="flag in flags" :key="flag" class="flex gap-2">
+  <div v-if="flags.length > 0" role="alert" class="space-y-2 rounded border border-warning p-3 text-sm">
+    <div v-for="flag in flags" :key="flag" class="flex gap-2">
       <UIcon name="i-lucide-triangle-alert" class="mt-0.5 size-4 shrink-0 text-warning" />
       <p>
         <strong class="block font-medium text-highlighted">{{ $t(`consoleOrders.flags.${flag}.name`) }}</strong>
         {{ $t(`consoleOrders.flags.${flag}.text`) }}
       </p>
-    </li>
-  </ul>
+    </div>
+  </div>
 </template>
