@@ -17,7 +17,8 @@ function line(quantity: number, product: Given | null): CartLine {
     lineTotal: euros('12.00'),
     product: product && {
       id: 'assam',
-      imageUrl: null, giftCard: false,
+      imageUrl: null,
+      giftCard: false,
       draft: product.draft ?? false,
       stockPolicy: product.stockPolicy ?? 'TRACKED',
       stockQuantity: product.stockQuantity,

@@ -48,10 +48,10 @@ const showsCurrentTotal = computed(() => !isZero(removed.value.amount) && (props
             {{ $t(`orders.units.${key}`, { n: count }) }}
           </p>
         </div>
-        <MoneyText :value="item.lineTotal" />
+        <MoneyText :value="item.lineTotal" :class="{ 'text-muted line-through': showsCurrentTotal && item.cancelledQuantity === item.quantity }" />
       </li>
     </ul>
-    <PriceBreakdown :prices="order" class="py-4" />
+    <PriceBreakdown :prices="order" :interim="showsCurrentTotal" :total-label="showsCurrentTotal ? $t('orders.edits.interimTotal') : undefined" class="py-4" />
     <AmountRows
       v-if="showsCurrentTotal"
       :deductions="[{ label: $t('orders.edits.deducted'), amount: removed }]"

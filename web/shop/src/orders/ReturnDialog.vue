@@ -60,7 +60,7 @@ async function request() {
           :key="item.id"
           :model-value="quantities[item.id] ?? ''"
           :name="item.id"
-          :label="item.name"
+          :label="item.editId ? `${item.name} · ${$t('orders.units.added')}` : item.name"
           :help="$t('orders.returns.quantity', { max: item.returnableQuantity })"
           inputmode="numeric"
           class="max-w-32"

@@ -124,6 +124,7 @@ it.each([
   ['confirmed', { status: 'CONFIRMED', paymentMethod: 'gift_card' }],
   ['cancelledUnpaid', { status: 'CANCELLED', paymentMethod: 'cash_on_delivery', payments: [{ captured: { amount: '0.00' } }] }],
   ['cancelled', { status: 'CANCELLED', paymentMethod: 'paypal', payments: [{ captured: { amount: '0.00' } }, { captured: FIVE }] }],
+  ['confirmedGiftCards', { status: 'DELIVERED', items: [{ giftCard: true }] }],
   ['giftCardUnavailable', { status: 'COMPENSATED', failureCode: 'GIFT_CARD_UNAVAILABLE' }],
 ])('the outcome is %s for %j', (outcome, order) => {
   expect(outcomeOf(order as Parameters<typeof outcomeOf>[0])).toBe(outcome)

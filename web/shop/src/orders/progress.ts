@@ -166,10 +166,18 @@ export function partialState({ status, fulfillmentStatus, shippingMethod }: Ship
   return shippingMethod?.pickup ? 'partlyReady' : 'partlyShipped'
 }
 
+export interface Bought {
+  items?: readonly { giftCard: boolean }[]
+}
+
+/** Such an order is `DELIVERED` as soon as it is paid. */
+export const buysOnlyGiftCards = ({ items = [] }: Bought) => items.length > 0 && items.every(({ giftCard }) => giftCard)
+
 /** An order link's page knows only part of this. */
 type Concluded = Pick<OrderProgress, 'status' | 'failureCode'> &
   Partial<Pick<OrderProgress, 'awaitingPayment' | 'paymentMethod' | 'paymentProcessing' | 'balanceDue' | 'payments'>> &
-  Shippable & { items?: readonly { giftCard: boolean }[] }
+  Shippable &
+  Bought
 
 function confirmationOf(order: Concluded): Outcome {
   if (hasBalanceDue(order)) return 'confirmedDue'
@@ -194,6 +202,7 @@ export function outcomeOf(order: Concluded): Outcome {
     case 'SHIPPED':
       return shippingMethod?.pickup ? 'readyForPickup' : 'shipped'
     case 'DELIVERED':
+      if (buysOnlyGiftCards(order)) return 'confirmedGiftCards'
       return shippingMethod?.pickup ? 'pickedUp' : 'delivered'
     case 'FAILED':
       return 'compensating'

@@ -246,6 +246,7 @@ export const EMBEDDED_TYPES = [
   'TaxReport',
   'TaxReportRow',
   'TestConnectionPayload',
+  'TestPayPalConnectionPayload',
   'TestWebhookPayload',
   'Theme',
   'TimelineEntry',

@@ -1400,6 +1400,13 @@ export type introspection = {
             }
           },
           {
+            "name": "destination",
+            "type": {
+              "kind": "ENUM",
+              "name": "RefundDestination"
+            }
+          },
+          {
             "name": "recordLater",
             "type": {
               "kind": "SCALAR",
@@ -1411,13 +1418,6 @@ export type introspection = {
             "type": {
               "kind": "SCALAR",
               "name": "String"
-            }
-          },
-          {
-            "name": "destination",
-            "type": {
-              "kind": "ENUM",
-              "name": "RefundDestination"
             }
           }
         ],
@@ -2803,14 +2803,14 @@ export type introspection = {
             }
           },
           {
-            "name": "idempotencyKey",
+            "name": "token",
             "type": {
               "kind": "SCALAR",
               "name": "String"
             }
           },
           {
-            "name": "token",
+            "name": "idempotencyKey",
             "type": {
               "kind": "SCALAR",
               "name": "String"
@@ -2878,6 +2878,19 @@ export type introspection = {
             }
           },
           {
+            "name": "giftCardCodes",
+            "type": {
+              "kind": "LIST",
+              "ofType": {
+                "kind": "NON_NULL",
+                "ofType": {
+                  "kind": "SCALAR",
+                  "name": "String"
+                }
+              }
+            }
+          },
+          {
             "name": "shippingAddress",
             "type": {
               "kind": "NON_NULL",
@@ -2941,19 +2954,6 @@ export type introspection = {
             "type": {
               "kind": "SCALAR",
               "name": "String"
-            }
-          },
-          {
-            "name": "giftCardCodes",
-            "type": {
-              "kind": "LIST",
-              "ofType": {
-                "kind": "NON_NULL",
-                "ofType": {
-                  "kind": "SCALAR",
-                  "name": "String"
-                }
-              }
             }
           }
         ],
@@ -11957,13 +11957,6 @@ export type introspection = {
             }
           },
           {
-            "name": "idempotencyKey",
-            "type": {
-              "kind": "SCALAR",
-              "name": "String"
-            }
-          },
-          {
             "name": "amount",
             "type": {
               "kind": "INPUT_OBJECT",
@@ -11982,6 +11975,13 @@ export type introspection = {
             "type": {
               "kind": "INPUT_OBJECT",
               "name": "MoneyInput"
+            }
+          },
+          {
+            "name": "idempotencyKey",
+            "type": {
+              "kind": "SCALAR",
+              "name": "String"
             }
           }
         ],
@@ -15094,10 +15094,18 @@ export type introspection = {
               "kind": "NON_NULL",
               "ofType": {
                 "kind": "OBJECT",
-                "name": "TestConnectionPayload"
+                "name": "TestPayPalConnectionPayload"
               }
             },
-            "args": [],
+            "args": [
+              {
+                "name": "input",
+                "type": {
+                  "kind": "INPUT_OBJECT",
+                  "name": "TestPayPalConnectionInput"
+                }
+              }
+            ],
             "isDeprecated": false
           },
           {
@@ -17571,6 +17579,14 @@ export type introspection = {
             "isDeprecated": false
           },
           {
+            "name": "UNPAID",
+            "isDeprecated": false
+          },
+          {
+            "name": "PARTIALLY_PAID",
+            "isDeprecated": false
+          },
+          {
             "name": "PAID",
             "isDeprecated": false
           },
@@ -17588,14 +17604,6 @@ export type introspection = {
           },
           {
             "name": "VOIDED",
-            "isDeprecated": false
-          },
-          {
-            "name": "PARTIALLY_PAID",
-            "isDeprecated": false
-          },
-          {
-            "name": "UNPAID",
             "isDeprecated": false
           }
         ]
@@ -24404,6 +24412,13 @@ export type introspection = {
             }
           },
           {
+            "name": "destination",
+            "type": {
+              "kind": "ENUM",
+              "name": "RefundDestination"
+            }
+          },
+          {
             "name": "recordLater",
             "type": {
               "kind": "SCALAR",
@@ -24415,13 +24430,6 @@ export type introspection = {
             "type": {
               "kind": "SCALAR",
               "name": "String"
-            }
-          },
-          {
-            "name": "destination",
-            "type": {
-              "kind": "ENUM",
-              "name": "RefundDestination"
             }
           }
         ],
@@ -24858,6 +24866,13 @@ export type introspection = {
             }
           },
           {
+            "name": "destination",
+            "type": {
+              "kind": "ENUM",
+              "name": "RefundDestination"
+            }
+          },
+          {
             "name": "recordLater",
             "type": {
               "kind": "SCALAR",
@@ -24869,13 +24884,6 @@ export type introspection = {
             "type": {
               "kind": "SCALAR",
               "name": "String"
-            }
-          },
-          {
-            "name": "destination",
-            "type": {
-              "kind": "ENUM",
-              "name": "RefundDestination"
             }
           }
         ],
@@ -32004,6 +32012,54 @@ export type introspection = {
       },
       {
         "kind": "INPUT_OBJECT",
+        "name": "TestPayPalConnectionInput",
+        "inputFields": [
+          {
+            "name": "idempotencyKey",
+            "type": {
+              "kind": "SCALAR",
+              "name": "String"
+            }
+          }
+        ],
+        "isOneOf": false
+      },
+      {
+        "kind": "OBJECT",
+        "name": "TestPayPalConnectionPayload",
+        "fields": [
+          {
+            "name": "test",
+            "type": {
+              "kind": "OBJECT",
+              "name": "ConnectionTest"
+            },
+            "args": [],
+            "isDeprecated": false
+          },
+          {
+            "name": "userErrors",
+            "type": {
+              "kind": "NON_NULL",
+              "ofType": {
+                "kind": "LIST",
+                "ofType": {
+                  "kind": "NON_NULL",
+                  "ofType": {
+                    "kind": "OBJECT",
+                    "name": "UserError"
+                  }
+                }
+              }
+            },
+            "args": [],
+            "isDeprecated": false
+          }
+        ],
+        "interfaces": []
+      },
+      {
+        "kind": "INPUT_OBJECT",
         "name": "TestWebhookInput",
         "inputFields": [
           {
@@ -34907,6 +34963,27 @@ export type introspection = {
             }
           },
           {
+            "name": "cashOnDelivery",
+            "type": {
+              "kind": "INPUT_OBJECT",
+              "name": "CashOnDeliveryInput"
+            }
+          },
+          {
+            "name": "payAtPickup",
+            "type": {
+              "kind": "SCALAR",
+              "name": "Boolean"
+            }
+          },
+          {
+            "name": "stripeDashboardMethods",
+            "type": {
+              "kind": "SCALAR",
+              "name": "Boolean"
+            }
+          },
+          {
             "name": "withdrawalForm",
             "type": {
               "kind": "SCALAR",
@@ -34966,27 +35043,6 @@ export type introspection = {
             "type": {
               "kind": "SCALAR",
               "name": "String"
-            }
-          },
-          {
-            "name": "cashOnDelivery",
-            "type": {
-              "kind": "INPUT_OBJECT",
-              "name": "CashOnDeliveryInput"
-            }
-          },
-          {
-            "name": "payAtPickup",
-            "type": {
-              "kind": "SCALAR",
-              "name": "Boolean"
-            }
-          },
-          {
-            "name": "stripeDashboardMethods",
-            "type": {
-              "kind": "SCALAR",
-              "name": "Boolean"
             }
           }
         ],
