@@ -17,7 +17,7 @@ use model::{Effect, Split, Stage};
 use payments_client::RefundStatus;
 use payments_client::hosted::MANUAL_PROVIDER;
 use repository::Locked;
-pub(crate) use repository::{ALL, shown};
+pub(crate) use repository::{ALL, is_awaiting, shown};
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 

@@ -17,7 +17,7 @@ use service::{Caller, Error, Page, Permission, idempotency};
 use crate::model::{self, RefundRefusal};
 use crate::provider::{PaymentProvider, ReversalOutcome};
 use crate::repository::{self, StoreError, shown};
-use crate::{Payments, announce, checks};
+use crate::{Payments, accounts, announce, checks};
 
 pub(crate) const MAX_REASON_CHARS: usize = 500;
 const REFUND: Action = Action::named("payment.refund");
@@ -64,6 +64,14 @@ impl PaymentsApi for Payments {
             Box::pin(async move {
                 let found = repository::lock_payment(tx, payment_id).await?;
                 let (name, mut payment) = found.filter(|(_, payment)| payment.bill.is_some()).ok_or_else(not_found)?;
+                // The balance would not grow again, and the rest alone would confirm the order.
+                if payment.in_account
+                    && payment.refund_request.is_none()
+                    && accounts::is_awaiting(tx, payment.order_id).await?
+                {
+                    let message = "this order is only partly paid; cancel it to refund what has arrived";
+                    return Err(Error::conflict("payment_not_captured", message));
+                }
                 payment.check_promised(request.expected_refunded).map_err(refused)?;
                 payment.check_due(request.expected_refund_due).map_err(refused)?;
                 let refund = match (request.returned_elsewhere || name == MANUAL_PROVIDER, providers.named(&name)) {

@@ -595,7 +595,7 @@ pub fn take_back_booking(payment: &mut Payment, refund: &mut Refund) -> Result<b
         return Ok(false);
     }
     // A refund that was pending before stays pending: the provider may have completed it under this id.
-    if refund.requested_by.is_none() && refund.attempts == 0 {
+    if refund.requested_by.is_none() && refund.attempts == 0 && !refund.overpayment {
         let mistaken = ReversalOutcome::Refused { reason: "manual refund reverted: no money was returned".to_owned() };
         settle_refund(payment, refund, &Ok(mistaken))?;
     }

@@ -101,8 +101,16 @@ pub fn refunds_of_sale(payments: &[Payment]) -> Vec<(Refund, Money)> {
         refunds.extend(parts.into_iter().map(single));
         if !credit.offset.is_zero() {
             let id = RefundId(uuid::Uuid::new_v5(&credit.id.uuid(), b"offset"));
-            refunds
-                .push((Refund { id, amount: credit.offset, status: RefundStatus::Succeeded, ..whole }, credit.offset));
+            refunds.push((
+                Refund {
+                    id,
+                    amount: credit.offset,
+                    status: RefundStatus::Succeeded,
+                    part_of: Some(credit.id),
+                    ..whole
+                },
+                credit.offset,
+            ));
         }
     }
     refunds

@@ -66,8 +66,15 @@ pub(super) fn start_page(worker: &Worker, locked: &mut Locked, method: &str) -> 
     if let Some(page) = account.open_page().filter(|page| page.method() == method) {
         return Ok(page.id);
     }
-    let may_be_test = is_test || worker.config.shop.loaded().is_some_and(|shop| !shop.live);
-    if !worker.providers.for_method(method).is_some_and(|provider| may_be_test || provider.moves_real_money()) {
+    // Real and test money do not mix, but a shop that is not live can try a page after a transfer or cash.
+    let is_manual =
+        account.payments.iter().all(|it| it.is_manual() || it.bill.as_ref().is_none_or(|bill| bill.captured.is_zero()));
+    let may_be_test = is_test || is_manual && worker.config.shop.loaded().is_some_and(|shop| !shop.live);
+    if !worker
+        .providers
+        .for_method(method)
+        .is_some_and(|provider| if provider.moves_real_money() { !is_test } else { may_be_test })
+    {
         return Err(Error::conflict(
             "payment_method_unavailable",
             "this payment method is not available; choose another one",

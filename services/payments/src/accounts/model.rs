@@ -1,7 +1,7 @@
 //! The account of an order: its balance, and the decisions that involve all its payments. No I/O.
 
 use events::payment_method::{self, BANK_TRANSFER, GIFT_CARD};
-use events::{EventId, ItemRefundRequested, Money, MoneyError, PaymentId, RefundDestination, RefundId};
+use events::{EventId, GiftCardLine, ItemRefundRequested, Money, MoneyError, PaymentId, RefundDestination, RefundId};
 use payments_client::{PaymentStatus, RefundStatus};
 use uuid::Uuid;
 
@@ -109,6 +109,21 @@ impl Account {
             let requested_by = checkout.requested_by.filter(|_| has_failed)?;
             Some(RefundRequest { requested_by, reason: "order_failed".to_owned() })
         })
+    }
+
+    /// Returns whether the gift cards that the order sold lose their balance: it has ended, or a chargeback or plain refund
+    /// took a whole payment and the others do not cover them.
+    pub fn revokes(&self, sold: &[GiftCardLine]) -> bool {
+        let kept: i64 =
+            self.payments.iter().flat_map(|it| &it.bill).map(|it| it.captured.minor() - it.promised.minor()).sum();
+        let value: i64 = sold.iter().map(|line| line.value.minor() * i64::from(line.quantity)).sum();
+        let mut plain = self
+            .refunds
+            .iter()
+            .filter(|it| it.part_of.is_none() && !it.overpayment && it.status != RefundStatus::Failed);
+        let lost_one =
+            plain.any(|refund| self.payments.iter().any(|it| it.id == refund.payment_id && it.is_all_promised()));
+        self.ending().is_some() || kept == 0 || lost_one && kept < value
     }
 
     /// Takes note of the order's total. It only grows, so a late or repeated report changes nothing.

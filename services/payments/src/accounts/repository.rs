@@ -137,7 +137,7 @@ impl Locked {
                 for issued in gift_cards::issue_sold(tx, &owner, &self.gift_cards_sold).await? {
                     self.publish(&issued, None);
                 }
-            } else if self.account.ending().is_some() || self.account.payments.iter().all(Payment::is_all_promised) {
+            } else if self.account.revokes(&self.gift_cards_sold) {
                 gift_cards::withdraw_all(tx, owner.order_id).await?;
             }
         }
@@ -238,6 +238,11 @@ impl Locked {
 
 pub(super) async fn has_credit(db: &Connection, id: RefundId) -> Result<bool, StoreError> {
     Ok(db.query_opt(CREDIT_EXISTS, &[&id]).await?.is_some())
+}
+
+/// Returns whether an order's account has yet to reply to its payment request.
+pub(crate) async fn is_awaiting(db: &Connection, order_id: OrderId) -> Result<bool, StoreError> {
+    Ok(db.query_opt(ACCOUNTS, &[&vec![order_id]]).await?.is_some_and(|row| row.get::<_, &str>("stage") == "awaiting"))
 }
 
 /// Returns the next changed payments whose accounts need a review, with their orders.

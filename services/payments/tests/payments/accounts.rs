@@ -118,7 +118,9 @@ async fn a_page_paid_just_before_the_balance_fell_returns_the_overpayment() {
 async fn a_short_transfer_keeps_the_order_waiting_and_an_excess_becomes_due() {
     let shop = Shop::open().await;
     let order = place(&shop, "bank_transfer").await;
-    shop.service.mark_paid(&admin(), order.id, received("15.00")).await.unwrap();
+    let short = shop.service.mark_paid(&admin(), order.id, received("15.00")).await.unwrap();
+    let back = payments_client::CreateRefund { reason: "mistyped".to_owned(), ..Default::default() };
+    assert_eq!(shop.service.refund(&admin(), short.id, back).await.unwrap_err().code, "payment_not_captured");
     reaches(&shop, &order, "5.00", &["pending 5.00 0.00", "captured 15.00 0.00"]).await;
     assert!(shop.events_of(&order).await.iter().all(|(name, _)| name == "BalanceChanged"));
     let outdated = MarkPaid { expected_balance_due: Some(euro("20.00")), ..received("15.00") };
