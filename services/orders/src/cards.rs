@@ -6,8 +6,10 @@ use std::time::{Duration, Instant};
 
 use cart_client::SendTo;
 use cart_client::taxes::Place;
+use events::GiftCardUse;
+use events::payment_method::PAYPAL;
 use orders_client::{PaymentMethodKind, PlaceOrder};
-use payments_client::hosted::HostedPaymentsApi;
+use payments_client::hosted::{HostedPaymentsApi, ProviderStatus};
 use service::{Caller, Error};
 
 use crate::Orders;
@@ -20,7 +22,7 @@ const TIMEOUT: Duration = Duration::from_secs(1);
 /// The payments service's card provider, as last read.
 pub(crate) struct CardProvider {
     payments: Arc<dyn HostedPaymentsApi>,
-    cached: Mutex<Option<(Instant, bool)>>,
+    cached: Mutex<Option<(Instant, Option<ProviderStatus>)>>,
 }
 
 impl CardProvider {
@@ -28,21 +30,21 @@ impl CardProvider {
         CardProvider { payments, cached: Mutex::new(None) }
     }
 
-    /// Returns whether cards are known to go to the test provider. False while the payments service does not respond.
-    async fn is_test_provider(&self, caller: &Caller) -> bool {
+    /// Returns `None` while the payments service does not respond.
+    async fn status(&self, caller: &Caller) -> Option<ProviderStatus> {
         let cached = *self.cached.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some((_, is_test)) = cached.filter(|(at, _)| at.elapsed() < CACHED_FOR) {
-            return is_test;
+        if let Some((_, status)) = cached.filter(|(at, _)| at.elapsed() < CACHED_FOR) {
+            return status;
         }
-        let is_test = match tokio::time::timeout(TIMEOUT, self.payments.provider_status(caller)).await {
-            Ok(Ok(status)) => status.stripe.is_none(),
+        let status = match tokio::time::timeout(TIMEOUT, self.payments.provider_status(caller)).await {
+            Ok(Ok(status)) => Some(status),
             unknown => {
                 tracing::debug!(?unknown, "the card provider is unknown; the payments service will decide");
-                false
+                None
             }
         };
-        *self.cached.lock().unwrap_or_else(PoisonError::into_inner) = Some((Instant::now(), is_test));
-        is_test
+        *self.cached.lock().unwrap_or_else(PoisonError::into_inner) = Some((Instant::now(), status));
+        status
     }
 }
 
@@ -50,17 +52,32 @@ impl Orders {
     /// Returns whether the shop is live without a real card provider.
     pub(crate) async fn refuses_cards(&self, caller: &Caller) -> bool {
         match &self.card_provider {
-            Some(provider) if self.config.shop.get().live => provider.is_test_provider(caller).await,
+            Some(provider) if self.config.shop.get().live => {
+                provider.status(caller).await.is_some_and(|it| it.stripe.is_none())
+            }
             _ => false,
         }
     }
 
-    /// Refuses a card or hosted payment above 0.00 in a live shop without Stripe. Costs nothing unless the shop is live.
+    /// Refuses a card or hosted payment above 0.00 in a live shop without Stripe. Likewise PayPal, if it is not configured.
     ///
     /// Errors: 409 `payment_method_unavailable`.
-    pub(crate) async fn check_card_provider(&self, caller: &Caller, input: &PlaceOrder) -> Result<(), Error> {
+    pub(crate) async fn check_card_provider(
+        &self,
+        caller: &Caller,
+        input: &PlaceOrder,
+        gift_cards: &[GiftCardUse],
+    ) -> Result<(), Error> {
         let kind = PaymentMethodKind::of(input.payment_method.trim());
-        if !matches!(kind, PaymentMethodKind::Card | PaymentMethodKind::Hosted) || !self.refuses_cards(caller).await {
+        let is_refused = match &self.card_provider {
+            Some(provider) if input.payment_method.trim() == PAYPAL => {
+                provider.status(caller).await.is_some_and(|it| it.paypal.is_none())
+            }
+            _ => {
+                matches!(kind, PaymentMethodKind::Card | PaymentMethodKind::Hosted) && self.refuses_cards(caller).await
+            }
+        };
+        if !is_refused {
             return Ok(());
         }
         // Without a quote the checkout itself fails, with a more specific error.
@@ -71,7 +88,8 @@ impl Orders {
         };
         let to = SendTo { country_code, region_code, postal_code, city, shipping_method_id: input.shipping_method_id };
         let quotes = self.cart.quotes(caller, &to, &[input.cart_id]).await?;
-        if quotes.into_iter().filter_map(|cart| cart.quote).any(|quote| !quote.total.is_zero()) {
+        let covered: i64 = gift_cards.iter().map(|card| card.amount.minor()).sum();
+        if quotes.into_iter().filter_map(|cart| cart.quote).any(|quote| quote.total.minor() > covered) {
             return Err(cart_client::payment_method_unavailable());
         }
         Ok(())

@@ -6,13 +6,14 @@ use async_trait::async_trait;
 use database::Transaction;
 use events::topology::QUEUES;
 use events::{
-    CartCheckoutInitiated, CartReopened, Envelope, Event, OrderDeleted, PaymentFailed, PaymentProcessed,
-    PaymentRefunded, RefundReturned, StockReleased, StockReservationFailed, StockReserved, StockRestocked,
+    BalanceChanged, CartCheckoutInitiated, CartReopened, Envelope, Event, GiftCardIssued, OrderDeleted, PaymentDelayed,
+    PaymentFailed, PaymentProcessed, PaymentRefunded, RefundReturned, StockReleased, StockReservationFailed,
+    StockReserved, StockRestocked,
 };
 use messaging::{Consumer, Handler, HandlerError};
 
 use crate::buyers::Buyers;
-use crate::model::{self, Cause, Failure, Step};
+use crate::model::{self, Cause, Failure, PaymentUpdate, Step};
 use crate::runner::{self, Outcome};
 use crate::saga::Input;
 use crate::{Orders, OrdersConfig, SERVICE, after_sale, metadata};
@@ -109,12 +110,27 @@ impl Batch {
                 step(order_id, Input::Restocked)
             }
             PaymentProcessed::TYPE => {
-                let PaymentProcessed { order_id, test, .. } = envelope.decode()?;
-                Step { test, ..step(order_id, Input::PaymentProcessed) }
+                let PaymentProcessed { order_id, amount: paid, balance_due, test, .. } = envelope.decode()?;
+                let payment = balance_due.map(|due| PaymentUpdate::Accepted { paid, due });
+                Step { test, payment, ..step(order_id, Input::PaymentProcessed) }
             }
             PaymentFailed::TYPE => {
                 let PaymentFailed { order_id, code, reason, test, .. } = envelope.decode()?;
                 Step { failure: Some(Failure { code, reason }), test, ..step(order_id, Input::PaymentFailed) }
+            }
+            PaymentDelayed::TYPE => {
+                let PaymentDelayed { order_id, due_at, .. } = envelope.decode()?;
+                Step { payment: Some(PaymentUpdate::Delayed(due_at)), ..step(order_id, Input::PaymentDelayed) }
+            }
+            BalanceChanged::TYPE => {
+                let BalanceChanged { order_id, received, .. } = envelope.decode()?;
+                let payment = (!received.is_zero()).then_some(PaymentUpdate::Received(received));
+                Step { payment, ..step(order_id, Input::PaymentUpdated) }
+            }
+            GiftCardIssued::TYPE => {
+                let event: GiftCardIssued = envelope.decode()?;
+                let order_id = event.order_id;
+                Step { payment: Some(PaymentUpdate::GiftCard(event)), ..step(order_id, Input::PaymentUpdated) }
             }
             PaymentRefunded::TYPE => {
                 let event: PaymentRefunded = envelope.decode()?;

@@ -145,6 +145,10 @@ impl Drafts {
         let caller = caller.with_idempotency_key(None);
         let current = self.pricing.price_order(&caller, model::agreed_terms(draft)).await?.snapshot;
         let checkout = model::checkout(draft, current, input, &self.orders.config.shop.get())?;
+        // Otherwise a paid draft would create gift cards without the permission for that.
+        if !crate::model::gift_cards_sold(&checkout).is_empty() {
+            caller.require(service::Permission::RefundsWrite)?;
+        }
         if checkout.payment_method == HOSTED && checkout.waits_for_shopper() && self.orders.refuses_cards(&caller).await
         {
             return Err(cart_client::payment_method_unavailable());

@@ -16,6 +16,7 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Endpoint, Error, Page, PageQuery, Permission, validate};
 use uuid::Uuid;
 
+use crate::gift_cards::has_issued_gift_cards;
 use crate::model::{self, Step};
 use crate::runner::{self, Outcome};
 use crate::saga::Input;
@@ -44,10 +45,12 @@ impl OrdersApi for Orders {
                 return response;
             }
             self.check_declines(caller, &input).await?;
-            self.check_card_provider(caller, &input).await?;
+            let gift_cards = self.resolve_gift_cards(caller, &input.gift_card_codes).await?;
+            self.check_card_provider(caller, &input, &gift_cards).await?;
             // The cart checks out once per cart and key. Call it before our transaction, never inside it.
             let checkout = cart_client::CheckoutCart {
                 payment_method: input.payment_method,
+                gift_cards,
                 shipping_address: input.shipping_address,
                 billing_address: input.billing_address,
                 expected_total: input.expected_total,
@@ -133,6 +136,9 @@ impl OrdersApi for Orders {
         caller.owner_filter(Permission::RefundsWrite)?;
         if input.reason.as_ref().is_some_and(|reason| reason.chars().count() > 500) {
             return Err(Error::invalid("reason", "too_long", "reason must be at most 500 characters"));
+        }
+        if caller.can(Permission::RefundsWrite) {
+            Box::pin(self.check_gift_cards_unspent(id)).await?;
         }
         let step = Step { note: input.reason.clone(), ..Step::of(id, Input::Cancel) };
         let refusal = Error::conflict("order_not_cancellable", "this order can no longer be cancelled");
@@ -232,10 +238,18 @@ impl Orders {
         let snapshot = repository::snapshot(&db, id)
             .await?
             .filter(|it| own_or(caller, it.user_id, Permission::OrdersWrite).is_ok());
-        drop(db);
-        let Some(places) = snapshot.and_then(|it| model::tax_comparison(&it, to)) else {
+        let Some(mut places) = snapshot.and_then(|it| model::tax_comparison(&it, to)) else {
             return Ok(TaxComparison { same: true });
         };
+        for class in repository::added_tax_classes(&db, id).await? {
+            if places.tax_classes.is_empty() {
+                places.tax_classes.push(events::STANDARD_TAX_CLASS.to_owned());
+            }
+            if !places.tax_classes.contains(&class) {
+                places.tax_classes.push(class);
+            }
+        }
+        drop(db);
         match self.taxes.compare_taxes(&caller.with_idempotency_key(None), places).await {
             // A cart service of the previous release lacks the route, and has one rate per country.
             Err(error) if error.is_not_found() => Ok(TaxComparison { same: true }),
@@ -318,6 +332,12 @@ async fn take_step(
         _ => Permission::OrdersWrite,
     };
     own_or(caller, order.user_id, permission)?;
+    if step.input == Input::Cancel && has_issued_gift_cards(&order) && !caller.can(permission) {
+        return Err(Error::conflict(
+            "order_not_cancellable",
+            "this order bought a gift card; ask the shop to cancel it",
+        ));
+    }
     match runner::advance(tx, config, slice::from_ref(step)).await?.as_slice() {
         [Outcome::Done] => Ok((order, repository::order(tx, id).await?.ok_or_else(not_found)?)),
         [Outcome::Illegal] => Err(refusal),

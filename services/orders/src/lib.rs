@@ -11,9 +11,11 @@ pub mod customers;
 mod declines;
 pub mod drafts;
 mod durations;
+pub mod edits;
 mod emails;
 mod forms;
 pub mod fulfillments;
+pub mod gift_cards;
 mod handlers;
 mod history;
 pub mod invoices;
@@ -86,7 +88,10 @@ pub const TABLES: &[&str] = &[
     "order_notes",
     "order_refunds",
     "order_refund_parts",
+    "order_edits",
+    "pending_edits",
     "sales",
+    "sale_additions",
     "sale_checks",
     "returns",
     "return_items",
@@ -146,6 +151,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         customers::repository::ALL,
         customers::projection::ALL,
         drafts::repository::ALL,
+        edits::repository::ALL,
         history::repository::ALL,
         summaries::repository::ALL,
         tracking_files::repository::ALL,
@@ -223,6 +229,7 @@ pub struct Orders {
     cart: Arc<dyn CartApi>,
     taxes: Arc<dyn TaxesApi>,
     card_provider: Option<CardProvider>,
+    gift_cards: Option<gift_cards::Ledger>,
     addresses: OldRows,
     placements: Placements,
     buyers: Buyers,
@@ -242,7 +249,7 @@ impl Orders {
         taxes: Arc<dyn TaxesApi>,
         config: OrdersConfig,
     ) -> Arc<Orders> {
-        Orders::with_payments(database, cart, taxes, None, config)
+        Orders::with_payments(database, cart, taxes, None, None, config)
     }
 
     /// Like [`Orders::new`]. In a live shop, `payments` is asked whether cards can be charged before an order is placed.
@@ -251,6 +258,7 @@ impl Orders {
         cart: Arc<dyn CartApi>,
         taxes: Arc<dyn TaxesApi>,
         payments: Option<Arc<dyn HostedPaymentsApi>>,
+        gift_cards: Option<gift_cards::Ledger>,
         config: OrdersConfig,
     ) -> Arc<Orders> {
         let card_provider = payments.map(CardProvider::new);
@@ -277,6 +285,7 @@ impl Orders {
             cart,
             taxes,
             card_provider,
+            gift_cards,
             placements,
             stored_responses,
             by_id,

@@ -8,9 +8,10 @@ use chrono::{DateTime, Utc};
 use events::payment_method::{BANK_TRANSFER, PAID};
 use events::{
     Address, CartCheckoutInitiated, Charges, CorrelationId, DiscountReleaseRequested, Draft, Envelope, EventId,
-    OrderCancelled, OrderConfirmed, OrderDelivered, OrderFailed, OrderId, OrderPlaced, OrderRolledBack, OrderShipped,
-    OrderStatus, PaymentRequested, RefundRequested, ReleaseRequested, ReopenRequested, STANDARD_TAX_CLASS, StockLine,
-    StockRefusal, StockReservationFailed, StockReserved, Tracking,
+    GiftCardIssued, GiftCardLine, Money, OrderCancelled, OrderConfirmed, OrderDelivered, OrderFailed, OrderId,
+    OrderPlaced, OrderRolledBack, OrderShipped, OrderStatus, PaymentRequested, RefundRequested, ReleaseRequested,
+    ReopenRequested, ReservationExtensionRequested, STANDARD_TAX_CLASS, StockLine, StockRefusal,
+    StockReservationFailed, StockReserved, Tracking,
 };
 use orders_client::fulfillments::FulfillmentStatus;
 use orders_client::{BankTransferInstructions, Order, PaymentMethodKind, is_cancellable};
@@ -56,12 +57,37 @@ pub struct Step {
     pub tracking: Option<Tracking>,
     /// Whether this step reports the result of a test payment.
     pub test: bool,
+    /// Details of a payment event.
+    pub payment: Option<PaymentUpdate>,
+}
+
+/// What the payments service reports besides a saga input.
+#[derive(Debug, Clone)]
+pub enum PaymentUpdate {
+    /// The order may be confirmed with a balance.
+    Accepted { paid: Money, due: Money },
+    /// The result will be known by this time.
+    Delayed(DateTime<Utc>),
+    /// Money towards the balance has arrived.
+    Received(Money),
+    /// A gift card was bought, or given as store credit.
+    GiftCard(GiftCardIssued),
 }
 
 impl Step {
     /// Creates a step that no event caused.
     pub fn of(order_id: OrderId, input: Input) -> Step {
-        Step { order_id, input, cause: None, failure: None, hold: None, note: None, tracking: None, test: false }
+        Step {
+            order_id,
+            input,
+            cause: None,
+            failure: None,
+            hold: None,
+            note: None,
+            tracking: None,
+            test: false,
+            payment: None,
+        }
     }
 }
 
@@ -109,7 +135,7 @@ pub struct Stored {
     pub test: bool,
     /// Snapshot of the cart at checkout.
     pub snapshot: CartCheckoutInitiated,
-    /// The order's number. Only loaded for a hosted payment or a bank transfer.
+    /// The order's number. Not loaded for a card token.
     pub number: Option<String>,
     /// Units that a cancellation must not put back into stock.
     pub written_off: Vec<StockLine>,
@@ -202,7 +228,7 @@ pub fn add_instructions(order: &mut Order, shop: &Shop) {
     order.bank_transfer = due_at.map(|due_at| BankTransferInstructions {
         instructions: shop.bank_transfer.instructions.clone(),
         reference: order.number_or_short(),
-        amount: order.total,
+        amount: order.amount_due(),
         due_at,
     });
 }
@@ -230,10 +256,25 @@ fn passed(from: &State, to: &State) -> Vec<OrderStatus> {
     }
 }
 
+/// Returns the amount that gift cards pay, if the checkout has any.
+pub fn gift_card_total(checkout: &CartCheckoutInitiated) -> Option<Money> {
+    checkout.total.minus(checkout.left_to_pay()).ok().filter(|_| !checkout.gift_cards.is_empty())
+}
+
+/// Returns the lines that sell gift cards.
+pub fn gift_cards_sold(checkout: &CartCheckoutInitiated) -> Vec<GiftCardLine> {
+    let lines = checkout.lines.iter().zip(checkout.breakdown.iter().flat_map(|breakdown| &breakdown.lines));
+    let cards = lines.filter(|(_, priced)| priced.tax_class.as_deref() == Some(events::GIFT_CARD_TAX_CLASS));
+    cards
+        .map(|(line, _)| GiftCardLine { product_id: line.product_id, quantity: line.quantity, value: line.unit_price })
+        .collect()
+}
+
 /// Builds the initial order for a checkout.
 pub fn placed(checkout: CartCheckoutInitiated, number: Option<String>, at: DateTime<Utc>) -> Order {
     let Charges { shipping_total, tax_total, included_tax } = checkout.due();
     let breakdown = Prices::of(&checkout);
+    let gift_card_total = gift_card_total(&checkout);
     let payment_method_kind = PaymentMethodKind::of(&checkout.payment_method);
     let CartCheckoutInitiated {
         cart_id,
@@ -259,6 +300,12 @@ pub fn placed(checkout: CartCheckoutInitiated, number: Option<String>, at: DateT
         fulfillment_status: Some(FulfillmentStatus::Unfulfilled),
         payment_method_kind,
         paid_to_staff: false,
+        payment_method: crate::repository::method_beyond_kind(&checkout.payment_method),
+        payment_processing: false,
+        balance_due: None,
+        gift_card_total,
+        edited: false,
+        has_store_credit: false,
         awaiting_payment: false,
         payment_due_at: None,
         bank_transfer: None,
@@ -408,8 +455,17 @@ pub fn drafts(saga: &Stored, step: &Step, to: &State, commands: &[Command], conf
                     due_at: saga.locked_at + timeout,
                     order_number: saga.number.clone(),
                     email: saga.snapshot.email.clone(),
-                    language: saga.snapshot.language.filter(|_| payment_method == events::payment_method::HOSTED),
+                    language: saga.snapshot.language.filter(|_| events::payment_method::has_page(payment_method)),
+                    gift_cards: saga.snapshot.gift_cards.clone(),
+                    gift_cards_sold: gift_cards_sold(&saga.snapshot),
                 }),
+                Command::ExtendReservation => {
+                    let due_at = match step.payment {
+                        Some(PaymentUpdate::Delayed(due_at)) => due_at,
+                        _ => saga.locked_at + timeout,
+                    };
+                    event!(ReservationExtensionRequested { order_id, due_at })
+                }
                 Command::Confirm => {
                     let (lines, discounts) = (lines.clone(), prices::savings(&saga.snapshot));
                     event!(OrderConfirmed {

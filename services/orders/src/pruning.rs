@@ -18,7 +18,7 @@ database::statements! {
             WHERE o.id = ANY ($1) AND o.status IN ('SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED')
               AND o.created_at < now() - make_interval(days => $2) AND o.updated_at < now() - make_interval(days => $3)
               AND NOT EXISTS (SELECT FROM returns WHERE order_id = o.id AND status NOT IN ('DECLINED', 'CLOSED'))
-              AND NOT EXISTS (SELECT FROM sale_checks WHERE order_id = o.id)
+              AND o.balance_due IS NULL AND NOT EXISTS (SELECT FROM sale_checks WHERE order_id = o.id)
               AND NOT EXISTS (SELECT FROM invoices_due WHERE order_id = o.id)
             FOR UPDATE OF s, o SKIP LOCKED))
             RETURNING id, version, saga_correlation_id, status IN ('SHIPPED', 'DELIVERED') AS was_shipped),

@@ -200,7 +200,10 @@ impl Reconciler {
         let mut of_order: HashMap<OrderId, Vec<Payment>> = HashMap::new();
         found.into_iter().for_each(|payment| of_order.entry(payment.order_id).or_default().push(payment));
         // Only the checkout payment makes a test order.
-        let tests: Vec<OrderId> = of_order.iter().filter(|(_, payments)| payments[0].test).map(|(id, _)| *id).collect();
+        let is_test =
+            |payments: &[Payment]| payments[0].test || payments.iter().any(|it| it.test && !it.captured.is_zero());
+        let tests: Vec<OrderId> =
+            of_order.iter().filter(|(_, payments)| is_test(payments)).map(|(id, _)| *id).collect();
         if !tests.is_empty() {
             service.database.write(move |tx| Box::pin(repository::mark_as_test(tx, tests))).await?;
         }

@@ -3,7 +3,7 @@
 /// The condition on a row of `orders` that it waits for the shopper to pay.
 macro_rules! awaiting_payment {
     () => {
-        "(status = 'INVENTORY_RESERVED' AND payment_method IN ('hosted', 'bank_transfer') AND total > 0)"
+        "(status = 'INVENTORY_RESERVED' AND payment_method IN ('hosted', 'paypal', 'bank_transfer') AND total > 0)"
     };
 }
 
@@ -43,7 +43,7 @@ macro_rules! order_columns {
          delivered_at, cancelled_at, (SELECT tracking FROM parcels WHERE order_id = orders.id) AS tracking, \
          billing_address, terms_version, (SELECT number FROM order_keys WHERE order_id = orders.id) AS number, \
          priced_subtotal IS NOT DISTINCT FROM subtotal AS is_priced, price_details, metadata, customer_note, \
-         newsletter_consent_at")
+         newsletter_consent_at, balance_due, gift_card_total, payment_processing, edited, has_store_credit")
     };
 }
 
@@ -52,7 +52,7 @@ macro_rules! item_columns {
     () => {
         "order_id, product_id, name, quantity, price, currency, sku, discount, gross, tax, tax_percent, tax_category, \
          price_details, shipped, cancelled, in_return, returned, credited, refunded, refund_failed, restocked, \
-         metadata"
+         metadata, edit_id"
     };
 }
 
@@ -61,8 +61,9 @@ macro_rules! item_columns {
 macro_rules! written_off {
     () => {
         "CASE WHEN o.refunds_revision > 0 THEN (
-            SELECT jsonb_agg(jsonb_build_object('product_id', product_id, 'quantity', cancelled - restocked))
-            FROM order_items WHERE order_id = o.id AND cancelled > restocked) END AS written_off"
+            SELECT jsonb_agg(jsonb_build_object('product_id', product_id, 'quantity', units))
+             FROM (SELECT product_id, sum(cancelled - restocked) AS units FROM order_items
+                   WHERE order_id = o.id AND cancelled > restocked GROUP BY product_id) AS lost) END AS written_off"
     };
 }
 
@@ -73,17 +74,17 @@ database::statements! {
             INSERT INTO orders (id, user_id, cart_id, currency, subtotal, shipping_total, tax_total, included_tax, total,
                                 status, saga_correlation_id, payment_method, shipping_address, billing_address,
                                 terms_version, priced_subtotal, price_details, tax_country, tax_region, metadata,
-                                customer_note, newsletter_consent_at, network)
+                                customer_note, newsletter_consent_at, network, gift_card_total)
             SELECT id, user_id, cart_id, currency, total - shipping_total - tax_total, shipping_total, tax_total,
                    included_tax, total, 'PENDING', correlation_id, payment_method, address::jsonb, billing::jsonb,
                    terms_version, CASE WHEN is_priced THEN total - shipping_total - tax_total END, details::jsonb,
-                   country, region, metadata, note, consent_at, network
-            FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::text[], $5::numeric[], $6::uuid[], $7::text[], $8::text[],
+                   country, region, metadata, note, consent_at, network, gift_cards
+             FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::text[], $5::numeric[], $6::uuid[], $7::text[], $8::text[],
                         $19::numeric[], $20::numeric[], $21::numeric[], $22::text[], $23::uuid[], $24::boolean[],
-                        $25::text[], $26::text[], $27::text[], $34::jsonb[], $36::text[], $37::timestamptz[], $38::uuid[])
+                        $25::text[], $26::text[], $27::text[], $34::jsonb[], $36::text[], $37::timestamptz[], $38::uuid[], $39::numeric[])
                 AS o (id, user_id, cart_id, currency, total, correlation_id, payment_method, address, shipping_total,
                       tax_total, included_tax, billing, terms_version, is_priced, details, country, region, metadata,
-                      note, consent_at, network)
+                      note, consent_at, network, gift_cards)
             ON CONFLICT DO NOTHING RETURNING id, created_at),
         items AS (
             INSERT INTO order_items (order_id, product_id, name, quantity, price, currency, sku, discount, gross, tax,
@@ -109,7 +110,8 @@ database::statements! {
     /// transaction that waited for the lock would read a stale version.
     LOCK = concat!("SELECT s.order_id, s.correlation_id, s.status, s.ending, s.compensation_log, s.asked, o.version,
                    o.cancel_reason, o.has_parcels, s.payload, now() AS locked_at, ", written_off!(), ",
-                   CASE WHEN o.payment_method IN ('hosted', 'bank_transfer', 'paid')
+                   CASE WHEN o.payment_method IN ('hosted', 'paypal', 'bank_transfer', 'paid', 'cash_on_delivery',
+                                                'pay_at_pickup', 'gift_card')
                         THEN (SELECT number FROM order_keys WHERE order_id = o.id) END AS number
         FROM saga_states s JOIN orders o ON o.id = s.order_id
         WHERE s.order_id = ANY ($1) ORDER BY s.order_id FOR NO KEY UPDATE OF s, o");
@@ -147,9 +149,12 @@ database::statements! {
         SET total = $5::numeric, tax_total = $6::numeric, included_tax = $7::numeric,
             subtotal = $5::numeric - shipping_total - $6::numeric,
             priced_subtotal = CASE WHEN $8::boolean THEN $5::numeric - shipping_total - $6::numeric END,
-            price_details = $9::text::jsonb
+            price_details = $9::text::jsonb,
+             gift_card_total = CASE WHEN gift_card_total > $5::numeric THEN $5::numeric ELSE gift_card_total END
         WHERE id = $1";
     SNAPSHOT = "SELECT payload FROM saga_states WHERE order_id = $1";
+    ADDED_TAX_CLASSES = "SELECT DISTINCT price_details ->> 'tax_class' AS class FROM order_items
+         WHERE order_id = $1 AND edit_id IS NOT NULL";
     POSTPONE = "UPDATE saga_states SET expires_at = now() + $2::float8 * interval '1 second' WHERE order_id = ANY ($1)";
     /// Saves the new saga and order states, and their timeline entries.
     SAVE = "WITH moved AS (
@@ -167,15 +172,22 @@ database::statements! {
             SELECT * FROM unnest($12::uuid[], $13::uuid[], $14::text[], $15::text[], $16::text[], $17::timestamptz[])
             ON CONFLICT DO NOTHING)
         UPDATE orders o
-        SET status = m.status, version = m.version, updated_at = now(), test = o.test OR m.test,
+        SET status = m.status, version = m.version, updated_at = now(), test = o.test OR m.test, payment_processing = false,
+             balance_due = CASE WHEN o.status <> 'INVENTORY_RESERVED' AND m.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED')
+                                THEN o.balance_due END,
             network = CASE WHEN m.status IN ('PENDING', 'CART_VALIDATED', 'INVENTORY_RESERVED') THEN o.network END,
             failure_code = coalesce(o.failure_code, m.failure_code),
             failure_reason = coalesce(o.failure_reason, m.failure_reason),
             cancel_reason = coalesce(o.cancel_reason, m.cancel_reason),
-            shipped_at = CASE WHEN m.status = 'SHIPPED' THEN coalesce(o.shipped_at, now()) ELSE o.shipped_at END,
+            shipped_at = CASE WHEN m.status IN ('SHIPPED', 'DELIVERED') THEN coalesce(o.shipped_at, now()) ELSE o.shipped_at END,
             delivered_at = CASE WHEN m.status = 'DELIVERED' THEN coalesce(o.delivered_at, now()) ELSE o.delivered_at END,
             cancelled_at = CASE WHEN m.status = 'CANCELLED' THEN coalesce(o.cancelled_at, now()) ELSE o.cancelled_at END
         FROM moved m WHERE o.id = m.order_id";
+    SET_BALANCE = "UPDATE orders SET balance_due = $2 WHERE id = $1 AND status = 'CONFIRMED'";
+    /// The payment's result may have arrived in the same batch.
+    DELAY = "WITH saga AS (
+             UPDATE saga_states SET expires_at = greatest(expires_at, $2) WHERE order_id = $1 AND status = 'INVENTORY_RESERVED')
+         UPDATE orders SET payment_processing = true WHERE id = $1 AND status = 'INVENTORY_RESERVED'";
     BEGIN_COMPENSATIONS = "INSERT INTO compensation_log (order_id, saga_correlation_id, compensation_event, compensation_payload, status)
         SELECT order_id, correlation_id, event, payload::jsonb, 'requested'
         FROM unnest($1::uuid[], $2::uuid[], $3::text[], $4::text[]) AS u (order_id, correlation_id, event, payload)
@@ -287,7 +299,8 @@ pub async fn insert(
         .with(line_metadata.collect::<Vec<_>>())
         .column(checkouts.values(), |it| it.customer_note.as_deref())
         .column(checkouts.values(), |it| it.newsletter_consent_at)
-        .column(checkouts.values(), |it| it.network);
+        .column(checkouts.values(), |it| it.network)
+        .column(checkouts.values(), |it| model::gift_card_total(it).map(Money::decimal));
     let rows = tx.all(&[insert, Command::new(NUMBERS).column(checkouts.keys(), |id| *id)]).await?;
     let mut numbers: HashMap<OrderId, String> =
         rows[1].iter().map(|row| (row.get("order_id"), row.get("number"))).collect();
@@ -317,7 +330,7 @@ fn priced_lines<'a>(checkout: &CartCheckoutInitiated, prices: Option<&'a Prices>
 }
 
 /// Adds the array parameters `discount`, `gross`, `tax`, `tax_percent`, `tax_category` and `price_details`.
-fn with_priced_lines<'a>(command: Command<'a>, lines: &[Option<&PricedLine>]) -> Command<'a> {
+pub fn with_priced_lines<'a>(command: Command<'a>, lines: &[Option<&PricedLine>]) -> Command<'a> {
     let lines = || lines.iter().copied();
     command
         .column(lines(), |line| line.map(|line| line.discount.decimal()))
@@ -383,6 +396,12 @@ pub async fn snapshot(db: &Connection, id: OrderId) -> Result<Option<CartCheckou
     Ok(Some(row.try_get::<_, Json<CartCheckoutInitiated>>("payload")?.0))
 }
 
+/// Returns the tax classes of the lines that edits added, which the snapshot lacks.
+pub async fn added_tax_classes(db: &Connection, id: OrderId) -> Result<Vec<String>, Error> {
+    let class = |row: &Row| row.get::<_, Option<&str>>("class").unwrap_or(events::STANDARD_TAX_CLASS).to_owned();
+    Ok(db.query(ADDED_TAX_CLASSES, &[&id]).await?.iter().map(class).collect())
+}
+
 /// Changes an order's shipping address, and its billing address if one is given.
 pub async fn correct_address(
     tx: &Transaction,
@@ -440,6 +459,16 @@ pub fn reprice(snapshot: &CartCheckoutInitiated) -> Command<'_> {
         .with(breakdown.is_some())
         .with(breakdown.as_ref().and_then(|prices| json_unless_default(&prices.details)));
     with_priced_lines(command, &priced_lines(snapshot, breakdown.as_ref()))
+}
+
+/// Builds the command that gives a newly confirmed order its balance.
+pub fn set_balance(id: OrderId, due: Money) -> Command<'static> {
+    Command::new(SET_BALANCE).with(id).with(due.decimal())
+}
+
+/// Builds the command that lets an order wait for its delayed payment.
+pub fn delay(id: OrderId, due_at: DateTime<Utc>) -> Command<'static> {
+    Command::new(DELAY).with(id).with(due_at)
 }
 
 /// A new timeline entry.
@@ -594,6 +623,8 @@ fn order_from(row: &Row, items: &[&Row]) -> Result<Order, Error> {
     let shipping_address: Option<Json<Address>> = row.try_get("shipping_address")?;
     let shipping_address = shipping_address.map(|Json(address)| address);
     let payment_due_at: Option<DateTime<Utc>> = row.try_get("payment_due_at")?;
+    let optional =
+        |column: &str| row.try_get::<_, Option<rust_decimal::Decimal>>(column)?.map(|_| money(column)).transpose();
     let mut order = Order {
         id,
         number: row.try_get("number")?,
@@ -605,6 +636,12 @@ fn order_from(row: &Row, items: &[&Row]) -> Result<Order, Error> {
         fulfillment_status: None,
         payment_method_kind: PaymentMethodKind::of(row.try_get("payment_method")?),
         paid_to_staff: row.try_get::<_, &str>("payment_method")? == events::payment_method::PAID,
+        payment_method: method_beyond_kind(row.try_get("payment_method")?),
+        payment_processing: row.try_get("payment_processing")?,
+        balance_due: optional("balance_due")?,
+        gift_card_total: optional("gift_card_total")?,
+        edited: row.try_get("edited")?,
+        has_store_credit: row.try_get("has_store_credit")?,
         awaiting_payment: payment_due_at.is_some(),
         payment_due_at,
         bank_transfer: None,
@@ -646,10 +683,19 @@ fn order_from(row: &Row, items: &[&Row]) -> Result<Order, Error> {
         let units = item_units(status, Units::of_row(row)?);
         order.cancellable &= units.shipped == 0;
         item.units = Some(units);
+        if let Some(edit_id) = row.try_get("edit_id")? {
+            prices::mark_added(item, id, edit_id);
+        }
         item.metadata = row.try_get("metadata")?;
     }
     order.fulfillment_status = Some(FulfillmentStatus::of(status, &order.items));
     Ok(order)
+}
+
+/// Returns [`Order::payment_method`].
+pub fn method_beyond_kind(method: &str) -> Option<String> {
+    use events::payment_method::{GIFT_CARD, PAYPAL, is_pay_later};
+    (is_pay_later(method) || matches!(method, PAYPAL | GIFT_CARD)).then(|| method.to_owned())
 }
 
 fn line_from(item: &Row) -> Result<OrderLine, Error> {

@@ -4,15 +4,16 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use chrono::{DateTime, Utc};
 use database::{Transaction, outbox};
 use events::{
-    CartCheckoutInitiated, Draft, Envelope, Event, OrderId, RefundRequested, ReleaseRequested, ReopenRequested,
+    CartCheckoutInitiated, Draft, Envelope, Event, Money, OrderId, RefundRequested, ReleaseRequested, ReopenRequested,
     StockReserved, UserId,
 };
 use mail::Mail;
 
 use crate::invoices::{self, Reason};
-use crate::model::{self, Cause, Step, Stored};
+use crate::model::{self, Cause, PaymentUpdate, Step, Stored};
 use crate::repository::{self, Locked, NewTimelineEntry};
 use crate::saga::{self, Command, Compensation, Input, State, Transition};
 use crate::{OrdersConfig, declines, durations, emails};
@@ -43,6 +44,8 @@ struct Changes {
     completed: Vec<(OrderId, &'static str)>,
     confirmed: Vec<OrderId>,
     released: Vec<OrderId>,
+    balances: Vec<(OrderId, Money)>,
+    delayed: Vec<(OrderId, DateTime<Utc>)>,
     holds: Vec<StockReserved>,
     repriced: Vec<CartCheckoutInitiated>,
     drafts: Vec<Draft>,
@@ -147,6 +150,8 @@ impl Decided {
         // Saving a failure clears the order's network.
         commands.extend(declines::record(config, &moved));
         commands.push(repository::save(config, &moved, &changes.happened));
+        commands.extend(changes.balances.iter().map(|&(id, due)| repository::set_balance(id, due)));
+        commands.extend(changes.delayed.iter().map(|&(id, due_at)| repository::delay(id, due_at)));
         commands.extend(repository::begin_compensations(&changes.requested));
         commands.extend(repository::end_compensations(&changes.completed));
         commands.extend(repository::record_reservations(&holds));
@@ -166,10 +171,16 @@ impl Changes {
     fn take(&mut self, config: &OrdersConfig, saga: &mut Stored, step: &Step) -> Outcome {
         let Ok(Transition { to, commands }) = saga::next(&saga.state, step.input) else { return Outcome::Illegal };
         if let Some(cause) = &step.cause {
-            let detail = step.failure.as_ref().map(|failure| failure.code.clone());
+            let detail = match &step.payment {
+                Some(PaymentUpdate::Accepted { paid, .. } | PaymentUpdate::Received(paid)) => Some(paid.to_string()),
+                _ => step.failure.as_ref().map(|failure| failure.code.clone()),
+            };
             self.happened.push(NewTimelineEntry { order_id: saga.order_id, cause: cause.clone(), detail });
         }
         self.holds.extend(step.hold.clone());
+        if let Some(update) = &step.payment {
+            self.follow_payment(config, saga, update);
+        }
         if to == saga.state && commands.is_empty() {
             return Outcome::Done;
         }
@@ -202,7 +213,7 @@ impl Changes {
         // Once the shopper is asked to pay, the elapsed time says nothing about the shop's speed.
         let is_timed =
             !saga.snapshot.waits_for_shopper() || matches!(saga.state, State::Pending | State::CartValidated);
-        let is_reopened = saga.state == State::Shipped && to != State::Delivered;
+        let is_reopened = matches!(saga.state, State::Shipped | State::Delivered) && to != State::Delivered;
         if is_timed && !is_reopened && saga.state.name() != to.name() {
             self.reached.push((saga.order_id, to.clone()));
         }
@@ -212,7 +223,30 @@ impl Changes {
         self.moved.insert(saga.order_id);
         saga.state = to;
         saga.version += 1;
+        // Gift cards go out by email, so staff have nothing to ship.
+        if commands.contains(&Command::Confirm)
+            && model::gift_cards_sold(&saga.snapshot).len() == saga.snapshot.lines.len()
+        {
+            for input in [Input::Ship, Input::Deliver] {
+                self.take(config, saga, &Step::of(step.order_id, input));
+            }
+        }
         Outcome::Done
+    }
+
+    /// Applies the details of a payment event. `saga` is still in the state before it.
+    fn follow_payment(&mut self, config: &OrdersConfig, saga: &Stored, update: &PaymentUpdate) {
+        let (order_id, is_waiting) = (saga.order_id, saga.state == State::InventoryReserved);
+        match *update {
+            PaymentUpdate::Accepted { due, .. } if is_waiting => self.balances.push((order_id, due)),
+            PaymentUpdate::Delayed(due_at) if is_waiting => {
+                self.delayed.push((order_id, due_at));
+            }
+            PaymentUpdate::GiftCard(ref issued) => {
+                self.emails.extend(config.sends_email.then(|| emails::for_gift_card(saga, issued, &config.shop.get())));
+            }
+            PaymentUpdate::Accepted { .. } | PaymentUpdate::Delayed(_) | PaymentUpdate::Received(_) => {}
+        }
     }
 
     /// Marks the first pending compensation as completed if the transition removes it.
@@ -242,7 +276,12 @@ impl Changes {
                 Some(saga.failure.insert(failure).code.clone())
             }
             Command::EndCancelled => saga.cancel_reason.clone(),
-            Command::Place | Command::RequestPayment | Command::RollBack | Command::Ship | Command::Deliver => None,
+            Command::Place
+            | Command::ExtendReservation
+            | Command::RequestPayment
+            | Command::RollBack
+            | Command::Ship
+            | Command::Deliver => None,
         };
         self.happened.push(NewTimelineEntry { order_id: saga.order_id, cause: Cause::of(&draft.envelope), detail });
     }

@@ -63,13 +63,13 @@ pub enum State {
     CartValidated,
     /// `PaymentRequested` is published; waiting for the payment result.
     InventoryReserved,
-    /// Paid.
+    /// Paid, or to be paid later.
     Confirmed,
     /// Paid, and some units are shipped while others are not. The order's status is still `CONFIRMED`.
     PartlyShipped,
     /// Shipped to the customer: no unit is left to ship.
     Shipped,
-    /// Delivered. Final.
+    /// Delivered. Final, except for an exchange.
     Delivered,
     /// A compensation is requested; waiting for its result.
     Compensating(Ending, Compensating),
@@ -161,6 +161,10 @@ pub enum Input {
     Refunded,
     /// The payment is partially refunded, or a refund was returned to the shop.
     PartlyRefunded,
+    /// The payment's result will take days.
+    PaymentDelayed,
+    /// The balance has changed, or a gift card was issued.
+    PaymentUpdated,
     /// The order's reserved or sold stock is released.
     StockReleased,
     /// Some of the order's units are back in stock.
@@ -177,6 +181,8 @@ pub enum Input {
     CancelParcel,
     /// An admin cancels the only parcel.
     CancelOnlyParcel,
+    /// An exchange adds units to a delivered order.
+    AddUnits,
     /// An admin marks the order as delivered.
     Deliver,
     /// The current state's deadline has passed.
@@ -187,7 +193,7 @@ pub enum Input {
 
 impl Input {
     /// Every input.
-    pub const ALL: [Input; 18] = [
+    pub const ALL: [Input; 21] = [
         Input::CheckoutInitiated,
         Input::StockReserved,
         Input::StockRefused,
@@ -195,6 +201,8 @@ impl Input {
         Input::PaymentFailed,
         Input::Refunded,
         Input::PartlyRefunded,
+        Input::PaymentDelayed,
+        Input::PaymentUpdated,
         Input::StockReleased,
         Input::Restocked,
         Input::CartReopened,
@@ -203,6 +211,7 @@ impl Input {
         Input::Ship,
         Input::CancelParcel,
         Input::CancelOnlyParcel,
+        Input::AddUnits,
         Input::Deliver,
         Input::Deadline,
         Input::Retry,
@@ -216,6 +225,8 @@ pub enum Command {
     Place,
     /// `PaymentRequested`: capture the payment.
     RequestPayment,
+    /// `ReservationExtensionRequested`: keep the stock for a delayed payment.
+    ExtendReservation,
     /// `OrderConfirmed`: commit the stock reservation and mark the cart as ordered.
     Confirm,
     /// OrderFailed.
@@ -257,6 +268,7 @@ pub fn next(state: &State, input: Input) -> Result<Transition, Illegal> {
         // ---- happy path ----
         (Pending, CheckoutInitiated) => go(CartValidated, &[Command::Place]),
         (CartValidated, StockReserved) => go(InventoryReserved, &[Command::RequestPayment]),
+        (InventoryReserved, PaymentDelayed) => go(InventoryReserved, &[Command::ExtendReservation]),
         (InventoryReserved, PaymentProcessed) => go(Confirmed, &[Command::Confirm]),
         (Confirmed | PartlyShipped, Input::Ship) => go(Shipped, &[Command::Ship]),
         (Shipped, Input::Deliver) => go(Delivered, &[Command::Deliver]),
@@ -264,7 +276,8 @@ pub fn next(state: &State, input: Input) -> Result<Transition, Illegal> {
         // ---- parcels: while one is on its way, only single units can be cancelled, which needs no saga step ----
         (Confirmed | PartlyShipped, ShipPart) | (PartlyShipped | Shipped, CancelParcel) => go(PartlyShipped, &[]),
         (PartlyShipped | Shipped, CancelOnlyParcel) => go(Confirmed, &[]),
-        (PartlyShipped, Cancel) => Err(Illegal),
+        (Delivered, AddUnits) => go(PartlyShipped, &[]),
+        (PartlyShipped, Cancel) | (_, AddUnits) => Err(Illegal),
 
         // ---- failures: compensate every step that ran or may have run ----
         (CartValidated, StockRefused) => fail(&[Compensation::Reopen]),
@@ -349,7 +362,7 @@ pub fn next(state: &State, input: Input) -> Result<Transition, Illegal> {
             | PartlyRefunded | CartReopened | Deadline,
         )
         | (PartlyShipped | Shipped | Delivered, StockReleased)
-        | (_, Restocked)
+        | (_, Restocked | PaymentDelayed | PaymentUpdated)
         | (Compensating(..), CheckoutInitiated | StockReserved | StockRefused | PaymentFailed | PartlyRefunded)
         | (Stuck(..), CheckoutInitiated | StockReserved | StockRefused | PaymentFailed | PartlyRefunded | Deadline)
         | (

@@ -42,7 +42,7 @@ struct Part {
 
 const ACCESS: &str = "accounts, staff and API keys";
 
-static PARTS: [Part; 8] = [
+static PARTS: [Part; 9] = [
     Part {
         service: users::SERVICE,
         subject: ACCESS,

@@ -14,7 +14,9 @@ use messaging::{Brokers, Consumer, Relay, Transport, Wakes};
 use operations::{Operations, OperationsApi};
 use orders_client::customers::CustomersApi;
 use orders_client::drafts::DraftOrdersApi;
+use orders_client::edits::OrderEditsApi;
 use orders_client::forms::FormsApi;
+use orders_client::gift_cards::OrderGiftCardsApi;
 use orders_client::history::OrderHistoryApi;
 use orders_client::invoices::InvoicesApi;
 use orders_client::refunds::RefundsApi;
@@ -355,12 +357,23 @@ impl<'a> Process<'a> {
                 let payments = self.clients.of::<PaymentsClient>(ServiceName::Payments);
                 let (users, keys) = (self.clients.of::<UsersClient>(ServiceName::Users), self.settings.keys()?);
                 let config = tunables.orders.clone();
-                let orders =
-                    orders::Orders::with_payments(database, cart.clone(), cart.clone(), Some(payments.clone()), config);
+                let gift_cards = orders::gift_cards::Ledger::new(payments.clone(), keys.clone());
+                let orders = orders::Orders::with_payments(
+                    database,
+                    cart.clone(),
+                    cart.clone(),
+                    Some(payments.clone()),
+                    Some(gift_cards),
+                    config,
+                );
                 self.tasks
                     .spawn("buyers", orders::report_buyers(orders.clone(), users.clone(), keys.clone(), token.clone()));
                 let links = orders::links::Links::new(orders.clone(), users.clone(), keys.clone());
                 let customers = orders::customers::Customers::new(links.clone(), users);
+                let stock = self.clients.of::<ProductsClient>(ServiceName::Products);
+                let edits =
+                    orders::edits::Edits::new(orders.clone(), cart.clone(), stock, payments.clone(), keys.clone());
+                self.tasks.spawn("edits", orders::edits::release_abandoned(edits.clone(), token.clone()));
                 let drafts = orders::drafts::Drafts::new(customers.clone(), cart);
                 let tracking_files = orders::tracking_files::TrackingFiles::new(orders.clone(), payments.clone());
                 self.tasks.spawn("customers", orders::customers::follow_changes(customers.clone(), token.clone()));
@@ -369,9 +382,11 @@ impl<'a> Process<'a> {
                     .with::<dyn CustomersApi>(customers.clone())
                     .with::<dyn OrderSummariesApi>(customers)
                     .with::<dyn DraftOrdersApi>(drafts)
+                    .with::<dyn OrderEditsApi>(edits)
                     .with::<dyn OrderHistoryApi>(links.clone())
                     .with::<dyn TrackingFilesApi>(tracking_files)
                     .with::<dyn OrderLinksApi>(links.clone())
+                    .with::<dyn OrderGiftCardsApi>(links.clone())
                     .with::<dyn InvoicesApi>(orders::invoices::Invoices::new(links.clone()))
                     .with::<dyn RefundsApi>(refunds.clone())
                     .with::<dyn ReturnsApi>(orders::returns::Returns::new(links.clone(), payments.clone()))
@@ -394,7 +409,9 @@ impl<'a> Process<'a> {
             ServiceName::Payments => {
                 let providers = self.providers(&database)?;
                 let gateway_port = self.settings.port(ServiceName::Gateway)?;
-                let config = payments::PaymentsConfig { gateway_port, ..tunables.payments.clone() };
+                let gift_card_secret =
+                    service::Token::new(hex::encode(self.settings.keys()?.derive("gift card codes")));
+                let config = payments::PaymentsConfig { gateway_port, gift_card_secret, ..tunables.payments.clone() };
                 let payments = payments::Payments::new(database, providers, config);
                 self.tasks.spawn("payments", payments::background(payments.clone(), token));
                 (payments::api(payments.clone()), payments::consumers(&payments))
@@ -420,8 +437,19 @@ impl<'a> Process<'a> {
 }
 
 impl Process<'_> {
-    /// Uses Stripe if it is configured. The test provider then only completes the payments it started earlier.
+    /// Returns the providers of card payments, and PayPal if it is configured.
     fn providers(&self, database: &Database) -> Result<Providers, Error> {
+        let providers = self.card_providers(database)?;
+        let Some(config) = self.settings.paypal()? else { return Ok(providers) };
+        tracing::info!("PayPal is offered in {}", config.mode());
+        if config.webhook_id.is_none() {
+            tracing::info!("PAYPAL_WEBHOOK_ID is not set: refunds made at PayPal can go unnoticed");
+        }
+        Ok(providers.and(Arc::new(payments::PayPal::new(&config, database.clone())?)))
+    }
+
+    /// Uses Stripe if it is configured. The test provider then only completes the payments it started earlier.
+    fn card_providers(&self, database: &Database) -> Result<Providers, Error> {
         let test = Arc::new(payments::TestProvider::new(database.clone(), SLOW_PAYMENT));
         let Some(config) = self.settings.stripe()? else { return Ok(Providers::new(test)) };
         tracing::info!("payments go to Stripe in {}", config.mode);
@@ -431,7 +459,7 @@ impl Process<'_> {
             );
         }
         let stripe = Arc::new(payments::Stripe::new(&config, database.clone())?);
-        Ok(Providers::new(stripe).and_earlier(test))
+        Ok(Providers::new(stripe).and(test))
     }
 
     fn transport(&self, service: ServiceName, tables: Option<&Database>) -> Result<Transport, Error> {

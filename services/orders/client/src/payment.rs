@@ -16,7 +16,7 @@ pub enum PaymentMethodKind {
     Hosted,
     /// A bank transfer, or money that staff received in another way. Staff also send its refunds.
     BankTransfer,
-    /// No payment details, for a total of 0.00.
+    /// No payment details, for a total of 0.00 or one that gift cards cover.
     None,
 }
 
@@ -24,9 +24,12 @@ impl PaymentMethodKind {
     /// Returns the kind of a checkout's `payment_method`.
     pub fn of(method: &str) -> PaymentMethodKind {
         match method {
-            payment_method::HOSTED => PaymentMethodKind::Hosted,
-            payment_method::BANK_TRANSFER | payment_method::PAID => PaymentMethodKind::BankTransfer,
-            payment_method::NONE => PaymentMethodKind::None,
+            payment_method::HOSTED | payment_method::PAYPAL => PaymentMethodKind::Hosted,
+            payment_method::BANK_TRANSFER
+            | payment_method::PAID
+            | payment_method::CASH_ON_DELIVERY
+            | payment_method::PAY_AT_PICKUP => PaymentMethodKind::BankTransfer,
+            payment_method::NONE | payment_method::GIFT_CARD => PaymentMethodKind::None,
             _ => PaymentMethodKind::Card,
         }
     }

@@ -3,7 +3,7 @@
 use chrono::{DateTime, Utc};
 use events::{
     Address, AppliedDiscount, AppliedRate, CartId, ChosenShipping, CorrelationId, CustomerId, Language, Metadata,
-    Money, OrderId, OrderItemId, OrderStatus, ProductId, TaxLine, Tracking, UserId,
+    Money, OrderEditId, OrderId, OrderItemId, OrderStatus, ProductId, TaxLine, Tracking, UserId, payment_method,
 };
 use garde::Validate;
 use serde::{Deserialize, Serialize};
@@ -21,7 +21,8 @@ use crate::{BankTransferInstructions, OrderNumber, PaymentMethodKind};
 pub struct PlaceOrder {
     /// The cart to check out.
     pub cart_id: CartId,
-    /// Payment method: `hosted`, `bank_transfer`, `none` (for a total of 0.00), or a card token such as `pm_card_visa`.
+    /// Payment method: `hosted`, `paypal`, `bank_transfer`, `cash_on_delivery`, `pay_at_pickup`, `none` (if nothing is
+    /// left to pay), or a card token such as `pm_card_visa`.
     #[schema(example = "pm_card_visa", min_length = 1, max_length = 100)]
     pub payment_method: String,
     /// Shipping address.
@@ -51,6 +52,10 @@ pub struct PlaceOrder {
     /// `shipping_method_unavailable` if the method does not apply to this cart and address. Ignored if nothing is shipped.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shipping_method_id: Option<events::ShippingMethodId>,
+    /// Codes of up to 5 gift cards, which pay first and in this order.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 5, max_length = 100)]
+    pub gift_card_codes: Vec<String>,
 }
 
 /// Request to cancel an order.
@@ -102,6 +107,9 @@ pub struct OrderFilter {
     /// Only orders that wait for a hosted payment or a bank transfer; if false, only the others.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub awaiting_payment: Option<bool>,
+    /// Only confirmed, shipped or delivered orders with a balance due; if false, only the others.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub balance_due: Option<bool>,
     /// Only test orders; if false, only the others.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub test: Option<bool>,
@@ -156,6 +164,7 @@ impl OrderFilter {
             || self.payment_status.is_some()
             || self.fulfillment_status.is_some()
             || self.tag.is_some()
+            || self.balance_due.is_some()
             || self.customer_id.is_some()
     }
 }
@@ -209,6 +218,24 @@ pub struct Order {
     /// True if staff entered the order as already paid; otherwise absent. Its kind of payment is `BANK_TRANSFER`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub paid_to_staff: bool,
+    /// `paypal`, `cash_on_delivery`, `pay_at_pickup` or `gift_card`; absent if `payment_method_kind` names the method.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub payment_method: Option<String>,
+    /// True while the result of a delayed checkout payment, such as a SEPA debit, is awaited; otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub payment_processing: bool,
+    /// Amount that is still due for a confirmed order, or after a short transfer; otherwise absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub balance_due: Option<Money>,
+    /// Amount that gift cards pay; absent if there are none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub gift_card_total: Option<Money>,
+    /// True if staff have edited the order; otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub edited: bool,
+    /// True if staff chose store credit for a refund; otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_store_credit: bool,
     /// Whether stock is reserved and the shopper has to pay, on the hosted page or by bank transfer.
     #[serde(default)]
     pub awaiting_payment: bool,
@@ -301,6 +328,36 @@ impl Order {
     pub fn number_or_short(&self) -> String {
         self.number.clone().unwrap_or_else(|| OrderNumber::short(self.id).into())
     }
+
+    /// Returns the name of the checkout's payment method, which is `card` for any card token.
+    pub fn payment_method_name(&self) -> &str {
+        self.payment_method.as_deref().unwrap_or(match self.payment_method_kind {
+            PaymentMethodKind::Card => "card",
+            PaymentMethodKind::Hosted => payment_method::HOSTED,
+            PaymentMethodKind::BankTransfer if self.paid_to_staff => payment_method::PAID,
+            PaymentMethodKind::BankTransfer => payment_method::BANK_TRANSFER,
+            PaymentMethodKind::None => payment_method::NONE,
+        })
+    }
+
+    /// Returns the amount that the customer has yet to pay, before or after the confirmation.
+    pub fn amount_due(&self) -> Money {
+        let zero = Money::zero(self.total.currency());
+        let is_open =
+            matches!(self.status, OrderStatus::Pending | OrderStatus::CartValidated | OrderStatus::InventoryReserved);
+        let rest = self.total.minus(self.gift_card_total.unwrap_or(zero)).ok();
+        self.balance_due.or(rest.filter(|rest| is_open && !rest.is_negative())).unwrap_or(zero)
+    }
+
+    /// Returns whether staff can add and remove units. An exchange is possible later, too.
+    pub fn is_editable(&self) -> bool {
+        self.status == OrderStatus::Confirmed && self.shipping_address.is_some()
+    }
+
+    /// Returns whether the order bought gift cards, or was refunded with store credit.
+    pub fn has_gift_cards(&self) -> bool {
+        self.has_store_credit || self.items.iter().any(|item| item.gift_card)
+    }
 }
 
 /// Returns whether an order with this status can be cancelled, provided that it has no parcel. Matches the saga's
@@ -352,6 +409,12 @@ pub struct OrderItem {
     /// The line's tax rate; absent if none was recorded.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tax_rate: Option<AppliedRate>,
+    /// True if the line sells gift cards; otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub gift_card: bool,
+    /// The edit that added the line; absent for a line of the checkout.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub edit_id: Option<OrderEditId>,
     /// Whether the product is shipped or picked up.
     #[serde(default = "is_shipped_by_default")]
     pub requires_shipping: bool,
@@ -361,6 +424,14 @@ pub struct OrderItem {
     /// Public metadata, copied from the cart line at checkout; absent if empty, and once the address is erased.
     #[serde(default, skip_serializing_if = "Metadata::is_empty")]
     pub metadata: Metadata,
+}
+
+impl OrderItem {
+    /// Returns the line's key in parcels, returns and private metadata: its product id, or an id derived from that if an
+    /// edit added the line. An edited order can have several lines of one product.
+    pub fn line_key(&self) -> ProductId {
+        self.edit_id.map_or(self.product_id, |edit| ProductId(Uuid::new_v5(&edit.0, self.product_id.0.as_bytes())))
+    }
 }
 
 /// Some units of one line item.

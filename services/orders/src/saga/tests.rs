@@ -188,8 +188,8 @@ proptest! {
         for input in inputs {
             let Ok(transition) = next(&state, input) else { continue };
             state = transition.to;
-            // A deadline can fire twice, and a late payment always triggers a refund request.
-            if matches!(input, Input::Deadline | Input::PaymentProcessed | Input::Cancel | Input::Retry) {
+            // A deadline or a delay can come twice, and a late payment always triggers a refund request.
+            if matches!(input, Input::Deadline | Input::PaymentDelayed | Input::PaymentProcessed | Input::Cancel | Input::Retry) {
                 continue;
             }
             if let Ok(repeated) = next(&state, input) {

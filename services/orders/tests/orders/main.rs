@@ -11,6 +11,7 @@ mod charges;
 mod commands;
 mod declines;
 mod disconnects;
+mod edits;
 mod emails;
 mod ended_days;
 mod fulfillments;

@@ -154,7 +154,12 @@ impl Shop {
             Command::Ask(Compensation::Refund) => Some(Message::RefundRequested),
             Command::Ask(Compensation::Release) => Some(Message::ReleaseRequested),
             Command::Ask(Compensation::Reopen) => Some(Message::ReopenRequested),
-            Command::Fail | Command::RollBack | Command::EndCancelled | Command::Ship | Command::Deliver => None,
+            Command::ExtendReservation
+            | Command::Fail
+            | Command::RollBack
+            | Command::EndCancelled
+            | Command::Ship
+            | Command::Deliver => None,
         }));
     }
 

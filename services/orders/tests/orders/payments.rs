@@ -126,6 +126,9 @@ impl FakePayments {
         }
         let is_too_much = amount.minor() > left_of(&payment).minor();
         self.refunds.lock().unwrap().entry(order_id).or_default().push(Refund {
+            overpayment: false,
+            part_of: None,
+            store_credit: false,
             id,
             payment_id: payment.id,
             amount,
@@ -154,6 +157,9 @@ impl FakePayments {
         };
         let is_due = order.payment_method_kind == PaymentMethodKind::BankTransfer && order.cancelled_at.is_some();
         Some(Payment {
+            account: None,
+            method_used: None,
+            processing: false,
             id: PaymentId(order_id.uuid()),
             order_id,
             user_id: order.user_id,

@@ -179,6 +179,7 @@ impl Shop {
             cart.clone(),
             cart,
             Some(payments),
+            None,
             self.config.clone(),
         )
     }
@@ -483,6 +484,7 @@ impl Checkout {
             by_staff: None,
         };
         Checkout(CartCheckoutInitiated {
+            gift_cards: Vec::new(),
             metadata: Default::default(),
             private_metadata: Default::default(),
             cart_id: CartId::new(),
@@ -523,6 +525,7 @@ impl Checkout {
 
     pub fn input(&self) -> PlaceOrder {
         PlaceOrder {
+            gift_card_codes: Vec::new(),
             cart_id: self.0.cart_id,
             payment_method: self.0.payment_method.clone(),
             billing_address: None,
@@ -576,7 +579,13 @@ impl Checkout {
     }
 
     fn payment(&self) -> PaymentProcessed {
-        PaymentProcessed { order_id: self.id(), payment_id: PaymentId::new(), amount: self.0.total, test: false }
+        PaymentProcessed {
+            order_id: self.id(),
+            payment_id: PaymentId::new(),
+            amount: self.0.total,
+            test: false,
+            balance_due: None,
+        }
     }
 
     pub fn processed(&self) -> Draft {

@@ -76,7 +76,7 @@ async fn a_live_shop_refuses_cards_before_checkout_only_if_it_is_known_to_lack_s
     let config = OrdersConfig::default();
     config.shop.set(shop_settings::Shop { live: true, ..Default::default() });
     let shop = Shop::closed(config).await;
-    let without = ProviderStatus { stripe: None, return_url_set: true };
+    let without = ProviderStatus { stripe: None, paypal: None, return_url_set: true };
     let with = ProviderStatus { stripe: Some(StripeStatus { live_key: true, webhook_secret: true }), ..without };
     for (status, method, is_refused) in [
         (Some(without), "pm_card_visa", true),
