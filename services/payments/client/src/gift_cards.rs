@@ -51,7 +51,7 @@ pub trait GiftCardsApi: Send + Sync {
     ) -> Result<Vec<GiftCard>, Error>;
 
     /// Get whether the shop has issued gift cards.
-    #[get("/gift-cards/status", anonymous)]
+    #[get("/gift-cards/status", public)]
     async fn gift_card_status(&self, caller: &Caller) -> Result<GiftCardStatus, Error>;
 
     /// Get the movements and the outstanding balance of all gift cards, for each currency ({access}).

@@ -185,6 +185,11 @@ impl Account {
 
     /// Divides a refund of the order: first against the balance, then over the payments.
     pub fn split(&self, amount: Money, destination: Option<RefundDestination>) -> Result<Split, RefundRefusal> {
+        // All that a cancelled order has left then is the overpayment, which is no part of the sale.
+        if self.ending().is_some() && self.refunds.iter().any(|it| it.overpayment && it.status == RefundStatus::Failed)
+        {
+            return Err(RefundRefusal::ExceedsCaptured { left: Money::zero(amount.currency()) });
+        }
         let offset = smaller(amount, self.due()?);
         let (parts, missing) = self.spread(amount.minus(offset)?, destination)?;
         if missing.is_zero() {
