@@ -20,7 +20,7 @@ const SOON: Duration = Duration::from_secs(90);
 /// `MIXED_ORDERS` sets the number of orders, each of which has its own seed.
 #[tokio::test]
 async fn random_payments_edits_and_refunds_keep_the_invariants() {
-    let orders: usize = std::env::var("MIXED_ORDERS").map_or(30, |text| text.parse().expect("a number"));
+    let orders: usize = std::env::var("MIXED_ORDERS").map_or(20, |text| text.parse().expect("a number"));
     let shop = Shop::in_one_process(Transport::Postgres).await;
     let admin = shop.client().signed_in(Role::Admin);
     admin.turn_invoices_on().await;

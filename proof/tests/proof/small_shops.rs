@@ -26,7 +26,13 @@ fn every_invariant_holds_in_every_interleaving() {
 fn a_mistake_is_found_by_exploring() {
     for mistake in [Mistake::NoIdempotencyRecord, Mistake::DeleteBeforeConfirm, Mistake::NoStockCondition] {
         let found = small_shops(Some(mistake)).into_iter().any(|shop| {
-            let checked = shop.checker().threads(2).target_state_count(STATES).spawn_bfs().join();
+            let checked = shop
+                .checker()
+                .threads(2)
+                .target_state_count(STATES)
+                .finish_when(HasDiscoveries::Any)
+                .spawn_bfs()
+                .join();
             !checked.discoveries().is_empty()
         });
         assert!(found, "{mistake:?} is not found");
