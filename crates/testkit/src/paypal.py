@@ -18,7 +18,10 @@ from urllib.parse import parse_qsl, urlsplit
 CREDENTIALS = "Basic " + base64.b64encode(b"client_of_the_tests:secret_of_the_tests").decode()
 WEBHOOK_ID = "WEBHOOKOFTHETESTS"
 WHOLE = {"HUF", "JPY", "TWD"}
-CURRENCIES = WHOLE | set("AUD BRL CAD CHF CNY CZK DKK EUR GBP HKD ILS MXN MYR NOK NZD PHP PLN SEK SGD THB USD".split())
+CURRENCIES = WHOLE | {
+    "AUD", "BRL", "CAD", "CHF", "CNY", "CZK", "DKK", "EUR", "GBP", "HKD",
+    "ILS", "MXN", "MYR", "NOK", "NZD", "PHP", "PLN", "SEK", "SGD", "THB", "USD",
+}
 HOUR = 3600
 
 lock = threading.Condition()
@@ -28,14 +31,13 @@ request_ids = {}  # by path and id: when it is forgotten, and the object that it
 signatures = set()
 settings = {"hours": "0", "refunds": "COMPLETED", "webhook": "", "stall": "", "paid_orders": "readable"}
 faults, late, stalled, deliveries, traffic = [], [], [], [], []
+ERROR_NAMES = {400: "INVALID_REQUEST", 404: "RESOURCE_NOT_FOUND", 422: "UNPROCESSABLE_ENTITY"}
 
 
 class Refusal(Exception):
-    NAMES = {400: "INVALID_REQUEST", 404: "RESOURCE_NOT_FOUND", 422: "UNPROCESSABLE_ENTITY"}
-
     def __init__(self, issue, status=422):
         self.status = status
-        self.body = {"name": self.NAMES[status], "message": "Refused.", "debug_id": new_id(), "details": [{"issue": issue}]}
+        self.body = {"name": ERROR_NAMES[status], "message": "Refused.", "debug_id": new_id(), "details": [{"issue": issue}]}
 
 
 def require(condition, issue, status=422):
