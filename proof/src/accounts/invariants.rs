@@ -50,7 +50,14 @@ impl State {
         }
         let payments = &self.account.payments;
         let uses_card = split.parts.iter().any(|(position, _)| payments[*position].method() == GIFT_CARD);
-        let skips_other = payments.iter().any(|payment| payment.method() != GIFT_CARD && !payment.is_all_promised());
+        // A refused overpayment stays on its payment, but cannot pay for a refund of the sale.
+        let has_left = |payment: &Payment| {
+            let kept = self.sum_of_refunds(|it| {
+                it.payment_id == payment.id && it.overpayment && it.status == RefundStatus::Failed
+            });
+            payment.bill.as_ref().is_some_and(|bill| bill.promised.minor() + kept < bill.captured.minor())
+        };
+        let skips_other = payments.iter().any(|payment| payment.method() != GIFT_CARD && has_left(payment));
         (destination.is_none() && uses_card && skips_other).then_some("a gift card was not refunded last")
     }
 
@@ -85,7 +92,7 @@ impl State {
         self.account.payments.iter().flat_map(|payment| &payment.bill)
     }
 
-    fn sum_of_refunds(&self, counts: fn(&Refund) -> bool) -> i64 {
+    fn sum_of_refunds(&self, counts: impl Fn(&Refund) -> bool) -> i64 {
         self.account.refunds.iter().filter(|refund| counts(refund)).map(|refund| refund.amount.minor()).sum()
     }
 

@@ -185,11 +185,6 @@ impl Account {
 
     /// Divides a refund of the order: first against the balance, then over the payments.
     pub fn split(&self, amount: Money, destination: Option<RefundDestination>) -> Result<Split, RefundRefusal> {
-        // All that a cancelled order has left then is the overpayment, which is no part of the sale.
-        if self.ending().is_some() && self.refunds.iter().any(|it| it.overpayment && it.status == RefundStatus::Failed)
-        {
-            return Err(RefundRefusal::ExceedsCaptured { left: Money::zero(amount.currency()) });
-        }
         let offset = smaller(amount, self.due()?);
         let (parts, missing) = self.spread(amount.minus(offset)?, destination)?;
         if missing.is_zero() {
@@ -210,9 +205,15 @@ impl Account {
         bills.sort_by_key(|(_, bill)| (bill.method == GIFT_CARD) != to.is_some());
         let mut parts = Vec::new();
         for (position, bill) in bills {
-            let part = smaller(rest, bill.captured.minus(bill.promised)?);
-            rest = rest.minus(part)?;
-            parts.extend((!part.is_zero()).then_some((position, part)));
+            // An overpayment whose refund was refused is still here, but belongs to the customer.
+            let refused = (self.payments[position].id, RefundStatus::Failed);
+            let kept = self.refunds.iter().filter(|it| it.overpayment && (it.payment_id, it.status) == refused);
+            let kept = Money::sum(rest.currency(), kept.map(|it| it.amount))?;
+            let part = smaller(rest, bill.captured.minus(bill.promised)?.minus(kept)?);
+            if part.minor() > 0 {
+                rest = rest.minus(part)?;
+                parts.push((position, part));
+            }
         }
         Ok((parts, rest))
     }
