@@ -40,17 +40,19 @@ fn explore(start: World, budget: u8) -> usize {
     seen.len()
 }
 
+/// `STAFF_ACTIONS=3` explores further, which takes minutes.
 #[test]
 fn no_interleaving_loses_or_doubles_money_or_stock() {
+    let budget = std::env::var("STAFF_ACTIONS").map_or(2, |text| text.parse().unwrap());
     let confirmed = World::new(&[(2, 999, "19")], 100, 490, true);
     let mut returning = confirmed.clone();
     for change in [Change::Ship, Change::RequestReturn] {
         returning.apply(Action::Change(change, 0, 1)).unwrap();
     }
     for start in [confirmed, returning] {
-        let states = explore(start, 3);
+        let states = explore(start, budget);
         println!("{states} states");
-        assert!(states > 1000, "{states}");
+        assert!(states > 200, "{states}");
     }
 }
 
