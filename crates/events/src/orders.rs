@@ -238,7 +238,7 @@ pub struct ItemRefundRequested {
     /// The order's total with all lines that edits have added; absent if it was never edited.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub order_total: Option<Money>,
-    /// Where the money goes; if absent, back to the payments, gift cards last.
+    /// Refund destination; if absent, back to the payments, gift cards last.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub destination: Option<RefundDestination>,
     /// The sold gift cards that it refunds. If they are spent, the refund fails.
@@ -247,7 +247,7 @@ pub struct ItemRefundRequested {
 }
 event!(ItemRefundRequested, Orders, "order.item_refund_requested", "order", order_id);
 
-/// Where staff send a refund.
+/// Destination of a refund.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum RefundDestination {

@@ -86,7 +86,7 @@ pub struct EditOrderInput {
     /// The difference of `orderEditPreview`. If it has changed, nothing is edited and the userError is
     /// EDIT_AMOUNT_CHANGED.
     expected_difference: Option<MoneyInput>,
-    /// Where the refund goes. By default it goes back to the payments, newest first and gift cards last.
+    /// Refund destination. By default it goes back to the payments, newest first and gift cards last.
     destination: Option<RefundDestination>,
     /// true leaves a refund that staff must send PENDING, and in `refundsDue` until `refundPayment` records it.
     /// By default it is recorded as made at once.

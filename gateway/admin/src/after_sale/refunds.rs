@@ -14,7 +14,7 @@ use orders_client::refunds::{
 use orders_client::{OrdersClient, refunds};
 use service::{Caller, Error};
 
-/// Where staff send a refund.
+/// Destination of a refund.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[graphql(remote = "events::RefundDestination")]
 pub enum RefundDestination {
@@ -159,7 +159,7 @@ pub struct RefundOrderItemsInput {
     only_shipped: Option<bool>,
     /// The amount of `refundPreview`. If it differs now, nothing changes and the userError is REFUND_AMOUNT_CHANGED.
     expected_amount: Option<MoneyInput>,
-    /// Where the refund goes. By default it goes back to the payments, newest first and gift cards last.
+    /// Refund destination. By default it goes back to the payments, newest first and gift cards last.
     destination: Option<RefundDestination>,
     /// For a transfer or cash: true leaves the refund PENDING, and in `refundsDue` until `refundPayment` records it.
     /// By default it is recorded as made at once.
@@ -183,7 +183,7 @@ pub struct CancelOrderItemsInput {
     reason: Option<String>,
     /// The amount of `refundPreview`. If it differs now, nothing changes and the userError is REFUND_AMOUNT_CHANGED.
     expected_amount: Option<MoneyInput>,
-    /// Where the refund goes. By default it goes back to the payments, newest first and gift cards last.
+    /// Refund destination. By default it goes back to the payments, newest first and gift cards last.
     destination: Option<RefundDestination>,
     /// For a transfer or cash: true leaves the refund PENDING, and in `refundsDue` until `refundPayment` records it.
     /// By default it is recorded as made at once.

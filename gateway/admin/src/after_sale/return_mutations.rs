@@ -63,7 +63,7 @@ pub struct RefundReturnInput {
     refund_shipping: Option<bool>,
     /// The amount that `refundPreview` showed. If the refund would differ, nothing is refunded.
     expected_amount: Option<MoneyInput>,
-    /// Where the refund goes. By default it goes back to the payments, newest first and gift cards last.
+    /// Refund destination. By default it goes back to the payments, newest first and gift cards last.
     destination: Option<RefundDestination>,
     /// For a transfer or cash: true leaves the refund PENDING, and in `refundsDue` until `refundPayment` records it.
     /// By default it is recorded as made at once.

@@ -25,7 +25,7 @@ use crate::settings::checklist::SetupWarning;
 /// Number of items that are read of each list and audit log. An older change counts as somebody else's.
 const PAGE: u16 = 100;
 
-/// What a visitor of the demo could have left behind, and who changed it.
+/// Shop content that a demo visitor could have changed, with its audit entries.
 #[derive(Debug, Default)]
 pub struct Grants {
     /// The caller as the audit log names them; `None` for a demo login.

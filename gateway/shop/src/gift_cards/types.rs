@@ -99,7 +99,7 @@ enum GiftCardTransactionKind {
     Withdrawn,
 }
 
-/// What the holder of a code can see of its gift card.
+/// Gift card details that are visible to the holder of its code.
 #[derive(SimpleObject)]
 pub struct GiftCardBalance {
     /// The last four characters of the code.

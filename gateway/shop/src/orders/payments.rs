@@ -155,7 +155,7 @@ impl Payment {
         &self.0.provider
     }
 
-    /// What the shopper used: the provider's name for the method, e.g. sepa_debit, or the last four characters of a gift
+    /// Payment method used: the provider's name for the method, e.g. sepa_debit, or the last four characters of a gift
     /// card's code.
     async fn method_used(&self) -> Option<&str> {
         self.0.method_used.as_deref()

@@ -212,7 +212,7 @@ pub struct CheckGiftCard {
     pub code: GiftCardCode,
 }
 
-/// What the holder of a code can see of its gift card.
+/// Gift card details that are visible to the holder of its code.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct GiftCardBalance {
     /// The last four characters of the code.

@@ -214,7 +214,7 @@ pub struct Payment {
     /// once its order was cancelled or has expired.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub refund_due: Option<Money>,
-    /// What the shopper used: the provider's name for the method, such as `sepa_debit`, or the last four characters of a
+    /// Payment method used: the provider's name for the method, such as `sepa_debit`, or the last four characters of a
     /// gift card's code.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub method_used: Option<String>,
