@@ -120,7 +120,7 @@ pub struct RefundOrderItems {
     /// made at once.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub record_later: bool,
-    /// Where the money goes; by default back to the payments, gift cards last.
+    /// Refund destination; by default back to the payments, gift cards last.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub destination: Option<RefundDestination>,
 }
@@ -150,7 +150,7 @@ pub struct CancelOrderItems {
     /// made at once.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub record_later: bool,
-    /// Where the money goes; by default back to the payments, gift cards last.
+    /// Refund destination; by default back to the payments, gift cards last.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub destination: Option<RefundDestination>,
 }

@@ -206,7 +206,7 @@ pub struct RefundReturn {
     /// The previewed amount. If the refund would differ, the request fails with 409.
     #[serde(default)]
     pub expected_amount: Option<Money>,
-    /// Where the money goes; by default back to the payments, gift cards last.
+    /// Refund destination; by default back to the payments, gift cards last.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub destination: Option<RefundDestination>,
     /// Only for a bank transfer: leaves the refund pending and due until staff record it. By default it is recorded as

@@ -110,7 +110,7 @@ pub struct RefundOptions {
     pub restock: bool,
     /// Whether the refund of a bank transfer stays pending until staff record it.
     pub record_later: bool,
-    /// Where the money goes.
+    /// Refund destination.
     pub destination: Option<RefundDestination>,
     /// The edit that makes it.
     pub edit_id: Option<OrderEditId>,
