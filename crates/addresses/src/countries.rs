@@ -98,10 +98,12 @@ impl Country {
         }
     }
 
-    /// Returns the German name.
-    pub fn german_name(&self) -> &'static str {
-        let mut names = include_str!("german_names.tsv").lines();
-        names.find_map(|line| line.strip_prefix(self.code)?.strip_prefix('\t')).unwrap_or(self.name)
+    /// Returns the name in a language such as `de`, or else in English.
+    pub fn name_in(&self, language: &str) -> &'static str {
+        let row =
+            |key: &str| include_str!("names.tsv").lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('\t'));
+        let column = row("code").and_then(|tags| tags.split('\t').position(|tag| tag == language));
+        column.and_then(|column| row(self.code)?.split('\t').nth(column)).unwrap_or(self.name)
     }
 
     /// Returns the fields that the country's addresses have, in the order in which they are written.

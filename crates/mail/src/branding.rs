@@ -38,11 +38,7 @@ impl Address {
             postal_code: self.postal_code.as_deref().unwrap_or_default(),
             country_code: code,
         });
-        let name = |country: &addresses::Country| match language {
-            Language::English => country.name,
-            Language::German => country.german_name(),
-        };
-        lines.push(addresses::country(code).map_or(code, name).to_owned());
+        lines.push(addresses::country(code).map_or(code, |country| country.name_in(language.as_str())).to_owned());
         lines.retain(|line| !line.is_empty());
         lines
     }
@@ -83,10 +79,7 @@ pub(crate) fn footer(shop: &Shop, language: Language) -> Vec<String> {
         ..Address::default()
     };
     let contact: Vec<String> = [seller.email, seller.phone].into_iter().flatten().collect();
-    let vat_label = match language {
-        Language::English => "Tax ID",
-        Language::German => "USt-IdNr./Steuernummer",
-    };
+    let vat_label = language.text("Tax ID");
     let lines = [
         seller.company.or_else(|| name(shop)),
         Some(address.lines(language).join(", ")),

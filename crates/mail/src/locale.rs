@@ -1,6 +1,6 @@
 //! Amounts and dates in the shop's locale.
 //!
-//! ICU4X would cover every locale, but its data is large and emails exist in two languages only. The tables here follow
+//! ICU4X would cover every locale, but its data is large and emails exist in few languages. The tables here follow
 //! CLDR for common locales; any other is written like English.
 
 use chrono::{DateTime, Datelike, Utc};
@@ -9,20 +9,6 @@ use events::{Language, Money};
 
 /// No-break space, which keeps an amount on one line.
 const SPACE: &str = "\u{a0}";
-const GERMAN_MONTHS: [&str; 12] = [
-    "Januar",
-    "Februar",
-    "März",
-    "April",
-    "Mai",
-    "Juni",
-    "Juli",
-    "August",
-    "September",
-    "Oktober",
-    "November",
-    "Dezember",
-];
 
 /// The language and region of a BCP 47 tag.
 pub(crate) struct Locale<'a> {
@@ -111,11 +97,10 @@ impl<'a> Locale<'a> {
     /// Formats the day of `at` in `zone`, with the month's name in the email's language.
     pub fn date(&self, at: DateTime<Utc>, zone: Tz, language: Language) -> String {
         let at = at.with_timezone(&zone);
-        match language {
-            Language::German => format!("{}. {} {}", at.day(), GERMAN_MONTHS[at.month0() as usize], at.year()),
-            Language::English if self.is_american() => at.format("%B %-d, %Y").to_string(),
-            Language::English => at.format("%-d %B %Y").to_string(),
-        }
+        let formats = language.formats();
+        let pattern =
+            if language == Language::English && self.is_american() { "%B %-d, %Y" } else { &formats.long_date };
+        at.format(&pattern.replace("%B", &formats.months[at.month0() as usize])).to_string()
     }
 
     /// Formats the day and time of `at`, with the abbreviation of `zone`.
@@ -157,6 +142,7 @@ mod tests {
             ("en-US", Tz::America__Los_Angeles, Language::English, "February 28, 2027, 6:30 PM PST"),
             ("de-DE", Tz::Europe__Berlin, Language::English, "1 March 2027, 03:30 CET"),
             ("de-DE", Tz::Europe__Berlin, Language::German, "1. März 2027, 03:30 CET"),
+            ("es", Tz::Europe__Madrid, Language::spoken("es").unwrap(), "1 de marzo de 2027, 03:30 CET"),
         ] {
             assert_eq!(Locale::parse(locale).date_time(at, zone, language), expected);
         }

@@ -31,12 +31,14 @@ pub(crate) struct Rendered {
 /// All email templates, in every language.
 pub(crate) struct Templates {
     environment: Environment<'static>,
+    names: BTreeSet<String>,
     pub shop_url: String,
 }
 
 impl Templates {
     /// Loads the built-in templates, overrides them with files of the same name in the shop's directory `own`, and
-    /// test-renders each with all of its example data.
+    /// test-renders each with all of its example data, in English and in the languages of those files. Other languages
+    /// are compiled on first use.
     ///
     /// Errors: the invalid template, with line and reason.
     pub fn load(built_in: &[&Dir<'static>], own: Option<&Path>, shop_url: &str) -> Result<Templates, String> {
@@ -46,8 +48,8 @@ impl Templates {
             for file in folder.files() {
                 let name = file.path().display().to_string();
                 // Templates are named `TEMPLATE.LANGUAGE.txt`; other files are example data.
-                if let Some((template, "en.txt" | "de.txt")) = name.split_once('.') {
-                    if !template.starts_with('_') {
+                if let Some((template, _)) = parse_name(&name) {
+                    if !template.starts_with('_') && !examples.contains_key(template) {
                         examples.insert(template.to_owned(), examples_of(folder, template)?);
                     }
                     let source = file.contents_utf8().ok_or_else(|| format!("{name} is not UTF-8"))?;
@@ -55,16 +57,20 @@ impl Templates {
                 }
             }
         }
-        if let Some(own) = own {
-            replace(&mut sources, own)?;
-        }
-        let mut texts = Templates { environment: environment(shop_url), shop_url: shop_url.to_owned() };
-        for (name, source) in sources {
+        let names = sources.keys().cloned().collect();
+        let mut texts = Templates { environment: environment(shop_url), names, shop_url: shop_url.to_owned() };
+        texts.environment.set_loader(move |name| Ok(sources.get(name).cloned()));
+        let mut languages = BTreeSet::from([Language::English]);
+        for (name, source) in own.map(|own| read_overrides(own, &texts.names)).transpose()?.unwrap_or_default() {
+            match parse_name(&name) {
+                Some((_, language)) => languages.extend([language]),
+                None => languages.extend(Language::ALL),
+            }
             texts.environment.add_template_owned(name, source).map_err(|error| describe(&error))?;
         }
         let shop = Shop::default();
         for (template, data) in &examples {
-            for language in Language::ALL {
+            for &language in &languages {
                 for data in data {
                     texts.write(&shop, template, language, "Ada", data).map_err(|error| describe(&error))?;
                 }
@@ -83,11 +89,11 @@ impl Templates {
         recipient: &str,
         data: &serde_json::Value,
     ) -> Result<Option<Rendered>, Error> {
+        // Emails to staff exist only in the console's languages.
+        let exists = |language: &Language| self.names.contains(&format!("{template}.{language}.txt"));
+        let language = [language].iter().chain(&shop.languages).copied().find(exists).unwrap_or_default();
         let footer = branding::footer(shop, language);
-        let test_notice = (data["test"] == true).then_some(match language {
-            Language::English => "This is a test order. No money has moved.",
-            Language::German => "Dies ist eine Testbestellung. Es ist kein Geld geflossen.",
-        });
+        let test_notice = (data["test"] == true).then_some(language.text("This is a test order. No money has moved."));
         let shop = Value::from(Serde(&branding::variable(shop, &self.shop_url, language)));
         let (name, language) = (format!("{template}.{}.txt", language.as_str()), language.as_str());
         let context = context! { recipient, language, shop => shop.clone(), ..Value::from(Serde(data)) };
@@ -123,6 +129,12 @@ impl Templates {
     }
 }
 
+/// Splits a file name of the form `TEMPLATE.LANGUAGE.txt`.
+fn parse_name(name: &str) -> Option<(&str, Language)> {
+    let (template, tag) = name.strip_suffix(".txt")?.split_once('.')?;
+    Some((template, Language::spoken(tag)?))
+}
+
 /// Reads a template's example data from `TEMPLATE.json`, or else from the directory's shared `examples.json`.
 fn examples_of(built_in: &Dir<'static>, template: &str) -> Result<Vec<serde_json::Value>, String> {
     let name = format!("{template}.json");
@@ -131,9 +143,9 @@ fn examples_of(built_in: &Dir<'static>, template: &str) -> Result<Vec<serde_json
     serde_json::from_slice(file.contents()).map_err(|error| format!("{}: {error}", file.path().display()))
 }
 
-/// Overrides built-in templates with the files in the shop's own directory.
-fn replace(sources: &mut BTreeMap<String, String>, own: &Path) -> Result<(), String> {
-    let known: BTreeSet<String> = sources.keys().cloned().collect();
+/// Reads the files in the shop's own directory, whose names must be among `known`.
+fn read_overrides(own: &Path, known: &BTreeSet<String>) -> Result<BTreeMap<String, String>, String> {
+    let mut sources = BTreeMap::new();
     let unreadable = |path: &Path, error: std::io::Error| format!("{} cannot be read: {error}", path.display());
     for entry in std::fs::read_dir(own).map_err(|error| unreadable(own, error))? {
         let path = entry.map_err(|error| unreadable(own, error))?.path();
@@ -143,13 +155,16 @@ fn replace(sources: &mut BTreeMap<String, String>, own: &Path) -> Result<(), Str
             continue;
         }
         if !known.contains(&name) {
-            let known: Vec<String> = known.into_iter().collect();
+            let suffix =
+                parse_name(&name).map_or_else(|| ".en.txt".to_owned(), |(_, language)| format!(".{language}.txt"));
+            let known: Vec<&str> =
+                known.iter().map(String::as_str).filter(|it| it.ends_with(&suffix) || *it == LAYOUT).collect();
             return Err(format!("unknown template {name}; expected one of {}", known.join(", ")));
         }
         let source = std::fs::read_to_string(&path).map_err(|error| unreadable(&path, error))?;
         sources.insert(name, source);
     }
-    Ok(())
+    Ok(sources)
 }
 
 fn environment(shop_url: &str) -> Environment<'static> {
@@ -234,5 +249,40 @@ fn describe(error: &Error) -> String {
     match (error.name(), error.line()) {
         (Some(name), Some(line)) => format!("{name}, line {line}: {reason}"),
         _ => reason,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use include_dir::include_dir;
+
+    use super::*;
+
+    static ORDERS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../../services/orders/templates");
+    static USERS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../../services/users/templates");
+
+    #[test]
+    fn every_built_in_template_renders_in_every_language_with_the_same_data() {
+        let templates = Templates::load(&[&ORDERS, &USERS], None, "https://shop.test").unwrap();
+        let shop = Shop { languages: Language::ALL.into_iter().rev().collect(), ..Shop::default() };
+        for folder in [&ORDERS, &USERS] {
+            for template in folder.files().filter_map(|file| file.path().to_str()?.strip_suffix(".en.txt")) {
+                let variables = |language: Language| {
+                    let name = format!("{template}.{language}.txt");
+                    templates.environment.get_template(&name).unwrap().undeclared_variables(true)
+                };
+                let examples =
+                    if template.starts_with('_') { Vec::new() } else { examples_of(folder, template).unwrap() };
+                for &language in &Language::ALL[1..] {
+                    // For staff: the first of the shop's languages that the console has.
+                    let written = if template.starts_with("staff_") { Language::German } else { language };
+                    assert_eq!(variables(written), variables(Language::English), "{template}.{written}.txt");
+                    for data in &examples {
+                        let email = templates.write(&shop, template, language, "Ada", data).unwrap().unwrap();
+                        assert!(email.html.contains(&format!("<html lang=\"{written}\"")), "{template} in {language}");
+                    }
+                }
+            }
+        }
     }
 }

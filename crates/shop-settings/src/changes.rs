@@ -40,9 +40,9 @@ pub struct ShopChanges {
     #[garde(skip)]
     #[schema(value_type = Option<String>, pattern = "^[A-Z]{3}$")]
     pub currency: Option<Currency>,
-    /// Languages of the storefront and emails: `en`, `de` or both. The first is the default.
-    #[garde(length(min = 1, max = 2), inner(inner(custom(rules::language))))]
-    #[schema(min_items = 1, max_items = 2, max_length = 2)]
+    /// Languages of the storefront and emails, e.g. `en` and `fr`. The first is the default.
+    #[garde(length(min = 1, max = 50), inner(inner(custom(rules::language))))]
+    #[schema(min_items = 1, max_items = 50, max_length = 2)]
     pub languages: Option<Vec<String>>,
     /// BCP 47 locale for amounts and dates, e.g. `en-US`.
     #[garde(inner(length(chars, max = 35), custom(rules::locale)))]
@@ -93,6 +93,10 @@ pub struct ShopChanges {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]
     pub invoices: Option<InvoiceChanges>,
+    /// Whether checkout accepts EU VAT IDs, and reverse-charges the VAT of businesses in other member states.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub reverse_charge: Option<bool>,
     /// The storefront's appearance.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]
@@ -284,7 +288,7 @@ mod tests {
             (json!({"time_zone": ""}), "time_zone"),
             (json!({"time_zone": "Mars/Olympus"}), "time_zone"),
             (json!({"languages": []}), "languages"),
-            (json!({"languages": ["fr"]}), "languages[0]"),
+            (json!({"languages": ["xx"]}), "languages[0]"),
             (json!({"notification_emails": [""]}), "notification_emails[0]"),
             (json!({"seller": {"country_code": "XX"}}), "seller.country_code"),
             (json!({"home": {"text": "\u{0}"}}), "home.text"),

@@ -66,7 +66,8 @@ pub fn image_url(text: &str, (): &()) -> garde::Result {
 }
 
 pub(crate) fn language(text: &str, (): &()) -> garde::Result {
-    require(Language::ALL.iter().any(|language| language.as_str() == text), "must be en or de")
+    let tags = Language::ALL.map(Language::as_str);
+    if tags.contains(&text) { Ok(()) } else { Err(garde::Error::new(format!("must be one of {}", tags.join(", ")))) }
 }
 
 /// Accepts a language with an optional script and region, which every browser's `Intl` can parse.

@@ -60,6 +60,9 @@ pub struct Shop {
     pub returns: ReturnSettings,
     /// Invoices and credit notes.
     pub invoices: InvoiceSettings,
+    /// Whether checkout accepts EU VAT IDs, and reverse-charges the VAT of businesses in other member states.
+    #[serde(skip_serializing_if = "is_default")]
+    pub reverse_charge: bool,
     /// The storefront's appearance.
     #[serde(skip_serializing_if = "is_default")]
     pub theme: Theme,
@@ -86,7 +89,7 @@ impl Default for Shop {
             accent_color: None,
             seller: Seller::default(),
             currency: Currency::EUR,
-            languages: Language::ALL.to_vec(),
+            languages: vec![Language::English, Language::German],
             locale: None,
             time_zone: Tz::UTC,
             home: Home::default(),
@@ -100,6 +103,7 @@ impl Default for Shop {
             withdrawal_form: false,
             returns: ReturnSettings::default(),
             invoices: InvoiceSettings::default(),
+            reverse_charge: false,
             theme: Theme::default(),
             password_page: PasswordPage::default(),
             section_images: Vec::new(),

@@ -33,52 +33,6 @@ const STYLE: &str = "\
     button[value=pay]{background:#1d4ed8;border-color:#1d4ed8;color:#fff}\
     a{display:inline-block;padding:.75rem 0}";
 
-/// The page's texts in one language.
-struct Texts {
-    title: &'static str,
-    notice: &'static str,
-    order: &'static str,
-    pay: &'static str,
-    decline: &'static str,
-    declined: &'static str,
-    paid: &'static str,
-    expired: &'static str,
-    missing: &'static str,
-    unavailable: &'static str,
-    back: &'static str,
-    decimal_separator: &'static str,
-}
-
-const ENGLISH: Texts = Texts {
-    title: "Test payment",
-    notice: "This is a test. No money is charged.",
-    order: "Order",
-    pay: "Pay",
-    decline: "Simulate a declined card",
-    declined: "The card was declined. You can try again.",
-    paid: "This order has been paid.",
-    expired: "This payment page has expired. You have not been charged.",
-    missing: "This payment page does not exist.",
-    unavailable: "Payments are unavailable at the moment. Reload this page to try again.",
-    back: "Back to the shop",
-    decimal_separator: ".",
-};
-
-const GERMAN: Texts = Texts {
-    title: "Testzahlung",
-    notice: "Dies ist ein Test. Es wird kein Geld abgebucht.",
-    order: "Bestellung",
-    pay: "Bezahlen",
-    decline: "Abgelehnte Karte simulieren",
-    declined: "Die Karte wurde abgelehnt. Sie können es erneut versuchen.",
-    paid: "Diese Bestellung ist bezahlt.",
-    expired: "Diese Zahlungsseite ist abgelaufen. Es wurde nichts abgebucht.",
-    missing: "Diese Zahlungsseite gibt es nicht.",
-    unavailable: "Zahlungen sind gerade nicht möglich. Laden Sie die Seite neu, um es erneut zu versuchen.",
-    back: "Zurück zum Shop",
-    decimal_separator: ",",
-};
-
 /// The page's form.
 #[derive(Deserialize)]
 pub struct Choice {
@@ -105,9 +59,9 @@ pub async fn show(
         Err(error) => return failure(&shop, &error),
     };
     let language = shop.language(page.language.as_deref().and_then(Language::spoken));
-    let texts = texts(language);
-    let alert = (uri.query() == Some("declined")).then_some(texts.declined);
-    document(StatusCode::OK, &shop, language, &content(&page, texts, alert))
+
+    let alert = (uri.query() == Some("declined")).then_some(language.text("The card was declined. You can try again."));
+    document(StatusCode::OK, &shop, language, &content(&page, language, alert))
 }
 
 /// `POST /test-payments/{token}`
@@ -134,48 +88,51 @@ pub async fn submit(
     Redirect::to(&target).into_response()
 }
 
-fn texts(language: Language) -> &'static Texts {
-    match language {
-        Language::English => &ENGLISH,
-        Language::German => &GERMAN,
-    }
-}
-
-fn content(page: &TestPage, texts: &Texts, alert: Option<&str>) -> String {
-    let Texts { notice, order, pay, decline, back, .. } = texts;
+fn content(page: &TestPage, language: Language, alert: Option<&str>) -> String {
+    let (notice, back) = (language.text("This is a test. No money is charged."), language.text("Back to the shop"));
     let (state, link) = match page.status {
         TestPageStatus::Open => {
             let alert = alert.map(|text| format!(r#"<p role="alert">{text}</p>"#)).unwrap_or_default();
+            let (pay, decline) = (language.text("Pay"), language.text("Simulate a declined card"));
             let buttons = format!(
                 r#"<button name="outcome" value="pay">{pay}</button><button name="outcome" value="decline">{decline}</button>"#
             );
             (format!(r#"{alert}<form method="post">{buttons}</form>"#), back_path(page.order_id))
         }
-        TestPageStatus::Paid => (format!("<p>{}</p>", texts.paid), return_path(page.order_id)),
-        TestPageStatus::Expired => (format!("<p>{}</p>", texts.expired), back_path(page.order_id)),
+        TestPageStatus::Paid => {
+            (format!("<p>{}</p>", language.text("This order has been paid.")), return_path(page.order_id))
+        }
+        TestPageStatus::Expired => (
+            format!("<p>{}</p>", language.text("This payment page has expired. You have not been charged.")),
+            back_path(page.order_id),
+        ),
     };
     let number = escape(page.order_number.as_deref().unwrap_or_default());
-    let amount = page.amount.amount().replace('.', texts.decimal_separator);
+    let order = language.fill("Order {number}", &[("number", &number)]);
+    let amount = page.amount.amount().replace('.', language.decimal_separator());
     let currency = page.amount.currency().code();
     format!(
-        r#"<p class="test">{notice}</p><p>{order} {number}</p><p class="amount">{amount} {currency}</p>{state}<a href="{link}">{back}</a>"#
+        r#"<p class="test">{notice}</p><p>{order}</p><p class="amount">{amount} {currency}</p>{state}<a href="{link}">{back}</a>"#
     )
 }
 
 fn failure(shop: &Shop, error: &Error) -> Response {
     let language = shop.language(None);
-    let Texts { missing, unavailable, back, .. } = texts(language);
+    let back = language.text("Back to the shop");
     let (status, text) = if error.status == StatusCode::NOT_FOUND {
-        (StatusCode::NOT_FOUND, missing)
+        (StatusCode::NOT_FOUND, language.text("This payment page does not exist."))
     } else {
         tracing::warn!(?error, "a test payment page is unavailable");
-        (StatusCode::SERVICE_UNAVAILABLE, unavailable)
+        (
+            StatusCode::SERVICE_UNAVAILABLE,
+            language.text("Payments are unavailable at the moment. Reload this page to try again."),
+        )
     };
     document(status, shop, language, &format!(r#"<p>{text}</p><a href="/">{back}</a>"#))
 }
 
 fn document(status: StatusCode, shop: &Shop, language: Language, content: &str) -> Response {
-    let (tag, title, name) = (language.as_str(), texts(language).title, escape(&shop.name));
+    let (tag, title, name) = (language.as_str(), language.text("Test payment"), escape(&shop.name));
     let html = format!(
         r#"<!doctype html>
 <html lang="{tag}">
@@ -211,7 +168,7 @@ mod tests {
             let amount = Money::parse("12.50", Currency::EUR).unwrap();
             let order_number = Some("<b>1".to_owned());
             let page = TestPage { order_id: OrderId::new(), order_number, language: None, amount, status };
-            let response = document(StatusCode::OK, &shop, Language::German, &content(&page, &GERMAN, None));
+            let response = document(StatusCode::OK, &shop, Language::German, &content(&page, Language::German, None));
             let html = axum::body::to_bytes(response.into_body(), usize::MAX).await.unwrap();
             let html = String::from_utf8_lossy(&html);
             assert!(html.contains("Tea &lt;b&gt;&amp; Co") && !html.contains("<b>"), "{html}");

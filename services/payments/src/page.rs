@@ -1,7 +1,7 @@
 //! The title, links and failures that the payment pages of all providers share.
 
 use chrono::{TimeDelta, Utc};
-use events::OrderId;
+use events::{Language, OrderId};
 use payments_client::hosted::{back_path, return_path};
 use reqwest::Url;
 
@@ -17,10 +17,8 @@ impl PageRequest {
     /// Returns the name of the purchase, in the page's language.
     pub(crate) fn title(&self, order_id: OrderId) -> String {
         let number = self.order_number.clone().unwrap_or_else(|| order_id.to_string());
-        match self.language.as_deref() {
-            Some("de") => format!("Bestellung {number}"),
-            _ => format!("Order {number}"),
-        }
+        let language = self.language.as_deref().and_then(Language::spoken).unwrap_or_default();
+        language.fill("Order {number}", &[("number", &number)])
     }
 
     /// Returns where the shopper goes after paying.

@@ -1,5 +1,4 @@
+import { byLocale } from '@/app/i18n/locales'
+
 /** This domain's translations, loaded with its routes. */
-export const checkoutTexts = {
-  en: () => import('./i18n/en.json'),
-  de: () => import('./i18n/de.json'),
-}
+export const checkoutTexts = byLocale(import.meta.glob('./i18n/*.json'))

@@ -14,5 +14,6 @@ export function numberFormat(region: string, options: Intl.NumberFormatOptions =
  */
 export function regionOf(language: string, currency = 'EUR') {
   if (language === 'de') return 'de-DE'
+  if (language !== 'en') return language
   return currency === 'EUR' ? 'en-IE' : `en-${currency.slice(0, 2)}`
 }

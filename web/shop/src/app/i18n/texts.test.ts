@@ -1,4 +1,8 @@
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { i18n, speak } from '.'
+import { CONSOLE_LOCALES, LOCALES } from './locales'
 
 type Texts = { [key: string]: string | Texts }
 
@@ -18,25 +22,33 @@ function flat(texts: Texts, prefix = ''): Map<string, string> {
 const placeholders = (text: string) => [...new Set(text.match(/\{\w+\}/g) ?? [])].sort()
 
 describe.each(folders)('the texts in %s', (folder) => {
-  const [en, de] = ['en', 'de'].map((locale) => flat(files[`${folder}${locale}.json`] ?? {})) as [
-    Map<string, string>,
-    Map<string, string>,
-  ]
-
-  it('exist in both languages', () => {
-    expect([...de.keys()].sort()).toEqual([...en.keys()].sort())
-  })
+  const read = (locale: string) => flat(files[`${folder}${locale}.json`] ?? {})
+  const en = read('en')
 
   it('are nested under their domain’s name', () => {
     const names = new Set([...en.keys()].map((key) => key.split('.')[0]))
     expect(names.size).toBeLessThanOrEqual(1)
   })
 
-  it('are not empty, and have the same placeholders', () => {
-    for (const [key, text] of en) {
-      expect(text.trim(), key).not.toBe('')
-      expect(de.get(key)?.trim(), key).not.toBe('')
-      expect(placeholders(de.get(key) ?? ''), key).toEqual(placeholders(text))
-    }
+  it.each(folder.includes('/console/') ? CONSOLE_LOCALES : LOCALES)('are complete in %s, with the same placeholders', (locale) => {
+    const shapes = (texts: Map<string, string>) => Object.fromEntries([...texts].map(([key, text]) => [key, placeholders(text)]))
+    const texts = read(locale)
+    expect(shapes(texts)).toEqual(shapes(en))
+    expect([...texts].filter(([, text]) => !text.trim())).toEqual([])
   })
+})
+
+it('the storefront has the same languages as the server', () => {
+  const names = readdirSync(join(import.meta.dirname, '../../../../../crates/events/languages'))
+  expect(LOCALES.map((locale) => `${locale}.json`).sort()).toEqual(names.sort())
+})
+
+it('a language loads when it is first used, and follows its own plural rules', async () => {
+  const counted = (key: string) => [0, 1, 2].map((count) => i18n.global.t(key, count))
+  await speak('en')
+  expect(counted('catalog.list.total')).toEqual(['0 products', '1 product', '2 products'])
+  expect(i18n.global.availableLocales).toEqual(['en'])
+  await speak('fr')
+  expect(counted('catalog.list.total')).toEqual(['0 produit', '1 produit', '2 produits'])
+  expect(counted('app.cart')).toEqual(['Panier, vide', 'Panier, 1 article', 'Panier, 2 articles'])
 })
