@@ -23,11 +23,17 @@ const SECTIONS: (NavPage & { icon: string; pages?: NavPage[] })[] = [
     icon: 'i-lucide-package',
     pages: [
       { name: 'console-inventory', text: 'consoleProducts.grid.title' },
+      { name: 'console-price-lists', text: 'consolePriceLists.title' },
       { name: 'console-categories', text: 'console.categories' },
       { name: 'console-gift-cards', text: 'consoleGiftCards.title' },
     ],
   },
-  { name: 'console-customers', text: 'console.customers', icon: 'i-lucide-users-round' },
+  {
+    name: 'console-customers',
+    text: 'console.customers',
+    icon: 'i-lucide-users-round',
+    pages: [{ name: 'console-customer-groups', text: 'consoleCustomerGroups.title' }],
+  },
   { name: 'console-discounts', text: 'consoleDiscounts.title', icon: 'i-lucide-ticket-percent' },
   {
     name: 'console-storefront',
@@ -37,6 +43,7 @@ const SECTIONS: (NavPage & { icon: string; pages?: NavPage[] })[] = [
       { name: 'console-menus', text: 'consoleStorefront.menus.title' },
       { name: 'console-pages', text: 'consolePages.title' },
       { name: 'console-redirects', text: 'consoleRedirects.title' },
+      { name: 'console-translations', text: 'consoleTranslations.title' },
     ],
   },
   {

@@ -158,6 +158,25 @@ export const consoleRoutes: RouteRecordRaw[] = [
         meta: { title: 'consoleProducts.categoryPage.title', permission: 'CATALOGUE_READ' },
       },
       {
+        path: 'price-lists',
+        name: 'console-price-lists',
+        component: () => import('./priceLists/PriceListsPage.vue'),
+        meta: { title: 'consolePriceLists.title', permission: 'CATALOGUE_READ' },
+      },
+      {
+        path: 'price-lists/new',
+        name: 'console-price-list-new',
+        component: () => import('./priceLists/NewPriceListPage.vue'),
+        meta: { title: 'consolePriceLists.new.title', permission: 'CATALOGUE_WRITE' },
+      },
+      {
+        path: 'price-lists/:id',
+        name: 'console-price-list',
+        component: () => import('./priceLists/PriceListPage.vue'),
+        props: true,
+        meta: { title: 'consolePriceLists.list', permission: 'CATALOGUE_READ' },
+      },
+      {
         path: 'discounts',
         name: 'console-discounts',
         component: () => import('./discounts/DiscountsPage.vue'),
@@ -213,6 +232,12 @@ export const consoleRoutes: RouteRecordRaw[] = [
         meta: { title: 'consoleStorefront.menus.title', permission: 'SETTINGS_READ' },
       },
       {
+        path: 'translations',
+        name: 'console-translations',
+        component: () => import('./translations/TranslationsPage.vue'),
+        meta: { title: 'consoleTranslations.title', permission: 'CATALOGUE_READ' },
+      },
+      {
         path: 'redirects',
         name: 'console-redirects',
         component: () => import('./redirects/RedirectsPage.vue'),
@@ -263,6 +288,12 @@ export const consoleRoutes: RouteRecordRaw[] = [
         component: () => import('./customers/CustomerPage.vue'),
         props: true,
         meta: { title: 'consoleCustomers.customer', permission: 'CUSTOMERS_READ' },
+      },
+      {
+        path: 'customer-groups',
+        name: 'console-customer-groups',
+        component: () => import('./customerGroups/CustomerGroupsPage.vue'),
+        meta: { title: 'consoleCustomerGroups.title', permission: 'CUSTOMERS_READ' },
       },
       {
         path: 'staff',

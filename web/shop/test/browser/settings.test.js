@@ -29,7 +29,7 @@ test('settings are saved after a field error and a concurrent change', () =>
     const save = () => page.getByRole('button', { name: 'Save', exact: true }).click()
     await page.getByLabel('Store name').fill('Acme <b>Outfitters')
     await page.getByLabel('Accent colour').fill('#ffee00')
-    await page.getByRole('combobox', { name: 'Languages' }).selectOption('en')
+    await page.getByRole('checkbox', { name: 'German' }).uncheck()
     await page.getByLabel('Legal name').fill('Acme LLC')
     await page.locator('#general input[type=file]').setInputFiles({ name: 'logo.png', mimeType: 'image/png', buffer: PIXEL })
     await page.getByRole('button', { name: 'Remove image' }).waitFor()

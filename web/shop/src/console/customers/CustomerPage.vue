@@ -5,6 +5,7 @@ import { useSession } from '@/account/useSession'
 import { usePageTitle } from '@/app/usePageTitle'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
+import AccountGroup from '../customerGroups/AccountGroup.vue'
 import DetailList from '../parts/DetailList.vue'
 import PageHead from '../parts/PageHead.vue'
 import SectionHead from '../parts/SectionHead.vue'
@@ -90,6 +91,7 @@ const show = (id: string) => (id === props.id ? retry() : router.replace({ name:
             </dd>
           </DetailList>
         </section>
+        <AccountGroup :account-id="account?.isGuest ? undefined : account?.id" />
         <CustomerAddresses :customer="customer" />
         <CustomerAccount v-if="account" :account="account" @email-changed="show(account.id)" />
         <CustomerPrivacy :customer="customer" />

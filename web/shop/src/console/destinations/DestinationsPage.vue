@@ -1,20 +1,22 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef } from 'vue'
+import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { WORLD } from '@/checkout/countries'
 import { taxKindOf } from '@/checkout/destinations'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useSession } from '@/account/useSession'
 import LoadingLines from '../parts/LoadingLines.vue'
 import PageHead from '../parts/PageHead.vue'
+import { useFilters } from '../parts/useFilters'
 import { usePercentText } from '../parts/usePercentText'
 import { usePolledQuery } from '../parts/usePolledQuery'
-import { keyOf } from './destinationForm'
 import { DestinationTableQuery } from './documents'
-import type { Zone } from './methodForm'
 import RemoveDestinationDialog from './RemoveDestinationDialog.vue'
 import SetDestinationDialog from './SetDestinationDialog.vue'
 import { useDestinationNames } from './useDestinationNames'
 import ZoneMethods from './ZoneMethods.vue'
+import { keyOf, zonesOf } from './zones'
+import type { Zone } from './zones'
 
 /** The shipping zones, each with its tax settings and shipping methods. */
 const EVERY_MS = 10_000
@@ -22,19 +24,35 @@ const EVERY_MS = 10_000
 const { can } = useSession()
 const { t } = useI18n()
 const percent = usePercentText()
-const { nameOf } = useDestinationNames()
+const { nameOf, labelOf } = useDestinationNames()
 const { data, error, refresh } = usePolledQuery({ query: DestinationTableQuery, variables: {} }, EVERY_MS)
-const rows = computed(() => data.value?.destinations ?? [])
+const rows = computed(() => zonesOf(data.value?.destinations ?? []))
 
 const methodsOf = (zone: Zone) =>
   data.value?.shippingMethods.filter(({ countryCode, price }) => keyOf({ countryCode, shipping: price }) === keyOf(zone)) ?? []
 
-function taxText(row: Zone) {
-  const kind = taxKindOf(row)
-  return kind ? t(`consoleDestinations.taxKind.${kind}`, { percent: percent(row.taxPercent) }) : t('console.none')
+function taxText({ countries }: Zone) {
+  const kind = countries.map(taxKindOf).find(Boolean)
+  const rates = countries.map(({ taxPercent }) => taxPercent).sort((one, other) => Number(one) - Number(other))
+  const range = new Set([...rates.slice(0, 1), ...rates.slice(-1)].map((rate) => percent(rate)))
+  return kind ? t(`consoleDestinations.taxKind.${kind}`, { percent: [...range].join(' – ') }) : t('console.none')
 }
 
-const isSetting = ref(false)
+const countriesText = ({ countries }: Zone) =>
+  countries.map(({ countryCode, taxPercent }) => `${nameOf(countryCode)} ${percent(taxPercent)}`).sort((one, other) => one.localeCompare(other)).join(' · ')
+
+// A price list links here to add the zone that it lacks.
+const { filters, retype } = useFilters('currency', 'countries')
+const preset = computed(() => {
+  const { currency, countries } = filters.value
+  return /^[A-Z]{3}$/.test(currency) ? { currencyCode: currency, countryCodes: countries.split(',').filter((code) => WORLD.includes(code)) } : undefined
+})
+
+const warnings = shallowRef<string[]>([])
+const notice = useTemplateRef('notice')
+watch(notice, (element) => element?.scrollIntoView({ block: 'center' }))
+
+const isSetting = ref(Boolean(preset.value) && can('SETTINGS_WRITE'))
 /** The zone being edited; null for a new one. */
 const changing = shallowRef<Zone | null>(null)
 const removing = shallowRef<Zone | null>(null)
@@ -47,15 +65,14 @@ function set(row: Zone | null) {
 function close() {
   isSetting.value = false
   removing.value = null
+  if (preset.value) void retype({ currency: '', countries: '' })
 }
 
-function finish() {
+function finish(zoneWarnings: string[] = []) {
+  warnings.value = zoneWarnings
   close()
   return refresh()
 }
-
-/** A country can have one zone per currency. */
-const labelOf = ({ countryCode, shipping }: Zone) => ({ country: nameOf(countryCode), currency: shipping.currencyCode })
 </script>
 
 <template>
@@ -63,6 +80,10 @@ const labelOf = ({ countryCode, shipping }: Zone) => ({ country: nameOf(countryC
     <UButton to="/console/taxes" color="neutral" variant="outline" icon="i-lucide-percent">{{ $t('consoleDestinations.toTaxes') }}</UButton>
     <UButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" :disabled="!data" @click="set(null)">{{ $t('consoleDestinations.new') }}</UButton>
   </PageHead>
+  <div v-if="warnings.length > 0" ref="notice" role="alert" class="mb-6 max-w-2xl space-y-2 border-l-2 border-warning py-1 pl-4 text-sm">
+    <p v-for="warning in warnings" :key="warning">{{ warning }}</p>
+    <UButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-price-lists' }" size="sm">{{ $t('consolePriceLists.title') }}</UButton>
+  </div>
   <FaultNotice v-if="error && rows.length === 0" :fault="error" @retry="refresh" />
   <LoadingLines v-else-if="!data" :count="6" />
   <div v-else-if="rows.length === 0" class="border-t border-default py-10">
@@ -83,8 +104,12 @@ const labelOf = ({ countryCode, shipping }: Zone) => ({ country: nameOf(countryC
         <UButton icon="i-lucide-trash-2" color="neutral" variant="ghost" size="sm" :aria-label="$t('consoleDestinations.removeOf', labelOf(row))" @click="removing = row" />
       </div>
     </div>
+    <details v-if="row.zoneId" class="text-sm text-muted">
+      <summary class="w-fit cursor-pointer py-1">{{ $t('consoleDestinations.countries.count', row.countries.length) }}</summary>
+      {{ countriesText(row) }}
+    </details>
     <ZoneMethods :zone="row" :methods="methodsOf(row)" @changed="refresh" />
   </section>
-  <SetDestinationDialog v-if="isSetting" :destinations="rows" :destination="changing" @done="finish" @close="close" />
-  <RemoveDestinationDialog v-if="removing" :destinations="rows" :destination="removing" @done="finish" @close="close" />
+  <SetDestinationDialog v-if="isSetting && data" :zones="rows" :zone="changing" :preset="preset" @done="finish" @close="close" />
+  <RemoveDestinationDialog v-if="removing" :zones="rows" :zone="removing" @done="finish" @close="close" />
 </template>

@@ -10,8 +10,9 @@ import TextField from '@/ui/TextField.vue'
 import { splitErrors, useProblemTexts } from '../parts/problems'
 import { CreateShippingMethodMutation, UpdateShippingMethodMutation } from './documents'
 import { methodFormOf, methodInputOf, methodProblemsOf } from './methodForm'
-import type { Method, Zone } from './methodForm'
+import type { Method } from './methodForm'
 import { useDestinationNames } from './useDestinationNames'
+import type { Zone } from './zones'
 
 /** Edits a shipping method, or adds one to the zone. */
 const props = defineProps<{ zone: Zone; method: Method | null }>()
@@ -22,7 +23,7 @@ const PLACE = { regionCode: 'pickupRegion', postalCode: 'pickupPostalCode', city
 
 const { t, locale } = useI18n()
 const toast = useToast()
-const { nameOf, options: zones } = useDestinationNames()
+const { labelOf, options: zones } = useDestinationNames()
 const translate = useProblemTexts('consoleDestinations')
 const creation = useAction(CreateShippingMethodMutation)
 const update = useAction(UpdateShippingMethodMutation)
@@ -71,7 +72,7 @@ async function submit() {
   <UModal
     open
     :title="$t(method ? 'consoleDestinations.method.edit' : 'consoleDestinations.method.add')"
-    :description="$t('consoleDestinations.method.text', { country: nameOf(zone.countryCode), currency })"
+    :description="$t('consoleDestinations.method.text', labelOf(zone))"
     :ui="{ description: 'mt-2 text-toned' }"
     @update:open="emit('close')"
   >

@@ -3,34 +3,34 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { destinationOf } from '@/checkout/destinations'
-import type { Destination } from '@/checkout/destinations'
 import { useAction } from '@/graphql/useAction'
 import ActionDialog from '../parts/ActionDialog.vue'
-import { keyOf } from './destinationForm'
-import { RemoveDestinationMutation } from './documents'
+import { RemoveDestinationMutation, RemoveDestinationsMutation } from './documents'
 import { useDestinationNames } from './useDestinationNames'
+import { outside } from './zones'
+import type { Zone } from './zones'
 
-/** Confirms removing a zone, and says what then applies to its country. */
-const props = defineProps<{ destinations: readonly Destination[]; destination: Destination }>()
+/** Confirms removing a zone, and says what then applies to its countries. */
+const props = defineProps<{ zones: readonly Zone[]; zone: Zone }>()
 const emit = defineEmits<{ done: []; close: [] }>()
 const { t } = useI18n()
 const toast = useToast()
-const { nameOf } = useDestinationNames()
-const { run, pending, userErrors, fault } = useAction(RemoveDestinationMutation)
+const { labelOf } = useDestinationNames()
+const single = useAction(RemoveDestinationMutation)
+const several = useAction(RemoveDestinationsMutation)
+const { pending, userErrors, fault } = props.zone.zoneId ? several : single
 
-const countryCode = computed(() => props.destination.countryCode)
-const currencyCode = computed(() => props.destination.shipping.currencyCode)
-const names = computed(() => ({ country: nameOf(countryCode.value), currency: currencyCode.value }))
-
+const names = computed(() => labelOf(props.zone))
 const text = computed(() => {
-  const others = props.destinations.filter((other) => keyOf(other) !== keyOf(props.destination))
+  const others = outside(props.zones, props.zone)
   if (others.length === 0) return t('consoleDestinations.remove.last')
-  const isCovered = destinationOf(others, currencyCode.value, countryCode.value ?? '') !== undefined
+  const isCovered = destinationOf(others, names.value.currency, props.zone.countryCode ?? '') !== undefined
   return t(`consoleDestinations.remove.${isCovered ? 'covered' : 'gone'}`, names.value)
 })
 
 async function confirm() {
-  if (!(await run({ countryCode: countryCode.value, currencyCode: currencyCode.value }))) return
+  const { zoneId, countryCode, shipping } = props.zone
+  if (!(await (zoneId ? several.run({ zoneId }) : single.run({ countryCode, currencyCode: shipping.currencyCode })))) return
   toast.add({ title: t('consoleDestinations.remove.done'), icon: 'i-lucide-check' })
   emit('done')
 }

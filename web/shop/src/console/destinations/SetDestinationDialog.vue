@@ -1,35 +1,55 @@
 <script setup lang="ts">
-import { computed, ref, watch, watchEffect } from 'vue'
+import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import { isZero } from '@/ui/money'
 import SelectField from '@/ui/SelectField.vue'
+import { useFormat } from '@/ui/useFormat'
 import ActionDialog from '../parts/ActionDialog.vue'
-import { typedIn } from '../parts/numbers'
 import { useCurrencies } from '../products/useProducts'
-import { SHIPPING_TAXES, TAX_CATEGORIES, formOf, keyOf, read, toInput } from './destinationForm'
+import { EUROPEAN_UNION, SEVERAL, SHIPPING_TAXES, TAX_CATEGORIES, hasRatePerCountry, hasSeveral, read, toInput, toSeveralInput } from './destinationForm'
 import type { DestinationForm } from './destinationForm'
-import { SetDestinationMutation } from './documents'
-import type { Zone } from './methodForm'
+import { SetDestinationMutation, SetDestinationsMutation } from './documents'
 import { useDestinationNames } from './useDestinationNames'
+import { useZoneForm } from './useZoneForm'
+import type { ZonePreset } from './useZoneForm'
+import { EU_VAT_RATES, VAT_RATES_DAY } from './vatRates'
+import ZoneCountries from './ZoneCountries.vue'
+import type { Zone } from './zones'
 
-/** Adds or edits a zone's shipping rate and tax. */
-const props = defineProps<{ destinations: readonly Zone[]; destination: Zone | null }>()
-const emit = defineEmits<{ done: []; close: [] }>()
-const { t, locale } = useI18n()
+/** Adds or edits a zone's countries, shipping rate and tax. */
+const props = defineProps<{ zones: readonly Zone[]; zone: Zone | null; preset?: ZonePreset }>()
+const emit = defineEmits<{ done: [warnings: string[]]; close: [] }>()
+const { t, te } = useI18n()
 const toast = useToast()
-const { options, nameOf } = useDestinationNames()
-const { run, pending, userErrors, fault } = useAction(SetDestinationMutation)
+const { formatDate } = useFormat()
+const { options, labelOf } = useDestinationNames()
+const { form, taken, leftOut, addCountries, hasSuggestedRates } = useZoneForm(props)
+const single = useAction(SetDestinationMutation)
+const several = useAction(SetDestinationsMutation)
 
-const form = ref(formOf(props.destination, (amount) => typedIn(locale.value, amount)))
-const input = computed(() => toInput(form.value))
+const isSeveral = computed(() => hasSeveral(form.value))
+const action = computed(() => (isSeveral.value ? several : single))
+const areRatesConfirmed = ref(false)
+const input = computed(() => {
+  if (hasSuggestedRates.value && !areRatesConfirmed.value) return null
+  return isSeveral.value ? toSeveralInput(form.value) : toInput(form.value)
+})
+
+const places = computed(() => [
+  { value: EUROPEAN_UNION, text: t('consoleDestinations.europeanUnion') },
+  { value: SEVERAL, text: t('consoleDestinations.several') },
+  ...options.value,
+])
+const day = computed(() => formatDate(`${VAT_RATES_DAY}T00:00:00Z`, { dateStyle: 'long', timeZone: 'UTC' }))
+const rateHelp = computed(() => t(`consoleDestinations.${!props.zone && form.value.countryCode in EU_VAT_RATES ? 'suggestedRate' : 'taxPercentHelp'}`, { day: day.value }))
 
 const shippingTaxes = computed(() => SHIPPING_TAXES.map((value) => ({ value, text: t(`consoleDestinations.shippingTaxes.${value}`) })))
 
 const isUntaxed = computed(() => isZero(read(form.value).taxPercent ?? '1'))
 const taxCategories = computed(() => [
-  ...(props.destination?.taxCategory ? [] : [{ value: '', text: t('consoleDestinations.taxCategories.none') }]),
+  ...(props.zone?.taxCategory ? [] : [{ value: '', text: t('consoleDestinations.taxCategories.none') }]),
   ...TAX_CATEGORIES.map((value) => ({ value, text: t(`consoleDestinations.taxCategories.${value}`) })),
 ])
 
@@ -38,13 +58,6 @@ const currencyOptions = computed(() => {
   const codes = new Set([ownCurrency.value, ...currencies.value].filter(Boolean))
   return [...codes].map((code) => ({ value: code, text: code }))
 })
-watchEffect(() => (form.value.currencyCode ||= ownCurrency.value))
-
-// Prices in the United States and Canada are normally shown without tax.
-watch(
-  () => ['US', 'CA'].includes(form.value.countryCode),
-  (addsTax) => (form.value.taxIncluded = !addsTax),
-)
 
 /** An empty field shows no error yet. */
 const mistakes = computed(() => {
@@ -56,22 +69,23 @@ const mistakes = computed(() => {
   }
 })
 
-const title = computed(() => {
-  const { countryCode, currencyCode } = form.value
-  if (!props.destination) return t('consoleDestinations.new')
-  return t('consoleDestinations.changeOf', { country: nameOf(countryCode), currency: currencyCode })
-})
+const title = computed(() => (props.zone ? t('consoleDestinations.changeOf', labelOf(props.zone)) : t('consoleDestinations.new')))
 const text = computed(() => {
-  if (props.destinations.length === 0) return t('consoleDestinations.set.first')
-  const { countryCode, currencyCode } = form.value
-  const isThere = props.destinations.some((other) => keyOf(other) === `${countryCode} ${currencyCode}`)
-  return t(`consoleDestinations.set.${isThere ? 'again' : 'another'}`)
+  if (props.zones.length === 0) return t('consoleDestinations.set.first')
+  return t(`consoleDestinations.set.${props.zone || taken.value.includes(form.value.countryCode) ? 'again' : 'another'}`)
 })
 
+function warningText({ code, message }: { code: string; message: string }) {
+  const key = `consoleDestinations.warnings.${code}`
+  return te(key) ? t(key, { currency: form.value.currencyCode }) : message
+}
+
 async function confirm() {
-  if (!input.value || !(await run(input.value))) return
+  if (!input.value) return
+  const payload = 'countryCodes' in input.value ? await several.run({ ...input.value, zoneId: props.zone?.zoneId }) : await single.run(input.value)
+  if (!payload) return
   toast.add({ title: t('consoleDestinations.set.done'), icon: 'i-lucide-check' })
-  emit('done')
+  emit('done', payload.warnings.map(warningText))
 }
 </script>
 
@@ -82,16 +96,20 @@ async function confirm() {
     :text="text"
     :confirm="$t('console.save')"
     :disabled="!input"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
+    :wide="isSeveral"
+    :pending="action.pending.value"
+    :errors="action.userErrors.value"
+    :fault="action.fault.value"
     @update:open="emit('close')"
     @confirm="confirm"
   >
-    <div v-if="!destination" class="grid grid-cols-[1fr_6rem] gap-3">
-      <SelectField v-model="form.countryCode" :label="$t('consoleDestinations.country')" :options="options" />
+    <div v-if="!zone" class="grid grid-cols-[1fr_6rem] gap-3">
+      <SelectField v-model="form.countryCode" :label="$t('consoleDestinations.country')" :options="places" />
       <SelectField v-model="form.currencyCode" :label="$t('consoleProducts.currency')" :options="currencyOptions" />
     </div>
+    <UFormField v-if="isSeveral" :label="$t('consoleDestinations.name')" :hint="$t('ui.optional')">
+      <UInput v-model="form.name" maxlength="100" class="w-full" autocomplete="off" />
+    </UFormField>
     <div class="grid grid-cols-2 items-start gap-3">
       <UFormField :label="$t('consoleDestinations.shipping')" required :error="mistakes.shipping">
         <UInput v-model="form.shipping" inputmode="decimal" class="w-full" autocomplete="off" />
@@ -104,7 +122,8 @@ async function confirm() {
         <UInput v-model="form.freeFrom" inputmode="decimal" class="w-full" autocomplete="off" />
       </UFormField>
     </div>
-    <UFormField :label="$t('consoleDestinations.taxPercent')" :help="$t('consoleDestinations.taxPercentHelp')" required :error="mistakes.taxPercent">
+    <ZoneCountries v-if="isSeveral" v-model:form="form" :taken="taken" :left-out="leftOut" @add="addCountries" />
+    <UFormField v-if="!hasRatePerCountry(form)" :label="$t('consoleDestinations.taxPercent')" :help="rateHelp" required :error="mistakes.taxPercent">
       <UInput v-model="form.taxPercent" inputmode="decimal" class="w-24" autocomplete="off" />
     </UFormField>
     <template v-if="isUntaxed">
@@ -133,6 +152,13 @@ async function confirm() {
       :label="$t('consoleDestinations.shippingTax')"
       :options="shippingTaxes"
       @update:model-value="form.shippingTax = $event as Zone['shippingTax']"
+    />
+    <UCheckbox
+      v-if="hasSuggestedRates"
+      v-model="areRatesConfirmed"
+      required
+      :label="$t('consoleDestinations.confirmRates')"
+      :description="$t('consoleDestinations.confirmRatesHelp', { day })"
     />
   </ActionDialog>
 </template>

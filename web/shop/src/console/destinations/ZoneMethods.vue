@@ -10,8 +10,9 @@ import ActionDialog from '../parts/ActionDialog.vue'
 import { DeleteShippingMethodMutation } from './documents'
 import MethodDialog from './MethodDialog.vue'
 import { MAX_METHODS } from './methodForm'
-import type { Method, Zone } from './methodForm'
+import type { Method } from './methodForm'
 import MethodTerms from './MethodTerms.vue'
+import type { Zone } from './zones'
 
 /** A zone's shipping methods, with dialogs to add, edit and delete them. */
 const props = defineProps<{ zone: Zone; methods: readonly Method[] }>()

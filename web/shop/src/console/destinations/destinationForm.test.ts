@@ -1,10 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { formOf, toInput } from './destinationForm'
+import { SEVERAL, formOf, toInput, toSeveralInput } from './destinationForm'
 import type { DestinationForm } from './destinationForm'
 
 const asTyped = (amount: string) => amount
 const form: DestinationForm = {
   countryCode: 'DE',
+  name: '',
+  rates: {},
+  hasOneRate: false,
   currencyCode: 'EUR',
   shipping: '4,9',
   freeFrom: '50',
@@ -30,7 +33,8 @@ describe('a shipping zone', () => {
   it('round-trips through the form', () => {
     const shipping = { amount: '4.90', currencyCode: 'EUR' }
     const destination = { countryCode: null, shipping, freeFrom: null, taxPercent: '8.25', taxIncluded: false, shippingTax: 'UNTAXED' as const }
-    expect(toInput(formOf({ ...destination, chargesTax: true, taxCategory: null, exemptionReason: null }, asTyped))).toEqual({ ...destination, taxPercent: '8.2500' })
+    const zone = { ...destination, chargesTax: true, taxCategory: null, exemptionReason: null, zoneId: null, zoneName: null, countries: [] }
+    expect(toInput(formOf(zone, asTyped))).toEqual({ ...destination, taxPercent: '8.2500' })
   })
 
   it('gives a reason only for a rate of 0, and an exemption needs its text', () => {
@@ -38,6 +42,14 @@ describe('a shipping zone', () => {
     expect(toInput({ ...form, ...exempt, taxPercent: '0' })).toMatchObject(exempt)
     expect(toInput({ ...form, ...exempt })).not.toHaveProperty('taxCategory')
     expect(toInput({ ...form, ...exempt, taxPercent: '0', exemptionReason: ' ' })).toBeNull()
+  })
+
+  it('of several countries has a rate for each, or one for all', () => {
+    const several = { ...form, countryCode: SEVERAL, rates: { FI: '25,5', NO: '0' }, taxCategory: 'EXPORT' as const }
+    expect(toSeveralInput(several)).toMatchObject({ countryCodes: ['FI', 'NO'], taxPercents: [{ taxPercent: '25.5000' }, { taxPercent: '0.0000' }], taxCategory: 'EXPORT' })
+    expect(toSeveralInput({ ...several, hasOneRate: true })).toMatchObject({ taxPercent: '19.0000', taxPercents: [] })
+    expect(toSeveralInput({ ...several, rates: { FI: '25', NO: '' } })).toBeNull()
+    expect(toSeveralInput({ ...several, rates: {}, hasOneRate: true })).toBeNull()
   })
 
   it.each([

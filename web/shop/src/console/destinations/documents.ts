@@ -6,6 +6,8 @@ export const DestinationTableQuery = graphql(
     query DestinationTable {
       destinations {
         ...DestinationFields
+        zoneId
+        zoneName
         shippingTax
         taxCategory
         exemptionReason
@@ -52,8 +54,9 @@ export const DestinationTableQuery = graphql(
 export const SetDestinationMutation = graphql(`
   mutation SetDestination($input: SetDestinationInput!) {
     setDestination(input: $input) {
-      destination {
-        countryCode
+      warnings {
+        code
+        message
       }
       userErrors {
         code
@@ -67,6 +70,34 @@ export const SetDestinationMutation = graphql(`
 export const RemoveDestinationMutation = graphql(`
   mutation RemoveDestination($input: RemoveDestinationInput!) {
     removeDestination(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const SetDestinationsMutation = graphql(`
+  mutation SetDestinations($input: SetDestinationsInput!) {
+    setDestinations(input: $input) {
+      warnings {
+        code
+        message
+      }
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const RemoveDestinationsMutation = graphql(`
+  mutation RemoveDestinations($input: RemoveDestinationsInput!) {
+    removeDestinations(input: $input) {
       userErrors {
         code
         field

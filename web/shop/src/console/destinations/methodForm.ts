@@ -5,7 +5,6 @@ import { integerProblem, isBlank, lengthProblem } from '../parts/problems'
 import type { Problem } from '../parts/problems'
 import type { DestinationTableQuery } from './documents'
 
-export type Zone = ResultOf<typeof DestinationTableQuery>['destinations'][number]
 export type Method = ResultOf<typeof DestinationTableQuery>['shippingMethods'][number]
 
 export const MAX_METHODS = 20

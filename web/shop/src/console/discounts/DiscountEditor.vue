@@ -26,7 +26,10 @@ const translate = useProblemTexts('consoleDiscounts')
 const { form, isDirty, save, pending, errors, fault } = useDiscountEditor(() => props.discount)
 const advanced = useTemplateRef('advanced')
 
-const state = computed(() => stateOf({ ...form.value, selection: [form.value.scope, selectedCount(form.value)] }))
+const state = computed(() => {
+  const [selection, buys] = [form.value, form.value.buys].map((chosen) => [chosen.scope, selectedCount(chosen)])
+  return stateOf({ ...form.value, selection, buys })
+})
 const methods = computed(() =>
   METHODS.map((value) => ({ value, label: t(`consoleDiscounts.methods.${value}`), description: t(`consoleDiscounts.help.${value}`) })),
 )

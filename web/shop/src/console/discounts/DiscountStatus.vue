@@ -2,12 +2,14 @@
 import OutcomeTag from '../parts/OutcomeTag.vue'
 import type { Discount } from './discountForm'
 
-defineProps<{ status: Discount['status'] }>()
+/** The status of a discount or a price list. */
+defineProps<{ status: Discount['status'] | 'ENDED' }>()
 
 const LOOKS = {
   ACTIVE: { icon: 'i-lucide-circle-check', tone: 'good' },
   SCHEDULED: { icon: 'i-lucide-calendar-clock', tone: 'busy' },
   EXPIRED: { icon: 'i-lucide-calendar-x', tone: 'quiet' },
+  ENDED: { icon: 'i-lucide-calendar-x', tone: 'quiet' },
   EXHAUSTED: { icon: 'i-lucide-circle-slash', tone: 'warning' },
   DISABLED: { icon: 'i-lucide-circle-pause', tone: 'quiet' },
 } as const

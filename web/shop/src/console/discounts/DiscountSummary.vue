@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useShop } from '@/shop/useShop'
 import { useFormat } from '@/ui/useFormat'
-import { termsOf } from './discountForm'
+import { selectedCount, termsOf } from './discountForm'
 import type { DiscountForm } from './discountForm'
 import { useDiscountTexts } from './useDiscountTexts'
 
@@ -19,11 +19,13 @@ const counted = (key: string, count: number | null) => count && t(`consoleDiscou
 
 const lines = computed(() => {
   const { code, productIds, productGroupIds, categoryIds, minSubtotal, minQuantity, usageLimit, perCustomerLimit } = terms.value
-  const { combinable, startsOn, endsOn } = terms.value
+  const { buyXGetY, combinable, startsOn, endsOn } = terms.value
   return [
     code ? t('consoleDiscounts.summary.code', { code }) : t(`consoleDiscounts.help.${props.form.method}`),
     counted('products', productIds.length + productGroupIds.length),
     counted('categories', categoryIds.length),
+    buyXGetY && selectedCount(buyXGetY) > 0 && t('consoleDiscounts.summary.buys'),
+    buyXGetY && counted('maxPerOrder', buyXGetY.maxPerOrder),
     minSubtotal && t('consoleDiscounts.summary.minSubtotal', { amount: money(minSubtotal) }),
     counted('minQuantity', minQuantity),
     counted('usageLimit', usageLimit),

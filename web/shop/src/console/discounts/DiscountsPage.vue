@@ -45,6 +45,7 @@ const usageOf = ({ usageCount, usageLimit }: Discount) => number(usageCount) + (
 
 <template>
   <PageHead :title="$t('consoleDiscounts.title')" :text="$t('consoleDiscounts.lead')">
+    <UButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-price-list-new' }" color="neutral" variant="outline">{{ $t('consolePriceLists.new.sale.title') }}</UButton>
     <UButton v-if="can('DISCOUNTS_WRITE')" :to="{ name: 'console-discount-new' }" icon="i-lucide-plus">{{ $t('consoleDiscounts.new') }}</UButton>
   </PageHead>
   <SearchBox :model-value="filters.q" :label="$t('consoleDiscounts.search')" class="mb-5 max-w-lg" @update:model-value="retype({ q: $event })" />

@@ -15,6 +15,12 @@ describe('the discount form', () => {
     expect(terms).toMatchObject({ code: null, percent: null, amount: { amount: '5.50', currencyCode: 'EUR' }, categoryIds: [] })
   })
 
+  it('sends Buy X, get Y as a product discount, and clears it for another target', () => {
+    const offer: DiscountForm = { ...form, target: 'BUY_X_GET_Y', buys: { ...form.buys, scope: 'some', categoryIds: ['tea'] } }
+    expect(termsOf(offer)).toMatchObject({ target: 'PRODUCT', categoryIds: [], buyXGetY: { buyQuantity: 2, getQuantity: 1, categoryIds: ['tea'] } })
+    expect(changesOf({ ...offer, target: 'PRODUCT' }, offer)).toEqual({ buyXGetY: null })
+  })
+
   it('updates only what changed, and clears with null', () => {
     const saved = { ...form, usageLimit: '10' }
     expect(changesOf({ ...form, percent: '10.0', name: 'Spring' }, saved)).toEqual({ name: 'Spring', usageLimit: null })
@@ -27,6 +33,7 @@ describe('the discount form', () => {
     ['percent', { percent: '100.001' }],
     ['amount', { kind: 'amount', amount: '1.5', currencyCode: 'JPY' }],
     ['selection', { scope: 'some' }],
+    ['buyQuantity', { target: 'BUY_X_GET_Y', buyQuantity: '' }],
     ['minSubtotal', { minSubtotal: '-1' }],
     ['minQuantity', { minQuantity: '1.5' }],
     ['startsOn', { startsOn: '20270-01-01' }],

@@ -17,6 +17,14 @@ export const DiscountFields = graphql(`
     productIds
     productGroupIds
     categoryIds
+    buyXGetY {
+      buyQuantity
+      getQuantity
+      maxPerOrder
+      productIds
+      productGroupIds
+      categoryIds
+    }
     minSubtotal {
       amount
       currencyCode

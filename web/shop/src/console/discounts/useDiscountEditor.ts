@@ -7,7 +7,7 @@ import { changesOf, formOf, termsOf } from './discountForm'
 import type { Discount } from './discountForm'
 import { CreateDiscountMutation, UpdateDiscountMutation } from './documents'
 
-const FIELDS = 'code name percent amount selection minSubtotal minQuantity startsOn endsOn usageLimit perCustomerLimit priority'.split(' ')
+const FIELDS = 'code name percent amount selection buys buyQuantity getQuantity maxPerOrder minSubtotal minQuantity startsOn endsOn usageLimit perCustomerLimit priority'.split(' ')
 
 /** The form of a discount, or of a new one. */
 export function useDiscountEditor(discount: () => Discount | undefined) {
@@ -44,7 +44,7 @@ export function useDiscountEditor(discount: () => Discount | undefined) {
 
   const errors = computed(() => {
     const named = userErrors.value.map((error) => {
-      if (error.field?.includes('categoryIds')) return { ...error, field: ['selection'] }
+      if (error.field?.includes('categoryIds')) return { ...error, field: [error.field.includes('buyXGetY') ? 'buys' : 'selection'] }
       return error.code === 'DISCOUNT_CODE_TAKEN' ? { ...error, field: ['code'] } : error
     })
     return splitErrors(named, FIELDS)

@@ -6,7 +6,7 @@ import { usePercentText } from '../parts/usePercentText'
 import { selectedCount } from './discountForm'
 import type { Discount, Terms } from './discountForm'
 
-type Offer = Pick<Terms, 'target' | 'percent' | 'amount' | 'productIds' | 'productGroupIds' | 'categoryIds'>
+type Offer = Pick<Terms, 'target' | 'percent' | 'amount' | 'productIds' | 'productGroupIds' | 'categoryIds' | 'buyXGetY'>
 
 /** Describes discounts in words. */
 export function useDiscountTexts() {
@@ -16,10 +16,12 @@ export function useDiscountTexts() {
 
   /** For example "10% off the order"; empty until the discount has a value. */
   function offerOf(offer: Offer): string {
-    const { target, percent, amount } = offer
+    const { target, percent, amount, buyXGetY } = offer
     if (isZero(amount?.amount ?? percent ?? '0')) return ''
-    if (target === 'SHIPPING' && toMinor(percent ?? '', 3) === 100_000n) return t('consoleDiscounts.offer.freeShipping')
+    const isFree = toMinor(percent ?? '', 3) === 100_000n
+    if (target === 'SHIPPING' && isFree) return t('consoleDiscounts.offer.freeShipping')
     const value = amount ? money(amount) : percentText(percent ?? '0')
+    if (buyXGetY) return t(`consoleDiscounts.offer.${isFree ? 'getFree' : 'getReduced'}`, { buy: buyXGetY.buyQuantity, get: buyXGetY.getQuantity, value })
     return t(`consoleDiscounts.offer.${target !== 'SHIPPING' && selectedCount(offer) > 0 ? 'selected' : target}`, { value })
   }
 

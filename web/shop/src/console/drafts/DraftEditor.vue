@@ -25,7 +25,7 @@ const router = useRouter()
 const toast = useToast()
 const sendsEmail = useSendsEmail()
 const editor = useDraftForm(props.draft ?? null, props.customer ?? null)
-const preview = usePreview(computed(() => editor.terms))
+const preview = usePreview(computed(() => editor.terms), computed(() => editor.content.email))
 const { saved, pending, errors, fault, save, complete } = useDraftActions(props.draft ?? null, (id) => leave({ name: 'console-order', params: { id } }))
 
 const entered = computed(() => JSON.stringify(editor.content))
@@ -63,7 +63,7 @@ async function submit() {
     <div class="grid max-w-6xl grid-cols-1 gap-x-12 gap-y-8 xl:grid-cols-[21rem_minmax(0,1fr)]">
       <DraftCustomer :editor="editor" />
       <div class="space-y-8">
-        <DraftLines v-model="editor.form.lines" :currency="editor.currency" />
+        <DraftLines v-model="editor.form.lines" :currency="editor.currency" :unit-prices="preview.isBusy ? undefined : preview.prices?.unitPrices" />
         <DraftCharges :editor="editor" :preview="preview" />
         <DraftErrors v-if="!isCompleting" :errors="errors.length > 0 ? errors : preview.errors" :fault="fault" :lines="editor.form.lines" />
         <div class="flex flex-wrap justify-end gap-2">

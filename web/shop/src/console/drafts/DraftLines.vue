@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import MoneyText from '@/ui/MoneyText.vue'
 import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
+import type { Money } from '@/ui/useFormat'
 import { typedIn } from '../parts/numbers'
 import SectionHead from '../parts/SectionHead.vue'
 import { useTaxClasses } from '../products/useProducts'
@@ -13,13 +14,19 @@ import ProductSummary from './ProductSummary.vue'
 import SearchPicker from '../parts/SearchPicker.vue'
 import { useProductSearch } from './useDrafts'
 
-const props = defineProps<{ currency: string }>()
+/** `unitPrices` are the server's prices of the lines, which follow the price lists. */
+const props = defineProps<{ currency: string; unitPrices?: readonly Money[] }>()
 const lines = defineModel<Line[]>({ required: true })
 const { t, locale } = useI18n()
 const search = ref('')
 const { products, error, fetching } = useProductSearch(search)
 const list = useTemplateRef('list')
-const rows = computed(() => lines.value.map((line) => ({ line, total: lineTotal(line, props.currency) })))
+const rows = computed(() =>
+  lines.value.map((line, index) => {
+    const price = props.unitPrices?.[index] ?? line.product?.price
+    return { line, price, total: lineTotal(line, props.currency, price) }
+  }),
+)
 
 const knownClasses = useTaxClasses()
 const taxClasses = computed(() => {
@@ -52,7 +59,7 @@ async function addCustom() {
     </SearchPicker>
     <div ref="list">
       <div
-        v-for="{ line, total } in rows"
+        v-for="{ line, price, total } in rows"
         :key="line.key"
         role="group"
         :aria-label="line.name || $t('consoleDrafts.custom')"
@@ -71,7 +78,7 @@ async function addCustom() {
             v-model="line.price"
             :name="`price-${line.key}`"
             :label="$t('consoleDrafts.unitPrice')"
-            :placeholder="typedIn(locale, line.product?.price.amount)"
+            :placeholder="typedIn(locale, price?.amount)"
             inputmode="decimal"
           />
         </div>

@@ -126,11 +126,24 @@ export const DraftProductsQuery = graphql(
   [DraftProductFields],
 )
 
+export const DraftMarketsQuery = graphql(`
+  query DraftMarkets {
+    markets {
+      countryCode
+      currencyCode
+    }
+  }
+`)
+
 export const DraftPreviewQuery = graphql(
   `
-    query DraftPreview($input: OrderTermsInput!) {
-      draftOrderPreview(input: $input) {
+    query DraftPreview($input: OrderTermsInput!, $accountId: ID) {
+      draftOrderPreview(input: $input, accountId: $accountId) {
         prices {
+          unitPrices {
+            amount
+            currencyCode
+          }
           itemsTotal {
             amount
             currencyCode

@@ -67,8 +67,8 @@ export function withLine(lines: readonly Line[], product: DraftProduct | null): 
 export const isShort = ({ product, quantity }: { product: DraftProduct | null; quantity: string | number }) =>
   product?.stockPolicy === 'TRACKED' && product.stockQuantity < Number(quantity)
 
-export function lineTotal(line: Line, currency: string) {
-  const price = isBlank(line.price) ? line.product?.price : readMoney(line.price, currency)
+export function lineTotal(line: Line, currency: string, listPrice = line.product?.price) {
+  const price = isBlank(line.price) ? listPrice : readMoney(line.price, currency)
   const quantity = quantityOf(line)
   if (!price || !quantity) return null
   const digits = digitsOf(price.amount)

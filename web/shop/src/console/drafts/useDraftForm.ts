@@ -8,6 +8,7 @@ import type { Customer } from '../customers/useCustomers'
 import { useProblemTexts } from '../parts/problems'
 import { formOf, problemsOf, stateOf, termsOf } from './draftForm'
 import type { Draft } from './draftForm'
+import { useMarketCurrency } from './useDrafts'
 
 /** The editor's fields, their errors, and the input that they make. */
 export function useDraftForm(draft: Draft | null, customer: Customer | null) {
@@ -30,7 +31,15 @@ export function useDraftForm(draft: Draft | null, customer: Customer | null) {
   // Each country has its own shipping methods.
   watch(() => shipping.values.countryCode, () => (form.shippingMethodId = ''))
 
-  const currency = computed(() => form.lines.find(({ product }) => product)?.product?.price.currencyCode ?? shop.value.currency)
+  const marketCurrency = useMarketCurrency(() => shipping.values.countryCode)
+  /** Amounts that were entered and saved keep their currency. */
+  const hadAmounts = form.lines.some(({ price }) => price) || form.shippingPrice !== '' || form.discountKind === 'amount'
+  const currency = computed(() => {
+    const ofProducts = form.lines.find(({ product }) => product)?.product?.price.currencyCode ?? shop.value.currency
+    if (!marketCurrency.value || ofProducts !== shop.value.currency) return ofProducts
+    const kept = hadAmounts && draft?.shippingAddress.countryCode === shipping.values.countryCode ? draft.items[0] : undefined
+    return kept?.unitPrice.currencyCode ?? marketCurrency.value
+  })
   const terms = computed(() => ({ ...termsOf(form, currency.value), shippingAddress: toInput(shipping.result()) }))
   const termErrors = () => [...shipping.faults(), ...textsOf(problemsOf(form, currency.value))]
 

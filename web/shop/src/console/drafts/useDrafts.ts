@@ -4,8 +4,9 @@ import { computed, reactive } from 'vue'
 import type { Ref } from 'vue'
 import { PaymentOptionsQuery } from '@/checkout/documents'
 import type { VariablesOf } from '@/graphql/tada'
+import { useVerifiedAccountId } from '../customers/useCustomers'
 import { usePolledQuery } from '../parts/usePolledQuery'
-import { DraftPreviewQuery, DraftProductsQuery, DraftQuery, DraftsQuery } from './documents'
+import { DraftMarketsQuery, DraftPreviewQuery, DraftProductsQuery, DraftQuery, DraftsQuery } from './documents'
 
 type Terms = VariablesOf<typeof DraftPreviewQuery>['input']
 
@@ -46,12 +47,20 @@ export function useHasPaymentPage() {
   return computed(() => data.value?.paymentOptions?.hosted ?? true)
 }
 
-/** Prices the terms after each pause in typing. */
-export function usePreview(terms: Readonly<Ref<Terms | null>>) {
+/** The currency that the price lists give a country, if there are any. */
+export function useMarketCurrency(country: () => string) {
+  const { data } = useQuery({ query: DraftMarketsQuery, requestPolicy: 'cache-and-network' })
+  return computed(() => (data.value?.markets?.find(({ countryCode }) => countryCode === country()) ?? data.value?.markets?.[0])?.currencyCode)
+}
+
+/** Prices the terms for a customer after each pause in typing. */
+export function usePreview(terms: Readonly<Ref<Terms | null>>, email: Readonly<Ref<string>>) {
+  const settledEmail = refDebounced(email, PREVIEW_DELAY_MS)
+  const accountId = useVerifiedAccountId(() => settledEmail.value)
   const settled = refDebounced(terms, PREVIEW_DELAY_MS)
   const { data, error, fetching, executeQuery } = useQuery({
     query: DraftPreviewQuery,
-    variables: computed(() => ({ input: settled.value as Terms })),
+    variables: computed(() => ({ input: settled.value as Terms, accountId: accountId.value })),
     pause: computed(() => !settled.value),
     requestPolicy: 'network-only',
   })

@@ -87,6 +87,15 @@ const isCorrecting = ref(false)
         />
       </template>
     </section>
+    <section v-if="order.vatIdCheck" class="text-sm wrap-anywhere text-toned">
+      <SectionHead :title="$t('consoleOrders.vatId.title')" class="text-base" />
+      <p class="font-medium text-highlighted">{{ order.vatIdCheck.vatId }}</p>
+      <p v-if="order.vatIdCheck.name">{{ order.vatIdCheck.name }}</p>
+      <p>{{ $t(`consoleOrders.vatId.${order.vatIdCheck.verified ? 'verified' : 'unverified'}`, { at: full(order.vatIdCheck.checkedAt) }) }}</p>
+      <p v-if="order.vatIdCheck.consultationNumber">{{ $t('consoleOrders.vatId.consultation', { number: order.vatIdCheck.consultationNumber }) }}</p>
+      <p>{{ $t(`consoleOrders.vatId.${order.reverseCharge ? 'reverseCharge' : 'taxed'}`) }}</p>
+    </section>
+
     <RouterLink v-if="order.termsVersion" :to="`/terms/${order.termsVersion}`" class="block text-sm font-medium text-primary hover:underline">
       {{ $t('consolePages.acceptedTerms') }}
     </RouterLink>

@@ -1,7 +1,7 @@
+import { OFFSET_STEP_MS } from '../parts/localTime'
+
 const DAY = /^\d{4}-\d{2}-\d{2}$/
 const DAY_MS = 86_400_000
-/** Every time zone's offset is a multiple of this. */
-const STEP_MS = 900_000
 
 /** The start of the first day and the end of the last in a time zone; null where no day is set. */
 export function span(first: string, last: string, timeZone = 'UTC'): { from: string | null; to: string | null } {
@@ -15,6 +15,6 @@ function startOf(day: string, later: number, timeZone: string): string | null {
   const weekday = new Intl.DateTimeFormat('en', { weekday: 'short', timeZone })
   const wanted = new Intl.DateTimeFormat('en', { weekday: 'short', timeZone: 'UTC' }).format(inUtc)
   let start = inUtc - DAY_MS
-  while (start < inUtc + DAY_MS && weekday.format(start) !== wanted) start += STEP_MS
+  while (start < inUtc + DAY_MS && weekday.format(start) !== wanted) start += OFFSET_STEP_MS
   return new Date(start).toISOString()
 }

@@ -317,6 +317,14 @@ export const OrderQuery = graphql(
           ...AddressFields
         }
         termsVersion
+        reverseCharge
+        vatIdCheck {
+          vatId
+          verified
+          checkedAt
+          name
+          consultationNumber
+        }
       }
       orderHistory(orderId: $id) {
         at

@@ -11,7 +11,7 @@ import type { Description } from './productForm'
  * It renders only `saved`, which the server has sanitised, and from there takes only typed or pasted plain text. HTML that
  * is entered in the source view is therefore not shown until it has been saved. Nothing is rewritten until the first edit.
  */
-const props = defineProps<{ saved?: Description }>()
+const props = defineProps<{ saved?: Description; alwaysFormatted?: boolean }>()
 const description = defineModel<Description>({ required: true })
 const { can } = useSession()
 const { t } = useI18n()
@@ -103,7 +103,7 @@ const paste = (event: ClipboardEvent) => document.execCommand('insertText', fals
       <UButton v-if="description.format === 'plain'" variant="link" size="sm" class="p-0" @click="addFormatting">
         {{ $t('consoleProducts.editor.addFormatting') }}
       </UButton>
-      <UButton v-else-if="!showsSource" variant="link" size="sm" class="p-0" @click="removeFormatting">
+      <UButton v-else-if="!showsSource && !alwaysFormatted" variant="link" size="sm" class="p-0" @click="removeFormatting">
         {{ $t('consoleProducts.editor.removeFormatting') }}
       </UButton>
     </template>

@@ -3,11 +3,13 @@ import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { usePageTitle } from '@/app/usePageTitle'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
+import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useSession } from '@/account/useSession'
 import ReadOnlyUnless from '../parts/ReadOnlyUnless.vue'
 import MetadataSection from '../metadata/MetadataSection.vue'
 import PageHead from '../parts/PageHead.vue'
+import ListPriceNote from '../priceLists/ListPriceNote.vue'
 import DeleteDialog from './DeleteDialog.vue'
 import DuplicateDialog from './DuplicateDialog.vue'
 import EditProductForm from './EditProductForm.vue'
@@ -22,6 +24,7 @@ import VariantsSection from './VariantsSection.vue'
 /** The editor of a product. `id` is any of its variants, since orders and reports link by variant. */
 const props = defineProps<{ id: string }>()
 const { can } = useSession()
+const { shop } = useShop()
 const router = useRouter()
 const { product, error, fetching, retry } = useProduct(() => props.id)
 const catalogLanguage = useCatalogLanguage()
@@ -46,6 +49,9 @@ const isDirty = ref(false)
       <UButton :to="`/products/${product.id}`" color="neutral" variant="ghost" icon="i-lucide-store">
         {{ $t('consoleProducts.inShop') }}
       </UButton>
+      <UButton v-if="shop.languages.length > 1" :to="{ name: 'console-translations', query: { q: product.group.id } }" color="neutral" variant="ghost">
+        {{ $t('consoleProducts.translate') }}
+      </UButton>
       <UButton v-if="can('CATALOGUE_WRITE')" color="neutral" variant="outline" icon="i-lucide-copy" :disabled="isDirty" @click="isDuplicating = true">
         {{ $t('consoleProducts.duplicate.action') }}
       </UButton>
@@ -60,6 +66,7 @@ const isDirty = ref(false)
   </div>
   <p v-else-if="!product" class="border-t border-default py-10 text-muted">{{ $t('consoleProducts.unknown') }}</p>
   <div v-else :key="product.group.id" class="space-y-8">
+    <ListPriceNote :key="`${product.id} ${product.version}`" :product-id="product.id" />
     <ReadOnlyUnless permission="CATALOGUE_WRITE">
       <EditProductForm :key="scope" :product="product" :scope="scope" @dirty="isDirty = $event" />
     </ReadOnlyUnless>

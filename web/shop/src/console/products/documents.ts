@@ -40,7 +40,7 @@ export const VariantRowFields = graphql(`
       name
       value
     }
-    price {
+    price: basePrice {
       amount
       currencyCode
     }
@@ -67,11 +67,11 @@ export const ProductFormFields = graphql(
       categories {
         id
       }
-      compareAtPrice {
+      compareAtPrice: baseCompareAtPrice {
         amount
         currencyCode
       }
-      lowestPriorPrice {
+      lowestPriorPrice: baseLowestPriorPrice {
         amount
         currencyCode
       }

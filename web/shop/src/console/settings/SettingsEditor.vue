@@ -11,6 +11,7 @@ import AccentField from './AccentField.vue'
 import CheckField from './CheckField.vue'
 import ImageField from './ImageField.vue'
 import InvoiceFields from './InvoiceFields.vue'
+import LanguageFields from './LanguageFields.vue'
 import PaymentFields from './PaymentFields.vue'
 import RegionFields from './RegionFields.vue'
 import SellerFields from './SellerFields.vue'
@@ -55,6 +56,7 @@ onBeforeRouteLeave(() => changeCount.value === 0 || window.confirm(t('consolePro
       <RegionFields v-model:form="form" />
     </SettingsSection>
 
+    <SettingsSection id="languages"><LanguageFields v-model="form.languages" /></SettingsSection>
     <SettingsSection id="seller"><SellerFields v-model:form="form" /></SettingsSection>
 
     <SettingsSection id="home">
@@ -76,6 +78,9 @@ onBeforeRouteLeave(() => changeCount.value === 0 || window.confirm(t('consolePro
 
     <SettingsSection id="invoices"><InvoiceFields v-model:form="form" :saved="settings.invoices" /></SettingsSection>
 
+    <SettingsSection id="business">
+      <CheckField v-model="form.reverseCharge" name="reverseCharge" :label="$t('consoleSettings.fields.reverseCharge')" :help="$t('consoleSettings.help.reverseCharge')" />
+    </SettingsSection>
     <SettingsSection id="returns">
       <TextField v-model="form['returns.days']" name="returns.days" :label="$t('consoleSettings.fields.returnDays')" :help="$t('consoleSettings.help.returnDays')" inputmode="numeric" class="max-w-32" />
       <UFormField name="returns.instructions" :label="$t('consoleSettings.fields.returnInstructions')" :help="$t('consoleSettings.help.returnInstructions')">

@@ -12,6 +12,7 @@ export const SettingsFields = graphql(`
     locale
     timeZone
     withdrawalForm
+    reverseCharge
     maxOpenOrders
     lowStockThreshold
     notificationEmails

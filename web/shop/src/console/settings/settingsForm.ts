@@ -55,6 +55,7 @@ export function formOf({ seller, home, theme, passwordPage, bankTransfer, cashOn
     notificationEmails: (shop.notificationEmails ?? []).join(', '),
     lowStockThreshold: String(shop.lowStockThreshold),
     withdrawalForm: shop.withdrawalForm,
+    reverseCharge: shop.reverseCharge,
   }
 }
 

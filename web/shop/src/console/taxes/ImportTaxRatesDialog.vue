@@ -3,6 +3,7 @@ import { ref, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useFormat } from '@/ui/useFormat'
 import ActionDialog from '../parts/ActionDialog.vue'
+import TableFileField from '../parts/TableFileField.vue'
 import MessageList from './MessageList.vue'
 import { useTaxImport } from './useTaxImport'
 
@@ -14,17 +15,12 @@ const { run, pending, failure } = useTaxImport()
 
 const file = shallowRef<File>()
 const replace = ref(false)
-/** Resets the file input. A browser cannot send a file again after it was corrected on disk. */
-const attempt = ref(0)
-
-const choose = (event: Event) => (file.value = (event.target as HTMLInputElement).files?.[0])
 
 async function confirm() {
   if (!file.value || pending.value) return
   const result = await run(file.value, { replace: replace.value })
   if (result) return emit('done', t('consoleTaxes.import.done', { number: result.imported.toLocaleString(region.value) }), result.warnings)
   file.value = undefined
-  attempt.value += 1
 }
 
 function close() {
@@ -45,16 +41,7 @@ function close() {
     @update:open="close"
     @confirm="confirm"
   >
-    <label class="block text-sm">
-      <span class="mb-1 block font-medium text-default">{{ $t('consoleTaxes.import.file') }}</span>
-      <input
-        :key="attempt"
-        type="file"
-        accept=".csv,.tsv,.txt,.xlsx"
-        class="w-full file:mr-3 file:rounded-md file:border file:border-accented file:px-2.5 file:py-1.5 file:text-highlighted"
-        @change="choose"
-      />
-    </label>
+    <TableFileField v-model="file" />
     <UCheckbox v-model="replace" :label="$t('consoleTaxes.import.replace')" :description="$t('consoleTaxes.import.replaceText')" />
     <div v-if="failure" class="border-l-2 border-error py-1 pl-4 text-sm">
       <p role="alert" class="text-error">{{ failure.text }}</p>

@@ -37,7 +37,7 @@ const columns = computed(() => [
   { id: 'gross', header: t('consoleTaxes.report.gross'), numeric: true, class: 'max-sm:hidden' },
 ])
 
-const keyOf = (row: Row) => [row.net.currencyCode, row.countryCode, row.regionCode, row.percent, row.category, row.name].join()
+const keyOf = (row: Row) => [row.net.currencyCode, row.countryCode, row.regionCode, row.percent, row.categoryCode, row.name].join()
 const placeOf = ({ countryCode, regionCode }: Row) =>
   [countryCode ? countryOf(countryCode) : t('consoleTaxes.report.unknown'), regionCode].filter(Boolean).join(', ')
 
@@ -71,7 +71,8 @@ function download() {
     <template #percent="{ row }">
       {{ row.percent === null ? $t('consoleTaxes.report.unknown') : percentText(row.percent) }}
       <span v-if="row.name" class="block text-muted">{{ row.name }}</span>
-      <span v-if="row.category && row.category !== 'STANDARD'" class="block text-muted">{{ $t(`consoleTaxes.categories.${row.category}`) }}</span>
+      <span v-if="row.categoryCode === 'K' || row.categoryCode === 'AE'" class="block text-muted">{{ $t(`consoleTaxes.categories.${row.categoryCode}`) }}</span>
+      <span v-else-if="row.category && row.category !== 'STANDARD'" class="block text-muted">{{ $t(`consoleTaxes.categories.${row.category}`) }}</span>
     </template>
     <template #orders="{ row }">{{ row.orders }}</template>
     <template #net="{ row }"><MoneyText :value="row.net" /></template>

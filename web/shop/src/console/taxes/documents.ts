@@ -62,6 +62,7 @@ export const TaxReportQuery = graphql(`
         regionCode
         percent
         category
+        categoryCode
         name
         orders
         net {

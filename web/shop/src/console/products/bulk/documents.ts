@@ -7,11 +7,11 @@ export const BulkVariantFields = graphql(`
     name
     sku
     version
-    price {
+    price: basePrice {
       amount
       currencyCode
     }
-    compareAtPrice {
+    compareAtPrice: baseCompareAtPrice {
       amount
       currencyCode
     }

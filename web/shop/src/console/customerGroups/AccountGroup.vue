@@ -1,0 +1,55 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { useSession } from '@/account/useSession'
+import { useAction } from '@/graphql/useAction'
+import FaultNotice from '@/ui/FaultNotice.vue'
+import SelectField from '@/ui/SelectField.vue'
+import ActionDialog from '../parts/ActionDialog.vue'
+import SectionHead from '../parts/SectionHead.vue'
+import { SetCustomerGroupMutation } from './documents'
+import { useAccountGroup, useCustomerGroups } from './useCustomerGroups'
+
+/** Shows and changes a customer's group. Renders nothing in a shop without groups. */
+const props = defineProps<{ accountId?: string }>()
+const { can } = useSession()
+const { options, nameOf } = useCustomerGroups()
+const { groupId, error, refresh } = useAccountGroup(() => props.accountId)
+const { run, pending, userErrors, fault } = useAction(SetCustomerGroupMutation)
+
+/** The choice in the open dialog. */
+const chosen = ref<string>()
+
+async function confirm(accountId: string) {
+  if (!(await run({ accountId, groupId: chosen.value || null }))) return
+  chosen.value = undefined
+  void refresh()
+}
+</script>
+
+<template>
+  <section v-if="options.length > 0">
+    <SectionHead :title="$t('consoleCustomerGroups.group')" />
+    <p v-if="!accountId" class="text-sm text-muted">{{ $t('consoleCustomerGroups.needsAccount') }}</p>
+    <FaultNotice v-else-if="error" :fault="error" @retry="refresh" />
+    <template v-else-if="groupId !== undefined">
+      <p class="text-sm wrap-anywhere">{{ nameOf(groupId) ?? $t('console.none') }}</p>
+      <UButton v-if="can('CUSTOMERS_WRITE')" color="neutral" variant="outline" size="sm" class="mt-3" @click="chosen = groupId">
+        {{ $t('consoleCustomerGroups.change') }}
+      </UButton>
+      <ActionDialog
+        v-if="chosen !== undefined"
+        open
+        :title="$t('consoleCustomerGroups.change')"
+        :text="$t('consoleCustomerGroups.changeText')"
+        :confirm="$t('console.save')"
+        :pending="pending"
+        :errors="userErrors"
+        :fault="fault"
+        @update:open="chosen = undefined"
+        @confirm="confirm(accountId)"
+      >
+        <SelectField v-model="chosen" :label="$t('consoleCustomerGroups.group')" :options="[{ value: '', text: $t('console.none') }, ...options]" large />
+      </ActionDialog>
+    </template>
+  </section>
+</template>

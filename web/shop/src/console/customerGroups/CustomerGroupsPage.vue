@@ -1,0 +1,97 @@
+<script setup lang="ts">
+import { computed, shallowRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { RouterLink } from 'vue-router'
+import { useToast } from '@nuxt/ui/composables/useToast'
+import { useSession } from '@/account/useSession'
+import { useAction } from '@/graphql/useAction'
+import FaultNotice from '@/ui/FaultNotice.vue'
+import { useFormat } from '@/ui/useFormat'
+import ActionDialog from '../parts/ActionDialog.vue'
+import DataTable from '../parts/DataTable.vue'
+import IconButton from '../parts/IconButton.vue'
+import PageHead from '../parts/PageHead.vue'
+import { useFilters } from '../parts/useFilters'
+import { DeleteCustomerGroupMutation } from './documents'
+import GroupDialog from './GroupDialog.vue'
+import GroupMembers from './GroupMembers.vue'
+import { useCustomerGroups } from './useCustomerGroups'
+import type { CustomerGroup } from './useCustomerGroups'
+
+const { can } = useSession()
+const { t } = useI18n()
+const toast = useToast()
+const { number } = useFormat()
+const { groups, error, fetching, refresh } = useCustomerGroups()
+const { run, pending, userErrors, fault } = useAction(DeleteCustomerGroupMutation)
+
+const { filters, withChanges } = useFilters('group')
+const opened = computed(() => groups.value.find(({ id }) => id === filters.value.group))
+
+const columns = computed(() => [
+  { id: 'name', header: t('consoleCustomerGroups.name'), class: 'w-full whitespace-normal' },
+  { id: 'members', header: t('consoleCustomerGroups.members'), numeric: true },
+  { id: 'actions', header: t('consoleCustomerGroups.actions'), hideHeader: true },
+])
+
+/** Null for a new group. */
+const editing = shallowRef<CustomerGroup | null>()
+const deleting = shallowRef<CustomerGroup>()
+
+function askToDelete(group: CustomerGroup) {
+  userErrors.value = []
+  fault.value = undefined
+  deleting.value = group
+}
+
+async function remove({ id }: CustomerGroup) {
+  if (!(await run({ id }))) return
+  toast.add({ title: t('consoleCustomerGroups.deleted'), icon: 'i-lucide-check' })
+  deleting.value = undefined
+  void refresh()
+}
+</script>
+
+<template>
+  <PageHead :title="$t('consoleCustomerGroups.title')" :text="$t('consoleCustomerGroups.lead')">
+    <UButton v-if="can('CATALOGUE_READ')" :to="{ name: 'console-price-lists' }" color="neutral" variant="outline">{{ $t('consolePriceLists.title') }}</UButton>
+    <UButton v-if="can('CUSTOMERS_WRITE')" icon="i-lucide-plus" @click="editing = null">{{ $t('consoleCustomerGroups.new') }}</UButton>
+  </PageHead>
+  <FaultNotice v-if="error" :fault="error" @retry="refresh" />
+  <DataTable
+    v-else
+    :rows="groups"
+    :columns="columns"
+    :label="$t('consoleCustomerGroups.title')"
+    :row-key="(group: CustomerGroup) => group.id"
+    :fetching="fetching"
+    :empty="{ title: $t('consoleCustomerGroups.empty.title'), text: $t('consoleCustomerGroups.empty.text') }"
+  >
+    <template #name="{ row }">
+      <RouterLink :to="withChanges({ group: row.id })" class="font-medium wrap-anywhere text-primary hover:underline" aria-current-value="false">{{ row.name }}</RouterLink>
+      <p v-if="row.showNetPrices" class="text-muted">{{ $t('consoleCustomerGroups.seesNetPrices') }}</p>
+    </template>
+    <template #members="{ row }">{{ number(row.memberCount) }}</template>
+    <template #actions="{ row }">
+      <div v-if="can('CUSTOMERS_WRITE')" class="flex">
+        <IconButton icon="i-lucide-pencil" :label="$t('consoleCustomerGroups.editOf', { name: row.name })" @click="editing = row" />
+        <IconButton icon="i-lucide-trash-2" :label="$t('consoleCustomerGroups.deleteOf', { name: row.name })" @click="askToDelete(row)" />
+      </div>
+    </template>
+  </DataTable>
+  <GroupMembers v-if="opened" :group="opened" />
+  <GroupDialog v-if="editing !== undefined" :group="editing" @saved="refresh" @close="editing = undefined" />
+  <ActionDialog
+    v-if="deleting"
+    open
+    :title="$t('consoleCustomerGroups.deleteOf', { name: deleting.name })"
+    :text="$t('consoleCustomerGroups.deleteText')"
+    :confirm="$t('consolePriceLists.delete.action')"
+    destructive
+    :pending="pending"
+    :errors="userErrors"
+    :fault="fault"
+    @update:open="deleting = undefined"
+    @confirm="remove(deleting)"
+  />
+</template>

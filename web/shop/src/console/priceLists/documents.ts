@@ -1,0 +1,170 @@
+import { graphql } from '@/graphql/tada'
+
+export const PriceListFields = graphql(`
+  fragment PriceListFields on PriceList @_unmask {
+    id
+    name
+    currencyCode
+    countryCodes
+    customerGroupId
+    minQuantity
+    startsAt
+    endsAt
+    status
+    percentOff
+    categoryIds
+    allCurrencies
+    exchangeRate
+    invoiceRate
+    roundTo
+    priceEnding
+    priceCount
+    updatedAt
+  }
+`)
+
+export const PriceListsQuery = graphql(
+  `
+    query PriceLists {
+      priceLists {
+        ...PriceListFields
+      }
+    }
+  `,
+  [PriceListFields],
+)
+
+export const ListPricesQuery = graphql(`
+  query ListPrices($id: ID!, $after: String) {
+    listPrices(priceListId: $id, first: 50, after: $after) {
+      edges {
+        node {
+          productId
+          sku
+          name
+          basePrice {
+            amount
+            currencyCode
+          }
+          price {
+            amount
+            currencyCode
+          }
+        }
+      }
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+    }
+  }
+`)
+
+export const VariantsToPriceQuery = graphql(`
+  query VariantsToPrice($q: String!) {
+    products(first: 20, filter: { q: $q }) {
+      edges {
+        node {
+          id
+          sku
+          name
+          basePrice {
+            amount
+            currencyCode
+          }
+        }
+      }
+    }
+  }
+`)
+
+export const ShownPriceQuery = graphql(`
+  query ShownPrice($id: ID!) {
+    product(id: $id) {
+      id
+      price {
+        amount
+        currencyCode
+      }
+      basePrice {
+        amount
+        currencyCode
+      }
+    }
+  }
+`)
+
+export const PriceListExportQuery = graphql(`
+  query PriceListExport($id: ID!, $after: String) {
+    priceListExport(id: $id, after: $after) {
+      csv
+      nextCursor
+    }
+  }
+`)
+
+export const CreatePriceListMutation = graphql(
+  `
+    mutation CreatePriceList($input: CreatePriceListInput!) {
+      createPriceList(input: $input) {
+        priceList {
+          ...PriceListFields
+        }
+        userErrors {
+          code
+          field
+          message
+        }
+      }
+    }
+  `,
+  [PriceListFields],
+)
+
+export const UpdatePriceListMutation = graphql(
+  `
+    mutation UpdatePriceList($input: UpdatePriceListInput!) {
+      updatePriceList(input: $input) {
+        priceList {
+          ...PriceListFields
+        }
+        userErrors {
+          code
+          field
+          message
+        }
+      }
+    }
+  `,
+  [PriceListFields],
+)
+
+export const DeletePriceListMutation = graphql(`
+  mutation DeletePriceList($input: DeletePriceListInput!) {
+    deletePriceList(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const ImportPricesMutation = graphql(`
+  mutation ImportPrices($input: ImportPricesInput!) {
+    importPrices(input: $input) {
+      summary {
+        changed
+        removed
+        unchanged
+        warnings
+      }
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)

@@ -1,0 +1,46 @@
+import { useQuery } from '@urql/vue'
+import { computed, ref, watch } from 'vue'
+import type { Ref } from 'vue'
+import { usePolledQuery } from '../parts/usePolledQuery'
+import { ListPricesQuery, PriceListsQuery, VariantsToPriceQuery } from './documents'
+import type { PriceList } from './priceListForm'
+
+const EVERY_MS = 10_000
+
+/** `lists` is undefined while they load. */
+export function usePriceLists() {
+  const { data, error, fetching, refresh } = usePolledQuery({ query: PriceListsQuery, variables: {}, requestPolicy: 'network-only' }, EVERY_MS)
+  return { lists: computed(() => data.value?.priceLists), error, fetching, refresh }
+}
+
+/** A page of a list's fixed prices. `cursors` leads to it, and stays out of the URL because the page is part of a form. */
+export function useListPrices(list: () => PriceList | undefined) {
+  const cursors = ref<string[]>([])
+  const { data, error, fetching, executeQuery } = useQuery({
+    query: ListPricesQuery,
+    variables: computed(() => ({ id: list()?.id ?? '', after: cursors.value.at(-1) ?? null })),
+    pause: !list(),
+    requestPolicy: 'network-only',
+  })
+  const retry = () => void executeQuery()
+  watch(() => list()?.updatedAt, retry)
+  const page = computed(() => data.value?.listPrices)
+  return {
+    prices: computed(() => page.value?.edges.map(({ node }) => node) ?? []),
+    next: computed(() => (page.value?.pageInfo.hasNextPage ? page.value.pageInfo.endCursor : null)),
+    cursors,
+    error,
+    fetching,
+    retry,
+  }
+}
+
+export function useVariantSearch(text: Ref<string>) {
+  const { data, error, fetching } = useQuery({
+    query: VariantsToPriceQuery,
+    variables: computed(() => ({ q: text.value })),
+    pause: computed(() => !text.value),
+    requestPolicy: 'network-only',
+  })
+  return { variants: computed(() => data.value?.products.edges.map(({ node }) => node) ?? []), searchError: error, isSearching: fetching }
+}
