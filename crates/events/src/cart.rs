@@ -7,8 +7,8 @@ use utoipa::ToSchema;
 
 use crate::envelope::event;
 use crate::{
-    CartId, CorrelationId, Currency, GiftCardUse, Language, MetadataWithLines, Money, NetworkId, OrderId,
-    PriceBreakdown, ProductId, UserId,
+    CartId, CorrelationId, Currency, GiftCardUse, Language, Market, MetadataWithLines, Money, NetworkId, OrderId,
+    OrderVat, PriceBreakdown, ProductId, UserId,
 };
 
 /// A product was added to a cart, or more units of it were added.
@@ -281,6 +281,12 @@ pub struct CartCheckoutInitiated {
     /// When the shopper agreed to receive the newsletter; absent without consent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub newsletter_consent_at: Option<DateTime<Utc>>,
+    /// The market of the prices; absent for the base market.
+    #[serde(default, skip_serializing_if = "Market::is_default")]
+    pub market: Market,
+    /// The buyer's VAT ID and the exchange rate; absent if the order has neither.
+    #[serde(default, skip_serializing_if = "OrderVat::is_empty")]
+    pub vat: Box<OrderVat>,
     /// The shopper's network, against which a declined payment counts; absent if it is unknown.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub network: Option<NetworkId>,
@@ -294,6 +300,15 @@ pub struct CartCheckoutInitiated {
 }
 
 impl CartCheckoutInitiated {
+    /// Returns the lines with their catalogue prices, which reverse charge may have reduced by the included tax.
+    pub fn catalogue_lines(&self) -> Vec<OrderLine> {
+        let listed = |line: &OrderLine| {
+            let gross = self.vat.gross_prices.iter().find(|gross| gross.product_id == line.product_id);
+            OrderLine { unit_price: gross.map_or(line.unit_price, |gross| gross.unit_price), ..line.clone() }
+        };
+        self.lines.iter().map(listed).collect()
+    }
+
     /// Returns where the order is taxed if it is collected; `None` if the shipping address decides the tax.
     pub fn pickup_region(&self) -> Option<&crate::TaxRegion> {
         self.breakdown.as_ref()?.shipping_method.as_ref()?.taxed_at.as_ref()

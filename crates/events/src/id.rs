@@ -95,6 +95,10 @@ id!(/// Id of a discount. Time-ordered, so discounts of one priority apply in th
     DiscountId, now_v7, "01994a01-52c7-7d08-8e34-6b1f0a9c7d25");
 id!(/// Id of a shipping method.
     ShippingMethodId, now_v7, "01994a01-7e19-7a53-b0c6-94d2e5f8a31b");
+id!(/// Id of a price list.
+    PriceListId, now_v7, "01994a02-1c63-7b95-9d20-5e8f47a1c3b6");
+id!(/// Id of a customer group.
+    CustomerGroupId, now_v7, "01994a02-48f1-7c07-b3e9-2a6d90c5f714");
 id!(/// Id of a tax rate.
     TaxRateId, now_v7, "01994a01-9b40-7f6e-a71d-08c35e2b94f7");
 id!(/// Id of a fulfilment: one parcel of an order.

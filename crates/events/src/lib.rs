@@ -9,6 +9,7 @@ mod envelope;
 mod gift_cards;
 mod id;
 mod language;
+mod market;
 mod metadata;
 mod money;
 mod order_status;
@@ -20,6 +21,7 @@ mod prices;
 mod products;
 pub mod topology;
 mod trace;
+mod vat;
 mod versions;
 
 pub use cart::*;
@@ -27,6 +29,7 @@ pub use envelope::{DecodeError, Draft, Envelope, Event};
 pub use gift_cards::*;
 pub use id::*;
 pub use language::Language;
+pub use market::Market;
 pub use metadata::{
     LineMetadata, Metadata, MetadataChange, MetadataError, MetadataItem, MetadataWithLines, UpdateMetadata,
 };
@@ -38,4 +41,5 @@ pub use percent::Percent;
 pub use prices::*;
 pub use products::*;
 pub use trace::{NoTraceParent, TraceParent};
+pub use vat::{GrossPrice, OrderVat, ReverseCharge, SellerRate, VatIdCheck};
 pub use versions::ProductCreatedV1;

@@ -10,8 +10,8 @@ use utoipa::ToSchema;
 use crate::cart::filled;
 use crate::envelope::event;
 use crate::{
-    CartId, DiscountSaving, GiftCardLine, GiftCardUse, Language, Money, OrderEditId, OrderId, OrderLine, OrderStatus,
-    ProductId, RefundId, RefundedGiftCards, StockLine, UserId,
+    CartId, DiscountSaving, GiftCardLine, GiftCardUse, Language, Market, Money, OrderEditId, OrderId, OrderLine,
+    OrderStatus, ProductId, RefundId, RefundedGiftCards, StockLine, UserId,
 };
 
 /// An order was validated and placed. Asks the products service to reserve its stock.
@@ -35,6 +35,9 @@ pub struct OrderPlaced {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(examples(604_800))]
     pub payment_wait_s: Option<u32>,
+    /// The market of the prices; absent for the base market.
+    #[serde(default, skip_serializing_if = "Market::is_default")]
+    pub market: Market,
 }
 event!(OrderPlaced, Orders, "order.placed", "order", order_id);
 

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::{Charges, DiscountId, Money, Percent, ShippingMethodId};
+use crate::{Charges, DiscountId, Money, Percent, ReverseCharge, ShippingMethodId};
 
 /// The tax class of a product that names none.
 pub const STANDARD_TAX_CLASS: &str = "standard";
@@ -75,6 +75,9 @@ pub struct AppliedRate {
     /// The separate taxes that add up to `percent`, such as GST and PST. Absent where the shop charges only one tax.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub components: Vec<TaxComponent>,
+    /// Set if the buyer accounts for the VAT. The category is then `exempt`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reverse_charge: Option<ReverseCharge>,
 }
 
 /// One of the taxes that add up to a rate.
@@ -92,7 +95,19 @@ impl AppliedRate {
     /// Returns a rate without a name or an exemption.
     pub fn plain(percent: Percent) -> AppliedRate {
         let category = TaxCategory::of(percent);
-        AppliedRate { percent, category, name: None, exemption_reason: None, components: Vec::new() }
+        AppliedRate {
+            percent,
+            category,
+            name: None,
+            exemption_reason: None,
+            components: Vec::new(),
+            reverse_charge: None,
+        }
+    }
+
+    /// Returns the VAT category code in EN 16931.
+    pub fn code(&self) -> &'static str {
+        self.reverse_charge.map_or(self.category.code(), ReverseCharge::code)
     }
 }
 
@@ -260,6 +275,9 @@ pub struct AppliedDiscount {
     /// Positions of the eligible line items, from 0. Absent if all are eligible.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub lines: Vec<u32>,
+    /// For buy X, get Y: the number of discounted units of each line item. Otherwise absent.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub discounted_units: Vec<u32>,
 }
 
 /// The complete price of a cart or order. Amounts include tax if `tax_included` is true.

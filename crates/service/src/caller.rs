@@ -7,12 +7,13 @@ use axum::extract::FromRequestParts;
 use axum::http::HeaderMap;
 use axum::http::header::AUTHORIZATION;
 use axum::http::request::Parts;
-use events::{CorrelationId, NetworkId, UserId};
+use events::{CorrelationId, Language, Market, NetworkId, UserId};
 
 use crate::auth::{API_KEY_PREFIX, Claims, Role, Token, TokenKeys};
 use crate::error::Error;
 use crate::idempotency::{self, IdempotencyKey};
 use crate::layers::Origin;
+use crate::market;
 use crate::permission::{Permission, Permissions};
 use crate::rate_limit::network_of;
 use crate::signed_address::AddressSigner;
@@ -35,12 +36,25 @@ pub struct Caller {
     pub address: Option<IpAddr>,
     /// Signs `address` in calls to other Prost processes. Set only on callers extracted from an HTTP request.
     pub address_signer: Option<AddressSigner>,
+    /// The country and currency of the prices to show.
+    pub market: Market,
+    /// The language of the content to show; `None` for the stored texts.
+    pub language: Option<Language>,
 }
 
 impl Caller {
     /// Creates an anonymous caller.
     pub fn anonymous(correlation_id: CorrelationId) -> Self {
-        Self { claims: None, token: None, correlation_id, idempotency_key: None, address: None, address_signer: None }
+        Self {
+            claims: None,
+            token: None,
+            correlation_id,
+            idempotency_key: None,
+            address: None,
+            address_signer: None,
+            market: Market::default(),
+            language: None,
+        }
     }
 
     /// Creates the caller for a CLI command: an admin without an account, since anyone who can run the CLI already has
@@ -80,6 +94,11 @@ impl Caller {
     /// Returns a copy with the idempotency key replaced (in GraphQL, the input's `idempotencyKey`).
     pub fn with_idempotency_key(&self, key: Option<IdempotencyKey>) -> Self {
         Self { idempotency_key: key, ..self.clone() }
+    }
+
+    /// Returns a copy with the market and language replaced.
+    pub fn in_market(&self, market: Market, language: Option<Language>) -> Self {
+        Self { market, language, ..self.clone() }
     }
 
     /// Returns the claims of a user or an API key; 401 for anonymous callers.
@@ -175,7 +194,8 @@ impl Caller {
     /// Returns a request's caller as anonymous, whatever token it sent.
     pub(crate) fn ignoring_token(parts: &Parts) -> Result<Self, Error> {
         let idempotency_key = idempotency::key_from_headers(&parts.headers)?;
-        Ok(Caller { idempotency_key, ..Caller::coming_from(origin(parts)?) })
+        let (market, language) = market::from_headers(&parts.headers)?;
+        Ok(Caller { idempotency_key, market, language, ..Caller::coming_from(origin(parts)?) })
     }
 
     fn coming_from(origin: &Origin) -> Self {
@@ -198,7 +218,8 @@ impl Caller {
         };
         caller.confirm_staff(&origin.keys).await?;
         let idempotency_key = idempotency::key_from_headers(&parts.headers)?;
-        Ok(Caller { idempotency_key, ..caller })
+        let (market, language) = market::from_headers(&parts.headers)?;
+        Ok(Caller { idempotency_key, market, language, ..caller })
     }
 
     /// Checks the token of an admin, a staff member or an API key against a current list of revocations; 503 if this

@@ -156,6 +156,9 @@ impl HttpClient {
         if let Some(key) = caller.idempotency_key.as_ref().filter(|_| method != Method::GET) {
             builder = builder.header(IDEMPOTENCY_KEY, key.as_str());
         }
+        for (name, value) in crate::market::to_headers(&caller.market, caller.language) {
+            builder = builder.header(name, value);
+        }
         if let Some(address) = caller.address {
             builder = builder.header(FORWARDED_FOR, address.to_string());
             if let Some(address_signer) = &caller.address_signer {

@@ -22,6 +22,7 @@ pub mod health;
 pub mod idempotency;
 pub mod ids;
 pub mod layers;
+pub mod market;
 mod network_limit;
 pub mod pagination;
 mod permission;

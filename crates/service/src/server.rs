@@ -168,6 +168,9 @@ fn cors(origins: &[HeaderValue]) -> Option<CorsLayer> {
             .allow_origin(origins.to_vec())
             .allow_methods([Method::GET, Method::POST, Method::PUT, Method::PATCH, Method::DELETE])
             .allow_headers([
+                crate::market::COUNTRY,
+                crate::market::CURRENCY,
+                crate::market::LANGUAGE,
                 ACCEPT,
                 AUTHORIZATION,
                 CONTENT_TYPE,

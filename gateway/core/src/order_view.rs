@@ -114,6 +114,7 @@ mod tests {
             edited: false,
             has_store_credit: false,
             newsletter_consent_at: None,
+            vat_id_check: None,
             fulfillment_status: None,
             id: OrderId::new(),
             number: None,

@@ -42,7 +42,7 @@ pub struct Session {
     page: Page,
     /// The headers that made the page foreign, for the log.
     mismatch: Option<String>,
-    language: Option<Language>,
+    accept_language: Option<HeaderValue>,
     presented: Option<Secret>,
     leaving: Mutex<Option<HeaderValue>>,
     is_begun: AtomicBool,
@@ -74,15 +74,14 @@ impl Session {
             Some(_) => Page::Http,
         };
         let presented = if page == Page::Foreign { None } else { token(headers, NAME) };
-        let accepted = headers.get(ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok());
-        let language = accepted.and_then(Language::accepted);
+        let accept_language = headers.get(ACCEPT_LANGUAGE).cloned();
         let mismatch = (page == Page::Foreign).then(|| {
             let [origin, host, forwarded] = ["origin", "host", FORWARDED_HOST].map(|name| first_value(headers, name));
             format!("Origin {origin:.200}, Host {host:.200}, trusted X-Forwarded-Host {forwarded:.200}")
         });
         let (pass, user_agent) = (token(headers, crate::gate::COOKIE), headers.get(USER_AGENT).cloned());
         let host = headers.get(FORWARDED_HOST).or(headers.get(HOST)).cloned();
-        Session { page, mismatch, language, presented, pass, user_agent, host, ..Session::default() }
+        Session { page, mismatch, accept_language, presented, pass, user_agent, host, ..Session::default() }
     }
 
     /// Reduces a URL on the request's own host to its path, because staff paste links from the address bar.
@@ -97,9 +96,9 @@ impl Session {
         self.mismatch = None;
     }
 
-    /// Returns the best supported match for the request's `Accept-Language`, if there is one.
-    pub fn language(&self) -> Option<Language> {
-        self.language
+    /// Returns the best match among `offered` for the request's `Accept-Language`, if there is one.
+    pub fn language(&self, offered: &[Language]) -> Option<Language> {
+        Language::accepted_among(self.accept_language.as_ref()?.to_str().ok()?, offered)
     }
 
     /// Returns the refresh token from the request's cookie.
