@@ -7,6 +7,7 @@ use events::{
 
 use crate::arithmetic::share;
 use crate::discounts::Reductions;
+use crate::reverse_charge::net_price;
 use crate::{Discount, Line, Selection, tax};
 
 /// Writes a breakdown into a checkout, whose `lines` and `tax_rate` are set. Its `charges` are replaced unless they are
@@ -32,13 +33,16 @@ pub fn breakdown_of(checkout: &CartCheckoutInitiated) -> Result<PriceBreakdown, 
 
 /// Returns the discounts that a checkout got, without their conditions. They take the same amounts off the same lines.
 pub fn agreed_discounts(checkout: &CartCheckoutInitiated) -> Vec<Discount> {
+    let listed = checkout.catalogue_lines();
     let product_at = |at: &u32| Some(checkout.lines.get(usize::try_from(*at).ok()?)?.product_id);
     let agreed = |(applied, priority): (&AppliedDiscount, i32)| Discount {
         id: applied.id,
         name: applied.name.clone(),
         code: applied.code.clone(),
         target: applied.target,
-        value: applied.percent.map_or(DiscountValue::Amount(applied.amount), DiscountValue::Percent),
+        value: applied
+            .percent
+            .map_or(DiscountValue::Amount(scaled(applied, &checkout.lines, &listed)), DiscountValue::Percent),
         priority,
         combinable: true,
         selection: (!applied.lines.is_empty()).then(|| Selection {
@@ -47,6 +51,7 @@ pub fn agreed_discounts(checkout: &CartCheckoutInitiated) -> Vec<Discount> {
         }),
         min_subtotal: None,
         min_quantity: None,
+        buy_x_get_y: None,
     };
     checkout.breakdown.iter().flat_map(|breakdown| &breakdown.discounts).zip(0..).map(agreed).collect()
 }
@@ -84,7 +89,7 @@ fn untaxed(line: &OrderLine) -> Line {
     }
 }
 
-/// Returns the checkout with those of `prices` that are lower than its own.
+/// Returns the checkout with those of the catalogue's `prices` that are lower than its own.
 ///
 /// Discounts, tax rates and the shipping cost stay as agreed, even if the cart now misses a minimum. The total never
 /// rises: if it would, because more of the shipping is now taxed, the checkout is returned unchanged.
@@ -95,15 +100,26 @@ pub fn with_lower_prices(
     let mut lowered = agreed.clone();
     for line in &mut lowered.lines {
         let current = prices.iter().find(|price| price.product_id == line.product_id).map(|price| price.unit_price);
-        let is_lower = |price: &Money| {
-            price.currency() == agreed.total.currency() && (0..line.unit_price.minor()).contains(&price.minor())
-        };
-        line.unit_price = current.filter(is_lower).unwrap_or(line.unit_price);
+        let gross = lowered.vat.gross_prices.iter_mut().find(|gross| gross.product_id == line.product_id);
+        let listed = gross.as_ref().map_or(line.unit_price, |gross| gross.unit_price);
+        let is_lower =
+            |price: &Money| price.currency() == agreed.total.currency() && (0..listed.minor()).contains(&price.minor());
+        match (current.filter(is_lower), gross) {
+            (Some(price), Some(gross)) => {
+                (gross.unit_price, line.unit_price) = (price, net_price(price, gross.percent))
+            }
+            (Some(price), None) => line.unit_price = price,
+            (None, _) => {}
+        }
     }
     if lowered.lines == agreed.lines {
         return Ok(lowered);
     }
-    let breakdown = on_agreed_terms(&lowered.lines, breakdown_of(agreed)?)?;
+    let mut terms = breakdown_of(agreed)?;
+    for discount in terms.discounts.iter_mut().filter(|discount| !discount.discounted_units.is_empty()) {
+        discount.amount = scaled(discount, &agreed.lines, &lowered.lines);
+    }
+    let breakdown = on_agreed_terms(&lowered.lines, terms)?;
     if breakdown.total.minor() > agreed.total.minor() {
         return Ok(agreed.clone());
     }
@@ -112,7 +128,7 @@ pub fn with_lower_prices(
 }
 
 /// Prices `lines` with the discounts, rates and shipping of an earlier breakdown.
-fn on_agreed_terms(lines: &[OrderLine], agreed: PriceBreakdown) -> Result<PriceBreakdown, MoneyError> {
+pub(crate) fn on_agreed_terms(lines: &[OrderLine], agreed: PriceBreakdown) -> Result<PriceBreakdown, MoneyError> {
     let taxed = |(line, priced): (&OrderLine, PricedLine)| Line {
         requires_shipping: !priced.needs_no_shipping,
         tax_class: priced.tax_class,
@@ -143,4 +159,21 @@ fn on_agreed_terms(lines: &[OrderLine], agreed: PriceBreakdown) -> Result<PriceB
         tax::finish(&lines, amounts, agreed.tax_included)?
     };
     Ok(PriceBreakdown { shipping_method: agreed.shipping_method, ..breakdown })
+}
+
+/// Scales a discount's amount as the prices of its lines change.
+pub(crate) fn scaled(discount: &AppliedDiscount, from: &[OrderLine], to: &[OrderLine]) -> Money {
+    let units = |line: &OrderLine, at: u32| match discount.discounted_units.get(at as usize) {
+        Some(units) => *units,
+        None if discount.lines.is_empty() || discount.lines.contains(&at) => line.quantity,
+        None => 0,
+    };
+    let sum = |lines: &[OrderLine]| -> i64 {
+        lines.iter().zip(0..).map(|(line, at)| line.unit_price.minor() * i64::from(units(line, at))).sum()
+    };
+    let amount = discount.amount;
+    match sum(from) {
+        0 => amount,
+        before => Money::from_minor(share(amount.minor(), sum(to), before), amount.currency()).unwrap_or(amount),
+    }
 }

@@ -8,7 +8,7 @@ use events::{
 };
 
 use crate::arithmetic::{HUNDRED_PERCENT, allocate, share};
-use crate::{Line, ShippingMethod, goods};
+use crate::{BuyXGetY, Line, ShippingMethod, goods};
 
 /// A discount with the conditions that depend on the cart. The caller checks dates and usage limits.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -34,6 +34,8 @@ pub struct Discount {
     pub min_subtotal: Option<Money>,
     /// Minimum number of eligible units.
     pub min_quantity: Option<u32>,
+    /// Limits a product discount to the units that others qualify for.
+    pub buy_x_get_y: Option<BuyXGetY>,
 }
 
 /// A set of products. A line is in it if any of its ids is.
@@ -48,7 +50,7 @@ pub struct Selection {
 }
 
 impl Selection {
-    fn contains(&self, line: &Line) -> bool {
+    pub(crate) fn contains(&self, line: &Line) -> bool {
         self.product_ids.contains(&line.product_id)
             || line.group_id.is_some_and(|id| self.group_ids.contains(&id))
             || line.category_ids.iter().any(|id| self.category_ids.contains(id))
@@ -73,6 +75,11 @@ pub enum Skipped {
 }
 
 impl Discount {
+    /// Returns whether the discount names products, groups or categories.
+    pub fn selects_products(&self) -> bool {
+        self.selection.is_some() || self.buy_x_get_y.as_ref().is_some_and(|offer| offer.selection.is_some())
+    }
+
     /// Checks the conditions against the lines' `amounts`, and returns the positions of the eligible lines.
     fn eligible(&self, currency: Currency, lines: &[Line], amounts: &[i64]) -> Result<Vec<usize>, Skipped> {
         let fixed = match self.value {
@@ -136,10 +143,9 @@ impl Reductions {
             }
             for discount in discounts.iter().filter(|discount| discount.target == target) {
                 match discount.eligible(self.currency, lines, &before) {
-                    Ok(eligible) => match self.reduce(target, discount.value, &eligible) {
-                        0 => skipped.push((discount.id, Skipped::NothingToSave)),
-                        saved => self.record(discount, saved, &eligible)?,
-                    },
+                    Ok(eligible) => {
+                        skipped.extend(self.apply(discount, lines, eligible)?.map(|reason| (discount.id, reason)))
+                    }
                     Err(reason) => skipped.push((discount.id, reason)),
                 }
             }
@@ -149,37 +155,62 @@ impl Reductions {
 
     /// Takes one discount off shipping or off the `eligible` lines, and returns the amount saved.
     pub fn reduce(&mut self, target: DiscountTarget, value: DiscountValue, eligible: &[usize]) -> i64 {
-        let saving = |base: i64| match value {
-            DiscountValue::Percent(percent) => share(base, percent.millionths().into(), HUNDRED_PERCENT),
-            DiscountValue::Amount(amount) => amount.minor().clamp(0, base),
-        };
         if target == DiscountTarget::Shipping {
-            let saved = saving(self.shipping);
+            let saved = saving(value, self.shipping);
             self.shipping -= saved;
             return saved;
         }
         let weights: Vec<i64> = eligible.iter().map(|at| self.left[*at]).collect();
-        let saved = saving(weights.iter().sum());
+        let saved = saving(value, weights.iter().sum());
         for (at, part) in eligible.iter().zip(allocate(saved, &weights)) {
             self.left[*at] -= part;
         }
         saved
     }
 
-    fn record(&mut self, discount: &Discount, saved: i64, eligible: &[usize]) -> Result<(), MoneyError> {
-        let some = if eligible.len() == self.left.len() { &[] } else { eligible };
+    /// Applies a discount whose conditions hold, or returns the reason why it saves nothing.
+    fn apply(
+        &mut self,
+        discount: &Discount,
+        lines: &[Line],
+        eligible: Vec<usize>,
+    ) -> Result<Option<Skipped>, MoneyError> {
+        let (value, eligible, discounted_units) = match &discount.buy_x_get_y {
+            None => (discount.value, eligible, Vec::new()),
+            Some(offer) => {
+                let Some(matched) = offer.choose(lines, &self.left, &eligible) else {
+                    return Ok(Some(Skipped::BelowQuantity(offer.buy.get() + offer.get.get())));
+                };
+                // The qualifying lines share the saving, so returning them does not leave the other units free.
+                let amount = Money::from_minor(saving(discount.value, matched.amount), self.currency)?;
+                (DiscountValue::Amount(amount), matched.lines, matched.discounted)
+            }
+        };
+        let saved = self.reduce(discount.target, value, &eligible);
+        if saved == 0 {
+            return Ok(Some(Skipped::NothingToSave));
+        }
+        let some = if eligible.len() == self.left.len() { Vec::new() } else { eligible };
         self.applied.push(AppliedDiscount {
             id: discount.id,
             name: discount.name.clone(),
             code: discount.code.clone(),
             target: discount.target,
-            percent: match discount.value {
+            percent: match value {
                 DiscountValue::Percent(percent) => Some(percent),
                 DiscountValue::Amount(_) => None,
             },
             amount: Money::from_minor(saved, self.currency)?,
             lines: some.iter().filter_map(|at| u32::try_from(*at).ok()).collect(),
+            discounted_units,
         });
-        Ok(())
+        Ok(None)
+    }
+}
+
+fn saving(value: DiscountValue, base: i64) -> i64 {
+    match value {
+        DiscountValue::Percent(percent) => share(base, percent.millionths().into(), HUNDRED_PERCENT),
+        DiscountValue::Amount(amount) => amount.minor().clamp(0, base),
     }
 }

@@ -4,9 +4,11 @@
 //! always add up. `docs/pricing.md` has the rules.
 
 mod arithmetic;
+mod buy_x_get_y;
 mod checkout;
 mod discounts;
 pub mod refunds;
+pub mod reverse_charge;
 mod shipping;
 mod tax;
 
@@ -17,6 +19,7 @@ use events::{
     ProductGroupId, ProductId,
 };
 
+pub use buy_x_get_y::BuyXGetY;
 pub use checkout::{agreed_discounts, attach, breakdown_of, from_charges, with_lower_prices};
 pub use discounts::{Discount, Selection, Skipped};
 pub use shipping::{ShippingMethod, ShippingTax, Unavailable};

@@ -4,8 +4,8 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use events::{
-    AppliedRate, Charges, DiscountTarget, Money, MoneyError, Percent, PriceBreakdown, PricedLine, ShippingPart,
-    TaxCategory, TaxComponent, TaxLine,
+    AppliedRate, Charges, DiscountTarget, Money, MoneyError, Percent, PriceBreakdown, PricedLine, ReverseCharge,
+    ShippingPart, TaxCategory, TaxComponent, TaxLine,
 };
 
 use crate::Line;
@@ -13,10 +13,10 @@ use crate::arithmetic::{HUNDRED_PERCENT, allocate, share};
 use crate::discounts::Reductions;
 
 /// Identifies a tax group, and sorts groups by falling rate.
-type Key<'a> = Option<(Reverse<Percent>, TaxCategory, &'a [TaxComponent])>;
+type Key<'a> = Option<(Reverse<Percent>, TaxCategory, Option<ReverseCharge>, &'a [TaxComponent])>;
 
 fn key(rate: Option<&AppliedRate>) -> Key<'_> {
-    rate.map(|rate| (Reverse(rate.percent), rate.category, rate.components.as_slice()))
+    rate.map(|rate| (Reverse(rate.percent), rate.category, rate.reverse_charge, rate.components.as_slice()))
 }
 
 /// The lines and the share of shipping that have one category and rate.

@@ -1,5 +1,6 @@
 //! Builders for the pricing tests.
 
+mod buy_x_get_y;
 mod examples;
 mod properties;
 
@@ -42,7 +43,12 @@ fn discount(target: DiscountTarget, value: DiscountValue) -> Discount {
         selection: None,
         min_subtotal: None,
         min_quantity: None,
+        buy_x_get_y: None,
     }
+}
+
+fn offer(buy: u32, get: u32) -> BuyXGetY {
+    BuyXGetY { buy: buy.try_into().unwrap(), get: get.try_into().unwrap(), max_per_order: None, selection: None }
 }
 
 fn only<'a>(lines: impl IntoIterator<Item = &'a Line>) -> Option<Selection> {

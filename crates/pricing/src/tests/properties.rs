@@ -45,6 +45,10 @@ fn discounts(currency: Currency) -> impl Strategy<Value = Vec<(Discount, Option<
         min_subtotal,
         ..discount(target, value)
     });
+    let one = (one, prop::option::of((1..4_u32, 1..3_u32))).prop_map(|(discount, units)| Discount {
+        buy_x_get_y: units.filter(|_| discount.target == DiscountTarget::Product).map(|(buy, get)| offer(buy, get)),
+        ..discount
+    });
     prop::collection::vec((one, any::<Option<u8>>()), 0..6)
 }
 
@@ -101,7 +105,10 @@ fn assert_adds_up(checkout: &CartCheckoutInitiated) {
         let base = line.net.minor() + if price.tax_included { line.amount.minor() } else { 0 };
         assert_eq!(Decimal::from(line.amount.minor()), exact_tax(base, line.rate.percent, price.tax_included));
     }
-    assert!(price.tax_lines.is_sorted_by(|first, next| first.rate.percent > next.rate.percent));
+    assert!(
+        price.tax_lines.is_sorted_by(|first, next| first.rate.percent > next.rate.percent
+            || first.rate.reverse_charge < next.rate.reverse_charge)
+    );
 }
 
 proptest! {
@@ -113,6 +120,25 @@ proptest! {
         assert_adds_up(&checkout);
         let received = serde_json::from_str(&serde_json::to_string(&checkout).unwrap()).unwrap();
         prop_assert_eq!(breakdown_of(&received).unwrap(), case.price().breakdown);
+    }
+
+    #[test]
+    fn reverse_charge_adds_up_and_takes_off_the_tax(case in cases()) {
+        let (mut checkout, taxed) = (case.checkout(), case.price().breakdown);
+        let price = reverse_charge::apply(&checkout.lines, taxed.clone()).unwrap();
+        let net = sum(&taxed.tax_lines, |it| it.net);
+        prop_assert!(price.tax_lines.iter().all(|it| it.amount.is_zero() && it.rate.reverse_charge.is_some()));
+        if !case.tax_included {
+            prop_assert_eq!(price.total.minor(), net);
+        } else if taxed.discounts.iter().all(|it| it.percent.is_some()) {
+            let rounding: u32 = case.lines.iter().map(|line| line.quantity + 6).sum();
+            prop_assert!((price.total.minor() - net).abs() <= i64::from(rounding));
+        }
+        for (line, listed) in checkout.lines.iter_mut().zip(&case.lines).filter(|_| case.tax_included) {
+            line.unit_price = reverse_charge::net_price(line.unit_price, listed.rate.as_ref().unwrap().percent);
+        }
+        attach(&mut checkout, price).unwrap();
+        assert_adds_up(&checkout);
     }
 
     #[test]

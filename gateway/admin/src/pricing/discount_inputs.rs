@@ -2,8 +2,8 @@
 
 use std::str::FromStr;
 
-use async_graphql::{ID, InputObject, MaybeUndefined};
-use cart_client::discounts::{DiscountTerms, UpdateDiscount};
+use async_graphql::{ID, InputObject, MaybeUndefined, SimpleObject};
+use cart_client::discounts::{self, DiscountTerms, UpdateDiscount};
 use events::Percent;
 use gateway_core::scalars::{Date, Decimal, MoneyInput, id_of};
 use gateway_shop::pricing::prices::DiscountTarget;
@@ -42,6 +42,9 @@ pub struct CreateDiscountInput {
     min_subtotal: Option<MoneyInput>,
     /// The minimum number of eligible units.
     min_quantity: Option<i32>,
+    /// Limits a percentage off products to the units that others qualify for.
+    #[graphql(name = "buyXGetY")]
+    buy_x_get_y: Option<BuyXGetY>,
     /// The maximum number of orders, including past ones. Failed and cancelled orders do not count.
     usage_limit: Option<i32>,
     /// The maximum number of orders per account or email address, including past ones.
@@ -72,6 +75,7 @@ impl CreateDiscountInput {
             category_ids: ids(&self.category_ids.unwrap_or_default(), "category_ids")?,
             min_subtotal: self.min_subtotal.map(|amount| amount.money("min_subtotal")).transpose()?,
             min_quantity: self.min_quantity,
+            buy_x_get_y: self.buy_x_get_y.as_ref().map(BuyXGetY::terms).transpose()?,
             usage_limit: self.usage_limit,
             per_customer_limit: self.per_customer_limit,
             combinable: self.combinable.unwrap_or(default.combinable),
@@ -114,6 +118,9 @@ pub struct UpdateDiscountInput {
     min_subtotal: MaybeUndefined<MoneyInput>,
     /// The minimum number of eligible units.
     min_quantity: MaybeUndefined<i32>,
+    /// Limits a percentage off products to the units that others qualify for.
+    #[graphql(name = "buyXGetY")]
+    buy_x_get_y: MaybeUndefined<BuyXGetY>,
     /// The maximum number of orders, including past ones. Failed and cancelled orders do not count.
     usage_limit: MaybeUndefined<i32>,
     /// The maximum number of orders per account or email address, including past ones.
@@ -145,11 +152,46 @@ impl UpdateDiscountInput {
             category_ids: changed_ids(&self.category_ids, "category_ids")?,
             min_subtotal: converted(&self.min_subtotal, |amount| amount.money("min_subtotal"))?,
             min_quantity: self.min_quantity.into(),
+            buy_x_get_y: converted(&self.buy_x_get_y, BuyXGetY::terms)?,
             usage_limit: self.usage_limit.into(),
             per_customer_limit: self.per_customer_limit.into(),
             combinable: self.combinable,
             priority: self.priority,
             disabled: self.disabled,
+        })
+    }
+}
+
+/// The condition of a buy X, get Y discount. If all three lists are empty, the discount's eligible products qualify.
+#[derive(Debug, Clone, SimpleObject, InputObject)]
+#[graphql(name = "BuyXGetY", input_name = "BuyXGetYInput")]
+pub struct BuyXGetY {
+    /// The number of qualifying units to buy, 1 to 999.
+    pub buy_quantity: i32,
+    /// The number of further eligible units that are discounted, cheapest first, 1 to 999.
+    pub get_quantity: i32,
+    /// The maximum number of times that it applies to one order, 1 to 999.
+    pub max_per_order: Option<i32>,
+    /// Up to 500 qualifying products or single variants.
+    #[graphql(default)]
+    pub product_ids: Vec<ID>,
+    /// Up to 500 qualifying products with all their variants.
+    #[graphql(default)]
+    pub product_group_ids: Vec<ID>,
+    /// Up to 500 qualifying categories. Their subcategories qualify too.
+    #[graphql(default)]
+    pub category_ids: Vec<ID>,
+}
+
+impl BuyXGetY {
+    fn terms(&self) -> Result<discounts::BuyXGetY, Error> {
+        Ok(discounts::BuyXGetY {
+            buy_quantity: self.buy_quantity,
+            get_quantity: self.get_quantity,
+            max_per_order: self.max_per_order,
+            product_ids: ids(&self.product_ids, "buy_x_get_y.product_ids")?,
+            product_group_ids: ids(&self.product_group_ids, "buy_x_get_y.product_group_ids")?,
+            category_ids: ids(&self.category_ids, "buy_x_get_y.category_ids")?,
         })
     }
 }

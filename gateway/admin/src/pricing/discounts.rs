@@ -11,6 +11,8 @@ use gateway_shop::pricing::prices::DiscountTarget;
 use gateway_shop::scope::Scope;
 use service::{Error, pagination};
 
+use super::discount_inputs::BuyXGetY;
+
 /// Whether a discount can be used today.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[graphql(remote = "cart_client::discounts::DiscountStatus")]
@@ -61,6 +63,9 @@ pub struct Discount {
     min_subtotal: Option<Money>,
     /// The minimum number of eligible units.
     min_quantity: Option<i32>,
+    /// The condition of a buy X, get Y discount.
+    #[graphql(name = "buyXGetY")]
+    buy_x_get_y: Option<BuyXGetY>,
     /// The maximum number of orders. Failed and cancelled orders do not count.
     usage_limit: Option<i32>,
     /// The maximum number of orders per account or email address.
@@ -105,6 +110,14 @@ impl From<discounts::Discount> for Discount {
             category_ids: ids(&terms.category_ids),
             min_subtotal: terms.min_subtotal.map(Money),
             min_quantity: terms.min_quantity,
+            buy_x_get_y: terms.buy_x_get_y.map(|offer| BuyXGetY {
+                buy_quantity: offer.buy_quantity,
+                get_quantity: offer.get_quantity,
+                max_per_order: offer.max_per_order,
+                product_ids: ids(&offer.product_ids),
+                product_group_ids: ids(&offer.product_group_ids),
+                category_ids: ids(&offer.category_ids),
+            }),
             usage_limit: terms.usage_limit,
             per_customer_limit: terms.per_customer_limit,
             combinable: terms.combinable,

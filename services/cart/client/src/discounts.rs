@@ -63,6 +63,10 @@ pub struct DiscountTerms {
     #[garde(range(min = 1, max = 100_000))]
     #[schema(minimum = 1, maximum = 100_000)]
     pub min_quantity: Option<i32>,
+    /// Limits a percentage off products to the units that others qualify for.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(dive)]
+    pub buy_x_get_y: Option<BuyXGetY>,
     /// Maximum number of orders. Failed and cancelled orders do not count.
     #[garde(range(min = 1, max = 1_000_000_000))]
     #[schema(minimum = 1, maximum = 1_000_000_000)]
@@ -79,6 +83,39 @@ pub struct DiscountTerms {
     #[garde(range(min = -1_000_000, max = 1_000_000))]
     #[schema(minimum = -1000000, maximum = 1000000)]
     pub priority: i32,
+}
+
+/// The condition of a buy X, get Y discount. If all three lists are empty, the discount's eligible products qualify.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct BuyXGetY {
+    /// Number of qualifying units to buy.
+    #[garde(range(min = 1, max = 999))]
+    #[schema(minimum = 1, maximum = 999)]
+    pub buy_quantity: i32,
+    /// Number of further eligible units that are discounted, cheapest first.
+    #[garde(range(min = 1, max = 999))]
+    #[schema(minimum = 1, maximum = 999)]
+    pub get_quantity: i32,
+    /// Maximum number of times that it applies to one order.
+    #[garde(range(min = 1, max = 999))]
+    #[schema(minimum = 1, maximum = 999)]
+    pub max_per_order: Option<i32>,
+    /// Qualifying products or single variants.
+    #[serde(default)]
+    #[garde(length(max = 500))]
+    #[schema(max_items = 500)]
+    pub product_ids: Vec<ProductId>,
+    /// Qualifying products with all their variants.
+    #[serde(default)]
+    #[garde(length(max = 500))]
+    #[schema(max_items = 500)]
+    pub product_group_ids: Vec<ProductGroupId>,
+    /// Qualifying categories, including their subcategories.
+    #[serde(default)]
+    #[garde(length(max = 500))]
+    #[schema(max_items = 500)]
+    pub category_ids: Vec<CategoryId>,
 }
 
 fn combinable_by_default() -> bool {
@@ -102,11 +139,17 @@ impl DiscountTerms {
             category_ids: Vec::new(),
             min_subtotal: None,
             min_quantity: None,
+            buy_x_get_y: None,
             usage_limit: None,
             per_customer_limit: None,
             combinable: true,
             priority: 0,
         }
+    }
+
+    /// Returns the categories of `buy_x_get_y`.
+    pub fn qualifying_categories(&self) -> &[CategoryId] {
+        self.buy_x_get_y.as_ref().map_or(&[], |offer| &offer.category_ids)
     }
 
     /// Returns whether the discount applies without a code.
@@ -169,6 +212,10 @@ pub struct UpdateDiscount {
     #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<i32>, minimum = 1, maximum = 100_000)]
     pub min_quantity: Option<Option<i32>>,
+    /// Limits a percentage off products to the units that others qualify for.
+    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<BuyXGetY>)]
+    pub buy_x_get_y: Option<Option<BuyXGetY>>,
     /// Maximum number of orders, including past ones. At least the current `usage_count`.
     #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<i32>, minimum = 1, maximum = 1_000_000_000)]

@@ -14,6 +14,7 @@ use products_client::Category;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, pagination, validate};
 
+use super::model::Covered;
 use super::repository::{self, Stored};
 use super::{cart_codes, terms, wrong_codes};
 use crate::additions::{Addition, Request};
@@ -48,12 +49,16 @@ impl DiscountsApi for Carts {
     async fn create_discount(&self, caller: &Caller, input: DiscountTerms) -> Result<Discount, Error> {
         let input = terms::checked(input)?;
         let operation = Operation::new(CartClient::CREATE_DISCOUNT, caller, None, &input)?;
-        let categories = categories_for(self, caller, &input.category_ids).await?;
+        let chosen = [&input.category_ids[..], input.qualifying_categories()].concat();
+        let categories = categories_for(self, caller, &chosen).await?;
         let (id, actor, today) = (DiscountId::new(), caller.actor()?, today(self));
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
-                terms::check_categories(&input.category_ids, &[], &categories)?;
-                let covered = terms::with_subcategories(&input.category_ids, &categories);
+                terms::check_categories(&chosen, &[], &categories)?;
+                let covered = Covered {
+                    eligible: terms::with_subcategories(&input.category_ids, &categories),
+                    qualifying: terms::with_subcategories(input.qualifying_categories(), &categories),
+                };
                 repository::create(tx, id, &input, &covered).await?;
                 if input.is_automatic() {
                     revise_automatic(tx).await?;
@@ -67,7 +72,9 @@ impl DiscountsApi for Carts {
 
     async fn update_discount(&self, caller: &Caller, id: DiscountId, input: UpdateDiscount) -> Result<Discount, Error> {
         let operation = Operation::new(CartClient::UPDATE_DISCOUNT, caller, None, &(id, &input))?;
-        let categories = categories_for(self, caller, input.category_ids.as_deref().unwrap_or_default()).await?;
+        let qualifying = input.buy_x_get_y.iter().flatten().map(|offer| &offer.category_ids);
+        let chosen: Vec<CategoryId> = qualifying.chain(&input.category_ids).flatten().copied().collect();
+        let categories = categories_for(self, caller, &chosen).await?;
         let (actor, today) = (caller.actor()?, today(self));
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -171,13 +178,18 @@ async fn update(
         repository::lock_all(tx).await?;
     }
     let old = repository::lock(tx, id).await?;
-    let covered = match &input.category_ids {
-        Some(chosen) => terms::with_subcategories(chosen, categories),
-        None => old.covered.clone(),
-    };
+    let mut covered = old.covered.clone();
+    if let Some(chosen) = &input.category_ids {
+        covered.eligible = terms::with_subcategories(chosen, categories);
+    }
+    if let Some(offer) = &input.buy_x_get_y {
+        covered.qualifying =
+            offer.iter().flat_map(|it| terms::with_subcategories(&it.category_ids, categories)).collect();
+    }
     let disabled = input.disabled.unwrap_or(old.disabled);
     let new = Stored { terms: terms::updated(old.terms.clone(), input)?, disabled, covered, ..old };
     terms::check_categories(&new.terms.category_ids, &old.terms.category_ids, categories)?;
+    terms::check_categories(new.terms.qualifying_categories(), old.terms.qualifying_categories(), categories)?;
     if new.terms.is_automatic() && new.generated_codes > 0 {
         return Err(automatic_with_codes());
     }

@@ -3,8 +3,8 @@
 use cart_client::discounts::{DiscountStatus, DiscountTerms};
 use cart_client::quotes::{below_quantity, below_subtotal};
 use chrono::NaiveDate;
-use events::{CategoryId, DiscountId, DiscountValue, UserId};
-use pricing::{Discount, Selection, Skipped};
+use events::{CategoryId, DiscountId, DiscountValue, ProductGroupId, ProductId, UserId};
+use pricing::{BuyXGetY, Discount, Selection, Skipped};
 use service::{Error, email_address};
 
 /// The usage limits of a discount.
@@ -138,13 +138,35 @@ pub struct Rule {
     pub disabled: bool,
 }
 
+/// The categories that a discount names, with their subcategories.
+#[derive(Clone, Default)]
+pub struct Covered {
+    /// The categories of the eligible products.
+    pub eligible: Vec<CategoryId>,
+    /// The categories of the products that qualify for buy X, get Y.
+    pub qualifying: Vec<CategoryId>,
+}
+
+fn selection(products: &[ProductId], groups: &[ProductGroupId], categories: Vec<CategoryId>) -> Option<Selection> {
+    let selection = Selection {
+        product_ids: products.iter().copied().collect(),
+        group_ids: groups.iter().copied().collect(),
+        category_ids: categories.into_iter().collect(),
+    };
+    (selection != Selection::default()).then_some(selection)
+}
+
 impl Rule {
-    /// Builds an enabled rule. `categories` includes subcategories. Returns `None` if the terms have no value.
-    pub(super) fn new(id: DiscountId, terms: &DiscountTerms, categories: Vec<CategoryId>) -> Option<Rule> {
-        let selection = Selection {
-            product_ids: terms.product_ids.iter().copied().collect(),
-            group_ids: terms.product_group_ids.iter().copied().collect(),
-            category_ids: categories.into_iter().collect(),
+    /// Builds an enabled rule. Returns `None` if the terms have no value.
+    pub(super) fn new(id: DiscountId, terms: &DiscountTerms, categories: Covered) -> Option<Rule> {
+        let buy_x_get_y = match &terms.buy_x_get_y {
+            None => None,
+            Some(offer) => Some(BuyXGetY {
+                buy: offer.buy_quantity.unsigned_abs().try_into().ok()?,
+                get: offer.get_quantity.unsigned_abs().try_into().ok()?,
+                max_per_order: offer.max_per_order.map(i32::unsigned_abs),
+                selection: selection(&offer.product_ids, &offer.product_group_ids, categories.qualifying),
+            }),
         };
         let discount = Discount {
             id,
@@ -154,7 +176,8 @@ impl Rule {
             value: terms.percent.map(DiscountValue::Percent).or(terms.amount.map(DiscountValue::Amount))?,
             priority: terms.priority,
             combinable: terms.combinable,
-            selection: (selection != Selection::default()).then_some(selection),
+            selection: selection(&terms.product_ids, &terms.product_group_ids, categories.eligible),
+            buy_x_get_y,
             min_subtotal: terms.min_subtotal,
             min_quantity: terms.min_quantity.map(i32::unsigned_abs),
         };
@@ -255,7 +278,7 @@ mod tests {
             ends_on: Some(day(3)),
             ..DiscountTerms::new(DiscountTarget::Order)
         };
-        let rule = Rule::new(DiscountId::new(), &terms, Vec::new()).unwrap();
+        let rule = Rule::new(DiscountId::new(), &terms, Covered::default()).unwrap();
         let results = [1, 2, 3, 4].map(|today| rule.check(day(today), Uses::default()));
         assert_eq!(results, [Err(Refusal::NotStarted(day(2))), Ok(()), Ok(()), Err(Refusal::Expired)]);
     }

@@ -30,7 +30,7 @@ database::statements! {
     LOCK_SINGLE_USE = "SELECT code FROM discount_codes WHERE code = ANY($1) AND single_use
         ORDER BY code FOR NO KEY UPDATE";
     /// Separate from the locks, so that its snapshot includes what the previous lock holder committed.
-    FIND_CODES = "SELECT c.code, c.single_use, d.id, d.terms, d.covered_categories, d.disabled, d.used,
+    FIND_CODES = "SELECT c.code, c.single_use, d.id, d.terms, d.covered_categories, d.qualifying_categories, d.disabled, d.used,
             (SELECT true FROM redemptions WHERE single_use_code = c.code AND state <> 'released' LIMIT 1) AS spent
         FROM discount_codes c CROSS JOIN LATERAL (SELECT * FROM discounts WHERE id = c.discount_id LIMIT 1) d
         WHERE c.code = ANY($1)";

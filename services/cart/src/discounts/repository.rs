@@ -8,7 +8,7 @@ use rust_decimal::Decimal;
 use service::{Error, OnConstraint};
 use tokio_postgres::types::Json;
 
-use super::model::{Rule, code_key};
+use super::model::{Covered, Rule, code_key};
 
 /// The condition that a discount is enabled and has not ended in any time zone.
 macro_rules! current {
@@ -21,7 +21,8 @@ macro_rules! current {
 macro_rules! with_usage {
     ($discounts:literal) => {
         concat!(
-            "SELECT d.id, d.terms, d.covered_categories, d.disabled, d.generated_codes, d.created_at, d.updated_at, sums.*
+            "SELECT d.id, d.terms, d.covered_categories, d.qualifying_categories,
+                    d.disabled, d.generated_codes, d.created_at, d.updated_at, sums.*
              FROM (",
             $discounts,
             ") d CROSS JOIN LATERAL (
@@ -42,7 +43,7 @@ macro_rules! with_usage {
 const LOCK_ALL: &str = "LOCK TABLE discounts IN EXCLUSIVE MODE";
 
 database::statements! {
-    AUTOMATIC_DISCOUNTS = concat!("SELECT id, terms, covered_categories, disabled FROM discounts
+    AUTOMATIC_DISCOUNTS = concat!("SELECT id, terms, covered_categories, qualifying_categories, disabled FROM discounts
         WHERE automatic AND ", current!());
     COUNT_AUTOMATIC = concat!("SELECT count(*) FROM discounts WHERE automatic AND ", current!());
     FIND_DISCOUNT = with_usage!("SELECT * FROM discounts WHERE id = $1");
@@ -56,11 +57,12 @@ database::statements! {
                        || ARRAY(SELECT id FROM discounts WHERE automatic AND NOT disabled)) AND NOT disabled
         AND ((SELECT actor FROM operator_acts WHERE subject_id = discounts.id AND action = 'discount.create' LIMIT 1)
             = $2) IS NOT TRUE";
-    LOCK_DISCOUNT = "SELECT terms, disabled, covered_categories, generated_codes FROM discounts WHERE id = $1
+    LOCK_DISCOUNT = "SELECT terms, disabled, covered_categories, qualifying_categories, generated_codes FROM discounts WHERE id = $1
         FOR NO KEY UPDATE";
-    CREATE_DISCOUNT = "INSERT INTO discounts (id, terms, covered_categories) VALUES ($1, $2, $3)";
+    CREATE_DISCOUNT = "INSERT INTO discounts (id, terms, covered_categories, qualifying_categories) VALUES ($1, $2, $3, $4)";
     /// Starts the counter when a usage limit is set, and clears it when the limit is removed.
-    SAVE_DISCOUNT = "UPDATE discounts SET terms = $2::jsonb, covered_categories = $3, disabled = $4, updated_at = now(),
+    SAVE_DISCOUNT = "UPDATE discounts SET terms = $2::jsonb, covered_categories = $3, disabled = $4,
+            qualifying_categories = $5, updated_at = now(),
             used = CASE WHEN $2::jsonb ->> 'usage_limit' IS NULL THEN 0
                         WHEN usage_limit IS NOT NULL THEN used
                         ELSE (SELECT count(*) FROM redemptions WHERE discount_id = $1 AND state <> 'released') END
@@ -80,9 +82,13 @@ database::statements! {
             (SELECT true FROM redemptions WHERE single_use_code = c.code AND state <> 'released' LIMIT 1) AS spent
         FROM discount_codes c WHERE discount_id = $1 AND code > $2 AND single_use ORDER BY code LIMIT $3";
     CHOSEN_CATEGORIES = concat!("SELECT DISTINCT terms -> 'category_ids' AS chosen, covered_categories FROM discounts
-        WHERE covered_categories <> '{}' AND ", current!());
+        WHERE covered_categories <> '{}' AND ", current!(), "
+        UNION SELECT terms #> '{buy_x_get_y,category_ids}', qualifying_categories FROM discounts
+        WHERE qualifying_categories <> '{}' AND ", current!());
     COVER_CATEGORIES = "UPDATE discounts SET covered_categories = $2
         WHERE covered_categories <> '{}' AND NOT disabled AND terms -> 'category_ids' = $1::jsonb";
+    COVER_QUALIFYING = "UPDATE discounts SET qualifying_categories = $2
+        WHERE qualifying_categories <> '{}' AND NOT disabled AND terms #> '{buy_x_get_y,category_ids}' = $1::jsonb";
 }
 
 /// The parts of a discount that an admin changes.
@@ -93,7 +99,7 @@ pub struct Stored {
     /// Whether it is disabled.
     pub disabled: bool,
     /// Its categories with their subcategories.
-    pub covered: Vec<CategoryId>,
+    pub covered: Covered,
     /// Number of single-use codes.
     pub generated_codes: i64,
 }
@@ -136,26 +142,26 @@ pub async fn lock(tx: &Transaction, id: DiscountId) -> Result<Stored, Error> {
     Ok(Stored {
         terms: terms(&row)?,
         disabled: row.get("disabled"),
-        covered: row.get("covered_categories"),
+        covered: covered(&row),
         generated_codes: row.get("generated_codes"),
     })
 }
 
 /// Stores a new discount and its code. Errors: 409 `discount_code_taken`.
-pub async fn create(
-    tx: &Transaction,
-    id: DiscountId,
-    terms: &DiscountTerms,
-    covered: &[CategoryId],
-) -> Result<(), Error> {
-    tx.execute(CREATE_DISCOUNT, &[&id, &Json(terms), &covered]).await?;
+pub async fn create(tx: &Transaction, id: DiscountId, terms: &DiscountTerms, covered: &Covered) -> Result<(), Error> {
+    tx.execute(CREATE_DISCOUNT, &[&id, &Json(terms), &covered.eligible, &covered.qualifying]).await?;
     replace_code(tx, id, None, terms.code.as_deref()).await
 }
 
 /// Saves a locked discount. Errors: 409 `discount_code_taken`; 422 if the usage limit is below the current usage.
 pub async fn save(tx: &Transaction, id: DiscountId, old: &Stored, new: &Stored) -> Result<(), Error> {
     let too_low = || Error::invalid("usage_limit", "out_of_range", "must not be below the number of uses so far");
-    let saved = tx.execute(SAVE_DISCOUNT, &[&id, &Json(&new.terms), &new.covered, &new.disabled]).await;
+    let saved = tx
+        .execute(
+            SAVE_DISCOUNT,
+            &[&id, &Json(&new.terms), &new.covered.eligible, &new.disabled, &new.covered.qualifying],
+        )
+        .await;
     saved.on_constraint("discounts_within_limit", too_low)?;
     replace_code(tx, id, old.terms.code.as_deref(), new.terms.code.as_deref()).await
 }
@@ -208,7 +214,9 @@ pub async fn coverages(db: &Connection) -> Result<Vec<Coverage>, Error> {
 pub async fn cover(tx: &Transaction, coverages: &[Coverage]) -> Result<(), Error> {
     let mut commands = Vec::new();
     for coverage in coverages {
-        commands.push(Command::new(COVER_CATEGORIES).with(Json(&coverage.chosen)).with(&coverage.covered));
+        for statement in [COVER_CATEGORIES, COVER_QUALIFYING] {
+            commands.push(Command::new(statement).with(Json(&coverage.chosen)).with(&coverage.covered));
+        }
     }
     tx.all(&commands).await?;
     Ok(())
@@ -219,10 +227,14 @@ pub async fn load_automatic(db: &Connection) -> Result<Vec<Rule>, Error> {
     db.query(AUTOMATIC_DISCOUNTS, &[]).await?.iter().map(rule).collect()
 }
 
-/// Converts a row with `id`, `terms`, `covered_categories` and `disabled`.
+/// Converts a row with `id`, `terms`, `covered_categories`, `qualifying_categories` and `disabled`.
 pub fn rule(row: &Row) -> Result<Rule, Error> {
-    let rule = Rule::new(row.get("id"), &terms(row)?, row.get("covered_categories"));
+    let rule = Rule::new(row.get("id"), &terms(row)?, covered(row));
     Ok(Rule { disabled: row.get("disabled"), ..rule.ok_or_else(|| Error::internal("a stored discount has no value"))? })
+}
+
+fn covered(row: &Row) -> Covered {
+    Covered { eligible: row.get("covered_categories"), qualifying: row.get("qualifying_categories") }
 }
 
 fn terms(row: &Row) -> Result<DiscountTerms, Error> {

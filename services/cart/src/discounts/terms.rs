@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use cart_client::discounts::{DiscountTerms, UpdateDiscount};
 use chrono::Datelike;
-use events::{CategoryId, Percent};
+use events::{CategoryId, DiscountTarget, Percent};
 use products_client::Category;
 use service::{Error, validate};
 
@@ -31,6 +31,9 @@ pub fn checked(mut terms: DiscountTerms) -> Result<DiscountTerms, Error> {
     }
     if terms.starts_on.zip(terms.ends_on).is_some_and(|(first, last)| last < first) {
         return invalid("ends_on", "must not be before the first day");
+    }
+    if terms.buy_x_get_y.is_some() && (terms.target != DiscountTarget::Product || terms.percent.is_none()) {
+        return invalid("buy_x_get_y", "needs a percentage off products; 100 makes the units free");
     }
     match (terms.percent, terms.amount, terms.min_subtotal) {
         (None, None, _) | (Some(_), Some(_), _) => invalid("percent", "give either a percentage or an amount"),
@@ -61,6 +64,7 @@ pub fn updated(old: DiscountTerms, new: UpdateDiscount) -> Result<DiscountTerms,
         category_ids: new.category_ids.unwrap_or(old.category_ids),
         min_subtotal: new.min_subtotal.unwrap_or(old.min_subtotal),
         min_quantity: new.min_quantity.unwrap_or(old.min_quantity),
+        buy_x_get_y: new.buy_x_get_y.unwrap_or(old.buy_x_get_y),
         usage_limit: new.usage_limit.unwrap_or(old.usage_limit),
         per_customer_limit: new.per_customer_limit.unwrap_or(old.per_customer_limit),
         combinable: new.combinable.unwrap_or(old.combinable),

@@ -58,24 +58,39 @@ pub async fn admit(
     entered: String,
 ) -> Result<String, Error> {
     let address = caller.address.map(|address| network_of(address).to_string()).unwrap_or_default();
-    let (limit, window_s) = (i64::from(config.wrong_codes), config.wrong_codes_window.as_secs_f64());
+    let limit = i64::from(config.wrong_codes);
     let checked = {
         let db = database.read().await?;
         db.query_one(CHECK_CODE, &[&code_key(&entered), &address, &limit]).await?
     };
-    check_blocked(&checked)?;
+    check_blocked(blocked_for(&checked))?;
     if checked.get::<_, bool>("is_known") {
         return Ok(resolved(&checked, entered));
     }
+    check_blocked(count(database, address, limit, config.wrong_codes_window).await?).map(|()| entered)
+}
+
+/// Counts an attempt of an address. Returns how long it must wait, if it is over the limit.
+pub async fn count(
+    database: &Database,
+    address: String,
+    limit: i64,
+    window: Duration,
+) -> Result<Option<Duration>, Error> {
+    let window_s = window.as_secs_f64();
     let counted = database.write_statement(move |tx| {
         Box::pin(async move { tx.query_one(COUNT_WRONG_CODE, &[&address, &window_s, &limit]).await })
     });
-    check_blocked(&counted.await?).map(|()| entered)
+    Ok(blocked_for(&counted.await?))
 }
 
-fn check_blocked(row: &Row) -> Result<(), Error> {
-    let Some(seconds) = row.get::<_, Option<f64>>("blocked_s") else { return Ok(()) };
-    let wait = Duration::try_from_secs_f64(seconds.ceil()).unwrap_or_default();
+fn blocked_for(row: &Row) -> Option<Duration> {
+    row.get::<_, Option<f64>>("blocked_s")
+        .map(|seconds| Duration::try_from_secs_f64(seconds.ceil()).unwrap_or_default())
+}
+
+fn check_blocked(wait: Option<Duration>) -> Result<(), Error> {
+    let Some(wait) = wait else { return Ok(()) };
     Err(Error::too_many_requests("too many invalid discount codes; try again later", wait))
 }
 

@@ -8,8 +8,8 @@ use axum::{Json, Router};
 use cart::{CartConfig, Carts};
 use cart_client::demo_samples::DemoSamplesApi;
 use cart_client::discounts::{
-    CodePageQuery, Discount, DiscountFilter, DiscountStatus, DiscountTerms, DiscountsApi, EnteredCode, GenerateCodes,
-    UpdateDiscount,
+    BuyXGetY, CodePageQuery, Discount, DiscountFilter, DiscountStatus, DiscountTerms, DiscountsApi, EnteredCode,
+    GenerateCodes, UpdateDiscount,
 };
 use cart_client::quotes::{QuotesApi, unpaid_order};
 use cart_client::{CartApi, Region, SendTo};
@@ -59,7 +59,12 @@ async fn second_instance(shop: &Shop, categories: Arc<Mutex<Vec<Category>>>) -> 
     };
     let address = listen(Router::new().route("/categories", get(list))).await;
     let products = products_client::ProductsClient::http(&format!("http://{address}")).expect("a URL");
-    Carts::new(shop.testbed.database(cart::SERVICE, cart::SCHEMA), Arc::new(products), CartConfig::default())
+    Carts::new(
+        shop.testbed.database(cart::SERVICE, cart::SCHEMA),
+        Arc::new(products),
+        shop.keys.clone(),
+        CartConfig::default(),
+    )
 }
 
 fn guest(shop: &Shop, email: &str) -> Caller {
@@ -372,6 +377,28 @@ async fn a_category_includes_its_subcategories_even_later_ones() {
     categories.lock().expect("not poisoned").insert(0, matcha);
     carts.refresh_discount_categories().await.expect("refreshed");
     apply(1).await.expect("a new subcategory");
+}
+
+#[tokio::test]
+async fn buy_x_get_y_follows_the_subcategories_of_the_qualifying_products() {
+    let shop = Shop::open().await;
+    let tea = Category::new(CategoryId::new(), "Tea");
+    let green = Category { parent_id: Some(tea.id), ..Category::new(CategoryId::new(), "Green") };
+    let categories = Arc::new(Mutex::new(vec![tea.clone()]));
+    let (carts, admin) = (second_instance(&shop, Arc::clone(&categories)).await, shop.someone(Role::Admin));
+    let offer = BuyXGetY { buy_quantity: 2, get_quantity: 1, category_ids: vec![tea.id], ..BuyXGetY::default() };
+    let terms = |target| DiscountTerms { target, buy_x_get_y: Some(offer.clone()), ..ten_percent("TEA") };
+    assert_eq!(refusal(carts.create_discount(&admin, terms(DiscountTarget::Order)).await), "validation_failed");
+    carts.create_discount(&admin, terms(DiscountTarget::Product)).await.expect("created");
+
+    let (ada, product) = (shop.shopper(), ProductId::new());
+    shop.deliver_event(&ProductCreated { category_id: Some(green.id), ..created(product, "10.00") }, 1).await;
+    let cart_id = shop.cart_with(&ada, product, 3).await.id;
+    let apply = || shop.carts.apply_code(&ada, cart_id, entered("TEA"));
+    assert_eq!(refusal(apply().await), cart_client::quotes::below_quantity("TEA", 3).code);
+    categories.lock().expect("not poisoned").push(green);
+    carts.refresh_discount_categories().await.expect("refreshed");
+    apply().await.expect("a new subcategory");
 }
 
 #[tokio::test]

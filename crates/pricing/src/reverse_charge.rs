@@ -1,0 +1,48 @@
+//! Reverse charge: the price for a business that accounts for the VAT itself.
+
+use events::{
+    AppliedRate, Money, MoneyError, OrderLine, Percent, PriceBreakdown, PricedLine, ReverseCharge, TaxCategory,
+};
+
+use crate::arithmetic::{HUNDRED_PERCENT, share};
+use crate::checkout::{on_agreed_terms, scaled};
+
+/// Returns a price without its included tax.
+pub fn net_price(gross: Money, percent: Percent) -> Money {
+    let rate = i64::from(percent.millionths());
+    let net = gross.minor() - share(gross.minor(), rate, HUNDRED_PERCENT + rate);
+    Money::from_minor(net, gross.currency()).expect("at most the gross price")
+}
+
+/// Returns a line's rate under reverse charge. A line that is exempt for another reason keeps that reason.
+pub fn rate_of(line: &PricedLine) -> Option<AppliedRate> {
+    let rate = line.rate.as_ref()?;
+    let kind = if line.needs_no_shipping { ReverseCharge::Services } else { ReverseCharge::Goods };
+    Some(match rate.category {
+        TaxCategory::Exempt | TaxCategory::Export => rate.clone(),
+        TaxCategory::Standard | TaxCategory::Zero => AppliedRate {
+            category: TaxCategory::Exempt,
+            reverse_charge: Some(kind),
+            ..AppliedRate::plain(Percent::ZERO)
+        },
+    })
+}
+
+/// Restates a consumer's price without VAT, so that the same discounts and thresholds apply. If prices include tax, it is
+/// removed from each unit price, from shipping and from fixed discounts.
+pub fn apply(lines: &[OrderLine], mut price: PriceBreakdown) -> Result<PriceBreakdown, MoneyError> {
+    let mut net = lines.to_vec();
+    for (line, priced) in net.iter_mut().zip(&mut price.lines) {
+        if let Some(rate) = priced.rate.as_ref().filter(|_| price.tax_included) {
+            line.unit_price = net_price(line.unit_price, rate.percent);
+        }
+        (priced.rate, priced.shipping_rate) = (rate_of(priced), None);
+    }
+    for discount in &mut price.discounts {
+        discount.amount = scaled(discount, lines, &net);
+    }
+    let shipping = price.shipping_parts.iter().map(|part| part.gross.minor() - part.tax.minor()).sum();
+    price.charges.shipping_total = Money::from_minor(shipping, price.total.currency())?;
+    price.tax_included = false;
+    on_agreed_terms(&net, price)
+}

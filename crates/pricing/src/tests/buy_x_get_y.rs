@@ -1,0 +1,41 @@
+//! Worked examples of buy X, get Y.
+
+use super::*;
+
+fn cart(lines: &[(u32, &str)], offer: BuyXGetY) -> Case {
+    let free = discount(DiscountTarget::Product, DiscountValue::Percent("100".parse().unwrap()));
+    let lines = lines.iter().map(|(quantity, price)| line(*quantity, euros(price), None)).collect();
+    Case { discounts: vec![Discount { buy_x_get_y: Some(offer), ..free }], ..Case::of(lines) }
+}
+
+fn savings(case: &Case) -> Vec<String> {
+    case.price().breakdown.lines.iter().map(|line| line.discount.amount()).collect()
+}
+
+#[test]
+fn the_cheapest_unit_is_free_and_the_qualifying_lines_share_the_saving() {
+    assert_eq!(savings(&cart(&[(1, "10"), (1, "15"), (2, "20")], offer(2, 1))), ["2.00", "0.00", "8.00"]);
+}
+
+#[test]
+fn the_offer_repeats_up_to_its_limit() {
+    assert_eq!(savings(&cart(&[(8, "10")], offer(2, 1))), ["20.00"]);
+    assert_eq!(savings(&cart(&[(8, "10")], BuyXGetY { max_per_order: Some(1), ..offer(2, 1) })), ["10.00"]);
+    assert_eq!(cart(&[(2, "10")], offer(2, 1)).price().skipped[0].1, Skipped::BelowQuantity(3));
+}
+
+#[test]
+fn a_unit_that_is_needed_to_qualify_is_not_discounted() {
+    let mut case = cart(&[(1, "10"), (3, "30")], offer(1, 1));
+    case.discounts[0].buy_x_get_y = Some(BuyXGetY { selection: only(&case.lines[..1]), ..offer(1, 1) });
+    assert_eq!(savings(&case), ["3.00", "27.00"]);
+    case.lines.remove(0);
+    assert_eq!(savings(&case), ["0.00"]);
+}
+
+#[test]
+fn the_saving_falls_with_the_price_of_the_free_unit() {
+    let case = cart(&[(2, "100")], offer(1, 1));
+    let half = ProductPrice { product_id: case.lines[0].product_id, unit_price: euros("50") };
+    assert_eq!(with_lower_prices(&case.checkout(), &[half]).unwrap().total, euros("50"));
+}
