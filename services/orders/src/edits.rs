@@ -4,14 +4,15 @@ mod model;
 mod price;
 pub(crate) mod repository;
 mod stock;
+mod swaps;
 
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use cart_client::staff_orders::{OrderTerms, StaffOrdersApi};
+use cart_client::staff_orders::{OrderTerms, PricedOrder, StaffOrdersApi};
 use database::audit::Action;
 use database::{Connection, Transaction};
-use events::{OrderEditId, OrderId};
+use events::{Market, OrderEditId, OrderId};
 use model::Plan;
 use orders_client::edits::{AddedItem, EditOrder, EditedOrder, OrderEdit, OrderEditPreview, OrderEditsApi};
 use orders_client::{Order, OrdersClient};
@@ -105,26 +106,54 @@ impl Edits {
         let removal = removal(&db, order_id, &input).await?;
         drop(db);
         sale.require_editable(&removal)?;
-        let addition = Box::pin(self.price(caller, &sale.order, &input.add)).await?;
+        let in_language = caller.in_market(Market::default(), sale.language);
+        let addition = Box::pin(self.price(&in_language, &sale.order, &input.add, &removal)).await?;
         let units = model::added_units(&sale.order, &input.add);
         let plan = Plan { id, order_id, admin, input, view, addition, units };
         let preview = plan.apply(&mut sale, &removal)?;
         Ok((plan, preview))
     }
 
-    async fn price(&self, caller: &Caller, order: &Order, add: &[AddedItem]) -> Result<Option<Addition>, Error> {
+    async fn price(
+        &self,
+        caller: &Caller,
+        order: &Order,
+        add: &[AddedItem],
+        removal: &Removal,
+    ) -> Result<Option<Addition>, Error> {
         if add.is_empty() {
             return Ok(None);
         }
         let db = self.orders.database.read().await?;
         let details = repository::price_details(&db, order.id).await?;
         drop(db);
-        let (caller, terms) = (caller.with_idempotency_key(None), price::terms(order, add)?);
-        let mut quote = self.pricing.price_order(&caller, terms.clone()).await;
-        if quote.as_ref().is_err_and(|error| error.code == "shipping_method_unavailable") {
-            quote = self.pricing.price_order(&caller, OrderTerms { shipping_method_id: None, ..terms }).await;
+        let quote = self.quote(caller, order, add).await.map_err(price::refusal)?;
+        let (Removal::Unshipped(removed) | Removal::Returned(removed)) = removal;
+        // At the added quantity, so that a quantity tier does not count twice.
+        let quantity = add.iter().map(|item| item.quantity).max().unwrap_or(1);
+        let mut replaced = Vec::new();
+        for item in order.items.iter().filter(|item| !item.gift_card) {
+            let Some(units) = removed.iter().find(|units| Some(units.item_id) == item.id) else { continue };
+            match self.quote(caller, order, &[AddedItem { product_id: item.product_id, quantity }]).await {
+                Ok(today) => replaced.extend(price::replaced(order, &details, item, units.quantity, today)?),
+                // A product that is no longer sold has no price to compare with.
+                Err(error) if error.is_domain() => {}
+                Err(error) => return Err(error),
+            }
         }
-        price::addition(order, &details, quote.map_err(price::refusal)?).map(Some)
+        price::addition(order, &details, quote, &mut replaced).map(Some)
+    }
+
+    async fn quote(&self, caller: &Caller, order: &Order, add: &[AddedItem]) -> Result<PricedOrder, Error> {
+        let (caller, terms) = (caller.with_idempotency_key(None), price::terms(order, add)?);
+        let mut quote = self.pricing.price_order(&caller, Some(order.user_id), terms.clone()).await;
+        if quote.as_ref().is_err_and(|error| error.code == "shipping_method_unavailable") {
+            quote = self
+                .pricing
+                .price_order(&caller, Some(order.user_id), OrderTerms { shipping_method_id: None, ..terms })
+                .await;
+        }
+        quote
     }
 }
 

@@ -2,11 +2,12 @@
 
 use cart_client::staff_orders::{EnteredItem, OrderTerms, PricedOrder};
 use events::{Money, StaffLine, ZERO_TAX_CLASS};
-use orders_client::Order;
 use orders_client::edits::AddedItem;
-use pricing::{Basket, Line, ShippingTax};
+use orders_client::{Order, OrderItem};
+use pricing::{Basket, Line, ShippingTax, reverse_charge};
 use service::Error;
 
+use super::swaps::{self, Replaced};
 use crate::after_sale::Addition;
 use crate::prices::{OrderDetails, is_gift_card};
 
@@ -40,8 +41,13 @@ pub fn terms(order: &Order, add: &[AddedItem]) -> Result<OrderTerms, Error> {
 }
 
 /// Turns a quote into lines that fit the order.
-pub fn addition(order: &Order, details: &OrderDetails, quote: PricedOrder) -> Result<Addition, Error> {
-    let PricedOrder { snapshot, breakdown, .. } = quote;
+pub fn addition(
+    order: &Order,
+    details: &OrderDetails,
+    quote: PricedOrder,
+    replaced: &mut [Replaced],
+) -> Result<Addition, Error> {
+    let PricedOrder { snapshot, breakdown, group_ids, .. } = quote;
     if let Some(at) = breakdown.lines.iter().position(is_gift_card) {
         return Err(Error::invalid(
             format!("add[{at}].product_id"),
@@ -63,12 +69,20 @@ pub fn addition(order: &Order, details: &OrderDetails, quote: PricedOrder) -> Re
     let (currency, tax_included) = (order.total.currency(), details.tax_included);
     let (mut lines, mut basket) = (snapshot.lines, Vec::new());
     lines.retain(|line| line.by_staff != Some(StaffLine::Custom));
-    for (line, quoted) in lines.iter_mut().zip(breakdown.lines) {
-        if is_taxed && breakdown.tax_included != tax_included {
+    for (at, (line, mut quoted)) in lines.iter_mut().zip(breakdown.lines).enumerate() {
+        if order.is_reverse_charged() {
+            if let Some(rate) = quoted.rate.as_ref().filter(|_| breakdown.tax_included) {
+                line.unit_price = reverse_charge::net_price(line.unit_price, rate.percent);
+            }
+            quoted.rate = reverse_charge::rate_of(&quoted);
+        } else if is_taxed && breakdown.tax_included != tax_included {
             let (total, units) =
                 (quoted.gross.minor() - if tax_included { 0 } else { quoted.tax.minor() }, i64::from(line.quantity));
             line.unit_price = Money::from_minor((total + units / 2) / units, currency).map_err(Error::internal)?;
         }
+        let group_id = group_ids.get(at).copied().flatten();
+        line.unit_price =
+            swaps::unit_price(group_id, line.unit_price, line.quantity, replaced).map_err(Error::internal)?;
         basket.push(Line {
             product_id: line.product_id,
             group_id: None,
@@ -91,6 +105,21 @@ pub fn addition(order: &Order, details: &OrderDetails, quote: PricedOrder) -> Re
         shipping_tax: ShippingTax::default(),
     };
     Ok(Addition { lines, price: pricing::price(&basket).map_err(Error::internal)?.breakdown })
+}
+
+/// Describes removed units of a line by a quote for its product. `None` if the quote does not name the product's group.
+pub fn replaced(
+    order: &Order,
+    details: &OrderDetails,
+    item: &OrderItem,
+    quantity: u32,
+    quote: PricedOrder,
+) -> Result<Option<Replaced>, Error> {
+    let Some(&Some(group_id)) = quote.group_ids.first() else { return Ok(None) };
+    let today = addition(order, details, quote, &mut [])?.lines[0].unit_price;
+    let (paid, units) = (item.line_total.minor() - item.discount.map_or(0, Money::minor), i64::from(item.quantity));
+    let paid = Money::from_minor((paid + units / 2) / units, today.currency()).map_err(Error::internal)?;
+    Ok(Some(Replaced { group_id, quantity, paid, today }))
 }
 
 /// Returns the error for an order whose tax rates are not stored.
