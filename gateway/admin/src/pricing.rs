@@ -6,3 +6,4 @@ pub mod discount_mutations;
 pub mod discounts;
 pub mod shipping;
 pub mod taxes;
+mod zone_warnings;

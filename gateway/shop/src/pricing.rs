@@ -5,3 +5,4 @@ pub mod discount_mutations;
 pub mod prices;
 pub mod quotes;
 pub mod shipping;
+pub mod vat_ids;

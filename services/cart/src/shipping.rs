@@ -1,7 +1,7 @@
 //! Shipping methods: the implementation of [`ShippingApi`]. Each change first revises the pricing rules, which locks
 //! them, so changes to zones and methods run one at a time.
 
-mod model;
+pub(crate) mod model;
 pub(crate) mod repository;
 
 use async_trait::async_trait;
@@ -86,7 +86,7 @@ impl ShippingApi for Carts {
     }
 }
 
-async fn lock_zones(tx: &Transaction) -> Result<Vec<Zone>, Error> {
+pub(crate) async fn lock_zones(tx: &Transaction) -> Result<Vec<Zone>, Error> {
     rules::revise(tx).await?;
     destinations::read(tx).await
 }

@@ -57,6 +57,7 @@ impl OrdersApi for Orders {
                 terms_version: input.terms_version,
                 note: input.note,
                 newsletter_consent: input.newsletter_consent,
+                vat_id: input.vat_id,
                 shipping_method_id: input.shipping_method_id,
                 language,
             };

@@ -332,6 +332,7 @@ pub fn placed(checkout: CartCheckoutInitiated, number: Option<String>, at: DateT
         terms_version: checkout.terms_version,
         customer_note: checkout.customer_note,
         newsletter_consent_at: checkout.newsletter_consent_at,
+        vat_id_check: checkout.vat.buyer.map(Box::new),
         created_at: at,
         updated_at: at,
         shipped_at: None,
@@ -442,8 +443,8 @@ pub fn drafts(saga: &Stored, step: &Step, to: &State, commands: &[Command], conf
             }
             match command {
                 Command::Place => {
-                    let lines = lines.clone();
-                    event!(OrderPlaced { order_id, user_id, cart_id, statuses, lines, total, payment_wait_s })
+                    let (lines, market) = (saga.snapshot.catalogue_lines(), saga.snapshot.market.clone());
+                    event!(OrderPlaced { order_id, user_id, cart_id, statuses, lines, total, payment_wait_s, market })
                 }
                 Command::RequestPayment => event!(PaymentRequested {
                     order_id,

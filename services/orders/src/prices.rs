@@ -3,7 +3,7 @@
 use events::{
     AppliedDiscount, AppliedRate, CartCheckoutInitiated, Charges, ChosenShipping, DiscountSaving, DiscountTarget,
     GIFT_CARD_TAX_CLASS, Money, MoneyError, OrderEditId, OrderId, OrderItemId, OrderLine, Percent, PriceBreakdown,
-    PricedLine, ShippingPart, TaxComponent, TaxLine,
+    PricedLine, ReverseCharge, ShippingPart, TaxComponent, TaxLine,
 };
 use orders_client::fulfillments::ItemUnits;
 use orders_client::{Order, OrderItem};
@@ -67,6 +67,9 @@ pub struct LineDetails {
     /// Legal reason for the line's tax exemption.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub exemption_reason: Option<String>,
+    /// Set if the buyer accounts for the line's VAT.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reverse_charge: Option<ReverseCharge>,
     /// The tax rate of the line's share of shipping, if it is not the line's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub shipping_rate: Option<AppliedRate>,
@@ -86,6 +89,7 @@ impl LineDetails {
             exact_percent: line.rate.as_ref().map(|rate| rate.percent).filter(|percent| percent.has_four_decimals()),
             tax_components: line.rate.as_ref().map(|rate| rate.components.clone()).unwrap_or_default(),
             exemption_reason: line.rate.as_ref().and_then(|rate| rate.exemption_reason.clone()),
+            reverse_charge: line.rate.as_ref().and_then(|rate| rate.reverse_charge),
             shipping_rate: line.shipping_rate.clone(),
             tax_class: line.tax_class.clone(),
             needs_no_shipping: line.needs_no_shipping,

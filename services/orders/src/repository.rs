@@ -43,7 +43,7 @@ macro_rules! order_columns {
          delivered_at, cancelled_at, (SELECT tracking FROM parcels WHERE order_id = orders.id) AS tracking, \
          billing_address, terms_version, (SELECT number FROM order_keys WHERE order_id = orders.id) AS number, \
          priced_subtotal IS NOT DISTINCT FROM subtotal AS is_priced, price_details, metadata, customer_note, \
-         newsletter_consent_at, balance_due, gift_card_total, payment_processing, edited, has_store_credit")
+         newsletter_consent_at, balance_due, gift_card_total, payment_processing, edited, has_store_credit, vat_id_check")
     };
 }
 
@@ -69,22 +69,23 @@ macro_rules! written_off {
 
 database::statements! {
     /// Inserts orders with their items and sagas. Existing orders are left unchanged. A trigger numbers the new ones.
-    /// The saga's snapshot has no metadata, note, consent or network, so that the order holds the only copy.
+    /// The saga's snapshot has no metadata, note, consent, network or VAT ID, so that the order holds the only copy.
     INSERT = "WITH placed AS (
             INSERT INTO orders (id, user_id, cart_id, currency, subtotal, shipping_total, tax_total, included_tax, total,
                                 status, saga_correlation_id, payment_method, shipping_address, billing_address,
                                 terms_version, priced_subtotal, price_details, tax_country, tax_region, metadata,
-                                customer_note, newsletter_consent_at, network, gift_card_total)
+                                customer_note, newsletter_consent_at, network, gift_card_total, vat_id_check)
             SELECT id, user_id, cart_id, currency, total - shipping_total - tax_total, shipping_total, tax_total,
                    included_tax, total, 'PENDING', correlation_id, payment_method, address::jsonb, billing::jsonb,
                    terms_version, CASE WHEN is_priced THEN total - shipping_total - tax_total END, details::jsonb,
-                   country, region, metadata, note, consent_at, network, gift_cards
+                   country, region, metadata, note, consent_at, network, gift_cards, vat_id
              FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::text[], $5::numeric[], $6::uuid[], $7::text[], $8::text[],
                         $19::numeric[], $20::numeric[], $21::numeric[], $22::text[], $23::uuid[], $24::boolean[],
-                        $25::text[], $26::text[], $27::text[], $34::jsonb[], $36::text[], $37::timestamptz[], $38::uuid[], $39::numeric[])
+                        $25::text[], $26::text[], $27::text[], $34::jsonb[], $36::text[], $37::timestamptz[], $38::uuid[], $39::numeric[],
+                        $40::jsonb[])
                 AS o (id, user_id, cart_id, currency, total, correlation_id, payment_method, address, shipping_total,
                       tax_total, included_tax, billing, terms_version, is_priced, details, country, region, metadata,
-                      note, consent_at, network, gift_cards)
+                      note, consent_at, network, gift_cards, vat_id)
             ON CONFLICT DO NOTHING RETURNING id, created_at),
         items AS (
             INSERT INTO order_items (order_id, product_id, name, quantity, price, currency, sku, discount, gross, tax,
@@ -101,7 +102,8 @@ database::statements! {
         sagas AS (
             INSERT INTO saga_states (id, correlation_id, status, order_id, payload, expires_at)
             SELECT id, correlation_id, 'PENDING', order_id,
-                   payload::jsonb - '{metadata,private_metadata,customer_note,newsletter_consent_at,network}'::text[],
+                   payload::jsonb - '{metadata,private_metadata,customer_note,newsletter_consent_at,network}'::text[]
+                       #- '{vat,buyer}',
                    now() + $17::float8 * interval '1 second'
             FROM unnest($15::uuid[], $6::uuid[], $1::uuid[], $16::text[]) AS s (id, correlation_id, order_id, payload)
             WHERE order_id IN (SELECT id FROM placed))
@@ -300,7 +302,8 @@ pub async fn insert(
         .column(checkouts.values(), |it| it.customer_note.as_deref())
         .column(checkouts.values(), |it| it.newsletter_consent_at)
         .column(checkouts.values(), |it| it.network)
-        .column(checkouts.values(), |it| model::gift_card_total(it).map(Money::decimal));
+        .column(checkouts.values(), |it| model::gift_card_total(it).map(Money::decimal))
+        .column(checkouts.values(), |it| it.vat.buyer.as_ref().map(Json));
     let rows = tx.all(&[insert, Command::new(NUMBERS).column(checkouts.keys(), |id| *id)]).await?;
     let mut numbers: HashMap<OrderId, String> =
         rows[1].iter().map(|row| (row.get("order_id"), row.get("number"))).collect();
@@ -668,6 +671,7 @@ fn order_from(row: &Row, items: &[&Row]) -> Result<Order, Error> {
         terms_version: row.try_get("terms_version")?,
         customer_note: row.try_get("customer_note")?,
         newsletter_consent_at: row.try_get("newsletter_consent_at")?,
+        vat_id_check: row.try_get::<_, Option<Json<_>>>("vat_id_check")?.map(|Json(check)| check),
         created_at: row.try_get("created_at")?,
         updated_at: row.try_get("updated_at")?,
         shipped_at: row.try_get("shipped_at")?,
@@ -727,6 +731,7 @@ fn priced_line_from(item: &Row) -> Result<PricedLine, Error> {
         exact_percent,
         tax_components,
         exemption_reason,
+        reverse_charge,
         shipping_rate,
         tax_class,
         needs_no_shipping,
@@ -739,6 +744,7 @@ fn priced_line_from(item: &Row) -> Result<PricedLine, Error> {
         name: tax_name,
         exemption_reason,
         components: tax_components,
+        reverse_charge,
     };
     Ok(PricedLine {
         discount: money(item, "discount")?,

@@ -51,6 +51,8 @@ pub struct TaxReportRow {
     percent: Option<Decimal>,
     /// The VAT category; null for orders without a recorded rate.
     category: Option<TaxCategory>,
+    /// The category's code in EN 16931: S, Z, E or G, and with reverse charge K for goods or AE for services.
+    category_code: Option<String>,
     /// The name of the tax, e.g. GST, where several taxes add up; otherwise null. The same sale counts in the `net` of
     /// each of its taxes.
     name: Option<String>,
@@ -67,6 +69,7 @@ pub struct TaxReportRow {
 impl From<tax_report::TaxReportRow> for TaxReportRow {
     fn from(row: tax_report::TaxReportRow) -> Self {
         TaxReportRow {
+            category_code: row.category_code().map(str::to_owned),
             country_code: row.country_code,
             region_code: row.region_code,
             percent: row.percent.map(|percent| Decimal(percent.to_string())),

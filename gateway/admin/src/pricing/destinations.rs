@@ -1,20 +1,57 @@
 //! Mutations of shipping zones (`Destination` in the API).
 
-use async_graphql::{Context, InputObject, Object, Result, SimpleObject};
-use cart_client::{CartApi, CartClient, Rate};
+use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use cart_client::zones::{CountryTax, SetZone, ZonesApi};
+use cart_client::{CartApi, CartClient, Rate, Region};
 use gateway_core::errors::{UserError, settle};
-use gateway_core::payload;
-use gateway_core::scalars::{Decimal, MoneyInput};
+use gateway_core::scalars::{Decimal, MoneyInput, id_of};
 use gateway_shop::pricing::destinations::{Destination, ShippingTax, region};
 use gateway_shop::pricing::prices::TaxCategory;
 use gateway_shop::scope::Scope;
 use service::Error;
+
+use super::zone_warnings::{ZoneWarning, warnings};
 
 /// Input for `setDestination`. Replaces any existing zone for the same country and currency.
 #[derive(Debug, InputObject)]
 pub struct SetDestinationInput {
     /// ISO 3166-1 alpha-2 country code, e.g. DE; UK means GB. Omit it for the rest of the world.
     country_code: Option<String>,
+    #[graphql(flatten)]
+    rate: RateInput,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+/// Input for `setDestinations`.
+#[derive(Debug, InputObject)]
+pub struct SetDestinationsInput {
+    /// 1 to 300 ISO 3166-1 alpha-2 country codes.
+    country_codes: Vec<String>,
+    /// The zone to replace. Its countries that are not listed are removed.
+    zone_id: Option<ID>,
+    /// The zone's name, up to 100 characters. If omitted, a zone keeps its name; a blank removes it.
+    name: Option<String>,
+    #[graphql(flatten)]
+    rate: RateInput,
+    /// The countries whose tax rate is not `taxPercent`.
+    tax_percents: Option<Vec<CountryTaxInput>>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+/// The tax rate of one country in a zone.
+#[derive(Debug, InputObject)]
+pub struct CountryTaxInput {
+    /// ISO 3166-1 alpha-2 country code.
+    country_code: String,
+    /// The tax rate in percent, 0 to 100, with up to four decimal places.
+    tax_percent: Decimal,
+}
+
+/// The shipping and tax rates of a zone.
+#[derive(Debug, InputObject)]
+pub struct RateInput {
     /// The shipping rate. The zone applies to carts in this currency.
     shipping: MoneyInput,
     /// The minimum subtotal for free shipping. If omitted, there is no such threshold.
@@ -29,6 +66,28 @@ pub struct SetDestinationInput {
     tax_category: Option<TaxCategory>,
     /// The legal reason that invoices state, up to 200 characters. Required for EXEMPT, and optional for EXPORT.
     exemption_reason: Option<String>,
+}
+
+impl RateInput {
+    fn parse(self) -> Result<Rate, Error> {
+        let invalid = |error: String| Error::invalid("tax_percent", "invalid", error);
+        Ok(Rate {
+            shipping: self.shipping.money("shipping")?,
+            free_from: self.free_from.map(|limit| limit.money("free_from")).transpose()?,
+            tax_percent: self.tax_percent.0.parse().map_err(invalid)?,
+            tax_included: self.tax_included,
+            shipping_tax: self.shipping_tax.map(Into::into),
+            tax_category: self.tax_category.map(Into::into),
+            exemption_reason: self.exemption_reason,
+        })
+    }
+}
+
+/// Input for `removeDestinations`.
+#[derive(Debug, InputObject)]
+pub struct RemoveDestinationsInput {
+    /// The `zoneId` of the zone's countries.
+    zone_id: ID,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -44,12 +103,33 @@ pub struct RemoveDestinationInput {
     idempotency_key: Option<String>,
 }
 
-payload! {
-    /// The result of `setDestination`.
-    SetDestinationPayload {
-        /// The saved shipping zone; null if there are userErrors.
-        destination: Destination
-    }
+/// The result of `setDestination`.
+#[derive(Debug, SimpleObject)]
+pub struct SetDestinationPayload {
+    /// The saved shipping zone; null if there are userErrors.
+    destination: Option<Destination>,
+    /// The problems that the saved zone has.
+    warnings: Vec<ZoneWarning>,
+    /// Why the mutation failed; empty on success.
+    user_errors: Vec<UserError>,
+}
+
+/// The result of `setDestinations`.
+#[derive(Debug, SimpleObject)]
+pub struct SetDestinationsPayload {
+    /// The zone's countries; null if there are userErrors.
+    destinations: Option<Vec<Destination>>,
+    /// The problems that the saved zone has.
+    warnings: Vec<ZoneWarning>,
+    /// Why the mutation failed; empty on success.
+    user_errors: Vec<UserError>,
+}
+
+/// The result of `removeDestinations`.
+#[derive(Debug, SimpleObject)]
+pub struct RemoveDestinationsPayload {
+    /// Why the mutation failed; empty on success.
+    user_errors: Vec<UserError>,
 }
 
 /// The result of `removeDestination`.
@@ -75,19 +155,59 @@ impl DestinationMutations {
         let scope = Scope::of_mutation(ctx);
         let set = async {
             let caller = scope.caller_for(CartClient::SET_DESTINATION, input.idempotency_key.as_deref())?;
-            let invalid = |error: String| Error::invalid("tax_percent", "invalid", error);
-            let rate = Rate {
-                shipping: input.shipping.money("shipping")?,
-                free_from: input.free_from.map(|limit| limit.money("free_from")).transpose()?,
-                tax_percent: input.tax_percent.0.parse().map_err(invalid)?,
-                tax_included: input.tax_included,
-                shipping_tax: input.shipping_tax.map(Into::into),
-                tax_category: input.tax_category.map(Into::into),
-                exemption_reason: input.exemption_reason,
-            };
+            let rate = input.rate.parse()?;
             scope.clients.cart.set_destination(&caller, region(input.country_code.as_deref())?, rate).await
         };
-        SetDestinationPayload::new(set.await.map(Destination))
+        let (saved, user_errors) = settle(set.await)?;
+        let warnings = warnings(ctx, saved.as_slice()).await;
+        Ok(SetDestinationPayload { destination: saved.map(Destination), warnings, user_errors })
+    }
+
+    /// Saves countries as one shipping zone with shared methods (SETTINGS_WRITE). They leave their former zones in this
+    /// currency, and a zone that is listed completely brings its shipping methods along.
+    async fn set_destinations(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The zone's countries, shipping rate and tax.")] input: SetDestinationsInput,
+    ) -> Result<SetDestinationsPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let set = async {
+            let caller = scope.caller_for(CartClient::SET_ZONE, input.idempotency_key.as_deref())?;
+            let tax = |it: &CountryTaxInput| {
+                Ok(CountryTax { country_code: it.country_code.parse()?, tax_percent: it.tax_percent.0.parse()? })
+            };
+            let countries: Result<Vec<Region>, String> = input.country_codes.iter().map(|code| code.parse()).collect();
+            let taxes: Result<Vec<CountryTax>, String> = input.tax_percents.iter().flatten().map(tax).collect();
+            let zone = SetZone {
+                zone_id: input.zone_id.map(|id| id_of(&id, "zone_id")).transpose()?,
+                name: input.name,
+                country_codes: countries.map_err(|_| {
+                    Error::invalid("country_codes", "invalid", "must be two-letter country codes, such as DE")
+                })?,
+                rate: input.rate.parse()?,
+                tax_percents: taxes.map_err(|error| Error::invalid("tax_percents", "invalid", error))?,
+            };
+            scope.clients.cart.set_zone(&caller, zone).await
+        };
+        let (saved, user_errors) = settle(set.await)?;
+        let warnings = warnings(ctx, saved.as_deref().unwrap_or_default()).await;
+        let destinations = saved.map(|saved| saved.into_iter().map(Destination).collect());
+        Ok(SetDestinationsPayload { destinations, warnings, user_errors })
+    }
+
+    /// Removes all countries of a shipping zone, and its methods (SETTINGS_WRITE).
+    async fn remove_destinations(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The zone to remove.")] input: RemoveDestinationsInput,
+    ) -> Result<RemoveDestinationsPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let remove = async {
+            let caller = scope.caller_for(CartClient::REMOVE_ZONE, input.idempotency_key.as_deref())?;
+            scope.clients.cart.remove_zone(&caller, id_of(&input.zone_id, "zone_id")?).await
+        };
+        let (_, user_errors) = settle(remove.await)?;
+        Ok(RemoveDestinationsPayload { user_errors })
     }
 
     /// Removes a shipping zone (SETTINGS_WRITE). Carts in its currency can no longer be shipped to that country, unless

@@ -42,6 +42,8 @@ pub struct CheckoutInput {
     note: Option<String>,
     /// Whether the shopper agrees to receive the newsletter. The order stores the time of the consent.
     newsletter_consent: Option<bool>,
+    /// The buyer's EU VAT ID, checked as in `setCartVatId`; by default the cart's. A blank removes it.
+    vat_id: Option<String>,
     /// Language of the emails about this order, e.g. de or de-AT. An unsupported language falls back to English.
     /// Defaults to the best supported match for the request's Accept-Language header.
     language: Option<String>,
@@ -125,6 +127,7 @@ impl OrderMutations {
                 language: scope.language(input.language)?,
                 terms_version: input.terms_version.map(|id| id_of(&id, "terms_version")).transpose()?,
                 note: input.note,
+                vat_id: input.vat_id,
                 gift_card_codes: input.gift_card_codes.unwrap_or_default(),
                 newsletter_consent: input.newsletter_consent.unwrap_or_default(),
                 shipping_method_id: input.shipping_method_id.map(|id| id_of(&id, "shipping_method_id")).transpose()?,

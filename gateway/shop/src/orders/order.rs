@@ -26,6 +26,7 @@ use crate::orders::payments::{Payment, open_page};
 use crate::orders::summaries::{CustomerSummary, OrderPaymentStatus, OrderView};
 use crate::orders::waiting::{BankTransferInstructions, PaymentMethodKind};
 use crate::pricing::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
+use crate::pricing::vat_ids::VatIdCheck;
 use crate::scope::Scope;
 
 /// The status of an order.
@@ -110,6 +111,16 @@ impl Order {
     /// When the shopper agreed at checkout to receive the newsletter; null without consent.
     async fn newsletter_consent_at(&self) -> Option<DateTime> {
         self.order.newsletter_consent_at.map(DateTime)
+    }
+
+    /// The buyer's VAT ID and its check; null if there is none.
+    async fn vat_id_check(&self) -> Option<VatIdCheck> {
+        self.order.vat_id_check.as_deref().cloned().map(VatIdCheck::from)
+    }
+
+    /// Whether the buyer accounts for the VAT. All amounts are then net.
+    async fn reverse_charge(&self) -> bool {
+        self.order.is_reverse_charged()
     }
 
     /// The order's status.

@@ -1,6 +1,6 @@
 //! Shipping zones (`Destination` in the API): shipping rate and tax per country.
 
-use async_graphql::{Context, Enum, Object, Result};
+use async_graphql::{Context, Enum, ID, Object, Result};
 use cart_client::{CartApi, Percent, Region};
 use gateway_core::errors::fault;
 use gateway_core::scalars::{DateTime, Decimal, Money};
@@ -20,6 +20,16 @@ impl Destination {
     async fn country_code(&self) -> Option<String> {
         let region = self.0.country_code;
         (region != Region::Elsewhere).then(|| region.to_string())
+    }
+
+    /// The id that the countries of one zone share; null unless `setDestinations` saved the country.
+    async fn zone_id(&self) -> Option<ID> {
+        self.0.zone_id.map(|id| id.to_string().into())
+    }
+
+    /// The name of the zone of many countries; null if it has none.
+    async fn zone_name(&self) -> Option<&str> {
+        self.0.zone_name.as_deref()
     }
 
     /// The shipping rate. The zone applies to carts in this currency.

@@ -71,6 +71,8 @@ pub struct TaxLine {
     category: TaxCategory,
     /// The legal reason for an exemption.
     exemption_reason: Option<String>,
+    /// Whether the buyer accounts for the VAT. The category is then EXEMPT.
+    reverse_charge: bool,
     /// The taxed amount, without tax.
     net: Money,
     /// The tax.
@@ -84,6 +86,7 @@ impl From<events::TaxLine> for TaxLine {
             name: line.rate.name,
             category: line.rate.category.into(),
             exemption_reason: line.rate.exemption_reason,
+            reverse_charge: line.rate.reverse_charge.is_some(),
             net: Money(line.net),
             amount: Money(line.amount),
         }

@@ -88,8 +88,8 @@ impl Charges {
 
     /// The price of each line item, in the cart's order.
     async fn lines(&self) -> Vec<ChargedLine> {
-        let lines = self.quote.breakdown.iter().flat_map(|it| &it.lines);
-        self.quote.item_ids.iter().zip(lines).map(|(id, line)| ChargedLine::new(*id, line)).collect()
+        let Some(price) = &self.quote.breakdown else { return Vec::new() };
+        self.quote.item_ids.iter().zip(&price.lines).map(|(id, line)| ChargedLine::new(*id, line, price)).collect()
     }
 }
 
@@ -98,6 +98,8 @@ impl Charges {
 pub struct ChargedLine {
     /// The id of the line item.
     item_id: ID,
+    /// The line before discounts. With reverse charge, it is net.
+    items_total: Money,
     /// The line's share of all product and order discounts.
     discount: Money,
     /// The tax in total.
@@ -107,8 +109,10 @@ pub struct ChargedLine {
 }
 
 impl ChargedLine {
-    fn new(item_id: CartItemId, line: &PricedLine) -> ChargedLine {
+    fn new(item_id: CartItemId, line: &PricedLine, price: &PriceBreakdown) -> ChargedLine {
+        let discounted = if price.tax_included { Ok(line.gross) } else { line.gross.minus(line.tax) };
         ChargedLine {
+            items_total: Money(discounted.and_then(|it| it.plus(line.discount)).expect("at most the cart's total")),
             item_id: item_id.to_string().into(),
             discount: Money(line.discount),
             tax: Money(line.tax),

@@ -89,7 +89,8 @@ pub struct ShippingQueries;
 
 #[Object]
 impl ShippingQueries {
-    /// The shipping methods of all zones, sorted like `destinations`. Each zone's default comes first.
+    /// The shipping methods of all zones, sorted like `destinations`. Each zone's default comes first. A method that
+    /// countries share is listed for each, with the same id.
     #[graphql(complexity = "100 + 20 * child_complexity")]
     async fn shipping_methods(&self, ctx: &Context<'_>) -> Result<Vec<ShippingMethod>> {
         let scope = Scope::of(ctx);

@@ -206,11 +206,14 @@ impl Story {
             terms_version: None,
             customer_note: None,
             newsletter_consent_at: None,
+            market: events::Market::default(),
+            vat: Box::default(),
             network: None,
             metadata: Default::default(),
             private_metadata: Default::default(),
         };
         let placed = OrderPlaced {
+            market: events::Market::default(),
             order_id,
             user_id,
             cart_id,

@@ -9,6 +9,7 @@ use garde::Validate;
 use serde::{Deserialize, Serialize};
 use service::Error;
 use utoipa::{IntoParams, ToSchema};
+use uuid::Uuid;
 
 use crate::taxes::Place;
 
@@ -161,6 +162,12 @@ pub struct Destination {
     /// True if `tax_percent` is 0 and a tax rate above 0 applies somewhere in the zone. Absent if false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub taxed_by_rates: bool,
+    /// Id of the zone of many countries that this country belongs to, and of its default method; absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub zone_id: Option<Uuid>,
+    /// Name of that zone; absent if it has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub zone_name: Option<String>,
     /// When the zone was last updated.
     pub updated_at: DateTime<Utc>,
 }

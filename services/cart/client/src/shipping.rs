@@ -67,7 +67,8 @@ pub struct ShippingMethod {
 /// All shipping methods of the shop.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ShippingMethodList {
-    /// The methods, sorted like their zones. Each zone's default comes first, then the oldest.
+    /// The methods, sorted like their zones. Each zone's default comes first, then the oldest. A method that
+    /// countries share is listed for each, with the same id.
     pub items: Vec<ShippingMethod>,
 }
 

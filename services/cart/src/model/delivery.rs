@@ -55,7 +55,7 @@ impl<'a> Delivery<'a> {
         let mut methods: Vec<_> = zone_at(self.place).into_iter().flat_map(|zone| &zone.methods).collect();
         if methods.iter().all(|method| !method.terms.pickup) {
             for zone in self.zones {
-                let is_at_home = |place: &Place| zone_at(place).is_some_and(|home| home.id == zone.id);
+                let is_at_home = |place: &Place| zone_at(place).is_some_and(|home| std::ptr::eq(home, zone));
                 methods.extend(
                     zone.methods.iter().filter(|&method| self.pickup_place(method, currency).is_some_and(is_at_home)),
                 );

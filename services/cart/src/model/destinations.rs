@@ -9,10 +9,10 @@ use uuid::Uuid;
 
 use crate::taxes::region_of;
 
-/// A shipping zone with its methods.
+/// One country of a shipping zone, with the zone's methods.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Zone {
-    /// Row id, which is also the id of the default method.
+    /// Id of the zone and of its default method. The countries of one zone share it.
     pub id: Uuid,
     /// The country and its rates.
     pub destination: Destination,

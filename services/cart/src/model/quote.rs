@@ -1,13 +1,17 @@
 //! The price of a stored cart. Quotes and checkouts both get it from [`StoredCart::price`].
 
 use cart_client::{CartItem, ShippingTax};
-use events::{Money, PriceBreakdown, ProductId, STANDARD_TAX_CLASS, tax_class_key};
-use pricing::{Basket, Discount, Line, Priced};
+use events::{
+    CartCheckoutInitiated, GrossPrice, Money, OrderLine, PriceBreakdown, ProductId, STANDARD_TAX_CLASS, tax_class_key,
+};
+use pricing::{Basket, Discount, Line, Priced, reverse_charge};
 use service::Error;
+use shop_settings::Shop;
 
 use super::delivery::{Delivery, Route};
 use super::destinations::{for_pricing, shipping_method_unavailable};
 use super::{ProductDetails, StoredCart, too_expensive};
+use crate::vat_ids::reverse_charge_country;
 
 /// The cause of the error for a cart whose price depends on product details that the read model lacks.
 #[derive(Debug)]
@@ -57,7 +61,7 @@ impl StoredCart {
         let method = zone.and_then(|(route, _)| route.method);
         // Stale details were written by a process that knows no tax classes, so only these rules can miss them.
         let needs_details = || {
-            discounts.iter().any(|discount| discount.selection.is_some())
+            discounts.iter().any(|discount| discount.selects_products())
                 || method.is_some_and(|it| it.terms.min_weight_grams.or(it.terms.max_weight_grams).is_some())
                 || zone.is_some_and(|(_, to)| !to.taxes.is_empty())
         };
@@ -96,6 +100,10 @@ impl StoredCart {
             },
         };
         let mut priced = pricing::price(&basket).map_err(too_expensive)?;
+        if zone.is_some_and(|(route, to)| self.is_reverse_charged(route, to)) {
+            let lines: Vec<OrderLine> = self.cart.items.iter().map(order_line).collect();
+            priced.breakdown = reverse_charge::apply(&lines, priced.breakdown).map_err(too_expensive)?;
+        }
         priced.breakdown.lines.truncate(self.cart.items.len());
         Ok(priced)
     }
@@ -104,6 +112,34 @@ impl StoredCart {
     pub fn price_for_checkout(&self, discounts: &[&Discount], delivery: Delivery<'_>) -> Result<PriceBreakdown, Error> {
         let priced = self.price(discounts, Some(delivery))?;
         if priced.unavailable.is_some() { Err(shipping_method_unavailable()) } else { Ok(priced.breakdown) }
+    }
+
+    /// Lets the cart's VAT ID count in its price, as far as the shop's settings allow.
+    pub fn decide_vat(&mut self, shop: &Shop) {
+        self.reverse_charge_in = self.cart.vat_id_check.as_ref().and_then(|check| reverse_charge_country(check, shop));
+    }
+
+    /// Goods must be sent to the country of the VAT ID, so a pickup is taxed.
+    fn is_reverse_charged(&self, route: Route<'_>, to: Delivery<'_>) -> bool {
+        let is_pickup = || self.requires_shipping() && route.method.is_some_and(|method| method.terms.pickup);
+        self.reverse_charge_in == Some(to.place.country_code) && !self.cart.items.is_empty() && !is_pickup()
+    }
+
+    /// Gives a checkout the buyer's VAT ID, and net unit prices if reverse charge removes included tax.
+    pub(super) fn state_vat(&self, checkout: &mut CartCheckoutInitiated, to: Delivery<'_>) -> Result<(), Error> {
+        let Some(check) = &self.cart.vat_id_check else { return Ok(()) };
+        checkout.vat.buyer = Some(check.clone());
+        let is_net =
+            |route: &Route<'_>| route.zone.destination.rate.tax_included && self.is_reverse_charged(*route, to);
+        let Some(route) = self.route(to)?.filter(is_net) else { return Ok(()) };
+        for line in &mut checkout.lines {
+            let OrderLine { product_id, unit_price, quantity, .. } = *line;
+            if let Some(rate) = self.line(product_id, unit_price, quantity, Some((route, to))).rate {
+                checkout.vat.gross_prices.push(GrossPrice { product_id, unit_price, percent: rate.percent });
+                line.unit_price = reverse_charge::net_price(unit_price, rate.percent);
+            }
+        }
+        Ok(())
     }
 
     fn line(
@@ -135,5 +171,18 @@ impl StoredCart {
             rate: explained(rate),
             shipping_rate: explained(shipping_rate.flatten()),
         }
+    }
+}
+
+/// Converts a cart's line to an order's, before discounts.
+pub(super) fn order_line(item: &CartItem) -> OrderLine {
+    OrderLine {
+        product_id: item.product_id,
+        name: item.name.clone(),
+        sku: item.sku.clone(),
+        quantity: item.quantity.unsigned_abs(),
+        unit_price: item.unit_price,
+        discount: None,
+        by_staff: None,
     }
 }

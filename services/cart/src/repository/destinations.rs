@@ -13,18 +13,19 @@ use crate::rules;
 use crate::taxes::repository::exact_or;
 
 database::statements! {
-    /// One row per method, with its zone. The first branch is each zone's default method, which may have no row.
-    READ = "SELECT d.id, country_code, d.currency, shipping, d.free_from, tax_percent, tax_included, shipping_tax, updated_at,
+    /// One row per method and country. The first branch is each zone's default method, which may have no row.
+    READ = "SELECT listed.owner_id AS id, zone_id, zone_name, country_code,
+            d.currency, shipping, d.free_from, tax_percent, tax_included, shipping_tax, updated_at,
              tax_category, exemption_reason, listed.method_id, m.name, coalesce(m.pickup, false) AS pickup, m.description,
              coalesce(m.price, shipping) AS price,
-             CASE WHEN listed.method_id = d.id THEN d.free_from ELSE m.free_from END AS method_free_from,
+             CASE WHEN listed.method_id = owner_id THEN d.free_from ELSE m.free_from END AS method_free_from,
              m.min_weight_grams, m.max_weight_grams, m.min_subtotal, m.max_subtotal, m.min_days, m.max_days,
              CASE WHEN m.pickup THEN m.pickup_place END AS pickup_place, exact_tax_percent
-         FROM (SELECT id AS zone_id, id AS method_id FROM destinations
+         FROM (SELECT id AS owner_id, id AS method_id FROM destinations
                UNION SELECT destination_id, id FROM shipping_methods) AS listed
-         JOIN destinations d ON d.id = listed.zone_id
+         JOIN destinations d ON coalesce(d.zone_id, d.id) = owner_id
          LEFT JOIN shipping_methods m ON m.id = listed.method_id
-         ORDER BY country_code = '*', country_code COLLATE \"C\", d.currency, listed.method_id <> d.id, listed.method_id";
+         ORDER BY country_code = '*', country_code COLLATE \"C\", d.currency, listed.method_id <> owner_id, listed.method_id";
     PUT = "INSERT INTO destinations (id, country_code, currency, shipping, free_from, tax_percent, tax_included, shipping_tax,
                                      tax_category, exemption_reason, exact_tax_percent)
          VALUES ($1, $2, $3, $4, $5, $6, $7, coalesce($8::text, 'proportional'), $9::text, $10::text, $6)
@@ -37,10 +38,25 @@ database::statements! {
                                      THEN destinations.exemption_reason ELSE $10::text END,
              exact_tax_percent = excluded.exact_tax_percent, updated_at = now()
          RETURNING id, country_code, currency, shipping, free_from, tax_percent, tax_included, shipping_tax, updated_at,
-             tax_category, exemption_reason, exact_tax_percent";
+             tax_category, exemption_reason, exact_tax_percent, zone_id, zone_name";
     RENAME_UK = "UPDATE destinations SET country_code = 'GB' WHERE country_code = 'UK' AND currency = $1
          AND NOT EXISTS (SELECT 1 FROM destinations WHERE country_code = 'GB' AND currency = $1)";
     DELETE = "DELETE FROM destinations WHERE country_code = $1 AND currency = $2 RETURNING id";
+    /// Removes the country whose row has a zone's methods. Another country moves into that row, so all ids stay.
+    HAND_OVER = "WITH heir AS (
+            DELETE FROM destinations WHERE id = (
+                SELECT id FROM destinations
+                WHERE id <> zone_id AND zone_id = (SELECT id FROM destinations WHERE country_code = $1 AND currency = $2)
+                LIMIT 1)
+            RETURNING *)
+        UPDATE destinations d
+        SET country_code = heir.country_code, shipping = heir.shipping, free_from = heir.free_from,
+            tax_percent = heir.tax_percent, exact_tax_percent = heir.exact_tax_percent, tax_included = heir.tax_included,
+            shipping_tax = heir.shipping_tax, tax_category = heir.tax_category, exemption_reason = heir.exemption_reason,
+            updated_at = heir.updated_at
+        FROM heir WHERE d.id = heir.zone_id RETURNING d.id";
+    JOIN_ZONE = "UPDATE destinations SET zone_id = $2, zone_name = $3 WHERE id = ANY ($1)";
+    DELETE_ZONE = "DELETE FROM destinations WHERE zone_id = $1 RETURNING country_code";
 }
 
 /// Reads all shipping zones with their methods, sorted by country and currency, with the rest of the world last.
@@ -48,7 +64,7 @@ pub async fn read(db: &Connection) -> Result<Vec<Zone>, Error> {
     let mut zones: Vec<Zone> = Vec::new();
     for row in db.query(READ, &[]).await? {
         let id: Uuid = row.get("id");
-        if zones.last().is_none_or(|zone| zone.id != id) {
+        if id == row.get::<_, Uuid>("method_id") {
             zones.push(Zone { id, destination: destination(&row)?, methods: Vec::new() });
         }
         let Some(zone) = zones.last_mut() else { continue };
@@ -86,11 +102,27 @@ pub async fn put(tx: &Transaction, region: Region, rate: &Rate) -> Result<(Uuid,
     Ok((row.get("id"), destination(&row)?))
 }
 
-/// Deletes a shipping zone with its methods. Returns its row id if it existed.
+/// Removes a country from its zone, and the last one with the methods. Returns its row id if it existed.
 pub async fn delete(tx: &Transaction, region: Region, currency: Currency) -> Result<Option<Uuid>, Error> {
     rules::revise(tx).await?;
-    let deleted = tx.query_opt(DELETE, &[&region.to_string(), &currency.code()]).await?;
+    let (country, currency) = (region.to_string(), currency.code());
+    let deleted = match tx.query_opt(HAND_OVER, &[&country, &currency]).await? {
+        None => tx.query_opt(DELETE, &[&country, &currency]).await?,
+        handed_over => handed_over,
+    };
     Ok(deleted.map(|row| row.get("id")))
+}
+
+/// Makes these rows the countries of one zone.
+pub async fn join(tx: &Transaction, rows: &[Uuid], zone_id: Uuid, name: Option<&str>) -> Result<(), Error> {
+    tx.execute(JOIN_ZONE, &[&rows, &zone_id, &name]).await?;
+    Ok(())
+}
+
+/// Deletes a zone of many countries, and returns their codes.
+pub async fn delete_zone(tx: &Transaction, zone_id: Uuid) -> Result<Vec<String>, Error> {
+    rules::revise(tx).await?;
+    Ok(tx.query(DELETE_ZONE, &[&zone_id]).await?.iter().map(|row| row.get("country_code")).collect())
 }
 
 fn destination(row: &Row) -> Result<Destination, Error> {
@@ -115,6 +147,8 @@ fn destination(row: &Row) -> Result<Destination, Error> {
             exemption_reason: reason("exemption_reason"),
         },
         taxed_by_rates: false,
+        zone_id: row.get("zone_id"),
+        zone_name: row.get("zone_name"),
         updated_at: row.get("updated_at"),
     })
 }

@@ -64,11 +64,17 @@ pub fn zone_for<'a>(zones: &'a [Zone], method: &ShippingMethod) -> Result<&'a Zo
     let zone = Zone::serving(zones, method.country_code, method.terms.price.currency())
         .filter(|zone| is_elsewhere(zone.destination.country_code) == is_elsewhere(method.country_code))
         .ok_or_else(destination_not_found)?;
-    if zone.methods.len() >= MAX_METHODS {
-        let message = format!("a shipping zone can have at most {MAX_METHODS} shipping methods");
-        return Err(Error::conflict("too_many_shipping_methods", message));
-    }
+    check_count(zone.methods.len() + 1)?;
     Ok(zone)
+}
+
+/// Checks the number of a zone's methods. Errors: 409.
+pub fn check_count(methods: usize) -> Result<(), Error> {
+    if methods <= MAX_METHODS {
+        return Ok(());
+    }
+    let message = format!("a shipping zone can have at most {MAX_METHODS} shipping methods");
+    Err(Error::conflict("too_many_shipping_methods", message))
 }
 
 /// Finds a method and its zone. Errors: 404.

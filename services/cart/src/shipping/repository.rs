@@ -12,15 +12,15 @@ database::statements! {
              min_weight_grams, max_weight_grams, min_subtotal, max_subtotal, min_days, max_days, currency, pickup_place)
          VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)
          ON CONFLICT (id) DO UPDATE
-         SET name = $3, pickup = $4, description = $5, price = $6, free_from = $7, min_weight_grams = $8,
+        SET name = $3, pickup = $4, description = $5, price = $6, free_from = $7, min_weight_grams = $8,
              max_weight_grams = $9, min_subtotal = $10, max_subtotal = $11, min_days = $12, max_days = $13,
              pickup_place = $15";
-    SAVE_RATE = "UPDATE destinations SET shipping = $2, free_from = $3, updated_at = now() WHERE id = $1";
+    SAVE_RATE = "UPDATE destinations SET shipping = $2, free_from = $3, updated_at = now() WHERE id = $1 OR zone_id = $1";
     DELETE = "DELETE FROM shipping_methods WHERE id = $1";
 }
 
 /// Creates or replaces a method. The price of a default method is stored in its zone.
-pub(super) async fn save(tx: &Transaction, zone_id: Uuid, method: &ShippingMethod) -> Result<(), Error> {
+pub(crate) async fn save(tx: &Transaction, zone_id: Uuid, method: &ShippingMethod) -> Result<(), Error> {
     let terms = &method.terms;
     let (price, free_from) = (terms.price.decimal(), terms.free_from.map(Money::decimal));
     if method.is_default {

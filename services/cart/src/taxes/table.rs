@@ -248,6 +248,7 @@ fn sum(rates: &[&TaxRate]) -> AppliedRate {
         name: (!names.is_empty()).then(|| names.join(" + ")),
         exemption_reason: exemption.and_then(|rate| rate.exemption_reason.clone()),
         components: Vec::new(),
+        reverse_charge: None,
     }
 }
 

@@ -3,7 +3,7 @@
 use axum::http::header::{ACCEPT, CONTENT_TYPE};
 use axum::response::{IntoResponse, Response};
 use chrono::{Datelike, NaiveDate};
-use events::{Money, Percent, TaxCategory};
+use events::{Money, Percent, ReverseCharge, TaxCategory};
 use serde::{Deserialize, Serialize};
 use service::api::Incoming;
 use service::{Caller, Error, Json};
@@ -63,6 +63,9 @@ pub struct TaxReportRow {
     pub percent: Option<Percent>,
     /// The VAT category; null for orders without a recorded rate.
     pub category: Option<TaxCategory>,
+    /// Set if the buyers account for the VAT. The category is then `exempt`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reverse_charge: Option<ReverseCharge>,
     /// Name of the tax, where several taxes add up. The same sale then counts in the `net` of each.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
@@ -74,6 +77,13 @@ pub struct TaxReportRow {
     pub gross: Money,
     /// Number of orders. An order with several rates counts in each of their rows.
     pub orders: i64,
+}
+
+impl TaxReportRow {
+    /// Returns the VAT category code in EN 16931.
+    pub fn category_code(&self) -> Option<&'static str> {
+        self.reverse_charge.map(ReverseCharge::code).or(self.category.map(TaxCategory::code))
+    }
 }
 
 /// Reports the tax on orders.

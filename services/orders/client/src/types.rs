@@ -48,6 +48,10 @@ pub struct PlaceOrder {
     /// Whether the shopper agrees to receive the newsletter. The order stores the time of the consent.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub newsletter_consent: bool,
+    /// The buyer's EU VAT ID; by default the cart's. A blank removes it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 30)]
+    pub vat_id: Option<String>,
     /// The shipping method; by default the zone's default method. The request fails with 409
     /// `shipping_method_unavailable` if the method does not apply to this cart and address. Ignored if nothing is shipped.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -306,6 +310,9 @@ pub struct Order {
     /// When the shopper agreed at checkout to receive the newsletter; absent without consent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub newsletter_consent_at: Option<DateTime<Utc>>,
+    /// The buyer's VAT ID and its check; absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub vat_id_check: Option<Box<events::VatIdCheck>>,
     /// When the order was placed.
     pub created_at: DateTime<Utc>,
     /// When the order last changed.
@@ -324,6 +331,11 @@ pub struct Order {
 }
 
 impl Order {
+    /// Returns whether the buyer accounts for the VAT.
+    pub fn is_reverse_charged(&self) -> bool {
+        self.tax_lines.iter().any(|line| line.rate.reverse_charge.is_some())
+    }
+
     /// Returns the order's number, or its short number if the previous release produced this response.
     pub fn number_or_short(&self) -> String {
         self.number.clone().unwrap_or_else(|| OrderNumber::short(self.id).into())

@@ -1,7 +1,8 @@
 //! The stored form of an invoice. Stored JSON never changes, so a new field must be optional.
 
 use chrono::NaiveDate;
-use events::{Address, AppliedRate, Currency, Language, Money, MoneyError, TaxLine};
+use events::{Address, AppliedRate, Currency, Language, Money, MoneyError, SellerRate, TaxLine};
+use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 
 /// The format version of new documents. Version 1 has English country names, and neither net unit prices nor a notice
@@ -40,6 +41,9 @@ pub struct Invoice {
     pub language: Language,
     /// Currency of all amounts.
     pub currency: Currency,
+    /// The rate at which the tax is also stated in the seller's currency.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub exchange_rate: Option<SellerRate>,
     /// True if the shop's prices, and so each line's `discount`, include tax.
     pub tax_included: bool,
     /// The seller.
@@ -249,6 +253,12 @@ impl Totals {
 }
 
 impl Invoice {
+    /// Returns the tax in the seller's currency, with the exchange rate, for a document in a foreign currency.
+    pub(crate) fn converted_tax(&self, tax: Money) -> Option<(Money, Decimal)> {
+        let exchange = self.exchange_rate.filter(|exchange| exchange.currency != self.currency)?;
+        Some((exchange.convert(tax)?, exchange.rate.normalize()))
+    }
+
     /// Returns the amount that was left to pay on the date of issue.
     pub fn due(&self) -> Money {
         match self.settlement {
@@ -276,7 +286,7 @@ impl Invoice {
         let mut tax_lines: Vec<TaxLine> = Vec::new();
         for (rate, gross, tax) in lines.chain(shipping) {
             let same = |it: &TaxLine| {
-                (it.rate.percent, it.rate.category) == (rate.percent, rate.category) && alike(&it.rate, rate)
+                (it.rate.percent, it.rate.code()) == (rate.percent, rate.code()) && alike(&it.rate, rate)
             };
             let index = tax_lines.iter().position(same).unwrap_or_else(|| {
                 tax_lines.push(TaxLine { rate: rate.clone(), net: zero, amount: zero });

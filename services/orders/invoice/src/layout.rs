@@ -38,7 +38,9 @@ pub fn lay_out(invoice: &Invoice, logo: Option<&Logo>, fonts: &Fonts<'_>) -> Res
     summary(&mut pages, invoice, &totals);
     notes(&mut pages, invoice, &totals);
     Ok(pages.finish(|page, count| {
-        let position = invoice.text(format!("Page {page} of {count}"), format!("Seite {page} von {count}"));
+        let position = invoice
+            .language
+            .fill("Page {page} of {count}", &[("page", &page.to_string()), ("count", &count.to_string())]);
         vec![
             cell(Column::left(LEFT, MIDDLE), SMALL, format!("{} {}", invoice.title(), invoice.number)),
             cell(Column::right(MIDDLE, RIGHT), SMALL, position),
@@ -70,8 +72,8 @@ fn party_lines(invoice: &Invoice, party: &Party) -> Vec<(Style, String)> {
         lines.extend(invoice.country_name(&party.country_code).map(str::to_owned));
     }
     let label = match party.standard_vat_id() {
-        Some(_) => invoice.text("VAT ID", "USt-IdNr."),
-        None => invoice.text("Tax number", "Steuernummer"),
+        Some(_) => invoice.text("VAT ID"),
+        None => invoice.text("Tax number"),
     };
     let tax_number = party.vat_id.as_ref().map(|id| format!("{label}: {id}"));
     let details = [party.email.clone(), party.phone.clone(), tax_number, party.registration.clone()];
@@ -85,11 +87,11 @@ fn letterhead(pages: &mut Pages<'_, '_>, invoice: &Invoice) {
     let mut title = vec![(TITLE, invoice.title().to_owned()), (TOTAL, invoice.number.clone())];
     let paid_on = invoice.paid_on.filter(|_| invoice.kind == Kind::Invoice);
     let facts = [
-        (invoice.text("Date of issue", "Ausstellungsdatum"), Some(invoice.date(invoice.issued_on))),
-        (invoice.text("Order number", "Bestellnummer"), Some(invoice.order_number.clone())),
-        (invoice.text("Order date", "Bestelldatum"), Some(invoice.date(invoice.ordered_on))),
-        (invoice.text("Date of payment", "Zahlungseingang"), paid_on.map(|date| invoice.date(date))),
-        (invoice.text("Date of supply", "Lieferdatum"), invoice.delivered_on.map(|date| invoice.date(date))),
+        (invoice.text("Date of issue"), Some(invoice.date(invoice.issued_on))),
+        (invoice.text("Order number"), Some(invoice.order_number.clone())),
+        (invoice.text("Order date"), Some(invoice.date(invoice.ordered_on))),
+        (invoice.text("Date of payment"), paid_on.map(|date| invoice.date(date))),
+        (invoice.text("Date of supply"), invoice.delivered_on.map(|date| invoice.date(date))),
     ];
     title.extend(facts.into_iter().filter_map(|(label, value)| Some((BODY, format!("{label}: {}", value?)))));
     pages.add([(left, seller), (right, title)]);
@@ -98,8 +100,8 @@ fn letterhead(pages: &mut Pages<'_, '_>, invoice: &Invoice) {
     let block = |column, label: &str, party| -> Cell {
         (column, [(LABEL, label.to_owned())].into_iter().chain(party_lines(invoice, party)).collect())
     };
-    let buyer = block(left, invoice.text("Billing address", "Rechnungsadresse"), &invoice.buyer);
-    let ship_to = invoice.ship_to.iter().map(|it| block(right, invoice.text("Shipping address", "Lieferadresse"), it));
+    let buyer = block(left, invoice.text("Billing address"), &invoice.buyer);
+    let ship_to = invoice.ship_to.iter().map(|it| block(right, invoice.text("Shipping address"), it));
     pages.add([buyer].into_iter().chain(ship_to));
     pages.space(28.0);
     for note in invoice.test_note().into_iter().chain(invoice.correction_note()).chain(invoice.advance_note()) {
@@ -165,8 +167,8 @@ fn net_price(invoice: &Invoice, line: &Line) -> Option<(Style, String)> {
         return None;
     }
     let label = match line.discount.is_zero() {
-        true => invoice.text("Net unit price", "Einzelpreis netto"),
-        false => invoice.text("Net unit price after discount", "Einzelpreis netto nach Rabatt"),
+        true => invoice.text("Net unit price"),
+        false => invoice.text("Net unit price after discount"),
     };
     Some((SMALL, format!("{label}: {}", unit_price(invoice, line.gross.decimal() - line.tax.decimal(), line))))
 }
@@ -182,8 +184,8 @@ fn items(pages: &mut Pages<'_, '_>, invoice: &Invoice) {
             quantity => (invoice.decimal(quantity), unit_price(invoice, amount + line.discount.decimal(), line)),
         };
         let discount = if line.discount.is_zero() { String::new() } else { invoice.decimal(-line.discount.decimal()) };
-        let sku = line.sku.iter().map(|sku| (SMALL, format!("{} {sku}", invoice.text("SKU", "Art.-Nr."))));
-        let share = (line.quantity == 0).then(|| (SMALL, invoice.text("Partial amount", "Teilbetrag").to_owned()));
+        let sku = line.sku.iter().map(|sku| (SMALL, format!("{} {sku}", invoice.text("SKU"))));
+        let share = (line.quantity == 0).then(|| (SMALL, invoice.text("Partial amount").to_owned()));
         Entry {
             description: [(BODY, line.name.clone())]
                 .into_iter()
@@ -201,10 +203,14 @@ fn items(pages: &mut Pages<'_, '_>, invoice: &Invoice) {
             numbers: vec![String::new(), String::new(), String::new(), rate, amount],
         }
     };
-    let headings = invoice.text(
-        ["Item", "Quantity", "Unit price", "Discount", "Tax rate", "Amount"],
-        ["Artikel", "Menge", "Einzelpreis", "Rabatt", "Steuersatz", "Betrag"],
-    );
+    let headings = [
+        invoice.text("Item"),
+        invoice.text("Quantity"),
+        invoice.text("Unit price"),
+        invoice.text("Discount"),
+        invoice.text("Tax rate"),
+        invoice.text("Amount"),
+    ];
     let entries = invoice.lines.iter().map(line).chain(invoice.shipping.iter().map(shipping)).collect();
     let table = table(pages, LEFT, &headings, entries);
     draw_table(pages, LEFT, table);
@@ -215,23 +221,22 @@ fn summary(pages: &mut Pages<'_, '_>, invoice: &Invoice, totals: &Totals) {
     let code = invoice.currency.code();
     let money = |amount: Money| invoice.money(amount.decimal());
     let entries = totals.taxes.iter().map(|group| {
-        let name = group.rate.name.as_deref().unwrap_or(invoice.text("Tax", "USt."));
+        let name = group.rate.name.as_deref().unwrap_or(invoice.text("Tax|name of a rate"));
         let (net, tax) = (group.net.decimal(), group.amount.decimal());
         let mut description = vec![(BODY, format!("{name} {}", invoice.percent(group.rate.percent)))];
         description.extend(invoice.exemption_reason(&group.rate).map(|reason| (SMALL, reason)));
         let gross = if totals.has_several_taxes() { String::new() } else { invoice.decimal(net + tax) };
         Entry { description, numbers: vec![invoice.decimal(net), invoice.decimal(tax), gross] }
     });
-    let headings =
-        invoice.text(["Tax summary", "Net", "Tax", "Gross"], ["Steuerübersicht", "Netto", "Steuer", "Brutto"]);
+    let headings = [invoice.text("Tax summary"), invoice.text("Net"), invoice.text("Tax"), invoice.text("Gross")];
     let table = table(pages, START, &headings, entries.collect());
 
     let basis = match invoice.tax_included {
         _ if totals.tax.is_zero() => "",
-        true => invoice.text(", including tax", ", inklusive Steuer"),
-        false => invoice.text(", excluding tax", ", zuzüglich Steuer"),
+        true => invoice.text(", including tax"),
+        false => invoice.text(", excluding tax"),
     };
-    paragraph(pages, SMALL, format!("{} {code}{basis}.", invoice.text("Prices in", "Preise in")));
+    paragraph(pages, SMALL, format!("{} {code}{basis}.", invoice.text("Prices in")));
     pages.space(14.0);
     // Keep the summary, the totals and the payment note on one page.
     pages.reserve(table.1.iter().map(|row| row.height + 8.0).sum::<f32>() + 120.0);
@@ -243,19 +248,19 @@ fn summary(pages: &mut Pages<'_, '_>, invoice: &Invoice, totals: &Totals) {
             cell(Column::right(START + 120.0, RIGHT), style, money(amount)),
         ]
     };
-    pages.add(sum(BODY, invoice.text("Net total", "Summe netto"), totals.net));
-    pages.add(sum(BODY, invoice.text("Tax total", "Summe Steuer"), totals.tax));
+    pages.add(sum(BODY, invoice.text("Net total"), totals.net));
+    pages.add(sum(BODY, invoice.text("Tax total"), totals.tax));
     pages.rule(START, DARK);
     let label = match invoice.kind {
-        Kind::CreditNote => invoice.text("Total credited", "Erstattungsbetrag"),
-        Kind::Invoice | Kind::Supplement | Kind::Correction => invoice.text("Total", "Gesamtbetrag"),
+        Kind::CreditNote => invoice.text("Total credited"),
+        Kind::Invoice | Kind::Supplement | Kind::Correction => invoice.text("Total"),
     };
     pages.add(sum(TOTAL, label, totals.total));
 }
 
 fn notes(pages: &mut Pages<'_, '_>, invoice: &Invoice, totals: &Totals) {
     pages.space(20.0);
-    for note in invoice.payment_notes(totals.total) {
+    for note in invoice.converted_tax_note(totals.tax).into_iter().chain(invoice.payment_notes(totals.total)) {
         paragraph(pages, BODY, note);
     }
     pages.space(10.0);

@@ -1,7 +1,7 @@
-//! The texts and number formats of a document in English and German, and the cleaning of users' text.
+//! The texts and number formats of a document, and the cleaning of users' text.
 
 use chrono::NaiveDate;
-use events::{AppliedRate, Language, Money, Percent, TaxCategory};
+use events::{AppliedRate, Money, Percent, ReverseCharge, TaxCategory};
 use rust_decimal::Decimal;
 
 use crate::{Invoice, Kind, PaymentMeans, Settlement};
@@ -22,33 +22,29 @@ pub fn escape(text: &str) -> String {
 }
 
 impl Invoice {
-    /// Picks the text in the document's language.
-    pub(crate) fn text<T>(&self, english: T, german: T) -> T {
-        match self.language {
-            Language::English => english,
-            Language::German => german,
-        }
+    /// Translates a text into the document's language.
+    pub(crate) fn text(&self, english: &'static str) -> &'static str {
+        self.language.text(english)
     }
 
     pub(crate) fn title(&self) -> &'static str {
         match self.kind {
-            Kind::CreditNote if self.test => self.text("Test credit note", "Test-Korrektur"),
-            _ if self.test => self.text("Test invoice", "Testrechnung"),
-            Kind::Invoice | Kind::Supplement => self.text("Invoice", "Rechnung"),
-            // In German tax law, a "Gutschrift" is an invoice that the buyer issues.
-            Kind::CreditNote => self.text("Credit note", "Rechnungskorrektur"),
-            Kind::Correction => self.text("Correcting invoice", "Korrekturrechnung"),
+            Kind::CreditNote if self.test => self.text("Test credit note"),
+            _ if self.test => self.text("Test invoice"),
+            Kind::Invoice | Kind::Supplement => self.text("Invoice"),
+            // Not "Gutschrift" in German, which in tax law is an invoice that the buyer issues.
+            Kind::CreditNote => self.text("Credit note"),
+            Kind::Correction => self.text("Correcting invoice"),
         }
     }
 
     pub(crate) fn test_note(&self) -> Option<String> {
-        let english = "Test order: no money has moved. This document is not valid for tax or accounting.";
-        let german = "Testbestellung: Es ist kein Geld geflossen. Dieser Beleg gilt nicht für Steuer oder Buchhaltung.";
-        self.test.then(|| self.text(english, german).to_owned())
+        let note = self.text("Test order: no money has moved. This document is not valid for tax or accounting.");
+        self.test.then(|| note.to_owned())
     }
 
     pub(crate) fn shipping_name(&self) -> &'static str {
-        self.text("Shipping", "Versand")
+        self.text("Shipping")
     }
 
     /// Returns the sentence that names the corrected document.
@@ -56,25 +52,22 @@ impl Invoice {
         let corrected = self.corrects.as_ref()?;
         let (number, date) = (&corrected.number, self.date(corrected.issued_on));
         let mut note = match self.kind {
-            Kind::Supplement => self.text(
-                format!("This invoice adds items to invoice {number} of {date}."),
-                format!("Diese Rechnung ergänzt die Rechnung {number} vom {date} um weitere Artikel."),
+            Kind::Supplement => self
+                .language
+                .fill("This invoice adds items to invoice {number} of {date}.", &[("number", number), ("date", &date)]),
+            Kind::Correction => self.language.fill(
+                "This invoice cancels credit note {number} of {date}, because the refund was reversed.",
+                &[("number", number), ("date", &date)],
             ),
-            Kind::Correction => self.text(
-                format!("This invoice cancels credit note {number} of {date}, because the refund was reversed."),
-                format!("Diese Rechnung hebt die Rechnungskorrektur {number} vom {date} auf, weil die Erstattung zurückgebucht wurde."),
-            ),
-            Kind::Invoice | Kind::CreditNote => self.text(
-                format!("This credit note corrects invoice {number} of {date}."),
-                format!("Dieser Beleg korrigiert die Rechnung {number} vom {date}."),
-            ),
+            Kind::Invoice | Kind::CreditNote => self
+                .language
+                .fill("This credit note corrects invoice {number} of {date}.", &[("number", number), ("date", &date)]),
         };
         for further in &self.also_corrects {
             let (number, date) = (&further.number, self.date(further.issued_on));
-            note += &self.text(
-                format!(" It also corrects invoice {number} of {date}."),
-                format!(" Er korrigiert auch die Rechnung {number} vom {date}."),
-            );
+            note += &self
+                .language
+                .fill(" It also corrects invoice {number} of {date}.", &[("number", number), ("date", &date)]);
         }
         Some(note)
     }
@@ -84,52 +77,46 @@ impl Invoice {
         if self.version < 2 || !matches!(self.kind, Kind::Invoice | Kind::Supplement) || self.delivered_on.is_some() {
             return None;
         }
-        let pending =
-            self.text("The order is not yet fully supplied.", "Die Bestellung ist noch nicht vollständig geliefert.");
+        let pending = self.text("The order is not yet fully supplied.");
         let Some(date) = self.paid_on.map(|date| self.date(date)) else { return Some(pending.to_owned()) };
-        Some(self.text(
-            format!("Advance payment, received on {date}. {pending}"),
-            format!("Vorauszahlung, erhalten am {date}. {pending}"),
-        ))
+        Some(
+            self.language
+                .fill("Advance payment, received on {date}. {pending}", &[("date", &date), ("pending", pending)]),
+        )
     }
 
     pub(crate) fn country_name(&self, code: &str) -> Option<&'static str> {
         let country = addresses::country(code)?;
-        Some(if self.version < 2 { country.name } else { self.text(country.name, country.german_name()) })
+        Some(if self.version < 2 { country.name } else { country.name_in(self.language.as_str()) })
     }
 
     /// Returns the words that complete "paid …".
     fn means(&self) -> Option<&'static str> {
         Some(match self.payment {
-            PaymentMeans::Card => self.text("by card", "per Karte"),
-            PaymentMeans::Online => "online",
-            PaymentMeans::PayPal => self.text("with PayPal", "mit PayPal"),
-            PaymentMeans::BankTransfer => self.text("by bank transfer", "per Überweisung"),
-            PaymentMeans::CashOnDelivery => self.text("on delivery", "per Nachnahme"),
-            PaymentMeans::AtPickup => self.text("at pickup", "bei Abholung"),
+            PaymentMeans::Card => self.text("by card"),
+            PaymentMeans::Online => self.text("online"),
+            PaymentMeans::PayPal => self.text("with PayPal"),
+            PaymentMeans::BankTransfer => self.text("by bank transfer"),
+            PaymentMeans::CashOnDelivery => self.text("on delivery"),
+            PaymentMeans::AtPickup => self.text("at pickup"),
             PaymentMeans::None => return None,
         })
     }
 
     /// Returns the sentences that say how the document's `total` is settled.
     pub(crate) fn payment_notes(&self, total: Money) -> Vec<String> {
-        let nothing_due = self.text("No payment is due.", "Es ist keine Zahlung fällig.").to_owned();
+        let nothing_due = self.text("No payment is due.").to_owned();
         let Some(settlement) = self.settlement else {
             return vec![match (self.kind, self.means()) {
-                (Kind::CreditNote, _) => {
-                    self.text("The amount has been refunded.", "Der Betrag wurde erstattet.").to_owned()
-                }
+                (Kind::CreditNote, _) => self.text("The amount has been refunded.").to_owned(),
                 (Kind::Correction, _) | (_, None) => nothing_due,
-                (_, Some(means)) => {
-                    self.text(format!("Paid in full {means}."), format!("Vollständig {means} bezahlt."))
-                }
+                (_, Some(means)) => self.language.fill("Paid in full {means}.", &[("means", means)]),
             }];
         };
         let with_means =
             |label: &str| self.means().map_or_else(|| label.to_owned(), |means| format!("{label} {means}"));
-        let (paid, payable) =
-            (with_means(self.text("Paid", "Bezahlt")), with_means(self.text("Amount due", "Zu zahlen")));
-        let by_cards = self.text("Paid by gift card", "Bezahlt mit Geschenkkarte");
+        let (paid, payable) = (with_means(self.text("Paid")), with_means(self.text("Amount due")));
+        let by_cards = self.text("Paid by gift card");
         let rest = |one: Money, other: Money| total.decimal() - one.decimal() - other.decimal();
         let parts = match settlement {
             Settlement::GiftCards(cards) => {
@@ -137,22 +124,21 @@ impl Invoice {
             }
             Settlement::Balance { gift_cards, due } => vec![
                 (by_cards, gift_cards.decimal()),
-                (self.text("Already paid or offset", "Bereits bezahlt oder verrechnet"), rest(gift_cards, due)),
+                (self.text("Already paid or offset"), rest(gift_cards, due)),
                 (&*payable, due.decimal()),
             ],
             Settlement::Credit { offset, store_credit } => vec![
-                (
-                    self.text("Offset against this order's invoices", "Mit Rechnungen dieser Bestellung verrechnet"),
-                    offset.decimal(),
-                ),
-                (self.text("Issued as store credit", "Als Guthaben ausgestellt"), store_credit.decimal()),
-                (self.text("Refunded", "Erstattet"), rest(offset, store_credit)),
+                (self.text("Offset against this order's invoices"), offset.decimal()),
+                (self.text("Issued as store credit"), store_credit.decimal()),
+                (self.text("Refunded"), rest(offset, store_credit)),
             ],
         };
         let parts = parts.into_iter().filter(|(_, amount)| !amount.is_zero());
         let is_paid = self.kind != Kind::CreditNote && self.due().is_zero();
         parts
-            .map(|(label, amount)| format!("{label}: {}.", self.money(amount)))
+            .map(|(label, amount)| {
+                self.language.fill("{label}: {amount}.", &[("label", label), ("amount", &self.money(amount))])
+            })
             .chain(is_paid.then_some(nothing_due))
             .collect()
     }
@@ -161,11 +147,31 @@ impl Invoice {
     pub(crate) fn exemption_reason(&self, rate: &AppliedRate) -> Option<String> {
         let default = match rate.category {
             TaxCategory::Standard | TaxCategory::Zero => return None,
-            TaxCategory::Exempt => self.text("Exempt from tax", "Steuerfreie Leistung"),
-            TaxCategory::Export => self.text("Export, free of tax", "Steuerfreie Ausfuhrlieferung"),
+            TaxCategory::Exempt => match rate.reverse_charge {
+                Some(ReverseCharge::Goods) => {
+                    self.text("Reverse charge: exempt intra-Community supply (Art. 138, Directive 2006/112/EC)")
+                }
+                Some(ReverseCharge::Services) => {
+                    self.text("Reverse charge: the recipient owes the VAT (Art. 196, Directive 2006/112/EC)")
+                }
+                None => self.text("Exempt from tax"),
+            },
+            TaxCategory::Export => self.text("Export, free of tax"),
         };
         let reason = rate.exemption_reason.as_deref().map(clean).filter(|reason| !reason.is_empty());
         Some(reason.unwrap_or_else(|| default.to_owned()))
+    }
+
+    /// Returns the sentence that states the tax in the seller's currency.
+    pub(crate) fn converted_tax_note(&self, tax: Money) -> Option<String> {
+        let (converted, rate) = self.converted_tax(tax)?;
+        let currency = converted.currency().code();
+        let amount = format!("{}\u{a0}{currency}", self.decimal(converted.decimal()));
+        let rate = format!("1\u{a0}{currency} = {}", self.money(rate));
+        Some(self.language.fill(
+            "Tax total in {currency}: {amount} ({rate}).",
+            &[("currency", currency), ("amount", &amount), ("rate", &rate)],
+        ))
     }
 
     pub(crate) fn money(&self, amount: Decimal) -> String {
@@ -173,7 +179,7 @@ impl Invoice {
     }
 
     pub(crate) fn date(&self, date: NaiveDate) -> String {
-        date.format(self.text("%-d %B %Y", "%d.%m.%Y")).to_string()
+        date.format(&self.language.formats().document_date).to_string()
     }
 
     /// Formats a number with all of its decimal places, and with thousands separators.
@@ -183,17 +189,17 @@ impl Invoice {
         let mut text = String::from(if number < Decimal::ZERO { "-" } else { "" });
         for (index, digit) in whole.chars().enumerate() {
             if index > 0 && (whole.len() - index) % 3 == 0 {
-                text.push(self.text(',', '.'));
+                text.push_str(&self.language.formats().group_separator);
             }
             text.push(digit);
         }
         if !fraction.is_empty() {
-            text.push(self.text('.', ','));
+            text.push_str(self.language.decimal_separator());
         }
         text + fraction
     }
 
     pub(crate) fn percent(&self, percent: Percent) -> String {
-        self.decimal(percent.decimal().normalize()) + self.text("%", "\u{a0}%")
+        self.decimal(percent.decimal().normalize()) + &self.language.formats().percent_sign
     }
 }

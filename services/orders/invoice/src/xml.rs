@@ -1,7 +1,7 @@
 //! Factur-X XML: a Cross Industry Invoice in the profile EN 16931. The schema fixes the order of all elements.
 
 use chrono::NaiveDate;
-use events::{AppliedRate, Currency, Money, TaxCategory, TaxLine};
+use events::{AppliedRate, Currency, Money, ReverseCharge, TaxCategory, TaxLine};
 use rust_decimal::{Decimal, RoundingStrategy};
 
 use crate::wording::{clean, escape};
@@ -15,7 +15,8 @@ const START: &str = r#"<?xml version="1.0" encoding="UTF-8"?>
 ///
 /// - the currency has three decimal places, or is no longer in use;
 /// - the seller has no tax number, or the seller or buyer has no name or country;
-/// - it has an export (category G), and the seller's tax number is not a VAT id;
+/// - it has an export (category G) or reverse charge, and the seller's tax number is not a VAT id;
+/// - it has goods under reverse charge (category K), but no shipping address;
 /// - the tax of a rate is a whole currency unit away from net x rate, which rounding can cause in a credit note in yen.
 pub fn xml(invoice: &Invoice) -> Option<String> {
     let totals = invoice.totals().ok().filter(|totals| is_expressible(invoice, totals))?;
@@ -56,8 +57,10 @@ fn is_expressible(invoice: &Invoice, totals: &Totals) -> bool {
     let is_named = |party: &Party| !legal_name(party).is_empty() && country(party).is_some();
     let is_valid = |group: &TaxLine| {
         let expected = round(group.net.decimal() * group.rate.percent.decimal() / Decimal::ONE_HUNDRED, 2);
+        let needs_vat_id = group.rate.category == TaxCategory::Export || group.rate.reverse_charge.is_some();
         (group.amount.decimal() - expected).abs() < Decimal::ONE
-            && (group.rate.category != TaxCategory::Export || invoice.seller.standard_vat_id().is_some())
+            && (!is_intra_community(group) || invoice.ship_to.is_some())
+            && (!needs_vat_id || invoice.seller.standard_vat_id().is_some())
     };
     invoice.currency.digits() <= 2
         && Currency::current().any(|it| it == invoice.currency)
@@ -66,6 +69,10 @@ fn is_expressible(invoice: &Invoice, totals: &Totals) -> bool {
         && invoice.seller.vat_id.as_deref().is_some_and(|id| !clean(id).is_empty())
         && !totals.tax_lines.is_empty()
         && totals.tax_lines.iter().all(is_valid)
+}
+
+fn is_intra_community(group: &TaxLine) -> bool {
+    group.rate.reverse_charge == Some(ReverseCharge::Goods)
 }
 
 fn round(number: Decimal, places: u32) -> Decimal {
@@ -86,7 +93,7 @@ fn header(xml: &mut Writer, invoice: &Invoice, totals: &Totals) {
     xml.optional("IncludedNote/Content", &invoice.advance_note());
     // EN 16931 allows one tax per line, so the breakdown has their sum and these notes have each.
     for TaxLine { rate, amount, .. } in totals.taxes.iter().filter(|_| totals.has_several_taxes()) {
-        let name = rate.name.as_deref().unwrap_or(invoice.text("Tax", "USt."));
+        let name = rate.name.as_deref().unwrap_or(invoice.text("Tax|name of a rate"));
         let (percent, amount) = (invoice.percent(rate.percent), invoice.decimal(amount.decimal()));
         xml.value("IncludedNote/Content", format!("{name} {percent}: {amount} {}", invoice.currency.code()));
     }
@@ -123,7 +130,7 @@ fn line_item(xml: &mut Writer, line: &Line, position: u32) {
 
 fn rate(xml: &mut Writer, rate: &AppliedRate) {
     xml.value("TypeCode", "VAT");
-    xml.value("CategoryCode", rate.category.code());
+    xml.value("CategoryCode", rate.code());
     xml.value("RateApplicablePercent", rate.percent.decimal().normalize());
 }
 
@@ -200,6 +207,9 @@ fn settlement(xml: &mut Writer, invoice: &Invoice, charges: &[Shipping], totals:
         PaymentMeans::BankTransfer => "42",
         PaymentMeans::AtPickup | PaymentMeans::None => "1",
     };
+    let converted_tax =
+        invoice.converted_tax(totals.tax).map(|(tax, _)| tax).filter(|tax| tax.currency().digits() <= 2);
+    xml.value("TaxCurrencyCode", converted_tax.map_or("", |tax| tax.currency().code()));
     xml.value("InvoiceCurrencyCode", invoice.currency.code());
     xml.value("SpecifiedTradeSettlementPaymentMeans/TypeCode", means);
     for group in &totals.tax_lines {
@@ -208,9 +218,21 @@ fn settlement(xml: &mut Writer, invoice: &Invoice, charges: &[Shipping], totals:
             xml.value("TypeCode", "VAT");
             xml.optional("ExemptionReason", &invoice.exemption_reason(&group.rate));
             xml.value("BasisAmount", group.net.amount());
-            xml.value("CategoryCode", group.rate.category.code());
+            xml.value("CategoryCode", group.rate.code());
+            xml.value(
+                "ExemptionReasonCode",
+                match group.rate.reverse_charge {
+                    Some(ReverseCharge::Goods) => "VATEX-EU-IC",
+                    Some(ReverseCharge::Services) => "VATEX-EU-AE",
+                    None => "",
+                },
+            );
             xml.value("RateApplicablePercent", group.rate.percent.decimal().normalize());
         });
+    }
+    if invoice.delivered_on.is_none() && totals.tax_lines.iter().any(is_intra_community) {
+        // BR-IC-11: without a date of supply, the document needs a period.
+        xml.date("BillingSpecifiedPeriod/StartDateTime/udt:DateTimeString", invoice.ordered_on);
     }
     let net = |part: &Shipping| part.gross.decimal() - part.tax.decimal();
     for part in charges {
@@ -229,7 +251,9 @@ fn settlement(xml: &mut Writer, invoice: &Invoice, charges: &[Shipping], totals:
         xml.value("LineTotalAmount", totals.net.decimal() - charged);
         xml.value("ChargeTotalAmount", charged);
         xml.value("TaxBasisTotalAmount", totals.net.amount());
-        xml.value(&format!(r#"TaxTotalAmount currencyID="{}""#, invoice.currency.code()), totals.tax.amount());
+        for tax in [totals.tax].into_iter().chain(converted_tax) {
+            xml.value(&format!(r#"TaxTotalAmount currencyID="{}""#, tax.currency().code()), tax.amount());
+        }
         xml.value("GrandTotalAmount", totals.total.amount());
         xml.value("TotalPrepaidAmount", prepaid.amount());
         xml.value("DuePayableAmount", invoice.due().amount());

@@ -247,7 +247,7 @@ impl Sale {
             .column(&refund.parts, |part| part.share.gross.decimal())
             .column(&refund.parts, |part| part.share.tax.decimal())
             .column(&refund.parts, |part| self.rate_at(part.position).map(|rate| rate.percent.decimal()))
-            .column(&refund.parts, |part| self.rate_at(part.position).map(|rate| rate.category.code()))
+            .column(&refund.parts, |part| self.rate_at(part.position).map(events::AppliedRate::code))
             .with(refund.record_later)
             .column(&refund.parts, |part| {
                 let rate = self.rate_at(part.position);

@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use chrono::{DateTime, Utc};
-use events::{Currency, Money, MoneyError, Percent, TaxCategory, TaxLine};
+use events::{Currency, Money, MoneyError, Percent, TaxLine};
 use orders_client::books::{DecimalSeparator, SalesSummary};
 use orders_client::tax_report::TaxPeriod;
 use rust_decimal::{Decimal, RoundingStrategy};
@@ -87,15 +87,15 @@ pub struct Entry {
 
 /// An amount at one tax rate. It is negative if it reduces sales.
 pub struct Taxed {
-    /// `None` if no rate was recorded.
-    pub rate: Option<(Percent, TaxCategory)>,
+    /// The percentage and the VAT category code; `None` if no rate was recorded.
+    pub rate: Option<(Percent, &'static str)>,
     pub net: Money,
     pub tax: Money,
 }
 
 impl From<&TaxLine> for Taxed {
     fn from(line: &TaxLine) -> Taxed {
-        Taxed { rate: Some((line.rate.percent, line.rate.category)), net: line.net, tax: line.amount }
+        Taxed { rate: Some((line.rate.percent, line.rate.code())), net: line.net, tax: line.amount }
     }
 }
 
@@ -123,7 +123,7 @@ pub fn to_csv(heading: Option<&[&str]>, entries: &[Entry], decimal: DecimalSepar
             let numbers = [
                 net.currency().code().to_owned(),
                 rate.map(|(percent, _)| String::from(percent)).unwrap_or_default(),
-                rate.map_or("", |(_, category)| category.code()).to_owned(),
+                rate.map_or("", |(_, code)| code).to_owned(),
                 net.amount(),
                 tax.amount(),
                 net.plus(*tax).map_err(Error::internal)?.amount(),
@@ -145,7 +145,7 @@ mod tests {
 
     fn refund(customer: &str) -> [Entry; 1] {
         let eur = |amount| Money::parse(amount, Currency::EUR).unwrap();
-        let rate = Some(("5.5".parse().unwrap(), TaxCategory::Standard));
+        let rate = Some(("5.5".parse().unwrap(), "S"));
         let amount = Taxed { rate, net: eur("10.00"), tax: eur("0.55") }.negated().unwrap();
         [Entry { cells: vec![customer.to_owned()], amounts: vec![amount], test: false }]
     }

@@ -2,7 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use database::{Command, Connection, Row};
-use events::{Currency, Money, OrderEditId, OrderId, Percent, TaxCategory, TaxLine};
+use events::{Currency, Money, OrderEditId, OrderId, Percent, ReverseCharge, TaxCategory, TaxLine};
 use invoice::{Invoice, Kind};
 use orders_client::OrderNumber;
 use rust_decimal::Decimal;
@@ -245,7 +245,11 @@ pub async fn refunds(db: &Connection, period: &Period, after: Option<Uuid>) -> R
         cells.extend(order_cells(row));
         cells.extend([id.to_string(), text(row, "reason")]);
         let percent = row.get::<_, Option<Decimal>>("tax_percent").and_then(Percent::from_decimal);
-        let category = row.get::<_, Option<&str>>("tax_category").and_then(TaxCategory::from_code);
+        let category = row.get::<_, Option<&str>>("tax_category").and_then(|code| {
+            TaxCategory::from_code(code)
+                .map(TaxCategory::code)
+                .or(ReverseCharge::from_code(code).map(ReverseCharge::code))
+        });
         entries.push(Entry { cells, amounts: vec![taxed(row, percent.zip(category))?], test: row.get("test") });
         ids.push(id);
     }
@@ -334,7 +338,7 @@ fn currency(row: &Row) -> Result<Currency, Error> {
     row.get::<_, &str>("currency").parse().map_err(Error::internal)
 }
 
-fn taxed(row: &Row, rate: Option<(Percent, TaxCategory)>) -> Result<Taxed, Error> {
+fn taxed(row: &Row, rate: Option<(Percent, &'static str)>) -> Result<Taxed, Error> {
     let currency = currency(row)?;
     let money = |column: &str| {
         Money::from_decimal(row.get::<_, Option<Decimal>>(column).unwrap_or_default(), currency)

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use cart_client::pages::{Page, PageKind, PageSummary, PagesApi};
-use events::CorrelationId;
+use events::{CorrelationId, Language, Market};
 use invoice::Prose;
 use mail::Attachment;
 use moka::future::Cache;
@@ -14,7 +14,7 @@ use uuid::Uuid;
 use crate::Orders;
 
 /// Maximum number of page versions whose PDF is kept.
-const CACHED_VERSIONS: u64 = 16;
+const CACHED_VERSIONS: u64 = 32;
 /// How long a changed withdrawal notice can go unnoticed.
 const NOTICE_TTL: Duration = Duration::from_millis(500);
 
@@ -23,7 +23,7 @@ pub struct LegalTexts {
     orders: Arc<Orders>,
     pages: Arc<dyn PagesApi>,
     shop_url: String,
-    notice: Cache<(), Option<PageSummary>>,
+    notice: Cache<Language, Option<PageSummary>>,
     files: Cache<Uuid, Attachment>,
 }
 
@@ -34,9 +34,9 @@ impl LegalTexts {
     }
 
     /// Returns the terms in this version, if any were accepted, and the withdrawal notice, if one is published.
-    pub async fn attachments(&self, terms_version: Option<Uuid>) -> Result<Vec<Attachment>, Error> {
+    pub async fn attachments(&self, terms_version: Option<Uuid>, language: Language) -> Result<Vec<Attachment>, Error> {
         // An anonymous caller sees no drafts.
-        let caller = Caller::anonymous(CorrelationId::new());
+        let caller = Caller::anonymous(CorrelationId::new()).in_market(Market::default(), Some(language));
         let mut files = Vec::new();
         if let Some(version) = terms_version {
             files.push(self.file(version, self.pages.get_terms(&caller, version)).await?);
@@ -45,7 +45,7 @@ impl LegalTexts {
             let pages = self.pages.list_pages(&caller).await?.items;
             Ok::<_, Error>(pages.into_iter().find(|page| page.kind == PageKind::Returns))
         };
-        if let Some(notice) = self.notice.try_get_with((), find_notice).await.map_err(Arc::unwrap_or_clone)? {
+        if let Some(notice) = self.notice.try_get_with(language, find_notice).await.map_err(Arc::unwrap_or_clone)? {
             files.push(self.file(notice.version, self.pages.get_page(&caller, &notice.slug)).await?);
         }
         Ok(files)

@@ -131,7 +131,7 @@ impl Recipients for Sources {
     async fn attachments(&self, email: &Due, data: &Value) -> Result<Vec<Attachment>, Error> {
         if email.template == CONFIRMED {
             let version = serde_json::from_value(data["order"]["terms_version"].clone()).map_err(Error::internal)?;
-            return self.legal.attachments(version).await;
+            return self.legal.attachments(version, email.language).await;
         }
         crate::invoices::emails::attachment(&self.orders, email).await.map(Vec::from_iter)
     }

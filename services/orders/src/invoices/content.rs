@@ -40,9 +40,13 @@ pub fn invoice_of(books: &Books, shop: &Shop, today: NaiveDate) -> Option<Invoic
         logo: None,
         language,
         currency: order.total.currency(),
+        exchange_rate: books.exchange_rate,
         tax_included: books.tax_included,
         seller: seller(&shop.seller)?,
-        buyer: order.billing_address.as_ref().or(order.shipping_address.as_ref()).map(Party::from).unwrap_or_default(),
+        buyer: Party {
+            vat_id: order.vat_id_check.as_ref().map(|check| check.vat_id.clone()),
+            ..order.billing_address.as_ref().or(order.shipping_address.as_ref()).map(Party::from).unwrap_or_default()
+        },
         ship_to: order.shipping_address.as_ref().filter(|_| is_sent).map(Party::from),
         lines: items.iter().map(|item| line(item, language)).collect::<Option<_>>()?,
         shipping: books.shipping.iter().map(shipping).collect::<Option<_>>()?,
@@ -115,10 +119,7 @@ fn line(item: &OrderItem, language: Language) -> Option<Line> {
 
 /// A gift card is outside the scope of VAT, but EN 16931 allows that category only alone in a document (BR-O-11).
 fn gift_card_rate(language: Language) -> AppliedRate {
-    let reason = match language {
-        Language::English => "Gift card, taxed when it is spent",
-        Language::German => "Mehrzweck-Gutschein, Besteuerung bei Einlösung",
-    };
+    let reason = language.text("Gift card, taxed when it is spent");
     AppliedRate {
         category: TaxCategory::Exempt,
         exemption_reason: Some(reason.to_owned()),

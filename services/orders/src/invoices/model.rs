@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::{DateTime, Datelike, NaiveDate, Utc};
-use events::{InvoiceId, Language, OrderEditId, OrderId, RefundId, ShippingPart, UserId};
+use events::{InvoiceId, Language, OrderEditId, OrderId, RefundId, SellerRate, ShippingPart, UserId};
 use invoice::{Invoice, Kind, Reference};
 use orders_client::invoices::InvoiceFilter;
 use orders_client::{Order, OrderItem, OrderNumber};
@@ -63,6 +63,8 @@ pub struct Books {
     pub language: Option<Language>,
     /// Whether its prices included tax.
     pub tax_included: bool,
+    /// The exchange rate at its checkout, if it is in a foreign currency.
+    pub exchange_rate: Option<SellerRate>,
     /// When it was confirmed.
     pub paid_at: Option<DateTime<Utc>>,
     /// Its shipping cost by tax rate.

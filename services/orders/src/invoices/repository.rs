@@ -36,6 +36,7 @@ database::statements! {
         RETURNING order_id, reasons";
     POSTPONE_INVOICE = "UPDATE invoices_due SET next_attempt_at = now() + interval '1 minute' WHERE order_id = $1";
     INVOICE_FACTS = "SELECT o.id, s.payload ->> 'language' AS language, o.price_details,
+            s.payload #> '{vat,exchange_rate}' AS exchange_rate,
             o.priced_subtotal IS NOT DISTINCT FROM o.subtotal AS is_priced,
             coalesce((o.price_details -> 'tax_included')::boolean, o.included_tax > 0) AS tax_included,
             (SELECT min(at) FROM timeline WHERE order_id = o.id AND event = 'OrderConfirmed') AS paid_at
@@ -112,6 +113,7 @@ pub async fn books(db: &Connection, ids: &[OrderId]) -> Result<HashMap<OrderId, 
             language: row.get::<_, Option<&str>>("language").and_then(Language::spoken),
             tax_included: row.get("tax_included"),
             paid_at: row.get("paid_at"),
+            exchange_rate: row.get::<_, Option<Json<_>>>("exchange_rate").map(|Json(rate)| rate),
             shipping: shipping_parts(row, &order),
             refunds: refunds.remove(&id).unwrap_or_default(),
             invoice: None,

@@ -3,7 +3,6 @@
 use std::ops::Range;
 
 use chrono::{DateTime, Days, NaiveDate, NaiveTime, TimeDelta, TimeZone, Utc};
-use events::TaxCategory;
 use orders_client::tax_report::{TaxPeriod, TaxReportRow};
 use service::Error;
 
@@ -33,7 +32,7 @@ pub fn to_csv(rows: &[TaxReportRow]) -> Result<String, Error> {
             as_text(row.country_code.as_deref()),
             as_text(row.region_code.as_deref()),
             row.percent.map(String::from).unwrap_or_default(),
-            row.category.map_or("", TaxCategory::code).to_owned(),
+            row.category_code().unwrap_or_default().to_owned(),
             row.gross.currency().code().to_owned(),
             row.net.amount(),
             row.tax.amount(),

@@ -1,7 +1,7 @@
 //! SQL of the tax report.
 
 use database::{Connection, Row};
-use events::{Currency, Money, Percent, TaxCategory};
+use events::{Currency, Money, Percent, ReverseCharge, TaxCategory};
 use orders_client::tax_report::TaxReportRow;
 use rust_decimal::Decimal;
 use service::Error;
@@ -17,7 +17,8 @@ database::statements! {
                sum(sign * net) AS net, sum(sign * coalesce(component.tax, entry.tax)) AS tax, sum(orders) AS orders
         FROM (
             SELECT currency, country_code, region_code, (tax_line #>> '{rate,percent}')::numeric AS percent,
-                   CASE tax_line #>> '{rate,category}'
+                   CASE coalesce(tax_line #>> '{rate,reverse_charge}', tax_line #>> '{rate,category}')
+                       WHEN 'goods' THEN 'K' WHEN 'services' THEN 'AE'
                        WHEN 'standard' THEN 'S' WHEN 'zero' THEN 'Z' WHEN 'exempt' THEN 'E' WHEN 'export' THEN 'G' END
                        AS category,
                    tax_line #> '{rate,components}' AS components,
@@ -57,11 +58,14 @@ fn row_from(row: &Row) -> Result<TaxReportRow, Error> {
     let currency: Currency = row.get::<_, &str>("currency").parse().map_err(Error::internal)?;
     let money = |column: &str| Money::from_decimal(row.get(column), currency).map_err(Error::internal);
     let (net, tax) = (money("net")?, money("tax")?);
+    let code: Option<&str> = row.get("category");
+    let reverse_charge = code.and_then(ReverseCharge::from_code);
     Ok(TaxReportRow {
         country_code: row.get("country_code"),
         region_code: row.get("region_code"),
         percent: row.get::<_, Option<Decimal>>("percent").and_then(Percent::from_decimal),
-        category: row.get::<_, Option<&str>>("category").and_then(TaxCategory::from_code),
+        category: code.and_then(TaxCategory::from_code).or(reverse_charge.and(Some(TaxCategory::Exempt))),
+        reverse_charge,
         name: row.get("name"),
         net,
         tax,

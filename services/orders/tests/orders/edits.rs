@@ -34,7 +34,12 @@ struct Catalogue {
 
 #[async_trait]
 impl StaffOrdersApi for Catalogue {
-    async fn price_order(&self, _: &Caller, terms: OrderTerms) -> Result<PricedOrder, Error> {
+    async fn price_order(
+        &self,
+        _: &Caller,
+        _: Option<events::UserId>,
+        terms: OrderTerms,
+    ) -> Result<PricedOrder, Error> {
         let (mut snapshot, item) = (Checkout::new().0, &terms.items[0]);
         let (product_id, quantity) = (item.product_id.unwrap(), item.quantity.cast_unsigned());
         snapshot.lines = vec![OrderLine { product_id, quantity, unit_price: eur("11"), ..snapshot.lines.remove(0) }];
@@ -42,7 +47,7 @@ impl StaffOrdersApi for Catalogue {
             Charges { shipping_total: eur("0"), tax_total: eur("0"), included_tax: eur("1").times(quantity).unwrap() };
         let rate = TaxRate { thousandths: 10_000, included: true };
         let breakdown = pricing::from_charges(&snapshot.lines, charges, Some(rate)).unwrap();
-        Ok(PricedOrder { snapshot, breakdown, shipping_methods: Vec::new() })
+        Ok(PricedOrder { snapshot, breakdown, shipping_methods: Vec::new(), group_ids: Vec::new() })
     }
 }
 

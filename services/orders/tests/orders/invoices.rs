@@ -18,9 +18,11 @@ use orders_client::edits::{AddedItem, EditOrder, OrderEditsApi};
 use orders_client::invoices::InvoiceFormat::{Pdf, Xml};
 use orders_client::invoices::{Invoice, InvoiceFilter, InvoiceKind, InvoicesApi};
 use orders_client::refunds::{RefundOrderItems, RefundsApi};
+use orders_client::tax_report::TaxReportApi;
 use orders_client::{ItemQuantity, OpenLink, OrderLinksApi, OrdersApi, ShipOrder};
 use pricing::{Basket, Line, ShippingTax};
 use products_client::order_stock::{GiveBackStock, OrderStockApi, TakeStock};
+use serde_json::json;
 use service::{Caller, Error, PageQuery, Role};
 use shop_settings::{CurrentShop, InvoiceSettings, InvoiceTiming, Seller};
 use testkit::eventually;
@@ -492,10 +494,15 @@ struct Catalogue;
 
 #[async_trait::async_trait]
 impl StaffOrdersApi for Catalogue {
-    async fn price_order(&self, _: &Caller, terms: OrderTerms) -> Result<PricedOrder, Error> {
+    async fn price_order(
+        &self,
+        _: &Caller,
+        _: Option<events::UserId>,
+        terms: OrderTerms,
+    ) -> Result<PricedOrder, Error> {
         let (Checkout(mut snapshot), breakdown) = priced(&["tea"]);
         snapshot.lines[0].product_id = terms.items[0].product_id.unwrap();
-        Ok(PricedOrder { snapshot, breakdown, shipping_methods: Vec::new() })
+        Ok(PricedOrder { snapshot, breakdown, shipping_methods: Vec::new(), group_ids: Vec::new() })
     }
 }
 
@@ -577,4 +584,44 @@ async fn the_invoice_of_an_unpaid_order_states_what_is_due() {
     let xml = f.xml(&it, 0).await;
     assert!(xml.contains("Amount due on delivery: 11.00") && !xml.contains("Advance payment"), "{xml}");
     assert_eq!(file(&f.shop, Book::Orders, around(0), &["payment_method"]).await, ["cash_on_delivery"]);
+}
+
+#[tokio::test]
+async fn reverse_charge_reaches_the_invoices_and_the_books_also_after_an_edit() {
+    let f = Fixture::open(InvoiceTiming::Confirmation).await;
+    let (mut it, payments) = (discounted(&f.shop, "10", "4.90"), FakePayments::of(&f.shop));
+    let net = pricing::reverse_charge::apply(&it.0.lines, pricing::breakdown_of(&it.0).unwrap()).unwrap();
+    let product_id = it.0.lines[0].product_id;
+    (it.0.lines[0].unit_price, it.0.lines[1].unit_price) = (eur("8.39"), eur("11.68"));
+    pricing::attach(&mut it.0, net).unwrap();
+    let vat = json!({
+        "buyer": {"vat_id": "FR40303265045", "verified": true, "checked_at": JUNE, "name": "Ada Lovelace"},
+        "exchange_rate": {"currency": "DKK", "rate": "0.134"},
+        "gross_prices": [{"product_id": product_id, "unit_price": eur("9.99"), "percent": "19"}],
+    });
+    it.0.vat = serde_json::from_value(vat).unwrap();
+    confirm(&f.shop, &it).await;
+    let (_, placed) = f.shop.events_of(&it).await.into_iter().find(|(name, _)| name == "OrderPlaced").unwrap();
+    assert_eq!(placed["payload"]["lines"][0]["unit_price"]["amount"], "9.99", "the reservation checks this price");
+
+    let edits = Edits::new(f.shop.orders.clone(), Arc::new(Catalogue), Arc::new(Catalogue), payments.clone(), keys());
+    let remove = vec![ItemQuantity { item_id: OrderItemId::of(it.id(), product_id), quantity: 1 }];
+    let swap = EditOrder { add: vec![AddedItem { product_id, quantity: 1 }], remove, ..EditOrder::default() };
+    edits.edit_order(&f.shop.admin, it.id(), swap).await.unwrap();
+    payments.settle(&f.shop, &it).await;
+    for position in 0..3 {
+        let xml = f.xml(&it, position).await;
+        for text in ["CategoryCode>K<", "FR40303265045", "DE123456789", "TaxCurrencyCode>DKK"] {
+            assert!(xml.contains(text), "{text}: {xml}");
+        }
+    }
+    assert_eq!(file(&f.shop, Book::Refunds, around(0), &["vat_category", "gross"]).await, ["K -7.55"]);
+    let rows = f.shop.client().await.tax_report(&f.shop.admin, around(0)).await.unwrap().rows;
+    let rows = Vec::from_iter(rows.iter().map(|row| (row.category_code().unwrap(), row.gross)));
+    assert_eq!(rows, [("AE", eur("10.51")), ("K", eur("29.37"))]);
+
+    f.execute("UPDATE orders.orders SET shipping_address = NULL").await;
+    let check = f.shop.order(&it).await.vat_id_check.unwrap();
+    assert_eq!((check.checked_at, check.name), (at(JUNE), None));
+    assert_eq!(f.shop.number("SELECT count(*) FROM orders.saga_states WHERE payload -> 'vat' ? 'buyer'").await, 0);
 }

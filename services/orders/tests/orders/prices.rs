@@ -51,6 +51,7 @@ pub fn discounted_at(shop: &Shop, percent_off: &str, shipping: &str, [goods, boo
         selection: None,
         min_subtotal: None,
         min_quantity: None,
+        buy_x_get_y: None,
     };
     let express = ChosenShipping {
         id: ShippingMethodId::new(),

@@ -515,6 +515,8 @@ impl Checkout {
             terms_version: None,
             customer_note: None,
             newsletter_consent_at: None,
+            market: events::Market::default(),
+            vat: Box::default(),
             network: None,
         })
     }
@@ -533,6 +535,7 @@ impl Checkout {
             expected_total: None,
             note: None,
             newsletter_consent: false,
+            vat_id: None,
             language: None,
             terms_version: None,
             shipping_method_id: None,

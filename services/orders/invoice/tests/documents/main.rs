@@ -91,6 +91,8 @@ async fn documents_pass_the_official_rules_and_state_what_was_charged() {
         ("exempt.pdf", &["Education; Postage"]),
         ("scripts.pdf", &["Русский", "山田", "녹차", "<b>A & B</b> ]]> control"]),
         ("dinar.pdf", &["1.100"]),
+        ("reverse-charge.pdf", &["VAT ID: FR40303265045", "Reverse charge", "138", "196"]),
+        ("francs.pdf", &["Total TVA en EUR", "10,53", "0,95"]),
         ("order.pdf", &["Paid in full by card."]),
         ("unpaid.pdf", &["Paid by gift card: 10.00", "Amount due on delivery: 33.12"]),
         ("supplement.pdf", &["adds items to invoice INV-2026-000001", "or offset: 8.06", "Amount due: 2.00"]),

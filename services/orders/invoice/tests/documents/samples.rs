@@ -2,7 +2,7 @@
 
 use events::{
     AppliedRate, Currency, DiscountId, DiscountTarget, DiscountValue, Language, Money, Percent, PriceBreakdown,
-    ProductId, TaxCategory,
+    ProductId, ReverseCharge, SellerRate, TaxCategory,
 };
 use invoice::{Invoice, Kind, Line, Party, PaymentMeans, Reference, Settlement, Shipping};
 use rand::rngs::StdRng;
@@ -55,6 +55,7 @@ pub fn order() -> Invoice {
         logo: None,
         language: Language::English,
         currency: Currency::EUR,
+        exchange_rate: None,
         tax_included: true,
         seller: Party {
             email: Some("shop@example.com".into()),
@@ -93,6 +94,26 @@ pub fn export() -> Invoice {
     let buyer = party("Arta Krasniqi", "Rruga B 5", "10000", "Prishtinë", "XK");
     let lines = vec![line("Mug", 1, "8.39", "0", untaxed(TaxCategory::Export, None))];
     Invoice { ship_to: Some(buyer.clone()), buyer, payment: PaymentMeans::Online, ..of(lines) }
+}
+
+/// Goods and a download for a business in France, before they are shipped.
+fn reverse_charge() -> Invoice {
+    let recipient = party("Maison du Thé", "1 rue de Rivoli", "75001", "Paris", "FR");
+    let [goods, services] = [ReverseCharge::Goods, ReverseCharge::Services]
+        .map(|kind| AppliedRate { reverse_charge: Some(kind), ..untaxed(TaxCategory::Exempt, None) });
+    Invoice {
+        buyer: Party { vat_id: Some("FR40303265045".into()), ..recipient.clone() },
+        ship_to: Some(recipient),
+        delivered_on: None,
+        tax_included: false,
+        shipping: vec![Shipping { gross: euros("4"), tax: euros("0"), rate: goods.clone() }],
+        ..of(vec![line("Mug", 1, "8", "0", goods), line("Recipes", 1, "3", "0", services)])
+    }
+}
+
+fn francs() -> Invoice {
+    let exchange_rate = Some(SellerRate { currency: Currency::EUR, rate: "0.95".parse().unwrap() });
+    Invoice { exchange_rate, language: Language::spoken("fr").unwrap(), ..in_currency("CHF", 11_000, 1_000) }
 }
 
 /// One line of three units at 10 %, in minor units of a currency.
@@ -213,6 +234,8 @@ pub fn all() -> Vec<(&'static str, Invoice, [&'static str; 3])> {
         ("correction", correcting(Kind::Correction, "INV-2026-000002", "CN-2026-000001"), ["8.55", "1.51", "10.06"]),
         ("exempt", of(exempt), ["31.00", "0.00", "31.00"]),
         ("export", export(), ["8.39", "0.00", "8.39"]),
+        ("reverse-charge", reverse_charge(), ["15.00", "0.00", "15.00"]),
+        ("francs", francs(), ["100.00", "10.00", "110.00"]),
         ("free", free, ["0.00", "0.00", "0.00"]),
         ("yen", in_currency("JPY", 1_000, 91), ["909", "91", "1000"]),
         ("scripts", scripts(), ["13.00", "2.47", "15.47"]),
@@ -252,6 +275,7 @@ pub fn random(seed: u64) -> (Invoice, PriceBreakdown) {
         selection: None,
         min_subtotal: None,
         min_quantity: None,
+        buy_x_get_y: None,
     };
     let method = pricing::ShippingMethod {
         details: None,

@@ -112,6 +112,7 @@ impl World {
             selection: None,
             min_subtotal: None,
             min_quantity: None,
+            buy_x_get_y: None,
         };
         let basket = pricing::Basket {
             currency: Currency::EUR,

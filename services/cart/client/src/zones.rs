@@ -1,0 +1,61 @@
+//! Shipping zones of many countries, which share their shipping methods.
+
+use events::Percent;
+use garde::Validate;
+use serde::{Deserialize, Serialize};
+use service::{Caller, Error};
+use utoipa::ToSchema;
+use uuid::Uuid;
+
+use crate::{CartClient, Destination, DestinationList, Rate, Region};
+
+/// Request to create or replace a zone of many countries.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+#[garde(allow_unvalidated)]
+pub struct SetZone {
+    /// The zone to replace. Its countries that are not listed are removed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub zone_id: Option<Uuid>,
+    /// Name shown to staff. If absent, a zone keeps its name; a blank removes it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(chars, max = 100)))]
+    #[schema(max_length = 100)]
+    pub name: Option<String>,
+    /// ISO 3166-1 alpha-2 country codes.
+    #[garde(length(min = 1, max = 300))]
+    #[schema(value_type = Vec<String>, min_items = 1, max_items = 300, max_length = 2)]
+    pub country_codes: Vec<Region>,
+    /// The shipping and tax rates.
+    pub rate: Rate,
+    /// The countries whose tax rate is not that of `rate`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[garde(length(max = 300))]
+    #[schema(max_items = 300)]
+    pub tax_percents: Vec<CountryTax>,
+}
+
+/// The tax rate of one country in a zone.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct CountryTax {
+    /// ISO 3166-1 alpha-2 country code.
+    #[schema(value_type = String, pattern = "^[A-Za-z]{2}$", examples("FR"))]
+    pub country_code: Region,
+    /// Tax rate in percent.
+    pub tax_percent: Percent,
+}
+
+/// Edits zones of many countries. They are read as one destination per country.
+#[service::api(client = CartClient, tag = "destinations")]
+pub trait ZonesApi: Send + Sync {
+    /// Saves countries as one zone ({access}). They leave their former zones in this currency, and a zone that is listed
+    /// completely brings its shipping methods along.
+    #[put("/zones", staff(SettingsWrite), list = DestinationList,
+        errors(404 = "`destination_not_found`", 409 = "`too_many_shipping_methods`"))]
+    async fn set_zone(&self, caller: &Caller, input: SetZone) -> Result<Vec<Destination>, Error>;
+
+    /// Removes all countries of a zone, and its shipping methods ({access}).
+    #[delete("/zones/{id}", staff(SettingsWrite))]
+    async fn remove_zone(&self, caller: &Caller, id: Uuid) -> Result<(), Error>;
+}

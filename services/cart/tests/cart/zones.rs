@@ -1,0 +1,79 @@
+//! Shipping zones of many countries.
+
+use cart_client::quotes::QuotesApi;
+use cart_client::shipping::{ShippingApi, UpdateShippingMethod};
+use cart_client::zones::{SetZone, ZonesApi};
+use cart_client::{CartApi, Region, SendTo};
+use events::{Currency, Money, ShippingMethodId};
+use serde_json::{from_value, json};
+use service::{Caller, Role};
+
+use crate::support::{Shop, eur, refusal};
+
+fn zone(countries: &[&str]) -> SetZone {
+    let rate = json!({"shipping": eur("5"), "tax_percent": "10", "tax_included": false});
+    from_value(json!({"country_codes": countries, "rate": rate})).expect("valid")
+}
+
+fn with_french_tax(zone: SetZone) -> SetZone {
+    SetZone { tax_percents: from_value(json!([{"country_code": "FR", "tax_percent": "20"}])).expect("valid"), ..zone }
+}
+
+async fn add_method(shop: &Shop, admin: &Caller, country: &str, name: &str) -> ShippingMethodId {
+    let method = from_value(json!({"country_code": country, "name": name, "price": eur("10")})).expect("valid");
+    shop.carts.create_shipping_method(admin, method).await.expect("accepted").id
+}
+
+async fn methods(shop: &Shop) -> String {
+    let methods = shop.carts.shipping_methods(&shop.anonymous()).await.expect("accepted").into_iter();
+    let described =
+        methods.map(|it| it.terms.name.unwrap_or(format!("{} {}", it.country_code, it.terms.price.amount())));
+    Vec::from_iter(described).join(", ")
+}
+
+#[tokio::test]
+async fn countries_share_methods_that_outlast_any_of_them() {
+    let shop = Shop::open().await;
+    let (api, admin, ada) = (shop.over_http().await, shop.someone(Role::Admin), shop.shopper());
+    let named = SetZone { name: Some("EU".to_owned()), ..with_french_tax(zone(&["at", "FR"])) };
+    let zone_id = api.set_zone(&admin, named).await.unwrap()[0].zone_id;
+    let express = add_method(&shop, &admin, "FR", "Express").await;
+    let cart = shop.cart_with(&ada, shop.product("10.00").await, 1).await.id;
+    let total = async |country: &str| {
+        let to = SendTo { shipping_method_id: Some(express), ..SendTo::country(country.parse().unwrap()) };
+        api.quote(&ada, cart, &to).await.unwrap().total
+    };
+    assert_eq!([total("AT").await, total("FR").await], [eur("22"), eur("24")]);
+    let price = UpdateShippingMethod { price: Some(eur("6")), ..UpdateShippingMethod::default() };
+    api.update_shipping_method(&admin, ShippingMethodId(zone_id.unwrap()), price).await.unwrap();
+    assert_eq!(methods(&shop).await, "AT 6.00, Express, FR 6.00, Express");
+
+    api.remove_destination(&admin, Region::Country(*b"AT"), Currency::EUR).await.unwrap();
+    assert_eq!(total("FR").await, eur("24"));
+    let saved = api.set_zone(&admin, SetZone { zone_id, ..zone(&["IT", "ES"]) }).await.unwrap();
+    assert!(saved.iter().all(|it| (it.zone_id, it.zone_name.as_deref()) == (zone_id, Some("EU"))));
+    assert_eq!(methods(&shop).await, "ES 5.00, Express, IT 5.00, Express");
+
+    let mut francs = SetZone { zone_id, ..zone(&["IT"]) };
+    francs.rate.shipping = Money::zero("CHF".parse().unwrap());
+    for invalid in [zone(&[]), zone(&["*"]), zone(&["EU"]), zone(&["GB", "uk"]), with_french_tax(zone(&["IT"])), francs]
+    {
+        assert_eq!(refusal(api.set_zone(&admin, invalid).await), "validation_failed");
+    }
+    api.remove_zone(&admin, zone_id.unwrap()).await.unwrap();
+    assert_eq!(methods(&shop).await, "");
+    assert_eq!(refusal(api.set_zone(&admin, SetZone { zone_id, ..zone(&["IT"]) }).await), "destination_not_found");
+}
+
+#[tokio::test]
+async fn merged_zones_bring_their_methods_and_a_country_that_leaves_takes_none() {
+    let shop = Shop::open().await;
+    let admin = shop.someone(Role::Admin);
+    for (country, method) in [("AT", "Express"), ("BE", "Express"), ("FR", "Freight")] {
+        shop.carts.set_destination(&admin, country.parse().unwrap(), zone(&[]).rate).await.unwrap();
+        add_method(&shop, &admin, country, method).await;
+    }
+    shop.carts.set_zone(&admin, zone(&["FR", "BE", "AT"])).await.unwrap();
+    shop.carts.set_zone(&admin, zone(&["AT", "BE"])).await.unwrap();
+    assert_eq!(methods(&shop).await, "AT 5.00, BE 5.00, FR 5.00, Express, Freight");
+}
