@@ -3,3 +3,4 @@
 pub(crate) mod pages;
 pub mod settings;
 pub(crate) mod storefront;
+pub(crate) mod translations;

@@ -28,7 +28,7 @@ pub struct UpdateShopInput {
     seller: Option<SellerInput>,
     /// The default currency, as an ISO 4217 code. Existing prices and shipping zones keep their currency.
     currency: Option<String>,
-    /// The languages of the storefront and emails: en, de or both. The first is the default.
+    /// The languages of the storefront and emails, e.g. en and fr. The first is the default.
     languages: Option<Vec<String>>,
     /// The locale for amounts and dates, e.g. en-US.
     locale: MaybeUndefined<String>,
@@ -50,6 +50,8 @@ pub struct UpdateShopInput {
     stripe_dashboard_methods: Option<bool>,
     /// Whether the storefront offers the withdrawal form.
     withdrawal_form: Option<bool>,
+    /// Whether the checkout accepts EU VAT IDs, and charges no VAT to businesses in other member states.
+    reverse_charge: Option<bool>,
     /// The settings for returns.
     returns: Option<ReturnSettingsInput>,
     /// The settings for invoices and credit notes.
@@ -201,6 +203,7 @@ impl UpdateShopInput {
             notification_emails: self.notification_emails,
             low_stock_threshold: count("low_stock_threshold", self.low_stock_threshold)?,
             withdrawal_form: self.withdrawal_form,
+            reverse_charge: self.reverse_charge,
             returns: self.returns.map(ReturnSettingsInput::changes).transpose()?,
             invoices: self.invoices.map(InvoiceSettingsInput::changes),
             theme: self.theme.map(|theme| ThemeChanges {

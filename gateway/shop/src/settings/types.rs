@@ -118,6 +118,11 @@ impl ShopType {
         self.0.withdrawal_form
     }
 
+    /// Whether the checkout accepts EU VAT IDs, and charges no VAT to businesses in other member states.
+    async fn reverse_charge(&self) -> bool {
+        self.0.reverse_charge
+    }
+
     /// The settings for returns.
     async fn returns(&self) -> ReturnSettingsType<'_> {
         ReturnSettingsType(&self.0.returns)

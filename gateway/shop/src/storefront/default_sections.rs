@@ -6,6 +6,7 @@ use serde::Deserialize;
 use service::{Error, Found};
 
 use crate::scope::Scope;
+use crate::settings::shop::translated_shop;
 
 /// A section of the demo. It names its category by slug, because ids differ between shops.
 #[derive(Deserialize)]
@@ -20,7 +21,7 @@ pub async fn of(scope: &Scope, query: &LayoutQuery) -> Result<Vec<RenderedSectio
     if query.page.is_some() {
         return Ok(Vec::new());
     }
-    let (shop, home) = (scope.shop(), scope.shop().home.clone());
+    let (shop, home) = (scope.shop(), translated_shop(scope).await.home.clone());
     let mut sections = if scope.demo.is_some() && !shop.live && !shop.demo_removed {
         of_demo(scope).await?
     } else {

@@ -17,6 +17,7 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, validate};
 use uuid::Uuid;
 
+use super::translations;
 use crate::Carts;
 
 const SAVE_PAGE: Action = Action::named("page.save");
@@ -26,7 +27,7 @@ const DELETE_PAGE: Action = Action::named("page.delete");
 impl PagesApi for Carts {
     async fn list_pages(&self, caller: &Caller) -> Result<PageList, Error> {
         let db = self.database.read().await?;
-        let mut items = repository::list(&db).await?;
+        let mut items = repository::list(&db, self.content_language(caller)).await?;
         items.retain(|page| page.published || caller.can(Permission::SettingsRead));
         items.sort_by_cached_key(|page| (page.kind, page.title.to_lowercase(), page.slug.clone()));
         Ok(PageList { items })
@@ -37,7 +38,7 @@ impl PagesApi for Carts {
             return Err(page_not_found());
         }
         let db = self.database.read().await?;
-        visible_to(caller, repository::current(&db, slug).await?)
+        visible_to(caller, repository::current(&db, slug, self.content_language(caller)).await?)
     }
 
     async fn get_terms(&self, caller: &Caller, version: Uuid) -> Result<Page, Error> {
@@ -69,6 +70,7 @@ impl PagesApi for Carts {
             Box::pin(async move {
                 repository::lock(tx).await?;
                 let version = repository::delete(tx, &slug).await?.ok_or_else(page_not_found)?;
+                translations::repository::delete_of_page(tx, &slug).await?;
                 audit::record(tx, &operator, DELETE_PAGE, &[Subject::new(version)], audit::Outcome::Done).await?;
                 Ok(())
             })
@@ -84,7 +86,7 @@ impl PagesApi for Carts {
 
 /// Checks that `version` is the current version of the published terms. Errors: 409 `terms_changed`.
 pub(crate) async fn check_terms(db: &Connection, version: Uuid) -> Result<(), Error> {
-    if repository::terms_version(db).await? == Some(version) {
+    if repository::is_current_terms(db, version).await? {
         return Ok(());
     }
     Err(Error::conflict("terms_changed", "this is not the current version of the terms; read and accept them again"))
@@ -98,11 +100,13 @@ async fn save(
     rendered: &Rendered,
 ) -> Result<Page, Error> {
     repository::lock(tx).await?;
-    model::check_save(&repository::list(tx).await?, slug, input)?;
-    if let Some(unchanged) = repository::current(tx, slug).await?.filter(|page| model::is_unchanged(page, input)) {
+    model::check_save(&repository::list(tx, None).await?, slug, input)?;
+    if let Some(unchanged) = repository::current(tx, slug, None).await?.filter(|page| model::is_unchanged(page, input))
+    {
         return Ok(unchanged);
     }
     let page = repository::save(tx, slug, input, rendered).await?;
+    translations::publish_page(tx, slug).await?;
     audit::record(tx, operator, SAVE_PAGE, &[Subject::new(page.version)], audit::Outcome::Done).await?;
     Ok(page)
 }

@@ -14,7 +14,8 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, validate};
 use uuid::Uuid;
 
-use super::pages;
+use super::translations::model::{menu_id, sections_id, translated_menu, translated_sections};
+use super::{pages, translations};
 use crate::Carts;
 
 const SAVE_MENU: Action = Action::named("menu.save");
@@ -22,9 +23,10 @@ const SAVE_SECTIONS: Action = Action::named("sections.save");
 
 #[async_trait]
 impl StorefrontApi for Carts {
-    async fn get_menu(&self, _caller: &Caller, handle: MenuHandle) -> Result<Menu, Error> {
+    async fn get_menu(&self, caller: &Caller, handle: MenuHandle) -> Result<Menu, Error> {
         let db = self.database.read().await?;
-        repository::menu(&db, handle).await
+        let texts = translations::texts(&db, self.content_language(caller), menu_id(handle)).await?;
+        Ok(translated_menu(repository::menu(&db, handle).await?, &texts))
     }
 
     async fn save_menu(&self, caller: &Caller, handle: MenuHandle, input: SaveMenu) -> Result<Menu, Error> {
@@ -45,10 +47,13 @@ impl StorefrontApi for Carts {
         .await
     }
 
-    async fn list_sections(&self, _caller: &Caller, query: &LayoutQuery) -> Result<SectionList, Error> {
+    async fn list_sections(&self, caller: &Caller, query: &LayoutQuery) -> Result<SectionList, Error> {
         validate(query)?;
         let db = self.database.read().await?;
-        Ok(SectionList { sections: repository::published(&db, query.page.as_deref()).await?.map(model::for_shoppers) })
+        let page = query.page.as_deref();
+        let Some(sections) = repository::published(&db, page).await? else { return Ok(SectionList::default()) };
+        let texts = translations::texts(&db, self.content_language(caller), sections_id(page)).await?;
+        Ok(SectionList { sections: Some(model::for_shoppers(translated_sections(sections, &texts))) })
     }
 
     async fn get_layout(&self, _caller: &Caller, query: &LayoutQuery) -> Result<Layout, Error> {

@@ -2,6 +2,7 @@
 
 use cart_client::pages::{Page, PageKind, PageSummary, SavePage};
 use database::{Connection, Row, ToSql, Transaction};
+use events::Language;
 use serde_json::Value;
 use service::Error;
 use uuid::Uuid;
@@ -12,12 +13,16 @@ database::statements! {
     /// Serialises changes, so that the number of pages can be checked.
     LOCK_PAGES: WriteSql = "SELECT pg_advisory_xact_lock(hashtext('cart.pages')::bigint)";
     LIST_PAGES = "SELECT v.id, v.slug, v.kind, v.title, v.published, v.created_at
-        FROM pages p JOIN page_versions v ON v.id = p.version";
+        FROM pages p LEFT JOIN translated_pages t ON t.original = p.version AND t.language = $1
+        JOIN page_versions v ON v.id = coalesce(t.version, p.version)";
     CURRENT_PAGE = "SELECT id, slug, kind, title, published, markdown, html, plain_text, created_at FROM page_versions
-        WHERE id = (SELECT version FROM pages WHERE slug = $1)";
+        WHERE id = (
+            SELECT coalesce(t.version, p.version)
+            FROM pages p LEFT JOIN translated_pages t ON t.original = p.version AND t.language = $2 WHERE p.slug = $1)";
     PAGE_VERSION = "SELECT id, slug, kind, title, published, markdown, html, plain_text, created_at FROM page_versions
         WHERE id = $1";
-    TERMS_VERSION = "SELECT id FROM page_versions WHERE id = (SELECT version FROM pages WHERE kind = 'terms') AND published";
+    CURRENT_TERMS = "SELECT id FROM page_versions WHERE id = (SELECT version FROM pages WHERE kind = 'terms') AND published
+        AND id IN ($1, (SELECT original FROM translated_pages WHERE version = $1))";
     SAVE_PAGE = "WITH page AS (
             INSERT INTO pages (version, slug, kind) VALUES ($1, $2, $3)
             ON CONFLICT (slug) DO UPDATE SET version = excluded.version, kind = excluded.kind)
@@ -34,13 +39,13 @@ pub async fn lock(tx: &Transaction) -> Result<(), Error> {
 }
 
 /// Lists all pages, in no particular order.
-pub async fn list(db: &Connection) -> Result<Vec<PageSummary>, Error> {
-    db.query(LIST_PAGES, &[]).await?.iter().map(summary).collect()
+pub async fn list(db: &Connection, language: Option<Language>) -> Result<Vec<PageSummary>, Error> {
+    db.query(LIST_PAGES, &[&language.map(Language::as_str)]).await?.iter().map(summary).collect()
 }
 
-/// Reads the current version of a page.
-pub async fn current(db: &Connection, slug: &str) -> Result<Option<Page>, Error> {
-    db.query_opt(CURRENT_PAGE, &[&slug]).await?.as_ref().map(page).transpose()
+/// Reads the current version of a page, or of its translation if it has one.
+pub async fn current(db: &Connection, slug: &str, language: Option<Language>) -> Result<Option<Page>, Error> {
+    db.query_opt(CURRENT_PAGE, &[&slug, &language.map(Language::as_str)]).await?.as_ref().map(page).transpose()
 }
 
 /// Reads any version of any page.
@@ -48,9 +53,9 @@ pub async fn version(db: &Connection, id: Uuid) -> Result<Option<Page>, Error> {
     db.query_opt(PAGE_VERSION, &[&id]).await?.as_ref().map(page).transpose()
 }
 
-/// Returns the current version of the terms; `None` unless they are published.
-pub async fn terms_version(db: &Connection) -> Result<Option<Uuid>, Error> {
-    Ok(db.query_opt(TERMS_VERSION, &[]).await?.map(|row| row.get("id")))
+/// Whether a version is the current one of the published terms, in any language.
+pub async fn is_current_terms(db: &Connection, version: Uuid) -> Result<bool, Error> {
+    Ok(db.query_opt(CURRENT_TERMS, &[&version]).await?.is_some())
 }
 
 /// Stores a new version and makes it the current one.

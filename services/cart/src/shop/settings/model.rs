@@ -37,13 +37,16 @@ impl Stored {
                 *code = country.code.to_string();
             }
         }
-        changes.languages.iter_mut().for_each(Vec::dedup);
+        let mut seen = BTreeSet::new();
+        changes.languages.iter_mut().for_each(|languages| languages.retain(|language| seen.insert(language.clone())));
         let mut next = Stored { revision: self.revision + 1, settings: self.settings.clone() };
         merge(&mut next.settings, &serde_json::to_value(changes).map_err(Error::internal)?);
         if max_total == Some(None) {
             next.settings["cash_on_delivery"]["max_total"] = Value::Null;
         }
-        let Shop { bank_transfer: transfer, password_page, .. } = next.shop(defaults)?;
+        let shop = next.shop(defaults)?;
+        crate::vat_ids::check_seller(&shop)?;
+        let Shop { bank_transfer: transfer, password_page, .. } = shop;
         if password_page.password.map_or(password_page.enabled, |password| password.chars().count() < 6) {
             return Err(Error::invalid("password_page.password", "too_short", "must have at least 6 characters"));
         }

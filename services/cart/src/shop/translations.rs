@@ -1,0 +1,152 @@
+//! Translations of the shop's content: the implementation of [`ContentTranslationsApi`]. See ADR 62 in `docs/adr`.
+
+pub(super) mod model;
+pub(crate) mod repository;
+mod shipping;
+
+use async_trait::async_trait;
+use cart_client::CartClient;
+use cart_client::storefront::MenuHandle;
+use cart_client::translations::{ContentTranslationsApi, ShopTexts};
+use database::audit::{self, Action, Operator, Subject};
+use database::{Connection, Transaction};
+use events::Language;
+use service::idempotency::{self, Operation};
+use service::{Caller, Error, Page, PageQuery, validate};
+use shop_settings::Shop;
+use translation::{
+    SaveTranslations, SavedTranslations, Texts, TranslatableKind, TranslatedLanguages, Translation, TranslationFilter,
+    target_language,
+};
+use uuid::Uuid;
+
+pub use self::shipping::MethodTexts;
+use super::{pages, storefront};
+use crate::repository::destinations;
+use crate::{Carts, rules};
+
+const SAVE: Action = Action::named("translations.save");
+
+#[async_trait]
+impl ContentTranslationsApi for Carts {
+    async fn list_content_translations(
+        &self,
+        _caller: &Caller,
+        filter: &TranslationFilter,
+        page: &PageQuery,
+    ) -> Result<Page<Translation>, Error> {
+        validate(filter)?;
+        let (shop, after) = (self.config.shop.get(), page.after::<String>()?.unwrap_or_default());
+        let language = target_language(&filter.language, shop.language(None))?;
+        let db = self.database.read().await?;
+        let mut originals = originals(&db, &shop, filter.kind).await?;
+        originals.retain(|original| original.id > after);
+        originals.sort_by(|one, other| one.id.cmp(&other.id));
+        Page::new(page, translation::matching(&db, language, filter, originals).await?, |found| found.id.clone())
+    }
+
+    async fn save_content_translations(
+        &self,
+        caller: &Caller,
+        input: SaveTranslations,
+    ) -> Result<SavedTranslations, Error> {
+        validate(&input)?;
+        let shop = self.config.shop.get();
+        let language = target_language(&input.language, shop.language(None))?;
+        let operation = Operation::new(CartClient::SAVE_CONTENT_TRANSLATIONS, caller, None, &input)?;
+        let reason = format!("{language}: {}", input.ids().join(", ")).chars().take(200).collect();
+        let operator = Operator { actor: caller.actor()?, reason: Some(reason) };
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let saved = save(tx, &shop, language, input).await?;
+                audit::record(tx, &operator, SAVE, &[Subject::new(Uuid::nil())], audit::Outcome::Done).await?;
+                Ok(saved)
+            })
+        })
+        .await
+    }
+
+    async fn content_languages(&self, _caller: &Caller) -> Result<TranslatedLanguages, Error> {
+        let db = self.database.read().await?;
+        Ok(TranslatedLanguages { languages: translation::repository::languages(&db).await? })
+    }
+
+    async fn shop_texts(&self, caller: &Caller) -> Result<ShopTexts, Error> {
+        let db = self.database.read().await?;
+        let texts = texts(&db, self.content_language(caller), model::SHOP_ID.to_owned()).await?;
+        Ok(model::shop_texts(&self.config.shop.get(), &texts))
+    }
+}
+
+impl Carts {
+    /// Returns the caller's language, unless it is that of the originals.
+    pub(super) fn content_language(&self, caller: &Caller) -> Option<Language> {
+        caller.language.filter(|language| *language != self.config.shop.get().language(None))
+    }
+}
+
+/// Reads an object's translations; without a language there are none.
+pub(super) async fn texts(db: &Connection, language: Option<Language>, id: String) -> Result<Texts, Error> {
+    let Some(language) = language else { return Ok(Texts::default()) };
+    Ok(translation::repository::read(db, language, &[id]).await?.into_values().next().unwrap_or_default())
+}
+
+/// Stores a version of the page for each language in which it now reads differently. The pages must be locked.
+pub(super) async fn publish_page(tx: &Transaction, slug: &str) -> Result<(), Error> {
+    let Some(original) = pages::repository::current(tx, slug, None).await? else { return Ok(()) };
+    for language in Language::ALL {
+        let Some(shown) = pages::repository::current(tx, slug, Some(language)).await? else { continue };
+        let wanted = model::translated_page(original.clone(), &texts(tx, Some(language), model::page_id(slug)).await?);
+        if (&wanted.title, &wanted.markdown) != (&shown.title, &shown.markdown) {
+            repository::save_page(tx, language, &wanted).await?;
+        }
+    }
+    Ok(())
+}
+
+async fn save(
+    tx: &Transaction,
+    shop: &Shop,
+    language: Language,
+    mut input: SaveTranslations,
+) -> Result<SavedTranslations, Error> {
+    pages::repository::lock(tx).await?;
+    let zones = destinations::read(tx).await?;
+    input.changes.iter_mut().for_each(|change| shipping::resolve_method_id(&zones, change));
+    let (ids, mut named) = (input.ids(), shipping::originals(&zones));
+    for kind in [TranslatableKind::Page, TranslatableKind::Menu, TranslatableKind::Sections, TranslatableKind::Shop] {
+        named.extend(originals(tx, shop, kind).await?);
+    }
+    named.retain(|original| ids.contains(&original.id));
+    let changes_rules = named.iter().any(|original| original.kind == TranslatableKind::ShippingMethod);
+    let saved = translation::save(tx, language, named, input, model::render).await?;
+    for id in &ids {
+        if let Some(slug) = model::page_slug(id) {
+            publish_page(tx, slug).await?;
+        }
+    }
+    if changes_rules {
+        rules::revise(tx).await?;
+    }
+    Ok(saved)
+}
+
+/// Reads all objects of a kind.
+async fn originals(db: &Connection, shop: &Shop, kind: TranslatableKind) -> Result<Vec<Translation>, Error> {
+    match kind {
+        TranslatableKind::Page => repository::pages(db).await,
+        TranslatableKind::Sections => repository::layouts(db).await,
+        TranslatableKind::Menu => {
+            let mut menus = Vec::new();
+            for handle in [MenuHandle::Main, MenuHandle::Footer] {
+                menus.push(model::menu(handle, storefront::repository::menu(db, handle).await?));
+            }
+            Ok(menus)
+        }
+        TranslatableKind::ShippingMethod => Ok(shipping::originals(&destinations::read(db).await?)),
+        TranslatableKind::Shop => Ok(vec![model::shop(shop)]),
+        TranslatableKind::Product | TranslatableKind::Category | TranslatableKind::Option => {
+            Err(Error::invalid("kind", "invalid", "must be page, menu, sections, shipping_method or shop"))
+        }
+    }
+}

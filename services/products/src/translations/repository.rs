@@ -1,0 +1,97 @@
+//! SQL that reads the catalogue's original texts.
+
+use database::{Connection, Row};
+use products_client::{ImageAlt, MAX_DESCRIPTION_CHARS};
+use service::Error;
+use tokio_postgres::types::Json;
+use translation::TextFormat::{Html, Line, Text};
+use translation::{TranslatableKind, Translation};
+use uuid::Uuid;
+
+use super::model::{option_id, option_text};
+
+/// A simple product has its name in its variant.
+macro_rules! product_texts {
+    () => {
+        "SELECT g.id, CASE first.options WHEN '[]' THEN first.name ELSE g.name END AS name, first.description,
+            g.description_html, g.safety_information, g.seo_title, g.seo_description, g.image_alts
+        FROM product_groups g CROSS JOIN LATERAL (
+            SELECT name, description, options FROM products
+            WHERE id = (SELECT (array_agg(id ORDER BY id))[1] FROM products WHERE group_id = g.id AND num_nulls(deleted_at) = 1)
+            OFFSET 0) first"
+    };
+}
+
+database::statements! {
+    PRODUCT_TEXTS = concat!(product_texts!(), " WHERE g.id = ANY($1)");
+    NEXT_PRODUCT_TEXTS = concat!(product_texts!(), " WHERE g.id > $1 ORDER BY g.id LIMIT 200");
+    CATEGORY_TEXTS = "SELECT id, name, description, description_html FROM categories
+        WHERE id = ANY($1) AND num_nulls(deleted_at) = 1";
+    NEXT_CATEGORY_TEXTS = "SELECT id, name, description, description_html FROM categories
+        WHERE id > $1 AND num_nulls(deleted_at) = 1 ORDER BY id LIMIT 200";
+    /// Whole numbers, such as shoe sizes, need no translation.
+    OPTION_TEXTS = "SELECT DISTINCT value COLLATE \"C\" AS text
+        FROM (SELECT DISTINCT options FROM products WHERE options <> '[]' AND num_nulls(deleted_at) = 1) used,
+            jsonb_array_elements(options) AS element (option), jsonb_each_text(option)
+        WHERE value COLLATE \"C\" > $1 AND value !~ '^[0-9]+$' AND ($2::text[] IS NULL OR value = ANY($2))
+        ORDER BY 1 LIMIT 5000";
+}
+
+/// Reads the products, categories and options that have one of these ids.
+pub async fn by_ids(db: &Connection, ids: &[String]) -> Result<Vec<Translation>, Error> {
+    let uuids: Vec<Uuid> = ids.iter().flat_map(|id| id.parse()).collect();
+    let texts: Vec<&str> = ids.iter().filter_map(|id| option_text(id)).collect();
+    let mut found = if texts.is_empty() { Vec::new() } else { options(db, "", Some(&texts)).await? };
+    found.extend(db.query(PRODUCT_TEXTS, &[&uuids]).await?.iter().map(product));
+    found.extend(db.query(CATEGORY_TEXTS, &[&uuids]).await?.iter().map(category));
+    Ok(found)
+}
+
+/// Reads the next batch of products.
+pub async fn products_after(db: &Connection, id: Uuid) -> Result<Vec<Translation>, Error> {
+    Ok(db.query(NEXT_PRODUCT_TEXTS, &[&id]).await?.iter().map(product).collect())
+}
+
+/// Reads the next batch of categories.
+pub async fn categories_after(db: &Connection, id: Uuid) -> Result<Vec<Translation>, Error> {
+    Ok(db.query(NEXT_CATEGORY_TEXTS, &[&id]).await?.iter().map(category).collect())
+}
+
+/// Reads the next batch of the option names and values in use, or `only` some of them.
+pub async fn options(db: &Connection, after: &str, only: Option<&[&str]>) -> Result<Vec<Translation>, Error> {
+    let option = |row: &Row| {
+        let text: &str = row.get("text");
+        let mut option = Translation::new(TranslatableKind::Option, option_id(text), text);
+        option.field("name", Line, 255, Some(text));
+        option
+    };
+    Ok(db.query(OPTION_TEXTS, &[&after, &only]).await?.iter().map(option).collect())
+}
+
+fn product(row: &Row) -> Translation {
+    let mut product =
+        Translation::new(TranslatableKind::Product, row.get::<_, Uuid>("id").to_string(), row.get("name"));
+    product.field("name", Line, 255, row.get("name"));
+    match row.get("description_html") {
+        Some(html) => product.field("description", Html, 100_000, Some(html)),
+        None => product.field("description", Text, MAX_DESCRIPTION_CHARS, row.get("description")),
+    }
+    product.field("safetyInformation", Text, 10_000, row.get("safety_information"));
+    product.field("seoTitle", Line, 255, row.get("seo_title"));
+    product.field("seoDescription", Text, 1000, row.get("seo_description"));
+    for image in row.get::<_, Json<Vec<ImageAlt>>>("image_alts").0 {
+        product.wording("imageAlt", Line, 512, &image.alt);
+    }
+    product
+}
+
+fn category(row: &Row) -> Translation {
+    let mut category =
+        Translation::new(TranslatableKind::Category, row.get::<_, Uuid>("id").to_string(), row.get("name"));
+    category.field("name", Line, 100, row.get("name"));
+    match row.get("description_html") {
+        Some(html) => category.field("description", Html, 20_000, Some(html)),
+        None => category.field("description", Text, 2000, row.get("description")),
+    }
+    category
+}

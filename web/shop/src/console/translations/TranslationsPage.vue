@@ -1,0 +1,122 @@
+<script setup lang="ts">
+import { useClientHandle, useQuery } from '@urql/vue'
+import type { CombinedError } from '@urql/core'
+import { computed, reactive, ref, shallowRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { onBeforeRouteUpdate } from 'vue-router'
+import { useToast } from '@nuxt/ui/composables/useToast'
+import { useSession } from '@/account/useSession'
+import { LOCALES } from '@/app/i18n'
+import { useShop } from '@/shop/useShop'
+import FaultNotice from '@/ui/FaultNotice.vue'
+import SelectField from '@/ui/SelectField.vue'
+import { save } from '../parts/download'
+import FilterTabs from '../parts/FilterTabs.vue'
+import LoadingLines from '../parts/LoadingLines.vue'
+import PageHead from '../parts/PageHead.vue'
+import PageTurner from '../parts/PageTurner.vue'
+import SearchBox from '../parts/SearchBox.vue'
+import { useFilters } from '../parts/useFilters'
+import { useLeaveWarning } from '../parts/useLeaveWarning'
+import { TranslationExportQuery, TranslationsQuery } from './documents'
+import type { TranslationFilter } from './documents'
+import ImportTranslationsDialog from './ImportTranslationsDialog.vue'
+import TranslationForm from './TranslationForm.vue'
+
+type Kind = TranslationFilter['kind']
+const CATALOGUE: Kind[] = ['PRODUCT', 'OPTION', 'CATEGORY']
+const CONTENT: Kind[] = ['PAGE', 'MENU', 'SECTIONS', 'SHIPPING_METHOD', 'SHOP']
+const STATUSES = ['MISSING', 'OUTDATED', 'TRANSLATED'] as const
+const FRESH = { requestPolicy: 'network-only' } as const
+
+const { can } = useSession()
+const { t, locale } = useI18n()
+const { shop } = useShop()
+const { client } = useClientHandle()
+const toast = useToast()
+const { filters, change, retype, withChanges } = useFilters('language', 'kind', 'status', 'q')
+
+const nameOf = (tag: string) => new Intl.DisplayNames(locale.value, { type: 'language' }).of(tag) ?? tag
+const first = computed(() => shop.value.languages[0] ?? 'en')
+const languages = computed(() => [...new Set([...shop.value.languages, ...LOCALES])].filter((tag) => tag !== first.value))
+const kinds = computed(() => [...CATALOGUE, ...(can('SETTINGS_READ') ? CONTENT : [])])
+const filter = computed<TranslationFilter>(() => ({
+  language: languages.value.find((tag) => tag === filters.value.language) ?? languages.value[0] ?? '',
+  kind: kinds.value.find((kind) => kind === filters.value.kind) ?? 'PRODUCT',
+  status: STATUSES.find((status) => status === filters.value.status) ?? null,
+  q: filters.value.q || null,
+}))
+const mayWrite = computed(() => can(CATALOGUE.includes(filter.value.kind) ? 'CATALOGUE_WRITE' : 'SETTINGS_WRITE'))
+const tabs = computed(() => kinds.value.map((kind) => ({ value: kind, text: t(`consoleTranslations.kinds.${kind}`), to: withChanges({ kind, q: '' }) })))
+const statuses = computed(() => ['', ...STATUSES].map((value) => ({ value, text: t(`consoleTranslations.status.${value || 'all'}`) })))
+
+// Not polled: rows must not move while they are edited.
+const variables = computed(() => ({ filter: filter.value, after: filters.value.after || null }))
+const { data, error, fetching, executeQuery } = useQuery({ query: TranslationsQuery, variables, ...FRESH })
+const refresh = () => void executeQuery(FRESH)
+const list = computed(() => data.value?.translations)
+
+const unsaved = reactive(new Set<string>())
+const mayLeave = useLeaveWarning(() => unsaved.size > 0)
+onBeforeRouteUpdate(mayLeave)
+
+const importing = ref(false)
+function finishImport(imported?: number) {
+  if (imported !== undefined) toast.add({ title: t('consoleTranslations.import.done', imported), icon: 'i-lucide-check' })
+  importing.value = false
+  refresh()
+}
+
+const exportFault = shallowRef<CombinedError>()
+async function exportAll() {
+  const variables = { filter: filter.value, after: null as string | null }
+  let csv = '\uFEFF'
+  do {
+    const { data, error } = await client.query(TranslationExportQuery, { ...variables }, FRESH).toPromise()
+    exportFault.value = error
+    if (!data || error) return
+    csv += data.translationExport.csv
+    variables.after = data.translationExport.nextCursor
+  } while (variables.after)
+  save(`translations-${variables.filter.kind.toLowerCase()}-${variables.filter.language}.csv`, 'text/csv', csv)
+}
+</script>
+
+<template>
+  <PageHead :title="$t('consoleTranslations.title')" :text="$t('consoleTranslations.lead', { language: nameOf(first) })">
+    <UButton color="neutral" variant="outline" icon="i-lucide-download" loading-auto @click="exportAll">{{ $t('consoleTranslations.export') }}</UButton>
+    <UButton v-if="mayWrite" color="neutral" variant="outline" icon="i-lucide-upload" @click="importing = mayLeave()">{{ $t('consoleTranslations.import.open') }}</UButton>
+  </PageHead>
+  <FaultNotice v-if="exportFault" :fault="exportFault" @retry="exportAll" />
+  <FilterTabs :tabs="tabs" :current="filter.kind" :label="$t('consoleTranslations.kind')" />
+  <div class="my-4 flex flex-wrap items-end gap-3">
+    <SelectField
+      :model-value="filter.language"
+      :label="$t('consoleTranslations.language')"
+      :options="languages.map((value) => ({ value, text: nameOf(value) }))"
+      @update:model-value="change({ language: $event })"
+    />
+    <SelectField :model-value="filter.status ?? ''" :label="$t('consoleTranslations.status.label')" :options="statuses" @update:model-value="change({ status: $event })" />
+    <SearchBox :model-value="filters.q" :label="$t('consoleTranslations.search')" @update:model-value="retype({ q: $event })" />
+  </div>
+  <p v-if="!shop.languages.includes(filter.language)" class="mb-4 border-l-2 border-warning py-1 pl-4 text-sm">
+    {{ $t('consoleTranslations.notOffered', { language: nameOf(filter.language) }) }}
+  </p>
+  <FaultNotice v-if="error" :fault="error" @retry="refresh" />
+  <LoadingLines v-else-if="fetching || !list" :count="6" />
+  <p v-else-if="list.edges.length === 0" class="border-t border-default py-6 text-sm text-muted">
+    {{ $t(filter.q || filter.status ? 'consoleDrafts.noResults' : `consoleTranslations.none.${['MENU', 'SECTIONS'].includes(filter.kind) ? filter.kind : 'other'}`) }}
+  </p>
+  <div v-else class="divide-y divide-default border-y border-default">
+    <TranslationForm
+      v-for="{ node } in list.edges"
+      :key="`${node.language} ${node.objectId}`"
+      :translation="node"
+      :from="first"
+      :readonly="!mayWrite"
+      @dirty="$event ? unsaved.add(node.objectId) : unsaved.delete(node.objectId)"
+    />
+  </div>
+  <PageTurner :after="filters.after" :next="list?.pageInfo.hasNextPage ? list.pageInfo.endCursor : null" :page-at="(after) => withChanges({ after })" />
+  <ImportTranslationsDialog v-if="importing" :language="filter.language" :language-name="nameOf(filter.language)" @done="finishImport" @close="finishImport" />
+</template>

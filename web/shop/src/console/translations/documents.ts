@@ -1,0 +1,77 @@
+import type { ResultOf, VariablesOf } from '@/graphql/tada'
+import { graphql } from '@/graphql/tada'
+
+export const TranslationsQuery = graphql(`
+  query Translations($filter: TranslationFilter!, $after: String) {
+    translations(filter: $filter, first: 10, after: $after) {
+      edges {
+        node {
+          objectId
+          language
+          kind
+          title
+          fields {
+            key
+            format
+            maxLength
+            original
+            text
+            status
+          }
+        }
+      }
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+    }
+  }
+`)
+
+export type Translation = ResultOf<typeof TranslationsQuery>['translations']['edges'][number]['node']
+export type TranslationField = Translation['fields'][number]
+export type TranslationFilter = VariablesOf<typeof TranslationsQuery>['filter']
+
+export const TranslationExportQuery = graphql(`
+  query TranslationExport($filter: TranslationFilter!, $after: String) {
+    translationExport(filter: $filter, after: $after) {
+      csv
+      nextCursor
+    }
+  }
+`)
+
+export const SetTranslationMutation = graphql(`
+  mutation SetTranslation($input: SetTranslationInput!) {
+    setTranslation(input: $input) {
+      translation {
+        fields {
+          key
+          format
+          maxLength
+          original
+          text
+          status
+        }
+      }
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const ImportTranslationsMutation = graphql(`
+  mutation ImportTranslations($input: ImportTranslationsInput!) {
+    importTranslations(input: $input) {
+      imported
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
