@@ -22,13 +22,17 @@ pub struct Listed {
 }
 
 /// Reads one page of published variants with their products.
-pub async fn listed(clients: &Clients, filter: &ProductFilter, query: &PageQuery) -> Result<Page<Listed>, Error> {
-    let caller = visitor();
-    let page = clients.products.products(&caller, filter, query).await?;
+pub async fn listed(
+    clients: &Clients,
+    caller: &Caller,
+    filter: &ProductFilter,
+    query: &PageQuery,
+) -> Result<Page<Listed>, Error> {
+    let page = clients.products.products(caller, filter, query).await?;
     let mut ids: Vec<_> = page.items.iter().map(|variant| variant.group_id).collect();
     ids.sort_unstable_by_key(|id| id.0);
     ids.dedup();
-    let groups = if ids.is_empty() { Vec::new() } else { clients.products.groups_by_ids(&caller, &ids).await? };
+    let groups = if ids.is_empty() { Vec::new() } else { clients.products.groups_by_ids(caller, &ids).await? };
     let groups: HashMap<_, _> = groups.into_iter().map(|group| (group.id, Arc::new(group))).collect();
     // A product may have been deleted between the two reads.
     let with_group = |variant: Product| Some(Listed { group: groups.get(&variant.group_id)?.clone(), variant });
@@ -62,12 +66,19 @@ impl Availability {
 /// Returns the name that schema.org and Google have for an option, if they have one.
 pub fn property_of(option: &str) -> Option<&'static str> {
     match option.to_lowercase().as_str() {
-        "color" | "colour" | "farbe" => Some("color"),
-        "size" | "größe" => Some("size"),
-        "material" => Some("material"),
-        "pattern" | "muster" => Some("pattern"),
+        "color" | "colour" | "farbe" | "couleur" | "colore" | "kleur" => Some("color"),
+        "size" | "größe" | "taille" | "talla" | "taglia" | "maat" => Some("size"),
+        "material" | "matière" | "materiale" | "materiaal" => Some("material"),
+        "pattern" | "muster" | "motif" | "estampado" | "motivo" | "patroon" => Some("pattern"),
         _ => None,
     }
+}
+
+/// Returns a variant's options that have such a name, with their translated values.
+pub fn properties(variant: &Product) -> impl Iterator<Item = (&'static str, &String)> {
+    variant.options.iter().filter_map(|option| {
+        Some((property_of(&option.name)?, variant.option_labels.get(&option.value).unwrap_or(&option.value)))
+    })
 }
 
 /// Returns a variant's barcode if it is a GTIN with a correct check digit.

@@ -8,11 +8,12 @@ use products_client::{Category, GroupsApi, Product, ProductFilter, ProductGroup,
 use serde::Serialize;
 use serde_json::{Value, json};
 use service::pagination::MAX_LIMIT;
-use service::{Error, PageQuery};
+use service::{Caller, Error, PageQuery};
 use shop_settings::Shop;
 
-use crate::address::{Origin, Route};
-use crate::catalogue::{Availability, gtin, listed, property_of, shortened, visitor};
+use crate::address::Route;
+use crate::catalogue::{Availability, gtin, listed, properties, property_of, shortened};
+use crate::edition::Edition;
 
 /// Number of products that a list links to, as on the app's first page. The sitemap has the rest.
 const LISTED_PRODUCTS: u16 = 24;
@@ -30,8 +31,8 @@ pub struct Content {
     pub seo_title: Option<String>,
     /// The merchant's description for search engines.
     pub seo_description: Option<String>,
-    /// The canonical URL.
-    pub url: Option<String>,
+    /// The canonical path, without a language.
+    pub path: Option<String>,
     /// The main text, with blank lines between paragraphs. Its start is the page's description.
     #[serde(skip)]
     pub text: String,
@@ -55,26 +56,30 @@ pub struct Content {
 /// A link in a page's text.
 #[derive(Debug, Serialize)]
 pub struct Link {
-    path: String,
+    /// The target.
+    pub path: String,
     name: String,
     note: Option<String>,
 }
 
-/// Describes the pages of one shop at one origin.
+/// Describes the pages of one shop in one edition.
 pub struct Describer<'a> {
     /// The shop's settings.
     pub shop: &'a Shop,
-    /// The origin of absolute URLs.
-    pub origin: &'a Origin,
+    /// The origin, language and market.
+    pub edition: &'a Edition,
+    /// The languages that have translations.
+    pub translated: &'a [Language],
 }
 
 impl Describer<'_> {
     /// Reads the content of a route. Errors: 404 if it does not exist or is not published.
     pub async fn read(&self, clients: &Clients, route: &Route) -> Result<Content, Error> {
+        let caller = self.edition.caller();
         match route {
             Route::Home => {
                 // The home page needs only the settings, so it does without the links of a service that is down.
-                let links = page_links(clients).await;
+                let links = page_links(clients, &caller).await;
                 let links = links.inspect_err(|error| tracing::debug!(%error, "home page served without its links"));
                 Ok(Content { links: links.unwrap_or_default(), ..self.home() })
             }
@@ -83,25 +88,25 @@ impl Describer<'_> {
                 Ok(Content { links, ..self.plain("CollectionPage", "/products", self.products_title(), "") })
             }
             Route::Categories => {
-                let categories = clients.products.all_categories(&visitor()).await?;
+                let categories = clients.products.all_categories(&caller).await?;
                 let links =
                     categories.into_iter().filter(|category| category.parent_id.is_none()).map(category_link).collect();
                 Ok(Content {
                     links,
-                    ..self.plain("CollectionPage", "/collections", self.translated("Categories", "Kategorien"), "")
+                    ..self.plain("CollectionPage", "/collections", self.language().text("Categories"), "")
                 })
             }
-            Route::Category(id) => self.category(clients, clients.products.category(&visitor(), *id).await?).await,
+            Route::Category(id) => self.category(clients, clients.products.category(&caller, *id).await?).await,
             Route::Collection(slug) => {
-                self.category(clients, clients.products.category_by_slug(&visitor(), slug).await?).await
+                self.category(clients, clients.products.category_by_slug(&caller, slug).await?).await
             }
             Route::Product(slug, chosen) => {
-                let (group, named) = find_product(clients, slug).await?;
-                let variants = clients.products.variants(&visitor(), group.id).await?;
+                let (group, named) = find_product(clients, &caller, slug).await?;
+                let variants = clients.products.variants(&caller, group.id).await?;
                 self.product(&group, &variants, named.or(*chosen)).ok_or_else(missing)
             }
             Route::Page(slug) => {
-                let page = clients.cart.get_page(&visitor(), slug).await?;
+                let page = clients.cart.get_page(&caller, slug).await?;
                 let content = self.plain("WebPage", &page_path(slug), &page.title, &page.text);
                 Ok(Content { html: Some(page.html), ..content })
             }
@@ -112,28 +117,26 @@ impl Describer<'_> {
 
     /// Returns the title of the product list.
     pub fn products_title(&self) -> &'static str {
-        self.translated("Products", "Produkte")
+        self.language().text("Products")
     }
 
     /// Returns the content of a 404 page.
     pub fn not_found(&self) -> Content {
-        let title = self.translated("Page not found", "Seite nicht gefunden");
+        let title = self.language().text("Page not found");
         Content { title: Some(title.to_owned()), ..Content::default() }
     }
 
-    fn translated(&self, english: &'static str, german: &'static str) -> &'static str {
-        match self.shop.language(None) {
-            Language::English => english,
-            Language::German => german,
-        }
+    /// Returns the language of the texts.
+    pub fn language(&self) -> Language {
+        self.edition.language(self.shop)
     }
 
     fn money(&self, money: Money) -> String {
-        format!("{} {}", money.amount().replace('.', self.translated(".", ",")), money.currency().code())
+        format!("{} {}", money.amount().replace('.', self.language().decimal_separator()), money.currency().code())
     }
 
     fn shop_image(&self) -> Option<String> {
-        self.shop.home.image_url.as_deref().or(self.shop.logo_url.as_deref()).map(|url| self.origin.url(url))
+        self.shop.home.image_url.as_deref().or(self.shop.logo_url.as_deref()).map(|url| self.edition.origin.url(url))
     }
 
     fn home(&self) -> Content {
@@ -144,11 +147,11 @@ impl Describer<'_> {
 
     /// Describes a page that is not a product. `kind` is its schema.org type.
     fn plain(&self, kind: &str, path: &str, title: &str, text: &str) -> Content {
-        let url = self.origin.url(path);
+        let url = self.edition.url(path);
         let json_ld = json!({"@type": kind, "name": title, "url": url, "description": description(text)});
         Content {
             title: Some(title.to_owned()),
-            url: Some(url),
+            path: Some(path.to_owned()),
             text: text.to_owned(),
             image: self.shop_image(),
             json_ld: Some(with_context(json_ld)),
@@ -160,7 +163,7 @@ impl Describer<'_> {
         let links = self.catalogue_links(clients, Some(&category)).await?;
         let text = category.description.as_deref().unwrap_or_default();
         let plain = self.plain("CollectionPage", &category_path(&category), &category.name, text);
-        let image = category.image_url.as_deref().map(|url| self.origin.url(url)).or(plain.image);
+        let image = category.image_url.as_deref().map(|url| self.edition.origin.url(url)).or(plain.image);
         Ok(Content { links, html: category.description_html, image, image_src: category.image_url, ..plain })
     }
 
@@ -168,9 +171,10 @@ impl Describer<'_> {
     async fn catalogue_links(&self, clients: &Clients, category: Option<&Category>) -> Result<Vec<Link>, Error> {
         let parent = category.map(|category| category.id);
         let filter = ProductFilter { category: parent, grouped: Some(true), ..ProductFilter::default() };
-        let (caller, some, many) = (visitor(), PageQuery::first(LISTED_PRODUCTS), PageQuery::first(MAX_LIMIT));
+        let (caller, some, many) =
+            (self.edition.caller(), PageQuery::first(LISTED_PRODUCTS), PageQuery::first(MAX_LIMIT));
         let (categories, products) =
-            tokio::try_join!(clients.products.categories(&caller, &many), listed(clients, &filter, &some))?;
+            tokio::try_join!(clients.products.categories(&caller, &many), listed(clients, &caller, &filter, &some))?;
         let children = categories.items.into_iter().filter(|category| category.parent_id == parent);
         let children = children.map(category_link);
         let products = products.items.into_iter().map(|item| Link {
@@ -190,13 +194,13 @@ impl Describer<'_> {
         let image = shown.image_url.as_ref().or(group.images.first());
         Some(Content {
             title: Some(group.name.clone()),
-            url: Some(self.origin.url(&product_path(group))),
+            path: Some(product_path(group)),
             text: shown.description.clone().unwrap_or_default(),
             html: None,
             seo_title: group.seo_title.clone(),
             seo_description: group.seo_description.clone(),
             image_alt: group.image_alts.iter().find(|alt| Some(&alt.url) == image).map(|alt| alt.alt.clone()),
-            image: image.map(|url| self.origin.url(url)),
+            image: image.map(|url| self.edition.origin.url(url)),
             image_src: image.cloned(),
             price: Some((shown.price.amount(), shown.price.currency().code())),
             links: described.iter().map(|variant| self.variant_link(group, variant)).collect(),
@@ -206,9 +210,9 @@ impl Describer<'_> {
 
     fn variant_link(&self, group: &ProductGroup, variant: &Product) -> Link {
         let availability = match Availability::of(variant) {
-            Availability::InStock => self.translated("In stock", "Auf Lager"),
-            Availability::Backorder => self.translated("On backorder", "Im Lieferrückstand"),
-            Availability::OutOfStock => self.translated("Out of stock", "Ausverkauft"),
+            Availability::InStock => self.language().text("In stock"),
+            Availability::Backorder => self.language().text("On backorder"),
+            Availability::OutOfStock => self.language().text("Out of stock"),
         };
         let note = format!("{} · {availability}", self.money(variant.price));
         Link { path: variant_path(group, variant), name: variant.name.clone(), note: Some(note) }
@@ -224,12 +228,12 @@ impl Describer<'_> {
             let variants: Vec<Value> = variants.iter().map(|variant| self.structured_variant(group, variant)).collect();
             json!({"@type": "ProductGroup", "productGroupID": group.id, "variesBy": varies_by, "hasVariant": variants})
         };
-        let images: Vec<String> = group.images.iter().map(|url| self.origin.url(url)).collect();
+        let images: Vec<String> = group.images.iter().map(|url| self.edition.origin.url(url)).collect();
         if !images.is_empty() {
             product["image"] = json!(images);
         }
         product["name"] = json!(group.name);
-        product["url"] = json!(self.origin.url(&product_path(group)));
+        product["url"] = json!(self.edition.url(&product_path(group)));
         product["description"] = json!(shown.description.as_deref().and_then(description));
         if let Some(name) = &shown.brand {
             product["brand"] = json!({"@type": "Brand", "name": name});
@@ -243,7 +247,7 @@ impl Describer<'_> {
             Availability::Backorder => "https://schema.org/BackOrder",
             Availability::OutOfStock => "https://schema.org/OutOfStock",
         };
-        let image = variant.image_url.as_deref().map(|url| self.origin.url(url));
+        let image = variant.image_url.as_deref().map(|url| self.edition.origin.url(url));
         let mut product = json!({
             "@type": "Product",
             "name": variant.name,
@@ -252,17 +256,15 @@ impl Describer<'_> {
             "image": image,
             "offers": {
                 "@type": "Offer",
-                "url": self.origin.url(&variant_path(group, variant)),
+                "url": self.edition.offer_url(&variant_path(group, variant)),
                 "price": variant.price.amount(),
                 "priceCurrency": variant.price.currency().code(),
                 "availability": availability,
                 "itemCondition": "https://schema.org/NewCondition",
             },
         });
-        for option in &variant.options {
-            if let Some(property) = property_of(&option.name) {
-                product[property] = json!(option.value);
-            }
+        for (property, value) in properties(variant) {
+            product[property] = json!(value);
         }
         without_nulls(product)
     }
@@ -272,25 +274,28 @@ fn category_link(category: Category) -> Link {
     Link { path: category_path(&category), name: category.name, note: None }
 }
 
-async fn page_links(clients: &Clients) -> Result<Vec<Link>, Error> {
-    let pages = clients.cart.list_pages(&visitor()).await?;
+async fn page_links(clients: &Clients, caller: &Caller) -> Result<Vec<Link>, Error> {
+    let pages = clients.cart.list_pages(caller).await?;
     Ok(pages.items.into_iter().map(|page| Link { path: page_path(&page.slug), name: page.title, note: None }).collect())
 }
 
 /// Finds a product by the id of a variant, which is then returned too, or else by its slug.
-async fn find_product(clients: &Clients, slug: &str) -> Result<(ProductGroup, Option<ProductId>), Error> {
-    let caller = visitor();
+async fn find_product(
+    clients: &Clients,
+    caller: &Caller,
+    slug: &str,
+) -> Result<(ProductGroup, Option<ProductId>), Error> {
     if let Ok(id) = slug.parse::<ProductId>() {
-        match clients.products.product(&caller, id).await {
+        match clients.products.product(caller, id).await {
             Ok(variant) => {
-                let mut groups = clients.products.groups_by_ids(&caller, &[variant.group_id]).await?;
+                let mut groups = clients.products.groups_by_ids(caller, &[variant.group_id]).await?;
                 return Ok((groups.pop().ok_or_else(missing)?, Some(id)));
             }
             Err(error) if error.is_not_found() => {}
             Err(error) => return Err(error),
         }
     }
-    Ok((clients.products.group_by_slug(&caller, slug).await?, None))
+    Ok((clients.products.group_by_slug(caller, slug).await?, None))
 }
 
 fn missing() -> Error {

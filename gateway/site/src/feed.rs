@@ -7,10 +7,11 @@ use std::time::{Duration, Instant};
 
 use axum::body::Body;
 use axum::extract::State;
-use axum::http::HeaderMap;
 use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE};
+use axum::http::{HeaderMap, Uri};
 use axum::response::{IntoResponse, Response};
-use events::Money;
+use cart_client::markets::MarketsApi;
+use events::{Market, Money};
 use futures_util::{StreamExt, TryStreamExt, stream};
 use gateway_core::clients::Clients;
 use gateway_core::paths::variant_path;
@@ -21,8 +22,9 @@ use service::{Error, PageQuery};
 use shop_settings::Shop;
 use tokio::sync::OwnedSemaphorePermit;
 
-use crate::address::Origin;
-use crate::catalogue::{Availability, Listed, gtin, listed, property_of, shortened};
+use crate::assets::path_not_found;
+use crate::catalogue::{Availability, Listed, gtin, listed, properties, shortened, visitor};
+use crate::edition::{Edition, market_of, split_language};
 use crate::templates::render;
 use crate::{Site, XML};
 
@@ -41,17 +43,22 @@ const MAX_BRAND_CHARS: usize = 70;
 const MAX_OPTION_CHARS: usize = 100;
 const MAX_ADDITIONAL_IMAGES: usize = 10;
 
-/// `GET /feeds/google.xml`. Streams the catalogue, so only one page of it is in memory.
+/// `GET /feeds/google.xml`, or for example `/fr/feeds/google.xml?country=CH`. Streams the catalogue, so only one page
+/// of it is in memory.
 ///
 /// A failure after the first page breaks the connection: Google would remove the products that a shortened feed lacks.
-pub async fn google(State(site): State<Arc<Site>>, headers: HeaderMap) -> Result<Response, Error> {
+pub async fn google(State(site): State<Arc<Site>>, uri: Uri, headers: HeaderMap) -> Result<Response, Error> {
     let busy = |_| Error::too_many_requests("too many feed downloads are in progress", Duration::from_secs(60));
     let permit = site.state.feed_downloads.clone().try_acquire_owned().map_err(busy)?;
-    let origin = site.origin(&headers);
-    let opening = start(&site.gate.shop.get(), &origin)?;
+    let (mut edition, local) = Edition::of(&site, &uri, &headers).await;
+    if split_language(&local).is_some() {
+        return Err(path_not_found());
+    }
+    edition.market = with_currency(&site, market_of(&uri)?).await?;
+    let opening = start(&edition.shop(&site).await, &edition)?;
     let mut download = Download {
         clients: site.clients.clone(),
-        origin,
+        edition,
         next: Some(PageQuery::first(MAX_LIMIT)),
         started: Instant::now(),
         _permit: permit,
@@ -68,9 +75,24 @@ pub async fn google(State(site): State<Arc<Site>>, headers: HeaderMap) -> Result
     Ok(([(CONTENT_TYPE, XML), (CACHE_CONTROL, "no-cache")], Body::from_stream(chunks)).into_response())
 }
 
+/// Completes a market with its country's currency. Errors: 422 if the shop does not sell there in the named one.
+async fn with_currency(site: &Site, wanted: Market) -> Result<Market, Error> {
+    if wanted.is_default() {
+        return Ok(wanted);
+    }
+    let markets = site.clients.cart.markets(&visitor()).await?;
+    let market = markets.iter().find(|market| market.country_code == wanted.country_code).or(markets.first());
+    let usual = market.map_or_else(|| site.gate.shop.get().currency, |market| market.currency);
+    let currency = wanted.currency.unwrap_or(usual);
+    if currency != usual && market.is_none_or(|market| !market.currencies.contains(&currency)) {
+        return Err(Error::invalid("currency", "invalid", "the shop has no prices in this currency for this country"));
+    }
+    Ok(Market { currency: Some(currency), ..wanted })
+}
+
 struct Download {
     clients: Arc<Clients>,
-    origin: Origin,
+    edition: Edition,
     /// `None` after the last page.
     next: Option<PageQuery>,
     started: Instant,
@@ -84,8 +106,8 @@ impl Download {
         if self.started.elapsed() > MAX_DURATION {
             return Err(Error::unavailable("the download took too long"));
         }
-        let page = listed(&self.clients, &ProductFilter::default(), &query).await?;
-        let mut xml = items(&page.items, &self.origin)?;
+        let page = listed(&self.clients, &self.edition.caller(), &ProductFilter::default(), &query).await?;
+        let mut xml = items(&page.items, &self.edition)?;
         match page.next_cursor {
             Some(cursor) => self.next = Some(PageQuery { cursor: Some(cursor), ..query }),
             None => xml.push_str(END),
@@ -95,18 +117,20 @@ impl Download {
 }
 
 /// Renders the document up to its first item.
-pub fn start(shop: &Shop, origin: &Origin) -> Result<String, Error> {
+pub fn start(shop: &Shop, edition: &Edition) -> Result<String, Error> {
     let description = shop.home.text.as_ref().unwrap_or(&shop.name);
-    render("feed_start.xml", &json!({"title": shop.name, "link": origin.url("/"), "description": description}))
+    render("feed_start.xml", &json!({"title": shop.name, "link": edition.url("/"), "description": description}))
 }
 
-/// Renders an item for each variant.
-pub fn items(variants: &[Listed], origin: &Origin) -> Result<String, Error> {
-    let variants: Vec<_> = variants.iter().map(|item| attributes(item, origin)).collect();
+/// Renders an item for each variant that has a price in the market's currency.
+pub fn items(variants: &[Listed], edition: &Edition) -> Result<String, Error> {
+    let is_sold =
+        |item: &&Listed| edition.market.currency.is_none_or(|currency| item.variant.price.currency() == currency);
+    let variants: Vec<_> = variants.iter().filter(is_sold).map(|item| attributes(item, edition)).collect();
     render("feed_items.xml", &json!({"variants": variants}))
 }
 
-fn attributes(Listed { variant, group }: &Listed, origin: &Origin) -> Vec<(&'static str, String)> {
+fn attributes(Listed { variant, group }: &Listed, edition: &Edition) -> Vec<(&'static str, String)> {
     let price = |money: Money| format!("{} {}", money.amount(), money.currency().code());
     let is_sku_usable = variant.sku.len() <= MAX_ID_CHARS && variant.sku.bytes().all(|byte| byte.is_ascii_graphic());
     let description = variant.description.as_ref().filter(|text| !text.trim().is_empty()).unwrap_or(&variant.name);
@@ -122,8 +146,8 @@ fn attributes(Listed { variant, group }: &Listed, origin: &Origin) -> Vec<(&'sta
         ("id", Some(if is_sku_usable { variant.sku.clone() } else { variant.id.to_string() })),
         ("title", Some(shortened(&variant.name, MAX_TITLE_CHARS))),
         ("description", Some(shortened(description, MAX_DESCRIPTION_CHARS))),
-        ("link", Some(origin.url(&variant_path(group, variant)))),
-        ("image_link", image.map(|url| origin.url(url))),
+        ("link", Some(edition.offer_url(&variant_path(group, variant)))),
+        ("image_link", image.map(|url| edition.origin.url(url))),
         ("availability", Some(availability.to_owned())),
         ("condition", Some("new".to_owned())),
         ("price", Some(price(variant.compare_at_price.unwrap_or(variant.price)))),
@@ -138,11 +162,9 @@ fn attributes(Listed { variant, group }: &Listed, origin: &Origin) -> Vec<(&'sta
         ("shipping_weight", variant.weight_grams.filter(|grams| *grams > 0).map(|grams| format!("{grams} g"))),
     ];
     let mut all: Vec<_> = single.into_iter().filter_map(|(name, value)| Some((name, value?))).collect();
-    for option in &variant.options {
-        all.extend(property_of(&option.name).map(|name| (name, shortened(&option.value, MAX_OPTION_CHARS))));
-    }
+    all.extend(properties(variant).map(|(name, value)| (name, shortened(value, MAX_OPTION_CHARS))));
     let others = group.images.iter().filter(|url| Some(*url) != image).take(MAX_ADDITIONAL_IMAGES);
-    all.extend(others.map(|url| ("additional_image_link", origin.url(url))));
+    all.extend(others.map(|url| ("additional_image_link", edition.origin.url(url))));
     all
 }
 

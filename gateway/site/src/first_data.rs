@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 use tokio::time::{Instant, timeout_at};
 
 use crate::address::Route;
+use crate::edition::Edition;
 use crate::{SHOP, Site};
 
 const NAVIGATION: &str = "query Navigation($page: String, $hasSections: Boolean!) {
@@ -63,7 +64,7 @@ pub struct FirstData {
 
 impl FirstData {
     /// Runs a page's queries. One that fails or misses the deadline is left to the app.
-    pub async fn read(site: &Site, route: &Route, fonts: &str, deadline: Instant) -> FirstData {
+    pub async fn read(site: &Site, edition: &Edition, route: &Route, fonts: &str, deadline: Instant) -> FirstData {
         let Manifest { mut routes, fonts: mut font_tags } = manifest(site);
         let mut first = FirstData { head: font_tags.remove(fonts).unwrap_or_default(), ..FirstData::default() };
         let Some((name, slug)) = route.page() else { return first };
@@ -77,8 +78,10 @@ impl FirstData {
         let navigation = json!({"query": NAVIGATION, "variables": {"page": page, "hasSections": page.is_some() || *route == Route::Home}});
         let requests: Vec<Value> = queries.iter().map(|query| query.request.clone()).chain([navigation]).collect();
         let mut results =
-            join_all(requests.into_iter().map(|request| timeout_at(deadline, (site.query)(request)))).await;
+            join_all(requests.into_iter().map(|request| timeout_at(deadline, (site.query)(request, edition.caller()))))
+                .await;
         first.navigation = results.pop().and_then(Result::ok).flatten().unwrap_or_default();
+        localise_links(&mut first.navigation, edition);
         for (Query { image, mut request }, result) in queries.into_iter().zip(results) {
             let Ok(Some(data)) = result else { continue };
             if let Some(Image { pointers, sizes }) = image.filter(|_| first.image.is_none()) {
@@ -102,6 +105,17 @@ fn insert_slug(value: &mut Value, slug: &str) {
     match value {
         Value::String(text) if text == "$slug" => slug.clone_into(text),
         Value::Object(fields) => fields.values_mut().for_each(|field| insert_slug(field, slug)),
+        _ => {}
+    }
+}
+
+fn localise_links(value: &mut Value, edition: &Edition) {
+    if let Some(Value::String(url)) = value.get_mut("url") {
+        *url = edition.path(url);
+    }
+    match value {
+        Value::Array(items) => items.iter_mut().for_each(|item| localise_links(item, edition)),
+        Value::Object(fields) => fields.values_mut().for_each(|field| localise_links(field, edition)),
         _ => {}
     }
 }

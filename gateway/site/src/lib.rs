@@ -7,6 +7,7 @@ mod address;
 pub mod assets;
 mod catalogue;
 mod content;
+mod edition;
 mod feed;
 mod first_data;
 mod graphiql;
@@ -32,6 +33,7 @@ use axum::http::{HeaderMap, Method, StatusCode};
 use axum::middleware::from_fn_with_state;
 use axum::response::{Html, IntoResponse, Redirect, Response};
 use axum::routing::get;
+use events::Language;
 use futures_util::future::BoxFuture;
 use gateway_core::clients::Clients;
 use gateway_core::gate::Gate;
@@ -43,6 +45,7 @@ use tokio::sync::Semaphore;
 
 use crate::address::{Origin, Route};
 use crate::assets::{WebBundle, accepts_html, is_known, path_not_found};
+use crate::edition::Edition;
 pub use crate::page::PageCache;
 use crate::page::Rendered;
 use crate::sitemap::SitemapCache;
@@ -80,8 +83,8 @@ pub struct Site {
     pub shop_url: Option<String>,
     /// The built web app.
     pub web: WebFiles,
-    /// Runs a GraphQL request without a login, and returns its data if there are no errors.
-    pub query: Box<dyn Fn(Value) -> BoxFuture<'static, Option<Value>> + Send + Sync>,
+    /// Runs a GraphQL request for an anonymous caller, and returns its data if there are no errors.
+    pub query: Box<dyn Fn(Value, Caller) -> BoxFuture<'static, Option<Value>> + Send + Sync>,
     /// The site's own caches and limits.
     pub state: SiteState,
 }
@@ -109,7 +112,9 @@ impl Site {
 /// Returns the routes, with a fallback for every other path.
 pub fn router(site: Site) -> Router {
     let site = Arc::new(site);
-    Router::new()
+    let feeds = Language::ALL.iter().map(|language| format!("/{language}/feeds/google.xml"));
+    feeds
+        .fold(Router::new(), |router, path| router.route(&path, get(feed::google)))
         .route("/sitemap.xml", get(sitemap::sitemap))
         .route("/feeds/google.xml", get(feed::google))
         .route_layer(from_fn_with_state(site.clone(), password::guard))
@@ -129,11 +134,13 @@ async fn page_or_file(State(site): State<Arc<Site>>, mut request: Parts) -> Resu
     request.headers.remove(AUTHORIZATION);
     let caller = Caller::from_request_parts(&mut request, &()).await;
     let Parts { method, uri, headers, .. } = request;
-    let (path, route) = (uri.path().trim_matches('/'), Route::of(&uri));
     if method != Method::GET && method != Method::HEAD {
         return Err(path_not_found());
     }
+    let (edition, local) = Edition::of(&site, &uri, &headers).await;
+    let (path, route) = (local.path().trim_matches('/'), Route::of(&local));
     if route == Route::Unknown
+        && edition.prefix.is_none()
         && let Some(file) = SHOP.file(site.web, path, &headers)
     {
         return Ok(file);
@@ -148,13 +155,13 @@ async fn page_or_file(State(site): State<Arc<Site>>, mut request: Parts) -> Resu
         return Ok(prompt);
     }
     if let Route::Moved(target) = &route {
-        return Ok(redirects::moved(target, &uri));
+        return Ok(redirects::moved(&edition.path(target), &uri));
     }
-    let (shell, origin) = (SHOP.find(site.web, "index.html"), site.origin(&headers));
+    let shell = SHOP.find(site.web, "index.html");
     let text = shell.as_ref().map(|shell| String::from_utf8_lossy(&shell.bytes)).unwrap_or_default();
-    let page = site.pages.get(&site, &text, route.clone(), origin.clone()).await?;
+    let page = site.pages.get(&site, &text, &route, &edition).await?;
     if page.status == StatusCode::NOT_FOUND {
-        if let Some(redirect) = redirects::find(&site, &uri).await {
+        if let Some(redirect) = redirects::find(&site, &edition, &uri, &local).await {
             return Ok(redirect);
         }
         if route == Route::Unknown && !accepts_html(&headers) {
@@ -164,7 +171,7 @@ async fn page_or_file(State(site): State<Arc<Site>>, mut request: Parts) -> Resu
     if is_storefront
         && page.status == StatusCode::OK
         && method == Method::GET
-        && let (Ok(caller), Some(source)) = (caller, visits::source(&uri, &headers, &origin))
+        && let (Ok(caller), Some(source)) = (caller, visits::source(&uri, &headers, &edition.origin))
     {
         site.visitors.page_loaded(&caller, &Session::of(&headers), source).await;
     }

@@ -16,9 +16,10 @@ use tokio::sync::Semaphore;
 use tokio::time::{Instant, timeout_at};
 
 use crate::Site;
-use crate::address::{Origin, Route};
+use crate::address::Route;
 use crate::catalogue::shortened;
 use crate::content::{Content, Describer};
+use crate::edition::{Edition, indexed, translated_in_time};
 use crate::first_data::FirstData;
 use crate::templates::render;
 
@@ -51,7 +52,7 @@ pub struct Rendered {
 #[derive(Clone, PartialEq, Eq, Hash)]
 struct Key {
     route: Route,
-    origin: Origin,
+    edition: Edition,
     shop_revision: i64,
     generation: u64,
     catalogue_version: Option<u128>,
@@ -83,20 +84,29 @@ impl PageCache {
     }
 
     /// Returns the page of a route. `shell` is the app's `index.html`.
-    pub(crate) async fn get(&self, site: &Site, shell: &str, route: Route, origin: Origin) -> Result<Rendered, Error> {
+    pub(crate) async fn get(
+        &self,
+        site: &Site,
+        shell: &str,
+        route: &Route,
+        edition: &Edition,
+    ) -> Result<Rendered, Error> {
         let (shop, generation) = (site.gate.shop.get(), self.generation.load(Ordering::Relaxed));
         let catalogue_version = site.clients.products.version().map(|version| version.0);
         let key = Key {
             route: route.clone(),
-            origin: origin.clone(),
+            edition: edition.clone(),
             shop_revision: shop.revision,
             generation,
             catalogue_version,
         };
-        let describer = Describer { shop: &shop, origin: &origin };
         let page = || async {
+            let (shop, translated) = tokio::join!(edition.shop(site), translated_in_time(&site.clients));
+            // During an outage, a translated page keeps its own canonical URL.
+            let translated = translated.unwrap_or_else(|| edition.prefix.into_iter().collect());
+            let describer = Describer { shop: &shop, edition, translated: &translated };
             let ((outcome, first), dependencies) =
-                Dependencies::track(Box::pin(self.read(site, &describer, &route))).await;
+                Dependencies::track(Box::pin(self.read(site, &describer, route))).await;
             (fill(shell, &describer, outcome, &first).map_err(|error| format!("{error:?}")), Arc::new(dependencies))
         };
         let entry = self.pages.entry(key.clone()).or_insert_with(Box::pin(page())).await;
@@ -109,7 +119,7 @@ impl PageCache {
 
     async fn read(&self, site: &Site, describer: &Describer<'_>, route: &Route) -> (Outcome, FirstData) {
         let (deadline, fonts) = (Instant::now() + READ_TIMEOUT, name_of(describer.shop.theme.fonts));
-        let first_data = FirstData::read(site, route, &fonts, deadline);
+        let first_data = FirstData::read(site, describer.edition, route, &fonts, deadline);
         if route.page().is_none() {
             return (if *route == Route::Unlisted { Outcome::Unlisted } else { Outcome::NotFound }, first_data.await);
         }
@@ -142,13 +152,20 @@ pub enum Outcome {
 
 /// Fills the app's page.
 pub fn fill(shell: &str, describer: &Describer<'_>, outcome: Outcome, first: &FirstData) -> Result<Rendered, Error> {
-    let noindex = matches!(outcome, Outcome::NotFound | Outcome::Unlisted);
+    let (shop, edition, language) = (describer.shop, describer.edition, describer.language());
+    let is_preview = !shop.languages.contains(&language);
+    let mut editions = indexed(shop, describer.translated, &edition.origin);
+    editions.extend(is_preview.then(|| edition.clone()));
+    let noindex = is_preview || matches!(outcome, Outcome::NotFound | Outcome::Unlisted);
     let (status, mut content) = match outcome {
         Outcome::Found(content) => (StatusCode::OK, *content),
         Outcome::NotFound => (StatusCode::NOT_FOUND, describer.not_found()),
         Outcome::Unlisted | Outcome::Unavailable => (StatusCode::OK, Content::default()),
     };
-    let shop = describer.shop;
+    content.links.iter_mut().for_each(|link| link.path = edition.path(&link.path));
+    let url_in = |edition: &Edition| content.path.as_deref().map(|path| edition.url(path));
+    let canonical = editions.iter().find(|other| other.prefix == edition.prefix).or(editions.first()).and_then(url_in);
+    let alternates: Vec<_> = editions.iter().map(|other| (other.language(shop), url_in(other))).collect();
     let hero = &first.navigation["sections"][0];
     if content.html.is_none() && hero["kind"] == "HERO" {
         content.title = hero["heading"].as_str().map(str::to_owned);
@@ -161,6 +178,9 @@ pub fn fill(shell: &str, describer: &Describer<'_>, outcome: Outcome, first: &Fi
     let data = json!({
         "shop": shop.name,
         "page": content,
+        "url": canonical,
+        "alternates": alternates,
+        "home": edition.path("/"),
         "noindex": noindex,
         "description": content.seo_description.clone().unwrap_or_else(|| shortened(description, DESCRIPTION_CHARS)),
         "paragraphs": paragraphs,
@@ -171,15 +191,33 @@ pub fn fill(shell: &str, describer: &Describer<'_>, outcome: Outcome, first: &Fi
         "first": first,
         "results": (!first.results.is_empty()).then(|| script_text(&json!(first.results))),
     });
-    let (language, fonts, corners) =
-        (shop.language(None).as_str(), name_of(shop.theme.fonts), name_of(shop.theme.corners));
     // From the end to the start, so that no search passes over inserted text.
     let html = shell
         .replacen(APP, &format!("{APP}{}", render("body.html", &data)?), 1)
         .replacen(TITLE, &render("head.html", &data)?, 1)
-        .replacen(LANGUAGE, &format!("<html lang=\"{language}\" data-fonts=\"{fonts}\" data-corners=\"{corners}\""), 1);
+        .replacen(LANGUAGE, &root_tag(describer, &editions), 1);
     let etag = format!("W/\"{}\"", hex::encode(&Sha256::digest(html.as_bytes())[..16]));
     Ok(Rendered { status, html: html.into(), etag })
+}
+
+/// Returns the start of the `html` tag, with the settings that the app needs before its first request.
+fn root_tag(describer: &Describer<'_>, editions: &[Edition]) -> String {
+    let Describer { shop, edition, .. } = describer;
+    let offered: Vec<&str> = shop.languages.iter().map(|language| language.as_str()).collect();
+    let translated: Vec<&str> = editions.iter().filter_map(|other| Some(other.prefix?.as_str())).collect();
+    let attributes = [
+        ("fonts", name_of(shop.theme.fonts)),
+        ("corners", name_of(shop.theme.corners)),
+        ("languages", offered.join(" ")),
+        ("translated", translated.join(" ")),
+        ("country", edition.market.country_code.clone().unwrap_or_default()),
+        ("currency", edition.market.currency.map(|currency| currency.code().to_owned()).unwrap_or_default()),
+    ];
+    let start = format!("<html lang=\"{}\"", describer.language());
+    attributes
+        .iter()
+        .filter(|(_, value)| !value.is_empty())
+        .fold(start, |tag, (name, value)| format!("{tag} data-{name}=\"{value}\""))
 }
 
 /// Returns the GraphQL name of a theme's choice.

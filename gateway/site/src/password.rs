@@ -21,6 +21,7 @@ use service::{Caller, Error, network_of};
 use shop_settings::rules;
 
 use crate::Site;
+use crate::edition::Edition;
 use crate::templates::render;
 
 /// Maximum number of incorrect passwords from one client network to one gateway, within `WINDOW`.
@@ -51,7 +52,7 @@ pub async fn prompt(site: &Site, uri: &Uri, headers: &HeaderMap) -> Result<Optio
     if site.gate.is_open() || site.gate.admits(&Session::of(headers)).await? {
         return Ok(None);
     }
-    page(site, uri.path_and_query().map_or("/", |path| path.as_str()), Notice::None).map(Some)
+    page(site, headers, uri.path_and_query().map_or("/", |path| path.as_str()), Notice::None).await.map(Some)
 }
 
 /// Middleware that puts a route behind the password.
@@ -84,19 +85,29 @@ pub async fn enter(
     let failures = site.state.failures.entry(caller.address.map(network_of)).or_default().await.into_value();
     // Counted in advance, so that concurrent attempts cannot exceed the limit.
     if failures.fetch_add(1, Ordering::Relaxed) >= MAX_FAILURES {
-        return page(&site, next, Notice::Blocked);
+        return page(&site, &headers, next, Notice::Blocked).await;
     }
     if !site.gate.is_password(&entered.password) {
-        return page(&site, next, Notice::Incorrect);
+        return page(&site, &headers, next, Notice::Incorrect).await;
     }
     failures.fetch_sub(1, Ordering::Relaxed);
     Ok(([(SET_COOKIE, cookie)], Redirect::to(next)).into_response())
 }
 
-fn page(site: &Site, next: &str, notice: Notice) -> Result<Response, Error> {
-    let shop = site.gate.shop.get();
+async fn page(site: &Site, headers: &HeaderMap, next: &str, notice: Notice) -> Result<Response, Error> {
+    let (edition, _) = Edition::of(site, &next.parse::<Uri>().unwrap_or_default(), headers).await;
+    let shop = edition.shop(site).await;
+    let language = edition.language(&shop);
+    let texts = json!({
+        "soon": language.text("Opening soon."),
+        "password": language.text("Password"),
+        "incorrect": language.text("Incorrect password"),
+        "blocked": language.text("Too many attempts. Try again in 10 minutes."),
+        "enter": language.text("Enter the shop"),
+        "staff": language.text("Staff login"),
+    });
     let data = json!({
-        "name": shop.name, "logo": shop.logo_url, "seller": shop.seller, "language": shop.language(None).as_str(),
+        "name": shop.name, "logo": shop.logo_url, "seller": shop.seller, "language": language, "texts": texts,
         "message": shop.password_page.message, "next": next, "notice": notice,
     });
     let status = if notice == Notice::Blocked { StatusCode::TOO_MANY_REQUESTS } else { StatusCode::FORBIDDEN };

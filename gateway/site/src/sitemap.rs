@@ -20,6 +20,7 @@ use tokio::sync::Mutex;
 use crate::address::Origin;
 use crate::assets::path_not_found;
 use crate::catalogue::{listed, visitor};
+use crate::edition::{Edition, indexed, translated};
 use crate::templates::render;
 use crate::{Site, XML};
 
@@ -67,7 +68,7 @@ async fn read_paths(clients: &Clients) -> Result<Vec<String>, Error> {
     let filter = ProductFilter { grouped: Some(true), ..ProductFilter::default() };
     let (mut query, mut bytes) = (PageQuery::first(MAX_LIMIT), 0);
     while bytes < MAX_BYTES {
-        let page = listed(clients, &filter, &query).await?;
+        let page = listed(clients, &caller, &filter, &query).await?;
         for item in &page.items {
             let path = product_path(&item.group);
             bytes += path.len();
@@ -89,26 +90,32 @@ pub struct Part {
     page: Option<usize>,
 }
 
-/// `GET /sitemap.xml`: all public pages, or an index of several files if there are too many.
+/// `GET /sitemap.xml`: all public pages in each language, or an index of several files if there are too many.
 pub async fn sitemap(
     State(site): State<Arc<Site>>,
     Query(part): Query<Part>,
     headers: HeaderMap,
 ) -> Result<Response, Error> {
     let paths = site.state.sitemap.paths(site.clients.clone()).await?;
-    let xml = document(&paths, part.page, &site.origin(&headers))?;
+    let (origin, translated) = (site.origin(&headers), translated(&site.clients).await?);
+    let xml = document(&paths, &indexed(&site.gate.shop.get(), &translated, &origin), part.page, &origin)?;
     Ok(([(CONTENT_TYPE, XML), (CACHE_CONTROL, "no-cache")], xml).into_response())
 }
 
 /// Renders the sitemap, its index, or one file of the index. Errors: 404 if there is no such file.
-pub fn document(paths: &[String], page: Option<usize>, origin: &Origin) -> Result<String, Error> {
-    let files = paths.len().div_ceil(URLS_PER_FILE);
+pub fn document(paths: &[String], editions: &[Edition], page: Option<usize>, origin: &Origin) -> Result<String, Error> {
+    let paths_per_file = URLS_PER_FILE / editions.len();
+    let files = paths.len().div_ceil(paths_per_file);
     if page.is_none() && files > 1 {
         let urls: Vec<String> = (1..=files).map(|page| origin.url(&format!("/sitemap.xml?page={page}"))).collect();
         return render("sitemap.xml", &json!({"root": "sitemapindex", "entry": "sitemap", "urls": urls}));
     }
-    let file = page.unwrap_or(1).checked_sub(1).and_then(|index| paths.chunks(URLS_PER_FILE).nth(index));
-    let urls: Vec<String> = file.ok_or_else(path_not_found)?.iter().map(|path| origin.url(path)).collect();
+    let file = page.unwrap_or(1).checked_sub(1).and_then(|index| paths.chunks(paths_per_file).nth(index));
+    let urls: Vec<String> = file
+        .ok_or_else(path_not_found)?
+        .iter()
+        .flat_map(|path| editions.iter().map(move |edition| edition.url(path)))
+        .collect();
     render("sitemap.xml", &json!({"root": "urlset", "entry": "url", "urls": urls}))
 }
 

@@ -10,6 +10,7 @@ use shop_settings::Shop;
 use crate::address::{APP_PATHS, Origin, Route};
 use crate::catalogue::Listed;
 use crate::content::Describer;
+use crate::edition::{Edition, indexed, market_of, split_language};
 use crate::first_data::FirstData;
 use crate::page::{Outcome, fill};
 use crate::{feed, sitemap};
@@ -20,6 +21,15 @@ const URL: &str = "https://shop.test/products/gr%C3%BCn";
 
 fn origin() -> Origin {
     Origin::of(Some("https://shop.test/"), &HeaderMap::new())
+}
+
+fn edition(url: &str) -> Edition {
+    let uri = url.parse().unwrap();
+    Edition {
+        origin: origin(),
+        prefix: split_language(&uri).map(|(language, _)| language),
+        market: market_of(&uri).unwrap(),
+    }
 }
 
 /// A product whose texts are all markup. Size S is on sale, and size M is on backorder.
@@ -63,8 +73,8 @@ fn texts(xml: &str, name: &str) -> Vec<String> {
 #[test]
 fn a_product_page_keeps_markup_as_text() {
     let shop = Shop { name: MARKUP.to_owned(), languages: vec![Language::German], ..Shop::default() };
-    let origin = origin();
-    let describer = Describer { shop: &shop, origin: &origin };
+    let edition = edition("/");
+    let describer = Describer { shop: &shop, edition: &edition, translated: &[] };
     let (group, variants) = shirt();
     let content = describer.product(&group, &variants, None).unwrap();
     let (status, page) = parsed(&describer, Outcome::Found(Box::new(content)));
@@ -87,11 +97,11 @@ fn a_product_page_keeps_markup_as_text() {
 
 #[test]
 fn only_missing_and_private_pages_are_noindex() {
-    let (shop, origin) = (Shop { name: "Teahouse".to_owned(), ..Shop::default() }, origin());
+    let (shop, edition) = (Shop { name: "Teahouse".to_owned(), ..Shop::default() }, edition("/"));
     for (outcome, expected, noindex) in
         [(Outcome::NotFound, 404, 1), (Outcome::Unlisted, 200, 1), (Outcome::Unavailable, 200, 0)]
     {
-        let (status, page) = parsed(&Describer { shop: &shop, origin: &origin }, outcome);
+        let (status, page) = parsed(&Describer { shop: &shop, edition: &edition, translated: &[] }, outcome);
         assert_eq!((status.as_u16(), select(&page, "meta[name=robots]", "").len()), (expected, noindex));
         assert!(select(&page, "title", "").concat().ends_with("Teahouse"));
         assert!(select(&page, "link[rel=canonical]", "").is_empty());
@@ -149,11 +159,16 @@ fn the_origin_is_the_shop_url_or_a_well_formed_host() {
 #[test]
 fn a_large_sitemap_is_an_index() {
     let paths: Vec<String> = (0..10_001).map(|number| format!("/products/{number}")).collect();
-    let file = |paths: &[String], page| sitemap::document(paths, page, &origin()).map(|xml| texts(&xml, "loc"));
+    let file = |paths: &[String], page| {
+        sitemap::document(paths, &[edition("/")], page, &origin()).map(|xml| texts(&xml, "loc"))
+    };
     assert_eq!(file(&paths[..1], None).unwrap(), ["https://shop.test/products/0"]);
     let index = ["https://shop.test/sitemap.xml?page=1", "https://shop.test/sitemap.xml?page=2"];
     assert_eq!(file(&paths, None).unwrap(), index);
     assert_eq!(file(&paths, Some(2)).unwrap(), ["https://shop.test/products/10000"]);
+    let both = indexed(&Shop::default(), &Language::ALL, &origin());
+    let last = texts(&sitemap::document(&paths, &both, Some(3), &origin()).unwrap(), "loc");
+    assert_eq!(last, ["https://shop.test/products/10000", "https://shop.test/de/products/10000"]);
     for page in [0, 3, usize::MAX] {
         assert!(file(&paths, Some(page)).unwrap_err().is_not_found());
     }
@@ -170,7 +185,8 @@ fn the_feed_has_an_item_for_each_variant() {
     let ids: Vec<String> = variants.iter().map(|variant| variant.id.to_string()).collect();
     let group = Arc::new(group);
     let listed: Vec<Listed> = variants.into_iter().map(|variant| Listed { variant, group: group.clone() }).collect();
-    let (start, items) = (feed::start(&Shop::default(), &origin()).unwrap(), feed::items(&listed, &origin()).unwrap());
+    let (start, items) =
+        (feed::start(&Shop::default(), &edition("/")).unwrap(), feed::items(&listed, &edition("/")).unwrap());
     let xml = format!("{start}{items}{}", feed::END);
     assert_eq!(texts(&xml, "id"), ["SHIRT-S", ids[1].as_str()]);
     assert_eq!(texts(&xml, "title"), ["Prost", MARKUP, "Bell"]);
@@ -185,4 +201,42 @@ fn the_feed_has_an_item_for_each_variant() {
     assert_eq!(texts(&xml, "unit_pricing_measure"), ["375 ml", "6 ct"]);
     assert_eq!(texts(&xml, "unit_pricing_base_measure"), ["1 l", "1 ct"]);
     assert_eq!(texts(&xml, "additional_image_link")[0], "https://cdn.test/b?x&y");
+    assert!(!feed::items(&listed, &edition("/?currency=CHF")).unwrap().contains("<item>"));
+}
+
+#[test]
+fn only_offered_languages_with_translations_are_indexed() {
+    let (shop, (group, variants)) = (Shop::default(), shirt());
+    for (url, translated, canonical, alternates, noindex) in [
+        ("/", "", "", "", 0),
+        ("/de", "fr", "", "", 0),
+        ("/en/", "de", "", "en x-default de", 0),
+        ("/de?country=ch", "de", "/de", "en x-default de", 0),
+        ("/fr/", "fr", "/fr", "en x-default fr", 1),
+    ] {
+        let (edition, translated) = (edition(url), Language::spoken(translated));
+        let describer = Describer { shop: &shop, edition: &edition, translated: translated.as_slice() };
+        let (_, page) =
+            parsed(&describer, Outcome::Found(Box::new(describer.product(&group, &variants, None).unwrap())));
+        assert_eq!(
+            select(&page, "link[rel=canonical]", "href"),
+            [format!("https://shop.test{canonical}/products/gr%C3%BCn")]
+        );
+        assert_eq!(select(&page, "link[rel=alternate]", "hreflang").join(" "), alternates, "{url}");
+        assert_eq!(select(&page, "meta[name=robots]", "").len(), noindex, "{url}");
+        assert!(select(&page, "a", "href").iter().all(|link| link.starts_with(&edition.path("/"))), "{url}");
+    }
+}
+
+#[test]
+fn only_links_to_pages_get_the_language() {
+    let french = edition("/fr?country=ch&currency=chf");
+    assert_eq!(
+        french.offer_url("/products/a?variant=1"),
+        "https://shop.test/fr/products/a?variant=1&country=CH&currency=CHF"
+    );
+    for link in ["/de/products", "/pictures/a.jpg", "https://other.test/products", "mailto:a@shop.test"] {
+        assert_eq!(french.path(link), link);
+    }
+    assert_eq!(edition("/fresh").prefix, None);
 }

@@ -120,6 +120,48 @@ async fn links_follow_their_targets_and_only_published_sections_are_public() {
 }
 
 #[tokio::test]
+async fn only_the_url_selects_the_language_and_prices_of_pages_and_feeds() {
+    let desk = Desk::open(Processes::One).await;
+    let (admin, browser) = (&desk.admin, Browser::of(&desk));
+    let text = async |path: &str| browser.open(path, &[]).await.text().await.unwrap();
+    assert_eq!(browser.open("/fr/products/assam", &[]).await.status(), 404);
+    assert!(!text("/sitemap.xml").await.contains("/de/"));
+
+    let group = desk.get(r#"productGroup(slug: "assam") { id variants { id } }"#).await;
+    admin.mutate("SetTranslation", "", json!({"id": group["id"], "language": "fr", "name": "Thé noir"})).await;
+    assert!(text("/fr/products/assam").await.contains("noindex"));
+    admin.mutate("UpdateShop", "", json!({"languages": ["en", "fr"]})).await;
+    for (amount, end) in [("77.00", None), ("66.00", Some("2099-01-01T00:00:00Z"))] {
+        let prices = json!([{"productId": group["variants"][0]["id"], "amount": amount}]);
+        let list =
+            json!({"name": amount, "currencyCode": "CHF", "countryCodes": ["CH"], "endsAt": end, "prices": prices});
+        admin.mutate("CreatePriceList", "", list).await;
+    }
+    let swiss = "/fr/products/assam?country=CH&currency=CHF";
+    for (path, expected) in [
+        (swiss, ["<h1>Thé noir", "66,00 CHF", r#""amount":"77.00""#]),
+        ("/fr/feeds/google.xml?country=CH", ["<g:title>Thé noir", "<g:price>77.00 CHF", "<g:sale_price>66.00 CHF"]),
+    ] {
+        let found = text(path).await;
+        assert!(expected.iter().all(|part| found.contains(part)), "{found}");
+    }
+    assert!(text("/sitemap.xml").await.contains("/fr/products/assam"));
+    let headers = [("prost-country", "CH"), ("prost-language", "fr"), ("accept-language", "fr-CH")];
+    let plain = browser.open("/products/assam", &headers).await.text().await.unwrap();
+    assert!(plain.contains(r#"hreflang="fr""#) && !plain.contains("Thé") && !plain.contains("66.00"), "{plain}");
+
+    assert_eq!(browser.open("/fr/collections/all", &[]).await.headers()["location"], "/fr/products");
+    for (path, status) in [
+        ("/it/feeds/google.xml", 404),
+        ("/feeds/google.xml?currency=JPY", 422),
+        ("/feeds/google.xml?country=Swiss", 422),
+        ("/fr/checkout?country=Swiss", 200),
+    ] {
+        assert_eq!(browser.open(path, &[]).await.status(), status, "{path}");
+    }
+}
+
+#[tokio::test]
 async fn the_password_hides_pages_feeds_and_the_catalogue_until_it_is_entered() {
     let desk = Desk::open(Processes::One).await;
     let browser = Browser::of(&desk);
@@ -145,7 +187,16 @@ async fn the_password_hides_pages_feeds_and_the_catalogue_until_it_is_entered() 
     let entered = browser.enter("password=darjeeling&next=//example.com").await;
     assert_eq!(entered.headers()["location"], "/");
     let cookie = entered.headers()["set-cookie"].to_str().unwrap().split(';').next().unwrap();
-    for path in ["/", "/index.html", "/products/assam", "/collections", "/sitemap.xml", "/feeds/google.xml"] {
+    for path in [
+        "/",
+        "/index.html",
+        "/products/assam",
+        "/collections",
+        "/sitemap.xml",
+        "/feeds/google.xml",
+        "/de/cart",
+        "/de/feeds/google.xml",
+    ] {
         assert_eq!(browser.open(path, &[("cookie", cookie)]).await.status(), 200, "{path}");
         assert_eq!(browser.open(path, &[]).await.status(), 403, "{path}");
     }
