@@ -5,7 +5,7 @@ import { CategoriesQuery, CategoryCoversQuery, CategoryQuery, ProductQuery, Prod
 import { readListState, toVariables } from '@/catalog/listState'
 import { ContentPageQuery } from '@/pages/documents'
 import { HomeQuery } from '@/sections/documents'
-import { ShopQuery, TestModeQuery } from '@/shop/documents'
+import { ShopQuery, SellingQuery } from '@/shop/documents'
 import { SIZES } from '@/ui/imageSizes'
 import { MenusQuery } from './shell/documents'
 
@@ -27,7 +27,7 @@ const list = (category: string) => cached(ProductsQuery, toVariables(readListSta
 
 /** Each public route's first queries, and its page unless that is in the main chunk. The variables must equal the page's own. */
 export const FIRST_QUERIES = {
-  all: { queries: [request(stringifyDocument(ShopQuery)), request(stringifyDocument(TestModeQuery)), cached(MenusQuery)] },
+  all: { queries: [request(stringifyDocument(ShopQuery)), request(stringifyDocument(SellingQuery)), cached(MenusQuery)] },
   home: { queries: [cached(HomeQuery, {}, image('banner', '/sections/0/imageUrl', '/sections/0/products/0/imageUrl'))] },
   products: { page: 'catalog/ProductListPage.vue', queries: [list(''), categories] },
   category: {

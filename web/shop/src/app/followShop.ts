@@ -1,13 +1,14 @@
 import { watch } from 'vue'
 import type { Router } from 'vue-router'
+import { isShopping } from '@/graphql/shopperHeaders'
 import { firstLoad, loadBranding } from '@/shop/load'
 import { startShop, useShop } from '@/shop/useShop'
-import { i18n, restored, speak } from './i18n'
-import { preferredLocale } from './i18n/preferred'
+import { CONSOLE_LOCALES, i18n, restored, speak } from './i18n'
+import { isConsolePath, preferredLocale, translatedLocales, urlLocale } from './i18n/preferred'
 
 /** The first page waits this long for the settings, and then renders with their fallbacks. */
 const SETTINGS_WAIT_MS = 3_000
-/** The test banner moves the page down, so it is worth a short wait. */
+/** The test banner moves the page down and the markets can change its prices, so they are worth a short wait. */
 const BANNER_WAIT_MS = 150
 
 const CONSOLE_THEME = { fonts: 'MODERN', corners: 'SOFT' }
@@ -24,20 +25,27 @@ export function followShop(router: Router) {
   }
   watch(shop, brand)
   watch([shop, router.currentRoute], ([{ theme }, { path }]) => {
-    const { fonts, corners } = path.startsWith('/console') ? CONSOLE_THEME : theme
+    const { fonts, corners } = isConsolePath(path) ? CONSOLE_THEME : theme
     Object.assign(document.documentElement.dataset, { fonts, corners })
   })
 
   const ready = Promise.all([
     restored,
     Promise.race([startShop().then(brand), timeout(SETTINGS_WAIT_MS)]),
-    Promise.race([firstLoad().testMode, timeout(BANNER_WAIT_MS)]),
+    Promise.race([firstLoad().selling, timeout(BANNER_WAIT_MS)]),
   ])
-  router.beforeResolve(async (to) => {
+  router.beforeResolve(async (to, from) => {
     await ready
     if (to.name === 'break-it' && !shop.value.demo) return { name: 'not-found', params: { unknown: ['break-it'] } }
     // Staff can use the console in a language that the storefront does not offer.
-    const language = to.path.startsWith('/console') ? preferredLocale() : preferredLocale(shop.value.languages)
+    const isConsole = isConsolePath(to.path)
+    const language = isConsole ? preferredLocale(CONSOLE_LOCALES) : (urlLocale ?? preferredLocale(shop.value.languages))
+    // The console's URLs have no language, and a translated storefront's have one. A full load adds or removes it.
+    if (isConsole ? urlLocale : isConsolePath(from.path) && translatedLocales.includes(language)) {
+      location.assign(location.origin + to.fullPath)
+      return new Promise<never>(() => undefined)
+    }
     if (language !== i18n.global.locale.value) await speak(language)
+    isShopping.value = !isConsole
   })
 }

@@ -1,4 +1,5 @@
 import type { Router } from 'vue-router'
+import { urlPrefix } from './i18n/preferred'
 
 /** The page that got a full load and has not rendered since. Survives that load, which prevents a reload loop. */
 const OPENED_KEY = 'prost.opened'
@@ -20,7 +21,7 @@ export function openOutdatedPages(router: Router) {
     }
     sessionStorage.setItem(OPENED_KEY, to.fullPath)
     // Includes the origin, because a path that starts with two slashes would lead to another one.
-    window.location.assign(window.location.origin + to.fullPath)
+    window.location.assign(window.location.origin + urlPrefix + to.fullPath)
   })
   router.afterEach((to, _, failure) => {
     if (!failure && sessionStorage.getItem(OPENED_KEY) === to.fullPath) sessionStorage.removeItem(OPENED_KEY)

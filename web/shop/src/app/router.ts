@@ -16,6 +16,7 @@ import { dropFirstData } from '@/graphql/firstData'
 import type { Permission, Session } from '@/graphql/session'
 import { endFirstPage } from '@/ui/turns'
 import { i18n, restored } from './i18n'
+import { urlPrefix } from './i18n/preferred'
 import { openOutdatedPages } from './outdatedPages'
 import { dropServedTags } from './servedTags'
 import { showTitles } from './usePageTitle'
@@ -56,7 +57,7 @@ const routes: RouteRecordRaw[] = [
 
 export function createShopRouter(session: Session) {
   const router = createRouter({
-    history: createWebHistory(),
+    history: createWebHistory(urlPrefix),
     routes,
     // Paging scrolls to the top. Other changes within a page keep the scroll position.
     scrollBehavior: (to, from, saved) =>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
+import SalePrice from '@/catalog/SalePrice.vue'
 import { stockLevel } from '@/catalog/stockLevel'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import MetadataList from '@/ui/MetadataList.vue'
@@ -8,14 +9,18 @@ import MoneyText from '@/ui/MoneyText.vue'
 import ProductImage from '@/ui/ProductImage.vue'
 import QuantityStepper from '@/ui/QuantityStepper.vue'
 import { loweredPrice, warningsOf } from './lineWarnings'
-import type { CartLine } from './useCart'
+import type { Cart, CartLine } from './useCart'
 
 /** A cart line: product, quantity, price, and changes since it was added. */
-const props = defineProps<{ line: CartLine; quantity: number; busy: boolean }>()
+const props = defineProps<{ cart: Cart; line: CartLine; quantity: number; busy: boolean }>()
 defineEmits<{ choose: [quantity: number]; remove: []; takePrice: [] }>()
 
-const warnings = computed(() => warningsOf(props.line))
-const lowered = computed(() => loweredPrice(props.line))
+const warnings = computed(() => warningsOf(props.line, props.cart))
+const lowered = computed(() => loweredPrice(props.line, props.cart))
+const regular = computed(() => {
+  const price = props.line.product?.compareAtPrice
+  return props.cart.hasListPrices && price?.currencyCode === props.line.unitPrice.currencyCode ? price : null
+})
 const isSettled = computed(() => props.quantity === props.line.quantity)
 const catalogLanguage = useCatalogLanguage()
 </script>
@@ -47,7 +52,7 @@ const catalogLanguage = useCatalogLanguage()
       </div>
       <MetadataList :entries="line.metadata" class="mt-0.5" />
       <p class="mt-0.5 text-sm text-muted">
-        {{ $t('cart.each') }} <MoneyText :value="line.unitPrice" />
+        {{ $t('cart.each') }} <SalePrice :price="line.unitPrice" :compare-at-price="regular" />
       </p>
       <p v-if="lowered" class="mt-0.5 text-sm text-muted">{{ $t('cart.lowered') }} <MoneyText :value="lowered" /></p>
       <p v-if="line.product && stockLevel(line.product, line.quantity) === 'backorder'" class="mt-0.5 text-sm text-muted">

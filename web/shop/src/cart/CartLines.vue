@@ -39,6 +39,7 @@ watch(removed, async (line) => {
       <CartLineItem
         v-for="line in cart.items"
         :key="line.id"
+        :cart="cart"
         :line="line"
         :quantity="shownQuantity(line)"
         :busy="isSettling"

@@ -22,7 +22,7 @@ import { useCart } from './useCart'
 
 const { cart, count, error, fetching, refresh, wasReplaced, unmerged } = useCart()
 const isSettling = ref(false)
-const needsALook = computed(() => cart.value?.items.some((line) => warningsOf(line).length > 0) ?? false)
+const needsALook = computed(() => cart.value?.items.some((line) => warningsOf(line, cart.value).length > 0) ?? false)
 
 const { t } = useI18n()
 const { money } = useFormat()
@@ -38,7 +38,7 @@ const hasShippingCode = computed(() =>
 // Free shipping depends on the subtotal after discounts.
 const outlook = computed(() =>
   prices.value?.total && destinations.value
-    ? outlookOf(destinations.value, prices.value.total, entered.value.address?.countryCode)
+    ? outlookOf(destinations.value, prices.value.total, cart.value?.countryCode ?? entered.value.address?.countryCode)
     : null,
 )
 const shippingText = computed(() => {

@@ -5,6 +5,8 @@ export const CartFields = graphql(`
     id
     status
     itemCount
+    countryCode
+    hasListPrices
     total {
       amount
       currencyCode
@@ -33,6 +35,10 @@ export const CartFields = graphql(`
         stockQuantity
         stockPolicy
         inStock
+        compareAtPrice {
+          amount
+          currencyCode
+        }
         price {
           amount
           currencyCode

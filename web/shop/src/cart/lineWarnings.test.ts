@@ -17,7 +17,7 @@ function line(quantity: number, product: Given | null): CartLine {
     lineTotal: euros('12.00'),
     product: product && {
       id: 'assam',
-      imageUrl: null,
+      imageUrl: null, compareAtPrice: null,
       giftCard: false,
       draft: product.draft ?? false,
       stockPolicy: product.stockPolicy ?? 'TRACKED',

@@ -1,5 +1,5 @@
 import type { Money } from '@/ui/useFormat'
-import type { CartLine } from './useCart'
+import type { Cart, CartLine } from './useCart'
 
 /** Changes since a line was added. These are warnings: only the checkout decides. */
 export type LineWarning =
@@ -8,7 +8,10 @@ export type LineWarning =
   | { kind: 'short'; available: number }
   | { kind: 'price'; now: Money }
 
-export function warningsOf(line: CartLine): LineWarning[] {
+/** With price lists, the lines always have current prices, which a quantity tier can put below the product's. */
+type Pricing = Pick<Cart, 'hasListPrices'> | null
+
+export function warningsOf(line: CartLine, cart?: Pricing): LineWarning[] {
   const { product, unitPrice, quantity } = line
   // An admin receives drafts, but cannot buy them either.
   if (!product || product.draft) return [{ kind: 'gone' }]
@@ -20,12 +23,12 @@ export function warningsOf(line: CartLine): LineWarning[] {
 
   const { price } = product
   const isSamePrice = price.amount === unitPrice.amount && price.currencyCode === unitPrice.currencyCode
-  if (!isSamePrice && !loweredPrice(line)) warnings.push({ kind: 'price', now: price })
+  if (!cart?.hasListPrices && !isSamePrice && !loweredPrice(line)) warnings.push({ kind: 'price', now: price })
   return warnings
 }
 
 /** The product's price if it has fallen. The order is charged this price, so it needs no consent. */
-export function loweredPrice({ product, unitPrice }: CartLine): Money | null {
-  if (!product || product.draft || product.price.currencyCode !== unitPrice.currencyCode) return null
+export function loweredPrice({ product, unitPrice }: CartLine, cart?: Pricing): Money | null {
+  if (cart?.hasListPrices || !product || product.draft || product.price.currencyCode !== unitPrice.currencyCode) return null
   return Number(product.price.amount) < Number(unitPrice.amount) ? product.price : null
 }

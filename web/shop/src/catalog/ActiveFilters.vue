@@ -5,14 +5,15 @@ import PlainButton from '@/ui/PlainButton.vue'
 import { useFormat } from '@/ui/useFormat'
 import { facetsOf } from './facets'
 import type { ListState } from './listState'
+import type { Facets } from './useCatalog'
 
 /** The active filters, each with a remove button. The category is shown beside the list instead. */
-const props = defineProps<{ state: ListState; currency: string | undefined }>()
+const props = defineProps<{ state: ListState; facets?: Facets }>()
 const emit = defineEmits<{ change: [changes: Partial<ListState>] }>()
 const { t } = useI18n()
 const { money } = useFormat()
 
-const price = (amount: string) => (props.currency ? money({ amount, currencyCode: props.currency }) : amount)
+const price = (amount: string) => (props.facets ? money({ amount, currencyCode: props.facets.currencyCode }) : amount)
 const filters = computed(() => {
   const { q, min, max, inStock } = props.state
   const all: { text: string; without: Partial<ListState>; isOn: boolean }[] = [
@@ -21,8 +22,11 @@ const filters = computed(() => {
     { text: t('catalog.list.to', { price: price(max || '0') }), without: { max: '' }, isOn: max !== '' },
     { text: t('catalog.list.inStock'), without: { inStock: false }, isOn: inStock },
   ]
-  const values = facetsOf(props.state).flatMap(({ label, chosen, toggle }) =>
-    chosen.map((value) => ({ text: `${'option' in label ? label.option : t(label.message)}: ${value}`, without: toggle(value) })),
+  const values = facetsOf(props.state, props.facets).flatMap(({ label, chosen, values: known, toggle }) =>
+    chosen.map((value) => ({
+      text: `${'option' in label ? label.option : t(label.message)}: ${known.find((one) => one.value === value)?.label ?? value}`,
+      without: toggle(value),
+    })),
   )
   return [...all.filter((filter) => filter.isOn), ...values]
 })

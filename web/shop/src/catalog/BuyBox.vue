@@ -2,16 +2,18 @@
 import { useElementVisibility } from '@vueuse/core'
 import { computed, ref, useTemplateRef, watch } from 'vue'
 import { useCart } from '@/cart/useCart'
+import { market } from '@/shop/market'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import PlainButton from '@/ui/PlainButton.vue'
 import QuantityStepper from '@/ui/QuantityStepper.vue'
 import NamedText from './NamedText.vue'
 import { useCatalogLanguage } from './useCatalogLanguage'
-import type { Variant } from './useProduct'
+import type { Product, Variant } from './useProduct'
+import { optionLabel } from './variants'
 
 /** The quantity and the add-to-cart button, which is sticky on a phone. */
-const props = defineProps<{ variant: Variant }>()
+const props = defineProps<{ variant: Variant; options: Product['options'] }>()
 
 const { addToCart, addingProduct, addErrors, addFault } = useCart()
 const catalogLanguage = useCatalogLanguage()
@@ -19,7 +21,8 @@ const quantity = ref(1)
 /** The quantity that was just added, for the status message. */
 const added = ref(0)
 const isAdding = computed(() => addingProduct.value === props.variant.id)
-const isForSale = computed(() => props.variant.inStock && !props.variant.draft)
+const lacksPrice = computed(() => ![null, props.variant.price.currencyCode].includes(market.value.currencyCode))
+const isForSale = computed(() => props.variant.inStock && !props.variant.draft && !lacksPrice.value)
 
 watch(
   () => props.variant.id,
@@ -57,6 +60,7 @@ async function add() {
         <UIcon name="i-lucide-check" class="mr-1 inline-block size-4 align-[-0.125em] text-success" />
         <NamedText message="catalog.product.added" :name="variant.name" :values="{ n: added }" />
       </template>
+      <template v-else-if="lacksPrice">{{ $t('catalog.price.notIn', { currency: market.currencyCode }) }}</template>
     </p>
     <ActionErrors :errors="addErrors" :fault="addFault" domain="cart" class="mt-3" />
 
@@ -66,7 +70,7 @@ async function add() {
     >
       <p class="min-w-0 grow">
         <span :lang="catalogLanguage" class="block truncate text-sm text-muted">
-          {{ variant.options.map(({ value }) => value).join(' / ') || variant.name }}
+          {{ variant.options.map(({ name, value }) => optionLabel(options, name, value)).join(' / ') || variant.name }}
         </span>
         <MoneyText :value="variant.price" class="font-semibold text-highlighted" />
       </p>

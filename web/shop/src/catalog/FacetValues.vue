@@ -36,14 +36,14 @@ const values = computed(() =>
       <UIcon name="i-lucide-chevron-down" class="ml-auto size-4 shrink-0 text-muted group-open:rotate-180" />
     </summary>
     <div role="group" :aria-label="label" class="pb-4">
-      <label v-for="{ value, count } in values" :key="value" class="flex cursor-pointer items-center gap-2 py-1.5 text-toned">
+      <label v-for="{ value, label: text, count } in values" :key="value" class="flex cursor-pointer items-center gap-2 py-1.5 text-toned">
         <input
           type="checkbox"
           :checked="facet.chosen.includes(value)"
           class="size-4 shrink-0 accent-primary"
           @change="$emit('change', facet.toggle(value))"
         />
-        <span :lang="catalogLanguage" class="grow">{{ value }}</span>
+        <span :lang="catalogLanguage" class="grow">{{ text ?? value }}</span>
         <span v-if="counted && count > 0" class="shrink-0 text-muted">{{ number(count) }}</span>
       </label>
       <ShowMore v-if="facet.values.length > COLLAPSED_VALUES" v-model="isExpanded" />

@@ -5,7 +5,7 @@ import SelectField from '@/ui/SelectField.vue'
 import { colourOf, isColourOption } from './swatches'
 import { useCatalogLanguage } from './useCatalogLanguage'
 import type { Product, Variant } from './useProduct'
-import { pickerOptions, variantAfter } from './variants'
+import { optionLabel, pickerOptions, variantAfter } from './variants'
 import type { PickerOption } from './variants'
 
 /** Chooses a variant, option by option. Sold-out and unavailable values are marked but stay selectable. */
@@ -38,10 +38,11 @@ function showsSwatches(option: PickerOption) {
 const picker = computed(() =>
   pickerOptions(props.options, props.variants, props.variant).map((option) => ({ ...option, isSwatches: showsSwatches(option) })),
 )
-const listed = ({ values }: PickerOption) =>
+const label = (name: string, value?: string) => optionLabel(props.options, name, value)
+const listed = ({ name, values }: PickerOption) =>
   values.map(({ value, availability }) => ({
     value,
-    text: availability === 'available' ? value : `${value} – ${t(`catalog.product.${availability}`)}`,
+    text: label(name, value) + (availability === 'available' ? '' : ` – ${t(`catalog.product.${availability}`)}`),
   }))
 
 /** The values that had to change with the last choice, because its combination does not exist. */
@@ -51,7 +52,7 @@ function choose(name: string, value: string) {
   const next = variantAfter(props.variants, props.variant, { name, value })
   changed.value = next.options
     .filter((option) => option.name !== name && picker.value.some((was) => was.name === option.name && was.chosen !== option.value))
-    .map((option) => `${option.name}: ${option.value}`)
+    .map((option) => `${label(option.name)}: ${label(option.name, option.value)}`)
     .join(', ')
   emit('choose', next)
 }
@@ -64,14 +65,14 @@ function choose(name: string, value: string) {
         <SelectField
           v-if="option.values.length > MOST_BUTTONS && !option.isSwatches"
           :model-value="option.chosen ?? ''"
-          :label="option.name"
+          :label="label(option.name)"
           :options="listed(option)"
           large
           @update:model-value="choose(option.name, $event)"
         />
         <fieldset v-else class="min-w-0">
           <legend :lang="catalogLanguage" class="mb-2 text-sm font-medium text-default">
-            {{ option.name }}<span aria-hidden="true" class="font-normal text-muted">: {{ option.chosen }}</span>
+            {{ label(option.name) }}<span aria-hidden="true" class="font-normal text-muted">: {{ label(option.name, option.chosen ?? '') }}</span>
           </legend>
           <div class="flex flex-wrap gap-2">
             <label
@@ -83,7 +84,7 @@ function choose(name: string, value: string) {
                   ? ['rounded-full border-2 p-0.5', value === option.chosen ? 'border-inverted forced-colors:border-4' : 'border-transparent']
                   : [BUTTON, value === option.chosen ? [CHOSEN, { 'line-through': availability === 'soldOut' }] : LOOKS[availability]]
               "
-              :title="availability === 'available' ? value : $t(`catalog.product.${availability}`)"
+              :title="availability === 'available' ? label(option.name, value) : $t(`catalog.product.${availability}`)"
             >
               <input
                 type="radio"
@@ -98,7 +99,7 @@ function choose(name: string, value: string) {
                 :class="option.isSwatches ? ['size-9', availability !== 'available' && CROSSED_OUT] : 'size-4'"
                 :style="{ backgroundColor: swatchOf(option, value) }"
               />
-              <span :lang="catalogLanguage" :class="{ 'sr-only': option.isSwatches }">{{ value }}</span>
+              <span :lang="catalogLanguage" :class="{ 'sr-only': option.isSwatches }">{{ label(option.name, value) }}</span>
               <span v-if="availability !== 'available'" class="sr-only">{{ $t(`catalog.product.${availability}`) }}</span>
             </label>
           </div>

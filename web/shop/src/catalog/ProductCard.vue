@@ -2,7 +2,9 @@
 import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
 import ProductImage from '@/ui/ProductImage.vue'
+import { useFormat } from '@/ui/useFormat'
 import CardPrice from './CardPrice.vue'
+import { hasPriceRange } from './priceRange'
 import { cardLink } from './productLink'
 import { stockLevel } from './stockLevel'
 import UnitPrice from './UnitPrice.vue'
@@ -12,6 +14,7 @@ import { useDepartmentText } from './useDepartmentText'
 
 /** A product with all its variants, in a list. The whole card is one link. */
 const props = defineProps<{ product: ProductSummary; eager?: boolean }>()
+const { money } = useFormat()
 const catalogLanguage = useCatalogLanguage()
 const { departmentText, departmentLang } = useDepartmentText()
 
@@ -45,6 +48,9 @@ const isSingle = computed(() => (props.product.group?.variantCount ?? 1) === 1)
       <span v-if="isSingle && stockLevel(product) === 'low'" class="text-sm text-warning">
         {{ $t('catalog.stock.low', { n: product.stockQuantity }) }}
       </span>
+    </p>
+    <p v-if="product.lowestPriorPrice && !product.netPrice && !hasPriceRange(product)" class="mt-0.5 text-xs text-muted">
+      {{ $t('catalog.price.lowestPrior', { price: money(product.lowestPriorPrice) }) }}
     </p>
     <p
       v-if="isSoldOut || product.compareAtPrice"

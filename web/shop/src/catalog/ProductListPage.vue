@@ -119,7 +119,7 @@ usePageTitle(() => title.value)
             @update:model-value="change({ sort: $event as Sort })"
           />
         </div>
-        <ActiveFilters :state="state" :currency="facets?.currencyCode" class="my-3" @change="change" />
+        <ActiveFilters :state="state" :facets="facets" class="my-3" @change="change" />
         <FaultNotice v-if="error && products.length === 0" :fault="error" @retry="retry" />
         <div v-else-if="isEmpty" class="py-10">
           <h2 class="text-heading font-semibold text-highlighted">{{ $t('catalog.list.empty.title') }}</h2>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { usePageDescription } from '@/app/usePageDescription'
@@ -25,6 +25,8 @@ import UnitPrice from './UnitPrice.vue'
 import { useCategories } from './useCatalog'
 import { useCatalogLanguage } from './useCatalogLanguage'
 import { useProduct } from './useProduct'
+
+const PriceTiers = defineAsyncComponent(() => import('@/markets/PriceTiers.vue'))
 
 const props = defineProps<{ slug: string }>()
 const { t } = useI18n()
@@ -77,8 +79,12 @@ useStructuredData(() => product.value && structuredProduct(product.value, detail
           </h1>
           <!-- Announced when another variant is chosen. -->
           <div aria-live="polite" aria-atomic="true">
+            <p v-if="variant.netPrice" class="mt-4 -mb-3 text-heading">{{ $t('catalog.price.net', { price: money(variant.netPrice) }) }}</p>
             <p class="mt-4 flex flex-wrap items-baseline gap-x-4">
-              <SalePrice :price="variant.price" :compare-at-price="variant.compareAtPrice" class="text-heading" />
+              <SalePrice :price="variant.price" :compare-at-price="variant.compareAtPrice" :class="{ 'text-heading': !variant.netPrice }" />
+              <span v-if="variant.compareAtPrice" class="self-center rounded-full bg-error px-2.5 py-0.5 text-xs font-medium text-inverted">
+                {{ $t('catalog.price.badge') }}
+              </span>
               <UnitPrice v-if="variant.unitPrice" :value="variant.unitPrice" />
             </p>
             <p v-if="variant.giftCard" class="mt-1 text-sm text-muted">{{ $t('catalog.price.giftCard') }}</p>
@@ -98,7 +104,8 @@ useStructuredData(() => product.value && structuredProduct(product.value, detail
             class="mt-6"
             @choose="choose"
           />
-          <BuyBox :variant="variant" class="mt-7" />
+          <BuyBox :variant="variant" :options="product.options" class="mt-7" />
+          <PriceTiers v-if="details?.id === variant.id && details.priceTiers.length > 0" :variant="variant" :tiers="details.priceTiers" />
           <div :lang="catalogLanguage" class="mt-4 max-w-prose space-y-4 text-toned [overflow-wrap:anywhere]">
             <RichText v-if="product.descriptionHtml" :html="product.descriptionHtml" />
             <template v-else>

@@ -12,6 +12,14 @@ export const ProductCardFields = graphql(`
       amount
       currencyCode
     }
+    lowestPriorPrice {
+      amount
+      currencyCode
+    }
+    netPrice {
+      amount
+      currencyCode
+    }
     unitPrice {
       price {
         amount
@@ -125,8 +133,10 @@ export const ProductsQuery = graphql(
           }
           options {
             name
+            label
             values {
               value
+              label
               count
             }
           }
@@ -158,7 +168,9 @@ export const ProductQuery = graphql(`
       }
       options {
         name
+        label
         values
+        valueLabels
       }
       variants {
         id
@@ -181,6 +193,10 @@ export const ProductQuery = graphql(`
           currencyCode
         }
         compareAtPrice {
+          amount
+          currencyCode
+        }
+        netPrice {
           amount
           currencyCode
         }
@@ -213,6 +229,13 @@ export const VariantDetailsQuery = graphql(
         groupId
         description
         tags
+        priceTiers {
+          minQuantity
+          price {
+            amount
+            currencyCode
+          }
+        }
         group {
           id
           manufacturer

@@ -8,19 +8,19 @@ export interface Facet {
   label: { option: string } | { message: string }
   chosen: readonly string[]
   /** Most frequent first. Includes every chosen value, so that it can be cleared. */
-  values: readonly { value: string; count: number }[]
+  values: readonly { value: string; label?: string; count: number }[]
   /** The change of the list that checks or clears a value. */
   toggle: (value: string) => Partial<ListState>
 }
 
 /** The facets that have something to choose or to clear. */
 export function facetsOf(state: ListState, counts?: Pick<Facets, 'options' | 'brands' | 'tags'>): Facet[] {
-  const counted = new Map(counts?.options.map(({ name, values }) => [name, values]))
+  const counted = new Map(counts?.options.map((option) => [option.name, option]))
   const names = new Set([...counted.keys(), ...state.options.map(({ name }) => name)])
   const options = [...names].map((name) => {
     const others = state.options.filter((option) => option.name !== name)
     const chosen = state.options.filter((option) => option.name === name).map(({ value }) => value)
-    return facet(`option.${name}`, { option: name }, chosen, counted.get(name), (values) => ({
+    return facet(`option.${name}`, { option: counted.get(name)?.label ?? name }, chosen, counted.get(name)?.values, (values) => ({
       options: [...others, ...values.map((value) => ({ name, value }))],
     }))
   })

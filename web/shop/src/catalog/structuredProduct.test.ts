@@ -15,6 +15,7 @@ const variant: Variant = {
   price: { amount: '12.90', currencyCode: 'EUR' },
   compareAtPrice: null,
   lowestPriorPrice: null,
+  netPrice: null,
   unitPrice: null,
   stockQuantity: 0,
   stockPolicy: 'TRACKED',
@@ -57,7 +58,7 @@ it('states the exact price, the URL and that the product is sold out', () => {
 it('describes each published variant with its own offer', () => {
   const options = [{ name: 'Size', value: '1.5 l' }]
   const magnum: Variant = { ...variant, options, barcode: '4 006381 333931', stockPolicy: 'BACKORDER', inStock: true }
-  const group = { ...product, options: [{ name: 'Size', values: ['1.5 l'] }], variants: [magnum, { ...variant, draft: true }] }
+  const group = { ...product, options: [{ name: 'Size', label: 'Size', values: ['1.5 l'], valueLabels: ['1.5 l'] }], variants: [magnum, { ...variant, draft: true }] }
   expect(structuredProduct(group, 'Dry.', ORIGIN)).toMatchObject({
     '@type': 'ProductGroup',
     description: 'Dry.',

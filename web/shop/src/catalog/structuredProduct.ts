@@ -1,12 +1,13 @@
+import { urlPrefix } from '@/app/i18n/preferred'
 import { stockLevel } from './stockLevel'
 import type { Product, Variant } from './useProduct'
 
 /** The options that schema.org has a property for. */
 const PROPERTIES = new Map([
-  ['color', /^(colou?r|farbe)$/i],
-  ['size', /^(size|größe)$/i],
-  ['material', /^material$/i],
-  ['pattern', /^(pattern|muster)$/i],
+  ['color', /^(colou?r|farbe|couleur|colore|kleur)$/i],
+  ['size', /^(size|größe|taille|talla|taglia|maat)$/i],
+  ['material', /^(materiale?|matière|materiaal)$/i],
+  ['pattern', /^(pattern|muster|motif|estampado|motivo|patroon)$/i],
 ])
 
 const propertyOf = (option: string) => [...PROPERTIES].find(([, names]) => names.test(option))?.[0]
@@ -19,7 +20,7 @@ export function structuredProduct(product: Product, description: string | null |
   const variants = product.variants.filter(({ draft }) => !draft)
   const [first] = variants
   if (!first) return undefined
-  const url = `${origin}/products/${encodeURIComponent(product.slug)}`
+  const url = `${origin}${urlPrefix}/products/${encodeURIComponent(product.slug)}`
   const absolute = (image: string) => (image.startsWith('/') ? origin + image : image)
   const shared = {
     name: product.name,

@@ -26,7 +26,7 @@ const COLOURS = Object.entries({
   '#f7f1de': 'cream ivory creme',
 })
 
-export const isColourOption = (name: string) => /colou?r|farbe/i.test(name)
+export const isColourOption = (name: string) => /colou?r|farbe|couleur|kleur/i.test(name)
 
 /** An option value's colour as #rrggbb: the merchant's, or else that of a common colour name, whatever its finish. */
 export function colourOf(value: string, swatches: readonly { value: string; color: string }[]): string | undefined {

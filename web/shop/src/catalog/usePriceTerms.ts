@@ -1,6 +1,7 @@
 import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
 import { graphql } from '@/graphql/tada'
+import { market } from '@/shop/market'
 import { useTurn } from '@/ui/turns'
 import { priceTermsOf } from './priceTerms'
 
@@ -24,5 +25,8 @@ export function usePriceTerms(currencyCode: () => string) {
   // Asked after the first images are painted, so that it does not delay them.
   const isDue = useTurn()
   const { data } = useQuery({ query: PriceTermsQuery, pause: computed(() => !isDue.value) })
-  return computed(() => data.value && priceTermsOf(data.value.destinations, currencyCode()))
+  return computed(() => {
+    const own = data.value?.destinations.filter(({ countryCode }) => countryCode && countryCode === market.value.countryCode)
+    return data.value && priceTermsOf(own?.length ? own : data.value.destinations, currencyCode())
+  })
 }

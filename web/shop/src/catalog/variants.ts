@@ -61,3 +61,11 @@ export function variantAfter<V extends Variant>(variants: readonly V[], current:
   const candidates = variants.filter((variant) => valueOf(variant, name) === value)
   return candidates.sort((a, b) => kept(b) - kept(a) || Number(b.inStock) - Number(a.inStock))[0] ?? current
 }
+
+type Labelled = readonly { name: string; label: string; values: readonly string[]; valueLabels: readonly string[] }[]
+
+/** The translation of an option's name or, if given, of one of its values. */
+export function optionLabel(options: Labelled, name: string, value?: string): string {
+  const option = options.find((candidate) => candidate.name === name)
+  return value === undefined ? (option?.label ?? name) : (option?.valueLabels[option.values.indexOf(value)] ?? value)
+}

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
@@ -14,6 +14,7 @@ import PaymentChoice from './PaymentChoice.vue'
 import SavedAddressSelect from './SavedAddressSelect.vue'
 import ShippingChoice from './ShippingChoice.vue'
 import type { Checkout } from './useCheckout'
+import VatIdField from './VatIdField.vue'
 
 const props = defineProps<{ checkout: Checkout }>()
 
@@ -21,7 +22,7 @@ const { t } = useI18n()
 const { user } = useSession()
 const { shop } = useShop()
 const errorText = useErrorText('checkout')
-const { form, entered, reach, payment, paymentMethod, errors, isUnderWay, placeOrder } = props.checkout
+const { cart, charges, newCurrency, form, entered, reach, payment, paymentMethod, errors, isUnderWay, placeOrder } = props.checkout
 const { methodId, options, chosen, isUnavailable } = props.checkout.shipping
 const { saved, canSave } = props.checkout.addresses
 
@@ -31,10 +32,17 @@ const unavailableText = computed(() => {
   return t(options.value.some(({ available }) => available) ? 'checkout.errors.SHIPPING_METHOD_UNAVAILABLE' : 'checkout.delivery.none')
 })
 
+const countryHelp = computed(() => {
+  if (reach.value.isPickupOnly?.(form.shipping.values.countryCode)) return t('checkout.delivery.pickupOnly')
+  return newCurrency.value && t('checkout.delivery.currency', { currency: newCurrency.value })
+})
+const isVatIdUnchecked = ref(false)
+
 function rules() {
   if (isUnderWay.value) return []
   const ofShipping = unavailableText.value ? [{ name: 'shippingMethodId', message: unavailableText.value }] : []
-  return [...form.faults(reach.value.isServed), ...ofShipping]
+  const ofVatId = isVatIdUnchecked.value ? [{ name: 'vatId', message: t('checkout.vatId.unchecked') }] : []
+  return [...form.faults(reach.value.isServed), ...ofVatId, ...ofShipping]
 }
 
 /** Only the order button may place a binding order, not Enter in a field. */
@@ -68,13 +76,14 @@ const preventSubmit = (event: KeyboardEvent) => void (event.target instanceof HT
           v-if="form.shipping.values.countryCode"
           :address="form.shipping"
           :reach="reach"
-          :country-help="reach.isPickupOnly?.(form.shipping.values.countryCode) ? $t('checkout.delivery.pickupOnly') : undefined"
+          :country-help="countryHelp"
         />
         <UCheckbox v-if="canSave" v-model="entered.saveAddress" :label="$t('checkout.address.save')" />
         <UCheckbox v-model="form.hasBilling" :label="$t('checkout.address.otherBilling')" />
         <BillingInputs v-if="form.hasBilling" :address="form.billing">
           <SavedAddressSelect v-if="saved.length > 0" :address="form.billing" :saved="saved" />
         </BillingInputs>
+        <VatIdField v-if="shop.reverseCharge && cart" v-model:unchecked="isVatIdUnchecked" :cart-id="cart.id" :charges="charges" />
       </section>
 
       <ShippingChoice

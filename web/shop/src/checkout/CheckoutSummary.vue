@@ -25,7 +25,7 @@ const catalogLanguage = useCatalogLanguage()
           <span class="block text-sm text-muted">{{ $t('checkout.pieces', { n: line.quantity }) }}</span>
           <MetadataList :entries="line.metadata" />
         </div>
-        <MoneyText :value="line.lineTotal" />
+        <MoneyText :value="prices.netLines?.find(({ itemId }) => itemId === line.id)?.itemsTotal ?? line.lineTotal" />
       </li>
     </ul>
     <slot />

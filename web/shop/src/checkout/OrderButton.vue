@@ -21,7 +21,7 @@ const { money } = useFormat()
 
 const BUTTONS: Record<string, string> = { gift_card: 'byGiftCard', none: 'free' }
 
-const needsALook = computed(() => cart.value?.items.some((line) => warningsOf(line).length > 0))
+const needsALook = computed(() => cart.value?.items.some((line) => warningsOf(line, cart.value).length > 0))
 const isQuoting = computed(() => total.value === undefined && !fault.value)
 const shownErrors = computed(() => generalErrors(errors.value).filter((error) => !(blocking.value.length > 0 && isDiscountError(error))))
 const limit = computed(() => limitOf(fault.value))
@@ -40,7 +40,7 @@ const label = computed(() => {
   <div>
     <TermsNotice v-if="pages" :pages="pages" />
     <BlockingCodes v-if="cart && blocking.length > 0" :cart-id="cart.id" :codes="blocking" class="mt-6" />
-    <p v-if="cart?.items.some(loweredPrice)" class="mt-6 text-sm text-muted">{{ $t('checkout.order.lowered') }}</p>
+    <p v-if="cart?.items.some((line) => loweredPrice(line, cart))" class="mt-6 text-sm text-muted">{{ $t('checkout.order.lowered') }}</p>
     <p v-if="giftCards.hasChanged.value" role="alert" class="mt-6 text-sm text-warning">{{ $t('checkout.giftCards.changed') }}</p>
     <p v-if="needsALook && !isUnderWay" class="mt-6 text-sm text-warning">
       {{ $t('checkout.order.needsALook') }}

@@ -26,8 +26,8 @@ it('lists each discount, shipping before its discount, and each rate that is not
     shippingTotal: euros('2.00'),
     shippingDiscount: euros('4.00'),
     taxLines: [
-      { name: null, percent: '8.875', amount: euros('1.00') },
-      { name: null, percent: '0', amount: none },
+      { name: null, percent: '8.875', reverseCharge: false, amount: euros('1.00') },
+      { name: null, percent: '0', reverseCharge: false, amount: none },
     ],
     taxTotal: euros('1.00'),
     total: euros('21.00'),

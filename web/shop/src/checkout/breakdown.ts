@@ -21,10 +21,14 @@ export interface Prices {
   taxTotal?: Money
   includedTax?: Money
   total?: Money
+  /** A quote's lines under reverse charge, which can be below the cart's. */
+  netLines?: readonly { itemId: string; itemsTotal: Money }[]
 }
 
+export const isReverseCharge = ({ taxLines = [] }: Pick<Prices, 'taxLines'>) => taxLines.some(({ reverseCharge }) => reverseCharge)
+
 export interface Row {
-  kind: 'subtotal' | 'discount' | 'shipping' | 'pickup' | 'tax' | 'total' | 'includedTax'
+  kind: 'subtotal' | 'discount' | 'shipping' | 'pickup' | 'tax' | 'reverseCharge' | 'total' | 'includedTax'
   /** The shop's own name for the discount or tax. */
   name?: string | null
   /** A discount's code, or a shipping method's name. */
@@ -62,6 +66,7 @@ export function rowsOf(prices: Prices, expectedTax: TaxKind = null): Row[] {
     ...discountRows(prices, true),
     ...taxRows('tax', prices, prices.taxTotal, expectedTax === 'added'),
   ]
+  if (isReverseCharge(prices)) adjustments.push({ kind: 'reverseCharge', amount: prices.taxTotal })
   const subtotal: Row[] = adjustments.length > 0 ? [{ kind: 'subtotal', amount: prices.itemsTotal }] : []
   return [
     ...subtotal,

@@ -102,6 +102,7 @@ export const TaxLineFields = graphql(`
   fragment TaxLineFields on TaxLine @_unmask {
     name
     percent
+    reverseCharge
     amount {
       amount
       currencyCode
@@ -129,6 +130,9 @@ export const OrderBreakdownFields = graphql(
         currencyCode
       }
       requiresShipping
+      vatIdCheck {
+        vatId
+      }
       shippingDiscount {
         amount
         currencyCode
@@ -207,7 +211,7 @@ export const PickupQuery = graphql(`
 /** The quote for an address and a shipping method. It includes the cart, so that both are of the same moment. */
 export const ChargesQuery = graphql(
   `
-    query Charges($cartId: ID!, $countryCode: String!, $regionCode: String, $postalCode: String, $city: String, $shippingMethodId: ID) {
+    query Charges($cartId: ID!, $countryCode: String!, $regionCode: String, $postalCode: String, $city: String, $shippingMethodId: ID, $withNetItems: Boolean = false) {
       cart(id: $cartId) {
         ...CartFields
         requiresShipping
@@ -234,6 +238,17 @@ export const ChargesQuery = graphql(
           unavailableReason
         }
         charges(countryCode: $countryCode, regionCode: $regionCode, postalCode: $postalCode, city: $city, shippingMethodId: $shippingMethodId) {
+          itemsTotal @include(if: $withNetItems) {
+            amount
+            currencyCode
+          }
+          lines @include(if: $withNetItems) {
+            itemId
+            itemsTotal {
+              amount
+              currencyCode
+            }
+          }
           shippingTotal {
             amount
             currencyCode
@@ -403,6 +418,37 @@ export const UnpaidOrdersQuery = graphql(`
             }
           }
         }
+      }
+    }
+  }
+`)
+
+export const CartVatIdQuery = graphql(`
+  query CartVatId($cartId: ID!) {
+    cart(id: $cartId) {
+      id
+      vatIdCheck {
+        vatId
+        verified
+      }
+    }
+  }
+`)
+
+export const SetCartVatIdMutation = graphql(`
+  mutation SetCartVatId($input: SetCartVatIdInput!) {
+    setCartVatId(input: $input) {
+      cart {
+        id
+        vatIdCheck {
+          vatId
+          verified
+        }
+      }
+      userErrors {
+        code
+        field
+        message
       }
     }
   }

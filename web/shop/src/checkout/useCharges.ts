@@ -2,6 +2,8 @@ import { computed, shallowRef, watch } from 'vue'
 import type { Ref } from 'vue'
 import type { Cart } from '@/cart/useCart'
 import type { ResultOf } from '@/graphql/tada'
+import { useShop } from '@/shop/useShop'
+import { isReverseCharge } from './breakdown'
 import type { Prices } from './breakdown'
 import { ChargesQuery } from './documents'
 import { codeChanges, contentOf, useQuote } from './useQuote'
@@ -21,7 +23,7 @@ export interface Delivery {
 
 /** Quotes a cart for a delivery. `charges` is undefined while it loads, and null if that delivery is not possible. */
 export function useCharges(cart: Ref<Cart | null>, delivery: Readonly<Ref<Delivery>>) {
-  const variables = computed(() => ({ cartId: cart.value?.id ?? '', ...delivery.value }))
+  const variables = computed(() => ({ cartId: cart.value?.id ?? '', ...delivery.value, withNetItems: useShop().shop.value.reverseCharge }))
   const { current, latest, error, refresh } = useQuote(ChargesQuery, cart, variables, () => delivery.value.countryCode !== '')
 
   // A typed city or postal code rarely changes the total, so the quote stays while the next one loads. If it is ordered
@@ -34,7 +36,8 @@ export function useCharges(cart: Ref<Cart | null>, delivery: Readonly<Ref<Delive
   const prices = computed<Prices | undefined>(() => {
     if (!cart.value) return undefined
     const quoted = latest.value?.cart
-    return { ...quoted?.charges, itemsTotal: cart.value.total, requiresShipping: quoted?.requiresShipping ?? true }
+    const net = quoted?.charges && isReverseCharge(quoted.charges) ? quoted.charges : undefined
+    return { ...quoted?.charges, itemsTotal: net?.itemsTotal ?? cart.value.total, netLines: net?.lines, requiresShipping: quoted?.requiresShipping ?? true }
   })
   return {
     charges: computed(() => (current.value ?? kept.value)?.cart?.charges),

@@ -1,4 +1,5 @@
 import { computed, watch } from 'vue'
+import { CHOICE_KEY, urlLocale } from '@/app/i18n/preferred'
 import type { Cart } from '@/cart/useCart'
 import type { UserError } from '@/graphql/errors'
 import { usePageLinks } from '@/pages/usePageLinks'
@@ -46,6 +47,8 @@ export function useCheckout() {
     sending: ({ cartId }): void => {
       Object.assign(entered.value, { email: undefined, sentCartId: cartId })
       giftCards.markSent(cartId)
+      // Payment pages and emails link to the order without a language.
+      if (urlLocale) localStorage.setItem(CHOICE_KEY, urlLocale)
     },
     placed: async ({ shippingAddress }): Promise<void> => {
       if (entered.value.saveAddress && addresses.canSave.value) await addresses.save(shippingAddress)

@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { faultsOf } from '@/account/accountRules'
 import { useSession } from '@/account/useSession'
 import type { Cart } from '@/cart/useCart'
+import { market } from '@/shop/market'
 import { emptyAddress, toInput } from './address'
 import type { Reach } from './destinations'
 import { useAddressForm } from './useAddressForm'
@@ -22,6 +23,8 @@ export function useCheckoutForm(entered: Ref<Entered>, cart: Ref<Cart | null>) {
   // The default country depends on the shipping zones, which load later.
   const blank = { ...emptyAddress(), countryCode: '' }
   const shipping = useAddressForm('shipping', { ...blank, ...entered.value.address })
+  // A country that was chosen since the last visit replaces that of a blank address.
+  if (market.value.countryCode && !shipping.values.line1) shipping.setCountry('')
   const billing = useAddressForm('billing', { ...blank, ...entered.value.billing })
   const hasBilling = ref(Boolean(entered.value.billing))
   watch(hasBilling, () => void (billing.values.line1 || billing.setCountry(shipping.values.countryCode)))

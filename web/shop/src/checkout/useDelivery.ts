@@ -2,6 +2,8 @@ import { refDebounced } from '@vueuse/core'
 import { computed, watch, watchEffect } from 'vue'
 import type { Ref } from 'vue'
 import type { Cart } from '@/cart/useCart'
+import { isCartMoving } from '@/markets/useCartMarket'
+import { market } from '@/shop/market'
 import { emptyAddress, toInput } from './address'
 import { destinationOf, taxKindOf } from './destinations'
 import type { AddressFormState } from './useAddressForm'
@@ -10,6 +12,7 @@ import { useDestinations } from './useDestinations'
 import type { Entered } from './useEntered'
 import { useReach } from './useReach'
 import { useShippingChoice } from './useShippingChoice'
+import { useShippingMarket } from './useShippingMarket'
 
 /** The pause in typing after which an address is quoted. */
 const TYPING_PAUSE_MS = 400
@@ -29,12 +32,15 @@ export function useDelivery(cart: Ref<Cart | null>, address: AddressFormState, e
   /** Served countries depend on the cart's currency, so they are not checked before the cart has loaded. */
   const usable = computed(() => (currencyCode.value && destinations.value) || [])
   const { reach, isLoading } = useReach(cart, usable)
-  const isReachKnown = computed(() => destinations.value !== undefined && !isLoading.value)
+  // A change of currency must not replace the form with its placeholder.
+  const isReachKnown = computed<boolean>((was) => (was && countryCode.value !== '') || (destinations.value !== undefined && !isLoading.value))
 
   const countryCode = computed(() => address.values.countryCode)
   watchEffect(() => {
-    if (!countryCode.value && cart.value && isReachKnown.value) address.setCountry(emptyAddress(reach.value).countryCode)
+    if (countryCode.value || !cart.value || !isReachKnown.value) return
+    address.setCountry(reach.value.countries.find((code) => code === market.value.countryCode) ?? emptyAddress(reach.value).countryCode)
   })
+  const { followCountry, newCurrency } = useShippingMarket(cart, destinations, countryCode)
 
   // As text, so that typing in other fields is no change.
   const typedPlace = computed(() => JSON.stringify(placeOf(address)))
@@ -51,11 +57,13 @@ export function useDelivery(cart: Ref<Cart | null>, address: AddressFormState, e
 
   return {
     ...quote,
+    charges: computed(() => (isCartMoving.value ? undefined : quote.charges.value)),
+    newCurrency,
     reach,
     isReachKnown,
     shipping: useShippingChoice(entered, countryCode, currentOptions, isUnderWay),
     taxKind: computed(() => taxKindOf(destinationOf(usable.value, currencyCode.value, countryCode.value))),
     quoteFault: computed(() => (destinations.value ? chargesError.value : destinationsError.value)),
-    refreshQuote: () => Promise.all([refreshDestinations(), refreshCharges()]),
+    refreshQuote: () => Promise.all([refreshDestinations(), refreshCharges()]).then(followCountry),
   }
 }

@@ -4,7 +4,7 @@ import { computed, ref, watch } from 'vue'
 import type { Ref } from 'vue'
 import type { Cart } from '@/cart/useCart'
 
-/** Counts this tab's changes to discount codes, which `Cart` does not show. */
+/** Counts this tab's changes to discount codes and the VAT ID, which `Cart` does not show. */
 export const codeChanges = ref(0)
 
 /** A fingerprint of a cart's lines and their total. */

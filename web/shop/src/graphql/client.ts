@@ -2,30 +2,34 @@ import { Client, fetchExchange, getOperationName, mapExchange, ssrExchange, stri
 import { authExchange } from '@urql/exchange-auth'
 import type { CombinedError } from '@urql/core'
 import { shallowRef, watch } from 'vue'
+import { keyOf, market, servedMarket } from '@/shop/market'
 import { createCache } from './cache'
 import { hasCode } from './errors'
 import { takeFirstData } from './firstData'
 import { createLive } from './live'
 import type { Session } from './session'
+import { isShopping, shopperHeaders } from './shopperHeaders'
 import { newTrace } from './trace'
 
 /**
  * The GraphQL client. It is replaced, with an empty cache, whenever the account or its permissions change, so that one
  * account's data never shows to the next. A visitor who becomes a guest keeps it, or ordering would reload the checkout.
+ * It is also replaced when the market changes or the console opens or closes, because the cache holds one price per product.
  */
 export function createGraphql(session: Session) {
   const live = createLive(session)
   const client = shallowRef(newClient())
 
   function newClient() {
-    // The page's first data is anonymous, so it lacks the drafts that staff may see.
-    const seesDrafts = session.can('CATALOGUE_READ') || session.can('SETTINGS_READ')
+    // The page's first data is anonymous, so it lacks drafts and a customer group's prices.
+    const fitsFirstData = session.user.value?.isGuest !== false && keyOf(market.value) === servedMarket
     return new Client({
       url: '/graphql',
       preferGetMethod: false,
+      fetchOptions: { headers: shopperHeaders.value },
       exchanges: [
         createCache(),
-        ...(seesDrafts ? [] : firstData()),
+        ...(fitsFirstData ? firstData() : []),
         authentication(session),
         fetchExchange,
         subscriptionExchange({ forwardSubscription: live.forward }),
@@ -42,6 +46,8 @@ export function createGraphql(session: Session) {
     },
     { flush: 'sync' },
   )
+
+  watch([isShopping, () => JSON.stringify(shopperHeaders.value)], () => (client.value = newClient()), { flush: 'sync' })
 
   return { client, live }
 }

@@ -1,4 +1,5 @@
 // The query results that the gateway sends in a public page's HTML. Part of the head start, so it imports no library.
+import { wantsTranslation } from '@/app/i18n/preferred'
 
 interface Result {
   operationName: string
@@ -6,7 +7,7 @@ interface Result {
   data: object
 }
 
-let results = JSON.parse(document.getElementById('first-data')?.textContent ?? '[]') as Result[]
+let results = wantsTranslation ? [] : (JSON.parse(document.getElementById('first-data')?.textContent ?? '[]') as Result[])
 
 /** Returns a query's data once, if the page came with it. */
 export function takeFirstData(name: string | undefined, matches: (variables: object) => boolean = () => true): object | undefined {

@@ -14,7 +14,7 @@ import { unitCounts } from './afterSale'
 import type { Order } from './useOrder'
 
 /** An order's items, at the prices that were paid. */
-const props = defineProps<{ order: Pick<Order, 'items' | 'fulfillmentStatus' | 'total' | 'currentTotal' | 'edits' | 'balanceDue'> & Prices }>()
+const props = defineProps<{ order: Pick<Order, 'items' | 'fulfillmentStatus' | 'total' | 'currentTotal' | 'edits' | 'balanceDue'> & Partial<Pick<Order, 'vatIdCheck'>> & Prices }>()
 const { money } = useFormat()
 const catalogLanguage = useCatalogLanguage()
 
@@ -58,5 +58,6 @@ const showsCurrentTotal = computed(() => !isZero(removed.value.amount) && (props
       :label="$t('orders.edits.currentTotal')"
       :result="order.currentTotal"
     />
+    <p v-if="order.vatIdCheck" class="text-sm text-muted">{{ $t('checkout.vatId.yours', { id: order.vatIdCheck.vatId }) }}</p>
   </section>
 </template>

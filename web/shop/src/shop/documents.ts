@@ -14,6 +14,7 @@ export const ShopQuery = graphql(`
       locale
       timeZone
       withdrawalForm
+      reverseCharge
       maxOpenOrders
       lowStockThreshold
       seller {
@@ -38,10 +39,15 @@ export const ShopQuery = graphql(`
   }
 `)
 
-export const TestModeQuery = graphql(`
-  query TestMode {
+export const SellingQuery = graphql(`
+  query Selling {
     paymentOptions {
       testMode
+    }
+    markets {
+      countryCode
+      currencyCode
+      currencyCodes
     }
   }
 `)

@@ -1,8 +1,8 @@
 import { stringifyDocument } from '@urql/core'
 import { stripIgnoredCharacters } from 'graphql'
 import { afterEach, expect, it, vi } from 'vitest'
-import { ShopQuery, TestModeQuery } from './documents'
-import { SHOP_QUERY, TEST_MODE_QUERY } from './load'
+import { ShopQuery, SellingQuery } from './documents'
+import { SHOP_QUERY, SELLING_QUERY } from './load'
 import { setShop, useShop } from './useShop'
 
 const { shop, refresh } = useShop()
@@ -10,8 +10,8 @@ const respond = (settings: object) => vi.stubGlobal('fetch', () => Promise.resol
 afterEach(() => vi.unstubAllGlobals())
 
 it('the head start sends the typed documents', () => {
-  const texts = [stringifyDocument(ShopQuery), stringifyDocument(TestModeQuery)].map((text) => stripIgnoredCharacters(text))
-  expect([SHOP_QUERY, TEST_MODE_QUERY]).toEqual(texts)
+  const texts = [stringifyDocument(ShopQuery), stringifyDocument(SellingQuery)].map((text) => stripIgnoredCharacters(text))
+  expect([SHOP_QUERY, SELLING_QUERY]).toEqual(texts)
 })
 
 it('a failed refresh keeps the settings', async () => {

@@ -1,6 +1,7 @@
 import { computed, shallowRef } from 'vue'
-import { firstLoad, loadShop, loadTestMode } from './load'
+import { firstLoad, loadShop, loadSelling } from './load'
 import type { Shop } from './load'
+import { setMarkets } from './market'
 
 export type { Shop } from './load'
 
@@ -16,6 +17,7 @@ const FALLBACK: Shop = {
   locale: null,
   timeZone: 'UTC',
   withdrawalForm: false,
+  reverseCharge: false,
   maxOpenOrders: 5,
   lowStockThreshold: 5,
   seller: {},
@@ -44,13 +46,16 @@ function isFormattable({ locale, timeZone }: Shop): boolean {
 }
 
 async function take(loading: ReturnType<typeof firstLoad>) {
-  void loading.testMode.then((isTest) => (testMode.value = isTest ?? testMode.value))
+  void loading.selling.then((selling) => {
+    testMode.value = selling?.paymentOptions?.testMode ?? testMode.value
+    if (selling?.markets) setMarkets(selling.markets)
+  })
   const loaded = await loading.shop
   if (loaded) setShop(isFormattable(loaded) ? loaded : { ...loaded, locale: null, timeZone: 'UTC' })
   else if (current.value === FALLBACK) setTimeout(() => void refresh(), RETRY_MS)
 }
 
-const refresh = () => take({ shop: loadShop(), testMode: loadTestMode() })
+const refresh = () => take({ shop: loadShop(), selling: loadSelling() })
 
 /** Takes the settings that the head start requested. Never rejects. */
 export const startShop = () => take(firstLoad())

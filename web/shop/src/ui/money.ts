@@ -1,6 +1,6 @@
 /** Exact money arithmetic on minor units. Inputs and results are decimal strings, never floats. */
 
-const AMOUNT = /^(-?\d{1,15})(?:[.,](\d{1,3}))?$/
+const AMOUNT = /^(-?\d{1,15})(?:[.,](\d{1,8}))?$/
 
 /** A currency's decimal places, read from an amount that the server sent. */
 export const digitsOf = (amount: string) => amount.split('.')[1]?.length ?? 0

@@ -47,8 +47,8 @@ export const PHONE = { device: 'phone', theme: 'dark' }
 /** Each device and each theme once. Few defects depend on a particular combination. */
 export const LOOKS = [{ device: 'desktop', theme: 'light' }, PHONE]
 
-/** Lets webhooks reach the receivers that tests start on loopback. */
-const DEFAULT_SETTINGS = { WEBHOOKS_ALLOW_PRIVATE: 'true' }
+/** Lets webhooks reach the receivers that tests start on loopback, and keeps VAT ID checks from the EU's service. */
+const DEFAULT_SETTINGS = { WEBHOOKS_ALLOW_PRIVATE: 'true', CART_VIES_URL: 'none:' }
 
 /** Starts a shop with extra settings, which may be a function of `{ origin }`. `prost('reset', '--yes')` deletes it. */
 export async function startProst(settings = {}, { empty = false } = {}) {

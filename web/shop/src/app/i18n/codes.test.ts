@@ -20,6 +20,7 @@ const SOURCES: Record<string, string[]> = {
 const UNMET = [
   'INCOMPLETE_BODY',
   'INVALID_CURSOR',
+  'INVALID_HEADER',
   'INVALID_PATH',
   'INVALID_QUERY',
   'INVALID_SIGNATURE',

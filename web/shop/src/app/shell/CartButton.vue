@@ -1,17 +1,23 @@
 <script setup lang="ts">
 import { useWindowFocus } from '@vueuse/core'
-import { defineAsyncComponent, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { useCart } from '@/cart/useCart'
 import { useCartDrawer } from '@/cart/useCartDrawer'
+import { markets } from '@/shop/market'
+import { useShop } from '@/shop/useShop'
 import PlainButton from '@/ui/PlainButton.vue'
 
 const CartDrawer = defineAsyncComponent(() => import('@/cart/CartDrawer.vue'))
+const CartMarket = defineAsyncComponent(() => import('@/markets/CartMarket'))
 
 const route = useRoute()
 const router = useRouter()
-const { count, refresh } = useCart()
+const { cart, count, refresh } = useCart()
 const { isOpen } = useCartDrawer()
+
+/** Such a cart must also move when the shop no longer has markets. */
+const isForeign = computed(() => cart.value?.hasListPrices && cart.value.total.currencyCode !== useShop().shop.value.currency)
 
 /** Stays mounted after the first opening, so that it can close with a transition. */
 const isWanted = ref(false)
@@ -40,4 +46,5 @@ function show() {
     </span>
   </div>
   <CartDrawer v-if="isWanted" />
+  <CartMarket v-if="markets.length > 0 || isForeign" />
 </template>

@@ -1,5 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import MarketForm from '@/markets/MarketForm.vue'
+import { markets } from '@/shop/market'
 import { useShop } from '@/shop/useShop'
 import ModalPanel from '@/ui/ModalPanel.vue'
 import PlainButton from '@/ui/PlainButton.vue'
@@ -39,6 +41,7 @@ const LINK = 'block px-5 py-3 wrap-anywhere -outline-offset-2 aria-[current]:tex
           </ul>
         </li>
       </ul>
+      <MarketForm v-if="markets.length > 0 && $route.name !== 'checkout'" class="border-t border-default" @saved="close" />
     </template>
     <template #footer>
       <LanguageSwitch v-if="shop.languages.length > 1" />

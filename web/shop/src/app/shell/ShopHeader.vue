@@ -2,6 +2,7 @@
 import { defineAsyncComponent, ref } from 'vue'
 import { RouterLink } from 'vue-router'
 import SearchField from '@/catalog/SearchField.vue'
+import { markets } from '@/shop/market'
 import ShopLogo from '@/shop/ShopLogo.vue'
 import { useShop } from '@/shop/useShop'
 import LaterPart from '@/ui/LaterPart.vue'
@@ -15,6 +16,7 @@ import type { MenuItem } from './useMenus'
 defineProps<{ menu: readonly MenuItem[] }>()
 
 const MenuDrawer = defineAsyncComponent(() => import('./MenuDrawer.vue'))
+const MarketSwitch = defineAsyncComponent(() => import('@/markets/MarketSwitch.vue'))
 
 const { shop } = useShop()
 const isMenuOpen = ref(false)
@@ -49,6 +51,7 @@ const isMenuOpen = ref(false)
 
       <div data-tools class="flex h-8 items-center justify-end gap-2">
         <LaterPart>
+          <MarketSwitch v-if="markets.length > 0" class="max-lg:hidden" />
           <LanguageSwitch v-if="shop.languages.length > 1" class="max-md:hidden" />
           <ThemeSwitch class="max-md:hidden" />
           <div class="flex size-8"><AccountButton /></div>

@@ -27,5 +27,5 @@ it('blocked storage is replaced with in-memory storage', async () => {
   const { tellTabs } = await import('@/account/sessionTabs')
   useCartId().value = 'guest-cart'
   tellTabs('login')
-  expect([useCartId().value, preferredLocale()]).toEqual(['guest-cart', 'en'])
+  expect([useCartId().value, preferredLocale(['en', 'de'])]).toEqual(['guest-cart', 'en'])
 })
