@@ -5,7 +5,7 @@
 //! bodies are accepted, because a cross-site form cannot send them.
 
 use std::pin::pin;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 use std::time::Instant;
 
 use async_graphql::parser::types::OperationType;
@@ -300,6 +300,7 @@ impl Gateway {
             live: self.live.clone(),
             visitors: self.visitors.clone(),
             loaders: Loaders::new(self.clients.clone(), meter.clone()),
+            field_scopes: Mutex::default(),
         });
         let (name, has_directives) = (parameters.operation_name, text.contains('@'));
         let executable = Executable { document, name, variables, has_directives, scope: Arc::new(scope), meter };
@@ -489,8 +490,8 @@ pub async fn post(State(gateway): State<Arc<Gateway>>, request: axum::extract::R
     // in the meantime.
     let is_anonymous = caller.claims.is_none() && invalid_token.is_none();
     let version = gateway.clients.products.version().filter(|_| is_anonymous && gateway.gate.is_open());
-    let cache_key = version.map(|version| CacheKey { body: body.get(), version });
-    if let Some(cache_key) = cache_key
+    let cache_key = version.map(|version| CacheKey::new(body.get(), &caller, version));
+    if let Some(cache_key) = &cache_key
         && let Some(json) = gateway.response_cache.get(cache_key).await
     {
         record(Some(OperationType::Query), &[], started);

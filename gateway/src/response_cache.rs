@@ -1,9 +1,10 @@
 //! Response cache for catalogue queries: stores complete serialised responses.
 //!
 //! A response is cached only if it depends on the catalogue alone, is the same for all anonymous callers, and has no
-//! errors. The key is the exact request body. An entry is valid while the catalogue's version equals the one read
-//! before the query ran, and the stock that the query read is unchanged: see ADR 24 in `docs/adr`.
+//! errors. The key is the market, the language and the exact request body. An entry is valid while the catalogue's
+//! version equals the one read before the query ran, and the stock that the query read is unchanged: see ADR 24.
 
+use std::borrow::Cow;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -12,6 +13,7 @@ use axum::body::Bytes;
 use cache::Dependencies;
 use moka::future::Cache;
 use products_client::CatalogueVersion;
+use service::Caller;
 
 use crate::document::asks_only_for;
 
@@ -39,12 +41,22 @@ struct CachedResponse {
 }
 
 /// Identifies the cache entry of a cacheable request.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug)]
 pub struct CacheKey<'a> {
-    /// The request body, which alone determines the response.
-    pub body: &'a str,
-    /// The catalogue's version before the query ran.
-    pub version: CatalogueVersion,
+    request: Cow<'a, str>,
+    version: CatalogueVersion,
+}
+
+impl<'a> CacheKey<'a> {
+    /// Creates the key of a JSON request body, given the catalogue's version before the query runs.
+    pub fn new(body: &'a str, caller: &Caller, version: CatalogueVersion) -> Self {
+        let mut request = Cow::Borrowed(body);
+        // A body is one JSON value, so it cannot end in these lines itself.
+        for (name, value) in service::market::to_headers(&caller.market, caller.language) {
+            request.to_mut().extend(["\n", name.as_str(), ":", value]);
+        }
+        CacheKey { request, version }
+    }
 }
 
 impl ResponseCache {
@@ -60,10 +72,10 @@ impl ResponseCache {
     }
 
     /// Returns the cached JSON response, if there is one for this request and catalogue version.
-    pub async fn get(&self, key: CacheKey<'_>) -> Option<Bytes> {
+    pub async fn get(&self, key: &CacheKey<'_>) -> Option<Bytes> {
         let response = self
             .0
-            .get(key.body)
+            .get(&*key.request)
             .await
             .filter(|response| response.version == key.version && response.dependencies.are_current())?;
         metrics::counter!("cache_reads_total", "cache" => "answer", "outcome" => "hit").increment(1);
@@ -73,14 +85,14 @@ impl ResponseCache {
     /// Caches a response for this request and catalogue version.
     pub async fn insert(&self, key: CacheKey<'_>, json: &str, dependencies: Dependencies) {
         metrics::counter!("cache_reads_total", "cache" => "answer", "outcome" => "miss").increment(1);
-        if weight(key.body, json.as_bytes(), &dependencies) <= MAX_ENTRY_BYTES {
+        if weight(&key.request, json.as_bytes(), &dependencies) <= MAX_ENTRY_BYTES {
             // Copied, because a string that has grown has more capacity than length.
             let response = CachedResponse {
                 version: key.version,
                 dependencies: Arc::new(dependencies),
                 json: Bytes::copy_from_slice(json.as_bytes()),
             };
-            self.0.insert(key.body.into(), response).await;
+            self.0.insert(key.request.into(), response).await;
         }
     }
 }
@@ -101,19 +113,19 @@ mod tests {
     const LONG: Duration = Duration::from_secs(3600);
 
     fn key(body: &str, version: u128) -> CacheKey<'_> {
-        CacheKey { body, version: CatalogueVersion(version) }
+        CacheKey { request: body.into(), version: CatalogueVersion(version) }
     }
 
     #[tokio::test]
     async fn an_answer_is_found_only_under_the_version_before_it() {
         let response_cache = ResponseCache::new(LONG);
         response_cache.insert(key("a", 2), "new", Dependencies::default()).await;
-        assert_eq!(response_cache.get(key("a", 2)).await.as_deref(), Some(&b"new"[..]));
-        assert_eq!(response_cache.get(key("a", 1)).await, None);
-        assert_eq!(response_cache.get(key("b", 2)).await, None);
+        assert_eq!(response_cache.get(&key("a", 2)).await.as_deref(), Some(&b"new"[..]));
+        assert_eq!(response_cache.get(&key("a", 1)).await, None);
+        assert_eq!(response_cache.get(&key("b", 2)).await, None);
         // A read that began before a change and ended after it.
         response_cache.insert(key("a", 1), "old", Dependencies::default()).await;
-        assert_eq!(response_cache.get(key("a", 2)).await, None);
+        assert_eq!(response_cache.get(&key("a", 2)).await, None);
     }
 
     #[tokio::test]
@@ -136,8 +148,8 @@ mod tests {
         let response_cache = ResponseCache::new(LONG);
         let fitting = " ".repeat(MAX_ENTRY_BYTES - ENTRY_BYTES - 1);
         response_cache.insert(key("a", 1), &fitting, Dependencies::default()).await;
-        assert!(response_cache.get(key("a", 1)).await.is_some());
+        assert!(response_cache.get(&key("a", 1)).await.is_some());
         response_cache.insert(key("ab", 1), &fitting, Dependencies::default()).await;
-        assert_eq!(response_cache.get(key("ab", 1)).await, None);
+        assert_eq!(response_cache.get(&key("ab", 1)).await, None);
     }
 }

@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use async_graphql::ServerError;
 use async_graphql::parser::types::{ExecutableDocument, OperationDefinition, Selection, SelectionSet};
-use events::CorrelationId;
 use gateway_core::errors::coded;
 use gateway_core::gate::HIDDEN_FIELDS;
 use gateway_core::session::Session;
@@ -25,13 +24,13 @@ pub fn site(gateway: Arc<Gateway>) -> Site {
         pages: gateway.pages.clone(),
         shop_url: gateway.config.shop_url.clone(),
         web: gateway.config.web,
-        query: Box::new(move |request| Box::pin(query(gateway.clone(), request))),
+        query: Box::new(move |request, caller| Box::pin(query(gateway.clone(), request, caller))),
         state: gateway_site::SiteState::default(),
     }
 }
 
-async fn query(gateway: Arc<Gateway>, request: Value) -> Option<Value> {
-    let (parameters, caller) = (serde_json::from_value(request).ok()?, Caller::anonymous(CorrelationId::new()));
+async fn query(gateway: Arc<Gateway>, request: Value, caller: Caller) -> Option<Value> {
+    let parameters = serde_json::from_value(request).ok()?;
     let prepared = gateway.prepare(parameters, caller, Arc::default(), RequestTransport::Page).await.ok()?;
     let response = gateway.executor.execute(prepared.executable).await.response;
     response.errors.is_empty().then(|| response.data.into_json().ok())?

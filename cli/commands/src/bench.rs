@@ -62,6 +62,9 @@ pub struct Options {
     /// Number of orders to preload for `growth`, with as many products and users (up to a million of each)
     #[arg(long, default_value_t = 1_000_000, value_parser = clap::value_parser!(u32).range(1_000..=10_000_000))]
     grown: u32,
+    /// Number of variants to preload for `price-sort`
+    #[arg(long, default_value_t = 100_000, value_parser = clap::value_parser!(u32).range(1_000..=1_000_000))]
+    variants: u32,
     /// Number of unused discount codes to store before the first scenario
     #[arg(long, default_value_t = 0, value_parser = clap::value_parser!(u32).range(0..=10_000_000))]
     codes: u32,
@@ -287,11 +290,13 @@ impl Options {
             | Scenario::Product
             | Scenario::ProductSelling
             | Scenario::PurchaseEmail
+            | Scenario::PurchaseLists
             | Scenario::Cart => {
                 vec![self.clients.unwrap_or(32)]
             }
             Scenario::Latency => vec![self.rate],
             Scenario::FlashSale | Scenario::FlashSaleCode => vec![self.carts],
+            Scenario::PriceSort => vec![self.variants],
             Scenario::Pricing => vec![1_000],
             Scenario::Outbox => vec![self.outbox_rate],
         }

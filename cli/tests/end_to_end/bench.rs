@@ -65,10 +65,12 @@ fn every_scenario_runs_without_errors() {
         "checkout-webhook",
         "flash-sale-code",
         "pricing",
+        "purchase-lists",
+        "price-sort",
         "outbox",
     ];
-    let sizes =
-        "--clients 4 --rate 10 --outbox-rate 10 --carts 50 --grown 1000 --codes 100 --seconds 1 --runs 1 --json";
+    let sizes = "--clients 4 --rate 10 --outbox-rate 10 --carts 50 --grown 1000 --variants 1000 \
+        --codes 100 --seconds 1 --runs 1 --json";
     let arguments: Vec<&str> = ["bench"].into_iter().chain(scenarios).chain(sizes.split(' ')).collect();
     let output = Folder::new().run("", &arguments);
     let errors = String::from_utf8_lossy(&output.stderr);

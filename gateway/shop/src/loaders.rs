@@ -14,10 +14,11 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::task;
 use std::task::{Poll, Wake, Waker};
 
+use cart_client::markets::TaxedProduct;
 use cart_client::metadata::CartMetadataApi;
 use cart_client::quotes::{CartPrice, QuotesApi, ShippingOption};
 use cart_client::{CartApi, Quote, Region, SendTo};
-use events::{ApiKeyId, CartId, CategoryId, MetadataWithLines, OrderId, ProductGroupId, ProductId, UserId};
+use events::{ApiKeyId, CartId, CategoryId, MetadataWithLines, OrderId, Percent, ProductGroupId, ProductId, UserId};
 use futures_util::FutureExt;
 use futures_util::future::{BoxFuture, Shared, try_join_all};
 use gateway_core::clients::Clients;
@@ -45,6 +46,7 @@ use crate::books::invoices::Invoice;
 use crate::catalogue::groups::ProductGroup;
 use crate::catalogue::stock::StockChange;
 use crate::catalogue::types::{Category, Product};
+use crate::checkout::net_prices::included_taxes;
 use crate::orders::order::Order;
 
 /// Maximum number of keys in one call.
@@ -169,6 +171,7 @@ struct Batches {
     variants: Batch<ProductGroupId, Vec<Product>>,
     private_product_metadata: Batch<ProductId, events::Metadata>,
     past_prices: Batch<ProductId, Vec<PastPrice>>,
+    included_taxes: Batch<TaxedProduct, Percent>,
     attribute_facets: Batch<ProductFilter, Arc<AttributeFacets>>,
     categories: Batch<CategoryId, Category>,
     category_covers: Batch<CategoryId, String>,
@@ -203,6 +206,11 @@ impl Loaders {
     /// Creates empty loaders. The products that they load count towards `meter`.
     pub fn new(clients: Arc<Clients>, meter: Option<Arc<Meter>>) -> Self {
         Self { clients, batches: Mutex::default(), meter }
+    }
+
+    /// Creates empty loaders that count towards the same meter.
+    pub fn fresh(&self) -> Self {
+        Self::new(self.clients.clone(), self.meter.clone())
     }
 
     /// Returns a function that converts a loaded product and counts it, since it stays in memory whatever is selected.
@@ -295,6 +303,12 @@ impl Loaders {
             Ok(of_products)
         };
         Ok(self.batches().past_prices.load(id, fetch).await?.unwrap_or_default())
+    }
+
+    /// Loads the tax rate that a price includes; `None` unless the caller sees net prices.
+    pub async fn included_tax(&self, caller: &Caller, product: TaxedProduct) -> Result<Option<Percent>, Error> {
+        let (clients, caller) = (self.clients.clone(), caller.clone());
+        self.batches().included_taxes.load(product, move |all| included_taxes(clients, caller, all)).await
     }
 
     /// Loads the brand, tag and option facets of the products that match a filter.

@@ -1,9 +1,10 @@
 //! The per-request context of resolvers: caller, session, service clients and loaders.
 
+use std::collections::HashMap;
 use std::ops::Deref;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 
-use async_graphql::Context;
+use async_graphql::{Context, QueryPathNode};
 use events::Language;
 use gateway_core::clients::Clients;
 use gateway_core::live::LiveOrders;
@@ -53,6 +54,8 @@ pub struct ScopeFields {
     pub visitors: Arc<Visitors>,
     /// Batches and caches the loads of nested fields.
     pub loaders: Loaders,
+    /// The scopes of root fields that chose their own market or language, by the field's name in the response.
+    pub field_scopes: Mutex<HashMap<String, Arc<Scope>>>,
 }
 
 impl Scope {
@@ -66,6 +69,32 @@ impl Scope {
         let scope = Scope::of(ctx);
         scope.loaders.clear();
         scope
+    }
+
+    /// Returns the scope for a nested catalogue field: that of its root field, or else the request's.
+    pub fn of_catalogue(ctx: &Context<'_>) -> Arc<Scope> {
+        let scope = Scope::of(ctx);
+        let scopes = scope.field_scopes.lock().unwrap_or_else(PoisonError::into_inner);
+        scopes.get(root_field(ctx)).unwrap_or(scope).clone()
+    }
+
+    /// Makes [`Scope::of_catalogue`] use this caller, with loaders of its own, in and below the current root field.
+    pub fn set_catalogue_caller(ctx: &Context<'_>, caller: Caller) {
+        let scope = Scope::of(ctx);
+        let own = Scope::from(ScopeFields {
+            caller,
+            session: scope.session.clone(),
+            clients: scope.clients.clone(),
+            keys: scope.keys.clone(),
+            demo: scope.demo.clone(),
+            current_shop: scope.current_shop.clone(),
+            live: scope.live.clone(),
+            visitors: scope.visitors.clone(),
+            loaders: scope.loaders.fresh(),
+            field_scopes: Mutex::default(),
+        });
+        let mut scopes = scope.field_scopes.lock().unwrap_or_else(PoisonError::into_inner);
+        scopes.insert(root_field(ctx).to_owned(), Arc::new(own));
     }
 
     /// Returns the shop settings.
@@ -87,7 +116,7 @@ impl Scope {
 
     /// Returns the language from a mutation's input, or else the browser's preferred language.
     pub fn language(&self, tag: Option<String>) -> Result<Option<Language>, Error> {
-        Ok(parse_language(tag)?.or(self.session.language()))
+        Ok(parse_language(tag)?.or(self.session.language(&self.shop().languages)))
     }
 
     /// Like [`Scope::caller_with_key`], but first checks the access to an operation, so that a caller without it learns
@@ -96,6 +125,10 @@ impl Scope {
         endpoint.authorise(&self.caller)?;
         self.caller_with_key(key)
     }
+}
+
+fn root_field<'a>(ctx: &'a Context<'_>) -> &'a str {
+    std::iter::successors(ctx.path_node.as_ref(), |node| node.parent).last().map_or("", QueryPathNode::field_name)
 }
 
 /// Parses the language in a mutation's input.

@@ -236,9 +236,26 @@ async fn request_headers_affect_only_the_headers_of_a_cached_response() {
     }
 }
 
+#[tokio::test]
+async fn each_market_and_language_has_its_own_entry() {
+    let running = at(1);
+    let list = json!({"query": LIST});
+    let headers =
+        [("prost-country", "CH"), ("prost-country", "DE"), ("prost-currency", "CHF"), ("prost-language", "de")];
+    for calls in [1, 0] {
+        for (name, value) in headers {
+            let mut request = post(list.clone(), JSON, None);
+            request.headers_mut().insert(name, value.parse().unwrap());
+            running.send(request).await;
+            assert_eq!(running.shop.take_calls().len(), calls, "{name}: {value}");
+        }
+    }
+    assert_eq!(calls_of_two_posts(&running, list, None).await, ["products"]);
+}
+
 /// Lists all types that are reachable from the cached fields. Before adding one, make sure that its content cannot
 /// change without the catalogue's version changing, and that it is the same for all anonymous callers.
-const TYPES: [&str; 23] = [
+const TYPES: [&str; 24] = [
     "Category",
     "CategoryFacet",
     "CategoryRules",
@@ -250,6 +267,7 @@ const TYPES: [&str; 23] = [
     "OptionFacet",
     "PageInfo",
     "PastPrice",
+    "PriceTier",
     "Product",
     "ProductConnection",
     "ProductEdge",

@@ -8,7 +8,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::time::Duration;
 
 use cache::{Backend, Cache, Limits, Tag};
-use events::{CategoryId, ProductGroupId, ProductId};
+use events::{CategoryId, Money, ProductGroupId, ProductId};
 use moka::future::Cache as Pictures;
 use products_client::{
     AttributeFacets, Category, CategoryCover, Picture, Product, ProductFacets, ProductFilter, ProductGroup,
@@ -18,6 +18,8 @@ use serde::{Deserialize, Serialize};
 use service::{Error, Page, PageQuery};
 
 use crate::model::variants::Visibility;
+use crate::translations::TranslationCaches;
+use crate::view::ViewKey;
 
 /// Cache tag for the set of products and all their data except stock.
 pub const CATALOGUE: Tag = Tag::kind(1);
@@ -59,7 +61,7 @@ pub struct Cached {
     pub category_pages: Cache<CategoryPage, Page<Category>>,
     /// Category ids by slug.
     pub category_slugs: Cache<String, CategoryId>,
-    /// The largest categories, under one key.
+    /// The largest categories, by the key of the price lists.
     pub largest_categories: Cache<String, Vec<Category>>,
     /// Covers of several categories.
     pub covers: Cache<FacetsKey, Vec<CategoryCover>>,
@@ -73,6 +75,10 @@ pub struct Cached {
     pub groups: Cache<GroupsKey, Vec<ProductGroup>>,
     /// Group ids by slug.
     pub slugs: Cache<String, ProductGroupId>,
+    /// The lowest and highest price of groups under price lists.
+    pub price_ranges: Cache<RangeKey, (Money, Money)>,
+    /// Translations of products, categories and options.
+    pub translations: TranslationCaches,
     listings: Cache<ListKey, Listing>,
     lists: Cache<PageKey, Vec<Page<Product>>>,
 }
@@ -97,6 +103,8 @@ impl Cached {
             attributes: Cache::new("attributes", &backend, limits(LISTS)),
             groups: Cache::new("groups", &backend, limits(LISTS)),
             slugs: Cache::new("slug", &backend, limits(PRODUCTS)),
+            price_ranges: Cache::new("price_range", &backend, limits(PRODUCTS)),
+            translations: TranslationCaches::new(&backend),
             listings: Cache::new("listing", &backend, limits(LISTS)),
             lists: Cache::new("list", &backend, limits(LISTS)),
             backend,
@@ -147,11 +155,11 @@ impl Cached {
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize)]
 pub enum ListKey {
     /// One page of the products that pass a filter.
-    Filter(ProductFilter, PageQuery),
+    Filter(ProductFilter, PageQuery, ViewKey),
     /// One page for each of several categories.
-    Categories(Vec<CategoryId>, PageQuery),
+    Categories(Vec<CategoryId>, PageQuery, ViewKey),
     /// Search suggestions.
-    Suggestions(SuggestionQuery),
+    Suggestions(SuggestionQuery, ViewKey),
     /// Candidates for the related products of several products.
     Neighbours(RelatedQuery),
     /// The variants of a group, drafts included.
@@ -161,8 +169,8 @@ pub enum ListKey {
 impl ListKey {
     fn tags(&self) -> Vec<Tag> {
         match self {
-            ListKey::Filter(filter, _) => filter_tags(filter),
-            ListKey::Categories(..) | ListKey::Suggestions(_) | ListKey::Neighbours(_) | ListKey::Variants(_) => {
+            ListKey::Filter(filter, ..) => filter_tags(filter),
+            ListKey::Categories(..) | ListKey::Suggestions(..) | ListKey::Neighbours(_) | ListKey::Variants(_) => {
                 vec![CATALOGUE]
             }
         }
@@ -211,21 +219,31 @@ impl fmt::Display for PageKey {
     }
 }
 
+/// A group as one kind of caller sees it, and the key of the price lists.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub struct RangeKey(pub ProductGroupId, pub Visibility, pub String);
+
+impl fmt::Display for RangeKey {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {:?} {}", self.0, self.1, self.2)
+    }
+}
+
 /// Cache key of facets.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize)]
 pub enum FacetsKey {
     /// Facets of the products that match a filter.
-    Filter(ProductFilter),
+    Filter(ProductFilter, ViewKey),
     /// Facets of each of several categories.
-    Categories(Vec<CategoryId>),
+    Categories(Vec<CategoryId>, ViewKey),
 }
 
 impl FacetsKey {
     /// The tags that invalidate facets, one of which counts the products in stock.
     pub fn tags(&self) -> &'static [Tag] {
         match self {
-            FacetsKey::Filter(filter) if filter.max_stock.is_some() => &[CATALOGUE, STOCK],
-            FacetsKey::Filter(_) | FacetsKey::Categories(_) => &[CATALOGUE, AVAILABILITY],
+            FacetsKey::Filter(filter, _) if filter.max_stock.is_some() => &[CATALOGUE, STOCK],
+            FacetsKey::Filter(..) | FacetsKey::Categories(..) => &[CATALOGUE, AVAILABILITY],
         }
     }
 }
@@ -275,7 +293,7 @@ mod tests {
     async fn a_page_cached_before_a_change_is_not_used_after_it() {
         let cached = Cached::new(Backend::in_process());
         cached.backend.trust_for(Instant::now(), Duration::from_secs(60));
-        let key = || ListKey::Categories(Vec::new(), PageQuery::first(20));
+        let key = || ListKey::Variants(ProductGroupId(uuid::Uuid::nil()));
         let page =
             |next: Option<&str>| Page { items: Vec::new(), next_cursor: next.map(str::to_owned), cursors: Vec::new() };
         let find = async |_| Ok(Vec::new());

@@ -13,7 +13,7 @@ use service::{Caller, Error, Page, validate};
 use crate::Products;
 use crate::cached::{CATALOGUE, FacetsKey, GroupsKey, ListKey};
 use crate::editor::{Editor, replace_images, use_categories};
-use crate::handlers::{check_count, check_may_list, resolved};
+use crate::handlers::{check_count, check_may_list};
 use crate::model::entry::distinct;
 use crate::model::list::Search;
 use crate::model::variants::{self, Repricing, Visibility, no_group};
@@ -31,7 +31,9 @@ impl GroupsApi for Products {
         let key = GroupsKey(ids.to_vec(), visibility);
         let tags = key.tags();
         let found = self.cached.groups.get_or_load(key, &tags, read).await?;
-        Ok(Vec::clone(&found))
+        let mut found = Vec::clone(&found);
+        self.show_groups(caller, &mut found).await?;
+        Ok(found)
     }
 
     async fn group_by_slug(&self, caller: &Caller, slug: &str) -> Result<ProductGroup, Error> {
@@ -53,21 +55,23 @@ impl GroupsApi for Products {
             Ok(vec![Page { items, next_cursor: None, cursors: Vec::new() }])
         };
         let pages = self.cached.list(ListKey::Variants(id), list, |ids| self.find_many(ids)).await?;
-        let visibility = Visibility::of(caller);
-        Ok(pages.into_iter().flat_map(|page| page.items).filter(|variant| visibility.shows(variant)).collect())
+        self.shown_to(caller, pages.into_iter().flat_map(|page| page.items).collect()).await
     }
 
     async fn attribute_facets(&self, caller: &Caller, filter: &ProductFilter) -> Result<AttributeFacets, Error> {
         check_may_list(caller, filter)?;
         let filter = ProductFilter { sort: None, ..self.with_category_id(caller, filter).await? };
-        let search = Search::of_facets(&filter, self.config.shop.get().currency)?;
+        let view = self.view(caller).await?;
+        let search = Search::of_facets(&filter, view.prices.currency)?;
         let count = || async {
-            let db = self.database.read().await?;
-            attributes::facets(&db, &resolved(&db, search).await?).await
+            let search = self.search_in(&view, search).await?;
+            attributes::facets(&self.database.read().await?, &search).await
         };
         let tags = crate::cached::filter_tags(&filter);
-        let found = self.cached.attributes.get_or_load(FacetsKey::Filter(filter), &tags, count).await?;
-        Ok(AttributeFacets::clone(&found))
+        let found = self.cached.attributes.get_or_load(FacetsKey::Filter(filter, view.key()), &tags, count).await?;
+        let mut found = AttributeFacets::clone(&found);
+        self.translate_attributes(view.language, &mut found).await?;
+        Ok(found)
     }
 
     async fn past_prices(&self, _caller: &Caller, ids: &[ProductId]) -> Result<Vec<PastPrice>, Error> {

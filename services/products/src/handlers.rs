@@ -2,7 +2,7 @@
 
 use async_trait::async_trait;
 use database::{Connection, outbox};
-use events::{CategoryId, ProductId};
+use events::{CategoryId, Language, ProductId};
 use futures_util::future::try_join_all;
 use products_client::{
     CatalogueVersion, Category, CategoryCover, CategoryFacets, CategoryList, CategoryProducts, CreateCategory,
@@ -34,7 +34,7 @@ const NEIGHBOURS: i64 = 3;
 impl ProductsApi for Products {
     fn version(&self) -> Option<CatalogueVersion> {
         let version = self.cached.backend.local_version(&[CATALOGUE, CATEGORIES])?;
-        Some(CatalogueVersion(version.into()))
+        Some(CatalogueVersion(u128::from(version).wrapping_add(u128::from(self.prices.epoch()) << 64)))
     }
 
     async fn products(
@@ -45,50 +45,57 @@ impl ProductsApi for Products {
     ) -> Result<Page<Product>, Error> {
         check_may_list(caller, filter)?;
         let filter = &self.with_category_id(caller, filter).await?;
+        let view = self.view(caller).await?;
         let list = || async {
-            let db = self.database.read().await?;
             let category = match filter.category.filter(|_| filter.sort.is_none()) {
-                Some(id) => categories::find_many(&db, &[id]).await?.pop(),
+                Some(id) => categories::find_many(&self.database.read().await?, &[id]).await?.pop(),
                 None => None,
             };
-            let search = Search::in_category(filter, category.as_ref(), page, self.config.shop.get().currency)?;
-            let search = resolved(&db, search).await?;
+            let search = Search::in_category(filter, category.as_ref(), page, view.prices.currency)?;
+            let search = self.search_in(&view, search).await?;
+            let db = self.database.read().await?;
             Ok(vec![search.page(page, list::list(&db, &search).await?)?])
         };
-        let key = ListKey::Filter(filter.clone(), page.clone());
+        let key = ListKey::Filter(filter.clone(), page.clone(), view.key());
         let mut pages = self.cached.list(key, list, |ids| self.find_many(ids)).await?;
+        self.show(&view, pages.iter_mut().flat_map(|page| &mut page.items).collect()).await?;
         pages.pop().ok_or_else(|| Error::internal("the product list query returned no page"))
     }
 
     async fn facets(&self, caller: &Caller, filter: &ProductFilter) -> Result<ProductFacets, Error> {
         check_may_list(caller, filter)?;
         let filter = ProductFilter { sort: None, ..self.with_category_id(caller, filter).await? };
-        let search = Search::of_facets(&filter, self.config.shop.get().currency)?;
+        let view = self.view(caller).await?;
+        let search = Search::of_facets(&filter, view.prices.currency)?;
         let count = || async {
+            let prices = self.price_index(&view.prices).await?;
             let db = self.database.read().await?;
-            let search = resolved(&db, search).await?;
+            let search = resolved(&db, Search { prices, language: view.language, ..search }).await?;
             facets::facets(&db, &[search]).await
         };
-        let key = FacetsKey::Filter(filter);
+        let key = FacetsKey::Filter(filter, view.key());
         let tags = key.tags();
         let found = self.cached.facets.get_or_load(key, tags, count).await?;
         found.first().cloned().ok_or_else(|| Error::internal("the facet query returned no row"))
     }
 
-    async fn facets_by_categories(&self, _caller: &Caller, ids: &[CategoryId]) -> Result<Vec<CategoryFacets>, Error> {
+    async fn facets_by_categories(&self, caller: &Caller, ids: &[CategoryId]) -> Result<Vec<CategoryFacets>, Error> {
         check_count(ids.len(), MAX_LISTS)?;
+        let view = self.view(caller).await?;
         let of_category = |id| {
             let filter = ProductFilter { category: Some(id), ..Default::default() };
-            Search::of_facets(&filter, self.config.shop.get().currency)
+            Search::of_facets(&filter, view.prices.currency)
         };
         let wanted = entry::distinct(ids.iter().copied());
         let searches = wanted.iter().copied().map(of_category).collect::<Result<Vec<_>, _>>()?;
         let count = || async {
+            let prices = self.price_index(&view.prices).await?;
             let db = self.database.read().await?;
-            let searches = try_join_all(searches.into_iter().map(|search| resolved(&db, search))).await?;
+            let searches =
+                try_join_all(searches.into_iter().map(|search| resolved(&db, Search { prices, ..search }))).await?;
             facets::facets(&db, &searches).await
         };
-        let key = FacetsKey::Categories(wanted.clone());
+        let key = FacetsKey::Categories(wanted.clone(), view.key());
         let tags = key.tags();
         let found = self.cached.facets.get_or_load(key, tags, count).await?;
         let of_category = |id: &CategoryId| {
@@ -98,21 +105,25 @@ impl ProductsApi for Products {
         Ok(ids.iter().filter_map(of_category).collect())
     }
 
-    async fn suggestions(&self, _caller: &Caller, query: &SuggestionQuery) -> Result<Vec<Product>, Error> {
+    async fn suggestions(&self, caller: &Caller, query: &SuggestionQuery) -> Result<Vec<Product>, Error> {
         let page = PageQuery::first(query.limit()?);
         let Some(words) = Words::parse(&query.q)? else { return Ok(Vec::new()) };
+        let view = self.view(caller).await?;
         let list = || async {
             let db = self.database.read().await?;
-            let matching = choose_matching(&db, &words, Visibility::Published).await?;
-            let found = list::suggest(&db, &words, matching, Unit::of(query.grouped), page.limit()?.into()).await?;
+            let matching = choose_matching(&db, &words, view.language, Visibility::Published).await?;
+            let found =
+                list::suggest(&db, &words, view.language, matching, Unit::of(query.grouped), page.limit()?.into())
+                    .await?;
             Ok(vec![Page::new(&page, found, |_| ())?.map(|row| row.product)])
         };
-        let key = ListKey::Suggestions(query.clone());
+        let key = ListKey::Suggestions(query.clone(), view.key());
         let mut pages = self.cached.list(key, list, |ids| self.find_many(ids)).await?;
+        self.show(&view, pages.iter_mut().flat_map(|page| &mut page.items).collect()).await?;
         Ok(pages.pop().map(|page| page.items).unwrap_or_default())
     }
 
-    async fn related_products(&self, _caller: &Caller, query: &RelatedQuery) -> Result<Vec<RelatedProducts>, Error> {
+    async fn related_products(&self, caller: &Caller, query: &RelatedQuery) -> Result<Vec<RelatedProducts>, Error> {
         check_count(query.ids.len(), MAX_LISTS)?;
         let limit = query.limit()?;
         let list = || async {
@@ -124,7 +135,10 @@ impl ProductsApi for Products {
             product_id: *product_id,
             products: related(neighbours.items, limit),
         };
-        Ok(query.ids.iter().zip(pages).map(of_product).collect())
+        let mut found: Vec<RelatedProducts> = query.ids.iter().zip(pages).map(of_product).collect();
+        let view = self.view(caller).await?;
+        self.show(&view, found.iter_mut().flat_map(|one| &mut one.products).collect()).await?;
+        Ok(found)
     }
 
     async fn product(&self, caller: &Caller, id: ProductId) -> Result<Product, Error> {
@@ -133,29 +147,27 @@ impl ProductsApi for Products {
             catalogue::find(&db, id).await?.ok_or_else(no_product)
         };
         let product = self.cached.products.get_or_load(id, &[product_tag(&id)], find).await?;
-        if Visibility::of(caller).shows(&product) { Ok(Product::clone(&product)) } else { Err(no_product()) }
+        self.shown_to(caller, vec![Product::clone(&product)]).await?.pop().ok_or_else(no_product)
     }
 
     async fn products_by_ids(&self, caller: &Caller, ids: &[ProductId]) -> Result<Vec<Product>, Error> {
         check_count(ids.len(), MAX_IDS)?;
         let found = self.cached.products.get_many(ids, product_tag, |ids| self.find_many(ids)).await?;
-        let visible = found.into_values().filter(|product| Visibility::of(caller).shows(product));
-        Ok(visible.map(|product| Product::clone(&product)).collect())
+        self.shown_to(caller, found.into_values().map(|product| Product::clone(&product)).collect()).await
     }
 
     async fn products_by_categories(
         &self,
-        _caller: &Caller,
+        caller: &Caller,
         ids: &[CategoryId],
         page: &PageQuery,
     ) -> Result<Vec<CategoryProducts>, Error> {
         check_count(ids.len(), MAX_LISTS)?;
-        let list = || async {
-            let db = self.database.read().await?;
-            reads::pages(&db, ids, page, self.config.shop.get().currency).await
-        };
-        let key = ListKey::Categories(ids.to_vec(), page.clone());
-        let pages = self.cached.list(key, list, |ids| self.find_many(ids)).await?;
+        let view = self.view(caller).await?;
+        let list = || reads::pages(self, &view, ids, page);
+        let key = ListKey::Categories(ids.to_vec(), page.clone(), view.key());
+        let mut pages = self.cached.list(key, list, |ids| self.find_many(ids)).await?;
+        self.show(&view, pages.iter_mut().flat_map(|page| &mut page.items).collect()).await?;
         let of_category =
             |(category_id, products): (&CategoryId, _)| CategoryProducts { category_id: *category_id, products };
         Ok(ids.iter().zip(pages).map(of_category).collect())
@@ -194,14 +206,16 @@ impl ProductsApi for Products {
         idempotency::write(&self.database, operation, move |tx| Box::pin(editor.delete(tx, id, seen))).await
     }
 
-    async fn categories(&self, _caller: &Caller, page: &PageQuery) -> Result<Page<Category>, Error> {
+    async fn categories(&self, caller: &Caller, page: &PageQuery) -> Result<Page<Category>, Error> {
         let read = || async {
             let db = self.database.read().await?;
             categories::list(&db, page).await
         };
         let pages = &self.cached.category_pages;
         let page = pages.get_or_load(CategoryPage(page.clone()), &[CATEGORIES], read).await?;
-        Ok(Page::clone(&page))
+        let mut page = Page::clone(&page);
+        self.translate_categories(caller.language, &mut page.items).await?;
+        Ok(page)
     }
 
     async fn category(&self, caller: &Caller, id: CategoryId) -> Result<Category, Error> {
@@ -220,29 +234,36 @@ impl ProductsApi for Products {
     }
 
     async fn largest_categories(&self, caller: &Caller) -> Result<CategoryList, Error> {
+        let view = self.view(caller).await?;
         let rank = || async {
             let facets = self.facets(caller, &reads::for_sale(None)).await?;
-            reads::largest(&self.database.read().await?, &facets).await
+            let prices = self.price_index(&view.prices).await?;
+            reads::largest(&self.database.read().await?, &facets, prices).await
         };
         let found = self
             .cached
             .largest_categories
-            .get_or_load(String::new(), &[CATALOGUE, CATEGORIES, AVAILABILITY], rank)
+            .get_or_load(view.prices.key().unwrap_or_default(), &[CATALOGUE, CATEGORIES, AVAILABILITY], rank)
             .await?;
-        Ok(CategoryList { items: Vec::clone(&found) })
+        let mut items = Vec::clone(&found);
+        self.translate_categories(view.language, &mut items).await?;
+        Ok(CategoryList { items })
     }
 
-    async fn category_covers(&self, _caller: &Caller, ids: &[CategoryId]) -> Result<Vec<CategoryCover>, Error> {
+    async fn category_covers(&self, caller: &Caller, ids: &[CategoryId]) -> Result<Vec<CategoryCover>, Error> {
         check_count(ids.len(), MAX_LISTS)?;
-        let currency = self.config.shop.get().currency;
-        let find = || async { reads::covers(&self.database.read().await?, ids, currency).await };
-        let key = FacetsKey::Categories(ids.to_vec());
+        let view = self.view(caller).await?;
+        let find = || async {
+            let prices = self.price_index(&view.prices).await?;
+            reads::covers(&self.database.read().await?, ids, view.prices.currency, prices).await
+        };
+        let key = FacetsKey::Categories(ids.to_vec(), view.key());
         let tags = key.tags();
         let found = self.cached.covers.get_or_load(key, tags, find).await?;
         Ok(Vec::clone(&found))
     }
 
-    async fn categories_by_ids(&self, _caller: &Caller, ids: &[CategoryId]) -> Result<Vec<Category>, Error> {
+    async fn categories_by_ids(&self, caller: &Caller, ids: &[CategoryId]) -> Result<Vec<Category>, Error> {
         check_count(ids.len(), MAX_IDS)?;
         let find = async |ids: Vec<CategoryId>| {
             let db = self.database.read().await?;
@@ -250,7 +271,9 @@ impl ProductsApi for Products {
             Ok::<_, Error>(found.into_iter().map(|category| (category.id, category)).collect())
         };
         let found = self.cached.categories.get_many(ids, |_| CATEGORIES, find).await?;
-        Ok(found.into_values().map(|category| Category::clone(&category)).collect())
+        let mut found: Vec<Category> = found.into_values().map(|category| Category::clone(&category)).collect();
+        self.translate_categories(caller.language, &mut found).await?;
+        Ok(found)
     }
 
     async fn create_category(&self, caller: &Caller, new: CreateCategory) -> Result<Category, Error> {
@@ -405,15 +428,20 @@ pub(crate) async fn resolved(db: &Connection, mut search: Search) -> Result<Sear
         *set = categories::expand(db, &set.ids).await?;
     }
     if let Some(words) = search.fuzzy_candidate() {
-        search.matching = choose_matching(db, words, search.visibility).await?;
+        search.matching = choose_matching(db, words, search.language, search.visibility).await?;
     }
     Ok(search)
 }
 
 /// Chooses exact or fuzzy matching. Ignores the other filters, so that a filter never changes how the text is matched.
-async fn choose_matching(db: &Connection, words: &Words, visibility: Visibility) -> Result<Matching, Error> {
-    let is_enough =
-        !words.can_be_similar() || list::count_exact(db, words, visibility).await? >= Words::MIN_EXACT_MATCHES;
+async fn choose_matching(
+    db: &Connection,
+    words: &Words,
+    language: Option<Language>,
+    visibility: Visibility,
+) -> Result<Matching, Error> {
+    let is_enough = !words.can_be_similar()
+        || list::count_exact(db, words, language, visibility).await? >= Words::MIN_EXACT_MATCHES;
     Ok(if is_enough { Matching::Exact } else { Matching::Similar })
 }
 

@@ -19,6 +19,8 @@ pub mod seed;
 mod statement;
 pub mod stock;
 
+use std::collections::BTreeMap;
+
 use database::Row;
 use events::{CategoryId, Currency, Money, ProductId};
 use products_client::{NetContent, Product, StockPolicy};
@@ -38,9 +40,12 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         metadata::ALL,
         pictures::ALL,
         presence::ALL,
+        crate::price_index::repository::ALL,
         crate::redirects::repository::ALL,
         seed::ALL,
         stock::ALL,
+        crate::translations::repository::ALL,
+        translation::repository::ALL,
     ]
     .concat();
     let lists = list::examples().iter().map(|sql| ("LIST", sql.as_str()));
@@ -49,6 +54,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
     let fixed = fixed.into_iter().chain(crate::demo_data::repository::ALL.iter().copied());
     let fixed = fixed.chain(crate::sync::repository::ALL.iter().copied());
     let fixed = fixed.chain(crate::order_stock::repository::ALL.iter().copied());
+    let fixed = fixed.chain(crate::price_lists::statements());
     fixed.chain(lists).chain(facets).chain(attributes).chain(crate::imports::statements()).collect()
 }
 
@@ -106,6 +112,9 @@ pub(crate) fn product(row: &Row) -> Result<Product, Error> {
         tags: row.get("tags"),
         category_ids,
         metadata: row.get("metadata"),
+        base: None,
+        price_tiers: Vec::new(),
+        option_labels: BTreeMap::new(),
     })
 }
 

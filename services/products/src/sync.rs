@@ -17,7 +17,6 @@ use service::{Caller, Error, validate};
 use crate::Products;
 use crate::editor::Editor;
 use crate::handlers::check_count;
-use crate::model::variants::Visibility;
 use crate::repository::metadata;
 
 const DEFAULT_REASON: &str = "set by SKU";
@@ -26,11 +25,8 @@ const DEFAULT_REASON: &str = "set by SKU";
 impl ProductSyncApi for Products {
     async fn products_by_sku(&self, caller: &Caller, lookup: SkuLookup) -> Result<Vec<Product>, Error> {
         validate(&lookup)?;
-        let db = self.database.read().await?;
-        let mut found = repository::find(&db, &lookup.skus).await?;
-        let visibility = Visibility::of(caller);
-        found.retain(|product| visibility.shows(product));
-        Ok(found)
+        let found = repository::find(&self.database.read().await?, &lookup.skus).await?;
+        self.shown_to(caller, found).await
     }
 
     async fn update_by_sku(&self, caller: &Caller, updates: SkuUpdates) -> Result<Vec<SkuResult>, Error> {

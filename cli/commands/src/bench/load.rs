@@ -43,13 +43,17 @@ pub enum Scenario {
     FlashSaleCode,
     /// The pricing function for 100 lines and 1,000 automatic discounts, compared with 100 discounts
     Pricing,
+    /// `purchase` with 20 price lists, compared with `purchase` without any
+    PurchaseLists,
+    /// Uncached pages of a list sorted by price with 20 price lists, compared with the same without any
+    PriceSort,
     /// Latency from an event's commit to its handler, at low load
     Outbox,
 }
 
 impl Scenario {
     /// In run order. `Outbox` is last because it restarts the shop with an extra PostgreSQL setting.
-    pub const ALL: [Scenario; 19] = [
+    pub const ALL: [Scenario; 21] = [
         Scenario::Purchase,
         Scenario::PurchaseEmail,
         Scenario::Checkout,
@@ -68,6 +72,8 @@ impl Scenario {
         Scenario::CheckoutWebhook,
         Scenario::FlashSaleCode,
         Scenario::Pricing,
+        Scenario::PurchaseLists,
+        Scenario::PriceSort,
         Scenario::Outbox,
     ];
 }
@@ -103,6 +109,8 @@ impl std::fmt::Display for Load {
             Scenario::CheckoutWebhook => write!(f, "checkout-webhook, {size} clients"),
             Scenario::FlashSaleCode => write!(f, "flash-sale-code, {size} carts"),
             Scenario::Pricing => write!(f, "pricing, {size} discounts"),
+            Scenario::PurchaseLists => write!(f, "purchase-lists, {size} clients"),
+            Scenario::PriceSort => write!(f, "price-sort, {size} variants"),
             Scenario::Outbox => write!(f, "outbox at {size} orders/s"),
         }
     }

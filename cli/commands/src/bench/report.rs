@@ -121,8 +121,8 @@ impl Report {
         let each = |pick: fn(&Measured) -> f64| runs.iter().map(|run| pick(run)).collect::<Vec<f64>>();
         let median = |pick: fn(&Measured) -> f64| spread(runs.iter().map(|run| pick(run))).0;
         let ratios = runs.iter().filter_map(|run| Some(run.rate / run.reference_rate.filter(|rate| *rate > 0.0)?));
-        // The goal of `pricing` is a ratio of times, not of rates.
-        let ratios = ratios.map(|ratio| if load.scenario == Scenario::Pricing { ratio.recip() } else { ratio });
+        let compares_times = matches!(load.scenario, Scenario::Pricing | Scenario::PriceSort);
+        let ratios = ratios.map(|ratio| if compares_times { ratio.recip() } else { ratio });
         format!(
             "| {load} | {} | {} | {} | {} | {} | {} | {:.3} / {:.3} / {:.3} / {:.3} | {:.0} / {:.0} / {:.0} / {:.0} |\n",
             self.goal(load),
@@ -153,6 +153,8 @@ impl Report {
             Scenario::CheckoutPriced | Scenario::CheckoutInvoiced => "0.7 of checkout",
             Scenario::CheckoutWebhook => "0.8 of checkout",
             Scenario::Pricing => "at most 12 times as long as 100 discounts",
+            Scenario::PurchaseLists => "0.8 of purchase",
+            Scenario::PriceSort => "at most 3 times as long as without lists",
             Scenario::Growth => "0.9 of a new shop",
             _ => "–",
         }

@@ -108,6 +108,35 @@ impl Merchant {
         self.mutate("DeleteWebhook", "", json!({"id": id})).await.map(drop)
     }
 
+    /// Creates 20 price lists, and returns their ids: five each of percentage sales on everything, sales with fixed
+    /// prices for `products`, quantity tiers, and other currencies.
+    pub async fn create_price_lists(&mut self, products: &[fixture::Product]) -> Result<Vec<String>, Failure> {
+        let markets = [("CH", "CHF"), ("GB", "GBP"), ("US", "USD"), ("SE", "SEK"), ("PL", "PLN")];
+        let end = "2099-01-01T00:00:00Z";
+        let mut lists = Vec::new();
+        for (nth, (country, currency)) in markets.into_iter().enumerate() {
+            let chosen = products.iter().skip(nth).step_by(markets.len());
+            let prices: Vec<Value> = chosen.map(|product| json!({"productId": product.id, "amount": "1.49"})).collect();
+            for input in [
+                json!({"name": "Sale", "currencyCode": "EUR", "endsAt": end, "percentOff": (5 + nth).to_string()}),
+                json!({"name": "Offers", "currencyCode": "EUR", "endsAt": end, "prices": prices}),
+                json!({"name": "Tier", "currencyCode": "EUR", "minQuantity": 5 + nth, "percentOff": "20"}),
+                json!({"name": country, "currencyCode": currency, "countryCodes": [country], "exchangeRate": "1.1"}),
+            ] {
+                lists.push(self.create("CreatePriceList", "priceList", input).await?);
+            }
+        }
+        Ok(lists)
+    }
+
+    /// Deletes price lists.
+    pub async fn delete_price_lists(&mut self, ids: Vec<String>) -> Result<(), Failure> {
+        for id in ids {
+            self.mutate("DeletePriceList", "", json!({"id": id})).await?;
+        }
+        Ok(())
+    }
+
     /// Runs a mutation, and returns the id of the object in its payload's `field`.
     async fn create(&mut self, name: &str, field: &str, input: Value) -> Result<String, Failure> {
         let payload = self.mutate(name, &format!("{field} {{ id }}"), input).await?;

@@ -6,6 +6,7 @@ mod journeys;
 mod loops;
 mod outbox;
 mod outcome;
+mod price_lists;
 mod priced;
 mod prices;
 mod purchase;
@@ -42,6 +43,8 @@ pub async fn run(shop: &Shop, market: &Arc<Fixture>, load: &Load, length: Durati
         Scenario::CheckoutInvoiced => Box::pin(invoiced::run(shop, market, load.size, length)).await?,
         Scenario::CheckoutWebhook => Box::pin(webhook::run(shop, market, load.size, length)).await?,
         Scenario::Pricing => prices::run(shop, load.size, length).await?,
+        Scenario::PurchaseLists => Box::pin(price_lists::purchases(shop, market, load.size, length)).await?,
+        Scenario::PriceSort => Box::pin(price_lists::sorted(shop, market, load.size, length)).await?,
         Scenario::Login => requests::login(shop, market, load.size, length).await?,
         Scenario::Outbox => outbox::run(shop, market, load.size, length).await?,
     };

@@ -1,5 +1,7 @@
 //! Details of a variant: options, stock policy, net content and past prices.
 
+use std::collections::BTreeMap;
+
 use async_graphql::{Enum, InputObject, SimpleObject};
 use gateway_core::scalars::{DateTime, Decimal, Money};
 use service::Error;
@@ -45,6 +47,17 @@ pub struct ProductOption {
     pub name: String,
     /// The variant's value, 1 to 255 characters.
     pub value: String,
+    /// The option's name in the request's language.
+    #[graphql(skip_input)]
+    pub label: String,
+    /// The value in the request's language.
+    #[graphql(skip_input)]
+    pub value_label: String,
+}
+
+/// Returns the translation of an option's name or value, or else the stored text.
+pub fn label(labels: &BTreeMap<String, String>, stored: &str) -> String {
+    labels.get(stored).map_or(stored, String::as_str).to_owned()
 }
 
 /// Converts options to the products service's type.
@@ -77,6 +90,15 @@ pub struct UnitPrice {
     pub price: Money,
     /// KG, L, M, M2 or ITEM.
     pub unit: ContentUnit,
+}
+
+/// The unit price from a quantity on.
+#[derive(Debug, SimpleObject)]
+pub struct PriceTier {
+    /// The smallest quantity that gets the price.
+    pub min_quantity: u32,
+    /// The price per unit.
+    pub price: Money,
 }
 
 /// A price at which a variant was on sale.

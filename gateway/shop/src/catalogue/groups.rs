@@ -8,6 +8,7 @@ use gateway_core::scalars::Money;
 use products_client::GroupsApi;
 use service::Error;
 
+use crate::catalogue::details::label;
 use crate::catalogue::types::Product;
 use crate::scope::Scope;
 
@@ -83,7 +84,15 @@ impl ProductGroup {
     /// The options with their values; empty for a simple product.
     async fn options(&self) -> Vec<GroupOption> {
         let options = self.0.options.iter().cloned();
-        options.map(|option| GroupOption { name: option.name, values: option.values }).collect()
+        let labels = &self.0.option_labels;
+        options
+            .map(|option| GroupOption {
+                label: label(labels, &option.name),
+                value_labels: option.values.iter().map(|value| label(labels, value)).collect(),
+                name: option.name,
+                values: option.values,
+            })
+            .collect()
     }
 
     /// Number of variants.
@@ -124,7 +133,7 @@ impl ProductGroup {
     /// All variants, oldest first; up to 2,048. Each one counts towards the query's cost, so ask for one group at a time.
     #[graphql(complexity = "child_complexity.saturating_mul(150).saturating_add(1)")]
     async fn variants(&self, ctx: &Context<'_>) -> Result<Vec<Product>> {
-        let scope = Scope::of(ctx);
+        let scope = Scope::of_catalogue(ctx);
         scope.loaders.variants(&scope.caller, self.0.id).await.map_err(fault)
     }
 }
@@ -156,6 +165,10 @@ pub struct GroupOption {
     name: String,
     /// The values in use, in the order of the variants.
     values: Vec<String>,
+    /// The option's name in the request's language.
+    label: String,
+    /// The values in the request's language, in the same order.
+    value_labels: Vec<String>,
 }
 
 /// Queries about product groups.

@@ -1,16 +1,17 @@
 //! Product lists: filters, sort orders, counts and facets.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use async_graphql::{Context, Enum, ID, InputObject, Object, Result};
-use events::CategoryId;
+use events::{CategoryId, Currency, Language, Market};
 use gateway_core::connections::{Connection, Edge, PageInfo};
 use gateway_core::errors::fault;
 use gateway_core::scalars::{Decimal, Money};
 use products_client::{AttributeFacets, CategoryCount};
-use service::Error;
+use service::{Caller, Error};
 
-use crate::catalogue::details::{ProductOption, service_options};
+use crate::catalogue::details::{ProductOption, label, service_options};
 use crate::catalogue::types::{Category, Product};
 use crate::scope::Scope;
 
@@ -30,7 +31,8 @@ pub struct ProductFilter {
     min_price: Option<Decimal>,
     /// Only products at this price or below.
     max_price: Option<Decimal>,
-    /// ISO 4217 currency code of minPrice and maxPrice. Defaults to the shop's currency.
+    /// ISO 4217 currency code of minPrice and maxPrice, and of the price lists to apply. Defaults to the request's
+    /// currency, or else the shop's.
     currency_code: Option<String>,
     /// true: only products that can be bought now; false: only sold-out products.
     in_stock: Option<bool>,
@@ -48,11 +50,40 @@ pub struct ProductFilter {
     options: Option<Vec<ProductOption>>,
     /// Only variants whose stock is counted and at most this.
     max_stock: Option<i32>,
+    /// The language in which products are searched, sorted and returned, such as fr. Texts without a translation are in
+    /// the shop's first language. Defaults to the header Prost-Language.
+    language: Option<String>,
+    /// Two-letter code of the country whose prices apply, such as CH. Defaults to the header Prost-Country.
+    country_code: Option<String>,
 }
 
 impl ProductFilter {
+    /// Returns the caller in the filter's market and language; `None` if they are the request's.
+    pub fn caller(&self, caller: &Caller) -> Result<Option<Caller>, Error> {
+        let mut market = match &self.country_code {
+            None => caller.market.clone(),
+            Some(code) if code.len() == 2 && code.bytes().all(|byte| byte.is_ascii_alphabetic()) => {
+                Market { country_code: Some(code.to_ascii_uppercase()), currency: None }
+            }
+            Some(_) => {
+                return Err(Error::invalid("filter.country_code", "invalid", "must be a two-letter country code"));
+            }
+        };
+        market.currency = self.currency()?.or(market.currency);
+        let unsupported = || Error::invalid("filter.language", "invalid", "must be a supported language, such as de");
+        let language = self.language.as_deref().map(|tag| Language::spoken(tag).ok_or_else(unsupported));
+        let language = language.transpose()?.or(caller.language);
+        Ok((market != caller.market || language != caller.language).then(|| caller.in_market(market, language)))
+    }
+
+    fn currency(&self) -> Result<Option<Currency>, Error> {
+        let currency = self.currency_code.as_deref().map(str::parse::<Currency>).transpose();
+        currency.map_err(|error| Error::invalid("filter.currency_code", "invalid", error.to_string()))
+    }
+
     /// Converts the filter to the products service's type.
     pub fn service_filter(self, sort: Option<ProductSort>) -> Result<products_client::ProductFilter, Error> {
+        let currency = self.currency()?;
         // A malformed id matches no category.
         let known = |ids: Vec<ID>| ids.iter().filter_map(|id| id.parse().ok()).collect();
         let (category, categories) = match self.category_id.map(|id| id.parse()) {
@@ -60,7 +91,6 @@ impl ProductFilter {
             Some(Ok(id)) => (Some(id), self.category_ids.map(known)),
             Some(Err(_)) => (None, Some(Vec::new())),
         };
-        let currency = self.currency_code.map(|code| code.parse()).transpose();
         Ok(products_client::ProductFilter {
             category,
             category_slug: self.category_slug,
@@ -68,9 +98,7 @@ impl ProductFilter {
             q: self.q,
             min_price: self.min_price.map(|price| price.0),
             max_price: self.max_price.map(|price| price.0),
-            currency: currency.map_err(|error: events::MoneyError| {
-                Error::invalid("filter.currency_code", "invalid", error.to_string())
-            })?,
+            currency,
             in_stock: self.in_stock,
             sort: sort.map(Into::into),
             grouped: self.grouped,
@@ -122,7 +150,7 @@ impl ProductConnection {
 
     /// Loads the list's counts and facets, once for all fields that need them.
     async fn load_facets(&self, ctx: &Context<'_>) -> Result<Arc<products_client::ProductFacets>> {
-        let scope = Scope::of(ctx);
+        let scope = Scope::of_catalogue(ctx);
         let loaded = match &self.source {
             ListSource::Filter(filter) => scope.loaders.facets(&scope.caller, filter).await,
             ListSource::Category(id) => scope.loaders.facets_of_category(&scope.caller, *id).await,
@@ -169,7 +197,7 @@ pub struct ProductFacets(Arc<products_client::ProductFacets>, products_client::P
 
 impl ProductFacets {
     async fn attributes(&self, ctx: &Context<'_>) -> Result<Arc<AttributeFacets>> {
-        let scope = Scope::of(ctx);
+        let scope = Scope::of_catalogue(ctx);
         scope.loaders.attribute_facets(&scope.caller, &self.1).await.map_err(fault)
     }
 }
@@ -180,12 +208,12 @@ impl ProductFacets {
 impl ProductFacets {
     /// The 50 most frequent brands.
     async fn brands(&self, ctx: &Context<'_>) -> Result<Vec<ValueCount>> {
-        Ok(value_counts(&self.attributes(ctx).await?.brands))
+        Ok(value_counts(&self.attributes(ctx).await?.brands, &BTreeMap::new()))
     }
 
     /// The 50 most frequent tags.
     async fn tags(&self, ctx: &Context<'_>) -> Result<Vec<ValueCount>> {
-        Ok(value_counts(&self.attributes(ctx).await?.tags))
+        Ok(value_counts(&self.attributes(ctx).await?.tags, &BTreeMap::new()))
     }
 
     /// The 10 most frequent options, each with its 50 most frequent values.
@@ -193,7 +221,11 @@ impl ProductFacets {
         let attributes = self.attributes(ctx).await?;
         let options = attributes.options.iter();
         Ok(options
-            .map(|option| OptionFacet { name: option.name.clone(), values: value_counts(&option.values) })
+            .map(|option| OptionFacet {
+                name: option.name.clone(),
+                label: label(&attributes.option_labels, &option.name),
+                values: value_counts(&option.values, &attributes.option_labels),
+            })
             .collect())
     }
 
@@ -201,7 +233,7 @@ impl ProductFacets {
     /// ancestors.
     #[graphql(complexity = "1 + 20 * child_complexity")]
     async fn categories(&self, ctx: &Context<'_>) -> Result<Vec<CategoryFacet>> {
-        let scope = Scope::of(ctx);
+        let scope = Scope::of_catalogue(ctx);
         let facet = async |counted: &CategoryCount| {
             let category = scope.loaders.category(&scope.caller, counted.category_id).await?;
             Ok(category.map(|category| CategoryFacet { category, count: counted.count }))
@@ -230,8 +262,8 @@ impl ProductFacets {
         self.0.stock_is_exact
     }
 
-    /// ISO 4217 currency code of the price range: the filter's currency, or else the shop's, even if the catalogue is
-    /// empty.
+    /// ISO 4217 currency code of the price range: the filter's, the request's or else the shop's, even if the catalogue
+    /// is empty.
     async fn currency_code(&self) -> &str {
         self.0.currency.code()
     }
@@ -261,12 +293,21 @@ pub struct CategoryFacet {
 pub struct ValueCount {
     /// The value.
     value: String,
+    /// The value in the request's language. Only option values are translated.
+    label: String,
     /// Number of products that have it.
     count: i32,
 }
 
-fn value_counts(values: &[products_client::ValueCount]) -> Vec<ValueCount> {
-    values.iter().map(|counted| ValueCount { value: counted.value.clone(), count: counted.count }).collect()
+fn value_counts(values: &[products_client::ValueCount], labels: &BTreeMap<String, String>) -> Vec<ValueCount> {
+    values
+        .iter()
+        .map(|counted| ValueCount {
+            value: counted.value.clone(),
+            label: label(labels, &counted.value),
+            count: counted.count,
+        })
+        .collect()
 }
 
 /// The values of one option among the products of a list.
@@ -274,6 +315,8 @@ fn value_counts(values: &[products_client::ValueCount]) -> Vec<ValueCount> {
 pub struct OptionFacet {
     /// The option's name.
     name: String,
+    /// The option's name in the request's language.
+    label: String,
     /// Its values, most frequent first.
     values: Vec<ValueCount>,
 }

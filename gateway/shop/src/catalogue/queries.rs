@@ -27,9 +27,13 @@ impl ProductQueries {
         #[graphql(desc = "The sort order. Defaults to RELEVANCE with a search, otherwise Category.sort or NEWEST.")]
         sort: Option<ProductSort>,
     ) -> Result<ProductConnection> {
-        let scope = Scope::of(ctx);
         let page = PageArguments::new(ctx, first, after).map_err(fault)?;
-        let filter = filter.unwrap_or_default().service_filter(sort).map_err(fault)?;
+        let filter = filter.unwrap_or_default();
+        if let Some(caller) = filter.caller(&Scope::of(ctx).caller).map_err(fault)? {
+            Scope::set_catalogue_caller(ctx, caller);
+        }
+        let scope = Scope::of_catalogue(ctx);
+        let filter = filter.service_filter(sort).map_err(fault)?;
         let products = scope.clients.products.products(&scope.caller, &filter, &page.query()).await.map_err(fault)?;
         Ok(ProductConnection::new(page.connection(products, Product::from), ListSource::Filter(Box::new(filter))))
     }

@@ -10,16 +10,17 @@ use gateway_core::scalars::{DateTime, Decimal, Money};
 use service::Permission;
 
 use crate::catalogue::category_rules::{CategoryRules, CategorySort};
-use crate::catalogue::details::{NetContent, PastPrice, ProductOption, StockPolicy, UnitPrice};
+use crate::catalogue::details::{NetContent, PastPrice, PriceTier, ProductOption, StockPolicy, UnitPrice, label};
 use crate::catalogue::groups::ProductGroup;
 use crate::catalogue::list::{ListSource, ProductConnection};
 use crate::catalogue::stock::StockChange;
+use crate::checkout::net_prices;
 use crate::integrations::metadata::{MetadataItem, items};
 use crate::scope::Scope;
 
 /// A product of the catalogue. Cheap to clone.
 #[derive(Debug, Clone)]
-pub struct Product(Arc<products_client::Product>);
+pub struct Product(pub(crate) Arc<products_client::Product>);
 
 impl From<products_client::Product> for Product {
     fn from(product: products_client::Product) -> Self {
@@ -50,9 +51,42 @@ impl Product {
         &self.0.sku
     }
 
-    /// The price per unit.
+    /// The price per unit, after the price lists of the caller's country, currency and customer group.
     async fn price(&self) -> Money {
         Money(self.0.price)
+    }
+
+    /// The unit price without included tax; null unless the caller's customer group sees net prices.
+    async fn net_price(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(default = 1, desc = "The quantity that selects the price tier.")] quantity: i32,
+    ) -> Option<Money> {
+        or_null(ctx, net_prices::of(&Scope::of_catalogue(ctx), &self.0, quantity).await).flatten().map(Money)
+    }
+
+    /// Lower unit prices for larger quantities, smallest quantity first.
+    async fn price_tiers(&self) -> Vec<PriceTier> {
+        self.0
+            .price_tiers
+            .iter()
+            .map(|tier| PriceTier { min_quantity: tier.min_quantity, price: Money(tier.price) })
+            .collect()
+    }
+
+    /// The price without price lists, which `updateProduct` sets.
+    async fn base_price(&self) -> Money {
+        Money(self.0.base_prices().price)
+    }
+
+    /// The struck-out price without price lists, which `updateProduct` sets.
+    async fn base_compare_at_price(&self) -> Option<Money> {
+        self.0.base_prices().compare_at_price.map(Money)
+    }
+
+    /// The lowest base price of the 30 days before the current one began. Null without baseCompareAtPrice.
+    async fn base_lowest_prior_price(&self) -> Option<Money> {
+        self.0.base_prices().lowest_prior_price.map(Money)
     }
 
     /// Units in stock that are not reserved; never negative. It limits sales only if stockPolicy is TRACKED.
@@ -88,14 +122,22 @@ impl Product {
 
     /// The group that it shares with its other variants. Every product has one, unless it was deleted.
     async fn group(&self, ctx: &Context<'_>) -> Option<ProductGroup> {
-        let scope = Scope::of(ctx);
+        let scope = Scope::of_catalogue(ctx);
         or_null(ctx, scope.loaders.group(&scope.caller, self.0.group_id).await).flatten()
     }
 
     /// The choices that distinguish it within its group; empty for a simple product.
     async fn options(&self) -> Vec<ProductOption> {
         let options = self.0.options.iter().cloned();
-        options.map(|option| ProductOption { name: option.name, value: option.value }).collect()
+        let labels = &self.0.option_labels;
+        options
+            .map(|option| ProductOption {
+                label: label(labels, &option.name),
+                value_label: label(labels, &option.value),
+                name: option.name,
+                value: option.value,
+            })
+            .collect()
     }
 
     /// Whether the product is a draft. Shoppers cannot list, find or buy a draft.
@@ -117,7 +159,7 @@ impl Product {
     /// Its last 100 prices before the current one, newest first (CATALOGUE_READ).
     #[graphql(complexity = "1 + 20 * child_complexity")]
     async fn price_history(&self, ctx: &Context<'_>) -> Option<Vec<PastPrice>> {
-        let scope = Scope::of(ctx);
+        let scope = Scope::of_catalogue(ctx);
         let prices = or_null(ctx, scope.loaders.past_prices(&scope.caller, self.0.id).await)?;
         Some(
             prices
@@ -191,7 +233,7 @@ impl Product {
 
     /// Private metadata, sorted by key (CATALOGUE_READ).
     async fn private_metadata(&self, ctx: &Context<'_>) -> Option<Vec<MetadataItem>> {
-        let scope = Scope::of(ctx);
+        let scope = Scope::of_catalogue(ctx);
         let load = async {
             scope.caller.require(Permission::CatalogueRead)?;
             scope.loaders.private_product_metadata(&scope.caller, self.0.id).await
@@ -202,7 +244,7 @@ impl Product {
     /// The categories that it is assigned to, the main one first. Those that list it only by their rules are left out.
     #[graphql(complexity = "1 + 4 * child_complexity")]
     async fn categories(&self, ctx: &Context<'_>) -> Result<Vec<Category>> {
-        let scope = Scope::of(ctx);
+        let scope = Scope::of_catalogue(ctx);
         let loads = self.0.category_ids.iter().map(|id| scope.loaders.category(&scope.caller, *id));
         Ok(try_join_all(loads).await.map_err(fault)?.into_iter().flatten().collect())
     }
@@ -210,7 +252,7 @@ impl Product {
     /// Its main category, if it has one.
     async fn category(&self, ctx: &Context<'_>) -> Result<Option<Category>> {
         let Some(id) = self.0.category_id else { return Ok(None) };
-        let scope = Scope::of(ctx);
+        let scope = Scope::of_catalogue(ctx);
         Ok(or_null(ctx, scope.loaders.category(&scope.caller, id).await).flatten())
     }
 
@@ -221,7 +263,7 @@ impl Product {
         ctx: &Context<'_>,
         #[graphql(default = 4, desc = "Maximum number of products, 1 to 24.")] first: Option<i32>,
     ) -> Result<Vec<Product>> {
-        let scope = Scope::of(ctx);
+        let scope = Scope::of_catalogue(ctx);
         scope.loaders.related(&scope.caller, self.0.id, first.map(i64::from)).await.map_err(fault)
     }
 
@@ -233,7 +275,7 @@ impl Product {
         #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
         #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
     ) -> Result<Option<Connection<StockChange>>> {
-        let scope = Scope::of(ctx);
+        let scope = Scope::of_catalogue(ctx);
         let history = async {
             scope.caller.require(Permission::CatalogueRead)?;
             let page = PageArguments::new(ctx, first, after)?;
@@ -278,7 +320,7 @@ impl Category {
 
     /// The parent category; null at the top level.
     async fn parent(&self, ctx: &Context<'_>) -> Option<Category> {
-        let scope = Scope::of(ctx);
+        let scope = Scope::of_catalogue(ctx);
         or_null(ctx, scope.loaders.category(&scope.caller, self.0.parent_id?).await).flatten()
     }
 
@@ -312,7 +354,7 @@ impl Category {
         if self.0.image_url.is_some() {
             return self.0.image_url.clone();
         }
-        let scope = Scope::of(ctx);
+        let scope = Scope::of_catalogue(ctx);
         or_null(ctx, scope.loaders.category_cover(&scope.caller, self.0.id).await).flatten()
     }
 
@@ -340,7 +382,7 @@ impl Category {
         #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
         #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
     ) -> Result<ProductConnection> {
-        let scope = Scope::of(ctx);
+        let scope = Scope::of_catalogue(ctx);
         let page = PageArguments::new(ctx, first, after).map_err(fault)?;
         let products = scope.loaders.products_of_category(&scope.caller, self.0.id, page);
         Ok(ProductConnection::new(products.await.map_err(fault)?, ListSource::Category(self.0.id)))

@@ -1,5 +1,7 @@
 //! Product groups: the variants of one product, read and edited together.
 
+use std::collections::BTreeMap;
+
 use events::{CategoryId, Money, ProductGroupId, ProductId};
 use garde::Validate;
 use serde::{Deserialize, Serialize};
@@ -119,6 +121,9 @@ pub struct ProductGroup {
     pub images: Vec<String>,
     /// The options with their values; empty for a simple product.
     pub options: Vec<GroupOption>,
+    /// Translations of the option names and values, by their stored text. Absent if there are none.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub option_labels: BTreeMap<String, String>,
     /// Number of variants.
     pub variant_count: i32,
     /// Number of variants that are drafts.

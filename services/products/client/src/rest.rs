@@ -1,5 +1,7 @@
 //! The hand-written sides of the operations that use headers or files: ETags, preconditions and images.
 
+use std::hash::{DefaultHasher, Hash, Hasher};
+
 use axum::extract::FromRequest;
 use axum::http::StatusCode;
 use axum::http::header::{
@@ -31,7 +33,13 @@ pub async fn create_product(api: &dyn ProductsApi, caller: Caller, request: Inco
 
 pub async fn product(api: &dyn ProductsApi, caller: Caller, mut request: Incoming) -> Result<Response, Error> {
     let product = api.product(&caller, request.path().await?).await?;
-    let etag = product.etag();
+    let mut etag = product.etag();
+    // Price lists and translations change the response without changing the product's version.
+    if product.base.is_some() || !product.price_tiers.is_empty() || caller.language.is_some() {
+        let mut digest = DefaultHasher::new();
+        serde_json::to_vec(&product).map_err(Error::internal)?.hash(&mut digest);
+        etag.insert_str(etag.len() - 1, &format!("+{:x}", digest.finish()));
+    }
     if is_known(request.headers(), &etag) {
         return Ok((StatusCode::NOT_MODIFIED, [(ETAG, etag)]).into_response());
     }

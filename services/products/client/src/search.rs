@@ -1,5 +1,7 @@
 //! Types for catalogue search: filters, sort orders, facets, suggestions and related products.
 
+use std::collections::BTreeMap;
+
 use events::{CategoryId, Currency, Money, ProductId};
 use serde::{Deserialize, Serialize};
 use service::Error;
@@ -98,6 +100,9 @@ pub struct AttributeFacets {
     pub tags: Vec<ValueCount>,
     /// The 10 most frequent options.
     pub options: Vec<OptionFacet>,
+    /// Translations of the option names and values, by their stored text. Absent if there are none.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub option_labels: BTreeMap<String, String>,
 }
 
 /// A value of a facet.

@@ -1,5 +1,7 @@
 //! Request and response types of the products REST API.
 
+use std::collections::BTreeMap;
+
 use chrono::{DateTime, Utc};
 use events::{CategoryId, Metadata, Money, ProductGroupId, ProductId};
 use garde::Validate;
@@ -8,6 +10,7 @@ use service::Page;
 use utoipa::ToSchema;
 use uuid::Uuid;
 
+use crate::prices::PriceTier;
 use crate::rules::not_blank;
 use crate::{NetContent, ProductOption, StockPolicy};
 
@@ -26,7 +29,7 @@ pub struct Product {
     pub description: Option<String>,
     /// Stock keeping unit, unique in the catalogue.
     pub sku: String,
-    /// Unit price.
+    /// Unit price, after the price lists of the caller's market and customer group.
     pub price: Money,
     /// Units available for sale, excluding reserved stock. Never negative.
     pub stock_quantity: i32,
@@ -95,6 +98,26 @@ pub struct Product {
     /// Public metadata. Absent if there is none.
     #[serde(default, skip_serializing_if = "Metadata::is_empty")]
     pub metadata: Metadata,
+    /// The stored prices. Absent unless a price list has replaced them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub base: Option<BasePrices>,
+    /// Lower unit prices for larger quantities, smallest quantity first. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub price_tiers: Vec<PriceTier>,
+    /// Translations of the option names and values, by their stored text. Absent if there are none.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub option_labels: BTreeMap<String, String>,
+}
+
+/// A product's prices without price lists.
+#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct BasePrices {
+    /// Unit price.
+    pub price: Money,
+    /// The struck-out price.
+    pub compare_at_price: Option<Money>,
+    /// The lowest price of the 30 days before the current price began.
+    pub lowest_prior_price: Option<Money>,
 }
 
 fn shipped() -> bool {
@@ -141,7 +164,16 @@ impl Product {
             tags: Vec::new(),
             category_ids: Vec::new(),
             metadata: Metadata::default(),
+            base: None,
+            price_tiers: Vec::new(),
+            option_labels: BTreeMap::new(),
         }
+    }
+
+    /// Returns the stored prices, whether or not a price list has replaced them.
+    pub fn base_prices(&self) -> BasePrices {
+        let Product { price, compare_at_price, lowest_prior_price, .. } = *self;
+        self.base.unwrap_or(BasePrices { price, compare_at_price, lowest_prior_price })
     }
 
     /// Returns the entity tag, `"VERSION.STOCK"`.
@@ -180,7 +212,11 @@ impl Precondition {
     fn of_tag(tag: &str) -> Option<Precondition> {
         let tag = tag.trim().strip_prefix('"')?.strip_suffix('"')?;
         match tag.split_once('.') {
-            Some((version, stock)) => Some(Precondition::Representation(version.parse().ok()?, stock.parse().ok()?)),
+            Some((version, stock)) => {
+                // Price lists and translations, whose digest follows a plus sign, do not block an edit.
+                let stock = stock.split_once('+').map_or(stock, |(stock, _)| stock);
+                Some(Precondition::Representation(version.parse().ok()?, stock.parse().ok()?))
+            }
             None => tag.parse().ok().map(Precondition::Version),
         }
     }

@@ -27,6 +27,7 @@ pub use model::{
     UnknownUnit, Variant,
 };
 pub use options::{DecimalSeparator, ReadOptions};
+pub use values::price::read_amount;
 pub use values::text::is_number_like;
 pub use write::Writer;
 

@@ -1,9 +1,10 @@
 //! Validated product list queries: filters, sort order and cursor.
 
-use events::{CategoryId, Currency, Money, ProductGroupId, ProductId};
+use events::{CategoryId, Currency, Language, Money, ProductGroupId, ProductId};
 use products_client::{Category, CategoryRules, CategorySort, Product, ProductFilter, ProductOption, ProductSort};
 use serde::{Deserialize, Serialize};
 use service::{Error, Page, PageQuery};
+use uuid::Uuid;
 
 use super::entry::distinct;
 use super::variants::Visibility;
@@ -51,7 +52,15 @@ pub struct Search {
     pub after: Option<Position>,
     /// How many rows to fetch.
     pub rows: i64,
+    /// The prices to sort and filter by; `None` for the stored ones.
+    pub prices: Option<PriceIndex>,
+    /// The language to search and sort in; `None` for the stored texts.
+    pub language: Option<Language>,
 }
+
+/// Identifies the indexed prices of one set of price lists.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct PriceIndex(pub Uuid);
 
 /// Categories of which a product must be in one.
 #[derive(Debug, Clone, PartialEq)]
@@ -125,6 +134,10 @@ pub struct Listed {
     pub product: Product,
     /// The negated rank in a list by relevance, the number of a pinned group from 1, or else 0.
     pub score: f32,
+    /// The price by which it is sorted.
+    pub price: Money,
+    /// The name by which it is sorted.
+    pub name: String,
 }
 
 impl Search {
@@ -174,6 +187,8 @@ impl Search {
             order,
             after: after.map(|cursor| cursor.place),
             rows: page.rows()?,
+            prices: None,
+            language: None,
         };
         match &search.after {
             Some(place) if place.order() != order => Err(wrong_cursor()),
@@ -185,6 +200,14 @@ impl Search {
     /// Returns the search text if this is the first page and fuzzy matching could apply.
     pub fn fuzzy_candidate(&self) -> Option<&Words> {
         self.words.as_ref().filter(|words| self.after.is_none() && words.can_be_similar())
+    }
+
+    /// Whether prices decide which variants are listed, or their order.
+    pub fn depends_on_prices(&self) -> bool {
+        matches!(self.order, ProductSort::PriceAsc | ProductSort::PriceDesc)
+            || self.min_price.or(self.max_price).is_some()
+            || self.unit == Unit::Group
+            || self.categories.iter().flat_map(|set| &set.rules).any(|rules| rules.on_sale)
     }
 
     /// Validates a filter for a facet query, which has no page.
@@ -238,13 +261,13 @@ fn price(field: &'static str, text: Option<&str>, currency: Currency) -> Result<
 
 impl Position {
     fn of(row: &Listed, order: ProductSort) -> Position {
-        let Listed { product, score } = row;
+        let Listed { product, score, price, name } = row;
         match order {
             ProductSort::Newest if *score > 0.0 => Position::Pinned(*score, product.id),
             ProductSort::Newest => Position::Newest(product.id),
-            ProductSort::Name => Position::by_name(product),
-            ProductSort::PriceAsc => Position::PriceAsc(product.price, product.id),
-            ProductSort::PriceDesc => Position::PriceDesc(product.price, product.id),
+            ProductSort::Name => Position::Name(name.clone(), product.id),
+            ProductSort::PriceAsc => Position::PriceAsc(*price, product.id),
+            ProductSort::PriceDesc => Position::PriceDesc(*price, product.id),
             ProductSort::Relevance => Position::Relevance(*score, product.id),
         }
     }

@@ -44,7 +44,7 @@ pub async fn facets(db: &Connection, search: &Search) -> Result<AttributeFacets,
     }
     let is_chosen = |name: &String| search.options.iter().flatten().any(|option| option.name == *name);
     options.extend(counts(2).filter(|(name, _)| !is_chosen(name)));
-    Ok(AttributeFacets { brands, tags, options: by_name(options) })
+    Ok(AttributeFacets { brands, tags, options: by_name(options), ..AttributeFacets::default() })
 }
 
 /// Chosen options come first in `rows`, so the limit never drops them.

@@ -8,7 +8,7 @@ use products_client::{CategoryCount, ProductFacets, ProductSort};
 use rust_decimal::Decimal;
 use service::Error;
 
-use super::filter::matches;
+use super::filter::{matches, priced};
 use super::list::searches;
 use super::samples::{COUNTED, Samples};
 use super::statement::Statement;
@@ -16,7 +16,7 @@ use crate::model::list::{Search, Unit};
 
 /// The SQL that finds the categories of a counted product.
 struct Members {
-    /// Further columns of the samples.
+    /// Further columns of the samples, in which `PRICED` has the prices.
     columns: &'static str,
     /// A query for `ids`, with one row per `key` of `SAMPLE`.
     rows: &'static str,
@@ -26,7 +26,7 @@ const ASSIGNED: Members =
     Members { columns: "", rows: "SELECT DISTINCT ON (key) key, ids FROM SAMPLE ORDER BY key, ids" };
 /// A group is on sale if one of its variants is.
 const ASSIGNED_OR_BY_RULES: Members = Members {
-    columns: ", p.tags, p.brand, (p.compare_at_price > p.price) IS TRUE AS is_on_sale",
+    columns: ", p.tags, p.brand, (PRICED.compare_at_price > PRICED.price) IS TRUE AS is_on_sale",
     rows: "WITH rule AS MATERIALIZED (
             SELECT id, fold_labels(tags) AS tags, fold_labels(brands) AS brands, on_sale
             FROM categories, jsonb_to_record(rules) AS r (tags text[], brands text[], on_sale boolean)
@@ -78,7 +78,7 @@ fn statement(first: &Search, searches: &[Search], members: &Members) -> Statemen
     let counts: Vec<String> = searches.iter().map(|search| total_and_stock(&mut samples, search)).collect();
     let mut sql = samples.begin(&format!(
         "p.other_category_ids || p.category_id AS ids, p.stock_quantity > 0 OR p.stock_policy <> 'tracked' AS is_in_stock{}",
-        members.columns
+        members.columns.replace("PRICED", priced(first))
     ));
     sql.add(&categories(&categorised, members));
     for (nth, (search, counts)) in searches.iter().zip(counts).enumerate() {
@@ -129,22 +129,24 @@ fn categories(sample: &str, members: &Members) -> String {
 
 /// The price range of all matches, not only of the sample, so that it never hides a cheaper product.
 fn prices(sql: &mut Statement, search: &Search) {
+    let priced = priced(search);
+    let select = |sql: &mut Statement| {
+        sql.add(&format!("(SELECT {priced}.price"));
+        matches(sql, search);
+        sql.bind(&format!(" AND {priced}.currency = ?"), search.currency.code());
+    };
     if search.words.is_some() {
         // Without the fence the planner scans the price index for the first match, which for a rare word reads most of it.
-        sql.add(", (SELECT min(price) AS min_price, max(price) AS max_price FROM (SELECT p.price");
-        matches(sql, search);
-        sql.bind(" AND p.currency = ? OFFSET 0) matching) price", search.currency.code());
+        sql.add(", (SELECT min(price) AS min_price, max(price) AS max_price FROM ");
+        select(sql);
+        sql.add(" OFFSET 0) matching) price");
         return;
     }
-    sql.add(", (SELECT (SELECT p.price");
-    matches(sql, search);
-    sql.bind(" AND p.currency = ? ORDER BY p.price, p.id LIMIT 1) AS min_price", search.currency.code());
-    sql.add(", (SELECT p.price");
-    matches(sql, search);
-    sql.bind(
-        " AND p.currency = ? ORDER BY p.price DESC, p.id DESC LIMIT 1) AS max_price) price",
-        search.currency.code(),
-    );
+    sql.add(", (SELECT ");
+    select(sql);
+    sql.add(&format!(" ORDER BY {priced}.price, p.id LIMIT 1) AS min_price, "));
+    select(sql);
+    sql.add(&format!(" ORDER BY {priced}.price DESC, p.id DESC LIMIT 1) AS max_price) price"));
 }
 
 /// Returns example statements for tests: each filter alone, all together, and several searches at once.

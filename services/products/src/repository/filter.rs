@@ -1,5 +1,6 @@
 //! The `FROM` and `WHERE` clauses of product lists and facets.
 
+use events::Language;
 use tokio_postgres::types::Json;
 
 use super::statement::Statement;
@@ -8,45 +9,105 @@ use crate::model::variants::Visibility;
 use crate::model::words::{Matching, Syntax, Words};
 
 /// Ends `FROM (SELECT id, max(similarity) AS similarity FROM (…`.
-pub const ALIKE: &str = ") found GROUP BY id) alike JOIN products p ON p.id = alike.id WHERE p.deleted_at IS NULL";
+pub const ALIKE: &str = ") found GROUP BY id) alike JOIN products p ON p.id = alike.id";
 
-/// `FROM … WHERE …`: the variants that pass the search, as `p`. If misspellings count, `alike.similarity` rates them.
+/// The alias of the row with the `price`, `currency` and `compare_at_price` that the caller sees for `p`.
+pub fn priced(search: &Search) -> &'static str {
+    if search.prices.is_some() { "shown" } else { "p" }
+}
+
+/// Whether [`matches`] provides `alike.similarity`, which rates misspellings and translations.
+pub fn has_similarity(search: &Search) -> bool {
+    search.words.is_some() && (search.matching == Matching::Similar || search.language.is_some())
+}
+
+/// `FROM … WHERE …`: the variants that pass the search, as `p`.
 pub fn matches(sql: &mut Statement, search: &Search) {
-    match (&search.words, search.matching) {
-        (Some(words), Matching::Similar) => {
+    match &search.words {
+        Some(words) if has_similarity(search) => {
             sql.add(" FROM (SELECT id, max(similarity) AS similarity FROM (");
-            sql.add("SELECT p.id, 0::real AS similarity FROM products p WHERE p.deleted_at IS NULL");
-            has_words(sql, words);
-            sql.bind(" UNION ALL SELECT id, similarity FROM similar_products(?)", words.compared.clone());
+            exact_matches(sql, words, search.language, search.visibility);
+            if search.matching == Matching::Similar {
+                sql.bind(" UNION ALL SELECT id, similarity FROM similar_products(?)", words.compared.clone());
+            }
             sql.add(ALIKE);
         }
-        (Some(words), Matching::Exact) => {
-            sql.add(" FROM products p WHERE p.deleted_at IS NULL");
-            has_words(sql, words);
-        }
-        (None, _) => sql.add(" FROM products p WHERE p.deleted_at IS NULL"),
+        Some(_) | None => sql.add(" FROM products p"),
+    }
+    if let Some(index) = search.prices {
+        sql.bind(" JOIN indexed_prices shown ON shown.id = p.id AND shown.index_id = ?", index.0);
+    }
+    sql.add(" WHERE p.deleted_at IS NULL");
+    if let Some(words) = search.words.as_ref().filter(|_| !has_similarity(search)) {
+        has_words(sql, words);
     }
     filter(sql, search);
+}
+
+/// `SELECT id, similarity …`: the variants that have the words in their stored texts or in a translation. A variant can
+/// appear more than once.
+pub fn exact_matches(sql: &mut Statement, words: &Words, language: Option<Language>, visibility: Visibility) {
+    if let Some(language) = language {
+        let of_category = "category_id = t.object_id AND EXISTS (SELECT FROM categories WHERE id = t.object_id)";
+        for is_translated in ["group_id = t.object_id", of_category] {
+            translated_matches(sql, words, language, is_translated);
+            is_visible(sql, visibility);
+            sql.add(" UNION ALL ");
+        }
+    }
+    sql.add("SELECT p.id, 0::real AS similarity FROM products p WHERE p.deleted_at IS NULL");
+    has_words(sql, words);
+    is_visible(sql, visibility);
+}
+
+/// A translation `t` has one of the words. The others may be in the stored texts of its variants, such as the brand.
+/// Without the fence, the planner overrates a prefix and reads all products.
+fn translated_matches(sql: &mut Statement, words: &Words, language: Language, is_translated: &str) {
+    sql.add("SELECT p.id, 2::real * ts_rank(t.search, any_word) AS similarity FROM (SELECT ");
+    query(sql, words);
+    sql.bind(" || translation_query(?", language.to_string());
+    sql.bind(", ?) AS all_words) asked,", words.with_quoted_runs());
+    sql.add(&format!(
+        " LATERAL (SELECT replace(all_words::text, ' & ', ' | ')::tsquery AS any_word) widened,
+        translations t, LATERAL (SELECT * FROM products WHERE {is_translated} OFFSET 0) p
+        WHERE t.search @@ any_word AND (t.search || p.search) @@ all_words AND p.deleted_at IS NULL"
+    ));
+    sql.bind(" AND t.language = ?", language.to_string());
 }
 
 /// `AND …`: no cheaper variant of the group of `p` passes the search.
 pub fn is_first_of_group(sql: &mut Statement, search: &Search) {
     // The row gets a second name, so that the same conditions can apply to its siblings as `p`. Each scan stops at
     // the previous match, so all scans of a group together read it once.
-    sql.add(
-        " AND (p.options = '[]' OR NOT EXISTS (SELECT FROM (SELECT p.group_id, p.price, p.id) listed, LATERAL (
-            SELECT FROM (SELECT * FROM products WHERE group_id = listed.group_id
-                AND (price, id) < (listed.price, listed.id) ORDER BY price DESC, id DESC OFFSET 0) p
-            WHERE p.deleted_at IS NULL",
-    );
-    match (&search.words, search.matching) {
-        (Some(words), Matching::Similar) => {
-            sql.add(" AND (true");
-            has_words(sql, words);
-            sql.bind(" OR p.id = ANY (ARRAY(SELECT id FROM similar_products(?))))", words.compared.clone());
+    const CHEAPER: &str = "group_id = listed.group_id AND (price, id) < (listed.price, listed.id)
+        ORDER BY price DESC, id DESC OFFSET 0";
+    sql.add(&format!(
+        " AND (p.options = '[]' OR NOT EXISTS (SELECT FROM (SELECT p.group_id, {}.price, p.id) listed, LATERAL (",
+        priced(search)
+    ));
+    match search.prices {
+        None => sql.add(&format!("SELECT FROM (SELECT * FROM products WHERE {CHEAPER}) p")),
+        Some(index) => {
+            sql.bind(
+                &format!("SELECT FROM (SELECT * FROM indexed_prices WHERE index_id = ? AND {CHEAPER}) shown"),
+                index.0,
+            );
+            sql.add(", LATERAL (SELECT * FROM products WHERE id = shown.id OFFSET 0) p");
         }
-        (Some(words), Matching::Exact) => has_words(sql, words),
-        (None, _) => {}
+    }
+    sql.add(" WHERE p.deleted_at IS NULL");
+    if let Some(words) = &search.words {
+        sql.add(" AND (true");
+        has_words(sql, words);
+        if search.matching == Matching::Similar {
+            sql.bind(" OR p.id = ANY (ARRAY(SELECT id FROM similar_products(?)))", words.compared.clone());
+        }
+        if search.language.is_some() {
+            sql.add(" OR p.id IN (SELECT id FROM (");
+            exact_matches(sql, words, search.language, search.visibility);
+            sql.add(") found)");
+        }
+        sql.add(")");
     }
     filter(sql, search);
     sql.add(") cheaper))");
@@ -56,17 +117,16 @@ pub fn is_first_of_group(sql: &mut Statement, search: &Search) {
 /// it does not look up the siblings of each.
 pub fn firsts_of_groups(sql: &mut Statement, search: &Search) {
     sql.add(" FROM (SELECT DISTINCT ON (p.group_id) p.id");
-    if search.words.is_some() && search.matching == Matching::Similar {
+    if has_similarity(search) {
         sql.add(", alike.similarity");
     }
     matches(sql, search);
-    sql.add(
-        " ORDER BY p.group_id, p.price, p.id) alike, LATERAL (SELECT * FROM products WHERE id = alike.id OFFSET 0) p",
-    );
+    sql.add(&format!(" ORDER BY p.group_id, {}.price, p.id) alike,", priced(search)));
+    sql.add(" LATERAL (SELECT * FROM products WHERE id = alike.id OFFSET 0) p");
 }
 
 /// `AND …`: `p` has the words.
-pub fn has_words(sql: &mut Statement, words: &Words) {
+fn has_words(sql: &mut Statement, words: &Words) {
     sql.add(" AND (p.search @@ ");
     query(sql, words);
     if let Some(within) = &words.within {
@@ -111,7 +171,7 @@ pub fn is_visible(sql: &mut Statement, visibility: Visibility) {
 }
 
 /// `AND …`: `p` is assigned to one of the categories, or matches the rules of one.
-fn is_in_categories(sql: &mut Statement, set: &CategorySet) {
+fn is_in_categories(sql: &mut Statement, set: &CategorySet, priced: &str) {
     sql.add(" AND (");
     match (set.ids.as_slice(), set.membership) {
         ([id], Membership::Main) => sql.bind("p.category_id = ?", *id),
@@ -126,7 +186,10 @@ fn is_in_categories(sql: &mut Statement, set: &CategorySet) {
     for rules in &set.rules {
         // A generic plan would fold the rule's labels again for every row.
         sql.replan();
-        sql.add(if rules.on_sale { " OR p.compare_at_price > p.price" } else { " OR true" });
+        sql.add(" OR true");
+        if rules.on_sale {
+            sql.add(&format!(" AND {priced}.compare_at_price > {priced}.price"));
+        }
         if !rules.tags.is_empty() {
             sql.bind(" AND p.tags <> '{}' AND fold_labels(p.tags) && fold_labels(?)", rules.tags.clone());
         }
@@ -139,15 +202,16 @@ fn is_in_categories(sql: &mut Statement, set: &CategorySet) {
 
 fn filter(sql: &mut Statement, search: &Search) {
     is_visible(sql, search.visibility);
-    search.categories.iter().for_each(|set| is_in_categories(sql, set));
+    let priced = priced(search);
+    search.categories.iter().for_each(|set| is_in_categories(sql, set, priced));
     if search.min_price.or(search.max_price).is_some() {
-        sql.bind(" AND p.currency = ?", search.currency.code());
+        sql.bind(&format!(" AND {priced}.currency = ?"), search.currency.code());
     }
     if let Some(min) = search.min_price {
-        sql.bind(" AND p.price >= ?", min.decimal());
+        sql.bind(&format!(" AND {priced}.price >= ?"), min.decimal());
     }
     if let Some(max) = search.max_price {
-        sql.bind(" AND p.price <= ?", max.decimal());
+        sql.bind(&format!(" AND {priced}.price <= ?"), max.decimal());
     }
     sql.add(match search.in_stock {
         Some(true) => " AND (p.stock_quantity > 0 OR p.stock_policy <> 'tracked')",

@@ -1,5 +1,7 @@
 //! Product groups, their variants and past prices.
 
+use std::collections::{BTreeMap, HashMap};
+
 use database::{Connection, Row, Transaction};
 use events::{Currency, Money, ProductGroupId, ProductId};
 use products_client::{GroupOption, PastPrice, Product, ProductGroup, ProductOption, UpdateGroup};
@@ -46,6 +48,9 @@ database::statements! {
         ORDER BY p.id FOR NO KEY UPDATE");
     /// The number of variants in groups.
     COUNT_VARIANTS = "SELECT count(*) FROM products WHERE group_id = ANY($1) AND deleted_at IS NULL";
+    /// The variants of groups; `$2` includes drafts.
+    VARIANT_IDS = "SELECT id, group_id FROM products
+        WHERE group_id = ANY($1) AND num_nulls(deleted_at) = 1 AND ($2 OR NOT is_draft)";
     /// The cheapest other variant of a group.
     SIBLING = concat!("SELECT ", product_columns!(), " FROM products p
         WHERE p.group_id = $1 AND p.id <> $2 AND p.deleted_at IS NULL ORDER BY p.price, p.id LIMIT 1");
@@ -110,6 +115,7 @@ fn summary(row: &Row) -> Result<ProductGroup, Error> {
         swatches,
         images,
         options,
+        option_labels: BTreeMap::new(),
         variant_count: row.get("variant_count"),
         draft_count: row.get("draft_count"),
         min_price: money("min_price")?,
@@ -169,6 +175,16 @@ pub async fn lock_of_product(tx: &Transaction, id: ProductId) -> Result<Option<G
 /// The variants of a group, drafts included, oldest first.
 pub async fn variants(db: &Connection, id: ProductGroupId) -> Result<Vec<Product>, Error> {
     db.query(VARIANTS, &[&id]).await?.iter().map(product).collect()
+}
+
+/// The visible variants of these groups, each with its group.
+pub async fn variant_ids(
+    db: &Connection,
+    ids: &[ProductGroupId],
+    visibility: Visibility,
+) -> Result<HashMap<ProductId, ProductGroupId>, Error> {
+    let rows = db.query(VARIANT_IDS, &[&ids, &(visibility != Visibility::Published)]).await?;
+    Ok(rows.iter().map(|row| (row.get("id"), row.get("group_id"))).collect())
 }
 
 /// Locks the variants of locked groups, and returns them oldest first.

@@ -3,15 +3,18 @@
 
 use std::sync::LazyLock;
 
-use database::Connection;
-use events::{CategoryId, Currency, Money, ProductId};
+use database::{Connection, Row};
+use events::{CategoryId, Currency, Language, Money, ProductId};
 use products_client::{ProductOption, ProductSort};
 use service::Error;
+use uuid::Uuid;
 
-use super::filter::{ALIKE, firsts_of_groups, has_words, is_first_of_group, is_visible, matches, query};
+use super::filter::{
+    ALIKE, exact_matches, firsts_of_groups, has_similarity, is_first_of_group, is_visible, matches, priced, query,
+};
 use super::statement::Statement;
 use super::{product, product_columns};
-use crate::model::list::{CategorySet, Listed, Membership, Position, Search, Unit};
+use crate::model::list::{CategorySet, Listed, Membership, Position, PriceIndex, Search, Unit};
 use crate::model::variants::Visibility;
 use crate::model::words::{Matching, Syntax, Words};
 
@@ -29,14 +32,35 @@ pub async fn list(db: &Connection, search: &Search) -> Result<Vec<Listed>, Error
     if (rows.len() as i64) < search.rows {
         rows.extend(list_statement(search).query(db).await?);
     }
-    rows.iter().map(|row| Ok(Listed { product: product(row)?, score: row.get("score") })).collect()
+    rows.iter().map(listed).collect()
+}
+
+fn listed(row: &Row) -> Result<Listed, Error> {
+    let currency: Currency = row.get::<_, &str>("sort_currency").parse().map_err(Error::internal)?;
+    let price = Money::from_decimal(row.get("sort_price"), currency).map_err(Error::internal)?;
+    Ok(Listed { product: product(row)?, score: row.get("score"), price, name: row.get("sort_name") })
+}
+
+/// Appends the columns of [`listed`] except `score`.
+fn columns(sql: &mut Statement, priced: &str, language: Option<Language>) {
+    sql.add(product_columns!());
+    sql.add(&format!(", {priced}.id AS sort_id, {priced}.price AS sort_price, {priced}.currency AS sort_currency"));
+    match language {
+        None => sql.add(", p.name AS sort_name"),
+        Some(language) => sql.bind(
+            ", coalesce((SELECT name FROM translations WHERE object_id = p.group_id AND language = ?), p.name)
+                AS sort_name",
+            language.to_string(),
+        ),
+    }
 }
 
 /// The pinned groups have a statement of their own, so that the others can still be read in index order.
 fn pinned_statement(search: &Search) -> Statement {
     let mut sql = Statement::default();
     sql.replan();
-    sql.add(concat!("SELECT * FROM (SELECT ", product_columns!()));
+    sql.add("SELECT * FROM (SELECT ");
+    columns(&mut sql, "p", None);
     sql.bind(", array_position(?::uuid[], p.group_id)::real AS score", search.pinned.clone());
     matches(&mut sql, search);
     if search.unit == Unit::Group {
@@ -53,9 +77,20 @@ fn pinned_statement(search: &Search) -> Statement {
 
 fn list_statement(search: &Search) -> Statement {
     let mut sql = Statement::default();
-    sql.add(concat!("SELECT * FROM (SELECT ", product_columns!(), ", "));
+    sql.add("SELECT * FROM (SELECT ");
+    match search.order {
+        ProductSort::PriceAsc | ProductSort::PriceDesc => columns(&mut sql, priced(search), None),
+        ProductSort::Name => columns(&mut sql, "p", search.language),
+        ProductSort::Newest | ProductSort::Relevance => columns(&mut sql, "p", None),
+    }
+    sql.add(", ");
     match &search.words {
-        Some(words) if search.order == ProductSort::Relevance => score(&mut sql, words, search.matching),
+        Some(words) if search.order == ProductSort::Relevance => {
+            score(&mut sql, words);
+            if has_similarity(search) {
+                sql.add(" - alike.similarity");
+            }
+        }
         Some(_) | None => sql.add("0::real"),
     }
     sql.add(" AS score");
@@ -75,9 +110,9 @@ fn list_statement(search: &Search) -> Statement {
     after_position(&mut sql, search.after.as_ref());
     sql.add(match search.order {
         ProductSort::Newest => " ORDER BY p.id DESC",
-        ProductSort::Name => r#" ORDER BY fold_text(p.name) COLLATE "C", p.id"#,
-        ProductSort::PriceAsc => " ORDER BY p.price, p.id",
-        ProductSort::PriceDesc => " ORDER BY p.price DESC, p.id DESC",
+        ProductSort::Name => r#" ORDER BY fold_text(p.sort_name) COLLATE "C", p.id"#,
+        ProductSort::PriceAsc => " ORDER BY p.sort_price, p.sort_id",
+        ProductSort::PriceDesc => " ORDER BY p.sort_price DESC, p.sort_id DESC",
         ProductSort::Relevance => " ORDER BY p.score, p.id",
     });
     sql.bind(" LIMIT ?", search.rows);
@@ -85,7 +120,7 @@ fn list_statement(search: &Search) -> Statement {
 }
 
 /// Appends the negated rank of `p`. It does not depend on other products, so cursor positions are stable.
-fn score(sql: &mut Statement, words: &Words, matching: Matching) {
+fn score(sql: &mut Statement, words: &Words) {
     sql.add("-(ts_rank(p.search, ");
     query(sql, words);
     sql.bind(") + ts_rank(p.search, websearch_to_tsquery('english', search_text(?)))", words.with_quoted_runs());
@@ -98,10 +133,7 @@ fn score(sql: &mut Statement, words: &Words, matching: Matching) {
         " + CASE WHEN fold_text(p.category_name) = fold_text(?) THEN 5::real ELSE 0::real END",
         words.text.clone(),
     );
-    sql.add(match matching {
-        Matching::Exact => ")",
-        Matching::Similar => " + alike.similarity)",
-    });
+    sql.add(")");
 }
 
 fn after_position(sql: &mut Statement, after: Option<&Position>) {
@@ -109,15 +141,15 @@ fn after_position(sql: &mut Statement, after: Option<&Position>) {
         None | Some(Position::Pinned(..)) => {}
         Some(Position::Newest(id)) => sql.bind(" AND p.id < ?", *id),
         Some(Position::Name(name, id)) => {
-            sql.bind(r#" AND (fold_text(p.name) COLLATE "C", p.id) > (fold_text(?)"#, name.clone());
+            sql.bind(r#" AND (fold_text(p.sort_name) COLLATE "C", p.id) > (fold_text(?)"#, name.clone());
             sql.bind(", ?)", *id);
         }
         Some(Position::PriceAsc(price, id)) => {
-            sql.bind(" AND (p.price, p.id) > (?", price.decimal());
+            sql.bind(" AND (p.sort_price, p.sort_id) > (?", price.decimal());
             sql.bind(", ?)", *id);
         }
         Some(Position::PriceDesc(price, id)) => {
-            sql.bind(" AND (p.price, p.id) < (?", price.decimal());
+            sql.bind(" AND (p.sort_price, p.sort_id) < (?", price.decimal());
             sql.bind(", ?)", *id);
         }
         Some(Position::Relevance(score, id)) => {
@@ -148,26 +180,28 @@ pub async fn count_some(db: &Connection, search: &Search) -> Result<i32, Error> 
 }
 
 /// Counts exact matches of the text, ignoring other filters, up to [`Words::MIN_EXACT_MATCHES`].
-pub async fn count_exact(db: &Connection, words: &Words, visibility: Visibility) -> Result<i64, Error> {
-    let rows = count_statement(words, visibility).query(db).await?;
+pub async fn count_exact(
+    db: &Connection,
+    words: &Words,
+    language: Option<Language>,
+    visibility: Visibility,
+) -> Result<i64, Error> {
+    let rows = count_statement(words, language, visibility).query(db).await?;
     Ok(rows.first().map_or(0, |row| row.get("found")))
 }
 
-fn count_statement(words: &Words, visibility: Visibility) -> Statement {
+fn count_statement(words: &Words, language: Option<Language>, visibility: Visibility) -> Statement {
     let mut sql = Statement::default();
-    with_matching(&mut sql, words, visibility);
+    with_matching(&mut sql, words, language, visibility);
     sql.bind("SELECT count(*) AS found FROM (SELECT FROM matching LIMIT ?) few", Words::MIN_EXACT_MATCHES);
     sql
 }
 
 /// Appends `WITH matching AS …`, the products that match the text. The CTE is read lazily but planned for all rows:
 /// under a small LIMIT the planner would choose a sequential scan, which may read the whole table.
-fn with_matching(sql: &mut Statement, words: &Words, visibility: Visibility) {
-    sql.add(
-        "WITH matching AS MATERIALIZED (SELECT p.id, 0::real AS similarity FROM products p WHERE p.deleted_at IS NULL",
-    );
-    has_words(sql, words);
-    is_visible(sql, visibility);
+fn with_matching(sql: &mut Statement, words: &Words, language: Option<Language>, visibility: Visibility) {
+    sql.add("WITH matching AS MATERIALIZED (");
+    exact_matches(sql, words, language, visibility);
     sql.add(") ");
 }
 
@@ -175,23 +209,33 @@ fn with_matching(sql: &mut Statement, words: &Words, visibility: Visibility) {
 pub async fn suggest(
     db: &Connection,
     words: &Words,
+    language: Option<Language>,
     matching: Matching,
     unit: Unit,
     rows: i64,
 ) -> Result<Vec<Listed>, Error> {
-    let rows = suggest_statement(words, matching, unit, rows).query(db).await?;
-    rows.iter().map(|row| Ok(Listed { product: product(row)?, score: row.get("score") })).collect()
+    let rows = suggest_statement(words, language, matching, unit, rows).query(db).await?;
+    rows.iter().map(listed).collect()
 }
 
-fn suggest_statement(words: &Words, matching: Matching, unit: Unit, rows: i64) -> Statement {
+fn suggest_statement(
+    words: &Words,
+    language: Option<Language>,
+    matching: Matching,
+    unit: Unit,
+    rows: i64,
+) -> Statement {
     let mut sql = Statement::default();
     let key = match unit {
         Unit::Variant => "p.id",
         Unit::Group => "p.group_id",
     };
-    with_matching(&mut sql, words, Visibility::Published);
-    sql.add(&format!("SELECT * FROM (SELECT DISTINCT ON ({key}) {}, ", product_columns!()));
-    score(&mut sql, words, matching);
+    with_matching(&mut sql, words, language, Visibility::Published);
+    sql.add(&format!("SELECT * FROM (SELECT DISTINCT ON ({key}) "));
+    columns(&mut sql, "p", None);
+    sql.add(", ");
+    score(&mut sql, words);
+    sql.add(" - alike.similarity");
     sql.bind(
         " AS score FROM (SELECT id, max(similarity) AS similarity FROM ((SELECT * FROM matching LIMIT ?)",
         CONSIDERED,
@@ -200,6 +244,7 @@ fn suggest_statement(words: &Words, matching: Matching, unit: Unit, rows: i64) -
         sql.bind(" UNION ALL SELECT id, similarity FROM similar_products(?)", words.compared.clone());
     }
     sql.add(ALIKE);
+    sql.add(" WHERE p.deleted_at IS NULL");
     is_visible(&mut sql, Visibility::Published);
     sql.add(&format!(" ORDER BY {key}, score, p.price, p.id) p"));
     sql.bind(" ORDER BY score, p.id LIMIT ?", rows);
@@ -219,9 +264,9 @@ pub fn examples() -> &'static [String] {
             }
         }
         for (words, matching) in readings() {
-            sql.push(count_statement(&words, Visibility::Published).into_sql());
+            sql.push(count_statement(&words, None, Visibility::Published).into_sql());
             sql.extend(
-                [Unit::Variant, Unit::Group].map(|unit| suggest_statement(&words, matching, unit, 1).into_sql()),
+                [Unit::Variant, Unit::Group].map(|unit| suggest_statement(&words, None, matching, unit, 1).into_sql()),
             );
         }
         sql
@@ -255,13 +300,13 @@ fn readings() -> Vec<(Words, Matching)> {
     vec![(part.clone(), Matching::Exact), (part, Matching::Similar), (operators, Matching::Exact)]
 }
 
-/// Builds example searches with each filter alone and with all together.
+/// Builds example searches with each filter alone, all together, and all with price lists and a language.
 pub(super) fn searches(order: ProductSort) -> Vec<Search> {
     let money = Money::zero(Currency::EUR);
     let mut searches = Vec::new();
     for (words, matching) in readings() {
-        for filters in 0..9 {
-            let given = |filter: u8| filters == filter || filters == 8;
+        for filters in 0..10 {
+            let given = |filter: u8| filters == filter || filters >= 8;
             let set = |ids, membership| CategorySet { ids, membership, rules: Vec::new() };
             let membership = if filters == 8 { Membership::Any } else { Membership::Main };
             let sets = [
@@ -286,6 +331,8 @@ pub(super) fn searches(order: ProductSort) -> Vec<Search> {
                 order,
                 after: None,
                 rows: 1,
+                prices: (filters == 9).then(|| PriceIndex(Uuid::nil())),
+                language: (filters == 9).then_some(Language::German),
             });
         }
     }

@@ -107,6 +107,23 @@ async fn an_entity_tag_guards_edits_and_saves_reads() {
 }
 
 #[tokio::test]
+async fn a_price_list_changes_the_entity_tag_without_blocking_edits() {
+    let shop = Shop::without_consumers().await;
+    let product = shop.product("TEA", 1).await;
+    let (path, mut etag) = (format!("/products/{}", product.id), product.etag());
+    for (percent, price) in [("10", "4.50"), ("20", "4.00")] {
+        let list = json!({"name": "Sale", "currency_code": "EUR", "percent_off": percent});
+        call(&shop, Method::POST, "/price-lists", &[], Some(list)).await;
+        let read = call(&shop, Method::GET, &path, &[("if-none-match", &etag)], None).await;
+        assert_eq!(read.json()["price"]["amount"], price);
+        etag = read.header("etag").to_owned();
+    }
+    assert_eq!(call(&shop, Method::GET, &path, &[("if-none-match", &etag)], None).await.status, 304);
+    let edited = call(&shop, Method::PATCH, &path, &[("if-match", &etag)], Some(json!({"name": "Tea"}))).await;
+    assert_eq!(edited.json()["price"]["amount"], "5.00");
+}
+
+#[tokio::test]
 async fn invalid_requests_use_the_standard_error_format() {
     let shop = Shop::without_consumers().await;
     let price = json!({"amount": "5.50", "currency": "EUR"});

@@ -93,6 +93,7 @@ fn discount(number: u32) -> Result<Discount, Failure> {
         selection: None,
         min_subtotal: None,
         min_quantity: None,
+        buy_x_get_y: None,
     })
 }
 

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use rust_decimal::Decimal;
-use tables::CellKind;
+use tables::{Cell, CellKind};
 use unicode_normalization::UnicodeNormalization;
 
 use super::{describe, invalid};
@@ -48,6 +48,18 @@ pub(crate) fn read(
     };
     let value = parts.value(separator).ok_or_else(not_a_number)?;
     Ok(Some(Number { value, label: parts.label }))
+}
+
+/// Reads a cell without the context of its file. `None` if it is no number, or an ambiguous one for an amount with
+/// `digits` decimal places.
+pub(crate) fn read_alone(cell: Cell<'_>, digits: u32) -> Option<Number> {
+    let parts = Parts::new(cell.text)?;
+    let separator = match (cell.kind, parts.notation()) {
+        (CellKind::Number, _) | (_, Notation::Plain) => Point,
+        (_, Notation::Shows(separator)) => separator,
+        (_, Notation::Ambiguous(written)) => (digits == 3).then_some(written)?,
+    };
+    Some(Number { value: parts.value(separator)?, label: parts.label })
 }
 
 /// The fallback for a column of whole numbers: `2,500` can only be thousands, but `2,000` stays ambiguous.

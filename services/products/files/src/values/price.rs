@@ -1,7 +1,8 @@
 //! Prices, compare-at prices and sale prices.
 
 use events::{Currency, Money};
-use rust_decimal::RoundingStrategy;
+use rust_decimal::{Decimal, RoundingStrategy};
+use tables::Cell;
 
 use super::{date, describe, ignore, invalid, number};
 use crate::columns::Column;
@@ -81,6 +82,12 @@ fn amount(row: Row<'_>, column: Column, currency: Currency) -> Result<Option<Mon
         row.notice(IssueCode::PriceRounded, describe(row, column, &format!("{problem} It is rounded to {money}.")));
     }
     Ok(Some(money))
+}
+
+/// Reads a cell such as `1.299,50 €`. `None` unless it is clearly an amount in the currency.
+pub fn read_amount(cell: Cell<'_>, currency: Currency) -> Option<Decimal> {
+    let number = number::read_alone(cell, currency.digits())?;
+    is_sign_of(&number.label, currency).then_some(number.value)
 }
 
 /// Whether the text beside an amount is nothing, or the currency's code or symbol.
