@@ -153,6 +153,7 @@ const CORRUPTIONS: &[(&str, &str)] = &[
          UPDATE catalog.products p SET stock_quantity = stock_quantity - held.quantity
          FROM held WHERE p.id = held.product_id",
     ),
+    ("a cart's lines have its currency, and add up to its total", "UPDATE cart.carts SET currency = 'CHF'"),
     (
         "no cart is checking out",
         "UPDATE cart.carts SET status = 'checking_out', order_id = gen_random_uuid() WHERE status = 'active'",

@@ -1,4 +1,6 @@
-//! Carts and addresses.
+//! Carts, their markets, and addresses.
 
 pub mod address;
 pub mod cart;
+pub mod markets;
+pub mod net_prices;

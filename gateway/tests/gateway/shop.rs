@@ -210,6 +210,9 @@ impl Shop {
             items: self.products.iter().map(item).collect(),
             total: euros("150.00"),
             item_count: 12,
+            market: Default::default(),
+            has_list_prices: false,
+            vat_id_check: None,
             metadata: Default::default(),
             created_at: time(),
             updated_at: time(),
@@ -218,7 +221,7 @@ impl Shop {
 }
 
 fn destination(country_code: Region, rate: Rate) -> Destination {
-    Destination { country_code, rate, taxed_by_rates: false, updated_at: time() }
+    Destination { country_code, rate, taxed_by_rates: false, zone_id: None, zone_name: None, updated_at: time() }
 }
 
 fn order(buyer: &User, products: &[Product]) -> Order {
@@ -251,6 +254,7 @@ fn order(buyer: &User, products: &[Product]) -> Order {
         edited: false,
         has_store_credit: false,
         newsletter_consent_at: None,
+        vat_id_check: None,
         metadata: Default::default(),
         id: OrderId::new(),
         number: Some("P-100001".to_owned()),

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use cart_client::{AddItem, Cart, CartItem};
 use chrono::{NaiveDate, Utc};
 use database::{Attempt, BatchResults, Database, Transaction, outbox};
-use events::{CartId, CorrelationId, Draft, ProductId, TraceParent, UserId};
+use events::{CartId, CorrelationId, Draft, Money, ProductId, TraceParent, UserId};
 use futures_util::try_join;
 use service::idempotency::{self, Requests};
 use service::{Caller, Error};
@@ -15,7 +15,7 @@ use shop_settings::CurrentShop;
 
 use crate::SERVICE;
 use crate::discounts::{Customer, Ledger, cart_codes};
-use crate::model::{CatalogueProduct, StoredCart, cart_not_found, product_not_found};
+use crate::model::{CatalogueProduct, ListPrices, StoredCart, cart_not_found, product_not_found};
 use crate::repository::{carts, products};
 use crate::rules::RulesCache;
 
@@ -25,8 +25,8 @@ pub type Additions = Requests<Request, Cart>;
 /// The thing to add.
 #[derive(Debug, Clone)]
 pub enum Addition {
-    /// Units of a product.
-    Item(AddItem),
+    /// Units of a product, with the list prices of the cart.
+    Item(AddItem, Option<ListPrices>),
     /// A discount code, with the signed-in customer who entered it.
     Code(String, Option<Customer>),
 }
@@ -70,7 +70,7 @@ async fn add(
     let (mut product_ids, mut codes, mut customers) = (HashSet::new(), Vec::new(), Vec::new());
     for request in requests {
         match (&request.addition, carts.get(&request.cart_id)) {
-            (Addition::Item(item), Some(_)) => product_ids.extend([item.product_id]),
+            (Addition::Item(item, _), Some(_)) => product_ids.extend([item.product_id]),
             (Addition::Code(code, customer), Some(stored)) => {
                 codes.extend(stored.codes.iter().chain([code]).cloned());
                 customers.extend(customer.clone());
@@ -119,9 +119,15 @@ impl Batch<'_> {
         stored.check_usable(request.user)?;
         stored.reopen_for_change()?;
         match &request.addition {
-            Addition::Item(input) => {
+            Addition::Item(input, prices) => {
                 let product = self.products.get(&input.product_id).filter(|product| !product.deleted);
-                let item = stored.add(product.ok_or_else(product_not_found)?, input.quantity, &input.metadata)?;
+                let before: Vec<Money> = stored.cart.items.iter().map(|line| line.unit_price).collect();
+                let item = stored.add_at(product.ok_or_else(product_not_found)?, input, prices.as_ref())?;
+                for (line, price) in stored.cart.items.iter().zip(before) {
+                    if line.id != item.id && line.unit_price != price {
+                        self.items.push((stored.cart.id, line.clone()));
+                    }
+                }
                 let added = stored.item_added(&item, input.quantity);
                 let draft = Draft::new(&added, stored.version, request.correlation_id, SERVICE);
                 self.tx.note_traces(request.trace.map(|trace| (draft.envelope.event_id, trace)));

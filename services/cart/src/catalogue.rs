@@ -1,11 +1,12 @@
 //! Product lookup for the cart: tries an in-memory cache, then the local read model, then the products service.
 
 use std::collections::HashMap;
+use std::future::Future;
 use std::sync::Arc;
 use std::time::Duration;
 
 use database::{Connection, Database, Lookup};
-use events::{CorrelationId, ProductId};
+use events::{CorrelationId, Language, Market, ProductId};
 use moka::sync::Cache;
 use products_client::{Category, MAX_IDS, Product, ProductsApi};
 use service::{Caller, Error};
@@ -21,6 +22,13 @@ const CACHED: u64 = 10_000;
 const CACHED_FOR: Duration = Duration::from_secs(60);
 /// Number of products that the backfill refreshes at once.
 const BACKFILL_BATCH: i64 = 100;
+/// Timeout of a call to the products service whose result a request can do without.
+const OPTIONAL_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// Limits the wait for a call whose result a request can do without.
+pub async fn promptly<T>(call: impl Future<Output = Result<T, Error>>) -> Result<T, Error> {
+    tokio::time::timeout(OPTIONAL_TIMEOUT, call).await.map_err(Error::unavailable)?
+}
 
 /// The cart's read model of the catalogue, with an in-memory cache. Cheap to clone.
 #[derive(Clone)]
@@ -67,7 +75,8 @@ impl Catalogue {
         self.api.all_categories(caller).await
     }
 
-    /// Asks the products service for those of these products that are on sale now.
+    /// Asks the products service for those of these products that are on sale now, at their base prices and in the
+    /// caller's language.
     pub async fn on_sale(
         &self,
         caller: &Caller,
@@ -75,6 +84,16 @@ impl Catalogue {
     ) -> Result<HashMap<ProductId, (CatalogueProduct, ProductDetails)>, Error> {
         let found = if ids.is_empty() { Vec::new() } else { self.api.products_by_ids(caller, ids).await? };
         Ok(found.into_iter().filter(|product| !product.draft).map(|product| (product.id, copy_of(product))).collect())
+    }
+
+    /// Fetches the names of products in a language. A failure returns none, because it must not stop a checkout.
+    pub async fn names(&self, caller: &Caller, language: Language, ids: &[ProductId]) -> HashMap<ProductId, String> {
+        let visitor = Caller::anonymous(caller.correlation_id).in_market(Market::default(), Some(language));
+        let found = promptly(self.on_sale(&visitor, ids)).await.unwrap_or_else(|error| {
+            tracing::warn!(%error, "could not fetch translated names; the order keeps the stored ones");
+            HashMap::new()
+        });
+        found.into_iter().map(|(id, (product, _))| (id, product.name)).collect()
     }
 
     /// Evicts these products from the in-memory cache.
@@ -93,7 +112,7 @@ impl Catalogue {
                 let db = self.database.read().await?;
                 products::find_each(&db, ids).await?
             };
-            let mut found = self.api.products_by_ids(caller, ids).await?;
+            let mut found = self.api.products_by_ids(&untranslated(caller), ids).await?;
             found.sort_by_key(|product| product.id);
             found.dedup_by_key(|product| product.id);
             for product in &found {
@@ -135,7 +154,8 @@ impl Catalogue {
     }
 
     async fn fetch(&self, caller: &Caller, id: ProductId) -> Result<Option<Arc<CatalogueProduct>>, Error> {
-        let Some(product) = self.api.products_by_ids(caller, &[id]).await?.into_iter().find(|found| found.id == id)
+        let Some(product) =
+            self.api.products_by_ids(&untranslated(caller), &[id]).await?.into_iter().find(|found| found.id == id)
         else {
             return Ok(None);
         };
@@ -148,7 +168,13 @@ impl Catalogue {
     }
 }
 
+/// The read model serves all shoppers, so it holds the stored texts.
+fn untranslated(caller: &Caller) -> Caller {
+    caller.in_market(Market::default(), None)
+}
+
 fn copy_of(product: Product) -> (CatalogueProduct, ProductDetails) {
+    let price = product.base_prices().price;
     let details = ProductDetails {
         group_id: Some(product.group_id),
         category_ids: product.category_ids,
@@ -160,7 +186,7 @@ fn copy_of(product: Product) -> (CatalogueProduct, ProductDetails) {
         id: product.id,
         name: product.name,
         sku: product.sku,
-        price: product.price,
+        price,
         image_url: product.image_url,
         version: product.version,
         deleted: product.draft,

@@ -8,21 +8,23 @@ use cart_client::CheckoutCart;
 use chrono::{NaiveDate, Utc};
 use database::{Attempt, BatchResults, Database, Transaction, outbox};
 use events::{
-    CartCheckoutInitiated, CartId, Draft, Money, NetworkId, OrderId, ProductId, ProductPrice, TraceParent, UserId,
+    CartCheckoutInitiated, CartId, Draft, Language, NetworkId, OrderId, OrderLine, ProductId, ProductPrice,
+    TraceParent, UserId,
 };
 use service::idempotency::{self, Requests};
-use service::{Error, OnConstraint};
+use service::{Caller, Error, OnConstraint};
 use shop_settings::{CurrentShop, Shop};
 
-use crate::SERVICE;
 use crate::discounts::{Customer, Ledger};
 use crate::model::{
-    Checkout, Shopper, StoredCart, at_lower_prices, cart_not_found, check_repeat, seller_place, with_payment_terms,
+    Checkout, ListPrices, Shopper, StoredCart, at_lower_prices, cart_not_found, check_repeat, seller_place,
+    with_payment_terms,
 };
 use crate::repository::checkouts::NewCheckout;
 use crate::repository::{carts, checkouts, products};
 use crate::rules::{Rules, RulesCache};
 use crate::shop::pages;
+use crate::{Carts, SERVICE};
 
 /// Batcher for checkout requests.
 pub type Checkouts = Requests<Request, CartCheckoutInitiated>;
@@ -42,8 +44,39 @@ pub struct Request {
     pub cart_id: CartId,
     /// Shipping address and payment method.
     pub input: CheckoutCart,
+    /// The list prices of the cart's products in the shipping country.
+    pub prices: Option<ListPrices>,
+    /// The shopper's language, unless it is the shop's first.
+    pub translation: Option<Translation>,
     /// The trace that the request belongs to.
     pub trace: Option<TraceParent>,
+}
+
+/// A language with the names of a cart's products in it.
+#[derive(Debug, Clone)]
+pub struct Translation {
+    language: Language,
+    names: HashMap<ProductId, String>,
+}
+
+impl Carts {
+    /// Fetches [`Request::prices`].
+    pub(crate) async fn prices_for(&self, caller: &Caller, request: &Request) -> Result<Option<ListPrices>, Error> {
+        let Some(stored) = self.usable_cart(caller, request.cart_id).await? else { return Ok(None) };
+        self.prices_in(caller, &stored, request.input.shipping_address.clone().tidy().country_code).await.map(Some)
+    }
+
+    /// Fetches [`Request::translation`].
+    pub(crate) async fn translation_for(
+        &self,
+        caller: &Caller,
+        id: CartId,
+        input: &CheckoutCart,
+    ) -> Result<Option<Translation>, Error> {
+        let Some(language) = self.foreign_language(caller.language.or(input.language)) else { return Ok(None) };
+        let Some(stored) = self.usable_cart(caller, id).await? else { return Ok(None) };
+        Ok(Some(Translation { language, names: self.catalogue.names(caller, language, &stored.product_ids()).await }))
+    }
 }
 
 impl Request {
@@ -130,7 +163,6 @@ impl Begun<'_> {
         stored: &mut StoredCart,
         request: &Request,
     ) -> Result<CartCheckoutInitiated, Error> {
-        let expected = request.input.expected_total;
         match stored.checkout(request.user)? {
             Checkout::Begun(order_id) => {
                 let checkout = match self.of(order_id) {
@@ -138,20 +170,24 @@ impl Begun<'_> {
                     None => checkouts::payload(tx, order_id).await?,
                 };
                 check_repeat(&checkout, &request.input, &self.rules.zones)?;
-                as_expected(tx, checkout.clone(), expected).await?;
+                as_expected(tx, checkout.clone(), request).await?;
                 Ok(checkout)
             }
             Checkout::Begin => {
                 if let Some(version) = request.input.terms_version {
                     pages::check_terms(tx, version).await?;
                 }
-                let checkout = CartCheckoutInitiated { network: request.network, ..self.snapshot(stored, request)? };
-                let checkout = as_expected(tx, checkout, expected).await?;
+                stored.decide_vat(&self.shop);
+                let (checkout, repriced) = self.price(stored, request)?;
+                let checkout = as_expected(tx, checkout, request).await?;
                 let checkout = with_payment_terms(checkout, &self.shop, request.email.as_deref())?;
                 let waiting = request.waiting_shopper().filter(|_| checkout.waits_for_shopper());
                 if let Some(shopper) = waiting {
                     shopper.check_limit(&self.waiting, &self.shop)?;
                     self.waiting.push(shopper);
+                }
+                if let Some(repriced) = repriced {
+                    carts::save_prices(tx, &repriced).await?;
                 }
                 self.ledger.redeem(&checkout, &request.customer);
                 stored.begin_checkout(&checkout);
@@ -167,14 +203,53 @@ impl Begun<'_> {
         }
     }
 
-    /// Prices a new checkout. An unusable code refuses it, so that the price never rises silently.
+    /// Prices a new checkout, and returns the cart to store if its list prices have changed. They apply only if the
+    /// shopper expects their total. Otherwise the stock reservation lowers the cart's prices, or rejects them.
+    fn price(
+        &self,
+        stored: &StoredCart,
+        request: &Request,
+    ) -> Result<(CartCheckoutInitiated, Option<StoredCart>), Error> {
+        let Some(current) = stored.repriced_for_checkout(request.prices.as_ref())? else {
+            return Ok((self.snapshot(stored, request)?, None));
+        };
+        if let Some(expected) = request.input.expected_total
+            && let Ok(checkout) = self.snapshot(&current, request)
+            && checkout.total == expected
+        {
+            return Ok((checkout, Some(current)));
+        }
+        // After a rejection, the cart must show the prices of the shipping country.
+        let mut moved = stored.clone();
+        moved.cart.market = current.cart.market;
+        Ok((self.snapshot(stored, request)?, Some(moved)))
+    }
+
+    /// Builds a checkout. An unusable code refuses it, so that the price never rises silently.
     fn snapshot(&self, stored: &StoredCart, request: &Request) -> Result<CartCheckoutInitiated, Error> {
         let offers = self.ledger.offers(&stored.codes, Some(&request.customer), self.today);
         if let Some((_, refusal)) = offers.refused.into_iter().next() {
             return Err(refusal);
         }
         let (Rules { zones, taxes, .. }, seller) = (self.rules, seller_place(&self.shop));
-        stored.snapshot(request.user, request.input.clone(), zones, taxes, seller.as_ref(), &offers.discounts)
+        let mut checkout =
+            stored.snapshot(request.user, request.input.clone(), zones, taxes, seller.as_ref(), &offers.discounts)?;
+        checkout.network = request.network;
+        if let Some(prices) = &request.prices {
+            stored.check_offered(prices)?;
+            prices.record_in(&mut checkout, self.shop.currency);
+        }
+        if let Some(Translation { language, names }) = &request.translation {
+            for line in &mut checkout.lines {
+                if let Some(name) = names.get(&line.product_id) {
+                    line.name.clone_from(name);
+                }
+            }
+            if let Some(breakdown) = &mut checkout.breakdown {
+                self.rules.translate(Some(*language), breakdown);
+            }
+        }
+        Ok(checkout)
     }
 
     /// Finds a checkout started earlier in this batch, for a duplicate request.
@@ -190,9 +265,17 @@ impl Begun<'_> {
 async fn as_expected(
     tx: &Transaction,
     checkout: CartCheckoutInitiated,
-    expected: Option<Money>,
+    request: &Request,
 ) -> Result<CartCheckoutInitiated, Error> {
-    let Some(expected) = expected.filter(|expected| *expected != checkout.total) else { return Ok(checkout) };
+    let Some(expected) = request.input.expected_total.filter(|expected| *expected != checkout.total) else {
+        return Ok(checkout);
+    };
+    if let Some(prices) = &request.prices {
+        let current = |line: &OrderLine| {
+            Some(ProductPrice { product_id: line.product_id, unit_price: prices.at(line.product_id, line.quantity)? })
+        };
+        return at_lower_prices(&checkout, expected, &checkout.lines.iter().filter_map(current).collect::<Vec<_>>());
+    }
     let ids: Vec<ProductId> = checkout.lines.iter().map(|line| line.product_id).collect();
     let found = products::find_each(tx, &ids).await?.into_values();
     let current: Vec<ProductPrice> =

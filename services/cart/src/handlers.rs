@@ -18,19 +18,19 @@ use crate::additions::{self, Addition};
 use crate::checkout::Request;
 use crate::discounts::Customer;
 use crate::model::{
-    CatalogueProduct, StoredCart, cart_not_found, destination_not_found, item_not_found, product_not_found,
+    CatalogueProduct, ListPrices, StoredCart, cart_not_found, destination_not_found, item_not_found, product_not_found,
 };
 use crate::new_carts::NewCartRequest;
 use crate::repository::{carts, checkouts, destinations, products};
 use crate::{Carts, SERVICE};
 
-const SET_DESTINATION: Action = Action::named("destination.set");
-const REMOVE_DESTINATION: Action = Action::named("destination.remove");
+pub(crate) const SET_DESTINATION: Action = Action::named("destination.set");
+pub(crate) const REMOVE_DESTINATION: Action = Action::named("destination.remove");
 
 #[async_trait]
 impl CartApi for Carts {
     async fn create(&self, caller: &Caller) -> Result<Cart, Error> {
-        let mut stored = StoredCart::new(CartId::new(), caller.user_id(), self.config.shop.get().currency);
+        let mut stored = self.new_cart(caller, None).await?;
         let operation = Operation::new(CartClient::CREATE, caller, None, &())?;
         let effect = async move |tx: &Transaction| {
             carts::create(tx, &mut stored).await?;
@@ -45,15 +45,16 @@ impl CartApi for Carts {
     async fn get(&self, caller: &Caller, cart_id: CartId) -> Result<Cart, Error> {
         let stored = self.by_id.find(cart_id).await?.ok_or_else(cart_not_found)?;
         stored.check_readable(caller)?;
-        Ok(stored.cart)
+        self.shown(caller, stored).await
     }
 
     async fn carts_by_ids(&self, caller: &Caller, cart_ids: &[CartId]) -> Result<Vec<Cart>, Error> {
         if cart_ids.len() > MAX_CARTS {
             return Err(Error::invalid("ids", "too_many", format!("request at most {MAX_CARTS} carts at a time")));
         }
-        let stored = self.by_id.find_each(cart_ids).await?;
-        Ok(stored.into_iter().filter(|cart| cart.check_readable(caller).is_ok()).map(|cart| cart.cart).collect())
+        let mut found = self.by_id.find_each(cart_ids).await?;
+        found.retain(|stored| stored.check_readable(caller).is_ok());
+        self.each_shown(caller, found).await
     }
 
     async fn active_cart(&self, caller: &Caller, whose: WhoseCart) -> Result<Cart, Error> {
@@ -71,7 +72,9 @@ impl CartApi for Carts {
         }
         let seen: Vec<UserId> = user_ids.iter().copied().filter(|id| own.is_none_or(|own| own == *id)).collect();
         let db = self.database.read().await?;
-        Ok(carts::read_latest_of_users(&db, &seen).await?.into_iter().map(|stored| stored.cart).collect())
+        let found = carts::read_latest_of_users(&db, &seen).await?;
+        drop(db);
+        self.each_shown(caller, found).await
     }
 
     async fn add_item(&self, caller: &Caller, input: AddItem) -> Result<Cart, Error> {
@@ -80,35 +83,35 @@ impl CartApi for Carts {
         let operation = Operation::new(CartClient::ADD_ITEM, caller, held, &input)?;
         let product = self.catalogue.find(caller, input.product_id).await?;
         let Some(cart_id) = input.cart_id else {
-            let cart = StoredCart::new(CartId::new(), caller.user_id(), self.config.shop.get().currency);
+            let cart = self.new_cart(caller, None).await?;
+            let prices = match self.uses_lists(&cart).await {
+                true => Some(self.prices_of(caller, &cart, Some(input.product_id)).await?),
+                false => None,
+            };
             let (correlation_id, trace) = (caller.correlation_id, traces::current());
             return self
                 .new_carts
-                .submit((operation, NewCartRequest { cart, input, product, correlation_id, trace }))
+                .submit((operation, NewCartRequest { cart, input, product, prices, correlation_id, trace }))
                 .await;
         };
-        self.additions.submit((operation, additions::Request::new(caller, cart_id, Addition::Item(input)))).await
+        let submit = |prices| {
+            let request = additions::Request::new(caller, cart_id, Addition::Item(input.clone(), prices));
+            self.additions.submit((operation.clone(), request))
+        };
+        self.with_prices(|| self.prices_of_cart(caller, cart_id, Some(input.product_id)), submit).await
     }
 
     async fn update_item(&self, caller: &Caller, item_id: CartItemId, input: UpdateItem) -> Result<Cart, Error> {
         validate(&input)?;
         let held = Some(item_id.uuid());
         let operation = Operation::new(CartClient::UPDATE_ITEM, caller, held, &(item_id, &input))?;
-        let caller = caller.clone();
-        idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move {
-                let mut stored = lock_by_item(tx, &caller, item_id).await?;
-                let price = match input.take_present_price {
-                    true => Some(present_price(tx, &stored, item_id).await?),
-                    false => None,
-                };
-                let item = stored.set_quantity(item_id, input.quantity, price)?;
-                let changed = changed(&stored, &caller);
-                store(tx, &mut stored, &[item], &[changed]).await?;
-                Ok(stored.cart)
+        let update = |prices: Option<ListPrices>| {
+            let (caller, input) = (caller.clone(), input.clone());
+            idempotency::write(&self.database, operation.clone(), move |tx| {
+                Box::pin(async move { update_item(tx, &caller, item_id, input, prices.as_ref()).await })
             })
-        })
-        .await
+        };
+        self.with_prices(|| self.prices_by_item(caller, item_id), update).await
     }
 
     async fn remove_item(&self, caller: &Caller, item_id: CartItemId) -> Result<Cart, Error> {
@@ -165,11 +168,13 @@ impl CartApi for Carts {
     async fn adopt(&self, caller: &Caller, cart_id: CartId) -> Result<Cart, Error> {
         let user = caller.user()?.user_id;
         let operation = Operation::new(CartClient::ADOPT, caller, Some(cart_id.uuid()), &cart_id)?;
-        let caller = caller.clone();
-        idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move { adopt(tx, &caller, user, cart_id).await })
-        })
-        .await
+        let merge = |prices: Option<ListPrices>| {
+            let caller = caller.clone();
+            idempotency::write(&self.database, operation.clone(), move |tx| {
+                Box::pin(async move { adopt(tx, &caller, user, cart_id, prices.as_ref()).await })
+            })
+        };
+        self.with_prices(|| self.prices_to_adopt(caller, user, cart_id), merge).await
     }
 
     async fn checkout(
@@ -188,9 +193,13 @@ impl CartApi for Carts {
             let is_deferred = events::payment_method::is_deferred(input.payment_method.trim());
             let email = if is_deferred { Some(caller.user()?.email.clone()) } else { None };
             let customer = Customer::new(user, &caller.user()?.email);
-            let request =
-                Request { user, email, customer, network: caller.network(), cart_id, input, trace: traces::current() };
-            let submit = || self.checkouts.submit((operation.clone(), request.clone()));
+            Box::pin(self.prepare_vat_id(caller, cart_id, &input)).await?;
+            let translation = Box::pin(self.translation_for(caller, cart_id, &input)).await?;
+            let (network, trace) = (caller.network(), traces::current());
+            let request = Request { user, email, customer, network, cart_id, input, prices: None, translation, trace };
+            let fetch = || self.prices_for(caller, &request);
+            let attempt = |prices| self.checkouts.submit((operation.clone(), Request { prices, ..request.clone() }));
+            let submit = || self.with_prices(fetch, attempt);
             Box::pin(self.with_fresh_details(caller, &[cart_id], submit)).await
         })
         .await
@@ -208,10 +217,7 @@ impl CartApi for Carts {
         let operation = Operation::new(CartClient::SET_DESTINATION, caller, None, &(region, &rate))?;
         let (region, rate) = (region.checked()?, crate::model::with_checked_exemption(rate)?);
         let operator = Operator { actor: caller.actor()?, reason: Some(describe_rate(region, &rate)) };
-        let rules = {
-            let db = self.database.read().await?;
-            self.rules.current(&db).await?
-        };
+        let rules = self.current_rules().await?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let (id, destination) = destinations::put(tx, region, &rate).await?;
@@ -247,7 +253,7 @@ impl CartApi for Carts {
 }
 
 /// Describes a shipping zone's new rates for the audit log.
-fn describe_rate(region: Region, rate: &Rate) -> String {
+pub(crate) fn describe_rate(region: Region, rate: &Rate) -> String {
     let free = rate.free_from.map(|limit| format!(", free shipping from {limit}")).unwrap_or_default();
     let tax = if rate.tax_included { "included" } else { "added" };
     let shipping_tax = rate.shipping_tax.map(|rule| format!(", shipping tax {}", rule.as_str())).unwrap_or_default();
@@ -291,7 +297,7 @@ pub(crate) async fn store(
 }
 
 /// Builds the `CartChanged` event, published when a line is removed or updated.
-fn changed(stored: &StoredCart, caller: &Caller) -> Draft {
+pub(crate) fn changed(stored: &StoredCart, caller: &Caller) -> Draft {
     let event = CartChanged { cart_id: stored.cart.id, total: stored.cart.total };
     Draft::new(&event, stored.version, caller.correlation_id, SERVICE)
 }
@@ -314,7 +320,36 @@ async fn present_price(tx: &Transaction, stored: &StoredCart, item_id: CartItemI
     Ok(offered(tx, item.product_id).await?.price)
 }
 
-async fn adopt(tx: &Transaction, caller: &Caller, user: UserId, cart_id: CartId) -> Result<Cart, Error> {
+async fn update_item(
+    tx: &Transaction,
+    caller: &Caller,
+    item_id: CartItemId,
+    input: UpdateItem,
+    prices: Option<&ListPrices>,
+) -> Result<Cart, Error> {
+    let mut stored = lock_by_item(tx, caller, item_id).await?;
+    stored.check_prices(prices)?;
+    let price = match input.take_present_price && !stored.cart.has_list_prices {
+        true => Some(present_price(tx, &stored, item_id).await?),
+        false => None,
+    };
+    let mut items = vec![stored.set_quantity(item_id, input.quantity, price)?];
+    if let Some(prices) = prices {
+        stored.follow(prices)?;
+        items.clone_from(&stored.cart.items);
+    }
+    let changed = changed(&stored, caller);
+    store(tx, &mut stored, &items, &[changed]).await?;
+    Ok(stored.cart)
+}
+
+async fn adopt(
+    tx: &Transaction,
+    caller: &Caller,
+    user: UserId,
+    cart_id: CartId,
+    prices: Option<&ListPrices>,
+) -> Result<Cart, Error> {
     // Lock checkouts before carts, as everywhere. The checkouts of a reopened cart outlive it.
     checkouts::lock_of_cart(tx, cart_id).await?;
     let latest = carts::latest_of_user(tx, user).await?.filter(|latest| *latest != cart_id);
@@ -331,10 +366,16 @@ async fn adopt(tx: &Transaction, caller: &Caller, user: UserId, cart_id: CartId)
     given.reopen_for_change()?;
     // Between finding and locking it, the latest cart may have been checked out.
     let own = others.into_iter().find(|own| own.cart.user_id == Some(user) && own.cart.status == CartStatus::Active);
-    let Some(mut merged) = own.map(|own| own.merged_with(&given)).transpose()? else {
+    let Some(mut merged) = own.map(|own| own.merged_at(&given, prices)).transpose()? else {
         if !is_in_use {
             given.cart.user_id = Some(user);
-            store(tx, &mut given, &[], &[]).await?;
+            let mut items = Vec::new();
+            if let Some(prices) = prices {
+                given.check_prices(Some(prices))?;
+                given.follow_downwards(prices)?;
+                items.clone_from(&given.cart.items);
+            }
+            store(tx, &mut given, &items, &[]).await?;
         }
         return Ok(given.cart);
     };
@@ -342,9 +383,16 @@ async fn adopt(tx: &Transaction, caller: &Caller, user: UserId, cart_id: CartId)
     let mut moved = cleared(&given, caller);
     for line in &given.cart.items {
         merged.version += 1;
-        let added = merged.item_added(line, line.quantity);
+        let converted = merged.cart.items.iter().find(|item| prices.is_some() && item.product_id == line.product_id);
+        let added = merged.item_added(converted.unwrap_or(line), line.quantity);
         moved.push(Draft::new(&added, merged.version, caller.correlation_id, SERVICE));
     }
+    if prices.is_some() && !merged.cart.items.is_empty() {
+        // The user's own lines may have changed their price or currency.
+        merged.version += 1;
+        moved.push(changed(&merged, caller));
+    }
+    crate::vat_ids::inherit(tx, &mut merged, &given).await?;
     let items = merged.cart.items.clone();
     carts::delete(tx, cart_id).await?;
     store(tx, &mut merged, &items, &moved).await?;

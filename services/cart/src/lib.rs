@@ -6,7 +6,8 @@
 //! therefore never pays more than was shown, and a cart's total never changes unnoticed.
 //!
 //! Names and prices come from a read model of the catalogue, projected from product events. A product missing from the
-//! read model is fetched from the products service, outside any transaction.
+//! read model is fetched from the products service, outside any transaction. So are the prices of price lists: a cart
+//! that has one takes the current prices whenever its shopper reads it.
 
 mod additions;
 mod catalogue;
@@ -17,6 +18,7 @@ mod demo_samples;
 #[doc(hidden)]
 pub mod discounts;
 mod handlers;
+mod markets;
 mod metadata;
 /// Public so that the `proof` crate can call these rules.
 #[doc(hidden)]
@@ -30,6 +32,8 @@ mod shipping;
 pub mod shop;
 mod staff_orders;
 mod taxes;
+mod vat_ids;
+mod zones;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -38,6 +42,7 @@ use additions::Additions;
 use cart_client::CartApi;
 use cart_client::demo_samples::DemoSamplesApi;
 use cart_client::discounts::DiscountsApi;
+use cart_client::markets::MarketsApi;
 use cart_client::metadata::CartMetadataApi;
 use cart_client::pages::PagesApi;
 use cart_client::quotes::QuotesApi;
@@ -45,19 +50,23 @@ use cart_client::shipping::ShippingApi;
 use cart_client::staff_orders::StaffOrdersApi;
 use cart_client::storefront::StorefrontApi;
 use cart_client::taxes::TaxesApi;
+use cart_client::translations::ContentTranslationsApi;
+use cart_client::vat_ids::VatIdsApi;
+use cart_client::zones::ZonesApi;
 use catalogue::Catalogue;
 use checkout::Checkouts;
 pub use consumers::consumers;
 use database::migrate::{MigrateError, Migrations};
 use database::{BoxFuture, Database, Lookup, OldRows};
-use events::CartId;
+use events::{CartId, Language};
 use include_dir::{Dir, include_dir};
+use markets::PriceLists;
 use new_carts::NewCarts;
-use products_client::ProductsApi;
+use products_client::ProductsClient;
 use quotes::inputs::QuoteInputs;
 pub use repository::statements;
 use rules::RulesCache;
-use service::Api;
+use service::{Api, TokenKeys};
 use shop_settings::CurrentShop;
 use tokio_util::sync::CancellationToken;
 
@@ -88,6 +97,8 @@ pub const TABLES: &[&str] = &[
     "inventory_locks",
     "shop_settings",
     "tax_rates",
+    "translations",
+    "translated_pages",
 ];
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
@@ -107,6 +118,10 @@ pub fn api(carts: Arc<Carts>) -> Api {
         .with::<dyn QuotesApi>(carts.clone())
         .with::<dyn ShippingApi>(carts.clone())
         .with::<dyn StaffOrdersApi>(carts.clone())
+        .with::<dyn MarketsApi>(carts.clone())
+        .with::<dyn ContentTranslationsApi>(carts.clone())
+        .with::<dyn VatIdsApi>(carts.clone())
+        .with::<dyn ZonesApi>(carts.clone())
         .with::<dyn TaxesApi>(carts)
 }
 
@@ -134,6 +149,8 @@ pub struct CartConfig {
     pub wrong_codes: u32,
     /// Length of that window, which starts with the first unknown code.
     pub wrong_codes_window: Duration,
+    /// URL of the VIES service, which checks VAT IDs. Without it, no VAT ID is confirmed.
+    pub vies_url: Option<String>,
 }
 
 impl Default for CartConfig {
@@ -146,6 +163,7 @@ impl Default for CartConfig {
             kept_days: 30,
             wrong_codes: 10,
             wrong_codes_window: Duration::from_secs(60),
+            vies_url: None,
         }
     }
 }
@@ -156,6 +174,8 @@ pub struct Carts {
     by_id: Lookup<CartId, model::StoredCart, service::Error>,
     quote_inputs: QuoteInputs,
     catalogue: Catalogue,
+    price_lists: PriceLists,
+    vies: vat_ids::Vies,
     old_checkouts: OldRows,
     checkouts: Checkouts,
     new_carts: NewCarts,
@@ -165,8 +185,10 @@ pub struct Carts {
 }
 
 impl Carts {
-    /// Builds the service on its database. Products missing from the read model are fetched from `products`.
-    pub fn new(database: Database, products: Arc<dyn ProductsApi>, config: CartConfig) -> Arc<Carts> {
+    /// Builds the service on its database. List prices, and products missing from the read model, are fetched from
+    /// `products`.
+    pub fn new(database: Database, products: Arc<ProductsClient>, keys: TokenKeys, config: CartConfig) -> Arc<Carts> {
+        let price_lists = PriceLists::new(products.clone(), keys);
         let catalogue = Catalogue::new(database.clone(), products);
         let old_checkouts = pruning::checkouts(config.kept_days);
         let rules = Arc::new(RulesCache::default());
@@ -186,6 +208,8 @@ impl Carts {
             by_id,
             quote_inputs,
             catalogue,
+            price_lists,
+            vies: vat_ids::Vies::new(config.vies_url.clone()),
             checkouts,
             new_carts,
             additions,
@@ -193,6 +217,11 @@ impl Carts {
             old_checkouts,
             config,
         })
+    }
+
+    /// Returns the wanted language unless it is the shop's first, which needs no translation.
+    fn foreign_language(&self, wanted: Option<Language>) -> Option<Language> {
+        wanted.filter(|language| *language != self.config.shop.get().language(None))
     }
 
     /// Marks idle carts as abandoned and returns their number.
@@ -244,7 +273,8 @@ pub fn background(service: Arc<Carts>, shutdown: CancellationToken) -> BoxFuture
     Box::pin(async move {
         let prune = service.old_checkouts.scan_daily(&service.database, "delete finished checkouts", &shutdown);
         let categories = discounts::follow_categories(&service, &shutdown);
-        tokio::join!(sweep(&service, &shutdown), categories, backfill(&service, &shutdown), prune);
+        let price_lists = service.price_lists.follow(&shutdown);
+        tokio::join!(sweep(&service, &shutdown), categories, price_lists, backfill(&service, &shutdown), prune);
     })
 }
 

@@ -11,13 +11,13 @@ use service::{Caller, Error, Permission};
 
 use crate::Carts;
 use crate::handlers::store;
-use crate::model::{StoredCart, cart_not_found};
+use crate::model::cart_not_found;
 use crate::repository::carts;
 
 #[async_trait]
 impl CartMetadataApi for Carts {
     async fn create_with_metadata(&self, caller: &Caller, input: CreateCart) -> Result<Cart, Error> {
-        let mut stored = StoredCart::new(CartId::new(), caller.user_id(), self.config.shop.get().currency);
+        let mut stored = self.new_cart(caller, input.market.clone()).await?;
         stored.cart.metadata = Metadata::default().apply("metadata", &input.metadata)?;
         let operation = Operation::new(CartClient::CREATE_WITH_METADATA, caller, None, &input)?;
         idempotency::write(&self.database, operation, move |tx| {

@@ -3,6 +3,7 @@
 mod delivery;
 mod destinations;
 mod details;
+mod list_prices;
 mod payment;
 mod quote;
 mod repeat;
@@ -10,11 +11,11 @@ mod repeat;
 use std::collections::HashMap;
 
 use cart_client::taxes::Place;
-use cart_client::{Cart, CartItem, CartStatus, CheckoutCart, MAX_QUANTITY};
+use cart_client::{AddItem, Cart, CartItem, CartStatus, CheckoutCart, MAX_QUANTITY, Region};
 use chrono::{SubsecRound, Utc};
 use events::{
-    CartCheckoutInitiated, CartId, CartItemId, CorrelationId, Currency, ItemAddedToCart, Metadata, MetadataChange,
-    MetadataWithLines, Money, MoneyError, OrderId, OrderLine, ProductId, ProductPrice, UserId,
+    CartCheckoutInitiated, CartId, CartItemId, CorrelationId, Currency, ItemAddedToCart, Market, Metadata,
+    MetadataChange, MetadataWithLines, Money, MoneyError, OrderId, ProductId, ProductPrice, UserId,
 };
 use pricing::{Discount, with_lower_prices};
 use service::{Caller, Error, Permission};
@@ -26,6 +27,7 @@ use crate::taxes::TaxTable;
 pub use delivery::{Delivery, seller_place};
 pub use destinations::{Zone, destination_not_found, with_checked_exemption};
 pub use details::ProductDetails;
+pub use list_prices::{ListPrices, StalePrices};
 pub use payment::{Shopper, with_payment_terms};
 pub use quote::StaleDetails;
 pub use repeat::check_repeat;
@@ -78,6 +80,8 @@ pub struct StoredCart {
     pub private_metadata: MetadataWithLines,
     /// The shipping price that staff set. It is never stored.
     pub shipping_price: Option<Money>,
+    /// The country in which the buyer accounts for the VAT, if the goods are shipped there. It is never stored.
+    pub reverse_charge_in: Option<Region>,
 }
 
 /// The effect of a checkout request, given the cart's current state.
@@ -118,6 +122,9 @@ impl StoredCart {
             created_at: now,
             updated_at: now,
             metadata: Metadata::default(),
+            market: Market::default(),
+            has_list_prices: false,
+            vat_id_check: None,
         };
         StoredCart {
             cart,
@@ -126,6 +133,7 @@ impl StoredCart {
             codes: Vec::new(),
             details: HashMap::new(),
             shipping_price: None,
+            reverse_charge_in: None,
             private_metadata: MetadataWithLines::default(),
         }
     }
@@ -191,6 +199,20 @@ impl StoredCart {
         }
         self.recount()?;
         self.cart.items.iter().find(|item| item.product_id == product.id).cloned().ok_or_else(item_not_found)
+    }
+
+    /// Like [`StoredCart::add`], at the list prices if there are any. Other lines may then change their price too.
+    pub fn add_at(
+        &mut self,
+        product: &CatalogueProduct,
+        input: &AddItem,
+        prices: Option<&ListPrices>,
+    ) -> Result<CartItem, Error> {
+        self.check_prices(prices)?;
+        let Some(prices) = prices else { return self.add(product, input.quantity, &input.metadata) };
+        let added = self.add(&prices.offer(product, input.quantity), input.quantity, &input.metadata)?;
+        self.follow(prices)?;
+        self.cart.items.iter().find(|item| item.id == added.id).cloned().ok_or_else(item_not_found)
     }
 
     /// Sets the quantity of a line, and its price if there is a new one.
@@ -308,21 +330,12 @@ impl StoredCart {
             }
         }
         let zone = route.map(|route| route.zone);
-        let line = |item: &CartItem| OrderLine {
-            product_id: item.product_id,
-            name: item.name.clone(),
-            sku: item.sku.clone(),
-            quantity: item.quantity.unsigned_abs(),
-            unit_price: item.unit_price,
-            discount: None,
-            by_staff: None,
-        };
         let mut checkout = CartCheckoutInitiated {
             cart_id: self.cart.id,
             order_id: OrderId::new(),
             correlation_id: CorrelationId::new(),
             user_id: user,
-            lines: self.cart.items.iter().map(line).collect(),
+            lines: self.cart.items.iter().map(quote::order_line).collect(),
             total: breakdown.total,
             charges: (zone.is_some() || self.shipping_price.is_some()).then_some(breakdown.charges),
             tax_rate: zone.map(Zone::tax_rate),
@@ -339,9 +352,12 @@ impl StoredCart {
             // PostgreSQL stores microseconds.
             newsletter_consent_at: input.newsletter_consent.then(|| Utc::now().trunc_subsecs(6)),
             network: None,
+            market: Market::default(),
+            vat: Box::default(),
             metadata: metadata::public(&self.cart),
             private_metadata: MetadataWithLines::default(),
         };
+        self.state_vat(&mut checkout, delivery)?;
         pricing::attach(&mut checkout, breakdown).map_err(too_expensive)?;
         Ok(checkout)
     }
@@ -365,9 +381,9 @@ impl StoredCart {
         }
     }
 
-    /// One currency per cart; an empty cart takes any.
+    /// One currency per cart; an empty cart takes any, unless its market sets one.
     fn check_currency(&mut self, currency: Currency) -> Result<(), Error> {
-        if self.cart.items.is_empty() {
+        if self.cart.items.is_empty() && self.cart.market.currency.is_none() {
             self.cart.total = Money::zero(currency);
         }
         let own = self.cart.total.currency();

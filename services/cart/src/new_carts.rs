@@ -11,7 +11,7 @@ use service::idempotency::{self, Requests};
 
 use crate::SERVICE;
 use crate::catalogue::Catalogue;
-use crate::model::{CatalogueProduct, StoredCart, product_not_found};
+use crate::model::{CatalogueProduct, ListPrices, StoredCart, product_not_found};
 use crate::repository::carts::{self, NewCart};
 
 /// Maximum attempts when a product changes between reading its price and writing the cart.
@@ -29,6 +29,8 @@ pub struct NewCartRequest {
     pub input: AddItem,
     /// The product, possibly stale. `None` if it does not exist.
     pub product: Option<Arc<CatalogueProduct>>,
+    /// The product's list prices, in a shop that has price lists.
+    pub prices: Option<ListPrices>,
     /// Correlation id of the request.
     pub correlation_id: CorrelationId,
     /// The trace that the request belongs to.
@@ -84,7 +86,7 @@ impl NewCartRequest {
     fn first_line(&self) -> Result<NewCart, Error> {
         let product = self.product.as_ref().filter(|copy| !copy.deleted).ok_or_else(product_not_found)?;
         let mut stored = self.cart.clone();
-        let item = stored.add(product, self.input.quantity, &self.input.metadata)?;
+        let item = stored.add_at(product, &self.input, self.prices.as_ref())?;
         let added = stored.item_added(&item, self.input.quantity);
         let draft = Draft::new(&added, stored.version, self.correlation_id, SERVICE);
         Ok(NewCart { cart: stored.cart, item, product_version: product.version, draft, trace: self.trace })

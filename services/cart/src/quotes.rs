@@ -3,6 +3,7 @@
 pub(crate) mod inputs;
 mod model;
 
+use std::borrow::Cow;
 use std::future::Future;
 
 use async_trait::async_trait;
@@ -28,7 +29,7 @@ impl QuotesApi for Carts {
     }
 
     async fn cart_prices(&self, caller: &Caller, cart_ids: &[CartId]) -> Result<Vec<CartPrice>, Error> {
-        self.price_each(caller, cart_ids, |stored, _, offers| model::cart_price(stored, offers)).await
+        self.price_each(caller, cart_ids, None, |stored, _, offers| model::cart_price(stored, offers)).await
     }
 
     async fn shipping_options(
@@ -38,7 +39,8 @@ impl QuotesApi for Carts {
         cart_ids: &[CartId],
     ) -> Result<Vec<CartShippingOptions>, Error> {
         let (place, seller) = (SendTo::country(region).place()?, seller_place(&self.config.shop.get()));
-        self.price_each(caller, cart_ids, |stored, rules, offers| {
+        let language = self.foreign_language(caller.language);
+        self.price_each(caller, cart_ids, Some(place.country_code), |stored, rules, offers| {
             let delivery = Delivery {
                 zones: &rules.zones,
                 taxes: &rules.taxes,
@@ -46,7 +48,11 @@ impl QuotesApi for Carts {
                 place: &place,
                 method_id: None,
             };
-            model::shipping_options(stored, &offers.discounts, delivery)
+            let mut offered = model::shipping_options(stored, &offers.discounts, delivery)?;
+            for option in &mut offered.options {
+                rules.method_texts.translate(language, &mut option.method.terms);
+            }
+            Ok(offered)
         })
         .await
     }
@@ -62,7 +68,8 @@ impl Carts {
     ) -> Result<Vec<(CartId, Result<Quote, Error>)>, Error> {
         let (place, method_id) = (to.place()?, to.shipping_method_id);
         let seller = seller_place(&self.config.shop.get());
-        self.price_each(caller, cart_ids, |stored, rules, offers| {
+        let language = self.foreign_language(caller.language);
+        self.price_each(caller, cart_ids, Some(place.country_code), |stored, rules, offers| {
             let delivery = Delivery {
                 zones: &rules.zones,
                 taxes: &rules.taxes,
@@ -70,7 +77,11 @@ impl Carts {
                 place: &place,
                 method_id,
             };
-            match model::quote(stored, &offers.discounts, delivery) {
+            let mut quote = model::quote(stored, &offers.discounts, delivery);
+            if let Ok(Quote { breakdown: Some(breakdown), .. }) = &mut quote {
+                rules.translate(language, breakdown);
+            }
+            match quote {
                 Err(error) if error.status != StatusCode::CONFLICT => Err(error),
                 quote => Ok((stored.cart.id, quote)),
             }
@@ -80,7 +91,13 @@ impl Carts {
 
     /// Calls `price` for each cart that the caller may see, with the current rules and the cart's usable discounts.
     /// A cart with an order keeps that order's discounts, which may have taken their last use or ended since.
-    async fn price_each<T, P>(&self, caller: &Caller, cart_ids: &[CartId], price: P) -> Result<Vec<T>, Error>
+    async fn price_each<T, P>(
+        &self,
+        caller: &Caller,
+        cart_ids: &[CartId],
+        to: Option<Region>,
+        price: P,
+    ) -> Result<Vec<T>, Error>
     where
         T: Send,
         P: Fn(&StoredCart, &Rules, &Offers<'_>) -> Result<T, Error> + Send + Sync,
@@ -88,10 +105,16 @@ impl Carts {
         if cart_ids.len() > MAX_CARTS {
             return Err(Error::invalid("ids", "too_many", format!("request at most {MAX_CARTS} carts at a time")));
         }
-        self.with_fresh_details(caller, cart_ids, || self.price_as_stored(caller, cart_ids, &price)).await
+        self.with_fresh_details(caller, cart_ids, || self.price_as_stored(caller, cart_ids, to, &price)).await
     }
 
-    async fn price_as_stored<T, P>(&self, caller: &Caller, cart_ids: &[CartId], price: &P) -> Result<Vec<T>, Error>
+    async fn price_as_stored<T, P>(
+        &self,
+        caller: &Caller,
+        cart_ids: &[CartId],
+        to: Option<Region>,
+        price: &P,
+    ) -> Result<Vec<T>, Error>
     where
         T: Send,
         P: Fn(&StoredCart, &Rules, &Offers<'_>) -> Result<T, Error> + Send + Sync,
@@ -114,13 +137,34 @@ impl Carts {
                 Some(_) => Offers { discounts: agreed.iter().collect(), refused: Vec::new() },
                 None => ledger.offers(&stored.codes, customer, today),
             };
-            prices.push(price(stored, rules, &offers)?);
+            let stored = self.as_at_checkout(caller, stored, to).await?;
+            prices.push(price(&stored, rules, &offers)?);
             if prices.len() < found.len() {
                 // Many full carts with many discounts must not block the other tasks of this thread.
                 tokio::task::yield_now().await;
             }
         }
         Ok(prices)
+    }
+
+    /// Returns a cart with the list prices and the VAT treatment that a checkout to this country would give it.
+    async fn as_at_checkout<'a>(
+        &self,
+        caller: &Caller,
+        stored: &'a StoredCart,
+        to: Option<Region>,
+    ) -> Result<Cow<'a, StoredCart>, Error> {
+        let mut quoted = Cow::Borrowed(stored);
+        if stored.cart.vat_id_check.is_some() {
+            quoted.to_mut().decide_vat(&self.config.shop.get());
+        }
+        if let Some(country @ Region::Country(_)) = to
+            && self.uses_lists(stored).await
+        {
+            let prices = self.prices_in(caller, stored, country.to_string()).await?;
+            quoted.to_mut().follow(&prices)?;
+        }
+        Ok(quoted)
     }
 
     /// Runs `attempt`, which prices these carts. If it meets stale product details, refreshes them and runs it once

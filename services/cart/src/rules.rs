@@ -5,12 +5,14 @@ use std::sync::{Arc, PoisonError, RwLock};
 
 use cart_client::{Destination, Percent};
 use database::{Connection, Row, Transaction};
+use events::{Language, PriceBreakdown};
 use service::Error;
 use uuid::Uuid;
 
 use crate::model::Zone;
 use crate::repository::destinations;
-use crate::{discounts, taxes};
+use crate::shop::translations::MethodTexts;
+use crate::{Carts, discounts, taxes};
 
 database::statements! {
     READ = "SELECT revision, tax_revision FROM destination_revisions";
@@ -31,6 +33,8 @@ pub struct Rules {
     pub taxes: Arc<taxes::TaxTable>,
     /// The automatic discounts.
     pub automatic: Vec<discounts::Rule>,
+    /// The translations of the shipping methods.
+    pub method_texts: MethodTexts,
 }
 
 impl Rules {
@@ -42,6 +46,25 @@ impl Rules {
         };
         let taxed_by_rates = zone.rate.tax_percent == Percent::ZERO && self.taxes.taxes_any(serves);
         Destination { taxed_by_rates, ..zone }
+    }
+
+    /// Translates the shipping method of a breakdown.
+    pub fn translate(&self, language: Option<Language>, breakdown: &mut PriceBreakdown) {
+        let Some(chosen) = breakdown.shipping_method.as_mut().filter(|_| language.is_some()) else { return };
+        let Some(method) = self.zones.iter().flat_map(|zone| &zone.methods).find(|it| it.id == chosen.id) else {
+            return;
+        };
+        let mut terms = method.terms.clone();
+        self.method_texts.translate(language, &mut terms);
+        (chosen.name, chosen.description) = (terms.name, terms.description);
+    }
+}
+
+impl Carts {
+    /// Returns the current rules. Do not call this while holding a connection.
+    pub(crate) async fn current_rules(&self) -> Result<Arc<Rules>, Error> {
+        let db = self.database.read().await?;
+        self.rules.current(&db).await
     }
 }
 
@@ -74,7 +97,8 @@ impl RulesCache {
         };
         let zones = destinations::read(db).await?;
         let automatic = discounts::load_automatic(db).await?;
-        let rules = Arc::new(Rules { revision, tax_revision, zones, taxes, automatic });
+        let method_texts = MethodTexts::load(db).await?;
+        let rules = Arc::new(Rules { revision, tax_revision, zones, taxes, automatic, method_texts });
         *self.rules.write().unwrap_or_else(PoisonError::into_inner) = Arc::clone(&rules);
         Ok(rules)
     }

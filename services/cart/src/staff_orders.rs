@@ -7,7 +7,7 @@ use cart_client::CheckoutCart;
 use cart_client::staff_orders::{EnteredItem, ManualDiscount, OrderTerms, PricedOrder, StaffOrdersApi};
 use cart_client::taxes::Place;
 use events::{
-    CartId, Currency, DiscountId, DiscountTarget, DiscountValue, Money, Percent, ProductId, StaffLine, UserId,
+    CartId, Currency, DiscountId, DiscountTarget, DiscountValue, Market, Money, Percent, ProductId, StaffLine, UserId,
 };
 use pricing::Discount;
 use products_client::MAX_PRICE_MINOR;
@@ -15,20 +15,29 @@ use service::{Caller, Error, validate};
 use uuid::Uuid;
 
 use crate::Carts;
-use crate::model::{CatalogueProduct, Delivery, ProductDetails, StoredCart, seller_place};
+use crate::model::{CatalogueProduct, Delivery, ListPrices, ProductDetails, StoredCart, seller_place};
 
 type Product = (CatalogueProduct, ProductDetails);
 
 #[async_trait]
 impl StaffOrdersApi for Carts {
-    async fn price_order(&self, caller: &Caller, terms: OrderTerms) -> Result<PricedOrder, Error> {
+    async fn price_order(
+        &self,
+        caller: &Caller,
+        buyer: Option<UserId>,
+        terms: OrderTerms,
+    ) -> Result<PricedOrder, Error> {
         validate(&terms)?;
         let shop = self.config.shop.get();
         let ids: Vec<ProductId> = terms.items.iter().filter_map(|item| item.product_id).collect();
-        let cart = cart_of(&terms, &self.catalogue.on_sale(caller, &ids).await?, shop.currency)?;
+        let products = self.catalogue.on_sale(caller, &ids).await?;
+        let prices = match self.price_lists.exist().await {
+            true => Some(self.price_lists.prices(caller, self.market_of(&terms).await?, buyer, ids).await?),
+            false => None,
+        };
+        let cart = cart_of(&terms, &products, prices.as_ref(), shop.currency)?;
         let discount = terms.discount.map(|entered| discount(entered, &cart)).transpose()?;
-        let db = self.database.read().await?;
-        let rules = self.rules.current(&db).await?;
+        let rules = self.current_rules().await?;
         let input = CheckoutCart {
             payment_method: String::new(),
             shipping_address: terms.shipping_address,
@@ -40,6 +49,7 @@ impl StaffOrdersApi for Carts {
             newsletter_consent: false,
             language: None,
             gift_cards: Vec::new(),
+            vat_id: None,
         };
         let seller = seller_place(&shop);
         let (zones, taxes, seller) = (&rules.zones, &rules.taxes, seller.as_ref());
@@ -49,11 +59,18 @@ impl StaffOrdersApi for Carts {
             line.by_staff = Some(item.product_id.map_or(StaffLine::Custom, |_| StaffLine::Product));
             line.sku.take_if(|sku| sku.is_empty());
         }
+        if let Some(prices) = prices {
+            prices.record_in(&mut snapshot, shop.currency);
+        }
+        if let Some(breakdown) = &mut snapshot.breakdown {
+            rules.translate(self.foreign_language(caller.language), breakdown);
+        }
         let methods = |place: Place| {
             let delivery = Delivery { zones, taxes, seller, place: &place, method_id: None };
             delivery.methods(snapshot.total.currency()).into_iter().cloned().collect()
         };
         Ok(PricedOrder {
+            group_ids: snapshot.lines.iter().map(|line| cart.details.get(&line.product_id)?.group_id).collect(),
             shipping_methods: Place::of(&snapshot.shipping_address).map(methods).unwrap_or_default(),
             breakdown: pricing::breakdown_of(&snapshot).map_err(Error::internal)?,
             snapshot,
@@ -61,9 +78,24 @@ impl StaffOrdersApi for Carts {
     }
 }
 
+impl Carts {
+    /// Returns the shipping country, with the currency of the amounts that staff entered, or else with its own.
+    async fn market_of(&self, terms: &OrderTerms) -> Result<Market, Error> {
+        let discount = terms.discount.as_ref().and_then(|discount| discount.amount);
+        let entered = terms.items.iter().find_map(|item| item.unit_price).or(terms.shipping_price).or(discount);
+        let market = Market { country_code: Some(terms.shipping_address.clone().tidy().country_code), currency: None };
+        let currency = match entered {
+            Some(amount) => amount.currency(),
+            None => self.nearest_market(market.clone()).await?.currency.unwrap_or(self.config.shop.get().currency),
+        };
+        Ok(Market { currency: Some(currency), ..market })
+    }
+}
+
 fn cart_of(
     terms: &OrderTerms,
     products: &HashMap<ProductId, Product>,
+    prices: Option<&ListPrices>,
     currency: Currency,
 ) -> Result<StoredCart, Error> {
     let mut cart = StoredCart::new(CartId::new(), None, currency);
@@ -75,6 +107,9 @@ fn cart_of(
         };
         if cart.details.insert(product.id, details).is_some() {
             return Err(Error::invalid(format!("{field}.product_id"), "duplicate", "list each product only once"));
+        }
+        if let Some(prices) = prices {
+            product = prices.offer(&product, item.quantity);
         }
         if let Some(price) = item.unit_price {
             product.price = checked(price, product.price.currency(), format!("{field}.unit_price"))?;
@@ -157,5 +192,6 @@ fn discount(entered: ManualDiscount, cart: &StoredCart) -> Result<Discount, Erro
         selection: None,
         min_subtotal: None,
         min_quantity: None,
+        buy_x_get_y: None,
     })
 }

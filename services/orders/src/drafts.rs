@@ -127,7 +127,8 @@ impl Drafts {
         if let Some(response) = self.orders.stored_responses.to(&operation).await? {
             return response;
         }
-        let priced = self.pricing.price_order(&caller.with_idempotency_key(None), content.terms.clone()).await?;
+        let buyer = self.customers.verified_account(&content.email).await?;
+        let priced = self.pricing.price_order(&caller.with_idempotency_key(None), buyer, content.terms.clone()).await?;
         let actor = caller.actor()?;
         Box::pin(idempotency::write(self.database(), operation, move |tx| {
             Box::pin(save(tx, actor, id, content, priced))
@@ -142,8 +143,9 @@ impl Drafts {
         draft: &DraftOrder,
         input: CompleteDraft,
     ) -> Result<CartCheckoutInitiated, Error> {
-        let caller = caller.with_idempotency_key(None);
-        let current = self.pricing.price_order(&caller, model::agreed_terms(draft)).await?.snapshot;
+        let language = Some(self.orders.config.shop.get().language(draft.content.language));
+        let caller = Caller { language, ..caller.with_idempotency_key(None) };
+        let current = self.pricing.price_order(&caller, None, model::agreed_terms(draft)).await?.snapshot;
         let checkout = model::checkout(draft, current, input, &self.orders.config.shop.get())?;
         // Otherwise a paid draft would create gift cards without the permission for that.
         if !crate::model::gift_cards_sold(&checkout).is_empty() {

@@ -29,11 +29,12 @@ pub struct Client {
     gateway: String,
     http: reqwest::Client,
     token: Option<String>,
+    headers: reqwest::header::HeaderMap,
 }
 
 impl Client {
     pub fn new(gateway: String) -> Client {
-        Client { gateway, http: http(), token: None }
+        Client { gateway, http: http(), token: None, headers: reqwest::header::HeaderMap::new() }
     }
 
     /// Returns a client with a valid token for an unregistered user. Orders and carts only need the user id.
@@ -49,6 +50,13 @@ impl Client {
 
     pub fn with_token(&self, token: &str) -> Client {
         Client { token: Some(token.to_owned()), ..self.clone() }
+    }
+
+    /// Returns a client that sends this header with each GraphQL request.
+    pub fn with_header(&self, name: &'static str, value: &str) -> Client {
+        let mut client = self.clone();
+        client.headers.insert(name, value.parse().expect("a header value"));
+        client
     }
 
     /// Starts a session as a new guest with this email address.
@@ -79,7 +87,7 @@ impl Client {
         if let Some(token) = &self.token {
             request = request.bearer_auth(token);
         }
-        let response = request.send().await.map_err(|error| error.to_string())?;
+        let response = request.headers(self.headers.clone()).send().await.map_err(|error| error.to_string())?;
         let body: Value = response.json().await.map_err(|error| error.to_string())?;
         match (body.get("errors"), body.get("data")) {
             (Some(errors), _) => Err(errors.to_string()),

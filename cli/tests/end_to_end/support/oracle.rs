@@ -154,6 +154,11 @@ const RULES: &[(&str, &str)] = &[
          WHERE r.status IN ('held', 'committed')
            AND (o.id IS NULL OR o.status NOT IN ('CONFIRMED', 'SHIPPED', 'DELIVERED'))",
     ),
+    (
+        "a cart's lines have its currency, and add up to its total",
+        "SELECT c.id::text FROM cart.carts c JOIN cart.cart_items i ON i.cart_id = c.id
+         GROUP BY c.id HAVING sum(i.price * i.quantity) <> c.total OR bool_or(i.currency <> c.currency)",
+    ),
     ("no cart is checking out", "SELECT id || ' ' || order_id FROM cart.carts WHERE status = 'checking_out'"),
     (
         "the cart of an order that was confirmed stays ordered, and any other order's was reopened",
@@ -316,7 +321,9 @@ const RULES: &[(&str, &str)] = &[
         "a live order that staff entered is the only one of its draft, has its total, and is in the audit log",
         "SELECT o.id::text FROM orders.orders o LEFT JOIN orders.draft_orders d ON d.order_id = o.id
          WHERE o.entered_by IS NOT NULL AND o.status <> 'COMPENSATED'
-           AND ((d.priced #>> '{breakdown,total,amount}')::numeric IS DISTINCT FROM o.total OR NOT EXISTS (
+           AND ((d.priced #>> '{breakdown,total,amount}')::numeric
+                + (SELECT coalesce(sum(total), 0) FROM orders.sale_additions WHERE order_id = o.id)
+                IS DISTINCT FROM o.total OR NOT EXISTS (
                SELECT FROM orders.operator_acts WHERE subject_id = o.id AND action = 'order.create' AND actor = o.entered_by))",
     ),
     (

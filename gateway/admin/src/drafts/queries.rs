@@ -7,7 +7,7 @@ use events::OrderLine;
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found, or_null};
 use gateway_core::payload;
-use gateway_core::scalars::{DateTime, Money};
+use gateway_core::scalars::{DateTime, Money, id_of};
 use gateway_shop::catalogue::types::Product;
 use gateway_shop::checkout::address::Address;
 use gateway_shop::orders::order::OrderStatus;
@@ -87,6 +87,8 @@ impl DraftOrderItem {
 /// The price of a draft order.
 #[derive(SimpleObject)]
 pub struct DraftOrderPrices {
+    /// The unit price of each item, in the order of the items.
+    unit_prices: Vec<Money>,
     /// The sum of the lines, before the discount.
     items_total: Money,
     /// The manual discount, if any.
@@ -112,8 +114,9 @@ pub struct DraftOrderPrices {
 }
 
 impl From<PricedOrder> for DraftOrderPrices {
-    fn from(PricedOrder { breakdown, shipping_methods, .. }: PricedOrder) -> Self {
+    fn from(PricedOrder { snapshot, breakdown, shipping_methods, .. }: PricedOrder) -> Self {
         DraftOrderPrices {
+            unit_prices: snapshot.lines.iter().map(|line| Money(line.unit_price)).collect(),
             items_total: Money(breakdown.items_total),
             discounts: breakdown.discounts.into_iter().map(Into::into).collect(),
             subtotal: Money(breakdown.subtotal),
@@ -201,11 +204,14 @@ impl DraftQueries {
         &self,
         ctx: &Context<'_>,
         #[graphql(desc = "The draft's content.")] input: OrderTermsInput,
+        #[graphql(desc = "The verified account of the draft's email address, whose customer group sets the prices.")]
+        account_id: Option<ID>,
     ) -> Result<DraftOrderPreview> {
         let scope = Scope::of(ctx);
         let price = async {
             let caller = scope.caller_for(CartClient::PRICE_ORDER, None)?;
-            scope.clients.cart.price_order(&caller, input.terms()?).await
+            let buyer = account_id.map(|id| id_of(&id, "account_id")).transpose()?;
+            scope.clients.cart.price_order(&caller, buyer, input.terms()?).await
         };
         DraftOrderPreview::new(price.await.map(Into::into))
     }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use async_graphql::{Context, Enum, ID, InputObject, Object, Result};
+use cart_client::markets::{MarketChoice, MarketsApi};
 use cart_client::metadata::{CartMetadataApi, CreateCart};
 use cart_client::quotes::CartPrice;
 use cart_client::{AddItem, CartApi, Region, SendTo, UpdateItem};
@@ -10,14 +11,16 @@ use events::{CartId, CartItemId, ProductId};
 use gateway_core::errors::{fault, found, or_null};
 use gateway_core::payload;
 use gateway_core::scalars::{Money, id_of};
-use service::Error;
+use service::{Error, Found};
 
+use super::markets::{self, Market};
 use crate::catalogue::types::Product;
 use crate::integrations::metadata;
 use crate::integrations::metadata::{MetadataInput, MetadataItem};
 use crate::pricing::destinations::region;
 use crate::pricing::prices::AppliedDiscount;
 use crate::pricing::quotes::{CartDiscountCode, Charges, ShippingOption};
+use crate::pricing::vat_ids::VatIdCheck;
 use crate::scope::Scope;
 
 /// The status of a cart.
@@ -59,6 +62,26 @@ impl Cart {
     /// The sum of the line totals before discounts, without shipping or added tax.
     async fn total(&self) -> Money {
         Money(self.0.total)
+    }
+
+    /// The country whose prices the cart has; null if the shopper has chosen none.
+    async fn country_code(&self) -> Option<&str> {
+        self.0.market.country_code.as_deref()
+    }
+
+    /// The cart's currency, as an ISO 4217 code.
+    async fn currency_code(&self) -> &str {
+        self.0.total.currency().code()
+    }
+
+    /// Whether a price list has priced the cart. Its items then take the current prices whenever its shopper reads it.
+    async fn has_list_prices(&self) -> bool {
+        self.0.has_list_prices
+    }
+
+    /// The buyer's VAT ID and the result of its check; null without a VAT ID.
+    async fn vat_id_check(&self) -> Option<VatIdCheck> {
+        self.0.vat_id_check.clone().map(VatIdCheck::from)
     }
 
     /// Public metadata, sorted by key. Checkout copies it to the order.
@@ -172,9 +195,15 @@ impl CartItem<'_> {
         Ok(or_null(ctx, scope.loaders.product(&scope.caller, self.0.product_id).await).flatten())
     }
 
-    /// The product's name, as last synchronised to the cart.
-    async fn name(&self) -> &str {
-        &self.0.name
+    /// The product's name, in the language of the Prost-Language header if it is translated.
+    async fn name(&self, ctx: &Context<'_>) -> String {
+        let scope = Scope::of(ctx);
+        let is_foreign = scope.caller.language.is_some_and(|language| language != scope.shop().language(None));
+        // The cart stays readable while the catalogue is not.
+        if is_foreign && let Ok(Some(product)) = scope.loaders.product(&scope.caller, self.0.product_id).await {
+            return product.0.name.clone();
+        }
+        self.0.name.clone()
     }
 
     /// The number of units.
@@ -218,15 +247,43 @@ impl CartQueries {
         let scope = Scope::of(ctx);
         found(ctx, scope.clients.cart.get(&scope.caller, id).await).map(Cart)
     }
+
+    /// The choices for a country and currency selector. The first entry stands for all countries that have none of
+    /// their own. Empty if prices depend on neither country nor currency.
+    #[graphql(complexity = "10 + 5 * child_complexity")]
+    async fn markets(&self, ctx: &Context<'_>) -> Option<Vec<Market>> {
+        let scope = Scope::of(ctx);
+        // A cart service of an earlier release has no markets.
+        let markets = or_null(ctx, scope.clients.cart.markets(&scope.visitor()).await.found())?;
+        Some(markets.into_iter().flatten().map(Market::from).collect())
+    }
 }
 
 /// Input for `createCart`.
 #[derive(Debug, Default, InputObject)]
 pub struct CreateCartInput {
+    /// The shopper's country, e.g. CH, which chooses the currency and the price lists. If neither it nor currencyCode is
+    /// given, the Prost-Country and Prost-Currency headers apply.
+    country_code: Option<String>,
+    /// The currency, e.g. CHF; by default the country's.
+    currency_code: Option<String>,
     /// Public metadata of the cart, such as a gift note.
     metadata: Option<Vec<MetadataInput>>,
     /// Idempotency key: repeating the mutation with the same key has no further effect. Must be a random UUID if the
     /// caller is anonymous.
+    idempotency_key: Option<String>,
+}
+
+/// Input for `setCartMarket`.
+#[derive(Debug, InputObject)]
+pub struct SetCartMarketInput {
+    /// The cart's id.
+    cart_id: ID,
+    /// The shopper's country, e.g. CH; null for none.
+    country_code: Option<String>,
+    /// The currency, e.g. CHF; by default the country's.
+    currency_code: Option<String>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
 
@@ -337,6 +394,14 @@ payload! {
     }
 }
 
+payload! {
+    /// The result of `setCartMarket`.
+    SetCartMarketPayload {
+        /// The updated cart; null if there are userErrors.
+        cart: Cart
+    }
+}
+
 /// Cart mutations. None of them checks stock: the stock reservation at checkout does.
 #[derive(Default)]
 pub struct CartMutations;
@@ -347,19 +412,37 @@ impl CartMutations {
     async fn create_cart(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Optional metadata and idempotency key.")] input: Option<CreateCartInput>,
+        #[graphql(desc = "Optional country, currency, metadata and idempotency key.")] input: Option<CreateCartInput>,
     ) -> Result<CreateCartPayload> {
         let scope = Scope::of_mutation(ctx);
         let create = async {
             let input = input.unwrap_or_default();
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
             let metadata = metadata::changes(input.metadata);
-            if metadata.is_empty() {
+            let choice = markets::choice(input.country_code, input.currency_code.as_deref())?;
+            let market = (choice != MarketChoice::default()).then_some(choice);
+            if metadata.is_empty() && market.is_none() {
                 return scope.clients.cart.create(&caller).await;
             }
-            scope.clients.cart.create_with_metadata(&caller, CreateCart { metadata }).await
+            scope.clients.cart.create_with_metadata(&caller, CreateCart { metadata, market }).await
         };
         CreateCartPayload::new(create.await.map(Cart))
+    }
+
+    /// Sets a cart's country and currency, and gives its items the prices of that market. If an item has no price
+    /// there, the cart stays as it is, and the userError is CURRENCY_MISMATCH.
+    async fn set_cart_market(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The cart, country and currency.")] input: SetCartMarketInput,
+    ) -> Result<SetCartMarketPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let set = async {
+            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
+            let choice = markets::choice(input.country_code, input.currency_code.as_deref())?;
+            scope.clients.cart.set_cart_market(&caller, id_of(&input.cart_id, "cart_id")?, choice).await
+        };
+        SetCartMarketPayload::new(set.await.map(Cart))
     }
 
     /// Adds a product to a cart, or increases its quantity. Creates a cart if no cartId is given.

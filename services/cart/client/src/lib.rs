@@ -3,6 +3,7 @@
 pub mod demo_samples;
 mod destinations;
 pub mod discounts;
+pub mod markets;
 pub mod metadata;
 pub mod pages;
 pub mod quotes;
@@ -10,7 +11,10 @@ pub mod shipping;
 pub mod staff_orders;
 pub mod storefront;
 pub mod taxes;
+pub mod translations;
 mod types;
+pub mod vat_ids;
+pub mod zones;
 
 pub use destinations::{
     CartQuote, Destination, DestinationList, InCurrency, Quote, QuoteList, Rate, Region, SendTo, ShippingTax,
@@ -40,7 +44,8 @@ pub const MAX_CARTS: usize = 100;
 ///
 /// Prices: a line keeps the price it had when it was last added, until the caller asks for the current price. When a
 /// checkout is rejected, all lines are repriced. A shopper therefore never pays more than was shown. If a price has
-/// fallen, the order is charged the lower one.
+/// fallen, the order is charged the lower one. A cart with prices from a price list takes the current prices whenever
+/// its shopper reads it.
 ///
 /// Every mutation honours the caller's idempotency key.
 #[service::api(client = CartClient, tag = "cart")]

@@ -5,9 +5,10 @@ use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use utoipa::ToSchema;
 
+use crate::markets::MarketChoice;
 use crate::{Cart, CartClient, ListCarts};
 
-/// Request to create an empty cart with metadata.
+/// Request to create an empty cart with metadata or a market.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CreateCart {
@@ -15,6 +16,9 @@ pub struct CreateCart {
     #[serde(default)]
     #[schema(max_items = 100)]
     pub metadata: Vec<MetadataChange>,
+    /// The cart's country and currency; by default those of the `Prost-Country` and `Prost-Currency` headers.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub market: Option<MarketChoice>,
 }
 
 /// Request to change the metadata of a cart or of one line. Keys that it does not name keep their values.
@@ -46,7 +50,7 @@ pub struct PrivateCartMetadata {
 /// Reads and changes the metadata of carts. The public lists are part of [`Cart`].
 #[service::api(client = CartClient, tag = "cart")]
 pub trait CartMetadataApi: Send + Sync {
-    /// Creates an empty cart with public metadata.
+    /// Creates an empty cart with public metadata or a market.
     #[post("/carts", public, status = 201, id = "create_cart_with_metadata")]
     async fn create_with_metadata(&self, caller: &Caller, input: CreateCart) -> Result<Cart, Error>;
 

@@ -1,10 +1,12 @@
 //! The price of an order that staff enter.
 
-use events::{Address, CartCheckoutInitiated, Money, Percent, PriceBreakdown, ProductId, ShippingMethodId};
+use events::{
+    Address, CartCheckoutInitiated, Money, Percent, PriceBreakdown, ProductGroupId, ProductId, ShippingMethodId, UserId,
+};
 use garde::Validate;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
+use utoipa::{IntoParams, ToSchema};
 
 use crate::CartClient;
 use crate::shipping::ShippingMethod;
@@ -82,12 +84,30 @@ pub struct PricedOrder {
     pub breakdown: PriceBreakdown,
     /// The shipping methods for the address.
     pub shipping_methods: Vec<ShippingMethod>,
+    /// The product group of each line; null for a custom line.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub group_ids: Vec<Option<ProductGroupId>>,
+}
+
+/// Query that names the buyer of an order that staff enter.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct ForBuyer {
+    /// The account whose customer group sets the prices; by default no group applies.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub user_id: Option<UserId>,
 }
 
 /// Prices orders that staff enter.
 #[service::api(client = CartClient)]
 pub trait StaffOrdersApi: Send + Sync {
     /// Prices an order like a checkout, with the given prices and without the shop's discounts ({access}). Stores nothing.
+    /// The currency is that of the given amounts, and else that of the shipping country.
     #[post("/order-prices", staff(OrdersWrite), ignores_key, errors(409))]
-    async fn price_order(&self, caller: &Caller, terms: OrderTerms) -> Result<PricedOrder, Error>;
+    async fn price_order(
+        &self,
+        caller: &Caller,
+        #[query(ForBuyer.user_id)] buyer: Option<UserId>,
+        terms: OrderTerms,
+    ) -> Result<PricedOrder, Error>;
 }

@@ -5,8 +5,8 @@ use std::str::FromStr;
 
 use chrono::{DateTime, Utc};
 use events::{
-    Address, CartId, CartItemId, GiftCardUse, Language, Metadata, MetadataChange, Money, ProductId, ShippingMethodId,
-    UserId,
+    Address, CartId, CartItemId, GiftCardUse, Language, Market, Metadata, MetadataChange, Money, ProductId,
+    ShippingMethodId, UserId, VatIdCheck,
 };
 use garde::Validate;
 use serde::{Deserialize, Serialize};
@@ -83,6 +83,15 @@ pub struct Cart {
     /// Public metadata; absent if empty.
     #[serde(default, skip_serializing_if = "Metadata::is_empty")]
     pub metadata: Metadata,
+    /// The shopper's country, and the currency if it is not the shop's; absent for the base market.
+    #[serde(default, skip_serializing_if = "Market::is_default")]
+    pub market: Market,
+    /// Whether a price list has priced the cart. Its lines then take the current prices whenever its shopper reads it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_list_prices: bool,
+    /// The buyer's VAT ID and the result of its check; absent without a VAT ID.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub vat_id_check: Option<VatIdCheck>,
 }
 
 /// One line of a cart.
@@ -198,6 +207,11 @@ pub struct CheckoutCart {
     #[schema(max_items = 5)]
     #[garde(length(max = 5))]
     pub gift_cards: Vec<GiftCardUse>,
+    /// The buyer's VAT ID; by default the cart's.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 30)]
+    #[garde(skip)]
+    pub vat_id: Option<String>,
 }
 
 impl CheckoutCart {

@@ -10,7 +10,8 @@ use super::Zone;
 
 /// Checks that a request asks for the order that its cart already has.
 ///
-/// Errors: 409 `cart_has_open_order` for another payment method, gift card, address, shipping method, note or consent.
+/// Errors: 409 `cart_has_open_order` for another payment method, gift card, address, shipping method, note, consent
+/// or VAT ID.
 pub fn check_repeat(open: &CartCheckoutInitiated, input: &CheckoutCart, zones: &[Zone]) -> Result<(), Error> {
     let address = input.shipping_address.clone().tidy();
     let difference = if !has_gift_cards(open, input) {
@@ -27,6 +28,8 @@ pub fn check_repeat(open: &CartCheckoutInitiated, input: &CheckoutCart, zones: &
         "note"
     } else if input.newsletter_consent != open.newsletter_consent_at.is_some() {
         "newsletter choice"
+    } else if !crate::vat_ids::is_same(open, input) {
+        "VAT ID"
     } else {
         return Ok(());
     };

@@ -54,7 +54,14 @@ fn zone(country_code: Region, tax_percent: Percent, tax_included: bool) -> Zone 
     let method: ShippingMethod = serde_json::from_value(method).unwrap();
     Zone {
         id,
-        destination: Destination { country_code, rate, taxed_by_rates: false, updated_at: chrono::Utc::now() },
+        destination: Destination {
+            country_code,
+            rate,
+            taxed_by_rates: false,
+            zone_id: None,
+            zone_name: None,
+            updated_at: chrono::Utc::now(),
+        },
         methods: vec![method],
     }
 }

@@ -7,7 +7,7 @@ use cart_client::{Cart, CartItem};
 use chrono::{DateTime, Utc};
 use database::outbox::Recorded;
 use database::{Attempt, Command, Connection, Row, Transaction};
-use events::{CartId, CartItemId, Currency, Draft, MetadataWithLines, Money, TraceParent, UserId};
+use events::{CartId, CartItemId, Currency, Draft, Market, MetadataWithLines, Money, TraceParent, UserId};
 use futures_util::try_join;
 use service::Error;
 use tokio_postgres::types::Json;
@@ -24,7 +24,7 @@ macro_rules! select_carts {
             "SELECT c.id, c.user_id, c.status, c.total, c.currency, c.version, c.order_id, c.created_at, c.updated_at,
                     c.discount_codes, i.id AS item_id, i.product_id, i.quantity, i.price, coalesce(p.name, '') AS name,
                     c.metadata, c.private_metadata, i.metadata AS item_metadata,
-                    i.private_metadata AS item_private_metadata,
+                    i.private_metadata AS item_private_metadata, c.market, c.has_list_prices, c.vat_id_check,
                     p.sku, CASE WHEN p.details_version = p.version THEN p.details END AS details",
             $columns,
             " FROM carts c
@@ -46,15 +46,16 @@ macro_rules! create_with_items {
             "WITH wanted AS MATERIALIZED (
              SELECT * FROM unnest($1::uuid[], $2::uuid[], $3::numeric[], $4::text[], $5::uuid[], $6::uuid[], $7::bigint[],
                                   $8::int[], $9::numeric[], $10::uuid[], $11::text[], $12::text[], $13::uuid[],
-                                  $14::text[], $15::text[], $16::text[], $17::text[], $18::jsonb[])
+                                  $14::text[], $15::text[], $16::text[], $17::text[], $18::jsonb[], $19::jsonb[],
+                                  $20::bool[])
                  AS wanted (id, user_id, total, currency, item_id, product_id, product_version, quantity, price, event_id,
                             event_type, aggregate_type, correlation_id, exchange, routing_key, envelope, traceparent,
-                            metadata)
+                            metadata, market, has_list_prices)
              WHERE product_version = (
                  SELECT version FROM products WHERE product_id = wanted.product_id AND NOT deleted)),
          cart AS (
-             INSERT INTO carts (id, user_id, total, currency)
-             SELECT id, user_id, total, currency FROM wanted RETURNING id, created_at),
+             INSERT INTO carts (id, user_id, total, currency, market, has_list_prices)
+             SELECT id, user_id, total, currency, market, has_list_prices FROM wanted RETURNING id, created_at),
          item AS (
              INSERT INTO cart_items (id, cart_id, product_id, quantity, price, currency, metadata)
              SELECT item_id, id, product_id, quantity, price, currency, metadata FROM wanted),
@@ -86,12 +87,13 @@ database::statements! {
     LOCK = "SELECT id FROM carts WHERE id = ANY($1) ORDER BY id FOR NO KEY UPDATE";
     /// Like `LOCK`, but skips carts that another transaction has locked.
     LOCK_FREE = "SELECT id FROM carts WHERE id = ANY($1) ORDER BY id FOR NO KEY UPDATE SKIP LOCKED";
-    CREATE = "INSERT INTO carts (id, user_id, currency, metadata) VALUES ($1, $2, $3, $4) RETURNING created_at";
+    CREATE = "INSERT INTO carts (id, user_id, currency, metadata, market, has_list_prices)
+         VALUES ($1, $2, $3, $4, $5, $6) RETURNING created_at";
     /// The hot path: inserts carts, lines, events and outbox rows in one statement, if the price is still current.
     CREATE_WITH_ITEMS = create_with_items!(
         "unsent AS (
              INSERT INTO outbox (event_id, recorded_at, lease, next_attempt_at)
-             SELECT event_id, recorded_at, $19::uuid, coalesce(clock_timestamp() + $20::float8 * interval '1 second', now())
+             SELECT event_id, recorded_at, $21::uuid, coalesce(clock_timestamp() + $22::float8 * interval '1 second', now())
              FROM recorded)
          SELECT id, created_at, '{}'::text[] AS queues FROM cart");
     /// Like `CREATE_WITH_ITEMS`, with direct enqueue for queues in the same database.
@@ -108,8 +110,15 @@ database::statements! {
              WHERE event_id NOT IN (SELECT event_id FROM sent WHERE is_durable))
          SELECT id, created_at, ARRAY(SELECT DISTINCT queue FROM sent) AS queues FROM cart");
     SAVE = "UPDATE carts SET user_id = $2, status = $3, total = $4, currency = $5, version = $6, order_id = $7,
-                discount_codes = $8, metadata = $9, private_metadata = $10, updated_at = now(), abandoned_at = NULL
+                discount_codes = $8, metadata = $9, private_metadata = $10, market = $11, has_list_prices = $12,
+                updated_at = now(), abandoned_at = NULL
          WHERE id = $1 RETURNING updated_at";
+    /// Leaves `updated_at` alone, which decides a user's latest cart. The lines are updated under the cart's lock.
+    SAVE_PRICES = "WITH cart AS (
+             UPDATE carts SET total = $3, market = $4, has_list_prices = true, version = version + 1
+             WHERE id = $1 AND version = $2 RETURNING id)
+         UPDATE cart_items SET price = ($6::numeric[])[array_position($5::uuid[], id)], updated_at = now()
+         WHERE cart_id = (SELECT id FROM cart)";
     SAVE_METADATA = "UPDATE carts SET metadata = $2, private_metadata = $3 WHERE id = $1";
     PUT_ITEMS = "INSERT INTO cart_items (id, cart_id, product_id, quantity, price, currency, metadata, private_metadata)
          SELECT id, $2, product_id, quantity, price, $6, metadata, private_metadata
@@ -126,9 +135,9 @@ database::statements! {
              SET quantity = excluded.quantity, price = excluded.price, currency = excluded.currency, updated_at = now())
          UPDATE carts SET status = 'active', total = changed.total, currency = changed.currency, version = changed.version,
              discount_codes = nullif(ARRAY(SELECT json_array_elements_text(changed.codes::json)), '{}'),
-             updated_at = now(), abandoned_at = NULL
-         FROM unnest($1::uuid[], $2::numeric[], $3::text[], $4::bigint[], $5::text[])
-             AS changed (id, total, currency, version, codes)
+             has_list_prices = changed.has_list_prices, updated_at = now(), abandoned_at = NULL
+         FROM unnest($1::uuid[], $2::numeric[], $3::text[], $4::bigint[], $5::text[], $13::bool[])
+             AS changed (id, total, currency, version, codes, has_list_prices)
          WHERE carts.id = changed.id AND carts.id = ANY($1) RETURNING updated_at";
     KEEP_ITEMS = "DELETE FROM cart_items WHERE cart_id = $1 AND id <> ALL($2)";
     DELETE = "DELETE FROM carts WHERE id = $1";
@@ -198,7 +207,12 @@ pub async fn lock_with_revision(
 /// Stores a new cart without lines.
 pub async fn create(tx: &Transaction, cart: &mut StoredCart) -> Result<(), Error> {
     let (currency, metadata) = (cart.cart.total.currency().code(), cart.cart.metadata.non_empty());
-    let created = tx.query_one(CREATE, &[&cart.cart.id, &cart.cart.user_id, &currency, &metadata]).await?;
+    let created = tx
+        .query_one(
+            CREATE,
+            &[&cart.cart.id, &cart.cart.user_id, &currency, &metadata, &market(&cart.cart), &cart.cart.has_list_prices],
+        )
+        .await?;
     cart.cart.created_at = created.get("created_at");
     cart.cart.updated_at = cart.cart.created_at;
     Ok(())
@@ -251,7 +265,9 @@ pub async fn create_with_items(tx: &Transaction, new: &[&NewCart]) -> Result<Has
         .column(new, |new| new.draft.routing_key)
         .with(&envelopes)
         .with(&traces)
-        .column(new, |new| new.item.metadata.non_empty());
+        .column(new, |new| new.item.metadata.non_empty())
+        .column(new, |new| market(&new.cart))
+        .column(new, |new| new.cart.has_list_prices);
     let (lease, seconds) = tx.pre_lease().unzip();
     let command = if is_sent { command } else { command.with(lease).with(seconds) };
     let rows = tx.run(&command).await?;
@@ -287,10 +303,24 @@ pub async fn save(tx: &Transaction, stored: &StoredCart) -> Result<DateTime<Utc>
                 &Some(&stored.codes).filter(|codes| !codes.is_empty()),
                 &cart.metadata.non_empty(),
                 &stored.private_metadata.entries.non_empty(),
+                &market(cart),
+                &cart.has_list_prices,
             ],
         )
         .await?;
     saved.map(|row| row.get("updated_at")).ok_or_else(|| Error::internal("a locked cart no longer exists"))
+}
+
+/// Saves the market and list prices of a cart that has lines. Returns false if the cart has changed since it was read.
+pub async fn save_prices(tx: &Transaction, stored: &StoredCart) -> Result<bool, Error> {
+    let cart = &stored.cart;
+    let (ids, prices): (Vec<_>, Vec<_>) = cart.items.iter().map(|item| (item.id, item.unit_price.decimal())).unzip();
+    let (total, market) = (cart.total.decimal(), market(cart));
+    Ok(tx.execute(SAVE_PRICES, &[&cart.id, &stored.version, &total, &market, &ids, &prices]).await? > 0)
+}
+
+fn market(cart: &Cart) -> Option<Json<&Market>> {
+    (!cart.market.is_default()).then_some(Json(&cart.market))
 }
 
 /// Saves only the cart's own metadata. Its update time stays.
@@ -369,10 +399,14 @@ fn cart(row: &Row, id: CartId) -> Result<StoredCart, Error> {
         created_at: row.get("created_at"),
         updated_at: row.get("updated_at"),
         metadata: row.get("metadata"),
+        market: row.get::<_, Option<Json<_>>>("market").map(|Json(market)| market).unwrap_or_default(),
+        has_list_prices: row.get("has_list_prices"),
+        vat_id_check: row.get::<_, Option<Json<_>>>("vat_id_check").map(|Json(check)| check),
     };
     let codes = row.get::<_, Option<Vec<String>>>("discount_codes").unwrap_or_default();
     Ok(StoredCart {
         shipping_price: None,
+        reverse_charge_in: None,
         cart,
         version: row.get("version"),
         order_id: row.get("order_id"),
@@ -420,7 +454,8 @@ pub async fn save_additions(
             .column(items, |(_, item)| item.quantity)
             .column(items, |(_, item)| item.unit_price.decimal())
             .column(items, |(_, item)| item.unit_price.currency().code())
-            .column(items, |(_, item)| item.metadata.non_empty());
+            .column(items, |(_, item)| item.metadata.non_empty())
+            .column(carts, |stored| stored.cart.has_list_prices);
         tx.run(&command).await?
     };
     let saved = rows.first().ok_or_else(|| Error::internal("a locked cart no longer exists"))?;

@@ -50,10 +50,12 @@ database::statements! {
          WHERE product_id IN (SELECT product_id FROM cart_items WHERE cart_id = ANY($1))
          ORDER BY product_id FOR SHARE";
     LOCK_CARTS = "SELECT id, status, order_id, version FROM carts WHERE id = ANY($1) ORDER BY id FOR NO KEY UPDATE";
+    /// The read model has no list prices. A cart with those is repriced when its shopper reads it.
     REPRICE = "UPDATE cart_items SET price = p.price, updated_at = now()
          FROM products p
          WHERE cart_items.cart_id = ANY($1) AND p.product_id = cart_items.product_id
-           AND NOT p.deleted AND p.currency = cart_items.currency AND p.price <> cart_items.price";
+           AND NOT p.deleted AND p.currency = cart_items.currency AND p.price <> cart_items.price
+           AND NOT (SELECT has_list_prices FROM carts WHERE id = cart_items.cart_id)";
     /// Runs after `REPRICE`, whose changes only a later statement can see. A user's current cart is the one updated
     /// last. If they filled another while this one's order waited for payment, that one stays current.
     REOPEN = "UPDATE carts SET status = 'active', order_id = NULL, reopened_at = now(),
@@ -73,7 +75,7 @@ database::statements! {
     /// rejection that it causes, but its event may arrive much later (the retry tiers alone take 71 s). Allows one
     /// minute of clock skew. A change made after that leaves the cart as the shopper saw it.
     LOCK_STALE = "SELECT id FROM carts
-         WHERE status = 'active' AND reopened_at > now() - interval '10 minutes'
+         WHERE status = 'active' AND reopened_at > now() - interval '10 minutes' AND NOT has_list_prices
            AND EXISTS (SELECT 1 FROM cart_items i JOIN products p USING (product_id)
                        JOIN unnest($1::uuid[], $2::timestamptz[]) AS change (product_id, changed_at) USING (product_id)
                        WHERE i.cart_id = carts.id AND i.price <> p.price

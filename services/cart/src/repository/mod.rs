@@ -22,6 +22,9 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         crate::shop::settings::repository::ALL,
         crate::shipping::repository::ALL,
         crate::taxes::repository::ALL,
+        crate::shop::translations::repository::ALL,
+        translation::repository::ALL,
+        crate::vat_ids::repository::ALL,
     ]
     .concat()
 }

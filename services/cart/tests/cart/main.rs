@@ -15,6 +15,9 @@ mod settings;
 mod shipping;
 mod support;
 mod taxes;
+mod translations;
+mod vat_ids;
+mod zones;
 
 use support::Shop;
 

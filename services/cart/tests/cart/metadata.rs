@@ -44,7 +44,7 @@ async fn private_metadata_is_for_staff_and_only_in_the_checkout_event() {
     let shop = Shop::open().await;
     let (http, ada, admin) = (shop.over_http().await, shop.shopper(), shop.someone(Role::Admin));
     let ring = shop.product("90.00").await;
-    let new = CreateCart { metadata: vec![MetadataChange::set("note", "Hello")] };
+    let new = CreateCart { market: None, metadata: vec![MetadataChange::set("note", "Hello")] };
     let id = http.create_with_metadata(&ada, new).await.expect("created").id;
     http.add_item(&ada, engraved(Some(id), ring, Some("Ada"))).await.expect("added");
 

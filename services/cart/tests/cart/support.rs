@@ -83,14 +83,15 @@ impl Shop {
         let database = testbed.database(cart::SERVICE, cart::SCHEMA);
         let catalogue = OtherCatalogue::default();
         let products = products_client::ProductsClient::http(&catalogue.serve().await).expect("a URL");
-        let carts = Carts::new(database.clone(), Arc::new(products), config);
+        let keys = TokenKeys::new("a secret of at least thirty-two bytes", None).expect("long enough");
+        let carts = Carts::new(database.clone(), Arc::new(products), keys.clone(), config);
         let transport = testbed.transport(&database);
         let running = CancellationToken::new();
         tokio::spawn(Relay::new(cart::SERVICE, database.clone(), transport.clone()).run(running.clone()));
         for consumer in cart::consumers(&carts) {
             tokio::spawn(consumer.run(transport.clone(), running.clone()));
         }
-        let keys = TokenKeys::new("a secret of at least thirty-two bytes", None).expect("long enough");
+
         Shop { testbed, database, carts, catalogue, keys, transport, running }
     }
 
@@ -205,6 +206,7 @@ pub fn created(product_id: ProductId, price: &str) -> ProductCreated {
 pub fn checkout() -> CheckoutCart {
     CheckoutCart {
         gift_cards: Vec::new(),
+        vat_id: None,
         payment_method: "pm_card_visa".to_owned(),
         billing_address: None,
         shipping_address: Address {

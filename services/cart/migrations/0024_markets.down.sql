@@ -1,0 +1,1 @@
+ALTER TABLE carts DROP COLUMN market, DROP COLUMN has_list_prices;

@@ -1,0 +1,192 @@
+//! The prices that a cart takes from price lists.
+
+use cart_client::CartItem;
+use events::{CartCheckoutInitiated, Currency, Market, Money, ProductId, SellerRate, UserId};
+use products_client::prices::{LinePrice, UnitPrices};
+use service::Error;
+
+use super::{CatalogueProduct, StoredCart};
+
+/// The current prices of some products, for one market and buyer.
+#[derive(Debug, Clone)]
+pub struct ListPrices {
+    /// The market, with its currency.
+    pub market: Market,
+    /// The account whose customer group applies.
+    pub buyer: Option<UserId>,
+    /// The price of one unit of each product, and its tiers.
+    pub found: UnitPrices,
+}
+
+impl ListPrices {
+    /// Returns a product's unit price at a quantity; `None` if it has none in the market's currency.
+    pub fn at(&self, product_id: ProductId, quantity: u32) -> Option<Money> {
+        let line = self.line(product_id)?;
+        let price = line.tiers.iter().rfind(|tier| tier.min_quantity <= quantity).map_or(line.price, |tier| tier.price);
+        (price.currency() == self.found.currency).then_some(price)
+    }
+
+    /// Returns the product with its price in the market, or with its own if it has none there.
+    pub fn offer(&self, product: &CatalogueProduct, quantity: i32) -> CatalogueProduct {
+        let price = self.at(product.id, quantity.unsigned_abs()).unwrap_or(product.price);
+        CatalogueProduct { price, ..product.clone() }
+    }
+
+    /// Gives a checkout the market for its price check, and the exchange rate for its invoice.
+    pub fn record_in(&self, checkout: &mut CartCheckoutInitiated, shop_currency: Currency) {
+        let currency = checkout.total.currency();
+        checkout.market = Market { currency: Some(currency), ..self.market.clone() };
+        let rate = self.found.exchange_rate.filter(|_| currency != shop_currency && currency == self.found.currency);
+        checkout.vat.exchange_rate = rate.map(|rate| SellerRate { currency: shop_currency, rate: rate.0 });
+    }
+
+    fn line(&self, product_id: ProductId) -> Option<&LinePrice> {
+        self.found.prices.iter().find(|line| line.product_id == product_id)
+    }
+
+    fn of(&self, item: &CartItem) -> Option<Money> {
+        self.at(item.product_id, item.quantity.unsigned_abs())
+    }
+
+    fn is_listed(&self, item: &CartItem) -> bool {
+        self.line(item.product_id).zip(self.of(item)).is_some_and(|(line, price)| price != line.base_price)
+    }
+
+    fn missing(&self, item: &CartItem) -> Error {
+        let (name, currency) = (&item.name, self.found.currency);
+        let place = self.market.country_code.as_ref().map(|code| format!(" for {code}")).unwrap_or_default();
+        let message = format!("{name} has no price in {currency}{place}; remove it, or choose another currency");
+        Error::conflict("currency_mismatch", message)
+    }
+}
+
+/// The cause of the error for a locked cart that needs other list prices than were fetched for it.
+#[derive(Debug)]
+pub struct StalePrices;
+
+impl std::fmt::Display for StalePrices {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("the cart's market or owner changed while its prices were fetched")
+    }
+}
+
+impl std::error::Error for StalePrices {}
+
+impl StalePrices {
+    /// Returns whether fetching the prices again would resolve this error.
+    pub fn caused(error: &Error) -> bool {
+        std::error::Error::source(error).is_some_and(|source| source.is::<StalePrices>())
+    }
+}
+
+impl StoredCart {
+    /// Returns the products of the lines.
+    pub fn product_ids(&self) -> Vec<ProductId> {
+        self.cart.items.iter().map(|item| item.product_id).collect()
+    }
+
+    /// Returns the cart's country and currency.
+    pub fn price_market(&self) -> Market {
+        Market { currency: Some(self.cart.total.currency()), ..self.cart.market.clone() }
+    }
+
+    /// Returns the market of an order of this cart that is shipped to `country`.
+    pub fn market_in(&self, country: String) -> Market {
+        Market { country_code: Some(country), currency: Some(self.cart.total.currency()) }
+    }
+
+    /// Checks that `prices` are those of the cart's market and owner. Errors: 503 caused by [`StalePrices`].
+    pub fn check_prices(&self, prices: Option<&ListPrices>) -> Result<(), Error> {
+        self.check_fetched(prices, |prices| prices.market == self.price_market() && prices.buyer == self.cart.user_id)
+    }
+
+    fn check_fetched(&self, prices: Option<&ListPrices>, fit: impl Fn(&ListPrices) -> bool) -> Result<(), Error> {
+        if prices.map_or(!self.cart.has_list_prices, fit) { Ok(()) } else { Err(Error::unavailable(StalePrices)) }
+    }
+
+    /// Gives every line its current price, unless no list has ever priced one of them.
+    pub fn follow(&mut self, prices: &ListPrices) -> Result<(), Error> {
+        self.reprice(prices, |_, current| current)
+    }
+
+    /// Like [`StoredCart::follow`], but raises no price. For changes whose result the shopper may not see.
+    pub fn follow_downwards(&mut self, prices: &ListPrices) -> Result<(), Error> {
+        self.reprice(prices, |seen, current| if current.minor() < seen.minor() { current } else { seen })
+    }
+
+    fn reprice(&mut self, prices: &ListPrices, choose: fn(Money, Money) -> Money) -> Result<(), Error> {
+        if prices.found.currency != self.cart.total.currency() {
+            return Ok(());
+        }
+        self.cart.has_list_prices |= self.cart.items.iter().any(|item| prices.is_listed(item));
+        if self.cart.has_list_prices {
+            for item in &mut self.cart.items {
+                item.unit_price = choose(item.unit_price, prices.of(item).unwrap_or(item.unit_price));
+            }
+        }
+        self.recount()
+    }
+
+    /// Moves the cart to a market with these prices. Errors: 409 `currency_mismatch` if a line has no price there.
+    pub fn move_to(&mut self, market: Market, prices: &ListPrices) -> Result<(), Error> {
+        self.check_offered(prices)?;
+        self.convert(market, prices)?;
+        self.follow(prices)
+    }
+
+    /// Sets the market. The lines keep their prices unless the currency changes.
+    fn convert(&mut self, market: Market, prices: &ListPrices) -> Result<(), Error> {
+        self.cart.market = market;
+        if self.cart.total.currency() == prices.found.currency {
+            return Ok(());
+        }
+        for item in &mut self.cart.items {
+            item.unit_price = prices.of(item).ok_or_else(|| prices.missing(item))?;
+        }
+        self.cart.total = Money::zero(prices.found.currency);
+        self.cart.has_list_prices = true;
+        self.recount()
+    }
+
+    /// Checks that each line has a price in the market. A deleted product is left to the stock reservation.
+    ///
+    /// Errors: 409 `currency_mismatch`.
+    pub fn check_offered(&self, prices: &ListPrices) -> Result<(), Error> {
+        let lacks_price = |item: &&CartItem| prices.line(item.product_id).is_some() && prices.of(item).is_none();
+        self.cart.items.iter().find(lacks_price).map_or(Ok(()), |item| Err(prices.missing(item)))
+    }
+
+    /// Returns the cart at the `prices` of its shipping country, if they differ from its own.
+    ///
+    /// Errors: 503 caused by [`StalePrices`].
+    pub fn repriced_for_checkout(&self, prices: Option<&ListPrices>) -> Result<Option<StoredCart>, Error> {
+        self.check_fetched(prices, |prices| prices.found.currency == self.cart.total.currency())?;
+        let Some(prices) = prices else { return Ok(None) };
+        let mut current = self.clone();
+        current.cart.market.country_code.clone_from(&prices.market.country_code);
+        current.follow(prices)?;
+        Ok((current.cart.items != self.cart.items).then_some(current))
+    }
+
+    /// Returns the cart whose market a merge keeps: `other` if it is anonymous, and else the user's latest. An
+    /// empty cart gives way.
+    pub fn seen_last<'a>(&'a self, other: &'a StoredCart) -> &'a StoredCart {
+        let is_newer = other.cart.user_id.is_none() && !other.cart.items.is_empty();
+        if is_newer || self.cart.items.is_empty() { other } else { self }
+    }
+
+    /// Like [`StoredCart::merged_with`], after moving both carts to the market that the shopper saw last.
+    pub fn merged_at(&self, other: &StoredCart, prices: Option<&ListPrices>) -> Result<StoredCart, Error> {
+        let last = self.seen_last(other);
+        let (mut own, mut other) = (self.clone(), other.clone());
+        own.cart.has_list_prices |= other.cart.has_list_prices;
+        own.check_fetched(prices, |prices| prices.market == last.price_market())?;
+        own.cart.market = last.cart.market.clone();
+        let Some(prices) = prices else { return own.merged_with(&other) };
+        own.convert(last.cart.market.clone(), prices)?;
+        other.convert(last.cart.market.clone(), prices)?;
+        let mut merged = own.merged_with(&other)?;
+        merged.follow_downwards(prices)?;
+        Ok(merged)
+    }
+}
