@@ -49,10 +49,15 @@ async fn compare<F: Future<Output = Result<Outcome>>>(
 ) -> Result<Outcome> {
     let reference = run().await?;
     let mut merchant = Merchant::enter(shop).await.map_err(setup_failed)?;
-    let lists = merchant.create_price_lists(&market.wares).await.map_err(setup_failed)?;
+    let mut lists = merchant.create_price_lists(&market.wares).await.map_err(setup_failed)?;
     let outcome = run().await?;
     let mut merchant = Merchant::enter(shop).await.map_err(setup_failed)?;
+    // Deleted lists stay as price history, which would slow the next baseline. Deleting the last one, which is for
+    // another country, makes the shop notice that the others are gone.
+    let last = lists.split_off(lists.len() - 1);
     merchant.delete_price_lists(lists).await.map_err(setup_failed)?;
+    shop.execute("DELETE FROM catalog.price_lists WHERE deleted_at IS NOT NULL").await?;
+    merchant.delete_price_lists(last).await.map_err(setup_failed)?;
     Ok(outcome.compared_with(reference))
 }
 
