@@ -6,8 +6,9 @@
 pub mod repository;
 
 use database::Transaction;
-use events::ProductId;
-use service::Error;
+use events::{CorrelationId, ProductId};
+use products_client::prices::PricesApi;
+use service::{Caller, Error};
 
 use crate::Products;
 use crate::model::list::PriceIndex;
@@ -20,6 +21,13 @@ impl Products {
     /// Returns a current index of these lists; `None` if the stored prices apply. Call it without holding a connection.
     pub(crate) async fn price_index(&self, selection: &Selection) -> Result<Option<PriceIndex>, Error> {
         let Some(mut key) = selection.key() else { return Ok(None) };
+        // A sale can apply in all currencies. Requests must not fill an index for each that the shop does not offer.
+        if selection.currency != self.config.shop.get().currency {
+            let markets = self.price_markets(&Caller::anonymous(CorrelationId::new())).await?;
+            if markets.lists.iter().all(|list| list.currency != selection.currency) {
+                return Ok(None);
+            }
+        }
         let db = self.database.read().await?;
         let categories = selection.category_ids();
         if !categories.is_empty() {
