@@ -39,6 +39,9 @@ use gateway_admin::orders::hosted_payments::{TransferMutations, TransferQueries}
 use gateway_admin::orders::mutations::StaffOrderMutations;
 use gateway_admin::orders::notes::OrderNoteMutations;
 use gateway_admin::orders::stalled_refunds::StalledRefundMutations;
+use gateway_admin::price_lists::customer_groups::{CustomerGroupMutations, CustomerGroupQueries};
+use gateway_admin::price_lists::mutations::PriceListMutations;
+use gateway_admin::price_lists::queries::PriceListQueries;
 use gateway_admin::pricing::destinations::DestinationMutations;
 use gateway_admin::pricing::discount_mutations::DiscountMutations;
 use gateway_admin::pricing::discounts::DiscountQueries;
@@ -52,6 +55,8 @@ use gateway_admin::storefront::editor::{EditorMutations, EditorQueries};
 use gateway_admin::storefront::visitors::VisitorQueries;
 use gateway_admin::system::mutations::OperationMutations;
 use gateway_admin::system::queries::OperationQueries;
+use gateway_admin::translations::mutations::TranslationMutations;
+use gateway_admin::translations::queries::TranslationQueries;
 use gateway_shop::accounts::address_book::{AddressBookMutations, AddressBookQueries};
 use gateway_shop::accounts::mutations::UserMutations;
 use gateway_shop::accounts::session::SessionMutations;
@@ -73,6 +78,7 @@ use gateway_shop::orders::subscription::Subscriptions;
 use gateway_shop::pricing::destinations::DestinationQueries;
 use gateway_shop::pricing::discount_mutations::CartCodeMutations;
 use gateway_shop::pricing::shipping::ShippingQueries;
+use gateway_shop::pricing::vat_ids::VatIdMutations;
 use gateway_shop::settings::demo::DemoQueries;
 use gateway_shop::settings::pages::PageQueries;
 use gateway_shop::settings::shop::ShopQueries;
@@ -93,6 +99,7 @@ pub struct Query(
     AfterSaleQueries,
     AccessQueries,
     IntegrationQueries,
+    MarketQueries,
     AdminQueries,
 );
 
@@ -141,6 +148,9 @@ struct AfterSaleQueries(BookQueries, InvoiceQueries, RefundQueries, ReturnQuerie
 struct AccessQueries(StaffQueries, ApiKeyQueries, AddressBookQueries);
 
 #[derive(MergedObject, Default)]
+struct MarketQueries(PriceListQueries, CustomerGroupQueries, TranslationQueries);
+
+#[derive(MergedObject, Default)]
 struct IntegrationQueries(RedirectQueries, WebhookQueries, SyncQueries);
 
 #[derive(MergedObject, Default)]
@@ -159,6 +169,7 @@ pub struct Mutation(
     AfterSaleMutations,
     AccessMutations,
     IntegrationMutations,
+    MarketMutations,
     AdminMutations,
 );
 
@@ -183,6 +194,7 @@ struct PricingMutations(
     DestinationMutations,
     DiscountMutations,
     CartCodeMutations,
+    VatIdMutations,
     ShippingMutations,
     TaxMutations,
     GiftCardMutations,
@@ -212,6 +224,9 @@ struct AfterSaleMutations(
 
 #[derive(MergedObject, Default)]
 struct AccessMutations(StaffMutations, TotpMutations, ApiKeyMutations, AddressBookMutations);
+
+#[derive(MergedObject, Default)]
+struct MarketMutations(PriceListMutations, CustomerGroupMutations, TranslationMutations);
 
 #[derive(MergedObject, Default)]
 struct IntegrationMutations(RedirectMutations, WebhookMutations, SyncMutations, MetadataMutations);

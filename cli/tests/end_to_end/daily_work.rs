@@ -4,6 +4,7 @@ mod customers;
 mod drafts;
 mod orders;
 mod storefront;
+mod translations;
 
 use std::time::Duration;
 

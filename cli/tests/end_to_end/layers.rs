@@ -19,8 +19,10 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     };
     let clients = SERVICES.split(' ').map(|service| format!("{service}-client ")).collect::<String>();
     allow("addresses events asyncapi cache servers product-images service-macros tables", "");
-    allow("catalogue-files cart orders fuzz-checks", "tables");
+    allow("catalogue-files cart orders products gateway-admin fuzz-checks", "tables");
     allow("orders-client", "cart-client");
+    allow("translation", "events database service");
+    allow("products products-client cart cart-client gateway-admin", "translation");
     allow("pricing traces demo-catalogue catalogue-files invoice", "events");
     allow("database", "events traces");
     allow("messaging service", "events traces database");

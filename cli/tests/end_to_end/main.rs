@@ -24,6 +24,7 @@ mod keys;
 mod layers;
 mod lifecycle;
 mod logins;
+mod markets;
 mod messages;
 mod metrics;
 mod mixed_payments;

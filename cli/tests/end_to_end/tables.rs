@@ -138,7 +138,8 @@ async fn every_amount_is_numeric_and_has_a_currency(shop: &Shop) {
                FROM information_schema.columns c
                WHERE c.table_schema IN ('users', 'catalog', 'cart', 'orders', 'payments')
                  AND c.data_type IN ('numeric', 'money', 'real', 'double precision')
-                 AND c.table_name NOT IN ('test_provider_refunds', 'gift_card_entries') AND c.column_name NOT LIKE '%percent'";
+                 AND c.table_name NOT IN ('test_provider_refunds', 'gift_card_entries', 'list_prices', 'past_list_prices')
+                 AND c.column_name NOT LIKE '%percent'";
     let prices = shop.database.owner().await.query(sql, &[]).await.expect("list the prices");
     assert!(prices.len() > 6, "only {} prices", prices.len());
     for price in prices {

@@ -28,6 +28,7 @@ const API: &[(&str, u16, &str)] = &[
     ("fulfillment_not_cancellable", 409, "the order is delivered, or units of the parcel are in a return or refunded"),
     ("import_status_conflict", 409, "the import's status does not allow this step"),
     ("invalid_handshake", 400, "the request is not a valid WebSocket handshake"),
+    ("invalid_header", 400, "`Prost-Country`, `Prost-Currency` or `Prost-Language` has an invalid value"),
     ("invalid_idempotency_key", 400, "the idempotency key is malformed, sent twice, or not random enough"),
     ("invalid_path", 400, "a value in the path has the wrong format"),
     ("invalid_query", 400, "a query parameter is invalid"),
@@ -56,6 +57,7 @@ const API: &[(&str, u16, &str)] = &[
     ("too_many_refunds", 409, "the order has 500 refunds; refund the rest as a plain amount"),
     ("too_many_requests", 429, "a rate limit was exceeded; wait for the time in `Retry-After`"),
     ("validation_failed", 422, "a value is invalid; see [field codes](#field-codes)"),
+    ("vat_id_invalid", 422, "the VAT ID is malformed, or is not registered in VIES"),
 ];
 
 /// Meanings of the codes that only the gateway uses.
@@ -99,7 +101,9 @@ const FAILURE_SOURCES: [&str; 7] = [
 const SAGA_NAMES: [&str; 3] = ["CANCELLATION", "FAILURE", "STUCK"];
 
 /// The gateway's other capitalised literals: the setup checklist's warnings, and a payment's failure code.
-const NOT_GRAPHQL_ERRORS: [&str; 27] = [
+const NOT_GRAPHQL_ERRORS: [&str; 29] = [
+    "CURRENCY_WITHOUT_EXCHANGE_RATE",
+    "CURRENCY_WITHOUT_PRICES",
     "DEMO_ANNOUNCEMENT",
     "DEMO_API_KEYS",
     "DEMO_BANK_DETAILS",

@@ -348,7 +348,7 @@ impl<'a> Process<'a> {
                     shop::follow(self.settings, settings.clone(), &self.tasks).await?;
                 }
                 let products = self.clients.of::<ProductsClient>(ServiceName::Products);
-                let cart = cart::Carts::new(database, products, tunables.cart.clone());
+                let cart = cart::Carts::new(database, products, self.settings.keys()?, tunables.cart.clone());
                 self.tasks.spawn("cart", cart::background(cart.clone(), token));
                 (cart::api(cart.clone()).with::<dyn SettingsApi>(settings), cart::consumers(&cart))
             }

@@ -26,6 +26,7 @@ const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("products", Method::DELETE, "/demo-data"),
     ("products", Method::POST, "/products/sku-lookup"),
     ("products", Method::POST, "/redirects/lookup"),
+    ("products", Method::POST, "/prices/lookup"),
     ("users", Method::POST, "/api-keys/token"),
     ("users", Method::POST, "/login"),
     ("users", Method::POST, "/refresh"),
@@ -67,6 +68,7 @@ const REFUSED: &[(Method, &str)] = &[
     (Method::POST, "/password/forgotten"),
     (Method::POST, "/password/reset"),
     (Method::DELETE, "/destinations/{country_code}"),
+    (Method::DELETE, "/zones/{id}"),
 ];
 
 /// Another user's account returns 404 before the key is checked.

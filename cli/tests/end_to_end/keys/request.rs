@@ -123,13 +123,22 @@ fn vary(body: &mut Value) -> bool {
         members.insert("dry_run".to_owned(), json!(true));
         return true;
     }
+    let is_alone = members.len() == 1;
     members.iter_mut().any(|(name, value)| match value {
         Value::String(text) if FREE.contains(&name.as_str()) || (name == "to" && text.starts_with('/')) => {
             text.push('x');
             true
         }
-        Value::String(id) if name == "role_id" => {
+        Value::String(id) if name == "role_id" || name == "group_id" => {
             *id = uuid::Uuid::now_v7().to_string();
+            true
+        }
+        Value::String(code) if is_alone && name == "country_code" => {
+            "FR".clone_into(code);
+            true
+        }
+        Value::String(id) if name == "vat_id" => {
+            id.push(' ');
             true
         }
         Value::String(role) if name == "role" => {
@@ -152,6 +161,7 @@ fn vary(body: &mut Value) -> bool {
             true
         }
         Value::Object(_) => vary(value),
+        Value::Array(list) if name == "changes" && list.len() > 1 => list.pop().is_some(),
         Value::Array(list) if ["orders", "metadata"].contains(&name.as_str()) => list.iter_mut().any(vary),
         Value::Array(list) if name == "sources" || list.iter().any(|one| one["link"].is_object()) => {
             list.pop().is_some()

@@ -203,7 +203,8 @@ impl Shop {
     /// Another program, with the shop's environment.
     pub fn program(&self, name: &str) -> Command {
         let mut command = Command::new(name);
-        command.env_clear().envs(&self.environment).stdin(Stdio::null());
+        // The HTTP client refuses this scheme, so no test can reach the real VIES.
+        command.env_clear().env("CART_VIES_URL", "none:").envs(&self.environment).stdin(Stdio::null());
         for kept in ["PATH", "HOME"] {
             if let Ok(value) = std::env::var(kept) {
                 command.env(kept, value);

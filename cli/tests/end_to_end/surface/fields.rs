@@ -15,6 +15,8 @@ pub const OPERATED: &str = "cart";
 
 /// Types that anyone may see.
 pub const PUBLIC_TYPES: &[&str] = &[
+    "Market",
+    "PriceTier",
     "BankTransferSettings",
     "CashOnDeliverySettings",
     "Category",
@@ -67,7 +69,9 @@ pub const PUBLIC_TYPES: &[&str] = &[
 
 /// Types visible only to their owner and admins, or to the holder of a guest cart.
 pub const OWNED_TYPES: &[&str] = &[
+    "VatIdCheck",
     "Address",
+    "CustomerGroupMembership",
     "AppliedDiscount",
     "BankTransferInstructions",
     "Cart",
@@ -110,6 +114,8 @@ pub const OWNED_TYPES: &[&str] = &[
 
 /// Types visible only with a permission.
 pub const STAFF_TYPES: &[&str] = &[
+    "BuyXGetY",
+    "ZoneWarning",
     "AbandonedCarts",
     "AbandonedDay",
     "ApiKey",
@@ -159,6 +165,16 @@ pub const STAFF_TYPES: &[&str] = &[
     "PayPalSetup",
     "ProductChange",
     "ProductChangePage",
+    "CustomerGroup",
+    "CustomerGroupMember",
+    "CustomerGroupMemberConnection",
+    "CustomerGroupMemberEdge",
+    "ListPrice",
+    "ListPriceConnection",
+    "ListPriceEdge",
+    "PriceImport",
+    "PriceList",
+    "PriceListExport",
     "ProductExport",
     "ProductImport",
     "ProductImportChange",
@@ -170,6 +186,11 @@ pub const STAFF_TYPES: &[&str] = &[
     "Redirect",
     "RedirectConnection",
     "RedirectEdge",
+    "Translation",
+    "TranslationConnection",
+    "TranslationEdge",
+    "TranslationExport",
+    "TranslationField",
     "RefundPreview",
     "Reports",
     "ReturnConnection",
@@ -320,6 +341,57 @@ fn catalogue() -> Vec<FieldRule> {
         field("Query.suggestions", PUBLIC, json!({"q": "oolong", "first": 3})),
         field("Query.categories", PUBLIC, json!({})),
         field("Query.categoryBySlug", PUBLIC, json!({"slug": "$category_slug"})),
+        field(
+            "Query.translations",
+            staff(CatalogueRead),
+            json!({"filter": {"language": "fr", "kind": "PRODUCT"}, "first": 5}),
+        ),
+        field(
+            "Query.translationExport",
+            staff(CatalogueRead),
+            json!({"filter": {"language": "fr", "kind": "CATEGORY"}}),
+        ),
+        change(
+            "Mutation.setTranslation",
+            staff(CatalogueWrite),
+            json!({"id": "$group", "language": "fr", "name": "$unique"}),
+        ),
+        change(
+            "Mutation.importTranslations",
+            staff(CatalogueWrite),
+            json!({"language": "fr", "file": "ID,Field,Translation\n$group,name,$unique\n"}),
+        ),
+        field("Query.priceLists", staff(CatalogueRead), json!({})),
+        field("Query.priceList", staff(CatalogueRead), json!({"id": "$price_list"})),
+        field("Query.listPrices", staff(CatalogueRead), json!({"priceListId": "$price_list", "first": 5})),
+        field("Query.priceListExport", staff(CatalogueRead), json!({"id": "$price_list"})),
+        change(
+            "Mutation.createPriceList",
+            staff(CatalogueWrite),
+            json!({"name": "Iceland", "currencyCode": "ISK", "prices": [{"productId": "$product", "amount": "900"}]}),
+        ),
+        change("Mutation.updatePriceList", staff(CatalogueWrite), json!({"id": "$price_list", "name": "Sale"})),
+        change("Mutation.deletePriceList", staff(CatalogueWrite), json!({"id": "$price_list"})),
+        change(
+            "Mutation.importPrices",
+            staff(CatalogueWrite),
+            json!({"id": "$price_list", "contentBase64": STANDARD.encode("SKU,Price\nLISTED,900")}),
+        ),
+        field("Query.customerGroups", staff(CustomersRead).or(CatalogueRead), json!({})),
+        field("Query.customerGroupMembers", staff(CustomersRead), json!({"groupId": "$customer_group", "first": 5})),
+        field("Query.customerGroupMembership", own_or(CustomersRead), json!({"accountId": "$trade_customer"})),
+        change("Mutation.createCustomerGroup", staff(CustomersWrite), json!({"name": "$unique"})),
+        change(
+            "Mutation.updateCustomerGroup",
+            staff(CustomersWrite),
+            json!({"id": "$customer_group", "name": "$unique"}),
+        ),
+        change("Mutation.deleteCustomerGroup", staff(CustomersWrite), json!({"id": "$customer_group"})),
+        change(
+            "Mutation.setCustomerGroup",
+            staff(CustomersWrite),
+            json!({"accountId": "$user", "groupId": "$customer_group"}),
+        ),
         field("Query.redirects", staff(CatalogueRead), json!({"first": 5, "q": "old"})),
         change("Mutation.createRedirect", staff(CatalogueWrite), json!({"from": "/$unique", "to": "/products"})),
         change("Mutation.deleteRedirect", staff(CatalogueWrite), json!({"id": "$redirect"})),
@@ -534,6 +606,18 @@ fn shopping() -> Vec<FieldRule> {
             staff(SettingsWrite).absent(),
             json!({"countryCode": "AQ", "currencyCode": "EUR"}),
         ),
+        change(
+            "Mutation.setDestinations",
+            staff(SettingsWrite),
+            json!({"countryCodes": ["NO", "SJ"], "shipping": {"amount": "9", "currencyCode": "NOK"},
+                   "taxPercent": "25", "taxIncluded": true}),
+        ),
+        change(
+            "Mutation.removeDestinations",
+            staff(SettingsWrite).absent(),
+            json!({"zoneId": "00000000-0000-7000-8000-000000000001"}),
+        ),
+        change("Mutation.setCartVatId", CART_CHANGED, json!({"cartId": "$cart", "vatId": ""})),
         field("Query.shippingMethods", PUBLIC, json!({})),
         change("Mutation.createShippingMethod", staff(SettingsWrite), express),
         change(
@@ -547,6 +631,8 @@ fn shopping() -> Vec<FieldRule> {
         change("Mutation.updateCartItem", CART_CHANGED, json!({"itemId": "$item", "quantity": 3})),
         change("Mutation.removeFromCart", CART_CHANGED, json!({"itemId": "$item"})),
         change("Mutation.clearCart", CART_CHANGED, json!({"cartId": "$cart"})),
+        field("Query.markets", PUBLIC, json!({})),
+        change("Mutation.setCartMarket", CART_CHANGED, json!({"cartId": "$cart", "countryCode": "GB"})),
         change("Mutation.mergeCart", OWN, json!({"cartId": "$cart"})),
         change("Mutation.checkout", OWN, checkout),
         change("Mutation.cancelOrder", own_or(RefundsWrite), json!({"id": "$order", "reason": "too expensive"})),

@@ -114,6 +114,9 @@ impl<'a> Fixtures<'a> {
                 unique
             }
             "redirect" => self.in_catalogue("/redirects", json!({"from": format!("/{unique}"), "to": "/"})).await,
+            "price_list" => self.price_list().await,
+            "customer_group" => self.customer_group().await,
+            "trade_customer" => self.trade_customer().await,
             "picture" => self.picture().await,
             "upload" => self.upload().await,
             "import" => self.import().await,
@@ -206,6 +209,32 @@ impl<'a> Fixtures<'a> {
         let admin = self.world.person(Role::Admin).await;
         let request = self.world.request("products", Method::POST, path).bearer_auth(&admin.token).json(&new);
         id_of(&self.world.succeed(request).await.json)
+    }
+
+    /// Creates a price list, and the product of the sample import. Deletes old lists to stay below their limit.
+    async fn price_list(&self) -> String {
+        let sql = "DELETE FROM catalog.price_lists WHERE id IN (SELECT id FROM catalog.price_lists ORDER BY id DESC OFFSET 100)";
+        self.world.database.execute(sql, &[]).await.expect("delete old price lists");
+        let admin = self.world.person(Role::Admin).await;
+        let product = json!({"name": "Tea", "sku": "LISTED", "price": {"amount": "5.00", "currency": "EUR"}});
+        let request = self.world.request("products", Method::POST, "/products").bearer_auth(&admin.token);
+        self.world.send(request.json(&product)).await.expect("the product is created or exists");
+        self.in_catalogue("/price-lists", json!({"name": "Iceland", "currency_code": "ISK"})).await
+    }
+
+    /// Creates a customer group. Deletes old groups to stay below their limit.
+    async fn customer_group(&self) -> String {
+        let sql = "DELETE FROM catalog.customer_groups
+            WHERE id IN (SELECT id FROM catalog.customer_groups ORDER BY id DESC OFFSET 100)";
+        self.world.database.execute(sql, &[]).await.expect("delete old customer groups");
+        self.in_catalogue("/customer-groups", json!({"name": Uuid::now_v7()})).await
+    }
+
+    async fn trade_customer(&self) -> String {
+        let (admin, group) = (self.world.person(Role::Admin).await, self.customer_group().await);
+        let request = self.world.request("products", Method::PUT, &format!("/memberships/{}", self.owner.id));
+        self.world.succeed(request.bearer_auth(&admin.token).json(&json!({"group_id": group}))).await;
+        self.owner.id.to_string()
     }
 
     async fn picture(&self) -> String {

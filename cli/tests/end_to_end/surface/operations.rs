@@ -297,11 +297,31 @@ fn products() -> Vec<Rule> {
         post("products", "/categories", staff(CatalogueWrite))
             .body(json!({"name": "$unique", "description": "All of it."}))
             .responds(201),
-        get("products", "/redirects", staff(CatalogueRead)).at("/redirects?q=old&limit=5"),
+        get("products", "/translations", staff(CatalogueRead)).at("/translations?language=fr&kind=product&limit=5"),
+get("products", "/translations/languages", PUBLIC),
+patch("products", "/translations", staff(CatalogueWrite)).body(json!({"language": "fr", "changes": [
+            {"id": "$group", "key": "name", "text": "$unique"}, {"id": "$group", "key": "description", "text": "Doux"}]})),
+get("products", "/redirects", staff(CatalogueRead)).at("/redirects?q=old&limit=5"),
         post("products", "/redirects", staff(CatalogueWrite))
             .body(json!({"from": "/$unique", "to": "/products"}))
             .responds(201),
         delete("products", "/redirects/{id}", staff(CatalogueWrite)).at("/redirects/$redirect").responds(200),
+        get("products", "/price-lists", staff(CatalogueRead)),
+        post("products", "/price-lists", staff(CatalogueWrite)).body(json!({"name": "Iceland", "currency_code": "ISK"})).responds(201),
+        patch("products", "/price-lists/{id}", staff(CatalogueWrite)).at("/price-lists/$price_list").body(json!({"name": "Sale"})),
+        delete("products", "/price-lists/{id}", staff(CatalogueWrite)).at("/price-lists/$price_list"),
+        get("products", "/price-lists/{id}/prices", staff(CatalogueRead)).at("/price-lists/$price_list/prices?limit=5"),
+        get("products", "/price-lists/{id}/export", staff(CatalogueRead)).at("/price-lists/$price_list/export"),
+        post("products", "/price-lists/{id}/import", staff(CatalogueWrite)).at("/price-lists/$price_list/import").upload("text/csv", b"SKU,Price,Name\nLISTED,900,Tea"),
+        get("products", "/prices/markets", ADMIN),
+        post("products", "/prices/lookup", ADMIN).body(json!({"lines": [{"product_id": "$product", "quantity": 1}]})),
+        get("products", "/customer-groups", staff(CustomersRead).or(CatalogueRead)),
+        post("products", "/customer-groups", staff(CustomersWrite)).body(json!({"name": "$unique"})).responds(201),
+        patch("products", "/customer-groups/{id}", staff(CustomersWrite)).at("/customer-groups/$customer_group").body(json!({"name": "$unique"})),
+        delete("products", "/customer-groups/{id}", staff(CustomersWrite)).at("/customer-groups/$customer_group"),
+        get("products", "/customer-groups/{id}/members", staff(CustomersRead)).at("/customer-groups/$customer_group/members?limit=5"),
+        get("products", "/memberships/{id}", own_or(CustomersRead)).at("/memberships/$user"),
+        put("products", "/memberships/{id}", staff(CustomersWrite)).at("/memberships/$user").body(json!({"group_id": "$customer_group"})),
         post("products", "/redirects/lookup", PUBLIC).body(json!({"paths": ["/old"]})),
         get("products", "/categories/by-slug", PUBLIC).at("/categories/by-slug?slug=$category_slug"),
         get("products", "/categories/largest", PUBLIC),
@@ -362,6 +382,9 @@ fn carts() -> Vec<Rule> {
         delete("cart", "/cart/{id}", CART_CHANGED).at("/cart/$cart"),
         delete("cart", "/cart/{id}/items", CART_CHANGED).at("/cart/$cart/items").responds(200),
         post("cart", "/cart/{id}/adopt", OWN).at("/cart/$cart/adopt"),
+        put("cart", "/cart/{id}/market", CART_CHANGED).at("/cart/$cart/market").body(json!({"country_code": "GB"})),
+        get("cart", "/markets", PUBLIC),
+        get("cart", "/markets/included-tax", PUBLIC).at("/markets/included-tax?currency=EUR"),
         post("cart", "/cart/{id}/checkout", OWN).at("/cart/$cart/checkout").body(checkout),
         get("cart", "/cart/{id}/charges", held_or(OrdersRead)).at("/cart/$cart/charges?country_code=GB"),
         get("cart", "/carts/charges", held_listed(OrdersRead)).at("/carts/charges?country_code=GB&ids=$cart"),
@@ -385,6 +408,10 @@ fn carts() -> Vec<Rule> {
         // There is no zone for Antarctica.
         delete("cart", "/destinations/{country_code}", staff(SettingsWrite).absent())
             .at("/destinations/AQ?currency=EUR"),
+        put("cart", "/zones", staff(SettingsWrite)).body(json!({"country_codes": ["NO", "SJ"],
+            "rate": {"shipping": {"amount": "9", "currency": "NOK"}, "tax_percent": "25", "tax_included": true}})),
+        delete("cart", "/zones/{id}", staff(SettingsWrite).absent()).at("/zones/00000000-0000-7000-8000-000000000001"),
+        put("cart", "/cart/{id}/vat-id", CART_CHANGED).at("/cart/$cart/vat-id").body(json!({"vat_id": ""})),
     ]
 }
 
@@ -447,7 +474,12 @@ fn storefront() -> Vec<Rule> {
     vec![
         get("cart", "/menus/{handle}", PUBLIC).at("/menus/main"),
         put("cart", "/menus/{handle}", staff(SettingsWrite)).at("/menus/main").body(json!({"items": [{"link": link}]})),
-        get("cart", "/sections", PUBLIC),
+        get("cart", "/content-translations", staff(SettingsRead)).at("/content-translations?language=fr&kind=page"),
+get("cart", "/content-translations/languages", PUBLIC),
+get("cart", "/shop-texts", PUBLIC),
+patch("cart", "/content-translations", staff(SettingsWrite)).body(json!({"language": "fr", "changes": [
+            {"id": "page:$page", "key": "name", "text": "$unique"}, {"id": "page:$page", "key": "description", "text": "Doux"}]})),
+get("cart", "/sections", PUBLIC),
         get("cart", "/layout", staff(SettingsRead)),
         put("cart", "/layout", staff(SettingsWrite)).body(sections.clone()),
         post("cart", "/section-previews", staff(SettingsRead)).body(sections),

@@ -29,7 +29,9 @@ const UNFINISHED: &str = "SELECT
 /// Tables that may change on their own: the gateway's own short-lived queues, the counts of failed logins and wrong
 /// codes, refund checks, webhook deliveries, and reports, which may be built anew in the background.
 /// Customer records follow other tables; a change by staff shows in the audit log.
-const VOLATILE: [&str; 16] = [
+const VOLATILE: [&str; 18] = [
+    "catalog.price_indexes",
+    "catalog.indexed_prices",
     "users.user_changes",
     "orders.user_feed",
     "orders.customers",

@@ -142,7 +142,9 @@ fn products(env: &Env, shop: &CurrentShop) -> Result<ProductsConfig, ConfigError
 }
 
 fn cart(env: &Env, shop: &CurrentShop) -> Result<CartConfig, ConfigError> {
+    const VIES_URL: &str = "https://ec.europa.eu/taxation_customs/vies/rest-api/check-vat-number";
     let default = CartConfig::default();
+    let vies_url: Option<reqwest::Url> = env.parse("CART_VIES_URL", "a URL")?;
     Ok(CartConfig {
         shop: shop.clone(),
         abandoned_after: seconds(env, "CART_ABANDONED_AFTER_S", default.abandoned_after)?,
@@ -151,6 +153,7 @@ fn cart(env: &Env, shop: &CurrentShop) -> Result<CartConfig, ConfigError> {
         kept_days: whole(env, "CART_KEPT_DAYS", default.kept_days, 1)?,
         wrong_codes: whole(env, "CART_WRONG_CODES", default.wrong_codes, 1)?,
         wrong_codes_window: seconds(env, "CART_WRONG_CODES_WINDOW_S", default.wrong_codes_window)?,
+        vies_url: Some(vies_url.map_or_else(|| VIES_URL.to_owned(), String::from)),
     })
 }
 

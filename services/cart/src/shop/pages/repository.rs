@@ -13,8 +13,8 @@ database::statements! {
     /// Serialises changes, so that the number of pages can be checked.
     LOCK_PAGES: WriteSql = "SELECT pg_advisory_xact_lock(hashtext('cart.pages')::bigint)";
     LIST_PAGES = "SELECT v.id, v.slug, v.kind, v.title, v.published, v.created_at
-        FROM pages p LEFT JOIN translated_pages t ON t.original = p.version AND t.language = $1
-        JOIN page_versions v ON v.id = coalesce(t.version, p.version)";
+        FROM pages p JOIN page_versions v ON v.id = coalesce(
+            (SELECT version FROM translated_pages WHERE original = p.version AND language = $1), p.version)";
     CURRENT_PAGE = "SELECT id, slug, kind, title, published, markdown, html, plain_text, created_at FROM page_versions
         WHERE id = (
             SELECT coalesce(t.version, p.version)
