@@ -1,7 +1,8 @@
 //! Consumers of order events: reserve, commit, restock and release stock, and delete the reservations of deleted orders.
 //!
 //! A batch runs in one transaction with three round trips, whatever its size: lock the orders' reservations, lock the
-//! products in id order, then write the changes and reply events that the [`Ledger`] computed.
+//! products in id order, then write the changes and reply events that the [`Ledger`] computed. Price lists add one
+//! round trip while they apply, and customer groups another.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -19,8 +20,9 @@ use events::{
 use messaging::{Consumer, Handler, HandlerError};
 
 use crate::cached::{AVAILABILITY, STOCK, stock_tags};
-use crate::model::stock::{Ledger, OrderStock, Placement, Request, ReservationState, Shelf, StockReply};
-use crate::repository::stock;
+use crate::model::stock::{Ledger, ListPrices, OrderStock, Placement, Request, ReservationState, Shelf, StockReply};
+use crate::price_lists::Prices;
+use crate::repository::stock::{self, Locked};
 use crate::{Products, SERVICE};
 
 /// Aggregate versions of an order's stock events.
@@ -32,7 +34,11 @@ pub fn consumers(service: &Arc<Products>) -> Vec<Consumer> {
     let consumer = |queue| Consumer {
         queue,
         database: service.database.clone(),
-        handler: Arc::new(OrderEvents { hold_for: service.config.hold_for, cache: service.cached.backend.clone() }),
+        handler: Arc::new(OrderEvents {
+            hold_for: service.config.hold_for,
+            cache: service.cached.backend.clone(),
+            prices: service.prices.clone(),
+        }),
     };
     QUEUES.iter().filter(|queue| queue.service == SERVICE).map(consumer).collect()
 }
@@ -40,6 +46,7 @@ pub fn consumers(service: &Arc<Products>) -> Vec<Consumer> {
 struct OrderEvents {
     hold_for: Duration,
     cache: Backend,
+    prices: Arc<Prices>,
 }
 
 #[async_trait]
@@ -64,14 +71,19 @@ impl Handler for OrderEvents {
         refuse_revivals(&requests, &orders)?;
         refuse_lost_releases(&deleted, &orders)?;
         let product_ids = products_of(&requests, &orders);
-        let (shelf, groups) = match product_ids.as_slice() {
-            [] => (Shelf::default(), BTreeMap::new()),
+        let Locked { shelf, groups, now, price_revision } = match product_ids.as_slice() {
+            [] => Locked::default(),
             ids => stock::lock_products(tx, ids, self.hold_for).await?,
         };
 
+        let list_prices = if price_revision == 0 {
+            ListPrices::new()
+        } else {
+            self.prices.of_orders(tx, &placed_orders(&batch)?, price_revision, now).await?
+        };
         let later_units = stock::later_units(tx, backordered_write_offs(&requests, &shelf), &order_ids).await?;
 
-        let mut ledger = Ledger::new(shelf, orders).with_later_units(later_units);
+        let mut ledger = Ledger::new(shelf, orders).with_later_units(later_units).with_list_prices(list_prices);
         let mut replies = Vec::with_capacity(batch.len());
         for (cause, request) in batch.iter().zip(requests) {
             let reply = ledger.apply(request).map_err(|illegal| HandlerError::Reject(illegal.to_string()))?;
@@ -104,6 +116,10 @@ impl Handler for OrderEvents {
     fn is_awaited(&self, routing_key: &str) -> bool {
         ![OrderConfirmed::ROUTING_KEY, OrderDeleted::ROUTING_KEY].contains(&routing_key)
     }
+}
+
+fn placed_orders(batch: &[&Envelope]) -> Result<Vec<OrderPlaced>, DecodeError> {
+    batch.iter().filter(|envelope| envelope.is::<OrderPlaced>()).map(|envelope| envelope.decode()).collect()
 }
 
 /// Decodes an order event into a stock request.

@@ -1,4 +1,4 @@
-//! The products service: products, categories, images, stock and stock reservations.
+//! The products service: products, categories, images, price lists, stock and stock reservations.
 //!
 //! Stock changes in three ways: an admin sets or adjusts it ([`handlers`]), an order reserves it, and the reservation
 //! is committed or released ([`consumers`], with the rules in [`model::stock`]). The invariant is available + reserved
@@ -14,6 +14,7 @@
 mod cached;
 mod categories;
 pub mod consumers;
+mod customer_groups;
 mod demo_data;
 mod duplicate;
 mod editor;
@@ -24,10 +25,14 @@ pub mod imports;
 pub mod model;
 mod order_stock;
 mod presence;
+mod price_index;
+mod price_lists;
 mod redirects;
 pub mod repository;
 mod seed;
 mod sync;
+mod translations;
+mod view;
 
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
@@ -43,10 +48,15 @@ pub use imports::ImageHosts;
 use include_dir::{Dir, include_dir};
 pub use model::entry::EventVersion;
 use presence::Presence;
+use price_lists::Prices;
+use products_client::customer_groups::CustomerGroupsApi;
 use products_client::demo_data::DemoDataApi;
 use products_client::order_stock::OrderStockApi;
+use products_client::price_lists::PriceListsApi;
+use products_client::prices::PricesApi;
 use products_client::redirects::RedirectsApi;
 use products_client::sync::ProductSyncApi;
+use products_client::translations::TranslationsApi;
 use products_client::{GroupsApi, Product, ProductsApi};
 pub use repository::statements;
 pub use seed::{SeedReport, seed};
@@ -81,6 +91,17 @@ pub const TABLES: &[&str] = &[
     "imported_variants",
     "change_feed",
     "redirects",
+    "customer_groups",
+    "customer_group_members",
+    "price_book",
+    "price_lists",
+    "past_price_lists",
+    "list_prices",
+    "past_list_prices",
+    "translations",
+    "price_indexes",
+    "indexed_prices",
+    "price_changes",
 ];
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
@@ -91,6 +112,10 @@ pub fn api(products: Arc<Products>) -> Api {
         .with::<dyn ProductsApi>(products.clone())
         .with::<dyn GroupsApi>(products.clone())
         .with::<dyn RedirectsApi>(products.clone())
+        .with::<dyn PriceListsApi>(products.clone())
+        .with::<dyn PricesApi>(products.clone())
+        .with::<dyn CustomerGroupsApi>(products.clone())
+        .with::<dyn TranslationsApi>(products.clone())
         .with::<dyn DemoDataApi>(products.clone())
         .with::<dyn OrderStockApi>(products.clone())
         .with::<dyn ProductSyncApi>(products)
@@ -143,6 +168,9 @@ pub struct Products {
     database: Database,
     config: ProductsConfig,
     cached: Cached,
+    prices: Arc<Prices>,
+    /// Held while a price index is filled.
+    indexing: tokio::sync::Mutex<()>,
     by_id: Lookup<ProductId, Product, service::Error>,
     /// Processes uploads and downloads.
     incoming_images: ImageThread,
@@ -170,10 +198,12 @@ impl Products {
             by_id,
             database,
             config,
+            prices: Arc::new(Prices::new(&cache)),
             cached: Cached::new(cache),
             incoming_images: ImageThread::default(),
             served_images: ImageThread::default(),
             presence: Mutex::default(),
+            indexing: tokio::sync::Mutex::default(),
         })
     }
 
@@ -195,7 +225,7 @@ pub async fn redis_cache(database: &Database, url: &str) -> Result<Backend, serv
 }
 
 /// Runs the background jobs until `shutdown`: keeps this process registered ([`Products::join`]), deletes unused
-/// uploads and reports overdue stock reservations.
+/// uploads and old prices, and reports overdue stock reservations.
 ///
 /// It never releases a reservation. Only the saga knows whether an order still needs it, and a second timer here could
 /// release stock while its payment succeeds. The saga's own deadline is shorter than a reservation. The saga requests
@@ -212,6 +242,8 @@ pub fn background(service: Arc<Products>, shutdown: CancellationToken) -> BoxFut
             presence::keep(&service.database, &service.cached.backend, held, &shutdown),
             every(sweep_interval, &shutdown, || service.report_overdue()),
             every(prune_interval, &shutdown, || service.prune_pictures()),
+            every(prune_interval, &shutdown, || service.prune_price_history()),
+            every(sweep_interval, &shutdown, || service.prune_price_indexes()),
         );
     })
 }

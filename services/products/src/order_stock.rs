@@ -53,7 +53,7 @@ async fn take(tx: &Transaction, cache: Backend, input: TakeStock) -> Result<(), 
         None => {}
     }
     let ids: Vec<ProductId> = lines.iter().map(|line| line.product_id).collect();
-    let (shelf, groups) = stock::lock_products(tx, &ids, Duration::ZERO).await.map_err(failure)?;
+    let stock::Locked { shelf, groups, .. } = stock::lock_products(tx, &ids, Duration::ZERO).await.map_err(failure)?;
     let taken = model::take(&shelf, &hold, &lines)?;
     invalidate(tx, &cache, groups).await;
     Ok(repository::take(tx, order_id, edit_id, &taken).await?)
@@ -67,7 +67,7 @@ async fn give_back(tx: &Transaction, cache: Backend, input: GiveBackStock) -> Re
     if let Some(EditHold::Taken(taken)) = repository::find(tx, order_id, edit_id).await? {
         lines = model::give_back(&hold, &taken);
         let ids: Vec<ProductId> = lines.iter().map(|line| line.product_id).collect();
-        let (_, groups) = stock::lock_products(tx, &ids, Duration::ZERO).await.map_err(failure)?;
+        let stock::Locked { groups, .. } = stock::lock_products(tx, &ids, Duration::ZERO).await.map_err(failure)?;
         invalidate(tx, &cache, groups).await;
     }
     Ok(repository::give_back(tx, order_id, edit_id, &lines).await?)

@@ -1,16 +1,20 @@
 //! Interface of the products service: its operations, their types, and [`ProductsClient`].
 
 mod categories;
+pub mod customer_groups;
 pub mod demo_data;
 mod edits;
 mod groups;
 pub mod imports;
 pub mod order_stock;
+pub mod price_lists;
+pub mod prices;
 pub mod redirects;
 mod rest;
 mod rules;
 mod search;
 pub mod sync;
+pub mod translations;
 mod types;
 mod uploads;
 mod variant;
@@ -36,8 +40,8 @@ pub use search::{
 use service::ids::{UpTo100, UpTo1000};
 use service::{Caller, Error, Page, PageQuery};
 pub use types::{
-    CatalogueVersion, NewPicture, Picture, Precondition, Product, StockAdjustment, StockEntry, StockHistory, UPLOADS,
-    UploadedPicture, is_picture_name, is_upload_name,
+    BasePrices, CatalogueVersion, NewPicture, Picture, Precondition, Product, StockAdjustment, StockEntry,
+    StockHistory, UPLOADS, UploadedPicture, is_picture_name, is_upload_name,
 };
 pub use uploads::{
     MAX_PICTURE_BYTES, PICTURE_UPLOAD, PictureFile, PictureQuery, check_picture_name, picture_too_large,

@@ -78,7 +78,7 @@ pub enum StockReply {
 pub struct OnShelf {
     /// Product name.
     pub name: String,
-    /// Unit price.
+    /// Base price of one unit.
     pub price: Money,
     /// Units in stock; negative if some are backordered.
     pub available: i32,
@@ -98,6 +98,9 @@ impl OnShelf {
         }
     }
 }
+
+/// The unit price of each product in the orders to which a price list applies.
+pub type ListPrices = BTreeMap<(OrderId, ProductId), Money>;
 
 /// The locked products of a batch. The default is empty, so nothing can be reserved from it.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -189,6 +192,7 @@ pub struct Ledger {
     moves: BTreeMap<ProductId, i32>,
     corrections: Vec<Correction>,
     later_units: LaterUnits,
+    list_prices: ListPrices,
     touched_orders: BTreeSet<OrderId>,
 }
 
@@ -203,8 +207,18 @@ impl Ledger {
             moves: BTreeMap::new(),
             corrections: Vec::new(),
             later_units: LaterUnits::new(),
+            list_prices: ListPrices::new(),
             touched_orders: BTreeSet::new(),
         }
+    }
+
+    /// Sets the prices that replace the base prices.
+    pub fn with_list_prices(self, list_prices: ListPrices) -> Ledger {
+        Ledger { list_prices, ..self }
+    }
+
+    fn price(&self, placement: &Placement, line: &OrderLine, product: &OnShelf) -> Money {
+        self.list_prices.get(&(placement.order_id, line.product_id)).copied().unwrap_or(product.price)
     }
 
     /// Applies one request and returns its reply event, if it has one.
@@ -279,7 +293,7 @@ impl Ledger {
         for line in placement.lines.iter().filter(|line| line.by_staff != Some(StaffLine::Custom)) {
             *wanted.entry(line.product_id).or_default() += u64::from(line.quantity);
         }
-        let refused = self.refusals(&placement.lines, &wanted);
+        let refused = self.refusals(placement, &wanted);
         if !refused.is_empty() {
             return Ok(ReservationState::Refused(refused));
         }
@@ -303,17 +317,18 @@ impl Ledger {
     }
 
     /// Returns the lines that cannot be reserved, one per product.
-    fn refusals(&self, lines: &[OrderLine], wanted: &BTreeMap<ProductId, u64>) -> Vec<RefusedLine> {
+    fn refusals(&self, placement: &Placement, wanted: &BTreeMap<ProductId, u64>) -> Vec<RefusedLine> {
         let mut refused: Vec<RefusedLine> = Vec::new();
-        for line in lines.iter().filter(|line| wanted.contains_key(&line.product_id)) {
+        for line in placement.lines.iter().filter(|line| wanted.contains_key(&line.product_id)) {
             let product = self.shelf.products.get(&line.product_id).filter(|product| !product.is_deleted);
+            let price = |product: &OnShelf| self.price(placement, line, product);
             let refusal = match product {
                 None => StockRefusal::ProductUnavailable,
                 // A cart cannot mix currencies, so it cannot show the new price. The line has to be removed.
-                Some(product) if product.price.currency() != line.unit_price.currency() => {
+                Some(product) if price(product).currency() != line.unit_price.currency() => {
                     StockRefusal::ProductUnavailable
                 }
-                Some(product) if line.by_staff.is_none() && product.price.minor() > line.unit_price.minor() => {
+                Some(product) if line.by_staff.is_none() && price(product).minor() > line.unit_price.minor() => {
                     StockRefusal::PriceChanged
                 }
                 Some(product) if product.sellable() < wanted[&line.product_id].cast_signed() => {
@@ -333,7 +348,7 @@ impl Ledger {
     fn lowered_prices(&self, request: &Request) -> Vec<ProductPrice> {
         let Request::Place(placement) = request else { return Vec::new() };
         let lowered = |line: &OrderLine| {
-            let unit_price = self.shelf.products.get(&line.product_id)?.price;
+            let unit_price = self.price(placement, line, self.shelf.products.get(&line.product_id)?);
             let is_lower =
                 unit_price.currency() == line.unit_price.currency() && unit_price.minor() < line.unit_price.minor();
             is_lower.then_some(ProductPrice { product_id: line.product_id, unit_price })

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use chrono::{DateTime, Utc};
 use database::{Command, Connection, Row, Transaction};
 use events::{OrderDeleted, OrderId, ProductGroupId, ProductId, RefusedLine, ReservationExtensionRequested, StockLine};
 use messaging::HandlerError;
@@ -29,8 +30,9 @@ database::statements! {
         WHERE o.order_id = ANY($1)
         ORDER BY o.order_id
         FOR NO KEY UPDATE OF o";
-    /// These products, locked in id order, and the expiry time for reservations made now.
-    LOCK_PRODUCTS = "SELECT now() + $2::float8 * interval '1 second' AS hold_until, p.*
+    /// These products, locked in id order, the expiry time for reservations made now, and the price lists' revision.
+    LOCK_PRODUCTS = "SELECT now() + $2::float8 * interval '1 second' AS hold_until, now(), p.*,
+            coalesce((SELECT revision FROM price_book WHERE id), 0) AS price_revision
         FROM (VALUES (1)) AS clock (tick)
         LEFT JOIN (
             SELECT id, group_id, name, price, currency, stock_quantity, stock_policy,
@@ -184,15 +186,12 @@ fn broken(row: &Row) -> HandlerError {
 
 /// Reads products and locks them until the transaction ends. Locks in id order, so that concurrent batches cannot
 /// deadlock. Also returns each product's group.
-pub async fn lock_products(
-    tx: &Transaction,
-    ids: &[ProductId],
-    hold_for: Duration,
-) -> Result<(Shelf, BTreeMap<ProductId, ProductGroupId>), HandlerError> {
+pub async fn lock_products(tx: &Transaction, ids: &[ProductId], hold_for: Duration) -> Result<Locked, HandlerError> {
     let rows = tx.query(LOCK_PRODUCTS, &[&ids, &hold_for.as_secs_f64()]).await?;
-    let (mut shelf, mut groups) = (Shelf::default(), BTreeMap::new());
+    let mut locked = Locked::default();
     for row in &rows {
-        shelf.hold_until = row.get("hold_until");
+        locked.shelf.hold_until = row.get("hold_until");
+        (locked.now, locked.price_revision) = (row.get("now"), row.get("price_revision"));
         let Some(id) = row.get::<_, Option<ProductId>>("id") else { continue };
         let unreadable = |error| HandlerError::Reject(format!("product {id}: {error:?}"));
         let product = OnShelf {
@@ -202,10 +201,23 @@ pub async fn lock_products(
             policy: stock_policy(row).map_err(unreadable)?,
             is_deleted: row.get("is_deleted"),
         };
-        shelf.products.insert(id, product);
-        groups.insert(id, row.get("group_id"));
+        locked.shelf.products.insert(id, product);
+        locked.groups.insert(id, row.get("group_id"));
     }
-    Ok((shelf, groups))
+    Ok(locked)
+}
+
+/// The result of [`lock_products`].
+#[derive(Default)]
+pub struct Locked {
+    /// The products.
+    pub shelf: Shelf,
+    /// The group of each product.
+    pub groups: BTreeMap<ProductId, ProductGroupId>,
+    /// The database's time.
+    pub now: DateTime<Utc>,
+    /// The revision of the price lists; 0 if the shop never had one.
+    pub price_revision: i64,
 }
 
 /// Reads the [`LaterUnits`] of these lines, whose products must be locked. `batch` has the orders to leave out.

@@ -461,3 +461,23 @@ async fn deleting_a_compensated_order_with_unreleased_stock_is_dead_lettered() {
     assert_eq!(shop.stock_of(tea.id).await, stock(3, 2, 0));
     assert_ne!(shop.dead_letters().await, 0);
 }
+
+#[tokio::test]
+async fn reservation_waits_for_a_concurrent_sale_of_the_last_unit() {
+    let shop = Shop::with_consumers(1).await;
+    let (tea, rival) = (shop.product("TEA", 1).await, shop.db.owner().await);
+    let rival_pid: i32 = rival.query_one("SELECT pg_backend_pid()", &[]).await.unwrap().get(0);
+    rival.batch_execute("BEGIN; UPDATE catalog.products SET stock_quantity = 0").await.unwrap();
+    shop.publish(vec![Order::new().placed(&[(&tea, 1)])]).await;
+    eventually(SOON, || async {
+        let sql = "SELECT FROM pg_locks WHERE NOT granted AND $1 = ANY(pg_blocking_pids(pid))";
+        let waiting = shop.owner.query(sql, &[&rival_pid]).await.unwrap();
+        if waiting.is_empty() { Err("the consumer is not waiting".to_owned()) } else { Ok(()) }
+    })
+    .await;
+    rival.batch_execute("COMMIT").await.unwrap();
+    shop.settle().await;
+
+    let failures = shop.published::<StockReservationFailed>().await;
+    assert_eq!(Vec::from_iter(failures.iter().map(|failure| failure.refusal)), [StockRefusal::OutOfStock]);
+}

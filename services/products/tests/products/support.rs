@@ -232,6 +232,10 @@ impl Order {
     }
 
     pub fn placed(&self, lines: &[(&Product, u32)]) -> Draft {
+        self.placed_in(events::Market::default(), lines)
+    }
+
+    pub fn placed_in(&self, market: events::Market, lines: &[(&Product, u32)]) -> Draft {
         let line = |(product, quantity): &(&Product, u32)| OrderLine {
             product_id: product.id,
             name: product.name.clone(),
@@ -249,6 +253,7 @@ impl Order {
             lines: lines.iter().map(line).collect(),
             total: euros("0.00"),
             payment_wait_s: None,
+            market,
         })
     }
 

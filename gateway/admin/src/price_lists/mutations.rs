@@ -1,0 +1,155 @@
+//! Mutations of price lists.
+
+use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use gateway_core::payload;
+use gateway_core::scalars::id_of;
+use gateway_shop::scope::Scope;
+use products_client::ProductsClient;
+use products_client::price_lists::PriceListsApi;
+use service::Error;
+
+use super::inputs::{CreatePriceListInput, UpdatePriceListInput};
+use super::queries::PriceList;
+
+/// Input for `deletePriceList`.
+#[derive(Debug, InputObject)]
+pub struct DeletePriceListInput {
+    /// The price list's id.
+    id: ID,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+/// Input for `importPrices`.
+#[derive(Debug, InputObject)]
+pub struct ImportPricesInput {
+    /// The price list's id.
+    id: ID,
+    /// A CSV or xlsx file with the columns SKU and Price, in Base64. An empty price removes the fixed price.
+    content_base64: String,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+/// The effect of a price import.
+#[derive(Debug, Clone, SimpleObject)]
+pub struct PriceImport {
+    /// The number of added and changed prices.
+    changed: i64,
+    /// The number of removed prices.
+    removed: i64,
+    /// The number of rows that changed nothing.
+    unchanged: i64,
+    /// Things to check, such as ignored columns.
+    warnings: Vec<String>,
+}
+
+payload! {
+    /// The result of `createPriceList`.
+    CreatePriceListPayload {
+        /// The new price list; null if there are userErrors.
+        price_list: PriceList
+    }
+}
+
+payload! {
+    /// The result of `updatePriceList`.
+    UpdatePriceListPayload {
+        /// The changed price list; null if there are userErrors.
+        price_list: PriceList
+    }
+}
+
+payload! {
+    /// The result of `deletePriceList`.
+    DeletePriceListPayload {
+        /// The id of the deleted price list; null if there are userErrors.
+        deleted_id: ID
+    }
+}
+
+payload! {
+    /// The result of `importPrices`.
+    ImportPricesPayload {
+        /// The effect of the import; null if there are userErrors.
+        summary: PriceImport
+    }
+}
+
+/// Mutations of price lists.
+#[derive(Default)]
+pub struct PriceListMutations;
+
+#[Object]
+impl PriceListMutations {
+    /// Creates a price list (CATALOGUE_WRITE). A list without dates, customer group, minimum quantity and percentage
+    /// sets regular prices. All others apply only where they are lower, and never add up.
+    async fn create_price_list(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The new price list.")] input: CreatePriceListInput,
+    ) -> Result<CreatePriceListPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let create = async {
+            let caller = scope.caller_for(ProductsClient::CREATE_PRICE_LIST, input.idempotency_key.as_deref())?;
+            scope.clients.products.create_price_list(&caller, input.request()?).await
+        };
+        CreatePriceListPayload::new(create.await.map(PriceList::from))
+    }
+
+    /// Changes the terms or fixed prices of a price list (CATALOGUE_WRITE).
+    async fn update_price_list(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The changes.")] input: UpdatePriceListInput,
+    ) -> Result<UpdatePriceListPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let update = async {
+            let caller = scope.caller_for(ProductsClient::UPDATE_PRICE_LIST, input.idempotency_key.as_deref())?;
+            scope.clients.products.update_price_list(&caller, id_of(&input.id, "id")?, input.request()?).await
+        };
+        UpdatePriceListPayload::new(update.await.map(PriceList::from))
+    }
+
+    /// Deletes a price list (CATALOGUE_WRITE). Its prices still count towards `lowestPriorPrice`.
+    async fn delete_price_list(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The price list to delete.")] input: DeletePriceListInput,
+    ) -> Result<DeletePriceListPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let delete = async {
+            let caller = scope.caller_for(ProductsClient::DELETE_PRICE_LIST, input.idempotency_key.as_deref())?;
+            scope.clients.products.delete_price_list(&caller, id_of(&input.id, "id")?).await
+        };
+        DeletePriceListPayload::new(delete.await.map(|()| input.id))
+    }
+
+    /// Imports all fixed prices of a file, or none (CATALOGUE_WRITE). Each invalid line is a userError. Send a file
+    /// that exceeds the request limit, 1 MiB by default, in parts.
+    async fn import_prices(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The price list and the file.")] input: ImportPricesInput,
+    ) -> Result<ImportPricesPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let import = async {
+            let caller = scope.caller_for(ProductsClient::IMPORT_PRICES, input.idempotency_key.as_deref())?;
+            let not_base64 = |_| Error::invalid("content_base64", "invalid", "must be valid Base64");
+            let file = STANDARD.decode(&input.content_base64).map_err(not_base64)?;
+            let imported = scope.clients.products.import_prices(&caller, id_of(&input.id, "id")?, file.into()).await;
+            imported.map_err(|mut error| {
+                error.fields.iter_mut().for_each(|entry| entry.field = "content_base64".to_owned());
+                error
+            })
+        };
+        ImportPricesPayload::new(import.await.map(|done| PriceImport {
+            changed: done.changed,
+            removed: done.removed,
+            unchanged: done.unchanged,
+            warnings: done.warnings,
+        }))
+    }
+}

@@ -1,0 +1,5 @@
+//! SQL for price lists.
+
+pub mod facts;
+pub mod lists;
+pub mod prices;
