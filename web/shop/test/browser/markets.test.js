@@ -64,12 +64,13 @@ test('the merchant opens the EU in one step', async () => {
   const zone = page.getByRole('region', { name: 'European Union, EUR' })
   await zone.getByText('17% – 27%, included').waitFor()
   await zone.getByText('27 countries').waitFor()
+  await zone.getByText('€9.00').waitFor()
 })
 
 test('the merchant schedules a sale, and the product editor keeps the base price', async () => {
   await open('Products', 'Price lists')
   await page.getByRole('link', { name: 'Schedule a sale' }).click()
-  await page.getByLabel('Name').fill('Winter sale')
+  await page.getByLabel('Name', { exact: true }).fill('Winter sale')
   await page.getByLabel('Percent off').fill('20')
   await page.getByLabel('Ends').fill('2099-01-31T18:30')
   await saveButton(page).click()

@@ -28,8 +28,12 @@ const { nameOf, labelOf } = useDestinationNames()
 const { data, error, refresh } = usePolledQuery({ query: DestinationTableQuery, variables: {} }, EVERY_MS)
 const rows = computed(() => zonesOf(data.value?.destinations ?? []))
 
-const methodsOf = (zone: Zone) =>
-  data.value?.shippingMethods.filter(({ countryCode, price }) => keyOf({ countryCode, shipping: price }) === keyOf(zone)) ?? []
+/** A shared method is listed once per country under one id, so the cache keeps only one of its countries. */
+function methodsOf({ countries }: Zone) {
+  const keys = countries.map(keyOf)
+  const distinct = new Map(data.value?.shippingMethods.map((method) => [method.id, method]))
+  return [...distinct.values()].filter(({ countryCode, price }) => keys.includes(keyOf({ countryCode, shipping: price })))
+}
 
 function taxText({ countries }: Zone) {
   const kind = countries.map(taxKindOf).find(Boolean)

@@ -25,6 +25,7 @@ const moved = computed(() => props.taken.filter((code) => code in form.value.rat
 const kept = computed(() => props.taken.filter((code) => props.leftOut.includes(code)))
 const isWrong = (code: string) => !form.value.hasOneRate && readTaxRate(form.value.rates[code] ?? '') === null
 
+/** Leaving the select also adds its country, which saving would otherwise ignore. */
 function add() {
   if (picked.value) emit('add', [picked.value])
   picked.value = ''
@@ -59,7 +60,7 @@ function remove(removed: string) {
     <p v-if="kept.length > 0" class="text-muted">{{ $t('consoleDestinations.countries.kept', { countries: summaryOf(kept) }) }}</p>
     <p v-if="moved.length > 0" role="alert" class="text-warning">{{ $t('consoleDestinations.countries.moved', { countries: summaryOf(moved) }) }}</p>
     <div class="flex gap-2">
-      <SelectField v-model="picked" :label="$t('consoleDestinations.countries.add')" :options="others" label-hidden class="min-w-0" />
+      <SelectField v-model="picked" :label="$t('consoleDestinations.countries.add')" :options="others" label-hidden class="min-w-0" @focusout="add" />
       <UButton color="neutral" variant="outline" @click="add">{{ $t('consoleSettings.countries.add') }}</UButton>
     </div>
     <UCheckbox v-model="form.hasOneRate" :label="$t('consoleDestinations.countries.oneRate')" :description="$t('consoleDestinations.countries.oneRateHelp')" />

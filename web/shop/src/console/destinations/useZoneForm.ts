@@ -30,6 +30,7 @@ export function useZoneForm(source: { zones: readonly Zone[]; zone: Zone | null;
   function addCountries(codes: readonly string[]) {
     for (const code of codes) form.value.rates[code] ??= suggestedRate(code)
   }
+  const addFreeMembers = () => addCountries(MEMBERS.filter((code) => !taken.value.includes(code)))
 
   watch(
     () => form.value.countryCode,
@@ -38,9 +39,10 @@ export function useZoneForm(source: { zones: readonly Zone[]; zone: Zone | null;
       if (before === EUROPEAN_UNION) Object.assign(form.value, { name: '', rates: {} })
       if (now !== EUROPEAN_UNION) return
       Object.assign(form.value, { name: t('consoleDestinations.europeanUnion'), rates: {} })
-      addCountries(MEMBERS.filter((code) => !taken.value.includes(code)))
+      addFreeMembers()
     },
   )
+  watch(() => form.value.currencyCode, () => form.value.countryCode === EUROPEAN_UNION && addFreeMembers())
   // Prices in the United States and Canada are normally shown without tax.
   watch(
     () => ['US', 'CA'].includes(form.value.countryCode),

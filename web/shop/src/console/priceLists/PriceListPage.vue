@@ -73,7 +73,7 @@ async function remove() {
   </div>
   <div v-if="lists && list" :key="list.id" class="space-y-6">
     <ActionErrors domain="console" :errors="[]" :fault="exportFault" />
-    <MarketNotice v-if="list.status !== 'ENDED'" :list="list" :lists="lists" />
+    <MarketNotice v-if="list.status !== 'ENDED' && !list.allCurrencies" :list="list" :lists="lists" />
     <ReadOnlyUnless permission="CATALOGUE_WRITE"><PriceListEditor v-if="!isDeleted" :list="list" /></ReadOnlyUnless>
   </div>
   <FaultNotice v-else-if="error" :fault="error" @retry="refresh" />

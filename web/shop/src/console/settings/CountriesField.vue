@@ -16,6 +16,7 @@ const options = computed(() => [
   ...countryOptions(WORLD.filter((code) => !codes.value.includes(code)), locale.value),
 ])
 
+/** Leaving the select also adds its country, which saving would otherwise ignore. */
 function add() {
   if (picked.value) joined.value = [...codes.value, picked.value].join()
   picked.value = ''
@@ -25,7 +26,7 @@ function add() {
 <template>
   <UFormField :name="name" :help="codes.length === 0 ? $t('consoleSettings.countries.all') : undefined">
     <div class="flex items-end gap-2">
-      <SelectField v-model="picked" :label="$t('consoleSettings.countries.label')" :options="options" large class="min-w-0" />
+      <SelectField v-model="picked" :label="$t('consoleSettings.countries.label')" :options="options" large class="min-w-0" @focusout="add" />
       <UButton color="neutral" variant="outline" size="lg" @click="add">{{ $t('consoleSettings.countries.add') }}</UButton>
     </div>
     <div v-if="codes.length > 0" class="mt-2 flex flex-wrap gap-2">
