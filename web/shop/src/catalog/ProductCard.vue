@@ -44,7 +44,7 @@ const isSingle = computed(() => (props.product.group?.variantCount ?? 1) === 1)
     </p>
     <p class="mt-1 flex flex-wrap items-baseline gap-x-3 text-toned">
       <CardPrice :product="product" />
-      <UnitPrice v-if="isSingle && product.unitPrice" :value="product.unitPrice" />
+      <UnitPrice v-if="isSingle && product.unitPrice && !product.netPrice" :value="product.unitPrice" />
       <span v-if="isSingle && stockLevel(product) === 'low'" class="text-sm text-warning">
         {{ $t('catalog.stock.low', { n: product.stockQuantity }) }}
       </span>

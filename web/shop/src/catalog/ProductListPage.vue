@@ -130,7 +130,7 @@ usePageTitle(() => title.value)
         </div>
         <template v-else>
           <h2 class="sr-only">{{ $t('catalog.list.products') }}</h2>
-          <PriceNote :currency-code="facets?.currencyCode" class="mb-4" />
+          <PriceNote :net="!!products[0]?.netPrice" :currency-code="facets?.currencyCode" class="mb-4" />
           <ProductGrid :products="products" :waiting="fetching" :eager="FIRST_ROW" />
         </template>
 

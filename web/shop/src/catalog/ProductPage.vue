@@ -26,9 +26,10 @@ import { useCategories } from './useCatalog'
 import { useCatalogLanguage } from './useCatalogLanguage'
 import { useProduct } from './useProduct'
 
+const props = defineProps<{ slug: string }>()
+
 const PriceTiers = defineAsyncComponent(() => import('@/markets/PriceTiers.vue'))
 
-const props = defineProps<{ slug: string }>()
 const { t } = useI18n()
 const { product, variants, variant, details, choose, isGone, error, waiting, retry } = useProduct(() => props.slug)
 const { categories } = useCategories()

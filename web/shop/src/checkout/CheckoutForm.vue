@@ -37,6 +37,8 @@ const countryHelp = computed(() => {
   return newCurrency.value && t('checkout.delivery.currency', { currency: newCurrency.value })
 })
 const isVatIdUnchecked = ref(false)
+/** A change of a field's state clears its error. */
+const state = computed(() => ({ ...form.state, vatId: String(isVatIdUnchecked.value) }))
 
 function rules() {
   if (isUnderWay.value) return []
@@ -50,7 +52,7 @@ const preventSubmit = (event: KeyboardEvent) => void (event.target instanceof HT
 </script>
 
 <template>
-  <FieldForm :state="form.state" domain="checkout" :errors="errors" :rules="rules" @keydown.enter="preventSubmit" @submit="placeOrder">
+  <FieldForm :state="state" domain="checkout" :errors="errors" :rules="rules" @keydown.enter="preventSubmit" @submit="placeOrder">
     <fieldset :disabled="isUnderWay" role="none" class="min-w-0 space-y-10">
       <section class="space-y-4">
         <div class="flex items-baseline justify-between gap-4">

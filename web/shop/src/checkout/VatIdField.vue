@@ -10,8 +10,6 @@ const unchecked = defineModel<boolean>('unchecked', { required: true })
 const { typed, stored, check, pending, isUnchecked, refusal } = useVatId(() => props.cartId)
 watchEffect(() => (unchecked.value = isUnchecked.value))
 
-/** False hides the form's request to check the ID. */
-const error = computed(() => refusal.value ?? (isUnchecked.value && !pending.value ? undefined : false))
 const outcome = computed(() => {
   if (!stored.value || unchecked.value || !props.charges) return undefined
   if (!stored.value.verified) return 'unanswered'
@@ -21,7 +19,7 @@ const outcome = computed(() => {
 
 <template>
   <div>
-    <UFormField name="vatId" :label="$t('checkout.vatId.label')" :hint="$t('ui.optional')" :description="$t('checkout.vatId.help')" :error="error">
+    <UFormField name="vatId" :label="$t('checkout.vatId.label')" :hint="$t('ui.optional')" :description="$t('checkout.vatId.help')" :error="refusal">
       <div class="flex gap-2">
         <UInput v-model="typed" size="lg" class="grow" maxlength="30" autocomplete="off" :spellcheck="false" @keydown.enter="check" @change="typed.trim() || check()" />
         <UButton color="neutral" variant="outline" size="lg" :loading="pending" @click="check">{{ $t('checkout.vatId.check') }}</UButton>

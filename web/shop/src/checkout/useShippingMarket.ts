@@ -26,7 +26,7 @@ export function useShippingMarket(cart: Ref<Cart | null>, zones: Readonly<Ref<re
     changedTo.value = currencyCode === present ? undefined : currencyCode
     market.value = { countryCode: country.value, currencyCode }
   }
-  watch([country, markets, () => Boolean(zones.value && cart.value)], followCountry, { immediate: true })
+  watch([country, () => markets.value.length, () => Boolean(zones.value && cart.value)], followCountry, { immediate: true })
 
   return {
     followCountry,

@@ -7,7 +7,9 @@ interface Result {
   data: object
 }
 
-let results = wantsTranslation ? [] : (JSON.parse(document.getElementById('first-data')?.textContent ?? '[]') as Result[])
+let results = JSON.parse(document.getElementById('first-data')?.textContent ?? '[]') as Result[]
+// Only this result has no texts.
+if (wantsTranslation) results = results.filter(({ operationName }) => operationName === 'Selling')
 
 /** Returns a query's data once, if the page came with it. */
 export function takeFirstData(name: string | undefined, matches: (variables: object) => boolean = () => true): object | undefined {

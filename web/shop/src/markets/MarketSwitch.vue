@@ -1,12 +1,12 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import { currenciesOf, market } from '@/shop/market'
-import ModalPanel from '@/ui/ModalPanel.vue'
 import PlainButton from '@/ui/PlainButton.vue'
-import MarketForm from './MarketForm.vue'
 
 /** The header's country and currency. At checkout, the shipping address chooses them instead. */
 defineOptions({ inheritAttrs: false })
+
+const MarketDialog = defineAsyncComponent(() => import('./MarketDialog.vue'))
 
 const isOpen = ref(false)
 const text = computed(() => [market.value.countryCode, market.value.currencyCode ?? currenciesOf(null)[0]].filter(Boolean).join(' · '))
@@ -24,7 +24,5 @@ const text = computed(() => [market.value.countryCode, market.value.currencyCode
   >
     {{ text }}
   </PlainButton>
-  <ModalPanel v-if="isOpen" v-slot="{ close }" :title="$t('app.market.title')" side="right" @close="isOpen = false">
-    <MarketForm @saved="close" />
-  </ModalPanel>
+  <MarketDialog v-if="isOpen" @close="isOpen = false" />
 </template>

@@ -4,7 +4,7 @@ import { shippingCurrency } from '@/checkout/useShippingMarket'
 import { isShopping, shopperHeaders } from '@/graphql/shopperHeaders'
 import { keyOf, market, setMarkets } from './market'
 
-vi.mock('@/app/i18n/preferred', () => ({ browserLanguages: ['fr-CH'], languageHeader: {} }))
+vi.mock('@/app/i18n/preferred', () => ({ browserLanguages: ['fr-CH'], languageHeader: {}, isConsolePath: () => false }))
 
 const ELSEWHERE = { countryCode: null, currencyCode: 'EUR', currencyCodes: ['EUR', 'USD'] }
 const SWISS = { countryCode: 'CH', currencyCode: 'CHF', currencyCodes: ['CHF', 'EUR', 'USD'] }

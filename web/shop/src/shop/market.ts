@@ -1,6 +1,6 @@
 import { useLocalStorage } from '@vueuse/core'
 import { computed, shallowRef } from 'vue'
-import { browserLanguages } from '@/app/i18n/preferred'
+import { browserLanguages, isConsolePath } from '@/app/i18n/preferred'
 import type { ResultOf } from '@/graphql/tada'
 import type { SellingQuery } from './documents'
 
@@ -36,8 +36,14 @@ export const market = computed<Market>({
 
 const { country, currency } = document.documentElement.dataset
 /** The market of the page's first data, which a link such as the product feed's can name. */
-export const servedMarket = keyOf({ countryCode: country, currencyCode: currency })
+export const servedMarket = isConsolePath(location.pathname) ? null : keyOf({ countryCode: country, currencyCode: currency })
 if (servedMarket) stored.value = servedMarket
+// Otherwise a reload would undo a later choice. A crawler must stay at the URL that it asked for.
+if (servedMarket && browserLanguages.length > 0) {
+  const url = new URL(location.href)
+  for (const name of ['country', 'currency']) url.searchParams.delete(name)
+  history.replaceState(history.state, '', url)
+}
 
 /** Takes the shop's markets. A new visitor starts in their browser's country, and a currency that is gone is replaced. */
 export function setMarkets(offered: Markets) {

@@ -25,8 +25,8 @@ before(async () => {
   shop = await openShop({ settings: { CART_VIES_URL: `http://127.0.0.1:${vies.address().port}` } })
   admin = await caller(shop, 'admin@prost.example', 'admin-password')
   await mutate('updateShop', { seller: SELLER, reverseCharge: true, languages: ['en', 'de', 'fr'] })
-  const kettle = { name: 'Samovar', sku: 'SAMOVAR', price: { amount: '120.00', currencyCode: 'EUR' }, stockQuantity: 50 }
-  const { product } = await mutate('createProduct', kettle, 'product { groupId }')
+  const samovar = { name: 'Samovar', sku: 'SAMOVAR', price: { amount: '120.00', currencyCode: 'EUR' }, stockQuantity: 50 }
+  const { product } = await mutate('createProduct', samovar, 'product { groupId }')
   await mutate('setTranslation', { id: product.groupId, language: 'fr', name: 'Samovar russe' })
   await mutate('createPriceList', { name: 'Francs', currencyCode: 'CHF', countryCodes: ['CH'], exchangeRate: '0.9' })
   for (const [currencyCode, countryCodes] of Object.entries({ EUR: ['DE', 'FR'], CHF: ['CH'] })) {
@@ -74,6 +74,7 @@ test('the cart follows the selector and the shipping country, and a VAT ID remov
   await shows('Select Check, or clear the VAT ID.')
   await button(/^Check$/).click()
   await shows('We charge no VAT')
+  assert.equal(await page.locator('[aria-invalid=true]').count(), 0)
   await page.getByRole('region', { name: 'Order summary' }).getByRole('listitem').getByText('€180.00').waitFor()
   await assertAccessible(page)
   await button(/^Pay now.*€185.00/).click()

@@ -5,7 +5,7 @@ import { useCartDrawer } from '@/cart/useCartDrawer'
 import CartButton from './CartButton.vue'
 
 vi.mock('vue-router', () => ({ useRoute: () => ({ name: 'product' }), useRouter: () => ({}) }))
-vi.mock('@/cart/useCart', () => ({ useCart: () => ({ cart: { value: null }, count: ref(0) }) }))
+vi.mock('@/cart/useCart', () => ({ useCart: () => ({ cart: ref(null), count: ref(0) }) }))
 
 const hasDrawer = () => {
   const button = shallowMount(CartButton, { global: { mocks: { $t: (key: string) => key } } })

@@ -46,5 +46,5 @@ function show() {
     </span>
   </div>
   <CartDrawer v-if="isWanted" />
-  <CartMarket v-if="markets.length > 0 || isForeign" />
+  <CartMarket v-if="cart && (markets.length > 0 || isForeign)" />
 </template>

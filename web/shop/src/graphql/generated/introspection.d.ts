@@ -3176,6 +3176,13 @@ export type introspection = {
             }
           },
           {
+            "name": "vatId",
+            "type": {
+              "kind": "SCALAR",
+              "name": "String"
+            }
+          },
+          {
             "name": "language",
             "type": {
               "kind": "SCALAR",
@@ -3184,13 +3191,6 @@ export type introspection = {
           },
           {
             "name": "idempotencyKey",
-            "type": {
-              "kind": "SCALAR",
-              "name": "String"
-            }
-          },
-          {
-            "name": "vatId",
             "type": {
               "kind": "SCALAR",
               "name": "String"
@@ -4288,6 +4288,20 @@ export type introspection = {
         "name": "CreateCartInput",
         "inputFields": [
           {
+            "name": "countryCode",
+            "type": {
+              "kind": "SCALAR",
+              "name": "String"
+            }
+          },
+          {
+            "name": "currencyCode",
+            "type": {
+              "kind": "SCALAR",
+              "name": "String"
+            }
+          },
+          {
             "name": "metadata",
             "type": {
               "kind": "LIST",
@@ -4302,20 +4316,6 @@ export type introspection = {
           },
           {
             "name": "idempotencyKey",
-            "type": {
-              "kind": "SCALAR",
-              "name": "String"
-            }
-          },
-          {
-            "name": "countryCode",
-            "type": {
-              "kind": "SCALAR",
-              "name": "String"
-            }
-          },
-          {
-            "name": "currencyCode",
             "type": {
               "kind": "SCALAR",
               "name": "String"
@@ -4772,6 +4772,13 @@ export type introspection = {
             }
           },
           {
+            "name": "buyXGetY",
+            "type": {
+              "kind": "INPUT_OBJECT",
+              "name": "BuyXGetYInput"
+            }
+          },
+          {
             "name": "usageLimit",
             "type": {
               "kind": "SCALAR",
@@ -4804,13 +4811,6 @@ export type introspection = {
             "type": {
               "kind": "SCALAR",
               "name": "String"
-            }
-          },
-          {
-            "name": "buyXGetY",
-            "type": {
-              "kind": "INPUT_OBJECT",
-              "name": "BuyXGetYInput"
             }
           }
         ],
@@ -5283,10 +5283,16 @@ export type introspection = {
             }
           },
           {
-            "name": "customerGroupId",
+            "name": "categoryIds",
             "type": {
-              "kind": "SCALAR",
-              "name": "ID"
+              "kind": "LIST",
+              "ofType": {
+                "kind": "NON_NULL",
+                "ofType": {
+                  "kind": "SCALAR",
+                  "name": "ID"
+                }
+              }
             }
           },
           {
@@ -5294,6 +5300,13 @@ export type introspection = {
             "type": {
               "kind": "SCALAR",
               "name": "Int"
+            }
+          },
+          {
+            "name": "customerGroupId",
+            "type": {
+              "kind": "SCALAR",
+              "name": "ID"
             }
           },
           {
@@ -5325,27 +5338,14 @@ export type introspection = {
             }
           },
           {
-            "name": "invoiceRate",
+            "name": "exchangeRate",
             "type": {
               "kind": "SCALAR",
               "name": "Decimal"
             }
           },
           {
-            "name": "categoryIds",
-            "type": {
-              "kind": "LIST",
-              "ofType": {
-                "kind": "NON_NULL",
-                "ofType": {
-                  "kind": "SCALAR",
-                  "name": "ID"
-                }
-              }
-            }
-          },
-          {
-            "name": "exchangeRate",
+            "name": "invoiceRate",
             "type": {
               "kind": "SCALAR",
               "name": "Decimal"
@@ -23956,6 +23956,13 @@ export type introspection = {
             },
             "args": [
               {
+                "name": "accountId",
+                "type": {
+                  "kind": "SCALAR",
+                  "name": "ID"
+                }
+              },
+              {
                 "name": "input",
                 "type": {
                   "kind": "NON_NULL",
@@ -31765,19 +31772,6 @@ export type introspection = {
             }
           },
           {
-            "name": "taxPercents",
-            "type": {
-              "kind": "LIST",
-              "ofType": {
-                "kind": "NON_NULL",
-                "ofType": {
-                  "kind": "INPUT_OBJECT",
-                  "name": "CountryTaxInput"
-                }
-              }
-            }
-          },
-          {
             "name": "shipping",
             "type": {
               "kind": "NON_NULL",
@@ -31833,6 +31827,19 @@ export type introspection = {
             "type": {
               "kind": "SCALAR",
               "name": "String"
+            }
+          },
+          {
+            "name": "taxPercents",
+            "type": {
+              "kind": "LIST",
+              "ofType": {
+                "kind": "NON_NULL",
+                "ofType": {
+                  "kind": "INPUT_OBJECT",
+                  "name": "CountryTaxInput"
+                }
+              }
             }
           },
           {
@@ -36829,6 +36836,13 @@ export type introspection = {
             }
           },
           {
+            "name": "buyXGetY",
+            "type": {
+              "kind": "INPUT_OBJECT",
+              "name": "BuyXGetYInput"
+            }
+          },
+          {
             "name": "usageLimit",
             "type": {
               "kind": "SCALAR",
@@ -36868,13 +36882,6 @@ export type introspection = {
             "type": {
               "kind": "SCALAR",
               "name": "String"
-            }
-          },
-          {
-            "name": "buyXGetY",
-            "type": {
-              "kind": "INPUT_OBJECT",
-              "name": "BuyXGetYInput"
             }
           }
         ],
@@ -37309,10 +37316,16 @@ export type introspection = {
             }
           },
           {
-            "name": "customerGroupId",
+            "name": "categoryIds",
             "type": {
-              "kind": "SCALAR",
-              "name": "ID"
+              "kind": "LIST",
+              "ofType": {
+                "kind": "NON_NULL",
+                "ofType": {
+                  "kind": "SCALAR",
+                  "name": "ID"
+                }
+              }
             }
           },
           {
@@ -37320,6 +37333,13 @@ export type introspection = {
             "type": {
               "kind": "SCALAR",
               "name": "Int"
+            }
+          },
+          {
+            "name": "customerGroupId",
+            "type": {
+              "kind": "SCALAR",
+              "name": "ID"
             }
           },
           {
@@ -37351,27 +37371,14 @@ export type introspection = {
             }
           },
           {
-            "name": "invoiceRate",
+            "name": "exchangeRate",
             "type": {
               "kind": "SCALAR",
               "name": "Decimal"
             }
           },
           {
-            "name": "categoryIds",
-            "type": {
-              "kind": "LIST",
-              "ofType": {
-                "kind": "NON_NULL",
-                "ofType": {
-                  "kind": "SCALAR",
-                  "name": "ID"
-                }
-              }
-            }
-          },
-          {
-            "name": "exchangeRate",
+            "name": "invoiceRate",
             "type": {
               "kind": "SCALAR",
               "name": "Decimal"
@@ -38561,6 +38568,13 @@ export type introspection = {
             }
           },
           {
+            "name": "reverseCharge",
+            "type": {
+              "kind": "SCALAR",
+              "name": "Boolean"
+            }
+          },
+          {
             "name": "returns",
             "type": {
               "kind": "INPUT_OBJECT",
@@ -38613,13 +38627,6 @@ export type introspection = {
             "type": {
               "kind": "SCALAR",
               "name": "String"
-            }
-          },
-          {
-            "name": "reverseCharge",
-            "type": {
-              "kind": "SCALAR",
-              "name": "Boolean"
             }
           }
         ],
