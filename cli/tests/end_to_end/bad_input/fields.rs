@@ -75,8 +75,10 @@ impl<'a> Target<'a> {
     fn all_cases(&self) -> Vec<BadRequest> {
         let mut cases = Vec::new();
         for input in &self.inputs {
-            // A percentage may have more digits than money.
-            let is_amount = input.type_name == "Decimal" && !input.pointer.to_lowercase().ends_with("percent");
+            // A percentage or rate may have more digits than money.
+            let is_ratio =
+                ["percent", "percentoff", "rate"].iter().any(|end| input.pointer.to_lowercase().ends_with(end));
+            let is_amount = input.type_name == "Decimal" && !is_ratio;
             let field = format!("{}{}", self.rule.name, input.pointer);
             let bad = values(input.kind, &field).into_iter().chain(is_amount.then(amounts).into_iter().flatten());
             cases.extend(bad.map(|bad| self.case(input, &bad)));
