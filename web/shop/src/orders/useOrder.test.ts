@@ -44,7 +44,7 @@ async function following(story: Story, connection: LiveState = 'connected') {
       if (takesMs > 0) await new Promise((resolve) => setTimeout(resolve, takesMs))
       if (fails === 'connection') throw new TypeError('the connection was lost')
       if (fails === 'orders') return new ErrorResponse({ order: null })
-      return { order: { id: variables.id, refunds: [], ...fields } }
+      return { order: { id: variables.id, refunds: [], invoices: [], ...fields } }
     },
     [plugin, live],
   )
@@ -79,6 +79,13 @@ describe('a refund', () => {
     await vi.advanceTimersByTimeAsync(10_000)
     expect(order.value?.payments).toEqual(refunded('SUCCEEDED'))
   })
+})
+
+it('shows the invoice of an order that was confirmed before the first read', async () => {
+  const { shop, order } = await following({ status: 'CONFIRMED', payments: [] })
+  shop.invoices = [{ kind: 'INVOICE' }]
+  await vi.advanceTimersByTimeAsync(5_000)
+  expect(order.value?.invoices).toEqual(shop.invoices)
 })
 
 describe('the cart of a failed order', () => {

@@ -74,6 +74,12 @@ export function useOrder(id: MaybeRefOrGetter<string>) {
     () => isUnderWay.value || mayBeRefunding.value,
     (isBusy) => isBusy || readLater(),
   )
+  // A quick checkout is confirmed before its page first reads it.
+  watch(
+    () => order.value?.status === 'CONFIRMED' && order.value.invoices.length === 0,
+    (lacksInvoice) => lacksInvoice && readLater(),
+    { immediate: true },
+  )
 
   // Once the order settles, its cart is ordered or reopened, and the subscription lacks the last events.
   const isSettled = ref(false)
