@@ -27,7 +27,7 @@ pub trait PricesApi: Send + Sync {
     async fn unit_prices(&self, caller: &Caller, lookup: PriceLookup) -> Result<UnitPrices, Error>;
 }
 
-/// Where and when a price list applies.
+/// The currency, countries and period of a price list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ListMarket {
     /// The list's currency.
