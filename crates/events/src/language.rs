@@ -26,7 +26,7 @@ struct LanguageFile {
     texts: BTreeMap<String, String>,
 }
 
-/// How a language writes numbers and dates.
+/// The number and date formats of a language.
 #[derive(Debug, Deserialize)]
 pub struct Formats {
     decimal_separator: String,

@@ -10,7 +10,7 @@ use crate::Currency;
 pub struct Market {
     /// Two-letter country code in upper case.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(examples("CH"), pattern = "^[A-Z]{2}$")]
+    #[schema(examples("CH"), max_length = 2)]
     pub country_code: Option<String>,
     /// The chosen currency; absent for the country's.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -60,7 +60,7 @@ pub struct SellerRate {
     pub currency: Currency,
     /// Units of the order's currency for one unit of the seller's.
     #[serde(with = "decimal_text")]
-    #[schema(value_type = String, examples("0.95"))]
+    #[schema(value_type = String, pattern = "^[0-9]+([.][0-9]+)?$", examples("0.95"))]
     pub rate: Decimal,
 }
 

@@ -151,6 +151,8 @@ fn others(value: &Value) -> Vec<Value> {
     let mut others = vec![json!(null), json!(true), json!(-1), json!(12.99), json!("x"), json!([]), json!({})];
     match value {
         Value::Object(fields) => {
+            // Serde also reads a struct from an array, so an empty one passes if all fields are optional.
+            others.retain(|other| !other.is_array());
             for (name, field) in fields {
                 let with = |field: Option<Value>| -> Value {
                     let mut fields: Map<String, Value> = fields.clone();
