@@ -1,5 +1,5 @@
 import { useQuery, useSubscription } from '@urql/vue'
-import { refDebounced, useTimeoutFn, useWindowFocus } from '@vueuse/core'
+import { refDebounced, useTimeoutFn, useWindowFocus, whenever } from '@vueuse/core'
 import { computed, inject, ref, toValue, watch } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
 import { useCart } from '@/cart/useCart'
@@ -75,11 +75,7 @@ export function useOrder(id: MaybeRefOrGetter<string>) {
     (isBusy) => isBusy || readLater(),
   )
   // A quick checkout is confirmed before its page first reads it.
-  watch(
-    () => order.value?.status === 'CONFIRMED' && order.value.invoices.length === 0,
-    (lacksInvoice) => lacksInvoice && readLater(),
-    { immediate: true },
-  )
+  whenever(() => order.value?.status === 'CONFIRMED' && order.value.invoices.length === 0, () => readLater(), { immediate: true })
 
   // Once the order settles, its cart is ordered or reopened, and the subscription lacks the last events.
   const isSettled = ref(false)
