@@ -81,7 +81,7 @@ class Chart(unittest.TestCase):
         self.assertEqual(len(workloads), 8)
 
         def wiring(names):
-            return {name for name in names if re.search("SECRET|_URL$|_HEADERS$", name)} - {"SHOP_URL"}
+            return {name for name in names if re.search("SECRET|_URL$|_HEADERS$", name)} - {"SHOP_URL", "CART_VIES_URL"}
 
         for name, workload in workloads.items():
             self.assertEqual(wiring(variables(workload)), wiring(compose[name]["environment"]), name)
@@ -96,6 +96,13 @@ class Chart(unittest.TestCase):
         egress = {(a, b) for a in deployments for rule in policies[a]["egress"] for b in components(rule.get("to", []))}
         self.assertEqual(ingress, calls)
         self.assertEqual(egress, calls)
+
+    def test_every_service_can_reach_its_external_providers(self):
+        compose = yaml.safe_load((DEPLOY / "compose.yaml").read_text())["services"]
+        policies = of_kind(render(EVERYTHING), "NetworkPolicy")
+        for name in ["users", "products", "cart", "orders", "payments", "analytics"]:
+            self.assertIn("outside", compose[name]["networks"], name)
+            self.assertIn("0.0.0.0/0", str(policies[name]["spec"]["egress"]), name)
 
     def test_settings_reach_the_process_unchanged(self):
         settings = {"GRAPHQL_MAX_RESPONSE_BYTES": 16777216, "DEMO": False, "MAIL_FROM": 'Tea, "$5" <a@example.org>'}
