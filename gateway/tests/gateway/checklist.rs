@@ -99,6 +99,7 @@ fn warnings_name_what_the_caller_did_not_add_to_a_demo() {
         layouts: vec![("/".to_owned(), true), ("/pages/about".to_owned(), false)],
         redirects: vec![redirect(20, "/sale"), redirect(21, "/new-slug"), redirect(22, "https://example.com")],
         gift_cards: named(&[(30, "DEMO"), (31, "MINE")]),
+        price_lists: named(&[(40, "Free"), (41, "Reviewed")]),
         log: vec![
             entry("owner", "menu.save", 0, Some("footer")),
             entry("demo", "menu.save", 0, Some("main")),
@@ -109,6 +110,8 @@ fn warnings_name_what_the_caller_did_not_add_to_a_demo() {
             entry("owner", "shop.update", 0, Some("theme")),
             entry("demo", "shop.update", 0, Some("theme, announcement")),
             entry("demo", "redirect.create", 20, None),
+            entry("demo", "price_list.create", 40, None),
+            entry("owner", "price_list.update", 41, None),
             entry("demo", "gift_card.create", 30, None),
             entry("owner", "gift_card.create", 31, None),
             entry("demo", "user.set_role", 1, None),
@@ -143,6 +146,7 @@ fn warnings_name_what_the_caller_did_not_add_to_a_demo() {
         "DEMO_ANNOUNCEMENT: We have moved",
         "DEMO_REDIRECTS: /20 → /sale; /22 → https://example.com",
         "DEMO_GIFT_CARDS: DEMO",
+        "DEMO_PRICE_LISTS: Free",
     ];
     assert_eq!(items(&shop), expected);
     shop.notification_emails.clear();

@@ -51,7 +51,8 @@ pub struct SetupWarning {
     /// The kind of an open step, or STRIPE_TEST_KEY, PAYPAL_SANDBOX, NO_SHOP_URL, NO_TAX_REASON,
     /// DEMO_PRODUCTS, REMOTE_IMAGES, TEST_ORDERS, NO_OWN_ADMIN or INCOMPLETE.
     /// In a shop that was a demo also DEMO_STAFF, DEMO_API_KEYS, DEMO_WEBHOOKS, DEMO_BANK_DETAILS, DEMO_NOTIFICATIONS,
-    /// DEMO_MENUS, DEMO_SECTIONS, DEMO_ANNOUNCEMENT, DEMO_REDIRECTS, DEMO_GIFT_CARDS or DEMO_UNCHECKED.
+    /// DEMO_MENUS, DEMO_SECTIONS, DEMO_ANNOUNCEMENT, DEMO_REDIRECTS, DEMO_GIFT_CARDS, DEMO_PRICE_LISTS or
+    /// DEMO_UNCHECKED.
     pub code: String,
     /// A description in English, including the items.
     pub message: String,

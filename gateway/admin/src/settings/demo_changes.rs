@@ -10,6 +10,7 @@ use operations::{Act, ActFilter, OperationsApi};
 use payments_client::PaymentsClient;
 use payments_client::gift_cards::{GiftCardFilter, GiftCardsApi};
 use products_client::ProductsClient;
+use products_client::price_lists::PriceListsApi;
 use products_client::redirects::{Redirect, RedirectFilter, RedirectsApi};
 use service::{Caller, Error, PageQuery};
 use shop_settings::{SettingsClient, Shop};
@@ -46,6 +47,8 @@ pub struct Grants {
     pub redirects: Vec<Redirect>,
     /// The enabled gift cards that have a balance, with their last characters.
     pub gift_cards: Vec<(Uuid, String)>,
+    /// The price lists, with their names.
+    pub price_lists: Vec<(Uuid, String)>,
     /// Audit entries, each service's newest first.
     pub log: Vec<Act>,
 }
@@ -58,7 +61,7 @@ pub async fn warnings(scope: &Scope, accounts: Option<SetupStatus>, shop: &Shop)
         Err(error) => {
             let message = format!(
                 "this shop was a demo; review its staff, API keys, webhooks, bank details, notification addresses, \
-                 storefront, redirects and gift cards, which could not be checked: {}",
+                 storefront, redirects, price lists and gift cards, which could not be checked: {}",
                 error.message
             );
             vec![SetupWarning { code: "DEMO_UNCHECKED".to_owned(), message, items: Vec::new() }]
@@ -123,11 +126,12 @@ impl Grants {
             audit_log(scope, &caller, WebhooksClient::SERVICE, None),
             audit_log(scope, &caller, SettingsClient::SERVICE, Some(Uuid::nil())),
         )?;
-        let (menus, layouts, redirects, gift_cards, redirect_log, card_log) = tokio::try_join!(
+        let (menus, layouts, redirects, gift_cards, price_lists, redirect_log, card_log) = tokio::try_join!(
             menus(scope, &caller),
             layouts(scope, &caller),
             redirects(scope, &caller),
             gift_cards(scope, &caller),
+            clients.products.price_lists(&caller),
             audit_log(scope, &caller, ProductsClient::SERVICE, None),
             audit_log(scope, &caller, PaymentsClient::SERVICE, None),
         )?;
@@ -144,6 +148,7 @@ impl Grants {
             layouts,
             redirects,
             gift_cards,
+            price_lists: price_lists.into_iter().map(|list| (list.id.uuid(), list.terms.name)).collect(),
             log: [access_log, webhook_log, settings_log, redirect_log, card_log].concat(),
         })
     }
@@ -179,6 +184,9 @@ impl Grants {
             is_foreign(creator) && (creator.is_some() || !redirect.to.starts_with('/'))
         });
         let gift_cards = names(&self.gift_cards, &|id| is_foreign(self.last_actor(id, &["gift_card.create"])));
+        let price_lists = names(&self.price_lists, &|id| {
+            is_foreign(self.last_actor(id, &["price_list.create", "price_list.update"]))
+        });
         [
             ("DEMO_STAFF", "admins and staff", staff),
             ("DEMO_API_KEYS", "API keys", keys),
@@ -190,6 +198,7 @@ impl Grants {
             ("DEMO_ANNOUNCEMENT", "parts of the announcement", announcement.cloned().collect()),
             ("DEMO_REDIRECTS", "redirects", redirects.map(|it| format!("{} → {}", it.from, it.to)).collect()),
             ("DEMO_GIFT_CARDS", "gift cards", gift_cards),
+            ("DEMO_PRICE_LISTS", "price lists", price_lists),
         ]
         .into_iter()
         .filter(|(_, _, items)| !items.is_empty())
