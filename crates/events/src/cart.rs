@@ -43,6 +43,9 @@ pub struct OrderLine {
     pub quantity: u32,
     /// Price of one unit, as shown to the shopper, before discounts.
     pub unit_price: Money,
+    /// The struck-out price of one unit at checkout; absent if there was none, or the shop had no price lists.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub compare_at_price: Option<Money>,
     /// The line's share of all discounts; absent if it has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub discount: Option<Money>,

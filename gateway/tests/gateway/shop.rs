@@ -240,6 +240,7 @@ fn order(buyer: &User, products: &[Product]) -> Order {
         sku: Some(product.sku.clone()),
         quantity: 1,
         unit_price: product.price,
+        compare_at_price: None,
         line_total: product.price,
         metadata: Default::default(),
     };

@@ -77,6 +77,7 @@ fn order_lines(setup: &Setup, order: u8) -> Vec<OrderLine> {
         product_id: ProductId(id(*product)),
         name: String::new(),
         sku: None,
+        compare_at_price: None,
         quantity: u32::from(*quantity),
         // Odd orders were placed before the price fell, which must not change what happens to their stock.
         unit_price: Money::from_minor(i64::from(order % 2), EUR).expect("in range"),

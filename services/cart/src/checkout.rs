@@ -238,6 +238,7 @@ impl Begun<'_> {
         if let Some(prices) = &request.prices {
             stored.check_offered(prices)?;
             prices.record_in(&mut checkout, self.shop.currency);
+            prices.record_compare_at_prices(&mut checkout);
         }
         if let Some(Translation { language, names }) = &request.translation {
             for line in &mut checkout.lines {

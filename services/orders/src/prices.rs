@@ -154,6 +154,7 @@ pub fn item(order_id: OrderId, line: OrderLine) -> OrderItem {
         sku: line.sku,
         quantity: line.quantity,
         unit_price: line.unit_price,
+        compare_at_price: line.compare_at_price,
         line_total: line.unit_price.times(line.quantity).expect("the cart's total is in range"),
         discount: None,
         tax: None,

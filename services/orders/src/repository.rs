@@ -52,7 +52,7 @@ macro_rules! item_columns {
     () => {
         "order_id, product_id, name, quantity, price, currency, sku, discount, gross, tax, tax_percent, tax_category, \
          price_details, shipped, cancelled, in_return, returned, credited, refunded, refund_failed, restocked, \
-         metadata, edit_id"
+         metadata, edit_id, compare_at_price"
     };
 }
 
@@ -89,14 +89,14 @@ database::statements! {
             ON CONFLICT DO NOTHING RETURNING id, created_at),
         items AS (
             INSERT INTO order_items (order_id, product_id, name, quantity, price, currency, sku, discount, gross, tax,
-                                     tax_percent, tax_category, price_details, metadata)
+                                     tax_percent, tax_category, price_details, metadata, compare_at_price)
             SELECT order_id, product_id, name, quantity, price, currency, sku, coalesce(discount, 0), gross, tax,
-                   tax_percent, tax_category, details::jsonb, metadata
+                   tax_percent, tax_category, details::jsonb, metadata, compare_at_price
             FROM unnest($9::uuid[], $10::uuid[], $11::text[], $12::int[], $13::numeric[], $14::text[], $18::text[],
                         $28::numeric[], $29::numeric[], $30::numeric[], $31::numeric[], $32::text[], $33::text[],
-                        $35::jsonb[])
+                        $35::jsonb[], $41::numeric[])
                 WITH ORDINALITY AS i (order_id, product_id, name, quantity, price, currency, sku, discount, gross, tax,
-                                      tax_percent, tax_category, details, metadata, nth)
+                                      tax_percent, tax_category, details, metadata, compare_at_price, nth)
             WHERE order_id IN (SELECT id FROM placed)
             ORDER BY nth), -- discounts refer to lines by position
         sagas AS (
@@ -303,7 +303,8 @@ pub async fn insert(
         .column(checkouts.values(), |it| it.newsletter_consent_at)
         .column(checkouts.values(), |it| it.network)
         .column(checkouts.values(), |it| model::gift_card_total(it).map(Money::decimal))
-        .column(checkouts.values(), |it| it.vat.buyer.as_ref().map(Json));
+        .column(checkouts.values(), |it| it.vat.buyer.as_ref().map(Json))
+        .column(lines(), |(_, line)| line.compare_at_price.map(Money::decimal));
     let rows = tx.all(&[insert, Command::new(NUMBERS).column(checkouts.keys(), |id| *id)]).await?;
     let mut numbers: HashMap<OrderId, String> =
         rows[1].iter().map(|row| (row.get("order_id"), row.get("number"))).collect();
@@ -703,12 +704,14 @@ pub fn method_beyond_kind(method: &str) -> Option<String> {
 }
 
 fn line_from(item: &Row) -> Result<OrderLine, Error> {
+    let compare_at_price: Option<rust_decimal::Decimal> = item.try_get("compare_at_price")?;
     Ok(OrderLine {
         product_id: item.try_get("product_id")?,
         name: item.try_get("name")?,
         sku: item.try_get("sku")?,
         quantity: item.try_get::<_, i32>("quantity")?.cast_unsigned(),
         unit_price: money(item, "price")?,
+        compare_at_price: compare_at_price.map(|_| money(item, "compare_at_price")).transpose()?,
         discount: None,
         by_staff: None,
     })

@@ -82,6 +82,8 @@ async fn a_cart_follows_a_sale_but_rises_only_when_its_shopper_sees_it() {
     let order = buy(&shopper, &with_code, "DE", Some(&eur("4.00"))).await.unwrap();
 
     admin.mutate("DeletePriceList", "", json!({"id": sale})).await;
+    let lines = format!("order(id: {}) {{ items {{ compareAtPrice {MONEY} }} }}", order["id"]);
+    assert_eq!(shown(&get(&shopper, &lines).await["items"][0]["compareAtPrice"]), REGULAR);
     assert_eq!(total_of(&admin, &read).await, REDUCED);
     for _ in 0..2 {
         assert_eq!(pay(&shopper, &read, "DE", None).await, "PRICE_CHANGED");

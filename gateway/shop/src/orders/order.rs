@@ -588,6 +588,12 @@ impl OrderItem<'_> {
         Money(self.0.unit_price)
     }
 
+    /// The struck-out price per unit at checkout, such as the regular price during a sale. Null if there was none, if
+    /// the shop had no price lists, or if staff added the line.
+    async fn compare_at_price(&self) -> Option<Money> {
+        self.0.compare_at_price.map(Money)
+    }
+
     /// The unit price multiplied by the quantity, before discounts.
     async fn line_total(&self) -> Money {
         Money(self.0.line_total)

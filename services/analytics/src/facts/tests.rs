@@ -19,6 +19,7 @@ fn sale(minor: i64) -> Sale {
         sku: None,
         quantity: 2,
         unit_price: eur(minor / 2),
+        compare_at_price: None,
         discount: None,
         by_staff: None,
     };

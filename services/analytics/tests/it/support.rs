@@ -143,6 +143,7 @@ impl Story {
             sku: None,
             quantity,
             unit_price: eur("12.90"),
+            compare_at_price: None,
             discount: None,
             by_staff: None,
         };

@@ -40,6 +40,19 @@ impl ListPrices {
         checkout.vat.exchange_rate = rate.map(|rate| SellerRate { currency: shop_currency, rate: rate.0 });
     }
 
+    /// Gives a checkout's lines their struck-out prices, without tax where reverse charge has removed it.
+    pub fn record_compare_at_prices(&self, checkout: &mut CartCheckoutInitiated) {
+        for line in &mut checkout.lines {
+            let gross = checkout.vat.gross_prices.iter().find(|gross| gross.product_id == line.product_id);
+            let paid = line.unit_price;
+            line.compare_at_price = self
+                .line(line.product_id)
+                .and_then(|listed| listed.compare_at_price)
+                .map(|price| gross.map_or(price, |gross| pricing::reverse_charge::net_price(price, gross.percent)))
+                .filter(|price| price.currency() == paid.currency() && price.decimal() > paid.decimal());
+        }
+    }
+
     fn line(&self, product_id: ProductId) -> Option<&LinePrice> {
         self.found.prices.iter().find(|line| line.product_id == product_id)
     }

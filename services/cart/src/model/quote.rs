@@ -182,6 +182,7 @@ pub(super) fn order_line(item: &CartItem) -> OrderLine {
         sku: item.sku.clone(),
         quantity: item.quantity.unsigned_abs(),
         unit_price: item.unit_price,
+        compare_at_price: None,
         discount: None,
         by_staff: None,
     }

@@ -407,6 +407,9 @@ pub struct OrderItem {
     pub quantity: u32,
     /// Price per unit.
     pub unit_price: Money,
+    /// The struck-out price of one unit at checkout; absent if there was none, or the shop had no price lists.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub compare_at_price: Option<Money>,
     /// Unit price multiplied by quantity, before discounts.
     pub line_total: Money,
     /// The line's share of the product and order discounts. Absent only in responses from the previous release.

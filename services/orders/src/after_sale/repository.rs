@@ -272,6 +272,7 @@ pub fn shipping_parts(row: &Row, order: &Order) -> Vec<ShippingPart> {
         sku: None,
         quantity: item.quantity,
         unit_price: item.unit_price,
+        compare_at_price: None,
         discount: None,
         by_staff: None,
     };

@@ -480,6 +480,7 @@ impl Checkout {
             sku: Some(name.to_uppercase()),
             quantity,
             unit_price: eur(price),
+            compare_at_price: None,
             discount: None,
             by_staff: None,
         };

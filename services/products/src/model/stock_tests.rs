@@ -41,6 +41,7 @@ fn line(n: u8, quantity: u32, cents: i64) -> OrderLine {
         sku: None,
         quantity,
         unit_price: euros(cents),
+        compare_at_price: None,
         discount: None,
         by_staff: None,
     }

@@ -242,6 +242,7 @@ impl Order {
             sku: Some(product.sku.clone()),
             quantity: *quantity,
             unit_price: product.price,
+            compare_at_price: None,
             discount: None,
             by_staff: None,
         };

@@ -42,6 +42,9 @@ const showsCurrentTotal = computed(() => !isZero(removed.value.amount) && (props
           <MetadataList :entries="item.metadata" class="mt-0.5" />
           <p class="mt-0.5 text-sm text-muted">
             {{ $t('orders.pieces', { n: item.quantity, price: money(item.unitPrice) }) }}
+            <s v-if="item.compareAtPrice" class="relative ms-1">
+              <span class="sr-only">{{ $t('catalog.price.regular') }}</span> {{ money(item.compareAtPrice) }}
+            </s>
           </p>
           <p v-if="item.editId" class="text-sm text-toned">{{ $t('orders.units.added') }}</p>
           <p v-for="{ key, count } in unitCounts(item, order)" :key="key" class="text-sm text-toned">

@@ -93,6 +93,10 @@ export const OrderItemFields = graphql(`
       amount
       currencyCode
     }
+    compareAtPrice {
+      amount
+      currencyCode
+    }
     lineTotal {
       amount
       currencyCode

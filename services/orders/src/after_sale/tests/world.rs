@@ -264,6 +264,7 @@ impl World {
             sku: None,
             quantity: 1,
             unit_price: cents(price),
+            compare_at_price: None,
             discount: None,
             by_staff: None,
         };
