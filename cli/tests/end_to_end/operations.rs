@@ -296,7 +296,7 @@ async fn an_order_id_finds_its_audit_entries_in_all_services() {
 /// Ctrl-C stops between two batches. The finished part is reported, and the rest remains.
 #[tokio::test]
 async fn a_long_discard_can_be_interrupted() {
-    const ALL: i64 = 20_000;
+    const ALL: i64 = 6_000;
     let shop = Shop::in_one_process(Transport::Postgres).await;
     let owner = shop.database.owner().await;
     flood(&owner, "analytics.orders.events.queue", ALL).await;

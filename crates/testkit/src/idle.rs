@@ -34,7 +34,7 @@ where
 /// # Panics
 /// After `limit`, listing the outstanding work.
 pub async fn drain_until_idle(database: &TestDatabase, transport: &Transport, consumers: &[&str], limit: Duration) {
-    let owner = database.owner().await;
+    let owner = database.take_observer().await;
     eventually(limit, || async {
         let mut open = unsent(&owner).await;
         let depths = match transport.depths().await {
@@ -48,6 +48,10 @@ pub async fn drain_until_idle(database: &TestDatabase, transport: &Transport, co
                 open.push(format!("{}: {} ready, {} delayed", depth.queue, depth.ready, depth.delayed));
             }
         }
+        // The last check is by far the most expensive.
+        if !open.is_empty() {
+            return Err(open.join("; "));
+        }
         for (queue, missing) in unapplied(&owner, consumers).await {
             let dead = depths.iter().find(|depth| depth.queue == queue).map_or(0, |depth| depth.dead);
             if missing > dead {
@@ -57,6 +61,7 @@ pub async fn drain_until_idle(database: &TestDatabase, transport: &Transport, co
         if open.is_empty() { Ok(()) } else { Err(open.join("; ")) }
     })
     .await;
+    database.keep_observer(owner).await;
 }
 
 /// The schemas that hold this table.
@@ -107,9 +112,11 @@ async fn unapplied(owner: &Client, consumers: &[&str]) -> Vec<(String, i64)> {
         union("event_id", "outbox"),
         union("event_id, service_name", "idempotency_records"),
     );
+    let statement = owner.prepare(&sql).await.expect("prepare the comparison");
     let mut missing = Vec::new();
     for queue in QUEUES.iter().filter(|queue| consumers.contains(&queue.service)) {
-        let rows = owner.query(&sql, &[&queue.service, &queue.exchange.name()]).await.expect("compare the records");
+        let rows =
+            owner.query(&statement, &[&queue.service, &queue.exchange.name()]).await.expect("compare the records");
         let count = rows
             .iter()
             .filter(|row| queue.is_bound(queue.exchange.name(), row.get("routing_key")))

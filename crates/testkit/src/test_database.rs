@@ -6,6 +6,7 @@ use database::migrate::{Migration, Migrations};
 use database::{Database, Login, PoolLimits, Transaction};
 use include_dir::Dir;
 use messaging::{Transport, Wakes};
+use tokio::sync::Mutex;
 use tokio_postgres::{Client, NoTls};
 use uuid::Uuid;
 
@@ -17,6 +18,8 @@ pub struct TestDatabase {
     maintenance_url: String,
     url: String,
     wakes: Wakes,
+    /// The connection of the last wait for an idle shop. A new one first has to load the definitions of all partitions.
+    observer: Mutex<Option<Client>>,
 }
 
 impl TestDatabase {
@@ -62,7 +65,7 @@ impl TestDatabase {
         let create = format!("CREATE DATABASE {name} TEMPLATE {template}");
         maintenance.batch_execute(&create).await.unwrap_or_else(|error| panic!("{create}: {error}"));
         let url = with_database(&maintenance_url, &name);
-        TestDatabase { name, maintenance_url, url, wakes: Wakes::new() }
+        TestDatabase { name, maintenance_url, url, wakes: Wakes::new(), observer: Mutex::default() }
     }
 
     /// Returns the owner's connection URL.
@@ -73,6 +76,23 @@ impl TestDatabase {
     /// Connects as the owner, to inspect or modify data directly.
     pub async fn owner(&self) -> Client {
         connect(&self.url).await
+    }
+
+    /// Returns the owner's connection from [`TestDatabase::keep_observer`] if it still works, or a new one.
+    pub(crate) async fn take_observer(&self) -> Client {
+        let kept = self.observer.lock().await.take();
+        match kept {
+            Some(client) if client.batch_execute("SELECT 1").await.is_ok() => client,
+            _ => {
+                let client = self.owner().await;
+                client.batch_execute("SET plan_cache_mode = force_generic_plan").await.expect("set the plan mode");
+                client
+            }
+        }
+    }
+
+    pub(crate) async fn keep_observer(&self, client: Client) {
+        *self.observer.lock().await = Some(client);
     }
 
     /// Creates a pool with a service's role and schema: at most 8 connections, none kept warm.

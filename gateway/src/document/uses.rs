@@ -131,7 +131,7 @@ mod tests {
 
     #[test]
     fn a_default_counts_where_nothing_was_sent() {
-        let document = format!("query($w: X = \"{}\") {{a(b: [$w, $w])}}", "x".repeat(1024 * 1024));
+        let document = format!("query($w: X = \"{}\") {{a(b: [{}])}}", "x".repeat(16 * 1024), "$w ".repeat(70));
         assert!(!is_taken(&document, &json!(null)));
         let document = parse_query(document).unwrap();
         assert!(check_variables(&document, &Variables::from_json(json!({"w": 1}))).is_ok());

@@ -1,6 +1,7 @@
 //! Model checking of small shops, limited to fit in the test suite. `prost-sim explore` explores all states.
 
-use std::collections::{HashMap, VecDeque};
+use std::collections::HashMap;
+use std::rc::Rc;
 
 use proof::action::{Action, Fault, Waiting};
 use proof::model::{SmallShop, small_shops};
@@ -91,34 +92,26 @@ fn is_automatic(action: &Action, before: &World, after: &World) -> bool {
 
 /// Returns the number of states, and one from which automatic actions reach no valid final state.
 fn dead_end_of(shop: &SmallShop) -> (usize, Option<World>) {
-    let mut numbers: HashMap<World, usize> = HashMap::new();
-    let mut worlds: Vec<World> = Vec::new();
-    let mut came_from: Vec<Vec<usize>> = Vec::new();
-    let mut unexplored: VecDeque<World> = shop.init_states().into();
-    let mut number_of = |world: &World, worlds: &mut Vec<World>, came_from: &mut Vec<Vec<usize>>| {
-        let next = worlds.len();
-        let number = *numbers.entry(world.clone()).or_insert(next);
-        if number == next {
-            worlds.push(world.clone());
-            came_from.push(Vec::new());
-        }
-        (number, number == next)
-    };
-    number_of(&unexplored[0], &mut worlds, &mut came_from);
-    while let Some(world) = unexplored.pop_front() {
-        let (from, _) = number_of(&world, &mut worlds, &mut came_from);
+    let mut worlds: Vec<Rc<World>> = shop.init_states().into_iter().map(Rc::new).collect();
+    let mut numbers: HashMap<Rc<World>, usize> = worlds.iter().cloned().zip(0..).collect();
+    let mut came_from: Vec<Vec<usize>> = vec![Vec::new(); worlds.len()];
+    let mut from = 0;
+    while let Some(world) = worlds.get(from).cloned() {
         for (action, next) in shop.next_steps(&world) {
-            let (to, is_new) = number_of(&next, &mut worlds, &mut came_from);
-            if is_automatic(&action, &world, &next) {
+            let happens = is_automatic(&action, &world, &next);
+            let to = *numbers.entry(Rc::new(next)).or_insert_with_key(|next| {
+                worlds.push(Rc::clone(next));
+                came_from.push(Vec::new());
+                worlds.len() - 1
+            });
+            if happens {
                 came_from[to].push(from);
             }
-            if is_new {
-                unexplored.push_back(next);
-            }
         }
+        from += 1;
     }
     let ends_well = |world: &World| world.is_quiet() && violation_at_the_end(world, &shop.setup).is_none();
-    let mut good: Vec<bool> = worlds.iter().map(ends_well).collect();
+    let mut good: Vec<bool> = worlds.iter().map(Rc::as_ref).map(ends_well).collect();
     let mut spreading: Vec<usize> = (0..worlds.len()).filter(|number| good[*number]).collect();
     while let Some(number) = spreading.pop() {
         for from in &came_from[number] {
@@ -128,6 +121,6 @@ fn dead_end_of(shop: &SmallShop) -> (usize, Option<World>) {
             }
         }
     }
-    let dead_end = good.iter().position(|good| !good).map(|number| worlds.swap_remove(number));
+    let dead_end = good.iter().position(|good| !good).map(|number| World::clone(&worlds[number]));
     (good.len(), dead_end)
 }

@@ -84,18 +84,16 @@ impl<'a> Target<'a> {
             cases.extend(bad.map(|bad| self.case(input, &bad)));
             let must = if input.is_required { Must::Refuse } else { Must::Survive };
             let what = |what: &str| format!("{what} at {}", input.pointer);
-            cases.push(BadRequest {
-                what: what("null"),
-                variables: put(&self.arguments, &input.pointer, "null"),
-                must,
-                central: None,
-            });
-            cases.push(BadRequest {
-                what: what("nothing"),
-                variables: without(&self.arguments, &input.pointer),
-                must,
-                central: None,
-            });
+            // Leaving out an input that the valid request lacks would only repeat that request.
+            let missing =
+                self.arguments.pointer(&input.pointer).map(|_| ("nothing", without(&self.arguments, &input.pointer)));
+            for (value, variables) in
+                [("null", put(&self.arguments, &input.pointer, "null"))].into_iter().chain(missing)
+            {
+                let is_central = input.is_required && !testkit::is_exhaustive();
+                let central = is_central.then(|| format!("{value} as {} in a {}", input.type_name, self.root.kind));
+                cases.push(BadRequest { what: what(value), variables, must, central });
+            }
         }
         if !WITH_MALFORMED_VARIABLES.contains(&self.rule.name) {
             return cases;

@@ -6,7 +6,7 @@ use reqwest::{Method, RequestBuilder};
 use serde_json::{Value, json};
 use service::Role;
 
-use super::values::{Bad, Kind, MARKERS, Must, amounts, put, values, without};
+use super::values::{Bad, Kind, MARKERS, Must, amounts, put, sample, values, without};
 use crate::surface::access::Outcome;
 use crate::surface::fields::OPERATED;
 use crate::surface::fixtures::Fixtures;
@@ -17,6 +17,8 @@ use crate::surface::{Log, Person, World};
 
 /// Above every body size limit.
 const HUGE_BYTES: usize = 3 * 1024 * 1024;
+
+const UNKNOWN_FIELD: &str = "an unknown field";
 
 /// A field of a request body.
 struct Input {
@@ -43,7 +45,7 @@ struct Target<'a> {
     body: Option<Value>,
     token: String,
     /// Whether to send every malformed body and idempotency key. All operations of a service parse them with the same
-    /// code, so the others get one for each status.
+    /// code, so the others get a sample.
     is_exhaustive: bool,
 }
 
@@ -96,7 +98,9 @@ impl<'a> Target<'a> {
         let mut cases: Vec<BadRequest> =
             [self.in_path(), self.in_query(), self.in_headers()].into_iter().flatten().collect();
         if let Some(body) = &self.body {
-            cases.extend(self.whole_bodies(body));
+            cases.extend(sample(self.whole_bodies(body), &self.name(), |case| {
+                self.is_exhaustive || case.what == UNKNOWN_FIELD
+            }));
             let schema = &self.operation.operation["requestBody"]["content"]["application/json"]["schema"];
             for input in inputs(resolve(schema, &self.operation.components), &self.operation.components, body, "") {
                 cases.extend(self.in_body(body, &input));
@@ -143,12 +147,7 @@ impl<'a> Target<'a> {
             });
         }
         let unknown = self.with_body(unknown.to_string());
-        cases.push(BadRequest {
-            what: "an unknown field".to_owned(),
-            request: unknown,
-            status: None,
-            must: Must::Survive,
-        });
+        cases.push(BadRequest { what: UNKNOWN_FIELD.to_owned(), request: unknown, status: None, must: Must::Survive });
         cases
     }
 
@@ -165,9 +164,9 @@ impl<'a> Target<'a> {
         };
         let mut cases: Vec<BadRequest> = all.into_iter().map(case).collect();
         let must = if input.is_required { Must::Refuse } else { Must::Survive };
-        for (what, body) in
-            [("null", put(body, &input.pointer, "null")), ("nothing at all", without(body, &input.pointer))]
-        {
+        // Leaving out a field that the valid request lacks would only repeat that request.
+        let missing = body.pointer(&input.pointer).map(|_| ("nothing at all", without(body, &input.pointer)));
+        for (what, body) in [("null", put(body, &input.pointer, "null"))].into_iter().chain(missing) {
             let what = format!("{what} at {}", input.pointer);
             cases.push(BadRequest { what, request: self.with_body(body), status: None, must });
         }
@@ -207,7 +206,9 @@ impl<'a> Target<'a> {
         let segments: Vec<&str> = path.split('/').collect();
         let mut cases = Vec::new();
         for (index, _) in described.iter().enumerate().filter(|(_, segment)| segment.starts_with('{')) {
-            for bad in ["nope", "%00", "%ff", "..%2f..%2fetc", "'%20or%201=1--", &"x".repeat(5_000), "-1", "%20"] {
+            let long = "x".repeat(5_000);
+            let all = ["nope", "%00", "%ff", "..%2f..%2fetc", "'%20or%201=1--", &long, "-1", "%20"];
+            for bad in sample(all, &self.name(), |bad| ["nope", "%00"].contains(bad)) {
                 let mut changed = segments.clone();
                 changed[index] = bad;
                 let what = format!("{} in the path", &bad[..bad.len().min(20)]);
@@ -233,7 +234,9 @@ impl<'a> Target<'a> {
                 let request = self.at(&format!("{path}?{}", all.join("&")));
                 cases.push(BadRequest { what, request, status: None, must });
             };
-            for (bad, must) in query_values(name, schema) {
+            // Bounds, lengths and NUL need a check for each parameter.
+            let is_needed = |(bad, _): &(String, Must)| bad == "%00" || bad.len() > 100 || bad.parse::<i64>().is_ok();
+            for (bad, must) in sample(query_values(name, schema), &format!("{}{name}", self.name()), is_needed) {
                 add(format!("{name}={}", &bad[..bad.len().min(20)]), &format!("{name}={bad}"), must);
             }
             let given = self.parameters().find(|other| other.starts_with(&format!("{name}=")));
@@ -387,10 +390,10 @@ async fn wrong_methods(world: &World, operations: &[Operation]) -> Vec<String> {
             let of_service = operations.iter().filter(|one| one.service == operation.service);
             of_service.clone().any(|one| one.method == *method && fits(&one.path, &path))
         };
-        for method in [Method::GET, Method::POST, Method::PUT, Method::PATCH, Method::DELETE] {
-            if is_accepted(&method) {
-                continue;
-            }
+        let mut wrong = vec![Method::GET, Method::POST, Method::PUT, Method::PATCH, Method::DELETE];
+        wrong.retain(|method| !is_accepted(method));
+        let first = wrong.first().cloned();
+        for method in sample(wrong, &path, |method| Some(method) == first.as_ref()) {
             let violation = match world.send(world.request(operation.service, method.clone(), &path)).await {
                 Ok(response) if response.status != 405 || response.header("allow").is_empty() => {
                     Some(format!("{} {:?} {}", response.status, response.header("allow"), response.start()))

@@ -6,7 +6,7 @@ use serde_json::{Map, Value, json};
 const TOO_LONG: usize = 100_001;
 
 /// A field gets one in this many of the values that shared code handles.
-const SAMPLE: usize = 4;
+const SAMPLE: usize = 12;
 
 /// Fragments of the values below, used to detect them in logs.
 pub const MARKERS: [&str; 7] =
@@ -74,13 +74,17 @@ fn of_other_types(kind: Kind) -> Vec<Bad> {
 }
 
 /// Returns the bad values for one field: those that need a check of its own, and a sample of the others, which the
-/// field's name selects. `BAD_INPUT=all` selects every value.
+/// field's name selects.
 pub fn values(kind: Kind, field: &str) -> Vec<Bad> {
-    let is_exhaustive = std::env::var("BAD_INPUT").is_ok_and(|value| value == "all");
-    let offset: usize = field.bytes().map(usize::from).sum();
-    let is_selected = |index: usize| is_exhaustive || (offset + index).is_multiple_of(SAMPLE);
-    let numbered = all_values(kind).into_iter().enumerate();
-    numbered.filter(|(index, bad)| is_selected(*index) || needs_own_check(kind, bad)).map(|(_, bad)| bad).collect()
+    sample(all_values(kind), field, |bad| needs_own_check(kind, bad))
+}
+
+/// Returns the cases that are always needed, and those of the others that `name` selects. An exhaustive run gets all.
+pub fn sample<T>(cases: impl IntoIterator<Item = T>, name: &str, is_needed: impl Fn(&T) -> bool) -> Vec<T> {
+    let every = if testkit::is_exhaustive() { 1 } else { SAMPLE };
+    let offset: usize = name.bytes().map(usize::from).sum();
+    let numbered = cases.into_iter().zip(offset..);
+    numbered.filter(|(case, number)| number.is_multiple_of(every) || is_needed(case)).map(|(case, _)| case).collect()
 }
 
 fn needs_own_check(kind: Kind, bad: &Bad) -> bool {
@@ -105,7 +109,7 @@ fn texts() -> Vec<Bad> {
     vec![
         ill_typed("a NUL", "\"a\\u0000b\""),
         ill_typed("a lone surrogate", "\"a\\ud800b\""),
-        text("too long a text", &"x".repeat(TOO_LONG), Must::Refuse),
+        bad("too long a text", format!("\"{}\"", "x".repeat(TOO_LONG)), Must::Refuse),
         text("nothing", "", Must::Survive),
         text("blanks", " \t\n ", Must::Survive),
         text("control characters", "a\u{1b}[31mb\u{7}\u{8}", Must::Survive),

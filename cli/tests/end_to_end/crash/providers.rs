@@ -214,11 +214,10 @@ async fn wait_for_dashboard_methods(shop: &Shop, product: &str) {
 }
 
 #[tokio::test]
-async fn paypal_and_sepa_payments_survive_kills_at_every_step_on_postgres() {
+async fn paypal_and_sepa_payments_survive_kills_at_every_step() {
     Box::pin(payments_survive_kills(Transport::Postgres)).await;
-}
-
-#[tokio::test]
-async fn paypal_and_sepa_payments_survive_kills_at_every_step_on_rabbitmq() {
-    Box::pin(payments_survive_kills(Transport::Rabbit)).await;
+    // Providers do not see the transport, and other tests kill each service on RabbitMQ.
+    if testkit::is_exhaustive() {
+        Box::pin(payments_survive_kills(Transport::Rabbit)).await;
+    }
 }

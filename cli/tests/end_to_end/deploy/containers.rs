@@ -11,7 +11,7 @@ use nix::unistd::Pid;
 use testkit::{PrivatePostgres, PrivateRabbit, connect, eventually};
 
 use super::compose::{Container, containers, fresh_env, start_order};
-use crate::support::shop::{JWT_SECRET, SERVICES};
+use crate::support::shop::{JWT_SECRET, SERVICES, is_ready};
 
 const PROST: &str = env!("CARGO_BIN_EXE_prost");
 const HEALTHY_WITHIN: Duration = Duration::from_secs(60);
@@ -166,6 +166,10 @@ impl Deployment {
         let is_waited_for = matches!(name, "postgres" | "rabbitmq"); // ready once started
         if is_waited_for || self.containers[name].health_check.is_empty() {
             return;
+        }
+        // Each run of the check starts a process, so poll over HTTP first.
+        if SERVICES.contains(&name) {
+            is_ready(name, &format!("http://127.0.0.1:{}", self.ports[name])).await;
         }
         eventually(HEALTHY_WITHIN, || async {
             let output = self.health(name);

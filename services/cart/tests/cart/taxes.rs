@@ -81,11 +81,12 @@ async fn a_table_of_all_zip_codes_is_imported_whole_or_not_at_all() {
     };
     assert!(same("10001", "10002").await);
 
+    let count = if testkit::is_exhaustive() { 70_000 } else { 7_000 };
     let file: String =
-        (10_000..80_000).map(|zip| format!("US,AL,{zip},,{}.2500,Tax {zip},1,0,1,\n", zip % 10)).collect();
+        (10_000..10_000 + count).map(|zip| format!("US,AL,{zip},,{}.2500,Tax {zip},1,0,1,\n", zip % 10)).collect();
     let imported = taxes.import_tax_rates(&admin, file.into(), TaxImportOptions::default()).await.expect("imported");
-    assert_eq!((imported.imported, imported.warnings.len()), (70_000, 0));
-    assert!(!same("10001", "10002").await && same("10001", "79991-1234").await);
+    assert_eq!((imported.imported, imported.warnings.len()), (count, 0));
+    assert!(!same("10001", "10002").await && same("10001", &format!("{}-1234", 9_991 + count)).await);
 
     let excessive = "US,AL,10002,,1.25,,1,0,1,\nUS,,,,95,,2,0,1,";
     let refused = taxes.import_tax_rates(&admin, excessive.into(), TaxImportOptions::default()).await;

@@ -134,7 +134,7 @@ fn compensations_complete_in_order_and_none_is_skipped() {
 #[test]
 fn every_waiting_state_can_reach_a_resting_state() {
     let edges = reachable();
-    for (state, ..) in &edges {
+    for state in edges.iter().map(|(state, ..)| state).collect::<HashSet<_>>() {
         let mut seen = HashSet::from([state.clone()]);
         let mut todo = vec![state.clone()];
         let mut rests = false;

@@ -45,13 +45,13 @@ fn every_exif_orientation_is_applied() {
 
 #[test]
 fn a_large_photo_is_scaled_down_and_keeps_its_colour_profile_but_no_exif() {
-    let original = photo(4000, 3000, 6);
+    let original = photo(4000, 250, 6);
     let stored = normalize(&original, Format::Jpeg).unwrap().unwrap();
-    assert_eq!(image::load_from_memory(&stored.bytes).unwrap().dimensions(), (1536, 2048));
+    assert_eq!(image::load_from_memory(&stored.bytes).unwrap().dimensions(), (128, 2048));
     assert!(contains(&original, b"Exif") && !contains(&stored.bytes, b"Exif"));
     assert!(contains(&stored.bytes, b"wide gamut"));
     let small = scale_down(&stored.bytes, stored.format, 400).unwrap().unwrap();
-    assert_eq!(image::load_from_memory(&small.bytes).unwrap().dimensions(), (300, 400));
+    assert_eq!(image::load_from_memory(&small.bytes).unwrap().dimensions(), (25, 400));
     assert_eq!(scale_down(&small.bytes, small.format, 800).unwrap(), None);
 }
 

@@ -1,4 +1,4 @@
-//! Query plan tests: no search scans the whole table in a catalogue of 100,000 products.
+//! Query plan tests: no search scans the whole table in a large catalogue.
 
 use database::{Database, PoolLimits};
 use products::{Products, ProductsConfig};
@@ -11,18 +11,23 @@ const CATALOGUE: &str = "
     INSERT INTO catalog.categories (id, name)
         SELECT ('00000000-0000-7000-8000-' || lpad(n::text, 12, '0'))::uuid, 'Category ' || n
         FROM generate_series(1, 50) n;
-    INSERT INTO catalog.product_groups (id, name, slug) SELECT md5(n::text)::uuid, n, n FROM generate_series(1, 100000) n;
+    INSERT INTO catalog.product_groups (id, name, slug) SELECT md5(n::text)::uuid, n, n FROM generate_series(1, current_setting('test.products')::int) n;
     INSERT INTO catalog.products (id, group_id, name, sku, price, currency, description, stock_quantity, category_id)
         SELECT md5(n::text)::uuid, md5(n::text)::uuid, adjective || ' ' || noun || ' ' || n, 'SKU-' || n, (n % 900) + 1, 'EUR',
             'Picked by hand in valley ' || n % 1000, n % 20,
             ('00000000-0000-7000-8000-' || lpad((n % 50 + 1)::text, 12, '0'))::uuid
-        FROM generate_series(1, 100000) n,
+        FROM generate_series(1, current_setting('test.products')::int) n,
             LATERAL (SELECT (ARRAY['Dark', 'Green', 'Golden', 'Quiet', 'Bold', 'Late'])[n % 6 + 1] AS adjective,
                 (ARRAY['Espresso', 'Riesling', 'Lemonade', 'Porter', 'Tea', 'Cider', 'Kombucha'])[n % 7 + 1] AS noun) w;
     VACUUM ANALYZE catalog.products";
 
 /// Enough runs for the server to settle on one plan for all parameters.
 const SETTLED: usize = 7;
+
+/// The smaller catalogue is still well above the 10,000 products that facets count.
+fn product_count() -> i32 {
+    if testkit::is_exhaustive() { 100_000 } else { 25_000 }
+}
 
 /// A service with one connection and no cache, so that its scan statistics can be read.
 struct Measured {
@@ -34,6 +39,7 @@ struct Measured {
 impl Measured {
     async fn new() -> Measured {
         let shop = Shop::without_consumers().await;
+        shop.owner.batch_execute(&format!("SET test.products = {}", product_count())).await.unwrap();
         for statement in CATALOGUE.split_inclusive(';') {
             shop.owner.batch_execute(statement).await.unwrap();
         }
@@ -118,7 +124,10 @@ async fn searches_use_indexes() {
     assert!(!whole.categories_are_exact && !whole.stock_is_exact);
     let category = whole.categories.first().map(|counted| counted.category_id);
     let of_one = service.facets(anyone, &ProductFilter { category, ..Default::default() }).await.unwrap();
-    assert_eq!((of_one.total_count, of_one.total_count_is_exact, of_one.stock_is_exact), (2_000, true, true));
+    assert_eq!(
+        (of_one.total_count, of_one.total_count_is_exact, of_one.stock_is_exact),
+        (product_count() / 50, true, true)
+    );
     assert!(!of_one.categories_are_exact, "the other categories have too many products to count");
     assert_eq!(
         (whole.min_price.unwrap().amount(), whole.max_price.unwrap().amount()),

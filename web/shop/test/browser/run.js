@@ -8,7 +8,7 @@ import process, { argv, env } from 'node:process'
 import { run } from 'node:test'
 import { spec } from 'node:test/reporters'
 import { fileURLToPath } from 'node:url'
-import { startProst } from './shop.js'
+import { createTemplate, startProst } from './shop.js'
 
 const here = fileURLToPath(new URL('.', import.meta.url))
 
@@ -42,7 +42,9 @@ async function failuresOfAll() {
   }
 }
 
-let failures = await (argv.length > 2 ? failuresOf(argv.slice(2)) : failuresOfAll())
+const named = argv.slice(2)
+const deleteTemplate = named.length === 1 || env.SHOP ? undefined : await createTemplate()
+let failures = await (named.length > 0 ? failuresOf(named) : failuresOfAll()).finally(deleteTemplate)
 if (failures.length > 0 && env.CI === 'true') {
   const first = failures
   failures = await failuresOf([...new Set(first.map(({ file }) => file))])

@@ -53,7 +53,6 @@ async function staysUnchanged() {
   await Promise.allSettled([...document.images].filter((image) => image.loading !== 'lazy').map((image) => image.decode()))
   for (let frame = 0; frame < 4 && !isChanged; frame++) {
     await new Promise(requestAnimationFrame)
-    // An inherited colour starts its transition when the parent's has ended: one frame per level, even with reduced motion.
     isChanged ||= document.getAnimations().some((animation) => animation instanceof CSSTransition)
   }
   observer.disconnect()

@@ -5,6 +5,7 @@
 // With SHOP=http://… the tests visit that shop instead, and do not delete it.
 import { execFile } from 'node:child_process'
 import { randomInt, randomUUID } from 'node:crypto'
+import { readFile, writeFile } from 'node:fs/promises'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -44,11 +45,21 @@ const LONGEST_WAIT_MS = 60_000
 
 export const PHONE = { device: 'phone', theme: 'dark' }
 
+/** Whether to test every combination instead of a sample. CONTRIBUTING.md lists what that adds. */
+export const IS_EXHAUSTIVE = env.EXHAUSTIVE === 'true'
+
 /** Each device and each theme once. Few defects depend on a particular combination. */
 export const LOOKS = [{ device: 'desktop', theme: 'light' }, PHONE]
 
-/** Lets webhooks reach the receivers that tests start on loopback, and keeps VAT ID checks from the EU's service. */
-const DEFAULT_SETTINGS = { WEBHOOKS_ALLOW_PRIVATE: 'true', CART_VIES_URL: 'none:' }
+const DEFAULT_SETTINGS = {
+  // Tests start their receivers on loopback.
+  WEBHOOKS_ALLOW_PRIVATE: 'true',
+  // Keeps VAT ID checks from the EU's service.
+  CART_VIES_URL: 'none:',
+  // Each connection is a process that has to load the schema and plan its statements.
+  DATABASE_POOL_MAX: '6',
+  DATABASE_POOL_WARM: '1',
+}
 
 /** Starts a shop with extra settings, which may be a function of `{ origin }`. `prost('reset', '--yes')` deletes it. */
 export async function startProst(settings = {}, { empty = false } = {}) {
@@ -57,8 +68,36 @@ export async function startProst(settings = {}, { empty = false } = {}) {
   const origin = `http://127.0.0.1:${port}`
   const extra = typeof settings === 'function' ? settings({ origin }) : settings
   const prost = (...args) => run(binary, ['--data-dir', dataDir, ...args], { env: { ...env, ...DEFAULT_SETTINGS, ...extra } })
+  if (env.SHOP_TEMPLATE && !empty) await copyTemplate(dataDir, port + SERVICE_PORTS)
   await prost('up', '--detach', '--port', String(port), ...(empty ? ['--no-seed'] : []))
-  return { prost, origin }
+  return { prost, origin, dataDir }
+}
+
+const SERVICE_PORTS = 7
+const serverFile = (dataDir) => join(dataDir, 'postgres/server.json')
+
+/**
+ * Creates a stopped demo shop for `startProst` to copy, in this process and its children. That saves each shop its
+ * migrations and demo data. Returns the function that deletes it.
+ */
+export async function createTemplate() {
+  const { prost, dataDir } = await startProst()
+  // Autovacuum would otherwise do this in every copy.
+  await prost('psql', '--', '--command=VACUUM ANALYZE')
+  await prost('down')
+  // Under root, the data is elsewhere if PostgreSQL's user cannot enter the folder. Each shop then creates its own.
+  const { data } = JSON.parse(await readFile(serverFile(dataDir)))
+  if (data.startsWith(dataDir)) env.SHOP_TEMPLATE = dataDir
+  return () => {
+    delete env.SHOP_TEMPLATE
+    return prost('reset', '--yes')
+  }
+}
+
+async function copyTemplate(dataDir, postgresPort) {
+  // Unlike Node's copy, this keeps the files' owner.
+  await run('cp', ['-a', env.SHOP_TEMPLATE, dataDir])
+  await writeFile(serverFile(dataDir), JSON.stringify({ port: postgresPort, data: join(dataDir, 'postgres/data') }))
 }
 
 /**
