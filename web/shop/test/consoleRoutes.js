@@ -235,6 +235,7 @@ export const consoleRoutes = [
   { name: 'console-staff-role', ...asks({ path: '/console/staff' }, 'New role') },
   { name: 'console-security', path: '/console/security' },
   { name: 'console-setup', path: '/console/setup' },
+  { name: 'console-move', path: '/console/move?from=WooCommerce' },
   { name: 'console-go-live', ...asks({ path: '/console/setup' }, 'Go live') },
   { name: 'console-refunds-due', path: '/console/orders?status=REFUND_DUE' },
   { name: 'console-sagas', path: '/console/messages/sagas' },

@@ -15,6 +15,7 @@ const SECTIONS: (NavPage & { icon: string; pages?: NavPage[] })[] = [
       { name: 'console-drafts', text: 'consoleDrafts.title' },
       { name: 'console-returns', text: 'consoleReturns.title' },
       { name: 'console-withdrawals', text: 'consoleWithdrawals.title' },
+      { name: 'console-imported-orders', text: 'consoleImportedOrders.title' },
     ],
   },
   {
@@ -63,6 +64,7 @@ const SECTIONS: (NavPage & { icon: string; pages?: NavPage[] })[] = [
       { name: 'console-api-keys', text: 'consoleApiKeys.title' },
       { name: 'console-webhooks', text: 'consoleWebhooks.title' },
       { name: 'console-setup', text: 'consoleSetup.title' },
+      { name: 'console-move', text: 'consoleMove.title' },
       { name: 'console-messages', text: 'console.system' },
       { name: 'console-security', text: 'consoleSecurity.title' },
     ],

@@ -76,6 +76,19 @@ export const consoleRoutes: RouteRecordRaw[] = [
         meta: { title: 'consoleOrders.slip.title', permission: 'ORDERS_READ' },
       },
       {
+        path: 'imported-orders',
+        name: 'console-imported-orders',
+        component: () => import('./importedOrders/ImportedOrdersPage.vue'),
+        meta: { title: 'consoleImportedOrders.title', permission: 'ORDERS_READ' },
+      },
+      {
+        path: 'imported-orders/:id',
+        name: 'console-imported-order',
+        component: () => import('./importedOrders/ImportedOrderPage.vue'),
+        props: true,
+        meta: { title: 'consoleOrders.order', permission: 'ORDERS_READ' },
+      },
+      {
         path: 'drafts',
         name: 'console-drafts',
         component: () => import('./drafts/DraftsPage.vue'),
@@ -312,6 +325,12 @@ export const consoleRoutes: RouteRecordRaw[] = [
         name: 'console-setup',
         component: () => import('./setup/SetupPage.vue'),
         meta: { title: 'consoleSetup.title', permission: 'SETTINGS_READ' },
+      },
+      {
+        path: 'move',
+        name: 'console-move',
+        component: () => import('./move/MovePage.vue'),
+        meta: { title: 'consoleMove.title', permission: 'CATALOGUE_WRITE' },
       },
       { path: 'system', redirect: { name: 'console-messages' } },
       {

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
+import { useImportedOrders } from '../importedOrders/useImportedOrders'
 import DayFilter from '../orders/DayFilter.vue'
 import PageHead from '../parts/PageHead.vue'
 import SectionHead from '../parts/SectionHead.vue'
@@ -13,6 +14,7 @@ import SalesSummary from './SalesSummary.vue'
 const { can } = useSession()
 const { filters, retype } = useFilters('from', 'to')
 const { period, isInvalid } = usePeriod(filters)
+const { orders: imported } = useImportedOrders(() => ({ first: 1 }))
 </script>
 
 <template>
@@ -29,6 +31,9 @@ const { period, isInvalid } = usePeriod(filters)
         </RouterLink>
       </SectionHead>
       <SalesSummary :from="period.from" :to="period.to" />
+      <RouterLink v-if="imported.length > 0" :to="{ name: 'console-imported-orders', query: { tab: 'sales' } }" class="mt-4 block text-sm text-primary hover:underline">
+        {{ $t('consoleImportedOrders.sales.link') }}
+      </RouterLink>
     </section>
     <section>
       <SectionHead :title="$t('consoleBooks.downloads.title')" />

@@ -1,21 +1,25 @@
 <script setup lang="ts">
 import FaultNotice from '@/ui/FaultNotice.vue'
+import ImportedMatches from '../importedOrders/ImportedMatches.vue'
+import { useImportedOrders } from '../importedOrders/useImportedOrders'
 import OrderTable from '../orders/OrderTable.vue'
 import PageTurner from '../parts/PageTurner.vue'
 import SectionHead from '../parts/SectionHead.vue'
 import { useFilters } from '../parts/useFilters'
 import { useCustomerOrders } from './useCustomers'
 
-const props = defineProps<{ id: string }>()
+const props = defineProps<{ id: string; hasImported: boolean }>()
 const { filters, withChanges } = useFilters()
 const { orders, pageInfo, error, fetching, retry } = useCustomerOrders(() => ({ id: props.id, after: filters.value.after || null }))
+const imported = useImportedOrders(() => (props.hasImported ? { first: 15, customerId: props.id } : null))
 </script>
 
 <template>
-  <section>
+  <section v-if="error || orders.length > 0 || !hasImported">
     <SectionHead :title="$t('console.orders')" />
     <FaultNotice v-if="error && orders.length === 0" :fault="error" @retry="retry" />
     <OrderTable v-else :orders="orders" :fetching="fetching" :empty-text="$t('consoleCustomers.noOrders')" />
     <PageTurner :after="filters.after" :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null" :page-at="(after) => withChanges({ after })" />
   </section>
+  <ImportedMatches :list="imported" />
 </template>

@@ -15,6 +15,7 @@ import CustomerAddresses from './CustomerAddresses.vue'
 import CustomerDialog from './CustomerDialog.vue'
 import CustomerOrders from './CustomerOrders.vue'
 import CustomerPrivacy from './CustomerPrivacy.vue'
+import { lastOrderAt } from './lastOrder'
 import SpentText from './SpentText.vue'
 import { useCustomerWithAccount } from './useCustomers'
 
@@ -26,6 +27,7 @@ const { date, number, formatDate } = useFormat()
 const { customer, account, error, fetching, retry } = useCustomerWithAccount(() => props.id)
 const name = computed(() => customer.value?.name ?? customer.value?.email ?? account.value?.email)
 const phone = computed(() => customer.value?.phone ?? customer.value?.addresses.find((address) => address.phone)?.phone)
+const lastOrder = computed(() => customer.value && lastOrderAt(customer.value))
 usePageTitle(() => name.value)
 
 const isEditing = ref(false)
@@ -34,7 +36,7 @@ const show = (id: string) => (id === props.id ? retry() : router.replace({ name:
 </script>
 
 <template>
-  <PageHead :title="name ?? $t('consoleCustomers.customer')" :up="{ to: { name: 'console-customers' }, text: $t('console.customers') }">
+  <PageHead :title="name || $t('consoleCustomers.customer')" :up="{ to: { name: 'console-customers' }, text: $t('console.customers') }">
     <UButton v-if="customer && can('CUSTOMERS_WRITE')" color="neutral" variant="outline" icon="i-lucide-pencil" @click="isEditing = true">
       {{ $t('consoleCustomers.edit') }}
     </UButton>
@@ -55,7 +57,7 @@ const show = (id: string) => (id === props.id ? retry() : router.replace({ name:
       </div>
       <div>
         <dt>{{ $t('consoleCustomers.lastOrder') }}</dt>
-        <dd v-if="customer.lastOrder"><TimeText :at="customer.lastOrder.createdAt" /></dd>
+        <dd v-if="lastOrder"><TimeText :at="lastOrder" /></dd>
         <dd v-else>{{ $t('console.none') }}</dd>
       </div>
       <div>
@@ -69,13 +71,13 @@ const show = (id: string) => (id === props.id ? retry() : router.replace({ name:
           <SectionHead :title="$t('consoleCustomers.note')" />
           <p class="max-w-prose text-sm wrap-anywhere whitespace-pre-line">{{ customer.note }}</p>
         </section>
-        <CustomerOrders v-if="can('ORDERS_READ')" :id="customer.id" :key="customer.email" />
+        <CustomerOrders v-if="can('ORDERS_READ')" :id="customer.id" :key="customer.email" :has-imported="Boolean(customer.lastImportedOrder)" />
       </div>
       <div class="space-y-8">
         <section>
           <SectionHead :title="$t('consoleCustomers.contact')" />
           <p class="mb-3 text-sm wrap-anywhere text-primary *:block *:py-0.5 *:hover:underline">
-            <a :href="`mailto:${encodeURIComponent(customer.email).replace('%40', '@')}`">{{ customer.email }}</a>
+            <a v-if="customer.email" :href="`mailto:${encodeURIComponent(customer.email).replace('%40', '@')}`">{{ customer.email }}</a>
             <a v-if="phone" :href="`tel:${phone}`">{{ phone }}</a>
           </p>
           <DetailList class="wrap-anywhere">

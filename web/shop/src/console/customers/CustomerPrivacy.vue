@@ -29,7 +29,7 @@ async function download() {
   downloadFault.value = undefined
   try {
     const { customerData } = await read(CustomerDataQuery, { id: props.customer.id })
-    if (customerData) save(`${props.customer.email}.json`, 'application/json', customerData)
+    if (customerData) save(`${props.customer.email || props.customer.id}.json`, 'application/json', customerData)
     else toast.add({ title: t('console.errors.CUSTOMER_NOT_FOUND'), color: 'error' })
   } catch (error) {
     downloadFault.value = error as CombinedError
@@ -54,7 +54,7 @@ async function erase() {
     <ActionDialog
       v-model:open="isErasing"
       :title="$t('consoleCustomers.erase.title', { name: customer.name ?? customer.email })"
-      :text="$t('consoleCustomers.erase.text', { email: customer.email })"
+      :text="$t('consoleCustomers.erase.text', { email: customer.email || customer.name })"
       :confirm="$t('consoleCustomers.erase.confirm')"
       destructive
       :pending="pending"

@@ -1,4 +1,5 @@
 import { csvDecimal } from '../parts/csv'
+import { lastOrderAt } from './lastOrder'
 import type { Customer } from './useCustomers'
 
 export const CSV_COLUMNS = [
@@ -14,7 +15,7 @@ export function csvRow(customer: Customer, currency: string, region: string): st
   return [
     ...[customer.name, customer.email, customer.phone ?? address?.phone],
     ...[address?.company, address?.line1, address?.line2, address?.postalCode, address?.city, address?.regionCode, address?.countryCode],
-    ...[customer.orderCount, csvDecimal(spent?.amount ?? '0', region), currency, others.join(', '), customer.lastOrder?.createdAt],
+    ...[customer.orderCount, csvDecimal(spent?.amount ?? '0', region), currency, others.join(', '), lastOrderAt(customer)],
     ...[customer.newsletterConsentAt, Boolean(customer.accountId), customer.tags.join(', '), customer.note],
   ].map((cell) => String(cell ?? ''))
 }

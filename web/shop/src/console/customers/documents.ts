@@ -25,6 +25,10 @@ export const CustomerFields = graphql(
         id
         createdAt
       }
+      lastImportedOrder {
+        id
+        createdAt
+      }
       createdAt
     }
   `,

@@ -2,6 +2,7 @@
 import { RouterLink } from 'vue-router'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import CustomerTable from '../customers/CustomerTable.vue'
+import ImportedMatches from '../importedOrders/ImportedMatches.vue'
 import UnsentTag from '../messages/UnsentTag.vue'
 import OrderTable from '../orders/OrderTable.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -11,7 +12,7 @@ import { useFilters } from '../parts/useFilters'
 import { useFind } from './useFind'
 
 const { filters } = useFilters('q')
-const { found, total, error, fetching, retry } = useFind(() => filters.value.q)
+const { found, imported, total, error, fetching, retry } = useFind(() => filters.value.q)
 </script>
 
 <template>
@@ -24,7 +25,7 @@ const { found, total, error, fetching, retry } = useFind(() => filters.value.q)
   <div v-else-if="fetching && !found" aria-hidden="true" class="space-y-3">
     <USkeleton v-for="index in 5" :key="index" class="h-8 w-full" />
   </div>
-  <p v-else-if="found && total === 0 && found.unreachable.length === 0" class="max-w-prose border-t border-default py-10 text-muted">
+  <p v-else-if="found && total === 0 && !imported.error.value && found.unreachable.length === 0" class="max-w-prose border-t border-default py-10 text-muted">
     {{ $t('console.foundNothing') }}
   </p>
   <div v-else-if="found" class="space-y-10">
@@ -36,6 +37,7 @@ const { found, total, error, fetching, retry } = useFind(() => filters.value.q)
       <SectionHead :title="$t('console.orders')" :count="found.orders.length" />
       <OrderTable :orders="found.orders" :fetching="false" />
     </section>
+    <ImportedMatches :list="imported" />
     <section v-if="found.users.length > 0">
       <SectionHead :title="$t('consoleCustomers.accounts')" :count="found.users.length" />
       <ul class="divide-y divide-(--ui-border-muted) border-y border-default text-sm">

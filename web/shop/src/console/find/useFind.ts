@@ -2,6 +2,7 @@ import { useQuery } from '@urql/vue'
 import { computed, toValue } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
 import { useCustomers } from '../customers/useCustomers'
+import { useImportedOrders } from '../importedOrders/useImportedOrders'
 import { useLacks } from '../parts/useLacks'
 import { FindQuery } from './documents'
 
@@ -10,6 +11,7 @@ export function useFind(text: MaybeRefOrGetter<string>) {
   const lacksCustomers = useLacks('CUSTOMERS_READ')
   // A query of its own, because its failure would void the other results.
   const byName = useCustomers(() => ({ first: 10, q: toValue(text) }), () => lacksCustomers.value || toValue(text) === '')
+  const imported = useImportedOrders(() => (toValue(text) ? { first: 10, q: toValue(text) } : null))
   const { data, error, fetching, executeQuery } = useQuery({
     query: FindQuery,
     variables: computed(() => ({ text: toValue(text), id: toValue(text), withCustomers: !lacksCustomers.value })),
@@ -17,7 +19,7 @@ export function useFind(text: MaybeRefOrGetter<string>) {
     requestPolicy: 'cache-and-network',
   })
   const found = computed(() => {
-    if (!data.value?.search || byName.fetching.value) return undefined
+    if (!data.value?.search || byName.fetching.value || imported.fetching.value) return undefined
     const { search, customer } = data.value
     const customers = customer ? [customer] : byName.customers.value
     const users = search.users.filter(({ id, isGuest }) => !isGuest && !customers.some(({ accountId }) => accountId === id))
@@ -25,13 +27,14 @@ export function useFind(text: MaybeRefOrGetter<string>) {
   })
   return {
     found,
+    imported,
     total: computed(() => {
       if (!found.value) return 0
       const { customers, orders, users, deadLetters, unsentEvents } = found.value
-      return customers.length + orders.length + users.length + deadLetters.items.length + unsentEvents.length
+      return customers.length + orders.length + imported.orders.value.length + users.length + deadLetters.items.length + unsentEvents.length
     }),
     error: computed(() => error.value ?? byName.error.value),
-    fetching: computed(() => fetching.value || byName.fetching.value),
+    fetching: computed(() => fetching.value || byName.fetching.value || imported.fetching.value),
     retry: () => Promise.all([executeQuery({ requestPolicy: 'network-only' }), byName.error.value && byName.retry()]),
   }
 }

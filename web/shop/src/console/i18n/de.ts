@@ -8,10 +8,12 @@ import discounts from '../discounts/i18n/de.json'
 import drafts from '../drafts/i18n/de.json'
 import edits from '../edits/i18n/de.json'
 import giftCards from '../giftCards/i18n/de.json'
+import importedOrders from '../importedOrders/i18n/de.json'
 import imports from '../imports/i18n/de.json'
 import invoices from '../invoices/i18n/de.json'
 import messages from '../messages/i18n/de.json'
 import metadata from '../metadata/i18n/de.json'
+import move from '../move/i18n/de.json'
 import orders from '../orders/i18n/de.json'
 import overview from '../overview/i18n/de.json'
 import pages from '../pages/i18n/de.json'
@@ -30,4 +32,4 @@ import webhooks from '../webhooks/i18n/de.json'
 import withdrawals from '../withdrawals/i18n/de.json'
 import shell from './de.json'
 
-export default { ...shell, ...settings, ...setup, ...overview, ...orders, ...afterSale, ...returns, ...edits, ...giftCards, ...priceLists, ...products, ...imports, ...invoices, ...messages, ...customerGroups, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...pages, ...storefront, ...redirects, ...withdrawals, ...staff, ...security, ...apiKeys, ...translations, ...webhooks, ...metadata }
+export default { ...shell, ...settings, ...setup, ...overview, ...orders, ...afterSale, ...returns, ...edits, ...giftCards, ...priceLists, ...products, ...imports, ...importedOrders, ...move, ...invoices, ...messages, ...customerGroups, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...pages, ...storefront, ...redirects, ...withdrawals, ...staff, ...security, ...apiKeys, ...translations, ...webhooks, ...metadata }

@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
+import type { RouteLocationRaw } from 'vue-router'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
@@ -8,34 +10,38 @@ import { useSession } from '@/account/useSession'
 import LoadingLines from '../parts/LoadingLines.vue'
 import ColumnMapping from './ColumnMapping.vue'
 import ImportLines from './ImportLines.vue'
+import ImportProgress from './ImportProgress.vue'
 import ImportSettings from './ImportSettings.vue'
 import ImportStatus from './ImportStatus.vue'
 import ImportSummary from './ImportSummary.vue'
-import { useImportJob } from './useImportJob'
+import type { Settings } from './documents'
+import { KIND_PAGES, isRunning, withSettings } from './jobs'
+import { useImportActions, useImportJob } from './useImportJob'
 
-/** One import: its settings and preview, then its progress and report. */
-const props = defineProps<{ id: string }>()
+/** One import: its settings and preview, then its progress and report. `home` is the page that takes the next file. */
+const props = defineProps<{ id: string; home: RouteLocationRaw }>()
 const { can } = useSession()
+const { t } = useI18n()
 const router = useRouter()
 const { number } = useFormat()
-const { job, isRunning, error, fetching, refresh, change, start, cancel, pending, errors, fault } = useImportJob(props.id)
+const { job, error, fetching, refresh } = useImportJob(props.id)
+const { preview, start, cancel, pending, errors, fault } = useImportActions()
 
-const START = { name: 'console-import' }
+const kind = computed(() => job.value?.kind ?? 'PRODUCTS')
 const isEditable = computed(() => ['PREVIEWING', 'READY', 'FAILED'].includes(job.value?.status ?? ''))
-const isDownloading = computed(() => job.value?.status === 'DOWNLOADING')
-const result = computed(() => (isRunning.value && !isDownloading.value ? null : job.value?.summary))
+const isStarted = computed(() => ['IMPORTING', 'DOWNLOADING'].includes(job.value?.status ?? ''))
+const result = computed(() => (['PREVIEWING', 'IMPORTING'].includes(job.value?.status ?? '') ? null : job.value?.summary))
 const due = computed(() => (result.value ? result.value.created + result.value.changed : 0))
-const isStarted = computed(() => job.value?.status === 'IMPORTING' || isDownloading.value)
-const progress = computed(() => {
-  const summary = job.value?.summary
-  if (!summary) return null
-  return isDownloading.value
-    ? { text: 'consoleImports.imageProgress', done: summary.imagesDownloaded + summary.imagesFailed, total: summary.images }
-    : { text: 'consoleImports.progress', done: summary.processed, total: summary.total }
+
+const startText = computed(() => {
+  if (due.value > 0) return t(`consoleImports.records.${kind.value}.start`, { n: number(due.value) }, due.value)
+  return t(result.value?.images ? 'consoleImports.settings.downloadImages' : 'consoleImports.finish')
 })
 
+const change = (changes: Partial<Settings>) => job.value && preview(withSettings(job.value, changes))
+
 async function discard() {
-  if (await cancel()) await router.replace(START)
+  if (await cancel({ id: props.id })) await router.replace(props.home)
 }
 </script>
 
@@ -44,12 +50,12 @@ async function discard() {
   <LoadingLines v-else-if="fetching" :count="4" />
   <div v-else-if="!job" class="space-y-4">
     <p class="text-muted">{{ $t('consoleImports.errors.IMPORT_NOT_FOUND') }}</p>
-    <UButton :to="START" color="neutral" variant="outline">{{ $t('consoleImports.another') }}</UButton>
+    <UButton :to="home" color="neutral" variant="outline">{{ $t('consoleImports.another') }}</UButton>
   </div>
   <div v-else class="space-y-6">
     <div class="flex flex-wrap items-baseline gap-x-4 gap-y-1">
       <h2 class="font-semibold text-highlighted [overflow-wrap:anywhere]">{{ job.fileName }}</h2>
-      <p v-if="job.summary" class="text-sm text-muted">{{ job.summary.format }} · {{ job.summary.encoding }}</p>
+      <p v-if="job.summary" class="text-sm text-muted">{{ $t(`consoleImports.records.${kind}.name`) }} · {{ job.summary.format }} · {{ job.summary.encoding }}</p>
       <p role="status" class="text-sm"><ImportStatus :status="job.status" /></p>
     </div>
 
@@ -60,37 +66,25 @@ async function discard() {
       <p lang="en" class="mt-1 text-sm text-muted [overflow-wrap:anywhere]">{{ job.failure.message }}</p>
     </div>
     <template v-if="isEditable && can('CATALOGUE_WRITE')">
-      <ImportSettings :settings="job" @change="change" />
+      <ImportSettings :settings="job" :kind="kind" @change="change" />
       <ColumnMapping :job="job" @change="change({ headingMap: $event })" />
     </template>
 
-    <div v-if="isRunning" class="max-w-xl space-y-2">
-      <UProgress
-        :model-value="progress?.done ?? null"
-        :max="progress?.total || 1"
-        :aria-label="$t(`consoleImports.statuses.${job.status}`)"
-      />
-      <p class="text-sm text-muted">
-        <template v-if="progress">
-          {{ $t(progress.text, { done: number(progress.done), total: number(progress.total) }) }}
-        </template>
-        {{ isStarted ? $t('consoleImports.continues') : '' }}
-      </p>
-    </div>
+    <ImportProgress v-if="isRunning(job)" :job="job">{{ isStarted ? $t('consoleImports.continues') : '' }}</ImportProgress>
     <ImportSummary v-if="result" :summary="result" :stage="job.status === 'READY' ? 'preview' : 'report'" />
     <p v-if="result && job.status === 'CANCELLED'" class="max-w-prose text-sm text-muted">{{ $t('consoleImports.stopped') }}</p>
 
     <ActionErrors :errors="errors" :fault="fault" domain="consoleImports" />
     <div v-if="can('CATALOGUE_WRITE')" class="flex flex-wrap items-center gap-3">
-      <UButton v-if="job.status === 'READY'" :disabled="pending || !result?.total" @click="start">
-        {{ due === 0 && result?.images ? $t('consoleImports.settings.downloadImages') : $t('consoleImports.start', { n: number(due) }, due) }}
+      <UButton v-if="job.status === 'READY'" :disabled="pending || !result?.total" @click="start({ id })">
+        {{ startText }}
       </UButton>
-      <UButton v-if="isStarted" color="neutral" variant="outline" icon="i-lucide-square" :disabled="pending" @click="cancel">
+      <UButton v-if="isStarted" color="neutral" variant="outline" icon="i-lucide-square" :disabled="pending" @click="cancel({ id })">
         {{ $t('consoleImports.stop') }}
       </UButton>
       <template v-else-if="job.status === 'COMPLETED' || job.status === 'CANCELLED'">
-        <UButton :to="{ name: 'console-products' }">{{ $t('consoleImports.toProducts') }}</UButton>
-        <UButton :to="START" color="neutral" variant="outline">{{ $t('consoleImports.another') }}</UButton>
+        <UButton :to="{ name: KIND_PAGES[kind] }">{{ $t(`consoleImports.records.${kind}.view`) }}</UButton>
+        <UButton :to="home" color="neutral" variant="outline">{{ $t('consoleImports.another') }}</UButton>
       </template>
       <UButton v-else color="neutral" variant="outline" :disabled="pending" @click="discard">{{ $t('consoleImports.discard') }}</UButton>
     </div>

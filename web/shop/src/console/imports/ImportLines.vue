@@ -15,7 +15,7 @@ import type { LineKind, Summary } from './documents'
 const props = defineProps<{ id: string; summary: Summary }>()
 const { t } = useI18n()
 const { money, number } = useFormat()
-const { filters, withChanges } = useFilters('import', 'lines')
+const { filters, withChanges } = useFilters('from', 'import', 'lines')
 
 const tabs = computed(() => {
   const { refused, imagesFailed, notices, skipped, changed, created } = props.summary
@@ -45,7 +45,7 @@ const page = computed(() => data.value?.productImportLines)
 const rows = computed(() => page.value?.items.map((item, index) => ({ ...item, key: String(index) })) ?? [])
 const columns = computed(() => [
   { id: 'line', header: t('consoleImports.lines.line'), numeric: true, class: 'w-0' },
-  ...(rows.value.some((row) => row.sku) ? [{ id: 'variant', header: t('consoleImports.lines.variant') }] : []),
+  ...(rows.value.some((row) => row.sku ?? row.name) ? [{ id: 'variant', header: t(`consoleImports.records.${props.summary.kind}.one`) }] : []),
   { id: 'details', header: t('consoleImports.lines.details'), class: 'w-full' },
 ])
 </script>

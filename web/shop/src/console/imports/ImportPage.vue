@@ -17,8 +17,12 @@ const { filters, change } = useFilters('import')
     :title="$t('consoleImports.title')"
     :text="filters.import ? undefined : $t('consoleImports.lead')"
     :up="{ to: { name: 'console-products' }, text: $t('console.products') }"
-  />
-  <ImportJob v-if="filters.import" :id="filters.import" :key="filters.import" />
+  >
+    <UButton v-if="!filters.import && can('CATALOGUE_WRITE')" :to="{ name: 'console-move' }" color="neutral" variant="outline">
+      {{ $t('consoleMove.title') }}
+    </UButton>
+  </PageHead>
+  <ImportJob v-if="filters.import" :id="filters.import" :key="filters.import" :home="{ name: 'console-import' }" />
   <div v-else class="space-y-10">
     <ImportUpload v-if="can('CATALOGUE_WRITE')" @uploaded="change({ import: $event })" />
     <ExportSection />

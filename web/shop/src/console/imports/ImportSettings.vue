@@ -3,13 +3,18 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import SelectField from '@/ui/SelectField.vue'
 import { useCurrencies } from '../products/useProducts'
-import type { Settings } from './documents'
+import type { Kind, Settings } from './documents'
 
 /** The facts that a file does not state about itself. */
-const props = defineProps<{ settings: Settings }>()
+const props = defineProps<{ settings: Settings; kind: Kind }>()
 const emit = defineEmits<{ change: [changes: Partial<Settings>] }>()
 const { t } = useI18n()
 const { currencies } = useCurrencies()
+
+const SWITCHES: Partial<Record<Kind, ('downloadImages' | 'keepEdits' | 'resetStock')[]>> = {
+  PRODUCTS: ['downloadImages', 'keepEdits', 'resetStock'],
+  INVENTORY: ['resetStock'],
+}
 
 const ENCODINGS = [
   'UTF-8',
@@ -36,6 +41,7 @@ function choices(defaultText: string, values: readonly string[], chosen: string 
   return [{ value: '', text: defaultText }, ...[...all].map((value) => ({ value, text: value }))]
 }
 
+const hasAmounts = computed(() => ['PRODUCTS', 'ORDERS', 'DISCOUNTS'].includes(props.kind))
 const currencyOptions = computed(() => choices(t('consoleImports.settings.shopCurrency'), currencies.value, props.settings.currencyCode))
 const encodingOptions = computed(() => choices(t('consoleImports.settings.detect'), ENCODINGS, props.settings.encoding))
 const separatorOptions = computed(() => [
@@ -49,12 +55,14 @@ const separatorOptions = computed(() => [
   <div class="max-w-2xl space-y-4">
     <div class="grid gap-3 sm:grid-cols-3">
       <SelectField
+        v-if="hasAmounts"
         :model-value="settings.currencyCode ?? ''"
         :label="$t('consoleImports.settings.currency')"
         :options="currencyOptions"
         @update:model-value="emit('change', { currencyCode: $event || null })"
       />
       <SelectField
+        v-if="hasAmounts"
         :model-value="settings.decimalSeparator ?? ''"
         :label="$t('consoleImports.settings.separator')"
         :options="separatorOptions"
@@ -67,18 +75,14 @@ const separatorOptions = computed(() => [
         @update:model-value="emit('change', { encoding: $event || null })"
       />
     </div>
-    <p class="text-sm text-muted">{{ $t('consoleImports.settings.tax') }}</p>
+    <p v-if="kind === 'PRODUCTS'" class="text-sm text-muted">{{ $t('consoleImports.settings.tax') }}</p>
     <UCheckbox
-      :model-value="settings.downloadImages"
-      :label="$t('consoleImports.settings.downloadImages')"
-      :description="$t('consoleImports.settings.downloadImagesHelp')"
-      @update:model-value="emit('change', { downloadImages: $event === true })"
-    />
-    <UCheckbox
-      :model-value="settings.resetStock"
-      :label="$t('consoleImports.settings.resetStock')"
-      :description="$t('consoleImports.settings.resetStockHelp')"
-      @update:model-value="emit('change', { resetStock: $event === true })"
+      v-for="name in SWITCHES[kind]"
+      :key="name"
+      :model-value="settings[name]"
+      :label="$t(`consoleImports.settings.${name}`)"
+      :description="$t(`consoleImports.settings.${name}Help`)"
+      @update:model-value="emit('change', { [name]: $event === true })"
     />
   </div>
 </template>

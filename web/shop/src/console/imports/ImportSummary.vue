@@ -12,8 +12,8 @@ const COUNTS = ['createdProducts', 'created', 'changed', 'unchanged', 'skipped',
 <template>
   <div class="space-y-5 border-t border-default pt-6">
     <dl class="flex flex-wrap gap-x-10 gap-y-3">
-      <div v-for="name in COUNTS" :key="name">
-        <dt class="text-sm text-muted">{{ $t(`consoleImports.counts.${name}`) }}</dt>
+      <div v-for="name in summary.kind === 'PRODUCTS' ? COUNTS : COUNTS.slice(1)" :key="name">
+        <dt class="text-sm text-muted">{{ $t(name === 'created' && summary.kind !== 'PRODUCTS' ? 'consoleImports.kinds.CREATED' : `consoleImports.counts.${name}`) }}</dt>
         <dd class="figures text-heading font-semibold" :class="name === 'refused' && summary.refused > 0 ? 'text-error' : 'text-highlighted'">
           {{ number(summary[name]) }}
         </dd>
@@ -27,6 +27,10 @@ const COUNTS = ['createdProducts', 'created', 'changed', 'unchanged', 'skipped',
             <span v-if="sample.price" class="figures font-medium text-highlighted">{{ money(sample.price) }}</span> {{ sample.name }}
           </p>
         </dd>
+      </template>
+      <template v-if="summary.totals.length > 0">
+        <dt>{{ $t('consoleOrders.total') }}</dt>
+        <dd class="font-medium text-highlighted">{{ summary.totals.map(money).join(' + ') }}</dd>
       </template>
       <template v-if="summary.createdCategories > 0">
         <dt>{{ $t('consoleImports.summary.categories', { n: number(summary.createdCategories) }) }}</dt>

@@ -1,48 +1,42 @@
 import { graphql } from '@/graphql/tada'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
 
-export const ImportFields = graphql(`
-  fragment ImportFields on ProductImport @_unmask {
+export const ImportRowFields = graphql(`
+  fragment ImportRowFields on ProductImport @_unmask {
     id
     fileName
+    kind
     status
     currencyCode
     encoding
     decimalSeparator
     resetStock
+    keepEdits
     downloadImages
-    standardHeadings
     headingMap {
       from
       to
     }
     failure {
-      code
       message
-      headings
-      unknownHeadings
     }
     summary {
-      format
-      encoding
-      headings
-      unusedColumns
+      kind
       total
       processed
-      createdProducts
       created
       changed
       unchanged
       skipped
       refused
       notices
-      drafts
-      stockKept
       images
       imagesDownloaded
       imagesFailed
-      createdCategories
-      categoryPaths
+      totals {
+        amount
+        currencyCode
+      }
       samplePrices {
         line
         name
@@ -54,6 +48,32 @@ export const ImportFields = graphql(`
     }
   }
 `)
+
+export const ImportFields = graphql(
+  `
+    fragment ImportFields on ProductImport @_unmask {
+      ...ImportRowFields
+      standardHeadings
+      failure {
+        code
+        headings
+        unknownHeadings
+      }
+      summary {
+        format
+        encoding
+        headings
+        unusedColumns
+        createdProducts
+        drafts
+        stockKept
+        createdCategories
+        categoryPaths
+      }
+    }
+  `,
+  [ImportRowFields],
+)
 
 export const ImportQuery = graphql(
   `
@@ -181,6 +201,8 @@ export const CancelImportMutation = graphql(
 )
 
 export type Import = NonNullable<ResultOf<typeof ImportQuery>['productImport']>
+export type ImportRow = ResultOf<typeof ImportRowFields>
+export type Kind = NonNullable<ImportRow['kind']>
 export type Summary = NonNullable<Import['summary']>
 export type LineKind = VariablesOf<typeof ImportLinesQuery>['kind']
-export type Settings = Pick<Import, 'currencyCode' | 'encoding' | 'decimalSeparator' | 'resetStock' | 'downloadImages' | 'headingMap'>
+export type Settings = Pick<Import, 'currencyCode' | 'encoding' | 'decimalSeparator' | 'resetStock' | 'keepEdits' | 'downloadImages' | 'headingMap'>

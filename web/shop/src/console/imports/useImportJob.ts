@@ -2,41 +2,27 @@ import { computed, ref, watch } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import { usePolledQuery } from '../parts/usePolledQuery'
 import { CancelImportMutation, ImportQuery, PreviewImportMutation, StartImportMutation } from './documents'
-import type { Settings } from './documents'
+import { IDLE_MS, RUNNING_MS, isRunning } from './jobs'
 
-const RUNNING_MS = 700
-const IDLE_MS = 15_000
-
-/** An import on the server: its polled state, and the commands for it. */
+/** The polled state of an import. */
 export function useImportJob(id: string) {
   const everyMs = ref(RUNNING_MS)
   const { data, error, fetching, refresh } = usePolledQuery({ query: ImportQuery, variables: { id } }, everyMs)
   const job = computed(() => data.value?.productImport)
-  const isRunning = computed(() => ['PREVIEWING', 'IMPORTING', 'DOWNLOADING'].includes(job.value?.status ?? ''))
-  watch(isRunning, (running) => (everyMs.value = running ? RUNNING_MS : IDLE_MS), { immediate: true })
+  watch(job, (now) => (everyMs.value = now && isRunning(now) ? RUNNING_MS : IDLE_MS), { immediate: true })
+  return { job, error, fetching, refresh }
+}
 
+/** The commands for imports, with their combined state. */
+export function useImportActions() {
   const preview = useAction(PreviewImportMutation)
   const start = useAction(StartImportMutation)
   const cancel = useAction(CancelImportMutation)
   const actions = [preview, start, cancel]
-
-  /** Previews the file again with changed settings, so that the preview always shows what Import does. */
-  function change(changes: Partial<Settings>) {
-    if (!job.value) return
-    const { currencyCode, encoding, decimalSeparator, resetStock, downloadImages, headingMap } = { ...job.value, ...changes }
-    const pairs = headingMap.map(({ from, to }) => ({ from, to }))
-    void preview.run({ id, currencyCode, encoding, decimalSeparator, resetStock, downloadImages, headingMap: pairs })
-  }
-
   return {
-    job,
-    isRunning,
-    error,
-    fetching,
-    refresh,
-    change,
-    start: () => start.run({ id }),
-    cancel: () => cancel.run({ id }),
+    preview: preview.run,
+    start: start.run,
+    cancel: cancel.run,
     pending: computed(() => actions.some((action) => action.pending.value)),
     errors: computed(() => actions.flatMap((action) => action.userErrors.value)),
     fault: computed(() => actions.map((action) => action.fault.value).find(Boolean)),

@@ -1,20 +1,26 @@
-import { computed, inject, onScopeDispose, ref } from 'vue'
+import { inject, onScopeDispose, ref } from 'vue'
+import { useI18n } from 'vue-i18n'
 import { sessionKey } from '@/graphql/session'
 import { useAction } from '@/graphql/useAction'
+import { useErrorText, useFaultText } from '@/ui/useErrorText'
 import { CancelImportMutation, CreateImportMutation, PreviewImportMutation } from './documents'
+import type { Settings } from './documents'
 
 const ATTEMPTS = 4
 const RETRY_MS = 2000
 
-/** Uploads a file in chunks and requests its preview. Leaving the page stops the upload. */
-export function useUpload() {
+/** Uploads files in chunks and requests their previews. Leaving the page stops the upload. */
+export function useUpload(settings: Partial<Settings>) {
+  const { t } = useI18n()
+  const errorText = useErrorText('consoleImports')
+  const faultText = useFaultText()
   const session = inject(sessionKey)
   const create = useAction(CreateImportMutation)
   const preview = useAction(PreviewImportMutation)
   const cancel = useAction(CancelImportMutation)
-  /** The uploaded share of the file; null while nothing is being uploaded. */
+  /** The uploaded share of the current file; null while nothing is being uploaded. */
   const progress = ref<number | null>(null)
-  const hasFailed = ref(false)
+  const failures = ref<{ fileName: string; reason: string }[]>([])
   let isLeft = false
   onScopeDispose(() => (isLeft = true))
 
@@ -31,32 +37,33 @@ export function useUpload() {
     return false
   }
 
-  async function send(file: File): Promise<string | null> {
+  const reasonOf = ({ fault, userErrors }: typeof create | typeof preview) =>
+    fault.value ? faultText(fault.value) : userErrors.value.map(errorText).join(' ')
+
+  async function send(file: File): Promise<{ id: string } | { reason: string }> {
     const created = (await create.run({ fileName: file.name, sizeBytes: file.size }))?.productImport
-    if (!created) return null
+    if (!created) return { reason: reasonOf(create) }
     const { id, chunkBytes } = created
     for (let start = 0; start < file.size; start += chunkBytes) {
       progress.value = start / file.size
       if (await sendChunk(`/imports/${id}/chunks/${start / chunkBytes}`, file.slice(start, start + chunkBytes))) continue
-      hasFailed.value = true
       await cancel.run({ id })
-      return null
+      return { reason: t('consoleImports.upload.failed') }
     }
-    return (await preview.run({ id, downloadImages: true })) ? id : null
+    return (await preview.run({ id, downloadImages: true, ...settings })) ? { id } : { reason: reasonOf(preview) }
   }
 
-  /** The id of the new import; null if the upload failed. */
-  function upload(file: File): Promise<string | null> {
-    progress.value = 0
-    hasFailed.value = false
-    return send(file).finally(() => (progress.value = null))
+  /** A file that fails is listed in `failures`, and does not stop the others. */
+  async function upload(files: readonly File[], onUploaded: (id: string) => void) {
+    failures.value = []
+    for (const file of files) {
+      if (isLeft) return
+      progress.value = 0
+      const result = await send(file).finally(() => (progress.value = null))
+      if ('id' in result) onUploaded(result.id)
+      else failures.value.push({ fileName: file.name, reason: result.reason })
+    }
   }
 
-  return {
-    upload,
-    progress,
-    hasFailed,
-    errors: computed(() => [...create.userErrors.value, ...preview.userErrors.value]),
-    fault: computed(() => create.fault.value ?? preview.fault.value),
-  }
+  return { upload, progress, failures }
 }

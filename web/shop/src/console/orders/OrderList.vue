@@ -2,6 +2,8 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import FaultNotice from '@/ui/FaultNotice.vue'
+import ImportedMatches from '../importedOrders/ImportedMatches.vue'
+import { useImportedOrders } from '../importedOrders/useImportedOrders'
 import PageTurner from '../parts/PageTurner.vue'
 import { useFilters } from '../parts/useFilters'
 import BulkActions from './bulk/BulkActions.vue'
@@ -19,10 +21,12 @@ const { filters, withChanges } = useFilters(...FILTER_NAMES)
 const PER_PAGE = 25
 
 const { orders, pageInfo, error, fetching, retry } = useOrders(() => ({ first: PER_PAGE, after: filters.value.after || null, ...props.filter }))
+const isFiltered = computed(() => FILTER_NAMES.some((name) => name !== 'q' && filters.value[name]))
+const imported = useImportedOrders(() => (filters.value.q && !isFiltered.value ? { first: 10, q: filters.value.q } : null))
 const chosen = useSelection(() => props.filter)
 
 const emptyText = computed(() => {
-  if (FILTER_NAMES.some((name) => name !== 'q' && filters.value[name])) return t('consoleOrders.filteredOut')
+  if (isFiltered.value) return t('consoleOrders.filteredOut')
   return filters.value.q ? t('consoleOrders.foundNothing') : undefined
 })
 
@@ -36,10 +40,11 @@ defineExpose({ afterShipping })
 <template>
   <div>
     <FaultNotice v-if="error" :fault="error" @retry="retry" />
-    <template v-else>
+    <template v-else-if="orders.length > 0 || imported.orders.value.length === 0">
       <OrderTable v-model:chosen="chosen" :orders="orders" :fetching="fetching" :empty-text="emptyText" />
       <PageTurner :after="filters.after" :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null" :page-at="(after) => withChanges({ after })" />
     </template>
+    <ImportedMatches :list="imported" class="mt-8" />
     <BulkActions
       :key="JSON.stringify(filter)"
       v-model="chosen"

@@ -10,11 +10,12 @@ import TextField from '@/ui/TextField.vue'
 import LinkPicker from '../storefront/LinkPicker.vue'
 import { CreateRedirectMutation } from './documents'
 
+const props = defineProps<{ from: string }>()
 const emit = defineEmits<{ created: [] }>()
 const { t } = useI18n()
 const toast = useToast()
 const { run, userErrors, fault } = useAction(CreateRedirectMutation)
-const form = reactive({ from: '', to: '' })
+const form = reactive({ from: props.from, to: '' })
 const fields = useTemplateRef('fields')
 
 const isAtField = ({ code, field }: UserError) => code === 'VALIDATION_FAILED' && String(field) in form

@@ -21,7 +21,7 @@ const EVERY_MS = 15_000
 
 const { can } = useSession()
 const { t } = useI18n()
-const { filters, retype, withChanges } = useFilters('q')
+const { filters, retype, withChanges } = useFilters('q', 'from')
 const variables = computed(() => ({ q: filters.value.q || null, after: filters.value.after || null }))
 const { data, error, fetching, refresh } = usePolledQuery({ query: RedirectsQuery, variables }, EVERY_MS)
 const missing = usePolledQuery({ query: MissingPathsQuery, variables: {} }, EVERY_MS)
@@ -47,7 +47,7 @@ function finish() {
 
 <template>
   <PageHead :title="$t('consoleRedirects.title')" :text="$t('consoleRedirects.lead')" />
-  <RedirectForm v-if="can('CATALOGUE_WRITE')" ref="form" class="mb-8" @created="finish" />
+  <RedirectForm v-if="can('CATALOGUE_WRITE')" ref="form" :from="filters.from" class="mb-8" @created="finish" />
   <div class="grid gap-x-12 gap-y-10 xl:grid-cols-[minmax(0,1fr)_24rem]">
     <div class="min-w-0">
       <SearchBox :model-value="filters.q" :label="$t('consoleRedirects.search')" class="mb-4" @update:model-value="retype({ q: $event })" />

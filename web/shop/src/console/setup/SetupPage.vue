@@ -6,6 +6,7 @@ import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
+import SourceChoice from '../move/SourceChoice.vue'
 import LoadingLines from '../parts/LoadingLines.vue'
 import OutcomeTag from '../parts/OutcomeTag.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -68,6 +69,8 @@ function finish() {
       <OwnAdminNotice v-if="setup.callerIsDemo" :needs-own-admin="setup.needsOwnAdmin" />
       <UButton color="neutral" variant="outline" @click="open('demo')">{{ $t('consoleSetup.demo.action') }}</UButton>
     </section>
+
+    <SourceChoice v-if="can('CATALOGUE_WRITE')" />
 
     <ol class="divide-y divide-(--ui-border-muted) border-y border-default">
       <li v-for="{ kind, done } in setup.steps" :key="kind" class="space-y-3 py-5">

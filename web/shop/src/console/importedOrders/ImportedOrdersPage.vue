@@ -1,0 +1,47 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import FaultNotice from '@/ui/FaultNotice.vue'
+import FilterTabs from '../parts/FilterTabs.vue'
+import PageHead from '../parts/PageHead.vue'
+import PageTurner from '../parts/PageTurner.vue'
+import SearchBox from '../parts/SearchBox.vue'
+import { useFilters } from '../parts/useFilters'
+import { useMayOpen } from '../parts/useMayOpen'
+import ImportedOrderTable from './ImportedOrderTable.vue'
+import ImportedSales from './ImportedSales.vue'
+import { useImportedOrders } from './useImportedOrders'
+
+const PER_PAGE = 25
+const MOVE = { name: 'console-move' }
+
+const { t } = useI18n()
+const mayOpen = useMayOpen()
+const { filters, retype, withChanges } = useFilters('tab', 'q', 'customer')
+const { orders, next, isRefused, error, fetching, retry } = useImportedOrders(() => {
+  const { after, q, customer } = filters.value
+  return { first: PER_PAGE, after: after || null, q: q || null, customerId: customer || null }
+})
+const tabs = computed(() => [
+  { value: '', text: t('console.orders'), to: { query: {} } },
+  { value: 'sales', text: t('consoleImportedOrders.sales.title'), to: { query: { tab: 'sales' } } },
+])
+</script>
+
+<template>
+  <PageHead
+    :title="$t('consoleImportedOrders.title')"
+    :text="$t('consoleImportedOrders.lead')"
+    :up="filters.customer ? { to: { name: 'console-customer', params: { id: filters.customer } }, text: $t('consoleCustomers.customer') } : undefined"
+  >
+    <UButton v-if="mayOpen(MOVE)" :to="MOVE" color="neutral" variant="outline">{{ $t('consoleMove.title') }}</UButton>
+  </PageHead>
+  <FilterTabs v-if="!filters.customer" :tabs="tabs" :current="filters.tab" :label="$t('consoleImportedOrders.title')" class="mb-4" />
+  <ImportedSales v-if="filters.tab === 'sales'" />
+  <template v-else>
+    <SearchBox :model-value="filters.q" :label="$t('consoleImportedOrders.search')" class="mb-4" @update:model-value="retype({ q: $event })" />
+    <FaultNotice v-if="error" :fault="error" @retry="retry" />
+    <ImportedOrderTable v-else :orders="orders" :fetching="fetching" :empty-text="isRefused ? $t('consoleOrders.noEmailSearch') : undefined" />
+    <PageTurner :after="filters.after" :next="next" :page-at="(after) => withChanges({ after })" />
+  </template>
+</template>

@@ -1,0 +1,128 @@
+import { AddressFields } from '@/checkout/documents'
+import { graphql } from '@/graphql/tada'
+import type { ResultOf } from '@/graphql/tada'
+
+export const ImportedOrderRowFields = graphql(`
+  fragment ImportedOrderRowFields on ImportedOrder @_unmask {
+    id
+    number
+    placedAt
+    customerName
+    email
+    paymentStatus
+    fulfillmentStatus
+    isCancelled
+    total {
+      amount
+      currencyCode
+    }
+  }
+`)
+
+export const ImportedOrdersQuery = graphql(
+  `
+    query ConsoleImportedOrders($first: Int!, $after: String, $q: String, $customerId: ID) {
+      importedOrders(first: $first, after: $after, q: $q, customerId: $customerId) {
+        edges {
+          node {
+            ...ImportedOrderRowFields
+          }
+        }
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+      }
+    }
+  `,
+  [ImportedOrderRowFields],
+)
+
+export const ImportedOrderQuery = graphql(
+  `
+    query ConsoleImportedOrder($id: ID!) {
+      importedOrder(id: $id) {
+        ...ImportedOrderRowFields
+        sourceName
+        customerId
+        phone
+        items {
+          name
+          sku
+          quantity
+          lineTotal {
+            amount
+            currencyCode
+          }
+        }
+        discountTotal {
+          amount
+          currencyCode
+        }
+        shippingTotal {
+          amount
+          currencyCode
+        }
+        taxTotal {
+          amount
+          currencyCode
+        }
+        refundedTotal {
+          amount
+          currencyCode
+        }
+        taxIncluded
+        discountCodes
+        shippingMethod
+        paymentMethod
+        shippingAddress {
+          ...AddressFields
+        }
+        billingAddress {
+          ...AddressFields
+        }
+        note
+      }
+    }
+  `,
+  [AddressFields, ImportedOrderRowFields],
+)
+
+export const ImportedSalesFields = graphql(`
+  fragment ImportedSalesFields on ImportedSales @_unmask {
+    month
+    orders
+    paidOrders
+    total {
+      amount
+      currencyCode
+    }
+    refunded {
+      amount
+      currencyCode
+    }
+    net {
+      amount
+      currencyCode
+    }
+  }
+`)
+
+export const ImportedSalesQuery = graphql(
+  `
+    query ImportedSales {
+      importedOrderReport {
+        totals {
+          ...ImportedSalesFields
+        }
+        months {
+          ...ImportedSalesFields
+        }
+      }
+    }
+  `,
+  [ImportedSalesFields],
+)
+
+export type ImportedOrderRow = ResultOf<typeof ImportedOrderRowFields>
+export type ImportedSalesRow = ResultOf<typeof ImportedSalesFields>

@@ -1,0 +1,24 @@
+import type { ImportRow, Kind, Settings } from './documents'
+
+/** The page that lists each kind of record. A move imports in this order, so that a discount finds its products. */
+export const KIND_PAGES: Record<Kind, string> = {
+  PRODUCTS: 'console-products',
+  INVENTORY: 'console-inventory',
+  REDIRECTS: 'console-redirects',
+  CUSTOMERS: 'console-customers',
+  PASSWORDS: 'console-customers',
+  ORDERS: 'console-imported-orders',
+  DISCOUNTS: 'console-discounts',
+}
+
+export const RUNNING_MS = 700
+export const IDLE_MS = 15_000
+
+export const isRunning = ({ status }: ImportRow) => ['PREVIEWING', 'IMPORTING', 'DOWNLOADING'].includes(status)
+
+/** The input that previews a file again with changed settings, so that the preview always shows what Import does. */
+export function withSettings(job: ImportRow, changes: Partial<Settings>) {
+  const { id, currencyCode, encoding, decimalSeparator, resetStock, keepEdits, downloadImages, headingMap } = { ...job, ...changes }
+  const pairs = headingMap.map(({ from, to }) => ({ from, to }))
+  return { id, currencyCode, encoding, decimalSeparator, resetStock, keepEdits, downloadImages, headingMap: pairs }
+}

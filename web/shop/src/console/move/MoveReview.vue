@@ -1,0 +1,56 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useShop } from '@/shop/useShop'
+import ActionErrors from '@/ui/ActionErrors.vue'
+import type { ImportRow, Settings } from '../imports/documents'
+import { withSettings } from '../imports/jobs'
+import { useImportActions } from '../imports/useImportJob'
+import IconButton from '../parts/IconButton.vue'
+import SectionHead from '../parts/SectionHead.vue'
+import CurrencyNotice from './CurrencyNotice.vue'
+import MoveFiles from './MoveFiles.vue'
+import { otherCurrency } from './moveJobs'
+
+/** The previews of a move, and the button that imports them all. */
+const props = defineProps<{ jobs: readonly ImportRow[]; isAdding: boolean }>()
+const { shop } = useShop()
+const { preview, start, cancel, pending, errors, fault } = useImportActions()
+
+const waiting = computed(() => props.jobs.filter(({ status }) => status === 'READY' || status === 'PREVIEWING'))
+const products = computed(() => waiting.value.filter(({ kind }) => kind === 'PRODUCTS'))
+const priced = computed(() => waiting.value.filter(({ kind }) => kind === 'PRODUCTS' || kind === 'DISCOUNTS'))
+const isBusy = computed(() => props.isAdding || pending.value || waiting.value.some(({ status }) => status === 'PREVIEWING'))
+const currency = computed(() => otherCurrency(waiting.value, shop.value.currency))
+
+async function change(jobs: readonly ImportRow[], changes: Partial<Settings>) {
+  for (const job of jobs) if (!(await preview(withSettings(job, changes)))) return
+}
+
+async function startAll() {
+  for (const { id } of waiting.value) if (!(await start({ id }))) return
+}
+</script>
+
+<template>
+  <section class="space-y-4">
+    <SectionHead :title="$t('consoleMove.review')" />
+    <MoveFiles v-slot="{ job }" :jobs="jobs">
+      <IconButton v-if="job.status !== 'IMPORTING'" icon="i-lucide-x" :label="$t('consoleMove.discard', { name: job.fileName })" @click="cancel({ id: job.id })" />
+    </MoveFiles>
+    <CurrencyNotice v-if="currency" :currency="currency" :disabled="isBusy" @changed="change(priced, { currencyCode: currency })" />
+    <UCheckbox
+      v-if="products.length > 0"
+      :model-value="products.every((job) => job.downloadImages)"
+      :disabled="pending"
+      :label="$t('consoleImports.settings.downloadImages')"
+      :description="$t('consoleImports.settings.downloadImagesHelp')"
+      @update:model-value="change(products, { downloadImages: $event === true })"
+    />
+    <ActionErrors :errors="errors" :fault="fault" domain="consoleImports" />
+    <div v-if="waiting.length > 0" class="flex flex-wrap items-center gap-x-4 gap-y-2">
+      <UButton size="lg" :loading="isBusy" @click="startAll">{{ $t('consoleMove.start') }}</UButton>
+      <p class="text-sm text-muted">{{ $t('consoleMove.startText') }}</p>
+    </div>
+    <p v-else-if="jobs.some(({ status }) => status === 'IMPORTING')" class="text-sm text-muted">{{ $t('consoleImports.continues') }}</p>
+  </section>
+</template>

@@ -1,0 +1,86 @@
+import { graphql } from '@/graphql/tada'
+import type { ResultOf } from '@/graphql/tada'
+import { ImportRowFields } from '../imports/documents'
+
+export const MoveImportsQuery = graphql(
+  `
+    query MoveImports {
+      productImports {
+        ...ImportRowFields
+      }
+    }
+  `,
+  [ImportRowFields],
+)
+
+export const MoveReportQuery = graphql(`
+  query MoveReport {
+    moveReport {
+      kinds {
+        kind
+        importedAt
+        isComplete
+        sourceCount
+        shopCount
+        totals {
+          source {
+            amount
+            currencyCode
+          }
+          shop {
+            amount
+            currencyCode
+          }
+        }
+        leftOut {
+          fileName
+          line
+          message
+        }
+      }
+      remoteImages
+      brokenUrlCount
+      brokenUrls {
+        path
+        target
+      }
+    }
+  }
+`)
+
+export const FetchWooCommerceMutation = graphql(`
+  mutation FetchWooCommerce($input: FetchWooCommerceInput!) {
+    fetchWooCommerce(input: $input) {
+      fetch {
+        productImport {
+          id
+          fileName
+        }
+        fetched
+        total
+        complete
+        retryAfterSeconds
+        retryReason
+      }
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const SetCurrencyMutation = graphql(`
+  mutation SetCurrency($input: UpdateShopInput!) {
+    updateShop(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export type Report = ResultOf<typeof MoveReportQuery>['moveReport']
