@@ -244,9 +244,10 @@ services:
       PRODUCTS_DATABASE_URL: *products-database
       PRODUCTS_AMQP_URL: *products-broker
       CART_URL: *cart-url
+      ORDERS_URL: *orders-url
       USERS_URL: *users-url
       REDIS_URL: redis://:${REDIS_PASSWORD:?is missing in deploy/.env, see deploy/.env.example}@redis:6379/
-    # Downloads the images of imports.
+    # Downloads the images of imports, and reads WooCommerce shops.
     networks: [inside, outside]
     deploy:
       resources:

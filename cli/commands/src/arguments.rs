@@ -59,7 +59,7 @@ pub enum Command {
     Restore(restore::Options),
     /// Load the demo catalogue into an empty shop
     Seed,
-    /// Import products from a Shopify, WooCommerce, Vendure, Medusa or Prost export
+    /// Import products, or move a whole shop from Shopify or WooCommerce
     Import(import::Options),
     /// Export all products as CSV
     Export(export::Options),

@@ -1,13 +1,19 @@
-//! `prost import`: previews a product file, asks, and imports it.
+//! `prost import`: previews files or the records of a WooCommerce shop, asks, and imports them.
 
 mod job;
+mod report;
 mod text;
+mod woocommerce;
 
 use std::path::PathBuf;
 
 use events::Currency;
-use products_client::imports::{DecimalSeparator, HeadingMapping, ImportOptions, ImportSummary, LineKind};
+use products::imports::Imports;
+use products_client::imports::{DecimalSeparator, HeadingMapping, ImportOptions, ImportSummary, ImportsApi, LineKind};
+use products_client::woocommerce::FetchWooCommerce;
+use servers::Progress;
 use tokio::sync::oneshot;
+use tokio_util::sync::CancellationToken;
 
 use crate::{
     data_folder::DataFolder,
@@ -21,8 +27,16 @@ use job::{Job, Upload};
 /// Options of `import`.
 #[derive(Debug, Clone, clap::Args)]
 pub struct Options {
-    /// A product export of Shopify, WooCommerce, Vendure, Medusa or Prost, as CSV or xlsx (200 MB at most)
-    file: PathBuf,
+    /// Exports as CSV, xlsx or zip (200 MB each at most), or the URL of a WooCommerce shop, whose API key is asked for
+    /// or read from WOOCOMMERCE_KEY and WOOCOMMERCE_SECRET
+    #[arg(required_unless_present = "report")]
+    file: Vec<PathBuf>,
+    /// Compare all imported records with their sources, and list what is missing
+    #[arg(long)]
+    report: bool,
+    /// Keep the products' values that were edited in Prost since their last import. Always on with a URL
+    #[arg(long)]
+    keep_edits: bool,
     /// Currency for prices that have none in the file [default: the shop's; existing variants keep theirs]
     #[arg(long, value_name = "CODE", value_parser = currency)]
     currency: Option<Currency>,
@@ -32,7 +46,7 @@ pub struct Options {
     /// Import without asking
     #[arg(long, short)]
     yes: bool,
-    /// Read a column as one of WooCommerce's English headings; 'Heading=' ignores it. Can be repeated
+    /// Read a column as a standard heading; 'Heading=' ignores it. Can be repeated
     #[arg(long, value_name = "HEADING=STANDARD", value_parser = mapping)]
     map: Vec<HeadingMapping>,
     /// Set the stock of existing variants to the file's, even if units have been sold since the last import
@@ -81,19 +95,31 @@ fn mapping(text: &str) -> Result<HeadingMapping, &'static str> {
     Ok(HeadingMapping { from: from.trim().to_owned(), to: to.trim().to_owned() })
 }
 
+/// A file or a shop to import.
+enum Source {
+    File(Upload),
+    WooCommerce(FetchWooCommerce),
+}
+
 /// Runs the command.
-pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
-    let upload = Upload::open(&options.file).await?;
+pub async fn run(folder: DataFolder, mut options: Options) -> Result<()> {
+    let mut sources = Vec::new();
+    for path in &options.file {
+        if let Some(url) = path.to_str().filter(|text| text.starts_with("https://") || text.starts_with("http://")) {
+            sources.extend(woocommerce::requests(url)?.map(Source::WooCommerce));
+            options.keep_edits = true;
+            options.report |= !options.dry_run;
+        } else {
+            sources.push(Source::File(Upload::open(path).await?));
+        }
+    }
     let refused = session::run(&folder, Needs::Databases, async |settings, progress| {
+        if options.report {
+            settings.keys()?;
+        }
         let stop = operator::stop_on_signal()?;
         wire::with_importer(settings, async |importer| {
-            let job = Job::create(importer, &upload, progress).await?;
-            let interrupted =
-                || Error::failed("interrupted", "Products that were already imported stay. Run it again to continue");
-            let result = stop.run_until_cancelled(import(&job, upload, &options)).await;
-            let discarded = job.discard().await;
-            let refused = result.ok_or_else(interrupted)??;
-            discarded.map(|()| refused)
+            Box::pin(import_all(importer, sources, &options, progress, &stop)).await
         })
         .await?
     })
@@ -108,8 +134,45 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
 }
 
 /// Returns the number of refused rows.
-async fn import(job: &Job<'_>, upload: Upload, options: &Options) -> Result<u32> {
-    job.upload(upload).await?;
+async fn import_all(
+    importer: &Imports,
+    sources: Vec<Source>,
+    options: &Options,
+    progress: &Progress,
+    stop: &CancellationToken,
+) -> Result<u32> {
+    let interrupted =
+        || Error::failed("interrupted", "Records that were already imported stay. Run it again to continue");
+    let (caller, has_sections, mut refused) = (operator::caller()?, sources.len() > 1, 0);
+    for source in sources {
+        let (created, upload) = match source {
+            Source::File(upload) => (importer.create_import(&caller, upload.details.clone()).await?, Some(upload)),
+            // An interrupted fetch is not discarded, so that the next run resumes it.
+            Source::WooCommerce(request) => {
+                let fetch = woocommerce::fetch(importer, &caller, request, progress);
+                (stop.run_until_cancelled(fetch).await.ok_or_else(interrupted)??, None)
+            }
+        };
+        if has_sections {
+            terminal::print(&text::printable(&[String::new(), format!("== {} ==", created.file_name)]))?;
+        }
+        let job = Job { importer, caller: caller.clone(), id: created.id, progress };
+        let result = stop.run_until_cancelled(import(&job, upload, options)).await;
+        let discarded = job.discard().await;
+        refused += result.ok_or_else(interrupted)??;
+        discarded?;
+    }
+    if options.report {
+        terminal::print(&report::text(&importer.move_report(&caller).await?))?;
+    }
+    Ok(refused)
+}
+
+/// Returns the number of refused rows.
+async fn import(job: &Job<'_>, upload: Option<Upload>, options: &Options) -> Result<u32> {
+    if let Some(upload) = upload {
+        job.upload(upload).await?;
+    }
     let settings = ImportOptions {
         currency: options.currency,
         heading_map: options.map.clone(),
@@ -117,6 +180,7 @@ async fn import(job: &Job<'_>, upload: Upload, options: &Options) -> Result<u32>
         decimal_separator: options.decimal_separator.map(Into::into),
         reset_stock: options.reset_stock,
         download_images: options.download_images,
+        keep_edits: options.keep_edits,
     };
     let preview = job.preview(settings).await?;
     terminal::print(&text::overview(&preview))?;

@@ -8,3 +8,4 @@ pub mod imports;
 pub mod inputs;
 pub mod mutations;
 pub mod redirects;
+pub mod woocommerce;

@@ -1,23 +1,34 @@
-//! Product imports and the export (ADR 32).
+//! Imports, and the export of products (ADR 32, ADR 64).
 //!
 //! The console and `prost import` store a job and its file. A leased worker ([`work`]) reads the file with
 //! `catalogue_files` and goes through it in batches, first as a preview and then for real. Both passes use the same
 //! pure planner; only the second locks and writes. On request, a second worker then downloads the images.
+//! Customers, passwords, orders and discounts go to the services that own them ([`Owners`]).
 
 mod batch;
 mod downloads;
 mod handlers;
+mod inventory;
 mod model;
+mod owners;
+mod products;
 mod reader;
+mod records;
+mod redirects;
 mod repository;
+mod woocommerce;
 mod worker;
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use cache::Backend;
 use database::Database;
 pub use downloads::ImageHosts;
+pub use owners::Owners;
+use products_client::imports::ImportsApi;
+use products_client::woocommerce::WooCommerceApi;
 pub use repository::statements;
+use service::Api;
 use shop_settings::CurrentShop;
 use tokio::sync::Notify;
 pub use worker::work;
@@ -33,6 +44,8 @@ pub struct Imports {
     image_hosts: ImageHosts,
     event_version: EventVersion,
     image_thread: ImageThread,
+    fetcher: downloads::fetch::Fetcher,
+    owners: OnceLock<Owners>,
     /// Wakes this process's worker. Other processes find the job by polling.
     queued: Notify,
 }
@@ -47,7 +60,19 @@ impl Imports {
             image_hosts: products.config.image_hosts,
             event_version: products.config.event_version,
             image_thread: products.incoming_images.clone(),
+            fetcher: downloads::fetch::Fetcher::default(),
+            owners: OnceLock::new(),
             queued: Notify::new(),
         })
+    }
+
+    /// Connects the importer to the other services, once. They are built after this service, because they call it.
+    pub fn connect(&self, owners: Owners) {
+        self.owners.get_or_init(|| owners);
+    }
+
+    /// Adds the importer's operations to an API.
+    pub fn add_to(self: &Arc<Self>, api: Api) -> Api {
+        api.with::<dyn ImportsApi>(self.clone()).with::<dyn WooCommerceApi>(self.clone())
     }
 }

@@ -40,6 +40,7 @@ use std::time::Duration;
 use cache::Backend;
 use cached::Cached;
 pub use consumers::consumers;
+pub use customer_groups::remove_closed_accounts;
 use database::migrate::{MigrateError, Migrations};
 use database::{BoxFuture, Database, Lookup};
 use events::ProductId;
@@ -89,6 +90,14 @@ pub const TABLES: &[&str] = &[
     "import_lines",
     "import_downloads",
     "imported_variants",
+    "moved_files",
+    "moved_records",
+    "import_baselines",
+    "imported_categories",
+    "imported_redirects",
+    "old_urls",
+    "waiting_stock",
+    "woocommerce_fetches",
     "change_feed",
     "redirects",
     "customer_groups",

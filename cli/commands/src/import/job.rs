@@ -21,7 +21,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// A file opened for upload.
 pub struct Upload {
     file: File,
-    details: CreateImport,
+    pub details: CreateImport,
 }
 
 impl Upload {
@@ -30,7 +30,7 @@ impl Upload {
         let unreadable = || Error::system(format!("reading {}", path.display()));
         let metadata = tokio::fs::metadata(path).await.map_err(unreadable())?;
         if !metadata.is_file() {
-            return Err(Error::failed(format!("{} is not a file", path.display()), "Name a CSV or xlsx file"));
+            return Err(Error::failed(format!("{} is not a file", path.display()), "Name a CSV, xlsx or zip file"));
         }
         let file_name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
         let file = File::open(path).await.map_err(unreadable())?;
@@ -40,20 +40,13 @@ impl Upload {
 
 /// A stored import.
 pub struct Job<'a> {
-    importer: &'a dyn ImportsApi,
-    caller: Caller,
-    id: ImportId,
-    progress: &'a Progress,
+    pub importer: &'a dyn ImportsApi,
+    pub caller: Caller,
+    pub id: ImportId,
+    pub progress: &'a Progress,
 }
 
-impl<'a> Job<'a> {
-    /// Creates the import. Fails if the file is too large.
-    pub async fn create(importer: &'a dyn ImportsApi, upload: &Upload, progress: &'a Progress) -> Result<Job<'a>> {
-        let caller = operator::caller()?;
-        let id = importer.create_import(&caller, upload.details.clone()).await?.id;
-        Ok(Job { importer, caller, id, progress })
-    }
-
+impl Job<'_> {
     /// Stores the file.
     pub async fn upload(&self, mut upload: Upload) -> Result<()> {
         self.progress.step(format!("reading {}", upload.details.file_name));
@@ -71,13 +64,13 @@ impl<'a> Job<'a> {
     /// Runs the preview to its end.
     pub async fn preview(&self, options: ImportOptions) -> Result<ImportSummary> {
         self.importer.preview_import(&self.caller, self.id, options).await?;
-        self.wait("checking variants").await
+        self.wait("checking").await
     }
 
     /// Runs the import to its end.
     pub async fn start(&self) -> Result<ImportSummary> {
         self.importer.start_import(&self.caller, self.id).await?;
-        self.wait("importing variants").await
+        self.wait("importing").await
     }
 
     /// The first entries of a section of the preview or report.
@@ -111,11 +104,11 @@ impl<'a> Job<'a> {
             }
             if let Some(summary) = import.summary {
                 let (activity, done, total) = if is_downloading {
-                    ("downloading images", summary.images_downloaded + summary.images_failed, summary.images)
+                    ("downloading images".to_owned(), summary.images_downloaded + summary.images_failed, summary.images)
                 } else {
-                    (activity, summary.processed, summary.total)
+                    (format!("{activity} {}s", text::noun(summary.kind)), summary.processed, summary.total)
                 };
-                let tenths = Some((activity, done * 10 / total.max(1)));
+                let tenths = Some((is_downloading, done * 10 / total.max(1)));
                 if std::mem::replace(&mut shown_tenths, tenths) != tenths {
                     self.progress.step(format!("{activity}: {done} of {total}"));
                 }

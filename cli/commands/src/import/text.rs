@@ -1,9 +1,22 @@
 //! The text of previews and reports.
 
-use products_client::imports::{FieldChange, ImportFailure, ImportLine, ImportSummary, LineKind};
+use products_client::imports::{FieldChange, ImportFailure, ImportKind, ImportLine, ImportSummary, LineKind};
 
 use crate::error::Error;
 use crate::operator::counted;
+
+/// The name of one counted record.
+pub fn noun(kind: ImportKind) -> &'static str {
+    match kind {
+        ImportKind::Products => "variant",
+        ImportKind::Inventory => "stock level",
+        ImportKind::Redirects => "redirect",
+        ImportKind::Customers => "customer",
+        ImportKind::Passwords => "password",
+        ImportKind::Orders => "order",
+        ImportKind::Discounts => "discount",
+    }
+}
 
 /// The format, sample prices, new categories and unused columns.
 pub fn overview(summary: &ImportSummary) -> String {
@@ -69,6 +82,9 @@ fn entry(entry: &ImportLine) -> String {
 /// The last lines of a preview.
 pub fn preview_totals(summary: &ImportSummary) -> String {
     let mut lines = vec![String::new(), format!("Preview: {}", totals(summary, "to create", "to change"))];
+    lines.extend(
+        summary.totals.iter().map(|total| format!("Total of the orders: {} {}.", total.amount(), total.currency())),
+    );
     if summary.drafts > 0 {
         lines.push(format!("Drafts, which shoppers do not see: {}.", counted(summary.drafts as usize, "variant")));
     }
@@ -93,10 +109,13 @@ pub fn report_totals(summary: &ImportSummary) -> String {
 
 fn totals(summary: &ImportSummary, create: &str, change: &str) -> String {
     let ImportSummary { created_products, created, changed, unchanged, skipped, refused, notices, .. } = *summary;
+    let products = match summary.kind {
+        ImportKind::Products => format!("{} and ", counted(created_products as usize, "product")),
+        _ => String::new(),
+    };
     format!(
-        "{} and {} {create}, {changed} {change}, {unchanged} unchanged, {skipped} skipped, {refused} refused, {}.",
-        counted(created_products as usize, "product"),
-        counted(created as usize, "variant"),
+        "{products}{} {create}, {changed} {change}, {unchanged} unchanged, {skipped} skipped, {refused} refused, {}.",
+        counted(created as usize, noun(summary.kind)),
         counted(notices as usize, "notice"),
     )
 }
@@ -114,7 +133,8 @@ pub fn failure(failure: &ImportFailure, standard_headings: &[String]) -> Error {
     Error::failed(without_controls(&failure.message), fix)
 }
 
-fn printable(lines: &[String]) -> String {
+/// Joins lines, without their control characters.
+pub fn printable(lines: &[String]) -> String {
     lines.iter().map(|line| without_controls(line) + "\n").collect()
 }
 

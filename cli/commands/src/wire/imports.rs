@@ -2,26 +2,35 @@
 
 use std::sync::Arc;
 
-use products::imports::{self, Imports};
+use database::Database;
+use orders_client::imported::OrderImportApi;
+use products::imports::{self, Imports, Owners};
+use products_client::ProductsClient;
 use products_client::imports::ImportsApi;
+use service::{Api, Caller, Client, HttpClient, TokenKeys};
+use shop_settings::{SettingsApi, SettingsClient};
 use tokio_util::sync::CancellationToken;
+use users_client::UsersClient;
+use users_client::imports::UserImportsApi;
 
 use super::error::Error;
 use super::serve::{catalogue, open_database};
 use super::settings::Settings;
+use super::{operators, schemas};
 use crate::service_name::ServiceName;
 
 /// Runs `command` beside an import worker. The worker of a running shop may take the job instead.
-pub async fn with_importer<T>(
-    settings: &Settings,
-    command: impl AsyncFnOnce(&dyn ImportsApi) -> T,
-) -> Result<T, Error> {
+pub async fn with_importer<T>(settings: &Settings, command: impl AsyncFnOnce(&Imports) -> T) -> Result<T, Error> {
     Box::pin(load_shop_settings(settings)).await?;
     let products = catalogue(settings, open_database(settings, ServiceName::Products).await?).await?;
     // A running shop now stops trusting its in-process cache, so it shows this process's changes at once.
     products.join().await?;
     let (importer, worker_done, command_done) =
         (Imports::new(&products), CancellationToken::new(), CancellationToken::new());
+    // The catalogue can be imported without JWT_SECRET.
+    if let Ok(keys) = settings.keys() {
+        importer.connect(Box::pin(owners(settings, keys)).await?);
+    }
     let command = async {
         let _stops_worker = command_done.drop_guard_ref();
         command(importer.as_ref()).await
@@ -35,18 +44,54 @@ pub async fn with_importer<T>(
     Ok(result)
 }
 
+/// Builds the parts of the other services that imports call. They have neither a mailer nor background tasks.
+async fn owners(settings: &Settings, keys: TokenKeys) -> Result<Owners, Error> {
+    let users = |database| Api::default().with::<dyn UserImportsApi>(users::UserImports::new(database));
+    let users = UsersClient::from(client(settings, ServiceName::Users, users).await?);
+    let orders = |database| {
+        Api::default().with::<dyn OrderImportApi>(orders::imported::Importer::new(database, Arc::new(users.clone())))
+    };
+    let orders = client(settings, ServiceName::Orders, orders).await?.into();
+    // Required by the constructor, but never called here.
+    let products = Arc::new(Api::default().client::<ProductsClient>());
+    let cart = |database| cart::api(cart::Carts::new(database, products, keys.clone(), settings.tunables.cart.clone()));
+    let cart = client(settings, ServiceName::Cart, cart).await?.into();
+    Ok(Owners { users, orders, cart, keys })
+}
+
+/// Builds a service on its database. One that has a URL, or no login, is called over HTTP instead.
+async fn client(
+    settings: &Settings,
+    service: ServiceName,
+    build: impl FnOnce(Database) -> Api,
+) -> Result<Client, Error> {
+    if settings.url(service).is_some() || settings.database_url(service).is_err() {
+        return Ok(Client::Http(HttpClient::new(service.as_str(), &settings.url_or_default(service)?)?));
+    }
+    let database = Database::connect(&super::login(settings, service).await?, &operators::few())?;
+    schemas::check(&database, service).await?;
+    Ok(build(database).client())
+}
+
 /// The exporter, which only reads.
 pub async fn exporter(settings: &Settings) -> Result<Arc<dyn ImportsApi>, Error> {
     let database = open_database(settings, ServiceName::Products).await?;
     Ok(Imports::new(&products::Products::new(database, settings.tunables.products.clone())))
 }
 
-/// Loads the shop settings from cart's database. Without a login for it, the defaults apply.
+/// Loads the shop settings from cart's database, or else from `CART_URL`. Without either, the defaults apply.
 async fn load_shop_settings(settings: &Settings) -> Result<(), Error> {
     if settings.database_url(ServiceName::Cart).is_ok() {
         let (defaults, current) = (settings.tunables.shop_defaults.clone(), &settings.tunables.shop);
         let database = open_database(settings, ServiceName::Cart).await?;
         current.set(cart::shop::settings::ShopSettings::new(database, defaults, current.clone()).read().await?);
+    } else if let (Some(url), Ok(keys)) = (settings.url(ServiceName::Cart), settings.keys()) {
+        match SettingsClient::http(&url)?.shop(&Caller::of_service("settings", &keys)?).await {
+            Ok(shop) => settings.tunables.shop.set(shop),
+            Err(error) => {
+                tracing::warn!(?error, "cannot read the shop settings; the default currency and time zone apply")
+            }
+        }
     }
     Ok(())
 }

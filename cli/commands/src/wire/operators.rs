@@ -60,7 +60,7 @@ pub async fn accounts(settings: &Settings) -> Result<Arc<dyn UsersApi>, Error> {
 }
 
 /// Pool limits for a command: at most two connections, none kept warm.
-fn few() -> PoolLimits {
+pub(super) fn few() -> PoolLimits {
     PoolLimits { max: 2, warm: 0, ..PoolLimits::default() }
 }
 

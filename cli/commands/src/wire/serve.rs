@@ -18,6 +18,7 @@ use orders_client::edits::OrderEditsApi;
 use orders_client::forms::FormsApi;
 use orders_client::gift_cards::OrderGiftCardsApi;
 use orders_client::history::OrderHistoryApi;
+use orders_client::imported::{ImportedApi, OrderImportApi};
 use orders_client::invoices::InvoicesApi;
 use orders_client::refunds::RefundsApi;
 use orders_client::returns::ReturnsApi;
@@ -27,8 +28,8 @@ use orders_client::withdrawals::WithdrawalsApi;
 use orders_client::{OrderLinksApi, OrdersClient};
 use payments::Providers;
 use payments_client::PaymentsClient;
+use products::imports::{Imports, Owners};
 use products_client::ProductsClient;
-use products_client::imports::ImportsApi;
 use service::health::{Check, Standard, standard_routes};
 use service::{Api, Client, ConfigError, HttpClient, Shutdown, server, telemetry};
 use shop_settings::{SettingsApi, SettingsClient};
@@ -76,6 +77,7 @@ pub async fn serve(
             ServiceName::Gateway => process.mount_gateway(web)?,
             _ => process.mount(service).await?,
         };
+        process.start_imports()?;
         // Before the first request, and after users is mounted, which comes first if it runs here.
         if servers.is_empty() {
             revocations::follow(&settings, process.users_database.take(), &process.tasks).await?;
@@ -247,6 +249,8 @@ struct Process<'a> {
     mailer: Option<Arc<Mailer>>,
     /// The database of the users service, once it is mounted in this process.
     users_database: Option<Database>,
+    /// The importer of the products service, until its worker starts.
+    imports: Option<Arc<Imports>>,
 }
 
 impl<'a> Process<'a> {
@@ -273,7 +277,18 @@ impl<'a> Process<'a> {
         });
         let (clients, brokers) = (Clients::over_http(settings, services)?, Brokers::default());
         let mailer = settings.mail()?.map(|config| Mailer::new(config, settings.tunables.shop.clone()));
-        Ok(Process { settings, clients, shutdown, sockets, tasks, wakes, brokers, mailer, users_database: None })
+        Ok(Process {
+            settings,
+            clients,
+            shutdown,
+            sockets,
+            tasks,
+            wakes,
+            brokers,
+            mailer,
+            users_database: None,
+            imports: None,
+        })
     }
 
     /// Builds a service, starts its tasks, and returns its routes.
@@ -306,6 +321,22 @@ impl<'a> Process<'a> {
         Ok(router.merge(standard_routes(self.standard(service, checks), openapi)))
     }
 
+    /// Starts the import worker as soon as the services that it calls have clients.
+    fn start_imports(&mut self) -> Result<(), Error> {
+        let is_ready =
+            [ServiceName::Cart, ServiceName::Orders].iter().all(|service| self.clients.0.contains_key(service));
+        if let Some(imports) = self.imports.take_if(|_| is_ready) {
+            imports.connect(Owners {
+                users: self.clients.get(ServiceName::Users).into(),
+                orders: self.clients.get(ServiceName::Orders).into(),
+                cart: self.clients.get(ServiceName::Cart).into(),
+                keys: self.settings.keys()?,
+            });
+            self.tasks.spawn("imports", products::imports::work(imports, self.tasks.token()));
+        }
+        Ok(())
+    }
+
     /// Builds the service, and starts its own tasks.
     async fn build(
         &mut self,
@@ -333,12 +364,17 @@ impl<'a> Process<'a> {
                 (api, users::consumers(&users))
             }
             ServiceName::Products => {
-                let products = catalogue(self.settings, database).await?;
+                let products = catalogue(self.settings, database.clone()).await?;
                 products.join().await?;
-                let imports = products::imports::Imports::new(&products);
-                self.tasks.spawn("imports", products::imports::work(imports.clone(), token.clone()));
+                let imports = Imports::new(&products);
+                self.imports = Some(imports.clone());
+                let (users, keys, stop) =
+                    (self.clients.of::<UsersClient>(ServiceName::Users), self.settings.keys()?, token.clone());
+                self.tasks.spawn("closed accounts", async move {
+                    products::remove_closed_accounts(&database, users.as_ref(), &keys, &stop).await
+                });
                 self.tasks.spawn("products", products::background(products.clone(), token));
-                (products::api(products.clone()).with::<dyn ImportsApi>(imports), products::consumers(&products))
+                (imports.add_to(products::api(products.clone())), products::consumers(&products))
             }
             ServiceName::Cart => {
                 let defaults = tunables.shop_defaults.clone();
@@ -356,6 +392,7 @@ impl<'a> Process<'a> {
                 let cart = self.clients.of::<CartClient>(ServiceName::Cart);
                 let payments = self.clients.of::<PaymentsClient>(ServiceName::Payments);
                 let (users, keys) = (self.clients.of::<UsersClient>(ServiceName::Users), self.settings.keys()?);
+                let importer = orders::imported::Importer::new(database.clone(), users.clone());
                 let config = tunables.orders.clone();
                 let gift_cards = orders::gift_cards::Ledger::new(payments.clone(), keys.clone());
                 let orders = orders::Orders::with_payments(
@@ -380,6 +417,8 @@ impl<'a> Process<'a> {
                 let refunds = orders::refunds::Refunds::new(orders.clone(), payments.clone(), keys.clone());
                 let api = orders::api(orders.clone())
                     .with::<dyn CustomersApi>(customers.clone())
+                    .with::<dyn ImportedApi>(customers.clone())
+                    .with::<dyn OrderImportApi>(importer)
                     .with::<dyn OrderSummariesApi>(customers)
                     .with::<dyn DraftOrdersApi>(drafts)
                     .with::<dyn OrderEditsApi>(edits)

@@ -4,7 +4,7 @@ revocations and cart for the shop settings. deploy/helm/tests/check.py compares 
 */}}
 {{- define "prost.services" -}}
 gateway: {port: 8080, calls: [users, products, cart, orders, payments, analytics]}
-products: {port: 8081, calls: [users, cart], internet: true, consumer: true}
+products: {port: 8081, calls: [users, cart, orders], internet: true, consumer: true}
 cart: {port: 8082, calls: [users, products], internet: true, consumer: true}
 users: {port: 8083, calls: [cart], internet: true, secrets: [SMTP_URL]}
 orders: {port: 8084, calls: [users, products, cart, payments], internet: true, consumer: true, secrets: [SMTP_URL]}

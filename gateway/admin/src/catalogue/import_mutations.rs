@@ -11,7 +11,7 @@ use service::Error;
 
 use crate::catalogue::import_types::{DecimalSeparator, ProductImport};
 
-/// A product file that is about to be uploaded.
+/// A file that is about to be uploaded.
 #[derive(Debug, InputObject)]
 pub struct CreateProductImportInput {
     /// The name to show, up to 255 characters. The format is detected from the contents.
@@ -40,6 +40,8 @@ pub struct PreviewProductImportInput {
     reset_stock: Option<bool>,
     /// Downloads the images from their URLs after the import, and stores them in the shop. False by default.
     download_images: Option<bool>,
+    /// Keeps the products' values that were edited in the shop since their last import. False by default.
+    keep_edits: Option<bool>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -109,7 +111,7 @@ pub struct ImportMutations;
 
 #[Object]
 impl ImportMutations {
-    /// Creates a product import (CATALOGUE_WRITE). Next, send the file in pieces of chunkBytes to
+    /// Creates an import of any kind (CATALOGUE_WRITE). Next, send the file in pieces of chunkBytes to
     /// `PUT /imports/{id}/chunks/{number}`, numbered from 0, and call previewProductImport. Error code: FILE_TOO_LARGE.
     async fn create_product_import(
         &self,
@@ -144,6 +146,7 @@ impl ImportMutations {
                 decimal_separator: input.decimal_separator.map(Into::into),
                 reset_stock: input.reset_stock.unwrap_or_default(),
                 download_images: input.download_images.unwrap_or_default(),
+                keep_edits: input.keep_edits.unwrap_or_default(),
             };
             scope.clients.products.preview_import(&caller, id_of(&input.id, "id")?, options).await
         };
@@ -165,7 +168,7 @@ impl ImportMutations {
         StartProductImportPayload::new(start.await.map(ProductImport::from))
     }
 
-    /// Stops an import and deletes its file (CATALOGUE_WRITE). Products that were already imported stay. Error codes:
+    /// Stops an import and deletes its file (CATALOGUE_WRITE). Records that were already imported stay. Error codes:
     /// IMPORT_NOT_FOUND, IMPORT_STATUS_CONFLICT.
     async fn cancel_product_import(
         &self,

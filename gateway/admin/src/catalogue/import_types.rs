@@ -5,7 +5,7 @@ use gateway_core::scalars::{DateTime, Money};
 use products_client::imports::{CHUNK_BYTES, Import, ImportFailure, ImportLine, ImportSummary};
 use service::Page;
 
-/// An import of a product file, from its upload to its report.
+/// An import of products or other records, from its upload to its report.
 #[derive(Debug, SimpleObject)]
 pub struct ProductImport {
     /// The import's id.
@@ -16,6 +16,8 @@ pub struct ProductImport {
     chunk_bytes: usize,
     /// The import's status.
     status: ProductImportStatus,
+    /// The records in the file; null until it has been read.
+    kind: Option<ImportKind>,
     /// The currency that was chosen for the last preview; null for the default.
     currency_code: Option<String>,
     /// The heading map of the last preview.
@@ -28,6 +30,8 @@ pub struct ProductImport {
     reset_stock: bool,
     /// Whether the images are downloaded after the import.
     download_images: bool,
+    /// Whether products keep the values that were edited in the shop since their last import.
+    keep_edits: bool,
     /// The preview's totals and, once the import has started, the report's. Null until the file has been read.
     summary: Option<ProductImportSummary>,
     /// Why the import FAILED.
@@ -47,18 +51,40 @@ impl From<Import> for ProductImport {
             file_name: import.file_name,
             chunk_bytes: CHUNK_BYTES,
             status: import.status.into(),
+            kind: import.kind.map(Into::into),
             currency_code: options.currency.map(String::from),
             heading_map: heading_map.collect(),
             encoding: options.encoding,
             decimal_separator: options.decimal_separator.map(Into::into),
             reset_stock: options.reset_stock,
             download_images: options.download_images,
+            keep_edits: options.keep_edits,
             summary: import.summary.map(Into::into),
             failure: import.failure.map(Into::into),
             standard_headings: import.standard_headings,
             created_at: DateTime(import.created_at),
         }
     }
+}
+
+/// The records that an import brings.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "products_client::imports::ImportKind")]
+pub enum ImportKind {
+    /// Products, counted by variant.
+    Products,
+    /// Stock quantities of variants.
+    Inventory,
+    /// Redirects of old URLs.
+    Redirects,
+    /// Customers.
+    Customers,
+    /// Customers' password hashes.
+    Passwords,
+    /// Past orders.
+    Orders,
+    /// Discount codes.
+    Discounts,
 }
 
 /// The state of a product import.
@@ -105,6 +131,10 @@ pub struct HeadingMapping {
 /// The totals of a preview or an import, so far.
 #[derive(Debug, SimpleObject)]
 pub struct ProductImportSummary {
+    /// The records that are counted.
+    kind: ImportKind,
+    /// The sum of the orders that are imported, per currency.
+    totals: Vec<Money>,
     /// Shopify, WooCommerce, Vendure, Medusa or Prost.
     format: String,
     /// The encoding in which the file was read.
@@ -113,19 +143,19 @@ pub struct ProductImportSummary {
     headings: Vec<String>,
     /// Columns that have data and are not imported.
     unused_columns: Vec<String>,
-    /// Variants in the file, without rows that could not be read.
+    /// Records in the file. For products: variants, without rows that could not be read.
     total: u32,
     /// How many of the total are done.
     processed: u32,
     /// New products.
     created_products: u32,
-    /// New variants.
+    /// New variants or other records.
     created: u32,
-    /// Changed variants.
+    /// Changed variants or other records.
     changed: u32,
-    /// Variants that already match the file.
+    /// Variants or other records that already match the file.
     unchanged: u32,
-    /// Rows that are not something to sell.
+    /// Valid rows that are left out.
     skipped: u32,
     /// Invalid rows.
     refused: u32,
@@ -158,6 +188,8 @@ impl From<ImportSummary> for ProductImportSummary {
             ..ImportLine::default()
         });
         ProductImportSummary {
+            kind: summary.kind.into(),
+            totals: summary.totals.into_iter().map(Money).collect(),
             format: summary.format,
             encoding: summary.encoding,
             headings: summary.headings,
@@ -206,11 +238,11 @@ impl From<ImportFailure> for ProductImportFailure {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[graphql(remote = "products_client::imports::LineKind")]
 pub enum ProductImportLineKind {
-    /// New variants.
+    /// New variants or other records.
     Created,
-    /// Changed variants.
+    /// Changed variants or other records.
     Changed,
-    /// Rows that are not something to sell.
+    /// Valid rows that are left out.
     Skipped,
     /// Invalid rows.
     Refused,
@@ -242,9 +274,9 @@ pub struct ProductImportLine {
     line: u32,
     /// The variant's SKU, if it is known.
     sku: Option<String>,
-    /// The name of a new or changed variant.
+    /// The name of a new or changed variant, or another record's email address, number, code or path.
     name: Option<String>,
-    /// The price of a new or changed variant.
+    /// The price of a new or changed variant, or an order's total.
     price: Option<Money>,
     /// The changes to an existing variant.
     changes: Vec<ProductImportChange>,

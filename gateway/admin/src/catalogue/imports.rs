@@ -1,5 +1,7 @@
 //! Queries about product imports, and the export.
 
+mod move_report;
+
 use async_graphql::{Context, ID, Object, Result};
 use gateway_core::errors::{fault, found};
 use gateway_shop::scope::Scope;
@@ -7,6 +9,7 @@ use products_client::ProductsClient;
 use products_client::imports::{ExportQuery, ImportsApi};
 use service::PageQuery;
 
+use self::move_report::MoveReport;
 use crate::catalogue::import_types::{
     DecimalSeparator, ProductExport, ProductImport, ProductImportLineKind, ProductImportLineList,
 };
@@ -29,10 +32,10 @@ impl ImportQueries {
         Ok(found(ctx, scope.clients.products.import(&scope.caller, id).await).map(ProductImport::from))
     }
 
-    /// The 20 latest product imports, newest first (CATALOGUE_READ). Imports are kept for 7 days.
+    /// The 50 latest imports, newest first (CATALOGUE_READ). Imports are kept for 7 days.
     async fn product_imports(&self, ctx: &Context<'_>) -> Result<Vec<ProductImport>> {
         let scope = Scope::of(ctx);
-        let page = scope.clients.products.imports(&scope.caller, &PageQuery::first(20)).await.map_err(fault)?;
+        let page = scope.clients.products.imports(&scope.caller, &PageQuery::first(50)).await.map_err(fault)?;
         Ok(page.items.into_iter().map(ProductImport::from).collect())
     }
 
@@ -51,6 +54,13 @@ impl ImportQueries {
         let page = PageQuery { limit: first.map(i64::from), cursor: after, with_cursors: None };
         let lines = scope.clients.products.import_lines(&scope.caller, id, kind.into(), &page).await;
         Ok(found(ctx, lines).map(ProductImportLineList::from))
+    }
+
+    /// Compares the records of the last 90 days' imports with those that arrived in the shop (CATALOGUE_READ).
+    #[graphql(complexity = "2_000 + child_complexity")]
+    async fn move_report(&self, ctx: &Context<'_>) -> Result<MoveReport> {
+        let scope = Scope::of(ctx);
+        Ok(scope.clients.products.move_report(&scope.caller).await.map_err(fault)?.into())
     }
 
     /// A part of the catalogue as CSV, drafts included (CATALOGUE_READ). The parts joined together are the file.

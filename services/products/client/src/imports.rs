@@ -1,7 +1,9 @@
-//! Product imports and the export.
+//! Imports, and the export of products.
 //!
 //! An import is a stored job: create it, upload the file in chunks, request a preview, then start it. Previews and
 //! imports run in the background; poll [`ImportsApi::import`] for their progress.
+
+mod move_report;
 
 use std::fmt;
 use std::str::FromStr;
@@ -15,12 +17,13 @@ use service::{Caller, Error, Page, PageQuery};
 use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
+pub use self::move_report::{BrokenUrl, MoveReport, MoveReportKind, MoveReportLine, MoveReportTotal};
 use crate::ProductsClient;
 
 /// Size of every chunk of a file except the last. It fits the default body limit of Prost and of common proxies.
 pub const CHUNK_BYTES: usize = 512 * 1024;
 
-/// Product imports and the export.
+/// Imports, and the export of products. A file of another kind than products also needs the permission of that kind.
 #[service::api(client = ProductsClient, tag = "imports")]
 pub trait ImportsApi: Send + Sync {
     /// Creates an import ({access}). Upload its file next.
@@ -55,7 +58,7 @@ pub trait ImportsApi: Send + Sync {
     #[post("/imports/{id}/start", staff(CatalogueWrite), status = 202, errors(409))]
     async fn start_import(&self, caller: &Caller, #[param(Uuid)] id: ImportId) -> Result<Import, Error>;
 
-    /// Stops an import and deletes its file ({access}). Products that were already imported stay.
+    /// Stops an import and deletes its file ({access}). Records that were already imported stay.
     // Errors: 404 `import_not_found`, 409 `import_status_conflict`.
     #[post("/imports/{id}/cancel", staff(CatalogueWrite), errors(409))]
     async fn cancel_import(&self, caller: &Caller, #[param(Uuid)] id: ImportId) -> Result<Import, Error>;
@@ -85,6 +88,52 @@ pub trait ImportsApi: Send + Sync {
     /// Counts the product images that are loaded from other sites ({access}).
     #[get("/remote-images", staff(SettingsRead))]
     async fn remote_images(&self, caller: &Caller) -> Result<RemoteImages, Error>;
+
+    /// Compares the records of the last 90 days' imports with those that arrived in the shop ({access}).
+    #[get("/move-report", staff(CatalogueRead))]
+    async fn move_report(&self, caller: &Caller) -> Result<MoveReport, Error>;
+}
+
+/// The records that an import brings.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum ImportKind {
+    /// Products, counted by variant.
+    #[default]
+    Products,
+    /// Stock quantities of variants.
+    Inventory,
+    /// Redirects of old URLs.
+    Redirects,
+    /// Customers.
+    Customers,
+    /// Customers' password hashes.
+    Passwords,
+    /// Past orders.
+    Orders,
+    /// Discount codes.
+    Discounts,
+}
+
+impl ImportKind {
+    /// Every kind.
+    pub const ALL: [ImportKind; 7] = {
+        use ImportKind::{Customers, Discounts, Inventory, Orders, Passwords, Products, Redirects};
+        [Products, Inventory, Redirects, Customers, Passwords, Orders, Discounts]
+    };
+
+    /// Returns the name in JSON and in the database.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            ImportKind::Products => "products",
+            ImportKind::Inventory => "inventory",
+            ImportKind::Redirects => "redirects",
+            ImportKind::Customers => "customers",
+            ImportKind::Passwords => "passwords",
+            ImportKind::Orders => "orders",
+            ImportKind::Discounts => "discounts",
+        }
+    }
 }
 
 /// The images of products and their descriptions that the shop does not store.
@@ -154,6 +203,10 @@ pub struct ImportOptions {
     /// Downloads the images from their URLs after the import, and stores them in the shop.
     #[garde(skip)]
     pub download_images: bool,
+    /// Keeps the products' values that were edited in the shop since their last import.
+    #[garde(skip)]
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub keep_edits: bool,
 }
 
 /// A heading of the file and its meaning.
@@ -191,6 +244,9 @@ pub struct Import {
     pub size_bytes: u32,
     /// Its state.
     pub status: ImportStatus,
+    /// The records in its file. Absent until the file has been read.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub kind: Option<ImportKind>,
     /// The options of the last preview.
     pub options: ImportOptions,
     /// The preview's counts and, once the import has started, the report's. Null until the file has been read.
@@ -229,6 +285,11 @@ pub enum ImportStatus {
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(default)]
 pub struct ImportSummary {
+    /// The records that are counted.
+    pub kind: ImportKind,
+    /// The sum of the orders that are imported, per currency.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub totals: Vec<Money>,
     /// Shopify, WooCommerce, Vendure, Medusa or Prost.
     pub format: String,
     /// The encoding in which the file was read.
@@ -237,19 +298,19 @@ pub struct ImportSummary {
     pub headings: Vec<String>,
     /// Columns that have data and are not imported.
     pub unused_columns: Vec<String>,
-    /// Variants in the file, without rows that could not be read.
+    /// Records in the file. For products: variants, without rows that could not be read.
     pub total: u32,
     /// How many of `total` are done.
     pub processed: u32,
     /// New products.
     pub created_products: u32,
-    /// New variants.
+    /// New variants or other records.
     pub created: u32,
-    /// Changed variants.
+    /// Changed variants or other records.
     pub changed: u32,
-    /// Variants that already match the file.
+    /// Variants or other records that already match the file.
     pub unchanged: u32,
-    /// Rows that are not something to sell.
+    /// Valid rows that are left out.
     pub skipped: u32,
     /// Invalid rows.
     pub refused: u32,
@@ -301,11 +362,11 @@ pub struct ImportFailure {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum LineKind {
-    /// New variants.
+    /// New variants or other records.
     Created,
-    /// Changed variants.
+    /// Changed variants or other records.
     Changed,
-    /// Rows that are not something to sell.
+    /// Valid rows that are left out.
     Skipped,
     /// Invalid rows.
     Refused,
@@ -333,10 +394,10 @@ pub struct ImportLine {
     /// The variant's SKU.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sku: Option<String>,
-    /// The name of a new or changed variant.
+    /// The name of a new or changed variant, or another record's email address, number, code or path.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The price of a new or changed variant.
+    /// The price of a new or changed variant, or an order's total.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub price: Option<Money>,
     /// The changes to an existing variant.

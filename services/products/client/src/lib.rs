@@ -18,6 +18,7 @@ pub mod translations;
 mod types;
 mod uploads;
 mod variant;
+pub mod woocommerce;
 
 pub use categories::{
     Category, CategoryCover, CategoryList, CategoryProducts, CategoryRules, CategorySort, CreateCategory,

@@ -2,13 +2,14 @@
 
 use async_trait::async_trait;
 use axum::body::Bytes;
+use cart_client::pages::PagesApi;
 use catalogue_files::Writer;
 use database::Transaction;
 use events::ProductGroupId;
 use products_client::ProductsClient;
 use products_client::imports::{
-    CreateImport, DecimalSeparator, ExportPart, ExportQuery, Import, ImportId, ImportLine, ImportOptions, ImportsApi,
-    LineKind, RemoteImages,
+    CreateImport, DecimalSeparator, ExportPart, ExportQuery, Import, ImportId, ImportLine, ImportOptions, ImportStatus,
+    ImportsApi, LineKind, MoveReport, RemoteImages,
 };
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, pagination, validate};
@@ -18,8 +19,8 @@ use uuid::Uuid;
 use super::Imports;
 use super::model::categories::Tree;
 use super::model::export;
-use super::model::job::{self, Command, no_import};
-use super::repository::{downloads, files, jobs, lines, shop};
+use super::model::job::{self, Access, Command, no_import};
+use super::repository::{downloads, files, jobs, lines, moves, shop};
 use crate::editor::writing_actor;
 
 /// A part of the export ends with the product that reaches this many variants.
@@ -41,9 +42,14 @@ impl ImportsApi for Imports {
     async fn upload_chunk(&self, caller: &Caller, id: ImportId, number: u32, bytes: Bytes) -> Result<(), Error> {
         let input = (id, number, hex::encode(Sha256::digest(&bytes)));
         let operation = Operation::new(ProductsClient::UPLOAD_CHUNK, caller, None, &input)?;
+        let caller = caller.clone();
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
-                let import = lock_for(tx, id, Command::Upload).await?;
+                let import = lock_for(tx, &caller, id, Command::Upload).await?;
+                // Only a fetched file has a kind before its preview.
+                if import.kind.is_some() {
+                    return Err(Error::conflict("import_status_conflict", "the import is fetched from WooCommerce"));
+                }
                 job::check_chunk(import.size_bytes, number, bytes.len())?;
                 files::store(tx, id, number, &bytes).await
             })
@@ -55,13 +61,14 @@ impl ImportsApi for Imports {
         validate(&options)?;
         let input = (id, &options);
         let operation = Operation::new(ProductsClient::PREVIEW_IMPORT, caller, None, &input)?;
+        let caller = caller.clone();
         let queue = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
-                let import = lock_for(tx, id, Command::Preview).await?;
+                let import = lock_for(tx, &caller, id, Command::Preview).await?;
                 if files::count(tx, id).await? < job::chunk_count(import.size_bytes) {
                     return Err(Error::conflict("upload_incomplete", "the file has not been uploaded completely"));
                 }
-                jobs::queue_preview(tx, id, &options).await
+                jobs::queue_preview(tx, id, &options, &job::allowed_kinds(&caller, Access::Write)).await
             })
         });
         queue.await.inspect(|_| self.queued.notify_one())
@@ -70,10 +77,11 @@ impl ImportsApi for Imports {
     async fn start_import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error> {
         let actor = writing_actor(caller)?;
         let operation = Operation::new(ProductsClient::START_IMPORT, caller, None, &id)?;
+        let caller = caller.clone();
         let hosts = self.image_hosts;
         let queue = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
-                lock_for(tx, id, Command::Start).await?;
+                lock_for(tx, &caller, id, Command::Start).await?;
                 jobs::queue_import(tx, id, &actor, hosts).await
             })
         });
@@ -82,38 +90,41 @@ impl ImportsApi for Imports {
 
     async fn cancel_import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error> {
         let operation = Operation::new(ProductsClient::CANCEL_IMPORT, caller, None, &id)?;
+        let caller = caller.clone();
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
-                lock_for(tx, id, Command::Cancel).await?;
+                lock_for(tx, &caller, id, Command::Cancel).await?;
                 files::delete(tx, id).await?;
                 downloads::delete(tx, id).await?;
                 let import = jobs::cancel(tx, id).await?;
                 if import.summary.is_none() {
                     lines::delete(tx, id).await?;
                 }
-                Ok(import)
+                Ok(job::shown_to(&caller, import))
             })
         })
         .await
     }
 
-    async fn import(&self, _caller: &Caller, id: ImportId) -> Result<Import, Error> {
-        jobs::find(&self.database.read().await?, id).await?.ok_or_else(no_import)
+    async fn import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error> {
+        let import = jobs::find(&self.database.read().await?, id).await?.ok_or_else(no_import)?;
+        Ok(job::shown_to(caller, import))
     }
 
-    async fn imports(&self, _caller: &Caller, page: &PageQuery) -> Result<Page<Import>, Error> {
-        jobs::list(&self.database.read().await?, page).await
+    async fn imports(&self, caller: &Caller, page: &PageQuery) -> Result<Page<Import>, Error> {
+        Ok(jobs::list(&self.database.read().await?, page).await?.map(|import| job::shown_to(caller, import)))
     }
 
     async fn import_lines(
         &self,
-        _caller: &Caller,
+        caller: &Caller,
         id: ImportId,
         kind: LineKind,
         page: &PageQuery,
     ) -> Result<Page<ImportLine>, Error> {
         let db = self.database.read().await?;
-        jobs::find(&db, id).await?.ok_or_else(no_import)?;
+        let import = jobs::find(&db, id).await?.ok_or_else(no_import)?;
+        job::authorise(caller, import.kind.unwrap_or_default(), Access::Read)?;
         lines::list(&db, id, kind, page).await
     }
 
@@ -150,11 +161,26 @@ impl ImportsApi for Imports {
     async fn remote_images(&self, _caller: &Caller) -> Result<RemoteImages, Error> {
         Ok(RemoteImages { count: shop::remote_images(&self.database.read().await?).await? })
     }
+
+    async fn move_report(&self, caller: &Caller) -> Result<MoveReport, Error> {
+        let pages = self.owners()?.cart.list_pages(&Caller::anonymous(caller.correlation_id)).await?;
+        let db = self.database.read().await?;
+        let mut kinds = Vec::new();
+        for kind in job::allowed_kinds(caller, Access::Read) {
+            kinds.extend(moves::report(&db, kind).await?);
+        }
+        let (broken_url_count, broken_urls) = crate::redirects::broken_urls(&db, &pages).await?;
+        Ok(MoveReport { kinds, remote_images: shop::remote_images(&db).await?, broken_url_count, broken_urls })
+    }
 }
 
-/// Locks an import whose status allows the command.
-async fn lock_for(tx: &Transaction, id: ImportId, command: Command) -> Result<Import, Error> {
+/// Locks an import whose kind and status allow the caller's command.
+async fn lock_for(tx: &Transaction, caller: &Caller, id: ImportId, command: Command) -> Result<Import, Error> {
     let import = jobs::lock(tx, id).await?.ok_or_else(no_import)?;
+    // The uploader of a forbidden file can still delete it.
+    if (import.status, command) != (ImportStatus::Failed, Command::Cancel) {
+        job::authorise(caller, import.kind.unwrap_or_default(), Access::Write)?;
+    }
     job::check(import.status, command)?;
     Ok(import)
 }

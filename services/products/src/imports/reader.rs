@@ -5,12 +5,14 @@
 
 use std::panic::catch_unwind;
 
-use catalogue_files::{Catalogue, ReadError, ReadOptions};
+use catalogue_files::{Contents, ReadError, ReadOptions};
 use service::Error;
 use tokio::sync::{mpsc, oneshot};
 
-type Parsed = Result<Catalogue, ReadError>;
-type Request = (Vec<u8>, ReadOptions, oneshot::Sender<Parsed>);
+use super::woocommerce::{self, Targets};
+
+type Parsed = Result<Contents, ReadError>;
+type Request = (Vec<u8>, ReadOptions, Targets, oneshot::Sender<Parsed>);
 
 /// A handle on the thread, which ends when the handle is dropped.
 pub struct Reader(mpsc::Sender<Request>);
@@ -20,10 +22,10 @@ impl Reader {
     pub fn start() -> Reader {
         let (requests, mut queue) = mpsc::channel::<Request>(1);
         std::thread::spawn(move || {
-            while let Some((bytes, options, reply)) = queue.blocking_recv() {
+            while let Some((bytes, options, targets, reply)) = queue.blocking_recv() {
                 // After a panic the dropped reply reports the failure.
                 if !reply.is_closed()
-                    && let Ok(parsed) = catch_unwind(move || catalogue_files::read(&bytes, &options))
+                    && let Ok(parsed) = catch_unwind(move || open(bytes, &options, targets))
                 {
                     drop(reply.send(parsed));
                 }
@@ -33,9 +35,20 @@ impl Reader {
     }
 
     /// Parses a file after the previous one.
-    pub async fn read(&self, bytes: Vec<u8>, options: ReadOptions) -> Result<Parsed, Error> {
+    pub async fn read(&self, bytes: Vec<u8>, options: ReadOptions, targets: Targets) -> Result<Parsed, Error> {
         let (reply, parsed) = oneshot::channel();
-        self.0.send((bytes, options, reply)).await.map_err(|_| Error::internal("the file reader has stopped"))?;
+        self.0
+            .send((bytes, options, targets, reply))
+            .await
+            .map_err(|_| Error::internal("the file reader has stopped"))?;
         parsed.await.map_err(|_| Error::internal("the file reader panicked"))
+    }
+}
+
+fn open(bytes: Vec<u8>, options: &ReadOptions, targets: Targets) -> Parsed {
+    if woocommerce::is_fetched(&bytes) {
+        woocommerce::open(bytes, options, targets)
+    } else {
+        catalogue_files::open(bytes, options)
     }
 }

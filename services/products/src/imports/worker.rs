@@ -3,22 +3,23 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use catalogue_files::{Catalogue, ReadError, ReadOptions};
+use catalogue_files::{Contents, ReadOptions};
 use database::BoxFuture;
 use products_client::imports::ImportFailure;
 use service::Error;
 use tokio_util::sync::CancellationToken;
 
 use super::batch::{self, Stop};
-use super::model::{export, report};
+use super::model::{export, failure};
 use super::reader::Reader;
 use super::repository::leases::{self, Job, LEASE, Lease};
-use super::repository::{files, jobs, shop};
-use super::{Imports, downloads};
+use super::repository::{files, jobs, moves, shop};
+use super::{Imports, downloads, products, records, woocommerce};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const PRUNE_INTERVAL: Duration = Duration::from_secs(60 * 60);
 const KEEP_JOBS: Duration = Duration::from_secs(7 * 24 * 60 * 60);
+const KEEP_RESULTS: Duration = Duration::from_secs(90 * 24 * 60 * 60);
 /// Attempts without progress after which a job fails. Bounds the restarts that a file can cause by exhausting memory.
 const MAX_ATTEMPTS: i32 = 5;
 
@@ -55,7 +56,7 @@ impl Imports {
         let lease = job.lease;
         if job.attempts > MAX_ATTEMPTS {
             tracing::error!(import_id = %lease.import_id, "import given up after {MAX_ATTEMPTS} attempts without progress");
-            return self.fail(lease, report::aborted()).await;
+            return self.fail(lease, failure::aborted()).await;
         }
         let result = tokio::select! {
             result = self.read_and_run(job, reader) => result,
@@ -65,25 +66,32 @@ impl Imports {
             }
         };
         match result {
-            Ok(Ok(())) => self.database.write(move |tx| Box::pin(leases::finish(tx, lease))).await,
-            Ok(Err(unreadable)) => self.fail(lease, report::unreadable(unreadable)).await,
+            Ok(()) => self.database.write(move |tx| Box::pin(leases::finish(tx, lease))).await,
+            Err(Stop::Rejected(failure)) => self.fail(lease, failure).await,
+            Err(Stop::Unreachable(_, error)) if batch::is_transient(&error) && job.attempts < MAX_ATTEMPTS => {
+                Err(*error)
+            }
+            Err(Stop::Unreachable(service, error)) => {
+                tracing::error!(?error, import_id = %lease.import_id, "import failed: {service} is unavailable");
+                self.fail(lease, failure::unreachable(service)).await
+            }
             Err(Stop::LeaseLost) => Ok(()),
             Err(Stop::Failed(error)) if batch::is_transient(&error) => Err(error),
             Err(Stop::Failed(error)) => {
                 tracing::error!(?error, import_id = %lease.import_id, "import failed");
-                self.fail(lease, report::aborted()).await
+                self.fail(lease, failure::aborted()).await
             }
         }
     }
 
-    async fn read_and_run(&self, job: &Job, reader: &Reader) -> Result<Result<(), ReadError>, Stop> {
+    async fn read_and_run(&self, job: &Job, reader: &Reader) -> Result<(), Stop> {
         match self.read(job, reader).await? {
-            Ok(catalogue) => batch::run(self, job, catalogue).await.map(Ok),
-            Err(unreadable) => Ok(Err(unreadable)),
+            Contents::Products(catalogue) => Box::pin(products::run(self, job, catalogue)).await,
+            Contents::Records(file) => Box::pin(records::run(self, job, file)).await,
         }
     }
 
-    async fn read(&self, job: &Job, reader: &Reader) -> Result<Result<Catalogue, ReadError>, Stop> {
+    async fn read(&self, job: &Job, reader: &Reader) -> Result<Contents, Stop> {
         let chosen = &job.import.options;
         let db = self.database.read().await?;
         let bytes = files::read(&db, job.import.id, job.import.size_bytes).await?.ok_or(Stop::LeaseLost)?;
@@ -93,10 +101,12 @@ impl Imports {
             decimal_separator: chosen.decimal_separator.map(export::decimal_separator),
             category_names: shop::top_category_names(&db).await?,
             accepts_http_images: chosen.download_images,
+            time_zone: self.shop.get().time_zone,
             ..ReadOptions::new(chosen.currency.unwrap_or(self.shop.get().currency), job.today)
         };
+        let targets = woocommerce::repository::targets(&db, job.import.kind).await?;
         drop(db);
-        Ok(reader.read(bytes, options).await?)
+        reader.read(bytes, options, targets).await?.map_err(|error| Stop::Rejected(failure::unreadable(error)))
     }
 
     /// Renews the lease while the file is being read. Returns only when that fails.
@@ -112,11 +122,12 @@ impl Imports {
     }
 
     async fn fail(&self, lease: Lease, failure: ImportFailure) -> Result<(), Error> {
-        self.database.write_statement(move |tx| Box::pin(async move { leases::fail(tx, lease, &failure).await })).await
+        self.database.write(move |tx| Box::pin(async move { leases::fail(tx, lease, &failure).await })).await
     }
 
     async fn prune(&self) -> Result<(), Error> {
         while self.database.write_statement(|tx| Box::pin(jobs::prune_one(tx, KEEP_JOBS))).await? {}
+        while self.database.write_statement(|tx| Box::pin(moves::prune_one(tx, KEEP_RESULTS))).await? {}
         Ok(())
     }
 }

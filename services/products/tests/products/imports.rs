@@ -2,7 +2,11 @@
 
 mod blanks;
 mod downloads;
+mod kinds;
+mod old_urls;
+mod repeated;
 mod sources;
+mod woocommerce;
 
 use std::sync::Arc;
 

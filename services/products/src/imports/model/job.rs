@@ -1,9 +1,9 @@
-//! Rules of an import job: the commands that each status allows, and the sizes of its file and chunks.
+//! Rules of an import job: the commands that each status allows, the permissions of each kind, and the sizes of its file and chunks.
 
 use axum::http::StatusCode;
 use catalogue_files::limits::FILE_BYTES;
-use products_client::imports::{CHUNK_BYTES, ImportStatus};
-use service::Error;
+use products_client::imports::{CHUNK_BYTES, Import, ImportKind, ImportStatus};
+use service::{Caller, Error, Permission};
 
 /// A request that concerns an existing import.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -30,6 +30,50 @@ pub fn check(status: ImportStatus, command: Command) -> Result<(), Error> {
         (Cancelled, Upload | Preview | Start) => "the import was cancelled; upload the file again",
     };
     Err(Error::conflict("import_status_conflict", reason))
+}
+
+/// The use of an import's records.
+#[derive(Debug, Clone, Copy)]
+pub enum Access {
+    Read,
+    Write,
+}
+
+/// The permission for a kind of records; `None` if only admins have access.
+pub fn permission(kind: ImportKind, access: Access) -> Option<Permission> {
+    let (read, write) = match kind {
+        ImportKind::Products | ImportKind::Inventory | ImportKind::Redirects => {
+            (Permission::CatalogueRead, Permission::CatalogueWrite)
+        }
+        ImportKind::Customers => (Permission::CustomersRead, Permission::CustomersWrite),
+        ImportKind::Orders => (Permission::OrdersRead, Permission::OrdersWrite),
+        ImportKind::Discounts => (Permission::DiscountsRead, Permission::DiscountsWrite),
+        ImportKind::Passwords => return None,
+    };
+    Some(match access {
+        Access::Read => read,
+        Access::Write => write,
+    })
+}
+
+/// Errors: 403 unless the caller has this access to a kind of records.
+pub fn authorise(caller: &Caller, kind: ImportKind, access: Access) -> Result<(), Error> {
+    permission(kind, access).map_or_else(|| caller.admin(), |permission| caller.require(permission)).map(drop)
+}
+
+/// The kinds to which the caller has this access.
+pub fn allowed_kinds(caller: &Caller, access: Access) -> Vec<ImportKind> {
+    ImportKind::ALL.into_iter().filter(|kind| authorise(caller, *kind, access).is_ok()).collect()
+}
+
+/// Removes the sums of orders from an import, unless the caller may read its records.
+pub fn shown_to(caller: &Caller, mut import: Import) -> Import {
+    if let Some(summary) = &mut import.summary
+        && authorise(caller, summary.kind, Access::Read).is_err()
+    {
+        summary.totals.clear();
+    }
+    import
 }
 
 /// The size as it is stored. Errors: 413 `file_too_large`.

@@ -1,25 +1,48 @@
 //! The totals and entries of a preview or report.
 
-use catalogue_files::{self as file, Catalogue, Issue, ReadError, Severity};
+use catalogue_files::{self as file, Catalogue, Issue, RecordFile, Severity};
+use events::Money;
 use products_client::Product;
-use products_client::imports::{FieldChange, ImportFailure, ImportLine, ImportSummary, LineKind, SamplePrice};
+use products_client::imports::{FieldChange, ImportKind, ImportLine, ImportSummary, LineKind, SamplePrice};
+use service::imports::{Effect, Outcome};
+use sha2::{Digest, Sha256};
 
 use super::images::Download;
+use super::records::{self, Row};
 
 const SAMPLE_PRICES: usize = 5;
 const CATEGORY_PATHS: usize = 100;
+
+/// A record's result, for the move report.
+#[derive(Debug, Clone)]
+pub struct RecordResult {
+    /// See [`key`].
+    pub key: i64,
+    pub line: u32,
+    /// Why the record is left out.
+    pub reason: Option<String>,
+    pub source_total: Option<Money>,
+    pub shop_total: Option<Money>,
+}
+
+/// Identifies a record across files by its label, which may be an email address and is therefore not stored.
+pub fn key(kind: ImportKind, label: &str) -> i64 {
+    let hash = Sha256::digest(format!("{} {label}", kind.as_str()));
+    i64::from_be_bytes(std::array::from_fn(|index| hash[index]))
+}
 
 /// The totals so far, and the entries that are not stored yet.
 #[derive(Debug, Clone)]
 pub struct Report {
     pub summary: ImportSummary,
     pub lines: Vec<(LineKind, ImportLine)>,
+    pub results: Vec<RecordResult>,
 }
 
 impl Report {
     /// Continues from these totals.
     pub fn after(summary: ImportSummary) -> Report {
-        Report { summary, lines: Vec::new() }
+        Report { summary, lines: Vec::new(), results: Vec::new() }
     }
 
     /// The report of a file before any product is processed.
@@ -35,6 +58,52 @@ impl Report {
         })
     }
 
+    /// The report of a file of other records before any is processed.
+    pub fn of_records(file: &RecordFile) -> Report {
+        Report::after(ImportSummary {
+            kind: records::kind(file.kind),
+            format: file.format.name().to_owned(),
+            encoding: file.encoding.clone(),
+            headings: file.headings.clone(),
+            unused_columns: file.unused_columns.clone(),
+            total: u32::try_from(file.count()).unwrap_or(u32::MAX),
+            ..ImportSummary::default()
+        })
+    }
+
+    /// Adds a record other than a product.
+    pub fn record(&mut self, row: &Row, outcome: Outcome) {
+        self.summary.processed += 1;
+        let name = Some(row.label.clone()).filter(|label| !label.is_empty());
+        let entry = ImportLine { line: row.line, name, ..ImportLine::default() };
+        let result =
+            RecordResult { key: row.key, line: row.line, reason: None, source_total: row.total, shop_total: None };
+        match outcome.effect {
+            Effect::Created => self.add(LineKind::Created, ImportLine { price: row.total, ..entry.clone() }),
+            Effect::Changed => self.add(LineKind::Changed, ImportLine { price: row.total, ..entry.clone() }),
+            Effect::Unchanged => self.summary.unchanged += 1,
+            Effect::Skipped | Effect::Refused => {
+                let kind = if outcome.effect == Effect::Skipped { LineKind::Skipped } else { LineKind::Refused };
+                let reason = Some(outcome.messages.join(" "));
+                self.add(kind, ImportLine { message: reason.clone(), ..entry });
+                self.results.push(RecordResult { reason, ..result });
+                return;
+            }
+        }
+        let of_owner = outcome.messages.into_iter().map(|notice| (row.line, notice));
+        for (line, notice) in row.notices.iter().cloned().chain(of_owner) {
+            self.add(LineKind::Notice, ImportLine { line, message: Some(notice), ..entry.clone() });
+        }
+        self.results.push(RecordResult { shop_total: outcome.total, ..result });
+        if let Some(total) = outcome.total {
+            // Another currency cannot be added, and starts a sum of its own.
+            match self.summary.totals.iter().enumerate().find_map(|(index, sum)| Some((index, sum.plus(total).ok()?))) {
+                Some((index, sum)) => self.summary.totals[index] = sum,
+                None => self.summary.totals.push(total),
+            }
+        }
+    }
+
     /// Adds an issue that the reader found.
     pub fn issue(&mut self, issue: Issue) {
         let kind = match issue.severity {
@@ -42,13 +111,24 @@ impl Report {
             Severity::Skipped => LineKind::Skipped,
             Severity::Refused => LineKind::Refused,
         };
+        if kind != LineKind::Notice {
+            self.result(issue.line, &format!("{} {}", issue.line, issue.message), Some(issue.message.clone()));
+        }
         self.add(kind, ImportLine { line: issue.line, message: Some(issue.message), ..ImportLine::default() });
     }
 
     /// Adds a row that is left out.
     pub fn refused(&mut self, row: &file::Variant, reason: String) {
         self.summary.processed += 1;
+        self.result(row.line, &row.sku, Some(reason.clone()));
         self.add(LineKind::Refused, message(row.line, &row.sku, reason));
+    }
+
+    /// Adds a valid row that is left out.
+    pub fn skipped(&mut self, row: &file::Variant, reason: String) {
+        self.summary.processed += 1;
+        self.result(row.line, &row.sku, Some(reason.clone()));
+        self.add(LineKind::Skipped, message(row.line, &row.sku, reason));
     }
 
     /// Adds a notice about a row that is imported.
@@ -57,18 +137,18 @@ impl Report {
     }
 
     /// Adds a new variant.
-    pub fn created(&mut self, line: u32, variant: &Product) {
-        self.accepted(line, variant);
-        self.add(LineKind::Created, entry(line, variant, Vec::new()));
+    pub fn created(&mut self, row: &file::Variant, variant: &Product) {
+        self.accepted(row, variant);
+        self.add(LineKind::Created, entry(row.line, variant, Vec::new()));
     }
 
     /// Adds an existing variant.
-    pub fn matched(&mut self, line: u32, variant: &Product, changes: Vec<FieldChange>) {
-        self.accepted(line, variant);
+    pub fn matched(&mut self, row: &file::Variant, variant: &Product, changes: Vec<FieldChange>) {
+        self.accepted(row, variant);
         if changes.is_empty() {
             self.summary.unchanged += 1;
         } else {
-            self.add(LineKind::Changed, entry(line, variant, changes));
+            self.add(LineKind::Changed, entry(row.line, variant, changes));
         }
     }
 
@@ -89,15 +169,22 @@ impl Report {
         );
     }
 
-    fn accepted(&mut self, line: u32, variant: &Product) {
+    fn accepted(&mut self, row: &file::Variant, variant: &Product) {
         self.summary.processed += 1;
+        self.result(row.line, &row.sku, None);
         self.summary.drafts += u32::from(variant.draft);
         let samples = &mut self.summary.sample_prices;
         if samples.len() < SAMPLE_PRICES && samples.iter().all(|sample| sample.price != variant.price) {
-            samples.push(SamplePrice { line, name: variant.name.clone(), price: variant.price });
+            samples.push(SamplePrice { line: row.line, name: variant.name.clone(), price: variant.price });
         }
     }
 
+    fn result(&mut self, line: u32, label: &str, reason: Option<String>) {
+        let key = key(self.summary.kind, label);
+        self.results.push(RecordResult { key, line, reason, source_total: None, shop_total: None });
+    }
+
+    /// Adds an entry, and counts it.
     fn add(&mut self, kind: LineKind, line: ImportLine) {
         *match kind {
             LineKind::Created => &mut self.summary.created,
@@ -118,17 +205,4 @@ fn message(line: u32, sku: &str, message: String) -> ImportLine {
 fn entry(line: u32, variant: &Product, changes: Vec<FieldChange>) -> ImportLine {
     let (sku, name) = (Some(variant.sku.clone()), Some(variant.name.clone()));
     ImportLine { line, sku, name, price: Some(variant.price), changes, message: None }
-}
-
-/// The failure of an import whose file cannot be read.
-pub fn unreadable(error: ReadError) -> ImportFailure {
-    let ReadError { code, message, unknown_headings, headings, .. } = error;
-    ImportFailure { code: code.as_str().to_owned(), message, headings, unknown_headings }
-}
-
-/// The failure of an import that the worker gave up.
-pub fn aborted() -> ImportFailure {
-    let message = "The import stopped because of an error on the server; see its log. Products that were already \
-                   imported stay. Import the file again to continue.";
-    ImportFailure { code: "ABORTED".to_owned(), message: message.to_owned(), ..ImportFailure::default() }
 }

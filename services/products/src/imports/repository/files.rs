@@ -1,12 +1,18 @@
 //! Uploaded files, stored in chunks.
 
 use database::{Connection, Transaction};
-use products_client::imports::ImportId;
+use products_client::imports::{CHUNK_BYTES, ImportId};
 use service::Error;
+
+use crate::imports::model::job;
 
 database::statements! {
     STORE_CHUNK = "INSERT INTO import_chunks (import_id, number, bytes) VALUES ($1, $2, $3)
         ON CONFLICT (import_id, number) DO UPDATE SET bytes = excluded.bytes";
+    APPEND_CHUNK = "WITH appended AS (
+            INSERT INTO import_chunks (import_id, number, bytes)
+            SELECT $1::uuid, coalesce(max(number) + 1, 0), $2::bytea FROM import_chunks WHERE import_id = $1)
+        UPDATE imports SET size_bytes = size_bytes + length($2), updated_at = now() WHERE id = $1 RETURNING size_bytes";
     COUNT_CHUNKS = "SELECT count(*) FROM import_chunks WHERE import_id = $1";
     READ_CHUNK = "SELECT bytes FROM import_chunks WHERE import_id = $1 AND number = $2";
     DELETE_CHUNKS = "DELETE FROM import_chunks WHERE import_id = $1";
@@ -15,6 +21,15 @@ database::statements! {
 /// Stores or replaces a chunk.
 pub async fn store(tx: &Transaction, id: ImportId, number: u32, bytes: &[u8]) -> Result<(), Error> {
     tx.execute(STORE_CHUNK, &[&id.0, &number.cast_signed(), &bytes]).await?;
+    Ok(())
+}
+
+/// Extends the file of a locked job. Errors: 413 `file_too_large`.
+pub async fn append(tx: &Transaction, id: ImportId, bytes: &[u8]) -> Result<(), Error> {
+    for chunk in bytes.chunks(CHUNK_BYTES) {
+        let size_bytes: i32 = tx.query_one(APPEND_CHUNK, &[&id.0, &chunk]).await?.get(0);
+        job::checked_size(size_bytes.cast_unsigned().into())?;
+    }
     Ok(())
 }
 

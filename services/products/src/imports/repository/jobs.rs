@@ -3,17 +3,19 @@
 use std::time::Duration;
 
 use database::{Connection, Row, Transaction};
-use products_client::imports::{Import, ImportId, ImportOptions, ImportStatus};
+use products_client::imports::{Import, ImportId, ImportKind, ImportOptions, ImportStatus};
 use service::{Error, Page, PageQuery};
 use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 use crate::imports::ImageHosts;
+use crate::imports::model::records;
 
 /// The columns that [`import`] reads.
 macro_rules! import_columns {
     () => {
-        "id, file_name, size_bytes, to_jsonb(status) AS status, options, summary, failure, created_at"
+        "id, file_name, size_bytes, to_jsonb(status) AS status, to_jsonb(kind) AS kind, options, summary, failure,
+         created_at"
     };
 }
 pub(super) use import_columns;
@@ -25,23 +27,28 @@ database::statements! {
     LOCK_IMPORT = concat!("SELECT ", import_columns!(), " FROM imports WHERE id = $1 FOR NO KEY UPDATE");
     LIST_IMPORTS = concat!("SELECT ", import_columns!(), " FROM imports
         WHERE $1::uuid IS NULL OR id < $1 ORDER BY id DESC LIMIT $2");
+    SET_KIND = "UPDATE imports SET kind = $2 WHERE id = $1";
     QUEUE_PREVIEW = concat!("UPDATE imports
         SET status = 'previewing', options = $2, summary = NULL, failure = NULL, position = 0, attempts = 0,
-            lease_id = NULL, previewed_at = now(), updated_at = now()
+            allowed_kinds = $3, lease_id = NULL, previewed_at = now(), updated_at = now()
         WHERE id = $1 RETURNING ", import_columns!());
     QUEUE_IMPORT = concat!("UPDATE imports
         SET status = 'importing', actor = $2, allows_private_hosts = $3, summary = NULL, position = 0, attempts = 0,
             updated_at = now()
         WHERE id = $1 RETURNING ", import_columns!());
-    /// Keeps the summary only if it counts products that were really imported.
+    /// Keeps the summary only if it counts records that were really imported.
     CANCEL_IMPORT = concat!("UPDATE imports
         SET status = 'cancelled', summary = CASE WHEN position > 0 THEN summary END, failure = NULL, lease_id = NULL,
             updated_at = now()
         WHERE id = $1 RETURNING ", import_columns!());
+    /// An abandoned file with personal data is kept for one day only. An unsupported one may be a dump of passwords.
     PRUNE_IMPORT = "DELETE FROM imports WHERE id = (
         SELECT id FROM imports
         WHERE status NOT IN ('previewing', 'importing', 'downloading')
-          AND updated_at < now() - $1::float8 * interval '1 second'
+          AND updated_at < now() - CASE
+              WHEN kind IN ('customers', 'passwords', 'orders') AND status NOT IN ('completed', 'cancelled')
+                OR failure ->> 'code' = 'UNSUPPORTED_FILE'
+              THEN interval '1 day' ELSE $1::float8 * interval '1 second' END
         LIMIT 1 FOR UPDATE SKIP LOCKED)";
 }
 
@@ -67,9 +74,21 @@ pub async fn list(db: &Connection, query: &PageQuery) -> Result<Page<Import>, Er
     Page::new(query, rows.iter().map(import).collect::<Result<_, _>>()?, |import| import.id)
 }
 
+/// Records the kind of a job's file.
+pub async fn set_kind(tx: &Transaction, id: ImportId, kind: ImportKind) -> Result<(), Error> {
+    tx.execute(SET_KIND, &[&id.0, &kind.as_str()]).await?;
+    Ok(())
+}
+
 /// Queues a preview, and revokes the lease of one that is running.
-pub async fn queue_preview(tx: &Transaction, id: ImportId, options: &ImportOptions) -> Result<Import, Error> {
-    import(&tx.query_one(QUEUE_PREVIEW, &[&id.0, &Json(options)]).await?)
+pub async fn queue_preview(
+    tx: &Transaction,
+    id: ImportId,
+    options: &ImportOptions,
+    allowed_kinds: &[ImportKind],
+) -> Result<Import, Error> {
+    let kinds: Vec<&str> = allowed_kinds.iter().map(|kind| kind.as_str()).collect();
+    import(&tx.query_one(QUEUE_PREVIEW, &[&id.0, &Json(options), &kinds]).await?)
 }
 
 /// Queues the import. `actor` appears in the inventory history.
@@ -91,15 +110,17 @@ pub async fn prune_one(tx: &Transaction, age: Duration) -> Result<bool, Error> {
 pub(super) fn import(row: &Row) -> Result<Import, Error> {
     let Json::<ImportStatus>(status) = row.try_get("status")?;
     let Json(options) = row.try_get("options")?;
+    let kind = row.try_get::<_, Option<Json<ImportKind>>>("kind")?.map(|json| json.0);
     Ok(Import {
         id: ImportId(row.get("id")),
         file_name: row.get("file_name"),
         size_bytes: row.get::<_, i32>("size_bytes").cast_unsigned(),
         status,
+        kind,
         options,
         summary: row.try_get::<_, Option<Json<_>>>("summary")?.map(|json| json.0),
         failure: row.try_get::<_, Option<Json<_>>>("failure")?.map(|json| json.0),
-        standard_headings: catalogue_files::standard_headings(),
+        standard_headings: records::standard_headings(kind.unwrap_or_default()),
         created_at: row.get("created_at"),
     })
 }

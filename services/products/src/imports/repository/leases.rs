@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use chrono::NaiveDate;
 use database::Transaction;
-use products_client::imports::{Import, ImportFailure, ImportId, ImportSummary};
+use products_client::imports::{Import, ImportFailure, ImportId, ImportKind, ImportSummary};
 use service::Error;
 use tokio_postgres::types::Json;
 use uuid::Uuid;
@@ -21,7 +21,8 @@ database::statements! {
         WHERE id = (SELECT id FROM imports WHERE status IN ('previewing', 'importing')
                     ORDER BY lease_id IS NULL, updated_at LIMIT 1)
           AND status IN ('previewing', 'importing') AND (lease_id IS NULL OR leased_until < now())
-        RETURNING actor, position, attempts, (previewed_at AT TIME ZONE 'UTC')::date AS today, ", import_columns!());
+        RETURNING actor, position, attempts, to_jsonb(allowed_kinds) AS allowed_kinds,
+            (previewed_at AT TIME ZONE 'UTC')::date AS today, ", import_columns!());
     RENEW_LEASE = "UPDATE imports SET leased_until = clock_timestamp() + $3::float8 * interval '1 second'
         WHERE id = $1 AND lease_id = $2";
     RELEASE_LEASE = "UPDATE imports SET lease_id = NULL, attempts = 0 WHERE id = $1 AND lease_id = $2";
@@ -39,7 +40,7 @@ database::statements! {
     FAIL_IMPORT = "UPDATE imports
         SET status = 'failed', failure = $3, summary = CASE WHEN position > 0 THEN summary END, lease_id = NULL,
             updated_at = now()
-        WHERE id = $1 AND lease_id = $2";
+        WHERE id = $1 AND lease_id = $2 RETURNING (kind = 'passwords') IS TRUE AS has_hashes";
 }
 
 /// The right to work on a job.
@@ -55,7 +56,9 @@ pub struct Job {
     pub lease: Lease,
     pub import: Import,
     pub actor: String,
-    /// Products of the file that are already imported.
+    /// The kinds that the caller of the preview may import.
+    pub allowed_kinds: Vec<ImportKind>,
+    /// Records of the file that are already imported.
     pub position: usize,
     /// Leases taken since the last progress, including this one.
     pub attempts: i32,
@@ -77,6 +80,7 @@ pub async fn take(tx: &Transaction) -> Result<Option<Job>, Error> {
         lease: Lease { import_id: import.id, id },
         import,
         actor: row.get("actor"),
+        allowed_kinds: row.try_get::<_, Json<_>>("allowed_kinds")?.0,
         position: row.get::<_, i32>("position").cast_unsigned() as usize,
         attempts: row.get("attempts"),
         today: row.get("today"),
@@ -94,7 +98,7 @@ pub async fn release(tx: &Transaction, lease: Lease) -> Result<(), Error> {
     Ok(())
 }
 
-/// Stores the totals after `position` products.
+/// Stores the totals after `position` records.
 pub async fn save(tx: &Transaction, lease: Lease, position: usize, summary: &ImportSummary) -> Result<(), Error> {
     let position = i32::try_from(position).map_err(Error::internal)?;
     tx.execute(SAVE_PROGRESS, &[&lease.import_id.0, &lease.id, &Json(summary), &position]).await?;
@@ -106,12 +110,16 @@ pub async fn finish(tx: &Transaction, lease: Lease) -> Result<(), Error> {
     let row = tx.query_opt(FINISH_PASS, &[&lease.import_id.0, &lease.id]).await?;
     if row.is_some_and(|row| row.get("is_imported")) {
         super::files::delete(tx, lease.import_id).await?;
+        super::moves::finish(tx, lease.import_id).await?;
     }
     Ok(())
 }
 
-/// Marks the job as failed. Its file stays, for a preview with other options.
+/// Marks the job as failed. Its file stays, for a preview with other options, unless it has password hashes.
 pub async fn fail(tx: &Transaction, lease: Lease, failure: &ImportFailure) -> Result<(), Error> {
-    tx.execute(FAIL_IMPORT, &[&lease.import_id.0, &lease.id, &Json(failure)]).await?;
+    let row = tx.query_opt(FAIL_IMPORT, &[&lease.import_id.0, &lease.id, &Json(failure)]).await?;
+    if row.is_some_and(|row| row.get("has_hashes")) {
+        super::files::delete(tx, lease.import_id).await?;
+    }
     Ok(())
 }

@@ -1,0 +1,108 @@
+//! One pass over a file of other records than products.
+//!
+//! Stock and redirects commit with the job's position. The other kinds commit at their owners first, which return the
+//! same outcomes if the batch is repeated after a crash.
+
+use std::sync::Arc;
+
+use catalogue_files::{Format, Kind, RecordFile};
+use service::Error;
+use service::imports::{Batch, Outcome, Source};
+
+use super::batch::{Context, Progress, Stop, is_transient};
+use super::model::records::{Batches, Row, records_of};
+use super::model::report::Report;
+use super::repository::leases::Job;
+use super::repository::snapshot::Pass;
+use super::{Imports, inventory, redirects};
+
+/// Server errors within one batch that fail the job: so many are not the fault of single records.
+const MAX_SERVER_ERRORS: usize = 50;
+
+struct Run<'a> {
+    imports: &'a Imports,
+    context: Arc<Context>,
+    kind: Kind,
+    batch: Batch,
+}
+
+/// Previews or imports the records, from the job's position to the end.
+pub async fn run(imports: &Imports, job: &Job, mut file: Box<RecordFile>) -> Result<(), Stop> {
+    let context = Context::new(imports, job);
+    let mut progress = context.begin(job, Report::of_records(&file), std::mem::take(&mut file.issues)).await?;
+    let source = if file.format == Format::WooCommerce { Source::WooCommerce } else { Source::Shopify };
+    let batch = Batch { import_id: job.import.id.0, source, dry_run: context.pass == Pass::Preview };
+    let run = Run { imports, context, kind: file.kind, batch };
+    let mut batches = Batches::new(file);
+    loop {
+        let position = progress.position;
+        let read = tokio::task::spawn_blocking(move || (batches.at(position), batches));
+        let (rows, rest) = read.await.map_err(Error::internal)?;
+        batches = rest;
+        let rows: Arc<[Row]> = rows?.into();
+        if rows.is_empty() {
+            return Ok(());
+        }
+        progress = match run.process(&progress, Arc::clone(&rows)).await {
+            Err(Stop::Failed(error)) if !is_transient(&error) => run.one_by_one(progress, &rows).await?,
+            result => result?,
+        };
+    }
+}
+
+impl Run<'_> {
+    async fn process(&self, progress: &Progress, rows: Arc<[Row]>) -> Result<Progress, Stop> {
+        let (context, kind, position) = (Arc::clone(&self.context), self.kind, progress.position + rows.len());
+        let mut report = Report::after(progress.summary.clone());
+        let sent = match kind {
+            Kind::Inventory | Kind::Redirects => Vec::new(),
+            Kind::Customers => self.imports.send_customers(self.batch, &rows).await?,
+            Kind::Passwords => self.imports.send_passwords(self.batch, &rows).await?,
+            Kind::Orders => self.imports.send_orders(self.batch, &rows).await?,
+            Kind::Discounts => self.imports.send_discounts(self.batch, &rows).await?,
+        };
+        let stock: Vec<_> = records_of!(rows, Stock).collect();
+        let urls: Vec<_> = records_of!(rows, Redirect).collect();
+        let work = self.context.database.write_batch(move |tx| {
+            Box::pin(async move {
+                context.hold(tx).await?;
+                let outcomes = match kind {
+                    Kind::Inventory => inventory::apply(tx, &stock, &context).await?,
+                    Kind::Redirects => redirects::apply(tx, &urls, &context).await?,
+                    Kind::Customers | Kind::Passwords | Kind::Orders | Kind::Discounts => sent,
+                };
+                let mut outcomes = outcomes.into_iter();
+                for row in rows.iter() {
+                    let outcome = row.record.as_ref().err().cloned().or_else(|| outcomes.next());
+                    report.record(row, outcome.ok_or_else(|| Error::internal("a record has no outcome"))?);
+                }
+                context.save(tx, position, report).await
+            })
+        });
+        work.await
+    }
+
+    /// Retries a failed batch record by record, so that only the record at fault is refused.
+    async fn one_by_one(&self, mut progress: Progress, rows: &[Row]) -> Result<Progress, Stop> {
+        let mut server_errors = 0;
+        for row in rows {
+            progress = match self.process(&progress, Arc::new([row.clone()])).await {
+                Err(Stop::Failed(error)) if !is_transient(&error) => {
+                    server_errors += usize::from(error.status.is_server_error());
+                    // The cause may quote a hash.
+                    let error =
+                        if self.kind == Kind::Passwords { Error::internal(error.code.to_string()) } else { error };
+                    if server_errors == MAX_SERVER_ERRORS {
+                        return Err(error.into());
+                    }
+                    tracing::warn!(?error, import_id = %self.batch.import_id, line = row.line, "cannot import a record");
+                    let mut report = Report::after(progress.summary);
+                    report.record(row, Outcome::refused(format!("The record cannot be saved: {}.", error.message)));
+                    self.context.store(progress.position + 1, report).await?
+                }
+                result => result?,
+            };
+        }
+        Ok(progress)
+    }
+}
