@@ -1,5 +1,6 @@
 //! Handlers for customer groups. They live beside the price lists, so that a stock reservation can check a member's price.
 
+mod closed_accounts;
 pub mod repository;
 
 use async_trait::async_trait;
@@ -12,6 +13,7 @@ use products_client::customer_groups::{
 use service::idempotency::Operation;
 use service::{Caller, Error, Page, PageQuery, Permission, validate};
 
+pub use self::closed_accounts::remove_closed_accounts;
 use crate::Products;
 
 const CREATE: Action = Action::named("customer_group.create");

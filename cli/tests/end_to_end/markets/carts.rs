@@ -94,6 +94,11 @@ async fn the_shipping_country_decides_between_two_markets_with_one_currency() {
 async fn group_prices_tiers_and_net_prices_reach_only_members() {
     let (shop, admin, tea) = open().await;
     let (group, account) = create_group(&admin, "cafes").await;
+    let (_, closed) = create_group(&admin, "hotels").await;
+    admin
+        .signed_in_as(closed, Role::User)
+        .mutate("DeleteAccount", "", json!({"password": "a long trade password"}))
+        .await;
     create_list(&admin, "EUR", json!({"customerGroupId": group, "percentOff": "10"})).await;
     create_list(&admin, "EUR", json!({"customerGroupId": group, "percentOff": "30", "minQuantity": 5})).await;
     set_zone(&admin, "DE", "EUR").await;
@@ -117,6 +122,13 @@ async fn group_prices_tiers_and_net_prices_reach_only_members() {
     let more =
         json!({"orderId": order["id"], "add": [{"productId": tea, "quantity": 1}], "expectedDifference": eur("9.00")});
     admin.mutate("EditOrder", "", more).await;
+
+    testkit::eventually(SOON, || async {
+        let groups = get(&admin, "customerGroups { memberCount }").await;
+        let has_left = groups == json!([{"memberCount": 1}, {"memberCount": 0}]);
+        if has_left { Ok(()) } else { Err(format!("a closed account is still a member: {groups}")) }
+    })
+    .await;
 
     let cart = add(&member, &Value::Null, &tea, 1).await;
     admin.mutate("SetCustomerGroup", "", json!({"accountId": account, "groupId": null})).await;

@@ -31,6 +31,8 @@ database::statements! {
         FROM customer_group_members WHERE user_id = ANY($1)";
     JOIN_GROUP = "INSERT INTO customer_group_members (user_id, group_id) VALUES ($1, $2)
         ON CONFLICT (user_id) DO UPDATE SET group_id = excluded.group_id";
+    NEXT_MEMBERS = "SELECT user_id FROM customer_group_members WHERE user_id > $1 ORDER BY user_id LIMIT $2";
+    REMOVE_MEMBERS = "DELETE FROM customer_group_members WHERE user_id = ANY($1)";
     LEAVE_GROUP = "DELETE FROM customer_group_members WHERE user_id = $1";
 }
 
@@ -98,6 +100,17 @@ pub async fn assign(tx: &Transaction, user: UserId, group: Option<CustomerGroupI
         None => tx.execute(LEAVE_GROUP, &[&user]).await,
     };
     written.on_constraint("customer_group_members_group", not_found).map(drop)
+}
+
+/// Reads the members of any group that follow an id.
+pub async fn next_members(db: &Connection, after: Uuid, limit: i64) -> Result<Vec<UserId>, Error> {
+    Ok(db.query(NEXT_MEMBERS, &[&after, &limit]).await?.iter().map(|row| row.get(0)).collect())
+}
+
+/// Takes these users out of their groups.
+pub async fn remove_members(tx: &Transaction, users: Vec<UserId>) -> Result<(), Error> {
+    tx.execute(REMOVE_MEMBERS, &[&users]).await?;
+    Ok(())
 }
 
 fn not_found() -> Error {
