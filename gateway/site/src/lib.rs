@@ -89,17 +89,23 @@ pub struct Site {
     pub state: SiteState,
 }
 
-/// The caches and limits of the sitemap, the feed and the password page.
+/// The caches and limits of the sitemap, the feed, redirects and the password page.
 pub struct SiteState {
     sitemap: SitemapCache,
     feed_downloads: Arc<Semaphore>,
     failures: password::Failures,
+    overrides: redirects::Overrides,
 }
 
 impl Default for SiteState {
     fn default() -> SiteState {
         let feed_downloads = Arc::new(Semaphore::new(feed::MAX_DOWNLOADS));
-        SiteState { sitemap: SitemapCache::default(), feed_downloads, failures: password::failures() }
+        SiteState {
+            sitemap: SitemapCache::default(),
+            feed_downloads,
+            failures: password::failures(),
+            overrides: redirects::overrides(),
+        }
     }
 }
 
@@ -155,18 +161,21 @@ async fn page_or_file(State(site): State<Arc<Site>>, mut request: Parts) -> Resu
         return Ok(prompt);
     }
     if let Route::Moved(target) = &route {
-        return Ok(redirects::moved(&edition.path(target), &uri));
+        let stored = redirects::overriding(&site, &edition, &uri, &local).await;
+        return Ok(stored.unwrap_or_else(|| redirects::moved(&edition.path(target), &uri)));
     }
     let shell = SHOP.find(site.web, "index.html");
     let text = shell.as_ref().map(|shell| String::from_utf8_lossy(&shell.bytes)).unwrap_or_default();
     let page = site.pages.get(&site, &text, &route, &edition).await?;
     if page.status == StatusCode::NOT_FOUND {
-        if let Some(redirect) = redirects::find(&site, &edition, &uri, &local).await {
+        if let Some(redirect) = redirects::find(&site, &edition, &uri).await {
             return Ok(redirect);
         }
         if route == Route::Unknown && !accepts_html(&headers) {
             return Err(path_not_found());
         }
+    } else if let Some(redirect) = redirects::overriding(&site, &edition, &uri, &local).await {
+        return Ok(redirect);
     }
     if is_storefront
         && page.status == StatusCode::OK

@@ -1,9 +1,14 @@
-//! Redirects from paths that have no page.
+//! Redirects: stored ones, and those from the URLs of Shopify and WooCommerce.
 
-use axum::http::header::LOCATION;
+use std::time::Duration;
+
+use axum::http::header::{CACHE_CONTROL, LOCATION};
 use axum::http::{StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
-use products_client::redirects::{RedirectsApi, ResolveRedirects};
+use cart_client::pages::PagesApi;
+use gateway_core::paths::page_path;
+use moka::future::Cache;
+use products_client::redirects::{RedirectsApi, ResolveRedirects, WORDPRESS_PARAMETERS, split_locale};
 use service::Error;
 
 use crate::Site;
@@ -14,36 +19,81 @@ use crate::page::READ_TIMEOUT;
 /// Extensions of files that need no redirect.
 const FILES: &str = "css gif ico jpeg jpg js json map png svg txt webp woff2 xml";
 
-/// Returns the stored redirect of a path without a page, or else that of `local`, the path without its language. If
-/// there is none, counts the path as missing.
-pub async fn find(site: &Site, edition: &Edition, uri: &Uri, local: &Uri) -> Option<Response> {
-    let (caller, mut paths) = (visitor(), vec![uri.path().to_owned(), local.path().to_owned()]);
-    paths.dedup();
-    let found = tokio::time::timeout(
-        READ_TIMEOUT,
-        site.clients.products.resolve_redirects(&caller, ResolveRedirects { paths }),
-    )
-    .await;
-    let found = found.unwrap_or_else(|late| Err(Error::unavailable(late)));
-    let target = found
-        .inspect_err(|error| tracing::debug!(%error, "redirects are unavailable"))
-        .ok()?
-        .targets
-        .into_iter()
-        .flatten()
-        .next();
-    if target.is_none() && could_be_page(uri.path()) {
-        site.visitors.path_missed(uri.path());
-    }
-    target.map(|target| moved(&edition.path(&target), uri))
+/// Maximum wait for the redirect of a page that exists.
+const OVERRIDE_TIMEOUT: Duration = Duration::from_millis(500);
+
+/// The stored redirects of paths with a language, so that a busy page costs one lookup per second.
+pub type Overrides = Cache<String, Option<String>>;
+
+/// Creates an empty cache.
+pub fn overrides() -> Overrides {
+    Cache::builder().max_capacity(1000).time_to_live(Duration::from_secs(1)).build()
 }
 
-/// Responds with 301. The request's query is kept, because it can name a variant or a campaign.
+/// Returns the redirect of a URL without a page. If there is none, counts the URL as missing.
+pub async fn find(site: &Site, edition: &Edition, uri: &Uri) -> Option<Response> {
+    let (language, local) = split_locale(uri.path()).unwrap_or(("", uri.path().to_owned()));
+    let mut target = within(READ_TIMEOUT, resolve(site, lookup(uri))).await?;
+    if target.is_none() && could_be_page(uri.path()) {
+        let pages = within(READ_TIMEOUT, site.clients.cart.list_pages(&visitor())).await?;
+        target = pages.at_old_path(&local).map(|page| page_path(&page.slug));
+        if target.is_none() {
+            let query = Vec::from_iter(pairs(uri).filter(|pair| local == "/" && names_a_page(pair))).join("&");
+            site.visitors.path_missed(format!("{}?{query}", uri.path()).trim_end_matches('?'));
+        }
+    }
+    // `/de-ch/…` leads to the German page.
+    let offered = site.gate.shop.get().languages.iter().skip(1).copied().find(|one| one.as_str() == language);
+    let target = Edition { prefix: edition.prefix.or(offered), ..edition.clone() }.path(&target?);
+    (local == "/" || path_of(&target) != uri.path()).then(|| moved(&target, uri))
+}
+
+/// Returns the redirect of a URL that has a page: one such as `/?p=12`, or one that is stored with its language.
+pub async fn overriding(site: &Site, edition: &Edition, uri: &Uri, local: &Uri) -> Option<Response> {
+    if local.path() == "/" && pairs(uri).any(names_a_page) {
+        return find(site, edition, uri).await;
+    }
+    edition.prefix?;
+    let stored = ResolveRedirects { stored_only: true, ..lookup(uri) };
+    let read = async { within(OVERRIDE_TIMEOUT, resolve(site, stored)).await.flatten() };
+    let target = site.state.overrides.get_with(uri.to_string(), Box::pin(read)).await?;
+    // A redirect that only drops the language would hide the translation.
+    (![uri.path(), local.path()].contains(&path_of(&target))).then(|| moved(&target, uri))
+}
+
+/// Responds with 301. The request's query is kept, because it can name a variant or a campaign. Browsers must ask
+/// again, because the path may get a page.
 pub fn moved(target: &str, uri: &Uri) -> Response {
     let (url, fragment) = target.split_at(target.find('#').unwrap_or(target.len()));
     let separator = if url.contains('?') { '&' } else { '?' };
-    let location = uri.query().map_or_else(|| target.to_owned(), |query| format!("{url}{separator}{query}{fragment}"));
-    (StatusCode::MOVED_PERMANENTLY, [(LOCATION, location)]).into_response()
+    let query = Vec::from_iter(pairs(uri).filter(|pair| !names_a_page(pair))).join("&");
+    let location = if query.is_empty() { target.to_owned() } else { format!("{url}{separator}{query}{fragment}") };
+    (StatusCode::MOVED_PERMANENTLY, [(LOCATION, location.as_str()), (CACHE_CONTROL, "no-cache")]).into_response()
+}
+
+fn lookup(uri: &Uri) -> ResolveRedirects {
+    ResolveRedirects { paths: Vec::from_iter(uri.path_and_query().map(ToString::to_string)), stored_only: false }
+}
+
+async fn resolve(site: &Site, lookup: ResolveRedirects) -> Result<Option<String>, Error> {
+    Ok(site.clients.products.resolve_redirects(&visitor(), lookup).await?.targets.pop().flatten())
+}
+
+async fn within<T>(timeout: Duration, read: impl Future<Output = Result<T, Error>>) -> Option<T> {
+    let result = tokio::time::timeout(timeout, read).await.unwrap_or_else(|late| Err(Error::unavailable(late)));
+    result.inspect_err(|error| tracing::debug!(%error, "redirects are unavailable")).ok()
+}
+
+fn pairs(uri: &Uri) -> impl Iterator<Item = &str> {
+    uri.query().unwrap_or_default().split('&')
+}
+
+fn names_a_page(pair: &str) -> bool {
+    pair.split_once('=').is_some_and(|(name, _)| WORDPRESS_PARAMETERS.contains(&name))
+}
+
+fn path_of(target: &str) -> &str {
+    target.split(['?', '#']).next().unwrap_or(target)
 }
 
 /// Leaves out images, scripts and hidden files.

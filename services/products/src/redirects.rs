@@ -1,6 +1,8 @@
 //! Handlers for redirects. Those for changed slugs are added by the trigger `redirect_old_slug`.
 
-mod model;
+mod broken;
+pub mod model;
+mod old_urls;
 pub mod repository;
 
 use async_trait::async_trait;
@@ -13,6 +15,7 @@ use products_client::redirects::{
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, validate};
 
+pub use self::broken::broken_urls;
 use self::model::NewRedirect;
 use crate::Products;
 
@@ -56,9 +59,9 @@ impl RedirectsApi for Products {
 
     async fn resolve_redirects(&self, _caller: &Caller, lookup: ResolveRedirects) -> Result<RedirectTargets, Error> {
         validate(&lookup)?;
-        let paths: Vec<Option<String>> = lookup.paths.iter().map(|path| model::lookup_key(path)).collect();
-        let targets = repository::resolve(&self.database.read().await?, &paths).await?;
-        Ok(RedirectTargets { targets: targets.into_iter().map(|target| model::location(&target?)).collect() })
+        let lookups = if lookup.stored_only { old_urls::stored } else { old_urls::all };
+        let lists: Vec<_> = lookup.paths.iter().map(|path| lookups(path)).collect();
+        Ok(RedirectTargets { targets: repository::resolve(&self.database.read().await?, &lists).await? })
     }
 }
 

@@ -124,7 +124,7 @@ async fn only_the_url_selects_the_language_and_prices_of_pages_and_feeds() {
     let desk = Desk::open(Processes::One).await;
     let (admin, browser) = (&desk.admin, Browser::of(&desk));
     let text = async |path: &str| browser.open(path, &[]).await.text().await.unwrap();
-    assert_eq!(browser.open("/fr/products/assam", &[]).await.status(), 404);
+    assert_eq!(browser.open("/fr/products/assam", &[]).await.headers()["location"], "/products/assam");
     assert!(!text("/sitemap.xml").await.contains("/de/"));
 
     let group = desk.get(r#"productGroup(slug: "assam") { id variants { id } }"#).await;
@@ -150,7 +150,24 @@ async fn only_the_url_selects_the_language_and_prices_of_pages_and_feeds() {
     let plain = browser.open("/products/assam", &headers).await.text().await.unwrap();
     assert!(plain.contains(r#"hreflang="fr""#) && !plain.contains("Thé") && !plain.contains("66.00"), "{plain}");
 
-    assert_eq!(browser.open("/fr/collections/all", &[]).await.headers()["location"], "/fr/products");
+    let page = json!({"slug": "data", "title": "Privacy", "kind": "PRIVACY", "markdown": "Tea.", "published": true});
+    admin.mutate("SavePage", "", page).await;
+    for (from, to) in [("/fr/collections", "/pages/data"), ("/fr/checkout", "/checkout"), ("/?page_id=7", "/")] {
+        admin.mutate("CreateRedirect", "", json!({"from": from, "to": to})).await;
+    }
+    for (from, to) in [
+        ("/fr/collections/all", "/fr/products"),
+        ("/fr/collections", "/pages/data"),
+        ("/fr-ch/products/assam?variant=1", "/fr/products/assam?variant=1"),
+        ("/fr/policies/privacy-policy", "/fr/pages/data"),
+        ("/data/", "/pages/data"),
+        ("/?page_id=7&utm_source=a", "/?utm_source=a"),
+        ("/search?q=tea", "/products?q=tea"),
+    ] {
+        let response = browser.open(from, &[]).await;
+        assert_eq!(response.status(), 301, "{from}");
+        assert_eq!(response.headers()["location"], to);
+    }
     for (path, status) in [
         ("/it/feeds/google.xml", 404),
         ("/feeds/google.xml?currency=JPY", 422),

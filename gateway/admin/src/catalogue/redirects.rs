@@ -37,7 +37,7 @@ impl From<redirects::Redirect> for Redirect {
 /// Input for `createRedirect`.
 #[derive(Debug, InputObject)]
 pub struct CreateRedirectInput {
-    /// The old path, or a URL with that path, without a query string. Case and a trailing slash are ignored.
+    /// The old path, or a URL with that path. It may have a query string. Case and a trailing slash are ignored.
     from: String,
     /// The target: a path, or an http or https URL, of up to 2,048 bytes.
     to: String,

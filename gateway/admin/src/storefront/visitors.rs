@@ -3,10 +3,11 @@
 use analytics_client::visits::{self, VisitsApi};
 use analytics_client::{AnalyticsClient, ReportQuery};
 use async_graphql::{Context, Object, Result, SimpleObject};
+use cart_client::pages::PagesApi;
 use gateway_core::errors::fault;
 use gateway_core::scalars::{Date, DateTime};
 use gateway_shop::scope::Scope;
-use products_client::redirects::{RedirectsApi, ResolveRedirects};
+use products_client::redirects::{RedirectsApi, ResolveRedirects, split_locale};
 
 /// Number of sources or paths in a report.
 const LISTED: u8 = 50;
@@ -104,11 +105,20 @@ impl VisitorQueries {
         let scope = Scope::of(ctx);
         AnalyticsClient::MISSING_PATHS.authorise(&scope.caller).map_err(fault)?;
         scope.visitors.send().await;
-        let counted = scope.clients.analytics.missing_paths(&scope.caller).await.map_err(fault)?.items;
+        let mut counted = scope.clients.analytics.missing_paths(&scope.caller).await.map_err(fault)?.items;
+        let pages = scope.clients.cart.list_pages(&scope.caller).await.map_err(fault)?;
+        counted.retain(|one| {
+            let local = split_locale(&one.path).map(|(_, local)| local);
+            pages.at_old_path(local.as_ref().unwrap_or(&one.path)).is_none()
+        });
         let mut missing = Vec::new();
         for batch in counted.chunks(200) {
             let paths = batch.iter().map(|one| one.path.clone()).collect();
-            let redirects = scope.clients.products.resolve_redirects(&scope.caller, ResolveRedirects { paths }).await;
+            let redirects = scope
+                .clients
+                .products
+                .resolve_redirects(&scope.caller, ResolveRedirects { paths, stored_only: false })
+                .await;
             for (one, _) in batch.iter().zip(redirects.map_err(fault)?.targets).filter(|(_, target)| target.is_none()) {
                 missing.push(MissingPath {
                     path: one.path.clone(),

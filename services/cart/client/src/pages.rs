@@ -58,6 +58,27 @@ pub struct PageList {
     pub items: Vec<PageSummary>,
 }
 
+/// The names that Shopify, WordPress and their German plugins give to legal pages.
+const OLD_SLUGS: [(PageKind, &[&str]); 4] = [
+    (PageKind::LegalNotice, &["legal-notice", "contact-information", "imprint", "impressum"]),
+    (PageKind::Terms, &["terms-of-service", "terms-of-sale", "terms-and-conditions", "agb"]),
+    (PageKind::Privacy, &["privacy-policy", "datenschutz", "datenschutzerklaerung"]),
+    (PageKind::Returns, &["refund-policy", "refund-returns", "rueckerstattung-rueckgaben", "widerrufsbelehrung"]),
+];
+
+impl PageList {
+    /// Finds the published page for `/SLUG/`, `/pages/SLUG` or `/policies/SLUG`: by its slug, or else by its purpose.
+    pub fn at_old_path(&self, path: &str) -> Option<&PageSummary> {
+        let path = path.trim_matches('/').to_lowercase().replace('_', "-");
+        let slug = path.strip_prefix("pages/").or(path.strip_prefix("policies/")).unwrap_or(&path);
+        let kind = OLD_SLUGS.iter().find(|(_, slugs)| slugs.contains(&slug)).map(|(kind, _)| *kind);
+        let published = || self.items.iter().filter(|page| page.published);
+        (published().find(|page| page.slug == slug))
+            .or_else(|| published().find(|page| Some(page.kind) == kind))
+            .or_else(|| published().find(|page| Some(page.slug.as_str()) == slug.strip_suffix("-policy")))
+    }
+}
+
 /// One version of a page. A version never changes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Page {

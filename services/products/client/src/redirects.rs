@@ -10,6 +10,25 @@ use uuid::Uuid;
 use crate::ProductsClient;
 use crate::rules::is_line;
 
+/// The query parameters with which WordPress names a page at the path `/`.
+pub const WORDPRESS_PARAMETERS: [&str; 7] = ["p", "page_id", "post_type", "product", "product_cat", "product_tag", "s"];
+
+/// The languages that are recognised at the start of an old path.
+const LANGUAGES: &str = "ar bg ca cs da de el en es et fi fr he hi hr hu id is it ja ko lt lv ms nb nl no pl pt ro ru sk \
+    sl sr sv th tr uk vi zh";
+
+/// Splits `/de/cart?a=1` or `/de-ch/cart?a=1` into `de` and `/cart?a=1`.
+pub fn split_locale(path: &str) -> Option<(&str, String)> {
+    let path = path.strip_prefix('/')?;
+    let (locale, rest) = path.split_at(path.find(['/', '?']).unwrap_or(path.len()));
+    let language =
+        locale.split_once('-').filter(|(_, region)| region.len() == 2).map_or(locale, |(language, _)| language);
+    LANGUAGES
+        .split(' ')
+        .any(|known| known == language)
+        .then(|| (language, format!("/{}", rest.trim_start_matches('/'))))
+}
+
 /// Redirects. Changing the slug of a product or category adds one.
 #[service::api(client = ProductsClient, tag = "redirects")]
 pub trait RedirectsApi: Send + Sync {
@@ -30,7 +49,7 @@ pub trait RedirectsApi: Send + Sync {
     #[delete("/redirects/{id}", staff(CatalogueWrite))]
     async fn delete_redirect(&self, caller: &Caller, #[param(Uuid)] id: RedirectId) -> Result<Redirect, Error>;
 
-    /// Returns the target of each path, following chains of redirects.
+    /// Returns the target of each path, following chains of redirects and the URL patterns of Shopify and WooCommerce.
     #[post("/redirects/lookup", public, ignores_key)]
     async fn resolve_redirects(&self, caller: &Caller, lookup: ResolveRedirects) -> Result<RedirectTargets, Error>;
 }
@@ -63,7 +82,7 @@ pub struct Redirect {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct CreateRedirect {
-    /// The old path, or a URL with that path, without a query string.
+    /// The old path, or a URL with that path. With a query string, only requests that have it are redirected.
     #[garde(length(chars, max = 2048))]
     #[schema(min_length = 1, max_length = 2048)]
     pub from: String,
@@ -88,10 +107,14 @@ pub struct RedirectFilter {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct ResolveRedirects {
-    /// Up to 200 paths as browsers send them. An invalid or overlong one has no target.
+    /// Up to 200 paths as browsers send them, with any query. An invalid or overlong one has no target.
     #[garde(length(max = 200), inner(length(chars, max = 65_536)))]
     #[schema(max_items = 200, max_length = 65536)]
     pub paths: Vec<String>,
+    /// Applies only the redirects that are stored for exactly these paths.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[garde(skip)]
+    pub stored_only: bool,
 }
 
 /// The result of a lookup.

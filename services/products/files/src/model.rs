@@ -28,6 +28,9 @@ pub struct Catalogue {
     pub unused_columns: Vec<String>,
     /// Products in file order, without skipped and refused rows.
     pub products: Vec<Product>,
+    /// WooCommerce's API only: all categories, including empty ones.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub categories: Vec<Category>,
     /// Notices, skipped rows and refused rows, ordered by line.
     pub issues: Vec<Issue>,
 }
@@ -123,6 +126,17 @@ impl<T> From<Option<T>> for Field<T> {
 /// Category names from the top level down, such as `["Clothing", "Hats"]`. Never empty.
 pub type CategoryPath = Vec<String>;
 
+/// A category of the exporting shop.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Category {
+    /// Its place in the tree, as in [`Product::categories`].
+    pub path: CategoryPath,
+    /// The last segment of its URL.
+    pub slug: String,
+    /// Plain text.
+    pub description: Option<String>,
+}
+
 /// A product with its variants. A row that only updates a SKU is a product with one variant and no name.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Product {
@@ -132,6 +146,9 @@ pub struct Product {
     pub handle: Option<String>,
     /// WooCommerce only: the product's identity in the exporting shop.
     pub source: Option<Source>,
+    /// WooCommerce's API only: the product's URL in the exporting shop.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub permalink: Option<String>,
     /// Never empty. A new product needs one.
     pub name: Option<String>,
     /// Plain text.

@@ -1,13 +1,20 @@
 //! Import decisions, without I/O.
 
+pub mod baseline;
 pub mod categories;
 pub mod changes;
+pub mod edits;
 pub mod export;
+pub mod failure;
 pub mod images;
+pub mod inventory;
 pub mod job;
+pub mod links;
 pub mod matching;
 pub mod merge;
 pub mod plan;
+pub mod records;
+pub mod redirects;
 pub mod report;
 pub mod snapshot;
 pub mod stock;

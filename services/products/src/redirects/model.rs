@@ -1,6 +1,7 @@
 //! Paths and targets of redirects.
 
 use percent_encoding::percent_decode_str;
+use products_client::redirects::WORDPRESS_PARAMETERS;
 use service::Error;
 use url::{Position, Url};
 
@@ -38,9 +39,9 @@ const FIXED_PATHS: &[&str] = &[
 const FIXED_FOLDERS: &[&str] = &["console", "graphiql", "orders", "pictures"];
 
 /// A validated redirect.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct NewRedirect {
-    /// The [`lookup_key`] of the old path.
+    /// The [`lookup_key`] of the old path, with its sorted query if it has one.
     pub from_path: String,
     /// The target as it was typed.
     pub target: String,
@@ -54,16 +55,15 @@ impl NewRedirect {
         let (from, to) = (from.trim(), to.trim());
         let invalid = || Error::invalid("from", "invalid", "must be a path such as /old-page, or a URL with that path");
         let source = parse(from).ok_or_else(invalid)?;
-        if source.query().is_some() || source.fragment().is_some() {
+        if source.fragment().is_some() {
             return Err(Error::invalid(
                 "from",
                 "invalid",
-                "must not contain ? or #, because only the path is compared",
+                "must not contain #, because browsers do not send that part",
             ));
         }
-        let from_path = key(&source).ok_or_else(invalid)?;
-        let is_in_fixed_folder = from_path.split('/').nth(1).is_some_and(|first| FIXED_FOLDERS.contains(&first));
-        if is_in_fixed_folder || FIXED_PATHS.contains(&from_path.as_str()) {
+        let (path, from_path) = key(&source).zip(key_with_query(&source)).ok_or_else(invalid)?;
+        if is_fixed(&path) && !is_wordpress_link(&source) {
             return Err(Error::invalid(
                 "from",
                 "invalid",
@@ -75,7 +75,8 @@ impl NewRedirect {
             return Err(Error::invalid("to", "invalid", message));
         };
         let is_local = to.starts_with('/') || target.origin() == source.origin();
-        Ok(NewRedirect { from_path, target: to.to_owned(), target_path: key(&target).filter(|_| is_local) })
+        let target_path = if is_wordpress_link(&target) { key_with_query(&target) } else { key(&target) };
+        Ok(NewRedirect { from_path, target: to.to_owned(), target_path: target_path.filter(|_| is_local) })
     }
 }
 
@@ -90,6 +91,31 @@ pub fn location(target: &str) -> Option<String> {
     Some(if target.starts_with('/') { url[Position::BeforePath..].to_owned() } else { url.into() })
 }
 
+/// Whether the shop always has a page at a [`lookup_key`].
+pub fn is_fixed(path: &str) -> bool {
+    FIXED_PATHS.contains(&path) || path.split('/').nth(1).is_some_and(|first| FIXED_FOLDERS.contains(&first))
+}
+
+/// Whether a URL is one such as `/?p=12`, which is not the home page.
+pub fn is_wordpress_link(url: &Url) -> bool {
+    url.path() == "/" && url.query_pairs().any(|(name, _)| WORDPRESS_PARAMETERS.contains(&&*name))
+}
+
+/// The parameters of a query as `name=value`: decoded, in lower case, sorted, and without those that track campaigns.
+pub fn parameters(url: &Url) -> Vec<String> {
+    let kept =
+        url.query_pairs().filter(|(name, _)| !name.starts_with("utm_") && !name.ends_with("clid") && name != "srsltid");
+    let mut pairs: Vec<String> = kept.map(|(name, value)| format!("{name}={value}").to_lowercase()).collect();
+    pairs.retain(|pair| !pair.contains(char::is_control));
+    pairs.sort();
+    pairs
+}
+
+fn key_with_query(url: &Url) -> Option<String> {
+    let (path, query) = (key(url)?, parameters(url).join("&"));
+    Some(if query.is_empty() { path } else { format!("{path}?{query}") }).filter(|key| key.len() <= MAX_BYTES)
+}
+
 fn key(url: &Url) -> Option<String> {
     let decoded = percent_decode_str(url.path()).decode_utf8().ok()?.to_lowercase();
     let mut segments: Vec<&str> = decoded.split('/').filter(|segment| !segment.is_empty()).collect();
@@ -101,7 +127,7 @@ fn key(url: &Url) -> Option<String> {
 }
 
 /// Parses a path or an http(s) URL as a browser does. Refuses a path that a browser would read as another host.
-fn parse(address: &str) -> Option<Url> {
+pub fn parse(address: &str) -> Option<Url> {
     if address.starts_with("//") || address.contains(|c: char| c.is_control() || c == '\\') {
         return None;
     }
@@ -121,7 +147,19 @@ mod tests {
         for from in ["/käse/alt", " /K%C3%84SE//Alt/ ", "https://old.example/Käse/x/../alt"] {
             assert_eq!(NewRedirect::parse(from, "/").unwrap().from_path, "/käse/alt");
         }
-        for from in ["", "old", "/", "/Cart/", "/console/x", "/a?p=1", "/%00", "/%ff", "https://old.example"] {
+        for from in [
+            "",
+            "old",
+            "/",
+            "/Cart/",
+            "/console/x",
+            "/a#b",
+            "/?a=1",
+            "/cart?p=1",
+            "/%00",
+            "/%ff",
+            "https://old.example",
+        ] {
             assert_eq!(NewRedirect::parse(from, "/b").unwrap_err().fields[0].field, "from", "{from}");
         }
     }

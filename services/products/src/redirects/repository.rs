@@ -5,6 +5,7 @@ use products_client::redirects::{Redirect, RedirectId};
 use service::{Error, OnConstraint, Page, PageQuery};
 
 use super::model::NewRedirect;
+use super::old_urls::Lookup;
 
 database::statements! {
     LIST_REDIRECTS = "SELECT id, from_path, target, created_at, number FROM redirects
@@ -13,15 +14,16 @@ database::statements! {
     CLOSES_LOOP = "WITH RECURSIVE chain (path) AS (
             SELECT $2::text UNION SELECT (SELECT target_path FROM redirects WHERE from_path = path) FROM chain)
         SELECT EXISTS (SELECT FROM chain WHERE path = $1)";
-    COUNT_MANUAL_REDIRECTS = "SELECT count(*) FROM redirects WHERE NOT is_automatic";
+    COUNT_MANUAL_REDIRECTS = "SELECT count(*) FROM redirects WHERE NOT is_automatic AND NOT is_imported";
     INSERT_REDIRECT = "INSERT INTO redirects (from_path, target, target_path) VALUES ($1, $2, $3)
         RETURNING id, from_path, target, created_at";
     DELETE_REDIRECT = "DELETE FROM redirects WHERE id = $1 RETURNING id, from_path, target, created_at";
     /// A chain ends at a product or category that shoppers can see, at a content page, which may exist in another
     /// service, and after 20 steps. The browser asks again from there.
-    RESOLVE_REDIRECTS = "SELECT (
+    RESOLVE_REDIRECTS = "SELECT CASE kind
+        WHEN 'redirect' THEN (
             WITH RECURSIVE chain (target, path, step) AS (
-                SELECT target, target_path, 1 FROM redirects WHERE from_path = wanted.path
+                SELECT target, target_path, 1 FROM redirects WHERE from_path = wanted.value
                 UNION ALL
                 SELECT r.target, r.target_path, step + 1
                 FROM chain, LATERAL (SELECT * FROM redirects WHERE from_path = chain.path OFFSET 0) r
@@ -32,7 +34,32 @@ database::statements! {
                       SELECT id FROM product_groups
                       WHERE slug = substring(chain.path FROM '^/products/(.+)') AND deleted_at IS NULL) OFFSET 0))
             SELECT target FROM chain ORDER BY step DESC LIMIT 1)
-        FROM unnest($1::text[]) WITH ORDINALITY AS wanted (path, nth) ORDER BY nth";
+        WHEN 'imported' THEN (SELECT coalesce(published_product_path(u.group_id),
+                (SELECT '/collections/' || slug FROM categories WHERE id = u.category_id AND num_nulls(deleted_at) = 1))
+            FROM old_urls u WHERE u.path = value)
+        WHEN 'product' THEN (SELECT published_product_path(id) FROM product_groups WHERE slug = value AND deleted_at IS NULL)
+        WHEN 'product_id' THEN (SELECT min(published_product_path(group_id)) FROM (
+            SELECT DISTINCT (SELECT group_id FROM products WHERE id = product_id)
+            FROM imported_variants WHERE source_product_id = value) imported)
+        WHEN 'category' THEN (SELECT '/collections/' || slug FROM categories WHERE slug = value AND deleted_at IS NULL)
+        WHEN 'tag' THEN (SELECT tag FROM (
+                SELECT tags FROM products WHERE fold_labels(tags) && fold_labels(ARRAY[value, replace(value, '-', ' ')])
+                  AND tags <> '{}' AND num_nulls(deleted_at) = 1 AND NOT is_draft OFFSET 0) tagged, unnest(tags) AS tag
+            WHERE slug_of(tag) = slug_of(value) LIMIT 1)
+        ELSE value END
+        FROM unnest($1::text[], $2::text[]) WITH ORDINALITY AS wanted (kind, value, nth) ORDER BY nth";
+    /// Reads whole tables, for the report of a move. It leaves out most URLs that have a target.
+    DOUBTFUL_URLS = "SELECT path FROM (
+            SELECT from_path, target_path FROM redirects WHERE is_imported AND target LIKE '/_%'
+            UNION SELECT replace(link[1], '&amp;', '&'), link[1]
+            FROM product_groups, regexp_matches(description_html, ' href=\"(/[^/\"#][^\"#]*)', 'g') AS link
+            WHERE deleted_at IS NULL AND description_html LIKE '% href=\"/%') AS known (path, target)
+        WHERE published_product_path((SELECT id FROM product_groups
+            WHERE slug = substring(target FROM '^/products/(.+)') AND deleted_at IS NULL)) IS NULL
+        UNION SELECT path FROM old_urls
+        WHERE NOT EXISTS (SELECT FROM products
+            WHERE group_id = old_urls.group_id AND num_nulls(deleted_at) = 1 AND NOT is_draft OFFSET 0)
+        ORDER BY 1 LIMIT 10000";
 }
 
 /// Reads a page of the redirects that contain a lower-case text.
@@ -70,9 +97,32 @@ pub async fn delete(tx: &Transaction, id: RedirectId) -> Result<Option<Redirect>
     Ok(tx.query_opt(DELETE_REDIRECT, &[&id.0]).await?.as_ref().map(redirect))
 }
 
-/// The target at the end of each path's chain.
-pub async fn resolve(db: &Connection, paths: &[Option<String>]) -> Result<Vec<Option<String>>, Error> {
-    Ok(db.query(RESOLVE_REDIRECTS, &[&paths]).await?.iter().map(|row| row.get(0)).collect())
+/// For each list of lookups, the first target that one finds, as the value of a `Location` header.
+pub async fn resolve(db: &Connection, lists: &[Vec<Lookup>]) -> Result<Vec<Option<String>>, Error> {
+    let (kinds, values): (Vec<&str>, Vec<&String>) = lists
+        .iter()
+        .flatten()
+        .map(|lookup| match lookup {
+            Lookup::Redirect(path) => ("redirect", path),
+            Lookup::Imported(path) => ("imported", path),
+            Lookup::Product(slug) => ("product", slug),
+            Lookup::ProductId(id) => ("product_id", id),
+            Lookup::Category(slug) => ("category", slug),
+            Lookup::Tag(slug) => ("tag", slug),
+            Lookup::Page(path) => ("page", path),
+        })
+        .unzip();
+    let mut rows = db.query(RESOLVE_REDIRECTS, &[&kinds, &values]).await?.into_iter();
+    let first = |lookups: &Vec<Lookup>| {
+        let rows: Vec<Row> = rows.by_ref().take(lookups.len()).collect();
+        lookups.iter().zip(rows).find_map(|(lookup, row)| lookup.location(row.get::<_, Option<&str>>(0)?))
+    };
+    Ok(lists.iter().map(first).collect())
+}
+
+/// Up to 10,000 old URLs that may have no target.
+pub async fn doubtful_urls(db: &Connection) -> Result<Vec<String>, Error> {
+    Ok(db.query(DOUBTFUL_URLS, &[]).await?.iter().map(|row| row.get(0)).collect())
 }
 
 fn redirect(row: &Row) -> Redirect {

@@ -6,13 +6,14 @@ use service::{Error, PageQuery};
 
 use crate::support::{Shop, new_product};
 
-async fn create(shop: &Shop, from: &str, to: &str) -> Result<Redirect, Error> {
+pub async fn create(shop: &Shop, from: &str, to: &str) -> Result<Redirect, Error> {
     shop.products.create_redirect(&shop.admin, CreateRedirect { from: from.into(), to: to.into() }).await
 }
 
-async fn targets(shop: &Shop, paths: &[&str]) -> Vec<String> {
+pub async fn targets(shop: &Shop, paths: &[&str]) -> Vec<String> {
     let paths = paths.iter().map(|&path| path.to_owned()).collect();
-    let found = shop.products.resolve_redirects(&shop.anyone, ResolveRedirects { paths }).await.unwrap();
+    let found =
+        shop.products.resolve_redirects(&shop.anyone, ResolveRedirects { paths, stored_only: false }).await.unwrap();
     found.targets.into_iter().map(Option::unwrap_or_default).collect()
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use catalogue_files::CategoryPath;
+use catalogue_files::{Category, CategoryPath};
 use events::CategoryId;
 
 /// A category's place in the tree.
@@ -18,6 +18,8 @@ pub struct Node {
 pub struct Tree {
     nodes: HashMap<CategoryId, Node>,
     children: HashMap<(Option<CategoryId>, String), CategoryId>,
+    /// Categories by the parent and name with which they were imported; `None` for a deleted one.
+    pub as_imported: HashMap<(Option<CategoryId>, String), Option<CategoryId>>,
 }
 
 impl Tree {
@@ -44,7 +46,15 @@ impl Tree {
             let mut parent_id = None;
             for name in path {
                 let key = (parent_id, name.to_lowercase());
-                let id = self.children.get(&key).copied().unwrap_or_else(|| {
+                let known = match (self.children.get(&key), self.as_imported.get(&(parent_id, name.clone()))) {
+                    (Some(id), _) | (None, Some(Some(id))) => Some(*id),
+                    (None, Some(None)) => {
+                        parent_id = None;
+                        break;
+                    }
+                    (None, None) => None,
+                };
+                let id = known.unwrap_or_else(|| {
                     *planned.entry(key).or_insert_with(|| {
                         let id = CategoryId::new();
                         missing.push(Node { id, parent_id, name: name.clone() });
@@ -56,5 +66,17 @@ impl Tree {
             ids.extend(parent_id.filter(|id| !ids.contains(id)));
         }
         (ids, missing)
+    }
+
+    /// The id of each category that has not been deleted, and the categories to create.
+    pub fn resolve_each(mut self, categories: &[Category]) -> (Vec<(CategoryId, &Category)>, Vec<Node>) {
+        let (mut found, mut created) = (Vec::new(), Vec::new());
+        for category in categories {
+            let (ids, missing) = self.resolve(std::slice::from_ref(&category.path));
+            found.extend(ids.first().map(|id| (*id, category)));
+            missing.iter().for_each(|node| self.insert(node.clone()));
+            created.extend(missing);
+        }
+        (found, created)
     }
 }

@@ -19,6 +19,7 @@ pub fn product(shop: &ShopProduct, categories: &Tree) -> Option<file::Product> {
         line: 0,
         handle: Some(shop.group.slug.clone()),
         source: None,
+        permalink: None,
         name: Some(shop.title().to_owned()),
         description: first.description.clone().into(),
         description_html: shop.group.description_html.clone().into(),

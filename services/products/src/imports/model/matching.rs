@@ -47,11 +47,20 @@ pub fn is_single_row(product: &file::Product) -> bool {
     product.handle.is_none() && matches!(product.variants.as_slice(), [only] if has_no_options(only))
 }
 
-/// Finds the target and claims it: by handle or source, else by SKU, else by source id and name.
+/// Drops a WooCommerce slug that another product has, because there the id is the key.
+pub fn drop_taken_handle(product: &mut file::Product, snapshot: &Snapshot) {
+    let Some(source) = &product.source else { return };
+    let is_own =
+        |owner: &ProductGroupId| snapshot.sources.get(&source.id).into_iter().flatten().any(|(_, id)| id == owner);
+    product.handle.take_if(|handle| snapshot.slugs.get(handle.as_str()).is_some_and(|owner| !is_own(owner)));
+}
+
+/// Finds the target, unless it is `known`, and claims it: by handle or source, else by SKU, else by source id and name.
 ///
 /// Errors: why the product is refused.
 pub fn target<'a>(
     product: &file::Product,
+    known: Option<&'a ShopProduct>,
     snapshot: &'a Snapshot,
     rules: &Rules,
     claims: &mut Claims,
@@ -66,7 +75,7 @@ pub fn target<'a>(
     let by_source = with_source().map(|(_, shop)| shop).find(has_same_name).or_else(|| {
         with_source().find(|(source, shop)| source.sku.is_some() || resembles(product, shop)).map(|(_, shop)| shop)
     });
-    let by_key = by_handle.or(by_source);
+    let by_key = known.or(by_handle).or(by_source);
     let target = match by_key {
         Some(shop) => Target::Product(shop),
         None => {

@@ -1,20 +1,23 @@
 //! The planner: turns a batch of a file and a snapshot of the shop into writes and report entries.
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 
 use catalogue_files::{self as file, Catalogue, Format};
 use events::{Currency, Metadata, ProductGroupId, ProductId};
 use products_client::Product;
 use products_client::imports::ImportOptions;
 
+use super::baseline::Baseline;
 use super::categories::Node;
 use super::images::Wanted;
-use super::matching::{self, Claims, Target};
+use super::links;
+use super::matching::Claims;
 use super::report::Report;
 use super::snapshot::{LastImport, Safety, Snapshot};
 use super::stock::StockMode;
 use crate::model::variants::Group;
 
+mod history;
 mod product;
 mod row;
 
@@ -29,6 +32,9 @@ pub struct Rules {
     pub currency: Option<Currency>,
     pub stock: StockMode,
     pub downloads_images: bool,
+    pub keeps_edits: bool,
+    /// The hosts of the shop that the file comes from.
+    pub old_hosts: BTreeSet<String>,
     /// All handles of the file.
     pub handles: HashSet<String>,
     /// All sources of the file.
@@ -40,13 +46,16 @@ pub struct Rules {
 impl Rules {
     /// The rules for a file.
     pub fn new(catalogue: &Catalogue, options: &ImportOptions) -> Rules {
+        let handles = catalogue.products.iter().filter_map(|product| product.handle.clone()).collect();
         let rows = catalogue.products.iter().flat_map(|product| &product.variants);
         Rules {
             format: catalogue.format,
             currency: options.currency,
-            stock: if options.reset_stock { StockMode::Reset } else { StockMode::of(catalogue.format) },
+            stock: StockMode::of(catalogue.format, options),
+            keeps_edits: options.keep_edits,
             downloads_images: options.download_images,
-            handles: catalogue.products.iter().filter_map(|product| product.handle.clone()).collect(),
+            old_hosts: links::old_hosts(&catalogue.products, &handles),
+            handles,
             sources: catalogue.products.iter().filter_map(|product| product.source.clone()).collect(),
             generated_skus: rows.filter(|row| row.sku_generated).map(|row| row.sku.clone()).collect(),
         }
@@ -86,6 +95,15 @@ pub struct Plan {
     /// Changes to the stock of existing variants.
     pub stock_changes: Vec<StockChange>,
     pub last_imports: Vec<(ProductId, LastImport)>,
+    pub baselines: Vec<(ProductId, Baseline)>,
+    /// The paths of products in the old shop.
+    pub old_urls: Vec<(String, ProductGroupId)>,
+    /// Those of `old_urls` that the old shop stated, which replace paths derived from names.
+    pub permalinks: Vec<String>,
+    /// Rows of an inventory file whose variant the shop lacks.
+    pub waiting_stock: Vec<file::StockLevel>,
+    /// The keys of inventory rows that no longer wait.
+    pub applied_stock: Vec<String>,
     /// `None` unless the merchant chose to download images.
     pub images: Option<Wanted>,
 }
@@ -107,16 +125,15 @@ pub fn plan(
     report: &mut Report,
 ) -> Plan {
     let mut plan = Plan { images: rules.downloads_images.then(|| Wanted::new(products)), ..Plan::default() };
+    if !rules.keeps_edits {
+        snapshot.categories.as_imported.clear();
+    }
     for product in products {
-        let product = &snapshot.stored_images.in_file(product);
-        let target = matching::target(product, &snapshot, rules, &mut carried.claims);
-        let planned = target.and_then(|target| {
-            let planned = product::plan(product, target, &snapshot, rules)?;
-            Ok((matches!(target, Target::New), planned))
-        });
-        match planned {
+        let mut product = snapshot.stored_images.in_file(product);
+        links::make_relative(&mut product, &rules.old_hosts);
+        match history::plan(&mut product, &snapshot, rules, &mut carried.claims, &mut plan, report) {
             Err(reason) => product.variants.iter().for_each(|row| report.refused(row, reason.clone())),
-            Ok((is_new, PlannedProduct { group, safety, new_categories, rows, siblings })) => {
+            Ok(PlannedProduct { group, safety, new_categories, rows, siblings }) => {
                 plan.safety.extend(group.as_ref().map(|group| group.id).zip(safety));
                 for node in new_categories {
                     snapshot.categories.insert(node.clone());
@@ -127,7 +144,7 @@ pub fn plan(
                     plan.new_categories.push(node);
                 }
                 match group {
-                    Some(group) if is_new => {
+                    Some(group) if !snapshot.products.contains_key(&group.id) => {
                         snapshot.taken_slugs.insert(group.slug.clone());
                         report.summary.created_products += 1;
                         plan.new_groups.push(group);
@@ -158,11 +175,11 @@ impl Plan {
             wanted.add(row.line, &variant);
         }
         let Some(update) = update else {
-            report.created(row.line, &variant);
+            report.created(row, &variant);
             self.new_variants.push(variant);
             return;
         };
-        report.matched(row.line, &variant, update.changes.0);
+        report.matched(row, &variant, update.changes.0);
         let in_file = row.stock_counted.or(row.stock).map(u32::cast_signed);
         report.summary.stock_kept += u32::from(in_file.is_some_and(|stock| stock != update.stock_after.max(0)));
         if update.stock_after != update.stock_before {

@@ -2,10 +2,11 @@
 
 use std::collections::{HashMap, HashSet};
 
-use catalogue_files::Source;
+use catalogue_files::{Source, StockLevel};
 use events::{Metadata, ProductGroupId, ProductId};
 use products_client::Product;
 
+use super::baseline::Baseline;
 use super::categories::Tree;
 use super::images::Stored;
 use crate::model::variants::Group;
@@ -37,6 +38,21 @@ pub struct Snapshot {
     pub missing_uploads: HashSet<String>,
     /// The batch's image URLs that have been downloaded.
     pub stored_images: Stored,
+    /// The baselines of the variants in `products` and `former_variants`.
+    pub baselines: HashMap<ProductId, Baseline>,
+    /// The variants that were imported under each product key of the batch, deleted ones first.
+    pub former_variants: HashMap<String, Vec<FormerVariant>>,
+    /// Rows of inventory files that wait for the batch's handles or SKUs.
+    pub waiting_stock: Vec<StockLevel>,
+    /// For inventory files: the variants in `products` that have no inventory history.
+    pub never_stocked: HashSet<ProductId>,
+}
+
+/// An imported variant, which may have been deleted.
+#[derive(Debug, Clone, Copy)]
+pub struct FormerVariant {
+    pub id: ProductId,
+    pub group_id: ProductGroupId,
 }
 
 impl Snapshot {

@@ -1,6 +1,7 @@
 //! The effect of a file on the stock of an existing variant.
 
 use catalogue_files::Format;
+use products_client::imports::ImportOptions;
 
 /// The meaning of a file's stock column for existing variants.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -9,14 +10,21 @@ pub enum StockMode {
     Keep,
     /// Other formats: the difference to the last import is applied.
     Difference,
+    /// When edits are kept: that difference is applied in full, so sales and deliveries in both shops add up.
+    BothShops,
     /// It replaces the shop's stock.
     Reset,
 }
 
 impl StockMode {
-    /// The mode of a format unless a reset is requested.
-    pub fn of(format: Format) -> StockMode {
-        if format == Format::Prost { StockMode::Keep } else { StockMode::Difference }
+    /// The mode of a format with the merchant's options.
+    pub fn of(format: Format, options: &ImportOptions) -> StockMode {
+        match format {
+            _ if options.reset_stock => StockMode::Reset,
+            Format::Prost => StockMode::Keep,
+            _ if options.keep_edits => StockMode::BothShops,
+            _ => StockMode::Difference,
+        }
     }
 }
 
@@ -51,7 +59,8 @@ pub fn after_import(mode: StockMode, Figures { current, last, file, counted }: F
             // The cap keeps a delivery that was also entered by hand from counting twice.
             current.saturating_add(file - last).min(file).max(current.min(0))
         }
-        (StockMode::Keep | StockMode::Difference | StockMode::Reset, _, _) => current,
+        (StockMode::BothShops, Some(file), Some(last)) => current.saturating_add(file - last).max(current.min(0)),
+        (StockMode::Keep | StockMode::Difference | StockMode::BothShops | StockMode::Reset, _, _) => current,
     })
 }
 
@@ -60,11 +69,13 @@ pub fn after_import(mode: StockMode, Figures { current, last, file, counted }: F
 pub fn recorded(mode: StockMode, Figures { current, last, file, .. }: Figures, after: i32) -> Option<i32> {
     match (mode, file, last) {
         (StockMode::Keep, ..) | (_, None, _) => last,
-        (StockMode::Difference, Some(file), Some(last)) if file != current => {
+        (StockMode::Difference | StockMode::BothShops, Some(file), Some(last))
+            if file != current || mode == StockMode::BothShops =>
+        {
             let unapplied = after.saturating_sub(current.saturating_add(file - last));
             Some(file.saturating_add(unapplied.max(0)))
         }
-        (StockMode::Difference | StockMode::Reset, Some(file), _) => Some(file),
+        (StockMode::Difference | StockMode::BothShops | StockMode::Reset, Some(file), _) => Some(file),
     }
 }
 
@@ -100,6 +111,17 @@ mod tests {
             current = after_import(StockMode::Difference, figures).unwrap();
             last = recorded(StockMode::Difference, figures, current);
             assert_eq!(current, expected, "{figures:?}");
+        }
+    }
+
+    #[test]
+    fn sales_in_both_shops_add_up_when_edits_are_kept() {
+        let (mut current, mut last) = (7, Some(10));
+        for file in [7, 7, 1, 0, 0, 3, 20, 17] {
+            let figures = Figures { current, last, file: Some(file), counted: None };
+            current = after_import(StockMode::BothShops, figures).unwrap();
+            last = recorded(StockMode::BothShops, figures, current);
+            assert_eq!(current, (file - 3).max(0), "{figures:?}");
         }
     }
 

@@ -8,7 +8,8 @@ use events::{ProductGroupId, ProductId};
 use products_client::UPLOADS;
 use service::Error;
 
-use super::{downloads, shop};
+use super::{downloads, history, shop};
+use crate::imports::model::categories::Tree;
 use crate::imports::model::images;
 use crate::imports::model::matching::{self, is_single_row};
 use crate::imports::model::snapshot::{KnownId, LastImport, SkuOwner, Snapshot, similarity_key};
@@ -53,27 +54,26 @@ pub enum Pass {
 
 /// Reads the part of the shop that these products concern.
 pub async fn load(tx: &Transaction, products: &[file::Product], pass: Pass) -> Result<Snapshot, Error> {
-    let mut snapshot = Snapshot::default();
-    load_categories(tx, products, pass, &mut snapshot).await?;
+    let names = products.iter().flat_map(|product| &product.categories).flatten().flatten().collect();
+    let mut snapshot = Snapshot { categories: load_categories(tx, names, pass).await?, ..Snapshot::default() };
     load_keys(tx, products, &mut snapshot).await?;
+    history::load_keys(tx, products, &mut snapshot).await?;
     load_products(tx, products, pass, &mut snapshot).await?;
+    history::load_baselines(tx, &mut snapshot).await?;
     load_derived_slugs(tx, products, &mut snapshot).await?;
     load_missing_uploads(tx, products, &mut snapshot).await?;
     // After the products are locked: a download that has already changed one of them is then visible.
-    snapshot.stored_images = downloads::stored(tx, images::addresses(products)).await?;
+    let imported = snapshot.baselines.values().flat_map(|baseline| &baseline.values.images).flatten();
+    let addresses: BTreeSet<&String> = images::addresses(products).chain(imported).collect();
+    snapshot.stored_images = downloads::stored(tx, addresses.into_iter()).await?;
     Ok(snapshot)
 }
 
-async fn load_categories(
-    tx: &Transaction,
-    products: &[file::Product],
-    pass: Pass,
-    snapshot: &mut Snapshot,
-) -> Result<(), Error> {
-    let names: BTreeSet<&String> =
-        products.iter().flat_map(|product| &product.categories).flatten().flatten().collect();
+/// Reads the categories that have these names, or were imported with them.
+pub async fn load_categories(tx: &Transaction, names: BTreeSet<&String>, pass: Pass) -> Result<Tree, Error> {
+    let mut tree = Tree::default();
     if names.is_empty() {
-        return Ok(());
+        return Ok(tree);
     }
     let sql = match pass {
         Pass::Preview => CATEGORIES_BY_NAME.as_sql(),
@@ -82,8 +82,10 @@ async fn load_categories(
             HOLD_CATEGORIES_BY_NAME.as_sql()
         }
     };
-    tx.query(sql, &[&Vec::from_iter(names)]).await?.iter().for_each(|row| snapshot.categories.insert(shop::node(row)));
-    Ok(())
+    let names = Vec::from_iter(names);
+    tx.query(sql, &[&names]).await?.iter().for_each(|row| tree.insert(shop::node(row)));
+    history::load_categories(tx, &names, &mut tree).await?;
+    Ok(tree)
 }
 
 fn source(row: &Row) -> Option<file::Source> {
@@ -128,6 +130,7 @@ async fn load_products(
 ) -> Result<(), Error> {
     let mut whole: BTreeSet<ProductGroupId> = snapshot.slugs.values().copied().collect();
     whole.extend(snapshot.sources.values().flatten().map(|(_, group_id)| *group_id));
+    whole.extend(snapshot.former_variants.values().flatten().map(|variant| variant.group_id));
     let mut single = Vec::new();
     for product in products {
         let owners = matching::skus(product).into_iter().filter_map(|sku| snapshot.skus.get(&sku).copied());
@@ -169,7 +172,8 @@ async fn load_derived_slugs(
     products: &[file::Product],
     snapshot: &mut Snapshot,
 ) -> Result<(), Error> {
-    let without_handle = products.iter().filter(|product| product.handle.is_none());
+    // A WooCommerce product's slug may be taken.
+    let without_handle = products.iter().filter(|product| product.handle.is_none() || product.source.is_some());
     let names: Vec<&String> = without_handle.flat_map(|product| &product.name).collect();
     if names.is_empty() {
         return Ok(());

@@ -11,7 +11,10 @@ use crate::imports::model::plan::{Plan, StockChange};
 use crate::repository::{batch, groups, pictures};
 
 database::statements! {
-    INSERT_CATEGORIES = "INSERT INTO categories (id, parent_id, name) SELECT * FROM unnest($1::uuid[], $2::uuid[], $3::text[])";
+    INSERT_CATEGORIES = "WITH created AS (
+            INSERT INTO categories (id, parent_id, name) SELECT * FROM unnest($1::uuid[], $2::uuid[], $3::text[])
+            RETURNING id, parent_id, name)
+        INSERT INTO imported_categories (category_id, parent_id, name) SELECT * FROM created";
     SET_IMPORTED_STOCK = "UPDATE products p SET stock_quantity = wanted.stock, updated_at = now(),
             change_position = NULL
         FROM unnest($1::uuid[], $2::int[]) AS wanted (id, stock) WHERE p.id = wanted.id";
@@ -70,6 +73,7 @@ pub async fn write(tx: &Transaction, plan: &Plan, author: &Author) -> Result<Vec
     }
     record_stock(tx, plan, author).await?;
     store_last_imports(tx, plan).await?;
+    super::history::write(tx, plan).await?;
     let images = plan.new_variants.iter().chain(&plan.changed_variants).flat_map(|variant| &variant.images);
     let uploads: BTreeSet<&str> = images.filter_map(|image| image.strip_prefix(UPLOADS)).collect();
     pictures::touch(tx, &uploads.into_iter().map(str::to_owned).collect::<Vec<_>>()).await?;

@@ -172,9 +172,13 @@ fn update(
 
     let stock_before = old.stock_quantity - old.backordered_quantity;
     let (file, counted) = (row.stock.map(u32::cast_signed), row.stock_counted.map(u32::cast_signed));
-    let figures = Figures { current: stock_before, last: last.stock, file, counted };
+
     let starts_counting = old.stock_policy == StockPolicy::Untracked && new.stock_policy != StockPolicy::Untracked;
     let mode = if starts_counting { StockMode::Reset } else { context.rules.stock };
+    // An inventory file may have had a newer quantity since the same product file.
+    let is_repeated = matches!(mode, StockMode::Difference | StockMode::BothShops)
+        && context.snapshot.baselines.get(&old.id).is_some_and(|baseline| baseline.stock == row.stock);
+    let figures = Figures { current: stock_before, last: last.stock, file: file.filter(|_| !is_repeated), counted };
     let stock_after = stock::after_import(mode, figures)?;
     if stock_after < 0 && new.stock_policy == StockPolicy::Tracked {
         return Err(format!("{} units are backordered. Add stock before you turn backorders off.", -stock_after));

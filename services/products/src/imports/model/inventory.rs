@@ -1,0 +1,138 @@
+//! Plans the rows of an inventory file. The stock of a variant that the shop lacks waits for the product file.
+
+use std::collections::HashSet;
+
+use catalogue_files::{self as file, StockLevel};
+use products_client::{Product, StockPolicy};
+use serde_json::json;
+use service::imports::{Effect, Outcome};
+use sha2::{Digest, Sha256};
+
+use super::baseline;
+use super::edits::{self, Fate};
+use super::plan::{Plan, StockChange};
+use super::snapshot::{LastImport, Snapshot};
+use super::stock::{self, Figures, StockMode};
+
+/// Identifies a row among inventory files.
+pub fn key(level: &StockLevel) -> String {
+    let sku = level.sku.as_ref().filter(|_| level.handle.is_none() || level.options.is_none());
+    hex::encode(&Sha256::digest(json!([level.handle, level.options, sku]).to_string())[..16])
+}
+
+/// A row as the product that it names, for loading the snapshot.
+pub fn as_product(level: &StockLevel) -> file::Product {
+    let row = file::Variant { sku: level.sku.clone().unwrap_or_default(), ..file::Variant::default() };
+    file::Product { handle: level.handle.clone(), variants: vec![row], ..file::Product::default() }
+}
+
+/// Picks a row's variant among those of its product, each given with its SKU and option values. The values come
+/// first, because SKUs can repeat.
+fn pick<T: Copy>(level: &StockLevel, variants: &[(T, &str, Vec<String>)]) -> Option<T> {
+    let by_values =
+        variants.iter().rfind(|(.., values)| level.handle.is_some() && level.options.as_ref() == Some(values));
+    let by_sku = || variants.iter().rfind(|(_, sku, _)| level.sku.as_deref() == Some(*sku));
+    let only = || {
+        let has_no_choice = |values: &[String]| level.options.is_none() || values.is_empty();
+        variants.first().filter(|(.., values)| variants.len() == 1 && level.sku.is_none() && has_no_choice(values))
+    };
+    by_values.or_else(by_sku).or_else(only).map(|(found, ..)| *found)
+}
+
+/// The stock that waits for each row of a product.
+pub fn waiting_for<'a>(product: &file::Product, snapshot: &'a Snapshot) -> Vec<Option<&'a StockLevel>> {
+    let mut found = vec![None; product.variants.len()];
+    let rows = product.variants.iter().enumerate();
+    let rows: Vec<_> = rows.map(|(index, row)| (index, row.sku.as_str(), baseline::option_values(row))).collect();
+    for level in &snapshot.waiting_stock {
+        let index = match (&level.handle, &product.handle) {
+            (Some(named), Some(handle)) if named == handle => pick(level, &rows),
+            (Some(_), Some(_)) => None,
+            _ => product.variants.iter().position(|row| level.sku.as_ref() == Some(&row.sku)),
+        };
+        // A row that shares only its SKU with the variant does not replace a better match.
+        if let Some(index) = index
+            && (found[index].is_none() || level.options.as_ref() == Some(&rows[index].2))
+        {
+            found[index] = Some(level);
+        }
+    }
+    found
+}
+
+/// Finds a row's variant as the product file named it, or else as the shop does.
+fn find<'a>(level: &StockLevel, snapshot: &'a Snapshot) -> Fate<&'a Product> {
+    let variant = |group_id, id| snapshot.products.get(&group_id)?.variants.iter().find(|variant| variant.id == id);
+    let former = edits::former(&as_product(level), snapshot).into_iter();
+    let former: Vec<_> = former.map(|(one, last)| (one, last.sku.as_str(), last.option_values.clone())).collect();
+    if let Some(one) = pick(level, &former) {
+        return variant(one.group_id, one.id).map_or(Fate::Deleted, Fate::Exists);
+    }
+    let found = match level.handle.as_ref().and_then(|handle| snapshot.products.get(snapshot.slugs.get(handle)?)) {
+        Some(shop) => {
+            let values = |one: &Product| one.options.iter().map(|option| option.value.clone()).collect::<Vec<_>>();
+            pick(level, &shop.variants.iter().map(|one| (one, one.sku.as_str(), values(one))).collect::<Vec<_>>())
+        }
+        None => level.sku.as_ref().and_then(|sku| snapshot.skus.get(sku)).and_then(|owner| {
+            let last_handle = snapshot.last_imports.get(&owner.id).and_then(|last| last.handle.as_ref());
+            let is_same_product = last_handle.zip(level.handle.as_ref()).is_none_or(|(last, named)| last == named);
+            variant(owner.group_id, owner.id).filter(|_| is_same_product)
+        }),
+    };
+    found.map_or(Fate::NotImported, Fate::Exists)
+}
+
+/// Plans a batch, and returns an outcome for each row.
+pub fn plan(levels: &[StockLevel], snapshot: &Snapshot, mode: StockMode) -> (Plan, Vec<Outcome>) {
+    let (mut plan, mut outcomes) = (Plan::default(), Vec::new());
+    let waiting: HashSet<_> = snapshot.waiting_stock.iter().map(|level| (key(level), level.available)).collect();
+    let (mut keys, mut variants) = (HashSet::new(), HashSet::new());
+    for level in levels {
+        outcomes.push(match find(level, snapshot) {
+            Fate::Deleted => Outcome::skipped("The variant was deleted in Prost."),
+            Fate::Exists(variant) if variants.insert(variant.id) => {
+                plan.applied_stock.push(key(level));
+                count(variant, level.available.cast_signed(), snapshot, mode, &mut plan)
+                    .unwrap_or_else(Outcome::refused)
+            }
+            Fate::NotImported if keys.insert(key(level)) => {
+                let is_known = waiting.contains(&(key(level), level.available));
+                plan.waiting_stock.extend((!is_known).then(|| level.clone()));
+                Outcome::new(if is_known { Effect::Unchanged } else { Effect::Created }).with_message(
+                    "The variant is not in the shop yet. It gets this stock when its product is imported.",
+                )
+            }
+            Fate::Exists(_) | Fate::NotImported => Outcome::refused("An earlier row has the stock of this variant."),
+        });
+    }
+    (plan, outcomes)
+}
+
+fn count(
+    variant: &Product,
+    file: i32,
+    snapshot: &Snapshot,
+    mode: StockMode,
+    plan: &mut Plan,
+) -> Result<Outcome, String> {
+    let last = snapshot.last_imports.get(&variant.id).cloned().unwrap_or_default();
+    let current = variant.stock_quantity - variant.backordered_quantity;
+    let opening = snapshot.never_stocked.contains(&variant.id).then_some(0);
+    let figures = Figures { current, last: last.stock.or(opening), file: Some(file), counted: None };
+    let stock_after = stock::after_import(mode, figures)?;
+    let stock = stock::recorded(mode, figures, stock_after);
+    if stock != last.stock {
+        plan.last_imports.push((variant.id, LastImport { stock, ..last }));
+    }
+    let mut outcome = Outcome::new(Effect::Unchanged);
+    if stock_after != current {
+        plan.stock_changes.push(StockChange { product_id: variant.id, change: stock_after - current, stock_after });
+        outcome.effect = Effect::Changed;
+    }
+    if stock_after != file {
+        outcome.messages.push(format!("The stock is {stock_after}, not {file}, because of sales or edits in Prost."));
+    } else if file > 0 && variant.stock_policy == StockPolicy::Untracked {
+        outcome.messages.push("The stock of this variant is not tracked, so it does not limit sales.".to_owned());
+    }
+    Ok(outcome)
+}
