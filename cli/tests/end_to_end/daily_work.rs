@@ -2,6 +2,7 @@
 
 mod customers;
 mod drafts;
+mod imported;
 mod orders;
 mod storefront;
 mod translations;

@@ -18,6 +18,7 @@ pub mod fulfillments;
 pub mod gift_cards;
 mod handlers;
 mod history;
+pub mod imported;
 pub mod invoices;
 pub mod links;
 pub mod metadata;
@@ -110,6 +111,9 @@ pub const TABLES: &[&str] = &[
     "customer_users",
     "customer_changes",
     "user_feed",
+    "imported_buyers",
+    "imported_orders",
+    "imported_totals",
     mail::TABLE,
 ];
 
@@ -153,6 +157,9 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         drafts::repository::ALL,
         edits::repository::ALL,
         history::repository::ALL,
+        imported::reads::ALL,
+        imported::writes::ALL,
+        imported::retention::ALL,
         summaries::repository::ALL,
         tracking_files::repository::ALL,
         reconciliation::ALL,

@@ -31,6 +31,7 @@ pub fn background(service: Arc<Orders>, transport: Transport, shutdown: Cancella
             old_submissions.scan_daily(&service.database, "delete old form submissions", &shutdown),
             old_drafts.scan_daily(&service.database, "delete old draft orders", &shutdown),
             watch(&service, &transport, &shutdown),
+            crate::imported::retention::run_daily(&service, &shutdown),
             erase,
             forget,
             delete,

@@ -5,9 +5,9 @@ use crate::support::after_sale::one_unit;
 use crate::support::{Client, oracle};
 
 const VISA: &str = "pm_card_visa";
-const PASSWORD: &str = "a long enough password";
+pub const PASSWORD: &str = "a long enough password";
 
-async fn register(desk: &Desk, email: &str, username: &str) -> Client {
+pub async fn register(desk: &Desk, email: &str, username: &str) -> Client {
     let input = json!({"email": email, "username": username, "password": PASSWORD});
     let registered = desk.shop.client().mutate("RegisterUser", "token", input).await;
     desk.shop.client().with_token(registered["token"].as_str().expect("a token"))

@@ -22,7 +22,7 @@ use users_client::UsersApi;
 pub struct Customer {
     /// The id of the record.
     id: ID,
-    /// The email address.
+    /// The email address; empty for an imported customer without one.
     email: String,
     /// The name that staff entered, or else that of the first order.
     name: Option<String>,
@@ -40,17 +40,21 @@ pub struct Customer {
     newsletter_consent_at: Option<DateTime>,
     /// The id of the user who logs in with this address; null if there is none.
     account_id: Option<ID>,
-    /// The number of paid orders that are not cancelled.
+    /// The number of paid orders that are not cancelled, including imported ones.
     order_count: i32,
     /// The totals of the paid orders that are not cancelled, less their refunds. One amount per currency.
     total_spent: Vec<Money>,
-    /// The newest paid order that is not cancelled.
+    /// The newest paid order that was placed in Prost and is not cancelled.
     last_order: Option<LastOrder>,
+    /// The number of orders from the shop's previous software, whatever their status.
+    imported_order_count: i32,
+    /// The newest imported order, whatever its status. Its id is for `importedOrder`.
+    last_imported_order: Option<LastOrder>,
     /// When the address was first used.
     created_at: DateTime,
 }
 
-/// A customer's newest paid order.
+/// A customer's newest order.
 #[derive(SimpleObject)]
 pub struct LastOrder {
     /// The order's id.
@@ -80,6 +84,12 @@ impl From<customers::Customer> for Customer {
                 id: order.id.into(),
                 number: order.number,
                 created_at: DateTime(order.created_at),
+            }),
+            imported_order_count: customer.imported.as_ref().map_or(0, |history| history.order_count),
+            last_imported_order: customer.imported.map(|history| LastOrder {
+                id: history.last_id.into(),
+                number: history.last_number,
+                created_at: DateTime(history.last_placed_at),
             }),
             created_at: DateTime(customer.created_at),
         }

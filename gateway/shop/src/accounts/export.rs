@@ -1,8 +1,9 @@
 //! Personal data export: collects a user's own data from all services.
 
 use cart_client::CartApi;
-use events::OrderId;
+use events::{CustomerId, OrderId};
 use orders_client::fulfillments::{Fulfillment, FulfillmentsApi};
+use orders_client::imported::{ImportedApi, ImportedOrder, ImportedOrderFilter};
 use orders_client::invoices::{Invoice, InvoicesApi};
 use orders_client::returns::{Return, ReturnsApi};
 use orders_client::withdrawals::{Withdrawal, WithdrawalsApi};
@@ -10,7 +11,7 @@ use orders_client::{Order, OrderFilter, OrdersApi, fulfillments, invoices, retur
 use payments_client::gift_cards::{GiftCard, GiftCardsApi};
 use payments_client::{Payment, PaymentsApi};
 use serde::Serialize;
-use service::{Error, PageQuery, pagination};
+use service::{Error, Found, PageQuery, pagination};
 use users_client::UsersApi;
 
 use crate::scope::Scope;
@@ -37,6 +38,8 @@ pub struct Purchases {
     gift_cards: Vec<GiftCard>,
     invoices: Vec<Invoice>,
     returns: Vec<Return>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    imported_orders: Vec<ImportedOrder>,
 }
 
 /// Returns the caller's own data as JSON.
@@ -53,10 +56,12 @@ pub async fn own_data(scope: &Scope) -> Result<String, Error> {
     serde_json::to_string_pretty(&data).map_err(Error::internal)
 }
 
-/// Collects the orders that match a filter.
+/// Collects the orders that match a filter, and the imported ones of its customer, or else of the caller.
 pub async fn purchases(scope: &Scope, filter: OrderFilter) -> Result<Purchases, Error> {
+    let imported_orders = imported_orders(scope, filter.customer_id).await?;
     let orders = orders(scope, filter).await?;
     Ok(Purchases {
+        imported_orders,
         payments: payments(scope, &orders).await?,
         gift_cards: gift_cards(scope, &orders).await?,
         returns: returns_of(scope, &orders).await?,
@@ -120,15 +125,37 @@ async fn orders(scope: &Scope, filter: OrderFilter) -> Result<Vec<Order>, Error>
     loop {
         let next = scope.clients.orders.orders(&scope.caller, filter.clone(), page.clone()).await?;
         orders.extend(next.items);
-        if orders.len() > MAX_ORDERS {
-            return Err(Error::unprocessable(
-                "too_much_data",
-                "the account has too many orders for one export; contact the shop to get your data",
-            ));
-        }
+        check_count(orders.len())?;
         match next.next_cursor {
             Some(cursor) => page.cursor = Some(cursor),
             None => return Ok(orders),
         }
     }
+}
+
+async fn imported_orders(scope: &Scope, customer_id: Option<CustomerId>) -> Result<Vec<ImportedOrder>, Error> {
+    let (client, caller) = (&scope.clients.orders, &scope.caller);
+    let (mut orders, mut page) = (Vec::new(), PageQuery::first(pagination::MAX_LIMIT));
+    loop {
+        let next = match customer_id {
+            Some(_) => client.imported_orders(caller, ImportedOrderFilter { q: None, customer_id }, page.clone()).await,
+            None => client.own_imported_orders(caller, page.clone()).await,
+        };
+        // An orders service of the previous release lacks the routes.
+        let Some(next) = next.found()? else { return Ok(orders) };
+        orders.extend(next.items);
+        check_count(orders.len())?;
+        let Some(cursor) = next.next_cursor else { return Ok(orders) };
+        page.cursor = Some(cursor);
+    }
+}
+
+fn check_count(orders: usize) -> Result<(), Error> {
+    if orders > MAX_ORDERS {
+        return Err(Error::unprocessable(
+            "too_much_data",
+            "the account has too many orders for one export; contact the shop to get your data",
+        ));
+    }
+    Ok(())
 }

@@ -1,7 +1,7 @@
 //! Customer records: one per email address, for staff. See ADR 56.
 
 use chrono::{DateTime, Utc};
-use events::{Address, CustomerId, Money, OrderId, OrderStatus, UserId};
+use events::{Address, CustomerId, ImportedOrderId, Money, OrderId, OrderStatus, UserId};
 use garde::Validate;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
@@ -17,7 +17,7 @@ use crate::withdrawals::Withdrawal;
 pub struct Customer {
     /// Id of the record.
     pub id: CustomerId,
-    /// Email address.
+    /// Email address; empty for an imported customer without one.
     pub email: String,
     /// The name that staff entered, or else that of the first order.
     pub name: Option<String>,
@@ -35,12 +35,15 @@ pub struct Customer {
     pub newsletter_consent_at: Option<DateTime<Utc>>,
     /// The account with this address, if there is one.
     pub account_id: Option<UserId>,
-    /// Number of paid orders that are not cancelled.
+    /// Number of paid orders that are not cancelled, including imported ones.
     pub order_count: i32,
     /// The totals of those orders less their refunds, one amount per currency.
     pub total_spent: Vec<Money>,
-    /// The newest of those orders.
+    /// The newest of those orders that was placed in Prost.
     pub last_order: Option<LastOrder>,
+    /// The orders from the shop's previous software; absent if there are none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub imported: Option<ImportedHistory>,
     /// When the address was first used.
     pub created_at: DateTime<Utc>,
 }
@@ -54,6 +57,19 @@ pub struct LastOrder {
     pub number: String,
     /// When it was placed.
     pub created_at: DateTime<Utc>,
+}
+
+/// A summary of a customer's imported orders.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct ImportedHistory {
+    /// Number of orders, whatever their status.
+    pub order_count: i32,
+    /// Id of the newest one.
+    pub last_id: ImportedOrderId,
+    /// Its number.
+    pub last_number: String,
+    /// When it was placed.
+    pub last_placed_at: DateTime<Utc>,
 }
 
 /// Filter for listing customers.
@@ -117,7 +133,7 @@ pub struct CustomerFields {
     pub newsletter_consent: Option<bool>,
 }
 
-fn is_line(text: &str, (): &()) -> garde::Result {
+pub(crate) fn is_line(text: &str, (): &()) -> garde::Result {
     if text.contains(char::is_control) { Err(garde::Error::new("must not contain control characters")) } else { Ok(()) }
 }
 

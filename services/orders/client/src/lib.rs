@@ -10,6 +10,7 @@ pub mod forms;
 pub mod fulfillments;
 pub mod gift_cards;
 pub mod history;
+pub mod imported;
 pub mod invoices;
 mod links;
 pub mod metadata;

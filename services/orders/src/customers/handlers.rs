@@ -163,6 +163,9 @@ impl Customers {
 
     /// Returns all users with an address, including guests who have not ordered and so belong to no record.
     async fn users_with_address(&self, email: &str) -> Result<Vec<User>, Error> {
+        if email.is_empty() {
+            return Ok(Vec::new());
+        }
         let (mut users, mut page) = (Vec::new(), PageQuery::first(service::pagination::MAX_LIMIT));
         loop {
             let filter = UserFilter { q: Some(email.to_owned()), role: None };

@@ -2,6 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
+use chrono::{DateTime, Utc};
 use database::{Command, Connection, Error, Transaction};
 use events::{CustomerId, UserId};
 use users_client::User;
@@ -45,10 +46,11 @@ database::statements! {
         RETURNING customer_id";
     DELETE_UNUSED = "DELETE FROM customers WHERE id = ANY ($1) AND NOT created_by_staff
         AND (SELECT count(*) FROM customer_users WHERE customer_id = customers.id) = 0";
+    /// An imported consent counts only while the customer has made no choice in Prost.
     REFRESH = "UPDATE customers c SET tag_keys = nullif(tag_keys(tags), '{}'),
             (name, words, account_id) = (
                 SELECT coalesce(c.entered_name, (array_agg(name ORDER BY username IS NULL, user_id) FILTER (WHERE name IS NOT NULL))[1]),
-                       array_to_tsvector(name_words(c.email)
+                       array_to_tsvector(name_words(CASE WHEN c.email LIKE '%@%' THEN c.email ELSE '' END)
                            || name_words(concat_ws(' ', c.entered_name, min(username), string_agg(DISTINCT name, ' ')))),
                        (array_agg(user_id) FILTER (WHERE username IS NOT NULL))[1]
                 FROM customer_users WHERE customer_id = c.id),
@@ -59,13 +61,21 @@ database::statements! {
                                total - CASE WHEN refunds_revision = 0 THEN 0 ELSE (
                                    SELECT coalesce(sum(amount), 0) FROM order_refunds WHERE order_id = orders.id AND status = 'succeeded') END AS net
                         FROM orders WHERE user_id = u.user_id OFFSET 0) AS o
-                    WHERE u.customer_id = c.id)
-                SELECT count(*) FILTER (WHERE is_sold),
+                    WHERE u.customer_id = c.id),
+                imported AS (
+                    SELECT t.* FROM customer_users u, LATERAL (
+                        SELECT currency, sold, net FROM imported_totals WHERE user_id = u.user_id AND sold > 0 OFFSET 0) AS t
+                    WHERE u.customer_id = c.id),
+                amounts AS (SELECT currency, net FROM placed WHERE is_sold UNION ALL SELECT currency, net FROM imported)
+                SELECT count(*) FILTER (WHERE is_sold) + (SELECT coalesce(sum(sold), 0) FROM imported),
                        (SELECT coalesce(jsonb_object_agg(currency, net), '{}')
-                        FROM (SELECT currency, sum(net) AS net FROM placed WHERE is_sold GROUP BY currency) AS sums),
+                        FROM (SELECT currency, sum(net) AS net FROM amounts GROUP BY currency) AS sums),
                        ARRAY(SELECT id FROM placed WHERE is_sold ORDER BY id DESC LIMIT 10),
                        CASE WHEN max(newsletter_consent_at) > coalesce(c.consent_set_at, '-infinity') THEN max(newsletter_consent_at)
-                            WHEN c.consent THEN c.consent_set_at END
+                            WHEN c.consent THEN c.consent_set_at
+                            WHEN c.consent IS NULL THEN (
+                                SELECT max((SELECT consent_at FROM imported_buyers WHERE user_id = u.user_id))
+                                FROM customer_users u WHERE u.customer_id = c.id) END
                 FROM placed)
         WHERE id = ANY ($1)";
     /// Otherwise the consent in a moved user's old orders would count again.
@@ -138,6 +148,7 @@ pub async fn apply(tx: &Transaction, batch: Batch, mut users: Vec<User>) -> Resu
         changed.push(row.get("customer_id"));
         buyers.insert(id);
         match open.get(&id) {
+            None if crate::imported::is_without_user(id) => {}
             None => closed.push(id),
             Some(user) if user.email.eq_ignore_ascii_case(row.get("email")) => {}
             Some(user) => changed.extend(follow_user(tx, user, row.get("customer_id")).await?),
@@ -162,12 +173,8 @@ async fn follow_user(tx: &Transaction, user: &User, from: CustomerId) -> Result<
 
 /// Links users to the records of their addresses, which it creates if necessary. Returns those records.
 async fn link(tx: &Transaction, users: &[User]) -> Result<Vec<CustomerId>, Error> {
-    let id_at = |user: &User| {
-        let (seconds, nanos) = (user.created_at.timestamp().unsigned_abs(), user.created_at.timestamp_subsec_nanos());
-        Uuid::new_v7(Timestamp::from_unix(NoContext, seconds, nanos))
-    };
     let add = Command::new(ADD_CUSTOMERS)
-        .column(users, id_at)
+        .column(users, |user| id_at(user.created_at))
         .column(users, |user| &user.email)
         .column(users, |user| user.created_at);
     let link = Command::new(LINK)
@@ -191,4 +198,9 @@ pub async fn change_email(tx: &Transaction, id: CustomerId, email: &str) -> Resu
 /// Computes the derived columns of these records.
 pub async fn refresh(tx: &Transaction, ids: &[CustomerId]) -> Result<(), Error> {
     tx.execute(REFRESH, &[&ids]).await.map(drop)
+}
+
+/// Generates an id that sorts at this time.
+pub fn id_at(time: DateTime<Utc>) -> Uuid {
+    Uuid::new_v7(Timestamp::from_unix(NoContext, time.timestamp().unsigned_abs(), time.timestamp_subsec_nanos()))
 }

@@ -13,12 +13,18 @@ use crate::summaries::repository::{payment_status, trimmed};
 const WORDS: Words = Words { table: "customers", key: "id", column: "words" };
 
 database::statements! {
-    CUSTOMERS = "SELECT id, email, name, phone, note, tags, addresses, consent_at, account_id, order_count, created_at,
+    CUSTOMERS = "SELECT id, CASE WHEN email LIKE '%@%' THEN email ELSE '' END AS email,
+            name, phone, note, tags, addresses, consent_at, account_id, order_count, created_at,
             ARRAY(SELECT key FROM jsonb_each_text(spent) ORDER BY key) AS currencies,
             ARRAY(SELECT value::numeric FROM jsonb_each_text(spent) ORDER BY key) AS amounts,
             ARRAY(SELECT (SELECT shipping_address FROM orders WHERE id = recent) FROM unnest(recent_orders) AS recent) AS shipped_to,
             (SELECT jsonb_build_object('id', id, 'created_at', created_at, 'number', (SELECT number FROM order_keys WHERE order_id = id))
-             FROM orders WHERE id = recent_orders[1]) AS last_order
+             FROM orders WHERE id = recent_orders[1]) AS last_order,
+            (SELECT jsonb_build_object('last_id', id, 'last_number', record -> 'number', 'last_placed_at', placed_at,
+                        'order_count', sum((SELECT sum(orders) FROM imported_totals WHERE user_id = u.user_id)) OVER ())
+             FROM customer_users u, LATERAL (
+                 SELECT id, record, placed_at FROM imported_orders WHERE user_id = u.user_id ORDER BY placed_at DESC LIMIT 1) AS newest
+             WHERE u.customer_id = customers.id ORDER BY id DESC LIMIT 1) AS imported
         FROM customers WHERE id = ANY ($1) ORDER BY id DESC";
     CUSTOMER_OF_USER = "SELECT customer_id FROM customer_users WHERE user_id = $1";
     CUSTOMER_OF_ADDRESS = "SELECT id FROM customers WHERE lower(email COLLATE \"C\") = lower($1::text COLLATE \"C\")";
@@ -108,6 +114,7 @@ fn customer(row: &Row) -> Result<Customer, Error> {
         order_count: row.get("order_count"),
         total_spent: row.get::<_, Vec<&str>>("currencies").into_iter().zip(amounts).map(money).collect(),
         last_order: row.try_get::<_, Option<Json<_>>>("last_order")?.map(|Json(order)| order),
+        imported: row.try_get::<_, Option<Json<_>>>("imported")?.map(|Json(history)| history),
         created_at: row.get("created_at"),
     })
 }

@@ -15,7 +15,7 @@ pub fn instants(period: TaxPeriod, zone: &impl TimeZone) -> Result<Range<DateTim
 }
 
 /// Returns the first instant of a day. A clock change can skip midnight, or even the whole day.
-fn start_of(day: NaiveDate, zone: &impl TimeZone) -> DateTime<Utc> {
+pub fn start_of(day: NaiveDate, zone: &impl TimeZone) -> DateTime<Utc> {
     let midnight = day.and_time(NaiveTime::MIN);
     let first = (0..=24).find_map(|hour| zone.from_local_datetime(&(midnight + TimeDelta::hours(hour))).earliest());
     first.map_or_else(|| midnight.and_utc(), |first| first.with_timezone(&Utc))

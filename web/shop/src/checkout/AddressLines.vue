@@ -7,7 +7,11 @@ import type { Address } from './address'
 const props = defineProps<{ address: Pick<Address, 'formatted' | 'countryCode'> }>()
 const { locale } = useI18n()
 
-const country = computed(() => new Intl.DisplayNames(locale.value, { type: 'region' }).of(props.address.countryCode))
+const country = computed(() => {
+  const code = props.address.countryCode
+  // An imported order may have no country, or its name.
+  return /^[a-z]{2}$/i.test(code) ? new Intl.DisplayNames(locale.value, { type: 'region' }).of(code) : code
+})
 </script>
 
 <template>

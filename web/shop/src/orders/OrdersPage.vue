@@ -5,16 +5,19 @@ import FaultNotice from '@/ui/FaultNotice.vue'
 import PageTurns from '@/ui/PageTurns.vue'
 import GuestOrders from './guest/GuestOrders.vue'
 import { useGuestOrders } from './guest/useGuestOrders'
+import ImportedOrders from './imported/ImportedOrders.vue'
+import { useImportedOrders } from './imported/useImportedOrders'
 import { FILTERS, writeListState } from './listState'
 import OrderRow from './OrderRow.vue'
 import { useOrders } from './useOrders'
 
 const { state, orders, pageInfo, error, fetching, retry } = useOrders()
 const guest = useGuestOrders()
+const imported = useImportedOrders()
 
 const filters = computed(() => [null, ...FILTERS])
 const isEmpty = computed(() => !fetching.value && orders.value.length === 0)
-const hasOnlyGuestOrders = computed(() => isEmpty.value && !error.value && !state.value.status && guest.orders.length > 0)
+const hasOnlyOtherOrders = computed(() => isEmpty.value && !error.value && !state.value.status && guest.orders.length + imported.orders.length > 0)
 const listOf = (changes: Partial<typeof state.value>) => ({
   name: 'orders',
   query: writeListState({ ...state.value, after: '', ...changes }),
@@ -25,7 +28,7 @@ const listOf = (changes: Partial<typeof state.value>) => ({
   <div class="page pt-10 md:pt-14">
     <h1 class="text-title font-semibold text-highlighted">{{ $t('orders.title') }}</h1>
 
-    <nav v-if="!hasOnlyGuestOrders" class="mt-6" :aria-label="$t('orders.filter')">
+    <nav v-if="!hasOnlyOtherOrders" class="mt-6" :aria-label="$t('orders.filter')">
       <ul class="-mx-5 flex gap-1 overflow-x-auto px-5 pb-1 sm:-mx-3 sm:px-0">
         <li v-for="filter in filters" :key="filter ?? ''" class="shrink-0">
           <RouterLink
@@ -40,7 +43,7 @@ const listOf = (changes: Partial<typeof state.value>) => ({
       </ul>
     </nav>
 
-    <div v-if="!hasOnlyGuestOrders" class="mt-6">
+    <div v-if="!hasOnlyOtherOrders" class="mt-6">
       <FaultNotice v-if="error && orders.length === 0" :fault="error" @retry="retry" />
       <div v-else-if="isEmpty" class="py-10">
         <h2 class="text-heading font-semibold text-highlighted">
@@ -67,6 +70,7 @@ const listOf = (changes: Partial<typeof state.value>) => ({
         :texts="{ first: $t('orders.newest'), previous: $t('orders.newer'), next: $t('orders.older') }"
       />
     </div>
+    <ImportedOrders v-if="!state.status && !error" :imported="imported" class="mt-10" />
     <GuestOrders v-if="!state.status" :guest="guest" class="mt-10" />
   </div>
 </template>

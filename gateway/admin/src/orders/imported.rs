@@ -1,0 +1,105 @@
+//! Staff queries of the orders from the shop's previous software.
+
+use async_graphql::{Context, ID, Object, Result, SimpleObject};
+use gateway_core::connections::{Connection, PageArguments, cost};
+use gateway_core::errors::{fault, found};
+use gateway_core::scalars::{Date, Money, id_of};
+use gateway_shop::orders::imported::ImportedOrder;
+use gateway_shop::scope::Scope;
+use orders_client::imported::{self, ImportedApi, ImportedOrderFilter, ImportedPeriod};
+use service::Found;
+
+/// The imported orders that were placed in a period.
+#[derive(SimpleObject)]
+pub struct ImportedOrderReport {
+    /// One row per currency.
+    totals: Vec<ImportedSales>,
+    /// One row per month and currency, newest first.
+    months: Vec<ImportedSales>,
+}
+
+/// The sums of imported orders in one currency.
+#[derive(SimpleObject)]
+pub struct ImportedSales {
+    /// The month's first day; null for the whole period.
+    month: Option<Date>,
+    /// The number of orders, whatever their status.
+    orders: i64,
+    /// The totals of all orders, before refunds.
+    total: Money,
+    /// The number of paid orders that are not cancelled.
+    paid_orders: i64,
+    /// The totals of the paid orders with tax and shipping, less their refunds.
+    net: Money,
+    /// The refunds of the paid orders, whenever they were made.
+    refunded: Money,
+}
+
+impl From<imported::ImportedSales> for ImportedSales {
+    fn from(sales: imported::ImportedSales) -> Self {
+        ImportedSales {
+            month: sales.month.map(Date),
+            orders: sales.orders,
+            total: Money(sales.total),
+            paid_orders: sales.paid_orders,
+            net: Money(sales.net),
+            refunded: Money(sales.refunded),
+        }
+    }
+}
+
+/// Queries of imported orders.
+#[derive(Default)]
+pub struct ImportedOrderQueries;
+
+#[Object]
+impl ImportedOrderQueries {
+    /// The orders from the shop's previous software, newest first (ORDERS_READ). A search by email address also needs
+    /// CUSTOMERS_READ.
+    #[graphql(complexity = "cost(first, child_complexity)")]
+    async fn imported_orders(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
+        #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
+        #[graphql(
+            desc = "An order number, an email address, or the starts of a name's words. At most 254 characters."
+        )]
+        q: Option<String>,
+        #[graphql(desc = "Only the orders of this customer record.")] customer_id: Option<ID>,
+    ) -> Result<Connection<ImportedOrder>> {
+        let (scope, page) = (Scope::of(ctx), PageArguments::new(ctx, first, after).map_err(fault)?);
+        let customer_id = customer_id.map(|id| id_of(&id, "customerId")).transpose().map_err(fault)?;
+        let filter = ImportedOrderFilter { q, customer_id };
+        // An orders service of the previous release lacks the route.
+        let orders =
+            scope.clients.orders.imported_orders(&scope.caller, filter, page.query()).await.found().map_err(fault)?;
+        Ok(orders.map_or_else(|| page.nothing(), |orders| page.connection(orders, ImportedOrder::from)))
+    }
+
+    /// An imported order; null if there is none (ORDERS_READ).
+    async fn imported_order(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "Its id in Prost.")] id: ID,
+    ) -> Option<ImportedOrder> {
+        let scope = Scope::of(ctx);
+        found(ctx, scope.clients.orders.imported_order(&scope.caller, id.parse().ok()?).await).map(ImportedOrder::from)
+    }
+
+    /// The sums of the imported orders, which no other report includes (ORDERS_READ).
+    #[graphql(complexity = "1000 + child_complexity")]
+    async fn imported_order_report(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The first day, in the shop's time zone. Default: no limit.")] from: Option<Date>,
+        #[graphql(desc = "The last day, inclusive. Default: no limit.")] to: Option<Date>,
+    ) -> Result<ImportedOrderReport> {
+        let scope = Scope::of(ctx);
+        let period = ImportedPeriod { from: from.map(|day| day.0), to: to.map(|day| day.0) };
+        let report = scope.clients.orders.imported_report(&scope.caller, period).await.map_err(fault)?;
+        let [totals, months] =
+            [report.totals, report.months].map(|rows| rows.into_iter().map(ImportedSales::from).collect());
+        Ok(ImportedOrderReport { totals, months })
+    }
+}

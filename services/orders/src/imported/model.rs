@@ -1,0 +1,210 @@
+//! Decides whom an imported record belongs to, and whether it changes the shop.
+
+use std::collections::HashMap;
+
+use chrono::{DateTime, TimeDelta, Utc};
+use events::{Address, UserId};
+use orders_client::imported::{CustomerRecord, ImportedPayment, OrderRecord};
+use service::imports::{Effect, Outcome, Outcomes, Source};
+use sha2::{Digest, Sha256};
+
+use super::tidy;
+
+pub const ERASED: &str = "This customer was erased in Prost, or has closed their account.";
+/// A shorter phone number is a placeholder, which identifies nobody.
+const MIN_PHONE_DIGITS: usize = 7;
+/// A spreadsheet that drops an order's time or time zone moves it by less than this.
+const SAME_ORDER_WITHIN: TimeDelta = TimeDelta::days(2);
+
+/// The person whom a record belongs to.
+#[derive(Default)]
+pub struct Buyer {
+    /// Absent until the user of `email` is known, and for an anonymous sale.
+    pub user_id: Option<UserId>,
+    pub email: Option<String>,
+    /// The source, and the customer's id there.
+    pub account: Option<String>,
+    pub name: Option<String>,
+    /// The earliest known contact with the shop.
+    pub since: DateTime<Utc>,
+    /// Entries for the account's address book.
+    pub addresses: Option<Vec<Address>>,
+    pub is_erased: bool,
+    /// Notices from the users service.
+    pub notices: Vec<String>,
+}
+
+/// The buyer who had an account of the previous shop.
+pub struct Account {
+    pub user_id: UserId,
+    pub is_erased: bool,
+}
+
+impl Buyer {
+    /// Finds the account that the buyer names.
+    pub fn account_in<'a>(&self, accounts: &'a HashMap<String, Account>) -> Option<&'a Account> {
+        accounts.get(self.account.as_ref()?)
+    }
+
+    /// Derives the id of a buyer without an email address. The phone number comes first, because Shopify's orders have
+    /// no customer id.
+    fn identified_by(mut self, phone: Option<&str>, address: Option<&Address>) -> Buyer {
+        let phone = phone.or_else(|| address?.phone.as_deref());
+        let digits = phone.unwrap_or_default().replace(|c: char| !c.is_ascii_digit(), "");
+        let details = match &self.account {
+            _ if self.email.is_some() => return self,
+            _ if digits.len() >= MIN_PHONE_DIGITS => digits,
+            Some(account) => account.clone(),
+            None if self.name.is_none() => return self,
+            None => {
+                [self.name.as_deref().unwrap_or_default(), address.map_or("", |it| &it.line1)].join("\n").to_lowercase()
+            }
+        };
+        let hash = Sha256::digest(details)[..16].try_into().expect("16 bytes");
+        self.user_id = Some(UserId(uuid::Builder::from_custom_bytes(hash).into_uuid()));
+        self
+    }
+}
+
+/// Returns whether this is the derived id of a buyer without an email address, whom the users service does not know.
+pub fn is_without_user(id: UserId) -> bool {
+    id.uuid().get_version() == Some(uuid::Version::Custom)
+}
+
+/// A record of a batch, and its outcome so far.
+pub struct Entry<R> {
+    pub record: R,
+    pub buyer: Buyer,
+    pub outcome: Outcome,
+    /// Whether the record is still to be stored.
+    is_pending: bool,
+}
+
+impl<R> Entry<R> {
+    fn new(record: R, buyer: Buyer, checked: Result<Vec<String>, String>) -> Entry<R> {
+        let is_pending = checked.is_ok();
+        let outcome =
+            checked.map_or_else(Outcome::refused, |messages| Outcome { messages, ..Outcome::new(Effect::Created) });
+        Entry { record, buyer, outcome, is_pending }
+    }
+
+    /// Skips or refuses the record.
+    pub fn leave_out(&mut self, outcome: Outcome) {
+        (self.outcome, self.is_pending) = (outcome, false);
+    }
+
+    /// Keeps the stored record.
+    pub fn keep(&mut self, effect: Effect) {
+        (self.outcome.effect, self.is_pending) = (effect, false);
+    }
+}
+
+impl Entry<CustomerRecord> {
+    /// Checks a customer.
+    pub fn of_customer(mut record: CustomerRecord, source: Source) -> Self {
+        let mut checked = tidy::customer(&mut record);
+        let buyer = Buyer {
+            email: record.email.clone(),
+            account: record.source_id.as_deref().map(|id| key_in(source, id)),
+            name: record.name.clone(),
+            since: record.created_at.filter(tidy::is_plausible).unwrap_or_else(Utc::now),
+            addresses: Some(record.addresses.clone()),
+            ..Buyer::default()
+        };
+        let buyer = buyer.identified_by(record.phone.as_deref(), record.addresses.first());
+        if buyer.email.is_none() && buyer.user_id.is_none() {
+            checked = Err("The customer has no valid email address, phone number, id or name.".to_owned());
+        }
+        Entry::new(record, buyer, checked)
+    }
+
+    /// Returns whether the stored record is of another customer, who only shares the phone number.
+    pub fn is_other_than(&self, stored: Option<&CustomerRecord>) -> bool {
+        let new = &self.record;
+        new.email.is_none()
+            && stored.is_some_and(|old| match (&old.source_id, &new.source_id) {
+                (Some(old), Some(new)) => old != new,
+                _ => old.name != new.name,
+            })
+    }
+}
+
+/// The stored order with an incoming one's key.
+pub struct StoredOrder {
+    /// The stored record, unless it equals the incoming one apart from erased data.
+    pub differing: Option<OrderRecord>,
+    /// The effect that this import has already had on it.
+    pub effect: Effect,
+}
+
+impl Entry<OrderRecord> {
+    /// Checks an order.
+    pub fn of_order(mut record: OrderRecord, source: Source) -> Self {
+        let checked = tidy::order(&mut record);
+        let buyer = Buyer {
+            email: record.email.clone(),
+            account: record.customer_source_id.as_deref().map(|id| key_in(source, id)),
+            name: record.customer_name().map(str::to_owned),
+            since: record.placed_at,
+            ..Buyer::default()
+        };
+        let buyer = buyer.identified_by(
+            record.phone.as_deref(),
+            record.billing_address.as_ref().or(record.shipping_address.as_ref()),
+        );
+        Entry::new(record, buyer, checked)
+    }
+
+    /// Decides whether the order replaces the stored one.
+    pub fn compare(&mut self, stored: Option<&StoredOrder>) {
+        let new = &self.record;
+        self.outcome.total = Some(new.total);
+        let Some(stored) = stored else { return };
+        match &stored.differing {
+            None => self.keep(stored.effect),
+            Some(old) if (old.placed_at - new.placed_at).abs() > SAME_ORDER_WITHIN => {
+                self.leave_out(Outcome::refused(
+                    "An order with this number and another date was imported earlier, and stays.",
+                ));
+            }
+            Some(old) if old.refunded.minor() > new.refunded.minor() => {
+                self.outcome.total = Some(old.total);
+                self.outcome.messages.push(
+                    "An earlier import had a later refund of this order, so the order stays as it is.".to_owned(),
+                );
+                self.keep(stored.effect);
+            }
+            Some(_) => self.outcome.effect = Effect::Changed,
+        }
+    }
+}
+
+/// Returns whether an order counts in its customer's figures: it was paid, and is not cancelled.
+pub fn is_sold(order: &OrderRecord) -> bool {
+    !order.is_cancelled && !matches!(order.payment, ImportedPayment::Pending | ImportedPayment::Voided)
+}
+
+/// Qualifies an id with its source.
+pub fn key_in(source: Source, id: &str) -> String {
+    format!("{}:{id}", source.as_str())
+}
+
+/// Returns the entries that are still to be stored.
+pub fn pending<R>(entries: &[Entry<R>]) -> Vec<&Entry<R>> {
+    entries.iter().filter(|entry| entry.is_pending).collect()
+}
+
+/// Like [`pending`], to change them.
+pub fn pending_mut<R>(entries: &mut [Entry<R>]) -> impl Iterator<Item = &mut Entry<R>> {
+    entries.iter_mut().filter(|entry| entry.is_pending)
+}
+
+/// Returns the buyers of the pending entries.
+pub fn buyers<R>(entries: &[Entry<R>]) -> Vec<&Buyer> {
+    pending(entries).into_iter().map(|entry| &entry.buyer).collect()
+}
+
+/// Returns the response to a batch.
+pub fn outcomes<R>(entries: Vec<Entry<R>>) -> Outcomes {
+    Outcomes { items: entries.into_iter().map(|entry| entry.outcome).collect() }
+}
