@@ -1,6 +1,6 @@
 //! Customers' address books: the implementation of [`AddressBookApi`].
 
-mod model;
+pub(crate) mod model;
 pub(crate) mod repository;
 
 use async_trait::async_trait;

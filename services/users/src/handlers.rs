@@ -16,13 +16,13 @@ use users_client::{
     UsersClient,
 };
 
-use crate::Users;
 use crate::model::{self, Attempt};
 use crate::repository::guests::NewGuest;
 use crate::repository::roles::{self, AccountRole};
 use crate::repository::{self, Credentials, EMAIL_TAKEN, NewToken, Started, guests, revocations};
 use crate::resets::{self, Link};
 use crate::sessions::{RefreshToken, SUCCESSORS, invalid_credentials, token_hash, too_many_failures};
+use crate::{Users, imports, password_hash};
 
 const SET_ROLE: Action = Action::named("user.set_role");
 pub(crate) const UPDATE: Action = Action::named("user.update");
@@ -85,13 +85,16 @@ pub(crate) async fn lock_unless_last_admin(tx: &Transaction, id: UserId) -> Resu
     Ok(standing)
 }
 
-/// Anonymises an account and ends its sessions. Writes an audit entry if it is not the caller's own.
+/// Anonymises an account with the imported guests of its verified address, and ends its sessions. Writes an audit entry
+/// if it is not the caller's own.
 pub(crate) async fn close(tx: &Transaction, caller: &Caller, id: UserId) -> Result<(), Error> {
     check_may_change(tx, caller, id).await?;
     // Lock first: if two admins close each other's accounts, the second is no longer an admin.
     lock_unless_last_admin(tx, id).await?;
     audit_admin_change(tx, caller, id, CLOSE).await?;
-    repository::close(tx, &[id]).await
+    let mut ids = imports::repository::guests_of(tx, id).await?;
+    ids.push(id);
+    repository::close(tx, &ids).await
 }
 
 /// Returns a username for a guest who creates an account without choosing one.
@@ -196,7 +199,7 @@ impl UsersApi for Users {
         // Not validated: an account may have an address from before a rule was added.
         let email = email_address::normalize(&input.email);
         let (mut attempt, limit) = (Attempt::new(&email, caller.address), self.limit());
-        let (blocked, credentials) = {
+        let (blocked, credentials, imported) = {
             let db = self.database.read().await?;
             // Stored addresses are ASCII. The database lower-cases some non-ASCII letters to ASCII ones, and each such
             // spelling of an address would get its own failure counter.
@@ -210,14 +213,14 @@ impl UsersApi for Users {
             attempt = Attempt::new(&found.user.id.to_string(), caller.address);
         }
         let hash = credentials.as_ref().map(|found| found.password_hash.clone());
-        let is_right = self.hasher.verify(caller.address, input.password.clone(), hash).await?;
+        let is_right = self.hasher.verify_login(caller.address, input.password.clone(), hash, imported).await?;
         let Some(credentials) = credentials.filter(|_| is_right) else {
             return Err(self.failed(attempt, invalid_credentials()).await);
         };
         if self.is_barred_demo_login(&credentials.user, caller.address).await? {
             return Err(invalid_credentials());
         }
-        self.check_login_code(&credentials.user, &attempt, input.totp_code).await?;
+        self.check_login_code(&credentials.user, &attempt, input.totp_code.clone()).await?;
         let refresh = RefreshToken::random();
         let (token, checked) = (refresh.stored(self.config.refresh_lifetime), credentials.clone());
         let started = self
@@ -228,12 +231,16 @@ impl UsersApi for Users {
             .await?;
         match started {
             Started::Blocked(after) => return Err(too_many_failures(after)),
+            // A concurrent first login has rehashed the password.
+            Started::Outdated if password_hash::is_imported(&credentials.password_hash) => {
+                return self.login(caller, input).await;
+            }
             Started::Outdated => return Err(invalid_credentials()),
             Started::Yes => {}
         }
         if self.hasher.is_outdated(&credentials.password_hash) {
             let Credentials { user, password_hash: old } = credentials.clone();
-            let new = self.hasher.hash(caller.address, input.password).await?;
+            let new = self.hasher.rehash(caller.address, input.password, &old).await?;
             self.database
                 .write_statement(move |db| {
                     Box::pin(async move { repository::update_hash(db, user.id, &old, &new).await })
@@ -420,7 +427,9 @@ impl UsersApi for Users {
     }
 
     async fn reset_offer(&self, _caller: &Caller) -> Result<ResetOffer, Error> {
-        Ok(ResetOffer { by_mail: self.config.sends_email })
+        let db = self.database.read().await?;
+        let has_imported_customers = imports::repository::has_any(&db).await?;
+        Ok(ResetOffer { by_mail: self.config.sends_email, has_imported_customers })
     }
 
     async fn request_password_reset(&self, caller: &Caller, input: ForgottenPassword) -> Result<(), Error> {
@@ -453,10 +462,15 @@ impl UsersApi for Users {
         let user = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let account = repository::resets::lock(tx, link.user).await?;
-                if !account.is_some_and(|account| link.opens(&keys, &account)) {
-                    return Err(resets::invalid_link());
-                }
+                let user = account.filter(|account| link.opens(&keys, account)).ok_or_else(resets::invalid_link)?.user;
                 code.check(tx, link.user).await?;
+                if user.is_guest {
+                    guests::keep(tx, user.id, &free_username(tx, user.id).await?, &new, &token)
+                        .await
+                        // If the address has registered since, a new link leads to that account.
+                        .map_err(|error| if error.code == EMAIL_TAKEN { resets::invalid_link() } else { error })?;
+                    return repository::resets::verify(tx, user.id).await;
+                }
                 mail::record(tx, email.as_slice()).await?;
                 repository::resets::reset(tx, link.user, &new, &token).await
             })

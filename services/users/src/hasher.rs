@@ -10,14 +10,11 @@ use tokio::sync::{mpsc, oneshot};
 use users_client::Secret;
 
 use crate::config::UsersConfig;
-use crate::model::PASSWORD_MAX_BYTES;
+use crate::password_hash::{self, Effort};
 
 /// Nice value of the hashing threads. 10 gives about a tenth of a contended core.
 #[cfg(target_os = "linux")]
 const NICENESS: i32 = 10;
-
-/// Dummy salt and digest that match no password, verified when the account does not exist.
-const DUMMY_HASH: &str = "abcdefghijklmnopqrstuuABCDEFGHIJKLMNOPQRSTUVWXYZabcde";
 
 struct Job {
     /// The permit, held while the job is queued.
@@ -53,7 +50,6 @@ pub(crate) struct Hasher {
     places: ConcurrencyLimiter,
     wait: Duration,
     cost: u32,
-    nobody: String,
 }
 
 impl Hasher {
@@ -75,12 +71,8 @@ impl Hasher {
     fn idle(config: &UsersConfig) -> (Hasher, Queue) {
         let size = config.hashing_queue.max(1);
         let (jobs, arriving) = mpsc::channel(size);
-        let nobody = format!("$2b${:02}${DUMMY_HASH}", config.bcrypt_cost);
         let (wait, cost) = (config.hashing_wait, config.bcrypt_cost);
-        (
-            Hasher { jobs, places: ConcurrencyLimiter::new(size), wait, cost, nobody },
-            Queue { arriving, waiting: Vec::new() },
-        )
+        (Hasher { jobs, places: ConcurrencyLimiter::new(size), wait, cost }, Queue { arriving, waiting: Vec::new() })
     }
 
     /// Hashes a validated password at the configured cost. The client's `address` is used for fair queueing.
@@ -96,16 +88,31 @@ impl Hasher {
         password: Secret,
         hash: Option<String>,
     ) -> Result<bool, Error> {
-        // bcrypt would truncate a longer password, which would then match its own prefix.
-        let is_possible = hash.is_some() && password.reveal().len() <= PASSWORD_MAX_BYTES;
-        let hash = hash.filter(|hash| !hash.is_empty()).unwrap_or_else(|| self.nobody.clone());
-        let is_equal = self.run(address, move || bcrypt::verify(password.reveal(), &hash)).await?;
-        Ok(is_equal && is_possible)
+        self.verify_login(address, password, hash, Effort::default()).await
     }
 
-    /// Whether this hash has a lower cost than the configured one.
+    /// Like [`Hasher::verify`], but a failure also takes as long as the slowest `imported` hashes, so that its duration
+    /// does not reveal an imported account.
+    pub(crate) async fn verify_login(
+        &self,
+        address: Option<IpAddr>,
+        password: Secret,
+        hash: Option<String>,
+        imported: Effort,
+    ) -> Result<bool, Error> {
+        let (hash, cost) = (hash.unwrap_or_default(), self.cost);
+        self.run(address, move || password_hash::verify(password.reveal(), &hash, cost, imported)).await
+    }
+
+    /// Whether this hash is imported, or has a lower cost than the configured one.
     pub(crate) fn is_outdated(&self, hash: &str) -> bool {
-        hash.parse::<bcrypt::HashParts>().is_ok_and(|parts| parts.get_cost() < self.cost)
+        password_hash::is_outdated(hash, self.cost)
+    }
+
+    /// Hashes a password again that has matched an outdated hash.
+    pub(crate) async fn rehash(&self, address: Option<IpAddr>, password: Secret, old: &str) -> Result<String, Error> {
+        let (old, cost) = (old.to_owned(), self.cost);
+        self.run(address, move || password_hash::rehash(password.reveal(), &old, cost)).await
     }
 
     async fn run<T: Send + 'static>(
@@ -180,14 +187,6 @@ mod tests {
         let hash = hasher.hash(None, Secret::new(password.as_str())).await.unwrap();
         assert!(hasher.verify(None, Secret::new(password.as_str()), Some(hash.clone())).await.unwrap());
         assert!(!hasher.verify(None, Secret::new(format!("{password}y")), Some(hash)).await.unwrap());
-    }
-
-    #[tokio::test]
-    async fn an_unknown_account_is_checked_against_a_full_cost_hash() {
-        let hasher = Hasher::start(&UsersConfig::default());
-        let parts: bcrypt::HashParts = hasher.nobody.parse().unwrap();
-        assert_eq!(parts.get_cost(), 10);
-        assert_eq!(bcrypt::verify("anything", &hasher.nobody).ok(), Some(false), "bcrypt accepts the hash");
     }
 
     #[tokio::test]

@@ -11,8 +11,10 @@ mod demo_admin;
 mod guests;
 mod handlers;
 mod hasher;
+mod imports;
 pub mod metadata;
 mod model;
+mod password_hash;
 mod passwords;
 mod repository;
 mod resets;
@@ -32,6 +34,7 @@ use database::{BoxFuture, Database};
 pub use demo_admin::DemoAdmin;
 use guests::Guests;
 use hasher::Hasher;
+pub use imports::UserImports;
 use include_dir::{Dir, include_dir};
 pub use revocations::RevocationFeed;
 use service::idempotency::StoredResponses;
@@ -42,6 +45,7 @@ use users_client::UsersApi;
 use users_client::address_book::AddressBookApi;
 use users_client::changes::UserChangesApi;
 use users_client::guests::GuestLimitApi;
+use users_client::imports::UserImportsApi;
 use users_client::metadata::CustomerMetadataApi;
 use users_client::revocations::RevocationsApi;
 use users_client::staff::StaffApi;
@@ -58,6 +62,7 @@ pub const TABLES: &[&str] = &[
     "refresh_tokens",
     "login_failures",
     "new_guests",
+    "imported_users",
     "user_changes",
     "setup",
     "api_keys",
@@ -80,6 +85,7 @@ pub fn migrations() -> Result<Migrations, MigrateError> {
 pub fn api(users: Arc<Users>) -> Api {
     Api::default()
         .with::<dyn RevocationsApi>(Arc::new(RevocationFeed(users.database.clone())))
+        .with::<dyn UserImportsApi>(UserImports::new(users.database.clone()))
         .with::<dyn UsersApi>(users.clone())
         .with::<dyn AddressBookApi>(users.clone())
         .with::<dyn GuestLimitApi>(users.clone())
@@ -96,6 +102,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         address_book::repository::ALL,
         api_keys::repository::ALL,
         changes::ALL,
+        imports::repository::ALL,
         repository::ALL,
         repository::guests::ALL,
         metadata::repository::ALL,

@@ -10,6 +10,7 @@ use users_client::{Session, UpdateProfile, User};
 use uuid::Uuid;
 
 use crate::model::Attempt;
+use crate::password_hash::Effort;
 
 /// Columns of [`User`].
 macro_rules! user_columns {
@@ -74,9 +75,9 @@ database::statements! {
     /// The account of an email address, if any, and whether it is blocked. Always returns one row. Excludes guests, who
     /// have no password. Failures are counted by account id, hashed as in `Attempt`, because anyone with a token can
     /// change the email address.
-    FIND_FOR_LOGIN = concat!("SELECT ", blocked!("coalesce(sha256(convert_to(users.id::text, 'UTF8')), $1)"), " AS blocked_s,
-            password_hash, ", user_columns!(), "
-        FROM (SELECT) AS always LEFT JOIN users
+    FIND_FOR_LOGIN = concat!("SELECT ", blocked!("coalesce(sha256(convert_to(users.id::text, 'UTF8')), $1)"), " AS blocked_s, bcrypt_rounds, phpass_rounds, password_hash, ", user_columns!(), "
+        FROM (SELECT bcrypt_rounds, phpass_rounds FROM setup LIMIT 1) AS always
+        LEFT JOIN users
             ON lower(email) = lower($5) AND NOT is_guest AND deleted_at IS NULL");
     /// Whether login attempts for the account are blocked.
     BLOCKED = concat!("SELECT ", blocked!(), " AS blocked_s");
@@ -283,13 +284,13 @@ pub(crate) async fn credentials_of(db: &Connection, id: UserId) -> Result<Option
     db.query_opt(FIND_BY_ID_FOR_LOGIN, &[&id]).await?.as_ref().map(credentials).transpose()
 }
 
-/// Returns whether login attempts are blocked, and the account of an email address.
+/// Returns whether login attempts are blocked, the account of an email address, and the slowest imported hashes.
 pub(crate) async fn find_for_login(
     db: &Connection,
     attempt: &Attempt,
     limit: Limit,
     email: &str,
-) -> Result<(Blocked, Option<Credentials>), Error> {
+) -> Result<(Blocked, Option<Credentials>, Effort), Error> {
     let window_s = limit.window.as_secs_f64();
     let row =
         db.query_one(FIND_FOR_LOGIN, &[&attempt.account, &attempt.address, &window_s, &limit.last(), &email]).await?;
@@ -297,7 +298,8 @@ pub(crate) async fn find_for_login(
         Some(password_hash) => Some(Credentials { user: user(&row)?, password_hash }),
         None => None,
     };
-    Ok((blocked(&row), credentials))
+    let rounds = |column: &str| row.get::<_, i32>(column).unsigned_abs();
+    Ok((blocked(&row), credentials, Effort { bcrypt: rounds("bcrypt_rounds"), phpass: rounds("phpass_rounds") }))
 }
 
 pub(crate) async fn is_blocked(db: &Connection, attempt: &Attempt, limit: Limit) -> Result<Blocked, Error> {

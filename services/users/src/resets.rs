@@ -48,8 +48,8 @@ pub(crate) fn invalid_link() -> Error {
     )
 }
 
-/// Queues a reset email if this address has an account. 429 after too many requests from the same network, for any
-/// addresses.
+/// Queues a reset email if this address has an account or an imported guest. 429 after too many requests from the same
+/// network, for any addresses.
 pub(crate) async fn request(
     tx: &Transaction,
     keys: &TokenKeys,
@@ -119,7 +119,7 @@ pub(crate) async fn notify_previous_address(
     language: Language,
 ) -> Result<(), Error> {
     let Some(Credentials { user, .. }) = resets::lock(tx, id).await? else { return Ok(()) };
-    if user.email.eq_ignore_ascii_case(new) {
+    if user.is_guest || user.email.eq_ignore_ascii_case(new) {
         return Ok(());
     }
     // Limited per address and account, or switching back and forth would flood a stranger's mailbox.

@@ -170,6 +170,12 @@ impl UserQueries {
         scope.clients.users.reset_offer(&scope.caller).await.map(|offer| offer.by_mail).map_err(fault)
     }
 
+    /// Whether customers were imported from another shop. Those without a password set one with `requestPasswordReset`.
+    async fn has_imported_customers(&self, ctx: &Context<'_>) -> Result<bool> {
+        let scope = Scope::of(ctx);
+        scope.clients.users.reset_offer(&scope.caller).await.map(|offer| offer.has_imported_customers).map_err(fault)
+    }
+
     /// All accounts, newest first (CUSTOMERS_READ).
     #[graphql(complexity = "cost(first, child_complexity)")]
     async fn users(

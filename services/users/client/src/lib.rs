@@ -5,6 +5,7 @@ mod api;
 pub mod api_keys;
 pub mod changes;
 pub mod guests;
+pub mod imports;
 pub mod metadata;
 pub mod revocations;
 pub mod setup;

@@ -118,6 +118,9 @@ pub struct ChangePassword {
 pub struct ResetOffer {
     /// Whether the shop sends password reset emails. If false, the customer has to contact the shop.
     pub by_mail: bool,
+    /// Whether customers were imported from another shop. They set their first password by the same email. Absent if not.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_imported_customers: bool,
 }
 
 /// `POST /password/forgotten`

@@ -4,7 +4,7 @@ use events::{Address, SavedAddressId};
 use service::{Error, FieldError};
 use users_client::address_book::{SaveAddress, SavedAddress};
 
-const MAX_ADDRESSES: usize = 20;
+pub(crate) const MAX_ADDRESSES: usize = 20;
 
 /// Applies the address rules of a checkout, and reports errors below the field `address`.
 pub(super) fn validate(address: &Address) -> Result<(), Error> {

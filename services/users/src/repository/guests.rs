@@ -38,7 +38,7 @@ database::statements! {
         WHERE id = $1 RETURNING ", user_columns!());
     /// Old guests without an active session. Locks in id order, like every statement that locks several accounts.
     OVER = "SELECT id FROM users
-        WHERE is_guest AND deleted_at IS NULL AND created_at < now() - $1::float8 * interval '1 second'
+        WHERE is_guest AND NOT is_imported AND deleted_at IS NULL AND created_at < now() - $1::float8 * interval '1 second'
             AND NOT EXISTS (SELECT FROM refresh_tokens
                             WHERE user_id = users.id AND revoked_at IS NULL AND expires_at > now())
         ORDER BY id LIMIT 1000 FOR NO KEY UPDATE SKIP LOCKED";

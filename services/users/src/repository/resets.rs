@@ -11,14 +11,16 @@ database::statements! {
     VERIFY = concat!("UPDATE users SET email_verified = true, updated_at = now() WHERE id = $1 RETURNING ", user_columns!());
     /// The account of an email address, excluding guests and accounts that changed their address in the last 7 days.
     /// Otherwise someone with a stolen token could change the address and take over the account by a reset email.
-    FIND_BY_EMAIL = concat!("SELECT ", user_columns!(), ", password_hash FROM users
-        WHERE lower(email) = lower($1) AND NOT is_guest AND deleted_at IS NULL
-            AND coalesce(email_changed_at < now() - interval '7 days', true)");
+    /// If the address has no account, finds its imported guest.
+    FIND_BY_EMAIL = concat!("SELECT ", user_columns!(), ", password_hash FROM (
+            SELECT * FROM users WHERE lower(email) = lower($1) AND (NOT is_guest OR is_imported) AND deleted_at IS NULL
+            ORDER BY is_guest, id LIMIT 1) AS owner
+        WHERE coalesce(email_changed_at < now() - interval '7 days', true)");
     /// Ends the 7 days' wait.
     CONFIRM_ADDRESS = "UPDATE users SET email_changed_at = NULL WHERE id = $1";
-    /// Locks an account and reads it with its password hash.
+    /// Locks an account or an imported guest, and reads it with its password hash.
     LOCK = concat!("SELECT ", user_columns!(), ", password_hash FROM users
-        WHERE id = $1 AND NOT is_guest AND deleted_at IS NULL FOR NO KEY UPDATE");
+        WHERE id = $1 AND (NOT is_guest OR is_imported) AND deleted_at IS NULL FOR NO KEY UPDATE");
     /// Replaces the password hash, revokes the access tokens and marks the address as verified, since the user received
     /// the email.
     RESET = concat!("UPDATE users SET password_hash = $2, email_verified = true, updated_at = now(),
@@ -37,7 +39,7 @@ pub(crate) async fn confirm_address(tx: &Transaction, id: UserId) -> Result<(), 
 }
 
 /// Locks an account, so that its password cannot change during the transaction. `None` if it does not exist or is a
-/// guest.
+/// guest who was not imported.
 pub(crate) async fn lock(tx: &Transaction, id: UserId) -> Result<Option<Credentials>, Error> {
     tx.query_opt(LOCK, &[&id]).await?.as_ref().map(credentials).transpose()
 }

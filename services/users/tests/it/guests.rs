@@ -159,6 +159,7 @@ async fn expired_guests_without_a_session_are_removed() {
     let world = World::new().await;
     let (gone, still_here, new) = (world.guest("gone").await, world.guest("here").await, world.guest("new").await);
     let ada = world.register("ada").await;
+    let imported = crate::imports::import_person(&world, "imported", &[]).await.user_id.unwrap();
     let owner = world.db.owner().await;
     let of_long_ago = "UPDATE users.users SET created_at = now() - interval '181 days' WHERE email !~ '^new'";
     let without_sessions = "UPDATE users.refresh_tokens SET expires_at = now() WHERE user_id <> $1";
@@ -175,7 +176,7 @@ async fn expired_guests_without_a_session_are_removed() {
     .await;
     shutdown.cancel();
     background.await.unwrap();
-    for id in [still_here.user.id, new.user.id, ada.user.id] {
+    for id in [still_here.user.id, new.user.id, ada.user.id, imported] {
         assert!(exists(id).await);
     }
     let left = "SELECT count(*) FROM users.users WHERE email LIKE 'gone%' OR username = $1";

@@ -8,6 +8,7 @@ mod api_keys;
 mod customers;
 mod demo_admin;
 mod guests;
+mod imports;
 mod metadata;
 mod paging;
 mod resets;

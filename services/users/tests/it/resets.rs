@@ -13,18 +13,18 @@ use crate::support::{PASSWORD, World, anonymous, change, code, config, from, is,
 
 const NEW: &str = "battery staple";
 
-async fn with_mail() -> World {
+pub async fn with_mail() -> World {
     World::with(UsersConfig { sends_email: true, ..config() }).await
 }
 
 impl World {
-    async fn request_reset(&self, caller: &Caller, name: &str) -> Result<(), Error> {
+    pub async fn request_reset(&self, caller: &Caller, name: &str) -> Result<(), Error> {
         let input = ForgottenPassword { email: format!("{name}@Example.com"), language: Language::German };
         self.users.request_password_reset(caller, input).await
     }
 
     /// Returns the pending emails, newest first.
-    async fn emails(&self) -> Vec<Due> {
+    pub async fn emails(&self) -> Vec<Due> {
         let sql = "SELECT id, user_id, template, language, data FROM users.mails ORDER BY recorded_at DESC";
         let rows = self.db.owner().await.query(sql, &[]).await.unwrap();
         let emails = rows.iter().map(|row| Due {
@@ -38,13 +38,13 @@ impl World {
     }
 
     /// Returns the token that the latest reset email would contain if it were sent now.
-    async fn link(&self) -> Option<Secret> {
+    pub async fn link(&self) -> Option<Secret> {
         let latest = self.emails().await.into_iter().find(|email| email.template == "password_reset").unwrap();
         let data = self.users.data(&latest).await.unwrap()?;
         Some(Secret::new(data["token"].as_str().unwrap()))
     }
 
-    async fn reset(&self, caller: &Caller, token: &Secret, new: &str) -> Result<LoginAnswer, Error> {
+    pub async fn reset(&self, caller: &Caller, token: &Secret, new: &str) -> Result<LoginAnswer, Error> {
         let (token, new_password) = (token.clone(), Secret::new(new));
         self.users
             .reset_password(caller, ResetPassword { token, new_password, language: Language::German, totp_code: None })
