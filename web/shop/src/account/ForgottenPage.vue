@@ -2,6 +2,7 @@
 import { useQuery } from '@urql/vue'
 import { reactive, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { useRoute } from 'vue-router'
 import { generalErrors } from '@/graphql/errors'
 import { useAction } from '@/graphql/useAction'
 import ActionErrors from '@/ui/ActionErrors.vue'
@@ -13,6 +14,7 @@ import { useAccountRules } from './useAccountRules'
 import { useWayOn } from './useLogin'
 
 const { locale } = useI18n()
+const route = useRoute()
 const { data, error, executeQuery } = useQuery({ query: ResetOfferQuery })
 const { run, pending, userErrors, fault } = useAction(RequestResetMutation)
 const rulesOf = useAccountRules()
@@ -32,11 +34,11 @@ async function submit() {
 <template>
   <div class="page py-14 sm:py-20">
     <div class="max-w-sm">
-      <h1 class="text-title font-semibold text-highlighted">{{ $t('account.forgotten.title') }}</h1>
+      <h1 class="text-title font-semibold text-highlighted">{{ $t(route.query.claim ? 'account.claim.title' : 'account.forgotten.title') }}</h1>
       <FaultNotice v-if="error && !data" :fault="error" class="mt-8" @retry="executeQuery" />
       <p v-else-if="data && !data.passwordResetByMail" class="mt-4 text-muted">{{ $t('account.forgotten.ask') }}</p>
       <template v-else-if="data">
-        <p class="mt-4 text-muted">{{ $t('account.forgotten.lead') }}</p>
+        <p class="mt-4 text-muted">{{ $t(route.query.claim ? 'account.claim.lead' : 'account.forgotten.lead') }}</p>
         <FieldForm
           :state="form"
           domain="account"

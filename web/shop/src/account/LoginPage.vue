@@ -4,6 +4,7 @@ import { RouterLink, useRoute } from 'vue-router'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
 import TextField from '@/ui/TextField.vue'
+import ClaimOffer from './ClaimOffer.vue'
 import CodeField from './CodeField.vue'
 import { useCodeStep } from './useCodeStep'
 import { useLogin, useWayOn } from './useLogin'
@@ -65,6 +66,7 @@ const enter = ({ email, password }: { email: string; password: string }) => logI
           {{ $t('account.register') }}
         </RouterLink>
       </p>
+      <ClaimOffer />
     </div>
     <div class="md:pt-2">
       <DemoLogins :pending="pending" class="md:border-l md:border-default md:pl-12" @choose="enter" />

@@ -5,6 +5,7 @@ import { generalErrors } from '@/graphql/errors'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
 import TextField from '@/ui/TextField.vue'
+import ClaimOffer from './ClaimOffer.vue'
 import { useAccountRules } from './useAccountRules'
 import { useLogin, useWayOn } from './useLogin'
 
@@ -45,6 +46,7 @@ const submit = () => register({ ...form, email: form.email.trim(), username: for
           {{ $t('account.login') }}
         </RouterLink>
       </p>
+      <ClaimOffer />
     </div>
   </div>
 </template>

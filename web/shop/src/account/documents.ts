@@ -206,3 +206,10 @@ export const ExportQuery = graphql(`
     exportMyData
   }
 `)
+
+export const ClaimOfferQuery = graphql(`
+  query ClaimOffer {
+    passwordResetByMail
+    hasImportedCustomers
+  }
+`)
