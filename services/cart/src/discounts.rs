@@ -3,6 +3,7 @@
 pub(crate) mod cart_codes;
 mod categories;
 mod handlers;
+pub(crate) mod imports;
 mod ledger;
 pub mod model;
 pub(crate) mod redemptions;

@@ -42,6 +42,7 @@ use additions::Additions;
 use cart_client::CartApi;
 use cart_client::demo_samples::DemoSamplesApi;
 use cart_client::discounts::DiscountsApi;
+use cart_client::imports::DiscountImportsApi;
 use cart_client::markets::MarketsApi;
 use cart_client::metadata::CartMetadataApi;
 use cart_client::pages::PagesApi;
@@ -58,6 +59,7 @@ use checkout::Checkouts;
 pub use consumers::consumers;
 use database::migrate::{MigrateError, Migrations};
 use database::{BoxFuture, Database, Lookup, OldRows};
+pub use discounts::imports::DiscountImports;
 use events::{CartId, Language};
 use include_dir::{Dir, include_dir};
 use markets::PriceLists;
@@ -86,6 +88,8 @@ pub const TABLES: &[&str] = &[
     "shipping_methods",
     "discounts",
     "discount_codes",
+    "imported_discounts",
+    "imported_code_uses",
     "redemptions",
     "redemption_keys",
     "wrong_codes",
@@ -113,6 +117,7 @@ pub fn api(carts: Arc<Carts>) -> Api {
         .with::<dyn CartMetadataApi>(carts.clone())
         .with::<dyn DemoSamplesApi>(carts.clone())
         .with::<dyn DiscountsApi>(carts.clone())
+        .with::<dyn DiscountImportsApi>(DiscountImports::new(carts.database.clone(), carts.config.shop.clone()))
         .with::<dyn PagesApi>(carts.clone())
         .with::<dyn StorefrontApi>(carts.clone())
         .with::<dyn QuotesApi>(carts.clone())

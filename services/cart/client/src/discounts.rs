@@ -268,7 +268,7 @@ pub struct Discount {
     pub status: DiscountStatus,
     /// Number of single-use codes.
     pub generated_code_count: i64,
-    /// Number of pending and confirmed orders that use it.
+    /// Number of pending and confirmed orders that use it, plus its uses before it was imported.
     pub usage_count: i64,
     /// Sum of the totals of its confirmed orders, per currency.
     pub revenue: Vec<Money>,

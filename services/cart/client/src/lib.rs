@@ -3,6 +3,7 @@
 pub mod demo_samples;
 mod destinations;
 pub mod discounts;
+pub mod imports;
 pub mod markets;
 pub mod metadata;
 pub mod pages;

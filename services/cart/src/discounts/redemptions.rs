@@ -21,6 +21,8 @@ macro_rules! email_hash {
     };
 }
 
+pub(super) use email_hash;
+
 // `LIMIT` in a subquery forces one lookup per key, even if planned while the tables were small.
 database::statements! {
     LOCK_LIMITED = "SELECT id FROM discounts
@@ -30,12 +32,15 @@ database::statements! {
     LOCK_SINGLE_USE = "SELECT code FROM discount_codes WHERE code = ANY($1) AND single_use
         ORDER BY code FOR NO KEY UPDATE";
     /// Separate from the locks, so that its snapshot includes what the previous lock holder committed.
-    FIND_CODES = "SELECT c.code, c.single_use, d.id, d.terms, d.covered_categories, d.qualifying_categories, d.disabled, d.used,
+    FIND_CODES = "SELECT c.code, c.single_use, d.id, d.terms, d.covered_categories, d.qualifying_categories, d.disabled,
+            d.used + d.imported_uses AS used,
             (SELECT true FROM redemptions WHERE single_use_code = c.code AND state <> 'released' LIMIT 1) AS spent
         FROM discount_codes c CROSS JOIN LATERAL (SELECT * FROM discounts WHERE id = c.discount_id LIMIT 1) d
         WHERE c.code = ANY($1)";
-    COUNTERS = "SELECT id, used FROM discounts WHERE id = ANY($1)";
-    COUNT_BY_CUSTOMER = concat!("SELECT position, limited.id, counted.*
+    COUNTERS = "SELECT id, used + imported_uses AS used FROM discounts WHERE id = ANY($1)";
+    COUNT_BY_CUSTOMER = concat!("SELECT position, limited.id, counted.*, (
+            SELECT count(*) FROM imported_code_uses WHERE email_hash = ", email_hash!(), "
+                AND code = (SELECT key FROM imported_discounts WHERE discount_id = limited.id)) AS imported
         FROM unnest($1::uuid[]) AS limited (id),
              unnest($2::uuid[], $3::text[]) WITH ORDINALITY AS customer (user_id, email, position),
              LATERAL (
@@ -178,7 +183,7 @@ pub async fn count_by_customer(
         .column(customers, |customer| customer.email.as_str());
     let count = |row: &Row| {
         let customer = customers.get(usize::try_from(row.get::<_, i64>("position") - 1).ok()?)?;
-        let count = u32::try_from(row.get::<_, i64>("uses")).unwrap_or(u32::MAX);
+        let count = u32::try_from(row.get::<_, i64>("uses") + row.get::<_, i64>("imported")).unwrap_or(u32::MAX);
         let uses = CustomerUses { count, is_held: row.get("is_held"), own_order: row.get("own_order") };
         Some(((row.get::<_, DiscountId>("id"), customer.clone()), uses))
     };

@@ -26,7 +26,7 @@ macro_rules! with_usage {
              FROM (",
             $discounts,
             ") d CROSS JOIN LATERAL (
-                 SELECT coalesce(sum(live), 0)::bigint AS usage_count,
+                 SELECT coalesce(sum(live), 0)::bigint + d.imported_uses AS usage_count,
                         array_agg(currency::text ORDER BY currency) FILTER (WHERE revenue IS NOT NULL) AS currencies,
                         array_agg(revenue ORDER BY currency) FILTER (WHERE revenue IS NOT NULL) AS revenue,
                         array_agg(saved ORDER BY currency) FILTER (WHERE revenue IS NOT NULL) AS discounted

@@ -12,6 +12,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         checkouts::ALL,
         destinations::ALL,
         products::ALL,
+        crate::discounts::imports::repository::ALL,
         crate::discounts::redemptions::ALL,
         crate::discounts::repository::ALL,
         crate::discounts::wrong_codes::ALL,

@@ -1,5 +1,7 @@
 //! Discounts: codes, conditions, limits under concurrency, and the rate limit.
 
+mod imports;
+
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 

@@ -1,0 +1,2 @@
+DROP TABLE imported_code_uses, imported_discounts;
+ALTER TABLE discounts DROP COLUMN imported_uses;
