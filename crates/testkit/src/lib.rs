@@ -14,6 +14,7 @@
 mod broker;
 mod cancellation;
 mod encrypted;
+mod exhaustive;
 mod idle;
 mod ids;
 mod mail;
@@ -29,10 +30,12 @@ mod stripe;
 mod template;
 mod test_database;
 mod tokens;
+mod woocommerce;
 
 pub use broker::TestBroker;
 pub use cancellation::polled;
 pub use encrypted::{Identity, TlsFront};
+pub use exhaustive::is_exhaustive;
 pub use idle::{drain_until_idle, eventually};
 pub use ids::id_of_days_ago;
 pub use mail::{MailServer, ReceivedEmail};
@@ -49,3 +52,4 @@ pub use shared::{redis_url, shared_folder, stop_shared_servers};
 pub use stripe::StripePeer;
 pub use test_database::{TestDatabase, connect, foundation_with, prepare_all};
 pub use tokens::{HmacAlgorithm, signed_token, token_with_header};
+pub use woocommerce::WooCommerce;

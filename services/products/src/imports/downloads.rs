@@ -1,6 +1,6 @@
 //! The image download worker: leases a few URLs, stores their images, and updates the products that use them.
 
-mod fetch;
+pub mod fetch;
 mod hosts;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -27,7 +27,7 @@ use crate::editor::Editor;
 use crate::model::picture::{Upload, uploads};
 use crate::model::variants::Group;
 use crate::repository::{groups, pictures};
-use fetch::{Failure, Fetcher};
+use fetch::Failure;
 
 /// Concurrent downloads per process. Each holds up to 25 MB.
 const BATCH_DOWNLOADS: i64 = 6;
@@ -39,9 +39,8 @@ const DOWNLOADER: UserId = UserId(Uuid::nil());
 
 /// Downloads images until `shutdown`. Any number of processes can do so.
 pub async fn work(imports: &Imports, shutdown: &CancellationToken) {
-    let fetcher = Fetcher::default();
     while !shutdown.is_cancelled() {
-        match imports.download_batch(&fetcher, shutdown).await {
+        match imports.download_batch(shutdown).await {
             Ok(0) => {}
             Ok(_) => continue,
             Err(error) => tracing::warn!(?error, "image downloads interrupted; they resume when their lease expires"),
@@ -52,7 +51,7 @@ pub async fn work(imports: &Imports, shutdown: &CancellationToken) {
 
 impl Imports {
     /// Returns the number of downloads that were attempted.
-    async fn download_batch(&self, fetcher: &Fetcher, shutdown: &CancellationToken) -> Result<usize, Error> {
+    async fn download_batch(&self, shutdown: &CancellationToken) -> Result<usize, Error> {
         let Some((import_id, hosts)) = downloads::next_import(&self.database.read().await?).await? else {
             return Ok(0);
         };
@@ -61,7 +60,7 @@ impl Imports {
         let batch = Batch { import_id, hosts, items: lease.await? };
         let ids: Vec<i64> = batch.items.iter().map(|item| item.id).collect();
         let attempted = ids.len();
-        match shutdown.run_until_cancelled(self.download_all(fetcher, &batch)).await.transpose()? {
+        match shutdown.run_until_cancelled(self.download_all(&batch)).await.transpose()? {
             Some(failures) => {
                 let cache = self.cache.clone();
                 self.database.write(move |tx| Box::pin(finish(tx, cache, batch, failures))).await?;
@@ -76,16 +75,16 @@ impl Imports {
     }
 
     /// Requests each URL of the batch that is not stored yet, once. Returns the failures by URL.
-    async fn download_all(&self, fetcher: &Fetcher, batch: &Batch) -> Result<HashMap<String, Failure>, Error> {
+    async fn download_all(&self, batch: &Batch) -> Result<HashMap<String, Failure>, Error> {
         let stored = downloads::stored(&self.database.write_autocommit().await?, urls(batch)).await?;
         let is_wanted = |item: &&Leased| item.attempt <= MAX_ATTEMPTS && !stored.has(&item.download.url);
         let wanted: BTreeSet<&String> = batch.items.iter().filter(is_wanted).map(|item| &item.download.url).collect();
-        let results = try_join_all(wanted.iter().map(|url| self.download(fetcher, batch.hosts, url))).await?;
+        let results = try_join_all(wanted.iter().map(|url| self.download(batch.hosts, url))).await?;
         Ok(wanted.into_iter().zip(results).filter_map(|(url, result)| Some((url.clone(), result.err()?))).collect())
     }
 
-    async fn download(&self, fetcher: &Fetcher, hosts: ImageHosts, url: &str) -> Result<Result<(), Failure>, Error> {
-        let bytes = match fetcher.get(hosts, url).await {
+    async fn download(&self, hosts: ImageHosts, url: &str) -> Result<Result<(), Failure>, Error> {
+        let bytes = match self.fetcher.get(hosts, url).await {
             Ok(bytes) => bytes,
             Err(failure) => return Ok(Err(failure)),
         };

@@ -14,7 +14,7 @@ use super::hosts::{GUARD, ImageHosts};
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 /// For the whole download, redirects included.
 const TIMEOUT: Duration = Duration::from_secs(60);
-const MAX_REDIRECTS: usize = 5;
+pub const MAX_REDIRECTS: usize = 5;
 
 /// Why a download failed. The reason completes the sentence "The image was not downloaded: …".
 #[derive(Debug)]
@@ -37,6 +37,8 @@ impl Failure {
 
 impl From<reqwest::Error> for Failure {
     fn from(error: reqwest::Error) -> Failure {
+        // A query string can contain credentials.
+        let error = error.without_url();
         let first: &(dyn Error + 'static) = &error;
         let cause = std::iter::successors(Some(first), |error| (*error).source()).last().unwrap_or(first);
         if cause.is::<PrivateHost>() || error.is_builder() {
@@ -79,7 +81,8 @@ impl Fetcher {
         Err(Failure::permanent(format!("it was redirected more than {MAX_REDIRECTS} times")))
     }
 
-    fn client(&self, hosts: ImageHosts) -> Result<&Client, reqwest::Error> {
+    /// Returns a client that follows no redirects. Pass each URL to [`ImageHosts::check`] first.
+    pub fn client(&self, hosts: ImageHosts) -> Result<&Client, reqwest::Error> {
         let cell = match hosts {
             ImageHosts::Public => &self.public,
             ImageHosts::Any => &self.any,

@@ -1,4 +1,4 @@
-//! The hosts that a product file may name: it must not reach the shop's own network.
+//! The hosts that an import may name: it must not reach the shop's own network.
 
 use reqwest::Url;
 use service::public_hosts::{PrivateHost, PublicOnly};
@@ -6,7 +6,7 @@ use service::public_hosts::{PrivateHost, PublicOnly};
 /// The guard of [`ImageHosts::Public`].
 pub const GUARD: PublicOnly = PublicOnly { unless: "PRODUCTS_IMAGE_HOSTS=any" };
 
-/// The addresses from which images may be downloaded.
+/// The addresses from which an import may download images or fetch a WooCommerce shop.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ImageHosts {
     /// Public internet addresses only.

@@ -1,0 +1,96 @@
+//! Fetching an import's records from WooCommerce.
+
+use async_graphql::{Context, Enum, InputObject, Object, Result, SimpleObject};
+use gateway_core::payload;
+use gateway_shop::scope::Scope;
+use products_client::ProductsClient;
+use products_client::woocommerce::{FetchWooCommerce, WooCommerceApi};
+
+use crate::catalogue::import_types::ProductImport;
+
+/// The records that one import fetches from WooCommerce.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "products_client::woocommerce::WooCommerceKind")]
+pub enum WooCommerceKind {
+    /// Products with their variations and categories.
+    Products,
+    /// Registered users.
+    Customers,
+    /// Orders.
+    Orders,
+    /// Coupons.
+    Discounts,
+}
+
+/// A WooCommerce shop, and the records to fetch from it.
+#[derive(InputObject)]
+pub struct FetchWooCommerceInput {
+    /// The records to fetch.
+    kind: WooCommerceKind,
+    /// The URL of the site's home page, with `https://`; up to 200 characters.
+    url: String,
+    /// The consumer key of an API key with read access. It is not stored.
+    #[graphql(secret)]
+    consumer_key: String,
+    /// The consumer secret of that key. It is not stored.
+    #[graphql(secret)]
+    consumer_secret: String,
+}
+
+/// The progress of fetching from WooCommerce.
+#[derive(SimpleObject)]
+pub struct WooCommerceFetch {
+    /// The import that stores the records.
+    product_import: ProductImport,
+    /// Number of records fetched so far.
+    fetched: u32,
+    /// Number of records in WooCommerce; null until it is known.
+    total: Option<u32>,
+    /// Whether the import can be previewed.
+    complete: bool,
+    /// Seconds to wait before calling fetchWooCommerce again.
+    retry_after_seconds: u32,
+    /// Why a page has to be requested again, in English.
+    retry_reason: Option<String>,
+}
+
+payload! {
+    /// The result of `fetchWooCommerce`.
+    FetchWooCommercePayload {
+        /// The progress; null if there are userErrors.
+        fetch: WooCommerceFetch
+    }
+}
+
+/// Mutations that fetch from WooCommerce.
+#[derive(Default)]
+pub struct WooCommerceMutations;
+
+#[Object]
+impl WooCommerceMutations {
+    /// Fetches records from a WooCommerce shop for a few seconds (ADMIN). Repeat it until the fetch is complete, and then
+    /// call previewProductImport. It continues the UPLOADING import of this URL and kind from the last 24 hours, or creates
+    /// one. Error codes: WOOCOMMERCE_NOT_FOUND, WOOCOMMERCE_KEY_REFUSED, WOOCOMMERCE_UNAVAILABLE, FILE_TOO_LARGE,
+    /// IMPORT_STATUS_CONFLICT.
+    async fn fetch_woo_commerce(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The shop, its API key and the kind of records.")] input: FetchWooCommerceInput,
+    ) -> Result<FetchWooCommercePayload> {
+        let scope = Scope::of_mutation(ctx);
+        let FetchWooCommerceInput { kind, url, consumer_key, consumer_secret } = input;
+        let step = async {
+            let caller = scope.caller_for(ProductsClient::FETCH_WOOCOMMERCE, None)?;
+            let request = FetchWooCommerce { kind: kind.into(), url, consumer_key, consumer_secret };
+            scope.clients.products.fetch_woocommerce(&caller, request).await
+        };
+        FetchWooCommercePayload::new(step.await.map(|step| WooCommerceFetch {
+            product_import: step.import.into(),
+            fetched: step.fetched,
+            total: step.total,
+            complete: step.complete,
+            retry_after_seconds: step.retry_after_seconds,
+            retry_reason: step.retry_reason,
+        }))
+    }
+}

@@ -1,0 +1,101 @@
+//! Fetching an import's records from a WooCommerce shop, which replaces the upload of a file.
+
+use std::fmt;
+use std::time::Duration;
+
+use garde::Validate;
+use serde::{Deserialize, Serialize};
+use service::{Caller, Error};
+use utoipa::ToSchema;
+
+use crate::ProductsClient;
+use crate::imports::Import;
+
+/// Longer than a step that ends with a slow page.
+const STEP_TIMEOUT: Duration = Duration::from_secs(28);
+
+/// Fetching from WooCommerce's REST API.
+#[service::api(client = ProductsClient, tag = "imports")]
+pub trait WooCommerceApi: Send + Sync {
+    /// Fetches records from a WooCommerce shop for a few seconds ({access}).
+    ///
+    /// Repeat the request until `complete`, and then preview the import. It continues the `uploading` import of this
+    /// URL and kind from the last 24 hours, or creates one. The API key is not stored.
+    #[post("/woocommerce-fetches", admin, ignores_key, timeout = STEP_TIMEOUT,
+        errors(409 = "`woocommerce_not_found`, `woocommerce_key_refused`, `woocommerce_unavailable` or `import_status_conflict`",
+            413 = "`file_too_large`"))]
+    async fn fetch_woocommerce(&self, caller: &Caller, request: FetchWooCommerce) -> Result<WooCommerceFetch, Error>;
+}
+
+/// The records that one import fetches.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum WooCommerceKind {
+    /// Products with their variations and categories.
+    Products,
+    /// Registered users.
+    Customers,
+    /// Orders.
+    Orders,
+    /// Coupons.
+    Discounts,
+}
+
+impl WooCommerceKind {
+    /// Every kind, in the best order to import them.
+    pub const ALL: [WooCommerceKind; 4] = [Self::Products, Self::Customers, Self::Orders, Self::Discounts];
+
+    /// Returns WooCommerce's name for the records.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Products => "products",
+            Self::Customers => "customers",
+            Self::Orders => "orders",
+            Self::Discounts => "coupons",
+        }
+    }
+}
+
+/// A WooCommerce shop, and the records to fetch from it.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct FetchWooCommerce {
+    /// The records to fetch.
+    #[garde(skip)]
+    pub kind: WooCommerceKind,
+    /// The URL of the site's home page, with `https://`.
+    #[garde(length(chars, min = 1, max = 200))]
+    #[schema(min_length = 1, max_length = 200)]
+    pub url: String,
+    /// The consumer key of an API key with read access.
+    #[garde(length(chars, min = 1, max = 200))]
+    #[schema(min_length = 1, max_length = 200, format = Password)]
+    pub consumer_key: String,
+    /// The consumer secret of that key.
+    #[garde(length(chars, min = 1, max = 200))]
+    #[schema(min_length = 1, max_length = 200, format = Password)]
+    pub consumer_secret: String,
+}
+
+impl fmt::Debug for FetchWooCommerce {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("FetchWooCommerce").field("kind", &self.kind).finish_non_exhaustive()
+    }
+}
+
+/// The progress of fetching from WooCommerce.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct WooCommerceFetch {
+    /// The import that stores the records.
+    pub import: Import,
+    /// Number of records fetched so far.
+    pub fetched: u32,
+    /// Number of records in WooCommerce; null until it is known.
+    pub total: Option<u32>,
+    /// Whether the import can be previewed.
+    pub complete: bool,
+    /// Seconds to wait before the next request.
+    pub retry_after_seconds: u32,
+    /// Why a page has to be requested again, in English.
+    pub retry_reason: Option<String>,
+}

@@ -1,0 +1,38 @@
+//! Product categories.
+
+use std::collections::BTreeMap;
+
+use catalogue_files::{Category, CategoryPath, html, limits, slug};
+use percent_encoding::percent_decode_str;
+use serde_json::Value;
+
+use super::file::File;
+use super::json;
+
+/// Categories by WooCommerce's id.
+pub type Categories = BTreeMap<u64, Category>;
+
+pub fn read(file: &File) -> Categories {
+    let records: BTreeMap<u64, Value> = file.categories.iter().map(|(&id, place)| (id, file.record(place))).collect();
+    let category = |record: &Value| {
+        let ancestors = std::iter::successors(Some(record), |child| records.get(&json::id(&child["parent"])?));
+        let mut path: CategoryPath = ancestors.take(limits::CATEGORY_DEPTH).filter_map(name).collect();
+        path.reverse();
+        let slug = slug_of(record).unwrap_or(slug::from_name(path.last()?));
+        let markup = Some(json::raw(&record["description"])).filter(|markup| !html::is_too_deep(markup));
+        let description = markup.map(|markup| html::to_text(&markup)).filter(|text| !text.is_empty());
+        Some(Category { path, slug, description })
+    };
+    records.iter().filter_map(|(&id, record)| Some((id, category(record)?))).collect()
+}
+
+fn name(category: &Value) -> Option<String> {
+    let name: String = json::text(&category["name"])?.chars().take(limits::CATEGORY_NAME_CHARS).collect();
+    Some(name.replace(char::is_control, " ").trim().to_owned()).filter(|name| !name.is_empty())
+}
+
+/// The slug of a category or product. WordPress percent-encodes letters outside ASCII, and gives a draft no slug.
+pub fn slug_of(record: &Value) -> Option<String> {
+    let decoded = percent_decode_str(&json::text(&record["slug"])?).decode_utf8_lossy().into_owned();
+    Some(if slug::is_valid(&decoded) { decoded } else { slug::from_name(&decoded) })
+}

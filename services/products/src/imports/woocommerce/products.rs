@@ -1,0 +1,206 @@
+//! Products. They are written as WooCommerce's CSV export and read like one, so that both ways of importing them
+//! follow the same rules and give the same SKUs.
+
+use std::collections::HashSet;
+
+use catalogue_files::{Catalogue, DecimalSeparator, ErrorCode, Format, ReadError, ReadOptions};
+use serde_json::Value;
+
+use super::categories::{self, Categories};
+use super::file::{self, File};
+use super::json::{self, flag, list, raw};
+use super::lists::{SEO_DESCRIPTION_KEYS, SEO_TITLE_KEYS};
+
+/// Attributes per product that can tell its variations apart.
+const ATTRIBUTES: usize = 20;
+/// The line of the first row. No cell has a line break.
+const FIRST_LINE: u32 = 2;
+
+/// The values of a row that the export has no column for.
+struct Origin {
+    id: u64,
+    slug: Option<String>,
+    permalink: Option<String>,
+}
+
+/// Reads the products, and adds notices about all of them.
+pub fn read(file: File, options: &ReadOptions, notices: &mut Vec<String>) -> Result<Catalogue, ReadError> {
+    let categories = categories::read(&file);
+    let weight_heading = read_settings(&file, notices);
+    let unwritable = |error: csv::Error| ReadError::new(ErrorCode::UnsupportedFile, error.to_string());
+    let (csv, origins) = export(file, &categories, &weight_heading).map_err(unwritable)?;
+    let options = ReadOptions {
+        heading_map: vec![("image_alts".to_owned(), "image_alts".to_owned())],
+        encoding: None,
+        decimal_separator: Some(DecimalSeparator::Point),
+        ..options.clone()
+    };
+    let (mut products, mut issues) = (Vec::new(), Vec::new());
+    if !origins.is_empty() {
+        Catalogue { products, issues, .. } = catalogue_files::read(&csv, &options)?;
+    }
+    let origin = |line: u32| origins.get(line.checked_sub(FIRST_LINE)? as usize);
+    let id = |line: u32| origin(line).map_or(0, |origin| file::line(origin.id));
+    let mut slugs = HashSet::new();
+    for product in &mut products {
+        if let Some(origin) = origin(product.line) {
+            product.handle = origin.slug.clone().filter(|slug| slugs.insert(slug.clone()));
+            product.permalink.clone_from(&origin.permalink);
+        }
+        product.line = id(product.line);
+        for variant in &mut product.variants {
+            (variant.line, variant.currency) = (id(variant.line), Some(options.currency));
+        }
+    }
+    for issue in &mut issues {
+        (issue.line, issue.message) = (id(issue.line), with_ids(&issue.message, id));
+    }
+    Ok(Catalogue {
+        format: Format::WooCommerce,
+        encoding: "UTF-8".to_owned(),
+        rows: origins.len() as u32,
+        headings: Vec::new(),
+        unused_columns: Vec::new(),
+        products,
+        categories: categories.into_values().collect(),
+        issues,
+    })
+}
+
+/// Replaces a message's reference to another line, which the merchant cannot see, with that row's id.
+fn with_ids(message: &str, id: impl Fn(u32) -> u32) -> String {
+    let replaced = message.split_once(", line ").map(|(before, rest)| (format!("{before}, "), rest));
+    let replaced =
+        replaced.or_else(|| Some((String::new(), message.strip_prefix("Line ")?))).and_then(|(before, rest)| {
+            let (line, after) = rest.split_at(rest.find(|c: char| !c.is_ascii_digit())?);
+            Some(format!("{before}ID {}{after}", id(line.parse().ok()?)))
+        });
+    replaced.unwrap_or_else(|| message.to_owned())
+}
+
+/// Returns the heading of the weights, which names their unit.
+fn read_settings(file: &File, notices: &mut Vec<String>) -> String {
+    let setting = |name: &str| file.settings.get(name).map(String::as_str);
+    if let (Some("yes"), Some(included)) =
+        (setting("woocommerce_calc_taxes"), setting("woocommerce_prices_include_tax"))
+    {
+        let verb = if included == "yes" { "include" } else { "exclude" };
+        notices.push(format!("Prices {verb} tax in WooCommerce. Choose the same in your shipping and tax zones."));
+    }
+    if let Some(unit @ ("kg" | "g" | "lbs" | "oz")) = setting("woocommerce_weight_unit") {
+        return format!("Weight ({unit})");
+    }
+    notices.push("WooCommerce did not name a known weight unit, so weights are not imported.".to_owned());
+    "Unused".to_owned()
+}
+
+fn export(file: File, categories: &Categories, weight_heading: &str) -> csv::Result<(Vec<u8>, Vec<Origin>)> {
+    let (mut writer, mut origins) = (csv::Writer::from_writer(Vec::new()), Vec::new());
+    let mut write = |record: &Value, parent: Option<&Value>| {
+        let cells = [
+            variant_cells(record, parent),
+            product_cells(record, categories),
+            vec![(weight_heading, raw(&record["weight"]))],
+        ]
+        .concat();
+        if origins.is_empty() {
+            let attributes =
+                (1..=ATTRIBUTES).flat_map(|n| [format!("Attribute {n} name"), format!("Attribute {n} value(s)")]);
+            writer.write_record(cells.iter().map(|&(heading, _)| heading.to_owned()).chain(attributes))?;
+        }
+        let (slug, permalink) = (categories::slug_of(record), json::text(&record["permalink"]));
+        origins.push(Origin { id: json::id(&record["id"]).unwrap_or(0), slug, permalink });
+        let cells = cells.into_iter().map(|(_, cell)| cell).chain(attribute_cells(record));
+        writer.write_record(cells.map(|cell| cell.replace(char::is_control, " ")))
+    };
+    for (id, place) in &file.records {
+        let product = file.record(place);
+        write(&product, None)?;
+        let places = file.variations.get(id).into_iter().flat_map(|index| index.values());
+        let mut variations: Vec<Value> = places.map(|place| file.record(place)).collect();
+        variations.sort_by_key(|variation| json::id(&variation["menu_order"]));
+        variations.iter().try_for_each(|variation| write(variation, Some(&product)))?;
+    }
+    Ok((writer.into_inner().map_err(|error| error.into_error())?, origins))
+}
+
+/// Headings and cells that differ between a product and its variations.
+fn variant_cells(record: &Value, parent: Option<&Value>) -> Vec<(&'static str, String)> {
+    let cell = |field: &str| raw(&record[field]);
+    // The API repeats the parent's SKU and image for a variation that has none.
+    let own = |value: String, inherited: Option<&Value>| {
+        if inherited.is_some_and(|other| raw(other) == value) { String::new() } else { value }
+    };
+    let mut types = vec![if parent.is_some() { "variation".to_owned() } else { cell("type") }];
+    types.extend(["downloadable", "virtual"].into_iter().filter(|&name| flag(&record[name])).map(str::to_owned));
+    let images = list(&record["images"]).chain(record.get("image")).map(|image| raw(&image["src"]));
+    let stock = if flag(&record["manage_stock"]) {
+        json::text(&record["stock_quantity"]).or(Some("0".to_owned()))
+    } else {
+        None
+    };
+    let is_public = matches!(cell("status").as_str(), "publish" | "");
+    vec![
+        ("ID", cell("id")),
+        ("Type", types.join(", ")),
+        ("Parent", parent.map(|parent| format!("id:{}", raw(&parent["id"]))).unwrap_or_default()),
+        ("SKU", own(cell("sku"), parent.map(|parent| &parent["sku"]))),
+        ("GTIN, UPC, EAN, or ISBN", cell("global_unique_id")),
+        ("Name", cell("name")),
+        ("Published", is_public.to_string()),
+        ("Regular price", cell("regular_price")),
+        ("Sale price", cell("sale_price")),
+        ("Date sale price starts", cell("date_on_sale_from")),
+        ("Date sale price ends", cell("date_on_sale_to")),
+        ("Tax status", cell("tax_status")),
+        ("Tax class", cell("tax_class")),
+        ("In stock?", cell("stock_status")),
+        ("Stock", stock.unwrap_or_default()),
+        ("Backorders allowed?", cell("backorders")),
+        ("Images", own(images.collect::<Vec<_>>().join(", "), parent.map(|parent| &parent["images"][0]["src"]))),
+    ]
+}
+
+/// Headings and cells that describe a product.
+fn product_cells(record: &Value, categories: &Categories) -> Vec<(&'static str, String)> {
+    let lines = |field: &str| raw(&record[field]).replace("\\n", "\\\\n").replace('\r', "").replace('\n', "\\n");
+    let names = |field: &str| joined(list(&record[field]).map(|term| raw(&term["name"])), ", ");
+    let path = |term: &Value| match json::id(&term["id"]).and_then(|id| categories.get(&id)) {
+        Some(category) => joined(category.path.iter().cloned(), " > "),
+        None => joined([raw(&term["name"])].into_iter(), ""),
+    };
+    let metadata = |keys: [&str; 2]| {
+        let entries = list(&record["meta_data"]).filter(|entry| keys.iter().any(|&key| entry["key"] == key));
+        entries.map(|entry| raw(&entry["value"])).find(|value| !value.is_empty()).unwrap_or_default()
+    };
+    let alts: Value =
+        list(&record["images"]).filter_map(|image| Some((raw(&image["src"]), json::text(&image["alt"])?))).collect();
+    let has_password = json::text(&record["post_password"]).is_some();
+    vec![
+        ("Visibility in catalog", if has_password { "hidden".to_owned() } else { raw(&record["catalog_visibility"]) }),
+        ("Short description", lines("short_description")),
+        ("Description", lines("description")),
+        ("Categories", list(&record["categories"]).map(path).collect::<Vec<_>>().join(", ")),
+        ("Tags", names("tags")),
+        ("Brands", names("brands")),
+        ("Meta: _yoast_wpseo_title", metadata(SEO_TITLE_KEYS)),
+        ("Meta: _yoast_wpseo_metadesc", metadata(SEO_DESCRIPTION_KEYS)),
+        ("image_alts", alts.to_string()),
+    ]
+}
+
+/// The name and values of each attribute. Those that variations use come first, so that none of them is cut off.
+fn attribute_cells(record: &Value) -> Vec<String> {
+    let mut attributes: Vec<&Value> = list(&record["attributes"]).collect();
+    attributes.sort_by_key(|attribute| !flag(&attribute["variation"]));
+    let values = |attribute: &Value| joined(list(&attribute["options"]).chain(attribute.get("option")).map(raw), ", ");
+    let mut cells: Vec<String> =
+        attributes.into_iter().flat_map(|attribute| [raw(&attribute["name"]), values(attribute)]).collect();
+    cells.resize(2 * ATTRIBUTES, String::new());
+    cells
+}
+
+fn joined(items: impl Iterator<Item = String>, separator: &str) -> String {
+    let escaped = items.map(|item| item.replace('\\', "\\\\").replace(',', "\\,").replace('>', "\\>"));
+    escaped.collect::<Vec<_>>().join(separator)
+}

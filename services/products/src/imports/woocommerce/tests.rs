@@ -1,0 +1,124 @@
+//! The mapping of fetched records.
+
+use catalogue_files::{Contents, Entry, ReadOptions, Record, Severity, StockPolicy};
+use events::{DiscountTarget, Money, ProductGroupId};
+use orders_client::imported::ImportedPayment;
+use products_client::woocommerce::WooCommerceKind::{self, Customers, Discounts, Orders, Products};
+use serde_json::{Value, json};
+use uuid::Uuid;
+
+use super::lists::List;
+use super::{Targets, file, open};
+
+const SHIRT: ProductGroupId = ProductGroupId(Uuid::from_u128(12));
+
+fn read(kind: WooCommerceKind, records: Vec<Value>, other_lines: &str) -> Contents {
+    let lines = file::lines(List::Records(kind), records);
+    let text = format!("{}{lines}{other_lines}{}", file::FIRST_LINE, json!({"kind": kind}));
+    let options = ReadOptions::new("EUR".parse().unwrap(), "2025-06-01".parse().unwrap());
+    open(text.into_bytes(), &options, Targets { products: [("12".to_owned(), SHIRT)].into(), ..Targets::default() })
+        .unwrap()
+}
+
+/// Reads one record per change to a base.
+fn entries(kind: WooCommerceKind, base: &Value, changes: &[Value]) -> Vec<Entry> {
+    let record = |(id, change): (u32, &Value)| {
+        let mut record = base.clone();
+        record.as_object_mut().unwrap().extend(change.as_object().unwrap().clone());
+        record["id"] = id.into();
+        record
+    };
+    let Contents::Records(file) = read(kind, (1..).zip(changes).map(record).collect(), "") else { panic!("products") };
+    (0..file.count).map(|index| file.entry(index)).collect()
+}
+
+#[test]
+fn an_order_has_the_amounts_that_its_buyer_saw() {
+    let base = json!({"status": "processing", "currency": "EUR", "date_created_gmt": "2024-05-01T10:00:00",
+        "total": 27, "total_tax": "4.3109", "shipping_total": "4.2017", "shipping_tax": "0.7983", "number": "A-7",
+        "discount_total": "2.5210", "discount_tax": "0.4790", "refunds": [{"total": "-2.00"}, {"total": -1.5}],
+        "line_items": {"3": {"name": "Cloth &amp; lace", "quantity": 1.5, "subtotal": "20.1681", "subtotal_tax": "3.8319"}},
+        "fee_lines": [{"name": "Wrapping", "total": "0.8403", "total_tax": "0.1597"}]});
+    let changes = [
+        json!({"prices_include_tax": true}),
+        json!({"refunds": [], "payment_method": "cod"}),
+        json!({"status": "checkout-draft"}),
+        json!({"total": "27,00"}),
+    ];
+    let read = entries(Orders, &base, &changes);
+    let [Some(Record::Order(gross)), Some(Record::Order(net))] = [&read[0].record, &read[1].record] else {
+        panic!("no orders")
+    };
+    let amounts =
+        [gross.items[0].total, gross.items[1].total, gross.discount, gross.shipping, gross.tax, gross.refunded];
+    assert_eq!(amounts.map(Money::minor), [2400, 100, 300, 500, 431, 350]);
+    assert_eq!((gross.number.as_str(), gross.items[0].name.as_str()), ("#A-7", "1.5 × Cloth & lace"));
+    assert_eq!(
+        (gross.payment, net.payment, net.shipping.minor()),
+        (ImportedPayment::PartiallyRefunded, ImportedPayment::Pending, 420)
+    );
+    assert_eq!([2, 3].map(|index| read[index].issues[0].severity), [Severity::Skipped, Severity::Refused]);
+}
+
+#[test]
+fn a_customer_has_each_address_once_and_no_consent() {
+    let address = json!({"first_name": "Ada", "address_1": "Example Street 1", "state": "DE-BE", "country": "DE"});
+    let read = entries(Customers, &json!({"billing": address, "shipping": address}), &[json!({})]);
+    let Some(Record::Customer(ada)) = &read[0].record else { panic!("no customer") };
+    assert_eq!((ada.name.as_deref(), ada.addresses.len(), ada.newsletter_consent), (Some("Ada"), 1, None));
+    assert_eq!(ada.addresses[0].region_code.as_deref(), Some("BE"));
+}
+
+#[test]
+fn a_coupon_never_loses_a_condition_silently() {
+    let changes = [
+        json!({"code": "shirts", "product_ids": [12], "usage_limit": "5", "usage_count": 2, "status": "publish"}),
+        json!({"code": "SHIRTS", "status": "draft"}),
+        json!({"code": "ship", "amount": "0.00", "free_shipping": true}),
+        json!({"code": "a", "product_ids": [99]}),
+        json!({"code": "b", "product_categories": [5]}),
+        json!({"code": "c", "discount_type": "fixed_product"}),
+        json!({"code": "d", "free_shipping": true}),
+        json!({"code": "e", "excluded_product_ids": {"1": 12}}),
+        json!({"code": "f", "exclude_sale_items": true}),
+        json!({"code": "g", "maximum_amount": "50.00"}),
+        json!({"code": "h", "limit_usage_to_x_items": 1}),
+        json!({"code": "i", "email_restrictions": ["*@example.com"]}),
+        json!({"code": "j", "meta_data": [{"key": "product_brands", "value": [3]}]}),
+    ];
+    let read = entries(Discounts, &json!({"discount_type": "percent", "amount": "10.00"}), &changes);
+    let discount = |index: usize| match &read[index].record {
+        Some(Record::Discount(discount)) => discount,
+        _ => panic!("{:?}", read[index].issues),
+    };
+    assert_eq!(
+        (&discount(0).terms.product_group_ids, discount(0).terms.usage_limit, discount(0).used),
+        (&vec![SHIRT], Some(5), 2)
+    );
+    assert_eq!((read[1].issues[0].severity, discount(2).terms.target), (Severity::Skipped, DiscountTarget::Shipping));
+    for (index, change) in changes.iter().enumerate().skip(2) {
+        assert_eq!(discount(index).unsupported.len(), usize::from(index > 2), "{change}");
+    }
+}
+
+#[test]
+fn a_product_keeps_its_slug_currency_and_shared_stock() {
+    let product = json!({"id": 7, "type": "variable", "name": "Tea", "slug": "%e8%8c%b6", "description": "One\r\nTwo",
+        "manage_stock": true, "stock_quantity": 6, "tags": [{"name": "Hot, sweet"}], "weight": "1",
+        "images": [{"src": "https://example.com/a.jpg", "alt": "Leaves"}]});
+    let variation = |id: u32, size: &str| {
+        json!({"id": id, "regular_price": "1.250", "sale_price": 1, "date_on_sale_to": "2025-05-31T23:59:59",
+            "manage_stock": "parent", "stock_quantity": 6, "attributes": [{"name": "Size", "option": size}]})
+    };
+    let others =
+        file::lines(List::Variations(7), vec![variation(8, "0,5 l"), variation(9, "1 l"), variation(9, "1 l")])
+            + &file::lines(List::GeneralSettings, vec![json!({"id": "woocommerce_currency", "value": "USD"})]);
+    let Contents::Products(catalogue) = read(Products, vec![product], &others) else { panic!("no products") };
+    let (tea, small) = (&catalogue.products[0], &catalogue.products[0].variants[0]);
+    assert_eq!((tea.handle.as_deref(), tea.description.value().unwrap().as_str()), (Some("茶"), "One\nTwo"));
+    assert_eq!((&tea.tags, tea.image_alts.as_ref().unwrap().len()), (&Some(vec!["Hot, sweet".to_owned()]), 1));
+    assert_eq!((small.line, small.stock, small.stock_policy), (8, Some(3), Some(StockPolicy::Tracked)));
+    assert_eq!(small.price, Money::parse("1.25", "USD".parse().unwrap()).ok());
+    assert_eq!(small.options.as_ref().unwrap()[0].value, "0,5 l");
+    assert!(small.weight_grams.is_absent());
+}
