@@ -1,6 +1,7 @@
-//! Reads a CSV or xlsx file into a table of text cells. It detects the encoding, the separator, the sheet and the row of
-//! headings, so that every importer accepts files as people and spreadsheets save them.
+//! Reads a CSV, zipped CSV or xlsx file into a table of text cells. It detects the encoding, the separator, the sheet
+//! and the row of headings, so that every importer accepts files as people and spreadsheets save them.
 
+mod archive;
 mod delimited;
 mod encoding;
 mod problems;
@@ -97,10 +98,15 @@ impl Table {
         if bytes.len() > FILE_BYTES {
             return Err(Error::too_large("The file is"));
         }
-        if bytes.starts_with(b"PK\x03\x04") {
-            return Ok(Table { encoding: "UTF-8", ..xlsx::read(bytes, is_heading)? });
-        }
         let mut notices = Vec::new();
+        let mut unpacked = None;
+        if bytes.starts_with(b"PK\x03\x04") {
+            unpacked = archive::unpack(bytes, &mut notices)?;
+            if unpacked.is_none() {
+                return Ok(Table { encoding: "UTF-8", ..xlsx::read(bytes, is_heading)? });
+            }
+        }
+        let bytes = unpacked.as_deref().unwrap_or(bytes);
         let (text, encoding) = encoding::decode(bytes, encoding, &mut notices)?;
         Ok(Table { encoding: encoding.name(), notices, ..delimited::read(&text, is_heading)? })
     }
@@ -108,6 +114,11 @@ impl Table {
     /// The non-empty rows.
     pub fn records(&self) -> impl ExactSizeIterator<Item = Record<'_>> + Clone {
         (0..self.rows.len()).map(|index| Record { table: self, index })
+    }
+
+    /// The row at a position in [`records`](Self::records).
+    pub fn record(&self, index: usize) -> Record<'_> {
+        Record { table: self, index }
     }
 
     /// The index of the row that most looks like headings, and how many of its cells are known headings.
@@ -168,6 +179,11 @@ impl Table {
 }
 
 impl<'a> Record<'a> {
+    /// The row's position in [`Table::records`].
+    pub fn index(self) -> usize {
+        self.index
+    }
+
     /// The physical line on which the row starts, or the row number in a sheet.
     pub fn line(self) -> u32 {
         self.table.rows[self.index].line

@@ -71,6 +71,8 @@ pub enum NoticeKind {
     EncodingMixed,
     /// Only one sheet of the workbook is read.
     SheetsIgnored,
+    /// An archive has several files.
+    SeveralFiles,
 }
 
 /// A value for a message: in quotes, on one line and at most 80 characters long.

@@ -90,8 +90,9 @@ fn text_of<'a>(value: &'a DataRef<'_>) -> (Cow<'a, str>, CellKind) {
         DataRef::SharedString(text) => (*text).into(),
         DataRef::Bool(flag) => flag.to_string().into(),
         DataRef::DateTime(time) => {
-            let (year, month, day, ..) = time.to_ymd_hms_milli();
-            format!("{year:04}-{month:02}-{day:02}").into()
+            let (year, month, day, hour, minute, second, _) = time.to_ymd_hms_milli();
+            let text = format!("{year:04}-{month:02}-{day:02} {hour:02}:{minute:02}:{second:02}");
+            text.trim_end_matches(" 00:00:00").to_owned().into()
         }
         DataRef::Error(error) => error.to_string().into(),
         DataRef::Empty => "".into(),
@@ -103,10 +104,10 @@ fn too_large() -> Error {
     Error::too_large("The workbook's unpacked contents are")
 }
 
-fn unreadable(cause: impl Display) -> Error {
+pub(super) fn unreadable(cause: impl Display) -> Error {
     let message = format!(
-        "The file is a zip archive, but not a readable xlsx workbook ({cause}). Unpack it if it holds a CSV file, or \
-         save it again as CSV or xlsx."
+        "The file is a zip archive, but has no readable workbook or CSV file ({cause}). Download it again, or save \
+         the table as CSV or xlsx."
     );
     Error::new(ErrorKind::UnsupportedFile, message)
 }
