@@ -1,9 +1,9 @@
-//! The CSV reader of product and tax rate files. The input is a file.
+//! The CSV reader of all imported files. The input is a file.
 
 use std::collections::HashSet;
 use std::mem::take;
 
-use catalogue_files::ReadOptions;
+use catalogue_files::{Contents, ReadOptions, RecordFile, Severity};
 use chrono::NaiveDate;
 use events::Currency;
 use tables::{ErrorKind, Table};
@@ -94,11 +94,23 @@ fn visible(rows: impl Iterator<Item = Row>) -> Vec<Row> {
 
 /// With its encoding, separator and format detected, a file gives an error or variants with their own SKUs and lines.
 fn check_import(input: &[u8]) {
-    let Ok(catalogue) = catalogue_files::read(input, &ReadOptions::new(Currency::EUR, NaiveDate::default())) else {
-        return;
+    let catalogue = match catalogue_files::open(input.to_vec(), &ReadOptions::new(Currency::EUR, NaiveDate::default()))
+    {
+        Ok(Contents::Products(catalogue)) => catalogue,
+        Ok(Contents::Records(file)) => return check_records(&file),
+        Err(_) => return,
     };
     let (mut skus, mut lines) = (HashSet::new(), HashSet::new());
     for variant in catalogue.products.iter().flat_map(|product| &product.variants) {
         assert!(!variant.sku.is_empty() && skus.insert(&variant.sku) && lines.insert(variant.line), "{variant:?}");
+    }
+}
+
+/// An entry is the same each time, and has either a record or one reason why not.
+fn check_records(file: &RecordFile) {
+    for (index, entry) in file.entries().enumerate() {
+        let reasons = entry.issues.iter().filter(|issue| issue.severity != Severity::Notice).count();
+        assert_eq!(reasons, usize::from(entry.record.is_none()), "{entry:?}");
+        assert_eq!(entry, file.entry(index));
     }
 }

@@ -1,13 +1,14 @@
 //! Prints a summary of a product file: `inspect FILE [--products] [--currency EUR] [--map 'Heading=Standard heading']`.
 //!
 //! With `--products` it prints every product instead, without line numbers, so that two files can be compared.
+//! For a file of another kind it always prints every record.
 //! Exits with 1 if the file or one of its rows is refused.
 
 use std::collections::BTreeMap;
 use std::error::Error;
 use std::process::ExitCode;
 
-use catalogue_files::{Catalogue, Product, ReadOptions, Severity, StockPolicy, Variant};
+use catalogue_files::{Catalogue, Contents, Issue, Product, ReadOptions, RecordFile, Severity, StockPolicy, Variant};
 use events::Currency;
 use rust_decimal::Decimal;
 
@@ -36,9 +37,14 @@ fn run() -> Result<ExitCode, Box<dyn Error>> {
             _ => path = Some(argument),
         }
     }
-    let catalogue = catalogue_files::read(&std::fs::read(path.ok_or("name a CSV or xlsx file")?)?, &options)?;
-    print(&catalogue);
-    let refusals: Vec<_> = catalogue.issues.iter().filter(|issue| issue.severity == Severity::Refused).collect();
+    let issues = match catalogue_files::open(std::fs::read(path.ok_or("name a CSV or xlsx file")?)?, &options)? {
+        Contents::Products(catalogue) => {
+            print(&catalogue);
+            catalogue.issues
+        }
+        Contents::Records(file) => print_records(&file),
+    };
+    let refusals: Vec<_> = issues.iter().filter(|issue| issue.severity == Severity::Refused).collect();
     refusals.iter().for_each(|issue| eprintln!("Line {}: {}", issue.line, issue.message));
     Ok(if refusals.is_empty() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
@@ -76,4 +82,18 @@ fn print_products(catalogue: &Catalogue) {
         println!("{:?}", Product { line: 0, variants: Vec::new(), ..product.clone() });
         product.variants.iter().for_each(|variant| println!("  {:?}", Variant { line: 0, ..variant.clone() }));
     }
+}
+
+fn print_records(file: &RecordFile) -> Vec<Issue> {
+    let mut issues = file.issues.clone();
+    for entry in file.entries() {
+        if let Some(record) = entry.record {
+            println!("{record:?}");
+        }
+        issues.extend(entry.issues);
+    }
+    for issue in issues.iter().filter(|issue| issue.severity != Severity::Refused) {
+        eprintln!("Line {} ({:?}): {}", issue.line, issue.severity, issue.message);
+    }
+    issues
 }

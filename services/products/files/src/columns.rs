@@ -1,15 +1,17 @@
 //! Column meanings, and the lookup from headings to them.
 
 mod headings;
+mod kinds;
 mod layout;
 mod translations;
 
 use std::collections::{HashMap, HashSet};
 
+use tables::{Record, Table};
 use unicode_normalization::UnicodeNormalization;
 
 pub(crate) use self::layout::Layout;
-use crate::{Format, ReadOptions};
+use crate::{Format, Kind, ReadOptions};
 
 /// The meaning of a column. All formats share these, so that a heading map works for each of them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -88,6 +90,94 @@ pub(crate) enum Column {
     /// The alt texts of all images.
     ImageAlts,
     Swatches,
+
+    // Inventory.
+    Location,
+    Available,
+    OnHand,
+    OnHandNew,
+    Committed,
+    Unavailable,
+    /// The available units at the location that the heading names.
+    StockAt(u16),
+    /// A column that is known not to be a location.
+    Unread,
+
+    // Redirects.
+    OldUrl,
+    NewUrl,
+
+    // Customers and passwords.
+    Email,
+    FirstName,
+    LastName,
+    Phone,
+    Note,
+    Consent,
+    TaxExempt,
+    Address(Side, Part),
+    AddressLine(Side, u16),
+    PasswordHash,
+    Spam,
+    Deleted,
+
+    // Orders. `Price` and `Sku` are those of the row's item.
+    CreatedAt,
+    CancelledAt,
+    FinancialStatus,
+    FulfillmentStatus,
+    Subtotal,
+    ShippingPrice,
+    Taxes,
+    Duties,
+    Total,
+    Refunded,
+    DiscountCode,
+    DiscountAmount,
+    ShippingMethod,
+    PaymentMethod,
+    ItemName,
+    ItemQuantity,
+    ItemDiscount,
+
+    // Discounts.
+    Value,
+    ValueType,
+    DiscountClass,
+    Minimum,
+    CombinesWithOrder,
+    CombinesWithProduct,
+    CombinesWithShipping,
+    CustomerSelection,
+    Context,
+    TimesUsed,
+    OncePerCustomer,
+    UsageLimit,
+    Start,
+    End,
+}
+
+/// One of the addresses in a row.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) enum Side {
+    Billing,
+    Shipping,
+}
+
+/// A part of an address.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) enum Part {
+    Recipient,
+    Company,
+    /// Both address lines.
+    Street,
+    City,
+    Region,
+    RegionName,
+    PostalCode,
+    Country,
+    CountryName,
+    Telephone,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -116,6 +206,7 @@ impl Column {
             Tag(number) | CategoryName(number) | Image(number) | OptionName(number) | OptionValue(number) => {
                 Some(number)
             }
+            Column::AddressLine(_, number) | Column::StockAt(number) => Some(number),
             _ => None,
         }
     }
@@ -136,16 +227,38 @@ impl Column {
         )
     }
 
+    fn marks_products(self) -> bool {
+        matches!(self, Column::Sku | Column::Handle | Column::Price)
+    }
+
     pub fn holds_numbers(self) -> bool {
         self.holds_prices()
             || matches!(
                 self,
-                Column::Stock | Column::StockCounted | Column::Weight(_) | Column::ProductWeight | Column::NetContent
+                Column::Stock
+                    | Column::StockCounted
+                    | Column::Weight(_)
+                    | Column::ProductWeight
+                    | Column::NetContent
+                    | Column::Available
+                    | Column::OnHand
+                    | Column::OnHandNew
+                    | Column::StockAt(_)
+                    | Column::ItemQuantity
+                    | Column::TimesUsed
+                    | Column::UsageLimit
             )
     }
 
     pub fn holds_prices(self) -> bool {
         matches!(self, Column::Price | Column::RegionPrice | Column::CompareAtPrice | Column::SalePrice)
+            || matches!(self, Column::Subtotal | Column::ShippingPrice | Column::Taxes | Column::Duties | Column::Total)
+            || matches!(self, Column::Refunded | Column::DiscountAmount | Column::ItemDiscount)
+            || matches!(self, Column::Value | Column::Minimum)
+    }
+
+    pub fn holds_times(self) -> bool {
+        matches!(self, Column::CreatedAt | Column::CancelledAt | Column::Start | Column::End)
     }
 }
 
@@ -213,6 +326,7 @@ pub(crate) struct Vocabulary {
     vendure: Dictionary,
     medusa: Dictionary,
     prost: Dictionary,
+    kinds: HashMap<Kind, Dictionary>,
     mapped: HashSet<String>,
 }
 
@@ -228,16 +342,39 @@ impl Vocabulary {
             vendure: Dictionary::new(headings::VENDURE.iter().copied()),
             medusa: Dictionary::new(headings::MEDUSA.iter().copied()),
             prost: Dictionary::new(headings::PROST.iter().chain(headings::PROST_ALIASES).copied()),
+            kinds: Kind::ALL.into_iter().map(|kind| (kind, Dictionary::new(kinds::headings(kind)))).collect(),
             mapped: options.heading_map.iter().map(|(heading, _)| Key::new(heading).pattern).collect(),
         }
     }
 
-    /// Whether a text is a heading of any format, or of the heading map.
+    /// Finds the headings. Labels such as "Email" and "Phone" above a product list are not taken for them.
+    pub fn heading_row<'a>(&self, table: &'a Table) -> Option<Record<'a>> {
+        let of_products = table.record(table.heading_row(&|text| self.knows_of_products(text))?.0);
+        let of_any_kind = table.record(table.heading_row(&|text| self.knows(text))?.0);
+        Some(if of_products.cells().any(|cell| self.marks_products(cell.text)) { of_products } else { of_any_kind })
+    }
+
+    /// Whether a text is the heading of a SKU, handle or price.
+    pub fn marks_products(&self, text: &str) -> bool {
+        self.product_column(&Key::new(text)).is_some_and(Column::marks_products)
+    }
+
+    /// Whether a text is a heading of any kind of file, or of the heading map.
     pub fn knows(&self, text: &str) -> bool {
         let key = Key::new(text);
-        let dictionaries = [&self.shopify, &self.woocommerce, &self.vendure, &self.medusa, &self.prost];
-        dictionaries.iter().any(|dictionary| dictionary.get(&key).is_some())
+        self.kinds.values().any(|dictionary| dictionary.get(&key).is_some()) || self.knows_of_products(text)
+    }
+
+    /// Whether a text is a heading of any product format, or of the heading map.
+    pub fn knows_of_products(&self, text: &str) -> bool {
+        let key = Key::new(text);
+        self.product_column(&key).is_some()
             || (key.pattern.contains(char::is_alphabetic) && self.mapped.contains(&key.pattern))
+    }
+
+    fn product_column(&self, key: &Key) -> Option<Column> {
+        let dictionaries = [&self.shopify, &self.woocommerce, &self.vendure, &self.medusa, &self.prost];
+        dictionaries.iter().find_map(|dictionary| dictionary.get(key)).map(|(column, _)| column)
     }
 
     fn of(&self, format: Format) -> &Dictionary {

@@ -20,7 +20,8 @@ pub struct ReadError {
 }
 
 impl ReadError {
-    pub(crate) fn new(code: ErrorCode, message: impl Into<String>) -> Self {
+    /// Creates an error without a line.
+    pub fn new(code: ErrorCode, message: impl Into<String>) -> Self {
         ReadError { code, message: message.into(), line: None, unknown_headings: Vec::new(), headings: Vec::new() }
     }
 
@@ -29,7 +30,7 @@ impl ReadError {
     }
 
     pub(crate) fn empty() -> Self {
-        let message = "The file has no product rows. It needs a row of headings and at least one row below it.";
+        let message = "The file has no rows to import. It needs a row of headings and at least one row below it.";
         ReadError::new(ErrorCode::EmptyFile, message)
     }
 }
@@ -58,7 +59,7 @@ pub enum ErrorCode {
     FileTooLarge,
     /// The file exceeds the row limit.
     TooManyRows,
-    /// The file has no product rows.
+    /// The file has no rows below its headings.
     EmptyFile,
     /// The file is neither text nor a readable xlsx workbook.
     UnsupportedFile,

@@ -14,7 +14,7 @@ use crate::values::date;
 use crate::{Assumed, Format, IssueCode, Product, ReadError, StockPolicy};
 
 /// The products in file order. Their slugs and SKUs are not unique yet.
-pub(crate) fn read(sheet: &Sheet<'_>) -> Result<Vec<Product>, ReadError> {
+pub(crate) fn read(sheet: &Sheet) -> Result<Vec<Product>, ReadError> {
     let products = match sheet.layout.format {
         Format::Shopify => shopify::read(sheet),
         Format::WooCommerce => woocommerce::read(sheet),
@@ -28,7 +28,7 @@ pub(crate) fn read(sheet: &Sheet<'_>) -> Result<Vec<Product>, ReadError> {
 }
 
 /// A file that cannot create variants, such as a price list, needs no stock.
-fn report_missing_stock_column(sheet: &Sheet<'_>, products: &[Product]) {
+fn report_missing_stock_column(sheet: &Sheet, products: &[Product]) {
     let named = products.iter().filter(|product| product.name.is_some());
     let mut creatable = named.flat_map(|product| &product.variants).filter(|variant| variant.price.is_some());
     if !sheet.has(Column::Stock) && creatable.any(|variant| variant.stock.or(variant.stock_counted).is_none()) {
@@ -39,7 +39,7 @@ fn report_missing_stock_column(sheet: &Sheet<'_>, products: &[Product]) {
 }
 
 /// A sale would run regardless of a date whose heading is not recognised.
-fn report_unknown_sale_dates(sheet: &Sheet<'_>) {
+fn report_unknown_sale_dates(sheet: &Sheet) {
     if sheet.has(Column::SaleStart) && sheet.has(Column::SaleEnd) {
         return;
     }

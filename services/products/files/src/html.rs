@@ -208,7 +208,7 @@ pub(crate) fn has_markup(text: &str) -> bool {
 }
 
 /// Decodes the entities in a text that has no tags.
-pub(crate) fn decode_entities(text: &str) -> Cow<'_, str> {
+pub fn decode_entities(text: &str) -> Cow<'_, str> {
     if !text.contains('&') || !text.contains(';') {
         return text.into();
     }

@@ -88,6 +88,10 @@ pub enum IssueCode {
     DuplicateVariant,
     /// The product has too many variants.
     TooManyVariants,
+    /// Another row has the same email address, order name, code, path or location.
+    DuplicateRecord,
+    /// A value is assumed or repaired, or the file may be incomplete.
+    CheckValues,
 }
 
 impl IssueCode {
@@ -120,6 +124,8 @@ impl IssueCode {
             IssueCode::MissingParent => "MISSING_PARENT",
             IssueCode::DuplicateVariant => "DUPLICATE_VARIANT",
             IssueCode::TooManyVariants => "TOO_MANY_VARIANTS",
+            IssueCode::DuplicateRecord => "DUPLICATE_RECORD",
+            IssueCode::CheckValues => "CHECK_VALUES",
         }
     }
 }
@@ -129,7 +135,7 @@ impl From<NoticeKind> for IssueCode {
         match kind {
             NoticeKind::EncodingGuessed => IssueCode::EncodingGuessed,
             NoticeKind::EncodingMixed => IssueCode::EncodingMixed,
-            NoticeKind::SheetsIgnored => IssueCode::RowsIgnored,
+            NoticeKind::SheetsIgnored | NoticeKind::SeveralFiles => IssueCode::RowsIgnored,
         }
     }
 }
@@ -170,9 +176,9 @@ impl Report {
         self.0.borrow().iter().filter(|issue| issue.severity != Severity::Notice).map(|issue| issue.line).collect()
     }
 
-    /// The issues, ordered by line.
-    pub fn into_issues(self) -> Vec<Issue> {
-        let mut issues = self.0.into_inner();
+    /// Removes the issues, and returns them ordered by line.
+    pub fn take(&self) -> Vec<Issue> {
+        let mut issues = self.0.take();
         issues.sort_by_key(|issue| issue.line);
         issues
     }

@@ -3,6 +3,7 @@
 //!
 //! Reading has four stages: the `tables` crate turns bytes into cells, `columns` gives the cells their meaning, a module in
 //! `formats` turns rows into products with the parsers in `values`, and `assemble` enforces the rules that span rows.
+//! A shop's other exports, such as customers and orders, share the first two stages and are read in `records`.
 
 mod assemble;
 mod columns;
@@ -13,6 +14,7 @@ mod issue;
 pub mod limits;
 mod model;
 mod options;
+mod records;
 mod sheet;
 pub mod slug;
 mod values;
@@ -23,39 +25,59 @@ pub use columns::standard_headings;
 pub use error::{ErrorCode, ReadError};
 pub use issue::{Issue, IssueCode, Severity};
 pub use model::{
-    Assumed, Catalogue, CategoryPath, Field, Format, NetContent, OptionValue, Product, Source, StockPolicy, Unit,
-    UnknownUnit, Variant,
+    Assumed, Catalogue, Category, CategoryPath, Field, Format, NetContent, OptionValue, Product, Source, StockPolicy,
+    Unit, UnknownUnit, Variant,
 };
 pub use options::{DecimalSeparator, ReadOptions};
+pub use records::{Entry, Kind, Record, RecordFile, Redirect, StockLevel};
 pub use values::price::read_amount;
 pub use values::text::is_number_like;
 pub use write::Writer;
 
-/// Reads a CSV or xlsx file. This can take seconds, so call it from a blocking thread.
-pub fn read(bytes: &[u8], options: &ReadOptions) -> Result<Catalogue, ReadError> {
-    let report = issue::Report::default();
-    let mut catalogue = read_rows(bytes, options, &report)?;
-    assemble::make_unique(&mut catalogue.products, &report);
-    assemble::use_plain_spaces(&mut catalogue.products);
-    Ok(Catalogue { issues: report.into_issues(), ..catalogue })
+/// The contents of a file of any kind.
+#[derive(Debug)]
+pub enum Contents {
+    /// A product file.
+    Products(Catalogue),
+    /// A file of another [`Kind`].
+    Records(Box<RecordFile>),
 }
 
-/// The stages that need the table, which is freed afterwards.
-fn read_rows(bytes: &[u8], options: &ReadOptions, report: &issue::Report) -> Result<Catalogue, ReadError> {
-    let vocabulary = columns::Vocabulary::new(options);
-    let table = tables::Table::read(bytes, options.encoding.as_deref(), &|text| vocabulary.knows(text))?;
-    for notice in &table.notices {
-        report.notice(notice.line, notice.kind.into(), notice.message.as_str());
+/// Reads a CSV, xlsx or zip file of any kind. This can take seconds, so call it from a blocking thread.
+pub fn open(bytes: Vec<u8>, options: &ReadOptions) -> Result<Contents, ReadError> {
+    let sheet = sheet::Sheet::read(&bytes, options)?;
+    drop(bytes);
+    Ok(match sheet.layout.kind {
+        Some(kind) => Contents::Records(Box::new(records::open(kind, sheet)?)),
+        None => Contents::Products(catalogue(sheet)?),
+    })
+}
+
+/// Like [`open`], for a file that must hold products.
+pub fn read(bytes: &[u8], options: &ReadOptions) -> Result<Catalogue, ReadError> {
+    let sheet = sheet::Sheet::read(bytes, options)?;
+    match sheet.layout.kind {
+        Some(kind) => {
+            Err(ReadError::new(ErrorCode::UnknownFormat, format!("The file has {}, not products.", kind.as_str())))
+        }
+        None => catalogue(sheet),
     }
-    let sheet = sheet::Sheet::new(&table, &vocabulary, options, report)?;
-    let products = formats::read(&sheet)?;
+}
+
+fn catalogue(sheet: sheet::Sheet) -> Result<Catalogue, ReadError> {
+    let mut products = formats::read(&sheet)?;
+    let (unused_columns, encoding) = (sheet.unused_columns(), sheet.table.encoding.to_owned());
+    drop(sheet.table);
+    assemble::make_unique(&mut products, &sheet.report);
+    assemble::use_plain_spaces(&mut products);
     Ok(Catalogue {
         format: sheet.layout.format,
-        encoding: table.encoding.to_owned(),
+        encoding,
         rows: sheet.row_count,
-        unused_columns: sheet.unused_columns(),
+        unused_columns,
         headings: sheet.layout.headings,
         products,
-        issues: Vec::new(),
+        categories: Vec::new(),
+        issues: sheet.report.take(),
     })
 }

@@ -1,6 +1,7 @@
 //! Options for reading a file.
 
 use chrono::NaiveDate;
+use chrono_tz::Tz;
 use events::Currency;
 use serde::{Deserialize, Serialize};
 
@@ -11,6 +12,8 @@ pub struct ReadOptions {
     pub currency: Currency,
     /// Decides which of WooCommerce's sale prices apply.
     pub today: NaiveDate,
+    /// Time zone of times that have no offset.
+    pub time_zone: Tz,
     /// Pairs of a heading in the file and one of the [`standard_headings`](crate::standard_headings). An empty
     /// standard heading ignores the column.
     pub heading_map: Vec<(String, String)>,
@@ -31,6 +34,7 @@ impl ReadOptions {
         ReadOptions {
             currency,
             today,
+            time_zone: Tz::UTC,
             heading_map: Vec::new(),
             encoding: None,
             decimal_separator: None,

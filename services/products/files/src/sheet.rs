@@ -1,74 +1,98 @@
-//! Product rows of a table, with cells addressed by their meaning.
+//! The rows of a table, with cells addressed by their meaning.
 
 use std::cell::Cell as Flag;
 use std::collections::{BTreeSet, HashMap};
 
-use tables::{Cell, CellKind, Record, Table};
+use tables::{Cell, CellKind, IsHeading, NoticeKind, Record, Table};
 
 use crate::columns::{Column, Layout, Vocabulary};
 use crate::issue::{Rejection, Report};
 use crate::values::number;
+use crate::values::time::DateOrder;
 use crate::{DecimalSeparator, Field, Format, IssueCode, ReadError, ReadOptions, limits};
 
-pub(crate) struct Sheet<'a> {
+pub(crate) struct Sheet {
     pub layout: Layout,
-    pub options: &'a ReadOptions,
-    pub report: &'a Report,
-    pub table: &'a Table,
+    pub options: ReadOptions,
+    pub report: Report,
+    pub table: Table,
     /// Includes repeated headings and totals, which `records` does not.
     pub row_count: u32,
     /// The numbers in the headings of repeating columns, ascending.
     pub numbers: Vec<u16>,
-    heading_row: Record<'a>,
-    records: Vec<Record<'a>>,
-    /// The widest that a row of Prost's format may be.
+    /// The order of day and month that the file's unambiguous dates show.
+    pub date_order: Option<DateOrder>,
+    /// Position in the table.
+    heading_row: usize,
+    /// Positions in the table.
+    records: Vec<usize>,
+    /// The widest that a row may be, where that is checked.
     max_width: usize,
+    /// Whether the file writes the empty cells at the end of a row.
+    pads_rows: bool,
     decimal_separators: HashMap<Column, DecimalSeparator>,
     /// By position: whether a value of the column has been read.
     used: Vec<Flag<bool>>,
 }
 
-impl<'a> Sheet<'a> {
-    pub fn new(
-        table: &'a Table,
-        vocabulary: &Vocabulary,
-        options: &'a ReadOptions,
-        report: &'a Report,
-    ) -> Result<Self, ReadError> {
-        let (heading_index, _) = table.heading_row(&|text| vocabulary.knows(text)).ok_or_else(ReadError::empty)?;
-        let mut below = table.records().skip(heading_index);
-        let heading_row = below.next().ok_or_else(ReadError::empty)?;
-        let mut records: Vec<Record<'a>> = below.collect();
+impl Sheet {
+    pub fn read(bytes: &[u8], options: &ReadOptions) -> Result<Self, ReadError> {
+        let vocabulary = Vocabulary::new(options);
+        let read = |is_heading: IsHeading<'_>| Table::read(bytes, options.encoding.as_deref(), is_heading);
+        let table = read(&|text| vocabulary.knows(text))?;
+        // In a workbook with sheets of several kinds, the products come first.
+        if table.notices.iter().any(|notice| notice.kind == NoticeKind::SheetsIgnored)
+            && !table.records().take(1).flat_map(Record::cells).any(|cell| vocabulary.marks_products(cell.text))
+            && let Ok(sheet) = Sheet::new(read(&|text| vocabulary.knows_of_products(text))?, &vocabulary, options)
+        {
+            return Ok(sheet);
+        }
+        Sheet::new(table, &vocabulary, options)
+    }
+
+    fn new(table: Table, vocabulary: &Vocabulary, options: &ReadOptions) -> Result<Self, ReadError> {
+        let report = Report::default();
+        for notice in &table.notices {
+            report.notice(notice.line, notice.kind.into(), notice.message.as_str());
+        }
+        let heading_row = vocabulary.heading_row(&table).ok_or_else(ReadError::empty)?;
+        let mut records: Vec<Record<'_>> = table.records().skip(heading_row.index() + 1).collect();
         if records.len() > limits::ROWS as usize {
             return Err(tables::Error::too_many_rows().into());
         }
-        let first_row = *records.first().ok_or_else(ReadError::empty)?;
-        let layout = Layout::new(heading_row, first_row, vocabulary, options)?;
-        if heading_index > 0 {
+        let layout = Layout::new(heading_row, &records, vocabulary, options)?;
+        if heading_row.index() > 0 {
             report.notice(heading_row.line(), IssueCode::RowsIgnored, "The rows above these headings are not read.");
         }
         let row_count = records.len() as u32;
-        remove_other_rows(&mut records, heading_row, report);
-
+        remove_other_rows(&mut records, heading_row, &report);
         let numbers: BTreeSet<u16> = layout.positions.keys().filter_map(|column| column.number()).collect();
+        let width = layout.headings.len();
         Ok(Sheet {
-            options,
+            options: options.clone(),
             report,
-            table,
             row_count,
             numbers: numbers.into_iter().collect(),
-            heading_row,
+            date_order: date_order(&layout, &records),
+            heading_row: heading_row.index(),
             // Some programs end every row but the headings with a separator.
             max_width: records.iter().map(|record| record.width()).min().unwrap_or(0).max(heading_row.width()),
+            pads_rows: records.iter().any(|record| record.width() >= width && record.cell(width - 1).is_none()),
             decimal_separators: decimal_separators(&layout, &records),
-            used: vec![Flag::new(false); layout.headings.len()],
-            records,
+            used: vec![Flag::new(false); width],
+            records: records.into_iter().map(Record::index).collect(),
             layout,
+            table,
         })
     }
 
-    pub fn rows(&self) -> impl Iterator<Item = Row<'_>> {
-        self.records.iter().map(|&record| Row { sheet: self, record })
+    pub fn rows(&self) -> impl DoubleEndedIterator<Item = Row<'_>> {
+        (0..self.records.len()).map(|index| self.row(index))
+    }
+
+    /// The row at a position in [`rows`](Self::rows).
+    pub fn row(&self, index: usize) -> Row<'_> {
+        Row { sheet: self, record: self.table.record(self.records[index]) }
     }
 
     pub fn has(&self, column: Column) -> bool {
@@ -81,7 +105,7 @@ impl<'a> Sheet<'a> {
     }
 
     pub fn heading_line(&self) -> u32 {
-        self.heading_row.line()
+        self.table.record(self.heading_row).line()
     }
 
     /// The separator that the options or the file's unambiguous numbers show for a column.
@@ -91,7 +115,12 @@ impl<'a> Sheet<'a> {
 
     /// Whether any row has a value at a position.
     pub fn has_data(&self, position: usize) -> bool {
-        self.records.iter().any(|record| record.cell(position).is_some())
+        self.rows().any(|row| row.record.cell(position).is_some())
+    }
+
+    /// Counts a column as used before its values are read.
+    pub fn mark_used(&self, position: usize) {
+        self.used[position].set(true);
     }
 
     /// Columns with data of which no value was read. A known column does not count if only rejected rows fill it.
@@ -100,7 +129,7 @@ impl<'a> Sheet<'a> {
         let mut is_known = vec![false; limits::COLUMNS];
         self.layout.positions.values().for_each(|&position| is_known[position] = true);
         let mut is_unused = vec![false; limits::COLUMNS];
-        for record in &self.records {
+        for Row { record, .. } in self.rows() {
             let is_rejected = rejected.contains(&record.line());
             for Cell { column, .. } in record.cells() {
                 let is_excused = is_rejected && (is_known[column] || column >= self.used.len());
@@ -133,6 +162,14 @@ fn remove_other_rows(records: &mut Vec<Record<'_>>, heading_row: Record<'_>, rep
     }
 }
 
+fn date_order(layout: &Layout, records: &[Record<'_>]) -> Option<DateOrder> {
+    let positions = layout.positions.iter().filter(|(column, _)| column.holds_times());
+    let texts = positions.flat_map(|(_, &position)| records.iter().map(move |record| record.text(position)));
+    let mut shown = texts.filter_map(DateOrder::shown_by);
+    let first = shown.next()?;
+    shown.all(|order| order == first).then_some(first)
+}
+
 /// Decides per column. A column that has no telling number follows the prices.
 fn decimal_separators(layout: &Layout, records: &[Record<'_>]) -> HashMap<Column, DecimalSeparator> {
     let shown_at = |position: usize| {
@@ -158,16 +195,25 @@ fn decimal_separators(layout: &Layout, records: &[Record<'_>]) -> HashMap<Column
         .collect()
 }
 
-/// A product row.
+/// A row below the headings.
 #[derive(Clone, Copy)]
 pub(crate) struct Row<'a> {
-    pub sheet: &'a Sheet<'a>,
+    pub sheet: &'a Sheet,
     record: Record<'a>,
 }
 
 impl<'a> Row<'a> {
     pub fn line(self) -> u32 {
         self.record.line()
+    }
+
+    pub fn is_last(self) -> bool {
+        self.sheet.records.last() == Some(&self.record.index())
+    }
+
+    /// The positions and texts of the non-empty cells.
+    pub fn texts(self) -> impl Iterator<Item = (usize, &'a str)> {
+        self.record.cells().map(|cell| (cell.column, cell.text))
     }
 
     /// A non-empty cell. Reading it marks its column as used.
@@ -220,16 +266,21 @@ impl<'a> Row<'a> {
         }
         let (width, expected) = (self.record.width(), sheet.layout.headings.len());
         let is_strict = sheet.layout.format == Format::Prost;
-        let is_cut_off = || match sheet.records.as_slice() {
-            [.., previous, last] => {
-                sheet.table.ends_mid_line && last.line() == self.line() && previous.width() >= expected
-            }
-            _ => false,
+        let has_records = sheet.layout.kind.is_some();
+        let is_cut_off = || {
+            let previous = sheet.rows().nth_back(1);
+            sheet.table.ends_mid_line
+                && self.is_last()
+                && previous.map_or(has_records, |row| row.record.width() >= expected)
         };
-        let overflows = self.record.cells().next_back().is_some_and(|cell| cell.column >= sheet.heading_row.width());
-        let fix = if overflows || (is_strict && width > sheet.max_width) {
+        let overflows = self
+            .record
+            .cells()
+            .next_back()
+            .is_some_and(|cell| cell.column >= sheet.table.record(sheet.heading_row).width());
+        let fix = if overflows || ((is_strict || has_records) && width > sheet.max_width) {
             "Put quotes around cells that contain the separator."
-        } else if width < expected && (is_strict || is_cut_off()) {
+        } else if width < expected && (is_strict || (has_records && sheet.pads_rows) || is_cut_off()) {
             "Add the missing cells, and check that the file is complete."
         } else {
             return Ok(());

@@ -13,6 +13,7 @@ pub(crate) mod price;
 pub(crate) mod quantity;
 pub(crate) mod tax;
 pub(crate) mod text;
+pub(crate) mod time;
 
 use crate::IssueCode;
 use crate::columns::Column;
@@ -61,6 +62,22 @@ pub(crate) fn ignore(row: Row<'_>, column: Column, problem: &str) {
     row.notice(IssueCode::ValueIgnored, format!("{} The value is not imported.", describe(row, column, problem)));
 }
 
-fn describe(row: Row<'_>, column: Column, problem: &str) -> String {
+/// Refuses a row for an empty cell.
+pub(crate) fn missing(row: Row<'_>, column: Column) -> Rejection {
+    let message = format!("Column {} is empty. Fill it in, or export the file again.", quoted(&row.heading(column)));
+    Rejection::refused(IssueCode::MissingValue, message)
+}
+
+/// The meaning of a keyword. Case does not matter, and a space equals an underscore.
+pub(crate) fn keyword<T: Copy>(row: Row<'_>, column: Column, words: &[(&str, T)]) -> Result<Option<T>, Rejection> {
+    let Some(text) = row.get(column).map(|text| text.replace([' ', '\u{a0}'], "_")) else { return Ok(None) };
+    let found = words.iter().find(|(word, _)| word.eq_ignore_ascii_case(&text));
+    found.map(|&(_, meaning)| Some(meaning)).ok_or_else(|| {
+        let known: Vec<&str> = words.iter().map(|&(word, _)| word).collect();
+        invalid(row, column, &format!("is not known. Write one of: {}.", known.join(", ")))
+    })
+}
+
+pub(crate) fn describe(row: Row<'_>, column: Column, problem: &str) -> String {
     format!("Column {}: {} {problem}", quoted(&row.heading(column)), quoted(row.get(column).unwrap_or_default()))
 }

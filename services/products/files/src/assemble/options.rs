@@ -26,7 +26,7 @@ pub(super) fn align(product: &mut Product, first_row: Row<'_>) {
         first_row.notice(IssueCode::OptionsChanged, message);
     }
 
-    let report = first_row.sheet.report;
+    let report = &first_row.sheet.report;
     let mut lines: HashMap<Vec<OptionValue>, u32> = HashMap::new();
     product.variants.retain_mut(|variant| {
         let given = variant.options.as_deref().unwrap_or_default();

@@ -6,15 +6,18 @@ use std::collections::hash_map::Entry;
 use tables::Record;
 use unicode_normalization::UnicodeNormalization;
 
-use super::{Column, Key, Vocabulary};
+use super::{Column, Key, Vocabulary, kinds};
 use crate::formats::{medusa, woocommerce};
 use crate::issue::quoted;
-use crate::{ErrorCode, Format, ReadError, ReadOptions};
+use crate::records::{inventory, passwords};
+use crate::{ErrorCode, Format, Kind, ReadError, ReadOptions};
 
 /// The rank of a mapped heading, which beats all others.
 const MAPPED: usize = 0;
 
 pub(crate) struct Layout {
+    /// `None` for products.
+    pub kind: Option<Kind>,
     pub format: Format,
     /// Up to the last one that is not empty.
     pub headings: Vec<String>,
@@ -24,7 +27,8 @@ pub(crate) struct Layout {
 /// A heading after the heading map is applied.
 enum Heading {
     Written(Key),
-    Mapped(Key, Column),
+    /// With the target as it was given.
+    Mapped(Key, String),
     Ignored,
 }
 
@@ -38,13 +42,15 @@ impl Heading {
 }
 
 impl Layout {
-    /// `first_row` is the row below the headings.
+    /// `rows` are those below the headings.
     pub fn new(
         heading_row: Record<'_>,
-        first_row: Record<'_>,
+        rows: &[Record<'_>],
         vocabulary: &Vocabulary,
         options: &ReadOptions,
     ) -> Result<Layout, ReadError> {
+        passwords::check_headings(heading_row)?;
+        let first_row = *rows.first().ok_or_else(ReadError::empty)?;
         let width = heading_row.cells().next_back().map_or(0, |cell| cell.column + 1);
         let written: Vec<String> = (0..width).map(|position| heading_row.text(position).to_owned()).collect();
         let error = |code, message: String| ReadError {
@@ -52,23 +58,25 @@ impl Layout {
             ..ReadError::at(heading_row.line(), code, message)
         };
 
-        let headings =
-            apply_map(&written, vocabulary, options).map_err(|message| error(ErrorCode::InvalidMapping, message))?;
+        let headings = apply_map(&written, options).map_err(|message| error(ErrorCode::InvalidMapping, message))?;
         let type_position = woocommerce_type_position(&headings, first_row, vocabulary);
-        let format = detect_format(&headings, type_position, vocabulary);
-        let meanings: Vec<_> = headings
-            .iter()
-            .zip(&written)
-            .map(|(heading, text)| match heading {
-                Heading::Mapped(_, column) => Some((*column, MAPPED)),
-                Heading::Written(_) if format == Format::Medusa && medusa::price_heading(text).is_some() => {
-                    medusa::price_column(text, options.currency).map(|column| (column, 1))
-                }
-                Heading::Written(key) => vocabulary.of(format).get(key),
-                Heading::Ignored => None,
-            })
-            .collect();
-        let positions = positions(&meanings).map_err(|(first, second)| {
+        let keys: Vec<&Key> = headings.iter().filter_map(Heading::key).collect();
+        let kind = kinds::detect(&keys, first_row, vocabulary);
+        let format = kind.map_or_else(|| detect_format(&headings, type_position, vocabulary), Kind::format);
+        let dictionary = kind.map_or(vocabulary.of(format), |kind| &vocabulary.kinds[&kind]);
+        let meaning = |(heading, text): (&Heading, &String)| match heading {
+            Heading::Mapped(key, target) => {
+                target_column(key, target, kind, vocabulary).map(|column| Some((column, MAPPED)))
+            }
+            Heading::Written(_) if format == Format::Medusa && medusa::price_heading(text).is_some() => {
+                Ok(medusa::price_column(text, options.currency).map(|column| (column, 1)))
+            }
+            Heading::Written(key) => Ok(dictionary.get(key)),
+            Heading::Ignored => Ok(None),
+        };
+        let meanings: Result<Vec<_>, String> = headings.iter().zip(&written).map(meaning).collect();
+        let meanings = meanings.map_err(|message| error(ErrorCode::InvalidMapping, message))?;
+        let mut positions = positions(&meanings).map_err(|(first, second)| {
             let message = format!(
                 "Columns {} and {} ({} and {}) have the same meaning. Remove one of them, or ignore it in the mapping.",
                 first + 1,
@@ -83,11 +91,18 @@ impl Layout {
             meanings[position].is_none() && headings[position].key().is_some() && !written[position].is_empty()
         };
         let unknown_headings: Vec<String> = (0..width).filter(is_unknown).map(|at| written[at].clone()).collect();
-        if !is_sufficient(format, &positions, unknown_headings.len(), type_position) {
-            let message = unknown_format_message(&unknown_headings);
+        if kind == Some(Kind::Inventory) {
+            inventory::add_locations(&mut positions, (0..width).filter(is_unknown), rows);
+        }
+        let problem = match kind {
+            Some(kind) => kinds::missing_column(kind, &positions),
+            None if is_sufficient(format, &positions, unknown_headings.len(), type_position) => None,
+            None => Some(unknown_format_message(&unknown_headings)),
+        };
+        if let Some(message) = problem {
             return Err(ReadError { unknown_headings, ..error(ErrorCode::UnknownFormat, message) });
         }
-        Ok(Layout { format, headings: written, positions })
+        Ok(Layout { kind, format, headings: written, positions })
     }
 
     /// The heading at a position, or "Column 7" if there is none.
@@ -97,7 +112,7 @@ impl Layout {
     }
 }
 
-fn apply_map(written: &[String], vocabulary: &Vocabulary, options: &ReadOptions) -> Result<Vec<Heading>, String> {
+fn apply_map(written: &[String], options: &ReadOptions) -> Result<Vec<Heading>, String> {
     // Vendure marks translated columns as `name:de`. The first language is imported.
     let language = written.iter().find_map(|heading| heading.strip_prefix("name").filter(|rest| rest.starts_with(':')));
     let language = language.filter(|_| !written.iter().any(|heading| heading.eq_ignore_ascii_case("name")));
@@ -114,22 +129,21 @@ fn apply_map(written: &[String], vocabulary: &Vocabulary, options: &ReadOptions)
                 quoted(source)
             )
         })?;
-        headings[position] = if target.trim().is_empty() {
-            Heading::Ignored
-        } else {
-            let key = Key::new(target);
-            let (column, _) =
-                vocabulary.woocommerce.get(&key).or_else(|| vocabulary.prost.get(&key)).ok_or_else(|| {
-                    format!(
-                        "{} is not a standard heading. Use one of: {}.",
-                        quoted(target),
-                        super::standard_headings().join("; ")
-                    )
-                })?;
-            Heading::Mapped(key, column)
-        };
+        headings[position] =
+            if target.trim().is_empty() { Heading::Ignored } else { Heading::Mapped(Key::new(target), target.clone()) };
     }
     Ok(headings)
+}
+
+fn target_column(key: &Key, target: &str, kind: Option<Kind>, vocabulary: &Vocabulary) -> Result<Column, String> {
+    let found = match kind {
+        Some(kind) => vocabulary.kinds[&kind].get(key),
+        None => vocabulary.woocommerce.get(key).or_else(|| vocabulary.prost.get(key)),
+    };
+    found.map(|(column, _)| column).ok_or_else(|| {
+        let standard = kind.map_or_else(super::standard_headings, Kind::standard_headings);
+        format!("{} is not a standard heading. Use one of: {}.", quoted(target), standard.join("; "))
+    })
 }
 
 /// WooCommerce's type words stay English, so they identify its exports in any language.
@@ -210,6 +224,7 @@ fn positions(meanings: &[Option<(Column, usize)>]) -> Result<HashMap<Column, usi
 fn is_essential(column: Column) -> bool {
     use Column::{Currency, Handle, Name, Price, SalePrice, Sku, Stock, StockCounted};
     matches!(column, Sku | Handle | Name | Price | SalePrice | Currency | Stock | StockCounted)
+        || matches!(column, Column::Email | Column::Consent | Column::Total | Column::Available | Column::Value)
 }
 
 /// Whether enough columns are known to create or update products.

@@ -30,7 +30,7 @@ pub(super) struct Group<'a> {
     pub rows: Vec<Row<'a>>,
 }
 
-pub(super) fn groups<'a>(sheet: &'a Sheet<'a>, membership: impl Fn(Row<'a>) -> Membership) -> Vec<Group<'a>> {
+pub(super) fn groups<'a>(sheet: &'a Sheet, membership: impl Fn(Row<'a>) -> Membership) -> Vec<Group<'a>> {
     let mut groups: Vec<Group<'a>> = Vec::new();
     let mut by_key = HashMap::new();
     let mut index = 0;

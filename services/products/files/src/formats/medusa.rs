@@ -36,7 +36,7 @@ pub(crate) fn price_column(heading: &str, currency: Currency) -> Option<Column> 
     price_heading(heading).filter(|&(_, named)| named == currency).map(|(column, _)| column)
 }
 
-pub(super) fn read(sheet: &Sheet<'_>) -> Result<Vec<Product>, ReadError> {
+pub(super) fn read(sheet: &Sheet) -> Result<Vec<Product>, ReadError> {
     check_prices(sheet)?;
     let membership = |row: Row<'_>| {
         let mut keys = [Column::Handle, Column::Id, Column::Name].into_iter();
@@ -53,7 +53,7 @@ pub(super) fn read(sheet: &Sheet<'_>) -> Result<Vec<Product>, ReadError> {
     Ok(group::groups(sheet, membership).into_iter().filter_map(read).collect())
 }
 
-fn check_prices(sheet: &Sheet<'_>) -> Result<(), ReadError> {
+fn check_prices(sheet: &Sheet) -> Result<(), ReadError> {
     let layout = &sheet.layout;
     let positions = [Column::Price, Column::RegionPrice].into_iter().filter_map(|column| layout.positions.get(&column));
     if let Some(position) = positions.copied().find(|&position| sheet.has_data(position)) {

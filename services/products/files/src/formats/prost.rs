@@ -14,7 +14,7 @@ use crate::values::tax::Tax;
 use crate::values::{self, images, list, price, quantity, text};
 use crate::{CategoryPath, Field, IssueCode, Product, StockPolicy, Variant, assemble};
 
-pub(super) fn read(sheet: &Sheet<'_>) -> Vec<Product> {
+pub(super) fn read(sheet: &Sheet) -> Vec<Product> {
     let literal_names: Vec<String> = (sheet.options.category_names.iter())
         .filter(|name| name.contains(['>', '\\']))
         .map(|name| name.to_lowercase())

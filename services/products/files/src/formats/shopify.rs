@@ -15,7 +15,7 @@ struct Shared {
     option_names: Option<OptionNames>,
 }
 
-pub(super) fn read(sheet: &Sheet<'_>) -> Vec<Product> {
+pub(super) fn read(sheet: &Sheet) -> Vec<Product> {
     let can_group = sheet.has(Column::Handle) || sheet.has(Column::Name);
     let membership = |row: Row<'_>| {
         let continues = can_group && row.peek(Column::Name).is_none();

@@ -12,7 +12,7 @@ use crate::{Field, IssueCode, OptionValue, Product, Variant, assemble, limits};
 const TRACKING: [(&str, bool); 4] =
     [("inherit", true), ("inherit from global settings", true), ("track", true), ("do not track", false)];
 
-pub(super) fn read(sheet: &Sheet<'_>) -> Vec<Product> {
+pub(super) fn read(sheet: &Sheet) -> Vec<Product> {
     let membership =
         |row: Row<'_>| if row.field(Column::Name) == Field::Empty { Membership::Previous } else { Membership::New };
     let read =

@@ -27,7 +27,7 @@ struct Parent {
     uses_names: bool,
 }
 
-pub(super) fn read(sheet: &Sheet<'_>) -> Vec<Product> {
+pub(super) fn read(sheet: &Sheet) -> Vec<Product> {
     let families = family::families(sheet);
     report_descriptive_attributes(&families);
     let read = |family| match family {

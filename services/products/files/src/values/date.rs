@@ -33,13 +33,13 @@ fn holds(row: Row<'_>, column: Column, condition: impl Fn(NaiveDate) -> bool) ->
 }
 
 /// A spreadsheet's number of days, for the years 2000 to 2099.
-fn from_serial(text: &str) -> Option<NaiveDate> {
+pub(super) fn from_serial(text: &str) -> Option<NaiveDate> {
     let days = text.split(['.', ',']).next()?.parse().ok().filter(|days| (36_526..=73_050).contains(days))?;
     NaiveDate::from_ymd_opt(1899, 12, 30)?.checked_add_days(Days::new(days))
 }
 
-/// The dates that a text can mean. A time after the date is ignored.
-fn readings(text: &str) -> Vec<NaiveDate> {
+/// The dates that a text can mean, day first before month first. A time after the date is ignored.
+pub(super) fn readings(text: &str) -> Vec<NaiveDate> {
     let with_month_name = |format: &str| NaiveDate::parse_and_remainder(text, format).ok().map(|(date, _)| date);
     if let Some(date) = ["%d %B %Y", "%d-%B-%Y", "%B %d, %Y"].into_iter().find_map(with_month_name) {
         let year = if date.year() < 100 { date.year() + 2000 } else { date.year() };

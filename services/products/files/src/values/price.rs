@@ -14,7 +14,7 @@ use crate::{Field, Format, IssueCode, limits};
 pub(crate) type Prices = (Option<Money>, Field<Money>);
 
 /// Whether the file leaves the regular prices to the shop.
-pub(crate) fn has_only_sale_prices(sheet: &Sheet<'_>) -> bool {
+pub(crate) fn has_only_sale_prices(sheet: &Sheet) -> bool {
     sheet.has(Column::SalePrice) && !sheet.has(Column::Price) && !sheet.has(Column::RegionPrice)
 }
 
@@ -52,7 +52,7 @@ pub(crate) fn read(row: Row<'_>, currency: Currency) -> Result<Prices, Rejection
     Ok((regular, compare_at))
 }
 
-fn amount(row: Row<'_>, column: Column, currency: Currency) -> Result<Option<Money>, Rejection> {
+fn decimal(row: Row<'_>, column: Column, currency: Currency) -> Result<Option<Decimal>, Rejection> {
     let digits = currency.digits();
     let fallback = |written| match digits {
         0 => number::for_whole_numbers(row, column, written),
@@ -64,24 +64,46 @@ fn amount(row: Row<'_>, column: Column, currency: Currency) -> Result<Option<Mon
         let problem = format!("is not an amount in {currency}. Write only the number, or choose the file's currency.");
         return Err(invalid(row, column, &problem));
     }
-    if number.value.is_sign_negative() {
+    Ok(Some(number.value))
+}
+
+/// An amount that is not a product's price, so it can be negative or very large.
+pub(crate) fn money(row: Row<'_>, column: Column, currency: Currency) -> Result<Option<Money>, Rejection> {
+    let money =
+        decimal(row, column, currency)?.map(|value| Money::from_decimal(round(row, column, value, currency), currency));
+    money.transpose().map_err(|_| invalid(row, column, "is too large."))
+}
+
+fn amount(row: Row<'_>, column: Column, currency: Currency) -> Result<Option<Money>, Rejection> {
+    let Some(value) = decimal(row, column, currency)? else { return Ok(None) };
+    if value.is_sign_negative() {
         return Err(invalid(row, column, "is negative. A price must be 0 or more."));
     }
-    let rounded = number.value.round_dp_with_strategy(digits, RoundingStrategy::MidpointAwayFromZero);
-    let money = Money::from_decimal(rounded, currency).ok().filter(|money| money.minor() <= limits::PRICE_MINOR);
-    let money = money.ok_or_else(|| {
+    let digits = currency.digits();
+    // Other shops store net prices with more digits. In a list made for Prost they are a mistake.
+    if value.scale() > digits && row.sheet.layout.format == Format::Prost {
+        return Err(invalid(
+            row,
+            column,
+            &format!("has more than the {digits} decimal places of {currency}. Round it."),
+        ));
+    }
+    let money = Money::from_decimal(round(row, column, value, currency), currency).ok();
+    money.filter(|money| money.minor() <= limits::PRICE_MINOR).map(Some).ok_or_else(|| {
         let highest = limits::PRICE_MINOR / 10_i64.pow(digits);
         invalid(row, column, &format!("is above the highest price, {highest} {currency}."))
-    })?;
-    if rounded != number.value {
-        let problem = format!("has more than the {digits} decimal places of {currency}.");
-        // Other shops store net prices with more digits. In a list made for Prost they are a mistake.
-        if row.sheet.layout.format == Format::Prost {
-            return Err(invalid(row, column, &format!("{problem} Round it.")));
-        }
-        row.notice(IssueCode::PriceRounded, describe(row, column, &format!("{problem} It is rounded to {money}.")));
+    })
+}
+
+fn round(row: Row<'_>, column: Column, value: Decimal, currency: Currency) -> Decimal {
+    let digits = currency.digits();
+    let rounded = value.round_dp_with_strategy(digits, RoundingStrategy::MidpointAwayFromZero);
+    if rounded != value {
+        let problem =
+            format!("has more than the {digits} decimal places of {currency}. It is rounded to {rounded} {currency}.");
+        row.notice(IssueCode::PriceRounded, describe(row, column, &problem));
     }
-    Ok(Some(money))
+    rounded
 }
 
 /// Reads a cell such as `1.299,50 €`. `None` unless it is clearly an amount in the currency.

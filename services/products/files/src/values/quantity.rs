@@ -24,7 +24,7 @@ pub(crate) fn stock_counted(row: Row<'_>) -> Result<Option<u32>, Rejection> {
     units.map_err(|_| invalid(row, Column::StockCounted, "is negative. A count must be 0 or more."))
 }
 
-fn whole_number(row: Row<'_>, column: Column) -> Result<Option<i64>, Rejection> {
+pub(crate) fn whole_number(row: Row<'_>, column: Column) -> Result<Option<i64>, Rejection> {
     let Some(number) = number::read(row, column, |written| number::for_whole_numbers(row, column, written))? else {
         return Ok(None);
     };

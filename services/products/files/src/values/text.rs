@@ -10,6 +10,8 @@ use crate::issue::{Rejection, quoted};
 use crate::sheet::Row;
 use crate::{Field, Format, IssueCode, html, limits, slug};
 
+pub(crate) const LOST_DIGITS: &str = "has lost digits in a spreadsheet. Format the column as text.";
+
 /// Composes accents, so that equal names are equal strings.
 pub(crate) fn composed(text: &str) -> Cow<'_, str> {
     if text.is_ascii() { text.into() } else { text.nfc().collect::<String>().into() }
@@ -79,16 +81,39 @@ pub(crate) fn barcode(row: Row<'_>, column: Column) -> Field<String> {
         return Field::Absent;
     }
     let barcode = code(row, column);
-    let is_rounded =
-        barcode.split_once("E+").is_some_and(|(digits, _)| digits.replace(',', ".").parse::<f64>().is_ok());
-    if is_rounded {
-        ignore(row, column, "has lost digits in a spreadsheet. Format the column as text.");
+    if is_rounded(barcode) {
+        ignore(row, column, LOST_DIGITS);
     } else if !is_valid_code(barcode) {
         ignore(row, column, &format!("is not a barcode. Use up to {} characters on one line.", limits::TEXT_CHARS));
     } else {
         return Some(barcode.to_owned()).filter(|barcode| !barcode.is_empty()).into();
     }
     Field::Absent
+}
+
+/// Whether a spreadsheet has written a code in scientific notation.
+pub(crate) fn is_rounded(code: &str) -> bool {
+    let parts = code.split_once("E+").or_else(|| code.split_once("e+"));
+    parts.is_some_and(|(digits, _)| digits.replace(',', ".").parse::<f64>().is_ok())
+}
+
+/// An id, phone number or postal code, without the `.0` of a program that took it for a number.
+pub(crate) fn digits(row: Row<'_>, column: Column) -> &str {
+    let code = code(row, column);
+    let whole = code.strip_suffix(".0").or_else(|| code.strip_suffix(",0"));
+    whole.filter(|whole| whole.parse::<u64>().is_ok()).unwrap_or(code)
+}
+
+/// An optional code. One that a spreadsheet has rounded or replaced by an error is left out, with a notice.
+pub(crate) fn intact(row: Row<'_>, column: Column) -> Option<String> {
+    let code = if column == Column::Sku { code(row, column) } else { digits(row, column) };
+    // A phone number such as +1-555-0100 is calculated as a formula.
+    let is_calculated = column != Column::Sku && code.parse::<i64>().is_ok_and(i64::is_negative);
+    if is_rounded(code) || is_calculated || (code.starts_with('#') && code.ends_with(['!', '?'])) {
+        ignore(row, column, LOST_DIGITS);
+        return None;
+    }
+    line(row, code, limits::TEXT_CHARS)
 }
 
 /// Whether a spreadsheet would change a SKU or barcode by reading it as a number, as it does `007`, `1.10` and
@@ -100,7 +125,7 @@ pub fn is_number_like(code: &str) -> bool {
 }
 
 /// Removes the apostrophe that Shopify's and Prost's exports put before codes.
-fn code(row: Row<'_>, column: Column) -> &str {
+pub(crate) fn code(row: Row<'_>, column: Column) -> &str {
     let text = row.get(column).unwrap_or_default();
     let is_escaped = |code: &&str| match row.sheet.layout.format {
         Format::Shopify => true,

@@ -5,6 +5,7 @@ mod limits;
 mod medusa;
 mod numbers;
 mod prost;
+mod records;
 mod round_trip;
 mod shopify;
 mod support;

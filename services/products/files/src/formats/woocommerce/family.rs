@@ -101,7 +101,7 @@ fn name_key(row: Row<'_>) -> String {
 }
 
 /// Groups the rows, and rejects those that belong to no product.
-pub(super) fn families<'a>(sheet: &'a Sheet<'a>) -> Vec<Family<'a>> {
+pub(super) fn families<'a>(sheet: &'a Sheet) -> Vec<Family<'a>> {
     let parents: HashSet<&str> = sheet.rows().filter_map(|row| row.peek(Column::Parent)).collect();
     let rows: Vec<(Row<'a>, RowType)> = sheet.rows().map(|row| (row, row_type(row, &parents))).collect();
 

@@ -1,0 +1,147 @@
+//! A shop's exports other than products. Opening a file groups its rows by key. A record is built only when it is
+//! requested, so that a large file takes no more memory than its table.
+
+mod address;
+mod checks;
+mod customers;
+mod discounts;
+pub(crate) mod inventory;
+mod model;
+mod orders;
+pub(crate) mod passwords;
+mod redirects;
+
+use std::collections::HashMap;
+use std::sync::{Mutex, PoisonError};
+
+pub use self::model::{Entry, Kind, Record, RecordFile, Redirect, StockLevel};
+use crate::columns::Column;
+use crate::issue::Rejection;
+use crate::sheet::{Row, Sheet};
+use crate::values::text;
+use crate::{IssueCode, ReadError, limits};
+
+/// The rows of an entry, by their positions in the sheet.
+enum Group {
+    /// Never empty.
+    Rows(Vec<usize>),
+    /// A row with the key of an earlier one, where a record has only one row.
+    Repeat { index: usize, first: usize },
+}
+
+/// Why a record is left out, and the line at fault.
+type Fault = (u32, Rejection);
+
+fn at(row: Row<'_>) -> impl Fn(Rejection) -> Fault + use<> {
+    let line = row.line();
+    move |rejection| (line, rejection)
+}
+
+pub(crate) fn open(kind: Kind, sheet: Sheet) -> Result<RecordFile, ReadError> {
+    let groups = groups(kind, &sheet);
+    checks::check(kind, &sheet, groups.len())?;
+    for (_, &position) in sheet.layout.positions.iter().filter(|(column, _)| **column != Column::Unread) {
+        sheet.mark_used(position);
+    }
+    Ok(RecordFile {
+        kind,
+        format: sheet.layout.format,
+        encoding: sheet.table.encoding.to_owned(),
+        rows: sheet.row_count,
+        headings: sheet.layout.headings.clone(),
+        unused_columns: sheet.unused_columns(),
+        issues: sheet.report.take(),
+        count: groups.len(),
+        read_entry: {
+            let reader = Mutex::new(Reader { kind, notation: discounts::Notation::of(&sheet), sheet });
+            Box::new(move |index| reader.lock().unwrap_or_else(PoisonError::into_inner).entry(&groups[index]))
+        },
+    })
+}
+
+/// Identifies a row's record. Empty if the row does not.
+fn key(kind: Kind, row: Row<'_>) -> String {
+    match kind {
+        Kind::Inventory => inventory::key(row),
+        Kind::Redirects => redirects::key(row),
+        Kind::Customers => customers::key(row),
+        Kind::Passwords => passwords::email(row).unwrap_or_default().to_lowercase(),
+        Kind::Orders => text::digits(row, Column::Name).to_owned(),
+        Kind::Discounts => text::digits(row, discounts::name_column(row)).to_uppercase(),
+    }
+}
+
+fn groups(kind: Kind, sheet: &Sheet) -> Vec<Group> {
+    let mut groups = Vec::new();
+    let mut by_key = HashMap::new();
+    for (index, row) in sheet.rows().enumerate() {
+        let key = key(kind, row);
+        let position = if key.is_empty() { groups.len() } else { *by_key.entry(key).or_insert(groups.len()) };
+        match groups.get_mut(position) {
+            Some(Group::Rows(rows)) if matches!(kind, Kind::Inventory | Kind::Orders) => rows.push(index),
+            Some(Group::Rows(rows)) => {
+                let first = rows[0];
+                groups.push(Group::Repeat { index, first });
+            }
+            _ => groups.push(Group::Rows(vec![index])),
+        }
+    }
+    groups
+}
+
+struct Reader {
+    kind: Kind,
+    notation: discounts::Notation,
+    sheet: Sheet,
+}
+
+impl Reader {
+    fn entry(&self, group: &Group) -> Entry {
+        let sheet = &self.sheet;
+        let (row, label, total, result) = match group {
+            Group::Rows(indexes) => {
+                let rows: Vec<Row<'_>> = indexes.iter().map(|&index| sheet.row(index)).collect();
+                let result = self.record(&rows);
+                let total = match &result {
+                    Ok(Record::Order(order)) => Some(order.total),
+                    _ => orders::total(&rows),
+                };
+                (rows[0], key(self.kind, rows[0]), total, result)
+            }
+            Group::Repeat { index, first } => {
+                let row = sheet.row(*index);
+                (row, String::new(), None, Err((row.line(), repeated(row, sheet.row(*first)))))
+            }
+        };
+        if let Err((line, rejection)) = &result {
+            // Notices do not apply to a record that is left out.
+            sheet.report.take();
+            sheet.report.reject(*line, rejection.clone());
+        }
+        let label = text::cut(&label, 2 * limits::TEXT_CHARS).unwrap_or(&label).to_owned();
+        Entry { line: row.line(), label, record: result.ok(), issues: sheet.report.take(), total }
+    }
+
+    fn record(&self, rows: &[Row<'_>]) -> Result<Record, Fault> {
+        for &row in rows {
+            row.check_width().map_err(at(row))?;
+        }
+        let row = rows[0];
+        Ok(match self.kind {
+            Kind::Inventory => Record::Stock(inventory::read(rows)?),
+            Kind::Redirects => Record::Redirect(redirects::read(row).map_err(at(row))?),
+            Kind::Customers => Record::Customer(Box::new(customers::read(row).map_err(at(row))?)),
+            Kind::Passwords => Record::Password(passwords::read(row).map_err(at(row))?),
+            Kind::Orders => Record::Order(Box::new(orders::read(rows)?)),
+            Kind::Discounts => Record::Discount(Box::new(discounts::read(row, self.notation).map_err(at(row))?)),
+        })
+    }
+}
+
+fn repeated(row: Row<'_>, first: Row<'_>) -> Rejection {
+    if row.texts().eq(first.texts()) {
+        return Rejection::skipped(IssueCode::DuplicateRecord, format!("The row repeats line {}.", first.line()));
+    }
+    let message = format!("Line {} is for the same record, but has other values. Remove one of them.", first.line());
+    Rejection::refused(IssueCode::DuplicateRecord, message)
+}

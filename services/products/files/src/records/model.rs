@@ -1,0 +1,148 @@
+//! The records in a file that does not hold products.
+
+use std::fmt;
+
+use cart_client::imports::ImportedDiscount;
+use events::Money;
+use orders_client::imported::{CustomerRecord, OrderRecord};
+use users_client::imports::ImportedPassword;
+
+use crate::{Format, Issue};
+
+/// The subject of a file that does not hold products.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Kind {
+    /// Stock by variant and location.
+    Inventory,
+    /// URL redirects.
+    Redirects,
+    /// Customers.
+    Customers,
+    /// WordPress's `wp_users`.
+    Passwords,
+    /// Orders.
+    Orders,
+    /// Discounts.
+    Discounts,
+}
+
+impl Kind {
+    /// Every kind. A file has the first one that fits its headings.
+    pub const ALL: [Kind; 6] =
+        [Kind::Passwords, Kind::Orders, Kind::Inventory, Kind::Redirects, Kind::Customers, Kind::Discounts];
+
+    /// The name in lower case.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Kind::Inventory => "inventory",
+            Kind::Redirects => "redirects",
+            Kind::Customers => "customers",
+            Kind::Passwords => "passwords",
+            Kind::Orders => "orders",
+            Kind::Discounts => "discounts",
+        }
+    }
+
+    pub(crate) fn format(self) -> Format {
+        if self == Kind::Passwords { Format::WooCommerce } else { Format::Shopify }
+    }
+}
+
+/// An open file, whose records are read on request.
+pub struct RecordFile {
+    /// The subject of its records.
+    pub kind: Kind,
+    /// The shop software that exported it.
+    pub format: Format,
+    /// Name of the text encoding.
+    pub encoding: String,
+    /// Number of non-empty rows below the headings.
+    pub rows: u32,
+    /// All headings, as written.
+    pub headings: Vec<String>,
+    /// Headings of the columns that have data and are not imported.
+    pub unused_columns: Vec<String>,
+    /// The issues that belong to no entry, ordered by line.
+    pub issues: Vec<Issue>,
+    /// Number of entries.
+    pub count: usize,
+    /// Reads the entry at an index below `count`. The result is the same each time.
+    pub read_entry: Box<dyn Fn(usize) -> Entry + Send + Sync>,
+}
+
+impl RecordFile {
+    /// Number of entries.
+    pub fn count(&self) -> usize {
+        self.count
+    }
+
+    /// Reads the entry at an index below `count`.
+    pub fn entry(&self, index: usize) -> Entry {
+        (self.read_entry)(index)
+    }
+
+    /// Reads the entries in file order.
+    pub fn entries(&self) -> impl Iterator<Item = Entry> {
+        (0..self.count).map(|index| self.entry(index))
+    }
+}
+
+impl fmt::Debug for RecordFile {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("RecordFile").field("kind", &self.kind).field("count", &self.count).finish_non_exhaustive()
+    }
+}
+
+/// A record, or the reason why it is left out.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Entry {
+    /// Line of the record's first row.
+    pub line: u32,
+    /// The record's key, such as an email address or order number. Empty if it has none, or repeats an earlier one.
+    pub label: String,
+    /// `None` if one of the issues skips or refuses the record.
+    pub record: Option<Record>,
+    /// Notices, or the one reason why the record is left out.
+    pub issues: Vec<Issue>,
+    /// An order's total, even if the order is refused for another cell.
+    pub total: Option<Money>,
+}
+
+/// A record of any [`Kind`].
+#[derive(Debug, Clone, PartialEq)]
+pub enum Record {
+    /// A variant's stock.
+    Stock(StockLevel),
+    /// A redirect.
+    Redirect(Redirect),
+    /// A customer.
+    Customer(Box<CustomerRecord>),
+    /// A password hash.
+    Password(ImportedPassword),
+    /// An order.
+    Order(Box<OrderRecord>),
+    /// A discount.
+    Discount(Box<ImportedDiscount>),
+}
+
+/// A variant's stock. It has a handle, a SKU or both.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct StockLevel {
+    /// The product's slug.
+    pub handle: Option<String>,
+    /// The option values, of which a product without options has none. `None` if the file has no such columns.
+    pub options: Option<Vec<String>>,
+    /// The SKU, which several variants can share.
+    pub sku: Option<String>,
+    /// The units that can be sold, at all locations.
+    pub available: u32,
+}
+
+/// A redirect. Each side is a path or an absolute URL, as written.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Redirect {
+    /// The old URL.
+    pub from: String,
+    /// The target.
+    pub to: String,
+}
