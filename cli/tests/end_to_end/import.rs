@@ -1,5 +1,7 @@
 //! `prost import` and `prost export` beside a running shop.
 
+mod whole_shop;
+
 use std::process::Output;
 use std::time::Duration;
 

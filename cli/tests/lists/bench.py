@@ -55,6 +55,9 @@ class Shop:
         while self.has("orders.customer_changes"):
             time.sleep(2)
         self.prost("psql", text="VACUUM ANALYZE;")
+        self.log_in()
+
+    def log_in(self) -> None:
         login = 'mutation { loginUser(input: {email: "admin@prost.example", password: "admin-password"}) { token } }'
         self.token = self.ask(login)["loginUser"]["token"]
 
@@ -92,4 +95,5 @@ def main() -> None:
             shop.prost("down")
 
 
-main()
+if __name__ == "__main__":
+    main()
