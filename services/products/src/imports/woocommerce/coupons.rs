@@ -74,7 +74,10 @@ impl Reader {
             notices.push("The amount is taken off the coupon's products only.".to_owned());
         }
         let conditions = [
-            (is_restricted && found == 0, "Its products or categories are not in the shop yet."),
+            (
+                is_restricted && found == 0,
+                "Its products or categories are not in the shop yet. Importing them first enables it.",
+            ),
             (has("product_ids") && has("product_categories"), "It requires both a product and a category."),
             (
                 kind == "fixed_product" && !amount.is_zero(),

@@ -2,7 +2,8 @@
 //!
 //! WooCommerce has only numbered pages, so deleting a record moves all later ones towards the first page. A list is
 //! therefore read by ascending id from its last page to its first, where a deletion can only repeat a record. If the
-//! list grows, a record may have moved the other way, so the previous page is read again.
+//! list grows, a record may have moved the other way, so the previous page is read again, and so is the list's
+//! new end at last.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -52,8 +53,9 @@ struct Cursor {
 enum Position {
     /// The number of pages is unknown: at the start, or because a proxy removes the header.
     Forward { offset: u32 },
-    /// The records before `unread` remain, after those in `again`. `total` is the list's last known length.
-    Backward { unread: u32, again: Range<u32>, total: Option<u32> },
+    /// The records before `unread` remain, after those in `again`. `total` is the list's last known length, and
+    /// `added` its growth.
+    Backward { unread: u32, again: Range<u32>, total: Option<u32>, added: u32 },
 }
 
 impl Cursor {
@@ -80,7 +82,8 @@ impl Cursor {
             (Position::Forward { .. }, Some(pages)) => {
                 let has_own_size = page.total.is_none_or(|total| total.div_ceil(request.size) != pages);
                 self.fixed_size = has_own_size.then_some(request.size);
-                self.position = Position::Backward { unread: pages * request.size, again: 0..0, total: page.total };
+                self.position =
+                    Position::Backward { unread: pages * request.size, again: 0..0, total: page.total, added: 0 };
                 page.records.clear();
                 true
             }
@@ -88,14 +91,18 @@ impl Cursor {
                 *offset = start + request.size;
                 !self.list.is_settings() && page.records.len() == request.size as usize
             }
-            (Position::Backward { unread, again, total }, _) => {
+            (Position::Backward { unread, again, total, added }, _) => {
                 if Range::is_empty(again) {
                     // WordPress can report a total of 0 for a page past the end.
                     let now = page.total.filter(|&now| now > 0).or(*total);
                     let growth = now.zip(*total).map_or(0, |(now, before)| now.saturating_sub(before));
                     (*again, *unread, *total) = (*unread..*unread + growth, start, now);
+                    *added = added.saturating_add(growth);
                 } else {
                     again.end = start;
+                }
+                if let Some(total) = total.filter(|_| *unread == 0 && Range::is_empty(again)) {
+                    *again = total.saturating_sub(std::mem::take(added))..total;
                 }
                 *unread > 0 || !Range::is_empty(again)
             }

@@ -18,11 +18,12 @@ pub fn open(bytes: Vec<u8>, options: &ReadOptions, targets: Targets) -> Result<C
     let incomplete = "The fetch from WooCommerce was not complete. Fetch the records again.";
     let file = File::new(bytes).ok_or_else(|| ReadError::new(ErrorCode::UnsupportedFile, incomplete))?;
     let mut notices = Vec::new();
-    if let Some(total) = file.end.total.filter(|&total| total as usize > file.records.len()) {
+    let shortfall = file.end.total.filter(|&total| total as usize > file.records.len()).map(|total| {
         let (name, count) = (file.end.kind.name(), file.records.len());
-        notices.push(format!("WooCommerce has {total} {name}, but sent {count}. Fetch them again to get the rest."));
-    }
-    Ok(match file.end.kind {
+        let message = format!("WooCommerce has {total} {name}, but sent {count}. Fetch them again to get the rest.");
+        Issue { line: 0, severity: Severity::Skipped, code: IssueCode::RowsIgnored, message }
+    });
+    let mut contents = match file.end.kind {
         WooCommerceKind::Products => {
             let currency = currency(&file, options, &mut notices);
             let mut catalogue = products::read(file, &ReadOptions { currency, ..options.clone() }, &mut notices)?;
@@ -39,7 +40,12 @@ pub fn open(bytes: Vec<u8>, options: &ReadOptions, targets: Targets) -> Result<C
             let reader = coupons::Reader { currency, categories: categories::read(&file), targets };
             records(file, Kind::Discounts, notices, Box::new(move |record, notices| reader.read(record, notices)))
         }
-    })
+    };
+    match &mut contents {
+        Contents::Products(catalogue) => catalogue.issues.extend(shortfall),
+        Contents::Records(records) => records.issues.extend(shortfall),
+    }
+    Ok(contents)
 }
 
 fn currency(file: &File, options: &ReadOptions, notices: &mut Vec<String>) -> Currency {

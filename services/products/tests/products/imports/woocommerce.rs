@@ -74,9 +74,9 @@ async fn fetched_products_update_those_of_the_csv_export_and_a_second_fetch_chan
 #[tokio::test]
 async fn a_fetch_retries_gives_up_and_resumes_without_keeping_the_key() {
     let mut shop = Move::new(ImageHosts::Any).await;
-    let orders: Vec<Value> = (1..=250).map(|id| json!({"id": id})).collect();
+    let orders = |count: u32| Value::from_iter((1..=count).map(|id| json!({"id": id})));
     let faults = json!([null, null, null, null, "warning", 429, 200, 503, 403, 504, 200]);
-    shop.configure(json!({"lists": {"orders": orders}, "authentication": "query", "faults": faults})).await;
+    shop.configure(json!({"lists": {"orders": orders(250)}, "authentication": "query", "faults": faults})).await;
     for delay_s in [2, 2, 4, 8, 16] {
         let step = shop.fetch(shop.request(Orders)).await.unwrap();
         assert_eq!((step.fetched, step.total, step.retry_after_seconds), (50, Some(250), delay_s));
@@ -85,17 +85,21 @@ async fn a_fetch_retries_gives_up_and_resumes_without_keeping_the_key() {
     assert_eq!(error.code, "woocommerce_unavailable");
     assert!(error.message.contains("not with JSON") && !format!("{error:?}").contains("_example"), "{error:?}");
 
-    shop.configure(json!({})).await;
+    shop.configure(json!({"lists": {"orders": orders(251)}})).await;
     shop.importer.imports = Imports::new(&shop.importer.shop.products);
     let step = shop.fetch(shop.request(Orders)).await.unwrap();
-    assert_eq!((step.complete, step.fetched, shop.importer.count("imports").await), (true, 250, 1));
-    assert_eq!(shop.configure(json!({})).await, [4, 3, 2, 1].map(|page| format!("/wp-json/wc/v3/orders {page}x50")));
+    assert_eq!((step.complete, step.fetched, shop.importer.count("imports").await), (true, 251, 1));
+    assert_eq!(
+        shop.configure(json!({})).await,
+        [4, 5, 3, 2, 1, 6].map(|page| format!("/wp-json/wc/v3/orders {page}x50"))
+    );
 
     let sql =
         "SELECT (SELECT string_agg(convert_from(bytes, 'UTF8'), '') FROM catalog.import_chunks) || i::text || f::text
                FROM catalog.imports i, catalog.woocommerce_fetches f";
     let stored: String = shop.importer.shop.owner.query_one(sql, &[]).await.unwrap().get(0);
-    assert_eq!(["guest@example.com", "_example", "192.0.2.1"].map(|text| stored.matches(text).count()), [250, 0, 0]);
+    assert!((1..=251).all(|id| stored.contains(&format!("[\"orders\",{id},"))));
+    assert!(!stored.contains("_example") && !stored.contains("192.0.2.1"));
 }
 
 #[tokio::test]
@@ -111,7 +115,7 @@ async fn an_empty_page_and_an_invalid_record_are_reported() {
     let page = PageQuery::default();
     let lines = |kind| shop.importer.imports.import_lines(&shop.importer.shop.admin, id, kind, &page);
     assert_eq!(lines(LineKind::Refused).await.unwrap().items[0].line, 7);
-    assert!(format!("{:?}", lines(LineKind::Notice).await.unwrap().items).contains("has 101 products, but sent 100"));
+    assert!(format!("{:?}", lines(LineKind::Skipped).await.unwrap().items).contains("has 101 products, but sent 100"));
 }
 
 #[tokio::test]
