@@ -42,8 +42,10 @@ fn problems(kind: &MoveReportKind) -> Vec<String> {
     }
     if left_out > 0 {
         lines.extend([String::new(), format!("Left out of the {name} ({left_out}):")]);
-        lines
-            .extend(kind.left_out.iter().map(|row| format!("  {}, line {}: {}", row.file_name, row.line, row.message)));
+        lines.extend(kind.left_out.iter().map(|row| match row.line {
+            0 => format!("  {}: {}", row.file_name, row.message),
+            line => format!("  {}, line {line}: {}", row.file_name, row.message),
+        }));
         lines.extend(more(left_out, kind.left_out.len()));
     }
     lines

@@ -5,7 +5,7 @@ use cart_client::CartClient;
 use cart_client::imports::{CodeUse, DiscountImportsApi, ImportCodeUses, ImportDiscounts};
 use catalogue_files::Record;
 use orders_client::OrdersClient;
-use orders_client::imported::{ImportCustomers, ImportOrders, OrderImportApi};
+use orders_client::imported::{ImportCustomers, ImportOrders, ImportedFulfillment, ImportedPayment, OrderImportApi};
 use service::imports::{Batch, Effect, MAX_RECORDS, Outcome};
 use service::{Caller, Error, TokenKeys};
 use users_client::UsersClient;
@@ -89,13 +89,15 @@ fn stop(service: &'static str) -> impl Fn(Error) -> Stop {
     }
 }
 
-/// The discount codes of the orders that were imported and are not cancelled.
+/// The discount codes of the imported orders that are paid or shipped, and not cancelled.
 fn code_uses(rows: &[Row], outcomes: &[Outcome]) -> Vec<CodeUse> {
     let mut uses = Vec::new();
     for (record, outcome) in rows.iter().filter_map(|row| row.record.as_ref().ok()).zip(outcomes) {
         if let Record::Order(order) = record
             && let Some(email) = &order.email
             && !order.is_cancelled
+            && (!matches!(order.payment, ImportedPayment::Pending | ImportedPayment::Voided)
+                || order.fulfillment != ImportedFulfillment::Unfulfilled)
             && !matches!(outcome.effect, Effect::Skipped | Effect::Refused)
         {
             let used =

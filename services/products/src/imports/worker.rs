@@ -5,12 +5,12 @@ use std::time::Duration;
 
 use catalogue_files::{Contents, ReadOptions};
 use database::BoxFuture;
-use products_client::imports::ImportFailure;
+use products_client::imports::{ImportFailure, ImportKind};
 use service::Error;
 use tokio_util::sync::CancellationToken;
 
 use super::batch::{self, Stop};
-use super::model::{export, failure};
+use super::model::{export, failure, job};
 use super::reader::Reader;
 use super::repository::leases::{self, Job, LEASE, Lease};
 use super::repository::{files, jobs, moves, shop};
@@ -106,7 +106,14 @@ impl Imports {
         };
         let targets = woocommerce::repository::targets(&db, job.import.kind).await?;
         drop(db);
-        reader.read(bytes, options, targets).await?.map_err(|error| Stop::Rejected(failure::unreadable(error)))
+        let has_hashes = job::has_hashes(&bytes);
+        let parsed = reader.read(bytes, options, targets).await?;
+        if parsed.is_err() && has_hashes {
+            // Failing the job deletes a file of this kind.
+            let id = job.import.id;
+            self.database.write_statement(move |tx| Box::pin(jobs::set_kind(tx, id, ImportKind::Passwords))).await?;
+        }
+        parsed.map_err(|error| Stop::Rejected(failure::unreadable(error)))
     }
 
     /// Renews the lease while the file is being read. Returns only when that fails.

@@ -76,6 +76,12 @@ pub fn shown_to(caller: &Caller, mut import: Import) -> Import {
     import
 }
 
+/// Whether the start of a file shows WordPress's password hashes.
+pub fn has_hashes(file: &[u8]) -> bool {
+    let start = String::from_utf8_lossy(&file[..file.len().min(16 * 1024)]);
+    ["user_pass", "$P$B", "$2y$"].iter().any(|mark| start.contains(mark))
+}
+
 /// The size as it is stored. Errors: 413 `file_too_large`.
 pub fn checked_size(size_bytes: u64) -> Result<i32, Error> {
     i32::try_from(size_bytes).ok().filter(|_| size_bytes <= FILE_BYTES as u64).ok_or_else(|| {

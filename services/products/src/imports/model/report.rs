@@ -90,11 +90,19 @@ impl Report {
                 return;
             }
         }
+        // A discount that stays disabled for a missing condition has not arrived for shoppers.
+        let missing = match &row.record {
+            Ok(file::Record::Discount(discount)) if !discount.disabled => discount.unsupported.first(),
+            _ => None,
+        };
+        let reason = missing
+            .and_then(|missing| outcome.messages.iter().find(|message| message.contains(missing.as_str())))
+            .map(|message| format!("{}: {message}", row.label));
         let of_owner = outcome.messages.into_iter().map(|notice| (row.line, notice));
         for (line, notice) in row.notices.iter().cloned().chain(of_owner) {
             self.add(LineKind::Notice, ImportLine { line, message: Some(notice), ..entry.clone() });
         }
-        self.results.push(RecordResult { shop_total: outcome.total, ..result });
+        self.results.push(RecordResult { reason, shop_total: outcome.total, ..result });
         if let Some(total) = outcome.total {
             // Another currency cannot be added, and starts a sum of its own.
             match self.summary.totals.iter().enumerate().find_map(|(index, sum)| Some((index, sum.plus(total).ok()?))) {

@@ -41,6 +41,9 @@ database::statements! {
     MOVED_TOTALS = "SELECT currency::text, count(*)::int AS source_count, (count(*) - count(reason))::int AS shop_count,
             coalesce(sum(source_total), 0) AS source_total, coalesce(sum(shop_total), 0) AS shop_total
         FROM moved_records WHERE import_id = ANY($1) GROUP BY 1 ORDER BY 1";
+    MOVED_WAITING_STOCK = "SELECT concat_ws(' ', handle, nullif(array_to_string(option_values, ' / '), ''), sku) AS name,
+            (count(*) OVER ())::int AS total
+        FROM waiting_stock ORDER BY 1 LIMIT 100";
     MOVED_LEFT_OUT = "SELECT f.file_name, r.line, r.reason FROM moved_records r JOIN moved_files f USING (import_id)
         WHERE r.import_id = ANY($1) AND r.reason IS NOT NULL ORDER BY f.imported_at DESC, r.line LIMIT 100";
 }
@@ -92,7 +95,7 @@ pub async fn report(db: &Connection, kind: ImportKind) -> Result<Option<MoveRepo
         message: row.get("reason"),
     };
     let totals = sums.iter().filter_map(|row| row.get::<_, Option<&str>>("currency").map(|code| total(row, code)));
-    Ok(Some(MoveReportKind {
+    let mut report = MoveReportKind {
         kind,
         format: latest.get("format"),
         file_names: files.iter().map(|file| file.get("file_name")).collect(),
@@ -102,7 +105,17 @@ pub async fn report(db: &Connection, kind: ImportKind) -> Result<Option<MoveRepo
         shop_count: sums.iter().map(|row| number(row, "shop_count")).sum(),
         totals: totals.collect::<Result<_, _>>().map_err(Error::internal)?,
         left_out: left_out.iter().map(line).collect(),
-    }))
+    };
+    if kind == ImportKind::Inventory {
+        let waiting = db.query(MOVED_WAITING_STOCK, &[]).await?;
+        report.shop_count = report.shop_count.saturating_sub(waiting.first().map_or(0, |row| number(row, "total")));
+        report.left_out.extend(waiting.iter().take(100 - left_out.len()).map(|row| MoveReportLine {
+            file_name: latest.get("file_name"),
+            line: 0,
+            message: format!("The stock of {} waits for its product.", row.get::<_, &str>("name")),
+        }));
+    }
+    Ok(Some(report))
 }
 
 fn total(row: &Row, currency: &str) -> Result<MoveReportTotal, MoneyError> {

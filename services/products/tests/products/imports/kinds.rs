@@ -118,6 +118,19 @@ async fn the_report_counts_the_records_of_split_and_repeated_files_once() {
     let moved = report(&importer).await;
     assert_eq!((moved.source_count, moved.shop_count, moved.left_out.len()), (6, 6, 0));
 
+    importer.import("Handle,SKU,Location,Available\ncap,CAP,Store,3\n").await;
+    let stock = report(&importer).await;
+    assert_eq!((stock.source_count, stock.shop_count, stock.left_out.len()), (1, 0, 1));
+}
+
+#[tokio::test]
+async fn a_failed_job_keeps_no_hashes_and_names_a_missing_service() {
+    let (importer, _) = connected().await;
+    importer.start_worker();
+    let id = importer.upload("user_login,user_pass\nada,$P$BsaltsaltsymqwwX7QbKmxXPMeoRtO1\n").await;
+    let status = importer.preview(id, ImportOptions::default()).await.status;
+    assert_eq!((status, importer.count("import_chunks").await), (ImportStatus::Failed, 0));
+
     let id = importer.upload("First Name,Last Name,Email,Accepts Email Marketing\nAda,Test,ada@example.com,no\n").await;
     let failure = importer.preview(id, ImportOptions::default()).await.failure.unwrap();
     assert!(failure.message.contains("ORDERS_URL"), "{failure:?}");
