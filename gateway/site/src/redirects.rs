@@ -50,7 +50,8 @@ pub async fn find(site: &Site, edition: &Edition, uri: &Uri) -> Option<Response>
 
 /// Returns the redirect of a URL that has a page: one such as `/?p=12`, or one that is stored with its language.
 pub async fn overriding(site: &Site, edition: &Edition, uri: &Uri, local: &Uri) -> Option<Response> {
-    if local.path() == "/" && pairs(uri).any(names_a_page) {
+    // Share links also use `s`. A product search has `post_type` beside it.
+    if local.path() == "/" && pairs(uri).any(|pair| names_a_page(pair) && !pair.starts_with("s=")) {
         return find(site, edition, uri).await;
     }
     edition.prefix?;
@@ -66,7 +67,9 @@ pub async fn overriding(site: &Site, edition: &Edition, uri: &Uri, local: &Uri) 
 pub fn moved(target: &str, uri: &Uri) -> Response {
     let (url, fragment) = target.split_at(target.find('#').unwrap_or(target.len()));
     let separator = if url.contains('?') { '&' } else { '?' };
-    let query = Vec::from_iter(pairs(uri).filter(|pair| !names_a_page(pair))).join("&");
+    let local = split_locale(uri.path()).map_or_else(|| uri.path().to_owned(), |(_, local)| local);
+    let is_home = ["/", "/index.php"].contains(&local.as_str());
+    let query = Vec::from_iter(pairs(uri).filter(|pair| !(is_home && names_a_page(pair)))).join("&");
     let location = if query.is_empty() { target.to_owned() } else { format!("{url}{separator}{query}{fragment}") };
     (StatusCode::MOVED_PERMANENTLY, [(LOCATION, location.as_str()), (CACHE_CONTROL, "no-cache")]).into_response()
 }

@@ -98,7 +98,7 @@ pub fn is_fixed(path: &str) -> bool {
 
 /// Whether a URL is one such as `/?p=12`, which is not the home page.
 pub fn is_wordpress_link(url: &Url) -> bool {
-    url.path() == "/" && url.query_pairs().any(|(name, _)| WORDPRESS_PARAMETERS.contains(&&*name))
+    url.path() == "/" && url.query_pairs().any(|(name, _)| name != "s" && WORDPRESS_PARAMETERS.contains(&&*name))
 }
 
 /// The parameters of a query as `name=value`: decoded, in lower case, sorted, and without those that track campaigns.

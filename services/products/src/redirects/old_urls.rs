@@ -68,7 +68,14 @@ pub fn all(address: &str) -> Vec<Lookup> {
     {
         segments.truncate(segments.len() - 2);
     }
-    lookups.extend(if segments.is_empty() { of_query(&url) } else { of_path(&segments) });
+    lookups.extend(match segments[..] {
+        [] => of_query(&url),
+        ["discount", _] => {
+            let next = url.query_pairs().find(|(name, next)| name == "redirect" && next.starts_with('/'));
+            page(&next.and_then(|(_, next)| model::location(&next)).unwrap_or_else(|| "/".to_owned()))
+        }
+        _ => of_path(&segments),
+    });
     if local.is_some() && model::is_fixed(&path) && !model::is_wordpress_link(&url) {
         lookups.push(Lookup::Page(path));
     }
@@ -91,6 +98,8 @@ fn of_path(segments: &[&str]) -> Vec<Lookup> {
         [base, "order-received" | "orders" | "view-order", ..] if is(CART, base) || is(ACCOUNT, base) => {
             page("/orders")
         }
+        [shop, "orders", ..] if shop.parse::<u64>().is_ok() => page("/orders"),
+        ["customer_authentication", ..] => page("/login"),
         ["cart" | "checkouts", _, ..] => page("/cart"),
         [base] if is(CART, base) => page("/cart"),
         [base, "login"] if is(ACCOUNT, base) => page("/login"),
@@ -114,7 +123,7 @@ fn of_query(url: &Url) -> Vec<Lookup> {
         found.map(|(_, value)| value.to_lowercase())
     };
     (value("p").map(|id| vec![Lookup::ProductId(id)]))
-        .or_else(|| value("s").map(|text| page(&list_of("q", &text))))
+        .or_else(|| value("post_type").and(value("s")).map(|text| page(&list_of("q", &text))))
         .or_else(|| value("product").map(|slug| product(&slug)))
         .or_else(|| value("product_cat").map(|slug| category(&[], &slug)))
         .or_else(|| value("product_tag").map(|slug| vec![Lookup::Tag(slug)]))

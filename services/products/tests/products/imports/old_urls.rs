@@ -54,11 +54,11 @@ async fn old_urls_lead_to_their_targets_also_after_slugs_change() {
         ("/products?tag=Fair+Trade", "/product-tag/fair-trade/ /collections/all/fair-trade"),
         ("/products?q=green+tea", "/?s=green+tea&post_type=product"),
         ("/products", "/shop/page/2/ /search?q=tea /de/collections/all"),
-        ("/cart", "/warenkorb/ /cart/1:2 /fr/cart"),
+        ("/cart", "/warenkorb/ /cart/1:2 /fr/cart /discount/A?redirect=%2Fcart"),
         ("/login", "/account/login"),
-        ("/orders", "/my-account/view-order/7/"),
-        ("/", "/en-gb/"),
-        ("", "/product/pot/ /?p=12 /?p=%00 /product-tag/none/ /blogs/news/tea /tv /de//example.com"),
+        ("/orders", "/my-account/view-order/7/ /123/orders/abc"),
+        ("/", "/en-gb/ /discount/A?redirect=//example.com"),
+        ("", "/product/pot/ /?p=12 /?p=%00 /?s=09 /product-tag/none/ /blogs/news/tea /tv /de//example.com"),
     ] {
         for path in paths.split(' ') {
             assert_eq!(targets(shop, &[path]).await, [target], "{path}");
