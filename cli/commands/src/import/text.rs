@@ -76,7 +76,10 @@ fn entry(entry: &ImportLine) -> String {
     };
     let parts = [entry.sku.as_deref(), entry.name.as_deref(), Some(&details), entry.message.as_deref()];
     let parts: Vec<&str> = parts.into_iter().flatten().filter(|part| !part.is_empty()).collect();
-    format!("  line {}: {}", entry.line, parts.join("  "))
+    match entry.line {
+        0 => format!("  {}", parts.join("  ")),
+        line => format!("  line {line}: {}", parts.join("  ")),
+    }
 }
 
 /// The last lines of a preview.

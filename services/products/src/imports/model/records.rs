@@ -80,7 +80,12 @@ impl Batches {
                 Severity::Refused => (line, rejection) = (issue.line, Outcome::refused(issue.message)),
             }
         }
-        let name = if label.is_empty() { format!("line {line}") } else { label.to_lowercase() };
+        let name = match self.file.kind {
+            _ if label.is_empty() => format!("line {line}"),
+            // Two sources can use the same order numbers.
+            Kind::Orders => format!("{} {label}", self.file.format),
+            _ => label.to_lowercase(),
+        };
         let key = report::key(kind(self.file.kind), &name);
         let earlier = self.occurrences.entry(key).and_modify(|count| *count += 1).or_default();
         Row { line, label, key: key.wrapping_add(*earlier), total, notices, record: record.ok_or(rejection) }
