@@ -92,7 +92,7 @@ impl OrderImportApi for Importer {
         let mut keys = HashSet::new();
         for entry in model::pending_mut(&mut entries) {
             if keys.insert(entry.record.key.clone()) {
-                entry.compare(stored.get(&entry.record.key));
+                entry.compare(stored.get(&entry.record.key), batch.source);
             } else {
                 entry.leave_out(Outcome::skipped("An earlier order of this import has the same number."));
             }

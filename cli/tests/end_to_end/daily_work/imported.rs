@@ -80,6 +80,8 @@ async fn importing_again_updates_history_and_keeps_edits_and_erasures() {
     customers[2]["newsletter_consent"] = json!(false);
     orders[0]["refunded"] = euros("0.00");
     orders[1]["payment"] = json!("PAID");
+    orders[2]["payment"] = json!("PENDING");
+    orders[3]["is_cancelled"] = json!(false);
     assert_eq!(import(&desk, "customers", "shopify", &customers).await[..3], ["changed", "unchanged", "changed"]);
     assert_eq!(import(&desk, "orders", "shopify", &orders).await[..3], ["unchanged", "changed", "unchanged"]);
     let of_another_shop = json!([order(1, json!({"placed_at": "2020-01-01T00:00:00Z"}))]);
@@ -122,6 +124,18 @@ async fn importing_again_updates_history_and_keeps_edits_and_erasures() {
         .await,
         json!({"totals": [{"orders": 4, "net": {"amount": "55.00"}}], "months": [{"month": "2024-05-01", "paidOrders": 3}]})
     );
+
+    // A new address in the source takes over the consent, but not against a withdrawal in Prost.
+    let subscribers = "customers(newsletterConsent: true)";
+    let at = |email: &str| json!([{"source_id": "9", "email": email, "newsletter_consent": true}]);
+    for email in ["a@example.com", "b@example.com"] {
+        import(&desk, "customers", "shopify", &at(email)).await;
+        assert_eq!(desk.list(subscribers, "email").await, [email]);
+    }
+    let id = desk.list(subscribers, "id").await.remove(0);
+    desk.admin.mutate("UpdateCustomer", "", json!({"id": id, "newsletterConsent": false})).await;
+    import(&desk, "customers", "shopify", &at("c@example.com")).await;
+    assert_eq!(desk.list(subscribers, "email").await, [""; 0]);
 }
 
 #[tokio::test]

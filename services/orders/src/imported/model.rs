@@ -156,7 +156,7 @@ impl Entry<OrderRecord> {
     }
 
     /// Decides whether the order replaces the stored one.
-    pub fn compare(&mut self, stored: Option<&StoredOrder>) {
+    pub fn compare(&mut self, stored: Option<&StoredOrder>, source: Source) {
         let new = &self.record;
         self.outcome.total = Some(new.total);
         let Some(stored) = stored else { return };
@@ -167,16 +167,24 @@ impl Entry<OrderRecord> {
                     "An order with this number and another date was imported earlier, and stays.",
                 ));
             }
-            Some(old) if old.refunded.minor() > new.refunded.minor() => {
+            Some(old) if source == Source::Shopify && is_later(old, new) => {
                 self.outcome.total = Some(old.total);
                 self.outcome.messages.push(
-                    "An earlier import had a later refund of this order, so the order stays as it is.".to_owned(),
+                    "An earlier import had a later status of this order, so the order stays as it is.".to_owned(),
                 );
                 self.keep(stored.effect);
             }
             Some(_) => self.outcome.effect = Effect::Changed,
         }
     }
+}
+
+/// Returns whether a Shopify order has a refund, cancellation or payment that another export of it lacks. None of those
+/// can be undone there. WooCommerce's orders are fetched, so they are always current.
+fn is_later(order: &OrderRecord, other: &OrderRecord) -> bool {
+    order.refunded.minor() > other.refunded.minor()
+        || (order.is_cancelled && !other.is_cancelled)
+        || (is_sold(order) && other.payment == ImportedPayment::Pending)
 }
 
 /// Returns whether an order counts in its customer's figures: it was paid, and is not cancelled.

@@ -41,6 +41,17 @@ database::statements! {
         INSERT INTO customer_users AS old (user_id, customer_id, name)
         SELECT user_id, coalesce((SELECT id FROM customers WHERE lower(email COLLATE \"C\") = lower(firsts.email)), first), name FROM firsts
         ON CONFLICT (user_id) DO UPDATE SET name = excluded.name WHERE old.name IS NULL AND excluded.name IS NOT NULL";
+    /// For an account that arrives with a new address: ends the old address's imported consent, and keeps a withdrawal.
+    FOLLOW_ACCOUNTS = "WITH moved AS MATERIALIZED (
+            SELECT old.user_id AS earlier, (SELECT customer_id FROM customer_users WHERE user_id = old.user_id) AS origin,
+                   (SELECT customer_id FROM customer_users WHERE user_id = new.user_id) AS target
+            FROM unnest($1::uuid[], $2::text[]) AS new (user_id, account),
+                 LATERAL (SELECT user_id FROM imported_buyers WHERE account = new.account OFFSET 0) AS old
+            WHERE old.user_id <> new.user_id),
+        withdrawn AS (
+            UPDATE customers c SET consent = false, consent_set_at = (SELECT consent_set_at FROM customers WHERE id = origin)
+            FROM moved WHERE c.id = target AND c.consent IS NULL AND NOT (SELECT consent FROM customers WHERE id = origin))
+        UPDATE imported_buyers SET consent_at = NULL FROM moved WHERE user_id = earlier RETURNING origin";
     SAVE_BUYERS = "UPDATE imported_buyers old SET account = coalesce(new.account, old.account), record = new.record,
             created_by = coalesce(created_by, $4), changed_by = $4,
             consent_at = CASE new.record ->> 'newsletter_consent' WHEN 'true' THEN coalesce(consent_at, now())
@@ -164,6 +175,7 @@ pub async fn save_customers(
     let users: Vec<_> = entries.iter().map(|entry| entry.buyer.user_id).collect();
     let accounts: Vec<_> = entries.iter().map(|entry| &entry.buyer.account).collect();
     let commands = [
+        Command::new(FOLLOW_ACCOUNTS).with(&users).with(&accounts),
         Command::new(SAVE_BUYERS)
             .with(&users)
             .with(&accounts)
