@@ -29,6 +29,10 @@ pub(super) fn check(kind: Kind, sheet: &Sheet, count: usize) -> Result<(), ReadE
     if !locations.is_empty() {
         notice(&format!("The stock is the sum of these columns: {}.", locations.join(", ")));
     }
+    let rows_of = |key: String| sheet.rows().filter(|&row| inventory::key(row) == key).count();
+    if sheet.has(Column::Location) && rows_of(inventory::key(last)) < rows_of(inventory::key(sheet.row(0))) {
+        notice("The last variant has fewer locations than the first. Check that the file is complete.");
+    }
     let times = [Column::CreatedAt, Column::Start, Column::End].into_iter().filter_map(|column| last.peek(column));
     if times.filter_map(Written::parse).any(|time| time.offset.is_none()) {
         notice(&format!("Times without an offset are read in the time zone {}.", sheet.options.time_zone));

@@ -58,7 +58,7 @@ pub(super) fn read(row: Row<'_>) -> Result<CustomerRecord, Rejection> {
         source_id: id.map(str::to_owned),
         email: email.map(str::to_owned),
         phone,
-        note: row.get(Column::Note).map(|note| text::composed(note).into_owned()),
+        note: text::note(row),
         tags: list::tags_column(row).unwrap_or_default(),
         addresses: address.into_iter().map(|address| Address { full_name: name.clone(), ..address }).collect(),
         name: (!name.is_empty()).then_some(name),

@@ -9,7 +9,7 @@ use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::{Row, Sheet};
 use crate::values::{invalid, missing, quantity, text};
-use crate::{IssueCode, Severity, limits};
+use crate::{IssueCode, Severity, limits, slug};
 
 fn is_not_stocked(text: &str) -> bool {
     text.replace('\u{a0}', " ").eq_ignore_ascii_case("not stocked")
@@ -46,7 +46,8 @@ fn options(row: Row<'_>) -> impl Iterator<Item = &str> {
 
 /// Shopify does not require SKUs to be unique, so the handle and the options come first.
 pub(super) fn key(row: Row<'_>) -> String {
-    let handle = row.get(Column::Handle).map(str::to_lowercase);
+    let to_slug = |handle: &str| if slug::is_valid(handle) { handle.to_owned() } else { slug::from_name(handle) };
+    let handle = row.get(Column::Handle).map(to_slug);
     let mut parts: Vec<&str> = handle.as_deref().into_iter().collect();
     if handle.is_some() && row.get(Column::OptionValue(1)).is_some() {
         parts.extend(options(row));

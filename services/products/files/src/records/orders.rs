@@ -151,7 +151,7 @@ fn order(row: Row<'_>) -> Result<OrderRecord, Rejection> {
         payment_method: text::short(row, Column::PaymentMethod),
         shipping_address: address::read(row, Side::Shipping),
         billing_address: address::read(row, Side::Billing),
-        note: row.get(Column::Note).map(|note| text::composed(note).into_owned()),
+        note: text::note(row),
     })
 }
 

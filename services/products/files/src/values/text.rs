@@ -8,7 +8,7 @@ use super::{ignore, invalid};
 use crate::columns::Column;
 use crate::issue::{Rejection, quoted};
 use crate::sheet::Row;
-use crate::{Field, Format, IssueCode, html, limits, slug};
+use crate::{Field, Format, IssueCode, Kind, html, limits, slug};
 
 pub(crate) const LOST_DIGITS: &str = "has lost digits in a spreadsheet. Format the column as text.";
 
@@ -29,7 +29,9 @@ pub(crate) fn cut(text: &str, max_chars: usize) -> Option<&str> {
 pub(crate) fn line(row: Row<'_>, text: &str, max_chars: usize) -> Option<String> {
     // WordPress stores names with HTML entities.
     let text = if row.sheet.layout.format == Format::WooCommerce { html::decode_entities(text) } else { text.into() };
-    let text = composed(&text).replace(char::is_control, " ");
+    // No-break spaces stay in products, and in the inventory rows that must match them.
+    let keeps_spaces = matches!(row.sheet.layout.kind, None | Some(Kind::Inventory));
+    let text = composed(&text).replace(|c: char| c.is_control() || (c == '\u{a0}' && !keeps_spaces), " ");
     let text = text.trim();
     let kept = cut(text, max_chars).inspect(|_| {
         row.notice(IssueCode::Truncated, format!("{} is cut to {max_chars} characters.", quoted(text)));
@@ -54,6 +56,11 @@ pub(crate) fn block(row: Row<'_>, column: Column, max_chars: usize) -> Field<Str
         });
         kept.unwrap_or(text).to_owned()
     })
+}
+
+/// The note of a customer or order. The service that stores it limits its length.
+pub(crate) fn note(row: Row<'_>) -> Option<String> {
+    row.get(Column::Note).map(|note| composed(note).replace('\u{a0}', " "))
 }
 
 pub(crate) fn handle(row: Row<'_>) -> Option<String> {

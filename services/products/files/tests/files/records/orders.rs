@@ -33,6 +33,7 @@ fn rows_become_orders_whose_amounts_add_up() {
 fn a_file_that_a_spreadsheet_saved_or_sorted_gives_the_same_orders() {
     let file = export("orders");
     let mut expected = orders(&file);
+    assert_eq!(orders(&file.replace(' ', "\u{a0}")), expected);
     let german = file.replace(',', ";").replace('.', ",").replace(",com", ".com").replace("1210,80", "1.210,80 €");
     assert_eq!(orders(&german.replace("'02108", "2108").replace("5000000001001", "5E+12")), expected);
     for (first, second) in [
