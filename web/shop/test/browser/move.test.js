@@ -67,6 +67,7 @@ async function buyAgain(page, oldLink, total) {
   await page.getByRole('textbox', { name: 'Discount code' }).fill('welcome10')
   await press(page, 'Apply')
   await press(page, `Pay now · ${total}`)
+  await press(page, /^Pay$/)
   await page.getByRole('heading', { level: 1, name: 'Order confirmed' }).waitFor()
 }
 

@@ -41,7 +41,7 @@ watch([() => Boolean(shownReport.value), () => jobs.value.open.length > 0], () =
   <div v-else v-show="!filters.import" class="max-w-3xl space-y-10">
     <FaultNotice v-if="error" :fault="error" @retry="retry" />
     <MoveReview v-if="jobs.open.length > 0" :jobs="jobs.open" :is-adding="isAdding || isListing" />
-    <MoveReport v-if="shownReport" :report="shownReport">
+    <MoveReport v-if="shownReport" :report="shownReport" :is-downloading="jobs.done.some(({ status }) => status === 'DOWNLOADING')">
       <UButton v-if="mayOpen(SETUP)" :to="SETUP">{{ $t('consoleMove.continue') }}</UButton>
     </MoveReport>
     <section v-if="shownReport && jobs.done.length > 0">

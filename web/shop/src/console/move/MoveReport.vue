@@ -9,7 +9,7 @@ import type { Report } from './documents'
 import ReportList from './ReportList.vue'
 
 /** The old shop's counts and totals beside this shop's, and what did not move. */
-defineProps<{ report: Report }>()
+defineProps<{ report: Report; isDownloading: boolean }>()
 const { money, number } = useFormat()
 
 const WARNING = { icon: 'i-lucide-triangle-alert', tone: 'warning' } as const
@@ -18,7 +18,7 @@ const leftOut = ({ sourceCount, shopCount }: Report['kinds'][number]) => sourceC
 
 <template>
   <section class="space-y-4 text-sm">
-    <SectionHead :title="$t('consoleMove.report.title')" />
+    <SectionHead :title="$t('consoleMove.report.title')" class="text-base" />
     <table class="w-full" :aria-label="$t('consoleMove.report.title')">
       <thead class="text-xs text-muted">
         <tr class="text-right *:pb-2 *:font-medium">
@@ -56,7 +56,7 @@ const leftOut = ({ sourceCount, shopCount }: Report['kinds'][number]) => sourceC
       :count="leftOut(row)"
       :items="row.leftOut"
     >
-      <span class="text-muted">{{ item.fileName }}:{{ item.line }}</span>
+      <span class="text-muted">{{ item.line ? $t(`consoleMove.report.${item.fileName.includes('://') ? 'id' : 'line'}`, item) : item.fileName }}</span>
       <span lang="en">{{ item.message }}</span>
     </ReportList>
     <ReportList v-slot="{ item }" :title="$t('consoleMove.report.brokenUrls')" :count="report.brokenUrlCount" :items="report.brokenUrls">
@@ -65,7 +65,8 @@ const leftOut = ({ sourceCount, shopCount }: Report['kinds'][number]) => sourceC
         {{ $t('consoleRedirects.missing.action') }}
       </ConsoleLink>
     </ReportList>
-    <p v-if="report.remoteImages > 0" class="border-l-2 border-warning py-1 pl-4">
+    <p v-if="isDownloading" class="border-l-2 border-info py-1 pl-4">{{ $t('consoleMove.report.downloading') }}</p>
+    <p v-else-if="report.remoteImages > 0" class="border-l-2 border-warning py-1 pl-4">
       {{ $t('consoleSetup.remoteImages', { n: number(report.remoteImages) }, report.remoteImages) }}
     </p>
     <p class="text-muted">

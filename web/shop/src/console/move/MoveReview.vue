@@ -33,10 +33,11 @@ async function startAll() {
 
 <template>
   <section class="space-y-4">
-    <SectionHead :title="$t('consoleMove.review')" />
+    <SectionHead :title="$t(jobs.every((job) => job.failure) ? 'consoleMove.failed' : 'consoleMove.review')" />
     <MoveFiles v-slot="{ job }" :jobs="jobs">
       <IconButton v-if="job.status !== 'IMPORTING'" icon="i-lucide-x" :label="$t('consoleMove.discard', { name: job.fileName })" @click="cancel({ id: job.id })" />
     </MoveFiles>
+    <p v-if="waiting.length > 1 && products.some((job) => job.summary?.created)" class="text-sm text-muted">{{ $t('consoleMove.productsFirst') }}</p>
     <CurrencyNotice v-if="currency" :currency="currency" :disabled="isBusy" @changed="change(priced, { currencyCode: currency })" />
     <UCheckbox
       v-if="products.length > 0"
