@@ -24,6 +24,7 @@ use gateway_admin::catalogue::import_mutations::ImportMutations;
 use gateway_admin::catalogue::imports::ImportQueries;
 use gateway_admin::catalogue::mutations::ProductMutations;
 use gateway_admin::catalogue::redirects::{RedirectMutations, RedirectQueries};
+use gateway_admin::catalogue::woocommerce::WooCommerceMutations;
 use gateway_admin::customers::mutations::CustomerMutations;
 use gateway_admin::customers::queries::CustomerQueries;
 use gateway_admin::drafts::mutations::DraftMutations;
@@ -36,6 +37,7 @@ use gateway_admin::integrations::webhooks::WebhookQueries;
 use gateway_admin::orders::bulk::{BulkOrderQueries, OrderTagMutations};
 use gateway_admin::orders::history::{HistoryQueries, OrderEmailMutations};
 use gateway_admin::orders::hosted_payments::{TransferMutations, TransferQueries};
+use gateway_admin::orders::imported::ImportedOrderQueries;
 use gateway_admin::orders::mutations::StaffOrderMutations;
 use gateway_admin::orders::notes::OrderNoteMutations;
 use gateway_admin::orders::stalled_refunds::StalledRefundMutations;
@@ -71,6 +73,7 @@ use gateway_shop::checkout::cart::{CartMutations, CartQueries};
 use gateway_shop::gift_cards::mutations::GiftCardCodeMutations;
 use gateway_shop::integrations::metadata_mutations::MetadataMutations;
 use gateway_shop::orders::hosted_payments::{HostedPaymentMutations, HostedPaymentQueries};
+use gateway_shop::orders::imported::OwnImportedQueries;
 use gateway_shop::orders::links::OrderLinkQueries;
 use gateway_shop::orders::mutations::OrderMutations;
 use gateway_shop::orders::order::OrderQueries;
@@ -120,6 +123,7 @@ struct StorefrontQueries(MenuQueries, SectionQueries, EditorQueries, VisitorQuer
 
 #[derive(MergedObject, Default)]
 struct DailyWorkQueries(
+    ImportedOrderQueries,
     CustomerQueries,
     GuestOrderQueries,
     DraftQueries,
@@ -145,7 +149,7 @@ struct SalesQueries(CartQueries, OrderQueries, OrderLinkQueries, HostedPaymentQu
 struct AfterSaleQueries(BookQueries, InvoiceQueries, RefundQueries, ReturnQueries, WithdrawalQueries);
 
 #[derive(MergedObject, Default)]
-struct AccessQueries(StaffQueries, ApiKeyQueries, AddressBookQueries);
+struct AccessQueries(OwnImportedQueries, StaffQueries, ApiKeyQueries, AddressBookQueries);
 
 #[derive(MergedObject, Default)]
 struct MarketQueries(PriceListQueries, CustomerGroupQueries, TranslationQueries);
@@ -174,7 +178,14 @@ pub struct Mutation(
 );
 
 #[derive(MergedObject, Default)]
-struct CatalogueMutations(ProductMutations, GroupMutations, ImportMutations, PageMutations, ShopMutations);
+struct CatalogueMutations(
+    ProductMutations,
+    GroupMutations,
+    ImportMutations,
+    WooCommerceMutations,
+    PageMutations,
+    ShopMutations,
+);
 
 #[derive(MergedObject, Default)]
 struct StorefrontMutations(EditorMutations, FormMutations, GiftCardCodeMutations);

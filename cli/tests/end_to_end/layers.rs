@@ -21,6 +21,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("addresses events asyncapi cache servers product-images service-macros tables", "");
     allow("catalogue-files cart orders products gateway-admin fuzz-checks", "tables");
     allow("orders-client", "cart-client");
+    allow("catalogue-files", "users-client orders-client cart-client");
     allow("translation", "events database service");
     allow("products products-client cart cart-client gateway-admin", "translation");
     allow("pricing traces demo-catalogue catalogue-files invoice", "events");
@@ -38,6 +39,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
         allow(service, &format!("{service}-client"));
     }
     allow("users", "mail");
+    allow("products", "users-client orders-client cart-client");
     allow("products", "demo-catalogue catalogue-files product-images cache");
     allow("cart", "products-client pricing");
     allow("orders", "cart-client payments-client products-client users-client mail invoice pricing");

@@ -77,6 +77,7 @@ const UNLIMITED: f64 = 500_000.0;
 /// Statements that may scan a large table, with the reason.
 const ALLOWED: &[(&str, &str)] = &[
     ("catalog PRUNE", "looks for uploads that no product shows, in the background, once there are any to take away"),
+    ("catalog DOUBTFUL_URLS", "finds old URLs without a target, only for the report of a move"),
     ("catalog REMOTE_IMAGES", "counts images on other sites, only for the checklist in the console"),
 ];
 /// List queries. They are not part of a batch, and a full scan is fine while their table is small.

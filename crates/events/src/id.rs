@@ -65,6 +65,8 @@ id!(/// Id of a client network: a keyed hash of an IPv4 address, or of an IPv6 /
     NetworkId, new_v4, "9d42e6b1-07ac-83f5-a1c8-6e3b50d97f24");
 id!(/// Id of a customer record.
     CustomerId, now_v7, "01994a02-9d38-7b15-a4c7-1e82f6d03b59");
+id!(/// Id of an order that was imported from other shop software.
+    ImportedOrderId, now_v7, "01994a02-b7c1-7e48-9a35-4d60c2f8e71b");
 id!(/// Id of a draft order.
     DraftOrderId, now_v7, "01994a02-ae46-7d93-8f20-c75b19e4a6d8");
 id!(/// Id of an API key.

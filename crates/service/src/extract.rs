@@ -127,7 +127,7 @@ pub(crate) fn too_large(limit: Option<BodyLimit>) -> Error {
 /// Whether a JSON string contains NUL, which PostgreSQL cannot store. JSON always escapes it.
 fn holds_nul(json: &[u8]) -> bool {
     let is_escape = |at: usize| json[..at].iter().rev().take_while(|byte| **byte == b'\\').count() % 2 == 0;
-    json.windows(6).enumerate().any(|(at, text)| text == br"\u0000" && is_escape(at))
+    json.contains(&b'\\') && json.windows(6).enumerate().any(|(at, text)| text == br"\u0000" && is_escape(at))
 }
 
 /// Reads JSON as the `Json` extractor does.

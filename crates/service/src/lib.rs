@@ -21,6 +21,7 @@ pub mod extract;
 pub mod health;
 pub mod idempotency;
 pub mod ids;
+pub mod imports;
 pub mod layers;
 pub mod market;
 mod network_limit;

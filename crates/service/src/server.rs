@@ -156,7 +156,8 @@ pub fn app(router: Router, config: AppConfig) -> Router {
         None => router,
         Some(cors) => router.layer(cors),
     };
-    router.layer(from_fn_with_state(config, layers::observe))
+    // Without `with_state`, axum builds a handler's middleware anew for every request.
+    router.layer(from_fn_with_state(config, layers::observe)).with_state(())
 }
 
 fn cors(origins: &[HeaderValue]) -> Option<CorsLayer> {

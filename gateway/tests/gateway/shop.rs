@@ -572,7 +572,7 @@ impl UsersApi for Shop {
     }
     async fn reset_offer(&self, caller: &Caller) -> Result<ResetOffer, Error> {
         self.called(caller, "reset_offer")?;
-        Ok(ResetOffer { by_mail: true })
+        Ok(ResetOffer { by_mail: true, has_imported_customers: false })
     }
     async fn request_password_reset(&self, caller: &Caller, input: ForgottenPassword) -> Result<(), Error> {
         *self.reset_language.lock().unwrap() = Some(input.language);

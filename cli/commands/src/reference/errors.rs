@@ -58,6 +58,8 @@ const API: &[(&str, u16, &str)] = &[
     ("too_many_requests", 429, "a rate limit was exceeded; wait for the time in `Retry-After`"),
     ("validation_failed", 422, "a value is invalid; see [field codes](#field-codes)"),
     ("vat_id_invalid", 422, "the VAT ID is malformed, or is not registered in VIES"),
+    ("woocommerce_not_found", 409, "WooCommerce's API was not found at the URL; the message says why"),
+    ("woocommerce_unavailable", 409, "WooCommerce did not send a page in six attempts; try again to continue"),
 ];
 
 /// Meanings of the codes that only the gateway uses.
@@ -101,7 +103,7 @@ const FAILURE_SOURCES: [&str; 7] = [
 const SAGA_NAMES: [&str; 3] = ["CANCELLATION", "FAILURE", "STUCK"];
 
 /// The gateway's other capitalised literals: the setup checklist's warnings, and a payment's failure code.
-const NOT_GRAPHQL_ERRORS: [&str; 29] = [
+const NOT_GRAPHQL_ERRORS: [&str; 30] = [
     "CURRENCY_WITHOUT_EXCHANGE_RATE",
     "CURRENCY_WITHOUT_PRICES",
     "DEMO_ANNOUNCEMENT",

@@ -8,7 +8,7 @@ use uuid::Uuid;
 use super::request::{Request, difference};
 use crate::surface::openapi::{self, Operation};
 use crate::surface::operations::{Rule, rules};
-use crate::surface::state::State;
+use crate::surface::state::{RowVersions, State, until_idle};
 use crate::surface::{Response, World};
 
 /// Operations other than GET that take no key. Each login returns a new token, and a refresh token is its own key. A
@@ -17,6 +17,8 @@ use crate::surface::{Response, World};
 const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("cart", Method::POST, "/order-prices"),
     ("orders", Method::POST, "/tracking-file-previews"),
+    ("orders", Method::POST, "/imported-customers"),
+    ("orders", Method::POST, "/imported-orders"),
     ("cart", Method::DELETE, "/demo-samples"),
     ("cart", Method::POST, "/page-previews"),
     ("cart", Method::POST, "/section-previews"),
@@ -40,11 +42,18 @@ const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("users", Method::POST, "/invitation/preview"),
     ("payments", Method::POST, "/webhooks/paypal"),
     ("orders", Method::POST, "/orders/{id}/edit-preview"),
+    // Each request continues the fetch.
+    ("products", Method::POST, "/woocommerce-fetches"),
     // These only read a gift card or its code.
     ("payments", Method::POST, "/gift-cards/check"),
     ("payments", Method::POST, "/gift-cards/resolve"),
     ("payments", Method::POST, "/gift-cards/{id}/code"),
     ("orders", Method::POST, "/orders/{id}/gift-card-code"),
+    // Each imported record has a key of its own.
+    ("users", Method::POST, "/imported-people"),
+    ("users", Method::POST, "/imported-passwords"),
+    ("cart", Method::POST, "/imported-discounts"),
+    ("cart", Method::POST, "/imported-code-uses"),
     // The edit's id is the key.
     ("products", Method::POST, "/order-stock/take"),
     ("products", Method::POST, "/order-stock/give-back"),
@@ -151,16 +160,16 @@ impl Trial<'_> {
     }
 
     /// The same key from another user is a different key.
-    async fn as_another_user(&mut self, operation: &Operation, rule: &Rule, key: &str) {
+    async fn as_another_user(&mut self, operation: &Operation, rule: &Rule, key: &str, versions: &RowVersions) {
         let other = self.world.person(Role::User).await;
         let request = Request::good(self.world, operation, rule, &other, key).await;
-        let before = State::when_idle(self.world).await;
+        until_idle(self.world).await;
+        let before = versions.read(self.world).await;
         let Some(response) = self.send(&request).await else { return };
         let is_done = response.status == rule.status;
         let violation = (!is_done).then(|| format!("as another user: {} {}", response.status, response.start()));
         self.note(&request, violation);
-        let after = State::now(self.world).await;
-        let is_without_effect = after.changed(&before).is_empty();
+        let is_without_effect = versions.read(self.world).await == before;
         self.note(&request, is_without_effect.then(|| "as another user it had no effect".to_owned()));
     }
 
@@ -212,9 +221,10 @@ async fn a_key_has_one_effect_and_one_response_even_after_a_crash() {
         trial.again(done).await;
     }
     trial.failures.extend(before.unexpected_changes(&world, "repeated requests").await);
+    let versions = RowVersions::prepare(&world).await;
     for Done { operation, rule, key, sent } in done {
         if !ANONYMOUS.contains(&rule.path) {
-            trial.as_another_user(operation, rule, &key).await;
+            trial.as_another_user(operation, rule, &key, &versions).await;
         }
         trial.sent.push(sent);
     }

@@ -5,6 +5,7 @@ pub mod client;
 pub mod discounts;
 pub mod drafts;
 pub mod hosted;
+pub mod imported;
 pub mod oracle;
 pub mod promises;
 pub mod shop;

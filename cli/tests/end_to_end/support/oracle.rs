@@ -306,7 +306,12 @@ const RULES: &[(&str, &str)] = &[
              FROM orders.orders o JOIN users.users u ON u.id = o.user_id CROSS JOIN LATERAL (
                  SELECT coalesce(sum(amount), 0) AS refunded FROM orders.order_refunds WHERE order_id = o.id AND status <> 'failed') p
              WHERE o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED') GROUP BY 1, 2),
-         due AS (SELECT email, sum(orders) AS orders, jsonb_object_agg(currency, net) AS spent FROM sums GROUP BY email)
+         with_imported AS (
+             SELECT email, currency, sum(orders) AS orders, sum(net) AS net FROM (TABLE sums UNION ALL
+                 SELECT lower(c.email), currency, 1, total - refunded FROM orders.imported_orders
+                 JOIN orders.customer_users USING (user_id) JOIN orders.customers c ON c.id = customer_id WHERE is_sold) AS sold
+             GROUP BY 1, 2),
+         due AS (SELECT email, sum(orders) AS orders, jsonb_object_agg(currency, net) AS spent FROM with_imported GROUP BY email)
          SELECT c.id || ' ' || c.spent FROM orders.customers c LEFT JOIN due ON due.email = lower(c.email)
          WHERE (c.order_count, c.spent) <> (coalesce(due.orders, 0), coalesce(due.spent, '{}'))",
     ),

@@ -87,6 +87,10 @@ pub const OWNED_TYPES: &[&str] = &[
     "GuestOrder",
     "GuestOrderConnection",
     "GuestOrderEdge",
+    "ImportedOrder",
+    "ImportedOrderConnection",
+    "ImportedOrderEdge",
+    "ImportedOrderItem",
     "Invoice",
     "LinkedOrder",
     "Order",
@@ -153,6 +157,8 @@ pub const STAFF_TYPES: &[&str] = &[
     "InvoiceConnection",
     "InvoiceEdge",
     "LastOrder",
+    "ImportedOrderReport",
+    "ImportedSales",
     "Layout",
     "MissingPath",
     "OperatorAct",
@@ -182,6 +188,11 @@ pub const STAFF_TYPES: &[&str] = &[
     "ProductImportLine",
     "ProductImportLineList",
     "ProductImportSummary",
+    "MoveReport",
+    "MoveReportKind",
+    "MoveReportLine",
+    "MoveReportTotal",
+    "BrokenUrl",
     "Queue",
     "Redirect",
     "RedirectConnection",
@@ -232,6 +243,7 @@ pub const STAFF_TYPES: &[&str] = &[
     "WebhookDeliveryConnection",
     "WebhookDeliveryEdge",
     "WebhookEventType",
+    "WooCommerceFetch",
     "Withdrawal",
     "WithdrawalConnection",
     "WithdrawalEdge",
@@ -449,6 +461,7 @@ fn imports() -> Vec<FieldRule> {
     vec![
         field("Query.productImport", staff(CatalogueRead), json!({"id": "$previewed"})),
         field("Query.productImports", staff(CatalogueRead), json!({})),
+        field("Query.moveReport", staff(CatalogueRead), json!({})),
         field(
             "Query.productImportLines",
             staff(CatalogueRead),
@@ -463,6 +476,12 @@ fn imports() -> Vec<FieldRule> {
         change("Mutation.previewProductImport", staff(CatalogueWrite), options),
         change("Mutation.startProductImport", staff(CatalogueWrite), json!({"id": "$previewed"})),
         change("Mutation.cancelProductImport", staff(CatalogueWrite), json!({"id": "$import"})),
+        // The URL is invalid, so that the shop requests nothing.
+        change(
+            "Mutation.fetchWooCommerce",
+            Access { admin: Nothing, ..ADMIN },
+            json!({"kind": "ORDERS", "url": "none", "consumerKey": "ck", "consumerSecret": "cs"}),
+        ),
     ]
 }
 
@@ -492,6 +511,7 @@ fn accounts() -> Vec<FieldRule> {
         ),
         // This shop sends no email, so there are no reset links.
         field("Query.passwordResetByMail", PUBLIC, json!({})),
+        field("Query.hasImportedCustomers", PUBLIC, json!({})),
         change("Mutation.requestPasswordReset", ABSENT, json!({"email": "$email"})),
         change("Mutation.resetPassword", ABSENT, json!({"token": "$uuid", "newPassword": PASSWORD})),
         field("Query.setup", staff(SettingsRead), json!({})),
@@ -897,6 +917,10 @@ fn daily_work() -> Vec<FieldRule> {
             json!({"orderId": "$order", "emailId": "$uuid"}),
         ),
         field("Query.guestOrders", SIGNED_IN, json!({"first": 5})),
+        field("Query.myImportedOrders", SIGNED_IN, json!({"first": 5})),
+        field("Query.importedOrders", staff(OrdersRead), json!({"first": 5, "q": "#1"})),
+        field("Query.importedOrder", staff(OrdersRead), json!({"id": "$imported_order"})),
+        field("Query.importedOrderReport", staff(OrdersRead), json!({})),
         field("Query.orderHistory", staff(OrdersRead), json!({"orderId": "$order"})),
         field("Query.ordersByIds", staff(OrdersRead), json!({"ids": ["$order"]})),
         change("Mutation.tagOrders", staff(OrdersWrite), json!({"orderIds": ["$order"], "add": ["gift"]})),

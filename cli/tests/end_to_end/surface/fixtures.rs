@@ -11,6 +11,7 @@ use uuid::Uuid;
 
 use super::operations::{PNG, PRODUCT_FILE};
 use super::{Person, World};
+use crate::support::imported;
 
 /// Password of all test accounts.
 pub const PASSWORD: &str = "correct horse battery";
@@ -153,6 +154,7 @@ impl<'a> Fixtures<'a> {
             "stalled" => self.stalled().await,
             "transfer" => self.transfer().await,
             "fulfillment" => self.fulfillment().await,
+            "imported_order" => self.imported_order().await,
             "customer" => self.create("/customers", json!({"email": format!("{unique}@example.com")})).await,
             "draft" => {
                 let terms = json!({"items": [{"product_id": self.product().await, "quantity": 1}], "shipping_address": address()});
@@ -171,6 +173,15 @@ impl<'a> Fixtures<'a> {
         let admin = self.world.person(Role::Admin).await;
         let request = self.world.request("orders", Method::POST, path).bearer_auth(&admin.token).json(&body);
         id_of(&self.world.succeed(request).await.json)
+    }
+
+    async fn imported_order(&self) -> String {
+        let admin = self.world.person(Role::Admin).await;
+        let request = |method, path| self.world.request("orders", method, path).bearer_auth(&admin.token);
+        let records = json!([imported::order(1, json!({"email": null}))]);
+        let batch = imported::batch(&Uuid::now_v7().to_string(), "shopify", &records);
+        self.world.succeed(request(Method::POST, "/imported-orders").json(&batch)).await;
+        id_of(&self.world.succeed(request(Method::GET, "/imported-orders?q=1")).await.json["items"][0])
     }
 
     async fn saved_address(&self) -> String {

@@ -7,6 +7,7 @@ use service::Permission::*;
 use super::access::*;
 use super::fixtures::{PASSWORD, WEBHOOK_URL, address};
 use super::openapi::Operation;
+use crate::support::imported;
 
 /// The minimum content that passes as a PNG image.
 pub const PNG: &[u8] = b"\x89PNG\r\n\x1a\n and nothing else";
@@ -154,6 +155,12 @@ fn users() -> Vec<Rule> {
         post("users", "/register", PUBLIC).body(new).responds(201),
         post("users", "/guests", PUBLIC).body(json!({"email": "$unique@example.com"})).responds(201),
         post("users", "/guests/buyers", ADMIN).body(json!({"user_ids": ["$user"]})).responds(204),
+        post("users", "/imported-people", ADMIN).body(json!({"dry_run": true, "people": [{"email": "a@example.com"}]})),
+        post("users", "/imported-passwords", ADMIN)
+            .body(json!({"batch": {"import_id": "$user", "source": "woocommerce", "dry_run": true}, "records": []})),
+        post("cart", "/imported-discounts", ADMIN)
+            .body(json!({"batch": {"import_id": "$user", "source": "shopify", "dry_run": true}, "records": []})),
+        post("cart", "/imported-code-uses", ADMIN).body(json!({"records": []})).responds(204),
         get("users", "/addresses", SIGNED_IN),
         post("users", "/addresses", OWN)
             .body(json!({"id": "$saved_address", "address": address(), "is_default": true})),
@@ -255,6 +262,7 @@ fn products() -> Vec<Rule> {
         get("products", "/products", PUBLIC).at(filter),
         post("products", "/products", staff(CatalogueWrite)).body(new).responds(201),
         get("products", "/remote-images", staff(SettingsRead)),
+        get("products", "/move-report", staff(CatalogueRead)),
         get("products", "/demo-data", staff(SettingsRead)),
         delete("products", "/demo-data", ADMIN).responds(200),
         get("products", "/products/facets", PUBLIC).at("/products/facets?q=tea&in_stock=true"),
@@ -358,6 +366,10 @@ fn imports() -> Vec<Rule> {
             .responds(202),
         post("products", "/imports/{id}/start", staff(CatalogueWrite)).at("/imports/$previewed/start").responds(202),
         post("products", "/imports/{id}/cancel", staff(CatalogueWrite)).at("/imports/$import/cancel"),
+        // The URL is invalid, so that the shop requests nothing.
+        post("products", "/woocommerce-fetches", ADMIN)
+            .body(json!({"kind": "orders", "url": "none", "consumer_key": "ck", "consumer_secret": "cs"}))
+            .responds(422),
         get("products", "/imports/{id}/lines", staff(CatalogueRead))
             .at("/imports/$previewed/lines?kind=refused&limit=5"),
         get("products", "/exports/products", staff(CatalogueRead)).at("/exports/products?decimal_separator=comma"),
@@ -785,6 +797,20 @@ fn daily_work() -> Vec<Rule> {
             .body(json!({"email_id": "$uuid"}))
             .responds(409),
         get("orders", "/orders/of-guests", SIGNED_IN),
+        post("orders", "/imported-customers", ADMIN).body(imported::batch(
+            "$uuid",
+            "shopify",
+            &json!([{"name": "$unique"}]),
+        )),
+        post("orders", "/imported-orders", ADMIN).body(imported::batch(
+            "$uuid",
+            "shopify",
+            &json!([imported::order(2, json!({"email": null}))]),
+        )),
+        get("orders", "/imported-orders", staff(OrdersRead)),
+        get("orders", "/imported-orders/{id}", staff(OrdersRead)).at("/imported-orders/$imported_order"),
+        get("orders", "/imported-orders/own", SIGNED_IN),
+        get("orders", "/imported-orders/report", staff(OrdersRead)),
         get("orders", "/orders/summaries", listed(OrdersRead)).at("/orders/summaries?ids=$order"),
         get("orders", "/orders/{id}/history", staff(OrdersRead)).at("/orders/$order/history"),
         post("orders", "/order-tags", staff(OrdersWrite))

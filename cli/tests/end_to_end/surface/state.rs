@@ -28,8 +28,9 @@ const UNFINISHED: &str = "SELECT
 
 /// Tables that may change on their own: the gateway's own short-lived queues, the counts of failed logins and wrong
 /// codes, refund checks, webhook deliveries, and reports, which may be built anew in the background.
-/// Customer records follow other tables; a change by staff shows in the audit log.
-const VOLATILE: [&str; 18] = [
+/// Customer records and group members follow other tables; a change by staff shows in the audit log.
+const VOLATILE: [&str; 19] = [
+    "catalog.customer_group_members",
     "catalog.price_indexes",
     "catalog.indexed_prices",
     "users.user_changes",
@@ -57,13 +58,7 @@ pub struct State(BTreeMap<String, String>);
 impl State {
     /// Reads the state of all databases once all work in progress has finished.
     pub async fn when_idle(world: &World) -> State {
-        eventually(TIMEOUT, || async {
-            match oracle::count(&world.database, UNFINISHED).await {
-                0 => Ok(()),
-                messages => Err(format!("{messages} messages, charges and refunds are under way")),
-            }
-        })
-        .await;
+        until_idle(world).await;
         State::now(world).await
     }
 
@@ -96,18 +91,51 @@ impl State {
     }
 }
 
+/// Waits until all work in progress has finished.
+pub async fn until_idle(world: &World) {
+    eventually(TIMEOUT, || async {
+        match oracle::count(&world.database, UNFINISHED).await {
+            0 => Ok(()),
+            messages => Err(format!("{messages} messages, charges and refunds are under way")),
+        }
+    })
+    .await;
+}
+
+/// Detects writes by the rows' transaction ids, which is much quicker than reading a [`State`].
+pub struct RowVersions([Statement; 2]);
+
+impl RowVersions {
+    pub async fn prepare(world: &World) -> RowVersions {
+        let version = "t.xmin::text::bigint";
+        RowVersions([sums(&world.database, version).await, sums(&world.analytics, version).await])
+    }
+
+    /// Returns a value per table that changes with every write to it.
+    pub async fn read(&self, world: &World) -> Vec<BTreeMap<String, String>> {
+        let mut versions = Vec::new();
+        for (database, statement) in [&world.database, &world.analytics].into_iter().zip(&self.0) {
+            let rows = database.query(statement, &[]).await.expect("read the row versions");
+            versions.push(rows.iter().map(|row| (row.get(0), row.get(1))).collect());
+        }
+        versions
+    }
+}
+
 /// Prepares the query for the fingerprints of a database, which is slow to plan.
 pub async fn fingerprint(database: &Client) -> Statement {
+    sums(database, "hashtextextended(t::text, 0)").await
+}
+
+/// Prepares a query for each table's row count, and its sum of an expression over the row `t`.
+async fn sums(database: &Client, expression: &str) -> Statement {
     let sql = "SELECT n.nspname || '.' || c.relname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
                WHERE c.relkind IN ('r', 'p') AND NOT c.relispartition
                  AND n.nspname NOT LIKE 'pg\\_%' AND n.nspname <> 'information_schema' ORDER BY 1";
     let rows = database.query(sql, &[]).await.expect("list the tables");
     let tables = rows.iter().map(|row| row.get::<_, String>(0)).filter(|table| !VOLATILE.contains(&table.as_str()));
-    let print = |table: String| {
-        format!(
-            "SELECT '{table}', count(*) || ' ' || coalesce(sum(hashtextextended(t::text, 0)::numeric), 0) FROM {table} t"
-        )
-    };
+    let print =
+        |table: String| format!("SELECT '{table}', count(*) || ' ' || coalesce(sum({expression}), 0) FROM {table} t");
     let query = tables.map(print).collect::<Vec<_>>().join(" UNION ALL ");
     database.prepare(&query).await.expect("prepare the fingerprints")
 }
