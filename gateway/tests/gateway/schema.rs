@@ -64,10 +64,10 @@ async fn event_schemas_are_served() {
 
 /// Every mutation is `x(input: XInput!): XPayload!`, with an idempotency key in the input. The input is optional if it
 /// has no required field. Login and refresh have no key, because each call issues new tokens. The connection test has
-/// none either.
+/// none either. A fetch continues where it stopped, and nothing of its request is stored.
 #[tokio::test]
 async fn mutations_follow_the_input_and_payload_convention() {
-    const WITHOUT_KEY: [&str; 3] = ["testConnection", "loginUser", "refreshSession"];
+    const WITHOUT_KEY: [&str; 4] = ["fetchWooCommerce", "testConnection", "loginUser", "refreshSession"];
     let query = "{__schema{mutationType{fields{name type{kind ofType{name fields{name type{kind}}}}
         args{name type{kind name inputFields{...F} ofType{name inputFields{...F}}}}}}}}
         fragment F on __InputValue{name type{kind name}}";
