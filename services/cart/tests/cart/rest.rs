@@ -77,6 +77,8 @@ async fn the_openapi_document_is_complete() {
         "/discounts",
         "/discounts/{id}",
         "/discounts/{id}/codes",
+        "/imported-code-uses",
+        "/imported-discounts",
         "/layout",
         "/markets",
         "/markets/included-tax",

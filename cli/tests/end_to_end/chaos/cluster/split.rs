@@ -31,7 +31,7 @@ async fn import_orders(main_url: &str, orders_url: &str) {
              OPTIONS (host '127.0.0.1', port '{port}', dbname 'orders');
          CREATE USER MAPPING FOR CURRENT_USER SERVER orders OPTIONS (user '{user}', password '{password}');
          CREATE SCHEMA orders;
-         IMPORT FOREIGN SCHEMA orders FROM SERVER orders INTO orders"
+         IMPORT FOREIGN SCHEMA orders FROM SERVER orders INTO orders OPTIONS (import_generated 'false')"
     );
     connect(main_url).await.batch_execute(&sql).await.expect("import the tables of orders");
 }
