@@ -18,7 +18,7 @@ pub(super) fn read(text: &str, is_heading: IsHeading<'_>) -> Result<Table, Error
     let (separator, position) = declared_separator(text).unwrap_or_else(|| (detect_separator(text, is_heading), 0));
     let mut table =
         Table { separator: Some(separator), ends_mid_line: !text.ends_with(['\n', '\r']), ..Table::default() };
-    // Growing would copy both, which nearly doubles the peak memory. Unused capacity is never touched.
+    // Growing would copy both and raise the peak memory. Unused capacity is never touched.
     table.text.reserve(text.len());
     table.cells.reserve(text.len() / 6);
     Parser { text, position, line: 1, separator }.fill(&mut table, usize::MAX)?;

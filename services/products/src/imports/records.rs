@@ -16,7 +16,7 @@ use super::repository::leases::Job;
 use super::repository::snapshot::Pass;
 use super::{Imports, inventory, redirects};
 
-/// Server errors within one batch that fail the job: so many are not the fault of single records.
+/// Number of server errors in one batch at which the job fails. This many indicate a failing service, not bad records.
 const MAX_SERVER_ERRORS: usize = 50;
 
 struct Run<'a> {

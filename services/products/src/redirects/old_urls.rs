@@ -137,7 +137,7 @@ fn product(written: &str) -> Vec<Lookup> {
     vec![Lookup::Imported(format!("/product/{slug}")), Lookup::Product(slug), renamed]
 }
 
-/// Where names repeat, WordPress appends the parent's slug and Prost prepends it. German shops write `ae` for `ä`.
+/// For duplicate names, WordPress appends the parent's slug and Prost prepends it. German shops write `ae` for `ä`.
 fn category(parents: &[&str], written: &str) -> Vec<Lookup> {
     let mut slugs = vec![valid_slug(written)];
     if let Some(parent) = parents.last() {
