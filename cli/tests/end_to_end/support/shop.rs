@@ -187,7 +187,8 @@ impl Shop {
             ("DATABASE_POOL_WARM".to_owned(), "1".to_owned()),
             // Hashing runs at low priority, so it can wait long behind parallel tests.
             ("BCRYPT_WAIT_S".to_owned(), "60".to_owned()),
-            // Fault tests have payments declined for hours, all from loopback.
+            // Fault tests have payments declined and checkouts fail for hours, all from loopback.
+            ("GUESTS_PER_NETWORK".to_owned(), "1000000".to_owned()),
             ("ORDERS_DECLINES_WINDOW_S".to_owned(), "1".to_owned()),
             ("RUST_LOG".to_owned(), std::env::var("SHOP_LOG").unwrap_or_else(|_| "error".to_owned())),
         ]);
