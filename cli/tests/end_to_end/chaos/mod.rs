@@ -102,7 +102,7 @@ async fn storm(transport: Transport) {
     let recovering = Instant::now();
     // Interrupted orders must finish in time, even while shoppers place new ones.
     let (promised, ()) = tokio::join!(load.finish(), oracle::interrupted_orders_end(&injector.shop, limit));
-    oracle::holds_with_dead_letters(&injector.shop, &injector.poison, limit).await;
+    oracle::holds_after_faults(&injector.shop, &injector.poison, limit).await;
     report.recovered(recovering.elapsed(), limit);
     promises::are_kept(&injector.shop, &promised).await;
     report.print(&injector.shop, &promised).await;

@@ -444,6 +444,28 @@ pub async fn holds_with_dead_letters(shop: &Shop, poison: &[DeadLetter], limit: 
     assert_eq!(all_dead_letters(shop).await, poison, "the dead letters are the poison");
 }
 
+/// Like `holds_with_dead_letters`, but allows copies of them on RabbitMQ. There, a consumer publishes the dead letter
+/// before it acknowledges the message, and a fault in between repeats both.
+pub async fn holds_after_faults(shop: &Shop, poison: &[DeadLetter], limit: Duration) {
+    let (owner, analytics) = (shop.database.owner().await, connect(shop.analytics_url()).await);
+    let sent = i64::try_from(poison.len()).expect("a few");
+    eventually(limit, || async {
+        let found = dead_letters(shop).await?.values().sum::<i64>();
+        holds_now(shop, &owner, &analytics, found.max(sent)).await
+    })
+    .await;
+    let mut extra = all_dead_letters(shop).await;
+    for expected in poison {
+        let index = extra.iter().position(|found| found == expected);
+        extra.remove(index.unwrap_or_else(|| panic!("missing dead letter: {expected:?}")));
+    }
+    let is_copy = |found: &DeadLetter| shop.broker.is_some() && poison.contains(found);
+    assert!(extra.iter().all(is_copy), "unexpected dead letters: {extra:?}");
+    if !extra.is_empty() {
+        eprintln!("dead-lettered more than once: {extra:?}");
+    }
+}
+
 /// All dead letters, in order.
 pub async fn all_dead_letters(shop: &Shop) -> Vec<DeadLetter> {
     let mut all_dead_letters = Vec::new();
