@@ -42,9 +42,11 @@ fn gaps_of(operation: &Value, document: &Value) -> Vec<String> {
     let responses = &operation["responses"];
     let body = &resolve(&operation["requestBody"], document)["content"];
     let takes_token = items(&operation["security"]).any(|way| *way == json!({"bearer": []}));
+    let takes_id = items(&operation["parameters"]).any(|item| item["in"] == "path" && item["name"] == "id");
     let takes_input = body.is_object() || items(&operation["parameters"]).next().is_some();
     for (is_missing, gap) in [
         (!operation["security"].is_array(), "security"),
+        (takes_id && responses["404"].is_null(), "404"),
         (takes_token && responses["401"].is_null(), "401"),
         ((takes_token || takes_input) && responses["400"].is_null(), "400"),
     ] {

@@ -7,7 +7,7 @@
 //! | Any | 400, 500, 503 |
 //! | Public or signed-in | 401 |
 //! | Staff or admin | 401, 403 |
-//! | Has a path parameter, and is not a PUT | 404 |
+//! | Has a path parameter, unless it is a PUT to a name | 404 |
 //! | Has a query parameter | 422 |
 //! | Has a body | 413, and for JSON also 415 and 422 |
 //! | Accepts an idempotency key | 409, 422 |
@@ -132,8 +132,9 @@ fn standard_errors(access: Access, method: &Method, operation: &Operation) -> BT
         (StatusCode::INTERNAL_SERVER_ERROR, "an internal error occurred"),
         (StatusCode::SERVICE_UNAVAILABLE, "the request timed out or a dependency is unavailable"),
     ]);
-    // A PUT may create the resource that its path names.
-    if has_parameter(operation, &ParameterIn::Path) && method != Method::PUT {
+    // A PUT may create a resource under a name, but ids are assigned by the service.
+    let has_id = operation.parameters.iter().flatten().any(|item| matches!(item, RefOr::T(item) if item.name == "id"));
+    if has_parameter(operation, &ParameterIn::Path) && (method != Method::PUT || has_id) {
         errors.push((StatusCode::NOT_FOUND, "the resource does not exist or the caller may not access it"));
     }
     if has_parameter(operation, &ParameterIn::Query) {
