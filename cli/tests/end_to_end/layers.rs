@@ -29,7 +29,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("pricing traces demo-catalogue catalogue-files invoice", "events");
     allow("database", "events traces");
     allow("messaging service", "events traces database");
-    allow("service", "service-macros");
+    allow("messaging service", "service-macros");
     allow("operations testkit", "events database messaging service");
     allow("testkit", "servers");
     allow(&format!("shop-settings {clients}"), "events service");

@@ -22,12 +22,11 @@ mod smtp;
 mod table;
 mod templates;
 
-use async_trait::async_trait;
 use events::UserId;
 use lettre::message::SinglePart;
 use lettre::message::header::ContentType;
 use serde_json::Value;
-use service::Error;
+use service::{Error, async_methods};
 use uuid::Uuid;
 
 pub use config::{MailConfig, shop_url};
@@ -119,7 +118,7 @@ impl Attachment {
 
 /// Lookups that a service provides at send time. After an error the email is retried later. The recipients and data of
 /// a batch of emails are requested concurrently, so that a batcher can combine the reads.
-#[async_trait]
+#[async_methods]
 pub trait Recipients: Send + Sync {
     /// Returns the user's current address and name. `None` means that the account is closed, and nothing is sent.
     async fn recipient(&self, user: UserId) -> Result<Option<Recipient>, Error>;

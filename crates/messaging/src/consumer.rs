@@ -3,11 +3,11 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use async_trait::async_trait;
 use database::BoxFuture;
 use database::{Database, Transaction};
 use events::topology::{EVENTS, Queue, versions_of};
 use events::{DecodeError, Envelope};
+use service_macros::async_methods;
 use tokio_util::sync::CancellationToken;
 
 use crate::delivery::Delivery;
@@ -42,7 +42,7 @@ impl From<DecodeError> for HandlerError {
 }
 
 /// Applies events to a service's state.
-#[async_trait]
+#[async_methods]
 pub trait Handler: Send + Sync + 'static {
     /// Applies a batch in the open transaction: state changes and the events they cause. The batch contains no
     /// duplicates, and its idempotency records are written in the same transaction.

@@ -1,10 +1,9 @@
 //! Implementation of [`OperationsApi`]: input validation and idempotency.
 
-use async_trait::async_trait;
 use database::audit::Operator;
 use serde::Serialize;
 use service::idempotency::{self, Operation};
-use service::{Caller, Endpoint, Error, Page, PageQuery};
+use service::{Caller, Endpoint, Error, Page, PageQuery, async_methods};
 use uuid::Uuid;
 
 use crate::dead_letters::Dispose;
@@ -18,7 +17,7 @@ use crate::{
 /// Maximum length of a reason, in characters.
 const LONGEST_REASON: usize = 500;
 
-#[async_trait]
+#[async_methods]
 impl OperationsApi for Operations {
     async fn outbox(&self, _caller: &Caller, filter: OutboxFilter, page: PageQuery) -> Result<Outbox, Error> {
         self.unsent(&filter, &page).await

@@ -17,7 +17,7 @@ pub fn implement(interface: &Interface) -> TokenStream {
     quote! {
         impl #client { #(#constants)* }
 
-        #[::service::async_trait]
+        #[::service::async_methods]
         impl #name for #client { #(#methods)* #(#local_methods)* }
     }
 }

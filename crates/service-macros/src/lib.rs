@@ -3,6 +3,7 @@
 //! Dropshot's `api_description` does this for its own server, but has no calls within a process. The generated code
 //! only converts arguments; everything that operations share is ordinary code in the `service` crate.
 
+mod boxing;
 mod client;
 mod declaration;
 mod openapi;
@@ -10,7 +11,8 @@ mod route;
 
 use proc_macro2::TokenStream;
 use quote::quote;
-use syn::{ItemTrait, parse_macro_input};
+use syn::visit_mut::VisitMut;
+use syn::{Item, ItemTrait, parse_macro_input};
 
 use crate::declaration::Interface;
 
@@ -53,10 +55,24 @@ pub fn api(options: proc_macro::TokenStream, item: proc_macro::TokenStream) -> p
     interface.map_or_else(syn::Error::into_compile_error, |interface| expand(&interface, &item)).into()
 }
 
+/// Lets a trait with `async fn` methods be a trait object. Put it on the trait and on each of its impls.
+///
+/// Unlike `async_trait`, it gives all borrowed arguments one lifetime, and so needs no `where` clause. With lifetime
+/// bounds, rustc cannot cache its proofs that futures are `Send`, and repeats them for each method of a service.
+///
+/// An argument that the body never uses is dropped at the call.
+#[proc_macro_attribute]
+pub fn async_methods(options: proc_macro::TokenStream, item: proc_macro::TokenStream) -> proc_macro::TokenStream {
+    parse_macro_input!(options as syn::parse::Nothing);
+    let mut item = parse_macro_input!(item as Item);
+    boxing::BoxMethods.visit_item_mut(&mut item);
+    quote!(#item).into()
+}
+
 fn expand(interface: &Interface, item: &ItemTrait) -> TokenStream {
     let (client, routes) = (client::implement(interface), route::implement(interface));
     quote! {
-        #[::service::async_trait]
+        #[::service::async_methods]
         #item
         #client
         #routes

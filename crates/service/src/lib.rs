@@ -40,7 +40,6 @@ pub mod telemetry;
 
 pub use api::Api;
 pub use api::openapi::add_gateway_errors;
-pub use async_trait::async_trait;
 pub use auth::{API_KEY_PREFIX, Claims, ISSUER, Role, TOKEN_LIFETIME, Token, TokenKeys};
 pub use axum::http::Method;
 pub use caller::{Caller, bearer_api_key};
@@ -59,6 +58,6 @@ pub use permission::{Permission, Permissions};
 pub use proxies::{FORWARDED_HOST, TrustedProxies};
 pub use rate_limit::{AddressLimit, network_of};
 pub use revocations::{MAX_REVOCATIONS, REVOCATION_LIFETIME, Revocation, Revocations};
-pub use service_macros::api;
+pub use service_macros::{api, async_methods};
 pub use shutdown::Shutdown;
 pub use signed_address::AddressSigner;

@@ -4,7 +4,6 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use async_trait::async_trait;
 use axum::body::Body;
 use axum::http::header::AUTHORIZATION;
 use axum::http::{Request, StatusCode};
@@ -12,7 +11,7 @@ use chrono::{DateTime, Utc};
 use events::{ApiKeyId, UserId};
 use products_client::CatalogueVersion;
 use serde_json::{Value, json};
-use service::{Caller, Claims, Error, Page, PageQuery, Permission, Revocation, Revocations, Role};
+use service::{Caller, Claims, Error, Page, PageQuery, Permission, Revocation, Revocations, Role, async_methods};
 use users_client::Secret;
 use users_client::api_keys::{ApiKey, ApiKeyToken, ApiKeysApi, CreateApiKey, CreatedApiKey};
 
@@ -40,7 +39,7 @@ impl FakeKeys {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl ApiKeysApi for FakeKeys {
     async fn create_api_key(&self, _: &Caller, _: CreateApiKey) -> Result<CreatedApiKey, Error> {
         Err(Error::internal("not part of the fake"))

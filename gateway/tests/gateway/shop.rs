@@ -3,7 +3,6 @@
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
 
-use async_trait::async_trait;
 use cart_client::{
     AddItem, Cart, CartApi, CartItem, CartQuote, CartStatus, CheckoutCart, Destination, Quote, Rate, Region, SendTo,
     UpdateItem,
@@ -17,7 +16,7 @@ use orders_client::{
 };
 use payments_client::CreateRefund;
 use products_client::{CatalogueVersion, Category, Product};
-use service::{Caller, Claims, Error, Page, PageQuery, Role};
+use service::{Caller, Claims, Error, Page, PageQuery, Role, async_methods};
 use users_client::{
     ChangePassword, CloseAccount, Export, ForgottenPassword, Guest, KeepAccount, Login, LoginAnswer, Logout, Refresh,
     Register, Registered, ResetOffer, ResetPassword, Secret, SetRole, UpdateProfile, User, UserFilter, UsersApi,
@@ -334,7 +333,7 @@ pub fn page<T: Clone>(items: &[T], query: &PageQuery) -> Result<Page<T>, Error> 
     Ok(Page::new(query, rows, |(index, _)| index + 1)?.map(|(_, item)| item))
 }
 
-#[async_trait]
+#[async_methods]
 impl CartApi for Shop {
     async fn create(&self, caller: &Caller) -> Result<Cart, Error> {
         self.called(caller, "create_cart")?;
@@ -421,7 +420,7 @@ impl CartApi for Shop {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl OrdersApi for Shop {
     async fn place(&self, caller: &Caller, _: PlaceOrder) -> Result<Order, Error> {
         self.called(caller, "place")?;
@@ -500,7 +499,7 @@ impl OrdersApi for Shop {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl UsersApi for Shop {
     async fn register(&self, caller: &Caller, _: Register) -> Result<Registered, Error> {
         self.called(caller, "register")?;

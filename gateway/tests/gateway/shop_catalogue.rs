@@ -1,6 +1,5 @@
 //! Fake products service.
 
-use async_trait::async_trait;
 use events::*;
 use products_client::{
     CatalogueVersion, Category, CategoryCount, CategoryCover, CategoryFacets, CategoryList, CategoryProducts,
@@ -8,7 +7,7 @@ use products_client::{
     ProductsApi, RelatedProducts, RelatedQuery, StockAdjustment, StockEntry, StockHistory, SuggestionQuery,
     UpdateCategory, UpdateProduct, UploadedPicture,
 };
-use service::{Caller, Error, Page, PageQuery};
+use service::{Caller, Error, Page, PageQuery, async_methods};
 
 use crate::shop::{Shop, euros, page, time};
 
@@ -51,7 +50,7 @@ fn stock_entry(product_id: ProductId, change: i32) -> StockEntry {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl ProductsApi for Shop {
     fn version(&self) -> Option<CatalogueVersion> {
         *self.version.lock().unwrap()

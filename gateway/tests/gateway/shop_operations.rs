@@ -1,12 +1,11 @@
 //! Fake admin operations API. It rejects every action, because the tests check only the caller.
 
-use async_trait::async_trait;
 use operations::{
     Act, ActFilter, DeadLetterDetail, DeadLetterFilter, DeadLetters, Delivery, DiscardDeadLetters, DiscardEvent,
     EventFilter, Handled, OperationsApi, Outbox, OutboxFilter, Queue, RecordedEvent, Selection, UnsentDetail,
     UnsentEvent,
 };
-use service::{Caller, Error, Page, PageQuery};
+use service::{Caller, Error, Page, PageQuery, async_methods};
 use uuid::Uuid;
 
 use crate::shop::{Shop, outside};
@@ -15,7 +14,7 @@ fn gone<T>() -> Result<T, Error> {
     Err(Error::not_found("event_not_found", "somebody else was quicker"))
 }
 
-#[async_trait]
+#[async_methods]
 impl OperationsApi for Shop {
     async fn outbox(&self, _: &Caller, _: OutboxFilter, _: PageQuery) -> Result<Outbox, Error> {
         outside()

@@ -1,10 +1,9 @@
 //! Fake payments service.
 
-use async_trait::async_trait;
 use axum::body::Bytes;
 use events::*;
 use payments_client::{CreateRefund, Payment, PaymentStatus, PaymentsApi, Refund, RefundStatus, TakeBackRefund};
-use service::{Caller, Error, Page};
+use service::{Caller, Error, Page, async_methods};
 
 use crate::shop::{Shop, euros, outside, time};
 
@@ -54,7 +53,7 @@ impl Shop {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl PaymentsApi for Shop {
     async fn payments_of_order(&self, _: &Caller, _: OrderId) -> Result<Page<Payment>, Error> {
         outside()

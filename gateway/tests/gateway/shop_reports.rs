@@ -4,14 +4,13 @@ use analytics_client::{
     AbandonedDay, AnalyticsApi, FunnelDay, Outcome, OutcomeDay, ProductSales, Rebuild, Report, ReportInfo, ReportName,
     ReportQuery, Rows, SalesDay,
 };
-use async_trait::async_trait;
 use events::*;
 use products_client::Product;
-use service::{Caller, Error, Page, PageQuery};
+use service::{Caller, Error, Page, PageQuery, async_methods};
 
 use crate::shop::{Shop, euros, outside, page, time};
 
-#[async_trait]
+#[async_methods]
 impl AnalyticsApi for Shop {
     async fn reports(&self, caller: &Caller) -> Result<Page<ReportInfo>, Error> {
         self.called(caller, "reports")?;

@@ -1,6 +1,5 @@
 //! Calls with 1,000 SKUs fit the default limits. Their effects are tested in the products service.
 
-use async_trait::async_trait;
 use axum::http::StatusCode;
 use events::ProductId;
 use products_client::Product;
@@ -9,7 +8,7 @@ use products_client::sync::{
 };
 use serde_json::{Value, json};
 use service::changes::ChangeQuery;
-use service::{Caller, Error, Role};
+use service::{Caller, Error, Role, async_methods};
 
 use crate::shop::{euros, outside};
 use crate::support::{Running, post};
@@ -17,7 +16,7 @@ use crate::support::{Running, post};
 /// A catalogue that has every SKU.
 pub struct EverySku;
 
-#[async_trait]
+#[async_methods]
 impl ProductSyncApi for EverySku {
     async fn products_by_sku(&self, _: &Caller, lookup: SkuLookup) -> Result<Vec<Product>, Error> {
         let product = |sku: String| Product::new(ProductId::new(), "Tea", sku, euros("5.00"));

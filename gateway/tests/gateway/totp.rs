@@ -1,8 +1,7 @@
 //! Tests of the two-factor mutations, against a fake. Codes are checked in the tests of the users service.
 
-use async_trait::async_trait;
 use serde_json::{Value, json};
-use service::{Caller, Error, Role};
+use service::{Caller, Error, Role, async_methods};
 use users_client::totp::{
     BeginTotpSetup, BothFactors, ConfirmTotpSetup, TotpApi, TotpEnabled, TotpSetup, TwoFactorStatus,
 };
@@ -19,7 +18,7 @@ fn check(code: &Secret) -> Result<(), Error> {
     if code.reveal() == CODE { Ok(()) } else { Err(Error::unprocessable("invalid_totp_code", "incorrect code")) }
 }
 
-#[async_trait]
+#[async_methods]
 impl TotpApi for Shop {
     async fn encrypt_totp_secrets(&self, _caller: &Caller) -> Result<(), Error> {
         Ok(())

@@ -3,11 +3,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use async_trait::async_trait;
 use chrono_tz::Tz;
 use database::Transaction;
 use events::Envelope;
 use messaging::{Handler, HandlerError};
+use service::async_methods;
 
 use crate::changes::BatchChanges;
 use crate::facts::{self, CartFacts, OrderFacts, Tally};
@@ -25,7 +25,7 @@ pub(crate) struct Recorder {
     pub others: Vec<Arc<dyn Handler>>,
 }
 
-#[async_trait]
+#[async_methods]
 impl Handler for Recorder {
     async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         let decoded = BatchChanges::read(batch)?;

@@ -1,16 +1,15 @@
 //! Implementation of [`AnalyticsApi`]: reads or rebuilds reports.
 
 use analytics_client::{AnalyticsApi, AnalyticsClient, Rebuild, Report, ReportInfo, ReportName, ReportQuery, Rows};
-use async_trait::async_trait;
 use chrono::{DateTime, Days, Utc};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page};
+use service::{Caller, Error, Page, async_methods};
 
 use crate::facts::day_of;
 use crate::rebuild::{self, Next, Rebuilt};
 use crate::{Analytics, reports, repository};
 
-#[async_trait]
+#[async_methods]
 impl AnalyticsApi for Analytics {
     async fn reports(&self, _caller: &Caller) -> Result<Page<ReportInfo>, Error> {
         let db = self.database.read().await?;

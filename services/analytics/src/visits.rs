@@ -8,15 +8,14 @@ use analytics_client::visits::{
     CountedVisits, MAX_ENTRIES, MissingPathList, VisitBatch, VisitSource, VisitorReport, VisitsApi,
 };
 use analytics_client::{AnalyticsClient, ReportQuery};
-use async_trait::async_trait;
 use chrono::Utc;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, validate};
+use service::{Caller, Error, async_methods, validate};
 
 use crate::facts::day_of;
 use crate::{Analytics, reports};
 
-#[async_trait]
+#[async_methods]
 impl VisitsApi for Analytics {
     async fn count_visits(&self, caller: &Caller, mut batch: VisitBatch) -> Result<(), Error> {
         validate(&batch)?;

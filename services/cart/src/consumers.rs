@@ -6,7 +6,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use async_trait::async_trait;
 use chrono::{DateTime, Utc};
 use database::{Command, Transaction, outbox};
 use events::topology::{Exchange, QUEUES};
@@ -16,6 +15,7 @@ use events::{
     StockReserved,
 };
 use messaging::{Consumer, Handler, HandlerError};
+use service::async_methods;
 
 use crate::discounts::redemptions;
 use crate::model::{CartState, CatalogueProduct, ProductDetails};
@@ -58,7 +58,7 @@ struct ProductEventHandler {
     carts: Arc<Carts>,
 }
 
-#[async_trait]
+#[async_methods]
 impl Handler for ProductEventHandler {
     async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         let mut copies = ProductUpdates::new();
@@ -230,7 +230,7 @@ impl OrderEvent<'_> {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl Handler for OrderEventHandler {
     async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         let received: Vec<OrderEvent<'_>> = batch.iter().map(OrderEvent::read).collect::<Result<_, _>>()?;

@@ -1,11 +1,10 @@
 //! Removal of the demo page's samples, whose codes are public. `web/shop/src/demo/samples/samples.ts` creates them.
 
-use async_trait::async_trait;
 use cart_client::demo_samples::DemoSamplesApi;
 use cart_client::discounts::{DiscountTerms, DiscountsApi, UpdateDiscount};
 use cart_client::shipping::ShippingApi;
 use events::{Currency, DiscountTarget, Money};
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 
 use crate::Carts;
 use crate::discounts::repository;
@@ -13,7 +12,7 @@ use crate::discounts::repository;
 const DEMO_ADMIN: &str = "admin@prost.example";
 const METHODS: [&str; 2] = ["Demo express", "Demo shop counter"];
 
-#[async_trait]
+#[async_methods]
 impl DemoSamplesApi for Carts {
     async fn remove_demo_samples(&self, caller: &Caller) -> Result<(), Error> {
         // One key cannot serve several changes.

@@ -1,6 +1,5 @@
 //! Implementation of [`CartApi`]. Each operation validates the input and runs one transaction.
 
-use async_trait::async_trait;
 use cart_client::{
     AddItem, Cart, CartApi, CartClient, CartItem, CartQuote, CartStatus, CheckoutCart, Destination, MAX_CARTS, Rate,
     Region, SendTo, UpdateItem, WhoseCart,
@@ -12,7 +11,7 @@ use events::{
 };
 use futures_util::try_join;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Permission, validate};
+use service::{Caller, Error, Permission, async_methods, validate};
 
 use crate::additions::{self, Addition};
 use crate::checkout::Request;
@@ -27,7 +26,7 @@ use crate::{Carts, SERVICE};
 pub(crate) const SET_DESTINATION: Action = Action::named("destination.set");
 pub(crate) const REMOVE_DESTINATION: Action = Action::named("destination.remove");
 
-#[async_trait]
+#[async_methods]
 impl CartApi for Carts {
     async fn create(&self, caller: &Caller) -> Result<Cart, Error> {
         let mut stored = self.new_cart(caller, None).await?;

@@ -4,12 +4,11 @@ mod cart_prices;
 mod model;
 mod price_lists;
 
-use async_trait::async_trait;
 use cart_client::markets::{CountryMarket, IncludedTax, MarketChoice, MarketsApi, TaxedProduct};
 use cart_client::{Cart, CartClient};
 use events::{CartId, Market};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, validate};
+use service::{Caller, Error, async_methods, validate};
 
 use self::model::Markets;
 pub use self::price_lists::PriceLists;
@@ -17,7 +16,7 @@ use crate::Carts;
 use crate::handlers::{changed, lock_for_change, store};
 use crate::model::StoredCart;
 
-#[async_trait]
+#[async_methods]
 impl MarketsApi for Carts {
     async fn markets(&self, _caller: &Caller) -> Result<Vec<CountryMarket>, Error> {
         let lists = self.price_lists.current().await;

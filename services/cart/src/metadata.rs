@@ -2,19 +2,18 @@
 
 pub(crate) mod model;
 
-use async_trait::async_trait;
 use cart_client::metadata::{CartMetadataApi, CreateCart, PrivateCartMetadata, UpdateCartMetadata};
 use cart_client::{Cart, CartClient, MAX_CARTS};
 use events::{CartId, Metadata};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Permission};
+use service::{Caller, Error, Permission, async_methods};
 
 use crate::Carts;
 use crate::handlers::store;
 use crate::model::cart_not_found;
 use crate::repository::carts;
 
-#[async_trait]
+#[async_methods]
 impl CartMetadataApi for Carts {
     async fn create_with_metadata(&self, caller: &Caller, input: CreateCart) -> Result<Cart, Error> {
         let mut stored = self.new_cart(caller, input.market.clone()).await?;

@@ -6,13 +6,12 @@ mod model;
 use std::borrow::Cow;
 use std::future::Future;
 
-use async_trait::async_trait;
 use axum::http::StatusCode;
 use cart_client::quotes::{CartPrice, CartShippingOptions, QuotesApi};
 use cart_client::{MAX_CARTS, Quote, Region, SendTo};
 use chrono::Utc;
 use events::{CartId, ProductId};
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 
 use self::inputs::Inputs;
 use crate::Carts;
@@ -21,7 +20,7 @@ use crate::discounts::{Customer, Ledger, Offers};
 use crate::model::{Delivery, StaleDetails, StoredCart, seller_place};
 use crate::rules::Rules;
 
-#[async_trait]
+#[async_methods]
 impl QuotesApi for Carts {
     async fn quote(&self, caller: &Caller, id: CartId, to: &SendTo) -> Result<Quote, Error> {
         let (_, quote) = self.quote_each(caller, to, &[id]).await?.pop().ok_or_else(crate::model::cart_not_found)?;

@@ -4,14 +4,13 @@
 pub(crate) mod model;
 pub(crate) mod repository;
 
-use async_trait::async_trait;
 use cart_client::CartClient;
 use cart_client::shipping::{CreateShippingMethod, ShippingApi, ShippingMethod, UpdateShippingMethod};
 use database::Transaction;
 use database::audit::{self, Action, Operator, Subject};
 use events::ShippingMethodId;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 
 use crate::model::Zone;
 use crate::repository::destinations;
@@ -21,7 +20,7 @@ const CREATE: Action = Action::named("shipping_method.create");
 const UPDATE: Action = Action::named("shipping_method.update");
 const DELETE: Action = Action::named("shipping_method.delete");
 
-#[async_trait]
+#[async_methods]
 impl ShippingApi for Carts {
     async fn shipping_methods(&self, _caller: &Caller) -> Result<Vec<ShippingMethod>, Error> {
         let db = self.database.read().await?;

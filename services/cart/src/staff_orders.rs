@@ -2,7 +2,6 @@
 
 use std::collections::HashMap;
 
-use async_trait::async_trait;
 use cart_client::CheckoutCart;
 use cart_client::staff_orders::{EnteredItem, ManualDiscount, OrderTerms, PricedOrder, StaffOrdersApi};
 use cart_client::taxes::Place;
@@ -11,7 +10,7 @@ use events::{
 };
 use pricing::Discount;
 use products_client::MAX_PRICE_MINOR;
-use service::{Caller, Error, validate};
+use service::{Caller, Error, async_methods, validate};
 use uuid::Uuid;
 
 use crate::Carts;
@@ -19,7 +18,7 @@ use crate::model::{CatalogueProduct, Delivery, ListPrices, ProductDetails, Store
 
 type Product = (CatalogueProduct, ProductDetails);
 
-#[async_trait]
+#[async_methods]
 impl StaffOrdersApi for Carts {
     async fn price_order(
         &self,

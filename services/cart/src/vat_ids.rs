@@ -4,14 +4,13 @@ mod model;
 pub(crate) mod repository;
 mod vies;
 
-use async_trait::async_trait;
 use cart_client::vat_ids::{SetVatId, VatIdsApi};
 use cart_client::{Cart, CartClient, CheckoutCart};
 use chrono::{TimeDelta, Utc};
 use database::Transaction;
 use events::{CartId, VatIdCheck};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 
 use self::model::VatId;
 pub use self::model::{check_seller, is_same, reverse_charge_country};
@@ -23,7 +22,7 @@ use crate::model::{StoredCart, cart_not_found};
 /// How long a checkout relies on an earlier check.
 const CHECK_TTL: TimeDelta = TimeDelta::days(1);
 
-#[async_trait]
+#[async_methods]
 impl VatIdsApi for Carts {
     async fn set_vat_id(&self, caller: &Caller, id: CartId, input: SetVatId) -> Result<Cart, Error> {
         let operation = Operation::new(CartClient::SET_VAT_ID, caller, Some(id.uuid()), &(id, &input))?;

@@ -2,13 +2,12 @@
 
 mod model;
 
-use async_trait::async_trait;
 use cart_client::zones::{SetZone, ZonesApi};
 use cart_client::{CartClient, Destination};
 use database::Transaction;
 use database::audit::{self, Operator, Subject};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 use uuid::Uuid;
 
 use self::model::Plan;
@@ -17,7 +16,7 @@ use crate::model::destination_not_found;
 use crate::repository::destinations;
 use crate::{Carts, shipping};
 
-#[async_trait]
+#[async_methods]
 impl ZonesApi for Carts {
     async fn set_zone(&self, caller: &Caller, input: SetZone) -> Result<Vec<Destination>, Error> {
         let operation = Operation::new(CartClient::SET_ZONE, caller, None, &input)?;

@@ -1,15 +1,14 @@
 //! Batch lookup of orders.
 
-use async_trait::async_trait;
 use events::OrderId;
 use orders_client::Order;
 use orders_client::batch::OrderBatchApi;
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 
 use crate::fulfillments::model::check_batch;
 use crate::{Orders, repository};
 
-#[async_trait]
+#[async_methods]
 impl OrderBatchApi for Orders {
     async fn orders_by_ids(&self, _caller: &Caller, ids: &[OrderId]) -> Result<Vec<Order>, Error> {
         check_batch(ids)?;

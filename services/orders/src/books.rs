@@ -6,12 +6,11 @@ pub(crate) mod repository;
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use database::Command;
 use events::{OrderEditId, OrderId, TaxLine};
 use orders_client::books::{Book, BookPage, BookQuery, BooksApi, SalesSummary};
 use orders_client::tax_report::TaxPeriod;
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 
 use crate::invoices::{self, Reason};
 use crate::{Orders, OrdersConfig};
@@ -54,7 +53,7 @@ impl Books {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl BooksApi for Books {
     async fn sales_summary(&self, _caller: &Caller, period: TaxPeriod) -> Result<Vec<SalesSummary>, Error> {
         let period = Period::new(period, &self.orders.config.shop)?;

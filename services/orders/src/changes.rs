@@ -2,15 +2,14 @@
 
 pub(crate) mod repository;
 
-use async_trait::async_trait;
 use events::OrderId;
 use orders_client::changes::{OrderChangePage, OrderChangesApi};
 use service::changes::ChangeQuery;
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 
 use crate::Orders;
 
-#[async_trait]
+#[async_methods]
 impl OrderChangesApi for Orders {
     async fn order_changes(&self, _caller: &Caller, query: &ChangeQuery) -> Result<OrderChangePage, Error> {
         let changed = repository::FEED.read(&self.database, query).await?;

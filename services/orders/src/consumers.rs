@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use database::Transaction;
 use events::topology::QUEUES;
 use events::{
@@ -11,6 +10,7 @@ use events::{
     StockReserved, StockRestocked,
 };
 use messaging::{Consumer, Handler, HandlerError};
+use service::async_methods;
 
 use crate::buyers::Buyers;
 use crate::model::{self, Cause, Failure, PaymentUpdate, Step};
@@ -44,7 +44,7 @@ struct Batch {
     restocks: Vec<StockRestocked>,
 }
 
-#[async_trait]
+#[async_methods]
 impl Handler for SagaHandler {
     async fn handle(&self, tx: &Transaction, envelopes: &[Envelope]) -> Result<(), HandlerError> {
         let mut batch = Batch::default();

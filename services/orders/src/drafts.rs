@@ -5,7 +5,6 @@ pub(crate) mod repository;
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use cart_client::staff_orders::{PricedOrder, StaffOrdersApi};
 use database::audit::{self, Action, Operator, Outcome, Subject};
 use database::{Database, Transaction};
@@ -14,7 +13,7 @@ use events::{CartCheckoutInitiated, DraftOrderId, OrderId, UserId};
 use orders_client::drafts::{CompleteDraft, DraftContent, DraftOrder, DraftOrdersApi};
 use orders_client::{Order, OrdersClient};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, IdempotencyKey, Page, PageQuery, email_address};
+use service::{Caller, Error, IdempotencyKey, Page, PageQuery, async_methods, email_address};
 use users_client::Guest;
 
 use crate::customers::Customers;
@@ -34,7 +33,7 @@ pub struct Drafts {
     pricing: Arc<dyn StaffOrdersApi>,
 }
 
-#[async_trait]
+#[async_methods]
 impl DraftOrdersApi for Drafts {
     async fn draft_orders(&self, _: &Caller, page: PageQuery) -> Result<Page<DraftOrder>, Error> {
         let db = self.database().read().await?;

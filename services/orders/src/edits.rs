@@ -8,7 +8,6 @@ mod swaps;
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use cart_client::staff_orders::{OrderTerms, PricedOrder, StaffOrdersApi};
 use database::audit::Action;
 use database::{Connection, Transaction};
@@ -19,7 +18,7 @@ use orders_client::{Order, OrdersClient};
 use payments_client::PaymentsApi;
 use products_client::order_stock::OrderStockApi;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Permission, TokenKeys};
+use service::{Caller, Error, Permission, TokenKeys, async_methods};
 pub use stock::release_abandoned;
 
 use crate::after_sale::{Addition, PaymentView, Removal, Sale};
@@ -37,7 +36,7 @@ pub struct Edits {
     keys: TokenKeys,
 }
 
-#[async_trait]
+#[async_methods]
 impl OrderEditsApi for Edits {
     async fn edits_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<OrderEdit>, Error> {
         let owner = caller.owner_filter(Permission::OrdersRead)?;

@@ -4,14 +4,13 @@ pub(crate) mod repository;
 
 use std::time::Duration;
 
-use async_trait::async_trait;
 use mail::Mail;
 use orders_client::OrdersClient;
 use orders_client::forms::{ContactMessage, FormsApi, NewsletterConfirmation, NewsletterSignUp};
 use repository::{Recent, Submission};
 use serde_json::json;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, TokenKeys, email_address, validate};
+use service::{Caller, Error, TokenKeys, async_methods, email_address, validate};
 use uuid::Uuid;
 
 use crate::customers::projection;
@@ -27,7 +26,7 @@ const MAX_WITH_ADDRESS: i64 = 5;
 /// Maximum uses of a form in an hour.
 const MAX_IN_ALL: i64 = 300;
 
-#[async_trait]
+#[async_methods]
 impl FormsApi for Links {
     async fn send_contact_message(&self, caller: &Caller, input: ContactMessage) -> Result<(), Error> {
         validate(&input)?;

@@ -7,7 +7,6 @@ pub(crate) mod repository;
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use database::Transaction;
 use database::audit::Action;
 use events::{FulfillmentId, OrderId, OrderStatus, Tracking};
@@ -19,7 +18,7 @@ use orders_client::fulfillments::{
 use orders_client::{Order, OrdersClient, ShipOrder};
 use serde_json::Value;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Permission, validate};
+use service::{Caller, Error, Permission, async_methods, validate};
 
 use crate::after_sale::Sale;
 use crate::handlers::{not_found, publish_update, record_audit_entry};
@@ -42,7 +41,7 @@ impl Fulfillments {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl FulfillmentsApi for Fulfillments {
     async fn fulfillments(&self, caller: &Caller, orders: &[OrderId]) -> Result<Vec<Fulfillment>, Error> {
         let owner = caller.owner_filter(Permission::OrdersRead)?;

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use database::audit::{self, Action, Operator, Subject};
 use events::{GiftCardId, GiftCardUse, Money, OrderId, OrderStatus};
 use mail::{Due, Mail};
@@ -13,7 +12,7 @@ use payments_client::gift_cards::{
 };
 use serde_json::{Value, json};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, TokenKeys, email_address};
+use service::{Caller, Error, TokenKeys, async_methods, email_address};
 use uuid::Uuid;
 
 use crate::emails::GIFT_CARD;
@@ -126,7 +125,7 @@ impl Orders {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl OrderGiftCardsApi for Links {
     async fn send_gift_card(&self, caller: &Caller, id: GiftCardId, input: SendGiftCard) -> Result<(), Error> {
         let to = email_address::checked(&input.email)?;

@@ -2,7 +2,6 @@
 
 use std::slice;
 
-use async_trait::async_trait;
 use cart_client::taxes::TaxComparison;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Connection, Transaction, outbox};
@@ -13,7 +12,7 @@ use orders_client::{
     OrdersOfUser, PlaceOrder, Saga, SagaDetail, SagaFilter, ShipOrder, Timeline, TimelineEntry,
 };
 use service::idempotency::{self, Operation};
-use service::{Caller, Endpoint, Error, Page, PageQuery, Permission, validate};
+use service::{Caller, Endpoint, Error, Page, PageQuery, Permission, async_methods, validate};
 use uuid::Uuid;
 
 use crate::gift_cards::has_issued_gift_cards;
@@ -30,7 +29,7 @@ const DELIVER_ORDER: Action = Action::named("order.deliver");
 const CANCEL_ORDER: Action = Action::named("order.cancel");
 const CORRECT_ADDRESS: Action = Action::named("order.correct_address");
 
-#[async_trait]
+#[async_methods]
 impl OrdersApi for Orders {
     async fn place(&self, caller: &Caller, input: PlaceOrder) -> Result<Order, Error> {
         let place = async {

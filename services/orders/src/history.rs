@@ -2,20 +2,19 @@
 
 pub(crate) mod repository;
 
-use async_trait::async_trait;
 use database::audit::Action;
 use events::OrderId;
 use orders_client::history::{HistoryEntry, OrderHistoryApi, ResendEmail};
 use orders_client::{OrdersApi, OrdersClient};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 
 use crate::handlers::{not_found, record_audit_entry};
 use crate::links::Links;
 
 const RESEND: Action = Action::named("order.resend_email");
 
-#[async_trait]
+#[async_methods]
 impl OrderHistoryApi for Links {
     async fn order_history(&self, _: &Caller, id: OrderId) -> Result<Vec<HistoryEntry>, Error> {
         let entries = repository::entries(&self.orders.database.read().await?, id).await?;

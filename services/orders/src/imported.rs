@@ -15,11 +15,10 @@ pub(crate) mod writes;
 use std::collections::HashSet;
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use database::{Database, Transaction};
 use orders_client::imported::{CustomerRecord, ImportCustomers, ImportOrders, OrderImportApi, OrderRecord};
 use service::imports::{Batch, Effect, Outcome, Outcomes, check_size};
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 use users_client::imports::{ImportPeople, ImportedPerson, UserImportsApi};
 
 pub(crate) use self::model::is_without_user;
@@ -58,7 +57,7 @@ impl Importer {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl OrderImportApi for Importer {
     async fn import_customers(&self, caller: &Caller, input: ImportCustomers) -> Result<Outcomes, Error> {
         let ImportCustomers { batch, records } = input;

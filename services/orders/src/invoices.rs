@@ -11,7 +11,6 @@ mod worker;
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use chrono::Utc;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Command, Transaction};
@@ -24,7 +23,7 @@ use orders_client::invoices::{
 use orders_client::{OpenLink, OrderLinksApi, OrdersClient};
 pub(crate) use printer::Printer;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, Permission};
+use service::{Caller, Error, Page, PageQuery, Permission, async_methods};
 use shop_settings::Shop;
 pub use worker::issue_invoices;
 
@@ -62,7 +61,7 @@ pub(crate) fn queue<'a>(config: &OrdersConfig, orders: &[OrderId], reason: Reaso
     Some(repository::queue(orders, reason.decided(config.shop.loaded().as_deref())?))
 }
 
-#[async_trait]
+#[async_methods]
 impl InvoicesApi for Invoices {
     async fn invoices(&self, _caller: &Caller, filter: InvoiceFilter, page: PageQuery) -> Result<Page<Invoice>, Error> {
         let (selection, rows) = (model::selection(filter, page.after()?)?, page.rows()?);

@@ -5,11 +5,10 @@ mod token;
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use chrono::Utc;
 use events::{Money, OrderId, UserId};
 use orders_client::{LinkedOrder, OpenLink, Order, OrderLinksApi};
-use service::{Caller, Error, TokenKeys};
+use service::{Caller, Error, TokenKeys, async_methods};
 pub use token::sign;
 use users_client::{User, UsersApi};
 
@@ -43,7 +42,7 @@ impl Links {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl OrderLinksApi for Links {
     async fn open(&self, _: &Caller, id: OrderId, link: OpenLink) -> Result<LinkedOrder, Error> {
         let order = self.order_of(id, &link.token).await?;

@@ -5,14 +5,13 @@
 
 pub(crate) mod repository;
 
-use async_trait::async_trait;
 use database::Transaction;
 use database::audit::Action;
 use events::{CartCheckoutInitiated, Metadata, OrderId, UpdateMetadata};
 use orders_client::metadata::{OrderMetadataApi, PrivateOrderMetadata, UpdateOrderMetadata};
 use orders_client::{Order, OrdersClient};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 
 use crate::fulfillments::model::{check_address_kept, check_batch};
 use crate::handlers::{not_found, publish_update, record_audit_entry};
@@ -20,7 +19,7 @@ use crate::{Orders, model};
 
 const UPDATE_METADATA: Action = Action::named("order.update_metadata");
 
-#[async_trait]
+#[async_methods]
 impl OrderMetadataApi for Orders {
     async fn update_metadata(&self, caller: &Caller, id: OrderId, input: UpdateOrderMetadata) -> Result<Order, Error> {
         let operation = Operation::new(OrdersClient::UPDATE_METADATA, caller, None, &(id, &input))?;

@@ -4,14 +4,13 @@ pub(crate) mod repository;
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use database::Transaction;
 use database::audit::Action;
 use events::OrderId;
 use orders_client::notes::{AddOrderNote, MAX_NOTES, OrderNote, OrderNotesApi};
 use orders_client::{Order, OrdersClient};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, validate};
+use service::{Caller, Error, async_methods, validate};
 use uuid::Uuid;
 
 use crate::Orders;
@@ -33,7 +32,7 @@ impl Notes {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl OrderNotesApi for Notes {
     async fn notes(&self, _caller: &Caller, orders: &[OrderId]) -> Result<Vec<OrderNote>, Error> {
         check_batch(orders)?;

@@ -6,7 +6,6 @@ mod worker;
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Connection, Transaction};
 use events::OrderId;
@@ -21,7 +20,7 @@ use orders_client::{Order, OrdersClient};
 use payments_client::PaymentsApi;
 use serde_json::Value;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Permission, TokenKeys};
+use service::{Caller, Error, Permission, TokenKeys, async_methods};
 pub use worker::sync_with_payments;
 
 use crate::after_sale::repository::refunds_of;
@@ -72,7 +71,7 @@ impl Refunds {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl RefundsApi for Refunds {
     async fn refunds_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<OrderRefund>, Error> {
         let owner = caller.owner_filter(Permission::OrdersRead)?;

@@ -6,7 +6,6 @@ pub(crate) mod repository;
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Connection, Transaction};
 use events::{OrderId, ReturnId};
@@ -18,7 +17,7 @@ use orders_client::returns::{
 use orders_client::{ItemQuantity, OpenLink, OrderLinksApi, OrdersClient};
 use payments_client::PaymentsApi;
 use service::idempotency::{self, Operation};
-use service::{Caller, Endpoint, Error, Page, PageQuery, Permission, validate};
+use service::{Caller, Endpoint, Error, Page, PageQuery, Permission, async_methods, validate};
 use uuid::Uuid;
 
 use crate::after_sale::{PaymentView, Sale};
@@ -74,7 +73,7 @@ impl Returns {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl ReturnsApi for Returns {
     async fn request_return(&self, caller: &Caller, order: OrderId, mut input: RequestReturn) -> Result<Return, Error> {
         validate(&input)?;

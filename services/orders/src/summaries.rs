@@ -4,13 +4,12 @@ pub(crate) mod repository;
 
 use std::collections::BTreeSet;
 
-use async_trait::async_trait;
 use database::audit::{self, Action, Operator, Outcome};
 use events::OrderId;
 use orders_client::OrdersClient;
 use orders_client::summaries::{OrderSummariesApi, OrderSummary, TagOrders};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, OnConstraint, Permission, validate};
+use service::{Caller, Error, OnConstraint, Permission, async_methods, validate};
 
 use crate::customers::Customers;
 use crate::fulfillments::model::check_batch;
@@ -18,7 +17,7 @@ use crate::handlers::not_found;
 
 const TAG: Action = Action::named("order.tag");
 
-#[async_trait]
+#[async_methods]
 impl OrderSummariesApi for Customers {
     async fn order_summaries(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<OrderSummary>, Error> {
         let owner = caller.owner_filter(Permission::OrdersRead)?;

@@ -5,9 +5,8 @@ pub(crate) mod repository;
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use orders_client::tax_report::{TaxPeriod, TaxReport, TaxReportApi};
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 
 use crate::Orders;
 use crate::books::model::Period;
@@ -27,7 +26,7 @@ impl TaxReports {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl TaxReportApi for TaxReports {
     async fn tax_report(&self, _caller: &Caller, period: TaxPeriod) -> Result<TaxReport, Error> {
         let period = Period::new(period, &self.orders.config.shop)?;

@@ -6,13 +6,12 @@ pub(crate) mod repository;
 use std::collections::HashSet;
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use axum::body::Bytes;
 use events::OrderId;
 use orders_client::OrderNumber;
 use orders_client::tracking_files::{TrackingFilesApi, TrackingOptions, TrackingRow, TrackingRowStatus};
 use payments_client::PaymentsApi;
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 
 use crate::Orders;
 
@@ -39,7 +38,7 @@ impl TrackingFiles {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl TrackingFilesApi for TrackingFiles {
     async fn preview_tracking_file(
         &self,

@@ -5,7 +5,6 @@ pub(crate) mod repository;
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use database::Transaction;
 use database::audit::{self, Action, Operator, Subject};
 use events::{OrderId, UserId};
@@ -15,7 +14,7 @@ use orders_client::withdrawals::{
 };
 use orders_client::{OrderNumber, OrdersClient};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, email_address, network_of, validate};
+use service::{Caller, Error, Page, PageQuery, async_methods, email_address, network_of, validate};
 use uuid::Uuid;
 
 use crate::links::Links;
@@ -62,7 +61,7 @@ struct Sender {
     own_order: Option<OrderId>,
 }
 
-#[async_trait]
+#[async_methods]
 impl WithdrawalsApi for Withdrawals {
     async fn submit_withdrawal(&self, caller: &Caller, input: SubmitWithdrawal) -> Result<WithdrawalReceipt, Error> {
         let input = SubmitWithdrawal {

@@ -5,7 +5,6 @@
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use database::{Transaction, outbox};
 use events::payment_method;
 use events::topology::{Exchange, QUEUES};
@@ -15,6 +14,7 @@ use events::{
 };
 use messaging::{Consumer, Handler, HandlerError};
 use payments_client::hosted::MANUAL_PROVIDER;
+use service::async_methods;
 use uuid::Uuid;
 
 use crate::model::Payment;
@@ -41,7 +41,7 @@ struct OrdersHandler {
     worker: Arc<Worker>,
 }
 
-#[async_trait]
+#[async_methods]
 impl Handler for OrdersHandler {
     async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         let (mut requests, mut refunds) = (Vec::new(), Vec::new());

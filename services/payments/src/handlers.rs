@@ -3,7 +3,6 @@
 use std::slice;
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use axum::body::Bytes;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Transaction, outbox};
@@ -12,7 +11,7 @@ use payments_client::hosted::MANUAL_PROVIDER;
 use payments_client::{
     CreateRefund, MAX_ORDERS, Payment, PaymentsApi, PaymentsClient, Refund, RefundStatus, TakeBackRefund,
 };
-use service::{Caller, Error, Page, Permission, idempotency};
+use service::{Caller, Error, Page, Permission, async_methods, idempotency};
 
 use crate::model::{self, RefundRefusal};
 use crate::provider::{PaymentProvider, ReversalOutcome};
@@ -23,7 +22,7 @@ pub(crate) const MAX_REASON_CHARS: usize = 500;
 const REFUND: Action = Action::named("payment.refund");
 const TAKE_BACK: Action = Action::named("payment.take_back");
 
-#[async_trait]
+#[async_methods]
 impl PaymentsApi for Payments {
     async fn payments_of_order(&self, caller: &Caller, order_id: OrderId) -> Result<Page<Payment>, Error> {
         let items = self.payments_of_orders(caller, &[order_id]).await?;

@@ -14,13 +14,12 @@ pub(crate) mod settings;
 mod webhook;
 
 use api::Api;
-use async_trait::async_trait;
 use database::Database;
 use events::{Currency, PaymentId};
 use payments_client::hosted::ProviderStatus;
 use payments_client::paypal::PayPalStatus;
 pub(crate) use repository::ALL;
-use service::{ConfigError, Error};
+use service::{ConfigError, Error, async_methods};
 pub use settings::PayPalConfig;
 use sha2::{Digest, Sha256};
 use tokio::sync::Semaphore;
@@ -60,7 +59,7 @@ impl PayPal {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl PaymentProvider for PayPal {
     fn name(&self) -> &'static str {
         NAME

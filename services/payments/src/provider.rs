@@ -7,13 +7,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use chrono::{DateTime, Utc};
 use events::payment_method::{self, HOSTED};
 use events::{Currency, Money, OrderId, PaymentId, RefundId};
 use payments_client::hosted::{MANUAL_PROVIDER, ProviderStatus};
 use payments_client::{Dispute, RefundStatus};
-use service::Error;
+use service::{Error, async_methods};
 
 /// A charge request.
 #[derive(Debug, Clone, PartialEq)]
@@ -167,7 +166,7 @@ pub(crate) fn webhooks_not_configured(provider: &str) -> Error {
 }
 
 /// An external payment provider. Every call is idempotent by its key.
-#[async_trait]
+#[async_methods]
 pub trait PaymentProvider: Send + Sync {
     /// Returns the name stored in the `provider` column.
     fn name(&self) -> &'static str;

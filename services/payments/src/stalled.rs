@@ -2,11 +2,10 @@
 
 use std::slice;
 
-use async_trait::async_trait;
 use database::audit::{self, Action, Operator, Subject};
 use events::{PaymentId, RefundId};
 use payments_client::{PaymentsClient, Refund, RefundResolution, ResolveRefund, StalledRefundsApi};
-use service::{Caller, Error, idempotency};
+use service::{Caller, Error, async_methods, idempotency};
 
 use crate::handlers::{check_reason, lock_refund};
 use crate::provider::ReversalOutcome;
@@ -16,7 +15,7 @@ use crate::{Payments, checks, model};
 const RESEND: Action = Action::named("payment.resend_refund");
 const ABANDON: Action = Action::named("payment.abandon_refund");
 
-#[async_trait]
+#[async_methods]
 impl StalledRefundsApi for Payments {
     async fn resolve_refund(
         &self,

@@ -8,7 +8,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use async_trait::async_trait;
 use cache::Backend;
 use chrono::TimeDelta;
 use database::{Transaction, outbox};
@@ -18,6 +17,7 @@ use events::{
     ReleaseRequested, ReservationExtensionRequested, ReservationId, RestockRequested,
 };
 use messaging::{Consumer, Handler, HandlerError};
+use service::async_methods;
 
 use crate::cached::{AVAILABILITY, STOCK, stock_tags};
 use crate::model::stock::{Ledger, ListPrices, OrderStock, Placement, Request, ReservationState, Shelf, StockReply};
@@ -49,7 +49,7 @@ struct OrderEvents {
     prices: Arc<Prices>,
 }
 
-#[async_trait]
+#[async_methods]
 impl Handler for OrderEvents {
     async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         let (deletions, batch): (Vec<_>, Vec<_>) = batch.iter().partition(|envelope| envelope.is::<OrderDeleted>());

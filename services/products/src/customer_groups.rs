@@ -3,7 +3,6 @@
 mod closed_accounts;
 pub mod repository;
 
-use async_trait::async_trait;
 use database::audit::Action;
 use events::{CustomerGroupId, UserId};
 use products_client::ProductsClient;
@@ -11,7 +10,7 @@ use products_client::customer_groups::{
     CustomerGroup, CustomerGroupFields, CustomerGroupsApi, Membership, SetMembership,
 };
 use service::idempotency::Operation;
-use service::{Caller, Error, Page, PageQuery, Permission, validate};
+use service::{Caller, Error, Page, PageQuery, Permission, async_methods, validate};
 
 pub use self::closed_accounts::remove_closed_accounts;
 use crate::Products;
@@ -23,7 +22,7 @@ const ASSIGN: Action = Action::named("customer_group.assign");
 
 const MAX_GROUPS: i64 = 200;
 
-#[async_trait]
+#[async_methods]
 impl CustomerGroupsApi for Products {
     async fn customer_groups(&self, _: &Caller) -> Result<Vec<CustomerGroup>, Error> {
         repository::all(&self.database.read().await?).await

@@ -2,18 +2,17 @@
 
 pub mod repository;
 
-use async_trait::async_trait;
 use database::Transaction;
 use events::{ProductGroupId, ProductId};
 use products_client::demo_data::{DemoData, DemoDataApi};
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 
 use crate::Products;
 use crate::cached::CATEGORIES;
 use crate::editor::Editor;
 use crate::repository::{categories, groups};
 
-#[async_trait]
+#[async_methods]
 impl DemoDataApi for Products {
     async fn demo_data(&self, _caller: &Caller) -> Result<DemoData, Error> {
         let db = self.database.read().await?;

@@ -1,6 +1,5 @@
 //! Handlers for product groups: reading them, and editing all their variants together.
 
-use async_trait::async_trait;
 use database::Transaction;
 use events::{ProductGroupId, ProductId};
 use products_client::{
@@ -8,7 +7,7 @@ use products_client::{
     ProductFilter, ProductGroup, ProductsClient, UpdateGroup,
 };
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, validate};
+use service::{Caller, Error, Page, async_methods, validate};
 
 use crate::Products;
 use crate::cached::{CATALOGUE, FacetsKey, GroupsKey, ListKey};
@@ -22,7 +21,7 @@ use crate::repository::{attributes, groups};
 /// Maximum number of variants in one bulk edit. Orders for them wait until it commits.
 const MAX_BULK_VARIANTS: usize = 5000;
 
-#[async_trait]
+#[async_methods]
 impl GroupsApi for Products {
     async fn groups_by_ids(&self, caller: &Caller, ids: &[ProductGroupId]) -> Result<Vec<ProductGroup>, Error> {
         check_count(ids.len(), MAX_LISTS)?;

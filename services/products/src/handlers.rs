@@ -1,6 +1,5 @@
 //! Implementation of [`ProductsApi`]. Each write validates the input and runs one transaction.
 
-use async_trait::async_trait;
 use database::{Connection, outbox};
 use events::{CategoryId, Language, ProductId};
 use futures_util::future::try_join_all;
@@ -11,7 +10,7 @@ use products_client::{
     StockHistory, SuggestionQuery, UpdateCategory, UpdateProduct, UploadedPicture, check_picture_name, is_upload_name,
 };
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Found, Page, PageQuery, Permission, validate};
+use service::{Caller, Error, Found, Page, PageQuery, Permission, async_methods, validate};
 
 use crate::cached::{
     AVAILABILITY, CATALOGUE, CATEGORIES, CategoryPage, FacetsKey, ListKey, STOCK, product_tag, stock_tags,
@@ -30,7 +29,7 @@ use crate::{Products, images};
 /// Candidates fetched per requested related product, because some may be sold out.
 const NEIGHBOURS: i64 = 3;
 
-#[async_trait]
+#[async_methods]
 impl ProductsApi for Products {
     fn version(&self) -> Option<CatalogueVersion> {
         let version = self.cached.backend.local_version(&[CATALOGUE, CATEGORIES])?;

@@ -8,21 +8,20 @@ pub mod repository;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use async_trait::async_trait;
 use cache::Backend;
 use database::Transaction;
 use events::{OrderId, ProductGroupId, ProductId};
 use messaging::HandlerError;
 use products_client::order_stock::{GiveBackStock, OrderStockApi, TakeStock};
 use repository::EditHold;
-use service::{Caller, Error, validate};
+use service::{Caller, Error, async_methods, validate};
 
 use crate::Products;
 use crate::cached::{AVAILABILITY, STOCK, stock_tags};
 use crate::model::stock::ReservationState::{self, Committed, Held};
 use crate::repository::stock;
 
-#[async_trait]
+#[async_methods]
 impl OrderStockApi for Products {
     async fn take_stock(&self, _: &Caller, input: TakeStock) -> Result<(), Error> {
         validate(&input)?;

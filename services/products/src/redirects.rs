@@ -5,7 +5,6 @@ pub mod model;
 mod old_urls;
 pub mod repository;
 
-use async_trait::async_trait;
 use database::Transaction;
 use database::audit::{self, Action, Operator, Subject};
 use products_client::ProductsClient;
@@ -13,7 +12,7 @@ use products_client::redirects::{
     CreateRedirect, Redirect, RedirectFilter, RedirectId, RedirectTargets, RedirectsApi, ResolveRedirects,
 };
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, validate};
+use service::{Caller, Error, Page, PageQuery, async_methods, validate};
 
 pub use self::broken::broken_urls;
 use self::model::NewRedirect;
@@ -25,7 +24,7 @@ const DELETE: Action = Action::named("redirect.delete");
 /// Maximum number of redirects that staff create.
 const MAX_MANUAL: i64 = 50_000;
 
-#[async_trait]
+#[async_methods]
 impl RedirectsApi for Products {
     async fn redirects(
         &self,

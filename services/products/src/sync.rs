@@ -3,7 +3,6 @@
 mod model;
 pub mod repository;
 
-use async_trait::async_trait;
 use database::Transaction;
 use events::ProductId;
 use products_client::sync::{
@@ -12,7 +11,7 @@ use products_client::sync::{
 use products_client::{MAX_LISTS, Product, ProductsClient};
 use service::changes::ChangeQuery;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, validate};
+use service::{Caller, Error, async_methods, validate};
 
 use crate::Products;
 use crate::editor::Editor;
@@ -21,7 +20,7 @@ use crate::repository::metadata;
 
 const DEFAULT_REASON: &str = "set by SKU";
 
-#[async_trait]
+#[async_methods]
 impl ProductSyncApi for Products {
     async fn products_by_sku(&self, caller: &Caller, lookup: SkuLookup) -> Result<Vec<Product>, Error> {
         validate(&lookup)?;

@@ -4,12 +4,11 @@ mod model;
 mod reads;
 pub mod repository;
 
-use async_trait::async_trait;
 use database::Connection;
 use products_client::ProductsClient;
 use products_client::translations::TranslationsApi;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, validate};
+use service::{Caller, Error, Page, PageQuery, async_methods, validate};
 use translation::{
     SaveTranslations, SavedTranslations, TranslatableKind, TranslatedLanguages, Translation, TranslationFilter,
     target_language,
@@ -20,7 +19,7 @@ pub use self::reads::TranslationCaches;
 use crate::Products;
 use crate::cached::{CATALOGUE, CATEGORIES};
 
-#[async_trait]
+#[async_methods]
 impl TranslationsApi for Products {
     async fn list_translations(
         &self,

@@ -3,10 +3,9 @@
 pub(crate) mod model;
 pub(crate) mod repository;
 
-use async_trait::async_trait;
 use events::SavedAddressId;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 use users_client::UsersClient;
 use users_client::address_book::{AddressBook, AddressBookApi, SaveAddress};
 
@@ -14,7 +13,7 @@ use crate::Users;
 use crate::handlers::not_found;
 use crate::repository::guests;
 
-#[async_trait]
+#[async_methods]
 impl AddressBookApi for Users {
     async fn addresses(&self, caller: &Caller) -> Result<AddressBook, Error> {
         let user = caller.user()?.user_id;

@@ -1,8 +1,7 @@
 //! The state of scheduled backups, for the console and the list of problems. The scheduler writes it (ADR 65).
 
-use async_trait::async_trait;
 use database::{Database, Error};
-use service::Caller;
+use service::{Caller, async_methods};
 use users_client::backups::{BackupSchedule, Backups, BackupsApi};
 
 use crate::Users;
@@ -15,7 +14,7 @@ database::statements! {
     LIVE_WITHOUT_BACKUPS = "SELECT FROM setup WHERE is_live AND NOT EXISTS (SELECT FROM backup_schedule WHERE destination IS NOT NULL)";
 }
 
-#[async_trait]
+#[async_methods]
 impl BackupsApi for Users {
     async fn backups(&self, _caller: &Caller) -> Result<Backups, service::Error> {
         Ok(Backups { schedule: schedule(&self.database).await? })

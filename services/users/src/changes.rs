@@ -1,9 +1,8 @@
 //! The implementation of [`UserChangesApi`].
 
-use async_trait::async_trait;
 use events::UserId;
 use service::changes::{ChangeQuery, Changed, Feed};
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 use users_client::changes::{UserChanges, UserChangesApi};
 
 use crate::Users;
@@ -15,7 +14,7 @@ database::statements! {
 
 const FEED: Feed = Feed { name: "users", after: CHANGES_AFTER, number: NUMBER_CHANGES };
 
-#[async_trait]
+#[async_methods]
 impl UserChangesApi for Users {
     async fn user_changes(&self, _caller: &Caller, query: ChangeQuery) -> Result<UserChanges, Error> {
         let Changed { ids, cursor, has_more } = FEED.read(&self.database, &query).await?;

@@ -1,9 +1,8 @@
 //! Creation of guests in batches, and the limit on those who have not ordered. See ADR 29.
 
-use async_trait::async_trait;
 use database::Database;
 use service::idempotency::{self, Operation, Requests};
-use service::{Caller, Error, NetworkLimit, Quota};
+use service::{Caller, Error, NetworkLimit, Quota, async_methods};
 use users_client::guests::{GuestLimitApi, MAX_BUYERS, RecordBuyers};
 use users_client::{User, UsersClient};
 
@@ -40,7 +39,7 @@ impl Users {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl GuestLimitApi for Users {
     async fn record_buyers(&self, caller: &Caller, input: RecordBuyers) -> Result<(), Error> {
         if input.user_ids.len() > MAX_BUYERS {

@@ -2,13 +2,12 @@
 
 use std::time::Duration;
 
-use async_trait::async_trait;
 use chrono::Utc;
 use database::Transaction;
 use database::audit::{self, Action, Operator, Subject};
 use events::UserId;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, Permission, Role, email_address};
+use service::{Caller, Error, Page, PageQuery, Permission, Role, async_methods, email_address};
 use tokio::time::Instant;
 use users_client::{
     ChangePassword, CloseAccount, Export, ForgottenPassword, Guest, KeepAccount, Login, LoginAnswer, Logout, MAX_IDS,
@@ -146,7 +145,7 @@ impl Users {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl UsersApi for Users {
     async fn register(&self, caller: &Caller, input: Register) -> Result<Registered, Error> {
         let operation = Operation::new(UsersClient::REGISTER, caller, None, &input)?;

@@ -9,10 +9,9 @@ pub(crate) mod repository;
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use database::{Database, Transaction};
 use service::imports::{Batch, Effect, Outcome, Outcomes, check_size};
-use service::{Caller, Error, email_address};
+use service::{Caller, Error, async_methods, email_address};
 use users_client::imports::{
     ImportPasswords, ImportPeople, ImportedPassword, MAX_PEOPLE, PeopleImported, PersonOutcome, UserImportsApi,
 };
@@ -31,7 +30,7 @@ impl UserImports {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl UserImportsApi for UserImports {
     async fn import_people(&self, _caller: &Caller, input: ImportPeople) -> Result<PeopleImported, Error> {
         if input.people.len() > MAX_PEOPLE {

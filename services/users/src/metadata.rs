@@ -2,18 +2,17 @@
 
 pub(crate) mod repository;
 
-use async_trait::async_trait;
 use database::Transaction;
 use events::{Metadata, UpdateMetadata, UserId};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Permission};
+use service::{Caller, Error, Permission, async_methods};
 use users_client::metadata::{CustomerMetadata, CustomerMetadataApi};
 use users_client::{MAX_IDS, UsersClient};
 
 use crate::Users;
 use crate::handlers::{UPDATE, audit_admin_change, check_may_change, not_found, own_or};
 
-#[async_trait]
+#[async_methods]
 impl CustomerMetadataApi for Users {
     async fn metadata(&self, caller: &Caller, ids: &[UserId]) -> Result<Vec<CustomerMetadata>, Error> {
         let only = caller.owner_filter(Permission::CustomersRead)?;

@@ -5,13 +5,12 @@
 
 use std::time::Duration;
 
-use async_trait::async_trait;
 use chrono::{DateTime, TimeDelta, Utc};
 use database::Transaction;
 use events::{Language, UserId};
 use mail::{Due, Mail, Recipient, Recipients};
 use serde_json::{Value, json};
-use service::{Caller, Error, TokenKeys};
+use service::{Caller, Error, TokenKeys, async_methods};
 use users_client::Secret;
 use uuid::Uuid;
 
@@ -144,7 +143,7 @@ impl Users {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl Recipients for Users {
     async fn recipient(&self, user: UserId) -> Result<Option<Recipient>, Error> {
         let db = self.database.read().await?;

@@ -2,10 +2,9 @@
 
 use std::time::Duration;
 
-use async_trait::async_trait;
 use chrono::{DateTime, Utc};
 use database::Database;
-use service::{Caller, Error, REVOCATION_LIFETIME};
+use service::{Caller, Error, REVOCATION_LIFETIME, async_methods};
 use users_client::revocations::{RevocationList, RevocationsApi, RevocationsQuery};
 
 use crate::repository::revocations;
@@ -17,7 +16,7 @@ const OVERLAP: Duration = Duration::from_secs(60);
 /// use it while the service is down.
 pub struct RevocationFeed(pub Database);
 
-#[async_trait]
+#[async_methods]
 impl RevocationsApi for RevocationFeed {
     async fn revocations(&self, _caller: &Caller, query: RevocationsQuery) -> Result<RevocationList, Error> {
         let now = Utc::now();

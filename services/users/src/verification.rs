@@ -3,12 +3,11 @@
 //! A link works only for the logged-in user who requested it. Otherwise a stranger could register with an address, and
 //! get its orders as soon as its owner opens the email.
 
-use async_trait::async_trait;
 use chrono::{TimeDelta, Utc};
 use mail::{Due, Mail};
 use serde_json::{Value, json};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, TokenKeys};
+use service::{Caller, Error, TokenKeys, async_methods};
 use users_client::verification::{RequestVerification, VerificationApi, VerifyEmail};
 use users_client::{User, UsersClient};
 use uuid::Uuid;
@@ -22,7 +21,7 @@ use crate::resets::{EMAILS, REQUESTS};
 pub(crate) const TEMPLATE: &str = "email_verification";
 const LINK_LIFETIME: TimeDelta = TimeDelta::hours(24);
 
-#[async_trait]
+#[async_methods]
 impl VerificationApi for Users {
     async fn request_email_verification(&self, caller: &Caller, input: RequestVerification) -> Result<(), Error> {
         let (id, network) = (caller.user()?.user_id, caller.address);

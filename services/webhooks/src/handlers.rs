@@ -1,6 +1,5 @@
 //! Implementation of [`WebhooksApi`]. Each operation runs at most one transaction.
 
-use async_trait::async_trait;
 use chrono::Utc;
 use database::audit::{self, Action, Operator, Outcome, Subject};
 use database::{BoxFuture, Connection, Transaction};
@@ -8,7 +7,7 @@ use secrets::Vault;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, Token};
+use service::{Caller, Error, Page, PageQuery, Token, async_methods};
 use uuid::Uuid;
 use webhooks_client::{
     CreateWebhook, DeliveryFilter, ReplayedDeliveries, UpdateWebhook, Webhook, WebhookDelivery, WebhookEventType,
@@ -37,7 +36,7 @@ struct Issued {
     secret: Option<Token>,
 }
 
-#[async_trait]
+#[async_methods]
 impl WebhooksApi for Webhooks {
     async fn event_types(&self, _caller: &Caller) -> Result<Vec<WebhookEventType>, Error> {
         let describe = |kind: EventType| WebhookEventType {

@@ -92,7 +92,7 @@ impl Webhooks {
 }
 
 /// Queues the deliveries of a batch of events, in the transaction that records the batch.
-#[async_trait::async_trait]
+#[service::async_methods]
 impl Handler for Webhooks {
     async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         if !batch.iter().any(messages::is_announced) {

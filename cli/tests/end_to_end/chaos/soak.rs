@@ -5,11 +5,11 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
-use async_trait::async_trait;
 use database::{Database, Transaction, outbox};
 use events::topology::{Exchange, QUEUES};
 use events::{CorrelationId, Draft, Envelope, OrderId, StockReleased};
 use messaging::{Consumer, Handler, HandlerError, Relay};
+use service::async_methods;
 use testkit::{TestDatabase, eventually, foundation_with};
 use tokio::sync::Notify;
 use tokio_postgres::{Client, Row};
@@ -35,7 +35,7 @@ struct Counter(AtomicUsize, Notify);
 
 struct Counting(Arc<Counter>);
 
-#[async_trait]
+#[async_methods]
 impl Handler for Counting {
     async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         let (counter, count) = (Arc::clone(&self.0), batch.len());

@@ -6,13 +6,12 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use async_trait::async_trait;
 use database::{Database, Transaction};
 use events::UserId;
 use include_dir::{Dir, include_dir};
 use mail::{Email, EmailFilter, EmailStatus, Language, Mail, MailConfig, Mailer, Recipient, Recipients};
 use serde_json::json;
-use service::{Env, Error};
+use service::{Env, Error, async_methods};
 use shop_settings::{CurrentShop, Seller, Shop};
 use testkit::{FaultProxy, MailServer, TestDatabase, eventually, foundation_with};
 use tokio::task::JoinHandle;
@@ -40,7 +39,7 @@ fn mailer(url: &str) -> Arc<Mailer> {
 /// Email addresses of the open accounts.
 struct Accounts(HashMap<UserId, &'static str>);
 
-#[async_trait]
+#[async_methods]
 impl Recipients for Accounts {
     async fn recipient(&self, user: UserId) -> Result<Option<Recipient>, Error> {
         Ok(self.0.get(&user).map(|email| Recipient { email: (*email).to_owned(), name: "Ada".to_owned() }))

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use async_trait::async_trait;
 use database::Transaction;
 use events::Envelope;
 use messaging::{Handler, HandlerError};
+use service_macros::async_methods;
 
 use crate::harness::{Harness, Kind, drafts, ids, orders};
 use crate::probe::Probe;
@@ -14,7 +14,7 @@ use crate::probe::Probe;
 /// A handler that treats all messages as low-priority.
 struct LowPriority(Arc<Probe>);
 
-#[async_trait]
+#[async_methods]
 impl Handler for LowPriority {
     async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         self.0.handle(tx, batch).await

@@ -4,10 +4,10 @@ use std::collections::HashMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 
-use async_trait::async_trait;
 use database::Transaction;
 use events::{Envelope, EventId};
 use messaging::{Handler, HandlerError};
+use service_macros::async_methods;
 use tokio::sync::Semaphore;
 
 /// What to do with one event, after its effect was written.
@@ -87,7 +87,7 @@ impl Probe {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl Handler for Probe {
     async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         self.largest.fetch_max(batch.len(), Ordering::Relaxed);

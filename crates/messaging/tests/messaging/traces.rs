@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use database::{Transaction, outbox};
 use events::{Draft, Envelope, OrderDelivered, StockReleased, TraceParent, UserId};
 use messaging::{Handler, HandlerError};
+use service_macros::async_methods;
 use testkit::eventually;
 
 use crate::harness::{Harness, Kind, LIMIT, drafts, orders};
@@ -16,7 +16,7 @@ const GIVEN: &str = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
 /// A handler that records a new event for each one it receives.
 struct Causes;
 
-#[async_trait]
+#[async_methods]
 impl Handler for Causes {
     async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         let mut caused = Vec::new();

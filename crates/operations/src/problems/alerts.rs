@@ -5,11 +5,10 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use async_trait::async_trait;
 use chrono::Utc;
 use database::{BoxFuture, Database, Row};
 use futures_util::future::join_all;
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 use tokio::sync::mpsc;
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
@@ -34,7 +33,7 @@ const MAX_RETRY_DELAY: Duration = Duration::from_secs(15 * 60);
 const QUEUED_REPORTS: usize = 4;
 
 /// A way to reach the merchant. It must work without the database.
-#[async_trait]
+#[async_methods]
 pub trait Channel: Send + Sync {
     /// Returns the current recipients. Their names are stored, and must differ from those of other channels.
     fn recipients(&self) -> Vec<String>;
@@ -66,7 +65,7 @@ impl Alerts {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl AlertsApi for Alerts {
     async fn report_problems(&self, _caller: &Caller, report: ProblemReport) -> Result<(), Error> {
         if report.problems.len() > MAX_PROBLEMS {

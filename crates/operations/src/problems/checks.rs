@@ -3,9 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use async_trait::async_trait;
 use database::BoxFuture;
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 use tokio::time::{Instant, timeout_at};
 
 use super::{Kind, ProblemsApi, ShopProblem};
@@ -52,7 +51,7 @@ impl Checks {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl ProblemsApi for Checks {
     async fn problems(&self, _caller: &Caller) -> Result<Vec<ShopProblem>, Error> {
         let (service, deadline) = (self.service, Instant::now() + TIMEOUT);

@@ -3,11 +3,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use async_trait::async_trait;
 use database::Database;
 use operations::problems::{Alert, Alerts, AlertsApi, Channel, Checks, Kind, Monitor, ProblemsApi, ShopHealth, Source};
 use operations::{Operations, OperationsClient};
-use service::{Api, Error, Shutdown, TokenKeys};
+use service::{Api, Error, Shutdown, TokenKeys, async_methods};
 use testkit::{TestDatabase, foundation_with};
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 
@@ -21,7 +20,7 @@ const TABLES: &str = concat!(
 
 struct Merchant(UnboundedSender<Alert>);
 
-#[async_trait]
+#[async_methods]
 impl Channel for Merchant {
     fn recipients(&self) -> Vec<String> {
         vec!["ada@example.com".to_owned()]

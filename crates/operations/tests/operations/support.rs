@@ -3,14 +3,13 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use async_trait::async_trait;
 use database::{Database, Transaction};
 use events::topology::{QUEUES, Queue};
 use events::{CorrelationId, Draft, Envelope, EventId, OrderId, StockReleased, UserId};
 use messaging::{Consumer, Handler, HandlerError, Transport};
 use operations::{Act, ActFilter, DeadLetter, DeadLetterFilter, Operations, OperationsApi, OperationsClient};
 use service::server::{self, AppConfig};
-use service::{Caller, Claims, PageQuery, Role, TokenKeys};
+use service::{Caller, Claims, PageQuery, Role, TokenKeys, async_methods};
 use testkit::{TestBroker, TestDatabase, eventually, foundation_with};
 use tokio::net::TcpListener;
 use tokio_util::sync::{CancellationToken, DropGuard};
@@ -43,7 +42,7 @@ pub struct TestHandler {
     pub reject: bool,
 }
 
-#[async_trait]
+#[async_methods]
 impl Handler for TestHandler {
     async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         for envelope in batch {

@@ -1,6 +1,5 @@
 //! Implementation of [`DiscountsApi`].
 
-use async_trait::async_trait;
 use cart_client::discounts::{
     CodePageQuery, Discount, DiscountFilter, DiscountTerms, DiscountsApi, EnteredCode, GenerateCodes, GeneratedCodes,
     MAX_AUTOMATIC, MAX_CODES_PER_PAGE, SingleUseCode, UpdateDiscount,
@@ -12,7 +11,7 @@ use database::audit::{self, Action, Operator, Subject};
 use events::{CartId, CategoryId, DiscountId};
 use products_client::Category;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, pagination, validate};
+use service::{Caller, Error, Page, PageQuery, async_methods, pagination, validate};
 
 use super::model::Covered;
 use super::repository::{self, Stored};
@@ -25,7 +24,7 @@ const CREATE: Action = Action::named("discount.create");
 const UPDATE: Action = Action::named("discount.update");
 const GENERATE_CODES: Action = Action::named("discount.generate_codes");
 
-#[async_trait]
+#[async_methods]
 impl DiscountsApi for Carts {
     async fn list_discounts(
         &self,

@@ -5,12 +5,11 @@ pub(crate) mod repository;
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use cart_client::imports::{DiscountImportsApi, ImportCodeUses, ImportDiscounts};
 use database::{Database, Transaction};
 use events::DiscountId;
 use service::imports::{Batch, Outcome, Outcomes, check_size};
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 use shop_settings::CurrentShop;
 
 use self::model::{Change, Incoming, Plan, Version};
@@ -30,7 +29,7 @@ impl DiscountImports {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl DiscountImportsApi for DiscountImports {
     async fn import_discounts(&self, _caller: &Caller, input: ImportDiscounts) -> Result<Outcomes, Error> {
         check_size(&input.records)?;

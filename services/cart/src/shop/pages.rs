@@ -5,7 +5,6 @@ pub(super) mod markdown;
 mod model;
 pub(crate) mod repository;
 
-use async_trait::async_trait;
 use cart_client::CartClient;
 use cart_client::pages::{
     Page, PageKind, PageList, PagePreview, PagesApi, PreviewPage, SavePage, is_slug, page_not_found,
@@ -14,7 +13,7 @@ use database::audit::{self, Action, Operator, Subject};
 use database::{Connection, Transaction};
 use markdown::Rendered;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Permission, validate};
+use service::{Caller, Error, Permission, async_methods, validate};
 use uuid::Uuid;
 
 use super::translations;
@@ -23,7 +22,7 @@ use crate::Carts;
 const SAVE_PAGE: Action = Action::named("page.save");
 const DELETE_PAGE: Action = Action::named("page.delete");
 
-#[async_trait]
+#[async_methods]
 impl PagesApi for Carts {
     async fn list_pages(&self, caller: &Caller) -> Result<PageList, Error> {
         let db = self.database.read().await?;

@@ -5,11 +5,10 @@ pub(crate) mod repository;
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use database::Database;
 use database::audit::{self, Action, Operator, Subject};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, validate};
+use service::{Caller, Error, async_methods, validate};
 use shop_settings::{CurrentShop, SettingsApi, SettingsClient, Shop, ShopChanges};
 use uuid::Uuid;
 
@@ -35,7 +34,7 @@ impl ShopSettings {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl SettingsApi for ShopSettings {
     async fn shop(&self, _caller: &Caller) -> Result<Shop, Error> {
         self.read().await

@@ -3,7 +3,6 @@
 mod model;
 pub(crate) mod repository;
 
-use async_trait::async_trait;
 use cart_client::CartClient;
 use cart_client::storefront::{
     Layout, LayoutQuery, Menu, MenuHandle, PreviewSections, RenderedSection, SaveMenu, SaveSections, Section,
@@ -11,7 +10,7 @@ use cart_client::storefront::{
 };
 use database::audit::{self, Action, Operator, Subject};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, validate};
+use service::{Caller, Error, async_methods, validate};
 use uuid::Uuid;
 
 use super::translations::model::{menu_id, sections_id, translated_menu, translated_sections};
@@ -21,7 +20,7 @@ use crate::Carts;
 const SAVE_MENU: Action = Action::named("menu.save");
 const SAVE_SECTIONS: Action = Action::named("sections.save");
 
-#[async_trait]
+#[async_methods]
 impl StorefrontApi for Carts {
     async fn get_menu(&self, caller: &Caller, handle: MenuHandle) -> Result<Menu, Error> {
         let db = self.database.read().await?;

@@ -4,7 +4,6 @@ pub(super) mod model;
 pub(crate) mod repository;
 mod shipping;
 
-use async_trait::async_trait;
 use cart_client::CartClient;
 use cart_client::storefront::MenuHandle;
 use cart_client::translations::{ContentTranslationsApi, ShopTexts};
@@ -12,7 +11,7 @@ use database::audit::{self, Action, Operator, Subject};
 use database::{Connection, Transaction};
 use events::Language;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, validate};
+use service::{Caller, Error, Page, PageQuery, async_methods, validate};
 use shop_settings::Shop;
 use translation::{
     SaveTranslations, SavedTranslations, Texts, TranslatableKind, TranslatedLanguages, Translation, TranslationFilter,
@@ -27,7 +26,7 @@ use crate::{Carts, rules};
 
 const SAVE: Action = Action::named("translations.save");
 
-#[async_trait]
+#[async_methods]
 impl ContentTranslationsApi for Carts {
     async fn list_content_translations(
         &self,

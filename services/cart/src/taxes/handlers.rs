@@ -2,7 +2,6 @@
 
 use std::slice;
 
-use async_trait::async_trait;
 use axum::body::Bytes;
 use cart_client::taxes::{
     CompareTaxes, MAX_TAX_RATES, Place, SavedTaxRate, SetTaxRate, TaxClassList, TaxComparison, TaxImport,
@@ -13,7 +12,7 @@ use database::Transaction;
 use database::audit::{self, Action, Operator, Subject};
 use events::{AppliedRate, Currency, STANDARD_TAX_CLASS, TaxRateId, ZERO_TAX_CLASS};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, validate};
+use service::{Caller, Error, Page, PageQuery, async_methods, validate};
 use uuid::Uuid;
 
 use super::file::{self, RateFile};
@@ -28,7 +27,7 @@ const SET: Action = Action::named("tax_rate.set");
 const REMOVE: Action = Action::named("tax_rate.remove");
 const IMPORT: Action = Action::named("tax_rate.import");
 
-#[async_trait]
+#[async_methods]
 impl TaxesApi for Carts {
     async fn tax_rates(
         &self,

@@ -3,7 +3,6 @@
 //! A change of address and an erasure also change the users service. Each of their steps can be repeated, and the record
 //! changes last, so staff finish an interrupted request by sending it again.
 
-use async_trait::async_trait;
 use chrono::Utc;
 use database::Transaction;
 use database::audit::{self, Action, Operator, Outcome, Subject};
@@ -11,7 +10,9 @@ use events::{CustomerId, UserId};
 use orders_client::customers::{Customer, CustomerData, CustomerFields, CustomerFilter, CustomersApi, GuestOrder};
 use orders_client::{Order, OrdersClient};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Found, OnConstraint, Page, PageQuery, Permission, Role, email_address, validate};
+use service::{
+    Caller, Error, Found, OnConstraint, Page, PageQuery, Permission, Role, async_methods, email_address, validate,
+};
 use users_client::{UpdateProfile, User, UserFilter};
 
 use super::{Customers, projection, repository};
@@ -21,7 +22,7 @@ const CREATE: Action = Action::named("customer.create");
 const UPDATE: Action = Action::named("customer.update");
 const ERASE: Action = Action::named("customer.erase");
 
-#[async_trait]
+#[async_methods]
 impl CustomersApi for Customers {
     async fn customers(&self, _: &Caller, filter: CustomerFilter, page: PageQuery) -> Result<Page<Customer>, Error> {
         validate(&filter)?;

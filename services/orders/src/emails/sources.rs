@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use cart_client::pages::PagesApi;
 use chrono::Utc;
 use database::Batcher;
@@ -14,7 +13,7 @@ use payments_client::accounts::account_of;
 use payments_client::hosted::MANUAL_PROVIDER;
 use products_client::ProductsApi;
 use serde_json::{Value, json};
-use service::{Caller, Error, TokenKeys};
+use service::{Caller, Error, TokenKeys, async_methods};
 use tokio_util::sync::CancellationToken;
 use users_client::User;
 
@@ -106,7 +105,7 @@ impl Sources {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl Recipients for Sources {
     async fn recipient(&self, user: UserId) -> Result<Option<Recipient>, Error> {
         self.customers.submit(user).await

@@ -1,16 +1,15 @@
 //! The implementation of [`ImportedApi`].
 
-use async_trait::async_trait;
 use chrono::Datelike;
 use events::ImportedOrderId;
 use orders_client::imported::{ImportedApi, ImportedOrder, ImportedOrderFilter, ImportedPeriod, ImportedReport};
-use service::{Caller, Error, Page, PageQuery, Permission, validate};
+use service::{Caller, Error, Page, PageQuery, Permission, async_methods, validate};
 
 use super::reads;
 use super::tidy::FIRST_YEAR;
 use crate::customers::Customers;
 
-#[async_trait]
+#[async_methods]
 impl ImportedApi for Customers {
     async fn imported_orders(
         &self,

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering::SeqCst};
 use std::sync::{Arc, Mutex};
 
-use async_trait::async_trait;
 use cart_client::staff_orders::{OrderTerms, PricedOrder, StaffOrdersApi};
 use events::{Charges, OrderEditId, OrderLine, OrderStatus, ProductId, RefundDestination, TaxRate};
 use orders::OrdersConfig;
@@ -17,7 +16,7 @@ use orders_client::returns::{RequestReturn, ReturnReason, ReturnsApi};
 use orders_client::{ItemQuantity, OrdersApi, ShipOrder};
 use products_client::order_stock::{GiveBackStock, OrderStockApi, TakeStock};
 use serde_json::{Value, json};
-use service::{Caller, Error, Permission};
+use service::{Caller, Error, Permission, async_methods};
 use tokio::sync::Barrier;
 
 use crate::payments::{FakePayments, keys};
@@ -32,7 +31,7 @@ struct Catalogue {
     pause: Barrier,
 }
 
-#[async_trait]
+#[async_methods]
 impl StaffOrdersApi for Catalogue {
     async fn price_order(
         &self,
@@ -51,7 +50,7 @@ impl StaffOrdersApi for Catalogue {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl OrderStockApi for Catalogue {
     async fn take_stock(&self, _: &Caller, input: TakeStock) -> Result<(), Error> {
         if input.lines[0].quantity > 5 {

@@ -492,7 +492,7 @@ fn priced(classes: &[&str]) -> (Checkout, PriceBreakdown) {
 /// Has every product in stock, at the price of [`priced`].
 struct Catalogue;
 
-#[async_trait::async_trait]
+#[service::async_methods]
 impl StaffOrdersApi for Catalogue {
     async fn price_order(
         &self,
@@ -506,7 +506,7 @@ impl StaffOrdersApi for Catalogue {
     }
 }
 
-#[async_trait::async_trait]
+#[service::async_methods]
 impl OrderStockApi for Catalogue {
     async fn take_stock(&self, _: &Caller, _: TakeStock) -> Result<(), Error> {
         Ok(())

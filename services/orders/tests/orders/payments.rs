@@ -9,7 +9,6 @@
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
 
-use async_trait::async_trait;
 use axum::body::Bytes;
 use chrono::Utc;
 use events::{Draft, ItemRefundRequested, Money, OrderId, PaymentId, PaymentRefunded, RefundId};
@@ -19,7 +18,7 @@ use orders_client::{OrdersApi, PaymentMethodKind};
 use payments_client::{
     CreateRefund, Payment, PaymentStatus, PaymentsApi, Refund, RefundOrigin, RefundStatus, TakeBackRefund,
 };
-use service::{Caller, Error, Page, TokenKeys};
+use service::{Caller, Error, Page, TokenKeys, async_methods};
 
 use crate::support::{Checkout, Shop, eur};
 
@@ -189,7 +188,7 @@ fn left_of(payment: &Payment) -> Money {
     standing.fold(payment.captured, |left, refund| left.minus(refund.amount).unwrap())
 }
 
-#[async_trait]
+#[async_methods]
 impl PaymentsApi for FakePayments {
     async fn payments_of_order(&self, _: &Caller, order_id: OrderId) -> Result<Page<Payment>, Error> {
         Ok(Page { items: Vec::from_iter(self.shown(order_id).await), next_cursor: None, cursors: Vec::new() })

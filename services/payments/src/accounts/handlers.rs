@@ -2,13 +2,12 @@
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use database::Transaction;
 use events::{OrderId, PaymentId, payment_method};
 use payments_client::accounts::{AccountsApi, PayBalance};
 use payments_client::hosted::MarkPaid;
 use payments_client::{Payment, PaymentStatus, PaymentsClient};
-use service::{Caller, Error, Permission, idempotency};
+use service::{Caller, Error, Permission, async_methods, idempotency};
 
 use super::model::Stage;
 use super::repository::Locked;
@@ -23,7 +22,7 @@ const MAX_PAGES: usize = 100;
 /// Higher, so that staff can still record money after a customer has used up the pages.
 const MAX_PAYMENTS: usize = 150;
 
-#[async_trait]
+#[async_methods]
 impl AccountsApi for Payments {
     async fn pay_balance(&self, caller: &Caller, order_id: OrderId, request: PayBalance) -> Result<Payment, Error> {
         let owner = caller.owner_filter(Permission::OrdersWrite)?;

@@ -1,12 +1,11 @@
 //! Implementation of [`ProviderConnectionsApi`].
 
-use async_trait::async_trait;
 use database::Transaction;
 use database::audit::{self, Action, Operator, Outcome, Subject};
 use payments_client::connections::{
     ConnectPayPal, ConnectStripe, DisconnectProvider, ProviderConnections, ProviderConnectionsApi, ProviderKind,
 };
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 use users_client::Secret;
 use users_client::connections::{Confirmation, ConnectionStatus, SHOP_URL, checked, set_in_environment};
 use uuid::Uuid;
@@ -32,7 +31,7 @@ struct Change {
     shop_url: Option<String>,
 }
 
-#[async_trait]
+#[async_methods]
 impl ProviderConnectionsApi for Payments {
     async fn provider_connections(&self, _: &Caller) -> Result<ProviderConnections, Error> {
         let connections = &self.worker.connections;

@@ -1,8 +1,8 @@
 //! The stand-in for a live provider whose key this process cannot read. Its payments wait for the key or for another
 //! replica, instead of failing or going to the test provider.
 
-use async_trait::async_trait;
 use events::{Currency, PaymentId};
+use service::async_methods;
 
 use crate::{Activity, Charge, ChargeOutcome, PageRequest, PaymentProvider, Reversal, ReversalOutcome, UnknownOutcome};
 
@@ -14,7 +14,7 @@ impl Unreadable {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl PaymentProvider for Unreadable {
     fn name(&self) -> &'static str {
         self.0

@@ -3,7 +3,6 @@
 use std::slice;
 use std::time::Duration;
 
-use async_trait::async_trait;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Connection, Transaction};
 use events::{GiftCardId, GiftCardUse, OrderId};
@@ -14,7 +13,7 @@ use payments_client::gift_cards::{
 };
 use payments_client::{MAX_ORDERS, PaymentsClient};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, Permission};
+use service::{Caller, Error, Page, PageQuery, Permission, async_methods};
 use uuid::Uuid;
 
 use super::model::{self, Card, NewCard, check_text};
@@ -33,7 +32,7 @@ const MAX_CODE_CHARS: usize = 64;
 const MAX_WRONG_CODES: i64 = 10;
 const WRONG_CODES_WINDOW: Duration = Duration::from_secs(600);
 
-#[async_trait]
+#[async_methods]
 impl GiftCardsApi for Payments {
     async fn create_gift_card(&self, caller: &Caller, request: CreateGiftCard) -> Result<GiftCardWithCode, Error> {
         model::check_amount(request.amount)?;

@@ -1,9 +1,9 @@
 //! Gift cards as a payment provider. It only refunds: a card is debited when its payment is stored.
 
-use async_trait::async_trait;
 use database::{Database, Transaction};
 use events::payment_method::GIFT_CARD;
 use payments_client::gift_cards::GiftCardTransactionKind;
+use service::async_methods;
 
 use super::model::Entry;
 use super::repository;
@@ -20,7 +20,7 @@ impl GiftCardProvider {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl PaymentProvider for GiftCardProvider {
     fn name(&self) -> &'static str {
         GIFT_CARD

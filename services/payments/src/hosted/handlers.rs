@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use async_trait::async_trait;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Transaction, outbox};
 use events::{OrderId, PaymentId, payment_method};
@@ -10,7 +9,7 @@ use payments_client::hosted::{
     HostedPaymentsApi, MarkPaid, ProviderStatus, TestPage, check_token, test_page_not_found,
 };
 use payments_client::{Payment, PaymentsClient};
-use service::{Caller, Error, Permission, idempotency};
+use service::{Caller, Error, Permission, async_methods, idempotency};
 
 use super::{read_soon, repository, shop_url};
 use crate::handlers::{MAX_REASON_CHARS, not_found};
@@ -23,7 +22,7 @@ const MARK_PAID: Action = Action::named("payment.mark_paid");
 /// Least time between two reads that a shopper triggers, to protect the provider's rate limit.
 const CHECK_PAUSE: Duration = Duration::from_secs(1);
 
-#[async_trait]
+#[async_methods]
 impl HostedPaymentsApi for Payments {
     async fn provider_status(&self, _: &Caller) -> Result<ProviderStatus, Error> {
         let providers = self.worker.providers();

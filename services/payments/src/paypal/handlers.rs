@@ -1,14 +1,13 @@
 //! Implementation of [`PayPalApi`].
 
-use async_trait::async_trait;
 use axum::body::Bytes;
 use payments_client::paypal::PayPalApi;
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 
 use super::NAME;
 use crate::Payments;
 
-#[async_trait]
+#[async_methods]
 impl PayPalApi for Payments {
     async fn test_paypal_connection(&self, _: &Caller) -> Result<(), Error> {
         let Some(checked) = self.test_connection(NAME).await else {

@@ -20,7 +20,6 @@ mod webhook;
 use std::time::{Duration, SystemTime};
 
 use api::{Api, Fault, Fields, RawResponse, Reply};
-use async_trait::async_trait;
 use database::Database;
 use events::payment_method::HOSTED;
 use events::{Currency, PaymentId};
@@ -30,7 +29,7 @@ pub(crate) use repository::ALL;
 use repository::Entry;
 use responses::{Intent, Next};
 use serde::de::IgnoredAny;
-use service::{ConfigError, Error, Token};
+use service::{ConfigError, Error, Token, async_methods};
 pub use settings::{StripeConfig, StripeMode};
 pub use webhook::{Untrusted, verify as verify_stripe_signature};
 
@@ -181,7 +180,7 @@ impl Stripe {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl PaymentProvider for Stripe {
     fn name(&self) -> &'static str {
         NAME

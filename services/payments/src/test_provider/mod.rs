@@ -18,11 +18,11 @@ mod repository;
 use std::collections::HashMap;
 use std::time::Duration;
 
-use async_trait::async_trait;
 use database::Database;
 use events::PaymentId;
 use payments_client::hosted::test_page_path;
 pub(crate) use repository::{ALL, find_page, pay_page};
+use service::async_methods;
 use tokio::sync::{mpsc, oneshot};
 
 use crate::provider::{Charge, ChargeOutcome, PageRequest, PaymentProvider, Reversal, ReversalOutcome, UnknownOutcome};
@@ -153,7 +153,7 @@ impl TestProvider {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl PaymentProvider for TestProvider {
     fn name(&self) -> &'static str {
         NAME

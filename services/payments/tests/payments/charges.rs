@@ -1,11 +1,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use async_trait::async_trait;
 use payments::{
     Charge, ChargeOutcome, PaymentProvider, Payments, PaymentsConfig, Providers, Reversal, ReversalOutcome,
     TestProvider, UnknownOutcome,
 };
+use service::async_methods;
 use testkit::eventually;
 use tokio_util::sync::CancellationToken;
 
@@ -218,7 +218,7 @@ async fn the_sweep_finds_a_payment_with_an_expired_lease() {
 /// Charges and never responds, which simulates a process that is killed between charge and record.
 struct Hanging(Arc<dyn PaymentProvider>);
 
-#[async_trait]
+#[async_methods]
 impl PaymentProvider for Hanging {
     fn name(&self) -> &'static str {
         self.0.name()

@@ -4,9 +4,9 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use async_trait::async_trait;
 use payments::{Charge, ChargeOutcome, PaymentProvider, PaymentsConfig, Reversal, ReversalOutcome, UnknownOutcome};
 use payments_client::{PaymentStatus, RefundStatus};
+use service::async_methods;
 use testkit::eventually;
 use tokio::sync::Semaphore;
 use uuid::Uuid;
@@ -21,7 +21,7 @@ struct Silent {
     calls: AtomicUsize,
 }
 
-#[async_trait]
+#[async_methods]
 impl PaymentProvider for Silent {
     fn name(&self) -> &'static str {
         self.inner.name()
@@ -81,7 +81,7 @@ struct Hanging {
     gates: [Semaphore; 2],
 }
 
-#[async_trait]
+#[async_methods]
 impl PaymentProvider for Hanging {
     fn name(&self) -> &'static str {
         self.inner.name()

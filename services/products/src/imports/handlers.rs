@@ -1,6 +1,5 @@
 //! Handlers of imports and the export, used by HTTP and in-process clients alike.
 
-use async_trait::async_trait;
 use axum::body::Bytes;
 use cart_client::pages::PagesApi;
 use catalogue_files::Writer;
@@ -12,7 +11,7 @@ use products_client::imports::{
     ImportsApi, LineKind, MoveReport, RemoteImages,
 };
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, pagination, validate};
+use service::{Caller, Error, Page, PageQuery, async_methods, pagination, validate};
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
@@ -26,7 +25,7 @@ use crate::editor::writing_actor;
 /// A part of the export ends with the product that reaches this many variants.
 const EXPORT_VARIANTS: i64 = 500;
 
-#[async_trait]
+#[async_methods]
 impl ImportsApi for Imports {
     async fn create_import(&self, caller: &Caller, new: CreateImport) -> Result<Import, Error> {
         let actor = writing_actor(caller)?;

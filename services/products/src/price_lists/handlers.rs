@@ -1,6 +1,5 @@
 //! Handlers that manage price lists.
 
-use async_trait::async_trait;
 use axum::body::Bytes;
 use chrono::Utc;
 use database::audit::{self, Action, Operator, Subject};
@@ -14,7 +13,7 @@ use products_client::price_lists::{
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, pagination, validate};
+use service::{Caller, Error, Page, PageQuery, async_methods, pagination, validate};
 use uuid::Uuid;
 
 use super::file::{self, PriceFile};
@@ -32,7 +31,7 @@ const DELETE: Action = Action::named("price_list.delete");
 /// Rows in one part of an export.
 const EXPORT_ROWS: u16 = 2000;
 
-#[async_trait]
+#[async_methods]
 impl PriceListsApi for Products {
     async fn price_lists(&self, _: &Caller) -> Result<Vec<PriceList>, Error> {
         lists::all(&self.database.read().await?).await

@@ -5,7 +5,6 @@ use std::fmt;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use async_trait::async_trait;
 use cache::{Backend, Cache, Limits};
 use chrono::{DateTime, Utc};
 use database::Connection;
@@ -13,7 +12,7 @@ use events::{Market, Money, OrderPlaced, ProductId, UserId};
 use products_client::customer_groups::Membership;
 use products_client::prices::{LinePrice, PriceLookup, PriceMarkets, PriceTier, PricesApi, UnitPrices};
 use serde::{Deserialize, Serialize};
-use service::{Caller, Error, validate};
+use service::{Caller, Error, async_methods, validate};
 
 use super::book::{Book, List, Selection};
 use super::history::lowest_prior_price;
@@ -226,7 +225,7 @@ impl Products {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl PricesApi for Products {
     fn known_price_revision(&self) -> Option<i64> {
         Some(self.prices.known().revision)

@@ -2,13 +2,12 @@
 
 use std::time::Duration;
 
-use async_trait::async_trait;
 use chrono::{TimeDelta, Utc};
 use database::Transaction;
 use database::audit::{self, Action, Operator, Subject};
 use events::{ApiKeyId, UserId};
 use service::idempotency::{self, Operation};
-use service::{Caller, Claims, Error, Page, PageQuery};
+use service::{Caller, Claims, Error, Page, PageQuery, async_methods};
 use users_client::api_keys::{ApiKey, ApiKeyToken, ApiKeysApi, CreateApiKey, CreatedApiKey, invalid_key};
 use users_client::{MAX_IDS, Secret, UsersClient};
 
@@ -78,7 +77,7 @@ impl ApiKeys {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl ApiKeysApi for ApiKeys {
     async fn create_api_key(&self, caller: &Caller, input: CreateApiKey) -> Result<CreatedApiKey, Error> {
         let (by, actor) = (manager(caller)?.clone(), caller.actor()?);

@@ -2,10 +2,9 @@
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use database::Transaction;
 use database::audit::{self, Action, Operator, Outcome, Subject};
-use service::{Caller, Error, Role};
+use service::{Caller, Error, Role, async_methods};
 use users_client::connections::{
     Confirmation, ConfirmationApi, ConnectEmail, ConnectionSource, ConnectionStatus, EmailConnection,
     EmailConnectionApi, SHOP_URL, set_in_environment,
@@ -54,14 +53,14 @@ impl Connections {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl ConfirmationApi for Connections {
     async fn confirm_admin(&self, caller: &Caller, input: Confirmation) -> Result<(), Error> {
         self.confirm(caller, input.password).await.map(drop)
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl EmailConnectionApi for Connections {
     async fn email_connection(&self, caller: &Caller) -> Result<EmailConnection, Error> {
         let console = &self.follower.console;

@@ -1,9 +1,8 @@
 //! Implementation of [`SetupApi`].
 
-use async_trait::async_trait;
 use events::UserId;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Role};
+use service::{Caller, Error, Role, async_methods};
 use users_client::setup::{FirstAdmin, SetupApi, SetupStatus, TestEmail};
 use users_client::{LoginAnswer, Register, UsersClient};
 
@@ -34,7 +33,7 @@ fn own_admin_required() -> Error {
     Error::conflict("own_admin_required", "this would close the demo admin; first log in as an admin of your own")
 }
 
-#[async_trait]
+#[async_methods]
 impl SetupApi for Setup {
     async fn create_first_admin(&self, caller: &Caller, input: FirstAdmin) -> Result<LoginAnswer, Error> {
         let users = &self.users;

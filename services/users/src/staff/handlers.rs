@@ -1,11 +1,10 @@
 //! Implementation of [`StaffApi`].
 
-use async_trait::async_trait;
 use database::Transaction;
 use database::audit::Action;
 use events::UserId;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 use users_client::staff::{
     AcceptInvitation, CreateStaffRole, InvitationPreview, InvitationToken, InviteStaff, Invited, MAX_ROLES,
     SetStaffRole, StaffApi, StaffInvitation, StaffMember, StaffRole, UpdateStaffRole,
@@ -57,7 +56,7 @@ pub(crate) async fn revoke_invitations_by(tx: &Transaction, actor: &str, inviter
     Ok(())
 }
 
-#[async_trait]
+#[async_methods]
 impl StaffApi for Users {
     async fn staff_roles(&self, _caller: &Caller) -> Result<Vec<StaffRole>, Error> {
         let db = self.database.read().await?;

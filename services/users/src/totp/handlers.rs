@@ -1,11 +1,10 @@
 //! Implementation of [`TotpApi`].
 
-use async_trait::async_trait;
 use database::Transaction;
 use database::audit::Action;
 use events::UserId;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 use users_client::totp::{
     BeginTotpSetup, BothFactors, ConfirmTotpSetup, TotpApi, TotpEnabled, TotpSetup, TwoFactorStatus,
 };
@@ -73,7 +72,7 @@ fn seed_row(id: UserId) -> String {
     format!("seed of {id}")
 }
 
-#[async_trait]
+#[async_methods]
 impl TotpApi for Users {
     async fn two_factor_status(&self, caller: &Caller) -> Result<TwoFactorStatus, Error> {
         let id = caller.user()?.user_id;

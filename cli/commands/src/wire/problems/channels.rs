@@ -7,7 +7,7 @@ use mail::Mailer;
 use operations::problems::{Alert, Channel};
 use reqwest::Url;
 use serde_json::json;
-use service::{ConfigError, async_trait};
+use service::{ConfigError, async_methods};
 use shop_settings::{CurrentShop, Shop};
 
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -24,7 +24,7 @@ pub struct Email {
     pub shop: CurrentShop,
 }
 
-#[async_trait]
+#[async_methods]
 impl Channel for Email {
     fn recipients(&self) -> Vec<String> {
         if self.mailer.is_enabled() { self.shop.get().staff_emails().to_vec() } else { Vec::new() }
@@ -50,7 +50,7 @@ impl Post {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl Channel for Post {
     fn recipients(&self) -> Vec<String> {
         vec!["ALERT_URL".to_owned()]

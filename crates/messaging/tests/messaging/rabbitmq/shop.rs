@@ -4,11 +4,11 @@ use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use async_trait::async_trait;
 use database::{Database, Error, Transaction, outbox};
 use events::topology::{Exchange, QUEUES, Queue};
 use events::{CorrelationId, Draft, Envelope, EventId, OrderId, PaymentFailed};
 use messaging::{Consumer, Handler, HandlerError, Relay, Transport};
+use service_macros::async_methods;
 use testkit::{TestDatabase, eventually, foundation_with};
 use tokio::sync::Semaphore;
 use tokio_postgres::Client;
@@ -207,7 +207,7 @@ impl GatedHandler {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl Handler for GatedHandler {
     async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
         let permit = self.gate.acquire().await.expect("the gate is ours");

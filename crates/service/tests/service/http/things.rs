@@ -6,7 +6,7 @@ use axum::body::Bytes;
 use events::{ProductId, UserId};
 use serde::{Deserialize, Serialize};
 use service::ids::UpTo1000;
-use service::{Api, Caller, Error, Page, PageQuery, async_trait};
+use service::{Api, Caller, Error, Page, PageQuery, async_methods};
 use utoipa::ToSchema;
 
 #[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
@@ -56,7 +56,7 @@ pub trait ThingsApi: Send + Sync {
 
 struct Things;
 
-#[async_trait]
+#[async_methods]
 impl ThingsApi for Things {
     async fn create(&self, _: &Caller, thing: Thing) -> Result<Thing, Error> {
         Ok(thing)

@@ -2,13 +2,12 @@
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use payments::{Console, Payments, Providers, Stripe};
 use payments_client::connections::{DisconnectProvider, ProviderConnectionsApi, ProviderKind};
 use payments_client::hosted::HostedPaymentsApi;
 use secrets::Keyring;
 use serde_json::{Value, from_value, json};
-use service::{Caller, Error};
+use service::{Caller, Error, async_methods};
 use testkit::{PayPalPeer, StripePeer, TestDatabase, eventually};
 use users_client::Secret;
 use users_client::connections::{
@@ -20,7 +19,7 @@ use crate::support::{Order, SOON, Shop, admin, fast_polling, migrations, test_pr
 
 struct AnyPassword;
 
-#[async_trait]
+#[async_methods]
 impl ConfirmationApi for AnyPassword {
     async fn confirm_admin(&self, _: &Caller, _: Confirmation) -> Result<(), Error> {
         Ok(())

@@ -2,12 +2,11 @@
 
 use std::time::{Duration, Instant};
 
-use async_trait::async_trait;
 use database::Transaction;
 use futures_util::future::join_all;
 use products_client::imports::ImportKind;
 use products_client::woocommerce::{FetchWooCommerce, WooCommerceApi, WooCommerceFetch, WooCommerceKind};
-use service::{Caller, Error, validate};
+use service::{Caller, Error, async_methods, validate};
 
 use super::connection::{Connection, Failure, Setback, not_found};
 use super::file::{self, End};
@@ -21,7 +20,7 @@ use crate::imports::repository::{files, jobs};
 /// A step starts no request after this time.
 const STEP: Duration = Duration::from_secs(3);
 
-#[async_trait]
+#[async_methods]
 impl WooCommerceApi for Imports {
     async fn fetch_woocommerce(&self, caller: &Caller, request: FetchWooCommerce) -> Result<WooCommerceFetch, Error> {
         let (actor, started) = (writing_actor(caller)?, Instant::now());

@@ -2,14 +2,13 @@
 
 use std::sync::{Arc, Mutex};
 
-use async_trait::async_trait;
 use cart_client::CartClient;
 use events::UserId;
 use orders_client::imported::{ImportCustomers, ImportOrders, OrderImportApi};
 use products::imports::Owners;
 use products_client::imports::{ImportKind, ImportOptions, ImportStatus, ImportsApi, LineKind, MoveReportKind};
 use service::imports::{Effect, MAX_BYTES, Outcome, Outcomes};
-use service::{Api, Caller, Claims, Error, PageQuery, Permission, Role};
+use service::{Api, Caller, Claims, Error, PageQuery, Permission, Role, async_methods};
 use tokio_util::sync::CancellationToken;
 
 use super::Importer;
@@ -24,7 +23,7 @@ pub(super) struct Orders {
     crash: CancellationToken,
 }
 
-#[async_trait]
+#[async_methods]
 impl OrderImportApi for Orders {
     async fn import_customers(&self, _: &Caller, _: ImportCustomers) -> Result<Outcomes, Error> {
         Err(Error::not_found("not_found", "no endpoint matches this path"))
