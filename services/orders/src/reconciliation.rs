@@ -105,7 +105,8 @@ struct Reconciler {
     latest: Option<OrderId>,
     /// Cursor over orders that are old enough to delete, if deletion is enabled.
     oldest: Option<OrderId>,
-    differing: BTreeMap<OrderId, Difference>,
+    /// Each mismatch, and whether it was reported.
+    differing: BTreeMap<OrderId, (Difference, bool)>,
 }
 
 /// Runs a round of reconciliation immediately and then every [`crate::OrdersConfig::reconcile_interval`], until
@@ -152,7 +153,7 @@ impl Reconciler {
             self.oldest = self.scan(service, payments, &caller, self.oldest).await?.filter(|after| *after < kept);
         }
         for kind in Difference::ALL {
-            let count = self.differing.values().filter(|difference| **difference == kind).count();
+            let count = self.differing.values().filter(|entry| **entry == (kind, true)).count();
             metrics::gauge!("reconciliation_differences", "kind" => kind.as_str()).set(count as f64);
         }
         Ok(())
@@ -211,19 +212,27 @@ impl Reconciler {
         let mut settled = Vec::new();
         for (order_id, status) in orders {
             let payments = of_order.remove(order_id).unwrap_or_default();
-            let Some(difference) = Difference::between(*status, &payments) else {
-                self.differing.remove(order_id);
-                settled.extend(payments.iter().all(is_at_rest).then_some(*order_id));
-                continue;
-            };
-            if self.differing.len() < MOST_DIFFERING && self.differing.insert(*order_id, difference) != Some(difference)
-            {
+            let difference = Difference::between(*status, &payments);
+            settled.extend((difference.is_none() && payments.iter().all(is_at_rest)).then_some(*order_id));
+            if let Some(difference) = self.record(*order_id, difference) {
                 tracing::error!(%order_id, order = status.as_str(), payment = payments.first().map(|it| it.status.as_str()),
                     difference = difference.as_str(), "an order and its payment contradict each other");
             }
         }
         metrics::counter!("reconciliation_orders_total").increment(orders.len() as u64);
         Ok(settled)
+    }
+
+    /// Records a comparison, and returns the mismatch to report: one that was found twice in a row. An order and its
+    /// payments are read at different moments, so a cancellation or payment in between looks like a mismatch once.
+    fn record(&mut self, order_id: OrderId, found: Option<Difference>) -> Option<Difference> {
+        let previous = self.differing.remove(&order_id);
+        let difference = found?;
+        if self.differing.len() < MOST_DIFFERING {
+            let is_repeated = previous.is_some_and(|(kind, _)| kind == difference);
+            self.differing.insert(order_id, (difference, is_repeated));
+        }
+        (previous == Some((difference, false))).then_some(difference)
     }
 }
 
@@ -297,6 +306,15 @@ mod tests {
             }
             assert_eq!(Difference::between(OrderStatus::Failed, &payments), None, "its refund is still pending");
         }
+    }
+
+    #[test]
+    fn a_mismatch_is_reported_once_and_only_if_it_persists() {
+        let (mut reconciler, id) = (Reconciler::default(), OrderId::new());
+        let unpaid = Some(Difference::ConfirmedWithoutCapture);
+        let reported = [unpaid, None, unpaid, unpaid, unpaid, None].map(|found| reconciler.record(id, found));
+        assert_eq!(reported, [None, None, None, unpaid, None, None]);
+        assert!(reconciler.differing.is_empty());
     }
 
     #[test]
