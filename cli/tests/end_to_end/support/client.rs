@@ -68,7 +68,12 @@ impl Client {
 
     /// Requests a file of the books, such as `orders.csv?from=…`.
     pub async fn book_file(&self, file: &str) -> reqwest::Response {
-        self.download(&format!("/downloads/books/{file}")).await
+        // A process that started before cart responds with 503 until it has loaded the shop settings.
+        eventually(Duration::from_secs(30), || async {
+            let response = self.download(&format!("/downloads/books/{file}")).await;
+            if response.status() == 503 { Err(format!("{file} is unavailable")) } else { Ok(response) }
+        })
+        .await
     }
 
     /// Requests a path of the gateway.
