@@ -8,7 +8,7 @@ use super::connection::{Connection, Failure, failed};
 use super::journey::{Choices, accepted, checkout_input};
 use super::order_socket::OrderSocket;
 
-/// The storefront's documents. `./prost generate` writes their file.
+/// The storefront's documents.
 #[derive(Deserialize)]
 pub struct Storefront {
     add_to_cart: String,
@@ -21,10 +21,14 @@ pub struct Storefront {
 }
 
 impl Storefront {
-    /// Reads the embedded documents, without the scalar fields in `omitted`.
-    pub fn load(omitted: &[&str]) -> Result<Storefront, Failure> {
-        let text = include_str!("storefront.json").to_owned();
-        serde_json::from_str(&omitted.iter().fold(text, |text, field| text.replace(field, ""))).map_err(failed)
+    /// Today's documents. `./prost generate` writes the file.
+    pub const CURRENT: &str = include_str!("storefront.json");
+    /// Documents with only the fields of 0.2.0, which every later release accepts too.
+    pub const COMPARABLE: &str = include_str!("storefront-0.2.0.json");
+
+    /// Parses one of the two sets.
+    pub fn load(documents: &str) -> Result<Storefront, Failure> {
+        serde_json::from_str(documents).map_err(failed)
     }
 
     /// Makes one purchase, from the empty cart to CONFIRMED.

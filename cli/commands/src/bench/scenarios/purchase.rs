@@ -16,8 +16,6 @@ use crate::error::Result;
 
 /// The order confirmation and the invoice.
 const EMAILS_PER_ORDER: usize = 2;
-/// The fields of the storefront's documents that 0.2.0 lacks.
-const NEW_FIELDS: &[&str] = &["customerNote", "unpaidOrderId"];
 
 /// Runs `checkout` as the baseline, and then the purchases.
 pub async fn beside_checkout(shop: &Shop, market: &Arc<Fixture>, clients: u32, length: Duration) -> Result<Outcome> {
@@ -29,22 +27,22 @@ pub async fn beside_checkout(shop: &Shop, market: &Arc<Fixture>, clients: u32, l
 /// Runs purchases in a closed loop. If the shop sends email, the rate includes the wait for the last one, and the
 /// baseline is the rate without that wait.
 pub async fn run(shop: &Shop, market: &Arc<Fixture>, clients: u32, length: Duration) -> Result<Outcome> {
-    run_without(&[], shop, market, clients, length).await
+    run_with(Storefront::CURRENT, shop, market, clients, length).await
 }
 
 /// Like [`run`], with documents that earlier releases accept too.
 pub async fn comparable(shop: &Shop, market: &Arc<Fixture>, clients: u32, length: Duration) -> Result<Outcome> {
-    run_without(NEW_FIELDS, shop, market, clients, length).await
+    run_with(Storefront::COMPARABLE, shop, market, clients, length).await
 }
 
-async fn run_without(
-    fields: &[&str],
+async fn run_with(
+    documents: &str,
     shop: &Shop,
     market: &Arc<Fixture>,
     clients: u32,
     length: Duration,
 ) -> Result<Outcome> {
-    let storefront = Arc::new(Storefront::load(fields).map_err(setup_failed)?);
+    let storefront = Arc::new(Storefront::load(documents).map_err(setup_failed)?);
     let mut merchant = Merchant::enter(shop).await.map_err(setup_failed)?;
     let books = merchant.create_reduced_products(clients).await.map_err(setup_failed)?;
     let zone = merchant.create_zone().await.map_err(setup_failed)?;
