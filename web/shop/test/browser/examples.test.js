@@ -26,7 +26,11 @@ before(async () => {
   admin = await caller(shop, 'admin@prost.example', 'admin-password')
 })
 after(() => {
-  for (const child of children) child.kill()
+  for (const child of children) {
+    child.kill()
+    // tsx starts esbuild, which inherits this pipe and can outlive the example.
+    child.stderr.destroy()
+  }
   return shop?.close()
 })
 

@@ -4,7 +4,7 @@ import { after, before, test } from 'node:test'
 import { beginCheckout, enterDetails } from '../shopper.js'
 import { assertAccessible } from './accessible.js'
 import { openMailbox } from './mailbox.js'
-import { caller, logInAsOperator, until } from './operator.js'
+import { caller, logInAsOperator, until, untilOffered } from './operator.js'
 import { openPayPal } from './paypal.js'
 import { openShop, PHONE, visitor } from './shop.js'
 
@@ -64,6 +64,7 @@ test('after a swap and a full return, the gift card and both PayPal payments get
   const visitors = [await visitor(shop), await visitor(shop), await visitor(shop, PHONE)]
   const [staff, page, phone] = visitors.map((each) => each.page)
   const code = await createGiftCard(staff, '20')
+  await untilOffered(operator, 'giftCards')
 
   await beginCheckout(page, { product: medium })
   await enterDetails(page, 'PayPal')

@@ -185,3 +185,6 @@ export async function until(condition, deadlineMs = 60_000) {
     await sleep(50)
   }
 }
+
+/** Waits until a field of `paymentOptions`, which the gateway caches, is true. */
+export const untilOffered = (call, option) => until(async () => (await call(`{ paymentOptions { ${option} } }`)).paymentOptions?.[option])

@@ -12,6 +12,8 @@ import { createTemplate, startProst } from './shop.js'
 
 const here = fileURLToPath(new URL('.', import.meta.url))
 
+const FILE_TIMEOUT_MS = 20 * 60_000
+
 /** These start first, so that the run does not end with one long file running alone. */
 const SLOWEST = ['pages.test.js', 'consolePages.test.js', 'console.test.js', 'checkout.test.js']
 const everyFile = () =>
@@ -20,7 +22,7 @@ const everyFile = () =>
 /** Runs test files, prints their progress, and returns each failed test's name and file. */
 async function failuresOf(files) {
   const failures = []
-  const events = run({ files, concurrency: 3 })
+  const events = run({ files, concurrency: 3, timeout: FILE_TIMEOUT_MS })
   events.on('test:fail', ({ name, file, details }) => {
     // A group fails with its tests, which are named already.
     if (details.error.failureType !== 'subtestsFailed') failures.push({ name, file })

@@ -4,7 +4,7 @@ import { after, before, test } from 'node:test'
 import { beginCheckout, enterDetails } from '../shopper.js'
 import { assertAccessible } from './accessible.js'
 import { openMailbox } from './mailbox.js'
-import { caller, logInAsOperator, until } from './operator.js'
+import { caller, logInAsOperator, until, untilOffered } from './operator.js'
 import { openPayPal } from './paypal.js'
 import { openShop, visitor } from './shop.js'
 import { openStripe } from './stripe.js'
@@ -134,6 +134,7 @@ test('the live shop sells on Stripe’s page, and emails the shopper and staff',
   await admin('mutation { updateShop(input: { name: "Acme", currency: "USD", notificationEmails: ["staff@example.com"] }) { userErrors { code } } }')
   const input = { name: 'Cap', sku: 'CAP', price: { amount: '29.00', currencyCode: 'USD' }, stockQuantity: 3 }
   const { createProduct } = await admin('mutation ($input: CreateProductInput!) { createProduct(input: $input) { product { id } } }', { input })
+  await untilOffered(admin, 'hosted')
 
   const { page, leave } = await visitor(shop, { device: 'phone' })
   await beginCheckout(page, createProduct)
