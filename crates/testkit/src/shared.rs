@@ -72,6 +72,8 @@ fn postgres() -> PostgresServer {
         .setting("fsync", "off")
         .setting("full_page_writes", "off")
         .setting("max_connections", "500")
+        // Creating or dropping a database scans all buffers.
+        .setting("shared_buffers", "128MB")
         // Each round starts a worker for every database, including the many templates.
         .setting("autovacuum_naptime", "30s")
         // Creating or dropping a database waits for every backend, including those stuck in login behind other tests'

@@ -62,7 +62,7 @@ impl TestDatabase {
 
     async fn copy(maintenance: &Client, maintenance_url: String, template: &str) -> TestDatabase {
         let name = format!("test_{}", Uuid::now_v7().simple());
-        let create = format!("CREATE DATABASE {name} TEMPLATE {template}");
+        let create = format!("CREATE DATABASE {name} TEMPLATE {template} STRATEGY FILE_COPY");
         maintenance.batch_execute(&create).await.unwrap_or_else(|error| panic!("{create}: {error}"));
         let url = with_database(&maintenance_url, &name);
         TestDatabase { name, maintenance_url, url, wakes: Wakes::new(), observer: Mutex::default() }
