@@ -29,7 +29,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("pricing traces demo-catalogue catalogue-files invoice", "events");
     allow("database", "events traces");
     allow("messaging service", "events traces database");
-    allow("messaging service", "service-macros");
+    allow("messaging service gateway-graphql", "service-macros");
     allow("operations testkit", "events database messaging service");
     allow("testkit", "servers");
     allow(&format!("shop-settings {clients}"), "events service");
@@ -53,6 +53,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow(GATEWAY, &format!("events traces messaging service operations shop-settings gateway-core {clients}"));
     allow("gateway gateway-site", "cache");
     allow("gateway-admin", "gateway-shop");
+    allow("gateway-shop gateway-admin", "gateway-graphql");
     allow("gateway", "asyncapi gateway-shop gateway-admin gateway-site");
 
     allow("commands", "events traces asyncapi database messaging service operations mail servers cache pricing");
@@ -72,6 +73,7 @@ fn crates_without_a_test_build_have_no_unit_tests() {
             "cfg(test)",
             "gateway/shop",
             "gateway/admin",
+            "gateway/graphql",
             "crates/service-macros",
             "crates/tables",
             "cli/src",

@@ -6,13 +6,14 @@
 mod boxing;
 mod client;
 mod declaration;
+mod forwarding;
 mod openapi;
 mod route;
 
 use proc_macro2::TokenStream;
 use quote::quote;
 use syn::visit_mut::VisitMut;
-use syn::{Item, ItemTrait, parse_macro_input};
+use syn::{Item, ItemImpl, ItemTrait, parse_macro_input};
 
 use crate::declaration::Interface;
 
@@ -67,6 +68,15 @@ pub fn async_methods(options: proc_macro::TokenStream, item: proc_macro::TokenSt
     let mut item = parse_macro_input!(item as Item);
     boxing::BoxMethods.visit_item_mut(&mut item);
     quote!(#item).into()
+}
+
+/// Implements another crate's `async_trait` trait with the compile time of [`macro@async_methods`].
+///
+/// The type must be local. Async methods must take `&self`, and have no generic parameters.
+#[proc_macro_attribute]
+pub fn async_trait_impl(options: proc_macro::TokenStream, item: proc_macro::TokenStream) -> proc_macro::TokenStream {
+    parse_macro_input!(options as syn::parse::Nothing);
+    forwarding::expand(parse_macro_input!(item as ItemImpl)).unwrap_or_else(syn::Error::into_compile_error).into()
 }
 
 fn expand(interface: &Interface, item: &ItemTrait) -> TokenStream {

@@ -1,5 +1,7 @@
 //! The shoppers' part of the GraphQL schema, and the types that it shares with the admin part.
 
+extern crate gateway_graphql as async_graphql;
+
 pub mod accounts;
 pub mod after_sale;
 pub mod books;
