@@ -84,6 +84,22 @@ fn crates_without_a_test_build_have_no_unit_tests() {
     assert_eq!((search.status.code(), String::from_utf8_lossy(&search.stdout).as_ref()), (Some(1), ""));
 }
 
+/// Elsewhere, the dev profile in Cargo.toml would skip them silently.
+#[test]
+fn debug_assertions_are_only_in_crates_that_enable_them() {
+    let search = std::process::Command::new("grep")
+        .args(["-rlE", "--include=*.rs", "debug_assert(ions|(_eq|_ne)?!)"])
+        .args(["cli", "crates", "gateway", "proof", "services"])
+        .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/.."))
+        .output()
+        .expect("run grep");
+    assert!(search.status.success());
+    let enabled = ["crates/service/", "cli/src/", "cli/tests/", "gateway/src/", "gateway/tests/"];
+    for file in String::from_utf8_lossy(&search.stdout).lines() {
+        assert!(enabled.iter().any(|folder| file.starts_with(folder)), "{file} is built without debug assertions");
+    }
+}
+
 #[test]
 fn dependencies_run_one_way() {
     let metadata = MetadataCommand::new()

@@ -2,6 +2,8 @@
 //!
 //! Dropshot's `api_description` does this for its own server, but has no calls within a process. The generated code
 //! only converts arguments; everything that operations share is ordinary code in the `service` crate.
+//!
+//! The other two attributes replace `async_trait`, to compile faster.
 
 mod boxing;
 mod client;
