@@ -24,13 +24,23 @@ struct Shop {
     committed: Arc<AtomicU64>,
     acknowledged: Arc<AtomicU64>,
     loads: AtomicU64,
+    /// Whether a write waits until Redis has recorded it. After a timeout, other processes may lag for a second.
+    waits_for_redis: bool,
 }
 
 impl Shop {
     fn new(backend: Backend) -> Shop {
         let cache = Cache::new("row", &backend, LIMITS);
         let (committed, acknowledged) = Default::default();
-        Shop { backend, cache, id: Uuid::now_v7(), committed, acknowledged, loads: AtomicU64::new(0) }
+        Shop {
+            backend,
+            cache,
+            id: Uuid::now_v7(),
+            committed,
+            acknowledged,
+            loads: AtomicU64::new(0),
+            waits_for_redis: false,
+        }
     }
 
     /// The same rows, seen by another process.
@@ -59,7 +69,15 @@ impl Shop {
     }
 
     async fn write(&self, value: u64) {
-        let change = self.backend.changing(vec![Tag::one(self.id), Tag::kind(1)]).await;
+        let change = eventually(SOON, async || {
+            let change = self.backend.changing(vec![Tag::one(self.id), Tag::kind(1)]).await;
+            if self.waits_for_redis && !self.backend.is_trusted() {
+                Err("Redis is slow".to_owned())
+            } else {
+                Ok(change)
+            }
+        })
+        .await;
         tokio::time::sleep(STATEMENT).await;
         self.committed.fetch_max(value, Ordering::SeqCst);
         // An event can announce the write as soon as it commits, before the change has finished.
@@ -138,7 +156,7 @@ async fn two_processes_sharing_redis_see_each_others_acknowledged_writes() {
     let process = || Backend::redis(&url, &namespace).unwrap();
     let one = Shop::new(process());
     let other = one.neighbour(process());
-    race(vec![one, other], 200).await;
+    race([one, other].map(|shop| Shop { waits_for_redis: true, ..shop }).into(), 200).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]

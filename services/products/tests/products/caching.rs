@@ -58,6 +58,12 @@ async fn read_stock(products: &Products, anyone: &Caller, id: events::ProductId,
 
 /// Reads through every service and path while writers increase a product's stock, and checks that no read is stale.
 async fn race(shop: &Shop, services: &[Arc<Products>], writes: i32) {
+    race_sharing(shop, services, &[], writes).await;
+}
+
+/// After a call to Redis times out, other processes may lag for as long as the writer bypasses its cache. A write then
+/// counts only once all of `caches` are in use again.
+async fn race_sharing(shop: &Shop, services: &[Arc<Products>], caches: &[Backend], writes: i32) {
     let id = shop.product("RACE", 1).await.id;
     let acknowledged = Arc::new(AtomicI32::new(1));
     let done = Arc::new(AtomicBool::new(false));
@@ -81,6 +87,10 @@ async fn race(shop: &Shop, services: &[Arc<Products>], writes: i32) {
         let writer = &services[usize::try_from(units).unwrap() % services.len()];
         let set = StockAdjustment::set(units, "count");
         assert_eq!(writer.adjust_stock(&shop.admin, id, set).await.unwrap().stock_quantity, units);
+        eventually(SOON, async || {
+            caches.iter().all(Backend::is_trusted).then_some(()).ok_or("Redis is slow".to_owned())
+        })
+        .await;
         acknowledged.store(units, Ordering::SeqCst);
     }
     done.store(true, Ordering::SeqCst);
@@ -100,11 +110,13 @@ async fn reads_are_never_stale_across_two_processes_with_redis() {
     let shop = Shop::without_consumers().await;
     let url = testkit::redis_url().await;
     let database = shop.db.database(products::SERVICE, products::SCHEMA);
-    let mut processes = Vec::new();
+    let (mut processes, mut caches) = (Vec::new(), Vec::new());
     for _ in 0..2 {
-        processes.push(shop.another(products::redis_cache(&database, &url).await.unwrap()).await);
+        let cache = products::redis_cache(&database, &url).await.unwrap();
+        processes.push(shop.another(cache.clone()).await);
+        caches.push(cache);
     }
-    race(&shop, &processes, 200).await;
+    race_sharing(&shop, &processes, &caches, 200).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
