@@ -62,6 +62,13 @@ async fn payloads_are_signed_sent_once_and_as_documented() {
     let edit: ProductUpdated = serde_json::from_value(edit).unwrap();
     let unknown = OrderId::new();
     shop.publish(&[draft(&refund), draft(&edit), delivered(unknown)]).await;
+    shop.idle().await;
+    testkit::eventually(fixture::SOON, async || {
+        let log = shop.log(&shop.admin, created.webhook.id).await;
+        let sent = log.iter().filter(|delivery| delivery.status == Succeeded).count();
+        if sent == 4 { Ok(()) } else { Err(format!("{log:#?}")) }
+    })
+    .await;
 
     let requests = receiver.received(4).await;
     assert!(requests.iter().all(|request| is_signed_with(request, created.secret.as_deref())));
