@@ -224,10 +224,12 @@ pub async fn prepare_all(database: &Database, statements: &[(&str, &str)]) {
 async fn add_a_column_everywhere(tx: &Transaction) {
     let tables = "SELECT oid::regclass::text AS name FROM pg_class
         WHERE relnamespace = current_schema()::regnamespace AND relkind IN ('r', 'p') AND NOT relispartition";
+    let role: String = tx.query_one("SELECT quote_ident(current_user)", &[]).await.expect("read the role").get(0);
     for table in tx.query(tables, &[]).await.expect("list the tables") {
         let table: String = table.get("name");
-        // The session is logged in as the owner and has only assumed the service's role.
-        let add = format!("SET ROLE NONE; ALTER TABLE {table} ADD COLUMN IF NOT EXISTS {ADDED} integer; RESET ROLE");
+        // The session is logged in as the owner and has only assumed the service's role, which the pool expects.
+        let add =
+            format!("SET ROLE NONE; ALTER TABLE {table} ADD COLUMN IF NOT EXISTS {ADDED} integer; SET ROLE {role}");
         tx.batch_execute(&add).await.expect("add a column");
     }
 }

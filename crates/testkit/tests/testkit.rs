@@ -12,6 +12,8 @@ async fn each_test_has_a_migrated_database_of_its_own() {
     let (left, right) = tokio::join!(TestDatabase::new(&deploy), TestDatabase::new(&deploy));
     let database = left.database("products", "catalog");
     prepare_all(&database, &[("SHELVE", "INSERT INTO shelf (id) VALUES ($1)")]).await;
+    let role = database.read().await.expect("connect").query_one("SELECT current_user::text", &[]).await;
+    assert_eq!(role.expect("read the role").get::<_, &str>(0), "prost_products");
     database
         .write_autocommit()
         .await
