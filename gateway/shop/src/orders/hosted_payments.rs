@@ -126,7 +126,7 @@ impl Default for HostedPaymentQueries {
 #[Object]
 impl HostedPaymentQueries {
     /// The payment methods that the shop offers; null while the payments service is unavailable.
-    /// A change of providers, or the first gift card, shows within 3 seconds.
+    /// The providers and `giftCards` are cached for 3 seconds.
     async fn payment_options(&self, ctx: &Context<'_>) -> Option<PaymentOptions> {
         let scope = Scope::of(ctx);
         let load = async {
