@@ -10,13 +10,13 @@ use async_graphql::{Request, Response, Value, Variables};
 use futures_util::stream::BoxStream;
 use futures_util::{StreamExt, stream};
 use gateway_core::meter::{MemoryBudget, Meter, Reservation, ResponseLimits};
+use gateway_schema::Schema;
 use gateway_shop::scope::Scope;
 
 use crate::document::{executed, is_small, item_costs, operation};
 use crate::execution::extension::Metering;
 use crate::http::with_codes;
-use crate::schema::Schema;
-use crate::{GatewayConfig, MAX_COMPLEXITY, schema};
+use crate::{GatewayConfig, MAX_COMPLEXITY};
 
 /// Executes operations. Cheap to clone.
 #[derive(Clone)]
@@ -60,8 +60,8 @@ impl Executor {
     pub fn new(config: &GatewayConfig) -> Self {
         let (limits, default) = (config.response, ResponseLimits::default());
         Self {
-            plain: schema::builder().finish(),
-            metered: schema::builder().extension(Metering { max_complexity: config.max_complexity }).finish(),
+            plain: gateway_schema::builder().finish(),
+            metered: gateway_schema::builder().extension(Metering { max_complexity: config.max_complexity }).finish(),
             budget: MemoryBudget::new(limits),
             meters_all: config.max_complexity < MAX_COMPLEXITY
                 || limits.max_cost < default.max_cost

@@ -1,8 +1,8 @@
 //! The gateway: one GraphQL API for all services, which it calls only through their clients. It makes no business
 //! decisions, and each service verifies the forwarded caller itself.
 //!
-//! This crate has HTTP, WebSockets, the limits and the schema's roots. [`router`] returns the routes. The fields are in
-//! `gateway-shop` and `gateway-admin`, and the pages in `gateway-site`.
+//! This crate has HTTP, WebSockets and the limits. [`router`] returns the routes. The fields are in
+//! `gateway-shop` and `gateway-admin`, their roots in `gateway-schema`, and the pages in `gateway-site`.
 
 mod document;
 mod execution;
@@ -12,7 +12,6 @@ mod openapi;
 mod persisted;
 mod response_cache;
 mod routes;
-mod schema;
 mod spans;
 mod storefront;
 mod websocket;
@@ -31,6 +30,7 @@ use gateway_core::live::LiveOrders;
 pub use gateway_core::live::{TapSource, tap_source};
 pub use gateway_core::meter::{MAX_COMPLEXITY, ResponseLimits};
 use gateway_core::visitors::Visitors;
+pub use gateway_schema::sdl;
 pub use gateway_shop::settings::demo::{Demo, DemoLogin, SendPoison};
 use gateway_site::PageCache;
 pub use gateway_site::{WebFile, WebFiles};
@@ -45,7 +45,6 @@ use crate::key_exchange::{KeyExchange, accept_keys};
 pub use crate::openapi::openapi;
 use crate::persisted::PersistedQueries;
 use crate::response_cache::ResponseCache;
-pub use crate::schema::sdl;
 pub use crate::websocket::WebSocketLimits;
 
 /// The service's name in logs, metrics and configuration.

@@ -54,7 +54,8 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("gateway gateway-site", "cache");
     allow("gateway-admin", "gateway-shop");
     allow("gateway-shop gateway-admin", "gateway-graphql");
-    allow("gateway", "asyncapi gateway-shop gateway-admin gateway-site");
+    allow("gateway-schema", "gateway-graphql gateway-shop gateway-admin");
+    allow("gateway", "asyncapi gateway-shop gateway-admin gateway-schema gateway-site");
 
     allow("commands", "events traces asyncapi database messaging service operations mail servers cache pricing");
     allow("commands", &format!("shop-settings gateway {SERVICES} {clients}"));
@@ -74,6 +75,7 @@ fn crates_without_a_test_build_have_no_unit_tests() {
             "gateway/shop",
             "gateway/admin",
             "gateway/graphql",
+            "gateway/schema",
             "crates/service-macros",
             "crates/tables",
             "cli/src",

@@ -12,11 +12,11 @@ use async_graphql::registry::{MetaType, MetaTypeName};
 use async_graphql::{Pos, ScalarType, ServerError, Value, Variables};
 use async_graphql_value::Value as Argument;
 use gateway_core::scalars::{Date, DateTime, Decimal};
+use gateway_schema::{TYPES, field_of, root_type};
 
 use crate::document::executed::selected;
 use crate::document::uses::Uses;
 use crate::document::{Fragments, document_error};
-use crate::schema::{TYPES, field_of, root_type};
 
 /// The `Int` inputs that take any size, so that the service can name its own limit.
 const SIZES: [&str; 1] = ["sizeBytes"];

@@ -14,10 +14,10 @@ use async_graphql::parser::types::{
 };
 use async_graphql::{Name, Positioned, Value, Variables};
 use async_graphql_value::Value as Argument;
+use gateway_schema::root_type;
 
 use crate::document::uses::Uses;
 use crate::document::{Fragments, operation};
-use crate::schema::root_type;
 
 /// Returns the rewritten document for one operation. `variables` must include the default values.
 pub fn executed(document: &ExecutableDocument, name: Option<&str>, variables: &Variables) -> ExecutableDocument {

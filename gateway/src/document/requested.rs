@@ -7,11 +7,11 @@ use async_graphql::Variables;
 use async_graphql::parser::types::{OperationDefinition, SelectionSet};
 use async_graphql::registry::MetaTypeName;
 use gateway_core::meter::ItemCosts;
+use gateway_schema::{field_of, root_type};
 
 use crate::document::Fragments;
 use crate::document::executed::selected;
 use crate::document::worst_case::first;
-use crate::schema::{field_of, root_type};
 
 /// Computes an operation's item costs.
 pub fn item_costs(operation: &OperationDefinition, fragments: &Fragments, variables: &Variables) -> ItemCosts {

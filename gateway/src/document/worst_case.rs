@@ -6,11 +6,11 @@ use async_graphql::parser::types::{Field, OperationDefinition, SelectionSet};
 use async_graphql::registry::{MetaField, MetaTypeName};
 use async_graphql::{Value, Variables};
 use async_graphql_value::Value as Argument;
+use gateway_schema::{field_of, root_type};
 use service::pagination::MAX_LIMIT;
 
 use crate::document::Fragments;
 use crate::document::executed::selected;
-use crate::schema::{field_of, root_type};
 
 /// Maximum size of a small operation, in fields.
 const MAX_SMALL: usize = 2_000;

@@ -10,10 +10,10 @@ use async_graphql::parser::types::{
     DocumentOperations, ExecutableDocument, Field, OperationDefinition, OperationType, Selection, SelectionSet,
 };
 use async_graphql::{Name, PathSegment, Pos, Positioned, Response, Value, Variables};
+use gateway_schema::{field_of, root_type};
 
 use crate::document::{Fragments, selected};
 use crate::http::is_request_error;
-use crate::schema::{field_of, root_type};
 
 /// The response key of a field that keeps an object from being empty. No document can contain it.
 const PLACEHOLDER: &str = "-";

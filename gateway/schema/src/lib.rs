@@ -1,10 +1,12 @@
 //! The GraphQL schema, merged from the queries and mutations of each domain.
 
+extern crate gateway_graphql as async_graphql;
+
 use std::sync::LazyLock;
 
 use async_graphql::parser::types::OperationType;
 use async_graphql::registry::{MetaField, Registry};
-use async_graphql::{MergedObject, OutputType, SchemaBuilder, SubscriptionType};
+use async_graphql::{ContainerType, MergedObject, OutputType, SchemaBuilder, SubscriptionType};
 use gateway_admin::accounts::api_keys::{ApiKeyMutations, ApiKeyQueries};
 use gateway_admin::accounts::mutations::RoleMutations;
 use gateway_admin::accounts::staff::{StaffMutations, StaffQueries};
