@@ -205,10 +205,23 @@ impl Operation {
         held: Option<Uuid>,
         input: &impl Serialize,
     ) -> Result<Self, Error> {
+        Self::of_body(endpoint, caller, held, &|| serde_json::to_vec(input))
+    }
+
+    /// Not generic, so that it is compiled once.
+    fn of_body(
+        endpoint: &Endpoint,
+        caller: &Caller,
+        held: Option<Uuid>,
+        body: &dyn Fn() -> serde_json::Result<Vec<u8>>,
+    ) -> Result<Self, Error> {
         let Endpoint { service, action, success, .. } = *endpoint;
         let keyed = match &caller.idempotency_key {
             None => None,
-            Some(key) => Some(Keyed::new(service, action, &scope(caller, held, key, action)?, key, input)?),
+            Some(key) => {
+                let scope = scope(caller, held, key, action)?;
+                Some(Keyed::new(service, action, &scope, key, &body().map_err(Error::internal)?))
+            }
         };
         Ok(Self { service, action, success, correlation_id: caller.correlation_id, keyed })
     }
@@ -244,23 +257,16 @@ impl Operation {
 }
 
 impl Keyed {
-    fn new(
-        service: &str,
-        action: &str,
-        scope: &str,
-        key: &IdempotencyKey,
-        input: &impl Serialize,
-    ) -> Result<Self, Error> {
+    fn new(service: &str, action: &str, scope: &str, key: &IdempotencyKey, body: &[u8]) -> Self {
         let event_id = Uuid::new_v5(&NAMESPACE, format!("{scope}\n{}", key.as_str()).as_bytes());
         // The lock is per service: services that share a database must not block each other on a forwarded key.
         let lock = Uuid::new_v5(&event_id, service.as_bytes()).as_u64_pair().0.cast_signed();
         // The key itself is never stored, so it can salt the hash of a body that may contain a password.
-        let body = serde_json::to_vec(input).map_err(Error::internal)?;
         let mut hash = Sha256::new();
-        for part in [key.as_str().as_bytes(), b"\n", action.as_bytes(), b"\n", &body] {
+        for part in [key.as_str().as_bytes(), b"\n", action.as_bytes(), b"\n", body] {
             hash.update(part);
         }
-        Ok(Self { event_id, lock, body_hash: hex::encode(hash.finalize()) })
+        Self { event_id, lock, body_hash: hex::encode(hash.finalize()) }
     }
 }
 
