@@ -53,7 +53,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow(GATEWAY, &format!("events traces messaging service operations shop-settings gateway-core {clients}"));
     allow("gateway gateway-site", "cache");
     allow("gateway-admin", "gateway-shop");
-    allow("gateway-shop gateway-admin", "gateway-graphql");
+    allow("gateway-core gateway-shop gateway-admin", "gateway-graphql");
     allow("gateway-schema", "gateway-graphql gateway-shop gateway-admin");
     allow("gateway", "asyncapi gateway-shop gateway-admin gateway-schema gateway-site");
 

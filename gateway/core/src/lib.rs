@@ -1,5 +1,7 @@
 //! Shared parts of the gateway: clients, errors, scalars, pagination, sessions, the meter and live orders.
 
+extern crate gateway_graphql as async_graphql;
+
 pub mod clients;
 pub mod connections;
 pub mod errors;
