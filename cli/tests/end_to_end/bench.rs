@@ -1,4 +1,4 @@
-//! Smoke tests of `prost bench`: runs each scenario briefly and checks its responses, not its speed.
+//! Smoke tests of `prost bench`: runs scenarios briefly and checks its responses, not its speed.
 
 use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};
@@ -46,9 +46,10 @@ impl Drop for Folder {
 }
 
 #[test]
-fn every_scenario_runs_without_errors() {
+fn scenarios_run_without_errors() {
     // `flash-sale-code` and `product-selling` also run `flash-sale` and `product`, as their baselines.
-    let scenarios = [
+    let sample = ["purchase", "checkout", "catalog", "flash-sale-code"];
+    let all = [
         "purchase",
         "purchase-email",
         "checkout",
@@ -69,9 +70,10 @@ fn every_scenario_runs_without_errors() {
         "price-sort",
         "outbox",
     ];
+    let scenarios: &[&str] = if testkit::is_exhaustive() { &all } else { &sample };
     let sizes = "--clients 4 --rate 10 --outbox-rate 10 --carts 50 --grown 1000 --variants 1000 \
         --codes 100 --seconds 1 --runs 1 --json";
-    let arguments: Vec<&str> = ["bench"].into_iter().chain(scenarios).chain(sizes.split(' ')).collect();
+    let arguments: Vec<&str> = ["bench"].into_iter().chain(scenarios.iter().copied()).chain(sizes.split(' ')).collect();
     let output = Folder::new().run("", &arguments);
     let errors = String::from_utf8_lossy(&output.stderr);
     assert!(output.status.success(), "{}\n{errors}", output.status);

@@ -22,7 +22,7 @@ async fn redelivered_events_take_effect_once_over_postgres() {
 
 #[tokio::test]
 async fn redelivered_events_take_effect_once_over_rabbitmq() {
-    duplicates(Transport::Rabbit, 120).await;
+    duplicates(Transport::Rabbit, if testkit::is_exhaustive() { 120 } else { 40 }).await;
 }
 
 async fn duplicates(transport: Transport, default_orders: usize) {

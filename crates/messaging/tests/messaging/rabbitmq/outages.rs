@@ -129,11 +129,12 @@ enum Loss {
     Node,
 }
 
-/// Returns twenty connection losses, which are quick. `CHAOS_RESTARTS=20` adds twenty node kills. Those take minutes,
+/// Returns the connection losses, which are quick. `CHAOS_RESTARTS=20` adds twenty node kills. Those take minutes,
 /// so run them with `cargo test`: nextest stops a test after five minutes.
 fn losses() -> Vec<Loss> {
     let kills = std::env::var("CHAOS_RESTARTS").map_or(0, |kills| kills.parse().expect("CHAOS_RESTARTS is a number"));
-    [vec![Loss::Connections; 20], vec![Loss::Node; kills]].concat()
+    let connections = if testkit::is_exhaustive() { 20 } else { 6 };
+    [vec![Loss::Connections; connections], vec![Loss::Node; kills]].concat()
 }
 
 #[tokio::test]
