@@ -294,9 +294,7 @@ clean_up() {
 
 # Compiles the tests in the time that the downloads and the web checks leave idle.
 start_test_build() {
-    # rustc's allocator then uses huge pages, which saves page faults.
-    [ "$(uname -s)" != Linux ] || local -x MALLOC_CONF=${MALLOC_CONF:-thp:always}
-    (cd "$root" && exec nice -n 19 cargo test --no-run --workspace --locked) >&2 &
+    (cd "$root" && use_huge_pages && exec nice -n 19 cargo test --no-run --workspace --locked) >&2 &
     test_build=$!
 }
 
