@@ -1,4 +1,4 @@
-//! Smoke tests of `prost bench`: runs scenarios briefly and checks its responses, not its speed.
+//! Smoke tests of `prost bench`: runs scenarios briefly and checks their responses, not their speed.
 
 use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};

@@ -84,3 +84,18 @@ async fn a_hundred_full_orders_with_their_products_fit_the_limits() {
     assert_eq!(response["errors"], Value::Null);
     assert_eq!(response["data"]["orders"]["edges"][2]["node"]["items"][3_333]["product"]["name"], "Product 3");
 }
+
+#[tokio::test]
+async fn the_deepest_query_names_each_type_while_it_is_metered() {
+    let running = Running::with(|config| config.response.max_cost = 2_000);
+    let nested = (0..11).fold("__typename".to_owned(), |inner, _| format!("related(first: 1) {{ {inner} }}"));
+    let query = format!(
+        "{{ products(first: 1) {{ edges {{ node {{ {nested} price {{ __typename }} }} __typename }} __typename }} }}"
+    );
+    let response = running.post(&query, None).await;
+    let connection = &response["data"]["products"];
+    let edge = &connection["edges"][0];
+    let deepest = (0..11).fold(&edge["node"], |product, _| &product["related"][0]);
+    let names = [connection, edge, &edge["node"]["price"], deepest].map(|object| &object["__typename"]);
+    assert_eq!(names, ["ProductConnection", "ProductEdge", "Money", "Product"], "{response}");
+}
