@@ -17,7 +17,8 @@ tokio::task_local! {
 
 /// Resolves an object's selected fields. The derive macros call this.
 ///
-/// The bound excludes unions and interfaces, which select their fields differently.
+/// Unions and interfaces select their fields differently, and are not supported. The bound excludes them, except for a
+/// generic union with `concrete` types.
 pub fn resolve_container<'a, T: ObjectType>(
     ctx: &'a ContextSelectionSet<'_>,
     object: &'a T,
