@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use testkit::{PrivatePostgres, PrivateRabbit, eventually};
 
+use super::OUTAGE_LIMIT;
 use super::deployment::Deployment;
 use super::load::Load;
 
@@ -32,8 +33,7 @@ pub async fn run() {
     let connections = count_per_node(&nodes, &["list_connections", "pid"]).await;
     let leader = (0..nodes.len()).min_by_key(|node| connections[*node]).expect("three nodes");
     load.note(&format!("killing node {}, the leader of {} of {queues} queues", leader + 1, leaders[leader]));
-    nodes[leader].kill();
-    load.confirms(ORDERS).await;
+    sells_after_kill(&load, &nodes, leader).await;
     load.note("restarting it");
     nodes[leader].revive().await;
     eventually(REJOIN_LIMIT, || all_replicas_are_online(&nodes[leader], queues)).await;
@@ -42,13 +42,24 @@ pub async fn run() {
     let connected = (0..nodes.len()).max_by_key(|node| connections[*node]).expect("three nodes");
     assert!(connections[connected] > 0, "no connections are listed");
     load.note(&format!("killing node {}, which has {} connections", connected + 1, connections[connected]));
-    nodes[connected].kill();
-    load.confirms(ORDERS).await;
+    sells_after_kill(&load, &nodes, connected).await;
 
     // The node stays down, so the queues must empty without it.
     let failures =
         load.finish(&shop, "Three RabbitMQ nodes, with a leader and the connected node killed in turn").await;
     assert!(failures.is_empty(), "{failures:#?}");
+}
+
+/// Kills a node and waits for more orders. If they stall, prints the queues as another node sees them.
+async fn sells_after_kill(load: &Load, nodes: &[PrivateRabbit], killed: usize) {
+    nodes[killed].kill();
+    let mut confirmed = std::pin::pin!(load.confirms(ORDERS));
+    if tokio::time::timeout(OUTAGE_LIMIT, &mut confirmed).await.is_err() {
+        let listing = ["list_queues", "name", "state", "leader", "online", "messages", "consumers"];
+        let (Ok(queues) | Err(queues)) = nodes[(killed + 1) % nodes.len()].query(&listing).await;
+        load.note(&format!("stalled; {}:\n{queues}", listing.join(" ")));
+        confirmed.await;
+    }
 }
 
 /// Counts how often each node's name occurs in a listing of `rabbitmqctl`.
