@@ -10,13 +10,14 @@ use chrono::{DateTime, Utc};
 use events::topology::Queue;
 use lapin::Channel;
 use lapin::message::BasicGetMessage;
-use lapin::options::{BasicAckOptions, BasicGetOptions, BasicNackOptions};
-use lapin::types::{AMQPValue, FieldTable, ShortString};
+use lapin::options::{BasicAckOptions, BasicNackOptions};
+use lapin::types::{AMQPValue, FieldTable};
 use uuid::Uuid;
 
 use super::headers::{self, number_of, text_of};
+use super::link::request;
 use super::publisher::{self, Message};
-use super::{RabbitTransport, count, topology};
+use super::{RabbitTransport, count, fetch, topology};
 use crate::dead_letters::{BodyFields, DeadLetter, DeadLetterFilter};
 use crate::transport::TransportError;
 
@@ -75,7 +76,7 @@ impl RabbitTransport {
         let mut letters = Vec::new();
         let mut last = None;
         while letters.len() < most
-            && let Some(message) = next(&channel, queue).await?
+            && let Some(message) = fetch(&channel, queue.dead_letter_queue()).await?
         {
             last = Some(message.delivery_tag);
             letters.push(dead_letter(queue, &message));
@@ -94,7 +95,7 @@ impl RabbitTransport {
         let mut seen = 0;
         while done.len() < wanted.len()
             && seen < MAX_BROWSED + wanted.len()
-            && let Some(message) = next(&channel, queue).await?
+            && let Some(message) = fetch(&channel, queue.dead_letter_queue()).await?
         {
             seen += 1;
             let letter = dead_letter(queue, &message);
@@ -142,10 +143,6 @@ impl RabbitTransport {
     }
 }
 
-async fn next(channel: &Channel, queue: &Queue) -> Result<Option<BasicGetMessage>, TransportError> {
-    Ok(channel.basic_get(ShortString::from(queue.dead_letter_queue()), BasicGetOptions::default()).await?)
-}
-
 /// Requeues the `held` unacknowledged messages up to `last`, and waits until they are back. A quorum queue takes them
 /// back one by one, and does not confirm it.
 async fn requeue(channel: &Channel, queue: &Queue, last: Option<u64>, held: usize) -> Result<(), TransportError> {
@@ -163,7 +160,7 @@ async fn requeue(channel: &Channel, queue: &Queue, last: Option<u64>, held: usiz
             ready = now;
         }
     }
-    channel.close(200, "seen".into()).await?;
+    request("closing a channel", channel.close(200, "seen".into())).await?;
     Ok(())
 }
 

@@ -14,7 +14,7 @@ use futures_util::StreamExt;
 use futures_util::future::{join_all, try_join_all};
 use lapin::tcp::{AsyncTcpStream, TLSConfig};
 use lapin::uri::{AMQPScheme, AMQPUri};
-use lapin::{Channel, Connection, ConnectionProperties, Event};
+use lapin::{Channel, Connection, ConnectionProperties, Consumer, Event};
 use tokio::net::TcpStream;
 use tokio::sync::watch;
 use tokio::time::timeout;
@@ -29,6 +29,8 @@ const CONNECT_LIMIT: Duration = Duration::from_secs(3);
 /// Timeout for declaring the topology. The first declaration creates about two dozen replicated queues.
 const DECLARE_LIMIT: Duration = Duration::from_secs(30);
 const OPEN_LIMIT: Duration = Duration::from_secs(5);
+/// Timeout for a request about a queue. Heartbeats do not detect a channel that hangs on a healthy node.
+const REQUEST_LIMIT: Duration = Duration::from_secs(15);
 /// Heartbeat interval in seconds. A silent broker is considered dead after two intervals.
 const HEARTBEAT: u16 = 10;
 /// Heartbeat interval in seconds if the URL has several nodes. It is shorter, because another node can take over.
@@ -140,6 +142,14 @@ async fn first<S>(addresses: &[SocketAddr], connect: impl AsyncFn(SocketAddr) ->
         }
     }
     Err(failure)
+}
+
+/// Waits up to [`REQUEST_LIMIT`] for the broker's response. `what` names the request in the error.
+pub(super) async fn request<T>(
+    what: &str,
+    response: impl Future<Output = lapin::Result<T>>,
+) -> Result<T, TransportError> {
+    Ok(timeout(REQUEST_LIMIT, response).await.map_err(|_| too_slow(what, REQUEST_LIMIT))??)
 }
 
 fn too_slow(what: &str, limit: Duration) -> TransportError {
@@ -319,6 +329,21 @@ impl Slot {
         }
         tracing::debug!(name = self.name, "connected to RabbitMQ");
         Ok(Arc::new(link))
+    }
+
+    /// Starts a consumer on a new channel. A timeout closes the connection, because a subscription that the broker
+    /// completed later would hold messages that nobody reads.
+    pub async fn subscribe<F: Future<Output = lapin::Result<Consumer>>>(
+        self: &Arc<Self>,
+        consume: impl FnOnce(Channel) -> F,
+    ) -> Result<(Channel, Consumer), TransportError> {
+        let link = self.link().await?;
+        let channel = link.channel().await.inspect_err(|_| self.discard(&link))?;
+        let Ok(consumer) = timeout(REQUEST_LIMIT, consume(channel.clone())).await else {
+            self.discard(&link);
+            return Err(too_slow("subscribing", REQUEST_LIMIT));
+        };
+        Ok((channel, consumer?))
     }
 
     /// Closes a failed link. The next use reconnects.

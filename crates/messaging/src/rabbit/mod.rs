@@ -24,11 +24,12 @@ use database::outbox::Recorded;
 use events::topology::{Exchange, QUEUES, Queue};
 use futures_util::future::try_join_all;
 use lapin::Channel;
-use lapin::options::QueueDeclareOptions;
+use lapin::message::BasicGetMessage;
+use lapin::options::{BasicGetOptions, QueueDeclareOptions};
 use lapin::types::{FieldTable, ShortString};
 use tokio::time::timeout;
 
-use self::link::{Link, Slot};
+use self::link::{Link, Slot, request};
 use self::publisher::{Message, Publisher};
 pub(crate) use self::receiver::RabbitReceiver;
 pub use self::rights::{Rights, rights};
@@ -212,7 +213,7 @@ impl RabbitTransport {
             Ok::<_, TransportError>(QueueBacklog { queue: queue.name(), ready, in_flight: None, delayed: None, dead })
         }))
         .await?;
-        channel.close(200, "counted".into()).await?;
+        request("closing a channel", channel.close(200, "counted".into())).await?;
         Ok(backlogs)
     }
 
@@ -240,8 +241,13 @@ async fn count(channel: &Channel, queue: String) -> Result<i64, TransportError> 
     Ok(i64::from(inspect(channel, queue).await?.message_count()))
 }
 
+/// Fetches a queue's oldest message, which the caller must acknowledge or requeue.
+async fn fetch(channel: &Channel, queue: String) -> Result<Option<BasicGetMessage>, TransportError> {
+    request("fetching a message", channel.basic_get(ShortString::from(queue), BasicGetOptions::default())).await
+}
+
 /// Returns the counts of a queue without creating it.
 async fn inspect(channel: &Channel, queue: String) -> Result<lapin::Queue, TransportError> {
     let passive = QueueDeclareOptions { passive: true, ..QueueDeclareOptions::default() };
-    Ok(channel.queue_declare(ShortString::from(queue), passive, FieldTable::default()).await?)
+    request("counting messages", channel.queue_declare(ShortString::from(queue), passive, FieldTable::default())).await
 }

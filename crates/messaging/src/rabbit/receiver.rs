@@ -87,18 +87,13 @@ impl RabbitReceiver {
         queue: &Queue,
         prefetch: u16,
     ) -> Result<RabbitReceiver, TransportError> {
-        let link = connection.link().await?;
-        let channel = match link.channel().await {
-            Ok(channel) => channel,
-            Err(error) => {
-                connection.discard(&link);
-                return Err(error);
-            }
+        let consume = |channel: Channel| async move {
+            topology::declare_queue(&channel, queue).await?;
+            channel.basic_qos(prefetch, BasicQosOptions::default()).await?;
+            let (name, options) = (ShortString::from(queue.name()), BasicConsumeOptions::default());
+            channel.basic_consume(name, ShortString::default(), options, FieldTable::default()).await
         };
-        topology::declare_queue(&channel, queue).await?;
-        channel.basic_qos(prefetch, BasicQosOptions::default()).await?;
-        let (name, options) = (ShortString::from(queue.name()), BasicConsumeOptions::default());
-        let consumer = channel.basic_consume(name, ShortString::default(), options, FieldTable::default()).await?;
+        let (channel, consumer) = connection.subscribe(consume).await?;
         let inner = Inner {
             queue: *queue,
             channel,

@@ -47,7 +47,7 @@ impl RabbitTap {
 async fn run(connection: Arc<Slot>, exchanges: Vec<Exchange>, tell: mpsc::Sender<Tapped>) {
     let mut delay = SHORTEST_PAUSE;
     loop {
-        let error = match subscribe(&connection, &exchanges).await {
+        let error = match connection.subscribe(|channel| consume(channel, &exchanges)).await {
             Ok((_channel, consumer)) => {
                 delay = SHORTEST_PAUSE;
                 let Err(error) = forward(consumer, &tell).await else { return };
@@ -61,9 +61,7 @@ async fn run(connection: Arc<Slot>, exchanges: Vec<Exchange>, tell: mpsc::Sender
     }
 }
 
-async fn subscribe(connection: &Arc<Slot>, exchanges: &[Exchange]) -> Result<(Channel, Consumer), TransportError> {
-    let link = connection.link().await?;
-    let channel = link.channel().await?;
+async fn consume(channel: Channel, exchanges: &[Exchange]) -> lapin::Result<Consumer> {
     let own = QueueDeclareOptions { exclusive: true, auto_delete: true, ..QueueDeclareOptions::default() };
     let queue = channel.queue_declare(ShortString::default(), own, FieldTable::default()).await?.name().clone();
     let wanted = EVENTS.iter().filter(|event| exchanges.contains(&event.exchange));
@@ -73,8 +71,7 @@ async fn subscribe(connection: &Arc<Slot>, exchanges: &[Exchange]) -> Result<(Ch
     }))
     .await?;
     let options = BasicConsumeOptions { no_ack: true, exclusive: true, ..BasicConsumeOptions::default() };
-    let consumer = channel.basic_consume(queue, ShortString::default(), options, FieldTable::default()).await?;
-    Ok((channel, consumer))
+    channel.basic_consume(queue, ShortString::default(), options, FieldTable::default()).await
 }
 
 /// Forwards events until the listener is dropped, then returns `Ok`.

@@ -3,15 +3,16 @@
 use chrono::SecondsFormat;
 use events::topology::{QUEUES, Queue};
 use lapin::message::BasicGetMessage;
-use lapin::options::{BasicAckOptions, BasicGetOptions};
-use lapin::types::{AMQPValue, FieldTable, ShortString};
+use lapin::options::BasicAckOptions;
+use lapin::types::{AMQPValue, FieldTable};
 use lapin::{BasicProperties, Channel};
 use tokio_postgres::Client;
 use uuid::Uuid;
 
 use super::dead_letters::dead_letter;
+use super::link::request;
 use super::publisher::{self, Message};
-use super::{RabbitTransport, headers, inspect, topology};
+use super::{RabbitTransport, fetch, headers, inspect, topology};
 use crate::dead_letters::DeadLetter;
 use crate::delivery::{Delivery, sanitise};
 use crate::transport::TransportError;
@@ -97,15 +98,14 @@ impl RabbitTransport {
             let before = moved;
             refuse_consumers(&channel).await?;
             for source in Source::all() {
-                let name = ShortString::from(source.name());
-                while let Some(message) = channel.basic_get(name.clone(), BasicGetOptions::default()).await? {
+                while let Some(message) = fetch(&channel, source.name()).await? {
                     store(owner, &source, &message).await?;
                     channel.basic_ack(message.delivery_tag, BasicAckOptions::default()).await?;
                     moved += 1;
                 }
             }
             if moved == before {
-                channel.close(200, "drained".into()).await?;
+                request("closing a channel", channel.close(200, "drained".into())).await?;
                 return Ok(moved);
             }
         }

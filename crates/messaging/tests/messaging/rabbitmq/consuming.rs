@@ -109,6 +109,27 @@ async fn a_deleted_queue_is_redeclared_and_consumed_again() {
     shop.until_applied("analytics", recorded.get()).await;
 }
 
+#[tokio::test]
+async fn consumers_and_taps_reconnect_if_subscribing_gets_no_response() {
+    let (shop, broker) = (Shop::new().await, TestBroker::new().await);
+    let unresponsive = async || {
+        let proxy = FrameProxy::before(broker.url(), queue_of("orders")).await;
+        proxy.drop_next_subscription();
+        (Transport::rabbit(RabbitConfig { url: proxy.rewrite(broker.url()), declares: Declares::Everything }), proxy)
+    };
+    let ((consuming, consumer_proxy), (tapping, tap_proxy)) = (unresponsive().await, unresponsive().await);
+    let direct = broker.transport();
+    direct.declare().await.expect("declare");
+    let _relay = shop.relaying(&direct);
+    let _orders = shop.consuming(queue_of("orders"), GatedHandler::new([]), &consuming);
+    let mut tap = tapping.tap(&[Exchange::Payments]).await;
+    shop.record(&drafts(3)).await;
+
+    shop.until_applied("orders", 3).await;
+    assert!(matches!(tokio::time::timeout(LIMIT, tap.next()).await, Ok(Tapped::Gap)));
+    assert!(consumer_proxy.connections() > 1 && tap_proxy.connections() > 1);
+}
+
 /// Acknowledging an unknown delivery closes only that channel. Others on the same connection are unaffected.
 #[tokio::test]
 async fn a_consumer_whose_channel_is_closed_subscribes_again() {

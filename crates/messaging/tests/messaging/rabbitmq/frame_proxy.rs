@@ -1,9 +1,9 @@
-//! AMQP test proxy that injects a frame between those of a client.
+//! AMQP test proxy that injects or drops one of a client's frames.
 
 use std::io;
 use std::net::SocketAddr;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 
 use events::topology::Queue;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -32,6 +32,7 @@ struct Shared {
     connections: AtomicUsize,
     subscriptions: AtomicUsize,
     meddle: Notify,
+    drops_subscription: AtomicBool,
 }
 
 impl FrameProxy {
@@ -45,6 +46,7 @@ impl FrameProxy {
             connections: AtomicUsize::new(0),
             subscriptions: AtomicUsize::new(0),
             meddle: Notify::new(),
+            drops_subscription: AtomicBool::new(false),
         });
         let end = CancellationToken::new();
         tokio::spawn(end.clone().run_until_cancelled_owned(accept(listener, target, Arc::clone(&shared))));
@@ -64,6 +66,11 @@ impl FrameProxy {
     /// How often the queue was subscribed to.
     pub fn subscriptions(&self) -> usize {
         self.shared.subscriptions.load(Ordering::SeqCst)
+    }
+
+    /// Drops the next request to consume from any queue. Heartbeats still pass.
+    pub fn drop_next_subscription(&self) {
+        self.shared.drops_subscription.store(true, Ordering::SeqCst);
     }
 
     /// Acknowledges a nonexistent delivery on the queue's channel.
@@ -111,6 +118,10 @@ async fn forward(mut frames: mpsc::Receiver<Vec<u8>>, mut to: OwnedWriteHalf, sh
         tokio::select! {
             frame = frames.recv() => {
                 let Some(frame) = frame else { return Ok(()) };
+                let is_subscription = frame[0] == METHOD && frame[FRAME_HEADER..].starts_with(&BASIC_CONSUME);
+                if is_subscription && shared.drops_subscription.swap(false, Ordering::SeqCst) {
+                    continue;
+                }
                 to.write_all(&frame).await?;
                 if let Some(channel) = subscribes(&frame, &shared.queue) {
                     consuming = Some(channel);
