@@ -257,6 +257,7 @@ impl Relay {
         if results.away.is_empty() {
             return Ok(Round::Empty);
         }
+        tracing::warn!(service = self.service, error = results.away_error, "cannot publish; events wait in the outbox");
         outbox::not_sent(&db, &results.away, lease, &results.away_error, Cause::BrokerAway).await?;
         Ok(Round::Away)
     }

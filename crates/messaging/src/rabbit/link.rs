@@ -14,7 +14,7 @@ use futures_util::StreamExt;
 use futures_util::future::{join_all, try_join_all};
 use lapin::tcp::{AsyncTcpStream, TLSConfig};
 use lapin::uri::{AMQPScheme, AMQPUri};
-use lapin::{Channel, Connection, ConnectionProperties, Consumer, Event};
+use lapin::{Channel, Connection, ConnectionProperties, Event};
 use tokio::net::TcpStream;
 use tokio::sync::watch;
 use tokio::time::timeout;
@@ -152,7 +152,7 @@ pub(super) async fn request<T>(
     Ok(timeout(REQUEST_LIMIT, response).await.map_err(|_| too_slow(what, REQUEST_LIMIT))??)
 }
 
-fn too_slow(what: &str, limit: Duration) -> TransportError {
+pub(super) fn too_slow(what: &str, limit: Duration) -> TransportError {
     TransportError::Rabbit(format!("{what} took longer than {} s", limit.as_secs()))
 }
 
@@ -329,21 +329,6 @@ impl Slot {
         }
         tracing::debug!(name = self.name, "connected to RabbitMQ");
         Ok(Arc::new(link))
-    }
-
-    /// Starts a consumer on a new channel. A timeout closes the connection, because a subscription that the broker
-    /// completed later would hold messages that nobody reads.
-    pub async fn subscribe<F: Future<Output = lapin::Result<Consumer>>>(
-        self: &Arc<Self>,
-        consume: impl FnOnce(Channel) -> F,
-    ) -> Result<(Channel, Consumer), TransportError> {
-        let link = self.link().await?;
-        let channel = link.channel().await.inspect_err(|_| self.discard(&link))?;
-        let Ok(consumer) = timeout(REQUEST_LIMIT, consume(channel.clone())).await else {
-            self.discard(&link);
-            return Err(too_slow("subscribing", REQUEST_LIMIT));
-        };
-        Ok((channel, consumer?))
     }
 
     /// Closes a failed link. The next use reconnects.

@@ -21,12 +21,14 @@ use tokio::sync::{Mutex, MutexGuard};
 use tokio::time::timeout;
 
 use super::headers;
-use super::link::{Link, Slot};
+use super::link::{Link, Slot, too_slow};
 use crate::delivery::PublishError;
 use crate::transport::TransportError;
 
 /// Timeout for getting a channel, and again for all confirms of a batch.
 const LIMIT: Duration = Duration::from_secs(5);
+/// Timeout for opening a channel, after which the connection is replaced. It must expire before [`LIMIT`] cancels that.
+const OPEN_LIMIT: Duration = Duration::from_secs(4);
 
 /// A message to publish. Its `message_id` must be unique within the batch.
 pub(super) struct Message<'a> {
@@ -163,7 +165,8 @@ impl Publisher {
         if let Some(open) = kept.filter(|open| Arc::ptr_eq(&open.link, &link) && open.channel.status().connected()) {
             return Ok(open);
         }
-        match open_channel(&link).await {
+        let opened = timeout(OPEN_LIMIT, open_channel(&link)).await;
+        match opened.unwrap_or_else(|_| Err(too_slow("opening a publishing channel", OPEN_LIMIT))) {
             Ok(channel) => Ok(Open { link, channel }),
             Err(error) => {
                 self.connection.discard(&link);

@@ -21,7 +21,7 @@ use super::headers::{
     self, ATTEMPTS, DEAD_AT, DELIVERY_COUNT, EXCHANGE, LETTER, QUEUE, REASON, ROUTING_KEY, TRACEPARENT, number_of,
     text_of,
 };
-use super::link::Slot;
+use super::link::{Slot, request};
 use super::publisher::{self, Message, Publisher};
 use super::topology;
 use crate::delivery::Delivery;
@@ -87,13 +87,26 @@ impl RabbitReceiver {
         queue: &Queue,
         prefetch: u16,
     ) -> Result<RabbitReceiver, TransportError> {
-        let consume = |channel: Channel| async move {
+        let link = connection.link().await?;
+        let channel = match link.channel().await {
+            Ok(channel) => channel,
+            Err(error) => {
+                connection.discard(&link);
+                return Err(error);
+            }
+        };
+        let consume = async {
             topology::declare_queue(&channel, queue).await?;
             channel.basic_qos(prefetch, BasicQosOptions::default()).await?;
             let (name, options) = (ShortString::from(queue.name()), BasicConsumeOptions::default());
             channel.basic_consume(name, ShortString::default(), options, FieldTable::default()).await
         };
-        let (channel, consumer) = connection.subscribe(consume).await?;
+        let consumer = request("subscribing", consume).await.inspect_err(|_| {
+            // A subscription that completed late would hold messages that nobody reads. The connection stays open for
+            // the other queues.
+            let channel = channel.clone();
+            tokio::spawn(async move { request("closing a channel", channel.close(200, "abandoned".into())).await });
+        })?;
         let inner = Inner {
             queue: *queue,
             channel,

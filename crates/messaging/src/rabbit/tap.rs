@@ -13,7 +13,7 @@ use lapin::{Channel, Consumer};
 use tokio::sync::mpsc;
 use tokio_util::sync::{CancellationToken, DropGuard};
 
-use super::link::Slot;
+use super::link::{Slot, request};
 use crate::transport::{Tapped, TransportError};
 
 /// Number of events buffered for a slow listener. Further events are dropped and reported as a gap.
@@ -47,7 +47,7 @@ impl RabbitTap {
 async fn run(connection: Arc<Slot>, exchanges: Vec<Exchange>, tell: mpsc::Sender<Tapped>) {
     let mut delay = SHORTEST_PAUSE;
     loop {
-        let error = match connection.subscribe(|channel| consume(channel, &exchanges)).await {
+        let error = match subscribe(&connection, &exchanges).await {
             Ok((_channel, consumer)) => {
                 delay = SHORTEST_PAUSE;
                 let Err(error) = forward(consumer, &tell).await else { return };
@@ -61,7 +61,18 @@ async fn run(connection: Arc<Slot>, exchanges: Vec<Exchange>, tell: mpsc::Sender
     }
 }
 
-async fn consume(channel: Channel, exchanges: &[Exchange]) -> lapin::Result<Consumer> {
+async fn subscribe(connection: &Arc<Slot>, exchanges: &[Exchange]) -> Result<(Channel, Consumer), TransportError> {
+    let link = connection.link().await?;
+    let channel = link.channel().await.inspect_err(|_| connection.discard(&link))?;
+    let consumer = request("subscribing", consume(&channel, exchanges)).await;
+    // After a timeout, the queue may be bound and unread. Closing the connection deletes it.
+    if consumer.is_err() && channel.status().connected() {
+        connection.discard(&link);
+    }
+    Ok((channel, consumer?))
+}
+
+async fn consume(channel: &Channel, exchanges: &[Exchange]) -> lapin::Result<Consumer> {
     let own = QueueDeclareOptions { exclusive: true, auto_delete: true, ..QueueDeclareOptions::default() };
     let queue = channel.queue_declare(ShortString::default(), own, FieldTable::default()).await?.name().clone();
     let wanted = EVENTS.iter().filter(|event| exchanges.contains(&event.exchange));

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use testkit::{PrivatePostgres, PrivateRabbit, eventually};
+use tokio::time::timeout;
 
 use super::OUTAGE_LIMIT;
 use super::deployment::Deployment;
@@ -54,9 +55,10 @@ pub async fn run() {
 async fn sells_after_kill(load: &Load, nodes: &[PrivateRabbit], killed: usize) {
     nodes[killed].kill();
     let mut confirmed = std::pin::pin!(load.confirms(ORDERS));
-    if tokio::time::timeout(OUTAGE_LIMIT, &mut confirmed).await.is_err() {
-        let listing = ["list_queues", "name", "state", "leader", "online", "messages", "consumers"];
-        let (Ok(queues) | Err(queues)) = nodes[(killed + 1) % nodes.len()].query(&listing).await;
+    if timeout(OUTAGE_LIMIT, &mut confirmed).await.is_err() {
+        let listing = ["list_queues", "name", "state", "leader", "online", "messages", "messages_ready", "consumers"];
+        let listed = timeout(OUTAGE_LIMIT, nodes[(killed + 1) % nodes.len()].query(&listing)).await;
+        let (Ok(queues) | Err(queues)) = listed.unwrap_or_else(|elapsed| Err(elapsed.to_string()));
         load.note(&format!("stalled; {}:\n{queues}", listing.join(" ")));
         confirmed.await;
     }

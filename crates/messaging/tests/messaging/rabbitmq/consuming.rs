@@ -9,7 +9,7 @@ use messaging::{Declares, RabbitConfig, Tapped, Transport};
 use testkit::{TestBroker, eventually};
 
 use super::broker::{Operator, text};
-use super::frame_proxy::FrameProxy;
+use super::frame_proxy::{BASIC_CONSUME, CONFIRM_SELECT, FrameProxy};
 use super::shop::{Behaviour, GatedHandler, LIMIT, Shop, drafts, id, queue_of};
 
 #[tokio::test]
@@ -110,24 +110,26 @@ async fn a_deleted_queue_is_redeclared_and_consumed_again() {
 }
 
 #[tokio::test]
-async fn consumers_and_taps_reconnect_if_subscribing_gets_no_response() {
+async fn clients_recover_from_a_request_that_gets_no_response() {
     let (shop, broker) = (Shop::new().await, TestBroker::new().await);
-    let unresponsive = async || {
+    let dropping = async |method| {
         let proxy = FrameProxy::before(broker.url(), queue_of("orders")).await;
-        proxy.drop_next_subscription();
+        proxy.drop_next(method);
         (Transport::rabbit(RabbitConfig { url: proxy.rewrite(broker.url()), declares: Declares::Everything }), proxy)
     };
-    let ((consuming, consumer_proxy), (tapping, tap_proxy)) = (unresponsive().await, unresponsive().await);
-    let direct = broker.transport();
-    direct.declare().await.expect("declare");
-    let _relay = shop.relaying(&direct);
+    let (publishing, publisher_proxy) = dropping(CONFIRM_SELECT).await;
+    let (consuming, consumer_proxy) = dropping(BASIC_CONSUME).await;
+    let (tapping, tap_proxy) = dropping(BASIC_CONSUME).await;
+    publishing.declare().await.expect("declare");
+    let _relay = shop.relaying(&publishing);
     let _orders = shop.consuming(queue_of("orders"), GatedHandler::new([]), &consuming);
     let mut tap = tapping.tap(&[Exchange::Payments]).await;
     shop.record(&drafts(3)).await;
 
     shop.until_applied("orders", 3).await;
     assert!(matches!(tokio::time::timeout(LIMIT, tap.next()).await, Ok(Tapped::Gap)));
-    assert!(consumer_proxy.connections() > 1 && tap_proxy.connections() > 1);
+    assert!(publisher_proxy.connections() > 1 && tap_proxy.connections() > 1);
+    assert_eq!(consumer_proxy.connections(), 1, "other consumers keep their connection");
 }
 
 /// Acknowledging an unknown delivery closes only that channel. Others on the same connection are unaffected.

@@ -2,8 +2,8 @@
 
 use std::io;
 use std::net::SocketAddr;
-use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, Mutex};
 
 use events::topology::Queue;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -16,7 +16,8 @@ use tokio_util::sync::{CancellationToken, DropGuard};
 const FRAME_HEADER: usize = 7;
 const METHOD: u8 = 1;
 const FRAME_END: u8 = 0xCE;
-const BASIC_CONSUME: [u8; 4] = [0, 60, 0, 20];
+pub const CONFIRM_SELECT: [u8; 4] = [0, 85, 0, 10];
+pub const BASIC_CONSUME: [u8; 4] = [0, 60, 0, 20];
 const BASIC_ACK: [u8; 4] = [0, 60, 0, 80];
 
 /// Proxy between a client and the broker. It tracks the channel on which a queue is consumed.
@@ -32,7 +33,7 @@ struct Shared {
     connections: AtomicUsize,
     subscriptions: AtomicUsize,
     meddle: Notify,
-    drops_subscription: AtomicBool,
+    method_to_drop: Mutex<Option<[u8; 4]>>,
 }
 
 impl FrameProxy {
@@ -46,7 +47,7 @@ impl FrameProxy {
             connections: AtomicUsize::new(0),
             subscriptions: AtomicUsize::new(0),
             meddle: Notify::new(),
-            drops_subscription: AtomicBool::new(false),
+            method_to_drop: Mutex::default(),
         });
         let end = CancellationToken::new();
         tokio::spawn(end.clone().run_until_cancelled_owned(accept(listener, target, Arc::clone(&shared))));
@@ -68,9 +69,9 @@ impl FrameProxy {
         self.shared.subscriptions.load(Ordering::SeqCst)
     }
 
-    /// Drops the next request to consume from any queue. Heartbeats still pass.
-    pub fn drop_next_subscription(&self) {
-        self.shared.drops_subscription.store(true, Ordering::SeqCst);
+    /// Drops the next request with this AMQP method. Heartbeats still pass.
+    pub fn drop_next(&self, method: [u8; 4]) {
+        *self.shared.method_to_drop.lock().expect("lock") = Some(method);
     }
 
     /// Acknowledges a nonexistent delivery on the queue's channel.
@@ -118,8 +119,8 @@ async fn forward(mut frames: mpsc::Receiver<Vec<u8>>, mut to: OwnedWriteHalf, sh
         tokio::select! {
             frame = frames.recv() => {
                 let Some(frame) = frame else { return Ok(()) };
-                let is_subscription = frame[0] == METHOD && frame[FRAME_HEADER..].starts_with(&BASIC_CONSUME);
-                if is_subscription && shared.drops_subscription.swap(false, Ordering::SeqCst) {
+                let matches = |method: &mut [u8; 4]| frame[0] == METHOD && frame[FRAME_HEADER..].starts_with(method);
+                if shared.method_to_drop.lock().expect("lock").take_if(matches).is_some() {
                     continue;
                 }
                 to.write_all(&frame).await?;
