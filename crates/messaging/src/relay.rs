@@ -250,9 +250,10 @@ impl Relay {
             tracing::warn!(
                 service = self.service,
                 events = results.not_kept.len(),
-                "a queue is full; the events will be sent again"
+                "a queue is full or has no leader; the events will be sent again"
             );
-            outbox::not_sent(&db, &results.not_kept, lease, "a queue is full", Cause::QueueFull).await?;
+            outbox::not_sent(&db, &results.not_kept, lease, "a queue is full or has no leader", Cause::QueueFull)
+                .await?;
         }
         if results.away.is_empty() {
             return Ok(Round::Empty);

@@ -8,7 +8,7 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use database::outbox::Recorded;
 use futures_util::StreamExt;
@@ -29,6 +29,9 @@ use crate::transport::TransportError;
 const LIMIT: Duration = Duration::from_secs(5);
 /// Timeout for opening a channel, after which the connection is replaced. It must expire before [`LIMIT`] cancels that.
 const OPEN_LIMIT: Duration = Duration::from_secs(4);
+/// Age from which a channel is replaced after a nack. If a channel first publishes to a queue while that queue's leader
+/// is down, RabbitMQ 3.10 nacks all its later messages too. The minimum age limits channel churn while a queue is full.
+const REPLACE_AFTER: Duration = Duration::from_secs(1);
 
 /// A message to publish. Its `message_id` must be unique within the batch.
 pub(super) struct Message<'a> {
@@ -76,6 +79,7 @@ struct Lane {
 struct Open {
     link: Arc<Link>,
     channel: Channel,
+    opened_at: Instant,
 }
 
 /// Result of publishing a batch on one channel.
@@ -142,7 +146,10 @@ impl Publisher {
             *self.doubtful.lock().await = true;
         }
         if attempt.complete {
-            lane.open = Some(open);
+            let is_nacked = attempt.results.iter().any(|result| matches!(result, Err(PublishError::NotKept(_))));
+            if !is_nacked || open.opened_at.elapsed() < REPLACE_AFTER {
+                lane.open = Some(open);
+            }
         } else if attempt.refusal.is_none() && open.link.blocked().borrow().is_none() {
             // Drop the shared connection to clear whatever is stuck in it. Its other users reconnect too.
             self.connection.discard(&open.link);
@@ -167,7 +174,7 @@ impl Publisher {
         }
         let opened = timeout(OPEN_LIMIT, open_channel(&link)).await;
         match opened.unwrap_or_else(|_| Err(too_slow("opening a publishing channel", OPEN_LIMIT))) {
-            Ok(channel) => Ok(Open { link, channel }),
+            Ok(channel) => Ok(Open { link, channel, opened_at: Instant::now() }),
             Err(error) => {
                 self.connection.discard(&link);
                 Err(error)
@@ -259,7 +266,9 @@ fn judge(
     for confirmation in confirmed {
         let (verdict, message) = match confirmation {
             Some(Confirmation::Ack(message)) => (Ok(()), message),
-            Some(Confirmation::Nack(message)) => (Err(PublishError::NotKept("a queue is full".to_owned())), message),
+            Some(Confirmation::Nack(message)) => {
+                (Err(PublishError::NotKept("a queue is full or has no leader".to_owned())), message)
+            }
             Some(Confirmation::NotRequested) => (unreachable("the channel is not in confirm mode"), None),
             None => (unreachable(failure), None),
         };

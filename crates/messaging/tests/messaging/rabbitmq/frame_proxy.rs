@@ -32,6 +32,7 @@ struct Shared {
     queue: String,
     connections: AtomicUsize,
     subscriptions: AtomicUsize,
+    publishing_channels: AtomicUsize,
     meddle: Notify,
     method_to_drop: Mutex<Option<[u8; 4]>>,
 }
@@ -46,6 +47,7 @@ impl FrameProxy {
             queue: queue.name(),
             connections: AtomicUsize::new(0),
             subscriptions: AtomicUsize::new(0),
+            publishing_channels: AtomicUsize::new(0),
             meddle: Notify::new(),
             method_to_drop: Mutex::default(),
         });
@@ -67,6 +69,11 @@ impl FrameProxy {
     /// How often the queue was subscribed to.
     pub fn subscriptions(&self) -> usize {
         self.shared.subscriptions.load(Ordering::SeqCst)
+    }
+
+    /// Returns the total number of publishing channels so far.
+    pub fn publishing_channels(&self) -> usize {
+        self.shared.publishing_channels.load(Ordering::SeqCst)
     }
 
     /// Drops the next request with this AMQP method. Heartbeats still pass.
@@ -119,9 +126,12 @@ async fn forward(mut frames: mpsc::Receiver<Vec<u8>>, mut to: OwnedWriteHalf, sh
         tokio::select! {
             frame = frames.recv() => {
                 let Some(frame) = frame else { return Ok(()) };
-                let matches = |method: &mut [u8; 4]| frame[0] == METHOD && frame[FRAME_HEADER..].starts_with(method);
-                if shared.method_to_drop.lock().expect("lock").take_if(matches).is_some() {
+                let has = |method: &[u8; 4]| frame[0] == METHOD && frame[FRAME_HEADER..].starts_with(method);
+                if shared.method_to_drop.lock().expect("lock").take_if(|method| has(method)).is_some() {
                     continue;
+                }
+                if has(&CONFIRM_SELECT) {
+                    shared.publishing_channels.fetch_add(1, Ordering::SeqCst);
                 }
                 to.write_all(&frame).await?;
                 if let Some(channel) = subscribes(&frame, &shared.queue) {

@@ -8,6 +8,7 @@ use messaging::{Declares, RabbitConfig, Transport};
 use testkit::{FaultProxy, TestBroker, eventually};
 
 use super::broker::Operator;
+use super::frame_proxy::FrameProxy;
 use super::shop::{LIMIT, Shop, drafts, id, queue_of};
 
 #[tokio::test]
@@ -71,6 +72,29 @@ async fn a_full_third_party_queue_does_not_slow_the_shop() {
     assert!(begun.elapsed() < LIMIT / 2, "{:?}", begun.elapsed());
     let unsent = shop.unsent().await;
     assert!(unsent.len() == 30 && unsent.iter().all(|row| row.attempts == 0), "{unsent:?}");
+}
+
+/// The full queue stands in for a channel that is stuck on a dead leader: a client sees the same nacks.
+#[tokio::test]
+async fn a_channel_that_keeps_nacking_is_replaced() {
+    let (shop, broker) = (Shop::new().await, TestBroker::new().await);
+    let proxy = FrameProxy::before(broker.url(), queue_of("orders")).await;
+    let transport =
+        Transport::rabbit(RabbitConfig { url: proxy.rewrite(broker.url()), declares: Declares::Everything });
+    transport.declare().await.expect("declare");
+    let operator = Operator::at(broker.url()).await;
+    operator.bind_full(queue_of("orders")).await;
+    shop.record(&drafts(1)).await;
+
+    eventually(LIMIT, || async {
+        shop.fast_forward().await;
+        shop.relay_once(&transport).await;
+        let channels = proxy.publishing_channels();
+        if channels > 1 { Ok(()) } else { Err(format!("{channels} channels")) }
+    })
+    .await;
+    assert_eq!(proxy.connections(), 1);
+    assert!(matches!(&shop.unsent().await[..], [row] if row.attempts == 0));
 }
 
 /// A message to a nonexistent exchange closes the channel for the whole batch.
