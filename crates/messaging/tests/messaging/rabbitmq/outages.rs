@@ -171,8 +171,9 @@ async fn lose_and_recover(
     const MORE: u32 = PREFETCH + 50;
     let queue = queue_of("orders");
     shop.record(&drafts(MORE as usize)).await;
-    Operator::at(url).await.until(queue, MORE - PREFETCH, 1).await;
+    // Count only once all are published. Until then, the previous round's unacknowledged messages can give the same count.
     shop.until_sent().await;
+    Operator::at(url).await.until(queue, MORE - PREFETCH, 1).await;
     match loss {
         Loss::Connections => node.close_connections().await,
         Loss::Node => {
