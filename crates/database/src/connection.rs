@@ -12,8 +12,8 @@ use tokio_postgres::types::ToSql;
 use tokio_postgres::{Row, Statement};
 use tokio_postgres_rustls::MakeRustlsConnect;
 
-use crate::transaction::BEGIN_OF_A_READ;
-use crate::{AsSql, Command, Error, ReadOnly, ReadSql};
+use crate::transaction::{BEGIN_OF_A_READ, BEGIN_SNAPSHOT};
+use crate::{AsSql, BoxFuture, Command, Error, ReadOnly, ReadSql};
 
 /// Client-side timeout. The server cancels a statement after [`STATEMENT_TIMEOUT`], so a longer silence means that the
 /// server is unreachable.
@@ -109,20 +109,40 @@ impl Connection {
         self.rows(command.sql(), &command.params()).await
     }
 
-    /// Runs reading statements in order, pipelined, and returns the rows of each.
+    /// Runs `reads` in one snapshot, so that a record and its child rows agree. `reads` must wait for nothing but this
+    /// connection. Inside a transaction it changes nothing, so lock the record there.
+    pub async fn snapshot<T, E: From<Error>>(&self, reads: BoxFuture<'_, Result<T, E>>) -> Result<T, E> {
+        if self.phase() != Phase::Outside {
+            return reads.await;
+        }
+        self.enter(Phase::Open);
+        self.run_unprepared(BEGIN_SNAPSHOT).await?;
+        let result = reads.await;
+        // After a timeout or a failed COMMIT, the phase keeps the connection out of the pool.
+        if self.in_flight.load(Ordering::Relaxed) == 0 && self.run_unprepared("COMMIT").await.is_ok() {
+            self.enter(Phase::Outside);
+        }
+        result
+    }
+
+    /// Runs reading statements in order, pipelined, and returns the rows of each. Unless a transaction is open, they
+    /// share one snapshot.
     pub async fn all(&self, commands: &[Command<'_, false>]) -> Result<Vec<Vec<Row>>, Error> {
-        self.prepare_all(commands).await?;
-        self.send(commands).await
+        self.all_in(BEGIN_SNAPSHOT, commands).await
     }
 
     /// Like [`Connection::all`], for frequent reads by an array of keys, which the server would otherwise replan on every
     /// call. Unless a transaction is open, they get one with a batch's planner settings, in the same round trip.
     pub async fn all_by_keys(&self, commands: &[Command<'_, false>]) -> Result<Vec<Vec<Row>>, Error> {
+        self.all_in(BEGIN_OF_A_READ, commands).await
+    }
+
+    async fn all_in(&self, begin: &str, commands: &[Command<'_, false>]) -> Result<Vec<Vec<Row>>, Error> {
         self.prepare_all(commands).await?;
         if self.phase() != Phase::Outside || commands.is_empty() {
             return self.send(commands).await;
         }
-        let (begin, commit) = (self.run_unprepared(BEGIN_OF_A_READ), self.run_unprepared("COMMIT"));
+        let (begin, commit) = (self.run_unprepared(begin), self.run_unprepared("COMMIT"));
         let (begun, rows, ended) = tokio::join!(biased; begin, self.send(commands), commit);
         if ended.is_err() {
             // Keeps the connection out of the pool.

@@ -29,9 +29,11 @@ use crate::{AsSql, Command, Connection, Error};
 /// blocked item stalls its whole batch, and is identified when the items are retried one by one.
 const BEGIN_OF_A_BATCH: &str = "BEGIN DEFERRABLE; SET LOCAL plan_cache_mode = force_generic_plan;
     SET LOCAL enable_seqscan = off; SET LOCAL cpu_index_tuple_cost = 1; SET LOCAL lock_timeout = '5s'";
-/// Opens a reading transaction with the same planner settings.
-pub(crate) const BEGIN_OF_A_READ: &str = "BEGIN; SET LOCAL plan_cache_mode = force_generic_plan;
-    SET LOCAL enable_seqscan = off; SET LOCAL cpu_index_tuple_cost = 1";
+/// Opens a reading transaction whose statements share one snapshot.
+pub(crate) const BEGIN_SNAPSHOT: &str = "BEGIN ISOLATION LEVEL REPEATABLE READ";
+/// Like [`BEGIN_SNAPSHOT`], with a batch's planner settings.
+pub(crate) const BEGIN_OF_A_READ: &str = "BEGIN ISOLATION LEVEL REPEATABLE READ;
+    SET LOCAL plan_cache_mode = force_generic_plan; SET LOCAL enable_seqscan = off; SET LOCAL cpu_index_tuple_cost = 1";
 
 /// Destination of recorded events after the commit.
 #[derive(Clone)]

@@ -101,7 +101,7 @@ impl Edits {
         let (admin, service) = (caller.authenticated()?.user_id, Caller::of_service(SERVICE, &self.keys)?);
         let view = PaymentView::for_refund(&self.orders, &*self.payments, &service, order_id).await?;
         let db = self.orders.database.read().await?;
-        let mut sale = Box::pin(Sale::read(&db, order_id)).await?;
+        let mut sale = Sale::read(&db, order_id).await?;
         let removal = removal(&db, order_id, &input).await?;
         drop(db);
         sale.require_editable(&removal)?;

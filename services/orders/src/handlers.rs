@@ -389,10 +389,13 @@ async fn correct_address(
 }
 
 async fn saga_detail(db: &Connection, id: Uuid) -> Result<SagaDetail, Error> {
-    let saga = repository::sagas::saga(db, id).await?.ok_or_else(no_saga)?;
-    let timeline = repository::timeline(db, saga.order_id).await?;
-    let compensations = repository::sagas::compensations(db, saga.order_id).await?;
-    Ok(SagaDetail { saga, timeline, compensations })
+    db.snapshot(Box::pin(async {
+        let saga = repository::sagas::saga(db, id).await?.ok_or_else(no_saga)?;
+        let timeline = repository::timeline(db, saga.order_id).await?;
+        let compensations = repository::sagas::compensations(db, saga.order_id).await?;
+        Ok(SagaDetail { saga, timeline, compensations })
+    }))
+    .await
 }
 
 /// Returns `order_not_found` unless the caller is the owner or has the permission.

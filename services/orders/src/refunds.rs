@@ -99,7 +99,7 @@ impl RefundsApi for Refunds {
         model::check_preview(&input)?;
         let view = self.view(caller, id).await?;
         let db = self.orders.database.read().await?;
-        let mut sale = Box::pin(Sale::read(&db, id)).await?;
+        let mut sale = Sale::read(&db, id).await?;
         sale.sync(&view);
         let selection = match input.return_id {
             Some(return_id) => Selection::Returned(crate::returns::refundable_items(&db, id, return_id).await?),

@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, HashMap};
 use std::time::Duration;
 
 use chrono::{DateTime, TimeDelta, Utc};
-use database::{Command, Connection, Error, Row, ToSql, Transaction};
+use database::{Command, Connection, Error, ReadSql, Row, ToSql, Transaction};
 use events::{
     Address, AppliedRate, CartCheckoutInitiated, Charges, Currency, Envelope, EventId, Money, OrderId, OrderLine,
     OrderStatus, Percent, PricedLine, StockLine, StockReserved, TaxCategory, Tracking, UserId,
@@ -534,7 +534,6 @@ pub async fn order(db: &Connection, id: OrderId) -> Result<Option<Order>, Error>
 
 /// Loads orders with their items in one round trip. Unknown ids are omitted.
 pub async fn by_id(db: &Connection, ids: &[OrderId]) -> Result<HashMap<OrderId, Order>, Error> {
-    // Read the items second: any order found by the first statement has its items by then.
     let rows = match ids {
         [] => return Ok(HashMap::new()),
         [id] => db.all(&[ORDER, ITEMS_OF_ONE].map(|sql| Command::read(sql).with(id))).await?,
@@ -566,8 +565,7 @@ pub async fn orders(
         &filter.awaiting_payment,
         &filter.test,
     ];
-    let rows = db.query(ORDERS, &parameters).await?;
-    with_items(db, &rows).await
+    with_items(db, ORDERS, &parameters).await
 }
 
 /// Counts the orders that wait for the shopper to pay.
@@ -595,13 +593,17 @@ pub async fn orders_of_users(
     after: Option<OrderId>,
     rows: i64,
 ) -> Result<Vec<Order>, Error> {
-    let rows = db.query(ORDERS_OF_USERS, &[&users, &after, &rows]).await?;
-    with_items(db, &rows).await
+    with_items(db, ORDERS_OF_USERS, &[&users, &after, &rows]).await
 }
 
-async fn with_items(db: &Connection, rows: &[Row]) -> Result<Vec<Order>, Error> {
-    let ids: Vec<OrderId> = rows.iter().map(|row| row.get("id")).collect();
-    orders_from(rows, &db.query(ITEMS, &[&ids]).await?)
+/// Loads the orders that `sql` selects, with their items.
+async fn with_items(db: &Connection, sql: &ReadSql, parameters: &[&(dyn ToSql + Sync)]) -> Result<Vec<Order>, Error> {
+    db.snapshot(Box::pin(async {
+        let rows = db.query(sql, parameters).await?;
+        let ids: Vec<OrderId> = rows.iter().map(|row| row.get("id")).collect();
+        orders_from(&rows, &db.query(ITEMS, &[&ids]).await?)
+    }))
+    .await
 }
 
 fn orders_from(rows: &[Row], items: &[Row]) -> Result<Vec<Order>, Error> {

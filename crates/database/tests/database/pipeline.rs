@@ -10,6 +10,7 @@ const READ_DEFERRABLE: &str = "SELECT current_setting('transaction_deferrable') 
 
 database::statements! {
     NOTE = "INSERT INTO notes (id) VALUES ($1)";
+    ISOLATION = "SELECT current_setting('transaction_isolation')";
     DIVIDE = "SELECT 6 / n, current_setting('plan_cache_mode') FROM unnest($1::int[]) AS n";
 }
 
@@ -188,6 +189,42 @@ async fn a_read_by_keys_gets_a_generic_plan_and_leaves_no_transaction_open() {
     assert_eq!(values(db.query_by_keys(DIVIDE, &[2]).await.unwrap()), (3, "force_generic_plan".to_owned()));
     assert!(db.query_by_keys(DIVIDE, &[0]).await.is_err());
     assert_eq!(values(db.query(DIVIDE, &[&vec![3]]).await.unwrap()), (2, "auto".to_owned()));
+}
+
+#[tokio::test]
+async fn pipelined_reads_share_a_snapshot() {
+    let (_db, database) = one_connection().await;
+    let (db, commands) = (database.read().await.unwrap(), [Command::read(ISOLATION)]);
+    for rows in [db.all(&commands).await, db.all_by_keys(&commands).await] {
+        assert_eq!(rows.unwrap()[0][0].get::<_, &str>(0), "repeatable read");
+    }
+}
+
+#[tokio::test]
+async fn a_snapshot_hides_later_commits_and_ends_after_an_error_or_cancellation() {
+    let (test, database) = one_connection().await;
+    let (db, writer) = (database.read().await.unwrap(), test.database("users", "users"));
+    let insert = async |id| writer.write_autocommit().await.unwrap().run(&note(id)).await.unwrap();
+    let count = async || db.query("SELECT FROM notes", &[]).await.unwrap().len();
+    let failed = db.snapshot(Box::pin(async {
+        db.all(&[Command::read(ISOLATION)]).await.unwrap();
+        insert(1).await;
+        assert_eq!(count().await, 0);
+        db.query_by_keys(DIVIDE, &[0]).await
+    }));
+    assert!(failed.await.is_err());
+    assert_eq!(count().await, 1);
+
+    let started = tokio::sync::Notify::new();
+    let endless = db.snapshot::<(), Error>(Box::pin(async {
+        assert_eq!(count().await, 1);
+        started.notify_one();
+        std::future::pending().await
+    }));
+    tokio::select! { _ = endless => unreachable!(), () = started.notified() => {} }
+    drop(db);
+    insert(2).await;
+    assert_eq!(noted(&database).await, [1, 2]);
 }
 
 #[tokio::test]

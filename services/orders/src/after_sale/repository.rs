@@ -115,14 +115,15 @@ impl Sale {
     ///
     /// Errors: `order_not_found`.
     pub async fn read(db: &Connection, id: OrderId) -> Result<Sale, Error> {
+        db.snapshot(Box::pin(Sale::load(db, id))).await
+    }
+
+    async fn load(db: &Connection, id: OrderId) -> Result<Sale, Error> {
         let order = repository::order(db, id).await?.ok_or_else(not_found)?;
         let commands =
             [Command::read(SALE).with(id), Command::read(REFUNDS).with(vec![id]), Command::read(UNITS).with(id)];
         let rows = db.all(&commands).await?;
         let row = rows[0].first().ok_or_else(not_found)?;
-        if rows[2].len() != order.items.len() {
-            return Err(Error::unavailable("the order was edited while it was read"));
-        }
         let pending: Vec<String> = row.get("compensation_log");
         let state = model::state_from(row.get("status"), row.get("ending"), &pending, row.get("asked"))
             .ok_or_else(|| Error::internal(format!("the saga of order {id} cannot be read")))?;

@@ -88,9 +88,12 @@ impl GiftCardsApi for Payments {
         check_text("search", filter.search.as_deref(), MAX_SEARCH_CHARS)?;
         let search = filter.search.as_deref().map(str::trim).filter(|text| !text.is_empty());
         let db = self.database.read().await?;
-        let mut cards = repository::list(&db, search, page.after()?, page.rows()?).await?;
-        repository::add_transactions(&db, &mut cards).await?;
-        Page::new(&page, cards, |card| card.id)
+        db.snapshot(Box::pin(async {
+            let mut cards = repository::list(&db, search, page.after()?, page.rows()?).await?;
+            repository::add_transactions(&db, &mut cards).await?;
+            Page::new(&page, cards, |card| card.id)
+        }))
+        .await
     }
 
     async fn gift_card(&self, _caller: &Caller, id: GiftCardId) -> Result<GiftCard, Error> {
@@ -104,12 +107,15 @@ impl GiftCardsApi for Payments {
             return Err(Error::invalid("ids", "too_many", format!("ids must contain at most {MAX_ORDERS} order ids")));
         }
         let db = self.database.read().await?;
-        let mut cards = repository::of_orders(&db, ids, owner).await?;
-        if !caller.can(Permission::RefundsRead) {
-            return Ok(cards.into_iter().map(|card| GiftCard { note: None, ..card }).collect());
-        }
-        repository::add_transactions(&db, &mut cards).await?;
-        Ok(cards)
+        db.snapshot(Box::pin(async {
+            let mut cards = repository::of_orders(&db, ids, owner).await?;
+            if !caller.can(Permission::RefundsRead) {
+                return Ok(cards.into_iter().map(|card| GiftCard { note: None, ..card }).collect());
+            }
+            repository::add_transactions(&db, &mut cards).await?;
+            Ok(cards)
+        }))
+        .await
     }
 
     async fn gift_card_status(&self, _caller: &Caller) -> Result<GiftCardStatus, Error> {
@@ -211,9 +217,12 @@ fn check_usable(card: &GiftCard, counted: Counted) -> Result<(), Error> {
 }
 
 async fn with_transactions(db: &Connection, id: GiftCardId) -> Result<GiftCard, Error> {
-    let mut card = repository::find(db, id).await?.ok_or_else(not_found)?.shown;
-    repository::add_transactions(db, slice::from_mut(&mut card)).await?;
-    Ok(card)
+    db.snapshot(Box::pin(async {
+        let mut card = repository::find(db, id).await?.ok_or_else(not_found)?.shown;
+        repository::add_transactions(db, slice::from_mut(&mut card)).await?;
+        Ok(card)
+    }))
+    .await
 }
 
 async fn record(tx: &Transaction, operator: &Operator, action: Action, id: GiftCardId) -> Result<(), Error> {

@@ -50,13 +50,25 @@ pub(crate) async fn payments_of_orders(
     db: &Connection,
     orders: &[OrderId],
 ) -> Result<HashMap<OrderId, Vec<payments_client::Payment>>, StoreError> {
-    let mut rows = db.query_by_keys(PAYMENTS_OF_ORDERS, orders).await?;
+    let rows = db.query_by_keys(PAYMENTS_OF_ORDERS, orders).await?;
+    if !rows.iter().any(|row| row.get("has_reversals") || row.get("in_account")) {
+        return by_order(db, rows).await;
+    }
+    // These payments have child rows, so read them again together with those.
+    db.snapshot(Box::pin(async { by_order(db, db.query(PAYMENTS_OF_ORDERS, &[&orders]).await?).await })).await
+}
+
+/// Groups checkout payments by order, and adds each order's account and later payments.
+async fn by_order(
+    db: &Connection,
+    mut rows: Vec<Row>,
+) -> Result<HashMap<OrderId, Vec<payments_client::Payment>>, StoreError> {
     let with_account: Vec<OrderId> =
         rows.iter().filter(|row| row.get("in_account")).map(|row| row.get("order_id")).collect();
     let mut accounts = HashMap::new();
     if !with_account.is_empty() {
         accounts = crate::accounts::shown(db, &with_account).await?;
-        rows.extend(db.query_by_keys(ADDED_PAYMENTS, &with_account).await?);
+        rows.extend(db.query(ADDED_PAYMENTS, &[&with_account]).await?);
     }
     let mut found: HashMap<OrderId, Vec<_>> = HashMap::new();
     for payment in all(db, &rows).await? {
@@ -84,13 +96,14 @@ pub(crate) async fn payment_by_id(
     id: PaymentId,
     owner: Option<UserId>,
 ) -> Result<Option<payments_client::Payment>, StoreError> {
-    Ok(all(db, &db.query(PAYMENT, &[&id]).await?).await?.pop().and_then(|payment| visible(payment, owner)))
+    let mut found = db.snapshot(Box::pin(async { all(db, &db.query(PAYMENT, &[&id]).await?).await })).await?;
+    Ok(found.pop().and_then(|payment| visible(payment, owner)))
 }
 
 /// Loads the oldest bank transfers that staff must send back.
 pub(crate) async fn refunds_due(db: &Connection) -> Result<Vec<payments_client::Payment>, StoreError> {
     let limit = i64::try_from(MAX_REFUNDS_DUE).unwrap_or(i64::MAX);
-    all(db, &db.query(REFUNDS_DUE, &[&limit]).await?).await
+    db.snapshot(Box::pin(async { all(db, &db.query(REFUNDS_DUE, &[&limit]).await?).await })).await
 }
 
 /// Counts the bank transfers that staff must send back.

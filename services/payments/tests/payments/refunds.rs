@@ -253,3 +253,24 @@ async fn a_thousand_concurrent_refunds_never_exceed_the_capture() {
     assert_eq!(shop.net(&order).await, "0.00");
     shop.close().await;
 }
+
+#[tokio::test]
+async fn a_payment_agrees_with_its_refunds_while_both_change() {
+    let shop = Shop::open().await;
+    let order = paid(&shop, "20.00").await;
+    shop.request_refund(&order).await;
+    shop.wait_for_event(&order, "PaymentRefunded", 1).await;
+    let touch = "SET LOCAL synchronous_commit = off;
+                 UPDATE payments.payments SET updated_at = now(); UPDATE payments.refunds SET updated_at = now()";
+    shop.owner.batch_execute(touch).await.unwrap();
+    let reads = async {
+        for _ in 0..50 {
+            let listed = shop.shown(&order).await;
+            for payment in [shop.service.payment(&admin(), listed.id).await.unwrap(), listed] {
+                assert_eq!(payment.updated_at, payment.refunds[0].updated_at);
+            }
+        }
+    };
+    tokio::select! { () = reads => {}, () = async { loop { shop.owner.batch_execute(touch).await.unwrap() } } => {} }
+    shop.close().await;
+}
