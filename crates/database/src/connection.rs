@@ -109,14 +109,23 @@ impl Connection {
         self.rows(command.sql(), &command.params()).await
     }
 
-    /// Runs `reads` in one snapshot, so that a record and its child rows agree. `reads` must wait for nothing but this
-    /// connection. Inside a transaction it changes nothing, so lock the record there.
+    /// Runs `reads` in one snapshot, so that a record and its child rows agree. `reads` must only read, be the only
+    /// user of this connection, and wait for nothing else. Inside a transaction this has no effect: lock the record.
     pub async fn snapshot<T, E: From<Error>>(&self, reads: BoxFuture<'_, Result<T, E>>) -> Result<T, E> {
+        self.read_in(BEGIN_SNAPSHOT, reads).await
+    }
+
+    /// Like [`Connection::snapshot`], with the planner settings of [`Connection::all_by_keys`].
+    pub async fn snapshot_by_keys<T, E: From<Error>>(&self, reads: BoxFuture<'_, Result<T, E>>) -> Result<T, E> {
+        self.read_in(BEGIN_OF_A_READ, reads).await
+    }
+
+    async fn read_in<T, E: From<Error>>(&self, begin: &str, reads: BoxFuture<'_, Result<T, E>>) -> Result<T, E> {
         if self.phase() != Phase::Outside {
             return reads.await;
         }
         self.enter(Phase::Open);
-        self.run_unprepared(BEGIN_SNAPSHOT).await?;
+        self.run_unprepared(begin).await?;
         let result = reads.await;
         // After a timeout or a failed COMMIT, the phase keeps the connection out of the pool.
         if self.in_flight.load(Ordering::Relaxed) == 0 && self.run_unprepared("COMMIT").await.is_ok() {

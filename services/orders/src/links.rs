@@ -45,17 +45,21 @@ impl Links {
 #[async_methods]
 impl OrderLinksApi for Links {
     async fn open(&self, _: &Caller, id: OrderId, link: OpenLink) -> Result<LinkedOrder, Error> {
-        let order = self.order_of(id, &link.token).await?;
-        let db = self.orders.database.read().await?;
-        let refunds = crate::refunds::for_shopper(&db, &order).await?;
-        let invoices = crate::invoices::repository::of_orders(&db, &[id], None).await?;
-        let fulfillments = crate::fulfillments::repository::of_orders(&db, &[id], None).await?;
-        let found =
-            crate::returns::repository::of_orders(&db, &self.orders.config.shop.get(), &[id], None).await?.pop();
-        let (returns, returnable_until) = found.map(|it| (it.returns, it.returnable_until)).unwrap_or_default();
-        let edits =
-            if order.edited { crate::edits::repository::of_orders(&db, &[id], None).await? } else { Vec::new() };
-        Ok(LinkedOrder { returns, edits, returnable_until, fulfillments, invoices, refunds, ..linked(order) })
+        self.order_of(id, &link.token).await?;
+        let (db, shop) = (self.orders.database.read().await?, self.orders.config.shop.get());
+        db.snapshot(Box::pin(async {
+            let mut order = crate::repository::order(&db, id).await?.ok_or_else(not_found)?;
+            crate::model::add_instructions(&mut order, &shop);
+            let refunds = crate::refunds::for_shopper(&db, &order).await?;
+            let invoices = crate::invoices::repository::of_orders(&db, &[id], None).await?;
+            let fulfillments = crate::fulfillments::repository::of_orders(&db, &[id], None).await?;
+            let found = crate::returns::repository::of_orders(&db, &shop, &[id], None).await?.pop();
+            let (returns, returnable_until) = found.map(|it| (it.returns, it.returnable_until)).unwrap_or_default();
+            let edits =
+                if order.edited { crate::edits::repository::of_orders(&db, &[id], None).await? } else { Vec::new() };
+            Ok(LinkedOrder { returns, edits, returnable_until, fulfillments, invoices, refunds, ..linked(order) })
+        }))
+        .await
     }
 }
 
