@@ -128,8 +128,11 @@ impl Connection {
         self.run_unprepared(begin).await?;
         let result = reads.await;
         // After a timeout or a failed COMMIT, the phase keeps the connection out of the pool.
-        if self.in_flight.load(Ordering::Relaxed) == 0 && self.run_unprepared("COMMIT").await.is_ok() {
-            self.enter(Phase::Outside);
+        if self.in_flight.load(Ordering::Relaxed) == 0 {
+            match self.run_unprepared("COMMIT").await {
+                Ok(()) => self.enter(Phase::Outside),
+                Err(error) => tracing::debug!(%error, "cannot end a snapshot; closing its connection"),
+            }
         }
         result
     }
