@@ -4,6 +4,7 @@
 //! `RESTORE_POSTGRES_BIN=/path/to/bin` makes the first test restore on that newer PostgreSQL.
 
 mod later_changes;
+mod later_payments;
 mod scheduled;
 mod secrets;
 

@@ -1,9 +1,10 @@
 //! Report of a restore: what it kept and undid, and the payments and refunds that the restored shop lacks.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
 use chrono::{DateTime, TimeDelta, Utc};
 use payments::{Movement, MovementKind};
+use uuid::Uuid;
 
 use super::keep::Kept;
 use crate::{
@@ -21,6 +22,7 @@ const KNOWN_REFERENCES: &str =
     UNION ALL SELECT intent_id FROM payments.stripe_intents JOIN payments.payments ON id = payment_id
         WHERE intent_id = ANY ($1) AND status = 'pending' AND processing
     UNION ALL SELECT provider_ref FROM payments.refunds WHERE provider_ref = ANY ($1)";
+const ORDER_NUMBERS: &str = "SELECT order_id, number FROM order_keys WHERE order_id = ANY ($1)";
 const LAST_NUMBERS: &str = "SELECT 'P-' || last_value FROM order_numbers WHERE is_called
     UNION ALL (SELECT series || '-' || lpad(last_sequence::text, greatest(6, length(last_sequence::text)), '0')
                FROM invoice_series ORDER BY series)";
@@ -110,6 +112,10 @@ async fn at_stripe(settings: &Settings, taken_at: DateTime<Utc>) -> Result<Strin
     if missing.is_empty() {
         return Ok("Stripe has no payment or refund that the shop lacks.\n".to_owned());
     }
+    // Stripe knows the order id of every payment, also if the restore lost that order.
+    let ids: Vec<Uuid> = missing.iter().filter_map(|movement| movement.order_id).collect();
+    let rows = connect(settings, orders::SERVICE).await?.query(ORDER_NUMBERS, &[&ids]).await?;
+    let numbers: HashMap<Uuid, &str> = rows.iter().map(|row| (row.get(0), row.get(1))).collect();
     let row = |movement: &Movement| {
         [
             operator::time(movement.created_at),
@@ -121,9 +127,10 @@ async fn at_stripe(settings: &Settings, taken_at: DateTime<Utc>) -> Result<Strin
             movement.reference.clone(),
             movement.intent.clone(),
             movement.order_id.map(|order| order.to_string()).unwrap_or_default(),
+            movement.order_id.map_or("", |order| numbers.get(&order).copied().unwrap_or("lost")).to_owned(),
         ]
     };
-    let head = ["CREATED (UTC)", "KIND", "AMOUNT", "STRIPE ID", "PAYMENT", "ORDER"];
+    let head = ["CREATED (UTC)", "KIND", "AMOUNT", "STRIPE ID", "PAYMENT", "ORDER", "NUMBER"];
     let table = terminal::headed(head, missing.into_iter().map(row));
     Ok(format!("Stripe has payments or refunds that the shop lacks. Settle each as docs/backup.md describes:\n{table}"))
 }
