@@ -216,11 +216,17 @@ async fn shop(folder: &DataFolder) -> Result<Finding> {
 async fn database(folder: &DataFolder) -> Result<Vec<Finding>> {
     if !folder.gives_way_to_environment() {
         let postgres = folder.postgres();
-        let Some(pid) = postgres.pid() else { return Ok(vec![Finding::good("database", "not running")]) };
         if folder.is_starting()? {
             let advice = "Run ./prost doctor again when the shop is ready";
             return Ok(vec![Finding::warning("database", "not checked, because the shop is starting", advice)]);
         }
+        let Some(pid) = postgres.pid() else {
+            let advice = format!("The shop keeps trying to start it. See its log: {}", postgres.log().display());
+            return Ok(vec![match folder.running_shop()? {
+                Some(_) => Finding::bad("database", "not running", advice),
+                None => Finding::good("database", "not running"),
+            }]);
+        };
         // Detect a hung server first, because the other checks would block on it.
         if let Err(database::Error::TimedOut(_)) = ask_server(&postgres.url(DATABASE)?).await {
             let found = format!("running (process {pid}), but not responding");

@@ -214,7 +214,14 @@ fn a_shop_starts_twice_recovers_from_kill_9_and_stops() {
     assert_eq!(other_port.status.code(), Some(1), "a running shop keeps its port");
     shop.succeed(&["status", "--check"]);
 
-    kill_9(shop.database_pid());
+    // While it is paused, the shop cannot restart its database.
+    let (database, paused) = (shop.database_pid(), Pid::from_raw(i32::try_from(first).expect("a process id")));
+    kill(paused, Signal::SIGSTOP).expect("stop");
+    kill_9(database);
+    let doctor = shop.run(&["doctor"]);
+    kill(paused, Signal::SIGCONT).expect("continue");
+    let found = String::from_utf8_lossy(&doctor.stdout);
+    assert!(found.contains("bad   database: not running"), "{found}");
     shop.open();
     assert_eq!(shop.pid(), first, "the running shop restarts its own database");
     assert_eq!(shop.status()["ready"], true);

@@ -276,10 +276,21 @@ fn remove_stale_files(data: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Extracts the log lines that explain a failed start.
+/// Extracts the errors that explain a failed start, with their details and hints.
+///
+/// Leaves out refused clients, and the hints of mere notices: after an interrupted recovery, one advises restoring a
+/// backup, even if the disk is only full.
 fn complaints(log: &str) -> String {
-    let serious = ["FATAL", "PANIC", "ERROR", "HINT", "DETAIL"];
-    let lines: Vec<&str> = log.lines().filter(|line| serious.iter().any(|word| line.contains(word))).collect();
+    let has = |line: &str, words: &[&str]| words.iter().any(|word| line.contains(word));
+    let (mut lines, mut is_cause) = (Vec::new(), false);
+    for line in log.lines() {
+        if !has(line, &["HINT", "DETAIL"]) {
+            is_cause = has(line, &["FATAL", "PANIC", "ERROR"]) && !line.contains("the database system is ");
+        }
+        if is_cause {
+            lines.push(line);
+        }
+    }
     if lines.is_empty() { log.trim().to_owned() } else { lines.join("; ") }
 }
 
@@ -316,4 +327,24 @@ fn shared_buffers_megabytes() -> u64 {
         })
         .unwrap_or(4 << 20);
     (kilobytes / 1024 / 16).clamp(64, 512)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_failed_start_names_only_its_cause() {
+        let log = [
+            "[1] LOG:  database system was interrupted while in recovery",
+            "[1] HINT:  This probably means that some data is corrupted",
+            "[2] prost@prost FATAL:  the database system is not yet accepting connections",
+            "[2] prost@prost DETAIL:  Consistent recovery state has not been yet reached.",
+            "[1] FATAL:  could not write to file: No space left on device",
+            "[1] HINT:  Check free disk space.",
+            "[0] LOG:  database system is shut down",
+        ];
+        assert_eq!(complaints(&log.join("\n")), log[4..6].join("; "));
+        assert_eq!(complaints(log[6]), log[6]);
+    }
 }
