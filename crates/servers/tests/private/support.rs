@@ -2,6 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
+use nix::sys::signal::{Signal, kill};
+use nix::unistd::Pid;
 use servers::Progress;
 
 pub struct TestFolder {
@@ -27,18 +29,21 @@ impl TestFolder {
 
 impl Drop for TestFolder {
     fn drop(&mut self) {
-        let script = r#"
-            exec 2>/dev/null
-            for proc in /proc/[0-9]*; do
-                if tr '\0' ' ' < "$proc/cmdline" | grep -qF -- "$1/" \
-                    || tr '\0' '\n' < "$proc/environ" | grep -qF -- "=$1/" \
-                    || readlink "$proc/cwd" | grep -qF -- "$1/"; then
-                    [ "${proc#/proc/}" = $$ ] || kill -9 "${proc#/proc/}"
-                fi
-            done
-            rm -rf "$1""#;
-        let ended = std::process::Command::new("sh").args(["-c", script, "sh"]).arg(&self.path).status();
-        if let Err(error) = ended {
+        let inside = format!("{}/", self.path.display());
+        for entry in std::fs::read_dir("/proc").into_iter().flatten().flatten() {
+            let Ok(pid) = entry.file_name().to_string_lossy().parse() else { continue };
+            let names_folder = |file: &str| {
+                std::fs::read(entry.path().join(file))
+                    .is_ok_and(|text| String::from_utf8_lossy(&text).contains(&inside))
+            };
+            let works_inside =
+                std::fs::read_link(entry.path().join("cwd")).is_ok_and(|cwd| cwd.starts_with(&self.path));
+            if works_inside || names_folder("cmdline") || names_folder("environ") {
+                // It may have exited meanwhile.
+                kill(Pid::from_raw(pid), Signal::SIGKILL).ok();
+            }
+        }
+        if let Err(error) = std::fs::remove_dir_all(&self.path) {
             eprintln!("cannot clean {}: {error}", self.path.display());
         }
     }
