@@ -20,7 +20,7 @@ fn main() {
     if is_install && let Err(cause) = BUNDLES.into_iter().try_for_each(build) {
         eprintln!("Prost's storefront and console could not be built: {cause}.");
         eprintln!("Building them needs Node.js 20.19+ or 22.12+, npm, and access to the npm registry.");
-        eprintln!("A release archive needs none of these: see docs/deploy.md in Prost's repository.");
+        eprintln!("A release archive needs none of these: see docs/operators/deploy.md in Prost's repository.");
         std::process::exit(1);
     }
     for name in BUNDLES {

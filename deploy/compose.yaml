@@ -5,8 +5,8 @@
 #   docker compose -f deploy/compose.yaml up cart               one service and its dependencies
 #
 # Only the gateway publishes a port on the host. Each service has its own database and broker login, limited to the
-# permissions it needs; only `migrate` and `backup` have the owner's. Any setting from docs/configuration.md can be set
-# in deploy/.env. The runbook is docs/operations.md.
+# permissions it needs; only `migrate` and `backup` have the owner's. Any setting from docs/reference/configuration.md can be set
+# in deploy/.env. The runbook is docs/operators/operations.md.
 
 name: prost
 

@@ -1,4 +1,4 @@
-# Prometheus alerting rules. docs/operations.md says how to respond to each.
+# Prometheus alerting rules. docs/operators/operations.md says how to respond to each.
 groups:
   - name: prost
     rules:

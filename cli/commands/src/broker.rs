@@ -56,7 +56,9 @@ pub async fn run(folder: &DataFolder, options: Options) -> Result<()> {
         What::Forget => {
             session::run(folder, Needs::Databases, async |settings, _| Ok(wire::forget_broker(settings).await?))
                 .await?;
-            terminal::print("The shop can start without AMQP_URL. Republish the lost events: see docs/operations.md.\n")
+            terminal::print(
+                "The shop can start without AMQP_URL. Republish the lost events: see docs/operators/operations.md.\n",
+            )
         }
     }
 }

@@ -323,7 +323,7 @@ async fn names(settings: &Settings) -> Result<Finding> {
     Ok(Finding::warning(
         "names",
         format!("{found}; the roles also have privileges in {}", names.shared_with.join(", ")),
-        "If that is another shop, see \"Several shops on one server\" in docs/operations.md",
+        "If that is another shop, see \"Several shops on one server\" in docs/operators/operations.md",
     ))
 }
 

@@ -79,5 +79,8 @@ async fn move_all(store: &ImageStore, to: Target, progress: &Progress) -> Result
     if moved.lost.is_empty() {
         return Ok(());
     }
-    Err(Error::failed("the bucket has lost images", "Upload or delete them: see docs/deploy.md#images-in-a-bucket"))
+    Err(Error::failed(
+        "the bucket has lost images",
+        "Upload or delete them: see docs/operators/deploy.md#images-in-a-bucket",
+    ))
 }

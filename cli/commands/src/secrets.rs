@@ -71,7 +71,7 @@ fn rotate(folder: &DataFolder, settings: &Settings) -> Result<Keyring> {
     if folder.gives_way_to_environment() || settings.keyring().is_explicit() {
         return Err(Error::failed(
             "this shop's key comes from its environment",
-            "Set SECRETS_KEY to a new key and SECRETS_KEY_PREVIOUS to the old one; see docs/security.md",
+            "Set SECRETS_KEY to a new key and SECRETS_KEY_PREVIOUS to the old one; see docs/operators/security.md",
         ));
     }
     if folder.running_shop()?.is_some() {

@@ -35,7 +35,7 @@ fn read(path: &str) -> String {
 
 /// Name and type of each metric, as documented.
 fn documented() -> BTreeMap<String, String> {
-    let table = read("docs/metrics.md");
+    let table = read("docs/reference/metrics.md");
     let rows = table.lines().filter_map(|line| line.strip_prefix("| `"));
     rows.map(|row| {
         let (name, rest) = row.split_once('`').expect("a name");

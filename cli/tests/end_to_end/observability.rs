@@ -254,7 +254,8 @@ async fn reconciliation_reports_differences_and_exported_metrics_are_documented(
     until_exported(&shop, &differences("confirmed_without_capture", 0)).await;
     until_exported(&shop, &differences("captured_though_undone", 0)).await;
 
-    let table = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/metrics.md")).expect("the table");
+    let table = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/metrics.md"))
+        .expect("the table");
     let text = exported(&shop).await;
     every_service_has_an_absence_alert(&text);
     let names: BTreeSet<&str> =

@@ -1,4 +1,4 @@
-//! Runbook tests: runs the commands of `docs/operations.md` against a live shop.
+//! Runbook tests: runs the commands of `docs/operators/operations.md` against a live shop.
 
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -19,7 +19,7 @@ const QUEUE: &str = "orders.cart.events.queue";
 
 /// The lines of all shell blocks.
 fn commands() -> Vec<&'static str> {
-    let text = include_str!("../../../docs/operations.md");
+    let text = include_str!("../../../docs/operators/operations.md");
     text.split("```sh\n").skip(1).flat_map(|block| block.split("```").next().expect("closed").lines()).collect()
 }
 
@@ -226,12 +226,15 @@ fn old_backups_are_deleted_with_their_wal_segments() {
 
 #[test]
 fn every_alert_has_a_runbook_entry() {
-    let runbook = include_str!("../../../docs/operations.md");
+    let runbook = include_str!("../../../docs/operators/operations.md");
     let alerts = include_str!("../../../deploy/dashboards/alerts.yaml");
     let names: Vec<&str> = alerts.lines().filter_map(|line| line.trim().strip_prefix("- alert: ")).collect();
     assert!(names.len() > 9, "{names:?}");
     for name in names {
-        assert!(runbook.contains(&format!("`{name}`")), "docs/operations.md does not say what to do about {name}");
+        assert!(
+            runbook.contains(&format!("`{name}`")),
+            "docs/operators/operations.md does not say what to do about {name}"
+        );
     }
 }
 

@@ -1,10 +1,10 @@
-//! Tutorial test: runs the commands of `docs/tutorial.md` against a live shop with the demo catalogue.
+//! Tutorial test: runs the commands of `docs/developers/tutorial.md` against a live shop with the demo catalogue.
 
 use std::time::Duration;
 
 use crate::support::{Shop, Transport, oracle};
 
-const PAGE: &str = include_str!("../../../docs/tutorial.md");
+const PAGE: &str = include_str!("../../../docs/developers/tutorial.md");
 const DEFAULT_URL: &str = "http://127.0.0.1:8080";
 /// Separates the output of one block from the next.
 const SEPARATOR: &str = "--- end of block ---\n";

@@ -1,4 +1,4 @@
-//! Permissions of staff and API keys. See `docs/permissions.md`.
+//! Permissions of staff and API keys. See `docs/merchants/permissions.md`.
 
 use std::fmt;
 

@@ -1,4 +1,4 @@
-//! External event subscriber, set up as described in `docs/events.md`.
+//! External event subscriber, set up as described in `docs/developers/events.md`.
 
 use lapin::options::{BasicAckOptions, BasicGetOptions, QueueBindOptions, QueueDeclareOptions};
 use lapin::types::{AMQPValue, FieldTable, LongString, ShortString};

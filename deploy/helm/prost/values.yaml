@@ -1,4 +1,4 @@
-# See "Kubernetes" in docs/deploy.md.
+# See "Kubernetes" in docs/operators/deploy.md.
 
 image:
   # Required. An image built from deploy/Dockerfile.
@@ -8,7 +8,7 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []
 
-# An existing Secret whose keys are variables from docs/configuration.md. Each pod gets only the keys that it needs.
+# An existing Secret whose keys are variables from docs/reference/configuration.md. Each pod gets only the keys that it needs.
 #   Required: JWT_SECRET, DATABASE_URL, and the keys named under database, rabbitmq and redis
 #   Optional: JWT_SECRET_PREVIOUS, SMTP_URL, STRIPE_SECRET_KEY, STRIPE_WEBHOOK_SECRET,
 #             PAYPAL_CLIENT_ID, PAYPAL_CLIENT_SECRET, PAYPAL_MODE, PAYPAL_WEBHOOK_ID,
@@ -28,7 +28,7 @@ redis:
   # Needs REDIS_URL. Without Redis, several products pods do not cache the catalogue.
   enabled: false
 
-# Other variables from docs/configuration.md. With an ingress, SHOP_URL defaults to its https URL.
+# Other variables from docs/reference/configuration.md. With an ingress, SHOP_URL defaults to its https URL.
 # BACKUP_TO adds a pod that makes scheduled backups. Its node needs free space of twice a backup's size.
 settings: {}
 

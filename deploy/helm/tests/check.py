@@ -138,7 +138,7 @@ class Monitoring(unittest.TestCase):
         self.assertEqual(of_kind(manifests, "PrometheusRule")["alerts"]["spec"], alerts)
         dashboard = json.loads(of_kind(manifests, "ConfigMap")["dashboard"]["data"]["prost.json"])
         queries = [target["expr"] for panel in dashboard["panels"] for target in panel.get("targets", [])]
-        for metric in re.findall(r"^\| `(\w+)` \|", (DEPLOY.parent / "docs/metrics.md").read_text(), re.MULTILINE):
+        for metric in re.findall(r"^\| `(\w+)` \|", (DEPLOY.parent / "docs/reference/metrics.md").read_text(), re.MULTILINE):
             self.assertTrue(any(metric in query for query in queries), f"the dashboard does not show {metric}")
         queries.append(of_kind(manifests, "ScaledObject")["orders"]["spec"]["triggers"][1]["metadata"]["query"])
         rules = [{"record": f"query{index}", "expr": query} for index, query in enumerate(queries)]

@@ -1,4 +1,4 @@
-//! Returns: the implementation of [`ReturnsApi`]. See `docs/after-sale.md`.
+//! Returns: the implementation of [`ReturnsApi`]. See `docs/merchants/after-sale.md`.
 
 pub(crate) mod emails;
 mod model;

@@ -1,4 +1,4 @@
-//! API keys: their management, and their exchange for tokens. See `docs/integrating.md`.
+//! API keys: their management, and their exchange for tokens. See `docs/developers/integrating.md`.
 //!
 //! A key's token carries the key's id in place of a user's, so the feed of revocations (ADR 34) also revokes it.
 

@@ -1,4 +1,4 @@
-//! Two-factor authentication: TOTP (RFC 6238) and recovery codes. See `docs/permissions.md`.
+//! Two-factor authentication: TOTP (RFC 6238) and recovery codes. See `docs/merchants/permissions.md`.
 //!
 //! Checking a code takes two steps. [`Users::count_code`] counts it as a failure and commits, so that concurrent
 //! guesses cannot exceed the limit. [`Code::check`] then uses it up in the transaction of the change that it allows,

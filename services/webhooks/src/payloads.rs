@@ -1,5 +1,6 @@
 //! The public payloads. They are a contract: add fields, and never remove or rename one. Each field is listed here, so
-//! that a new field of a service's type is not sent by accident. A test compares them with `docs/webhooks.md`.
+//! that a new field of a service's type is not sent by accident. A test compares them with
+//! `docs/developers/webhooks.md`.
 
 use chrono::{DateTime, Utc};
 use events::{

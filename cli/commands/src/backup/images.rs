@@ -59,7 +59,9 @@ async fn inline_row(row: Bytes, bucket: Option<Bucket>, at: Positions) -> Result
     }
     let image = read_object(bucket.as_ref(), &String::from_utf8_lossy(values[at.object])).await.map_err(|error| {
         let fix = match error {
-            StoreError::Lost(_) => "Check IMAGES_TO. If the image is lost, see docs/deploy.md#images-in-a-bucket",
+            StoreError::Lost(_) => {
+                "Check IMAGES_TO. If the image is lost, see docs/operators/deploy.md#images-in-a-bucket"
+            }
             _ => "A backup reads the image bucket, so it needs the shop's IMAGES_TO and AWS_* variables",
         };
         Error::failed(format!("cannot back up the image {}: {error}", String::from_utf8_lossy(values[at.file])), fix)
@@ -77,7 +79,7 @@ pub fn advice(settings: &Settings) -> String {
     settings.tunables.products.image_bucket.as_ref().map_or_else(String::new, |bucket| {
         format!(
             "The images are now in PostgreSQL, and this shop neither reads nor deletes the old objects in {bucket}.\n\
-             To move them out again, see docs/deploy.md#images-in-a-bucket.\n"
+             To move them out again, see docs/operators/deploy.md#images-in-a-bucket.\n"
         )
     })
 }

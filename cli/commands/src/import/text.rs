@@ -126,7 +126,7 @@ fn totals(summary: &ImportSummary, create: &str, change: &str) -> String {
 /// The error for a file that cannot be imported at all.
 pub fn failure(failure: &ImportFailure, standard_headings: &[String]) -> Error {
     let fix = match failure.unknown_headings.as_slice() {
-        [] => "docs/import.md describes the formats and options".to_owned(),
+        [] => "docs/merchants/import.md describes the formats and options".to_owned(),
         unknown => format!(
             "Unknown headings: {}\n  Map each with --map 'Heading in file=Standard heading'. Standard headings: {}",
             without_controls(&unknown.join(", ")),

@@ -84,7 +84,7 @@ pub async fn payments(settings: &Settings, taken_at: DateTime<Utc>) -> Result<St
     if !matches!(wire::connections::paypal(settings).await, Ok(None)) {
         let since = operator::time(taken_at);
         text.push_str(&format!(
-            "Compare PayPal's activity since {since} (UTC) by hand, as docs/paypal.md describes.\n"
+            "Compare PayPal's activity since {since} (UTC) by hand, as docs/merchants/paypal.md describes.\n"
         ));
     }
     Ok(text)
@@ -132,7 +132,9 @@ async fn at_stripe(settings: &Settings, taken_at: DateTime<Utc>) -> Result<Strin
     };
     let head = ["CREATED (UTC)", "KIND", "AMOUNT", "STRIPE ID", "PAYMENT", "ORDER", "NUMBER"];
     let table = terminal::headed(head, missing.into_iter().map(row));
-    Ok(format!("Stripe has payments or refunds that the shop lacks. Settle each as docs/backup.md describes:\n{table}"))
+    Ok(format!(
+        "Stripe has payments or refunds that the shop lacks. Settle each as docs/operators/backup.md describes:\n{table}"
+    ))
 }
 
 /// Selects the movements that are not `known`, leaving out those of other software that uses the Stripe account.

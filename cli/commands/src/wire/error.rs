@@ -11,7 +11,7 @@ use crate::service_name::ServiceName;
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
     /// An environment variable is missing or invalid.
-    #[error("{0}\n  See docs/configuration.md for all variables; ./prost up sets the required ones itself")]
+    #[error("{0}\n  See docs/reference/configuration.md for all variables; ./prost up sets the required ones itself")]
     Config(#[from] ConfigError),
     /// The database server is unreachable.
     #[error("cannot connect to the database: {}. {}", describe(.0), remedy(.0))]

@@ -1,4 +1,4 @@
-//! Settings from environment variables, validated at startup. `docs/configuration.md` lists them.
+//! Settings from environment variables, validated at startup. `docs/reference/configuration.md` lists them.
 
 mod backups;
 mod collector;

@@ -95,9 +95,9 @@ fn containers_wait_for_healthy_dependencies() {
     assert_eq!(start_order(&containers, &["gateway"]).len(), containers.len() - 1, "the gateway needs all but backup");
 }
 
-/// The variables of `docs/configuration.md`. `<SERVICE>` stands for each.
+/// The variables of `docs/reference/configuration.md`. `<SERVICE>` stands for each.
 fn documented() -> BTreeSet<String> {
-    let text = include_str!("../../../../docs/configuration.md");
+    let text = include_str!("../../../../docs/reference/configuration.md");
     let rows = text.lines().filter(|line| line.starts_with("| `"));
     rows.flat_map(|row| row.split('|').nth(1).expect("a first cell").split(','))
         .map(|name| name.trim().trim_matches('`'))

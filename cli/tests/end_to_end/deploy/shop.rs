@@ -49,7 +49,7 @@ async fn the_deployed_shop_takes_orders_with_least_privilege_logins_and_rotated_
 /// Runs the runbook's commands in the `migrate` container.
 fn runbook_commands_work(deployment: &Deployment) {
     const RUN: &str = "docker compose -f deploy/compose.yaml run --rm migrate ";
-    let runbook = include_str!("../../../../docs/operations.md");
+    let runbook = include_str!("../../../../docs/operators/operations.md");
     let lines: Vec<&str> = runbook.lines().filter_map(|line| line.strip_prefix(RUN)).collect();
     assert!(lines.len() > 5, "only {lines:?}");
     for line in lines {
@@ -95,7 +95,7 @@ async fn databases_logins_are_confined(deployment: &Deployment) {
     connect(&analytics).await.query("SELECT 1 FROM reports LIMIT 1", &[]).await.expect("its own table");
 }
 
-/// Follows the steps in `docs/operations.md`.
+/// Follows the steps in `docs/operators/operations.md`.
 async fn secrets_are_rotated_without_logging_anybody_out(deployment: &mut Deployment) {
     const RESTART_ORDER: [&str; 7] = ["users", "products", "cart", "orders", "payments", "analytics", "gateway"];
     let client = Client::new(deployment.gateway());

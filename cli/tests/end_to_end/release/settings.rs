@@ -27,7 +27,7 @@ fn removed(released: &str, page: &str) -> Vec<String> {
 /// A unit test of `wire::settings` ensures that the page lists exactly the variables that are read.
 #[test]
 fn the_released_settings_are_still_read() {
-    let page = include_str!("../../../../docs/configuration.md");
+    let page = include_str!("../../../../docs/reference/configuration.md");
     for snapshot in Snapshot::all() {
         snapshot.assert_compatible(&removed(&snapshot.text("settings.txt"), page));
     }

@@ -9,7 +9,7 @@ const INTRODUCTION: &str = "\
 
 <!-- Generated from the AsyncAPI document by ./prost generate. Do not edit. -->
 
-[Consuming events](../events.md) explains how to receive these events. [asyncapi.json](../asyncapi.json) has their JSON
+[Consuming events](../developers/events.md) explains how to receive these events. [asyncapi.json](../asyncapi.json) has their JSON
 Schemas and examples. Every message is an [Envelope](#envelope), and each event's section lists the fields of its
 `payload`. An optional field may be absent or null.
 

@@ -1,5 +1,5 @@
 //! Product files: reads the exports of Shopify, WooCommerce, Vendure, Medusa and Prost into one model, and writes
-//! Prost's own export. No database, network or async code. `docs/import-formats.md` describes the formats.
+//! Prost's own export. No database, network or async code. `docs/merchants/import-formats.md` describes the formats.
 //!
 //! Reading has four stages: the `tables` crate turns bytes into cells, `columns` gives the cells their meaning, a module in
 //! `formats` turns rows into products with the parsers in `values`, and `assemble` enforces the rules that span rows.

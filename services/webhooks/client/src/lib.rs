@@ -1,4 +1,5 @@
-//! Webhooks: endpoints that receive the shop's public events, and their delivery log. See `docs/webhooks.md`.
+//! Webhooks: endpoints that receive the shop's public events, and their delivery log.
+//! See `docs/developers/webhooks.md`.
 
 use std::fmt;
 

@@ -1,4 +1,4 @@
-// A merchant sets up the worked example of docs/pricing.md in an empty shop, and a shopper buys it.
+// A merchant sets up the worked example of docs/merchants/pricing.md in an empty shop, and a shopper buys it.
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { after, before, test } from 'node:test'

@@ -1,4 +1,4 @@
--- Erases the personal data of orders that was erased in the replaced shop, as docs/personal-data.md describes.
+-- Erases the personal data of orders that was erased in the replaced shop, as docs/operators/personal-data.md describes.
 
 CREATE TEMP TABLE revived_orders AS
     SELECT id, status IN ('SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED') AS is_finished

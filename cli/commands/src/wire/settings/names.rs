@@ -37,7 +37,7 @@ pub fn warnings(env: &Env) -> Vec<String> {
     names.sort();
     let warning = |name: String| {
         if !asked.contains(&name) && !READ_ELSEWHERE.contains(&name.as_str()) {
-            Some(format!("{name} is not a setting of Prost, and is ignored; see docs/configuration.md"))
+            Some(format!("{name} is not a setting of Prost, and is ignored; see docs/reference/configuration.md"))
         } else if is_linked_port(env, &name) {
             Some(format!("{name} is a Kubernetes service link, and is ignored; set enableServiceLinks: false"))
         } else {

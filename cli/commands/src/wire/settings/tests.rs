@@ -274,7 +274,7 @@ fn servers_are_compared_by_host_and_port() {
 
 /// The documented variables, with their defaults. `<SERVICE>` is expanded to every service.
 fn documented() -> BTreeMap<String, String> {
-    let text = include_str!("../../../../../docs/configuration.md");
+    let text = include_str!("../../../../../docs/reference/configuration.md");
     let mut variables = BTreeMap::new();
     for row in text.lines().filter(|line| line.starts_with("| `")) {
         let cells: Vec<&str> = row.split('|').map(str::trim).collect();
@@ -302,7 +302,7 @@ fn the_documentation_lists_exactly_the_variables_that_are_read() {
     let unread: Vec<&String> = documented.difference(&read).collect();
     assert!(
         missing.is_empty() && unread.is_empty(),
-        "not in docs/configuration.md: {missing:?}; never read: {unread:?}"
+        "not in docs/reference/configuration.md: {missing:?}; never read: {unread:?}"
     );
 }
 

@@ -70,7 +70,7 @@ async fn without_stripe_key() -> (Shop, StripePeer, Order) {
     (shop, peer, order)
 }
 
-/// Follows docs/stripe.md for payments that no configured key can reach.
+/// Follows docs/merchants/stripe.md for payments that no configured key can reach.
 #[tokio::test]
 async fn a_refund_made_in_stripes_dashboard_can_be_recorded_manually() {
     let (shop, peer, order) = without_stripe_key().await;
@@ -136,7 +136,7 @@ async fn a_wrong_api_key_does_not_fail_a_refund() {
     stripe.shop.close().await;
 }
 
-/// Follows docs/stripe.md for a shop that changed its Stripe account.
+/// Follows docs/merchants/stripe.md for a shop that changed its Stripe account.
 #[tokio::test]
 async fn a_payment_of_a_previous_stripe_account_is_refunded_there_and_recorded_manually() {
     let (stripe, _peer, order) = with_another_key().await;
