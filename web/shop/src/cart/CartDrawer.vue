@@ -16,7 +16,7 @@ import { useCartDrawer } from './useCartDrawer'
 
 const UnpaidOrders = defineAsyncComponent(async () => {
   await addBundle(checkoutTexts)
-  return import('@/checkout/UnpaidOrders.vue')
+  return import('@/checkout/payment/UnpaidOrders.vue')
 })
 const DrawerTotal = defineAsyncComponent(async () => {
   const [total] = await Promise.all([import('./DrawerTotal.vue'), addBundle(checkoutTexts)])

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { toRef } from 'vue'
-import PriceBreakdown from '@/checkout/PriceBreakdown.vue'
-import { useCartPrices } from '@/checkout/useCartPrices'
+import PriceBreakdown from '@/checkout/prices/PriceBreakdown.vue'
+import { useCartPrices } from '@/checkout/prices/useCartPrices'
 import type { Cart } from './useCart'
 
 /** The drawer's total after discounts. */

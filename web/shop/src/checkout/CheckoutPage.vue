@@ -10,10 +10,10 @@ import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import CheckoutForm from './CheckoutForm.vue'
 import CheckoutSummary from './CheckoutSummary.vue'
-import DiscountCodes from './DiscountCodes.vue'
-import OrderButton from './OrderButton.vue'
+import DiscountCodes from './codes/DiscountCodes.vue'
+import OrderButton from './ordering/OrderButton.vue'
 import SummaryToggle from './SummaryToggle.vue'
-import UnpaidOrders from './UnpaidOrders.vue'
+import UnpaidOrders from './payment/UnpaidOrders.vue'
 import { useCheckout } from './useCheckout'
 
 const router = useRouter()

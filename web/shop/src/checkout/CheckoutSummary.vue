@@ -4,11 +4,11 @@ import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import MetadataList from '@/ui/MetadataList.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import ProductImage from '@/ui/ProductImage.vue'
-import AmountRows from './AmountRows.vue'
-import type { Prices } from './breakdown'
-import type { TaxKind } from './destinations'
-import type { Split } from './giftCards'
-import PriceBreakdown from './PriceBreakdown.vue'
+import AmountRows from './prices/AmountRows.vue'
+import type { Prices } from './prices/breakdown'
+import type { TaxKind } from './shipping/destinations'
+import type { Split } from './codes/giftCards'
+import PriceBreakdown from './prices/PriceBreakdown.vue'
 
 /** The order summary: items, the slot, and prices for the entered address. */
 defineProps<{ cart: Cart; prices: Prices; busy: boolean; taxKind: TaxKind; split?: Split }>()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import type { Money } from '@/ui/useFormat'
-import SumText from './SumText.vue'
+import SumText from './prices/SumText.vue'
 
 /** The total above the form on a narrow screen. It opens to show the slot. */
 defineProps<{ total: Money | null | undefined }>()

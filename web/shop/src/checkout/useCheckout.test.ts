@@ -4,7 +4,7 @@ import { createI18n } from 'vue-i18n'
 import { createMemoryHistory, createRouter } from 'vue-router'
 import { onTestPage } from '@/graphql/onTestPage'
 import { grant, onSession } from '@/graphql/testSession'
-import { emptyAddress } from './address'
+import { emptyAddress } from './address/address'
 import en from './i18n/en.json'
 import { useCheckout } from './useCheckout'
 

@@ -5,9 +5,9 @@ import { faultsOf } from '@/account/accountRules'
 import { useSession } from '@/account/useSession'
 import type { Cart } from '@/cart/useCart'
 import { market } from '@/shop/market'
-import { emptyAddress, toInput } from './address'
-import type { Reach } from './destinations'
-import { useAddressForm } from './useAddressForm'
+import { emptyAddress, toInput } from './address/address'
+import type { Reach } from './shipping/destinations'
+import { useAddressForm } from './address/useAddressForm'
 import type { Entered } from './useEntered'
 
 const MAX_NOTE_CHARS = 1_000

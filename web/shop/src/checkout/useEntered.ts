@@ -1,5 +1,5 @@
 import { useSessionStorage } from '@vueuse/core'
-import type { AddressForm } from './address'
+import type { AddressForm } from './address/address'
 
 /** What has been entered so far, valid or not. */
 export interface Entered {

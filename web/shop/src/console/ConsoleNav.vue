@@ -2,8 +2,8 @@
 import { computed, ref, useTemplateRef, watch } from 'vue'
 import { RouterLink, useRoute } from 'vue-router'
 import { navigationAt } from './navigation'
-import AttentionCount from './parts/AttentionCount.vue'
-import { useMayOpen } from './parts/useMayOpen'
+import AttentionCount from './parts/values/AttentionCount.vue'
+import { useMayOpen } from './parts/access/useMayOpen'
 import { useOpenReturns } from './returns/useReturns'
 import { useProblems } from './status/useStatus'
 

@@ -1,8 +1,8 @@
 import { createSharedComposable } from '@vueuse/core'
 import { computed, shallowRef, watch } from 'vue'
-import { useLacks } from './parts/useLacks'
+import { useLacks } from './parts/access/useLacks'
 import { HealthQuery } from './documents'
-import { usePolledQuery } from './parts/usePolledQuery'
+import { usePolledQuery } from './parts/data/usePolledQuery'
 
 const POLL_EVERY_MS = 5_000
 

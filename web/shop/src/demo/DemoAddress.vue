@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { emptyAddress } from '@/checkout/address'
-import type { AddressForm } from '@/checkout/address'
+import { emptyAddress } from '@/checkout/address/address'
+import type { AddressForm } from '@/checkout/address/address'
 
 /** Fills in a sample address. Only the demo shows it. */
 defineEmits<{ choose: [address: AddressForm] }>()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { WORLD, countryOptions, homeCountry } from '@/checkout/countries'
+import { WORLD, countryOptions, homeCountry } from '@/checkout/address/countries'
 import { currenciesOf, market } from '@/shop/market'
 import { useShop } from '@/shop/useShop'
 import PlainButton from '@/ui/PlainButton.vue'

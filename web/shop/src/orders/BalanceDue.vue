@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { hasPage, isPayLater } from '@/checkout/paymentMethods'
-import { usePaymentOptions } from '@/checkout/usePaymentMethods'
+import { hasPage, isPayLater } from '@/checkout/payment/paymentMethods'
+import { usePaymentOptions } from '@/checkout/payment/usePaymentMethods'
 import { useAction } from '@/graphql/useAction'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import { useFormat } from '@/ui/useFormat'

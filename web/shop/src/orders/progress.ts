@@ -1,5 +1,5 @@
 import type { Cart } from '@/cart/useCart'
-import { hasPage, isManual } from '@/checkout/paymentMethods'
+import { hasPage, isManual } from '@/checkout/payment/paymentMethods'
 import type { ResultOf } from '@/graphql/tada'
 import { isZero } from '@/ui/money'
 import type { OrderProgressFields } from './documents'

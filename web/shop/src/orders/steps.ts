@@ -1,4 +1,4 @@
-import { isPayLater } from '@/checkout/paymentMethods'
+import { isPayLater } from '@/checkout/payment/paymentMethods'
 import { buysOnlyGiftCards, hasBalanceDue, isForward, partialState } from './progress'
 import type { Bought, OrderProgress, Shippable } from './progress'
 

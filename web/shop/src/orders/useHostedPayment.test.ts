@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { ref } from 'vue'
-import { intendToPay } from '@/checkout/paymentIntent'
+import { intendToPay } from '@/checkout/payment/paymentIntent'
 import { onTestPage } from '@/graphql/onTestPage'
 import { useHostedPayment } from './useHostedPayment'
 

@@ -2,7 +2,7 @@ import { useQuery } from '@urql/vue'
 import { useEventListener, useTimeoutFn } from '@vueuse/core'
 import { computed, ref, watch } from 'vue'
 import type { Ref } from 'vue'
-import { paymentIntent, takeIntent } from '@/checkout/paymentIntent'
+import { paymentIntent, takeIntent } from '@/checkout/payment/paymentIntent'
 import { usePolling } from '@/graphql/usePolling'
 import { PaymentUrlQuery } from './documents'
 

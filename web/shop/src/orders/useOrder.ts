@@ -3,7 +3,7 @@ import { refDebounced, useTimeoutFn, useWindowFocus, whenever } from '@vueuse/co
 import { computed, inject, ref, toValue, watch } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
 import { useCart } from '@/cart/useCart'
-import { isManual } from '@/checkout/paymentMethods'
+import { isManual } from '@/checkout/payment/paymentMethods'
 import { liveKey } from '@/graphql/live'
 import { useAction } from '@/graphql/useAction'
 import { usePolling } from '@/graphql/usePolling'

@@ -1,5 +1,5 @@
 import { useI18n } from 'vue-i18n'
-import { isPaymentMethod } from '@/checkout/paymentMethods'
+import { isPaymentMethod } from '@/checkout/payment/paymentMethods'
 
 /** Stripe's methods whose name is not just their capitalised type. */
 const BRANDS: Record<string, string> = {

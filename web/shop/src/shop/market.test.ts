@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
-import type { Destination } from '@/checkout/destinations'
-import { shippingCurrency } from '@/checkout/useShippingMarket'
+import type { Destination } from '@/checkout/shipping/destinations'
+import { shippingCurrency } from '@/checkout/shipping/useShippingMarket'
 import { isShopping, shopperHeaders } from '@/graphql/shopperHeaders'
 import { keyOf, market, setMarkets } from './market'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { defineAsyncComponent, ref, shallowRef, useTemplateRef } from 'vue'
-import AddressLines from '@/checkout/AddressLines.vue'
-import { toForm, toInput } from '@/checkout/address'
+import AddressLines from '@/checkout/address/AddressLines.vue'
+import { toForm, toInput } from '@/checkout/address/address'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useAddressBook } from './useAddressBook'

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import AddressInputs from '@/checkout/AddressInputs.vue'
-import { emptyAddress, toForm, toInput } from '@/checkout/address'
-import { reachOf } from '@/checkout/destinations'
-import { useAddressForm } from '@/checkout/useAddressForm'
+import AddressInputs from '@/checkout/address/AddressInputs.vue'
+import { emptyAddress, toForm, toInput } from '@/checkout/address/address'
+import { reachOf } from '@/checkout/shipping/destinations'
+import { useAddressForm } from '@/checkout/address/useAddressForm'
 import { generalErrors } from '@/graphql/errors'
 import { useAction } from '@/graphql/useAction'
 import ActionErrors from '@/ui/ActionErrors.vue'

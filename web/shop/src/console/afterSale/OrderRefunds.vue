@@ -4,9 +4,9 @@ import MoneyText from '@/ui/MoneyText.vue'
 import { isZero, remaining } from '@/ui/money'
 import { useFormat } from '@/ui/useFormat'
 import type { ConsoleOrder } from '../orders/useOrders'
-import OutcomeTag from '../parts/OutcomeTag.vue'
-import SectionHead from '../parts/SectionHead.vue'
-import TimeText from '../parts/TimeText.vue'
+import OutcomeTag from '../parts/values/OutcomeTag.vue'
+import SectionHead from '../parts/layout/SectionHead.vue'
+import TimeText from '../parts/time/TimeText.vue'
 import UnitList from './UnitList.vue'
 
 /** An order's refunds by line. Refunds of a plain amount are listed only under the payment. */

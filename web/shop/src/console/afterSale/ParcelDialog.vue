@@ -4,7 +4,7 @@ import { useAction } from '@/graphql/useAction'
 import { parseTracking } from '../orders/tracking'
 import TrackingInputs from '../orders/TrackingInputs.vue'
 import type { ConsoleParcel } from '../orders/useOrders'
-import ActionDialog from '../parts/ActionDialog.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import { CancelFulfillmentMutation, UpdateFulfillmentTrackingMutation } from './documents'
 import { useFinish } from './useFinish'
 

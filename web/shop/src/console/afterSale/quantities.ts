@@ -1,4 +1,4 @@
-import { readInteger } from '../parts/numbers'
+import { readInteger } from '../parts/forms/numbers'
 
 /** An order line of which up to `max` units can be chosen. */
 export interface Line {

@@ -1,5 +1,5 @@
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
-import { useReading } from '../parts/useReading'
+import { useReading } from '../parts/data/useReading'
 import { RefundPreviewQuery } from './documents'
 import { usePreview } from './usePreview'
 

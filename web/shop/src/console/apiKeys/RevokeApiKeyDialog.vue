@@ -2,7 +2,7 @@
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/ActionDialog.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import type { ApiKey } from './apiKeys'
 import { RevokeApiKeyMutation } from './documents'
 

@@ -1,7 +1,7 @@
 import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
 import { useSession } from '@/account/useSession'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { ApiKeyNamesQuery, ApiKeysQuery } from './documents'
 
 const EVERY_MS = 10_000

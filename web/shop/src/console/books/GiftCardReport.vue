@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import LoadingLines from '../parts/LoadingLines.vue'
-import SectionHead from '../parts/SectionHead.vue'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import LoadingLines from '../parts/layout/LoadingLines.vue'
+import SectionHead from '../parts/layout/SectionHead.vue'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { GiftCardReportQuery } from './documents'
 import SumTable from './SumTable.vue'
 

@@ -2,8 +2,8 @@
 import { computed } from 'vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
-import LoadingLines from '../parts/LoadingLines.vue'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import LoadingLines from '../parts/layout/LoadingLines.vue'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { SalesSummaryQuery } from './documents'
 import SumTable from './SumTable.vue'
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import OutcomeTag from '../parts/OutcomeTag.vue'
-import type { Tone } from '../parts/tones'
+import OutcomeTag from '../parts/values/OutcomeTag.vue'
+import type { Tone } from '../parts/values/tones'
 import type { ConnectionState } from './connectionState'
 
 defineProps<{ state: ConnectionState }>()

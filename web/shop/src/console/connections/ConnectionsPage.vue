@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import FaultNotice from '@/ui/FaultNotice.vue'
-import LoadingLines from '../parts/LoadingLines.vue'
-import PageHead from '../parts/PageHead.vue'
-import SectionHead from '../parts/SectionHead.vue'
+import LoadingLines from '../parts/layout/LoadingLines.vue'
+import PageHead from '../parts/layout/PageHead.vue'
+import SectionHead from '../parts/layout/SectionHead.vue'
 import OwnAdminNotice from '../setup/OwnAdminNotice.vue'
 import { useSetup } from '../setup/useSetup'
 import ConnectionCard from './ConnectionCard.vue'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/ActionDialog.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import { DisconnectMutation } from './documents'
 import OwnPasswordField from './OwnPasswordField.vue'
 import type { ConnectionKind } from './useConnections'

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import SelectField from '@/ui/SelectField.vue'
-import CopyId from '../parts/CopyId.vue'
+import CopyId from '../parts/values/CopyId.vue'
 import ConnectionField from './ConnectionField.vue'
 import type { ConnectionForm } from './connectionForm'
 

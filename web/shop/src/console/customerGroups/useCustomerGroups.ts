@@ -1,6 +1,6 @@
 import { computed } from 'vue'
 import type { ResultOf } from '@/graphql/tada'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { AccountGroupQuery, CustomerGroupsQuery } from './documents'
 
 export type CustomerGroup = ResultOf<typeof CustomerGroupsQuery>['customerGroups'][number]

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useSession } from '@/account/useSession'
-import { isSameAddress, toForm } from '@/checkout/address'
-import AddressLines from '@/checkout/AddressLines.vue'
-import SectionHead from '../parts/SectionHead.vue'
+import { isSameAddress, toForm } from '@/checkout/address/address'
+import AddressLines from '@/checkout/address/AddressLines.vue'
+import SectionHead from '../parts/layout/SectionHead.vue'
 import AddressDialog from './AddressDialog.vue'
 import type { CustomerDetails } from './useCustomers'
 

@@ -3,9 +3,9 @@ import FaultNotice from '@/ui/FaultNotice.vue'
 import ImportedMatches from '../importedOrders/ImportedMatches.vue'
 import { useImportedOrders } from '../importedOrders/useImportedOrders'
 import OrderTable from '../orders/OrderTable.vue'
-import PageTurner from '../parts/PageTurner.vue'
-import SectionHead from '../parts/SectionHead.vue'
-import { useFilters } from '../parts/useFilters'
+import PageTurner from '../parts/lists/PageTurner.vue'
+import SectionHead from '../parts/layout/SectionHead.vue'
+import { useFilters } from '../parts/lists/useFilters'
 import { useCustomerOrders } from './useCustomers'
 
 const props = defineProps<{ id: string; hasImported: boolean }>()

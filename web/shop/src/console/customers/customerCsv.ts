@@ -1,4 +1,4 @@
-import { csvDecimal } from '../parts/csv'
+import { csvDecimal } from '../parts/files/csv'
 import { lastOrderAt } from './lastOrder'
 import type { Customer } from './useCustomers'
 

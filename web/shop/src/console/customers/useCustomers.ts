@@ -1,7 +1,7 @@
 import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
-import { useLacks } from '../parts/useLacks'
+import { useLacks } from '../parts/access/useLacks'
 import { CustomerAccountQuery, CustomerOrdersQuery, CustomerQuery, CustomersQuery } from './documents'
 import type { CustomerAccountFields, CustomerFields, CustomerPageFields } from './documents'
 

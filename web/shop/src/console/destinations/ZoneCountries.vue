@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { WORLD, countryOptions } from '@/checkout/countries'
+import { WORLD, countryOptions } from '@/checkout/address/countries'
 import SelectField from '@/ui/SelectField.vue'
-import IconButton from '../parts/IconButton.vue'
-import { readTaxRate } from '../parts/numbers'
+import IconButton from '../parts/lists/IconButton.vue'
+import { readTaxRate } from '../parts/forms/numbers'
 import type { DestinationForm } from './destinationForm'
 import { useDestinationNames } from './useDestinationNames'
 

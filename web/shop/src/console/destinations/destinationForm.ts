@@ -1,6 +1,6 @@
 import type { VariablesOf } from '@/graphql/tada'
 import { isZero } from '@/ui/money'
-import { readMoney, readTaxRate } from '../parts/numbers'
+import { readMoney, readTaxRate } from '../parts/forms/numbers'
 import type { SetDestinationMutation } from './documents'
 import type { Zone } from './zones'
 

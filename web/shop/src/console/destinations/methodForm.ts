@@ -1,8 +1,8 @@
 import type { ResultOf } from '@/graphql/tada'
 import { digitsOfCurrency, toMinor } from '@/ui/money'
-import { readInteger, readMoney, typedIn } from '../parts/numbers'
-import { integerProblem, isBlank, lengthProblem } from '../parts/problems'
-import type { Problem } from '../parts/problems'
+import { readInteger, readMoney, typedIn } from '../parts/forms/numbers'
+import { integerProblem, isBlank, lengthProblem } from '../parts/forms/problems'
+import type { Problem } from '../parts/forms/problems'
 import type { DestinationTableQuery } from './documents'
 
 export type Method = ResultOf<typeof DestinationTableQuery>['shippingMethods'][number]

@@ -1,6 +1,6 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { WORLD, countryOptions, standardCode } from '@/checkout/countries'
+import { WORLD, countryOptions, standardCode } from '@/checkout/address/countries'
 import type { Zone } from './zones'
 
 const MAX_NAMED = 3

@@ -1,7 +1,7 @@
 import { computed, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useShop } from '@/shop/useShop'
-import { typedIn } from '../parts/numbers'
+import { typedIn } from '../parts/forms/numbers'
 import { EUROPEAN_UNION, SEVERAL, formOf, hasRatePerCountry } from './destinationForm'
 import { EU_VAT_RATES } from './vatRates'
 import { outside } from './zones'

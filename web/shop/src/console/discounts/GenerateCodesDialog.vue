@@ -4,9 +4,9 @@ import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
 import TextField from '@/ui/TextField.vue'
 import { useFormat } from '@/ui/useFormat'
-import { writeCsv } from '../parts/csv'
-import { save } from '../parts/download'
-import { integerProblem, useProblemTexts } from '../parts/problems'
+import { writeCsv } from '../parts/files/csv'
+import { save } from '../parts/files/download'
+import { integerProblem, useProblemTexts } from '../parts/forms/problems'
 import { MAX_CODES_PER_RUN, useCodeGeneration } from './useCodes'
 
 const props = defineProps<{ discountId: string }>()

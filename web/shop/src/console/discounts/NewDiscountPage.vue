@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import PageHead from '../parts/PageHead.vue'
+import PageHead from '../parts/layout/PageHead.vue'
 import DiscountEditor from './DiscountEditor.vue'
 </script>
 

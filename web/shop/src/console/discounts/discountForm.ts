@@ -1,9 +1,9 @@
 import type { ResultOf } from '@/graphql/tada'
 import { isZero } from '@/ui/money'
-import { changesBetween } from '../parts/changes'
-import { readInteger, readMoney, readPercent, typedIn } from '../parts/numbers'
-import { integerProblem, isBlank, lengthProblem } from '../parts/problems'
-import type { Problem } from '../parts/problems'
+import { changesBetween } from '../parts/forms/changes'
+import { readInteger, readMoney, readPercent, typedIn } from '../parts/forms/numbers'
+import { integerProblem, isBlank, lengthProblem } from '../parts/forms/problems'
+import type { Problem } from '../parts/forms/problems'
 import type { DiscountFields } from './documents'
 
 export type Discount = ResultOf<typeof DiscountFields>

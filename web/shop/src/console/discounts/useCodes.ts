@@ -2,7 +2,7 @@ import type { CombinedError } from '@urql/core'
 import { onScopeDispose, ref, shallowRef } from 'vue'
 import type { ResultOf } from '@/graphql/tada'
 import { useAction } from '@/graphql/useAction'
-import { useReading } from '../parts/useReading'
+import { useReading } from '../parts/data/useReading'
 import { GenerateCodesMutation, GeneratedCodesQuery } from './documents'
 
 export const MAX_CODES_PER_RUN = 100_000

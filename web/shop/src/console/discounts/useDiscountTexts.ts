@@ -2,7 +2,7 @@ import { useI18n } from 'vue-i18n'
 import { isZero, toMinor } from '@/ui/money'
 import { useFormat } from '@/ui/useFormat'
 import type { Money } from '@/ui/useFormat'
-import { usePercentText } from '../parts/usePercentText'
+import { usePercentText } from '../parts/values/usePercentText'
 import { selectedCount } from './discountForm'
 import type { Discount, Terms } from './discountForm'
 

@@ -1,6 +1,6 @@
 import { computed } from 'vue'
 import type { VariablesOf } from '@/graphql/tada'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { DiscountQuery, DiscountsQuery } from './documents'
 
 const EVERY_MS = 10_000

@@ -1,6 +1,6 @@
 import { gql } from '@urql/core'
 import { reactive, watch } from 'vue'
-import { useReading } from '../parts/useReading'
+import { useReading } from '../parts/data/useReading'
 
 const PER_REQUEST = 20
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useFormat } from '@/ui/useFormat'
-import ActionDialog from '../parts/ActionDialog.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import { isShort } from './draftForm'
 import type { Draft } from './draftForm'
 import { useHasPaymentPage } from './useDrafts'

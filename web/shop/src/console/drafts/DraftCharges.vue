@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed, toRefs } from 'vue'
 import { useI18n } from 'vue-i18n'
-import PriceBreakdown from '@/checkout/PriceBreakdown.vue'
-import { useShippingText } from '@/checkout/useShippingText'
+import PriceBreakdown from '@/checkout/prices/PriceBreakdown.vue'
+import { useShippingText } from '@/checkout/shipping/useShippingText'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import { useFormat } from '@/ui/useFormat'
-import { typedIn } from '../parts/numbers'
-import SectionHead from '../parts/SectionHead.vue'
+import { typedIn } from '../parts/forms/numbers'
+import SectionHead from '../parts/layout/SectionHead.vue'
 import type { DraftFormState } from './useDraftForm'
 import type { Preview } from './useDrafts'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { RouterLink, useRouter } from 'vue-router'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import PageHead from '../parts/PageHead.vue'
+import PageHead from '../parts/layout/PageHead.vue'
 import DeleteDraft from './DeleteDraft.vue'
 import DraftEditor from './DraftEditor.vue'
 import { statusOf } from './draftForm'

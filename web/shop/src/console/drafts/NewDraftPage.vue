@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useCustomer } from '../customers/useCustomers'
-import PageHead from '../parts/PageHead.vue'
-import { useFilters } from '../parts/useFilters'
+import PageHead from '../parts/layout/PageHead.vue'
+import { useFilters } from '../parts/lists/useFilters'
 import DraftEditor from './DraftEditor.vue'
 
 const customerId = useFilters('customer').filters.value.customer

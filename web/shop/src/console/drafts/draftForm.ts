@@ -1,8 +1,8 @@
 import type { ResultOf } from '@/graphql/tada'
 import { digitsOf, fromMinor, isZero, toMinor } from '@/ui/money'
-import { readInteger, readMoney, readPercent, typedIn } from '../parts/numbers'
-import { isBlank } from '../parts/problems'
-import type { Problem } from '../parts/problems'
+import { readInteger, readMoney, readPercent, typedIn } from '../parts/forms/numbers'
+import { isBlank } from '../parts/forms/problems'
+import type { Problem } from '../parts/forms/problems'
 import type { DraftFields, DraftProductFields } from './documents'
 
 export type Draft = ResultOf<typeof DraftFields>

@@ -5,7 +5,7 @@ import type { Ref } from 'vue'
 import { PaymentOptionsQuery } from '@/checkout/documents'
 import type { VariablesOf } from '@/graphql/tada'
 import { useVerifiedAccountId } from '../customers/useCustomers'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { DraftMarketsQuery, DraftPreviewQuery, DraftProductsQuery, DraftQuery, DraftsQuery } from './documents'
 
 type Terms = VariablesOf<typeof DraftPreviewQuery>['input']

@@ -5,7 +5,7 @@ import FaultNotice from '@/ui/FaultNotice.vue'
 import { isShort } from '../drafts/draftForm'
 import type { DraftProduct } from '../drafts/draftForm'
 import ProductSummary from '../drafts/ProductSummary.vue'
-import LoadingLines from '../parts/LoadingLines.vue'
+import LoadingLines from '../parts/layout/LoadingLines.vue'
 import { SwapVariantsQuery } from './documents'
 
 /** The other variants of a product that are for sale. `withSame` also offers the variant itself, as a replacement. */

@@ -1,7 +1,7 @@
 import { lineName } from '../afterSale/quantities'
 import type { DraftProduct } from '../drafts/draftForm'
 import type { ConsoleItem } from '../orders/useOrders'
-import { readInteger } from '../parts/numbers'
+import { readInteger } from '../parts/forms/numbers'
 import type { ConsoleReturn } from '../returns/steps'
 
 const MAX_QUANTITY = 999

@@ -3,7 +3,7 @@ import { computed, toValue } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
 import { useCustomers } from '../customers/useCustomers'
 import { useImportedOrders } from '../importedOrders/useImportedOrders'
-import { useLacks } from '../parts/useLacks'
+import { useLacks } from '../parts/access/useLacks'
 import { FindQuery } from './documents'
 
 /** Searches everything by text, id or email prefix. Sends no query for an empty text. */

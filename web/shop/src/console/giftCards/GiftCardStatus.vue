@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { useShop } from '@/shop/useShop'
 import { isZero } from '@/ui/money'
-import OutcomeTag from '../parts/OutcomeTag.vue'
+import OutcomeTag from '../parts/values/OutcomeTag.vue'
 
 const props = defineProps<{ card: { disabled: boolean; test: boolean; balance: { amount: string } } }>()
 const { shop } = useShop()

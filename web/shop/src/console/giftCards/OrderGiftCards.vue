@@ -2,8 +2,8 @@
 import { computed, watch } from 'vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import type { ConsoleOrder } from '../orders/useOrders'
-import SectionHead from '../parts/SectionHead.vue'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import SectionHead from '../parts/layout/SectionHead.vue'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { OrderGiftCardsQuery } from './documents'
 import GiftCardTable from './GiftCardTable.vue'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { RouterLink } from 'vue-router'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import SectionHead from '../parts/SectionHead.vue'
+import SectionHead from '../parts/layout/SectionHead.vue'
 import ImportedOrderTable from './ImportedOrderTable.vue'
 import type { ImportedOrders } from './useImportedOrders'
 

@@ -5,7 +5,7 @@ import { RouterLink } from 'vue-router'
 import MoneyText from '@/ui/MoneyText.vue'
 import { useFormat } from '@/ui/useFormat'
 import PaymentStatusTag from '../orders/PaymentStatusTag.vue'
-import DataTable from '../parts/DataTable.vue'
+import DataTable from '../parts/lists/DataTable.vue'
 import type { ImportedOrderRow } from './documents'
 import FulfillmentTag from './FulfillmentTag.vue'
 

@@ -2,9 +2,9 @@
 import { ref } from 'vue'
 import type { ResultOf } from '@/graphql/tada'
 import { useFormat } from '@/ui/useFormat'
-import { save } from '../parts/download'
-import SectionHead from '../parts/SectionHead.vue'
-import { useReading } from '../parts/useReading'
+import { save } from '../parts/files/download'
+import SectionHead from '../parts/layout/SectionHead.vue'
+import { useReading } from '../parts/data/useReading'
 import { ExportQuery } from './documents'
 
 /** Downloads the catalogue part by part, in the number format that the admin's spreadsheet expects. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useSession } from '@/account/useSession'
-import PageHead from '../parts/PageHead.vue'
-import { useFilters } from '../parts/useFilters'
+import PageHead from '../parts/layout/PageHead.vue'
+import { useFilters } from '../parts/lists/useFilters'
 import ExportSection from './ExportSection.vue'
 import ImportJob from './ImportJob.vue'
 import ImportUpload from './ImportUpload.vue'

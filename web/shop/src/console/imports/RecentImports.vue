@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { RouterLink } from 'vue-router'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import SectionHead from '../parts/SectionHead.vue'
-import TimeText from '../parts/TimeText.vue'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import SectionHead from '../parts/layout/SectionHead.vue'
+import TimeText from '../parts/time/TimeText.vue'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { RecentImportsQuery } from './documents'
 import ImportStatus from './ImportStatus.vue'
 

@@ -1,6 +1,6 @@
 import { computed, ref, watch } from 'vue'
 import { useAction } from '@/graphql/useAction'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { CancelImportMutation, ImportQuery, PreviewImportMutation, StartImportMutation } from './documents'
 import { IDLE_MS, RUNNING_MS, isRunning } from './jobs'
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { RouterLink } from 'vue-router'
-import CopyId from '../parts/CopyId.vue'
+import CopyId from '../parts/values/CopyId.vue'
 import { useCorrelatedOrder } from './useCorrelatedOrder'
 
 /** A correlation id, to copy or to follow to its order. */

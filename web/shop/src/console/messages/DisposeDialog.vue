@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, onMounted, ref } from 'vue'
 import ActionErrors from '@/ui/ActionErrors.vue'
-import { useLongWork } from '../parts/useLongWork'
+import { useLongWork } from '../parts/data/useLongWork'
 import type { Batch } from './rounds'
 import { useDisposal } from './useDisposal'
 import type { Disposal } from './useDisposal'

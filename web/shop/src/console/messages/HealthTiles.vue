@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
-import { useTimes } from '../parts/useTimes'
+import { useTimes } from '../parts/time/useTimes'
 import { useHealth } from '../useHealth'
 import SparkLine from './SparkLine.vue'
 

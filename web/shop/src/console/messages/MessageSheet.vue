@@ -2,12 +2,12 @@
 import type { CombinedError } from '@urql/core'
 import type { RouteLocationRaw } from 'vue-router'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import ActList from '../parts/ActList.vue'
-import DetailList from '../parts/DetailList.vue'
-import JsonView from '../parts/JsonView.vue'
-import PageHead from '../parts/PageHead.vue'
-import SectionHead from '../parts/SectionHead.vue'
-import type { Act } from '../parts/useActTexts'
+import ActList from '../parts/audit/ActList.vue'
+import DetailList from '../parts/layout/DetailList.vue'
+import JsonView from '../parts/values/JsonView.vue'
+import PageHead from '../parts/layout/PageHead.vue'
+import SectionHead from '../parts/layout/SectionHead.vue'
+import type { Act } from '../parts/audit/useActTexts'
 
 /**
  * The page of an undelivered message: its error, its body, its details (the default slot, under the heading `about`)

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import FilterTabs from '../parts/FilterTabs.vue'
+import FilterTabs from '../parts/lists/FilterTabs.vue'
 import { useProblems } from '../status/useStatus'
 import { useHealth } from '../useHealth'
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
 import { useSession } from '@/account/useSession'
-import CopyId from '../parts/CopyId.vue'
-import { useTimes } from '../parts/useTimes'
+import CopyId from '../parts/values/CopyId.vue'
+import { useTimes } from '../parts/time/useTimes'
 import CorrelationLink from './CorrelationLink.vue'
 import MessageSheet from './MessageSheet.vue'
 import OutboxEventDialog from './OutboxEventDialog.vue'

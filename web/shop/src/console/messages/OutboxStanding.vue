@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { useTimes } from '../parts/useTimes'
+import { useTimes } from '../parts/time/useTimes'
 import type { Outbox } from './useMessages'
 
 /** The number of unsent events per service. */

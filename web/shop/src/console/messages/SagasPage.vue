@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import StuckTable from '../orders/StuckTable.vue'
-import PageHead from '../parts/PageHead.vue'
+import PageHead from '../parts/layout/PageHead.vue'
 import MessageTabs from './MessageTabs.vue'
 </script>
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
-import TimeText from '../parts/TimeText.vue'
+import TimeText from '../parts/time/TimeText.vue'
 import UnsentTag from './UnsentTag.vue'
 import type { UnsentEvent } from './useMessages'
 

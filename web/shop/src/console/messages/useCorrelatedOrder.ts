@@ -1,6 +1,6 @@
 import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
-import { useLacks } from '../parts/useLacks'
+import { useLacks } from '../parts/access/useLacks'
 import { CorrelatedOrderQuery } from './documents'
 
 /** The id of the order that has a correlation id, if there is one and the user may read it. */

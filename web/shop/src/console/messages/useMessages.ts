@@ -2,7 +2,7 @@ import { useQuery } from '@urql/vue'
 import { computed, toValue } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { ActsQuery, DeadLetterQuery, DeadLettersQuery, OutboxEventQuery, OutboxQuery } from './documents'
 
 export type DeadLetterRow = ResultOf<typeof DeadLettersQuery>['deadLetters']['items'][number]

@@ -5,7 +5,7 @@ import type { ImportRow } from '../imports/documents'
 import ImportProgress from '../imports/ImportProgress.vue'
 import ImportStatus from '../imports/ImportStatus.vue'
 import { isRunning } from '../imports/jobs'
-import { useFilters } from '../parts/useFilters'
+import { useFilters } from '../parts/lists/useFilters'
 
 /** One row per import, with links to its lines. The slot holds the row's action. */
 defineProps<{ jobs: readonly ImportRow[] }>()

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { useFormat } from '@/ui/useFormat'
 import { KIND_PAGES } from '../imports/jobs'
-import ConsoleLink from '../parts/ConsoleLink.vue'
-import OutcomeTag from '../parts/OutcomeTag.vue'
-import SectionHead from '../parts/SectionHead.vue'
-import TimeText from '../parts/TimeText.vue'
+import ConsoleLink from '../parts/access/ConsoleLink.vue'
+import OutcomeTag from '../parts/values/OutcomeTag.vue'
+import SectionHead from '../parts/layout/SectionHead.vue'
+import TimeText from '../parts/time/TimeText.vue'
 import type { Report } from './documents'
 import ReportList from './ReportList.vue'
 

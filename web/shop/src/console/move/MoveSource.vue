@@ -3,7 +3,7 @@ import { computed, useTemplateRef } from 'vue'
 import { useSession } from '@/account/useSession'
 import type { ImportRow } from '../imports/documents'
 import ImportUpload from '../imports/ImportUpload.vue'
-import DetailList from '../parts/DetailList.vue'
+import DetailList from '../parts/layout/DetailList.vue'
 import WooCommerceForm from './WooCommerceForm.vue'
 
 /** Says what to take from the old shop and where to find it, and takes it. */

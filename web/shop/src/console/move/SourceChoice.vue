@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import SectionHead from '../parts/SectionHead.vue'
+import SectionHead from '../parts/layout/SectionHead.vue'
 </script>
 
 <template>

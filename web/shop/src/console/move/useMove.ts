@@ -1,6 +1,6 @@
 import { computed, ref, watch } from 'vue'
 import { IDLE_MS, RUNNING_MS, isRunning } from '../imports/jobs'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { MoveImportsQuery, MoveReportQuery } from './documents'
 import { moveJobs } from './moveJobs'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import OutcomeTag from '../parts/OutcomeTag.vue'
+import OutcomeTag from '../parts/values/OutcomeTag.vue'
 import { lookOfDelivery } from './outcomes'
 
 const props = defineProps<{ outcome: string }>()

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
-import CopyId from '../parts/CopyId.vue'
-import DetailList from '../parts/DetailList.vue'
-import JsonView from '../parts/JsonView.vue'
-import { useTimes } from '../parts/useTimes'
+import CopyId from '../parts/values/CopyId.vue'
+import DetailList from '../parts/layout/DetailList.vue'
+import JsonView from '../parts/values/JsonView.vue'
+import { useTimes } from '../parts/time/useTimes'
 import DeliveryTag from './DeliveryTag.vue'
 import type { SagaEvent } from './useOrders'
 

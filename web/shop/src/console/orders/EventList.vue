@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import DataTable from '../parts/DataTable.vue'
-import { useTimes } from '../parts/useTimes'
+import DataTable from '../parts/lists/DataTable.vue'
+import { useTimes } from '../parts/time/useTimes'
 import DeliveryTag from './DeliveryTag.vue'
 import type { SagaEvent } from './useOrders'
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { useShop } from '@/shop/useShop'
 import { useFormat } from '@/ui/useFormat'
-import ExportButton from '../parts/ExportButton.vue'
-import { useReading } from '../parts/useReading'
+import ExportButton from '../parts/files/ExportButton.vue'
+import { useReading } from '../parts/data/useReading'
 import { OrderExportQuery } from './bulk/documents'
 import { ORDER_COLUMNS, orderRows } from './bulk/orderFile'
 import type { ExportedOrder } from './bulk/orderFile'

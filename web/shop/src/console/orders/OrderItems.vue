@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
-import PriceBreakdown from '@/checkout/PriceBreakdown.vue'
+import PriceBreakdown from '@/checkout/prices/PriceBreakdown.vue'
 import MetadataList from '@/ui/MetadataList.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import ProductImage from '@/ui/ProductImage.vue'
-import ConsoleLink from '../parts/ConsoleLink.vue'
+import ConsoleLink from '../parts/access/ConsoleLink.vue'
 import ItemActions from '../afterSale/ItemActions.vue'
 import UnitCounts from '../afterSale/UnitCounts.vue'
-import SectionHead from '../parts/SectionHead.vue'
+import SectionHead from '../parts/layout/SectionHead.vue'
 import OrderBalance from './OrderBalance.vue'
 import type { ConsoleOrder } from './useOrders'
 

@@ -2,10 +2,10 @@
 import { ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import { useSession } from '@/account/useSession'
-import ActionDialog from '../parts/ActionDialog.vue'
-import SectionHead from '../parts/SectionHead.vue'
-import TagList from '../parts/TagList.vue'
-import TagsField from '../parts/TagsField.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import SectionHead from '../parts/layout/SectionHead.vue'
+import TagList from '../parts/values/TagList.vue'
+import TagsField from '../parts/forms/TagsField.vue'
 import { TagOrdersMutation } from './bulk/documents'
 
 const props = defineProps<{ id: string; tags: readonly string[] }>()

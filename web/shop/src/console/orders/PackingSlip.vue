@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
-import AddressLines from '@/checkout/AddressLines.vue'
-import PriceBreakdown from '@/checkout/PriceBreakdown.vue'
-import ShippingMethodText from '@/checkout/ShippingMethodText.vue'
+import AddressLines from '@/checkout/address/AddressLines.vue'
+import PriceBreakdown from '@/checkout/prices/PriceBreakdown.vue'
+import ShippingMethodText from '@/checkout/shipping/ShippingMethodText.vue'
 import MetadataList from '@/ui/MetadataList.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import { useFormat } from '@/ui/useFormat'

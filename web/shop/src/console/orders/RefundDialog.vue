@@ -5,7 +5,7 @@ import type { CombinedError } from '@urql/core'
 import type { UserError } from '@/graphql/errors'
 import type { Attempt } from '@/graphql/useAction'
 import { useFormat } from '@/ui/useFormat'
-import ActionDialog from '../parts/ActionDialog.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import { parseAmount, remaining, sumOf } from '@/ui/money'
 import type { ConsolePayment, RefundInput } from './useOrders'
 

@@ -4,8 +4,8 @@ import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import MoneyText from '@/ui/MoneyText.vue'
-import DataTable from '../parts/DataTable.vue'
-import TimeText from '../parts/TimeText.vue'
+import DataTable from '../parts/lists/DataTable.vue'
+import TimeText from '../parts/time/TimeText.vue'
 import { MAX_REFUNDS_DUE, useRefundsDue } from './useRefundsDue'
 
 /** Orders whose bank transfer staff must send back, in full or in part. */

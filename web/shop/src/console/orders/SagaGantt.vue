@@ -2,7 +2,7 @@
 import { useElementSize } from '@vueuse/core'
 import { computed, nextTick, ref, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { useTimes } from '../parts/useTimes'
+import { useTimes } from '../parts/time/useTimes'
 import { layoutGantt } from './gantt'
 import type { Bar } from './gantt'
 import GanttLinks from './GanttLinks.vue'

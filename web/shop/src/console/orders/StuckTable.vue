@@ -2,11 +2,11 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import ConsoleLink from '../parts/ConsoleLink.vue'
-import DataTable from '../parts/DataTable.vue'
-import PageTurner from '../parts/PageTurner.vue'
-import TimeText from '../parts/TimeText.vue'
-import { useFilters } from '../parts/useFilters'
+import ConsoleLink from '../parts/access/ConsoleLink.vue'
+import DataTable from '../parts/lists/DataTable.vue'
+import PageTurner from '../parts/lists/PageTurner.vue'
+import TimeText from '../parts/time/TimeText.vue'
+import { useFilters } from '../parts/lists/useFilters'
 import { useStuckSagas } from './useOrders'
 
 /** Stuck orders, each with its pending compensations. */

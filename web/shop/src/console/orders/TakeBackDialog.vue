@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import { useFormat } from '@/ui/useFormat'
-import ActionDialog from '../parts/ActionDialog.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import { TakeBackRefundMutation } from '../payments/documents'
 import type { ConsoleRefund } from './useOrders'
 

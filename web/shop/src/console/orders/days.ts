@@ -1,4 +1,4 @@
-import { OFFSET_STEP_MS } from '../parts/localTime'
+import { OFFSET_STEP_MS } from '../parts/time/localTime'
 
 const DAY = /^\d{4}-\d{2}-\d{2}$/
 const DAY_MS = 86_400_000

@@ -1,5 +1,5 @@
 import { isZero, remaining, sumOf } from '@/ui/money'
-import type { Tone } from '../parts/tones'
+import type { Tone } from '../parts/values/tones'
 
 interface Look {
   icon: string

@@ -1,6 +1,6 @@
 import { computed } from 'vue'
-import { useLacks } from '../parts/useLacks'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import { useLacks } from '../parts/access/useLacks'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { RefundsDueQuery } from './documents'
 
 /** The server returns only this many, oldest first. */

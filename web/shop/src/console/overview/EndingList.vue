@@ -3,7 +3,7 @@ import { RouterLink } from 'vue-router'
 import { useFormat } from '@/ui/useFormat'
 import OrderStatusTag from '../orders/OrderStatusTag.vue'
 import { useFailures } from '../orders/useFailures'
-import { useTimes } from '../parts/useTimes'
+import { useTimes } from '../parts/time/useTimes'
 import type { Ending } from './figures'
 
 /** Order outcomes and their durations. */

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
 import MoneyText from '@/ui/MoneyText.vue'
 import { SalesSummaryQuery } from '../books/documents'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 
 /** Net sales in each currency, with a link to their calculation. */
 const props = defineProps<{ from: string; to: string }>()

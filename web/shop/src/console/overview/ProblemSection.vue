@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useLocalStorage } from '@vueuse/core'
 import { computed } from 'vue'
-import SectionHead from '../parts/SectionHead.vue'
+import SectionHead from '../parts/layout/SectionHead.vue'
 import ProblemList from '../status/ProblemList.vue'
 import { useProblems } from '../status/useStatus'
 

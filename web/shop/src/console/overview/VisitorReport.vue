@@ -4,9 +4,9 @@ import { useI18n } from 'vue-i18n'
 import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
-import SectionHead from '../parts/SectionHead.vue'
-import { usePercentText } from '../parts/usePercentText'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import SectionHead from '../parts/layout/SectionHead.vue'
+import { usePercentText } from '../parts/values/usePercentText'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { VisitorsQuery } from './documents'
 
 /** The visits on each of `days`, their sources, and how many led to an order. */

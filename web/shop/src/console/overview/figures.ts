@@ -2,7 +2,7 @@ import type { ResultOf } from '@/graphql/tada'
 import { useShop } from '@/shop/useShop'
 import type { Money } from '@/ui/useFormat'
 import { digitsOf, sumOf, toMinor } from '@/ui/money'
-import { localTime } from '../parts/localTime'
+import { localTime } from '../parts/time/localTime'
 import type { ReportsQuery } from './documents'
 
 type Reports = ResultOf<typeof ReportsQuery>['reports']

@@ -1,6 +1,6 @@
 import { computed, toValue } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { ReportsQuery } from './documents'
 import { digitsOfRevenue, endings, everyDay, funnelSteps, mainCurrency, otherRevenue } from './figures'
 

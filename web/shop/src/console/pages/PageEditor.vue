@@ -11,9 +11,9 @@ import RichText from '@/ui/RichText.vue'
 import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import { useSession } from '@/account/useSession'
-import ReadOnlyUnless from '../parts/ReadOnlyUnless.vue'
-import ActionDialog from '../parts/ActionDialog.vue'
-import PageHead from '../parts/PageHead.vue'
+import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import PageHead from '../parts/layout/PageHead.vue'
 import { KINDS, usePageEditor } from './usePageEditor'
 
 /** Give it a new key when the slug changes. */

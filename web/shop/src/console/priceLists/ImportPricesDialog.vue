@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
-import ActionDialog from '../parts/ActionDialog.vue'
-import TableFileField from '../parts/TableFileField.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import TableFileField from '../parts/files/TableFileField.vue'
 import MessageList from '../taxes/MessageList.vue'
 import { usePriceImport } from './usePriceFiles'
 

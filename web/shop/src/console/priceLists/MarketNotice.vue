@@ -2,11 +2,11 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useSession } from '@/account/useSession'
-import { countryOptions } from '@/checkout/countries'
-import { reachOf } from '@/checkout/destinations'
+import { countryOptions } from '@/checkout/address/countries'
+import { reachOf } from '@/checkout/shipping/destinations'
 import { DestinationsQuery } from '@/checkout/documents'
 import { useShop } from '@/shop/useShop'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import type { PriceList } from './priceListForm'
 
 /** Warns if a list's currency lacks a shipping zone, regular prices or a rate for invoices. */

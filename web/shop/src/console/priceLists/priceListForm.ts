@@ -1,10 +1,10 @@
 import type { ResultOf } from '@/graphql/tada'
 import { fromMinor, toMinor } from '@/ui/money'
 import type { Money } from '@/ui/useFormat'
-import { localMinute, readLocalMinute } from '../parts/localTime'
-import { readInteger, readMoney, readPercent, typedIn } from '../parts/numbers'
-import { integerProblem, isBlank, lengthProblem } from '../parts/problems'
-import type { Problem } from '../parts/problems'
+import { localMinute, readLocalMinute } from '../parts/time/localTime'
+import { readInteger, readMoney, readPercent, typedIn } from '../parts/forms/numbers'
+import { integerProblem, isBlank, lengthProblem } from '../parts/forms/problems'
+import type { Problem } from '../parts/forms/problems'
 import type { PriceListFields } from './documents'
 
 export type PriceList = ResultOf<typeof PriceListFields>

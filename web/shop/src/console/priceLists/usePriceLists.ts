@@ -1,7 +1,7 @@
 import { useQuery } from '@urql/vue'
 import { computed, ref, watch } from 'vue'
 import type { Ref } from 'vue'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { ListPricesQuery, PriceListsQuery, VariantsToPriceQuery } from './documents'
 import type { PriceList } from './priceListForm'
 

@@ -3,7 +3,7 @@ import { h } from 'vue'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import NamedText from '@/catalog/NamedText.vue'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/ActionDialog.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import { DeleteProductGroupMutation, DeleteProductMutation } from './documents'
 
 /** Deletes a product with all its variants, or one variant. */

@@ -5,7 +5,7 @@ import { useRouter } from 'vue-router'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import NamedText from '@/catalog/NamedText.vue'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/ActionDialog.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import { DuplicateProductGroupMutation } from './documents'
 import { MAX_NAME_LENGTH } from './productForm'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import MoneyText from '@/ui/MoneyText.vue'
 import { useFormat } from '@/ui/useFormat'
-import SectionHead from '../parts/SectionHead.vue'
+import SectionHead from '../parts/layout/SectionHead.vue'
 import type { Product } from './productForm'
 
 defineProps<{ product: Product }>()

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import OutcomeTag from '../parts/OutcomeTag.vue'
+import OutcomeTag from '../parts/values/OutcomeTag.vue'
 import type { Status } from './productForm'
 
 defineProps<{ status: Status }>()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { colourOf, isColourOption } from '@/catalog/swatches'
-import IconButton from '../parts/IconButton.vue'
+import IconButton from '../parts/lists/IconButton.vue'
 import FormSection from './FormSection.vue'
 import type { Group, ProductForm } from './productForm'
 

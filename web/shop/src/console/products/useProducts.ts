@@ -3,7 +3,7 @@ import { computed, toValue } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
 import { useShop } from '@/shop/useShop'
-import { useReading } from '../parts/useReading'
+import { useReading } from '../parts/data/useReading'
 import { treeOf } from './categoryTree'
 import {
   CategoryCountsQuery,

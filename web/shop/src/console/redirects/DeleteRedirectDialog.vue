@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/ActionDialog.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import { DeleteRedirectMutation } from './documents'
 
 const props = defineProps<{ redirect: { id: string; from: string } }>()

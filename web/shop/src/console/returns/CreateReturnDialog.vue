@@ -8,7 +8,7 @@ import type { Typed } from '../afterSale/quantities'
 import QuantityPicker from '../afterSale/QuantityPicker.vue'
 import { useFinish } from '../afterSale/useFinish'
 import type { ConsoleItem, ConsoleOrder } from '../orders/useOrders'
-import ActionDialog from '../parts/ActionDialog.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import { RequestReturnMutation } from './documents'
 
 /** Requests a return on the customer's behalf. The return period does not apply. */

@@ -5,7 +5,7 @@ import UnitList from '../afterSale/UnitList.vue'
 import { useFinish } from '../afterSale/useFinish'
 import { isPaidDirectly } from '../orders/outcomes'
 import type { ConsoleItem, ConsoleOrder } from '../orders/useOrders'
-import ActionDialog from '../parts/ActionDialog.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import { ApproveReturnMutation, CloseReturnMutation, DeclineReturnMutation } from './documents'
 import type { ConsoleReturn } from './steps'
 

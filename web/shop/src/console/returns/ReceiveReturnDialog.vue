@@ -5,7 +5,7 @@ import { chosenItems, linesOf, quantityOf, unitCount } from '../afterSale/quanti
 import type { Typed } from '../afterSale/quantities'
 import QuantityPicker from '../afterSale/QuantityPicker.vue'
 import { useFinish } from '../afterSale/useFinish'
-import ActionDialog from '../parts/ActionDialog.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import { ReceiveReturnMutation } from './documents'
 import type { ConsoleReturn } from './steps'
 

@@ -10,7 +10,7 @@ import { useFinish } from '../afterSale/useFinish'
 import { useRefundPreview } from '../afterSale/useRefundPreview'
 import { isPaidDirectly } from '../orders/outcomes'
 import type { ConsoleOrder } from '../orders/useOrders'
-import ActionDialog from '../parts/ActionDialog.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import { RefundReturnMutation } from './documents'
 import type { ConsoleReturn } from './steps'
 

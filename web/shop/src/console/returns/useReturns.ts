@@ -1,8 +1,8 @@
 import { createSharedComposable } from '@vueuse/core'
 import { computed } from 'vue'
 import type { VariablesOf } from '@/graphql/tada'
-import { useLacks } from '../parts/useLacks'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import { useLacks } from '../parts/access/useLacks'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { OpenReturnCountQuery, ReturnsQuery } from './documents'
 
 const LIST_EVERY_MS = 10_000

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { save } from '../parts/download'
-import SectionHead from '../parts/SectionHead.vue'
+import { save } from '../parts/files/download'
+import SectionHead from '../parts/layout/SectionHead.vue'
 
 const props = defineProps<{ codes: readonly string[] }>()
 const download = () => save('recovery-codes.txt', 'text/plain', `${props.codes.join('\n')}\n`)

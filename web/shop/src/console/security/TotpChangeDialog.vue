@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/ActionDialog.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import { DisableTotpMutation, RegenerateRecoveryCodesMutation } from './documents'
 
 /** Replaces the recovery codes, or turns the second factor off. Both need the password and a code. */

@@ -3,8 +3,8 @@ import { computed, defineAsyncComponent, ref } from 'vue'
 import { tellTabs } from '@/account/sessionTabs'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/ActionDialog.vue'
-import CopyId from '../parts/CopyId.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import CopyId from '../parts/values/CopyId.vue'
 import { BeginTotpSetupMutation, ConfirmTotpSetupMutation } from './documents'
 
 const emit = defineEmits<{ done: [recoveryCodes: readonly string[]]; close: [] }>()

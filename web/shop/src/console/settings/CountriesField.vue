@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { WORLD, countryOptions } from '@/checkout/countries'
+import { WORLD, countryOptions } from '@/checkout/address/countries'
 import SelectField from '@/ui/SelectField.vue'
 
 /** Chooses countries. The model is their codes, joined by commas. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { countryOptions, WORLD } from '@/checkout/countries'
+import { countryOptions, WORLD } from '@/checkout/address/countries'
 import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import type { SettingsForm } from './settingsForm'

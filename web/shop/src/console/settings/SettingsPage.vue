@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import FaultNotice from '@/ui/FaultNotice.vue'
-import ReadOnlyUnless from '../parts/ReadOnlyUnless.vue'
-import LoadingLines from '../parts/LoadingLines.vue'
-import PageHead from '../parts/PageHead.vue'
+import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
+import LoadingLines from '../parts/layout/LoadingLines.vue'
+import PageHead from '../parts/layout/PageHead.vue'
 import SettingsEditor from './SettingsEditor.vue'
 import { useSettings } from './useSettings'
 

@@ -1,6 +1,6 @@
 import type { UserError } from '@/graphql/errors'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
-import { readPositiveMoney } from '../parts/numbers'
+import { readPositiveMoney } from '../parts/forms/numbers'
 import type { SaveSettingsMutation, SettingsFields } from './documents'
 
 export type Settings = ResultOf<typeof SettingsFields>

@@ -2,7 +2,7 @@ import { CombinedError } from '@urql/core'
 import { ref } from 'vue'
 import type { ResultOf } from '@/graphql/tada'
 import { useAction } from '@/graphql/useAction'
-import { useReading } from '../parts/useReading'
+import { useReading } from '../parts/data/useReading'
 import { CancelTestOrderMutation, OpenTestOrdersQuery } from './documents'
 
 /** Cancels the test orders that have no parcel, which returns their stock. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import SelectField from '@/ui/SelectField.vue'
-import PermissionList from '../parts/PermissionList.vue'
+import PermissionList from '../parts/access/PermissionList.vue'
 import type { Role } from './useStaff'
 
 /** Chooses a role by id, and shows its permissions. */

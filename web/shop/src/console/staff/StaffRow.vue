@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import ConsoleLink from '../parts/ConsoleLink.vue'
+import ConsoleLink from '../parts/access/ConsoleLink.vue'
 
 /** A member, invitation or role. The buttons are grouped under its name for screen readers. */
 defineProps<{ name: string; userId?: string }>()

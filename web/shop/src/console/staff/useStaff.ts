@@ -2,7 +2,7 @@ import { computed } from 'vue'
 import { useSession } from '@/account/useSession'
 import type { Permission } from '@/graphql/session'
 import type { ResultOf } from '@/graphql/tada'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { StaffQuery } from './documents'
 
 type Staff = ResultOf<typeof StaffQuery>

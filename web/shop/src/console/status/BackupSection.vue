@@ -2,10 +2,10 @@
 import { computed } from 'vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
-import DetailList from '../parts/DetailList.vue'
-import LoadingLines from '../parts/LoadingLines.vue'
-import OutcomeTag from '../parts/OutcomeTag.vue'
-import SectionHead from '../parts/SectionHead.vue'
+import DetailList from '../parts/layout/DetailList.vue'
+import LoadingLines from '../parts/layout/LoadingLines.vue'
+import OutcomeTag from '../parts/values/OutcomeTag.vue'
+import SectionHead from '../parts/layout/SectionHead.vue'
 import { useBackupStatus } from './useStatus'
 
 const { backup, error, refresh } = useBackupStatus()

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import type { RouteLocationRaw } from 'vue-router'
 import { useSession } from '@/account/useSession'
-import { useMayOpen } from '../parts/useMayOpen'
+import { useMayOpen } from '../parts/access/useMayOpen'
 import EncryptDialog from './EncryptDialog.vue'
 import type { Problem } from './useStatus'
 

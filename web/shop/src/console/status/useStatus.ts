@@ -2,8 +2,8 @@ import { createSharedComposable } from '@vueuse/core'
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { ResultOf } from '@/graphql/tada'
-import { useLacks } from '../parts/useLacks'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import { useLacks } from '../parts/access/useLacks'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { BackupStatusQuery, ProblemsQuery } from './documents'
 
 export type Problem = ResultOf<typeof ProblemsQuery>['shopProblems'][number]

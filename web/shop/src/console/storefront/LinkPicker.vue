@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
-import SearchPicker from '../parts/SearchPicker.vue'
+import SearchPicker from '../parts/forms/SearchPicker.vue'
 import { useCategoryTree } from '../products/useProducts'
 import { completedUrl } from './links'
 import { useContentPages, useProductMatches } from './useTargets'

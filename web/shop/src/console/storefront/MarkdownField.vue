@@ -2,7 +2,7 @@
 import { useFileDialog } from '@vueuse/core'
 import { useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
-import IconButton from '../parts/IconButton.vue'
+import IconButton from '../parts/lists/IconButton.vue'
 import { IMAGE_TYPES, useUploads } from '../products/useUploads'
 
 /** Markdown, with buttons that write its marks and upload images into it. */

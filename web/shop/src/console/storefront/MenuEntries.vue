@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { useI18n } from 'vue-i18n'
-import IconButton from '../parts/IconButton.vue'
-import SortableList from '../parts/SortableList.vue'
-import { useLacks } from '../parts/useLacks'
+import IconButton from '../parts/lists/IconButton.vue'
+import SortableList from '../parts/lists/SortableList.vue'
+import { useLacks } from '../parts/access/useLacks'
 import LinkFields from './LinkFields.vue'
 import { focusFieldsOf } from './nestedForm'
 import RowToggle from './RowToggle.vue'

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import FilterTabs from '../parts/FilterTabs.vue'
-import PageHead from '../parts/PageHead.vue'
-import ReadOnlyUnless from '../parts/ReadOnlyUnless.vue'
-import { useFilters } from '../parts/useFilters'
+import FilterTabs from '../parts/lists/FilterTabs.vue'
+import PageHead from '../parts/layout/PageHead.vue'
+import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
+import { useFilters } from '../parts/lists/useFilters'
 import MenuEditor from './MenuEditor.vue'
 
 const { t } = useI18n()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { PasswordPageQuery } from './documents'
 
 /** Staff pass the password page, so they would not notice that it is on. */

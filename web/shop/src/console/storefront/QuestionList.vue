@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useI18n } from 'vue-i18n'
 import TextField from '@/ui/TextField.vue'
-import SortableList from '../parts/SortableList.vue'
+import SortableList from '../parts/lists/SortableList.vue'
 import { focusFieldsOf, newId } from './nestedForm'
 import type { SectionForm } from './sectionForm'
 

@@ -1,5 +1,5 @@
 import type { ResultOf } from '@/graphql/tada'
-import { isBlank } from '../parts/problems'
+import { isBlank } from '../parts/forms/problems'
 import type { LayoutFields } from './documents'
 import { invalidLinkFields, isLink, trimmedLink } from './links'
 import { newId } from './nestedForm'

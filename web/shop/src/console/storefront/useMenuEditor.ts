@@ -1,5 +1,5 @@
 import { useAction } from '@/graphql/useAction'
-import { useReading } from '../parts/useReading'
+import { useReading } from '../parts/data/useReading'
 import { EditableMenuQuery, SaveMenuMutation } from './documents'
 import { trimmedLink } from './links'
 import type { Link } from './links'

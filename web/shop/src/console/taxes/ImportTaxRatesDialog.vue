@@ -2,8 +2,8 @@
 import { ref, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useFormat } from '@/ui/useFormat'
-import ActionDialog from '../parts/ActionDialog.vue'
-import TableFileField from '../parts/TableFileField.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import TableFileField from '../parts/files/TableFileField.vue'
 import MessageList from './MessageList.vue'
 import { useTaxImport } from './useTaxImport'
 

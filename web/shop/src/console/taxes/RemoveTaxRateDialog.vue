@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useI18n } from 'vue-i18n'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/ActionDialog.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import { RemoveTaxRateMutation } from './documents'
 import type { TaxRate } from './taxRateForm'
 import { useTaxNames } from './useTaxNames'

@@ -2,9 +2,9 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useSession } from '@/account/useSession'
-import FilterTabs from '../parts/FilterTabs.vue'
-import PageHead from '../parts/PageHead.vue'
-import { useFilters } from '../parts/useFilters'
+import FilterTabs from '../parts/lists/FilterTabs.vue'
+import PageHead from '../parts/layout/PageHead.vue'
+import { useFilters } from '../parts/lists/useFilters'
 import TaxRateList from './TaxRateList.vue'
 import TaxReport from './TaxReport.vue'
 

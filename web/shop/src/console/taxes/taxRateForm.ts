@@ -1,6 +1,6 @@
 import type { ResultOf } from '@/graphql/tada'
 import { isZero } from '@/ui/money'
-import { readInteger, readTaxRate } from '../parts/numbers'
+import { readInteger, readTaxRate } from '../parts/forms/numbers'
 import type { TaxRatesQuery } from './documents'
 
 export type TaxRate = ResultOf<typeof TaxRatesQuery>['taxRates']['edges'][number]['node']

@@ -1,6 +1,6 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { WORLD, countryOptions } from '@/checkout/countries'
+import { WORLD, countryOptions } from '@/checkout/address/countries'
 import type { TaxRate } from './taxRateForm'
 
 /** The names of countries and tax rates. */

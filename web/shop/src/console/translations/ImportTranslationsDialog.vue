@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/ActionDialog.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import MessageList from '../taxes/MessageList.vue'
 import { ImportTranslationsMutation } from './documents'
 import { decode, split } from './file'

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import RichText from '@/ui/RichText.vue'
-import OutcomeTag from '../parts/OutcomeTag.vue'
+import OutcomeTag from '../parts/values/OutcomeTag.vue'
 import DescriptionField from '../products/DescriptionField.vue'
 import type { Description } from '../products/productForm'
 import type { TranslationField } from './documents'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useFormat } from '@/ui/useFormat'
-import OutcomeTag from '../parts/OutcomeTag.vue'
+import OutcomeTag from '../parts/values/OutcomeTag.vue'
 import { healthOf } from './webhooks'
 import type { Webhook } from './webhooks'
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import SecretDialog from '../parts/SecretDialog.vue'
+import SecretDialog from '../parts/dialogs/SecretDialog.vue'
 
 defineProps<{ secret: string | null }>()
 const emit = defineEmits<{ close: [] }>()

@@ -1,7 +1,7 @@
 import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
 import type { VariablesOf } from '@/graphql/tada'
-import { usePolledQuery } from '../parts/usePolledQuery'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { DeliveriesQuery, DeliveryQuery, EventTypesQuery, WebhookQuery, WebhooksQuery } from './documents'
 import type { Delivery } from './webhooks'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import AddressLines from '@/checkout/AddressLines.vue'
+import AddressLines from '@/checkout/address/AddressLines.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import { useFormat } from '@/ui/useFormat'
 import type { ImportedOrder } from './documents'

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
-import { TONE_CLASSES } from '../../parts/tones'
-import type { Tone } from '../../parts/tones'
+import { TONE_CLASSES } from '../../parts/values/tones'
+import type { Tone } from '../../parts/values/tones'
 
 export interface ReportRow {
   id: string | null

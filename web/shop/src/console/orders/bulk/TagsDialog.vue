@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../../parts/ActionDialog.vue'
-import TagsField from '../../parts/TagsField.vue'
+import ActionDialog from '../../parts/dialogs/ActionDialog.vue'
+import TagsField from '../../parts/forms/TagsField.vue'
 import { batchesOf } from './batches'
 import { TagOrdersMutation } from './documents'
 

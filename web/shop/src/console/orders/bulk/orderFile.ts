@@ -1,6 +1,6 @@
 import type { ResultOf } from '@/graphql/tada'
 import { digitsOfCurrency, fromMinor, toMinor } from '@/ui/money'
-import { csvDecimal } from '../../parts/csv'
+import { csvDecimal } from '../../parts/files/csv'
 import type { OrderExportQuery } from './documents'
 
 export type ExportedOrder = ResultOf<typeof OrderExportQuery>['orders']['edges'][number]['node']

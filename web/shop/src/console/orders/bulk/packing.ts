@@ -1,5 +1,5 @@
 import type { ResultOf } from '@/graphql/tada'
-import { csvDecimal } from '../../parts/csv'
+import { csvDecimal } from '../../parts/files/csv'
 import { isShippable, isToCollect, shippingFlagsOf } from '../outcomes'
 import type { OrdersToShipQuery } from './documents'
 import { ADDRESS_COLUMNS, addressCells } from './orderFile'

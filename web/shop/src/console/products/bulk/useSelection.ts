@@ -1,6 +1,6 @@
 import { onScopeDispose, ref } from 'vue'
 import type { ResultOf } from '@/graphql/tada'
-import { useReading } from '../../parts/useReading'
+import { useReading } from '../../parts/data/useReading'
 import type { filterOf } from '../productFilter'
 import { GroupVariantsQuery, MatchingGroupsQuery, MatchingVariantsQuery } from './documents'
 import type { BulkVariantFields } from './documents'

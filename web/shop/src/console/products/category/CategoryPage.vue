@@ -2,9 +2,9 @@
 import { usePageTitle } from '@/app/usePageTitle'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import LoadingLines from '../../parts/LoadingLines.vue'
-import PageHead from '../../parts/PageHead.vue'
-import ReadOnlyUnless from '../../parts/ReadOnlyUnless.vue'
+import LoadingLines from '../../parts/layout/LoadingLines.vue'
+import PageHead from '../../parts/layout/PageHead.vue'
+import ReadOnlyUnless from '../../parts/access/ReadOnlyUnless.vue'
 import CategoryEditor from './CategoryEditor.vue'
 import { useCategory } from './useCategory'
 

@@ -1,7 +1,7 @@
 import { useQuery } from '@urql/vue'
 import { computed, ref, shallowRef, watch } from 'vue'
 import { useAction } from '@/graphql/useAction'
-import { splitErrors } from '../../parts/problems'
+import { splitErrors } from '../../parts/forms/problems'
 import { useProductTable } from '../useProducts'
 import type { ProductRow } from '../useProducts'
 import { changesOf, formOf } from './categoryForm'

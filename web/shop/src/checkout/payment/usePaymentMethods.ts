@@ -1,0 +1,38 @@
+import { useQuery } from '@urql/vue'
+import { computed } from 'vue'
+import type { Ref } from 'vue'
+import { useShop } from '@/shop/useShop'
+import { isZero } from '@/ui/money'
+import type { Money } from '@/ui/useFormat'
+import { PaymentOptionsQuery } from '../documents'
+import { obstacleTo, offeredMethods } from './paymentMethods'
+import type { PaymentMethod, Purchase } from './paymentMethods'
+
+/** How the shop can be paid. `offered` is undefined until that is known. */
+export function usePaymentOptions() {
+  const { shop } = useShop()
+  const { data, error, executeQuery } = useQuery({ query: PaymentOptionsQuery, requestPolicy: 'network-only' })
+  const options = computed(() => data.value?.paymentOptions)
+  const offered = computed<PaymentMethod[] | undefined>((last) => {
+    if (!data.value && !error.value) return last
+    // Orders are accepted while the payments service is down, and wait for it.
+    const assumed = { hosted: true, bankTransfer: shop.value.bankTransfer.enabled, testCards: shop.value.demo }
+    return offeredMethods(options.value ?? assumed, shop.value.demo)
+  })
+  const cashLimits = computed(() => data.value?.shop?.cashOnDelivery ?? { countryCodes: [], maxTotal: null })
+  return { options, offered, cashLimits, refresh: () => executeQuery({ requestPolicy: 'network-only' }) }
+}
+
+/** The payment methods for a purchase, of which gift cards leave `left` to pay; undefined until they are known. */
+export function usePaymentMethods(purchase: Ref<Purchase | undefined>, left: Ref<Money | undefined>) {
+  const { options, offered, cashLimits, refresh } = usePaymentOptions()
+
+  const candidates = computed<PaymentMethod[] | undefined>(() => {
+    if (purchase.value && isZero(purchase.value.total.amount)) return ['none']
+    return left.value && isZero(left.value.amount) ? ['gift_card'] : offered.value
+  })
+  const obstacleOf = (method: PaymentMethod) => purchase.value && obstacleTo(method, purchase.value, cashLimits.value)
+  const methods = computed(() => candidates.value?.filter((method) => !obstacleOf(method)))
+  const unavailable = computed(() => candidates.value?.filter(obstacleOf).map((method) => ({ method, obstacle: obstacleOf(method) })) ?? [])
+  return { methods, unavailable, options, cashLimits, refresh }
+}

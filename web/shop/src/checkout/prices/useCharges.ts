@@ -1,0 +1,54 @@
+import { computed, shallowRef, watch } from 'vue'
+import type { Ref } from 'vue'
+import type { Cart } from '@/cart/useCart'
+import type { ResultOf } from '@/graphql/tada'
+import { useShop } from '@/shop/useShop'
+import { isReverseCharge } from './breakdown'
+import type { Prices } from './breakdown'
+import { ChargesQuery } from '../documents'
+import { codeChanges, contentOf, useQuote } from './useQuote'
+
+type Quoted = NonNullable<ResultOf<typeof ChargesQuery>['cart']>
+export type Charges = NonNullable<Quoted['charges']>
+export type ShippingOption = Quoted['shippingOptions'][number]
+
+/** The address fields and the shipping method that decide a quote. */
+export interface Delivery {
+  countryCode: string
+  regionCode: string | null
+  postalCode: string | null
+  city: string | null
+  shippingMethodId: string | null
+}
+
+/** Quotes a cart for a delivery. `charges` is undefined while it loads, and null if that delivery is not possible. */
+export function useCharges(cart: Ref<Cart | null>, delivery: Readonly<Ref<Delivery>>) {
+  const variables = computed(() => ({ cartId: cart.value?.id ?? '', ...delivery.value, withNetItems: useShop().shop.value.reverseCharge }))
+  const { current, latest, error, refresh } = useQuote(ChargesQuery, cart, variables, () => delivery.value.countryCode !== '')
+
+  // A typed city or postal code rarely changes the total, so the quote stays while the next one loads. If it is ordered
+  // meanwhile and the total does differ, the server refuses.
+  const kept = shallowRef(current.value)
+  const basis = () => [cart.value && contentOf(cart.value), codeChanges.value, delivery.value.countryCode, delivery.value.shippingMethodId].join()
+  watch([basis, () => error.value], () => (kept.value = undefined), { flush: 'sync' })
+  watch(current, (quote) => void (quote && (kept.value = quote)), { flush: 'post' })
+
+  const prices = computed<Prices | undefined>(() => {
+    if (!cart.value) return undefined
+    const quoted = latest.value?.cart
+    const net = quoted?.charges && isReverseCharge(quoted.charges) ? quoted.charges : undefined
+    return { ...quoted?.charges, itemsTotal: net?.itemsTotal ?? cart.value.total, netLines: net?.lines, requiresShipping: quoted?.requiresShipping ?? true }
+  })
+  return {
+    charges: computed(() => (current.value ?? kept.value)?.cart?.charges),
+    /** For the breakdown. The amounts are outdated while `charges` is undefined. */
+    prices,
+    codes: computed(() => latest.value?.cart?.discountCodes ?? []),
+    /** Undefined while it loads. */
+    currentOptions: computed(() => current.value?.cart?.shippingOptions),
+    /** Another tab has merged this cart into a newer one. */
+    isGone: computed(() => current.value?.cart === null),
+    error,
+    refresh,
+  }
+}

@@ -1,0 +1,37 @@
+import { computed, watch } from 'vue'
+import type { Ref } from 'vue'
+import type { ShippingOption } from '../prices/useCharges'
+import type { Entered } from '../useEntered'
+
+/**
+ * The shopper's choice among a country's shipping methods. The first available one is preselected. A chosen method
+ * that becomes unavailable stays chosen, and `isUnavailable` asks for another.
+ */
+export function useShippingChoice(
+  entered: Ref<Entered>,
+  countryCode: Readonly<Ref<string>>,
+  currentOptions: Readonly<Ref<readonly ShippingOption[] | undefined>>,
+  isUnderWay: Ref<boolean>,
+) {
+  /** Null means the zone's default, and is kept only while there is nothing to choose. */
+  const methodId = computed({
+    get: () => entered.value.shippingMethods?.[countryCode.value] ?? null,
+    set: (id: string | null) => (entered.value.shippingMethods = { ...entered.value.shippingMethods, [countryCode.value]: id }),
+  })
+  // The list stays on the page while the quote for another of its methods loads.
+  const known = computed<{ countryCode: string; options: readonly ShippingOption[] } | undefined>((last) =>
+    currentOptions.value ? { countryCode: countryCode.value, options: currentOptions.value } : last,
+  )
+  const options = computed(() => (known.value?.countryCode === countryCode.value ? known.value.options : []))
+
+  watch(currentOptions, (offered) => {
+    if (!offered || isUnderWay.value) return
+    const first = offered.find(({ available }) => available)
+    if (offered.length === 0 && methodId.value) methodId.value = null
+    else if (first && !methodId.value && (offered.length > 1 || !first.isDefault)) methodId.value = first.id
+  })
+
+  const chosen = computed(() => options.value.find(({ id, isDefault }) => (methodId.value ? id === methodId.value : isDefault)))
+  const isUnavailable = computed(() => options.value.length > 0 && !chosen.value?.available)
+  return { methodId, options, chosen, isUnavailable }
+}
