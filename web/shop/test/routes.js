@@ -1,4 +1,4 @@
-import { placeOrder } from './browser/operator.js'
+import { placeOrder } from './browser/support/operator.js'
 import { ask, becomeCustomer, beginAsGuest, beginCheckout, buy, enterDetails, fillCart } from './shopper.js'
 
 /** An id that does not exist. */

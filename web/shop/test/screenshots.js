@@ -9,7 +9,7 @@ import { mkdirSync } from 'node:fs'
 import { argv, env, exit } from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { chromium } from 'playwright-core'
-import { logInAsOperator } from './browser/operator.js'
+import { logInAsOperator } from './browser/support/operator.js'
 import { consoleRoutes } from './consoleRoutes.js'
 import { routes } from './routes.js'
 

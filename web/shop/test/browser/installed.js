@@ -57,7 +57,7 @@ if (argv.length !== 3 || !existsSync(argv[2])) {
 }
 // shop.js reads PROST when it is loaded.
 env.PROST = resolve(argv[2])
-const { openShop, visitor } = await import('./shop.js')
+const { openShop, visitor } = await import('./support/shop.js')
 
 const folder = mkdtempSync(join(tmpdir(), 'prost-installed-'))
 // Under root, PostgreSQL runs as another user, who needs the linked programs too.

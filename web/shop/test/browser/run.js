@@ -8,16 +8,16 @@ import process, { argv, env } from 'node:process'
 import { run } from 'node:test'
 import { spec } from 'node:test/reporters'
 import { fileURLToPath } from 'node:url'
-import { createTemplate, startProst } from './shop.js'
+import { createTemplate, startProst } from './support/shop.js'
 
 const here = fileURLToPath(new URL('.', import.meta.url))
 
 const FILE_TIMEOUT_MS = 20 * 60_000
 
 /** These start first, so that the run does not end with one long file running alone. */
-const SLOWEST = ['pages.test.js', 'consolePages.test.js', 'console.test.js', 'checkout.test.js']
+const SLOWEST = ['storefront/pages.test.js', 'console/pages.test.js', 'console/console.test.js', 'storefront/checkout.test.js']
 const everyFile = () =>
-  [...new Set([...SLOWEST, ...readdirSync(here).filter((name) => name.endsWith('.test.js'))])].map((name) => here + name)
+  [...new Set([...SLOWEST, ...readdirSync(here, { recursive: true }).filter((name) => name.endsWith('.test.js'))])].map((name) => here + name)
 
 /** Runs test files, prints their progress, and returns each failed test's name and file. */
 async function failuresOf(files) {

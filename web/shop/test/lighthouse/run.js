@@ -8,7 +8,7 @@
 import process, { argv, env } from 'node:process'
 import { launch } from 'chrome-launcher'
 import lighthouse, { desktopConfig } from 'lighthouse'
-import { LOOPBACK_ONLY, startProst } from '../browser/shop.js'
+import { LOOPBACK_ONLY, startProst } from '../browser/support/shop.js'
 import { firstPages } from '../routes.js'
 
 /** The minimum score of each category. */

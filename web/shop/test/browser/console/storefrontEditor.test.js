@@ -1,0 +1,111 @@
+// A merchant shapes the storefront in the console, and a shopper sees the result. The tests build on each other.
+import assert from 'node:assert/strict'
+import { after, before, test } from 'node:test'
+import { assertAccessible } from '../support/accessible.js'
+import { focusIsOn, keys } from '../support/keys.js'
+import { logInAsOperator } from '../support/operator.js'
+import { openShop, visitor } from '../support/shop.js'
+
+let shop, page, complaints
+before(async () => {
+  shop = await openShop()
+  ;({ page, complaints } = await visitor(shop))
+  await logInAsOperator(page, '/console/storefront')
+})
+after(() => shop?.close())
+
+const button = (name) => page.getByRole('button', { name, exact: true })
+const field = (name) => page.getByLabel(name, { exact: true })
+const follow = (name) => page.getByRole('link', { name, exact: true }).click()
+const status = (hasText) => page.getByRole('status').filter({ hasText }).waitFor()
+const publicHtml = async (path) => (await fetch(shop.origin + path)).text()
+
+async function save() {
+  await button('Save').click()
+  await status('All changes saved')
+}
+
+/** Picks a category in the link field that has the focus. */
+async function pickCategory(name) {
+  await page.keyboard.type(name)
+  await page.getByRole('option', { name: `${name} Category`, selected: true }).waitFor()
+  await page.keyboard.press('Enter')
+}
+
+test('a section is added and moved by keyboard, and stays a draft until it is published', async () => {
+  const { tab, enter } = keys(page)
+  await button('Add section').press('Enter')
+  await enter(page.getByRole('group', { name: 'Add section' }).getByRole('button', { name: 'Image with text' }))
+  await focusIsOn(page, field('Heading'))
+  await page.keyboard.type('Roasted <b>here')
+  await tab(field('Button label'))
+  await page.keyboard.type('Our beans\n')
+  await focusIsOn(page, page.locator('[aria-invalid=true]'))
+  await pickCategory('Coffee')
+  await enter(button('Move “Roasted <b>here” up'), 'Shift+Tab')
+  await status('is now at position')
+  await focusIsOn(page, button('Move “Roasted <b>here” up'))
+  await page.frameLocator('iframe').getByRole('heading', { name: 'Roasted <b>here' }).waitFor()
+
+  page.once('dialog', (dialog) => dialog.dismiss())
+  await follow('Menus')
+  await button('Save draft').click()
+  await status('Draft saved')
+  assert.doesNotMatch(await publicHtml('/'), /Our beans/)
+
+  await page.getByLabel('Fonts').selectOption('Classic')
+  await page.frameLocator('iframe').locator('html[data-fonts=CLASSIC]').waitFor()
+  await button('Publish').click()
+  await status(/^Published/)
+})
+
+test('a menu item is added, and a missing path becomes a redirect', async () => {
+  await publicHtml('/old-beans')
+  await follow('Menus')
+  await button('Add menu item').click()
+  await pickCategory('Coffee')
+  await field('Label').fill('Beans')
+  await save()
+  await assertAccessible(page)
+
+  await follow('Redirects')
+  await button('Redirect /old-beans').click()
+  await pickCategory('Coffee')
+  await assertAccessible(page)
+  await page.keyboard.press('Enter')
+  await page.getByRole('cell', { name: '/collections/coffee' }).waitFor()
+})
+
+test('a category is ordered by hand, and a product gets a search listing together with a price', async () => {
+  await follow('Products')
+  await follow('Categories')
+  await follow('Coffee')
+  await page.getByLabel('Order in the store').selectOption('Manual')
+  const third = page.getByRole('list', { name: 'Products' }).getByRole('listitem').nth(2)
+  const firstProduct = (await third.innerText()).split('\n')[0]
+  await third.getByRole('button', { name: 'to the top' }).click()
+  await save()
+
+  await follow('View products')
+  await follow(firstProduct)
+  await field('Page title').fill('Our best beans')
+  await field('Price').fill('1.23')
+  await save()
+  assert.deepEqual(complaints, [])
+})
+
+test('a shopper sees the changes, until the password page is turned on', async () => {
+  const { page: shopper } = await visitor(shop)
+  await shopper.goto('/')
+  await shopper.locator('html[data-fonts=CLASSIC]').getByRole('heading', { name: 'Roasted <b>here' }).waitFor()
+  await shopper.getByRole('navigation').getByRole('link', { name: 'Beans' }).waitFor()
+  await shopper.goto('/old-beans')
+  const first = shopper.getByRole('main').locator('a[href^="/products/"]').first()
+  assert.match(await publicHtml(await first.getAttribute('href')), /<title>Our best beans/)
+
+  await follow('Settings')
+  await page.getByLabel('Admit only visitors').check()
+  await field('Store password').fill('opening-soon')
+  await save()
+  await page.getByText('The password page is on').waitFor()
+})

@@ -1,0 +1,290 @@
+// Checkout, from browsing to a confirmed or failed order.
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { after, before, describe, test } from 'node:test'
+import { adminToken, anyProduct, ask, beginAsGuest, beginCheckout, enterAndQuote, enterDetails, fillCart } from '../../shopper.js'
+import { assertAccessible } from '../support/accessible.js'
+import { focusIsOn } from '../support/keys.js'
+import { visitConsole } from '../support/operator.js'
+import { LOOKS, PHONE, openShop, visitor } from '../support/shop.js'
+
+let shop
+before(async () => (shop = await openShop()))
+after(() => shop?.close())
+
+const cartButton = (page, count) => page.getByRole('button', { name: `Cart, ${count}` })
+const order = (page) => page.getByRole('button', { name: /^Pay now/ }).click()
+const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor()
+
+for (const look of LOOKS) {
+  test(`on a ${look.device}, ${look.theme}: browse, search, register, buy, and watch it being confirmed`, async () => {
+    const { page, complaints, leave } = await visitor(shop, look)
+    await page.goto('/')
+    await page.getByRole('combobox').fill('kabinett')
+    await page.keyboard.press('Enter')
+    await page.getByRole('main').getByRole('link', { name: /Kabinett/ }).first().click()
+    await page.getByRole('button', { name: 'Add to cart' }).first().click()
+    await page.getByRole('dialog', { name: 'Your cart' }).getByRole('link', { name: 'Check out' }).click()
+    await page.getByRole('main').getByRole('link', { name: 'Log in' }).click()
+    await page.getByRole('link', { name: 'Create account' }).click()
+    await heading(page, 'Create account')
+    const name = `ada-${randomUUID()}`
+    await page.getByLabel('Email').fill(`${name}@prost.example`)
+    await page.getByLabel('Name').fill(name)
+    await page.getByLabel('Password').fill('correct-horse')
+    await page.getByRole('button', { name: 'Create account' }).click()
+    await heading(page, 'Checkout')
+    await enterDetails(page)
+    await order(page)
+    await heading(page, 'Order confirmed')
+    await page.getByText('Payments · after').waitFor()
+    await cartButton(page, 'empty').waitFor()
+    await page.goto('/orders')
+    await page.getByRole('listitem').filter({ hasText: 'Kabinett' }).getByText('Confirmed').filter({ visible: true }).first().waitFor()
+    assert.deepEqual(complaints, [])
+    await leave()
+  })
+}
+
+test('on a phone, the form shows errors at their fields, survives a reload, and sends the note and consent', async () => {
+  const { page, complaints, leave } = await visitor(shop, { device: 'phone' })
+  const [email, name, note, newsletter] = ['Email', 'Full name', 'Order note', 'Send me the newsletter'].map((label) => page.getByLabel(label))
+  await beginAsGuest(page, '')
+  await order(page)
+  await page.getByText('Enter a full name').waitFor()
+  assert.equal(await name.getAttribute('aria-invalid'), 'true')
+  await focusIsOn(page, email)
+
+  assert.equal(await newsletter.isChecked(), false)
+  await newsletter.check()
+  await email.fill('grace@prost.example')
+  await enterDetails(page)
+  await note.fill('x'.repeat(1001))
+  await order(page)
+  await focusIsOn(page, note)
+  const text = 'Ring <b>twice</b>'
+  await note.fill(text)
+  // Enter in a field must not order.
+  await name.press('Enter')
+
+  await page.goto('/checkout/review')
+  await page.waitForURL('**/checkout')
+  const totals = await page.getByRole('region', { name: 'Order summary' }).locator('dl').boundingBox()
+  const button = await page.getByRole('button', { name: /^Pay now/ }).boundingBox()
+  assert.ok(totals.y + totals.height <= button.y, 'the summary is above the pay button')
+  await order(page)
+  await heading(page, 'Order confirmed')
+  await focusIsOn(page, page.getByRole('heading', { level: 1 }))
+  await page.getByText(text).waitFor()
+
+  await visitConsole(shop, `/console${new URL(page.url()).pathname}`, async (staff) => {
+    for (const shown of ['grace@prost.example', 'Agreed to the newsletter on', text]) await staff.getByText(shown).first().waitFor()
+    await staff.goto(`${staff.url()}/slip`)
+    await staff.getByText(text).waitFor()
+  })
+  assert.deepEqual(complaints, [])
+  await leave()
+})
+
+test('an address is saved at checkout, managed in the account, and chosen for the next order', async () => {
+  const { page, complaints, leave } = await visitor(shop)
+  const press = (name) => page.getByRole('button', { name, exact: true }).last().click()
+  const token = await beginCheckout(page)
+  await enterDetails(page)
+  await page.getByLabel('Save this address').check()
+  await order(page)
+  await heading(page, 'Order confirmed')
+
+  await page.goto('/account')
+  const entries = page.getByRole('list', { name: 'Addresses' }).getByRole('listitem')
+  await press('Add address')
+  const office = { 'Full name': 'Ada Lovelace', Street: 'Am Hof 1', 'Postal code': '50667', City: 'Köln' }
+  for (const [label, text] of Object.entries(office)) await page.getByLabel(label).fill(text)
+  await press('Save')
+  await entries.getByText('Am Hof 1').waitFor()
+  await press('Edit')
+  await page.getByRole('textbox', { name: 'Street' }).fill('Am Hof 2')
+  await press('Save')
+  await entries.getByText('Am Hof 2').waitFor()
+  await press('Remove')
+  await entries.nth(1).waitFor({ state: 'detached' })
+  await press('Undo')
+  await press('Set as default')
+  await entries.first().getByText('Am Hof 2').waitFor()
+  await assertAccessible(page)
+
+  await fillCart(page, { token })
+  await page.evaluate(() => sessionStorage.clear())
+  await page.goto('/checkout')
+  await page.getByLabel('Saved addresses').waitFor()
+  assert.equal(await page.getByLabel('Street').inputValue(), 'Am Hof 2')
+  await page.getByLabel('Saved addresses').selectOption({ index: 1 })
+  await assertAccessible(page)
+  await order(page)
+  await heading(page, 'Order confirmed')
+  await page.getByText('10115 Berlin').waitFor()
+  assert.deepEqual(complaints, [])
+  await leave()
+})
+
+test('on a phone, a declined payment restores the cart and offers another method', async () => {
+  const { page, complaints, leave } = await visitor(shop, PHONE)
+  await beginAsGuest(page)
+  await enterDetails(page, 'Visa ending in 0002')
+  await order(page)
+  await heading(page, 'Your payment was declined')
+  await cartButton(page, '1 item').waitFor()
+  await page.getByText('Cart restored', { exact: true }).waitFor()
+  await page.getByRole('link', { name: 'Use another payment method' }).click()
+  assert.equal(await page.getByRole('radio', { name: 'Visa ending in 4242' }).isChecked(), true, 'another method is preselected')
+  await order(page)
+  await heading(page, 'Order confirmed')
+  assert.deepEqual(complaints, [])
+  await leave()
+})
+
+test('an item that sold out during checkout fails the order and is marked in the cart', async () => {
+  const { page, leave } = await visitor(shop)
+  const [product, admin] = [await anyProduct(page), await adminToken(page)]
+  await beginCheckout(page, { product })
+  await enterDetails(page)
+  const setStock = (setTo) =>
+    ask(
+      page,
+      'mutation ($input: AdjustStockInput!) { adjustStock(input: $input) { product { id } } }',
+      { input: { productId: product.id, setTo, reason: 'Test: sold elsewhere' } },
+      admin,
+    )
+  await setStock(0)
+  await order(page)
+  await heading(page, 'Out of stock')
+  await page.getByRole('link', { name: 'View cart' }).click()
+  await page.getByText('This item is sold out.').waitFor()
+  await setStock(product.stockQuantity)
+  await leave()
+})
+
+test('cart lines are changed, removed and restored, and show price changes', async () => {
+  const { page, complaints, leave } = await visitor(shop)
+  const product = await anyProduct(page)
+  await fillCart(page, { product })
+  await page.goto('/cart')
+  const quantity = page.getByRole('spinbutton', { name: `Quantity of ${product.name}` })
+  await page.getByRole('button', { name: 'Increase quantity' }).click({ clickCount: 3 })
+  await cartButton(page, '4 items').waitFor()
+  await page.getByRole('button', { name: `Remove ${product.name}` }).click()
+  await cartButton(page, 'empty').waitFor()
+  const undo = page.getByRole('button', { name: 'Undo' })
+  await undo.waitFor()
+  await page.keyboard.press('Enter')
+  await cartButton(page, '4 items').waitFor()
+  assert.equal(await quantity.inputValue(), '4')
+
+  const admin = await adminToken(page)
+  const { product: before } = await ask(page, 'query ($id: ID!) { product(id: $id) { price { amount currencyCode } } }', {
+    id: product.id,
+  })
+  const setPrice = (price) =>
+    ask(
+      page,
+      'mutation ($input: UpdateProductInput!) { updateProduct(input: $input) { product { id } } }',
+      { input: { id: product.id, price } },
+      admin,
+    )
+  await setPrice({ ...before.price, amount: '1.11' })
+  await page.reload()
+  await page.getByText('The price has dropped. You pay only €1.11').waitFor()
+  await setPrice({ ...before.price, amount: '911.11' })
+  await page.reload()
+  await page.getByText('The price has changed to').waitFor()
+  await page.getByRole('button', { name: 'Accept new price' }).click()
+  await page.getByText('Each €911.11').waitFor()
+  await cartButton(page, '4 items').waitFor()
+  await setPrice(before.price)
+  assert.deepEqual(complaints, [])
+  await leave()
+})
+
+describe('a lost connection', () => {
+  /** How many orders the customer has. */
+  async function orders(page, token) {
+    const result = await ask(page, '{ orders(first: 10) { edges { node { id } } } }', {}, token)
+    return result.orders.edges.length
+  }
+
+  const isCheckout = (request) => request.postData()?.includes('mutation Checkout') ?? false
+
+  test('that drops the response does not order twice', async () => {
+    const { page, leave } = await visitor(shop)
+    const token = await beginCheckout(page)
+    await enterDetails(page)
+    // The request reaches the server, but its response is lost.
+    let isFirst = true
+    await page.route('**/graphql', async (route) => {
+      if (!isCheckout(route.request()) || !isFirst) return route.continue()
+      isFirst = false
+      await route.fetch()
+      await route.abort()
+    })
+    await order(page)
+    await page.getByRole('alert').filter({ hasText: 'We couldn’t confirm that your order was received' }).waitFor()
+    // The page resends it automatically.
+    await heading(page, 'Order confirmed')
+    assert.equal(await orders(page, token), 1)
+    await leave()
+  })
+
+  test('followed by a reload does not order twice', async () => {
+    const { page, leave } = await visitor(shop)
+    const token = await beginCheckout(page)
+    await enterDetails(page)
+    const drop = async (route) => {
+      if (!isCheckout(route.request())) return route.continue()
+      await route.fetch()
+      await route.abort()
+    }
+    await page.route('**/graphql', drop)
+    await order(page)
+    await page.getByRole('button', { name: 'Resend order' }).waitFor()
+    await page.unroute('**/graphql', drop)
+    await page.reload()
+    await heading(page, 'Order confirmed')
+    assert.equal(await orders(page, token), 1)
+    await leave()
+  })
+
+  test('is not followed by a resend after the cart has changed', async () => {
+    const { page, leave } = await visitor(shop)
+    const token = await beginCheckout(page)
+    await enterDetails(page)
+    const drop = (route) => (isCheckout(route.request()) ? route.abort() : route.continue())
+    await page.route('**/graphql', drop)
+    await order(page)
+    await page.getByRole('button', { name: 'Resend order' }).waitFor()
+    const { me } = await ask(page, '{ me { cart { items { id } } } }', {}, token)
+    const twice = { itemId: me.cart.items[0].id, quantity: 2 }
+    const change = 'mutation($input: UpdateCartItemInput!) { updateCartItem(input: $input) { userErrors { code } } }'
+    await ask(page, change, { input: twice }, token)
+    await page.unroute('**/graphql', drop)
+    await page.reload()
+    await page.getByRole('button', { name: /^Pay now/ }).waitFor()
+    assert.equal(await orders(page, token), 0)
+    await order(page)
+    await heading(page, 'Order confirmed')
+    assert.equal(await orders(page, token), 1)
+    await leave()
+  })
+
+  test('is followed by a resend once the browser is online again', async () => {
+    const { page, context, leave } = await visitor(shop)
+    const token = await beginCheckout(page)
+    await enterAndQuote(page)
+    await context.setOffline(true)
+    await order(page)
+    await page.getByRole('button', { name: 'Resend order' }).waitFor()
+    await context.setOffline(false)
+    await heading(page, 'Order confirmed')
+    assert.equal(await orders(page, token), 1)
+    await leave()
+  })
+})
