@@ -404,7 +404,7 @@ usage_error() {
 
 # Runs one of the end-to-end tests of chaos, whose length the environment says.
 chaos_test() (
-    cd "$root" && cargo test --quiet --locked -p cli --test end_to_end -- --exact --nocapture "chaos::$1"
+    cd "$root" && cargo test --quiet --locked -p cli --test end_to_end -- --exact --nocapture "faults::chaos::$1"
 )
 
 # A disk of its own for the PostgreSQL of a storm, small enough to be filled; only root may mount one.

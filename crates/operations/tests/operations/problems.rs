@@ -1,4 +1,4 @@
-//! Alerts across replicas and outages. `cli/tests/end_to_end/problems.rs` causes each problem in a real shop.
+//! Alerts across replicas and outages. The end-to-end tests cause each problem in a real shop.
 
 use std::sync::Arc;
 use std::time::Duration;

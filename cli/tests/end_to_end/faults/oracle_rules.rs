@@ -6,7 +6,7 @@ use std::time::Duration;
 use testkit::connect;
 use tokio_postgres::Client;
 
-use crate::messages::place_sample_orders;
+use crate::event_flow::messages::place_sample_orders;
 use crate::support::promises::{self, Promise, Reported};
 use crate::support::{Shop, Transport, oracle};
 

@@ -7,7 +7,7 @@ use service::Role;
 use testkit::eventually;
 use uuid::Uuid;
 
-use crate::messages::{place_sample_orders, state_without_events};
+use crate::event_flow::messages::{place_sample_orders, state_without_events};
 use crate::support::{Client, Shop, Transport, oracle};
 
 const SOON: Duration = Duration::from_secs(60);

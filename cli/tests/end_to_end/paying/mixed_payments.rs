@@ -10,7 +10,7 @@ use service::Role;
 use testkit::eventually;
 use tokio::task::JoinSet;
 
-use crate::chaos::mixed::{Market, checkout_input};
+use crate::faults::chaos::mixed::{Market, checkout_input};
 use crate::support::drafts::eur;
 use crate::support::hosted::{Pages, persist};
 use crate::support::{Shop, Transport, oracle};

@@ -97,7 +97,7 @@ fn containers_wait_for_healthy_dependencies() {
 
 /// The variables of `docs/reference/configuration.md`. `<SERVICE>` stands for each.
 fn documented() -> BTreeSet<String> {
-    let text = include_str!("../../../../docs/reference/configuration.md");
+    let text = include_str!("../../../../../docs/reference/configuration.md");
     let rows = text.lines().filter(|line| line.starts_with("| `"));
     rows.flat_map(|row| row.split('|').nth(1).expect("a first cell").split(','))
         .map(|name| name.trim().trim_matches('`'))

@@ -10,8 +10,8 @@ use tokio::task::JoinSet;
 
 use self::Step::{Cancel, CheckOut, Decline, Delay, Fail, Pay, Succeed};
 use super::RECOVERY;
-use crate::paypal::control;
-use crate::stripe;
+use crate::paying::paypal::control;
+use crate::paying::stripe;
 use crate::support::hosted::persist;
 use crate::support::shop::SERVICES;
 use crate::support::{Client, Shop, Transport, oracle};

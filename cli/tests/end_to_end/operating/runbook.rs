@@ -19,7 +19,7 @@ const QUEUE: &str = "orders.cart.events.queue";
 
 /// The lines of all shell blocks.
 fn commands() -> Vec<&'static str> {
-    let text = include_str!("../../../docs/operators/operations.md");
+    let text = include_str!("../../../../docs/operators/operations.md");
     text.split("```sh\n").skip(1).flat_map(|block| block.split("```").next().expect("closed").lines()).collect()
 }
 
@@ -137,7 +137,7 @@ async fn messages_that_the_broker_lost_can_be_republished() {
 
 #[test]
 fn the_runbook_names_only_existing_containers() {
-    let file = include_str!("../../../deploy/compose.yaml");
+    let file = include_str!("../../../../deploy/compose.yaml");
     let lines: Vec<&str> = commands().into_iter().filter(|line| line.starts_with("docker compose")).collect();
     assert!(lines.len() > 5, "{lines:?}");
     for line in lines {
@@ -226,8 +226,8 @@ fn old_backups_are_deleted_with_their_wal_segments() {
 
 #[test]
 fn every_alert_has_a_runbook_entry() {
-    let runbook = include_str!("../../../docs/operators/operations.md");
-    let alerts = include_str!("../../../deploy/dashboards/alerts.yaml");
+    let runbook = include_str!("../../../../docs/operators/operations.md");
+    let alerts = include_str!("../../../../deploy/dashboards/alerts.yaml");
     let names: Vec<&str> = alerts.lines().filter_map(|line| line.trim().strip_prefix("- alert: ")).collect();
     assert!(names.len() > 9, "{names:?}");
     for name in names {

@@ -11,13 +11,13 @@ use testkit::TestDatabase;
 use tokio_postgres::{Client, SimpleQueryMessage};
 
 /// As `prost bench growth` loads it.
-const WITHOUT_INDEXES: &str = include_str!("../../commands/src/bench/growth/without_indexes.sql");
-const SESSION: &str = include_str!("../../commands/src/bench/growth/session.sql");
-const BEGIN: &str = include_str!("../../commands/src/bench/growth/begin.sql");
-const CATALOGUE: &str = include_str!("../../commands/src/bench/growth/catalogue.sql");
-const ORDERS: &str = include_str!("../../commands/src/bench/growth/orders.sql");
-const TRACES: &str = include_str!("../../commands/src/bench/growth/traces.sql");
-const INDEXES: &str = include_str!("../../commands/src/bench/growth/indexes.sql");
+const WITHOUT_INDEXES: &str = include_str!("../../../commands/src/bench/growth/without_indexes.sql");
+const SESSION: &str = include_str!("../../../commands/src/bench/growth/session.sql");
+const BEGIN: &str = include_str!("../../../commands/src/bench/growth/begin.sql");
+const CATALOGUE: &str = include_str!("../../../commands/src/bench/growth/catalogue.sql");
+const ORDERS: &str = include_str!("../../../commands/src/bench/growth/orders.sql");
+const TRACES: &str = include_str!("../../../commands/src/bench/growth/traces.sql");
+const INDEXES: &str = include_str!("../../../commands/src/bench/growth/indexes.sql");
 /// The matching rows of analytics.
 const ARCHIVE: &str = "
     INSERT INTO events_archive (event_id, occurred_at, event_type, envelope)

@@ -228,7 +228,7 @@ async fn a_shop_on_rabbitmq_is_replaced_only_with_consent_and_finishes_its_order
     Box::pin(revoked.assert_kept(&shop)).await;
     oracle::holds(&shop, 0, SOON).await;
 
-    let page = include_str!("../../../docs/operators/backup.md");
+    let page = include_str!("../../../../docs/operators/backup.md");
     let analytics = testkit::connect(shop.setting("ANALYTICS_DATABASE_URL")).await;
     for line in page.lines().filter(|line| line.starts_with("prost psql")) {
         let database = if line.contains("--service analytics") { &analytics } else { &owner };

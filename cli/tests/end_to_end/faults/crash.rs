@@ -9,7 +9,7 @@ mod webhooks;
 use std::cell::Cell;
 use std::time::Duration;
 
-use crate::compensation::repeat_compensation;
+use crate::faults::compensation::repeat_compensation;
 use crate::support::shop::SERVICES;
 use crate::support::{Client, Shop, Transport, oracle};
 use service::Role;

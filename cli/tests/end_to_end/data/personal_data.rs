@@ -24,7 +24,7 @@ const PARCEL: &str = "00340434161094042557";
 
 /// The documented places of one kind of data: rows of the table whose second column names it.
 fn documented(kind: &str) -> BTreeSet<String> {
-    let text = include_str!("../../../docs/operators/personal-data.md");
+    let text = include_str!("../../../../docs/operators/personal-data.md");
     let rows = text.lines().filter(|line| line.starts_with("| `"));
     let cells = rows.map(|row| row.split('|').map(str::trim).collect::<Vec<_>>());
     cells.filter(|cells| cells[2].contains(kind)).map(|cells| cells[1].trim_matches('`').to_owned()).collect()

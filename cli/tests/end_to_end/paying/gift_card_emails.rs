@@ -4,7 +4,7 @@ use serde_json::json;
 use service::Role;
 use testkit::MailServer;
 
-use crate::chaos::mixed::checkout_input;
+use crate::faults::chaos::mixed::checkout_input;
 use crate::support::drafts::eur;
 use crate::support::{Shop, Transport};
 

@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 use service::Role;
 use testkit::{Heard, Outsider, PayPalPeer, eventually};
 
-use crate::paypal::control;
-use crate::pruning;
+use crate::data::pruning;
+use crate::paying::paypal::control;
 use crate::support::after_sale::one_unit;
 use crate::support::client::http;
 use crate::support::{Shop, Transport};

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use crate::support::{Shop, Transport, oracle};
 
-const PAGE: &str = include_str!("../../../docs/developers/tutorial.md");
+const PAGE: &str = include_str!("../../../../docs/developers/tutorial.md");
 const DEFAULT_URL: &str = "http://127.0.0.1:8080";
 /// Separates the output of one block from the next.
 const SEPARATOR: &str = "--- end of block ---\n";

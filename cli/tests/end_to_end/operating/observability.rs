@@ -215,7 +215,7 @@ async fn until_exported(shop: &Shop, line: &str) {
 
 /// Every service exports the series that its `absent` alert queries, also in one process.
 fn every_service_has_an_absence_alert(exported: &str) {
-    let alerts = include_str!("../../../deploy/dashboards/alerts.yaml");
+    let alerts = include_str!("../../../../deploy/dashboards/alerts.yaml");
     let alerted: Vec<&str> = alerts.split("absent(").skip(1).filter_map(|rest| rest.split('}').next()).collect();
     for service in SERVICES {
         let label = format!("{{service=\"{service}\"");

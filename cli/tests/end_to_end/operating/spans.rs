@@ -9,7 +9,7 @@ use service::Role;
 use testkit::eventually;
 
 use self::collector::{Collector, ReceivedSpan};
-use crate::observability::{checkout_in_a_trace, register};
+use crate::operating::observability::{checkout_in_a_trace, register};
 use crate::support::shop::SERVICES;
 use crate::support::{Shop, Transport, client};
 

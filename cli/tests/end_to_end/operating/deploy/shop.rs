@@ -49,7 +49,7 @@ async fn the_deployed_shop_takes_orders_with_least_privilege_logins_and_rotated_
 /// Runs the runbook's commands in the `migrate` container.
 fn runbook_commands_work(deployment: &Deployment) {
     const RUN: &str = "docker compose -f deploy/compose.yaml run --rm migrate ";
-    let runbook = include_str!("../../../../docs/operators/operations.md");
+    let runbook = include_str!("../../../../../docs/operators/operations.md");
     let lines: Vec<&str> = runbook.lines().filter_map(|line| line.strip_prefix(RUN)).collect();
     assert!(lines.len() > 5, "only {lines:?}");
     for line in lines {

@@ -1,0 +1,9 @@
+//! A shop's data: schema, query plans, import, backup, retention and erasure.
+
+mod backup;
+mod images;
+mod import;
+mod personal_data;
+mod plans;
+pub mod pruning;
+mod tables;

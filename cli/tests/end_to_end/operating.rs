@@ -1,0 +1,14 @@
+//! Running a shop: commands, deployment, monitoring and incidents.
+
+mod bench;
+mod command_line;
+mod deploy;
+mod doctor;
+mod encrypted;
+mod lifecycle;
+mod observability;
+mod operations;
+mod problems;
+mod runbook;
+mod shared_server;
+mod spans;

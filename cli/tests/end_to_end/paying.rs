@@ -1,0 +1,8 @@
+//! Payment providers and gift cards.
+
+mod connections;
+mod gift_card_emails;
+mod mixed_payments;
+pub mod paypal;
+pub mod stripe;
+mod test_page;

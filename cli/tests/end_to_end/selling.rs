@@ -1,0 +1,13 @@
+//! What shoppers and staff do, through the gateway.
+
+mod carts;
+mod checkout;
+mod daily_work;
+mod demo;
+mod emails;
+mod markets;
+mod order_links;
+mod order_search;
+mod prices;
+mod reports;
+mod variants;

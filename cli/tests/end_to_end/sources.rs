@@ -1,0 +1,5 @@
+//! Checks of the source tree, which need no shop.
+
+mod ignored_tests;
+mod layers;
+mod metrics;
