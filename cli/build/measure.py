@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Rewrites crates.txt from the report of a first build.
 
-Usage: cargo build --profile quick --timings -p cli && cli/build/measure.py target/cargo-timings/cargo-timing.html
+Usage: cargo build --timings -p cli && cli/build/measure.py target/cargo-timings/cargo-timing.html
 """
 
 import json

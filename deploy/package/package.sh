@@ -39,11 +39,11 @@ stage_package() {
 }
 
 run_package() {
-    local profile=release suffix='' options=() output=$target/package platform version name
+    local profile=release suffix='' output=$target/package platform version name
     while [ $# -gt 0 ]; do
         case $1 in
         -h | --help) package_usage && return ;;
-        --debug) profile=dev suffix=-debug options=(--features embed-web) ;;
+        --debug) profile=dev suffix=-debug ;;
         --output)
             [ $# -gt 1 ] || package_usage_error "--output needs a value"
             output=$2
@@ -57,7 +57,7 @@ run_package() {
     mkdir -p -- "$output" && output=$(cd -- "$output" && pwd) && [ -w "$output" ] ||
         die "cannot write to the output folder" "Choose another one with --output"
     need_node && build_web || die "the storefront and console could not be built" "See the errors above"
-    PROST_COMMIT=${PROST_COMMIT:-$(commit)} build "$profile" ${options[@]+"${options[@]}"}
+    PROST_COMMIT=${PROST_COMMIT:-$(commit)} build "$profile"
 
     platform=$(cd "$root" && rustc -vV | sed -n 's/^host: //p')
     version=$("$binary" --version | cut -d ' ' -f 2)
