@@ -12,6 +12,7 @@ mod destructive;
 mod error;
 mod handover;
 pub mod idempotency;
+pub mod lifecycle;
 mod lookup;
 pub mod maintenance;
 pub mod migrate;

@@ -1,5 +1,6 @@
 //! Startup check that a service's schema is complete and migrated.
 
+use crate::lifecycle::{FOUNDATION_TABLES, Table};
 use crate::migrate::Migrations;
 use crate::{Database, Error};
 
@@ -43,11 +44,8 @@ crate::statements! {
     VERSIONS = "SELECT version FROM schema_migrations";
 }
 
-/// Tables that every schema shares.
-pub const FOUNDATION_TABLES: &[&str] = &["schema_migrations", "idempotency_records", "events", "outbox"];
-
 /// Checks that the schema is the service's own, complete, and migrated. Migrations from a newer release are allowed.
-pub async fn check(database: &Database, migrations: &Migrations, tables: &[&str]) -> Result<(), StartupError> {
+pub async fn check(database: &Database, migrations: &Migrations, tables: &[Table]) -> Result<(), StartupError> {
     let schema = database.schema().to_owned();
     let db = database.read().await?;
     let found: String = db.query_one(CURRENT_SCHEMA, &[]).await?.get("schema");
@@ -58,8 +56,8 @@ pub async fn check(database: &Database, migrations: &Migrations, tables: &[&str]
     let missing: Vec<String> = FOUNDATION_TABLES
         .iter()
         .chain(tables)
-        .filter(|table| !present.iter().any(|name| name == *table))
-        .map(|table| (*table).to_owned())
+        .map(|table| table.name.to_owned())
+        .filter(|name| !present.contains(name))
         .collect();
     if !missing.is_empty() {
         return Err(StartupError::MissingTables { schema, tables: missing });

@@ -9,6 +9,7 @@ mod consumer;
 mod dead_letters;
 mod delivery;
 mod dequeue;
+pub mod lifecycle;
 mod low_water;
 mod poison;
 mod postgres;

@@ -18,6 +18,7 @@ use std::sync::Arc;
 
 pub use api::{OperationsApi, OperationsClient};
 use database::Database;
+use database::lifecycle::{Expires, Impersonal, Omitted, Personal, Reverted, Table, Unaffected, table};
 use events::topology::{self, QUEUES};
 pub use history::MAX_DELIVERIES;
 use messaging::Transport;
@@ -27,7 +28,11 @@ pub use trace::trace;
 pub use types::*;
 
 /// Tables that this crate needs in a service's schema.
-pub const TABLES: &[&str] = &["operator_acts", "failed_attempts"];
+pub const TABLES: &[Table] = &[
+    // A rule that keeps a change can copy its audit entries too.
+    table("operator_acts", Reverted, Personal("actor reason", Expires, Omitted), Unaffected),
+    table("failed_attempts", Reverted, Impersonal, Unaffected),
+];
 
 /// Returns every SQL statement by name.
 pub fn statements() -> Vec<(&'static str, &'static str)> {

@@ -1,8 +1,11 @@
 //! The startup check of a service's schema.
 
+use database::lifecycle::*;
 use database::migrate::{Migration, Migrations};
 use database::startup::{StartupError, check};
 use testkit::{TestDatabase, foundation_with};
+
+const USERS: Table = table("users", Reverted, Impersonal, Unaffected);
 
 fn migrations() -> Migrations {
     foundation_with("users", "users", "CREATE TABLE users (id integer)")
@@ -11,7 +14,7 @@ fn migrations() -> Migrations {
 #[tokio::test]
 async fn a_complete_or_newer_schema_passes() {
     let db = TestDatabase::new(&[migrations()]).await;
-    check(&db.database("users", "users"), &migrations(), &["users"]).await.expect("complete");
+    check(&db.database("users", "users"), &migrations(), &[USERS]).await.expect("complete");
     let older = foundation_with("users", "users", "");
     check(&db.database("users", "users"), &older, &[]).await.expect("newer migrations are no error");
 }
@@ -19,7 +22,9 @@ async fn a_complete_or_newer_schema_passes() {
 #[tokio::test]
 async fn a_missing_table_is_named() {
     let db = TestDatabase::new(&[migrations()]).await;
-    let error = check(&db.database("users", "users"), &migrations(), &["users", "sessions"]).await.expect_err("lacks");
+    let error = check(&db.database("users", "users"), &migrations(), &[USERS, Table { name: "sessions", ..USERS }])
+        .await
+        .expect_err("lacks");
     assert!(matches!(&error, StartupError::MissingTables { tables, .. } if *tables == ["sessions"]), "{error}");
     assert!(error.to_string().contains("prost migrate up"), "{error}");
 }
@@ -30,14 +35,14 @@ async fn a_missing_migration_is_named() {
     let mut list = migrations().list().to_vec();
     list.push(Migration::new(3, "sessions", "", ""));
     let newer = Migrations::checked("users", "users", list).expect("numbered");
-    let error = check(&db.database("users", "users"), &newer, &["users"]).await.expect_err("lacks");
+    let error = check(&db.database("users", "users"), &newer, &[USERS]).await.expect_err("lacks");
     assert!(matches!(&error, StartupError::MissingMigrations { versions, .. } if *versions == ["0003_sessions"]));
 }
 
 #[tokio::test]
 async fn an_unmigrated_database_is_reported() {
     let other = TestDatabase::empty().await;
-    let error = check(&other.database("users", "users"), &migrations(), &["users"]).await.expect_err("no schema");
+    let error = check(&other.database("users", "users"), &migrations(), &[USERS]).await.expect_err("no schema");
     assert!(matches!(&error, StartupError::WrongSchema { found, .. } if found.is_empty()), "{error}");
     assert!(error.to_string().contains("prost migrate up"), "{error}");
 }
