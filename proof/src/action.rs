@@ -4,7 +4,7 @@ mod faults;
 mod waiting;
 
 use cart_client::CartStatus;
-use orders::saga::{self, Input, State};
+use orders::checkout::saga::{self, Input, State};
 
 use crate::message::{Kind, Message, Service};
 use crate::rules::{self, Refusal, orders::feed, payments as money};

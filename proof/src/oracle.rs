@@ -2,7 +2,7 @@
 
 use cart::discounts::model::Redemption;
 use cart_client::CartStatus;
-use orders::saga::State;
+use orders::checkout::saga::State;
 use products_client::StockPolicy;
 
 use crate::message::{Kind, Message};

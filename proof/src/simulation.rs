@@ -1,6 +1,6 @@
 //! Deterministic simulation: runs a shop with many shoppers and random actions, all derived from a seed.
 
-use orders::saga::{Input, State};
+use orders::checkout::saga::{Input, State};
 use products_client::StockPolicy;
 use rand::rngs::SmallRng;
 use rand::seq::{IndexedRandom, SliceRandom};

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cart::discounts::model::Redemption;
 use cart_client::CartStatus;
-use orders::saga::State;
+use orders::checkout::saga::State;
 use payments_client::{PaymentStatus, RefundStatus};
 
 use crate::message::{Kind, Message, Service};

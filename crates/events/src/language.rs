@@ -197,7 +197,7 @@ mod tests {
             "gateway/site/src",
             "gateway/src/routes/test_payments.rs",
             "services/orders/invoice/src",
-            "services/orders/src/invoices",
+            "services/orders/src/accounting/invoices",
             "services/payments/src/page.rs",
         ] {
             collect_texts(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path), &mut used);

@@ -1,6 +1,6 @@
-//! Adapter for the orders service's logic: `orders::saga::next`.
+//! Adapter for the orders service's logic: `orders::checkout::saga::next`.
 
-use orders::saga::{self, Command, Compensating, Compensation, Ending, Illegal, Input, State, Transition};
+use orders::checkout::saga::{self, Command, Compensating, Compensation, Ending, Illegal, Input, State, Transition};
 
 use super::Refusal;
 use crate::message::{Kind, Message};

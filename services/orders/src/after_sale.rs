@@ -1,19 +1,10 @@
-//! The state of an order after its sale, which parcels, refunds and returns share. See ADR 47 in `docs/adr`.
-//!
-//! A feature locks the order with [`Sale::lock`], changes the [`Sale`] in memory, and writes it with [`Sale::save`]. After
-//! an error the `Sale` may be half changed, and must be dropped.
+//! Changes to a placed order: shipping, refunds, returns and edits.
 
-mod edit;
-mod ledger;
-pub(crate) mod repository;
-mod sale;
-mod sync;
-#[cfg(test)]
-mod tests;
-mod units;
-
-pub use edit::{Addition, Removal};
-pub use ledger::{Refund, RefundKind, RefundOptions, RefundPart};
-pub use sale::{Line, Sale};
-pub use sync::PaymentView;
-pub use units::{RefundSource, Shortage, Units, saga_input};
+pub mod edits;
+pub mod fulfillments;
+pub mod gift_cards;
+pub mod links;
+pub mod refunds;
+pub mod returns;
+pub mod sale;
+pub mod withdrawals;

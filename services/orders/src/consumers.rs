@@ -12,11 +12,13 @@ use events::{
 use messaging::{Consumer, Handler, HandlerError};
 use service::async_methods;
 
-use crate::buyers::Buyers;
-use crate::model::{self, Cause, Failure, PaymentUpdate, Step};
-use crate::runner::{self, Outcome};
-use crate::saga::Input;
-use crate::{Orders, OrdersConfig, SERVICE, after_sale, metadata};
+use crate::after_sale::sale;
+use crate::checkout::guards::buyers::Buyers;
+use crate::checkout::metadata;
+use crate::checkout::model::{self, Cause, Failure, PaymentUpdate, Step};
+use crate::checkout::runner::{self, Outcome};
+use crate::checkout::saga::Input;
+use crate::{Orders, OrdersConfig, SERVICE};
 
 /// Returns one consumer for each queue of this service.
 pub fn consumers(service: &Arc<Orders>) -> Vec<Consumer> {
@@ -73,7 +75,7 @@ impl Handler for SagaHandler {
             }
         }
         metadata::copy_private(tx, &batch.checkouts).await?;
-        after_sale::repository::confirm_restocks(tx, &batch.restocks).await?;
+        sale::repository::confirm_restocks(tx, &batch.restocks).await?;
         decided.write(tx, &self.config).await?;
         decided.buyers().for_each(|user| self.buyers.add(user));
         Ok(())

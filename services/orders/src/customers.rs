@@ -1,8 +1,12 @@
 //! Customer records, and the task that keeps them in step with users and orders. See ADR 56.
 
+pub mod drafts;
+pub(crate) mod forms;
 mod handlers;
+pub mod imported;
 pub(crate) mod projection;
 pub(crate) mod repository;
+pub(crate) mod summaries;
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -17,7 +21,7 @@ use users_client::changes::UserChangesApi;
 use users_client::{MAX_IDS, User};
 
 use crate::SERVICE;
-use crate::links::Links;
+use crate::after_sale::links::Links;
 
 /// The task pauses this many times as long as it has worked, within these bounds. Readers do not wait for it.
 const PAUSE_FACTOR: u32 = 30;

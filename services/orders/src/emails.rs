@@ -1,91 +1,187 @@
-//! Order notification emails. An email is rendered from the order's state at send time, so the queued row stores
-//! little more than the order id.
+//! The recipients, data and attachments of order emails, which are read at send time.
 
 mod carriers;
 mod images;
 mod legal;
-mod sources;
 
-use events::GiftCardIssued;
-use events::payment_method::BANK_TRANSFER;
-use mail::Mail;
-use serde_json::json;
-use shop_settings::Shop;
-pub use sources::deliver_emails;
+use std::sync::Arc;
 
-use crate::model::Stored;
-use crate::saga::{Command, Compensation, State};
+use cart_client::pages::PagesApi;
+use chrono::Utc;
+use database::Batcher;
+use events::{Money, OrderId, UserId, payment_method};
+use mail::{Attachment, Due, Mailer, Recipient, Recipients};
+use orders_client::{Order, PaymentMethodKind};
+use payments_client::PaymentsApi;
+use payments_client::accounts::account_of;
+use payments_client::hosted::MANUAL_PROVIDER;
+use products_client::ProductsApi;
+use serde_json::{Value, json};
+use service::{Caller, Error, TokenKeys, async_methods};
+use tokio_util::sync::CancellationToken;
+use users_client::User;
 
-const CONFIRMED: &str = "order_confirmed";
-const CANCELLED: &str = "order_cancelled";
-const INSTRUCTIONS: &str = "order_bank_transfer";
-const PAYMENT_LINK: &str = "order_payment_link";
-const PROCESSING: &str = "order_payment_processing";
-const EXPIRED: &str = "order_expired";
-const FAILED: &str = "order_failed";
-const STAFF: &str = "staff_new_order";
-/// Template of the email with a gift card's code.
-pub const GIFT_CARD: &str = "gift_card";
+use self::images::Images;
+use self::legal::LegalTexts;
+use crate::after_sale::links::{self, Links};
+use crate::checkout::emails::{
+    CANCELLED, CONFIRMED, EXPIRED, FAILED, GIFT_CARD, INSTRUCTIONS, PAYMENT_LINK, PROCESSING, STAFF,
+};
+use crate::{Orders, SERVICE};
 
-/// Returns the emails for a saga command, to the shopper and to staff. `saga` is still in the state before the command.
-pub fn for_command(saga: &Stored, command: &Command, shop: &Shop) -> Vec<Mail> {
-    let is_transfer = saga.snapshot.waits_for_shopper() && saga.snapshot.payment_method == BANK_TRANSFER;
-    let mut emails = Vec::from_iter(to_shopper(saga, command, shop, is_transfer));
-    // Staff must know of a transfer before it is paid, to look for it in their account.
-    let announces = if is_transfer { Command::RequestPayment } else { Command::Confirm };
-    if *command == announces {
-        let (occasion, language) = (saga.order_id.uuid(), shop.language(None));
-        let to_staff =
-            |to: &String| Mail::to_address(STAFF, occasion, to, language, json!({ "order_id": saga.order_id }));
-        emails.extend(shop.staff_emails().iter().map(to_staff));
-    }
-    emails
+struct Sources {
+    orders: Arc<Orders>,
+    keys: TokenKeys,
+    customers: Batcher<UserId, Option<Recipient>, Error>,
+    images: Images,
+    legal: LegalTexts,
+    payments: Arc<dyn PaymentsApi>,
 }
 
-/// Returns the email with a gift card that an order bought or got as store credit.
-pub fn for_gift_card(saga: &Stored, issued: &GiftCardIssued, shop: &Shop) -> Mail {
-    let data = json!({ "order_id": saga.order_id, "gift_card_id": issued.gift_card_id });
-    Mail::new(GIFT_CARD, issued.gift_card_id.uuid(), saga.snapshot.user_id, shop.language(saga.snapshot.language), data)
-}
-
-fn about(template: &'static str, saga: &Stored, shop: &Shop) -> Mail {
-    let language = shop.language(saga.snapshot.language);
-    Mail::new(template, saga.order_id.uuid(), saga.snapshot.user_id, language, json!({ "order_id": saga.order_id }))
-}
-
-/// Failure and cancellation emails are sent only after all compensations complete.
-fn to_shopper(saga: &Stored, command: &Command, shop: &Shop, is_transfer: bool) -> Option<Mail> {
-    let email = |template| about(template, saga, shop);
-    let is_by_staff = saga.snapshot.is_by_staff();
-    match command {
-        Command::RequestPayment if is_transfer => Some(email(INSTRUCTIONS)),
-        Command::RequestPayment => (is_by_staff && saga.snapshot.waits_for_shopper()).then(|| email(PAYMENT_LINK)),
-        Command::ExtendReservation => Some(email(PROCESSING)),
-        Command::Confirm => Some(email(CONFIRMED)),
-        Command::EndCancelled => {
-            let mut cancelled = email(CANCELLED);
-            // The last compensation reopens the cart, unless the order was paid.
-            cancelled.data["was_paid"] = json!(!saga.state.pending().contains(&Compensation::Reopen));
-            Some(cancelled)
+impl Sources {
+    /// Returns the template data of an email about this order; `None` if the email is obsolete.
+    async fn order_data(&self, email: &Due, order: &Order) -> Result<Option<Value>, Error> {
+        let id = order.id;
+        if email.template == STAFF || email.template == crate::after_sale::returns::emails::STAFF {
+            let path = format!("/console/orders/{id}");
+            let mut data = json!({ "number": order.number_or_short(), "console_path": path, "order": order });
+            data["test"] = json!(order.test);
+            crate::after_sale::returns::emails::add_data(&self.orders, email, &mut data).await?;
+            return Ok(Some(data));
         }
-        // Only this transition knows the cause. The shared id keeps the failure email from being queued as well.
-        Command::Fail => {
-            let data = json!({ "order_id": saga.order_id, "by_staff": is_by_staff });
-            match failure_while_waiting(saga)? {
-                "EXPIRED" => Some(Mail { template: EXPIRED, data, ..email(FAILED) }),
-                "PAYMENT_DECLINED" if is_by_staff => Some(Mail { data, ..email(FAILED) }),
-                _ => None,
+        if [INSTRUCTIONS, PAYMENT_LINK].contains(&email.template.as_str()) && !order.awaiting_payment
+            || email.template == PROCESSING && !order.payment_processing
+        {
+            // Paid or cancelled in the meantime.
+            return Ok(None);
+        }
+        let Some(customer) = self.recipient(order.user_id).await? else { return Ok(None) };
+        // Browsers send a fragment neither to the server nor in `Referer`.
+        let path = format!("/orders/{id}/view#token={}", links::sign(&self.keys, id, &customer.email, Utc::now()));
+        let was_paid = email.data["was_paid"].as_bool().unwrap_or(true);
+        let mut data =
+            json!({ "number": order.number_or_short(), "order_path": path, "was_paid": was_paid, "order": order });
+        if [CANCELLED, EXPIRED, FAILED].contains(&email.template.as_str()) {
+            self.add_repayment(order, &mut data).await?;
+        }
+        if order.balance_due.is_some() {
+            data["transfer"] = json!({ "instructions": self.orders.config.shop.get().bank_transfer.instructions });
+        }
+        data["test"] = json!(order.test);
+        data["by_staff"] = json!(email.data["by_staff"] == true);
+        crate::after_sale::refunds::add_email_data(&self.orders, email, order, &mut data).await?;
+        crate::after_sale::returns::emails::add_data(&self.orders, email, &mut data).await?;
+        if let Some(invoice) = email.data.get("invoice") {
+            data["invoice"] = invoice.clone();
+        }
+        crate::after_sale::fulfillments::email_data(&self.orders, email, order, data).await
+    }
+
+    /// Adds where the money of an ended order goes. The order's own ledger can lag behind this.
+    async fn add_repayment(&self, order: &Order, data: &mut Value) -> Result<(), Error> {
+        data["refund_due"] = Value::Null;
+        let is_split = order.gift_card_total.is_some()
+            || order.edited
+            || order.has_store_credit
+            || payment_method::is_pay_later(order.payment_method_name());
+        if !is_split && order.payment_method_kind != PaymentMethodKind::BankTransfer {
+            return Ok(());
+        }
+        let payments = self.payments.payments_of_orders(&Caller::of_service(SERVICE, &self.keys)?, &[order.id]).await?;
+        if !is_split && account_of(&payments).is_none() {
+            data["refund_due"] = json!(payments.first().and_then(|payment| payment.refund_due));
+            return Ok(());
+        }
+        // An expiry is emailed before its refunds are requested.
+        let (mut by_hand, mut gift_cards, mut online) = (0, false, false);
+        for payment in payments.iter().filter(|payment| payment.processing || !payment.captured.is_zero()) {
+            match payment.provider.as_str() {
+                MANUAL_PROVIDER => by_hand += payment.captured.minor() - payment.refunded.minor(),
+                payment_method::GIFT_CARD => gift_cards = true,
+                _ => online = true,
             }
         }
-        // Staff see any other failure at once, and the customer has no cart to return to.
-        Command::RollBack => (!is_by_staff).then(|| email(FAILED)),
-        // Each parcel has its own email.
-        Command::Place | Command::Ask(_) | Command::Ship | Command::Deliver => None,
+        if by_hand > 0 {
+            data["refund_due"] = json!(Money::from_minor(by_hand, order.total.currency()).map_err(Error::internal)?);
+        }
+        data["repayment"] = json!({ "gift_cards": gift_cards, "online": online });
+        Ok(())
     }
 }
 
-/// Returns the failure code of an order that was waiting for the shopper to pay.
-fn failure_while_waiting(saga: &Stored) -> Option<&str> {
-    let was_waiting = saga.state == State::InventoryReserved && saga.snapshot.waits_for_shopper();
-    saga.failure.as_ref().filter(|_| was_waiting).map(|failure| failure.code.as_str())
+#[async_methods]
+impl Recipients for Sources {
+    async fn recipient(&self, user: UserId) -> Result<Option<Recipient>, Error> {
+        self.customers.submit(user).await
+    }
+
+    async fn data(&self, email: &Due) -> Result<Option<Value>, Error> {
+        // The emails of a form carry their own data, and may name no order.
+        if email.data["withdrawal"].is_object() || email.data["form"].is_object() {
+            return Ok(Some(email.data.clone()));
+        }
+        if email.template == GIFT_CARD {
+            return self.orders.gift_card_email(email).await;
+        }
+        let id: OrderId = serde_json::from_value(email.data["order_id"].clone()).map_err(Error::internal)?;
+        let Some(order) = self.orders.by_id.find(id).await? else { return Ok(None) };
+        let Some(mut data) = self.order_data(email, &order).await? else { return Ok(None) };
+        self.images.add(&order, &mut data).await;
+        add_tracking_urls(&mut data);
+        Ok(Some(data))
+    }
+
+    async fn attachments(&self, email: &Due, data: &Value) -> Result<Vec<Attachment>, Error> {
+        if email.template == CONFIRMED {
+            let version = serde_json::from_value(data["order"]["terms_version"].clone()).map_err(Error::internal)?;
+            return self.legal.attachments(version, email.language).await;
+        }
+        crate::accounting::invoices::emails::attachment(&self.orders, email).await.map(Vec::from_iter)
+    }
+}
+
+/// Adds the carrier's page to tracking details that have no URL.
+fn add_tracking_urls(data: &mut Value) {
+    let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
+    let country = text(&data["order"]["shipping_address"]["country_code"]);
+    for path in ["/order/tracking", "/parcel/tracking"] {
+        if let Some(tracking) = data.pointer_mut(path).filter(|tracking| tracking["url"].is_null())
+            && let Some(url) = carriers::tracking_url(&text(&tracking["carrier"]), &text(&tracking["number"]), &country)
+        {
+            tracking["url"] = url.into();
+        }
+    }
+}
+
+/// Returns a batcher that finds the recipients of many emails with one request. A closed account has none.
+fn customers(links: Arc<Links>) -> Batcher<UserId, Option<Recipient>, Error> {
+    Batcher::new(move |ids: Vec<UserId>, _| {
+        let links = Arc::clone(&links);
+        Box::pin(async move {
+            let users = links.users.users_by_ids(&Caller::of_service(SERVICE, &links.keys)?, &ids).await?;
+            let recipient = |user: &User| Recipient { name: user.called().to_owned(), email: user.email.clone() };
+            Ok(ids.iter().map(|id| Some(Ok(users.iter().find(|user| user.id == *id).map(recipient)))).collect())
+        })
+    })
+}
+
+/// Sends queued order emails until `shutdown`.
+pub async fn deliver_emails(
+    links: Arc<Links>,
+    payments: Arc<dyn PaymentsApi>,
+    products: Arc<dyn ProductsApi>,
+    pages: Arc<dyn PagesApi>,
+    mailer: Arc<Mailer>,
+    shutdown: CancellationToken,
+) {
+    let database = links.orders.database.clone();
+    let sources = Sources {
+        orders: Arc::clone(&links.orders),
+        keys: links.keys.clone(),
+        images: Images::new(products),
+        legal: LegalTexts::new(Arc::clone(&links.orders), pages, Arc::clone(&mailer)),
+        customers: customers(links),
+        payments,
+    };
+    mail::deliver(SERVICE, database, Arc::new(sources), mailer, shutdown).await;
 }

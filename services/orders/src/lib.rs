@@ -1,54 +1,26 @@
 //! Orders service: places orders and runs each one's saga until it is confirmed or compensated.
 
+pub mod accounting;
 pub mod after_sale;
-pub mod batch;
-pub mod books;
-mod buyers;
-mod cards;
-pub mod changes;
+pub mod api;
+pub mod checkout;
 mod consumers;
 pub mod customers;
-mod declines;
-pub mod drafts;
-mod durations;
-pub mod edits;
 mod emails;
-mod forms;
-pub mod fulfillments;
-pub mod gift_cards;
-mod handlers;
-mod history;
-pub mod imported;
-pub mod invoices;
-pub mod links;
-pub mod metadata;
-mod model;
-pub mod notes;
-mod placement;
-mod prices;
 mod privacy;
-pub mod problems;
-mod pruning;
-mod reconciliation;
-pub mod refunds;
-mod repository;
-pub mod returns;
-mod runner;
-pub mod saga;
-mod summaries;
-pub mod tax_report;
-pub mod tracking_files;
-mod watchdog;
-pub mod withdrawals;
+mod record;
 
 use std::sync::Arc;
 use std::time::Duration;
 
-use buyers::Buyers;
-pub use buyers::report_buyers;
-use cards::CardProvider;
+pub use accounting::reconciliation::reconcile;
 use cart_client::CartApi;
 use cart_client::taxes::TaxesApi;
+use checkout::guards::buyers::Buyers;
+pub use checkout::guards::buyers::report_buyers;
+use checkout::guards::cards::CardProvider;
+use checkout::placement::Placements;
+pub use checkout::watchdog::background;
 pub use consumers::consumers;
 use database::migrate::{MigrateError, Migrations};
 use database::{Database, Lookup, OldRows};
@@ -64,12 +36,9 @@ use orders_client::notes::OrderNotesApi;
 use orders_client::tax_report::TaxReportApi;
 use orders_client::{Order, OrdersApi};
 use payments_client::hosted::HostedPaymentsApi;
-use placement::Placements;
-pub use reconciliation::reconcile;
 use service::idempotency::StoredResponses;
 use service::{Api, NetworkLimit, Quota};
 use shop_settings::CurrentShop;
-pub use watchdog::background;
 
 /// Service name.
 pub const SERVICE: &str = "orders";
@@ -126,10 +95,10 @@ pub static EMAIL_TEMPLATES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/template
 /// Returns the service's operations, except those that need the users or the payments service.
 pub fn api(orders: Arc<Orders>) -> Api {
     Api::default()
-        .with::<dyn BooksApi>(books::Books::new(orders.clone()))
-        .with::<dyn FulfillmentsApi>(fulfillments::Fulfillments::new(orders.clone()))
-        .with::<dyn OrderNotesApi>(notes::Notes::new(orders.clone()))
-        .with::<dyn TaxReportApi>(tax_report::TaxReports::new(orders.clone()))
+        .with::<dyn BooksApi>(accounting::books::Books::new(orders.clone()))
+        .with::<dyn FulfillmentsApi>(after_sale::fulfillments::Fulfillments::new(orders.clone()))
+        .with::<dyn OrderNotesApi>(api::notes::Notes::new(orders.clone()))
+        .with::<dyn TaxReportApi>(accounting::tax_report::TaxReports::new(orders.clone()))
         .with::<dyn OrderBatchApi>(orders.clone())
         .with::<dyn OrderChangesApi>(orders.clone())
         .with::<dyn OrderMetadataApi>(orders.clone())
@@ -144,36 +113,36 @@ pub fn migrations() -> Result<Migrations, MigrateError> {
 /// Returns every SQL statement with its name.
 pub fn statements() -> Vec<(&'static str, &'static str)> {
     [
-        repository::ALL,
-        repository::search::ALL,
-        repository::sagas::ALL,
-        after_sale::repository::ALL,
-        fulfillments::repository::ALL,
-        metadata::repository::ALL,
-        notes::repository::ALL,
-        changes::repository::ALL,
-        declines::repository::ALL,
+        record::repository::ALL,
+        record::repository::search::ALL,
+        checkout::monitoring::repository::ALL,
+        after_sale::sale::repository::ALL,
+        after_sale::fulfillments::repository::ALL,
+        checkout::metadata::repository::ALL,
+        api::notes::repository::ALL,
+        api::changes::repository::ALL,
+        checkout::guards::declines::repository::ALL,
         customers::repository::ALL,
         customers::projection::ALL,
-        drafts::repository::ALL,
-        edits::repository::ALL,
-        history::repository::ALL,
-        imported::reads::ALL,
-        imported::writes::ALL,
-        imported::retention::ALL,
-        summaries::repository::ALL,
-        tracking_files::repository::ALL,
-        reconciliation::ALL,
-        refunds::repository::ALL,
+        customers::drafts::repository::ALL,
+        after_sale::edits::repository::ALL,
+        api::history::repository::ALL,
+        customers::imported::reads::ALL,
+        customers::imported::writes::ALL,
+        customers::imported::retention::ALL,
+        customers::summaries::repository::ALL,
+        after_sale::fulfillments::tracking_files::repository::ALL,
+        accounting::reconciliation::ALL,
+        after_sale::refunds::repository::ALL,
         privacy::ALL,
-        problems::ALL,
-        returns::repository::ALL,
-        withdrawals::repository::ALL,
-        forms::repository::ALL,
-        books::repository::ALL,
-        tax_report::repository::ALL,
-        pruning::ALL,
-        invoices::repository::ALL,
+        checkout::monitoring::problems::ALL,
+        after_sale::returns::repository::ALL,
+        after_sale::withdrawals::repository::ALL,
+        customers::forms::repository::ALL,
+        accounting::books::repository::ALL,
+        accounting::tax_report::repository::ALL,
+        accounting::pruning::ALL,
+        accounting::invoices::repository::ALL,
     ]
     .concat()
 }
@@ -206,7 +175,7 @@ pub struct OrdersConfig {
     pub hearing_time: Duration,
     /// Whether to queue order emails. If set, a task must run [`deliver_emails`].
     pub sends_email: mail::Enabled,
-    /// Whether to queue orders for invoicing. If set, a task must run [`invoices::issue_invoices`].
+    /// Whether to queue orders for invoicing. If set, a task must run [`accounting::invoices::issue_invoices`].
     pub issues_invoices: bool,
     /// The limit on declined payments per network.
     pub declines: Quota,
@@ -238,15 +207,15 @@ pub struct Orders {
     cart: Arc<dyn CartApi>,
     taxes: Arc<dyn TaxesApi>,
     card_provider: Option<CardProvider>,
-    gift_cards: Option<gift_cards::Ledger>,
+    gift_cards: Option<after_sale::gift_cards::Ledger>,
     addresses: OldRows,
     placements: Placements,
     buyers: Buyers,
     declines: NetworkLimit,
     stored_responses: StoredResponses,
     by_id: Lookup<OrderId, Order, service::Error>,
-    timelines: Lookup<repository::TimelineKey, orders_client::Timeline, service::Error>,
-    printer: invoices::Printer,
+    timelines: Lookup<record::repository::TimelineKey, orders_client::Timeline, service::Error>,
+    printer: accounting::invoices::Printer,
     config: OrdersConfig,
 }
 
@@ -267,28 +236,29 @@ impl Orders {
         cart: Arc<dyn CartApi>,
         taxes: Arc<dyn TaxesApi>,
         payments: Option<Arc<dyn HostedPaymentsApi>>,
-        gift_cards: Option<gift_cards::Ledger>,
+        gift_cards: Option<after_sale::gift_cards::Ledger>,
         config: OrdersConfig,
     ) -> Arc<Orders> {
         let card_provider = payments.map(CardProvider::new);
         let addresses = privacy::addresses(config.addresses_kept_days);
-        let placements = placement::batcher(database.clone(), config.reservation_deadline);
+        let placements = checkout::placement::batcher(database.clone(), config.reservation_deadline);
         let stored_responses = StoredResponses::new(database.clone());
         let shop = config.shop.clone();
         let by_id = Lookup::new(database.clone(), move |db, ids| {
             let shop = shop.get();
             Box::pin(async move {
-                let mut orders = repository::by_id(db, ids).await?;
-                orders.values_mut().for_each(|order| model::add_instructions(order, &shop));
+                let mut orders = record::repository::by_id(db, ids).await?;
+                orders.values_mut().for_each(|order| checkout::model::add_instructions(order, &shop));
                 Ok(orders)
             })
         });
-        let timelines =
-            Lookup::new(database.clone(), |db, keys| Box::pin(async { Ok(repository::timelines(db, keys).await?) }));
-        let printer = invoices::Printer::default();
+        let timelines = Lookup::new(database.clone(), |db, keys| {
+            Box::pin(async { Ok(record::repository::timelines(db, keys).await?) })
+        });
+        let printer = accounting::invoices::Printer::default();
         Arc::new(Orders {
             buyers: Buyers::default(),
-            declines: declines::repository::limit(database.clone(), config.declines.limit),
+            declines: checkout::guards::declines::repository::limit(database.clone(), config.declines.limit),
             printer,
             database,
             cart,

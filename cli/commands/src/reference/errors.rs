@@ -96,7 +96,7 @@ const FAILURE_SOURCES: [&str; 7] = [
     "services/payments/src/accounts.rs",
     "services/payments/src/page.rs",
     "services/payments/src/provider.rs",
-    "services/orders/src/model.rs",
+    "services/orders/src/checkout/model.rs",
     "services/payments/src/model.rs",
     "services/payments/src/stripe/responses.rs",
     "services/payments/src/test_provider",

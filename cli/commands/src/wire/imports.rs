@@ -49,7 +49,8 @@ async fn owners(settings: &Settings, keys: TokenKeys) -> Result<Owners, Error> {
     let users = |database| Api::default().with::<dyn UserImportsApi>(users::UserImports::new(database));
     let users = UsersClient::from(client(settings, ServiceName::Users, users).await?);
     let orders = |database| {
-        Api::default().with::<dyn OrderImportApi>(orders::imported::Importer::new(database, Arc::new(users.clone())))
+        Api::default()
+            .with::<dyn OrderImportApi>(orders::customers::imported::Importer::new(database, Arc::new(users.clone())))
     };
     let orders = client(settings, ServiceName::Orders, orders).await?.into();
     // Required by the constructor, but never called here.
@@ -84,7 +85,7 @@ async fn load_shop_settings(settings: &Settings) -> Result<(), Error> {
     if settings.database_url(ServiceName::Cart).is_ok() {
         let (defaults, current) = (settings.tunables.shop_defaults.clone(), &settings.tunables.shop);
         let database = open_database(settings, ServiceName::Cart).await?;
-        current.set(cart::shop::settings::ShopSettings::new(database, defaults, current.clone()).read().await?);
+        current.set(content::ShopSettings::new(database, defaults, current.clone()).read().await?);
     } else if let (Some(url), Ok(keys)) = (settings.url(ServiceName::Cart), settings.keys()) {
         match SettingsClient::http(&url)?.shop(&Caller::of_service("settings", &keys)?).await {
             Ok(shop) => settings.tunables.shop.set(shop),

@@ -44,8 +44,8 @@ pub fn sources(
         }
         ServiceName::Orders => sources.extend([
             emails,
-            Source::new(Kind::OrdersStuck, db(), orders::problems::stuck),
-            Source::new(Kind::CheckoutsFailing, db(), orders::problems::stalled),
+            Source::new(Kind::OrdersStuck, db(), orders::checkout::monitoring::problems::stuck),
+            Source::new(Kind::CheckoutsFailing, db(), orders::checkout::monitoring::problems::stalled),
         ]),
         ServiceName::Payments => sources.extend([
             Source::new(Kind::PaymentKeyRefused, db(), |db| async move { Ok(payments::refused_key(&db).await?) }),

@@ -13,6 +13,9 @@ use mail::Mailer;
 use messaging::{Brokers, Consumer, Relay, Transport, Wakes};
 use operations::problems::{AlertsApi, Checks, ProblemsApi, Source};
 use operations::{Operations, OperationsApi};
+use orders::accounting::invoices;
+use orders::after_sale::fulfillments::tracking_files::TrackingFiles;
+use orders::after_sale::{edits, gift_cards, links, refunds, returns, withdrawals};
 use orders_client::customers::CustomersApi;
 use orders_client::drafts::DraftOrdersApi;
 use orders_client::edits::OrderEditsApi;
@@ -404,8 +407,7 @@ impl<'a> Process<'a> {
             }
             ServiceName::Cart => {
                 let defaults = tunables.shop_defaults.clone();
-                let settings =
-                    cart::shop::settings::ShopSettings::new(database.clone(), defaults, tunables.shop.clone());
+                let settings = content::ShopSettings::new(database.clone(), defaults, tunables.shop.clone());
                 if !self.clients.0.contains_key(&ServiceName::Cart) {
                     shop::follow(self.settings, settings.clone(), &self.tasks).await?;
                 }
@@ -422,9 +424,9 @@ impl<'a> Process<'a> {
                     let source = MailSource::Service(users.clone(), keys.clone());
                     Box::pin(follow_mail(self.settings, &self.mailer, source, &database, &self.tasks)).await?;
                 }
-                let importer = orders::imported::Importer::new(database.clone(), users.clone());
+                let importer = orders::customers::imported::Importer::new(database.clone(), users.clone());
                 let config = tunables.orders.clone();
-                let gift_cards = orders::gift_cards::Ledger::new(payments.clone(), keys.clone());
+                let gift_cards = gift_cards::Ledger::new(payments.clone(), keys.clone());
                 let orders = orders::Orders::with_payments(
                     database,
                     cart.clone(),
@@ -435,16 +437,15 @@ impl<'a> Process<'a> {
                 );
                 self.tasks
                     .spawn("buyers", orders::report_buyers(orders.clone(), users.clone(), keys.clone(), token.clone()));
-                let links = orders::links::Links::new(orders.clone(), users.clone(), keys.clone());
+                let links = links::Links::new(orders.clone(), users.clone(), keys.clone());
                 let customers = orders::customers::Customers::new(links.clone(), users);
                 let stock = self.clients.of::<ProductsClient>(ServiceName::Products);
-                let edits =
-                    orders::edits::Edits::new(orders.clone(), cart.clone(), stock, payments.clone(), keys.clone());
-                self.tasks.spawn("edits", orders::edits::release_abandoned(edits.clone(), token.clone()));
-                let drafts = orders::drafts::Drafts::new(customers.clone(), cart);
-                let tracking_files = orders::tracking_files::TrackingFiles::new(orders.clone(), payments.clone());
+                let edits = edits::Edits::new(orders.clone(), cart.clone(), stock, payments.clone(), keys.clone());
+                self.tasks.spawn("edits", edits::release_abandoned(edits.clone(), token.clone()));
+                let drafts = orders::customers::drafts::Drafts::new(customers.clone(), cart);
+                let tracking_files = TrackingFiles::new(orders.clone(), payments.clone());
                 self.tasks.spawn("customers", orders::customers::follow_changes(customers.clone(), token.clone()));
-                let refunds = orders::refunds::Refunds::new(orders.clone(), payments.clone(), keys.clone());
+                let refunds = refunds::Refunds::new(orders.clone(), payments.clone(), keys.clone());
                 let api = orders::api(orders.clone())
                     .with::<dyn CustomersApi>(customers.clone())
                     .with::<dyn ImportedApi>(customers.clone())
@@ -456,14 +457,14 @@ impl<'a> Process<'a> {
                     .with::<dyn TrackingFilesApi>(tracking_files)
                     .with::<dyn OrderLinksApi>(links.clone())
                     .with::<dyn OrderGiftCardsApi>(links.clone())
-                    .with::<dyn InvoicesApi>(orders::invoices::Invoices::new(links.clone()))
+                    .with::<dyn InvoicesApi>(invoices::Invoices::new(links.clone()))
                     .with::<dyn RefundsApi>(refunds.clone())
-                    .with::<dyn ReturnsApi>(orders::returns::Returns::new(links.clone(), payments.clone()))
+                    .with::<dyn ReturnsApi>(returns::Returns::new(links.clone(), payments.clone()))
                     .with::<dyn FormsApi>(links.clone())
-                    .with::<dyn WithdrawalsApi>(orders::withdrawals::Withdrawals::new(links.clone()));
-                self.tasks.spawn("refund sync", orders::refunds::sync_with_payments(refunds, token.clone()));
-                let logos = orders::invoices::LogoCopier::new(self.clients.of::<ProductsClient>(ServiceName::Products));
-                self.tasks.spawn("invoices", orders::invoices::issue_invoices(orders.clone(), logos, token.clone()));
+                    .with::<dyn WithdrawalsApi>(withdrawals::Withdrawals::new(links.clone()));
+                self.tasks.spawn("refund sync", refunds::sync_with_payments(refunds, token.clone()));
+                let logos = invoices::LogoCopier::new(self.clients.of::<ProductsClient>(ServiceName::Products));
+                self.tasks.spawn("invoices", invoices::issue_invoices(orders.clone(), logos, token.clone()));
                 let products = self.clients.of::<ProductsClient>(ServiceName::Products);
                 let pages = self.clients.of::<CartClient>(ServiceName::Cart);
                 let delivery = orders::deliver_emails(

@@ -555,7 +555,7 @@ impl<'a> Fixtures<'a> {
             self.order().await;
         }
         let order = self.made["order"].parse().expect("an order id");
-        orders::links::sign(&self.world.keys, order, &self.owner.email, chrono::Utc::now())
+        orders::after_sale::links::sign(&self.world.keys, order, &self.owner.email, chrono::Utc::now())
     }
 
     /// A published page. It is inserted directly, because the tests need more pages than a shop may have.

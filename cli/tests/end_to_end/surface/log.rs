@@ -13,7 +13,7 @@ pub const SECRETS: [&str; 5] = ["eyJ0eXAi", "eyJhbGci", "$2b$10$", service::API_
 /// Errors that the tests cause on purpose: unreadable messages and stuck sagas.
 const MADE_BY_TESTS: [&str; 2] = [
     "messaging::session: moving a message to the dead-letter queue",
-    "orders::reconciliation: an order and its payment",
+    "orders::accounting::reconciliation: an order and its payment",
 ];
 
 /// A log in a file of its own, deleted when it is dropped.

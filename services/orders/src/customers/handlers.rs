@@ -16,7 +16,9 @@ use service::{
 use users_client::{UpdateProfile, User, UserFilter};
 
 use super::{Customers, projection, repository};
-use crate::{drafts, links, privacy, withdrawals};
+use crate::after_sale::{links, withdrawals};
+use crate::customers::drafts;
+use crate::privacy;
 
 const CREATE: Action = Action::named("customer.create");
 const UPDATE: Action = Action::named("customer.update");
@@ -138,7 +140,7 @@ impl CustomersApi for Customers {
         let db = self.read_fresh().await?;
         let customer = repository::id_of_address(&db, &email).await?;
         let ids = repository::guest_orders(&db, customer, reader, after, rows).await?;
-        let orders = crate::repository::by_id(&db, &ids).await?;
+        let orders = crate::record::repository::by_id(&db, &ids).await?;
         let linked = |order: &Order| GuestOrder {
             id: order.id,
             number: order.number_or_short(),

@@ -148,7 +148,7 @@ pub async fn apply(tx: &Transaction, batch: Batch, mut users: Vec<User>) -> Resu
         changed.push(row.get("customer_id"));
         buyers.insert(id);
         match open.get(&id) {
-            None if crate::imported::is_without_user(id) => {}
+            None if crate::customers::imported::is_without_user(id) => {}
             None => closed.push(id),
             Some(user) if user.email.eq_ignore_ascii_case(row.get("email")) => {}
             Some(user) => changed.extend(follow_user(tx, user, row.get("customer_id")).await?),

@@ -7,8 +7,8 @@ use service::email_address;
 use tokio_postgres::types::Json;
 use uuid::Uuid;
 
-use crate::repository::listing::{Listing, Words};
-use crate::summaries::repository::{payment_status, trimmed};
+use crate::customers::summaries::repository::{payment_status, trimmed};
+use crate::record::repository::listing::{Listing, Words};
 
 const WORDS: Words = Words { table: "customers", key: "id", column: "words" };
 

@@ -11,7 +11,7 @@ use events::payment_method::{BANK_TRANSFER, HOSTED};
 use events::{AppliedRate, Language, OrderStatus, TaxComponent};
 use mail::{Email, EmailFilter};
 use orders::OrdersConfig;
-use orders::links::Links;
+use orders::after_sale::links::Links;
 use products_client::ProductsClient;
 use shop_settings::CurrentShop;
 use testkit::MailServer;

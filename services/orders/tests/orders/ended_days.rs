@@ -9,7 +9,7 @@ use std::sync::Arc;
 use chrono::{Days, Timelike, Utc};
 use events::{Address, OrderId, OrderItemId};
 use orders::OrdersConfig;
-use orders::returns::Returns;
+use orders::after_sale::returns::Returns;
 use orders_client::books::{Book, BooksApi, SalesSummary};
 use orders_client::refunds::{RefundOrderItems, RefundsApi};
 use orders_client::returns::{ApproveReturn, ReceiveReturn, RefundReturn, RequestReturn, ReturnReason, ReturnsApi};

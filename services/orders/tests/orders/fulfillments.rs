@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use events::{Address, FulfillmentId, MetadataChange, OrderId, OrderStatus, Tracking};
 use orders::OrdersConfig;
-use orders::fulfillments::Fulfillments;
-use orders::notes::Notes;
+use orders::after_sale::fulfillments::Fulfillments;
+use orders::api::notes::Notes;
 use orders_client::fulfillments::{
     CreateFulfillment, Fulfillment, FulfillmentStatus, FulfillmentsApi, OrderToShip, ShipOrders, UpdateFulfillment,
 };

@@ -10,9 +10,9 @@ use cart_client::staff_orders::{OrderTerms, PricedOrder, StaffOrdersApi};
 use chrono::{DateTime, Utc};
 use events::{AppliedRate, Charges, Currency, GIFT_CARD_TAX_CLASS, Language, OrderItemId, OrderStatus, PriceBreakdown};
 use orders::OrdersConfig;
-use orders::edits::Edits;
-use orders::invoices::{Invoices, LogoCopier};
-use orders::links::Links;
+use orders::accounting::invoices::{Invoices, LogoCopier};
+use orders::after_sale::edits::Edits;
+use orders::after_sale::links::Links;
 use orders_client::books::Book;
 use orders_client::edits::{AddedItem, EditOrder, OrderEditsApi};
 use orders_client::invoices::InvoiceFormat::{Pdf, Xml};
@@ -447,7 +447,7 @@ async fn the_buyer_gets_the_pdf_by_email_and_with_the_order_link() {
     let linked = f.links.open(&anonymous, it.id(), OpenLink { token: token.to_owned() }).await.unwrap();
     let id = linked.invoices[0].id;
     assert!(f.invoices.invoice_file(&anonymous, id, Pdf, Some(token)).await.unwrap().bytes.starts_with(b"%PDF"));
-    let of_another_order = orders::links::sign(&keys(), events::OrderId::new(), EMAIL, Utc::now());
+    let of_another_order = orders::after_sale::links::sign(&keys(), events::OrderId::new(), EMAIL, Utc::now());
     for token in [None, Some(of_another_order.as_str())] {
         assert_eq!(refusal(f.invoices.invoice_file(&stranger, id, Pdf, token).await), "invoice_not_found");
     }

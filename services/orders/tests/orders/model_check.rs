@@ -7,7 +7,7 @@
 
 use std::collections::{BTreeSet, HashMap, VecDeque};
 
-use orders::saga::{self, Command, Compensating, Compensation, Ending, Illegal, Input, State, Transition};
+use orders::checkout::saga::{self, Command, Compensating, Compensation, Ending, Illegal, Input, State, Transition};
 use stateright::{Checker, Expectation, HasDiscoveries, Model, Property};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]

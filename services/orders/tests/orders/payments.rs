@@ -13,7 +13,7 @@ use axum::body::Bytes;
 use chrono::Utc;
 use events::{Draft, ItemRefundRequested, Money, OrderId, PaymentId, PaymentRefunded, RefundId};
 use orders::Orders;
-use orders::refunds::Refunds;
+use orders::after_sale::refunds::Refunds;
 use orders_client::{OrdersApi, PaymentMethodKind};
 use payments_client::{
     CreateRefund, Payment, PaymentStatus, PaymentsApi, Refund, RefundOrigin, RefundStatus, TakeBackRefund,

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use events::{Draft, OrderItemId, OrderStatus, StockLine, StockRestocked};
 use futures_util::future::join_all;
 use orders::OrdersConfig;
-use orders::refunds::Refunds;
+use orders::after_sale::refunds::Refunds;
 use orders_client::refunds::{
     CancelOrderItems, ItemAmount, OrderRefund, OrderRefundStatus, PreviewRefund, RefundOrderItems, RefundsApi,
 };

@@ -8,9 +8,9 @@ use axum::{Json, Router};
 use chrono::Utc;
 use events::{CorrelationId, OrderItemId, OrderStatus, ReturnId, UserId};
 use orders::OrdersConfig;
-use orders::links::Links;
-use orders::returns::Returns;
-use orders::withdrawals::Withdrawals;
+use orders::after_sale::links::Links;
+use orders::after_sale::returns::Returns;
+use orders::after_sale::withdrawals::Withdrawals;
 use orders_client::returns::{
     DeclineReturn, OrderReturns, ReceiveReturn, RefundReturn, RequestReturn, Return, ReturnMessage, ReturnReason,
     ReturnStatus, ReturnStep, ReturnsApi,
@@ -188,7 +188,7 @@ async fn a_shopper_needs_a_login_or_link_within_the_period() {
     assert_eq!(refusal(desk.request(&stranger, &it, 1).await), "order_not_found");
     assert!(desk.returns.returns_of_orders(&stranger, &[it.id()]).await.unwrap().is_empty());
     let linked = |email| {
-        let token = Some(orders::links::sign(&keys(), it.id(), email, Utc::now()));
+        let token = Some(orders::after_sale::links::sign(&keys(), it.id(), email, Utc::now()));
         RequestReturn { token, ..request(&it, 1) }
     };
     let outdated = desk.returns.request_return(&anonymous(), it.id(), linked("old@example.com")).await;
@@ -242,7 +242,7 @@ async fn approving_a_withdrawal_cancels_what_has_not_shipped() {
         .database
         .write(move |tx| {
             Box::pin(async move {
-                let mut sale = orders::after_sale::Sale::lock(tx, id).await?;
+                let mut sale = orders::after_sale::sale::Sale::lock(tx, id).await?;
                 sale.ship(&items, None)?;
                 sale.save(tx, &config).await
             })

@@ -3,8 +3,8 @@
 use chrono::{Datelike, Utc};
 use events::OrderStatus;
 use orders::OrdersConfig;
-use orders::returns::Returns;
-use orders::withdrawals::Withdrawals;
+use orders::after_sale::returns::Returns;
+use orders::after_sale::withdrawals::Withdrawals;
 use orders_client::books::Book;
 use orders_client::returns::{ReturnFilter, ReturnStatus, ReturnsApi};
 use orders_client::withdrawals::{SubmitWithdrawal, WithdrawalsApi};

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use events::OrderStatus;
 use orders::OrdersConfig;
-use orders::saga::MAX_ASKED;
+use orders::checkout::saga::MAX_ASKED;
 use orders_client::{OrdersApi, SagaFilter, ShipOrder};
 use service::PageQuery;
 use testkit::eventually;

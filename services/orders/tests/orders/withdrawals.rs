@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use events::CorrelationId;
 use orders::OrdersConfig;
-use orders::withdrawals::Withdrawals;
+use orders::after_sale::withdrawals::Withdrawals;
 use orders_client::withdrawals::{SubmitWithdrawal, WithdrawalFilter, WithdrawalStatus, WithdrawalsApi};
 use service::{Caller, PageQuery};
 use uuid::Uuid;

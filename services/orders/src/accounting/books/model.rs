@@ -1,0 +1,167 @@
+//! The period of a report, the arithmetic of the sales summary, and the CSV format of the books.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use chrono::{DateTime, Utc};
+use events::{Currency, Money, MoneyError, Percent, TaxLine};
+use orders_client::books::{DecimalSeparator, SalesSummary};
+use orders_client::tax_report::TaxPeriod;
+use rust_decimal::{Decimal, RoundingStrategy};
+use service::Error;
+use shop_settings::{CurrentShop, Shop};
+
+use crate::accounting::tax_report::model::{as_text, instants};
+
+/// The last columns of every file.
+const LAST_COLUMNS: [&str; 7] = ["currency", "tax_percent", "vat_category", "net", "tax", "gross", "test"];
+/// Makes spreadsheets read the file as UTF-8.
+const BYTE_ORDER_MARK: &str = "\u{feff}";
+
+/// The time that a report covers.
+pub struct Period {
+    pub days: TaxPeriod,
+    pub start: DateTime<Utc>,
+    /// Exclusive.
+    pub end: DateTime<Utc>,
+    /// The settings, which give the time zone and decide whether test orders count.
+    pub shop: Arc<Shop>,
+}
+
+impl Period {
+    /// Errors: 422 for invalid days; 503 until the settings are loaded.
+    pub fn new(days: TaxPeriod, settings: &CurrentShop) -> Result<Period, Error> {
+        let shop = settings.loaded().ok_or_else(|| Error::unavailable("the shop settings are not loaded"))?;
+        let Range { start, end } = instants(days, &shop.time_zone)?;
+        Ok(Period { days, start, end, shop })
+    }
+}
+
+/// A period's sums in one currency. Those without tax can have fractions of a cent.
+pub struct Sums {
+    pub currency: Currency,
+    pub orders: i64,
+    /// Products after discounts, without tax.
+    pub goods: Decimal,
+    /// Discounts on products, without tax.
+    pub discounts: Decimal,
+    /// Refunds for products, without tax.
+    pub refunds: Decimal,
+    /// Tax after refunds.
+    pub tax: Decimal,
+    /// Order totals after refunds.
+    pub total: Decimal,
+}
+
+impl Sums {
+    /// Rounds the sums and derives the other figures from them, so that all add up.
+    pub fn summary(&self) -> Result<SalesSummary, MoneyError> {
+        let money = |amount: Decimal| {
+            let rounded = amount.round_dp_with_strategy(self.currency.digits(), RoundingStrategy::MidpointAwayFromZero);
+            Money::from_decimal(rounded, self.currency)
+        };
+        let (goods, discounts, refunds) = (money(self.goods)?, money(self.discounts)?, money(self.refunds)?);
+        let (net_sales, tax, total) = (goods.minus(refunds)?, money(self.tax)?, money(self.total)?);
+        Ok(SalesSummary {
+            orders: self.orders,
+            gross_sales: goods.plus(discounts)?,
+            discounts,
+            refunds,
+            net_sales,
+            shipping: total.minus(tax)?.minus(net_sales)?,
+            tax,
+            total,
+        })
+    }
+}
+
+/// An order, refund or invoice in a file.
+pub struct Entry {
+    /// The columns that identify it, which each of its rows repeats.
+    pub cells: Vec<String>,
+    /// One row per tax rate.
+    pub amounts: Vec<Taxed>,
+    /// Whether it belongs to a test order.
+    pub test: bool,
+}
+
+/// An amount at one tax rate. It is negative if it reduces sales.
+pub struct Taxed {
+    /// The percentage and the VAT category code; `None` if no rate was recorded.
+    pub rate: Option<(Percent, &'static str)>,
+    pub net: Money,
+    pub tax: Money,
+}
+
+impl From<&TaxLine> for Taxed {
+    fn from(line: &TaxLine) -> Taxed {
+        Taxed { rate: Some((line.rate.percent, line.rate.code())), net: line.net, tax: line.amount }
+    }
+}
+
+impl Taxed {
+    /// Reverses the sign.
+    pub fn negated(self) -> Result<Taxed, MoneyError> {
+        let zero = Money::zero(self.net.currency());
+        Ok(Taxed { rate: self.rate, net: zero.minus(self.net)?, tax: zero.minus(self.tax)? })
+    }
+}
+
+/// Writes a page of a file. `heading` names the entries' cells, and is given for the first page only.
+pub fn to_csv(heading: Option<&[&str]>, entries: &[Entry], decimal: DecimalSeparator) -> Result<String, Error> {
+    let (point, delimiter) = match decimal {
+        DecimalSeparator::Point => (".", b','),
+        DecimalSeparator::Comma => (",", b';'),
+    };
+    let start = heading.map_or("", |_| BYTE_ORDER_MARK);
+    let mut file = csv::WriterBuilder::new().delimiter(delimiter).from_writer(start.as_bytes().to_vec());
+    if let Some(heading) = heading {
+        file.write_record(heading.iter().copied().chain(LAST_COLUMNS)).map_err(Error::internal)?;
+    }
+    for entry in entries {
+        for Taxed { rate, net, tax } in &entry.amounts {
+            let numbers = [
+                net.currency().code().to_owned(),
+                rate.map(|(percent, _)| String::from(percent)).unwrap_or_default(),
+                rate.map_or("", |(_, code)| code).to_owned(),
+                net.amount(),
+                tax.amount(),
+                net.plus(*tax).map_err(Error::internal)?.amount(),
+            ];
+            let texts = entry.cells.iter().map(|cell| as_text(Some(cell)));
+            file.write_record(
+                texts.chain(numbers.map(|number| number.replace('.', point))).chain([entry.test.to_string()]),
+            )
+            .map_err(Error::internal)?;
+        }
+    }
+    let bytes = file.into_inner().map_err(|error| Error::internal(error.into_error()))?;
+    String::from_utf8(bytes).map_err(Error::internal)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn refund(customer: &str) -> [Entry; 1] {
+        let eur = |amount| Money::parse(amount, Currency::EUR).unwrap();
+        let rate = Some(("5.5".parse().unwrap(), "S"));
+        let amount = Taxed { rate, net: eur("10.00"), tax: eur("0.55") }.negated().unwrap();
+        [Entry { cells: vec![customer.to_owned()], amounts: vec![amount], test: false }]
+    }
+
+    #[test]
+    fn text_is_never_a_formula_and_negative_amounts_stay_numbers() {
+        assert_eq!(
+            to_csv(Some(&["customer"]), &refund("=1+1, \"李\""), DecimalSeparator::Point).unwrap(),
+            "\u{feff}customer,currency,tax_percent,vat_category,net,tax,gross,test\n\
+             \"'=1+1, \"\"李\"\"\",EUR,5.5,S,-10.00,-0.55,-10.55,false\n"
+        );
+    }
+
+    #[test]
+    fn decimal_commas_come_with_semicolons() {
+        let page = to_csv(None, &refund("A. Smith,=1"), DecimalSeparator::Comma).unwrap();
+        assert_eq!(page, "A. Smith, =1;EUR;5,5;S;-10,00;-0,55;-10,55;false\n");
+    }
+}

@@ -1,0 +1,152 @@
+//! Invoices and credit notes: the implementation of [`InvoicesApi`], and the worker that issues them. See ADR 48 in
+//! `docs/adr`.
+
+mod content;
+pub(crate) mod emails;
+mod logos;
+mod model;
+mod printer;
+pub(crate) mod repository;
+mod worker;
+
+use std::sync::Arc;
+
+use chrono::Utc;
+use database::audit::{self, Action, Operator, Subject};
+use database::{Command, Transaction};
+use events::{InvoiceId, OrderId, OrderStatus};
+pub use logos::LogoCopier;
+pub(crate) use model::Reason;
+use orders_client::invoices::{
+    Invoice, InvoiceFile, InvoiceFilter, InvoiceFormat, InvoiceList, InvoicesApi, MAX_ORDERS,
+};
+use orders_client::{OpenLink, OrderLinksApi, OrdersClient};
+pub(crate) use printer::Printer;
+use service::idempotency::{self, Operation};
+use service::{Caller, Error, Page, PageQuery, Permission, async_methods};
+use shop_settings::Shop;
+pub use worker::issue_invoices;
+
+use crate::OrdersConfig;
+use crate::after_sale::links::Links;
+use crate::api::handlers;
+
+const ISSUE_INVOICE: Action = Action::named("invoice.issue");
+
+/// Lists, renders and requests invoices.
+pub struct Invoices {
+    links: Arc<Links>,
+}
+
+impl Invoices {
+    /// Creates the feature. `links` checks the tokens of order links.
+    pub fn new(links: Arc<Links>) -> Arc<Invoices> {
+        Arc::new(Invoices { links })
+    }
+
+    async fn opens_order(&self, caller: &Caller, order_id: OrderId, token: Option<&str>) -> Result<bool, Error> {
+        let Some(token) = token else { return Ok(false) };
+        match Box::pin(self.links.open(caller, order_id, OpenLink { token: token.to_owned() })).await {
+            Ok(_) => Ok(true),
+            Err(error) if error.is_not_found() => Ok(false),
+            Err(error) => Err(error),
+        }
+    }
+}
+
+/// Builds the command that queues these orders for the worker; `None` if `reason` leads to no document.
+pub(crate) fn queue<'a>(config: &OrdersConfig, orders: &[OrderId], reason: Reason) -> Option<Command<'a>> {
+    if orders.is_empty() || !config.issues_invoices {
+        return None;
+    }
+    Some(repository::queue(orders, reason.decided(config.shop.loaded().as_deref())?))
+}
+
+#[async_methods]
+impl InvoicesApi for Invoices {
+    async fn invoices(&self, _caller: &Caller, filter: InvoiceFilter, page: PageQuery) -> Result<Page<Invoice>, Error> {
+        let (selection, rows) = (model::selection(filter, page.after()?)?, page.rows()?);
+        let db = self.links.orders.database.read().await?;
+        Page::new(&page, repository::list(&db, &selection, rows).await?, |invoice| (invoice.issued_on, invoice.id))
+    }
+
+    async fn invoices_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<InvoiceList, Error> {
+        let owner = caller.owner_filter(Permission::OrdersRead)?;
+        if ids.len() > MAX_ORDERS {
+            return Err(Error::invalid("ids", "too_many", "at most 100 orders at once"));
+        }
+        let db = self.links.orders.database.read().await?;
+        Ok(InvoiceList { items: repository::of_orders(&db, ids, owner).await? })
+    }
+
+    async fn invoice_pdf(&self, caller: &Caller, id: InvoiceId, token: Option<&str>) -> Result<InvoiceFile, Error> {
+        self.render(caller, id, InvoiceFormat::Pdf, token).await
+    }
+
+    async fn invoice_xml(&self, caller: &Caller, id: InvoiceId, token: Option<&str>) -> Result<InvoiceFile, Error> {
+        self.render(caller, id, InvoiceFormat::Xml, token).await
+    }
+
+    async fn issue_invoice(&self, caller: &Caller, order_id: OrderId) -> Result<(), Error> {
+        let operation = Operation::new(OrdersClient::ISSUE_INVOICE, caller, None, &order_id)?;
+        let operator = Operator { actor: caller.actor()?, reason: None };
+        let orders = &self.links.orders;
+        let shop = orders.config.shop.loaded().ok_or_else(|| Error::unavailable("the shop settings are not loaded"))?;
+        idempotency::write(&orders.database, operation, move |tx| {
+            Box::pin(async move { request(tx, &shop, &operator, order_id).await })
+        })
+        .await
+    }
+}
+
+impl Invoices {
+    async fn render(
+        &self,
+        caller: &Caller,
+        id: InvoiceId,
+        format: InvoiceFormat,
+        token: Option<&str>,
+    ) -> Result<InvoiceFile, Error> {
+        let not_found = || Error::not_found("invoice_not_found", "invoice not found");
+        let orders = &self.links.orders;
+        let stored = repository::find(&orders.database, id).await?.ok_or_else(not_found)?;
+        let is_own = caller.user_id() == Some(stored.user_id);
+        if !(is_own || caller.can(Permission::OrdersRead) || self.opens_order(caller, stored.order_id, token).await?) {
+            return Err(not_found());
+        }
+        orders.printer.print(stored, format).await
+    }
+}
+
+async fn request(tx: &Transaction, shop: &Shop, operator: &Operator, order_id: OrderId) -> Result<(), Error> {
+    // Keeps the order from being erased or deleted before it is in the queue.
+    crate::record::repository::lock(tx, &[order_id]).await?;
+    let books =
+        Box::pin(repository::books(tx, &[order_id])).await?.remove(&order_id).ok_or_else(handlers::not_found)?;
+    if books.invoice.is_some() {
+        return Ok(());
+    }
+    if !shop.issues_invoices() {
+        return Err(Error::conflict("invoices_inactive", "invoices are off, or the seller's details are incomplete"));
+    }
+    let order = &books.order;
+    if !matches!(order.status, OrderStatus::Confirmed | OrderStatus::Shipped | OrderStatus::Delivered) {
+        return Err(Error::conflict("order_not_invoiceable", "only a confirmed order can get an invoice"));
+    }
+    if order.shipping_address.is_none() {
+        return Err(Error::conflict(
+            "invoice_address_erased",
+            "the order's address was erased, and an invoice needs it",
+        ));
+    }
+    if content::invoice_of(&books, shop, Utc::now().date_naive()).is_none() {
+        return Err(Error::conflict(
+            "tax_rate_unknown",
+            "the order has tax but no recorded rate, and an invoice needs one",
+        ));
+    }
+    tx.run(&repository::queue(&[order_id], Reason::Invoice)).await?;
+    let subject = Subject::of_saga(order_id.uuid(), order.correlation_id);
+    audit::record(tx, operator, ISSUE_INVOICE, &[subject], audit::Outcome::Done).await?;
+    Ok(())
+}

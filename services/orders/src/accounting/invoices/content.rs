@@ -1,0 +1,204 @@
+//! The content of invoices and credit notes.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use events::{AppliedRate, Language, Money, Percent, RefundDestination, ShippingPart, TaxCategory, payment_method};
+use invoice::{Invoice, Kind, Line, Party, PaymentMeans, Settlement, Shipping};
+use orders_client::{Order, OrderItem, PaymentMethodKind};
+use pricing::refunds::Share;
+use shop_settings::{Seller, Shop};
+
+use super::model::Books;
+use crate::after_sale::sale::{Refund, RefundKind, RefundPart};
+
+/// Builds an order's first invoice, without a number or logo. It has the checkout's lines and shipping parts, in the same
+/// order. `None` if the seller's details are incomplete, or the order has tax without a recorded rate.
+pub fn invoice_of(books: &Books, shop: &Shop, today: NaiveDate) -> Option<Invoice> {
+    let order = &books.order;
+    let day = |at: DateTime<Utc>| at.with_timezone(&shop.time_zone).date_naive();
+    let (language, payment) = (shop.language(books.language), means(order));
+    let (items, added) = order.items.split_at(order.items.partition_point(|item| item.edit_id.is_none()));
+    let total = order.total.minus(sum(order, added)?).ok()?;
+    let (gift_cards, due) = (order.gift_card_total.unwrap_or(Money::zero(total.currency())), due(order, total, added)?);
+    // Offsets beyond the added lines have paid for some of these.
+    let offsets: i64 = books.refunds.iter().map(|refund| refund.offset.minor()).sum();
+    let is_prepaid = due.is_zero() && offsets <= sum(order, added)?.minor() && !is_paid_later(payment);
+    let shipping = |part: &ShippingPart| {
+        Some(Shipping { gross: part.gross, tax: part.tax, rate: rate(part.rate.as_ref(), part.tax)? })
+    };
+    let is_sent = order.requires_shipping && !order.shipping_method.as_ref().is_some_and(|method| method.pickup);
+    Some(Invoice {
+        version: invoice::VERSION,
+        kind: Kind::Invoice,
+        test: order.test,
+        number: String::new(),
+        issued_on: today,
+        order_number: order.number_or_short(),
+        ordered_on: day(order.created_at),
+        // With nothing to ship, no later event marks the supply.
+        delivered_on: order.shipped_at.or(books.paid_at.filter(|_| !order.requires_shipping)).map(day),
+        paid_on: books.paid_at.filter(|_| is_prepaid && !total.is_zero()).map(day),
+        logo: None,
+        language,
+        currency: order.total.currency(),
+        exchange_rate: books.exchange_rate,
+        tax_included: books.tax_included,
+        seller: seller(&shop.seller)?,
+        buyer: Party {
+            vat_id: order.vat_id_check.as_ref().map(|check| check.vat_id.clone()),
+            ..order.billing_address.as_ref().or(order.shipping_address.as_ref()).map(Party::from).unwrap_or_default()
+        },
+        ship_to: order.shipping_address.as_ref().filter(|_| is_sent).map(Party::from),
+        lines: items.iter().map(|item| line(item, language)).collect::<Option<_>>()?,
+        shipping: books.shipping.iter().map(shipping).collect::<Option<_>>()?,
+        payment,
+        settlement: match is_prepaid {
+            true => (!gift_cards.is_zero()).then_some(Settlement::GiftCards(gift_cards)),
+            false => Some(Settlement::Balance { gift_cards, due }),
+        },
+        also_corrects: Vec::new(),
+        corrects: None,
+        footer: shop.invoices.footer.clone(),
+    })
+}
+
+/// Builds the invoice of the lines that one edit added. `None` if one has tax without a recorded rate.
+pub fn supplement(books: &Books, first: &Invoice, added: &[OrderItem], shop: &Shop) -> Option<Invoice> {
+    let order = &books.order;
+    let end = order.items.iter().rposition(|item| item.edit_id == added[0].edit_id)? + 1;
+    let due = due(order, sum(order, added)?, &order.items[end..])?;
+    Some(Invoice {
+        kind: Kind::Supplement,
+        delivered_on: order.shipped_at.map(|at| at.with_timezone(&shop.time_zone).date_naive()),
+        paid_on: None,
+        lines: added.iter().map(|item| line(item, first.language)).collect::<Option<_>>()?,
+        payment: if is_paid_later(first.payment) { first.payment } else { PaymentMeans::None },
+        settlement: Some(Settlement::Balance { gift_cards: Money::zero(first.currency), due }),
+        ..following(first, shop)
+    })
+}
+
+fn sum(order: &Order, items: &[OrderItem]) -> Option<Money> {
+    Money::sum(order.total.currency(), items.iter().filter_map(|item| item.total)).ok()
+}
+
+/// Returns an invoice's share of the balance due. Money pays the oldest invoice first, so `later` lines stay due longest.
+fn due(order: &Order, total: Money, later: &[OrderItem]) -> Option<Money> {
+    let rest = order.balance_due.map_or(0, Money::minor) - sum(order, later)?.minor();
+    Money::from_minor(rest.min(total.minor()).max(0), total.currency()).ok()
+}
+
+fn means(order: &Order) -> PaymentMeans {
+    match (order.payment_method.as_deref(), order.payment_method_kind) {
+        _ if order.paid_to_staff => PaymentMeans::None,
+        (Some(payment_method::PAYPAL), _) => PaymentMeans::PayPal,
+        (Some(payment_method::CASH_ON_DELIVERY), _) => PaymentMeans::CashOnDelivery,
+        (Some(payment_method::PAY_AT_PICKUP), _) => PaymentMeans::AtPickup,
+        (_, PaymentMethodKind::Card) => PaymentMeans::Card,
+        (_, PaymentMethodKind::Hosted) => PaymentMeans::Online,
+        (_, PaymentMethodKind::BankTransfer) => PaymentMeans::BankTransfer,
+        (_, PaymentMethodKind::None) => PaymentMeans::None,
+    }
+}
+
+fn is_paid_later(means: PaymentMeans) -> bool {
+    matches!(means, PaymentMeans::CashOnDelivery | PaymentMeans::AtPickup)
+}
+
+fn line(item: &OrderItem, language: Language) -> Option<Line> {
+    Some(Line {
+        name: item.name.clone(),
+        sku: item.sku.clone(),
+        quantity: item.quantity,
+        gross: item.total?,
+        tax: item.tax?,
+        discount: item.discount?,
+        rate: if item.gift_card { gift_card_rate(language) } else { rate(item.tax_rate.as_ref(), item.tax?)? },
+        gift_card: item.gift_card,
+    })
+}
+
+/// A gift card is outside the scope of VAT, but EN 16931 allows that category only alone in a document (BR-O-11).
+fn gift_card_rate(language: Language) -> AppliedRate {
+    let reason = language.text("Gift card, taxed when it is spent");
+    AppliedRate {
+        category: TaxCategory::Exempt,
+        exemption_reason: Some(reason.to_owned()),
+        ..AppliedRate::plain(Percent::ZERO)
+    }
+}
+
+/// Returns the recorded rate, or a zero rate for an untaxed amount.
+fn rate(recorded: Option<&AppliedRate>, tax: Money) -> Option<AppliedRate> {
+    recorded.cloned().or_else(|| tax.is_zero().then(|| AppliedRate::plain(Percent::ZERO)))
+}
+
+fn seller(seller: &Seller) -> Option<Party> {
+    let seller = seller.clone();
+    Some(Party {
+        name: seller.company?,
+        company: None,
+        line1: seller.line1?,
+        line2: seller.line2,
+        city: seller.city?,
+        region_code: seller.region_code,
+        postal_code: seller.postal_code.unwrap_or_default(),
+        country_code: seller.country_code?,
+        email: seller.email,
+        phone: seller.phone,
+        vat_id: Some(seller.vat_id?),
+        registration: seller.registration,
+    })
+}
+
+/// Starts a later document of an order. The buyer comes from its first invoice, because the order's address may have been
+/// erased.
+fn following(first: &Invoice, shop: &Shop) -> Invoice {
+    Invoice {
+        version: invoice::VERSION,
+        lines: Vec::new(),
+        shipping: Vec::new(),
+        seller: seller(&shop.seller).unwrap_or_else(|| first.seller.clone()),
+        footer: shop.invoices.footer.clone(),
+        ..first.clone()
+    }
+}
+
+/// Builds the credit note of a refund. `None` if it has a part that the order's invoices lack.
+pub fn credit_note(books: &Books, first: &Invoice, refund: &Refund, shop: &Shop) -> Option<Invoice> {
+    let (items, offset, zero) = (&books.order.items, refund.offset, Money::zero(first.currency));
+    let store_credit = if refund.destination == Some(RefundDestination::StoreCredit) {
+        refund.amount.minus(offset).ok()?
+    } else {
+        zero
+    };
+    let settlement = ((offset, store_credit) != (zero, zero)).then_some(Settlement::Credit { offset, store_credit });
+    let mut note = Invoice { kind: Kind::CreditNote, settlement, ..following(first, shop) };
+    for part in &refund.parts {
+        let (gross, tax) = (part.share.gross, part.share.tax);
+        if let Some(item) = items.get(part.position) {
+            let line = first.lines.get(part.position).cloned().or_else(|| line(item, first.language))?;
+            let quantity = credited_units(&line, part, refund, &books.refunds);
+            note.lines.push(Line { quantity, gross, tax, discount: zero, ..line });
+            // Added lines were not supplied with the others.
+            note.delivered_on.take_if(|_| item.edit_id.is_some());
+        } else {
+            let rate = first.shipping.get(part.position - items.len())?.rate.clone();
+            note.shipping.push(Shipping { gross, tax, rate });
+        }
+    }
+    Some(note)
+}
+
+/// Returns the units that a part of a refund credits. A plain amount names none, but if it takes all that is left of a
+/// line, as a cancellation does, it credits the units that earlier refunds have not.
+fn credited_units(line: &Line, part: &RefundPart, refund: &Refund, ledger: &[Refund]) -> u32 {
+    if refund.kind == RefundKind::Items {
+        return part.share.quantity;
+    }
+    // As the ledger stood when the refund was made, so that a correction repeats its credit note.
+    let earlier = ledger.iter().take_while(|it| it.id != refund.id);
+    let earlier = earlier.filter(|it| it.failed_at.is_none_or(|at| at > refund.created_at));
+    let shares = earlier.flat_map(|it| &it.parts).filter(|it| it.position == part.position).map(|it| it.share);
+    let taken = Share::sum(line.gross.currency(), shares.chain([part.share]));
+    if taken.gross == line.gross { line.quantity.saturating_sub(taken.quantity) } else { 0 }
+}

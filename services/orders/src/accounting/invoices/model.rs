@@ -1,0 +1,230 @@
+//! Invoice decisions: which documents an order lacks, and their numbers.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use chrono::{DateTime, Datelike, NaiveDate, Utc};
+use events::{InvoiceId, Language, OrderEditId, OrderId, RefundId, SellerRate, ShippingPart, UserId};
+use invoice::{Invoice, Kind, Reference};
+use orders_client::invoices::InvoiceFilter;
+use orders_client::{Order, OrderItem, OrderNumber};
+use service::Error;
+use shop_settings::{InvoiceTiming, Shop};
+use uuid::Uuid;
+
+use super::content;
+use crate::after_sale::sale::Refund;
+
+const FIRST_DAY: NaiveDate = NaiveDate::from_ymd_opt(2000, 1, 1).expect("a valid date");
+const LAST_DAY: NaiveDate = NaiveDate::from_ymd_opt(9999, 12, 31).expect("a valid date");
+
+/// Why an order is in the queue.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Reason {
+    /// It gets an invoice.
+    Invoice,
+    /// It was confirmed.
+    Confirmation,
+    /// Its first parcel was shipped.
+    Shipment,
+    /// A refund succeeded or was reversed, or an edit added lines. Only an invoiced order gets a document for it.
+    Refund,
+}
+
+impl Reason {
+    /// Every reason.
+    pub const ALL: [Reason; 4] = [Reason::Invoice, Reason::Confirmation, Reason::Shipment, Reason::Refund];
+
+    /// Returns the stored name.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Reason::Invoice => "invoice",
+            Reason::Confirmation => "confirmation",
+            Reason::Shipment => "shipment",
+            Reason::Refund => "refund",
+        }
+    }
+
+    /// Applies the invoice settings; `None` if no document follows. Without settings, the decision is left to the worker.
+    pub fn decided(self, shop: Option<&Shop>) -> Option<Reason> {
+        let (timing, shop) = match (self, shop) {
+            (Reason::Invoice | Reason::Refund, _) | (_, None) => return Some(self),
+            (Reason::Confirmation, Some(shop)) => (InvoiceTiming::Confirmation, shop),
+            (Reason::Shipment, Some(shop)) => (InvoiceTiming::Shipment, shop),
+        };
+        (shop.invoices.timing == timing && shop.issues_invoices()).then_some(Reason::Invoice)
+    }
+}
+
+/// An order, with its refunds and the documents that it has so far.
+pub struct Books {
+    /// The order.
+    pub order: Order,
+    /// The language of the checkout.
+    pub language: Option<Language>,
+    /// Whether its prices included tax.
+    pub tax_included: bool,
+    /// The exchange rate at its checkout, if it is in a foreign currency.
+    pub exchange_rate: Option<SellerRate>,
+    /// When it was confirmed.
+    pub paid_at: Option<DateTime<Utc>>,
+    /// Its shipping cost by tax rate.
+    pub shipping: Vec<ShippingPart>,
+    /// Its refunds, oldest first.
+    pub refunds: Vec<Refund>,
+    /// Its first invoice.
+    pub invoice: Option<Invoice>,
+    /// The numbers of all its documents.
+    pub issued: BTreeMap<Subject, Reference>,
+}
+
+/// The event that a document records. An order has at most one document for each.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Subject {
+    Checkout,
+    Edit(OrderEditId),
+    Refund(RefundId),
+    Reversal(RefundId),
+}
+
+impl Subject {
+    /// Returns the subject of the invoice that has this line.
+    fn of(item: &OrderItem) -> Subject {
+        item.edit_id.map_or(Subject::Checkout, Subject::Edit)
+    }
+}
+
+/// A document to store. [`number`] completes it.
+pub struct Draft {
+    /// Its id.
+    pub id: InvoiceId,
+    /// Its order.
+    pub order_id: OrderId,
+    /// The order's customer.
+    pub user_id: UserId,
+    /// The event that it records.
+    pub subject: Subject,
+    /// The order's earlier documents that it names. Those without a reference are drafts, too.
+    pub earlier: Vec<(Subject, Option<Reference>)>,
+    /// Prefix and year. Test documents have series of their own.
+    pub series: String,
+    /// Position in the series, from 1.
+    pub sequence: i64,
+    /// The content of the document.
+    pub document: Invoice,
+}
+
+/// The numbers that a transaction has reserved in one series.
+pub struct Reserved {
+    /// The first of them.
+    pub next: i64,
+    /// Today, unless the series already has a later date.
+    pub issued_on: NaiveDate,
+}
+
+/// Returns the documents that an order lacks, in the order of issue.
+///
+/// Errors: a refund does not match the invoice.
+pub fn missing(books: &Books, reasons: &[Reason], shop: &Shop, today: NaiveDate) -> Result<Vec<Draft>, Error> {
+    let draft = |subject: Subject, earlier: &[Subject], document: Invoice| {
+        let settings = &shop.invoices;
+        let prefix =
+            if document.kind == Kind::CreditNote { &settings.credit_note_prefix } else { &settings.invoice_prefix };
+        let (order_id, user_id) = (books.order.id, books.order.user_id);
+        let series = format!("{}{prefix}-{}", if document.test { "TEST-" } else { "" }, today.year());
+        let earlier = earlier.iter().map(|it| (*it, books.issued.get(it).cloned())).collect();
+        Draft { id: InvoiceId::new(), order_id, user_id, subject, earlier, series, sequence: 0, document }
+    };
+    let mut drafts = Vec::new();
+    if books.invoice.is_none() && reasons.iter().any(|reason| reason.decided(Some(shop)) == Some(Reason::Invoice)) {
+        match content::invoice_of(books, shop, today) {
+            Some(document) => drafts.push(draft(Subject::Checkout, &[], document)),
+            None => {
+                tracing::warn!(order_id = %books.order.id, "no invoice: a tax rate or the seller's details are missing")
+            }
+        }
+    }
+    let Some(invoice) = books.invoice.as_ref().or(drafts.first().map(|first| &first.document)) else {
+        return Ok(Vec::new());
+    };
+    let is_issued = |subject: Subject| books.issued.contains_key(&subject);
+    let mismatch = |subject: Subject| Error::internal(format!("{subject:?} has a part without a line or tax rate"));
+    let (items, mut further) = (&books.order.items, Vec::new());
+    for added in items.chunk_by(|one, other| one.edit_id == other.edit_id).skip(1) {
+        let subject = Subject::of(&added[0]);
+        if !is_issued(subject) {
+            let document = content::supplement(books, invoice, added, shop).ok_or_else(|| mismatch(subject))?;
+            further.push(draft(subject, &[Subject::Checkout], document));
+        }
+    }
+    for refund in books.refunds.iter().filter(|refund| refund.succeeded_at.is_some() && !refund.amount.is_zero()) {
+        let (credit, reversal) = (Subject::Refund(refund.id), Subject::Reversal(refund.id));
+        let note = || content::credit_note(books, invoice, refund, shop).ok_or_else(|| mismatch(credit));
+        if refund.failed_at.is_none() && !is_issued(credit) {
+            let invoices: BTreeSet<Subject> = refund
+                .parts
+                .iter()
+                .map(|part| items.get(part.position).map_or(Subject::Checkout, Subject::of))
+                .collect();
+            further.push(draft(credit, &Vec::from_iter(invoices), note()?));
+        } else if refund.failed_at.is_some() && is_issued(credit) && !is_issued(reversal) {
+            further.push(draft(reversal, &[credit], Invoice { kind: Kind::Correction, settlement: None, ..note()? }));
+        }
+    }
+    drafts.extend(further);
+    Ok(drafts)
+}
+
+/// Gives each draft its number, date and references. A draft must follow those that it names.
+pub fn number(drafts: &mut [Draft], mut reserved: BTreeMap<String, Reserved>) {
+    let mut numbered: BTreeMap<(OrderId, Subject), Reference> = BTreeMap::new();
+    for draft in drafts {
+        let series = reserved.get_mut(&draft.series).expect("every draft's series has reserved numbers");
+        draft.sequence = series.next;
+        series.next += 1;
+        let document = &mut draft.document;
+        (document.number, document.issued_on) = (format!("{}-{:06}", draft.series, draft.sequence), series.issued_on);
+        let mut earlier = draft
+            .earlier
+            .iter()
+            .map(|(subject, issued)| issued.as_ref().unwrap_or_else(|| &numbered[&(draft.order_id, *subject)]).clone());
+        (document.corrects, document.also_corrects) = (earlier.next(), earlier.collect());
+        numbered.insert(
+            (draft.order_id, draft.subject),
+            Reference { number: document.number.clone(), issued_on: document.issued_on },
+        );
+    }
+}
+
+/// A validated filter and page position.
+pub struct Selection {
+    /// The first day.
+    pub from: NaiveDate,
+    /// The exclusive upper bound of date and id.
+    pub before: (NaiveDate, InvoiceId),
+    /// The search text as an invoice number, and as an order number if it is one.
+    pub search: Option<(String, Option<String>)>,
+}
+
+/// Validates a filter, and combines it with the key of the previous page's last row.
+pub fn selection(filter: InvoiceFilter, after: Option<(NaiveDate, InvoiceId)>) -> Result<Selection, Error> {
+    let (from, to) = (filter.from.unwrap_or(FIRST_DAY), filter.to.unwrap_or(LAST_DAY));
+    for (field, day) in [("from", from), ("to", to)] {
+        if !(FIRST_DAY..=LAST_DAY).contains(&day) {
+            return Err(Error::invalid(field, "invalid", format!("{field} must be in the years 2000 to 9999")));
+        }
+    }
+    if to < from {
+        return Err(Error::invalid("to", "invalid", "to must not be before from"));
+    }
+    let text = filter.search.unwrap_or_default();
+    if text.chars().count() > 100 || text.contains(char::is_control) {
+        return Err(Error::invalid("search", "invalid", "search must be one line of at most 100 characters"));
+    }
+    let text = text.trim().to_ascii_uppercase();
+    let order_number = text.parse::<OrderNumber>().ok().map(String::from);
+    let before = match after {
+        Some((day, id)) if day <= to => (day.max(FIRST_DAY), id),
+        _ => (to, InvoiceId(Uuid::max())),
+    };
+    Ok(Selection { from, before, search: (!text.is_empty()).then_some((text, order_number)) })
+}

@@ -1,0 +1,115 @@
+//! SQL for edits. A row in `pending_edits` is either deleted with the edit's transaction or marked abandoned, never both.
+
+use database::{Command, Connection, Error, Transaction};
+use events::{Money, OrderEditId, OrderId, UserId};
+use orders_client::edits::OrderEdit;
+use orders_client::{Order, OrderItem};
+use tokio_postgres::types::Json;
+
+use crate::after_sale::sale::Addition;
+use crate::record::prices::OrderDetails;
+use crate::record::repository::with_priced_lines;
+
+database::statements! {
+    EDITS_OF_ORDERS = "SELECT edit FROM order_edits e WHERE order_id = ANY ($1)
+        AND ($2::uuid IS NULL OR (SELECT user_id FROM orders WHERE id = e.order_id) = $2) ORDER BY order_id, id";
+    INSERT_EDIT = "WITH marked AS (UPDATE orders SET edited = true WHERE id = $2)
+        INSERT INTO order_edits (id, order_id, edit) VALUES ($1, $2, $3)";
+    PRICE_DETAILS = "SELECT coalesce(price_details, '{}') FROM orders WHERE id = $1 AND priced_subtotal = subtotal";
+    ADD_LINES = "WITH totals AS (
+            UPDATE orders SET subtotal = $3, priced_subtotal = $3, tax_total = $4, included_tax = $5, total = $6,
+                price_details = $7
+            WHERE id = $1 RETURNING id, currency)
+        INSERT INTO order_items (order_id, currency, edit_id, line_key, product_id, name, sku, quantity, price,
+            discount, gross, tax, tax_percent, tax_category, price_details)
+        SELECT id, currency, $2::uuid, line_key, product_id, name, sku, quantity, price,
+            discount, gross, tax, tax_percent, tax_category, details::jsonb
+        FROM totals, unnest($8::uuid[], $9::uuid[], $10::text[], $11::text[], $12::int[], $13::numeric[],
+                $14::numeric[], $15::numeric[], $16::numeric[], $17::numeric[], $18::text[], $19::text[])
+            WITH ORDINALITY AS line (line_key, product_id, name, sku, quantity, price,
+                discount, gross, tax, tax_percent, tax_category, details, nth)
+        ORDER BY nth";
+    MOVE_SHIPPING_PARTS = "UPDATE order_refund_parts SET position = position + $2
+        WHERE product_id IS NULL AND refund_id = ANY (ARRAY(SELECT id FROM order_refunds WHERE order_id = $1))";
+    BEGIN_EDIT = "INSERT INTO pending_edits (id, order_id, due_at) VALUES ($1, $2, now() + interval '15 seconds')";
+    KEEP_EDIT_STOCK = "DELETE FROM pending_edits WHERE id = $1 AND NOT abandoned";
+    OVERDUE_EDITS = "SELECT id FROM pending_edits WHERE due_at <= now() ORDER BY due_at LIMIT 50";
+    ABANDON_EDIT = "UPDATE pending_edits SET abandoned = true, due_at = now() + interval '5 seconds'
+        WHERE id = $1 RETURNING order_id";
+    FORGET_EDIT = "DELETE FROM pending_edits WHERE id = $1";
+}
+
+/// Lists the edits of these orders, each order's oldest first. With an `owner`, omits other users' orders.
+pub async fn of_orders(db: &Connection, ids: &[OrderId], owner: Option<UserId>) -> Result<Vec<OrderEdit>, Error> {
+    let rows = db.query(EDITS_OF_ORDERS, &[&ids, &owner]).await?;
+    rows.iter().map(|row| Ok(row.try_get::<_, Json<OrderEdit>>("edit")?.0)).collect()
+}
+
+pub(super) async fn insert(tx: &Transaction, edit: &OrderEdit) -> Result<(), Error> {
+    tx.execute(INSERT_EDIT, &[&edit.id, &edit.order_id, &Json(edit)]).await?;
+    Ok(())
+}
+
+/// Errors: `order_not_editable` for an order without a stored breakdown.
+pub(super) async fn price_details(db: &Connection, id: OrderId) -> Result<OrderDetails, service::Error> {
+    let row = db.query_opt(PRICE_DETAILS, &[&id]).await?.ok_or_else(super::price::without_rates)?;
+    Ok(row.try_get::<_, Json<OrderDetails>>(0)?.0)
+}
+
+/// Stores the lines and totals that an addition has given to a locked order.
+pub(super) async fn add_lines(
+    tx: &Transaction,
+    order: &Order,
+    id: OrderEditId,
+    addition: &Addition,
+) -> Result<(), service::Error> {
+    /// Shipping parts follow the lines. They move by way of unused positions, because their key is checked row by row.
+    const DETOUR: i32 = 1_000_000;
+    let (earlier, items) = order.items.split_at(order.items.len() - addition.lines.len());
+    let mut details = price_details(tx, order.id).await?;
+    details.extend(earlier.len(), &addition.price.tax_lines).map_err(service::Error::internal)?;
+    let add = Command::new(ADD_LINES)
+        .with(order.id)
+        .with(id)
+        .with(order.subtotal.decimal())
+        .with(order.tax_total.decimal())
+        .with(order.included_tax.map(Money::decimal))
+        .with(order.total.decimal())
+        .with(Json(details))
+        .column(items, OrderItem::line_key)
+        .column(items, |item| item.product_id)
+        .column(items, |item| item.name.as_str())
+        .column(items, |item| item.sku.as_deref())
+        .column(items, |item| item.quantity.cast_signed())
+        .column(items, |item| item.unit_price.decimal());
+    let add = with_priced_lines(add, &Vec::from_iter(addition.price.lines.iter().map(Some)));
+    let count = i32::try_from(items.len()).map_err(service::Error::internal)?;
+    let [away, back] = [DETOUR, count - DETOUR].map(|by| Command::new(MOVE_SHIPPING_PARTS).with(order.id).with(by));
+    tx.all(&[add, away, back]).await?;
+    Ok(())
+}
+
+pub(super) async fn begin(tx: &Transaction, id: OrderEditId, order_id: OrderId) -> Result<(), Error> {
+    tx.execute(BEGIN_EDIT, &[&id, &order_id]).await?;
+    Ok(())
+}
+
+/// Ends a pending edit as applied. Returns `false` if it was abandoned.
+pub(super) async fn keep_stock(tx: &Transaction, id: OrderEditId) -> Result<bool, Error> {
+    Ok(tx.execute(KEEP_EDIT_STOCK, &[&id]).await? == 1)
+}
+
+pub(super) async fn overdue(db: &Connection) -> Result<Vec<OrderEditId>, Error> {
+    Ok(db.query(OVERDUE_EDITS, &[]).await?.iter().map(|row| row.get("id")).collect())
+}
+
+/// Marks an edit as abandoned, and returns its order. `None` if it is not pending.
+pub(super) async fn abandon(tx: &Transaction, id: OrderEditId) -> Result<Option<OrderId>, Error> {
+    Ok(tx.query_opt(ABANDON_EDIT, &[&id]).await?.map(|row| row.get("order_id")))
+}
+
+/// Deletes an abandoned edit whose stock is back.
+pub(super) async fn forget(tx: &Transaction, id: OrderEditId) -> Result<(), Error> {
+    tx.execute(FORGET_EDIT, &[&id]).await?;
+    Ok(())
+}

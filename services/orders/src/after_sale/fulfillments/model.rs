@@ -1,0 +1,132 @@
+//! Decisions about fulfilments, and the contents of their emails. No I/O.
+
+use std::collections::BTreeSet;
+
+use events::{FulfillmentId, OrderId, OrderStatus};
+use mail::Mail;
+use orders_client::fulfillments::{
+    CreateFulfillment, Fulfillment, FulfillmentItem, ItemUnits, MAX_FULFILLMENTS, MAX_ORDERS, OrderToShip,
+};
+use orders_client::{ItemQuantity, Order, OrderItem};
+use serde_json::{Value, json};
+use service::Error;
+use shop_settings::Shop;
+
+use crate::after_sale::sale::Sale;
+use crate::checkout::model::check_label;
+use crate::record::units::Units;
+
+/// Ships units of a sale that has `earlier` fulfilments, and returns the new one.
+pub fn ship(sale: &mut Sale, earlier: usize, input: CreateFulfillment) -> Result<Fulfillment, Error> {
+    let CreateFulfillment { items, tracking, expected_address_stamp } = input;
+    let items = items.unwrap_or_else(|| sale.unshipped());
+    sale.ship(&items, tracking.clone())?;
+    check_label(&sale.order, expected_address_stamp.as_deref())?;
+    if earlier >= MAX_FULFILLMENTS {
+        return Err(Error::conflict("too_many_fulfillments", "an order can have at most 100 fulfilments"));
+    }
+    // Otherwise `OrderShipped` would carry an earlier parcel's tracking if this one has none.
+    sale.order.tracking.clone_from(&tracking);
+    let packed = |line: &OrderItem| {
+        let &ItemQuantity { item_id, quantity } = items.iter().find(|item| line.id == Some(item.item_id))?;
+        Some(FulfillmentItem { item_id, name: line.name.clone(), sku: line.sku.clone(), quantity })
+    };
+    let parcel = Fulfillment {
+        id: FulfillmentId::new(),
+        order_id: sale.order.id,
+        number: u32::try_from(earlier + 1).map_err(Error::internal)?,
+        items: sale.order.items.iter().filter_map(packed).collect(),
+        tracking,
+        created_at: sale.now,
+        cancelled_at: None,
+    };
+    // `OrderShipped` alone describes an order that ships whole.
+    if !is_whole_order(&sale.order, &parcel) {
+        sale.note("ParcelShipped", None);
+    }
+    Ok(parcel)
+}
+
+/// Makes the units of a parcel unshipped again.
+pub fn cancel(sale: &mut Sale, parcel: &Fulfillment) -> Result<(), Error> {
+    let units = |item: &FulfillmentItem| ItemQuantity { item_id: item.item_id, quantity: item.quantity };
+    sale.unship(&Vec::from_iter(parcel.items.iter().map(units)))?;
+    check_address_kept(&sale.order)?;
+    sale.note("ParcelCancelled", None);
+    Ok(())
+}
+
+/// Returns the newest of an order's fulfilments that is not cancelled.
+pub fn newest(parcels: &[Fulfillment]) -> Option<&Fulfillment> {
+    parcels.iter().rfind(|parcel| parcel.cancelled_at.is_none())
+}
+
+fn is_whole_order(order: &Order, parcel: &Fulfillment) -> bool {
+    parcel.items.iter().map(|item| item.quantity).eq(order.items.iter().map(|item| item.quantity))
+}
+
+/// Rejects a change that needs the order's address, or would store personal data after its erasure.
+pub fn check_address_kept(order: &Order) -> Result<(), Error> {
+    if order.shipping_address.is_some() {
+        return Ok(());
+    }
+    let message = "the personal data of this order was erased, so its parcels, notes and public metadata can no longer be changed";
+    Err(Error::conflict("order_address_erased", message))
+}
+
+/// Rejects a query for too many orders.
+pub fn check_batch(ids: &[OrderId]) -> Result<(), Error> {
+    if ids.len() <= MAX_ORDERS {
+        return Ok(());
+    }
+    Err(Error::invalid("ids", "too_many", format!("ids must contain at most {MAX_ORDERS} order ids")))
+}
+
+/// Rejects a bulk shipment that names an order twice.
+pub fn check_distinct(orders: &[OrderToShip]) -> Result<(), Error> {
+    let mut seen = BTreeSet::new();
+    match orders.iter().position(|order| !seen.insert(order.order_id)) {
+        Some(at) => Err(Error::invalid(format!("orders[{at}].order_id"), "invalid", "this order is listed twice")),
+        None => Ok(()),
+    }
+}
+
+/// Returns the counts that the API shows for a line item of an order with this status.
+pub fn item_units(status: OrderStatus, stored: Units) -> ItemUnits {
+    let is_shipped = matches!(status, OrderStatus::Shipped | OrderStatus::Delivered);
+    let units = if is_shipped { stored.all_shipped() } else { stored };
+    let if_sold = |count: u32| if is_shipped || status == OrderStatus::Confirmed { count } else { 0 };
+    ItemUnits {
+        shipped: units.shipped,
+        unshipped: if_sold(units.unshipped()),
+        cancelled: units.cancelled,
+        returned: units.returned,
+        refunded: units.refunded,
+        refundable: if_sold(units.refundable()),
+        returnable: if_sold(units.returnable()),
+        refund_failed: units.refund_failed,
+    }
+}
+
+/// Returns the shopper's email about a new parcel.
+pub fn email(sale: &Sale, parcel: &Fulfillment, shop: &Shop) -> Mail {
+    let template = if is_whole_order(&sale.order, parcel) { "order_shipped" } else { "parcel_shipped" };
+    let data = json!({ "order_id": parcel.order_id, "fulfillment_id": parcel.id });
+    Mail::new(template, parcel.id.uuid(), sale.order.user_id, shop.language(sale.language), data)
+}
+
+/// Adds `parcel` and `to_come` to the template data of a parcel's email. `None` if the parcel is cancelled.
+pub fn with_parcel(order: &Order, parcels: &[Fulfillment], id: FulfillmentId, mut data: Value) -> Option<Value> {
+    let active = || parcels.iter().filter(|parcel| parcel.cancelled_at.is_none());
+    let parcel = active().find(|parcel| parcel.id == id)?;
+    // Later parcels may have left before this email is sent. They count as still to come, as they get their own.
+    let to_come = |line: &OrderItem| {
+        let so_far = active().filter(|other| other.number <= parcel.number).flat_map(|other| &other.items);
+        let sent: u32 = so_far.filter(|item| line.id == Some(item.item_id)).map(|item| item.quantity).sum();
+        let quantity = line.quantity.saturating_sub(sent + line.units.unwrap_or_default().cancelled);
+        (quantity > 0).then(|| json!({ "item_id": line.id, "name": line.name, "quantity": quantity }))
+    };
+    data["to_come"] = order.items.iter().filter_map(to_come).collect();
+    data["parcel"] = json!(parcel);
+    Some(data)
+}

@@ -1,0 +1,174 @@
+//! The orders service's use of gift cards, which the payments service keeps: paying with them, and handing out codes.
+
+use std::sync::Arc;
+
+use database::audit::{self, Action, Operator, Subject};
+use events::{GiftCardId, GiftCardUse, Money, OrderId, OrderStatus};
+use mail::{Due, Mail};
+use orders_client::gift_cards::{OrderGiftCardsApi, RevealGiftCard, RevealedGiftCard, SendGiftCard};
+use orders_client::{Order, OrdersClient};
+use payments_client::gift_cards::{
+    GiftCard, GiftCardCode, GiftCardSource, GiftCardWithCode, GiftCardsApi, ResolveGiftCards,
+};
+use serde_json::{Value, json};
+use service::idempotency::{self, Operation};
+use service::{Caller, Error, TokenKeys, async_methods, email_address};
+use uuid::Uuid;
+
+use crate::after_sale::links::Links;
+use crate::api::handlers::not_found;
+use crate::checkout::emails::GIFT_CARD;
+use crate::{Orders, SERVICE};
+
+const SEND: Action = Action::named("gift_card.send");
+const DISABLED: &str = "gift_card_disabled";
+
+/// Access to the payments service's gift cards.
+pub struct Ledger {
+    cards: Arc<dyn GiftCardsApi>,
+    keys: TokenKeys,
+}
+
+impl Ledger {
+    /// `keys` sign this service's own calls.
+    pub fn new(cards: Arc<dyn GiftCardsApi>, keys: TokenKeys) -> Ledger {
+        Ledger { cards, keys }
+    }
+
+    async fn of_order(&self, id: OrderId) -> Result<Vec<GiftCard>, Error> {
+        self.cards.gift_cards_of_orders(&Caller::of_service(SERVICE, &self.keys)?, &[id]).await
+    }
+}
+
+/// Returns whether an order that can still be cancelled has handed out gift cards.
+pub(crate) fn has_issued_gift_cards(order: &Order) -> bool {
+    order.status == OrderStatus::Confirmed && order.items.iter().any(|item| item.gift_card)
+}
+
+impl Orders {
+    fn ledger(&self) -> Result<&Ledger, Error> {
+        self.gift_cards.as_ref().ok_or_else(|| Error::internal("the orders service has no gift card client"))
+    }
+
+    /// Exchanges a shopper's codes for the cards of a checkout. Without codes it makes no call.
+    pub(crate) async fn resolve_gift_cards(
+        &self,
+        caller: &Caller,
+        codes: &[String],
+    ) -> Result<Vec<GiftCardUse>, Error> {
+        if codes.is_empty() {
+            return Ok(Vec::new());
+        }
+        let request = ResolveGiftCards { gift_card_codes: codes.iter().cloned().map(GiftCardCode).collect() };
+        self.ledger()?.cards.resolve_gift_cards(&caller.with_idempotency_key(None), request).await
+    }
+
+    /// Returns the balance of the cards that an order sold; `None`, without a call, if it sells none.
+    pub(crate) async fn unspent_gift_cards(&self, order: &Order) -> Result<Option<Money>, Error> {
+        let sells_cards = order.items.iter().any(|item| item.gift_card);
+        let Some(ledger) = self.gift_cards.as_ref().filter(|_| sells_cards) else { return Ok(None) };
+        let sold = ledger.of_order(order.id).await?.into_iter().filter(|card| card.source == GiftCardSource::Sold);
+        Money::sum(order.total.currency(), sold.map(|card| card.balance)).map(Some).map_err(Error::internal)
+    }
+
+    /// Refuses the cancellation of an order whose gift cards have less than it would refund for them.
+    pub(crate) async fn check_gift_cards_unspent(&self, id: OrderId) -> Result<(), Error> {
+        let Some(order) = self.by_id.find(id).await?.filter(has_issued_gift_cards) else { return Ok(()) };
+        let unspent = self.unspent_gift_cards(&order).await?;
+        let db = self.database.read().await?;
+        let balances = crate::after_sale::sale::Sale::read(&db, id).await?.balances();
+        let cards = order.items.iter().zip(balances).filter(|(item, _)| item.gift_card);
+        let refundable: i64 = cards.map(|(_, balance)| balance.rest().gross.minor()).sum();
+        if unspent.is_some_and(|unspent| unspent.minor() < refundable) {
+            return Err(Error::conflict(
+                "gift_card_spent",
+                "a gift card of this order has been spent; cancel its other items instead",
+            ));
+        }
+        Ok(())
+    }
+
+    /// Returns the template data of a gift card's email; `None` if the card has been disabled. The email is meant to be
+    /// forwarded, so it has no link to the order.
+    pub(crate) async fn gift_card_email(&self, email: &Due) -> Result<Option<Value>, Error> {
+        let id = serde_json::from_value(email.data["gift_card_id"].clone()).map_err(Error::internal)?;
+        let GiftCardWithCode { gift_card: card, code } = match self.gift_card_code(id).await {
+            Err(error) if error.code == DISABLED => return Ok(None),
+            result => result?,
+        };
+        let is_credit = card.source == GiftCardSource::StoreCredit;
+        Ok(Some(json!({ "code": code, "balance": card.balance, "store_credit": is_credit, "test": card.test })))
+    }
+
+    /// Returns a card's code. A bought card is issued with the payment, but its order can still fail after that.
+    ///
+    /// Errors: 409 `gift_card_disabled`; 503 until the order is confirmed.
+    async fn gift_card_code(&self, id: GiftCardId) -> Result<GiftCardWithCode, Error> {
+        use OrderStatus::{
+            Cancelled, Cancelling, CartValidated, Compensated, Confirmed, Delivered, Failed, InventoryReserved,
+            PaymentProcessed, Pending, Shipped,
+        };
+        let Ledger { cards, keys } = self.ledger()?;
+        let found = cards.gift_card_code(&Caller::of_service(SERVICE, keys)?, id).await?;
+        let purchase = found.gift_card.order_id.filter(|_| found.gift_card.source == GiftCardSource::Sold);
+        let Some(purchase) = purchase else { return Ok(found) };
+        match self.by_id.find(purchase).await?.map(|order| order.status) {
+            // A card outlives its order.
+            None | Some(Confirmed | Shipped | Delivered) => Ok(found),
+            Some(Pending | CartValidated | InventoryReserved | PaymentProcessed) => {
+                Err(Error::unavailable("the order that bought this gift card is not confirmed yet"))
+            }
+            Some(Failed | Compensated | Cancelling | Cancelled) => {
+                Err(Error::conflict(DISABLED, "the order that bought this gift card was cancelled"))
+            }
+        }
+    }
+}
+
+#[async_methods]
+impl OrderGiftCardsApi for Links {
+    async fn send_gift_card(&self, caller: &Caller, id: GiftCardId, input: SendGiftCard) -> Result<(), Error> {
+        let to = email_address::checked(&input.email)?;
+        let operation = Operation::new(OrdersClient::SEND_GIFT_CARD, caller, None, &(id, &input))?;
+        if let Some(response) = self.orders.stored_responses.to(&operation).await? {
+            return response;
+        }
+        self.orders.gift_card_code(id).await?;
+        if !self.orders.config.sends_email.get() {
+            return Err(Error::conflict("no_mail", "this shop does not send email"));
+        }
+        let language = self.orders.config.shop.get().language(input.language);
+        let email = Mail::to_address(GIFT_CARD, Uuid::now_v7(), &to, language, json!({ "gift_card_id": id }));
+        let operator = Operator { actor: caller.actor()?, reason: None };
+        idempotency::write(&self.orders.database, operation, move |tx| {
+            Box::pin(async move {
+                mail::record(tx, &[email]).await?;
+                audit::record(tx, &operator, SEND, &[Subject::new(id.uuid())], audit::Outcome::Done).await?;
+                Ok(())
+            })
+        })
+        .await
+    }
+
+    async fn reveal_gift_card(
+        &self,
+        caller: &Caller,
+        id: OrderId,
+        input: RevealGiftCard,
+    ) -> Result<RevealedGiftCard, Error> {
+        if let Some(token) = &input.token {
+            self.order_of(id, token).await?;
+        } else {
+            self.orders
+                .by_id
+                .find(id)
+                .await?
+                .filter(|order| caller.user_id() == Some(order.user_id))
+                .ok_or_else(not_found)?;
+        }
+        if self.orders.ledger()?.of_order(id).await?.iter().all(|card| card.id != input.gift_card_id) {
+            return Err(Error::not_found("gift_card_not_found", "gift card not found"));
+        }
+        Ok(RevealedGiftCard { code: self.orders.gift_card_code(input.gift_card_id).await?.code.0 })
+    }
+}

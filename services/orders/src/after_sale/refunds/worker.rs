@@ -1,0 +1,80 @@
+//! Sync worker: compares the orders in `sale_checks` with their payments, and repeats unanswered requests.
+
+use std::sync::Arc;
+
+use database::{BoxFuture, Transaction};
+use events::OrderId;
+use service::{Caller, Error};
+use tokio_util::sync::CancellationToken;
+
+use super::Refunds;
+use super::repository::{self, Check};
+use crate::after_sale::sale::{PaymentView, Sale};
+use crate::{OrdersConfig, SERVICE};
+
+const BATCH: i64 = 50;
+/// An unanswered request is repeated from this check on, which is about 15 seconds after it was made.
+const REPEAT_FROM_ATTEMPT: i32 = 4;
+
+/// Keeps the refund ledger up to date until `shutdown`. Several instances can run at once.
+pub fn sync_with_payments(refunds: Arc<Refunds>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+    Box::pin(async move {
+        let rounds = async {
+            loop {
+                tokio::time::sleep(refunds.orders.config.watch_interval).await;
+                if let Err(error) = refunds.sync_due().await {
+                    tracing::warn!(?error, "failed to compare refunds with the payments service; retrying");
+                }
+            }
+        };
+        // Safe to cancel at any point: a write in progress completes independently, and a lease expires.
+        shutdown.run_until_cancelled(rounds).await;
+    })
+}
+
+impl Refunds {
+    /// Compares one order with its payment now, whether or not a check is due.
+    pub async fn sync(&self, order_id: OrderId) -> Result<(), Error> {
+        let view = self.view(&Caller::of_service(SERVICE, &self.keys)?, order_id).await?;
+        self.check(Check { order_id, attempts: 0 }, view).await
+    }
+
+    /// Runs the checks that are due. An order whose check fails is retried later, and does not delay the others.
+    pub async fn sync_due(&self) -> Result<(), Error> {
+        let database = &self.orders.database;
+        let db = database.read().await?;
+        let backlog = repository::backlog(&db).await?;
+        drop(db);
+        metrics::gauge!("sale_checks_oldest_age_seconds").set(backlog.oldest_age_s);
+        let mut has_more = backlog.is_due;
+        while has_more {
+            let checks = database.write(|tx| Box::pin(repository::lease(tx, BATCH))).await?;
+            has_more = i64::try_from(checks.len()) == Ok(BATCH);
+            let ids: Vec<OrderId> = checks.iter().map(|check| check.order_id).collect();
+            let caller = Caller::of_service(SERVICE, &self.keys)?;
+            let mut views = PaymentView::fetch(database, &*self.payments, &caller, &ids).await?;
+            for check in checks {
+                let order_id = check.order_id;
+                let Some(view) = views.remove(&order_id) else { continue };
+                if let Err(error) = self.check(check, view).await {
+                    tracing::warn!(%order_id, ?error, "failed to update an order's refunds; retrying later");
+                }
+            }
+        }
+        Ok(())
+    }
+
+    async fn check(&self, check: Check, view: PaymentView) -> Result<(), Error> {
+        let config = self.orders.config.clone();
+        self.orders.database.write(move |tx| Box::pin(async move { apply(tx, &config, &check, &view).await })).await
+    }
+}
+
+async fn apply(tx: &Transaction, config: &OrdersConfig, check: &Check, view: &PaymentView) -> Result<(), Error> {
+    let mut sale = Box::pin(Sale::lock(tx, check.order_id)).await?;
+    if sale.sync(view) && check.attempts >= REPEAT_FROM_ATTEMPT && sale.has_pending_requests() {
+        tracing::warn!(order_id = %check.order_id, "an edit, refund or restock request is unanswered; repeating it");
+        sale.ask_again();
+    }
+    Box::pin(sale.save(tx, config)).await
+}

@@ -1,0 +1,288 @@
+//! Returns: the implementation of [`ReturnsApi`]. See `docs/merchants/after-sale.md`.
+
+pub(crate) mod emails;
+mod model;
+pub(crate) mod repository;
+
+use std::sync::Arc;
+
+use database::audit::{self, Action, Operator, Subject};
+use database::{Connection, Transaction};
+use events::{OrderId, ReturnId};
+use model::Effects;
+use orders_client::returns::{
+    ApproveReturn, DeclineReturn, MAX_ORDERS, OpenReturns, OrderReturns, ReceiveReturn, RefundReturn, RequestReturn,
+    Return, ReturnFilter, ReturnMessage, ReturnReason, ReturnStatus, ReturnStep, ReturnsApi,
+};
+use orders_client::{ItemQuantity, OpenLink, OrderLinksApi, OrdersClient};
+use payments_client::PaymentsApi;
+use service::idempotency::{self, Operation};
+use service::{Caller, Endpoint, Error, Page, PageQuery, Permission, async_methods, validate};
+use uuid::Uuid;
+
+use crate::after_sale::links::Links;
+use crate::after_sale::sale::{PaymentView, Sale};
+use crate::after_sale::withdrawals;
+use crate::api::handlers::not_found;
+use crate::checkout::model::Step;
+use crate::checkout::runner;
+use crate::checkout::saga::Input;
+use crate::{Orders, OrdersConfig};
+
+/// Takes return requests, and the steps of staff.
+pub struct Returns {
+    orders: Arc<Orders>,
+    links: Arc<Links>,
+    payments: Arc<dyn PaymentsApi>,
+}
+
+impl Returns {
+    /// Creates the feature. `links` checks the tokens of order links, and `payments` is read before a refund.
+    pub fn new(links: Arc<Links>, payments: Arc<dyn PaymentsApi>) -> Arc<Returns> {
+        Arc::new(Returns { orders: links.orders.clone(), links, payments })
+    }
+
+    /// Returns `order_not_found` unless the caller has ORDERS_WRITE, owns the order or has the token of its link.
+    async fn authorise(&self, caller: &Caller, id: OrderId, token: Option<String>) -> Result<(), Error> {
+        let order = self.orders.by_id.find(id).await?.ok_or_else(not_found)?;
+        if caller.can(Permission::OrdersWrite) || caller.user_id() == Some(order.user_id) {
+            return Ok(());
+        }
+        self.links.open(caller, id, OpenLink { token: token.ok_or_else(not_found)? }).await.map(drop)
+    }
+
+    /// Reads the order's payment if the step may refund something.
+    async fn payment(&self, caller: &Caller, id: ReturnId, step: &ReturnStep) -> Result<Option<PaymentView>, Error> {
+        let db = self.orders.database.read().await?;
+        let found = repository::find(&db, id).await?;
+        drop(db);
+        let may_refund = |it: &Return| {
+            matches!((step, it.withdrawal_id), (ReturnStep::Refund(_), _) | (ReturnStep::Approve(_), Some(_)))
+        };
+        let Some(order) = found.filter(may_refund).map(|it| it.order_id) else { return Ok(None) };
+        PaymentView::for_refund(&self.orders, &*self.payments, caller, order).await.map(Some)
+    }
+
+    async fn take_step(&self, caller: &Caller, id: ReturnId, step: ReturnStep) -> Result<Return, Error> {
+        let (endpoint, _, _) = names(&step);
+        let operation = Operation::new(endpoint, caller, None, &(id, &step))?;
+        let payment = self.payment(caller, id, &step).await?;
+        let (caller, config) = (caller.clone(), self.orders.config.clone());
+        idempotency::write(&self.orders.database, operation, move |tx| {
+            Box::pin(async move { advance(tx, &config, &caller, id, &step, payment.as_ref()).await })
+        })
+        .await
+    }
+}
+
+#[async_methods]
+impl ReturnsApi for Returns {
+    async fn request_return(&self, caller: &Caller, order: OrderId, mut input: RequestReturn) -> Result<Return, Error> {
+        validate(&input)?;
+        self.authorise(caller, order, input.token.take()).await?;
+        let held = Some(order.uuid());
+        let operation = Operation::new(OrdersClient::REQUEST_RETURN, caller, held, &(order, &input))?;
+        let (caller, config) = (caller.clone(), self.orders.config.clone());
+        idempotency::write(&self.orders.database, operation, move |tx| {
+            Box::pin(async move { request(tx, &config, &caller, order, &input).await })
+        })
+        .await
+    }
+
+    async fn approve_return(&self, caller: &Caller, id: ReturnId, input: ApproveReturn) -> Result<Return, Error> {
+        validate(&input)?;
+        self.take_step(caller, id, ReturnStep::Approve(input)).await
+    }
+
+    async fn decline_return(&self, caller: &Caller, id: ReturnId, input: DeclineReturn) -> Result<Return, Error> {
+        validate(&input)?;
+        self.take_step(caller, id, ReturnStep::Decline(input)).await
+    }
+
+    async fn receive_return(&self, caller: &Caller, id: ReturnId, input: ReceiveReturn) -> Result<Return, Error> {
+        validate(&input)?;
+        self.take_step(caller, id, ReturnStep::Receive(input)).await
+    }
+
+    async fn refund_return(&self, caller: &Caller, id: ReturnId, input: RefundReturn) -> Result<Return, Error> {
+        self.take_step(caller, id, ReturnStep::Refund(input)).await
+    }
+
+    async fn close_return(&self, caller: &Caller, id: ReturnId, input: ReturnMessage) -> Result<Return, Error> {
+        validate(&input)?;
+        self.take_step(caller, id, ReturnStep::Close(input)).await
+    }
+
+    async fn returns(&self, _caller: &Caller, filter: ReturnFilter, page: PageQuery) -> Result<Page<Return>, Error> {
+        let db = self.orders.database.read().await?;
+        let rows =
+            repository::list(&db, &self.orders.config.shop.get(), filter.status, page.after()?, page.rows()?).await?;
+        Page::new(&page, rows, |one| one.id)
+    }
+
+    async fn open_returns(&self, _caller: &Caller) -> Result<OpenReturns, Error> {
+        let db = self.orders.database.read().await?;
+        Ok(OpenReturns { count: repository::count_open(&db, &self.orders.config.shop.get()).await? })
+    }
+
+    async fn returns_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<OrderReturns>, Error> {
+        let owner = caller.owner_filter(Permission::OrdersRead)?;
+        if ids.len() > MAX_ORDERS {
+            return Err(Error::invalid("ids", "too_many", format!("ids must contain at most {MAX_ORDERS} order ids")));
+        }
+        let (db, shop) = (self.orders.database.read().await?, self.orders.config.shop.get());
+        Ok(repository::of_orders(&db, &shop, ids, owner).await?)
+    }
+}
+
+/// Returns the units that refunding a return of `order` would refund.
+///
+/// Errors: `return_not_found`, `return_step_not_allowed`.
+pub(crate) async fn refundable_items(
+    db: &Connection,
+    order: OrderId,
+    id: ReturnId,
+) -> Result<Vec<ItemQuantity>, Error> {
+    let found = repository::find(db, id).await?.filter(|it| it.order_id == order).ok_or_else(no_return)?;
+    model::next(found.status, &ReturnStep::Refund(RefundReturn::default()))?;
+    Ok(model::quantities(&found, |item| item.received_quantity))
+}
+
+/// Closes the return whose units an edit has exchanged.
+pub(crate) async fn close_exchanged(tx: &Transaction, sale: &mut Sale, id: ReturnId) -> Result<(), Error> {
+    let received = repository::find(tx, id).await?.ok_or_else(no_return)?;
+    let closed = Return { status: ReturnStatus::Closed, updated_at: sale.now, ..received };
+    repository::save(tx, &sale.order, &closed).await?;
+    if closed.withdrawal_id.is_some() {
+        withdrawals::repository::complete_with_return(tx, id).await?;
+    }
+    sale.note("ReturnClosed", Some(closed.number));
+    Ok(())
+}
+
+/// Returns the route, audit action and email template of a step.
+fn names(step: &ReturnStep) -> (&'static Endpoint, &'static str, &'static str) {
+    match step {
+        ReturnStep::Approve(_) => (OrdersClient::APPROVE_RETURN, "return.approve", "return_approved"),
+        ReturnStep::Decline(_) => (OrdersClient::DECLINE_RETURN, "return.decline", "return_declined"),
+        ReturnStep::Receive(_) => (OrdersClient::RECEIVE_RETURN, "return.receive", "return_received"),
+        ReturnStep::Refund(_) => (OrdersClient::REFUND_RETURN, "return.refund", "return_refunded"),
+        ReturnStep::Close(_) => (OrdersClient::CLOSE_RETURN, "return.close", "return_closed"),
+    }
+}
+
+async fn request(
+    tx: &Transaction,
+    config: &OrdersConfig,
+    caller: &Caller,
+    id: OrderId,
+    input: &RequestReturn,
+) -> Result<Return, Error> {
+    let (mut sale, shop) = (Sale::lock(tx, id).await?, config.shop.get());
+    let earlier = repository::of_orders(tx, &shop, &[id], None).await?.pop().ok_or_else(not_found)?;
+    if !caller.can(Permission::OrdersWrite) && shop.returns.days == 0 {
+        return Err(Error::conflict("returns_disabled", "this shop takes no return requests online; contact the shop"));
+    }
+    let mut opened = model::open(&mut sale, earlier.returns.len(), &input.items, input.reason)?;
+    opened.comment = model::tidy(input.comment.as_deref());
+    if caller.can(Permission::OrdersWrite) {
+        record_audit_entry(tx, caller, "return.create", &sale).await?;
+    } else if sale.positions(&input.items)?.iter().any(|(position, _)| sale.is_gift_card_at(*position)) {
+        return Err(Error::conflict(
+            "gift_card_not_returnable",
+            "a gift card cannot be returned online; contact the shop",
+        ));
+    } else if earlier.returnable_until.is_none() {
+        return Err(Error::conflict("return_period_over", "the return period of this order is over"));
+    } else if config.sends_email.get() && !shop.staff_emails().is_empty() {
+        mail::record(tx, &emails::to_staff(&shop, &opened)).await?;
+    }
+    save(tx, config, sale, &opened, "return_requested", &Effects::default()).await?;
+    Ok(opened)
+}
+
+/// Opens the return of a withdrawal by the order's customer. Returns its id, or that of an earlier withdrawal's return
+/// that is still open; `None` if nothing is left to withdraw from, or the order has too many returns.
+pub(crate) async fn open_for_withdrawal(
+    tx: &Transaction,
+    config: &OrdersConfig,
+    order: OrderId,
+    withdrawal: Uuid,
+) -> Result<Option<ReturnId>, Error> {
+    let mut sale = match Sale::lock(tx, order).await {
+        Err(error) if error.is_not_found() => return Ok(None),
+        locked => locked?,
+    };
+    let earlier = repository::of_order(tx, order).await?;
+    if let Some(open) = earlier.iter().find(|it| it.withdrawal_id.is_some() && it.status.is_open()) {
+        return Ok(Some(open.id));
+    }
+    if earlier.len() >= model::MAX_RETURNS || !model::can_withdraw(&sale) {
+        return Ok(None);
+    }
+    let items = sale.returnable();
+    let mut opened = model::open(&mut sale, earlier.len(), &items, ReturnReason::Withdrawal)?;
+    opened.withdrawal_id = Some(withdrawal);
+    save(tx, config, sale, &opened, "return_requested", &Effects::default()).await?;
+    Ok(Some(opened.id))
+}
+
+async fn advance(
+    tx: &Transaction,
+    config: &OrdersConfig,
+    caller: &Caller,
+    id: ReturnId,
+    step: &ReturnStep,
+    payment: Option<&PaymentView>,
+) -> Result<Return, Error> {
+    let order = repository::find(tx, id).await?.ok_or_else(no_return)?.order_id;
+    let mut sale = Sale::lock(tx, order).await?;
+    // Read it again: the order's lock also guards its returns.
+    let mut changed = repository::find(tx, id).await?.ok_or_else(no_return)?;
+    if let Some(payment) = payment {
+        // An outdated view is skipped: the request that changed the ledger has just compared it with the payment.
+        sale.sync(payment);
+    }
+    let effects = model::advance(&mut sale, &mut changed, step, caller.authenticated()?.user_id)?;
+    // Approving a withdrawal can send money back too. Nothing is written yet.
+    if effects.cancels_order || effects.refunded.is_some() {
+        caller.require(Permission::RefundsWrite)?;
+    }
+    let (_, action, template) = names(step);
+    record_audit_entry(tx, caller, action, &sale).await?;
+    save(tx, config, sale, &changed, template, &effects).await?;
+    if effects.cancels_order {
+        Box::pin(runner::advance(tx, config, &[Step::of(order, Input::Cancel)])).await?;
+    }
+    if changed.withdrawal_id.is_some() && !changed.status.is_open() {
+        withdrawals::repository::complete_with_return(tx, id).await?;
+    }
+    Ok(changed)
+}
+
+/// Writes a return and its sale, and queues the email to the shopper.
+async fn save(
+    tx: &Transaction,
+    config: &OrdersConfig,
+    sale: Sale,
+    saved: &Return,
+    template: &'static str,
+    effects: &Effects,
+) -> Result<(), Error> {
+    repository::save(tx, &sale.order, saved).await?;
+    if config.sends_email.get() {
+        mail::record(tx, &[emails::to_shopper(template, &config.shop.get(), &sale, saved, effects)]).await?;
+    }
+    Box::pin(sale.save(tx, config)).await
+}
+
+async fn record_audit_entry(tx: &Transaction, caller: &Caller, action: &'static str, sale: &Sale) -> Result<(), Error> {
+    let operator = Operator { actor: caller.actor()?, reason: None };
+    let subject = Subject::of_saga(sale.order.id.uuid(), sale.order.correlation_id);
+    audit::record(tx, &operator, Action::named(action), &[subject], audit::Outcome::Done).await?;
+    Ok(())
+}
+
+fn no_return() -> Error {
+    Error::not_found("return_not_found", "return not found")
+}

@@ -1,0 +1,21 @@
+//! Batch lookup of orders.
+
+use events::OrderId;
+use orders_client::Order;
+use orders_client::batch::OrderBatchApi;
+use service::{Caller, Error, async_methods};
+
+use crate::Orders;
+use crate::after_sale::fulfillments::model::check_batch;
+use crate::record::repository;
+
+#[async_methods]
+impl OrderBatchApi for Orders {
+    async fn orders_by_ids(&self, _caller: &Caller, ids: &[OrderId]) -> Result<Vec<Order>, Error> {
+        check_batch(ids)?;
+        let db = self.database.read().await?;
+        let mut orders: Vec<Order> = repository::by_id(&db, ids).await?.into_values().collect();
+        orders.sort_by_key(|order| order.id);
+        Ok(orders)
+    }
+}

@@ -1,0 +1,415 @@
+//! Implementation of [`OrdersApi`]. Each operation runs at most one transaction.
+
+use std::slice;
+
+use cart_client::taxes::TaxComparison;
+use database::audit::{self, Action, Operator, Subject};
+use database::{Connection, Transaction, outbox};
+use events::{Address, Draft, OrderDeleted, OrderId, OrderUpdated, UserId};
+use orders_client::summaries::is_tag;
+use orders_client::{
+    CancelOrder, CorrectAddress, MAX_TIMELINES, MAX_USERS, Order, OrderCount, OrderFilter, OrdersApi, OrdersClient,
+    OrdersOfUser, PlaceOrder, Saga, SagaDetail, SagaFilter, ShipOrder, Timeline, TimelineEntry,
+};
+use service::idempotency::{self, Operation};
+use service::{Caller, Endpoint, Error, Page, PageQuery, Permission, async_methods, validate};
+use uuid::Uuid;
+
+use crate::after_sale::fulfillments;
+use crate::after_sale::gift_cards::has_issued_gift_cards;
+use crate::checkout::model::{self, Step};
+use crate::checkout::monitoring;
+use crate::checkout::runner::{self, Outcome};
+use crate::checkout::saga::Input;
+use crate::record::repository;
+use crate::{Orders, OrdersConfig, SERVICE};
+
+/// Maximum length of a name to search for.
+const MAX_RECIPIENT_BYTES: usize = 254;
+
+const RETRY_SAGA: Action = Action::named("saga.retry");
+const DELIVER_ORDER: Action = Action::named("order.deliver");
+const CANCEL_ORDER: Action = Action::named("order.cancel");
+const CORRECT_ADDRESS: Action = Action::named("order.correct_address");
+
+#[async_methods]
+impl OrdersApi for Orders {
+    async fn place(&self, caller: &Caller, input: PlaceOrder) -> Result<Order, Error> {
+        let place = async {
+            caller.user()?;
+            // The language is left out of the idempotency fingerprint: a retry in another language is the same order,
+            // and the fingerprint must match the previous release's.
+            let (language, input) = (input.language, PlaceOrder { language: None, ..input });
+            let operation = Operation::new(OrdersClient::PLACE, caller, None, &input)?;
+            // Check the idempotency key before calling the cart: a checkout always creates an order, even if the key
+            // was used for another request. Replaying a stored response also works without the cart.
+            if let Some(response) = self.stored_responses.to(&operation).await? {
+                return response;
+            }
+            self.check_declines(caller, &input).await?;
+            let gift_cards = self.resolve_gift_cards(caller, &input.gift_card_codes).await?;
+            self.check_card_provider(caller, &input, &gift_cards).await?;
+            // The cart checks out once per cart and key. Call it before our transaction, never inside it.
+            let checkout = cart_client::CheckoutCart {
+                payment_method: input.payment_method,
+                gift_cards,
+                shipping_address: input.shipping_address,
+                billing_address: input.billing_address,
+                expected_total: input.expected_total,
+                terms_version: input.terms_version,
+                note: input.note,
+                newsletter_consent: input.newsletter_consent,
+                vat_id: input.vat_id,
+                shipping_method_id: input.shipping_method_id,
+                language,
+            };
+            let snapshot = self.cart.checkout(caller, input.cart_id, checkout).await?;
+            // A cart that missed its order's final event keeps returning this checkout. Do not recreate a deleted
+            // order.
+            if OrderDeleted::may_have_happened(snapshot.order_id) {
+                return self.order(caller, snapshot.order_id).await;
+            }
+            self.placements.submit((operation, snapshot)).await.map(|order| self.with_instructions(order))
+        };
+        traces::step(SERVICE, "place order", Box::pin(place)).await
+    }
+
+    async fn order(&self, caller: &Caller, id: OrderId) -> Result<Order, Error> {
+        caller.owner_filter(Permission::OrdersRead)?;
+        let order = self.by_id.find(id).await?.ok_or_else(not_found)?;
+        own_or(caller, order.user_id, Permission::OrdersRead)?;
+        Ok(order)
+    }
+
+    async fn orders(&self, caller: &Caller, filter: OrderFilter, page: PageQuery) -> Result<Page<Order>, Error> {
+        let owner = caller.owner_filter(Permission::OrdersRead)?;
+        if filter.is_for_staff() {
+            caller.require(Permission::OrdersRead)?;
+        }
+        if let Some(tag) = &filter.tag {
+            is_tag(tag, &()).map_err(|error| Error::invalid("tag", "invalid", error.to_string()))?;
+        }
+        if filter.recipient.as_ref().is_some_and(|name| name.len() > MAX_RECIPIENT_BYTES || name.contains('\0')) {
+            let rule = format!("recipient must be at most {MAX_RECIPIENT_BYTES} bytes and contain no NUL characters");
+            return Err(Error::invalid("recipient", "invalid", rule));
+        }
+        let user = owner.or(filter.user_id);
+        if filter.user_id.is_some_and(|wanted| user != Some(wanted)) {
+            return Page::new(&page, Vec::new(), |order: &Order| order.id);
+        }
+        let db = self.database.read().await?;
+        let filter = OrderFilter { user_id: user, ..filter };
+        let rows = repository::orders(&db, &filter, page.after()?, page.rows()?).await?;
+        Page::new(&page, rows.into_iter().map(|order| self.with_instructions(order)).collect(), |order: &Order| {
+            order.id
+        })
+    }
+
+    async fn count_awaiting_payment(&self, _caller: &Caller) -> Result<OrderCount, Error> {
+        let db = self.database.read().await?;
+        Ok(OrderCount { count: repository::count_awaiting_payment(&db).await? })
+    }
+
+    async fn orders_of_users(
+        &self,
+        caller: &Caller,
+        user_ids: &[UserId],
+        page: &PageQuery,
+    ) -> Result<Vec<OrdersOfUser>, Error> {
+        let own = caller.owner_filter(Permission::OrdersRead)?;
+        if user_ids.len() > MAX_USERS {
+            return Err(Error::invalid(
+                "user_ids",
+                "too_many",
+                format!("user_ids must contain at most {MAX_USERS} ids"),
+            ));
+        }
+        let seen: Vec<UserId> = user_ids.iter().copied().filter(|id| own.is_none_or(|own| own == *id)).collect();
+        let db = self.database.read().await?;
+        let mut rows = repository::orders_of_users(&db, &seen, page.after()?, page.rows()?).await?;
+        let of_user = |user_id: UserId| {
+            let orders = rows.extract_if(.., |order| order.user_id == user_id);
+            let orders: Vec<Order> = orders.map(|order| self.with_instructions(order)).collect();
+            Ok(OrdersOfUser { user_id, orders: Page::new(page, orders, |order| order.id)? })
+        };
+        seen.into_iter().map(of_user).collect()
+    }
+
+    async fn cancel(&self, caller: &Caller, id: OrderId, input: CancelOrder) -> Result<Order, Error> {
+        caller.owner_filter(Permission::RefundsWrite)?;
+        if input.reason.as_ref().is_some_and(|reason| reason.chars().count() > 500) {
+            return Err(Error::invalid("reason", "too_long", "reason must be at most 500 characters"));
+        }
+        if caller.can(Permission::RefundsWrite) {
+            Box::pin(self.check_gift_cards_unspent(id)).await?;
+        }
+        let step = Step { note: input.reason.clone(), ..Step::of(id, Input::Cancel) };
+        let refusal = Error::conflict("order_not_cancellable", "this order can no longer be cancelled");
+        self.step(caller, CANCEL_ORDER, OrdersClient::CANCEL, (id, input), step, refusal).await
+    }
+
+    async fn correct_address(&self, caller: &Caller, id: OrderId, input: CorrectAddress) -> Result<Order, Error> {
+        caller.owner_filter(Permission::OrdersWrite)?;
+        validate(&input)?;
+        let operation = Operation::new(OrdersClient::CORRECT_ADDRESS, caller, None, &(id, &input))?;
+        let (caller, address) = (caller.clone(), input.shipping_address.tidy());
+        let billing = input.billing_address.map(Address::tidy);
+        let taxes = self.compare_taxes(&caller, id, &address).await?;
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move { correct_address(tx, &caller, id, &address, billing.as_ref(), taxes).await })
+        })
+        .await
+        .map(|order| self.with_instructions(order))
+    }
+
+    async fn ship(&self, caller: &Caller, id: OrderId, input: ShipOrder) -> Result<Order, Error> {
+        validate(&input)?;
+        let operation = match (&input.tracking, &input.expected_address_stamp) {
+            // Same idempotency fingerprint as the previous release, so that a request sent to it can be retried here.
+            (None, None) => Operation::new(OrdersClient::SHIP, caller, None, &id),
+            (Some(tracking), None) => Operation::new(OrdersClient::SHIP, caller, None, &(id, tracking)),
+            (_, Some(_)) => Operation::new(OrdersClient::SHIP, caller, None, &(id, &input)),
+        }?;
+        let (caller, config) = (caller.clone(), self.config.clone());
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move { fulfillments::ship_order(tx, &config, &caller, id, input).await })
+        })
+        .await
+    }
+
+    async fn deliver(&self, caller: &Caller, id: OrderId) -> Result<Order, Error> {
+        let refusal = Error::conflict("order_not_deliverable", "only a shipped order can be marked as delivered");
+        self.step(caller, DELIVER_ORDER, OrdersClient::DELIVER, id, Step::of(id, Input::Deliver), refusal).await
+    }
+
+    async fn timeline(&self, caller: &Caller, id: OrderId) -> Result<Vec<TimelineEntry>, Error> {
+        self.order(caller, id).await?;
+        Ok(self.timelines(caller, &[id]).await?.pop().map(|found| found.entries).unwrap_or_default())
+    }
+
+    async fn timelines(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<Timeline>, Error> {
+        let owner = caller.owner_filter(Permission::OrdersRead)?;
+        if ids.len() > MAX_TIMELINES {
+            return Err(Error::invalid(
+                "ids",
+                "too_many",
+                format!("ids must contain at most {MAX_TIMELINES} order ids"),
+            ));
+        }
+        self.timelines.find_each(&Vec::from_iter(ids.iter().map(|id| (*id, owner)))).await
+    }
+
+    async fn sagas(&self, _caller: &Caller, filter: SagaFilter, page: PageQuery) -> Result<Page<Saga>, Error> {
+        let db = self.database.read().await?;
+        let rows = monitoring::repository::sagas(&db, &filter, page.after()?, page.rows()?).await?;
+        Page::new(&page, rows, |saga| saga.id)
+    }
+
+    async fn saga(&self, _caller: &Caller, id: Uuid) -> Result<SagaDetail, Error> {
+        let db = self.database.read().await?;
+        saga_detail(&db, id).await
+    }
+
+    async fn retry_saga(&self, caller: &Caller, id: Uuid) -> Result<SagaDetail, Error> {
+        let operator = Operator { actor: caller.actor()?, reason: None };
+        let operation = Operation::new(OrdersClient::RETRY_SAGA, caller, None, &id)?;
+        let (caller, config) = (caller.clone(), self.config.clone());
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let saga = monitoring::repository::saga(tx, id).await?.ok_or_else(no_saga)?;
+                let refusal = Error::conflict("saga_not_stuck", "this saga is not stuck and does not need a retry");
+                take_step(tx, &config, &caller, &Step::of(saga.order_id, Input::Retry), refusal).await?;
+                let subject = Subject::of_saga(saga.id, saga.correlation_id);
+                audit::record(tx, &operator, RETRY_SAGA, &[subject], audit::Outcome::Done).await?;
+                saga_detail(tx, id).await
+            })
+        })
+        .await
+    }
+}
+
+impl Orders {
+    pub(crate) fn with_instructions(&self, mut order: Order) -> Order {
+        model::add_instructions(&mut order, &self.config.shop.get());
+        order
+    }
+
+    /// Asks the cart service whether an order's taxes are the same at a new address. Call it outside the transaction: a
+    /// correction in between keeps the taxes too, so the result stays valid.
+    async fn compare_taxes(&self, caller: &Caller, id: OrderId, to: &Address) -> Result<TaxComparison, Error> {
+        let db = self.database.read().await?;
+        let snapshot = repository::snapshot(&db, id)
+            .await?
+            .filter(|it| own_or(caller, it.user_id, Permission::OrdersWrite).is_ok());
+        let Some(mut places) = snapshot.and_then(|it| model::tax_comparison(&it, to)) else {
+            return Ok(TaxComparison { same: true });
+        };
+        for class in repository::added_tax_classes(&db, id).await? {
+            if places.tax_classes.is_empty() {
+                places.tax_classes.push(events::STANDARD_TAX_CLASS.to_owned());
+            }
+            if !places.tax_classes.contains(&class) {
+                places.tax_classes.push(class);
+            }
+        }
+        drop(db);
+        match self.taxes.compare_taxes(&caller.with_idempotency_key(None), places).await {
+            // A cart service of the previous release lacks the route, and has one rate per country.
+            Err(error) if error.is_not_found() => Ok(TaxComparison { same: true }),
+            result => result,
+        }
+    }
+
+    /// Runs a user's command in one transaction. `act` is the action name in the audit log.
+    async fn step(
+        &self,
+        caller: &Caller,
+        act: Action,
+        endpoint: &Endpoint,
+        input: impl serde::Serialize,
+        step: Step,
+        refusal: Error,
+    ) -> Result<Order, Error> {
+        let operation = Operation::new(endpoint, caller, None, &input)?;
+        let (caller, config) = (caller.clone(), self.config.clone());
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let (before, order) = take_step(tx, &config, &caller, &step, refusal).await?;
+                // No audit entry if nothing changed, or if users cancel their own order.
+                let is_own_cancel = act == CANCEL_ORDER && is_owner(&caller, order.user_id);
+                if before.version != order.version && !is_own_cancel {
+                    if act == CANCEL_ORDER {
+                        repository::mark_cancelled_by_staff(tx, order.id).await?;
+                    }
+                    record_audit_entry(tx, &caller, act, &order, step.note).await?;
+                }
+                Ok(order)
+            })
+        })
+        .await
+    }
+}
+
+/// Records a staff action on an order, and its reason, in the audit log.
+pub(crate) async fn record_audit_entry(
+    tx: &Transaction,
+    caller: &Caller,
+    act: Action,
+    order: &Order,
+    reason: Option<String>,
+) -> Result<(), Error> {
+    let operator = Operator { actor: caller.actor()?, reason };
+    let subject = Subject::of_saga(order.id.uuid(), order.correlation_id);
+    audit::record(tx, &operator, act, &[subject], audit::Outcome::Done).await?;
+    Ok(())
+}
+
+/// Publishes `OrderUpdated` for a change that does not go through the saga or a `Sale`. Returns the changed order.
+pub(crate) async fn publish_update(tx: &Transaction, id: OrderId) -> Result<Order, Error> {
+    let order = repository::order(tx, id).await?.ok_or_else(not_found)?;
+    let draft = Draft::new(&OrderUpdated { order_id: id }, order.version, order.correlation_id, SERVICE);
+    Box::pin(outbox::record(tx, &[draft])).await?;
+    Ok(order)
+}
+
+fn is_owner(caller: &Caller, owner: UserId) -> bool {
+    caller.user_id() == Some(owner)
+}
+
+/// Applies a command from the order's owner or from staff. Returns the order before and after.
+async fn take_step(
+    tx: &Transaction,
+    config: &OrdersConfig,
+    caller: &Caller,
+    step: &Step,
+    refusal: Error,
+) -> Result<(Order, Order), Error> {
+    let id = step.order_id;
+    // Lock before reading, so that a concurrent change is not attributed to this caller.
+    repository::lock(tx, &[id]).await?;
+    let order = repository::order(tx, id).await?.ok_or_else(not_found)?;
+    let permission = match step.input {
+        // A cancellation sends the payment back.
+        Input::Cancel => Permission::RefundsWrite,
+        Input::Retry => Permission::SystemWrite,
+        _ => Permission::OrdersWrite,
+    };
+    own_or(caller, order.user_id, permission)?;
+    if step.input == Input::Cancel && has_issued_gift_cards(&order) && !caller.can(permission) {
+        return Err(Error::conflict(
+            "order_not_cancellable",
+            "this order bought a gift card; ask the shop to cancel it",
+        ));
+    }
+    match runner::advance(tx, config, slice::from_ref(step)).await?.as_slice() {
+        [Outcome::Done] => Ok((order, repository::order(tx, id).await?.ok_or_else(not_found)?)),
+        [Outcome::Illegal] => Err(refusal),
+        [Outcome::Unreadable] => Err(Error::internal(format!("the saga of order {id} cannot be read"))),
+        _ => Err(not_found()),
+    }
+}
+
+/// Changes the shipping address, and the billing address if one is given, for the owner or for staff. Unchanged
+/// addresses are not recorded anywhere.
+async fn correct_address(
+    tx: &Transaction,
+    caller: &Caller,
+    id: OrderId,
+    address: &Address,
+    billing: Option<&Address>,
+    taxes: TaxComparison,
+) -> Result<Order, Error> {
+    // Shipping and cancelling take the same lock, so concurrent requests see each other's changes.
+    let locked = repository::lock(tx, &[id]).await?;
+    let order = repository::order(tx, id).await?.ok_or_else(not_found)?;
+    own_or(caller, order.user_id, Permission::OrdersWrite)?;
+    model::check_redirectable(order.status)?;
+    if let Some(Ok(saga)) = locked.get(&id) {
+        model::check_country(&saga.snapshot, address)?;
+    }
+    if !taxes.same {
+        return Err(Error::conflict(
+            "order_tax_fixed",
+            "the new address has other tax rates than those paid; cancel this order and place a new one",
+        ));
+    }
+    // The checkout may have derived the region, which the tax report must not lose.
+    let has_region = order.shipping_address.as_ref().is_some_and(|it| it.region_code.is_some());
+    let address = &if has_region && address.region_code.is_none() {
+        address.clone().with_derived_region()
+    } else {
+        address.clone()
+    };
+    let billing = billing.filter(|&billing| order.billing_address.as_ref() != Some(billing));
+    if order.shipping_address.as_ref() == Some(address) && billing.is_none() {
+        return Ok(order);
+    }
+    repository::correct_address(tx, id, address, billing).await?;
+    if !is_owner(caller, order.user_id) {
+        record_audit_entry(tx, caller, CORRECT_ADDRESS, &order, None).await?;
+    }
+    publish_update(tx, id).await
+}
+
+async fn saga_detail(db: &Connection, id: Uuid) -> Result<SagaDetail, Error> {
+    db.snapshot(Box::pin(async {
+        let saga = monitoring::repository::saga(db, id).await?.ok_or_else(no_saga)?;
+        let timeline = repository::timeline(db, saga.order_id).await?;
+        let compensations = monitoring::repository::compensations(db, saga.order_id).await?;
+        Ok(SagaDetail { saga, timeline, compensations })
+    }))
+    .await
+}
+
+/// Returns `order_not_found` unless the caller is the owner or has the permission.
+fn own_or(caller: &Caller, owner: UserId, permission: Permission) -> Result<(), Error> {
+    if caller.can(permission) || is_owner(caller, owner) { Ok(()) } else { Err(not_found()) }
+}
+
+pub(crate) fn not_found() -> Error {
+    Error::not_found("order_not_found", "order not found")
+}
+
+fn no_saga() -> Error {
+    Error::not_found("saga_not_found", "no saga found with this order, saga or correlation id")
+}

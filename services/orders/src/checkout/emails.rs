@@ -1,0 +1,85 @@
+//! Order notification emails. An email is rendered from the order's state at send time, so the queued row stores
+//! little more than the order id.
+
+use events::GiftCardIssued;
+use events::payment_method::BANK_TRANSFER;
+use mail::Mail;
+use serde_json::json;
+use shop_settings::Shop;
+
+use crate::checkout::model::Stored;
+use crate::checkout::saga::{Command, Compensation, State};
+
+pub const CONFIRMED: &str = "order_confirmed";
+pub const CANCELLED: &str = "order_cancelled";
+pub const INSTRUCTIONS: &str = "order_bank_transfer";
+pub const PAYMENT_LINK: &str = "order_payment_link";
+pub const PROCESSING: &str = "order_payment_processing";
+pub const EXPIRED: &str = "order_expired";
+pub const FAILED: &str = "order_failed";
+pub const STAFF: &str = "staff_new_order";
+/// Template of the email with a gift card's code.
+pub const GIFT_CARD: &str = "gift_card";
+
+/// Returns the emails for a saga command, to the shopper and to staff. `saga` is still in the state before the command.
+pub fn for_command(saga: &Stored, command: &Command, shop: &Shop) -> Vec<Mail> {
+    let is_transfer = saga.snapshot.waits_for_shopper() && saga.snapshot.payment_method == BANK_TRANSFER;
+    let mut emails = Vec::from_iter(to_shopper(saga, command, shop, is_transfer));
+    // Staff must know of a transfer before it is paid, to look for it in their account.
+    let announces = if is_transfer { Command::RequestPayment } else { Command::Confirm };
+    if *command == announces {
+        let (occasion, language) = (saga.order_id.uuid(), shop.language(None));
+        let to_staff =
+            |to: &String| Mail::to_address(STAFF, occasion, to, language, json!({ "order_id": saga.order_id }));
+        emails.extend(shop.staff_emails().iter().map(to_staff));
+    }
+    emails
+}
+
+/// Returns the email with a gift card that an order bought or got as store credit.
+pub fn for_gift_card(saga: &Stored, issued: &GiftCardIssued, shop: &Shop) -> Mail {
+    let data = json!({ "order_id": saga.order_id, "gift_card_id": issued.gift_card_id });
+    Mail::new(GIFT_CARD, issued.gift_card_id.uuid(), saga.snapshot.user_id, shop.language(saga.snapshot.language), data)
+}
+
+fn about(template: &'static str, saga: &Stored, shop: &Shop) -> Mail {
+    let language = shop.language(saga.snapshot.language);
+    Mail::new(template, saga.order_id.uuid(), saga.snapshot.user_id, language, json!({ "order_id": saga.order_id }))
+}
+
+/// Failure and cancellation emails are sent only after all compensations complete.
+fn to_shopper(saga: &Stored, command: &Command, shop: &Shop, is_transfer: bool) -> Option<Mail> {
+    let email = |template| about(template, saga, shop);
+    let is_by_staff = saga.snapshot.is_by_staff();
+    match command {
+        Command::RequestPayment if is_transfer => Some(email(INSTRUCTIONS)),
+        Command::RequestPayment => (is_by_staff && saga.snapshot.waits_for_shopper()).then(|| email(PAYMENT_LINK)),
+        Command::ExtendReservation => Some(email(PROCESSING)),
+        Command::Confirm => Some(email(CONFIRMED)),
+        Command::EndCancelled => {
+            let mut cancelled = email(CANCELLED);
+            // The last compensation reopens the cart, unless the order was paid.
+            cancelled.data["was_paid"] = json!(!saga.state.pending().contains(&Compensation::Reopen));
+            Some(cancelled)
+        }
+        // Only this transition knows the cause. The shared id keeps the failure email from being queued as well.
+        Command::Fail => {
+            let data = json!({ "order_id": saga.order_id, "by_staff": is_by_staff });
+            match failure_while_waiting(saga)? {
+                "EXPIRED" => Some(Mail { template: EXPIRED, data, ..email(FAILED) }),
+                "PAYMENT_DECLINED" if is_by_staff => Some(Mail { data, ..email(FAILED) }),
+                _ => None,
+            }
+        }
+        // Staff see any other failure at once, and the customer has no cart to return to.
+        Command::RollBack => (!is_by_staff).then(|| email(FAILED)),
+        // Each parcel has its own email.
+        Command::Place | Command::Ask(_) | Command::Ship | Command::Deliver => None,
+    }
+}
+
+/// Returns the failure code of an order that was waiting for the shopper to pay.
+fn failure_while_waiting(saga: &Stored) -> Option<&str> {
+    let was_waiting = saga.state == State::InventoryReserved && saga.snapshot.waits_for_shopper();
+    saga.failure.as_ref().filter(|_| was_waiting).map(|failure| failure.code.as_str())
+}

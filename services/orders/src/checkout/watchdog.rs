@@ -1,0 +1,87 @@
+//! Saga watchdog: enforces deadlines and reports the number of open sagas.
+
+use std::sync::Arc;
+use std::time::Instant;
+
+use database::BoxFuture;
+use messaging::Transport;
+use tokio_util::sync::CancellationToken;
+
+use crate::Orders;
+use crate::after_sale::{returns, withdrawals};
+use crate::checkout::guards::declines;
+use crate::checkout::{monitoring, runner};
+
+const BATCH: i64 = 100;
+
+/// States of an unfinished saga.
+const OPEN: [&str; 6] = ["PENDING", "CART_VALIDATED", "INVENTORY_RESERVED", "FAILED", "CANCELLING", "STUCK"];
+/// States in which a saga waits for a compensation.
+const COMPENSATING: &[&str] = &["FAILED", "CANCELLING", "STUCK"];
+
+/// Runs the watchdog and the daily erasure of personal data until `shutdown`. Several instances can run at once, because each
+/// skips locked rows. `transport` must be the one that the service's consumers use.
+pub fn background(service: Arc<Orders>, transport: Transport, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+    Box::pin(async move {
+        let forget = service.addresses.scan_daily(&service.database, "forget addresses", &shutdown);
+        let old_withdrawals = withdrawals::repository::old(service.config.addresses_kept_days);
+        let delete = old_withdrawals.scan_daily(&service.database, "delete old withdrawals", &shutdown);
+        let old_texts = returns::repository::old_texts(service.config.addresses_kept_days);
+        let erase = old_texts.scan_daily(&service.database, "forget the texts of returns", &shutdown);
+        let old_drafts = crate::customers::drafts::repository::old(service.config.addresses_kept_days);
+        let old_submissions = crate::customers::forms::repository::old();
+        tokio::join!(
+            old_submissions.scan_daily(&service.database, "delete old form submissions", &shutdown),
+            old_drafts.scan_daily(&service.database, "delete old draft orders", &shutdown),
+            watch(&service, &transport, &shutdown),
+            crate::customers::imported::retention::run_daily(&service, &shutdown),
+            erase,
+            forget,
+            delete,
+            declines::prune_hourly(&service, &shutdown)
+        );
+    })
+}
+
+async fn watch(service: &Orders, transport: &Transport, shutdown: &CancellationToken) {
+    let hearing_time = service.config.hearing_time.min(service.config.reservation_deadline / 30);
+    let mut hears_since = None;
+    loop {
+        tokio::select! {
+            () = tokio::time::sleep(service.config.watch_interval) => {}
+            () = shutdown.cancelled() => return,
+        }
+        hears_since = match transport.check_flow().await {
+            Ok(()) => hears_since.or(Some(Instant::now())),
+            Err(_) => None,
+        };
+        // After an outage, let queued replies arrive first, so that an order paid in time does not expire because its
+        // payment event was delayed. Compensations are still retried meanwhile.
+        let has_heard = hears_since.is_some_and(|since| since.elapsed() >= hearing_time);
+        if let Err(error) = round(service, (!has_heard).then_some(COMPENSATING)).await {
+            tracing::warn!(%error, "the watchdog failed to check sagas; retrying");
+            hears_since = None;
+        }
+    }
+}
+
+async fn round(service: &Orders, only: Option<&'static [&'static str]>) -> Result<(), database::Error> {
+    loop {
+        let config = service.config.clone();
+        let expired: usize = service
+            .database
+            .write(move |tx| Box::pin(async move { runner::expire(tx, &config, only, BATCH).await }))
+            .await?;
+        if expired < usize::try_from(BATCH).unwrap_or(usize::MAX) {
+            break;
+        }
+    }
+    let db = service.database.read().await?;
+    let open = monitoring::repository::open_by_status(&db).await?;
+    for status in OPEN {
+        // Set each gauge once. Resetting it to zero first could make a concurrent scrape resolve an alert.
+        let count = open.iter().find(|(found, _)| found == status).map_or(0, |(_, count)| *count);
+        metrics::gauge!("sagas_open", "status" => status).set(count as f64);
+    }
+    Ok(())
+}

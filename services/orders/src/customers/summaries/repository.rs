@@ -1,0 +1,67 @@
+//! SQL for the summaries and tags of orders.
+
+use database::audit::Subject;
+use database::{Connection, Error, Row, Transaction};
+use events::{OrderId, UserId};
+use orders_client::summaries::{OrderSummary, TagOrders};
+use tokio_postgres::types::Json;
+
+use crate::record::repository::variant;
+
+/// The payment status of a row of `orders`. A refund's offset moved no money.
+macro_rules! payment_status {
+    () => {
+        "CASE WHEN status IN ('PENDING', 'CART_VALIDATED', 'INVENTORY_RESERVED')
+                  THEN CASE WHEN balance_due < total - coalesce(gift_card_total, 0) THEN 'PARTIALLY_PAID' ELSE 'PENDING' END
+              WHEN status NOT IN ('CONFIRMED', 'SHIPPED', 'DELIVERED')
+                  AND (SELECT sales.total > 0 OR orders.edited FROM sales WHERE order_id = orders.id) IS NOT TRUE THEN 'VOIDED'
+              ELSE (SELECT CASE
+                  WHEN sum(r.offset_amount) FILTER (WHERE r.status <> 'failed') >= orders.total THEN 'VOIDED'
+                  WHEN sum(r.amount) FILTER (WHERE r.status = 'succeeded') >= orders.total THEN 'REFUNDED'
+                  WHEN bool_or(r.status = 'pending' AND r.amount > r.offset_amount)
+                      OR orders.status IN ('CANCELLING', 'CANCELLED') THEN 'REFUND_PENDING'
+                  WHEN orders.balance_due + coalesce(sum(r.offset_amount) FILTER (WHERE r.status <> 'failed'), 0) >= orders.total
+                      THEN 'UNPAID'
+                  WHEN orders.balance_due IS NOT NULL THEN 'PARTIALLY_PAID'
+                  WHEN bool_or(r.status = 'succeeded' AND r.amount > r.offset_amount) THEN 'PARTIALLY_REFUNDED'
+                  ELSE 'PAID' END
+              FROM order_refunds r WHERE r.order_id = orders.id AND r.amount > 0) END"
+    };
+}
+pub(crate) use payment_status;
+
+database::statements! {
+    SUMMARIES = concat!("SELECT id, user_id, ", payment_status!(), " AS payment_status,
+            coalesce((SELECT tags FROM order_tags WHERE order_id = orders.id), '{}') AS tags,
+            (SELECT jsonb_build_object('id', id, 'name', name, 'email', email, 'order_count', order_count) FROM customers
+             WHERE id = (SELECT customer_id FROM customer_users WHERE user_id = orders.user_id)) AS customer
+        FROM orders WHERE id = ANY ($1)");
+    TAG_ORDERS = "INSERT INTO order_tags AS known (order_id, tags, keys)
+        SELECT id, changed_tags($2, $3), tag_keys(changed_tags($2, $3)) FROM orders WHERE id = ANY ($1) ORDER BY id
+        ON CONFLICT (order_id) DO UPDATE
+        SET tags = changed_tags(known.tags || $2, $3), keys = tag_keys(changed_tags(known.tags || $2, $3))
+        RETURNING order_id, (SELECT saga_correlation_id FROM orders WHERE id = order_id) AS correlation_id";
+}
+
+/// Loads the summaries of the orders that exist. If `owner` is given, only of that user's.
+pub async fn of_orders(db: &Connection, ids: &[OrderId], owner: Option<UserId>) -> Result<Vec<OrderSummary>, Error> {
+    let summary = |row: &Row| OrderSummary {
+        order_id: row.get("id"),
+        payment_status: variant(row, "payment_status"),
+        tags: row.get("tags"),
+        customer: row.get::<_, Option<Json<_>>>("customer").map(|Json(customer)| customer),
+    };
+    let is_visible = |row: &&Row| owner.is_none_or(|owner| owner == row.get::<_, UserId>("user_id"));
+    Ok(db.query_by_keys(SUMMARIES, ids).await?.iter().filter(is_visible).map(summary).collect())
+}
+
+/// Changes tags. Returns the orders that exist.
+pub async fn tag(tx: &Transaction, input: &TagOrders) -> Result<Vec<Subject>, Error> {
+    let rows = tx.query(TAG_ORDERS, &[&input.order_ids, &trimmed(&input.add), &trimmed(&input.remove)]).await?;
+    Ok(rows.iter().map(|row| Subject::of_saga(row.get("order_id"), row.get("correlation_id"))).collect())
+}
+
+/// Returns tags without surrounding spaces.
+pub fn trimmed(tags: &[String]) -> Vec<&str> {
+    tags.iter().map(|tag| tag.trim()).collect()
+}
