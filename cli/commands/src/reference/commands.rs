@@ -14,7 +14,7 @@ In the repository, run each command as `./prost COMMAND`. Every command accepts 
 progress to stderr. The exit code is 0 for success, 1 for failure and 2 for wrong usage.
 
 The `./prost` script adds the development commands `test`, `generate`, `chaos`, `proof` and `package`; see their `--help` and
-[CONTRIBUTING.md](../../CONTRIBUTING.md). Settings are [environment variables](configuration.md).
+`CONTRIBUTING.md`. Settings are [environment variables](configuration.md).
 ";
 
 /// Arguments that the top of the page describes once for all commands.
