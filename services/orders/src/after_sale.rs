@@ -1,5 +1,6 @@
 //! Changes to a placed order: shipping, refunds, returns and edits.
 
+pub(crate) mod addresses;
 pub mod edits;
 pub mod fulfillments;
 pub mod gift_cards;

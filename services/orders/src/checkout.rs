@@ -6,6 +6,7 @@ pub(crate) mod metadata;
 pub(crate) mod model;
 pub mod monitoring;
 pub(crate) mod placement;
+pub(crate) mod repository;
 pub(crate) mod runner;
 pub mod saga;
 pub(crate) mod watchdog;

@@ -14,10 +14,10 @@ use service::async_methods;
 
 use crate::after_sale::sale;
 use crate::checkout::guards::buyers::Buyers;
-use crate::checkout::metadata;
-use crate::checkout::model::{self, Cause, Failure, PaymentUpdate, Step};
+use crate::checkout::model::{Cause, Failure, PaymentUpdate, Step};
 use crate::checkout::runner::{self, Outcome};
 use crate::checkout::saga::Input;
+use crate::checkout::{self, metadata};
 use crate::{Orders, OrdersConfig, SERVICE};
 
 /// Returns one consumer for each queue of this service.
@@ -102,7 +102,7 @@ impl Batch {
             }
             StockReservationFailed::TYPE => {
                 let event: StockReservationFailed = envelope.decode()?;
-                Step { failure: Some(model::refused(&event)), ..step(event.order_id, Input::StockRefused) }
+                Step { failure: Some(checkout::model::refused(&event)), ..step(event.order_id, Input::StockRefused) }
             }
             StockReleased::TYPE => step(envelope.decode::<StockReleased>()?.order_id, Input::StockReleased),
             StockRestocked::TYPE => {

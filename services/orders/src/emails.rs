@@ -23,7 +23,9 @@ use users_client::User;
 
 use self::images::Images;
 use self::legal::LegalTexts;
+use crate::accounting::invoices;
 use crate::after_sale::links::{self, Links};
+use crate::after_sale::{fulfillments, refunds, returns};
 use crate::checkout::emails::{
     CANCELLED, CONFIRMED, EXPIRED, FAILED, GIFT_CARD, INSTRUCTIONS, PAYMENT_LINK, PROCESSING, STAFF,
 };
@@ -42,11 +44,11 @@ impl Sources {
     /// Returns the template data of an email about this order; `None` if the email is obsolete.
     async fn order_data(&self, email: &Due, order: &Order) -> Result<Option<Value>, Error> {
         let id = order.id;
-        if email.template == STAFF || email.template == crate::after_sale::returns::emails::STAFF {
+        if email.template == STAFF || email.template == returns::emails::STAFF {
             let path = format!("/console/orders/{id}");
             let mut data = json!({ "number": order.number_or_short(), "console_path": path, "order": order });
             data["test"] = json!(order.test);
-            crate::after_sale::returns::emails::add_data(&self.orders, email, &mut data).await?;
+            returns::emails::add_data(&self.orders, email, &mut data).await?;
             return Ok(Some(data));
         }
         if [INSTRUCTIONS, PAYMENT_LINK].contains(&email.template.as_str()) && !order.awaiting_payment
@@ -69,12 +71,12 @@ impl Sources {
         }
         data["test"] = json!(order.test);
         data["by_staff"] = json!(email.data["by_staff"] == true);
-        crate::after_sale::refunds::add_email_data(&self.orders, email, order, &mut data).await?;
-        crate::after_sale::returns::emails::add_data(&self.orders, email, &mut data).await?;
+        refunds::add_email_data(&self.orders, email, order, &mut data).await?;
+        returns::emails::add_data(&self.orders, email, &mut data).await?;
         if let Some(invoice) = email.data.get("invoice") {
             data["invoice"] = invoice.clone();
         }
-        crate::after_sale::fulfillments::email_data(&self.orders, email, order, data).await
+        fulfillments::email_data(&self.orders, email, order, data).await
     }
 
     /// Adds where the money of an ended order goes. The order's own ledger can lag behind this.
@@ -136,7 +138,7 @@ impl Recipients for Sources {
             let version = serde_json::from_value(data["order"]["terms_version"].clone()).map_err(Error::internal)?;
             return self.legal.attachments(version, email.language).await;
         }
-        crate::accounting::invoices::emails::attachment(&self.orders, email).await.map(Vec::from_iter)
+        invoices::emails::attachment(&self.orders, email).await.map(Vec::from_iter)
     }
 }
 

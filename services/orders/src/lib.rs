@@ -1,8 +1,11 @@
 //! Orders service: places orders and runs each one's saga until it is confirmed or compensated.
+//!
+//! Dependencies run `customers`, `accounting` → `after_sale` → `checkout` → `record`. The other modules join the groups.
 
 pub mod accounting;
 pub mod after_sale;
-pub mod api;
+mod api;
+mod background;
 pub mod checkout;
 mod consumers;
 pub mod customers;
@@ -14,13 +17,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 pub use accounting::reconciliation::reconcile;
+pub use background::background;
 use cart_client::CartApi;
 use cart_client::taxes::TaxesApi;
 use checkout::guards::buyers::Buyers;
 pub use checkout::guards::buyers::report_buyers;
 use checkout::guards::cards::CardProvider;
 use checkout::placement::Placements;
-pub use checkout::watchdog::background;
 pub use consumers::consumers;
 use database::migrate::{MigrateError, Migrations};
 use database::{Database, Lookup, OldRows};
@@ -95,10 +98,10 @@ pub static EMAIL_TEMPLATES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/template
 /// Returns the service's operations, except those that need the users or the payments service.
 pub fn api(orders: Arc<Orders>) -> Api {
     Api::default()
-        .with::<dyn BooksApi>(accounting::books::Books::new(orders.clone()))
+        .with::<dyn BooksApi>(orders.clone())
         .with::<dyn FulfillmentsApi>(after_sale::fulfillments::Fulfillments::new(orders.clone()))
-        .with::<dyn OrderNotesApi>(api::notes::Notes::new(orders.clone()))
-        .with::<dyn TaxReportApi>(accounting::tax_report::TaxReports::new(orders.clone()))
+        .with::<dyn OrderNotesApi>(orders.clone())
+        .with::<dyn TaxReportApi>(orders.clone())
         .with::<dyn OrderBatchApi>(orders.clone())
         .with::<dyn OrderChangesApi>(orders.clone())
         .with::<dyn OrderMetadataApi>(orders.clone())
@@ -115,6 +118,11 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
     [
         record::repository::ALL,
         record::repository::search::ALL,
+        record::timelines::ALL,
+        record::invoice_queue::ALL,
+        checkout::repository::ALL,
+        checkout::placement::repository::ALL,
+        after_sale::addresses::repository::ALL,
         checkout::monitoring::repository::ALL,
         after_sale::sale::repository::ALL,
         after_sale::fulfillments::repository::ALL,
@@ -214,7 +222,7 @@ pub struct Orders {
     declines: NetworkLimit,
     stored_responses: StoredResponses,
     by_id: Lookup<OrderId, Order, service::Error>,
-    timelines: Lookup<record::repository::TimelineKey, orders_client::Timeline, service::Error>,
+    timelines: Lookup<record::timelines::TimelineKey, orders_client::Timeline, service::Error>,
     printer: accounting::invoices::Printer,
     config: OrdersConfig,
 }
@@ -248,12 +256,12 @@ impl Orders {
             let shop = shop.get();
             Box::pin(async move {
                 let mut orders = record::repository::by_id(db, ids).await?;
-                orders.values_mut().for_each(|order| checkout::model::add_instructions(order, &shop));
+                orders.values_mut().for_each(|order| record::model::add_instructions(order, &shop));
                 Ok(orders)
             })
         });
         let timelines = Lookup::new(database.clone(), |db, keys| {
-            Box::pin(async { Ok(record::repository::timelines(db, keys).await?) })
+            Box::pin(async { Ok(record::timelines::timelines(db, keys).await?) })
         });
         let printer = accounting::invoices::Printer::default();
         Arc::new(Orders {
@@ -272,5 +280,10 @@ impl Orders {
             addresses,
             config,
         })
+    }
+
+    fn with_instructions(&self, mut order: Order) -> Order {
+        record::model::add_instructions(&mut order, &self.config.shop.get());
+        order
     }
 }

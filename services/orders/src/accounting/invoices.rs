@@ -12,24 +12,24 @@ mod worker;
 use std::sync::Arc;
 
 use chrono::Utc;
+use database::Transaction;
 use database::audit::{self, Action, Operator, Subject};
-use database::{Command, Transaction};
 use events::{InvoiceId, OrderId, OrderStatus};
 pub use logos::LogoCopier;
-pub(crate) use model::Reason;
+use orders_client::OrdersClient;
 use orders_client::invoices::{
     Invoice, InvoiceFile, InvoiceFilter, InvoiceFormat, InvoiceList, InvoicesApi, MAX_ORDERS,
 };
-use orders_client::{OpenLink, OrderLinksApi, OrdersClient};
 pub(crate) use printer::Printer;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Page, PageQuery, Permission, async_methods};
+use service::{Caller, Error, Found, Page, PageQuery, Permission, async_methods};
 use shop_settings::Shop;
 pub use worker::issue_invoices;
 
-use crate::OrdersConfig;
 use crate::after_sale::links::Links;
-use crate::api::handlers;
+use crate::checkout;
+use crate::record;
+use crate::record::invoice_queue::{self, Reason};
 
 const ISSUE_INVOICE: Action = Action::named("invoice.issue");
 
@@ -44,22 +44,10 @@ impl Invoices {
         Arc::new(Invoices { links })
     }
 
-    async fn opens_order(&self, caller: &Caller, order_id: OrderId, token: Option<&str>) -> Result<bool, Error> {
+    async fn opens_order(&self, order_id: OrderId, token: Option<&str>) -> Result<bool, Error> {
         let Some(token) = token else { return Ok(false) };
-        match Box::pin(self.links.open(caller, order_id, OpenLink { token: token.to_owned() })).await {
-            Ok(_) => Ok(true),
-            Err(error) if error.is_not_found() => Ok(false),
-            Err(error) => Err(error),
-        }
+        Ok(self.links.order_of(order_id, token).await.found()?.is_some())
     }
-}
-
-/// Builds the command that queues these orders for the worker; `None` if `reason` leads to no document.
-pub(crate) fn queue<'a>(config: &OrdersConfig, orders: &[OrderId], reason: Reason) -> Option<Command<'a>> {
-    if orders.is_empty() || !config.issues_invoices {
-        return None;
-    }
-    Some(repository::queue(orders, reason.decided(config.shop.loaded().as_deref())?))
 }
 
 #[async_methods]
@@ -111,7 +99,7 @@ impl Invoices {
         let orders = &self.links.orders;
         let stored = repository::find(&orders.database, id).await?.ok_or_else(not_found)?;
         let is_own = caller.user_id() == Some(stored.user_id);
-        if !(is_own || caller.can(Permission::OrdersRead) || self.opens_order(caller, stored.order_id, token).await?) {
+        if !(is_own || caller.can(Permission::OrdersRead) || self.opens_order(stored.order_id, token).await?) {
             return Err(not_found());
         }
         orders.printer.print(stored, format).await
@@ -120,9 +108,9 @@ impl Invoices {
 
 async fn request(tx: &Transaction, shop: &Shop, operator: &Operator, order_id: OrderId) -> Result<(), Error> {
     // Keeps the order from being erased or deleted before it is in the queue.
-    crate::record::repository::lock(tx, &[order_id]).await?;
+    checkout::repository::lock(tx, &[order_id]).await?;
     let books =
-        Box::pin(repository::books(tx, &[order_id])).await?.remove(&order_id).ok_or_else(handlers::not_found)?;
+        Box::pin(repository::books(tx, &[order_id])).await?.remove(&order_id).ok_or_else(record::model::not_found)?;
     if books.invoice.is_some() {
         return Ok(());
     }
@@ -145,7 +133,7 @@ async fn request(tx: &Transaction, shop: &Shop, operator: &Operator, order_id: O
             "the order has tax but no recorded rate, and an invoice needs one",
         ));
     }
-    tx.run(&repository::queue(&[order_id], Reason::Invoice)).await?;
+    tx.run(&invoice_queue::insert(&[order_id], Reason::Invoice)).await?;
     let subject = Subject::of_saga(order_id.uuid(), order.correlation_id);
     audit::record(tx, operator, ISSUE_INVOICE, &[subject], audit::Outcome::Done).await?;
     Ok(())

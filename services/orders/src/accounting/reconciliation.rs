@@ -19,7 +19,7 @@ pub(crate) use repository::ALL;
 use service::{Caller, Error, TokenKeys};
 use tokio_util::sync::CancellationToken;
 
-use crate::accounting::pruning::QUIET_DAYS;
+use super::pruning::QUIET_DAYS;
 use crate::record::repository::first_id_of;
 use crate::{Orders, SERVICE};
 

@@ -21,10 +21,11 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, TokenKeys, async_methods};
 pub use stock::release_abandoned;
 
-use crate::accounting::books;
-use crate::after_sale::sale::{Addition, PaymentView, Removal, Sale};
-use crate::after_sale::{fulfillments, returns};
-use crate::api::handlers::{not_found, record_audit_entry};
+use super::sale::{Addition, PaymentView, Removal, Sale};
+use super::{fulfillments, returns};
+use crate::record;
+use crate::record::invoice_queue::{self, Reason};
+use crate::record::updates::record_audit_entry;
 use crate::{Orders, OrdersConfig, SERVICE};
 
 const EDIT: Action = Action::named("order.edit");
@@ -179,14 +180,16 @@ async fn carry_out(tx: &Transaction, config: &OrdersConfig, caller: &Caller, pla
         }
         fulfillments::store_implicit(tx, &mut sale).await?;
         repository::add_lines(tx, &sale.order, id, addition).await?;
-        tx.all(&books::record_edit(config, order_id, id, &addition.price.tax_lines)).await?;
+        let mut commands = vec![repository::record_addition(order_id, id, &addition.price.tax_lines)];
+        commands.extend(invoice_queue::queue(config, &[order_id], Reason::Refund));
+        tx.all(&commands).await?;
     }
     if let Some(return_id) = return_id {
         returns::close_exchanged(tx, &mut sale, return_id).await?;
     }
     Box::pin(sale.save(tx, config)).await?;
     mail::record(tx, email.as_slice()).await?;
-    let order = crate::record::repository::order(tx, order_id).await?.ok_or_else(not_found)?;
+    let order = record::repository::order(tx, order_id).await?;
     record_audit_entry(tx, caller, EDIT, &order, None).await?;
     Ok(EditedOrder { order, edit })
 }

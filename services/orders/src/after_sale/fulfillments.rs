@@ -21,10 +21,10 @@ use serde_json::Value;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, async_methods, validate};
 
-use crate::after_sale::sale::Sale;
-use crate::api::handlers::{not_found, publish_update, record_audit_entry};
-use crate::checkout::model::check_label;
-use crate::{Orders, OrdersConfig};
+use super::sale::Sale;
+use crate::record::model::{check_address_kept, check_batch, not_found};
+use crate::record::updates::{publish_update, record_audit_entry};
+use crate::{Orders, OrdersConfig, checkout, record};
 
 const SHIP_ORDER: Action = Action::named("order.ship");
 const CANCEL_FULFILLMENT: Action = Action::named("fulfillment.cancel");
@@ -46,7 +46,7 @@ impl Fulfillments {
 impl FulfillmentsApi for Fulfillments {
     async fn fulfillments(&self, caller: &Caller, orders: &[OrderId]) -> Result<Vec<Fulfillment>, Error> {
         let owner = caller.owner_filter(Permission::OrdersRead)?;
-        model::check_batch(orders)?;
+        check_batch(orders)?;
         let db = self.orders.database.read().await?;
         Ok(repository::of_orders(&db, orders, owner).await?)
     }
@@ -116,7 +116,7 @@ pub(crate) async fn ship_order(
         let parcel = CreateFulfillment { items: None, tracking, expected_address_stamp };
         return Ok(create(tx, config, caller, sale, parcel).await?.order);
     };
-    check_label(&sale.order, expected_address_stamp.as_deref())?;
+    model::check_label(&sale.order, expected_address_stamp.as_deref())?;
     if sale.order.tracking.as_ref() == Some(new) {
         return Ok(sale.order);
     }
@@ -162,7 +162,7 @@ async fn ship_each(
 ) -> Result<ShippedOrders, Error> {
     // All locks are taken at once and in key order, so that concurrent batches cannot deadlock.
     let ids: Vec<OrderId> = orders.iter().map(|order| order.order_id).collect();
-    let locked = crate::record::repository::lock(tx, &ids).await?;
+    let locked = checkout::repository::lock(tx, &ids).await?;
     let mut results = Vec::with_capacity(orders.len());
     for OrderToShip { order_id, tracking, expected_address_stamp } in orders {
         let parcel = CreateFulfillment { items: None, tracking, expected_address_stamp };
@@ -203,7 +203,7 @@ async fn update(tx: &Transaction, caller: &Caller, id: FulfillmentId, tracking: 
     if parcels[position].cancelled_at.is_some() {
         return Err(Error::conflict("fulfillment_cancelled", "this parcel was cancelled"));
     }
-    model::check_address_kept(&sale.order)?;
+    check_address_kept(&sale.order)?;
     if parcels[position].tracking.replace(tracking.clone()).as_ref() == Some(tracking) {
         return Ok(sale.order);
     }
@@ -239,7 +239,7 @@ async fn lock(tx: &Transaction, id: FulfillmentId) -> Result<(Sale, Vec<Fulfillm
 
 /// Records the audit entry, and returns the changed order.
 async fn finish(tx: &Transaction, caller: &Caller, action: Action, id: OrderId) -> Result<Order, Error> {
-    let order = crate::record::repository::order(tx, id).await?.ok_or_else(not_found)?;
+    let order = record::repository::order(tx, id).await?;
     record_audit_entry(tx, caller, action, &order, None).await?;
     Ok(order)
 }

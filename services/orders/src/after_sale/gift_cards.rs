@@ -15,9 +15,10 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, TokenKeys, async_methods, email_address};
 use uuid::Uuid;
 
-use crate::after_sale::links::Links;
-use crate::api::handlers::not_found;
+use super::links::Links;
+use super::sale::Sale;
 use crate::checkout::emails::GIFT_CARD;
+use crate::record::model::not_found;
 use crate::{Orders, SERVICE};
 
 const SEND: Action = Action::named("gift_card.send");
@@ -76,7 +77,7 @@ impl Orders {
         let Some(order) = self.by_id.find(id).await?.filter(has_issued_gift_cards) else { return Ok(()) };
         let unspent = self.unspent_gift_cards(&order).await?;
         let db = self.database.read().await?;
-        let balances = crate::after_sale::sale::Sale::read(&db, id).await?.balances();
+        let balances = Sale::read(&db, id).await?.balances();
         let cards = order.items.iter().zip(balances).filter(|(item, _)| item.gift_card);
         let refundable: i64 = cards.map(|(_, balance)| balance.rest().gross.minor()).sum();
         if unspent.is_some_and(|unspent| unspent.minor() < refundable) {

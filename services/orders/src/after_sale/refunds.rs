@@ -23,11 +23,11 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, TokenKeys, async_methods};
 pub use worker::sync_with_payments;
 
-use crate::after_sale::sale::repository::refunds_of;
-use crate::after_sale::sale::{PaymentView, RefundOptions, Sale};
-use crate::api::handlers::not_found;
+use super::returns;
+use super::sale::repository::refunds_of;
+use super::sale::{PaymentView, RefundOptions, Sale};
 use crate::record::units::RefundSource;
-use crate::{Orders, OrdersConfig};
+use crate::{Orders, OrdersConfig, record};
 
 const REFUND_ITEMS: Action = Action::named("order.refund_items");
 const CANCEL_ITEMS: Action = Action::named("order.cancel_items");
@@ -85,7 +85,7 @@ impl RefundsApi for Refunds {
             return Ok(Vec::new());
         }
         let refunded: Vec<OrderId> = ledgers.keys().copied().collect();
-        let orders = crate::record::repository::by_id(&db, &refunded).await?;
+        let orders = record::repository::by_id(&db, &refunded).await?;
         let audience = if owner.is_none() { Audience::Staff } else { Audience::Shopper };
         let mut found = Vec::new();
         for order in orders.values().filter(|order| owner.is_none_or(|owner| owner == order.user_id)) {
@@ -103,9 +103,7 @@ impl RefundsApi for Refunds {
         let mut sale = Sale::read(&db, id).await?;
         sale.sync(&view);
         let selection = match input.return_id {
-            Some(return_id) => {
-                Selection::Returned(crate::after_sale::returns::refundable_items(&db, id, return_id).await?)
-            }
+            Some(return_id) => Selection::Returned(returns::refundable_items(&db, id, return_id).await?),
             None if input.cancel => Selection::Unshipped((!input.items.is_empty()).then_some(input.items)),
             None if input.only_shipped => Selection::Units(input.items, RefundSource::Shipped),
             None => Selection::Units(input.items, RefundSource::UnshippedFirst),
@@ -183,7 +181,7 @@ async fn carry_out(
     Box::pin(sale.save(tx, config)).await?;
     mail::record(tx, email.as_slice()).await?;
     audit::record(tx, operator, request.action, &[subject], audit::Outcome::Done).await?;
-    let order = crate::record::repository::order(tx, request.order_id).await?.ok_or_else(not_found)?;
+    let order = record::repository::order(tx, request.order_id).await?;
     let refund = applied.refund.map(|refund| model::shown(&order, &refund, Audience::Staff));
     Ok(RefundedOrder { order, refund })
 }

@@ -14,19 +14,19 @@ use orders_client::returns::{
     ApproveReturn, DeclineReturn, MAX_ORDERS, OpenReturns, OrderReturns, ReceiveReturn, RefundReturn, RequestReturn,
     Return, ReturnFilter, ReturnMessage, ReturnReason, ReturnStatus, ReturnStep, ReturnsApi,
 };
-use orders_client::{ItemQuantity, OpenLink, OrderLinksApi, OrdersClient};
+use orders_client::{ItemQuantity, OrdersClient};
 use payments_client::PaymentsApi;
 use service::idempotency::{self, Operation};
 use service::{Caller, Endpoint, Error, Page, PageQuery, Permission, async_methods, validate};
 use uuid::Uuid;
 
-use crate::after_sale::links::Links;
-use crate::after_sale::sale::{PaymentView, Sale};
-use crate::after_sale::withdrawals;
-use crate::api::handlers::not_found;
+use super::links::Links;
+use super::sale::{PaymentView, Sale};
+use super::withdrawals;
 use crate::checkout::model::Step;
 use crate::checkout::runner;
 use crate::checkout::saga::Input;
+use crate::record::model::not_found;
 use crate::{Orders, OrdersConfig};
 
 /// Takes return requests, and the steps of staff.
@@ -48,7 +48,7 @@ impl Returns {
         if caller.can(Permission::OrdersWrite) || caller.user_id() == Some(order.user_id) {
             return Ok(());
         }
-        self.links.open(caller, id, OpenLink { token: token.ok_or_else(not_found)? }).await.map(drop)
+        self.links.order_of(id, &token.ok_or_else(not_found)?).await.map(drop)
     }
 
     /// Reads the order's payment if the step may refund something.

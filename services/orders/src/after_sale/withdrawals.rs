@@ -17,8 +17,8 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, async_methods, email_address, network_of, validate};
 use uuid::Uuid;
 
-use crate::after_sale::links::Links;
-use crate::after_sale::returns;
+use super::links::Links;
+use super::returns;
 use crate::{Orders, OrdersConfig};
 
 const COMPLETE_WITHDRAWAL: Action = Action::named("withdrawal.complete");

@@ -6,7 +6,7 @@ use orders_client::batch::OrderBatchApi;
 use service::{Caller, Error, async_methods};
 
 use crate::Orders;
-use crate::after_sale::fulfillments::model::check_batch;
+use crate::record::model::check_batch;
 use crate::record::repository;
 
 #[async_methods]

@@ -2,10 +2,9 @@
 
 use std::slice;
 
-use cart_client::taxes::TaxComparison;
 use database::audit::{self, Action, Operator, Subject};
-use database::{Connection, Transaction, outbox};
-use events::{Address, Draft, OrderDeleted, OrderId, OrderUpdated, UserId};
+use database::{Connection, Transaction};
+use events::{Address, OrderDeleted, OrderId, UserId};
 use orders_client::summaries::is_tag;
 use orders_client::{
     CancelOrder, CorrectAddress, MAX_TIMELINES, MAX_USERS, Order, OrderCount, OrderFilter, OrdersApi, OrdersClient,
@@ -15,13 +14,15 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Endpoint, Error, Page, PageQuery, Permission, async_methods, validate};
 use uuid::Uuid;
 
-use crate::after_sale::fulfillments;
 use crate::after_sale::gift_cards::has_issued_gift_cards;
-use crate::checkout::model::{self, Step};
-use crate::checkout::monitoring;
+use crate::after_sale::{addresses, fulfillments};
+use crate::checkout::model::Step;
 use crate::checkout::runner::{self, Outcome};
 use crate::checkout::saga::Input;
-use crate::record::repository;
+use crate::checkout::{self, monitoring};
+use crate::record::model::{is_owner, not_found, own_or};
+use crate::record::updates::record_audit_entry;
+use crate::record::{repository, timelines};
 use crate::{Orders, OrdersConfig, SERVICE};
 
 /// Maximum length of a name to search for.
@@ -30,7 +31,6 @@ const MAX_RECIPIENT_BYTES: usize = 254;
 const RETRY_SAGA: Action = Action::named("saga.retry");
 const DELIVER_ORDER: Action = Action::named("order.deliver");
 const CANCEL_ORDER: Action = Action::named("order.cancel");
-const CORRECT_ADDRESS: Action = Action::named("order.correct_address");
 
 #[async_methods]
 impl OrdersApi for Orders {
@@ -154,9 +154,9 @@ impl OrdersApi for Orders {
         let operation = Operation::new(OrdersClient::CORRECT_ADDRESS, caller, None, &(id, &input))?;
         let (caller, address) = (caller.clone(), input.shipping_address.tidy());
         let billing = input.billing_address.map(Address::tidy);
-        let taxes = self.compare_taxes(&caller, id, &address).await?;
+        let taxes = addresses::compare_taxes(self, &caller, id, &address).await?;
         idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move { correct_address(tx, &caller, id, &address, billing.as_ref(), taxes).await })
+            Box::pin(async move { addresses::correct(tx, &caller, id, &address, billing.as_ref(), taxes).await })
         })
         .await
         .map(|order| self.with_instructions(order))
@@ -229,37 +229,6 @@ impl OrdersApi for Orders {
 }
 
 impl Orders {
-    pub(crate) fn with_instructions(&self, mut order: Order) -> Order {
-        model::add_instructions(&mut order, &self.config.shop.get());
-        order
-    }
-
-    /// Asks the cart service whether an order's taxes are the same at a new address. Call it outside the transaction: a
-    /// correction in between keeps the taxes too, so the result stays valid.
-    async fn compare_taxes(&self, caller: &Caller, id: OrderId, to: &Address) -> Result<TaxComparison, Error> {
-        let db = self.database.read().await?;
-        let snapshot = repository::snapshot(&db, id)
-            .await?
-            .filter(|it| own_or(caller, it.user_id, Permission::OrdersWrite).is_ok());
-        let Some(mut places) = snapshot.and_then(|it| model::tax_comparison(&it, to)) else {
-            return Ok(TaxComparison { same: true });
-        };
-        for class in repository::added_tax_classes(&db, id).await? {
-            if places.tax_classes.is_empty() {
-                places.tax_classes.push(events::STANDARD_TAX_CLASS.to_owned());
-            }
-            if !places.tax_classes.contains(&class) {
-                places.tax_classes.push(class);
-            }
-        }
-        drop(db);
-        match self.taxes.compare_taxes(&caller.with_idempotency_key(None), places).await {
-            // A cart service of the previous release lacks the route, and has one rate per country.
-            Err(error) if error.is_not_found() => Ok(TaxComparison { same: true }),
-            result => result,
-        }
-    }
-
     /// Runs a user's command in one transaction. `act` is the action name in the audit log.
     async fn step(
         &self,
@@ -279,7 +248,7 @@ impl Orders {
                 let is_own_cancel = act == CANCEL_ORDER && is_owner(&caller, order.user_id);
                 if before.version != order.version && !is_own_cancel {
                     if act == CANCEL_ORDER {
-                        repository::mark_cancelled_by_staff(tx, order.id).await?;
+                        timelines::mark_cancelled_by_staff(tx, order.id).await?;
                     }
                     record_audit_entry(tx, &caller, act, &order, step.note).await?;
                 }
@@ -288,32 +257,6 @@ impl Orders {
         })
         .await
     }
-}
-
-/// Records a staff action on an order, and its reason, in the audit log.
-pub(crate) async fn record_audit_entry(
-    tx: &Transaction,
-    caller: &Caller,
-    act: Action,
-    order: &Order,
-    reason: Option<String>,
-) -> Result<(), Error> {
-    let operator = Operator { actor: caller.actor()?, reason };
-    let subject = Subject::of_saga(order.id.uuid(), order.correlation_id);
-    audit::record(tx, &operator, act, &[subject], audit::Outcome::Done).await?;
-    Ok(())
-}
-
-/// Publishes `OrderUpdated` for a change that does not go through the saga or a `Sale`. Returns the changed order.
-pub(crate) async fn publish_update(tx: &Transaction, id: OrderId) -> Result<Order, Error> {
-    let order = repository::order(tx, id).await?.ok_or_else(not_found)?;
-    let draft = Draft::new(&OrderUpdated { order_id: id }, order.version, order.correlation_id, SERVICE);
-    Box::pin(outbox::record(tx, &[draft])).await?;
-    Ok(order)
-}
-
-fn is_owner(caller: &Caller, owner: UserId) -> bool {
-    caller.user_id() == Some(owner)
 }
 
 /// Applies a command from the order's owner or from staff. Returns the order before and after.
@@ -326,8 +269,8 @@ async fn take_step(
 ) -> Result<(Order, Order), Error> {
     let id = step.order_id;
     // Lock before reading, so that a concurrent change is not attributed to this caller.
-    repository::lock(tx, &[id]).await?;
-    let order = repository::order(tx, id).await?.ok_or_else(not_found)?;
+    checkout::repository::lock(tx, &[id]).await?;
+    let order = repository::order(tx, id).await?;
     let permission = match step.input {
         // A cancellation sends the payment back.
         Input::Cancel => Permission::RefundsWrite,
@@ -342,72 +285,21 @@ async fn take_step(
         ));
     }
     match runner::advance(tx, config, slice::from_ref(step)).await?.as_slice() {
-        [Outcome::Done] => Ok((order, repository::order(tx, id).await?.ok_or_else(not_found)?)),
+        [Outcome::Done] => Ok((order, repository::order(tx, id).await?)),
         [Outcome::Illegal] => Err(refusal),
         [Outcome::Unreadable] => Err(Error::internal(format!("the saga of order {id} cannot be read"))),
         _ => Err(not_found()),
     }
 }
 
-/// Changes the shipping address, and the billing address if one is given, for the owner or for staff. Unchanged
-/// addresses are not recorded anywhere.
-async fn correct_address(
-    tx: &Transaction,
-    caller: &Caller,
-    id: OrderId,
-    address: &Address,
-    billing: Option<&Address>,
-    taxes: TaxComparison,
-) -> Result<Order, Error> {
-    // Shipping and cancelling take the same lock, so concurrent requests see each other's changes.
-    let locked = repository::lock(tx, &[id]).await?;
-    let order = repository::order(tx, id).await?.ok_or_else(not_found)?;
-    own_or(caller, order.user_id, Permission::OrdersWrite)?;
-    model::check_redirectable(order.status)?;
-    if let Some(Ok(saga)) = locked.get(&id) {
-        model::check_country(&saga.snapshot, address)?;
-    }
-    if !taxes.same {
-        return Err(Error::conflict(
-            "order_tax_fixed",
-            "the new address has other tax rates than those paid; cancel this order and place a new one",
-        ));
-    }
-    // The checkout may have derived the region, which the tax report must not lose.
-    let has_region = order.shipping_address.as_ref().is_some_and(|it| it.region_code.is_some());
-    let address = &if has_region && address.region_code.is_none() {
-        address.clone().with_derived_region()
-    } else {
-        address.clone()
-    };
-    let billing = billing.filter(|&billing| order.billing_address.as_ref() != Some(billing));
-    if order.shipping_address.as_ref() == Some(address) && billing.is_none() {
-        return Ok(order);
-    }
-    repository::correct_address(tx, id, address, billing).await?;
-    if !is_owner(caller, order.user_id) {
-        record_audit_entry(tx, caller, CORRECT_ADDRESS, &order, None).await?;
-    }
-    publish_update(tx, id).await
-}
-
 async fn saga_detail(db: &Connection, id: Uuid) -> Result<SagaDetail, Error> {
     db.snapshot(Box::pin(async {
         let saga = monitoring::repository::saga(db, id).await?.ok_or_else(no_saga)?;
-        let timeline = repository::timeline(db, saga.order_id).await?;
+        let timeline = timelines::timeline(db, saga.order_id).await?;
         let compensations = monitoring::repository::compensations(db, saga.order_id).await?;
         Ok(SagaDetail { saga, timeline, compensations })
     }))
     .await
-}
-
-/// Returns `order_not_found` unless the caller is the owner or has the permission.
-fn own_or(caller: &Caller, owner: UserId, permission: Permission) -> Result<(), Error> {
-    if caller.can(permission) || is_owner(caller, owner) { Ok(()) } else { Err(not_found()) }
-}
-
-pub(crate) fn not_found() -> Error {
-    Error::not_found("order_not_found", "order not found")
 }
 
 fn no_saga() -> Error {

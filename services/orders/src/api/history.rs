@@ -10,7 +10,8 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods};
 
 use crate::after_sale::links::Links;
-use crate::api::handlers::{not_found, record_audit_entry};
+use crate::record::model::not_found;
+use crate::record::updates::record_audit_entry;
 
 const RESEND: Action = Action::named("order.resend_email");
 

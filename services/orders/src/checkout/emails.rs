@@ -7,8 +7,8 @@ use mail::Mail;
 use serde_json::json;
 use shop_settings::Shop;
 
-use crate::checkout::model::Stored;
-use crate::checkout::saga::{Command, Compensation, State};
+use super::model::Stored;
+use super::saga::{Command, Compensation, State};
 
 pub const CONFIRMED: &str = "order_confirmed";
 pub const CANCELLED: &str = "order_cancelled";

@@ -13,10 +13,9 @@ use orders_client::{Order, OrdersClient};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods};
 
-use crate::Orders;
-use crate::after_sale::fulfillments::model::{check_address_kept, check_batch};
-use crate::api::handlers::{not_found, publish_update, record_audit_entry};
-use crate::checkout::model;
+use crate::record::model::{check_address_kept, check_batch};
+use crate::record::updates::{publish_update, record_audit_entry};
+use crate::{Orders, checkout, record};
 
 const UPDATE_METADATA: Action = Action::named("order.update_metadata");
 
@@ -25,12 +24,11 @@ impl OrderMetadataApi for Orders {
     async fn update_metadata(&self, caller: &Caller, id: OrderId, input: UpdateOrderMetadata) -> Result<Order, Error> {
         let operation = Operation::new(OrdersClient::UPDATE_METADATA, caller, None, &(id, &input))?;
         let caller = caller.clone();
-        let mut order: Order = idempotency::write(&self.database, operation, move |tx| {
+        idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move { update(tx, &caller, id, input).await })
         })
-        .await?;
-        model::add_instructions(&mut order, &self.config.shop.get());
-        Ok(order)
+        .await
+        .map(|order| self.with_instructions(order))
     }
 
     async fn private_metadata(&self, _caller: &Caller, ids: &[OrderId]) -> Result<Vec<PrivateOrderMetadata>, Error> {
@@ -42,8 +40,8 @@ impl OrderMetadataApi for Orders {
 }
 
 async fn update(tx: &Transaction, caller: &Caller, id: OrderId, input: UpdateOrderMetadata) -> Result<Order, Error> {
-    crate::record::repository::lock(tx, &[id]).await?;
-    let order = crate::record::repository::order(tx, id).await?.ok_or_else(not_found)?;
+    checkout::repository::lock(tx, &[id]).await?;
+    let order = record::repository::order(tx, id).await?;
     if !input.metadata.is_empty() {
         check_address_kept(&order)?;
     }
@@ -67,7 +65,7 @@ async fn update(tx: &Transaction, caller: &Caller, id: OrderId, input: UpdateOrd
     if after.0 != before.0 {
         return publish_update(tx, id).await;
     }
-    crate::record::repository::order(tx, id).await?.ok_or_else(not_found)
+    record::repository::order(tx, id).await
 }
 
 /// Copies the private metadata of checkouts to their orders, which must be locked. A value that staff have set on the

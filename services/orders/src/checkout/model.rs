@@ -1,30 +1,15 @@
-//! Pure mappings around the saga: stored state, events, deadlines, address checks and failure messages.
+//! Pure mappings around the saga: steps, stored state, deadlines and failure messages.
 
-use std::collections::BTreeSet;
 use std::time::Duration;
 
-use cart_client::taxes::{CompareTaxes, Place};
 use chrono::{DateTime, Utc};
-use events::payment_method::{BANK_TRANSFER, PAID};
 use events::{
-    Address, CartCheckoutInitiated, Charges, CorrelationId, DiscountReleaseRequested, Draft, Envelope, EventId,
-    GiftCardIssued, GiftCardLine, Money, OrderCancelled, OrderConfirmed, OrderDelivered, OrderFailed, OrderId,
-    OrderPlaced, OrderRolledBack, OrderShipped, OrderStatus, PaymentRequested, RefundRequested, ReleaseRequested,
-    ReopenRequested, ReservationExtensionRequested, STANDARD_TAX_CLASS, StockLine, StockRefusal,
-    StockReservationFailed, StockReserved, Tracking,
+    CartCheckoutInitiated, CorrelationId, Envelope, EventId, GiftCardIssued, GiftCardLine, Money, OrderId, OrderStatus,
+    StockLine, StockRefusal, StockReservationFailed, StockReserved, Tracking,
 };
-use orders_client::fulfillments::FulfillmentStatus;
-use orders_client::{BankTransferInstructions, Order, PaymentMethodKind, is_cancellable};
-use service::Error;
-use shop_settings::Shop;
-use uuid::Uuid;
 
-use crate::checkout::saga::{Command, Compensating, Compensation, Ending, Input, State};
-use crate::record::prices::{self, Prices};
-use crate::{OrdersConfig, SERVICE};
-
-/// UUID namespace for address fingerprints.
-const ADDRESSES: Uuid = Uuid::from_u128(0x8a6f_21d4_90b3_4c1e_a5d7_63f0_1be8_42c9);
+use super::saga::{Compensating, Compensation, Ending, Input, State};
+use crate::OrdersConfig;
 
 /// How long the payment link of an order that staff entered works. A page at Stripe lasts at most a day.
 const PAYMENT_LINK_LIFETIME: Duration = Duration::from_secs(23 * 60 * 60);
@@ -222,17 +207,6 @@ pub fn deadline_of(saga: &Stored, config: &OrdersConfig) -> Option<Duration> {
     deadline(&saga.state, config)
 }
 
-/// Adds the shop's current bank details to an order that waits for a bank transfer.
-pub fn add_instructions(order: &mut Order, shop: &Shop) {
-    let due_at = order.payment_due_at.filter(|_| order.payment_method_kind == PaymentMethodKind::BankTransfer);
-    order.bank_transfer = due_at.map(|due_at| BankTransferInstructions {
-        instructions: shop.bank_transfer.instructions.clone(),
-        reference: order.number_or_short(),
-        amount: order.amount_due(),
-        due_at,
-    });
-}
-
 /// Returns the status of the order's local record of its stock reservation. It is derived from the saga state because
 /// `StockReserved` can arrive after the reservation has ended.
 pub fn reservation_status(state: &State) -> &'static str {
@@ -248,19 +222,6 @@ pub fn reservation_status(state: &State) -> &'static str {
     }
 }
 
-/// Returns the statuses that an order passes through in a transition.
-fn passed(from: &State, to: &State) -> Vec<OrderStatus> {
-    match (from, to) {
-        (State::InventoryReserved, State::Confirmed) => vec![OrderStatus::PaymentProcessed, OrderStatus::Confirmed],
-        _ => vec![to.order_status()],
-    }
-}
-
-/// Returns the amount that gift cards pay, if the checkout has any.
-pub fn gift_card_total(checkout: &CartCheckoutInitiated) -> Option<Money> {
-    checkout.total.minus(checkout.left_to_pay()).ok().filter(|_| !checkout.gift_cards.is_empty())
-}
-
 /// Returns the lines that sell gift cards.
 pub fn gift_cards_sold(checkout: &CartCheckoutInitiated) -> Vec<GiftCardLine> {
     let lines = checkout.lines.iter().zip(checkout.breakdown.iter().flat_map(|breakdown| &breakdown.lines));
@@ -268,265 +229,6 @@ pub fn gift_cards_sold(checkout: &CartCheckoutInitiated) -> Vec<GiftCardLine> {
     cards
         .map(|(line, _)| GiftCardLine { product_id: line.product_id, quantity: line.quantity, value: line.unit_price })
         .collect()
-}
-
-/// Builds the initial order for a checkout.
-pub fn placed(checkout: CartCheckoutInitiated, number: Option<String>, at: DateTime<Utc>) -> Order {
-    let Charges { shipping_total, tax_total, included_tax } = checkout.due();
-    let breakdown = Prices::of(&checkout);
-    let gift_card_total = gift_card_total(&checkout);
-    let payment_method_kind = PaymentMethodKind::of(&checkout.payment_method);
-    let CartCheckoutInitiated {
-        cart_id,
-        order_id,
-        correlation_id,
-        user_id,
-        lines,
-        total,
-        shipping_address,
-        billing_address,
-        metadata,
-        ..
-    } = checkout;
-    let subtotal = total.minus(shipping_total).and_then(|rest| rest.minus(tax_total));
-    let mut order = Order {
-        id: order_id,
-        number,
-        user_id,
-        cart_id,
-        status: OrderStatus::Pending,
-        test: false,
-        cancellable: is_cancellable(OrderStatus::Pending),
-        fulfillment_status: Some(FulfillmentStatus::Unfulfilled),
-        payment_method_kind,
-        paid_to_staff: false,
-        payment_method: crate::record::repository::method_beyond_kind(&checkout.payment_method),
-        payment_processing: false,
-        balance_due: None,
-        gift_card_total,
-        edited: false,
-        has_store_credit: false,
-        awaiting_payment: false,
-        payment_due_at: None,
-        bank_transfer: None,
-        version: 1,
-        items: lines.into_iter().map(|line| prices::item(order_id, line)).collect(),
-        items_total: None,
-        discount_total: None,
-        shipping_discount: None,
-        discounts: Vec::new(),
-        tax_lines: Vec::new(),
-        shipping_method: None,
-        requires_shipping: true,
-        subtotal: subtotal.expect("the cart added them up"),
-        shipping_total,
-        tax_total,
-        included_tax: Some(included_tax),
-        total,
-        address_stamp: Some(address_fingerprint(&shipping_address)),
-        shipping_address: Some(shipping_address),
-        billing_address,
-        correlation_id,
-        failure_code: None,
-        failure_reason: None,
-        terms_version: checkout.terms_version,
-        customer_note: checkout.customer_note,
-        newsletter_consent_at: checkout.newsletter_consent_at,
-        vat_id_check: checkout.vat.buyer.map(Box::new),
-        created_at: at,
-        updated_at: at,
-        shipped_at: None,
-        tracking: None,
-        delivered_at: None,
-        cancelled_at: None,
-        metadata: metadata.entries.clone(),
-    };
-    for item in &mut order.items {
-        item.metadata = metadata.line(item.product_id).cloned().unwrap_or_default();
-    }
-    if let Some(breakdown) = breakdown {
-        breakdown.fill(&mut order);
-    }
-    order
-}
-
-/// Returns an address fingerprint of eight hexadecimal digits: enough to distinguish an order's addresses, and short
-/// enough for a label.
-pub fn address_fingerprint(address: &Address) -> String {
-    let text = serde_json::to_vec(address).expect("event types serialise to JSON");
-    let (digits, ..) = Uuid::new_v5(&ADDRESSES, &text).as_fields();
-    format!("{digits:08X}")
-}
-
-/// Rejects a shipment whose label has an outdated address.
-pub fn check_label(order: &Order, expected_stamp: Option<&str>) -> Result<(), Error> {
-    if expected_stamp.is_none_or(|expected| order.address_stamp.as_deref() == Some(expected)) {
-        return Ok(());
-    }
-    let message = "the shipping address changed after this label was printed; reload the order and print a new label";
-    Err(Error::conflict("address_changed", message))
-}
-
-/// Checks that the shipping address can still be changed. The 409 error suggests an alternative.
-pub fn check_redirectable(status: OrderStatus) -> Result<(), Error> {
-    if is_cancellable(status) {
-        return Ok(());
-    }
-    if matches!(status, OrderStatus::Shipped | OrderStatus::Delivered) {
-        let message = "this order has already been shipped; contact the carrier to redirect the parcel";
-        return Err(Error::conflict("order_already_shipped", message));
-    }
-    Err(Error::conflict(
-        "order_undone",
-        "this order was cancelled or failed and will not be shipped; place a new order with the correct address",
-    ))
-}
-
-/// Rejects a change of country, because shipping costs and taxes would differ from those paid. Those of a
-/// pickup do not depend on the address.
-pub fn check_country(checkout: &CartCheckoutInitiated, to: &Address) -> Result<(), Error> {
-    let from = &checkout.shipping_address.country_code;
-    if checkout.charges.is_none()
-        || checkout.pickup_region().is_some()
-        || checkout.shipping_address.is_in_country_of(to)
-    {
-        return Ok(());
-    }
-    let message = format!(
-        "shipping and taxes were paid for {from}; cancel this order and place a new one to ship to {}",
-        to.country_code
-    );
-    Err(Error::conflict("order_country_fixed", message))
-}
-
-/// Returns the comparison that a new address must pass. `None` if it cannot change the tax, or if [`check_country`]
-/// rejects it anyway.
-pub fn tax_comparison(checkout: &CartCheckoutInitiated, to: &Address) -> Option<CompareTaxes> {
-    if checkout.charges.is_none()
-        || checkout.pickup_region().is_some()
-        || !checkout.shipping_address.is_in_country_of(to)
-    {
-        return None;
-    }
-    let (from, to) = (Place::of(&checkout.shipping_address)?, Place::of(to)?);
-    if from == to {
-        return None;
-    }
-    let lines = checkout.breakdown.iter().flat_map(|breakdown| &breakdown.lines);
-    let classes: BTreeSet<&str> = lines.map(|line| line.tax_class.as_deref().unwrap_or(STANDARD_TAX_CLASS)).collect();
-    let tax_classes = classes.into_iter().map(str::to_owned).collect();
-    Some(CompareTaxes { from, to, tax_classes, currency: checkout.total.currency() })
-}
-
-/// Builds the events of a transition, one per command and in the same order.
-pub fn drafts(saga: &Stored, step: &Step, to: &State, commands: &[Command], config: &OrdersConfig) -> Vec<Draft> {
-    let statuses = passed(&saga.state, to);
-    let CartCheckoutInitiated { cart_id, order_id, user_id, lines, total, payment_method, .. } = &saga.snapshot;
-    let (cart_id, order_id, user_id, total) = (*cart_id, *order_id, *user_id, *total);
-    let version = saga.version + 1;
-    let is_paid = payment_method == PAID && saga.snapshot.is_by_staff();
-    let timeout = payment_timeout(&saga.snapshot, config);
-    let payment_wait_s =
-        saga.snapshot.waits_for_shopper().then(|| u32::try_from(timeout.as_secs()).unwrap_or(u32::MAX));
-    commands
-        .iter()
-        .map(|command| {
-            let statuses = statuses.clone();
-            let draft = |draft: Draft| match &step.cause {
-                Some(cause) => draft.caused_by(cause.event_id),
-                None => draft,
-            };
-            macro_rules! event {
-                ($payload:expr) => {
-                    draft(Draft::new(&$payload, version, saga.correlation_id, SERVICE))
-                };
-            }
-            match command {
-                Command::Place => {
-                    let (lines, market) = (saga.snapshot.catalogue_lines(), saga.snapshot.market.clone());
-                    event!(OrderPlaced { order_id, user_id, cart_id, statuses, lines, total, payment_wait_s, market })
-                }
-                Command::RequestPayment => event!(PaymentRequested {
-                    order_id,
-                    user_id,
-                    statuses,
-                    amount: total,
-                    payment_method: if is_paid { BANK_TRANSFER } else { payment_method }.to_owned(),
-                    received: is_paid && !total.is_zero(),
-                    due_at: saga.locked_at + timeout,
-                    order_number: saga.number.clone(),
-                    email: saga.snapshot.email.clone(),
-                    language: saga.snapshot.language.filter(|_| events::payment_method::has_page(payment_method)),
-                    gift_cards: saga.snapshot.gift_cards.clone(),
-                    gift_cards_sold: gift_cards_sold(&saga.snapshot),
-                }),
-                Command::ExtendReservation => {
-                    let due_at = match step.payment {
-                        Some(PaymentUpdate::Delayed(due_at)) => due_at,
-                        _ => saga.locked_at + timeout,
-                    };
-                    event!(ReservationExtensionRequested { order_id, due_at })
-                }
-                Command::Confirm => {
-                    let (lines, discounts) = (lines.clone(), prices::savings(&saga.snapshot));
-                    event!(OrderConfirmed {
-                        order_id,
-                        user_id,
-                        cart_id,
-                        statuses,
-                        lines,
-                        total,
-                        discounts,
-                        test: step.test
-                    })
-                }
-                Command::Fail => {
-                    let Failure { code, reason } = failure_of(saga, step);
-                    event!(OrderFailed { order_id, user_id, cart_id, statuses, code, reason })
-                }
-                Command::Ask(Compensation::Refund) => {
-                    event!(RefundRequested { order_id, user_id, statuses, reason: refund_reason(to) })
-                }
-                Command::Ask(Compensation::Release) => {
-                    let written_off = saga.written_off.clone();
-                    event!(ReleaseRequested { order_id, user_id, cart_id, statuses, written_off })
-                }
-                Command::Ask(Compensation::Reopen) => event!(ReopenRequested { order_id, user_id, cart_id, statuses }),
-                Command::RollBack => event!(OrderRolledBack { order_id, user_id, cart_id, statuses }),
-                Command::EndCancelled => {
-                    event!(OrderCancelled { order_id, user_id, cart_id, statuses, reason: saga.cancel_reason.clone() })
-                }
-                Command::Ship => {
-                    event!(OrderShipped { order_id, user_id, statuses, tracking: step.tracking.clone() })
-                }
-                Command::Deliver => event!(OrderDelivered { order_id, user_id, statuses }),
-            }
-        })
-        .collect()
-}
-
-/// Builds the request to give back the discount uses of an order whose cancellation ends. A failed order needs none,
-/// because every failure sends `ReopenRequested`.
-pub fn discount_release(saga: &Stored, step: &Step, commands: &[Command]) -> Option<Draft> {
-    if !commands.contains(&Command::EndCancelled) || prices::savings(&saga.snapshot).is_empty() {
-        return None;
-    }
-    let request = DiscountReleaseRequested { order_id: saga.order_id };
-    let draft = Draft::new(&request, saga.version + 1, saga.correlation_id, SERVICE);
-    Some(match &step.cause {
-        Some(cause) => draft.caused_by(cause.event_id),
-        None => draft,
-    })
-}
-
-fn refund_reason(to: &State) -> String {
-    match to {
-        State::Compensating(Ending::Failure, _) | State::Stuck(Ending::Failure, _) | State::Compensated => {
-            "order_failed"
-        }
-        _ => "order_cancelled",
-    }
-    .to_owned()
 }
 
 /// Returns the failure of a step that fails an order. Defaults to `EXPIRED`.
@@ -560,6 +262,8 @@ pub fn refused(event: &StockReservationFailed) -> Failure {
 
 #[cfg(test)]
 mod tests {
+    use orders_client::is_cancellable;
+
     use super::*;
     use crate::checkout::saga::next;
 

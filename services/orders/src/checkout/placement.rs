@@ -1,5 +1,8 @@
 //! Order placement: stores orders right after checkout, batching concurrent ones into one statement.
 
+pub mod model;
+pub mod repository;
+
 use std::time::Duration;
 
 use database::{BatchResults, Database, Transaction};
@@ -8,9 +11,8 @@ use orders_client::Order;
 use service::Error;
 use service::idempotency::{self, Requests};
 
-use crate::api::handlers::not_found;
-use crate::checkout::model;
-use crate::record::repository;
+use crate::record;
+use crate::record::model::not_found;
 
 /// Batcher that turns checkouts from concurrent requests into orders.
 pub type Placements = Requests<CartCheckoutInitiated, Order>;
@@ -29,7 +31,7 @@ async fn place(
 ) -> BatchResults<Order, Error> {
     let stored = repository::insert(tx, &checkouts, patience).await?;
     let others: Vec<OrderId> = checkouts.iter().map(|it| it.order_id).filter(|id| !stored.contains_key(id)).collect();
-    let others = repository::by_id(tx, &others).await?;
+    let others = record::repository::by_id(tx, &others).await?;
     let mut responses = Vec::with_capacity(checkouts.len());
     for checkout in checkouts {
         responses.push(Some(match stored.get(&checkout.order_id) {

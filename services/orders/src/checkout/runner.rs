@@ -1,6 +1,8 @@
 //! Saga runner: locks saga rows, calls [`crate::checkout::saga::next`], and writes states, logs and events. Works on a batch at a
 //! time, in the caller's transaction.
 
+mod messages;
+
 use std::collections::BTreeSet;
 use std::time::Duration;
 
@@ -12,14 +14,14 @@ use events::{
 };
 use mail::Mail;
 
+use super::guards::declines;
+use super::model::{self, Cause, PaymentUpdate, Step, Stored};
+use super::monitoring::durations;
+use super::repository::{self, Locked, NewTimelineEntry};
+use super::saga::{self, Command, Compensation, Input, State, Transition};
+use super::{emails, placement};
 use crate::OrdersConfig;
-use crate::accounting::invoices::{self, Reason};
-use crate::checkout::emails;
-use crate::checkout::guards::declines;
-use crate::checkout::model::{self, Cause, PaymentUpdate, Step, Stored};
-use crate::checkout::monitoring::durations;
-use crate::checkout::saga::{self, Command, Compensation, Input, State, Transition};
-use crate::record::repository::{self, Locked, NewTimelineEntry};
+use crate::record::invoice_queue::{self, Reason};
 
 /// Result of a step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -85,7 +87,7 @@ pub async fn decide(
         checkouts.iter().filter(|it| !locked.contains_key(&it.order_id)).collect();
     if !missing.is_empty() {
         let ids: Vec<OrderId> = missing.iter().map(|it| it.order_id).collect();
-        repository::insert(tx, missing, config.reservation_deadline).await?;
+        placement::repository::insert(tx, missing, config.reservation_deadline).await?;
         // These locks are out of key order. If two batches deadlock, the database aborts one, and its events are
         // retried one by one.
         locked.extend(repository::lock(tx, &ids).await?);
@@ -149,7 +151,7 @@ impl Decided {
         let status = |hold: &StockReserved| saga(&hold.order_id).map(|saga| model::reservation_status(&saga.state));
         let holds: Vec<_> = changes.holds.iter().filter_map(|hold| Some((hold, status(hold)?))).collect();
         // Prices first: saving a confirmation copies the order's amounts into the books.
-        let mut commands: Vec<_> = changes.repriced.iter().map(repository::reprice).collect();
+        let mut commands: Vec<_> = changes.repriced.iter().map(placement::repository::reprice).collect();
         // Saving a failure clears the order's network.
         commands.extend(declines::record(config, &moved));
         commands.push(repository::save(config, &moved, &changes.happened));
@@ -160,7 +162,7 @@ impl Decided {
         commands.extend(repository::record_reservations(&holds));
         commands.extend(repository::commit_reservations(&changes.confirmed));
         commands.extend(repository::release_reservations(&changes.released));
-        commands.extend(invoices::queue(config, &changes.confirmed, Reason::Confirmation));
+        commands.extend(invoice_queue::queue(config, &changes.confirmed, Reason::Confirmation));
         commands.extend(mail::recording(&changes.emails));
         Box::pin(outbox::record_with(tx, commands, &changes.drafts)).await?;
         for (order_id, state) in &changes.reached {
@@ -199,7 +201,7 @@ impl Changes {
                 .expect("amounts that were in range stay so when they fall");
             self.repriced.push(saga.snapshot.clone());
         }
-        let drafts = model::drafts(saga, step, &to, &commands, config);
+        let drafts = messages::drafts(saga, step, &to, &commands, config);
         for (command, draft) in commands.iter().zip(&drafts) {
             self.note(saga, step, command, draft);
         }
@@ -222,7 +224,7 @@ impl Changes {
         }
         self.drafts.extend(drafts);
         // Not in the timeline: it says nothing about the order.
-        self.drafts.extend(model::discount_release(saga, step, &commands));
+        self.drafts.extend(messages::discount_release(saga, step, &commands));
         self.moved.insert(saga.order_id);
         saga.state = to;
         saga.version += 1;

@@ -1,16 +1,12 @@
 //! Saga watchdog: enforces deadlines and reports the number of open sagas.
 
-use std::sync::Arc;
 use std::time::Instant;
 
-use database::BoxFuture;
 use messaging::Transport;
 use tokio_util::sync::CancellationToken;
 
+use super::{monitoring, runner};
 use crate::Orders;
-use crate::after_sale::{returns, withdrawals};
-use crate::checkout::guards::declines;
-use crate::checkout::{monitoring, runner};
 
 const BATCH: i64 = 100;
 
@@ -19,31 +15,8 @@ const OPEN: [&str; 6] = ["PENDING", "CART_VALIDATED", "INVENTORY_RESERVED", "FAI
 /// States in which a saga waits for a compensation.
 const COMPENSATING: &[&str] = &["FAILED", "CANCELLING", "STUCK"];
 
-/// Runs the watchdog and the daily erasure of personal data until `shutdown`. Several instances can run at once, because each
-/// skips locked rows. `transport` must be the one that the service's consumers use.
-pub fn background(service: Arc<Orders>, transport: Transport, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
-    Box::pin(async move {
-        let forget = service.addresses.scan_daily(&service.database, "forget addresses", &shutdown);
-        let old_withdrawals = withdrawals::repository::old(service.config.addresses_kept_days);
-        let delete = old_withdrawals.scan_daily(&service.database, "delete old withdrawals", &shutdown);
-        let old_texts = returns::repository::old_texts(service.config.addresses_kept_days);
-        let erase = old_texts.scan_daily(&service.database, "forget the texts of returns", &shutdown);
-        let old_drafts = crate::customers::drafts::repository::old(service.config.addresses_kept_days);
-        let old_submissions = crate::customers::forms::repository::old();
-        tokio::join!(
-            old_submissions.scan_daily(&service.database, "delete old form submissions", &shutdown),
-            old_drafts.scan_daily(&service.database, "delete old draft orders", &shutdown),
-            watch(&service, &transport, &shutdown),
-            crate::customers::imported::retention::run_daily(&service, &shutdown),
-            erase,
-            forget,
-            delete,
-            declines::prune_hourly(&service, &shutdown)
-        );
-    })
-}
-
-async fn watch(service: &Orders, transport: &Transport, shutdown: &CancellationToken) {
+/// Checks the sagas at each interval until `shutdown`.
+pub async fn watch(service: &Orders, transport: &Transport, shutdown: &CancellationToken) {
     let hearing_time = service.config.hearing_time.min(service.config.reservation_deadline / 30);
     let mut hears_since = None;
     loop {

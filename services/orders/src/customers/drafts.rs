@@ -16,12 +16,12 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, IdempotencyKey, Page, PageQuery, async_methods, email_address};
 use users_client::Guest;
 
-use crate::api::handlers::{self, record_audit_entry};
+use super::Customers;
 use crate::checkout::model::Step;
-use crate::checkout::runner;
 use crate::checkout::saga::Input;
-use crate::customers::Customers;
-use crate::{Orders, OrdersConfig};
+use crate::checkout::{self, placement, runner};
+use crate::record::updates::record_audit_entry;
+use crate::{Orders, OrdersConfig, record};
 
 const SAVE: Action = Action::named("draft_order.save");
 const DELETE: Action = Action::named("draft_order.delete");
@@ -148,7 +148,7 @@ impl Drafts {
         let current = self.pricing.price_order(&caller, None, model::agreed_terms(draft)).await?.snapshot;
         let checkout = model::checkout(draft, current, input, &self.orders.config.shop.get())?;
         // Otherwise a paid draft would create gift cards without the permission for that.
-        if !crate::checkout::model::gift_cards_sold(&checkout).is_empty() {
+        if !checkout::model::gift_cards_sold(&checkout).is_empty() {
             caller.require(service::Permission::RefundsWrite)?;
         }
         if checkout.payment_method == HOSTED && checkout.waits_for_shopper() && self.orders.refuses_cards(&caller).await
@@ -202,7 +202,7 @@ async fn place(
     checkout: CartCheckoutInitiated,
 ) -> Result<Order, Error> {
     let id = checkout.order_id;
-    crate::record::repository::insert(tx, [&checkout], config.reservation_deadline).await?;
+    placement::repository::insert(tx, [&checkout], config.reservation_deadline).await?;
     repository::complete(tx, draft.id, id, &caller.actor()?).await?;
     runner::advance(tx, config, &[Step::of(id, Input::CheckoutInitiated)]).await?;
     let order = order(tx, id).await?;
@@ -212,7 +212,7 @@ async fn place(
 }
 
 async fn order(tx: &Transaction, id: OrderId) -> Result<Order, Error> {
-    crate::record::repository::order(tx, id).await?.ok_or_else(handlers::not_found)
+    record::repository::order(tx, id).await
 }
 
 fn not_found() -> Error {

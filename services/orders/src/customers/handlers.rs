@@ -11,14 +11,13 @@ use orders_client::customers::{Customer, CustomerData, CustomerFields, CustomerF
 use orders_client::{Order, OrdersClient};
 use service::idempotency::{self, Operation};
 use service::{
-    Caller, Error, Found, OnConstraint, Page, PageQuery, Permission, Role, async_methods, email_address, validate,
+    Caller, Error, Found, OnConstraint, Page, PageQuery, Permission, async_methods, email_address, validate,
 };
 use users_client::{UpdateProfile, User, UserFilter};
 
-use super::{Customers, projection, repository};
+use super::{Customers, drafts, projection, repository};
 use crate::after_sale::{links, withdrawals};
-use crate::customers::drafts;
-use crate::privacy;
+use crate::{privacy, record};
 
 const CREATE: Action = Action::named("customer.create");
 const UPDATE: Action = Action::named("customer.update");
@@ -102,7 +101,7 @@ impl CustomersApi for Customers {
         }
         let (Customer { id, email, .. }, _) = self.with_users(id).await?;
         let users = self.users_with_address(&email).await?;
-        if users.iter().any(is_staff) {
+        if users.iter().any(projection::is_staff) {
             return Err(Error::conflict("customer_is_staff", "this customer has a staff role; remove that first"));
         }
         let buyers = users.iter().map(|user| user.id).collect();
@@ -140,7 +139,7 @@ impl CustomersApi for Customers {
         let db = self.read_fresh().await?;
         let customer = repository::id_of_address(&db, &email).await?;
         let ids = repository::guest_orders(&db, customer, reader, after, rows).await?;
-        let orders = crate::record::repository::by_id(&db, &ids).await?;
+        let orders = record::repository::by_id(&db, &ids).await?;
         let linked = |order: &Order| GuestOrder {
             id: order.id,
             number: order.number_or_short(),
@@ -217,10 +216,6 @@ async fn save(
 async fn record(tx: &Transaction, id: CustomerId, actor: String, action: Action) -> Result<(), Error> {
     audit::record(tx, &Operator { actor, reason: None }, action, &[Subject::new(id.uuid())], Outcome::Done).await?;
     Ok(())
-}
-
-pub(super) fn is_staff(user: &User) -> bool {
-    user.role == Role::Admin || !user.permissions.is_empty()
 }
 
 fn not_found() -> Error {

@@ -23,7 +23,7 @@ use users_client::imports::{ImportPeople, ImportedPerson, UserImportsApi};
 
 pub(crate) use self::model::is_without_user;
 use self::model::{Buyer, ERASED, Entry};
-use crate::customers::projection;
+use super::projection;
 
 /// Applies the batches of an import.
 pub struct Importer {

@@ -5,11 +5,12 @@ use std::collections::{HashMap, HashSet};
 use chrono::{DateTime, Utc};
 use database::{Command, Connection, Error, Transaction};
 use events::{CustomerId, UserId};
+use service::Role;
 use users_client::User;
 use users_client::changes::UserChanges;
 use uuid::{NoContext, Timestamp, Uuid};
 
-use super::handlers::is_staff;
+use super::imported;
 
 const BATCH_USERS: u16 = 500;
 const BATCH_CHANGES: u16 = 20_000;
@@ -148,7 +149,7 @@ pub async fn apply(tx: &Transaction, batch: Batch, mut users: Vec<User>) -> Resu
         changed.push(row.get("customer_id"));
         buyers.insert(id);
         match open.get(&id) {
-            None if crate::customers::imported::is_without_user(id) => {}
+            None if imported::is_without_user(id) => {}
             None => closed.push(id),
             Some(user) if user.email.eq_ignore_ascii_case(row.get("email")) => {}
             Some(user) => changed.extend(follow_user(tx, user, row.get("customer_id")).await?),
@@ -203,4 +204,8 @@ pub async fn refresh(tx: &Transaction, ids: &[CustomerId]) -> Result<(), Error> 
 /// Generates an id that sorts at this time.
 pub fn id_at(time: DateTime<Utc>) -> Uuid {
     Uuid::new_v7(Timestamp::from_unix(NoContext, time.timestamp().unsigned_abs(), time.timestamp_subsec_nanos()))
+}
+
+pub(super) fn is_staff(user: &User) -> bool {
+    user.role == Role::Admin || !user.permissions.is_empty()
 }

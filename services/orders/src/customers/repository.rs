@@ -7,8 +7,9 @@ use service::email_address;
 use tokio_postgres::types::Json;
 use uuid::Uuid;
 
-use crate::customers::summaries::repository::{payment_status, trimmed};
+use super::summaries::repository::trimmed;
 use crate::record::repository::listing::{Listing, Words};
+use crate::record::repository::payment_status;
 
 const WORDS: Words = Words { table: "customers", key: "id", column: "words" };
 

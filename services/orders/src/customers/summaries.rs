@@ -11,9 +11,8 @@ use orders_client::summaries::{OrderSummariesApi, OrderSummary, TagOrders};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, OnConstraint, Permission, async_methods, validate};
 
-use crate::after_sale::fulfillments::model::check_batch;
-use crate::api::handlers::not_found;
-use crate::customers::Customers;
+use super::Customers;
+use crate::record::model::{check_batch, not_found};
 
 const TAG: Action = Action::named("order.tag");
 

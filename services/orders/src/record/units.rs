@@ -1,6 +1,7 @@
 //! Unit counts of one line item, and the rules for changing them. No I/O.
 
-use crate::checkout::saga::{Input, State};
+use events::OrderStatus;
+use orders_client::fulfillments::ItemUnits;
 
 /// The units of one line item. Each is unshipped, cancelled or shipped. A shipped unit is with the customer, on its way
 /// back, returned or credited. Only cancelled, returned and credited units can be refunded or restocked.
@@ -65,6 +66,11 @@ impl Units {
     /// Returns the number of units that the customer no longer has to pay for.
     fn given_up(&self) -> u32 {
         self.cancelled + self.returned + self.credited
+    }
+
+    /// Returns the counts of a shipped or delivered order. The previous release ships an order without counting units.
+    pub(crate) fn all_shipped(self) -> Units {
+        Units { shipped: self.ordered - self.cancelled, ..self }
     }
 
     /// Ships unshipped units.
@@ -132,16 +138,19 @@ impl Units {
     }
 }
 
-/// Returns the input that brings an order's saga in line with its units, if it needs one.
-pub fn saga_input(state: &State, lines: &[Units]) -> Option<Input> {
-    let has_shipped = lines.iter().any(|units| units.shipped > 0);
-    let has_unshipped = lines.iter().any(|units| units.unshipped() > 0);
-    match (state, has_shipped, has_unshipped) {
-        (State::Confirmed, true, true) => Some(Input::ShipPart),
-        (State::Confirmed | State::PartlyShipped, true, false) => Some(Input::Ship),
-        (State::Shipped, true, true) => Some(Input::CancelParcel),
-        (State::Delivered, true, true) => Some(Input::AddUnits),
-        (State::PartlyShipped | State::Shipped, false, _) => Some(Input::CancelOnlyParcel),
-        _ => None,
+/// Returns the counts that the API shows for a line item of an order with this status.
+pub fn item_units(status: OrderStatus, stored: Units) -> ItemUnits {
+    let is_shipped = matches!(status, OrderStatus::Shipped | OrderStatus::Delivered);
+    let units = if is_shipped { stored.all_shipped() } else { stored };
+    let if_sold = |count: u32| if is_shipped || status == OrderStatus::Confirmed { count } else { 0 };
+    ItemUnits {
+        shipped: units.shipped,
+        unshipped: if_sold(units.unshipped()),
+        cancelled: units.cancelled,
+        returned: units.returned,
+        refunded: units.refunded,
+        refundable: if_sold(units.refundable()),
+        returnable: if_sold(units.returnable()),
+        refund_failed: units.refund_failed,
     }
 }

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use events::{Address, FulfillmentId, MetadataChange, OrderId, OrderStatus, Tracking};
 use orders::OrdersConfig;
 use orders::after_sale::fulfillments::Fulfillments;
-use orders::api::notes::Notes;
 use orders_client::fulfillments::{
     CreateFulfillment, Fulfillment, FulfillmentStatus, FulfillmentsApi, OrderToShip, ShipOrders, UpdateFulfillment,
 };
@@ -199,7 +198,7 @@ async fn each_order_of_a_bulk_shipment_succeeds_or_fails_alone() {
 #[tokio::test]
 async fn tracking_and_notes_are_erased_with_the_address() {
     let (shop, api) = open(OrdersConfig { addresses_kept_days: 0, ..OrdersConfig::default() }).await;
-    let (notes, it) = (Notes::new(shop.orders.clone()), shop.order_in(OrderStatus::Confirmed).await);
+    let (notes, it) = (&shop.orders, shop.order_in(OrderStatus::Confirmed).await);
     let first = ship_coffee(&shop, &it, 1, "1").await.unwrap();
     notes.add_note(&shop.admin, it.id(), note("Ring twice")).await.unwrap();
     let kept = "SELECT (SELECT count(tracking) FROM orders.fulfillments) + (SELECT count(*) FROM orders.parcels)
@@ -217,7 +216,7 @@ async fn tracking_and_notes_are_erased_with_the_address() {
 #[tokio::test]
 async fn notes_are_validated_and_limited() {
     let shop = Shop::open().await;
-    let (notes, it) = (Notes::new(shop.orders.clone()), shop.order_in(OrderStatus::Confirmed).await);
+    let (notes, it) = (&shop.orders, shop.order_in(OrderStatus::Confirmed).await);
     let add = async |text: &str| notes.add_note(&shop.admin, it.id(), note(text)).await;
     let added = add(" <b>Gift</b>\nNo invoice ").await.unwrap();
     assert_eq!(added.text, "<b>Gift</b>\nNo invoice");

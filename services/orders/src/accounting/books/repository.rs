@@ -1,8 +1,8 @@
 //! SQL of the books. Related rows are read by correlated subqueries, so that no plan joins a whole table.
 
 use chrono::{DateTime, NaiveDate, Utc};
-use database::{Command, Connection, Row};
-use events::{Currency, Money, OrderEditId, OrderId, Percent, ReverseCharge, TaxCategory, TaxLine};
+use database::{Connection, Row};
+use events::{Currency, Money, OrderId, Percent, ReverseCharge, TaxCategory, TaxLine};
 use invoice::{Invoice, Kind};
 use orders_client::OrderNumber;
 use rust_decimal::Decimal;
@@ -103,9 +103,6 @@ macro_rules! later_refunds {
 // `$1..$2` is the period. A page starts after the entry with id `$4`, and has `$5` entries. Its limit is a subquery, which
 // hides it from the planner: if that expects fewer rows than the limit, it sorts the rest of the period for every page.
 database::statements! {
-    RECORD_ADDITION = "INSERT INTO sale_additions (edit_id, order_id, currency, tax, total, tax_lines)
-        SELECT edit_id, order_id, (SELECT currency FROM orders WHERE id = $1), sum(tax), sum(gross), nullif($3::jsonb, '[]')
-        FROM order_items WHERE order_id = $1 AND edit_id = $2 GROUP BY edit_id, order_id";
     SALES_SUMS = concat!("SELECT currency::text AS currency, sum(orders) AS orders, sum(goods) AS goods,
                sum(discounts) AS discounts, sum(refunds) AS refunds, sum(tax) AS tax, sum(total) AS total
         FROM (
@@ -164,11 +161,6 @@ pub struct Page {
     pub entries: Vec<Entry>,
     /// The last entry's id, if the page is full.
     pub next: Option<Uuid>,
-}
-
-/// Builds the command that enters the stored lines of an edit.
-pub fn record_addition(order_id: OrderId, edit_id: OrderEditId, tax_lines: &[TaxLine]) -> Command<'static> {
-    Command::new(RECORD_ADDITION).with(order_id).with(edit_id).with(Json(tax_lines.to_vec()))
 }
 
 /// Sums the sales and refunds of a period, per currency.

@@ -8,52 +8,15 @@ use invoice::{Invoice, Kind, Reference};
 use orders_client::invoices::InvoiceFilter;
 use orders_client::{Order, OrderItem, OrderNumber};
 use service::Error;
-use shop_settings::{InvoiceTiming, Shop};
+use shop_settings::Shop;
 use uuid::Uuid;
 
 use super::content;
 use crate::after_sale::sale::Refund;
+use crate::record::invoice_queue::Reason;
 
 const FIRST_DAY: NaiveDate = NaiveDate::from_ymd_opt(2000, 1, 1).expect("a valid date");
 const LAST_DAY: NaiveDate = NaiveDate::from_ymd_opt(9999, 12, 31).expect("a valid date");
-
-/// Why an order is in the queue.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Reason {
-    /// It gets an invoice.
-    Invoice,
-    /// It was confirmed.
-    Confirmation,
-    /// Its first parcel was shipped.
-    Shipment,
-    /// A refund succeeded or was reversed, or an edit added lines. Only an invoiced order gets a document for it.
-    Refund,
-}
-
-impl Reason {
-    /// Every reason.
-    pub const ALL: [Reason; 4] = [Reason::Invoice, Reason::Confirmation, Reason::Shipment, Reason::Refund];
-
-    /// Returns the stored name.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Reason::Invoice => "invoice",
-            Reason::Confirmation => "confirmation",
-            Reason::Shipment => "shipment",
-            Reason::Refund => "refund",
-        }
-    }
-
-    /// Applies the invoice settings; `None` if no document follows. Without settings, the decision is left to the worker.
-    pub fn decided(self, shop: Option<&Shop>) -> Option<Reason> {
-        let (timing, shop) = match (self, shop) {
-            (Reason::Invoice | Reason::Refund, _) | (_, None) => return Some(self),
-            (Reason::Confirmation, Some(shop)) => (InvoiceTiming::Confirmation, shop),
-            (Reason::Shipment, Some(shop)) => (InvoiceTiming::Shipment, shop),
-        };
-        (shop.invoices.timing == timing && shop.issues_invoices()).then_some(Reason::Invoice)
-    }
-}
 
 /// An order, with its refunds and the documents that it has so far.
 pub struct Books {

@@ -1,4 +1,4 @@
-//! SQL for invoices, their counters and their queue.
+//! SQL for invoices, their counters, and taking orders from the queue.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -11,8 +11,9 @@ use orders_client::invoices::{Invoice, InvoiceKind};
 use service::Error;
 use tokio_postgres::types::Json;
 
-use super::model::{Books, Draft, Reason, Reserved, Selection, Subject};
+use super::model::{Books, Draft, Reserved, Selection, Subject};
 use crate::after_sale::sale::repository::{refunds_of, shipping_parts};
+use crate::record::invoice_queue::Reason;
 use crate::record::repository::{by_id, money};
 
 macro_rules! columns {
@@ -23,11 +24,6 @@ macro_rules! columns {
 }
 
 database::statements! {
-    /// DO UPDATE locks an existing row, so that the worker cannot take it before this transaction's changes are visible.
-    QUEUE_INVOICES = "INSERT INTO invoices_due AS due (order_id, reasons)
-        SELECT DISTINCT order_id, ARRAY[$2::text] FROM unnest($1::uuid[]) AS queued (order_id) ORDER BY order_id
-        ON CONFLICT (order_id) DO UPDATE
-        SET reasons = array_remove(due.reasons, $2::text) || excluded.reasons, next_attempt_at = now()";
     DUE_INVOICES = "SELECT
         ARRAY(SELECT order_id FROM invoices_due WHERE next_attempt_at <= now() ORDER BY order_id LIMIT $1) AS orders,
         (SELECT coalesce(extract(epoch FROM now() - min(queued_at)), 0)::float8 FROM invoices_due) AS oldest_age_s";
@@ -70,11 +66,6 @@ database::statements! {
         FROM invoices LEFT JOIN invoice_logos ON url = document ->> 'logo' WHERE id = $1";
     FIND_LOGO = "SELECT url FROM invoice_logos WHERE url = $1";
     INSERT_LOGO = "INSERT INTO invoice_logos (url, width, height, pixels) VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING";
-}
-
-/// Builds the command that queues orders.
-pub fn queue<'a>(orders: &[OrderId], reason: Reason) -> Command<'a> {
-    Command::new(QUEUE_INVOICES).with(orders.to_vec()).with(reason.as_str())
 }
 
 /// Returns up to `limit` orders that are due, and the age of the oldest queued one in seconds.

@@ -2,9 +2,11 @@
 
 use std::ops::Range;
 
-use chrono::{DateTime, Days, NaiveDate, NaiveTime, TimeDelta, TimeZone, Utc};
+use chrono::{DateTime, Days, TimeZone, Utc};
 use orders_client::tax_report::{TaxPeriod, TaxReportRow};
 use service::Error;
+
+use crate::record::model::start_of;
 
 const FORMULA_STARTS: [char; 4] = ['=', '+', '-', '@'];
 
@@ -12,13 +14,6 @@ const FORMULA_STARTS: [char; 4] = ['=', '+', '-', '@'];
 pub fn instants(period: TaxPeriod, zone: &impl TimeZone) -> Result<Range<DateTime<Utc>>, Error> {
     period.validate()?;
     Ok(start_of(period.from, zone)..start_of(period.to + Days::new(1), zone))
-}
-
-/// Returns the first instant of a day. A clock change can skip midnight, or even the whole day.
-pub fn start_of(day: NaiveDate, zone: &impl TimeZone) -> DateTime<Utc> {
-    let midnight = day.and_time(NaiveTime::MIN);
-    let first = (0..=24).find_map(|hour| zone.from_local_datetime(&(midnight + TimeDelta::hours(hour))).earliest());
-    first.map_or_else(|| midnight.and_utc(), |first| first.with_timezone(&Utc))
 }
 
 /// Writes the rows as CSV, with a heading.

@@ -1,14 +1,14 @@
 //! SQL for edits. A row in `pending_edits` is either deleted with the edit's transaction or marked abandoned, never both.
 
 use database::{Command, Connection, Error, Transaction};
-use events::{Money, OrderEditId, OrderId, UserId};
+use events::{Money, OrderEditId, OrderId, TaxLine, UserId};
 use orders_client::edits::OrderEdit;
 use orders_client::{Order, OrderItem};
 use tokio_postgres::types::Json;
 
 use crate::after_sale::sale::Addition;
+use crate::checkout::placement::repository::with_priced_lines;
 use crate::record::prices::OrderDetails;
-use crate::record::repository::with_priced_lines;
 
 database::statements! {
     EDITS_OF_ORDERS = "SELECT edit FROM order_edits e WHERE order_id = ANY ($1)
@@ -37,6 +37,9 @@ database::statements! {
     ABANDON_EDIT = "UPDATE pending_edits SET abandoned = true, due_at = now() + interval '5 seconds'
         WHERE id = $1 RETURNING order_id";
     FORGET_EDIT = "DELETE FROM pending_edits WHERE id = $1";
+    RECORD_ADDITION = "INSERT INTO sale_additions (edit_id, order_id, currency, tax, total, tax_lines)
+        SELECT edit_id, order_id, (SELECT currency FROM orders WHERE id = $1), sum(tax), sum(gross), nullif($3::jsonb, '[]')
+        FROM order_items WHERE order_id = $1 AND edit_id = $2 GROUP BY edit_id, order_id";
 }
 
 /// Lists the edits of these orders, each order's oldest first. With an `owner`, omits other users' orders.
@@ -112,4 +115,9 @@ pub(super) async fn abandon(tx: &Transaction, id: OrderEditId) -> Result<Option<
 pub(super) async fn forget(tx: &Transaction, id: OrderEditId) -> Result<(), Error> {
     tx.execute(FORGET_EDIT, &[&id]).await?;
     Ok(())
+}
+
+/// Builds the command that enters the stored lines of an edit in the books. `tax_lines` must cover only them.
+pub fn record_addition(order_id: OrderId, edit_id: OrderEditId, tax_lines: &[TaxLine]) -> Command<'static> {
+    Command::new(RECORD_ADDITION).with(order_id).with(edit_id).with(Json(tax_lines.to_vec()))
 }

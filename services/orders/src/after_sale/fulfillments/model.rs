@@ -2,19 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use events::{FulfillmentId, OrderId, OrderStatus};
+use events::FulfillmentId;
 use mail::Mail;
-use orders_client::fulfillments::{
-    CreateFulfillment, Fulfillment, FulfillmentItem, ItemUnits, MAX_FULFILLMENTS, MAX_ORDERS, OrderToShip,
-};
+use orders_client::fulfillments::{CreateFulfillment, Fulfillment, FulfillmentItem, MAX_FULFILLMENTS, OrderToShip};
 use orders_client::{ItemQuantity, Order, OrderItem};
 use serde_json::{Value, json};
 use service::Error;
 use shop_settings::Shop;
 
 use crate::after_sale::sale::Sale;
-use crate::checkout::model::check_label;
-use crate::record::units::Units;
+use crate::record::model::check_address_kept;
 
 /// Ships units of a sale that has `earlier` fulfilments, and returns the new one.
 pub fn ship(sale: &mut Sale, earlier: usize, input: CreateFulfillment) -> Result<Fulfillment, Error> {
@@ -65,46 +62,12 @@ fn is_whole_order(order: &Order, parcel: &Fulfillment) -> bool {
     parcel.items.iter().map(|item| item.quantity).eq(order.items.iter().map(|item| item.quantity))
 }
 
-/// Rejects a change that needs the order's address, or would store personal data after its erasure.
-pub fn check_address_kept(order: &Order) -> Result<(), Error> {
-    if order.shipping_address.is_some() {
-        return Ok(());
-    }
-    let message = "the personal data of this order was erased, so its parcels, notes and public metadata can no longer be changed";
-    Err(Error::conflict("order_address_erased", message))
-}
-
-/// Rejects a query for too many orders.
-pub fn check_batch(ids: &[OrderId]) -> Result<(), Error> {
-    if ids.len() <= MAX_ORDERS {
-        return Ok(());
-    }
-    Err(Error::invalid("ids", "too_many", format!("ids must contain at most {MAX_ORDERS} order ids")))
-}
-
 /// Rejects a bulk shipment that names an order twice.
 pub fn check_distinct(orders: &[OrderToShip]) -> Result<(), Error> {
     let mut seen = BTreeSet::new();
     match orders.iter().position(|order| !seen.insert(order.order_id)) {
         Some(at) => Err(Error::invalid(format!("orders[{at}].order_id"), "invalid", "this order is listed twice")),
         None => Ok(()),
-    }
-}
-
-/// Returns the counts that the API shows for a line item of an order with this status.
-pub fn item_units(status: OrderStatus, stored: Units) -> ItemUnits {
-    let is_shipped = matches!(status, OrderStatus::Shipped | OrderStatus::Delivered);
-    let units = if is_shipped { stored.all_shipped() } else { stored };
-    let if_sold = |count: u32| if is_shipped || status == OrderStatus::Confirmed { count } else { 0 };
-    ItemUnits {
-        shipped: units.shipped,
-        unshipped: if_sold(units.unshipped()),
-        cancelled: units.cancelled,
-        returned: units.returned,
-        refunded: units.refunded,
-        refundable: if_sold(units.refundable()),
-        returnable: if_sold(units.returnable()),
-        refund_failed: units.refund_failed,
     }
 }
 
@@ -129,4 +92,13 @@ pub fn with_parcel(order: &Order, parcels: &[Fulfillment], id: FulfillmentId, mu
     data["to_come"] = order.items.iter().filter_map(to_come).collect();
     data["parcel"] = json!(parcel);
     Some(data)
+}
+
+/// Rejects a shipment whose label has an outdated address.
+pub fn check_label(order: &Order, expected_stamp: Option<&str>) -> Result<(), Error> {
+    if expected_stamp.is_none_or(|expected| order.address_stamp.as_deref() == Some(expected)) {
+        return Ok(());
+    }
+    let message = "the shipping address changed after this label was printed; reload the order and print a new label";
+    Err(Error::conflict("address_changed", message))
 }

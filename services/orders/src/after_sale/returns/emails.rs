@@ -10,6 +10,7 @@ use shop_settings::Shop;
 use super::model::Effects;
 use super::repository;
 use crate::Orders;
+use crate::after_sale::refunds;
 use crate::after_sale::sale::Sale;
 
 /// Template of the email that tells staff of a request.
@@ -18,7 +19,7 @@ pub const STAFF: &str = "staff_return_requested";
 /// Returns the email that tells the shopper of a step.
 pub fn to_shopper(template: &'static str, shop: &Shop, sale: &Sale, about: &Return, effects: &Effects) -> Mail {
     let data = json!({ "order_id": about.order_id, "return_id": about.id, "amount": effects.refunded.as_ref().map(|refund| refund.amount),
-        "settlement": effects.refunded.as_ref().and_then(crate::after_sale::refunds::settlement),
+        "settlement": effects.refunded.as_ref().and_then(refunds::settlement),
                        "has_message": effects.message.is_some() });
     Mail::new(template, about.id.uuid(), sale.order.user_id, shop.language(sale.language), data)
 }

@@ -14,7 +14,7 @@ use super::Refund;
 use crate::SERVICE;
 use crate::checkout::model::{Cause, Step};
 use crate::checkout::saga::{self, Input, State};
-use crate::record::units::{Shortage, Units, saga_input};
+use crate::record::units::{Shortage, Units};
 
 /// The counts of one line item.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -328,4 +328,18 @@ impl Sale {
 
 pub(super) fn require_items(items: &[ItemQuantity]) -> Result<(), Error> {
     if items.is_empty() { Err(Error::invalid("items", "missing", "items must name at least one item")) } else { Ok(()) }
+}
+
+/// Returns the input that brings an order's saga in line with its units, if it needs one.
+fn saga_input(state: &State, lines: &[Units]) -> Option<Input> {
+    let has_shipped = lines.iter().any(|units| units.shipped > 0);
+    let has_unshipped = lines.iter().any(|units| units.unshipped() > 0);
+    match (state, has_shipped, has_unshipped) {
+        (State::Confirmed, true, true) => Some(Input::ShipPart),
+        (State::Confirmed | State::PartlyShipped, true, false) => Some(Input::Ship),
+        (State::Shipped, true, true) => Some(Input::CancelParcel),
+        (State::Delivered, true, true) => Some(Input::AddUnits),
+        (State::PartlyShipped | State::Shipped, false, _) => Some(Input::CancelOnlyParcel),
+        _ => None,
+    }
 }

@@ -12,13 +12,15 @@ use tokio_postgres::types::Json;
 use super::model::Changes;
 use super::{Line, PaymentView, Refund, RefundKind, RefundPart, Sale};
 use crate::OrdersConfig;
-use crate::accounting::invoices::{self, Reason};
-use crate::api::handlers::not_found;
-use crate::checkout::model;
+use crate::checkout;
+use crate::checkout::repository::NewTimelineEntry;
 use crate::checkout::runner::{self, Outcome};
 use crate::checkout::saga::State;
+use crate::record;
+use crate::record::invoice_queue::{self, Reason};
+use crate::record::model::not_found;
 use crate::record::prices::{OrderDetails, Prices};
-use crate::record::repository::{self, NewTimelineEntry, money};
+use crate::record::repository::money;
 use crate::record::units::Units;
 
 database::statements! {
@@ -81,35 +83,12 @@ database::statements! {
         WHERE i.order_id = r.order_id AND i.product_id = r.product_id AND i.restock_confirmed < r.quantity";
 }
 
-impl Units {
-    /// Reads the counts from a row of `order_items`.
-    pub(crate) fn of_row(item: &Row) -> Result<Units, database::Error> {
-        let count = |column: &str| item.try_get::<_, i32>(column).map(i32::cast_unsigned);
-        Ok(Units {
-            ordered: count("quantity")?,
-            shipped: count("shipped")?,
-            cancelled: count("cancelled")?,
-            returning: count("in_return")?,
-            returned: count("returned")?,
-            credited: count("credited")?,
-            refunded: count("refunded")?,
-            refund_failed: count("refund_failed")?,
-            restocked: count("restocked")?,
-        })
-    }
-
-    /// Returns the counts of a shipped or delivered order. The previous release ships an order without counting units.
-    pub(crate) fn all_shipped(self) -> Units {
-        Units { shipped: self.ordered - self.cancelled, ..self }
-    }
-}
-
 impl Sale {
     /// Locks an order until the transaction ends, and loads it. It does not authorise anyone.
     ///
     /// Errors: `order_not_found`.
     pub async fn lock(tx: &Transaction, id: OrderId) -> Result<Sale, Error> {
-        repository::lock(tx, &[id]).await?;
+        checkout::repository::lock(tx, &[id]).await?;
         Sale::read(tx, id).await
     }
 
@@ -121,13 +100,13 @@ impl Sale {
     }
 
     async fn load(db: &Connection, id: OrderId) -> Result<Sale, Error> {
-        let order = repository::order(db, id).await?.ok_or_else(not_found)?;
+        let order = record::repository::order(db, id).await?;
         let commands =
             [Command::read(SALE).with(id), Command::read(REFUNDS).with(vec![id]), Command::read(UNITS).with(id)];
         let rows = db.all(&commands).await?;
         let row = rows[0].first().ok_or_else(not_found)?;
         let pending: Vec<String> = row.get("compensation_log");
-        let state = model::state_from(row.get("status"), row.get("ending"), &pending, row.get("asked"))
+        let state = checkout::model::state_from(row.get("status"), row.get("ending"), &pending, row.get("asked"))
             .ok_or_else(|| Error::internal(format!("the saga of order {id} cannot be read")))?;
         let has_parcels: bool = row.get("has_parcels");
         let is_shipped = matches!(state, State::Shipped | State::Delivered);
@@ -164,7 +143,7 @@ impl Sale {
         let changes = &self.changes;
         // Before the saga's own entries, and before `has_parcels` changes the state that the saga starts from.
         if !timeline.is_empty() {
-            tx.run(&repository::save(config, &[], &timeline)).await?;
+            tx.run(&checkout::repository::save(config, &[], &timeline)).await?;
         }
         if let Some(step) = self.saga_step()
             && Box::pin(runner::advance(tx, config, &[step])).await? != [Outcome::Done]
@@ -186,10 +165,10 @@ impl Sale {
         let refunds = self.refunds.iter().filter(|refund| changes.refunds.contains(&refund.id));
         commands.extend(refunds.map(|refund| self.save_refund(refund)));
         if self.has_first_parcel() {
-            commands.extend(invoices::queue(config, &[order_id], Reason::Shipment));
+            commands.extend(invoice_queue::queue(config, &[order_id], Reason::Shipment));
         }
         if self.has_settled_refunds() {
-            commands.extend(invoices::queue(config, &[order_id], Reason::Refund));
+            commands.extend(invoice_queue::queue(config, &[order_id], Reason::Refund));
         }
         if changes.needs_check {
             commands.push(Command::new(BEGIN_CHECK).with(order_id));

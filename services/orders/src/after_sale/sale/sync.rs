@@ -14,8 +14,8 @@ use uuid::Uuid;
 
 use super::{Refund, RefundKind, Sale, repository};
 use crate::Orders;
-use crate::api::handlers::not_found;
 use crate::checkout::saga::State;
+use crate::record::model::not_found;
 
 /// The refunds and the account of an order's payments, as read outside a transaction.
 #[derive(Debug, Clone, Default)]

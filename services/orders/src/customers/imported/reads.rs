@@ -10,8 +10,8 @@ use users_client::User;
 use uuid::Uuid;
 
 use super::tidy::FIRST_YEAR;
-use crate::accounting::tax_report::model::start_of;
 use crate::customers::repository::{id_of_address, users};
+use crate::record::model::start_of;
 use crate::record::repository::listing::{Listing, Words};
 
 const WORDS: Words = Words { table: "imported_orders", key: "id", column: "words" };

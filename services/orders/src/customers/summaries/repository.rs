@@ -6,29 +6,7 @@ use events::{OrderId, UserId};
 use orders_client::summaries::{OrderSummary, TagOrders};
 use tokio_postgres::types::Json;
 
-use crate::record::repository::variant;
-
-/// The payment status of a row of `orders`. A refund's offset moved no money.
-macro_rules! payment_status {
-    () => {
-        "CASE WHEN status IN ('PENDING', 'CART_VALIDATED', 'INVENTORY_RESERVED')
-                  THEN CASE WHEN balance_due < total - coalesce(gift_card_total, 0) THEN 'PARTIALLY_PAID' ELSE 'PENDING' END
-              WHEN status NOT IN ('CONFIRMED', 'SHIPPED', 'DELIVERED')
-                  AND (SELECT sales.total > 0 OR orders.edited FROM sales WHERE order_id = orders.id) IS NOT TRUE THEN 'VOIDED'
-              ELSE (SELECT CASE
-                  WHEN sum(r.offset_amount) FILTER (WHERE r.status <> 'failed') >= orders.total THEN 'VOIDED'
-                  WHEN sum(r.amount) FILTER (WHERE r.status = 'succeeded') >= orders.total THEN 'REFUNDED'
-                  WHEN bool_or(r.status = 'pending' AND r.amount > r.offset_amount)
-                      OR orders.status IN ('CANCELLING', 'CANCELLED') THEN 'REFUND_PENDING'
-                  WHEN orders.balance_due + coalesce(sum(r.offset_amount) FILTER (WHERE r.status <> 'failed'), 0) >= orders.total
-                      THEN 'UNPAID'
-                  WHEN orders.balance_due IS NOT NULL THEN 'PARTIALLY_PAID'
-                  WHEN bool_or(r.status = 'succeeded' AND r.amount > r.offset_amount) THEN 'PARTIALLY_REFUNDED'
-                  ELSE 'PAID' END
-              FROM order_refunds r WHERE r.order_id = orders.id AND r.amount > 0) END"
-    };
-}
-pub(crate) use payment_status;
+use crate::record::repository::{payment_status, variant};
 
 database::statements! {
     SUMMARIES = concat!("SELECT id, user_id, ", payment_status!(), " AS payment_status,

@@ -7,7 +7,7 @@ use orders_client::fulfillments::FulfillmentStatus;
 use orders_client::summaries::{OrderPaymentStatus, OrderView};
 
 use super::listing::{Listing, Words};
-use crate::customers::summaries::repository::payment_status;
+use super::payment_status;
 
 database::statements! {
     /// Each branch uses its own index.

@@ -15,6 +15,7 @@ use uuid::Uuid;
 
 use crate::after_sale::sale::model::Changes;
 use crate::after_sale::sale::{Addition, Line, PaymentView, RefundOptions, Removal, Sale};
+use crate::checkout::placement;
 use crate::checkout::saga::{self, Command, Compensation, Input, State};
 use crate::record::units::{RefundSource, Units};
 
@@ -134,7 +135,7 @@ impl World {
         let sale = Sale {
             order: orders_client::Order {
                 status: OrderStatus::Confirmed,
-                ..crate::checkout::model::placed(serde_json::from_value(checkout).unwrap(), None, Utc::now())
+                ..placement::model::placed(serde_json::from_value(checkout).unwrap(), None, Utc::now())
             },
             state: State::Confirmed,
             language: None,

@@ -1,0 +1,89 @@
+//! Corrections of an order's addresses before it is shipped.
+
+mod model;
+pub mod repository;
+
+use cart_client::taxes::TaxComparison;
+use database::Transaction;
+use database::audit::Action;
+use events::{Address, OrderId};
+use orders_client::Order;
+use service::{Caller, Error, Permission};
+
+use crate::record::model::{is_owner, own_or};
+use crate::record::updates::{publish_update, record_audit_entry};
+use crate::{Orders, checkout, record};
+
+const CORRECT_ADDRESS: Action = Action::named("order.correct_address");
+
+/// Changes the shipping address, and the billing address if one is given, for the owner or for staff. Unchanged
+/// addresses are not recorded anywhere.
+pub async fn correct(
+    tx: &Transaction,
+    caller: &Caller,
+    id: OrderId,
+    address: &Address,
+    billing: Option<&Address>,
+    taxes: TaxComparison,
+) -> Result<Order, Error> {
+    // Shipping and cancelling take the same lock, so concurrent requests see each other's changes.
+    let locked = checkout::repository::lock(tx, &[id]).await?;
+    let order = record::repository::order(tx, id).await?;
+    own_or(caller, order.user_id, Permission::OrdersWrite)?;
+    model::check_redirectable(order.status)?;
+    if let Some(Ok(saga)) = locked.get(&id) {
+        model::check_country(&saga.snapshot, address)?;
+    }
+    if !taxes.same {
+        return Err(Error::conflict(
+            "order_tax_fixed",
+            "the new address has other tax rates than those paid; cancel this order and place a new one",
+        ));
+    }
+    // The checkout may have derived the region, which the tax report must not lose.
+    let has_region = order.shipping_address.as_ref().is_some_and(|it| it.region_code.is_some());
+    let address = &if has_region && address.region_code.is_none() {
+        address.clone().with_derived_region()
+    } else {
+        address.clone()
+    };
+    let billing = billing.filter(|&billing| order.billing_address.as_ref() != Some(billing));
+    if order.shipping_address.as_ref() == Some(address) && billing.is_none() {
+        return Ok(order);
+    }
+    repository::correct_address(tx, id, address, billing).await?;
+    if !is_owner(caller, order.user_id) {
+        record_audit_entry(tx, caller, CORRECT_ADDRESS, &order, None).await?;
+    }
+    publish_update(tx, id).await
+}
+
+/// Asks the cart service whether an order's taxes are the same at a new address. Call it outside the transaction: a
+/// correction in between keeps the taxes too, so the result stays valid.
+pub async fn compare_taxes(
+    orders: &Orders,
+    caller: &Caller,
+    id: OrderId,
+    to: &Address,
+) -> Result<TaxComparison, Error> {
+    let db = orders.database.read().await?;
+    let snapshot =
+        repository::snapshot(&db, id).await?.filter(|it| own_or(caller, it.user_id, Permission::OrdersWrite).is_ok());
+    let Some(mut places) = snapshot.and_then(|it| model::tax_comparison(&it, to)) else {
+        return Ok(TaxComparison { same: true });
+    };
+    for class in repository::added_tax_classes(&db, id).await? {
+        if places.tax_classes.is_empty() {
+            places.tax_classes.push(events::STANDARD_TAX_CLASS.to_owned());
+        }
+        if !places.tax_classes.contains(&class) {
+            places.tax_classes.push(class);
+        }
+    }
+    drop(db);
+    match orders.taxes.compare_taxes(&caller.with_idempotency_key(None), places).await {
+        // A cart service of the previous release lacks the route, and has one rate per country.
+        Err(error) if error.is_not_found() => Ok(TaxComparison { same: true }),
+        result => result,
+    }
+}

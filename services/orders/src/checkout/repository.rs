@@ -1,0 +1,237 @@
+//! SQL that locks and saves sagas. Batches are passed as array parameters.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use chrono::{DateTime, Utc};
+use database::{Command, Error, Row, Transaction};
+use events::{CartCheckoutInitiated, Envelope, Money, OrderId, StockLine, StockReserved};
+use tokio_postgres::types::Json;
+
+use super::model::{self, Cause, Stored};
+use super::saga::State;
+use crate::OrdersConfig;
+
+/// The column for [`Stored::written_off`], of the order `o`. An order that can be cancelled has no parcel, so all its
+/// restocked units are cancelled ones. The counts no longer change once its cancellation has begun.
+macro_rules! written_off {
+    () => {
+        "CASE WHEN o.refunds_revision > 0 THEN (
+            SELECT jsonb_agg(jsonb_build_object('product_id', product_id, 'quantity', units))
+             FROM (SELECT product_id, sum(cancelled - restocked) AS units FROM order_items
+                   WHERE order_id = o.id AND cancelled > restocked GROUP BY product_id) AS lost) END AS written_off"
+    };
+}
+
+database::statements! {
+    /// Locks in key order to avoid deadlocks between batches. Also locks the order row: if it were only joined, a
+    /// transaction that waited for the lock would read a stale version.
+    LOCK = concat!("SELECT s.order_id, s.correlation_id, s.status, s.ending, s.compensation_log, s.asked, o.version,
+                   o.cancel_reason, o.has_parcels, s.payload, now() AS locked_at, ", written_off!(), ",
+                   CASE WHEN o.payment_method IN ('hosted', 'paypal', 'bank_transfer', 'paid', 'cash_on_delivery',
+                                                'pay_at_pickup', 'gift_card')
+                        THEN (SELECT number FROM order_keys WHERE order_id = o.id) END AS number
+        FROM saga_states s JOIN orders o ON o.id = s.order_id
+        WHERE s.order_id = ANY ($1) ORDER BY s.order_id FOR NO KEY UPDATE OF s, o");
+    LOCK_EXPIRED = concat!("SELECT s.order_id, s.correlation_id, s.status, s.ending, s.compensation_log, s.asked, o.version,
+                           o.cancel_reason, o.has_parcels, s.payload, now() AS locked_at, NULL::text AS number,
+                           ", written_off!(), "
+        FROM saga_states s JOIN orders o ON o.id = s.order_id
+        WHERE s.expires_at <= now() AND ($2::text[] IS NULL OR s.status = ANY ($2))
+            AND s.status NOT IN ('CONFIRMED', 'SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED') -- as the index has it
+        ORDER BY s.expires_at LIMIT $1 FOR NO KEY UPDATE OF s, o SKIP LOCKED");
+    POSTPONE = "UPDATE saga_states SET expires_at = now() + $2::float8 * interval '1 second' WHERE order_id = ANY ($1)";
+    /// Saves the new saga and order states, and their timeline entries.
+    SAVE = "WITH moved AS (
+            SELECT * FROM unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::int[], $6::float8[], $7::text[],
+                                 $8::bigint[], $9::text[], $10::text[], $11::text[], $18::boolean[])
+                AS m (order_id, saga_status, ending, owed, asked, patience_s, status, version, failure_code,
+                      failure_reason, cancel_reason, test)),
+        saga AS (
+            UPDATE saga_states s
+            SET status = m.saga_status, ending = m.ending, compensation_log = string_to_array(m.owed, ','),
+                asked = m.asked, updated_at = now(), expires_at = now() + m.patience_s * interval '1 second'
+            FROM moved m WHERE s.order_id = m.order_id),
+        told AS (
+            INSERT INTO timeline (order_id, event_id, event, service, detail, at)
+            SELECT * FROM unnest($12::uuid[], $13::uuid[], $14::text[], $15::text[], $16::text[], $17::timestamptz[])
+            ON CONFLICT DO NOTHING)
+        UPDATE orders o
+        SET status = m.status, version = m.version, updated_at = now(), test = o.test OR m.test, payment_processing = false,
+             balance_due = CASE WHEN o.status <> 'INVENTORY_RESERVED' AND m.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED')
+                                THEN o.balance_due END,
+            network = CASE WHEN m.status IN ('PENDING', 'CART_VALIDATED', 'INVENTORY_RESERVED') THEN o.network END,
+            failure_code = coalesce(o.failure_code, m.failure_code),
+            failure_reason = coalesce(o.failure_reason, m.failure_reason),
+            cancel_reason = coalesce(o.cancel_reason, m.cancel_reason),
+            shipped_at = CASE WHEN m.status IN ('SHIPPED', 'DELIVERED') THEN coalesce(o.shipped_at, now()) ELSE o.shipped_at END,
+            delivered_at = CASE WHEN m.status = 'DELIVERED' THEN coalesce(o.delivered_at, now()) ELSE o.delivered_at END,
+            cancelled_at = CASE WHEN m.status = 'CANCELLED' THEN coalesce(o.cancelled_at, now()) ELSE o.cancelled_at END
+        FROM moved m WHERE o.id = m.order_id";
+    SET_BALANCE = "UPDATE orders SET balance_due = $2 WHERE id = $1 AND status = 'CONFIRMED'";
+    /// The payment's result may have arrived in the same batch.
+    DELAY = "WITH saga AS (
+             UPDATE saga_states SET expires_at = greatest(expires_at, $2) WHERE order_id = $1 AND status = 'INVENTORY_RESERVED')
+         UPDATE orders SET payment_processing = true WHERE id = $1 AND status = 'INVENTORY_RESERVED'";
+    BEGIN_COMPENSATIONS = "INSERT INTO compensation_log (order_id, saga_correlation_id, compensation_event, compensation_payload, status)
+        SELECT order_id, correlation_id, event, payload::jsonb, 'requested'
+        FROM unnest($1::uuid[], $2::uuid[], $3::text[], $4::text[]) AS u (order_id, correlation_id, event, payload)
+        ON CONFLICT (order_id, compensation_event) DO NOTHING";
+    END_COMPENSATIONS = "UPDATE compensation_log l SET status = 'completed', completed_at = now()
+        FROM unnest($1::uuid[], $2::text[]) AS u (order_id, event)
+        WHERE l.order_id = u.order_id AND l.compensation_event = u.event AND l.status = 'requested'";
+    HOLD = "INSERT INTO inventory_reservations (order_id, product_id, quantity, reservation_id, expires_at, status,
+                                            fulfilled_at, released_at)
+        SELECT order_id, product_id, quantity, reservation_id, expires_at, status,
+               CASE WHEN status = 'committed' THEN now() END, CASE WHEN status = 'released' THEN now() END
+        FROM unnest($1::uuid[], $2::uuid[], $3::int[], $4::uuid[], $5::timestamptz[], $6::text[])
+            AS h (order_id, product_id, quantity, reservation_id, expires_at, status)
+        ON CONFLICT (order_id, product_id) DO NOTHING";
+    COMMIT_HOLDS = "UPDATE inventory_reservations SET status = 'committed', fulfilled_at = now()
+        WHERE order_id = ANY ($1) AND status = 'held'";
+    RELEASE_HOLDS = "UPDATE inventory_reservations SET status = 'released', released_at = now()
+        WHERE order_id = ANY ($1) AND status IN ('held', 'committed')";
+}
+
+/// Locked sagas by order id. A saga with an invalid row maps to the error, and cannot advance until it is repaired.
+pub type Locked = BTreeMap<OrderId, Result<Stored, String>>;
+
+/// Locks the sagas of these orders until the transaction ends.
+pub async fn lock(tx: &Transaction, orders: &[OrderId]) -> Result<Locked, Error> {
+    locked(&tx.query(LOCK, &[&orders]).await?)
+}
+
+/// Locks up to `limit` expired sagas, skipping locked ones. `only` restricts them to the given states.
+pub async fn lock_expired(tx: &Transaction, only: Option<&[&str]>, limit: i64) -> Result<Locked, Error> {
+    locked(&tx.query(LOCK_EXPIRED, &[&limit, &only]).await?)
+}
+
+/// Parses rows individually, so that one invalid row does not block the others.
+fn locked(rows: &[Row]) -> Result<Locked, Error> {
+    rows.iter().map(|row| Ok((row.try_get("order_id")?, stored(row)))).collect()
+}
+
+fn stored(row: &Row) -> Result<Stored, String> {
+    let read = || -> Result<Option<Stored>, tokio_postgres::Error> {
+        let status: String = row.try_get("status")?;
+        let ending: Option<String> = row.try_get("ending")?;
+        let pending: Vec<String> = row.try_get("compensation_log")?;
+        let Some(state) = model::state_from(&status, ending.as_deref(), &pending, row.try_get("asked")?) else {
+            return Ok(None);
+        };
+        let is_partly_shipped = state == State::Confirmed && row.try_get("has_parcels")?;
+        let state = if is_partly_shipped { State::PartlyShipped } else { state };
+        let Json(snapshot) = row.try_get::<_, Json<CartCheckoutInitiated>>("payload")?;
+        let written_off: Option<Json<Vec<StockLine>>> = row.try_get("written_off")?;
+        Ok(Some(Stored {
+            written_off: written_off.map(|Json(lines)| lines).unwrap_or_default(),
+            order_id: row.try_get("order_id")?,
+            correlation_id: row.try_get("correlation_id")?,
+            state,
+            version: row.try_get("version")?,
+            failure: None,
+            test: false,
+            cancel_reason: row.try_get("cancel_reason")?,
+            number: row.try_get("number")?,
+            locked_at: row.try_get("locked_at")?,
+            snapshot,
+        }))
+    };
+    read()
+        .map_err(|error| error.to_string())?
+        .ok_or_else(|| "the columns status, ending, compensation_log and asked are inconsistent".to_owned())
+}
+
+/// Sets the deadline of these sagas to `patience` from now.
+pub async fn postpone(tx: &Transaction, orders: &[OrderId], patience: Duration) -> Result<(), Error> {
+    if !orders.is_empty() {
+        tx.execute(POSTPONE, &[&orders, &patience.as_secs_f64()]).await?;
+    }
+    Ok(())
+}
+
+/// Builds the command that saves new saga and order states and appends timeline entries.
+pub fn save<'a>(config: &OrdersConfig, moved: &[&'a Stored], happened: &'a [NewTimelineEntry]) -> Command<'a> {
+    let states: Vec<_> = moved.iter().map(|saga| model::columns(&saga.state)).collect();
+    Command::new(SAVE)
+        .column(moved, |saga| saga.order_id)
+        .column(&states, |(status, ..)| *status)
+        .column(&states, |(_, ending, ..)| *ending)
+        .column(&states, |(_, _, pending, _)| pending.join(","))
+        .column(&states, |(.., asked)| *asked)
+        .column(moved, |saga| model::deadline_of(saga, config).map(|patience| patience.as_secs_f64()))
+        .column(moved, |saga| saga.state.order_status().as_str())
+        .column(moved, |saga| saga.version)
+        .column(moved, |saga| saga.failure.as_ref().map(|failure| failure.code.as_str()))
+        .column(moved, |saga| saga.failure.as_ref().map(|failure| failure.reason.as_str()))
+        .column(moved, |saga| saga.cancel_reason.as_deref())
+        .column(happened, |it| it.order_id)
+        .column(happened, |it| it.cause.event_id)
+        .column(happened, |it| it.cause.event.as_str())
+        .column(happened, |it| it.cause.service.as_str())
+        .column(happened, |it| it.detail.as_deref())
+        .column(happened, |it| it.cause.at)
+        .column(moved, |saga| saga.test)
+}
+
+/// Builds the command that gives a newly confirmed order its balance.
+pub fn set_balance(id: OrderId, due: Money) -> Command<'static> {
+    Command::new(SET_BALANCE).with(id).with(due.decimal())
+}
+
+/// Builds the command that lets an order wait for its delayed payment.
+pub fn delay(id: OrderId, due_at: DateTime<Utc>) -> Command<'static> {
+    Command::new(DELAY).with(id).with(due_at)
+}
+
+/// A new timeline entry.
+pub struct NewTimelineEntry {
+    /// Order id.
+    pub order_id: OrderId,
+    /// The event to record.
+    pub cause: Cause,
+    /// Additional detail, such as a failure code or cancellation reason.
+    pub detail: Option<String>,
+}
+
+/// Builds the command that logs compensation requests. A repeated request is logged once.
+pub fn begin_compensations(requests: &[Envelope]) -> Option<Command<'_>> {
+    (!requests.is_empty()).then(|| {
+        Command::new(BEGIN_COMPENSATIONS)
+            .column(requests, |it| it.aggregate_id)
+            .column(requests, |it| it.correlation_id)
+            .column(requests, |it| it.event_type.as_str())
+            .column(requests, |it| it.payload.get())
+    })
+}
+
+/// Builds the command that marks compensations as completed, given order ids and request event types.
+pub fn end_compensations<'a>(completed: &[(OrderId, &'a str)]) -> Option<Command<'a>> {
+    (!completed.is_empty()).then(|| {
+        Command::new(END_COMPENSATIONS).column(completed, |(id, _)| *id).column(completed, |(_, event)| *event)
+    })
+}
+
+/// Builds the command that records stock reservations on their orders, each with its status.
+pub fn record_reservations<'a>(holds: &[(&'a StockReserved, &'a str)]) -> Option<Command<'a>> {
+    let lines = || holds.iter().flat_map(|(hold, status)| hold.lines.iter().map(move |line| (hold, line, *status)));
+    (!holds.is_empty()).then(|| {
+        Command::new(HOLD)
+            .column(lines(), |(hold, ..)| hold.order_id)
+            .column(lines(), |(_, line, _)| line.product_id)
+            .column(lines(), |(_, line, _)| line.quantity.cast_signed())
+            .column(lines(), |(hold, ..)| hold.reservation_id)
+            .column(lines(), |(hold, ..)| hold.expires_at)
+            .column(lines(), |(.., status)| status)
+    })
+}
+
+/// Builds the command that marks these orders' stock reservations as committed.
+pub fn commit_reservations(orders: &[OrderId]) -> Option<Command<'_>> {
+    (!orders.is_empty()).then(|| Command::new(COMMIT_HOLDS).with(orders))
+}
+
+/// Builds the command that marks these orders' stock reservations as released.
+pub fn release_reservations(orders: &[OrderId]) -> Option<Command<'_>> {
+    (!orders.is_empty()).then(|| Command::new(RELEASE_HOLDS).with(orders))
+}

@@ -1,0 +1,74 @@
+//! An order's derived fields, and the checks that several features share. No I/O.
+
+use chrono::{DateTime, NaiveDate, NaiveTime, TimeDelta, TimeZone, Utc};
+use events::{Address, OrderId, UserId};
+use orders_client::fulfillments::MAX_ORDERS;
+use orders_client::{BankTransferInstructions, Order, PaymentMethodKind};
+use service::{Caller, Error, Permission};
+use shop_settings::Shop;
+use uuid::Uuid;
+
+/// UUID namespace for address fingerprints.
+const ADDRESSES: Uuid = Uuid::from_u128(0x8a6f_21d4_90b3_4c1e_a5d7_63f0_1be8_42c9);
+
+/// Returns an address fingerprint of eight hexadecimal digits: enough to distinguish an order's addresses, and short
+/// enough for a label.
+pub fn address_fingerprint(address: &Address) -> String {
+    let text = serde_json::to_vec(address).expect("event types serialise to JSON");
+    let (digits, ..) = Uuid::new_v5(&ADDRESSES, &text).as_fields();
+    format!("{digits:08X}")
+}
+
+/// Adds the shop's current bank details to an order that waits for a bank transfer.
+pub fn add_instructions(order: &mut Order, shop: &Shop) {
+    let due_at = order.payment_due_at.filter(|_| order.payment_method_kind == PaymentMethodKind::BankTransfer);
+    order.bank_transfer = due_at.map(|due_at| BankTransferInstructions {
+        instructions: shop.bank_transfer.instructions.clone(),
+        reference: order.number_or_short(),
+        amount: order.amount_due(),
+        due_at,
+    });
+}
+
+/// Returns [`Order::payment_method`].
+pub fn method_beyond_kind(method: &str) -> Option<String> {
+    use events::payment_method::{GIFT_CARD, PAYPAL, is_pay_later};
+    (is_pay_later(method) || matches!(method, PAYPAL | GIFT_CARD)).then(|| method.to_owned())
+}
+
+/// Rejects a change that needs the order's address, or would store personal data after its erasure.
+pub fn check_address_kept(order: &Order) -> Result<(), Error> {
+    if order.shipping_address.is_some() {
+        return Ok(());
+    }
+    let message = "the personal data of this order was erased, so its parcels, notes and public metadata can no longer be changed";
+    Err(Error::conflict("order_address_erased", message))
+}
+
+/// Rejects a query for too many orders.
+pub fn check_batch(ids: &[OrderId]) -> Result<(), Error> {
+    if ids.len() <= MAX_ORDERS {
+        return Ok(());
+    }
+    Err(Error::invalid("ids", "too_many", format!("ids must contain at most {MAX_ORDERS} order ids")))
+}
+
+pub fn is_owner(caller: &Caller, owner: UserId) -> bool {
+    caller.user_id() == Some(owner)
+}
+
+/// Returns `order_not_found` unless the caller is the owner or has the permission.
+pub fn own_or(caller: &Caller, owner: UserId, permission: Permission) -> Result<(), Error> {
+    if caller.can(permission) || is_owner(caller, owner) { Ok(()) } else { Err(not_found()) }
+}
+
+pub fn not_found() -> Error {
+    Error::not_found("order_not_found", "order not found")
+}
+
+/// Returns the first instant of a day. A clock change can skip midnight, or even the whole day.
+pub fn start_of(day: NaiveDate, zone: &impl TimeZone) -> DateTime<Utc> {
+    let midnight = day.and_time(NaiveTime::MIN);
+    let first = (0..=24).find_map(|hour| zone.from_local_datetime(&(midnight + TimeDelta::hours(hour))).earliest());
+    first.map_or_else(|| midnight.and_utc(), |first| first.with_timezone(&Utc))
+}
