@@ -45,9 +45,9 @@ impl Templates {
         let mut sources = BTreeMap::from([(LAYOUT.to_owned(), include_str!("../texts/letter.html").to_owned())]);
         let mut examples = BTreeMap::new();
         for folder in built_in {
-            for file in folder.files() {
-                let name = file.path().display().to_string();
-                // Templates are named `TEMPLATE.LANGUAGE.txt`; other files are example data.
+            for file in folder.dirs().flat_map(Dir::files) {
+                // A template's name, `TEMPLATE.LANGUAGE.txt`, does not include its language's folder.
+                let name = file.path().file_name().unwrap_or_default().display().to_string();
                 if let Some((template, _)) = parse_name(&name) {
                     if !template.starts_with('_') && !examples.contains_key(template) {
                         examples.insert(template.to_owned(), examples_of(folder, template)?);
@@ -135,10 +135,10 @@ fn parse_name(name: &str) -> Option<(&str, Language)> {
     Some((template, Language::spoken(tag)?))
 }
 
-/// Reads a template's example data from `TEMPLATE.json`, or else from the directory's shared `examples.json`.
+/// Reads a template's example data from `samples/TEMPLATE.json`, or else from the shared `samples/examples.json`.
 fn examples_of(built_in: &Dir<'static>, template: &str) -> Result<Vec<serde_json::Value>, String> {
-    let name = format!("{template}.json");
-    let file = built_in.get_file(&name).or_else(|| built_in.get_file("examples.json"));
+    let name = format!("samples/{template}.json");
+    let file = built_in.get_file(&name).or_else(|| built_in.get_file("samples/examples.json"));
     let file = file.ok_or_else(|| format!("{name} is missing; it must list example data for the template"))?;
     serde_json::from_slice(file.contents()).map_err(|error| format!("{}: {error}", file.path().display()))
 }
@@ -266,7 +266,8 @@ mod tests {
         let templates = Templates::load(&[&ORDERS, &USERS], None, "https://shop.test").unwrap();
         let shop = Shop { languages: Language::ALL.into_iter().rev().collect(), ..Shop::default() };
         for folder in [&ORDERS, &USERS] {
-            for template in folder.files().filter_map(|file| file.path().to_str()?.strip_suffix(".en.txt")) {
+            for file in folder.get_dir("en").unwrap().files() {
+                let (template, _) = parse_name(file.path().file_name().unwrap().to_str().unwrap()).unwrap();
                 let variables = |language: Language| {
                     let name = format!("{template}.{language}.txt");
                     templates.environment.get_template(&name).unwrap().undeclared_variables(true)
