@@ -20,15 +20,16 @@ mod woocommerce;
 mod worker;
 
 use std::sync::{Arc, OnceLock};
+use std::time::Duration;
 
 use cache::Backend;
 use database::Database;
-pub use downloads::ImageHosts;
 pub use owners::Owners;
 use products_client::imports::ImportsApi;
 use products_client::woocommerce::WooCommerceApi;
 pub use repository::statements;
 use service::Api;
+use service::guarded_client::{GuardedClient, Hosts, Policy};
 use shop_settings::CurrentShop;
 use tokio::sync::Notify;
 pub use worker::work;
@@ -37,16 +38,25 @@ use crate::image_store::ImageStore;
 use crate::images::ImageThread;
 use crate::{EventVersion, Products};
 
+/// Downloads and WooCommerce pages also have shorter deadlines of their own, which include their redirects.
+const HTTP: Policy = Policy {
+    allow_private_setting: "PRODUCTS_IMAGE_HOSTS=any",
+    timeout: Duration::from_secs(90),
+    connect_timeout: Some(Duration::from_secs(10)),
+    idle_timeout: Duration::from_secs(90),
+};
+
 /// The importer and exporter; as `Arc<dyn ImportsApi>` it is the client inside one process.
 pub struct Imports {
     database: Database,
     cache: Backend,
     shop: CurrentShop,
-    image_hosts: ImageHosts,
+    image_hosts: Hosts,
     event_version: EventVersion,
     image_thread: ImageThread,
     image_store: ImageStore,
-    fetcher: downloads::fetch::Fetcher,
+    public_client: GuardedClient,
+    unrestricted_client: GuardedClient,
     owners: OnceLock<Owners>,
     /// Wakes this process's worker. Other processes find the job by polling.
     queued: Notify,
@@ -63,7 +73,8 @@ impl Imports {
             event_version: products.config.event_version,
             image_thread: products.incoming_images.clone(),
             image_store: products.image_store.clone(),
-            fetcher: downloads::fetch::Fetcher::default(),
+            public_client: GuardedClient::new(Hosts::Public, HTTP),
+            unrestricted_client: GuardedClient::new(Hosts::Any, HTTP),
             owners: OnceLock::new(),
             queued: Notify::new(),
         })
@@ -77,5 +88,13 @@ impl Imports {
     /// Adds the importer's operations to an API.
     pub fn add_to(self: &Arc<Self>, api: Api) -> Api {
         api.with::<dyn ImportsApi>(self.clone()).with::<dyn WooCommerceApi>(self.clone())
+    }
+
+    /// A job keeps the hosts of the process that started it, so every worker needs both clients.
+    fn client(&self, hosts: Hosts) -> &GuardedClient {
+        match hosts {
+            Hosts::Public => &self.public_client,
+            Hosts::Any => &self.unrestricted_client,
+        }
     }
 }

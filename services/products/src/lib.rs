@@ -47,7 +47,6 @@ use database::{BoxFuture, Database, Lookup};
 use events::ProductId;
 use image_store::ImageStore;
 use images::ImageThread;
-pub use imports::ImageHosts;
 use include_dir::{Dir, include_dir};
 pub use model::entry::EventVersion;
 use presence::Presence;
@@ -64,6 +63,7 @@ use products_client::{GroupsApi, Product, ProductsApi};
 pub use repository::statements;
 pub use seed::{SeedReport, seed};
 use service::Api;
+use service::guarded_client::Hosts;
 use shop_settings::CurrentShop;
 use tokio_util::sync::CancellationToken;
 
@@ -157,7 +157,7 @@ pub struct ProductsConfig {
     /// How long an uploaded image is kept while no product uses it.
     pub picture_grace: Duration,
     /// The addresses from which imports that this process starts may download images.
-    pub image_hosts: ImageHosts,
+    pub image_hosts: Hosts,
     /// The bucket for new images. Without one, they are stored in PostgreSQL.
     pub image_bucket: Option<storage::Bucket>,
     /// The version of `ProductCreated` that this process publishes.
@@ -172,7 +172,7 @@ impl Default for ProductsConfig {
             overdue_grace: Duration::from_secs(10 * 60),
             sweep_interval: Duration::from_secs(60),
             picture_grace: Duration::from_secs(24 * 60 * 60),
-            image_hosts: ImageHosts::Public,
+            image_hosts: Hosts::Public,
             image_bucket: None,
             event_version: EventVersion::V1,
         }

@@ -1,13 +1,12 @@
 //! One attempt of a delivery: a signed request, with limits on time, response size and addresses.
 
-use std::error::Error;
-use std::sync::OnceLock;
+use std::fmt::Display;
 use std::time::{Duration, Instant};
 
 use chrono::{DateTime, Utc};
 use reqwest::header::{CONTENT_TYPE, RETRY_AFTER};
-use reqwest::{Client, Response, Url, redirect};
-use service::public_hosts::PublicOnly;
+use reqwest::{Method, Response, Url};
+use service::guarded_client::{ErrorKind, GuardedClient, Policy, RequestError};
 use webhooks_client::WebhookAttempt;
 
 use super::model;
@@ -15,19 +14,14 @@ use super::repository::queue::Leased;
 
 /// For the whole request, including the connection and the response body.
 pub const TIMEOUT: Duration = Duration::from_secs(15);
-/// Shorter than the five seconds after which many servers close an idle connection.
-const IDLE_TIMEOUT: Duration = Duration::from_secs(4);
+pub const POLICY: Policy = Policy {
+    allow_private_setting: "WEBHOOKS_ALLOW_PRIVATE=true",
+    timeout: TIMEOUT,
+    connect_timeout: None,
+    // Shorter than the five seconds after which many servers close an idle connection.
+    idle_timeout: Duration::from_secs(4),
+};
 const KEPT_RESPONSE_BYTES: usize = 1000;
-const GUARD: PublicOnly = PublicOnly { unless: "WEBHOOKS_ALLOW_PRIVATE=true" };
-
-/// The addresses that webhooks may be sent to.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum WebhookHosts {
-    /// Public internet addresses only.
-    Public,
-    /// Also loopback, private and link-local addresses.
-    Any,
-}
 
 /// The result of a request.
 pub struct Posted {
@@ -35,81 +29,45 @@ pub struct Posted {
     pub retry_after: Option<Duration>,
 }
 
-/// The HTTP client, created on first use because loading the system's certificates takes time and memory.
-pub struct Poster {
-    hosts: WebhookHosts,
-    client: OnceLock<Result<Client, String>>,
+pub async fn post(client: &GuardedClient, delivery: &Leased) -> Posted {
+    let (at, begun) = (Utc::now(), Instant::now());
+    let mut attempt = WebhookAttempt { at, status_code: None, duration_ms: 0, error: None, response_body: None };
+    let mut retry_after = None;
+    match request(client, delivery, at).await {
+        Ok(response) => {
+            let status = response.status();
+            let header = response.headers().get(RETRY_AFTER).and_then(|value| value.to_str().ok());
+            retry_after = header.and_then(|text| parse_retry_after(text, Utc::now()));
+            let hint = if status.is_redirection() { "; redirects are not followed" } else { "" };
+            attempt.status_code = Some(status.as_u16());
+            attempt.error = (!status.is_success()).then(|| format!("The endpoint responded with {status}{hint}"));
+            attempt.response_body = start_of_body(response).await;
+        }
+        Err(reason) => attempt.error = Some(reason),
+    }
+    attempt.duration_ms = u32::try_from(begun.elapsed().as_millis()).unwrap_or(u32::MAX);
+    Posted { attempt, retry_after }
 }
 
-impl Poster {
-    pub fn new(hosts: WebhookHosts) -> Poster {
-        Poster { hosts, client: OnceLock::new() }
-    }
-
-    pub async fn post(&self, delivery: &Leased) -> Posted {
-        let (at, begun) = (Utc::now(), Instant::now());
-        let mut attempt = WebhookAttempt { at, status_code: None, duration_ms: 0, error: None, response_body: None };
-        let mut retry_after = None;
-        match self.request(delivery, at).await {
-            Ok(response) => {
-                let status = response.status();
-                let header = response.headers().get(RETRY_AFTER).and_then(|value| value.to_str().ok());
-                retry_after = header.and_then(|text| parse_retry_after(text, Utc::now()));
-                let hint = if status.is_redirection() { "; redirects are not followed" } else { "" };
-                attempt.status_code = Some(status.as_u16());
-                attempt.error = (!status.is_success()).then(|| format!("The endpoint responded with {status}{hint}"));
-                attempt.response_body = start_of_body(response).await;
-            }
-            Err(reason) => attempt.error = Some(reason),
-        }
-        attempt.duration_ms = u32::try_from(begun.elapsed().as_millis()).unwrap_or(u32::MAX);
-        Posted { attempt, retry_after }
-    }
-
-    async fn request(&self, delivery: &Leased, at: DateTime<Utc>) -> Result<Response, String> {
-        let url = Url::parse(&delivery.url).map_err(|error| unreachable(&error))?;
-        if self.hosts == WebhookHosts::Public {
-            GUARD.check(&url).map_err(|error| unreachable(&error))?;
-        }
-        let id = model::header_id(delivery.message_id);
-        let signatures = model::signatures(&delivery.secrets, &id, at.timestamp(), &delivery.body)
-            .ok_or("The stored secret is malformed; rotate it")?;
-        let client = self.client.get_or_init(|| self.build()).as_ref().map_err(String::clone)?;
-        let request = client
-            .post(url)
-            .header(CONTENT_TYPE, "application/json")
-            .header("webhook-id", id)
-            .header("webhook-timestamp", at.timestamp().to_string())
-            .header("webhook-signature", signatures)
-            .body(delivery.body.clone());
-        request.send().await.map_err(|error| {
-            if error.is_timeout() {
-                return format!("The endpoint did not respond within {} s", TIMEOUT.as_secs());
-            }
-            unreachable(&error.without_url())
-        })
-    }
-
-    fn build(&self) -> Result<Client, String> {
-        service::client::install_tls();
-        // No proxy: it would resolve the names, and so bypass the guard.
-        let builder = Client::builder()
-            .no_proxy()
-            .redirect(redirect::Policy::none())
-            .timeout(TIMEOUT)
-            .pool_idle_timeout(IDLE_TIMEOUT)
-            .user_agent(concat!("Prost/", env!("CARGO_PKG_VERSION")));
-        let builder = match self.hosts {
-            WebhookHosts::Public => builder.dns_resolver(GUARD),
-            WebhookHosts::Any => builder,
-        };
-        builder.build().map_err(|error| unreachable(&error))
-    }
+async fn request(client: &GuardedClient, delivery: &Leased, at: DateTime<Utc>) -> Result<Response, String> {
+    let url = Url::parse(&delivery.url).map_err(unreachable)?;
+    let request = client.request(Method::POST, url).map_err(unreachable)?;
+    let id = model::header_id(delivery.message_id);
+    let signatures = model::signatures(&delivery.secrets, &id, at.timestamp(), &delivery.body)
+        .ok_or("The stored secret is malformed; rotate it")?;
+    let request = request
+        .header(CONTENT_TYPE, "application/json")
+        .header("webhook-id", id)
+        .header("webhook-timestamp", at.timestamp().to_string())
+        .header("webhook-signature", signatures)
+        .body(delivery.body.clone());
+    request.send().await.map_err(RequestError::from).map_err(|error| match error.kind {
+        ErrorKind::TimedOut => format!("The endpoint did not respond within {} s", TIMEOUT.as_secs()),
+        _ => unreachable(error),
+    })
 }
 
-/// Describes a failure by its root cause.
-fn unreachable(error: &(dyn Error + 'static)) -> String {
-    let cause = std::iter::successors(Some(error), |error| (*error).source()).last().unwrap_or(error);
+fn unreachable(cause: impl Display) -> String {
     // PostgreSQL cannot store NUL, and a TLS error can quote the peer.
     format!("The endpoint could not be reached: {cause}").replace('\0', " ")
 }

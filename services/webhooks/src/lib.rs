@@ -18,7 +18,6 @@ use std::sync::Arc;
 
 use database::{Database, Transaction};
 use events::Envelope;
-pub use http::WebhookHosts;
 use messaging::{Handler, HandlerError};
 use orders_client::batch::OrderBatchApi;
 use products_client::ProductsApi;
@@ -26,6 +25,7 @@ pub use repository::endpoints::vault;
 pub use repository::statements;
 use secrets::{Keyring, Vault};
 use service::TokenKeys;
+use service::guarded_client::{GuardedClient, Hosts};
 use tokio::sync::Notify;
 use users_client::UsersApi;
 pub use worker::work;
@@ -37,14 +37,14 @@ const SERVICE: &str = webhooks_client::WebhooksClient::SERVICE;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct WebhooksConfig {
     /// The addresses that webhooks may be sent to.
-    pub hosts: WebhookHosts,
+    pub hosts: Hosts,
     /// Maximum number of webhooks.
     pub max_webhooks: u16,
 }
 
 impl Default for WebhooksConfig {
     fn default() -> Self {
-        WebhooksConfig { hosts: WebhookHosts::Public, max_webhooks: 20 }
+        WebhooksConfig { hosts: Hosts::Public, max_webhooks: 20 }
     }
 }
 
@@ -67,7 +67,7 @@ pub struct Webhooks {
     database: Database,
     vault: Vault,
     sources: Sources,
-    poster: http::Poster,
+    client: GuardedClient,
     limit: u16,
     /// Wakes this process's worker. Other replicas find new work by polling.
     wake: Arc<Notify>,
@@ -80,7 +80,7 @@ impl Webhooks {
             vault: vault(database.clone(), keyring, sources.shop.clone()),
             database,
             sources,
-            poster: http::Poster::new(config.hosts),
+            client: GuardedClient::new(config.hosts, http::POLICY),
             limit: config.max_webhooks,
             wake: Arc::default(),
         })

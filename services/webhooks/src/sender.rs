@@ -112,7 +112,7 @@ async fn lease(webhooks: &Webhooks, id: Uuid, room: usize) -> Result<Vec<Leased>
 /// Posts a delivery, unless it gets no permit in time.
 async fn attempt(webhooks: Arc<Webhooks>, permits: Arc<Semaphore>, delivery: Leased) -> (Leased, Option<Posted>) {
     let Ok(Ok(_permit)) = timeout(START_WITHIN, permits.acquire_owned()).await else { return (delivery, None) };
-    let posted = webhooks.poster.post(&delivery).await;
+    let posted = http::post(&webhooks.client, &delivery).await;
     (delivery, Some(posted))
 }
 

@@ -1,7 +1,6 @@
 //! The image download worker: leases a few URLs, stores their images, and updates the products that use them.
 
-pub mod fetch;
-mod hosts;
+mod fetch;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::time::Duration;
@@ -13,10 +12,9 @@ use futures_util::future::try_join_all;
 use product_images::Format;
 use products_client::imports::ImportStatus;
 use service::Error;
+use service::guarded_client::Hosts;
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
-
-pub use hosts::ImageHosts;
 
 use super::Imports;
 use super::model::images::{MAX_ATTEMPTS, Stored, retry_delay};
@@ -83,8 +81,8 @@ impl Imports {
         Ok(wanted.into_iter().zip(results).filter_map(|(url, result)| Some((url.clone(), result.err()?))).collect())
     }
 
-    async fn download(&self, hosts: ImageHosts, url: &str) -> Result<Result<(), Failure>, Error> {
-        let bytes = match self.fetcher.get(hosts, url).await {
+    async fn download(&self, hosts: Hosts, url: &str) -> Result<Result<(), Failure>, Error> {
+        let bytes = match fetch::get(self.client(hosts), url).await {
             Ok(bytes) => bytes,
             Err(failure) => return Ok(Err(failure)),
         };

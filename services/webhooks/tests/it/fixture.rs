@@ -11,13 +11,14 @@ use axum::{Json, Router};
 use events::{CorrelationId, Draft, UserId};
 use messaging::Transport;
 use serde_json::{Value, json};
+use service::guarded_client::Hosts;
 use service::server::{AppConfig, DRAIN_TIMEOUT, app, serve};
 use service::{Api, Caller, Claims, PageQuery, Role, TokenKeys};
 use testkit::{TestDatabase, eventually, prepare_all, publish_to_postgres};
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
-use webhooks::{Sources, WebhookHosts, Webhooks, WebhooksConfig};
+use webhooks::{Sources, Webhooks, WebhooksConfig};
 use webhooks_client::{CreateWebhook, DeliveryFilter, WebhookDelivery, WebhookWithSecret, WebhooksApi, WebhooksClient};
 
 pub const SOON: Duration = Duration::from_secs(30);
@@ -134,7 +135,7 @@ pub struct Shop {
 }
 
 impl Shop {
-    pub async fn start(hosts: WebhookHosts) -> Shop {
+    pub async fn start(hosts: Hosts) -> Shop {
         let db = TestDatabase::new(&[analytics::migrations().unwrap()]).await;
         let database = db.database(analytics::SERVICE, analytics::SCHEMA);
         prepare_all(&database, &webhooks::statements()).await;

@@ -16,10 +16,10 @@ use events::{
 use fixture::{ORDER, PRODUCT, Receiver, Shop, subscription};
 use hmac::{Hmac, KeyInit, Mac};
 use serde_json::{Value, json};
+use service::guarded_client::Hosts;
 use service::{Caller, Claims, IdempotencyKey, Permission, Role};
 use sha2::Sha256;
 use tokio_util::sync::CancellationToken;
-use webhooks::WebhookHosts;
 use webhooks_client::WebhookDeliveryStatus::{Failed, Pending, Succeeded};
 use webhooks_client::{UpdateWebhook, WebhooksApi};
 
@@ -52,7 +52,7 @@ fn documented(heading: &str) -> Value {
 
 #[tokio::test]
 async fn payloads_are_signed_sent_once_and_as_documented() {
-    let (shop, receiver) = (Shop::start(WebhookHosts::Any).await, Receiver::start(200).await);
+    let (shop, receiver) = (Shop::start(Hosts::Any).await, Receiver::start(200).await);
     let events = ["order.refunded", "order.delivered", "product.updated", "inventory.changed"];
     let created = shop.subscribe(&receiver.url, &events).await;
     let order_id = ORDER.parse().unwrap();
@@ -88,7 +88,7 @@ async fn payloads_are_signed_sent_once_and_as_documented() {
 
 #[tokio::test]
 async fn retries_and_replays_repeat_the_id_and_body() {
-    let (shop, receiver) = (Shop::start(WebhookHosts::Any).await, Receiver::start(307).await);
+    let (shop, receiver) = (Shop::start(Hosts::Any).await, Receiver::start(307).await);
     let id = shop.subscribe(&receiver.url, &["order.delivered"]).await.webhook.id;
     shop.publish(&[delivered(ORDER.parse().unwrap())]).await;
     let retried = shop.newest(id, |delivery| delivery.attempts.len() >= 2).await;
@@ -114,7 +114,7 @@ async fn retries_and_replays_repeat_the_id_and_body() {
 
 #[tokio::test]
 async fn deliveries_wait_for_their_source_without_an_attempt() {
-    let (shop, receiver) = (Shop::start(WebhookHosts::Any).await, Receiver::start(200).await);
+    let (shop, receiver) = (Shop::start(Hosts::Any).await, Receiver::start(200).await);
     let id = shop.subscribe(&receiver.url, &["order.delivered"]).await.webhook.id;
     shop.orders_are_down.store(true, Ordering::SeqCst);
     shop.publish(&[delivered(OrderId::new())]).await;
@@ -127,7 +127,7 @@ async fn deliveries_wait_for_their_source_without_an_attempt() {
 
 #[tokio::test]
 async fn a_message_that_has_long_failed_to_load_is_tried_less_often() {
-    let (shop, receiver) = (Shop::start(WebhookHosts::Any).await, Receiver::start(200).await);
+    let (shop, receiver) = (Shop::start(Hosts::Any).await, Receiver::start(200).await);
     let id = shop.subscribe(&receiver.url, &["order.delivered"]).await.webhook.id;
     shop.orders_are_down.store(true, Ordering::SeqCst);
     shop.publish(&[delivered(OrderId::new())]).await;
@@ -138,7 +138,7 @@ async fn a_message_that_has_long_failed_to_load_is_tried_less_often() {
 
 #[tokio::test]
 async fn a_silent_endpoint_delays_no_other_and_its_deliveries_keep_their_place() {
-    let shop = Shop::start(WebhookHosts::Any).await;
+    let shop = Shop::start(Hosts::Any).await;
     let (silent, healthy) = (Receiver::start(Receiver::SILENT).await, Receiver::start(200).await);
     shop.subscribe(&silent.url, &["order.delivered"]).await;
     shop.subscribe(&healthy.url, &["order.delivered"]).await;
@@ -151,7 +151,7 @@ async fn a_silent_endpoint_delays_no_other_and_its_deliveries_keep_their_place()
 
 #[tokio::test]
 async fn a_failing_endpoint_gets_only_probes_until_one_succeeds() {
-    let (shop, receiver) = (Shop::start(WebhookHosts::Any).await, Receiver::start(503).await);
+    let (shop, receiver) = (Shop::start(Hosts::Any).await, Receiver::start(503).await);
     let id = shop.subscribe(&receiver.url, &["order.delivered"]).await.webhook.id;
     shop.api.send_test(&shop.admin, id).await.unwrap();
     let backlog = "INSERT INTO webhook_deliveries (id, webhook_id, message_id, awaits_body, next_attempt_at)
@@ -169,7 +169,7 @@ async fn a_failing_endpoint_gets_only_probes_until_one_succeeds() {
 
 #[tokio::test]
 async fn deliveries_and_payloads_are_deleted_after_30_days() {
-    let (shop, receiver) = (Shop::start(WebhookHosts::Any).await, Receiver::start(200).await);
+    let (shop, receiver) = (Shop::start(Hosts::Any).await, Receiver::start(200).await);
     let id = shop.subscribe(&receiver.url, &["order.delivered"]).await.webhook.id;
     let mut messages = Vec::new();
     for days in [31, 29] {
@@ -193,7 +193,7 @@ async fn deliveries_and_payloads_are_deleted_after_30_days() {
 
 #[tokio::test]
 async fn gone_disables_a_webhook_which_keeps_its_pending_deliveries() {
-    let (shop, receiver) = (Shop::start(WebhookHosts::Any).await, Receiver::start(410).await);
+    let (shop, receiver) = (Shop::start(Hosts::Any).await, Receiver::start(410).await);
     let id = shop.subscribe(&receiver.url, &["order.delivered"]).await.webhook.id;
     shop.api.send_test(&shop.admin, id).await.unwrap();
     shop.newest(id, |delivery| !delivery.attempts.is_empty()).await;
@@ -210,7 +210,7 @@ async fn gone_disables_a_webhook_which_keeps_its_pending_deliveries() {
 
 #[tokio::test]
 async fn both_secrets_sign_during_a_rotation_which_stores_neither_in_its_response() {
-    let (shop, receiver) = (Shop::start(WebhookHosts::Any).await, Receiver::start(200).await);
+    let (shop, receiver) = (Shop::start(Hosts::Any).await, Receiver::start(200).await);
     let old = shop.subscribe(&receiver.url, &["order.delivered"]).await;
     let id = old.webhook.id;
     let once = shop.admin.with_idempotency_key(Some(IdempotencyKey::new("rotate").unwrap()));
@@ -231,7 +231,7 @@ async fn both_secrets_sign_during_a_rotation_which_stores_neither_in_its_respons
 
 #[tokio::test]
 async fn an_upgraded_shop_encrypts_on_request_and_deliveries_wait_for_a_lost_secret() {
-    let (shop, receiver) = (Shop::start(WebhookHosts::Any).await, Receiver::start(200).await);
+    let (shop, receiver) = (Shop::start(Hosts::Any).await, Receiver::start(200).await);
     let vault = |keyring| webhooks::vault(shop.db.database(analytics::SERVICE, analytics::SCHEMA), keyring, None);
     shop.sql("DELETE FROM secret_encryption").await;
     let id = shop.subscribe(&receiver.url, &["order.delivered"]).await.webhook.id;
@@ -262,7 +262,7 @@ async fn an_upgraded_shop_encrypts_on_request_and_deliveries_wait_for_a_lost_sec
 
 #[tokio::test]
 async fn a_shop_encrypts_only_its_own_secrets_in_a_shared_database() {
-    let (shop, receiver) = (Shop::start(WebhookHosts::Any).await, Receiver::start(200).await);
+    let (shop, receiver) = (Shop::start(Hosts::Any).await, Receiver::start(200).await);
     shop.sql("DELETE FROM secret_encryption").await;
     for name in ["one", "two"] {
         shop.subscribe(&receiver.url, &["order.delivered"]).await;
@@ -283,7 +283,7 @@ async fn a_shop_encrypts_only_its_own_secrets_in_a_shared_database() {
 
 #[tokio::test]
 async fn loopback_is_refused_by_address_and_by_name() {
-    let (shop, receiver) = (Shop::start(WebhookHosts::Public).await, Receiver::start(200).await);
+    let (shop, receiver) = (Shop::start(Hosts::Public).await, Receiver::start(200).await);
     for host in ["127.0.0.1", "localhost"] {
         let id = shop.subscribe(&receiver.url.replace("127.0.0.1", host), &["order.delivered"]).await.webhook.id;
         shop.api.send_test(&shop.admin, id).await.unwrap();
@@ -295,7 +295,7 @@ async fn loopback_is_refused_by_address_and_by_name() {
 
 #[tokio::test]
 async fn webhooks_are_limited_and_reveal_nothing_without_the_permission_of_their_events() {
-    let (shop, receiver) = (Shop::start(WebhookHosts::Any).await, Receiver::start(200).await);
+    let (shop, receiver) = (Shop::start(Hosts::Any).await, Receiver::start(200).await);
     let id = shop.subscribe(&receiver.url, &["order.delivered"]).await.webhook.id;
     shop.publish(&[delivered(ORDER.parse().unwrap())]).await;
     shop.newest(id, |delivery| delivery.status == Succeeded).await;

@@ -11,11 +11,12 @@ use events::OrderDeleted;
 use gateway::{DocumentLimits, WebSocketLimits};
 use orders::OrdersConfig;
 use payments::{PayPalConfig, PaymentsConfig, StripeConfig, StripeMode};
-use products::{EventVersion, ImageHosts, ProductsConfig};
+use products::{EventVersion, ProductsConfig};
+use service::guarded_client::Hosts;
 use service::{ConfigError, Env, Quota};
 use shop_settings::{CurrentShop, Shop};
 use users::UsersConfig;
-use webhooks::{WebhookHosts, WebhooksConfig};
+use webhooks::WebhooksConfig;
 
 use crate::wire::problems::ProblemsConfig;
 
@@ -145,7 +146,7 @@ fn products(env: &Env, shop: &CurrentShop) -> Result<ProductsConfig, ConfigError
         sweep_interval: seconds(env, "PRODUCTS_SWEEP_S", default.sweep_interval)?,
         picture_grace: seconds(env, "PRODUCTS_PICTURE_GRACE_S", default.picture_grace)?,
         image_hosts: env
-            .choice("PRODUCTS_IMAGE_HOSTS", &[("public", ImageHosts::Public), ("any", ImageHosts::Any)])?
+            .choice("PRODUCTS_IMAGE_HOSTS", &[("public", Hosts::Public), ("any", Hosts::Any)])?
             .unwrap_or(default.image_hosts),
         image_bucket: env.get("IMAGES_TO").map(open).transpose()?,
         event_version: env
@@ -239,7 +240,7 @@ fn webhooks(env: &Env) -> Result<WebhooksConfig, ConfigError> {
     let default = WebhooksConfig::default();
     let allows_private = env.parse_or("WEBHOOKS_ALLOW_PRIVATE", false, "true or false")?;
     Ok(WebhooksConfig {
-        hosts: if allows_private { WebhookHosts::Any } else { WebhookHosts::Public },
+        hosts: if allows_private { Hosts::Any } else { Hosts::Public },
         max_webhooks: env.parse_or("WEBHOOKS_MAX", default.max_webhooks, "a number from 0 to 65535")?,
     })
 }

@@ -7,9 +7,9 @@ use database::{Command, Connection, Transaction};
 use products_client::UPLOADS;
 use products_client::imports::{ImportId, ImportSummary};
 use service::Error;
+use service::guarded_client::Hosts;
 use tokio_postgres::types::Json;
 
-use crate::imports::ImageHosts;
 use crate::imports::model::images::{Download, Stored, https_form};
 
 database::statements! {
@@ -42,7 +42,7 @@ database::statements! {
 #[derive(Debug)]
 pub struct Batch {
     pub import_id: ImportId,
-    pub hosts: ImageHosts,
+    pub hosts: Hosts,
     pub items: Vec<Leased>,
 }
 
@@ -67,8 +67,8 @@ pub async fn queue(tx: &Transaction, id: ImportId, downloads: &[Download]) -> Re
 }
 
 /// The import whose downloads are next, with the addresses that it may use.
-pub async fn next_import(db: &Connection) -> Result<Option<(ImportId, ImageHosts)>, Error> {
-    let hosts = |allows_private| if allows_private { ImageHosts::Any } else { ImageHosts::Public };
+pub async fn next_import(db: &Connection) -> Result<Option<(ImportId, Hosts)>, Error> {
+    let hosts = |allows_private| if allows_private { Hosts::Any } else { Hosts::Public };
     let row = db.query_opt(NEXT_DOWNLOADING, &[]).await?;
     Ok(row.map(|row| (ImportId(row.get("id")), hosts(row.get("allows_private_hosts")))))
 }

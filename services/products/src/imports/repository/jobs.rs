@@ -4,11 +4,11 @@ use std::time::Duration;
 
 use database::{Connection, Row, Transaction};
 use products_client::imports::{Import, ImportId, ImportKind, ImportOptions, ImportStatus};
+use service::guarded_client::Hosts;
 use service::{Error, Page, PageQuery};
 use tokio_postgres::types::Json;
 use uuid::Uuid;
 
-use crate::imports::ImageHosts;
 use crate::imports::model::records;
 
 /// The columns that [`import`] reads.
@@ -92,8 +92,8 @@ pub async fn queue_preview(
 }
 
 /// Queues the import. `actor` appears in the inventory history.
-pub async fn queue_import(tx: &Transaction, id: ImportId, actor: &str, hosts: ImageHosts) -> Result<Import, Error> {
-    import(&tx.query_one(QUEUE_IMPORT, &[&id.0, &actor, &(hosts == ImageHosts::Any)]).await?)
+pub async fn queue_import(tx: &Transaction, id: ImportId, actor: &str, hosts: Hosts) -> Result<Import, Error> {
+    import(&tx.query_one(QUEUE_IMPORT, &[&id.0, &actor, &(hosts == Hosts::Any)]).await?)
 }
 
 /// Cancels a job and revokes its lease.

@@ -8,17 +8,16 @@ use chrono::Utc;
 use hmac::{Hmac, KeyInit, Mac};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use products_client::woocommerce::FetchWooCommerce;
-use reqwest::header::{ACCEPT, LOCATION};
-use reqwest::{Client, RequestBuilder, Response, StatusCode, Url};
+use reqwest::header::ACCEPT;
+use reqwest::{RequestBuilder, Response, StatusCode, Url};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use service::Error;
+use service::guarded_client::{ErrorKind, GuardedClient, Hosts, RequestError, read_body};
 use sha2::Sha256;
 use uuid::Uuid;
 
 use super::lists::List;
-use crate::imports::ImageHosts;
-use crate::imports::downloads::fetch::{self, Fetcher, MAX_REDIRECTS};
 
 /// For a page with its redirects. A step must end within the default request timeout.
 const TIMEOUT: Duration = Duration::from_secs(22);
@@ -92,13 +91,13 @@ pub enum Failure {
     Permanent(Error),
 }
 
-impl From<reqwest::Error> for Failure {
-    fn from(error: reqwest::Error) -> Failure {
-        let is_connect = error.is_connect();
-        match fetch::Failure::from(error) {
-            fetch::Failure::Temporary { reason, .. } if is_connect => Failure::Unreachable(reason),
-            fetch::Failure::Temporary { reason, .. } => Failure::Temporary(Setback::new(reason)),
-            fetch::Failure::Permanent { reason } => Failure::Permanent(invalid_url(&reason)),
+impl From<RequestError> for Failure {
+    fn from(RequestError { kind, reason }: RequestError) -> Failure {
+        match kind {
+            ErrorKind::Setup => Failure::Permanent(Error::internal(reason)),
+            ErrorKind::Refused => Failure::Permanent(invalid_url(&reason)),
+            ErrorKind::Unreachable => Failure::Unreachable(reason),
+            ErrorKind::TimedOut | ErrorKind::Interrupted => Failure::Temporary(Setback::new(reason)),
         }
     }
 }
@@ -116,17 +115,17 @@ enum Reply {
 pub struct Connection<'a> {
     /// The home page, with a slash at the end.
     pub site: Url,
-    client: &'a Client,
+    client: &'a GuardedClient,
     key: &'a str,
     secret: &'a str,
 }
 
 impl<'a> Connection<'a> {
     /// Errors: 422 for a URL that is invalid or not allowed.
-    pub fn new(fetcher: &'a Fetcher, hosts: ImageHosts, request: &'a FetchWooCommerce) -> Result<Self, Error> {
+    pub fn new(client: &'a GuardedClient, hosts: Hosts, request: &'a FetchWooCommerce) -> Result<Self, Error> {
         Ok(Connection {
-            site: site(&request.url, hosts)?,
-            client: fetcher.client(hosts).map_err(Error::internal)?,
+            site: site(&request.url, client, hosts)?,
+            client,
             key: request.consumer_key.trim(),
             secret: request.consumer_secret.trim(),
         })
@@ -194,26 +193,14 @@ impl<'a> Connection<'a> {
             Permalinks::Pretty => url.set_path(&format!("{}wp-json{route}", self.site.path())),
             Permalinks::Plain => query.push(("rest_route", &route)),
         }
-        for _ in 0..=MAX_REDIRECTS {
-            let response = self.request(&url, &query, way).send().await?;
-            let location = response.headers().get(LOCATION).filter(|_| response.status().is_redirection());
-            let Some(next) = location.and_then(|location| url.join(location.to_str().ok()?).ok()) else {
-                return read(response).await;
-            };
-            if !is_same_site(&url, &next) {
-                let origin = next.origin().ascii_serialization();
-                return Err(Failure::Permanent(not_found(&format!(
-                    "it redirects to {origin}; if that is your shop, use its URL"
-                ))));
-            }
-            url = next;
-            url.set_query(None);
+        match self.client.follow(url, |request, url| self.prepare(request, url, &query, way), approve_redirect).await? {
+            Some(response) => read(response).await,
+            None => Ok(Reply::Other(StatusCode::FOUND)),
         }
-        Ok(Reply::Other(StatusCode::FOUND))
     }
 
-    fn request(&self, url: &Url, query: &[(&str, &str)], way: Authentication) -> RequestBuilder {
-        let request = self.client.get(url.clone()).header(ACCEPT, "application/json").query(query);
+    fn prepare(&self, get: RequestBuilder, url: &Url, query: &[(&str, &str)], way: Authentication) -> RequestBuilder {
+        let request = get.header(ACCEPT, "application/json").query(query);
         match way {
             Authentication::Basic => request.basic_auth(self.key, Some(self.secret)),
             Authentication::Query => request.query(&[("consumer_key", self.key), ("consumer_secret", self.secret)]),
@@ -244,11 +231,11 @@ fn signature(url: &Url, mut parameters: Vec<(&str, &str)>, secret: &str) -> Stri
 }
 
 /// The home page of the site, also if the merchant pastes a URL of its dashboard or API.
-fn site(text: &str, hosts: ImageHosts) -> Result<Url, Error> {
+fn site(text: &str, client: &GuardedClient, hosts: Hosts) -> Result<Url, Error> {
     let url = Url::parse(text).ok().filter(|url| matches!(url.scheme(), "http" | "https"));
     let mut url = url.ok_or_else(|| invalid_url("write it like https://shop.example.com"))?;
-    hosts.check(&url).map_err(|private| invalid_url(&private.to_string()))?;
-    if url.scheme() == "http" && hosts == ImageHosts::Public {
+    client.check(&url).map_err(|private| invalid_url(&private.reason))?;
+    if url.scheme() == "http" && hosts == Hosts::Public {
         return Err(invalid_url("it must use https; PRODUCTS_IMAGE_HOSTS=any allows http and private addresses"));
     }
     if !url.username().is_empty() || url.password().is_some() {
@@ -262,6 +249,15 @@ fn site(text: &str, hosts: ImageHosts) -> Result<Url, Error> {
     Ok(url)
 }
 
+fn approve_redirect(from: &Url, mut to: Url) -> Result<Url, Failure> {
+    if !is_same_site(from, &to) {
+        let cause = format!("it redirects to {}; if that is your shop, use its URL", to.origin().ascii_serialization());
+        return Err(Failure::Permanent(not_found(&cause)));
+    }
+    to.set_query(None);
+    Ok(to)
+}
+
 /// Whether the key may follow a redirect: to another path, to https, or to the name with or without `www`. An IP
 /// address cannot change, and the client's resolver checks a name.
 fn is_same_site(from: &Url, to: &Url) -> bool {
@@ -272,7 +268,7 @@ fn is_same_site(from: &Url, to: &Url) -> bool {
         && [from.scheme(), "https"].contains(&to.scheme())
 }
 
-async fn read(mut response: Response) -> Result<Reply, Failure> {
+async fn read(response: Response) -> Result<Reply, Failure> {
     let number =
         |name: &str| response.headers().get(name)?.to_str().ok()?.parse::<u32>().ok().filter(|&n| n <= MAX_COUNT);
     let (status, total, pages) = (response.status(), number("x-wp-total"), number("x-wp-totalpages"));
@@ -283,16 +279,9 @@ async fn read(mut response: Response) -> Result<Reply, Failure> {
             may_be_overloaded: !matches!(status, StatusCode::TOO_MANY_REQUESTS | StatusCode::SERVICE_UNAVAILABLE),
         }));
     }
-    let mut bytes = Vec::new();
-    while let Some(chunk) = response.chunk().await? {
-        if bytes.len() + chunk.len() > MAX_PAGE_BYTES {
-            return Err(Failure::Temporary(Setback::overloaded(format!(
-                "it is larger than {} MB",
-                MAX_PAGE_BYTES >> 20
-            ))));
-        }
-        bytes.extend_from_slice(&chunk);
-    }
+    let too_large =
+        || Failure::Temporary(Setback::overloaded(format!("it is larger than {} MB", MAX_PAGE_BYTES >> 20)));
+    let bytes = read_body(response, MAX_PAGE_BYTES).await?.ok_or_else(too_large)?;
     // Plugins print byte order marks and PHP warnings before the JSON.
     let body = String::from_utf8_lossy(&bytes);
     let mut starts = body.match_indices(['[', '{']).take(20);
@@ -339,7 +328,8 @@ mod tests {
 
     #[test]
     fn a_pasted_url_becomes_the_home_page_or_is_refused() {
-        let home = |text| site(text, ImageHosts::Public).ok().map(String::from);
+        let client = GuardedClient::new(Hosts::Public, crate::imports::HTTP);
+        let home = |text| site(text, &client, Hosts::Public).ok().map(String::from);
         assert_eq!(home(" https://Example.com").unwrap(), "https://example.com/");
         assert_eq!(
             home("https://example.com/store/wp-admin/admin.php?page=wc#keys").unwrap(),

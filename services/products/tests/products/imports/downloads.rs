@@ -5,9 +5,10 @@ use std::sync::{Arc, Mutex};
 use axum::extract::{Path, State};
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Redirect, Response};
-use products::{ImageHosts, ProductsConfig};
+use products::ProductsConfig;
 use products_client::imports::{ImportOptions, ImportStatus, ImportsApi};
 use products_client::{GroupsApi, UpdateProduct};
+use service::guarded_client::Hosts;
 use testkit::eventually;
 use tokio::sync::Semaphore;
 
@@ -74,7 +75,7 @@ fn downloading() -> ImportOptions {
 }
 
 async fn importer_for_loopback() -> Importer {
-    let config = ProductsConfig { image_hosts: ImageHosts::Any, ..Default::default() };
+    let config = ProductsConfig { image_hosts: Hosts::Any, ..Default::default() };
     let importer = Importer::without_worker(Shop::with(config).await);
     importer.start_worker();
     importer
@@ -148,7 +149,7 @@ async fn no_image_is_downloaded_from_private_addresses_or_without_opting_in() {
 
 #[tokio::test]
 async fn an_edit_during_the_download_is_kept_and_another_worker_resumes() {
-    let config = ProductsConfig { image_hosts: ImageHosts::Any, ..Default::default() };
+    let config = ProductsConfig { image_hosts: Hosts::Any, ..Default::default() };
     let (importer, host) = (Importer::without_worker(Shop::with(config).await), Host::start().await);
     let first = importer.shop.shutdown.child_token();
     let worker = tokio::spawn(products::imports::work(importer.imports.clone(), first.clone()));

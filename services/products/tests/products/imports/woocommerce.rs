@@ -1,11 +1,12 @@
 //! Fetching from a fake WooCommerce shop on a loopback address.
 
+use products::ProductsConfig;
 use products::imports::Imports;
-use products::{ImageHosts, ProductsConfig};
 use products_client::imports::{ImportOptions, ImportSummary, ImportsApi, LineKind};
 use products_client::woocommerce::WooCommerceKind::{Orders, Products};
 use products_client::woocommerce::{FetchWooCommerce, WooCommerceApi, WooCommerceFetch, WooCommerceKind};
 use serde_json::{Value, json};
+use service::guarded_client::Hosts;
 use service::{Error, PageQuery};
 use testkit::WooCommerce;
 
@@ -18,7 +19,7 @@ struct Move {
 }
 
 impl Move {
-    async fn new(image_hosts: ImageHosts) -> Move {
+    async fn new(image_hosts: Hosts) -> Move {
         let importer = Importer::without_worker(Shop::with(ProductsConfig { image_hosts, ..Default::default() }).await);
         importer.start_worker();
         Move { importer, source: WooCommerce::start().await }
@@ -55,7 +56,7 @@ impl Move {
 
 #[tokio::test]
 async fn fetched_products_update_those_of_the_csv_export_and_a_second_fetch_changes_nothing() {
-    let shop = Move::new(ImageHosts::Any).await;
+    let shop = Move::new(Hosts::Any).await;
     let csv = "ID,Type,SKU,Name,Regular price,Parent,Attribute 1 name,Attribute 1 value(s)\n\
                12,variable,SHIRT,Shirt,,,Size,\"S, M\"\n14,variation,,Shirt - M,19,SHIRT,Size,M\n";
     shop.importer.import(csv).await;
@@ -73,7 +74,7 @@ async fn fetched_products_update_those_of_the_csv_export_and_a_second_fetch_chan
 
 #[tokio::test]
 async fn a_fetch_retries_gives_up_and_resumes_without_keeping_the_key() {
-    let mut shop = Move::new(ImageHosts::Any).await;
+    let mut shop = Move::new(Hosts::Any).await;
     let orders = |count: u32| Value::from_iter((1..=count).map(|id| json!({"id": id})));
     let faults = json!([null, null, null, null, "warning", 429, 200, 503, 403, 504, 200]);
     shop.configure(json!({"lists": {"orders": orders(250)}, "authentication": "query", "faults": faults})).await;
@@ -104,7 +105,7 @@ async fn a_fetch_retries_gives_up_and_resumes_without_keeping_the_key() {
 
 #[tokio::test]
 async fn an_empty_page_and_an_invalid_record_are_reported() {
-    let shop = Move::new(ImageHosts::Any).await;
+    let shop = Move::new(Hosts::Any).await;
     let product =
         |id: u32| json!({"id": id, "name": "Cup", "sku": id, "regular_price": if id == 7 { "ask" } else { "5" }});
     let products: Vec<Value> = (1..=101).map(product).collect();
@@ -120,7 +121,7 @@ async fn an_empty_page_and_an_invalid_record_are_reported() {
 
 #[tokio::test]
 async fn the_api_is_found_behind_a_redirect_and_a_wrong_key_or_url_leaves_no_job() {
-    let shop = Move::new(ImageHosts::Any).await;
+    let shop = Move::new(Hosts::Any).await;
     shop.configure(json!({"folder": "/store", "permalinks": "plain", "authentication": "basic"})).await;
     let wrong_key = FetchWooCommerce { consumer_secret: "wrong".to_owned(), ..shop.request(Orders) };
     assert_eq!(shop.fetch(wrong_key).await.unwrap_err().code, "woocommerce_key_refused");

@@ -15,8 +15,7 @@ pub struct PrivateHost {
     unless: &'static str,
 }
 
-/// A DNS resolver that returns only public addresses. A client does not resolve IP addresses, so also call
-/// [`PublicOnly::check`] on every URL, and use neither a proxy nor automatic redirects.
+/// A DNS resolver that returns only public addresses. IP addresses are not resolved, and need [`PublicOnly::check`].
 #[derive(Debug, Clone, Copy)]
 pub struct PublicOnly {
     /// The setting that turns the guard off, for the error message.
