@@ -1,7 +1,9 @@
 //! Amounts in the APIs, tax rates, and prices in imported files. The first byte selects the currency, and the rest is
 //! the amount.
 
-use catalogue_files::{DecimalSeparator, ReadOptions, limits};
+use catalogue_files::ReadOptions;
+use catalogue_values::limits;
+use catalogue_values::number::DecimalSeparator;
 use chrono::NaiveDate;
 use events::Percent;
 use events::{Currency, Money};

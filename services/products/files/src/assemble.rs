@@ -3,13 +3,15 @@
 mod options;
 mod unique;
 
+use catalogue_values::limits;
+
 pub use self::unique::generated_sku;
 pub(crate) use self::unique::make_unique;
 use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::Row;
 use crate::values::{self, description, metadata, presentation, price, text};
-use crate::{Assumed, Field, IssueCode, Product, Variant, limits};
+use crate::{Assumed, Field, IssueCode, Product, Variant};
 
 /// Builds a product. A product that cannot be read rejects all its rows, and a variant only its own.
 ///

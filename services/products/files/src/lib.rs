@@ -9,14 +9,11 @@ mod assemble;
 mod columns;
 mod error;
 mod formats;
-pub mod html;
 mod issue;
-pub mod limits;
 mod model;
 mod options;
 mod records;
 mod sheet;
-pub mod slug;
 mod values;
 mod write;
 
@@ -28,9 +25,8 @@ pub use model::{
     Assumed, Catalogue, Category, CategoryPath, Field, Format, NetContent, OptionValue, Product, Source, StockPolicy,
     Unit, UnknownUnit, Variant,
 };
-pub use options::{DecimalSeparator, ReadOptions};
+pub use options::ReadOptions;
 pub use records::{Entry, Kind, Record, RecordFile, Redirect, StockLevel};
-pub use values::price::read_amount;
 pub use values::text::is_number_like;
 pub use write::Writer;
 

@@ -1,7 +1,7 @@
 //! Catalogue model that every file format is read into.
 //!
 //! `None` and [`Field::Absent`] mean that the file does not say, so a re-import keeps the shop's value. An empty list
-//! and [`Field::Empty`] clear it. Everything that [`read`](crate::read) returns is within the [`limits`](crate::limits).
+//! and [`Field::Empty`] clear it. Everything that [`read`](crate::read) returns is within the [`limits`](catalogue_values::limits).
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -142,7 +142,7 @@ pub struct Category {
 pub struct Product {
     /// Line of the product's first row, counted from 1 as in a text editor.
     pub line: u32,
-    /// URL slug, unique in the file. See [`slug::is_valid`](crate::slug::is_valid).
+    /// URL slug, unique in the file. See [`slug::is_valid`](catalogue_values::slug::is_valid).
     pub handle: Option<String>,
     /// WooCommerce only: the product's identity in the exporting shop.
     pub source: Option<Source>,

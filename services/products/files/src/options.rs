@@ -1,5 +1,6 @@
 //! Options for reading a file.
 
+use catalogue_values::number::DecimalSeparator;
 use chrono::NaiveDate;
 use chrono_tz::Tz;
 use events::Currency;
@@ -40,26 +41,6 @@ impl ReadOptions {
             decimal_separator: None,
             category_names: Vec::new(),
             accepts_http_images: false,
-        }
-    }
-}
-
-/// The sign between a number's whole part and its fraction.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum DecimalSeparator {
-    /// 1,299.50
-    Point,
-    /// 1.299,50
-    Comma,
-}
-
-impl DecimalSeparator {
-    /// `.` or `,`.
-    pub fn as_char(self) -> char {
-        match self {
-            DecimalSeparator::Point => '.',
-            DecimalSeparator::Comma => ',',
         }
     }
 }

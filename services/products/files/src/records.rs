@@ -14,12 +14,14 @@ mod redirects;
 use std::collections::HashMap;
 use std::sync::{Mutex, PoisonError};
 
+use catalogue_values::limits;
+
 pub use self::model::{Entry, Kind, Record, RecordFile, Redirect, StockLevel};
 use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::{Row, Sheet};
 use crate::values::text;
-use crate::{IssueCode, ReadError, limits};
+use crate::{IssueCode, ReadError};
 
 /// The rows of an entry, by their positions in the sheet.
 enum Group {

@@ -3,13 +3,14 @@
 use std::cell::Cell as Flag;
 use std::collections::{BTreeSet, HashMap};
 
+use catalogue_values::limits;
+use catalogue_values::number::{self, DecimalSeparator};
 use tables::{Cell, CellKind, IsHeading, NoticeKind, Record, Table};
 
 use crate::columns::{Column, Layout, Vocabulary};
 use crate::issue::{Rejection, Report};
-use crate::values::number;
 use crate::values::time::DateOrder;
-use crate::{DecimalSeparator, Field, Format, IssueCode, ReadError, ReadOptions, limits};
+use crate::{Field, Format, IssueCode, ReadError, ReadOptions};
 
 pub(crate) struct Sheet {
     pub layout: Layout,

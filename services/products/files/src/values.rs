@@ -1,4 +1,4 @@
-//! Cell parsers that all formats share. They keep every value within the [`limits`](crate::limits).
+//! Cell parsers that all formats share. They keep every value within the [`limits`](catalogue_values::limits).
 //!
 //! An invalid SKU, price, stock or flag refuses its row. Any other value is cut or left out, with a notice.
 

@@ -2,12 +2,13 @@
 
 use std::io;
 
+use catalogue_values::number::DecimalSeparator;
 use events::Money;
 use rust_decimal::Decimal;
 use tables::needs_apostrophe;
 
 use crate::values::{images, list, metadata, presentation, text};
-use crate::{CategoryPath, DecimalSeparator, Field, Product, Variant};
+use crate::{CategoryPath, Field, Product, Variant};
 
 /// Without it, spreadsheets read UTF-8 as their region's legacy encoding.
 const BYTE_ORDER_MARK: &str = "\u{feff}";

@@ -1,6 +1,6 @@
 //! Rules for creating, changing and deleting categories.
 
-use catalogue_files::limits::CATEGORY_DEPTH;
+use catalogue_values::limits::CATEGORY_DEPTH;
 use events::CategoryId;
 use products_client::{Category, CategoryRules, CreateCategory, UpdateCategory};
 use service::Error;

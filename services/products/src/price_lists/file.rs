@@ -126,7 +126,7 @@ impl PriceFile {
         }
         let Some(cell) = row.cell(self.price) else { return Ok(None) };
         let invalid = |problem: String| format!("the price {} {problem}", quoted(cell.text));
-        let amount = catalogue_files::read_amount(cell, currency)
+        let amount = catalogue_values::number::read_amount(cell, currency)
             .ok_or_else(|| invalid(format!("must be an amount in {currency}, such as 1299 or 12.50")))?;
         check_amount(amount, currency).map_err(invalid)?;
         Ok(Some(Number(amount)))

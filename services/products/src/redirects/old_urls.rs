@@ -1,6 +1,6 @@
 //! The URL patterns of Shopify and WooCommerce: the lookups that can find a URL's target, best first.
 
-use catalogue_files::slug;
+use catalogue_values::slug;
 use url::Url;
 use url::form_urlencoded::byte_serialize;
 

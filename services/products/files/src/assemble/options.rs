@@ -2,10 +2,12 @@
 
 use std::collections::{HashMap, HashSet};
 
+use catalogue_values::limits;
+
 use crate::issue::{Rejection, quoted};
 use crate::sheet::Row;
 use crate::values::text::cut;
-use crate::{Format, IssueCode, OptionValue, Product, limits};
+use crate::{Format, IssueCode, OptionValue, Product};
 
 /// Value of an option that a variant leaves empty. In WooCommerce such a variation matches any value.
 const ANY: &str = "Any";

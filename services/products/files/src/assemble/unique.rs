@@ -2,11 +2,12 @@
 
 use std::collections::{HashMap, HashSet};
 
+use catalogue_values::slug;
 use sha2::{Digest, Sha256};
 
 use crate::issue::{Report, quoted};
 use crate::values::text::cut;
-use crate::{IssueCode, Product, Variant, slug};
+use crate::{IssueCode, Product, Variant};
 
 /// Leaves room for a hash and a number.
 const STEM_CHARS: usize = 230;

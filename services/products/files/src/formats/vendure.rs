@@ -1,12 +1,14 @@
 //! Vendure: a row with a name starts a product, and rows without one add variants. `|` separates list items.
 
+use catalogue_values::limits;
+
 use super::group::{self, Group, Membership};
 use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::{Row, Sheet};
 use crate::values::tax::Tax;
 use crate::values::{self, description, images, list, price, quantity, text};
-use crate::{Field, IssueCode, OptionValue, Product, Variant, assemble, limits};
+use crate::{Field, IssueCode, OptionValue, Product, Variant, assemble};
 
 /// The API's word for the default, which is to track, and the labels of Vendure's console.
 const TRACKING: [(&str, bool); 4] =

@@ -5,6 +5,8 @@ mod family;
 mod shortcodes;
 mod stock;
 
+use catalogue_values::{html, limits};
+
 use self::family::Family;
 pub(crate) use self::family::is_type;
 use crate::columns::Column;
@@ -13,7 +15,7 @@ use crate::sheet::{Row, Sheet};
 use crate::values::description::{self, Descriptions};
 use crate::values::tax::Tax;
 use crate::values::{self, images, list, price, quantity, text};
-use crate::{Assumed, Field, IssueCode, OptionValue, Product, Source, Variant, assemble, html, limits};
+use crate::{Assumed, Field, IssueCode, OptionValue, Product, Source, Variant, assemble};
 
 /// Values of a variable row that apply to its variations.
 struct Parent {

@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use catalogue_values::{limits, slug};
 use tables::Record;
 
 use super::{Fault, StockLevel, at, repeated};
@@ -9,7 +10,7 @@ use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::{Row, Sheet};
 use crate::values::{invalid, missing, quantity, text};
-use crate::{IssueCode, Severity, limits, slug};
+use crate::{IssueCode, Severity};
 
 fn is_not_stocked(text: &str) -> bool {
     text.replace('\u{a0}', " ").eq_ignore_ascii_case("not stocked")

@@ -1,10 +1,12 @@
 //! Descriptions, as plain text and as sanitised HTML.
 
+use catalogue_values::{html, limits};
+
 use super::text::{composed, cut};
 use crate::columns::Column;
 use crate::issue::{Rejection, quoted};
 use crate::sheet::Row;
-use crate::{Field, IssueCode, html, limits};
+use crate::{Field, IssueCode};
 
 /// More tags than this would not fit the length limit.
 const TAGS: usize = 30_000;

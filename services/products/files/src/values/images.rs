@@ -1,9 +1,11 @@
 //! Image URLs. They are checked for their form only, and never requested.
 
+use catalogue_values::limits;
+
 use super::list;
 use crate::issue::quoted;
 use crate::sheet::Row;
-use crate::{Field, IssueCode, limits};
+use crate::{Field, IssueCode};
 
 /// Splits at commas that end an address. Other commas, as in `/w_100,h_100/a.jpg`, and `\,` belong to the address.
 pub(crate) fn split(text: &str) -> impl Iterator<Item = String> {

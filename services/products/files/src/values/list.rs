@@ -3,11 +3,13 @@
 use std::collections::HashSet;
 use std::hash::Hash;
 
+use catalogue_values::limits;
+
 use super::text;
 use crate::columns::Column;
 use crate::issue::quoted;
 use crate::sheet::Row;
-use crate::{CategoryPath, IssueCode, limits};
+use crate::{CategoryPath, IssueCode};
 
 const ESCAPED: [char; 3] = [',', '>', '\\'];
 

@@ -1,26 +1,13 @@
-//! Numbers as people and spreadsheets write them: `1,299.50`, `1.299,50 €`, `1 299,5`, `1'299.-`, `1.2995E3`.
+//! Numbers in a file, whose other cells can decide an ambiguous one.
 
-use std::borrow::Cow;
-
-use rust_decimal::Decimal;
-use tables::{Cell, CellKind};
-use unicode_normalization::UnicodeNormalization;
+use catalogue_values::number::DecimalSeparator::{self, Comma, Point};
+use catalogue_values::number::{Number, NumberError};
 
 use super::{describe, invalid};
-use crate::DecimalSeparator::{self, Comma, Point};
 use crate::IssueCode;
 use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::Row;
-
-/// Further digits are noise from binary floating point, as in 19.990000000000002.
-const DECIMAL_PLACES: u32 = 9;
-
-/// A number and the currency sign or unit beside it.
-pub(crate) struct Number {
-    pub value: Decimal,
-    pub label: String,
-}
 
 /// Reads a cell. `fallback` decides an ambiguous number if neither the options nor the file do; it is given the
 /// separator in the number.
@@ -30,146 +17,21 @@ pub(crate) fn read(
     fallback: impl FnOnce(DecimalSeparator) -> Option<DecimalSeparator>,
 ) -> Result<Option<Number>, Rejection> {
     let Some(cell) = row.cell(column) else { return Ok(None) };
-    let not_a_number = || invalid(row, column, "is not a number. Write digits, such as 12 or 12.50.");
-    let parts = Parts::new(cell.text).ok_or_else(not_a_number)?;
-    let separator = match (cell.kind, parts.notation()) {
-        (CellKind::Number, _) | (_, Notation::Plain) => Point,
-        (_, Notation::Shows(separator)) => separator,
-        (_, Notation::Ambiguous(written)) => {
-            row.sheet.decimal_separator(column).or_else(|| fallback(written)).ok_or_else(|| {
-                let whole = parts.digits.replace(written.as_char(), "");
-                let problem = format!(
-                    "can mean {whole} or a number with three decimal places. Choose the decimal separator, or write \
-                     the number without a thousands separator."
-                );
-                Rejection::refused(IssueCode::AmbiguousNumber, describe(row, column, &problem))
-            })?
+    let decide = |written| row.sheet.decimal_separator(column).or_else(|| fallback(written));
+    Number::read(cell, decide).map(Some).map_err(|error| match error {
+        NumberError::Invalid => invalid(row, column, "is not a number. Write digits, such as 12 or 12.50."),
+        NumberError::Ambiguous(whole) => {
+            let problem = format!(
+                "can mean {whole} or a number with three decimal places. Choose the decimal separator, or write the \
+                 number without a thousands separator."
+            );
+            Rejection::refused(IssueCode::AmbiguousNumber, describe(row, column, &problem))
         }
-    };
-    let value = parts.value(separator).ok_or_else(not_a_number)?;
-    Ok(Some(Number { value, label: parts.label }))
-}
-
-/// Reads a cell without the context of its file. `None` if it is no number, or an ambiguous one for an amount with
-/// `digits` decimal places.
-pub(crate) fn read_alone(cell: Cell<'_>, digits: u32) -> Option<Number> {
-    let parts = Parts::new(cell.text)?;
-    let separator = match (cell.kind, parts.notation()) {
-        (CellKind::Number, _) | (_, Notation::Plain) => Point,
-        (_, Notation::Shows(separator)) => separator,
-        (_, Notation::Ambiguous(written)) => (digits == 3).then_some(written)?,
-    };
-    Some(Number { value: parts.value(separator)?, label: parts.label })
+    })
 }
 
 /// The fallback for a column of whole numbers: `2,500` can only be thousands, but `2,000` stays ambiguous.
 pub(crate) fn for_whole_numbers(row: Row<'_>, column: Column, written: DecimalSeparator) -> Option<DecimalSeparator> {
     let other = if written == Point { Comma } else { Point };
     row.get(column).filter(|text| !text.contains("000")).map(|_| other)
-}
-
-/// The decimal separator that a text proves, if it is a number.
-pub(crate) fn shown_separator(text: &str) -> Option<DecimalSeparator> {
-    if !text.contains(['.', ',']) {
-        return None;
-    }
-    let parts = Parts::new(text)?;
-    match parts.notation() {
-        Notation::Shows(separator) => parts.value(separator).map(|_| separator),
-        Notation::Plain | Notation::Ambiguous(_) => None,
-    }
-}
-
-enum Notation {
-    /// No point or comma.
-    Plain,
-    Shows(DecimalSeparator),
-    /// One point or comma before exactly three digits.
-    Ambiguous(DecimalSeparator),
-}
-
-/// Returns the ASCII form of a full-width character, a space or a minus sign. Unicode's compatibility form would also
-/// turn raised and circled digits into plain ones, and so 12⁹⁹ into 1299.
-fn plain(sign: char) -> char {
-    match sign {
-        '！'..='～' => char::from_u32(u32::from(sign) - 0xFEE0).unwrap_or(sign),
-        '−' => '-',
-        _ if !sign.is_ascii() && sign.is_whitespace() => ' ',
-        _ => sign,
-    }
-}
-
-struct Parts {
-    is_negative: bool,
-    /// With separators.
-    digits: String,
-    exponent: Option<i8>,
-    label: String,
-}
-
-impl Parts {
-    fn new(text: &str) -> Option<Parts> {
-        let text: Cow<'_, str> = if text.is_ascii() { text.into() } else { text.chars().map(plain).collect() };
-        let first = text.find(|c: char| c.is_ascii_digit())?;
-        let is_leading_separator =
-            text[..first].strip_suffix(['.', ',']).is_some_and(|before| !before.ends_with(char::is_alphabetic));
-        let (prefix, rest) = text.split_at(first - usize::from(is_leading_separator));
-        let length = rest.find(|c: char| !c.is_ascii_digit() && !".,'’ ".contains(c)).unwrap_or(rest.len());
-        let (digits, mut suffix) = rest.split_at(length);
-
-        let exponent = suffix.strip_prefix(['e', 'E']).and_then(|exponent| exponent.parse().ok());
-        if exponent.is_some() {
-            suffix = "";
-        } else if digits.ends_with(['.', ',']) {
-            // 12,- is a whole amount.
-            suffix = suffix.trim_start_matches(['-', '–']);
-        }
-        let label: String = (prefix.replacen(['-', '+'], "", 1) + suffix).nfkc().collect();
-        Some(Parts {
-            is_negative: prefix.contains('-'),
-            digits: digits.trim_end().to_owned(),
-            exponent,
-            label: label.trim().trim_end_matches('.').to_owned(),
-        })
-    }
-
-    fn notation(&self) -> Notation {
-        let Some(position) = self.digits.rfind(['.', ',']) else { return Notation::Plain };
-        let (last, other) = if self.digits[position..].starts_with('.') { (Point, Comma) } else { (Comma, Point) };
-        let (whole, fraction) = (&self.digits[..position], &self.digits[position + 1..]);
-        if whole.contains(last.as_char()) {
-            Notation::Shows(other)
-        } else if fraction.len() == 3
-            && (1..=3).contains(&whole.len())
-            && !whole.starts_with('0')
-            && self.exponent.is_none()
-        {
-            Notation::Ambiguous(last)
-        } else {
-            Notation::Shows(last)
-        }
-    }
-
-    fn value(&self, separator: DecimalSeparator) -> Option<Decimal> {
-        let (whole, fraction) = self.digits.split_once(separator.as_char()).unwrap_or((&self.digits, ""));
-        let groups: Vec<&str> = whole.split(|c: char| !c.is_ascii_digit()).collect();
-        let is_grouped_properly = match groups.as_slice() {
-            // India groups by two above the thousands.
-            [first, middle @ .., last] => {
-                (1..=3).contains(&first.len())
-                    && middle.iter().all(|group| (2..=3).contains(&group.len()))
-                    && last.len() == 3
-            }
-            _ => true,
-        };
-        if !is_grouped_properly || !fraction.bytes().all(|byte| byte.is_ascii_digit()) {
-            return None;
-        }
-        let decimal = format!("0{}.{fraction}0", groups.concat());
-        let value = match self.exponent {
-            Some(exponent) => Decimal::from_scientific(&format!("{decimal}e{exponent}")).ok()?,
-            None => decimal.parse().ok()?,
-        };
-        Some(if self.is_negative { -value } else { value }.round_dp(DECIMAL_PLACES).normalize())
-    }
 }

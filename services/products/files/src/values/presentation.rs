@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use catalogue_values::limits;
 use serde_json::Value;
 
 use super::{ignore, images, list, text};
 use crate::columns::Column;
 use crate::sheet::Row;
-use crate::{Field, Format, limits};
+use crate::{Field, Format};
 
 type Texts = BTreeMap<String, String>;
 

@@ -1,14 +1,15 @@
 //! Prices, compare-at prices and sale prices.
 
+use catalogue_values::limits;
+use catalogue_values::number::is_sign_of;
 use events::{Currency, Money};
 use rust_decimal::{Decimal, RoundingStrategy};
-use tables::Cell;
 
 use super::{date, describe, ignore, invalid, number};
 use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::{Row, Sheet};
-use crate::{Field, Format, IssueCode, limits};
+use crate::{Field, Format, IssueCode};
 
 /// A row's `price` and `compare_at_price`.
 pub(crate) type Prices = (Option<Money>, Field<Money>);
@@ -104,21 +105,4 @@ fn round(row: Row<'_>, column: Column, value: Decimal, currency: Currency) -> De
         row.notice(IssueCode::PriceRounded, describe(row, column, &problem));
     }
     rounded
-}
-
-/// Reads a cell such as `1.299,50 €`. `None` unless it is clearly an amount in the currency.
-pub fn read_amount(cell: Cell<'_>, currency: Currency) -> Option<Decimal> {
-    let number = number::read_alone(cell, currency.digits())?;
-    is_sign_of(&number.label, currency).then_some(number.value)
-}
-
-/// Whether the text beside an amount is nothing, or the currency's code or symbol.
-fn is_sign_of(label: &str, currency: Currency) -> bool {
-    label.is_empty()
-        || label.eq_ignore_ascii_case(currency.code())
-        || iso_currency::Currency::from_code(currency.code()).is_some_and(|iso| {
-            let symbol = iso.symbol().symbol;
-            let symbol = symbol.trim_end_matches('.');
-            symbol == label || (label == "$" && symbol.contains('$'))
-        })
 }

@@ -1,5 +1,7 @@
 //! Stock, weight and net content.
 
+use catalogue_values::limits;
+use catalogue_values::number::{DecimalSeparator, Number};
 use rust_decimal::Decimal;
 use rust_decimal::prelude::ToPrimitive;
 
@@ -7,7 +9,7 @@ use super::{describe, ignore, invalid, is_any, number};
 use crate::columns::{Column, WeightUnit};
 use crate::issue::Rejection;
 use crate::sheet::Row;
-use crate::{DecimalSeparator, Field, IssueCode, NetContent, Unit, limits};
+use crate::{Field, IssueCode, NetContent, Unit};
 
 /// Starting stock. A negative one becomes 0.
 pub(crate) fn stock(row: Row<'_>) -> Result<Option<u32>, Rejection> {
@@ -73,7 +75,7 @@ pub(crate) fn net_content(row: Row<'_>) -> Field<NetContent> {
 }
 
 /// An optional number. One that cannot be used leaves the shop's value as it is.
-fn measure<T>(row: Row<'_>, column: Column, convert: impl FnOnce(number::Number) -> Option<T>) -> Field<T> {
+fn measure<T>(row: Row<'_>, column: Column, convert: impl FnOnce(Number) -> Option<T>) -> Field<T> {
     if !row.sheet.has(column) {
         return Field::Absent;
     }

@@ -2,13 +2,14 @@
 
 use std::borrow::Cow;
 
+use catalogue_values::{html, limits, slug};
 use unicode_normalization::UnicodeNormalization;
 
 use super::{ignore, invalid};
 use crate::columns::Column;
 use crate::issue::{Rejection, quoted};
 use crate::sheet::Row;
-use crate::{Field, Format, IssueCode, Kind, html, limits, slug};
+use crate::{Field, Format, IssueCode, Kind};
 
 pub(crate) const LOST_DIGITS: &str = "has lost digits in a spreadsheet. Format the column as text.";
 

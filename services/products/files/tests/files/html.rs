@@ -1,7 +1,7 @@
 //! HTML and slugs.
 
-use catalogue_files::html::{sanitize, to_text};
-use catalogue_files::slug;
+use catalogue_values::html::{sanitize, to_text};
+use catalogue_values::slug;
 use proptest::prelude::*;
 
 use crate::round_trip::seeded;

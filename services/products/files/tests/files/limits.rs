@@ -3,7 +3,8 @@
 use std::io::{Cursor, Write};
 
 use catalogue_files::Severity::{Notice, Refused};
-use catalogue_files::{ErrorCode, Field, IssueCode, limits};
+use catalogue_files::{ErrorCode, Field, IssueCode};
+use catalogue_values::limits;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 

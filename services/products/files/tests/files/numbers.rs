@@ -1,7 +1,8 @@
 //! Number formats.
 
 use catalogue_files::Severity::{Notice, Refused};
-use catalogue_files::{DecimalSeparator, IssueCode, ReadOptions};
+use catalogue_files::{IssueCode, ReadOptions};
+use catalogue_values::number::DecimalSeparator;
 
 use crate::support::*;
 

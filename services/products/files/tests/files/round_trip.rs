@@ -1,8 +1,8 @@
 //! Writing a catalogue and reading it again gives the same catalogue.
 
-use catalogue_files::{
-    DecimalSeparator, Field, NetContent, OptionValue, Product, StockPolicy, Unit, Variant, Writer, html, limits,
-};
+use catalogue_files::{Field, NetContent, OptionValue, Product, StockPolicy, Unit, Variant, Writer};
+use catalogue_values::number::DecimalSeparator;
+use catalogue_values::{html, limits};
 use events::{MetadataChange, Money};
 use proptest::collection::{btree_map, vec};
 use proptest::option;

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use catalogue_files as file;
+use catalogue_values::number;
 use events::{Metadata, MetadataChange, ProductGroupId};
 use products_client::imports::DecimalSeparator;
 use products_client::{ContentUnit, NetContent, Product, StockPolicy};
@@ -108,10 +109,10 @@ pub fn net_content(content: NetContent) -> file::NetContent {
 }
 
 /// The same separator in the file model.
-pub fn decimal_separator(separator: DecimalSeparator) -> file::DecimalSeparator {
+pub fn decimal_separator(separator: DecimalSeparator) -> number::DecimalSeparator {
     match separator {
-        DecimalSeparator::Point => file::DecimalSeparator::Point,
-        DecimalSeparator::Comma => file::DecimalSeparator::Comma,
+        DecimalSeparator::Point => number::DecimalSeparator::Point,
+        DecimalSeparator::Comma => number::DecimalSeparator::Comma,
     }
 }
 

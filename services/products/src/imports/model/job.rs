@@ -1,7 +1,7 @@
 //! Rules of an import job: the commands that each status allows, the permissions of each kind, and the sizes of its file and chunks.
 
 use axum::http::StatusCode;
-use catalogue_files::limits::FILE_BYTES;
+use catalogue_values::limits::FILE_BYTES;
 use products_client::imports::{CHUNK_BYTES, Import, ImportKind, ImportStatus};
 use service::{Caller, Error, Permission};
 

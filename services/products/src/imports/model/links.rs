@@ -23,7 +23,7 @@ pub fn old_paths(product: &file::Product, format: Format) -> BTreeSet<String> {
 /// The slug that WordPress derives from a name in a German shop. Other languages drop accents, as Prost does.
 fn wordpress_slug(name: &str) -> String {
     let name = name.to_lowercase().replace('ä', "ae").replace('ö', "oe").replace('ü', "ue").replace('ß', "ss");
-    file::slug::from_name(&name.replace(|c: char| c.is_ascii_punctuation() && !"-_./".contains(c), ""))
+    catalogue_values::slug::from_name(&name.replace(|c: char| c.is_ascii_punctuation() && !"-_./".contains(c), ""))
 }
 
 /// The old shop's hosts: those of permalinks, and those at myshopify.com under which the file's own products are linked.

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use catalogue_files::{Category, CategoryPath, html, limits, slug};
+use catalogue_files::{Category, CategoryPath};
+use catalogue_values::{html, limits, slug};
 use percent_encoding::percent_decode_str;
 use serde_json::Value;
 

@@ -1,7 +1,7 @@
 //! Loosely typed JSON. Depending on its version and plugins, WooCommerce sends a number as a string, a missing value as
 //! `""` or `false`, and a list as an object.
 
-use catalogue_files::html;
+use catalogue_values::html;
 use chrono::{DateTime, NaiveDateTime, Utc};
 use events::{Currency, Money};
 use rust_decimal::{Decimal, RoundingStrategy};

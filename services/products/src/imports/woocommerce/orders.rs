@@ -1,6 +1,7 @@
 //! Orders. The API states every amount but the total without tax, also for a shop whose prices include it.
 
-use catalogue_files::{Record, html};
+use catalogue_files::Record;
+use catalogue_values::html;
 use events::{Currency, Money};
 use orders_client::imported::{ImportedFulfillment, ImportedItem, ImportedPayment, OrderRecord};
 use rust_decimal::Decimal;

@@ -3,7 +3,8 @@
 
 use std::collections::HashSet;
 
-use catalogue_files::{Catalogue, DecimalSeparator, ErrorCode, Format, ReadError, ReadOptions};
+use catalogue_files::{Catalogue, ErrorCode, Format, ReadError, ReadOptions};
+use catalogue_values::number::DecimalSeparator;
 use serde_json::Value;
 
 use super::categories::{self, Categories};

@@ -2,11 +2,13 @@
 
 use std::collections::{HashMap, HashSet};
 
+use catalogue_values::{html, limits};
+
+use crate::IssueCode;
 use crate::columns::Column;
 use crate::issue::{Rejection, quoted};
 use crate::sheet::{Row, Sheet};
 use crate::values::{is_any, text};
-use crate::{IssueCode, html, limits};
 
 /// The rows of one product.
 pub(super) enum Family<'a> {

@@ -2,7 +2,8 @@
 
 use std::collections::HashSet;
 
-use catalogue_files::{self as file, Field, limits};
+use catalogue_files::{self as file, Field};
+use catalogue_values::limits;
 use events::{CategoryId, ProductGroupId};
 use products_client::{MAX_VARIANTS, Product};
 

@@ -1,6 +1,7 @@
 //! Plans one variant row of a file.
 
-use catalogue_files::{self as file, limits};
+use catalogue_files as file;
+use catalogue_values::limits;
 use events::{Metadata, MetadataError, ProductId};
 use products_client::{Product, StockPolicy};
 use sha2::{Digest, Sha256};

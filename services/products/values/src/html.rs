@@ -125,7 +125,7 @@ pub fn is_too_deep(html: &str) -> bool {
 }
 
 /// The start tags, without their brackets, of the images and embedded content that sanitising removes.
-pub(crate) fn lost_media(html: &str) -> impl Iterator<Item = &str> {
+pub fn lost_media(html: &str) -> impl Iterator<Item = &str> {
     let tags = html.split('<').skip(1).filter(|tag| !tag.starts_with('/'));
     tags.filter_map(|tag| Some(tag.split_once('>')?.0)).filter(|tag| {
         let name = tag_name(tag).to_ascii_lowercase();
@@ -135,7 +135,7 @@ pub(crate) fn lost_media(html: &str) -> impl Iterator<Item = &str> {
 }
 
 /// The `src` attribute of a start tag.
-pub(crate) fn source_of(tag: &str) -> Option<&str> {
+pub fn source_of(tag: &str) -> Option<&str> {
     let is_source = |word: &&str| word.get(..4).is_some_and(|name| name.eq_ignore_ascii_case("src="));
     tag.split_whitespace().find(is_source).map(|word| word[4..].trim_matches(['"', '\'']))
 }
@@ -159,7 +159,8 @@ fn rewrite(clean: &str) -> String {
     html.trim().to_owned()
 }
 
-pub(crate) fn text_of_sanitized(clean: &str) -> String {
+/// Like [`to_text`], for the output of [`sanitize`].
+pub fn text_of_sanitized(clean: &str) -> String {
     let mut text = String::with_capacity(clean.len());
     let mut is_preformatted = false;
     // White space is written only when more text follows.
@@ -198,7 +199,7 @@ pub(crate) fn text_of_sanitized(clean: &str) -> String {
 }
 
 /// Whether a text has an HTML tag. `a < b` and `<info@example.com>` are not tags.
-pub(crate) fn has_markup(text: &str) -> bool {
+pub fn has_markup(text: &str) -> bool {
     let before_last_end = text.rfind('>').map_or("", |position| &text[..=position]);
     before_last_end.split('<').skip(1).any(|tag| {
         let name = tag_name(tag).to_ascii_lowercase();
@@ -217,7 +218,7 @@ pub fn decode_entities(text: &str) -> Cow<'_, str> {
 }
 
 /// Turns the line breaks between inline content into `<br>`, as WordPress does when it shows a text.
-pub(crate) fn mark_line_breaks(html: &str) -> String {
+pub fn mark_line_breaks(html: &str) -> String {
     let breaks_line = |tag: &str| {
         let name = tag_name(tag).to_ascii_lowercase();
         is_block(&name) || ["br", "td", "th"].contains(&name.as_str())
