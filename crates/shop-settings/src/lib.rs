@@ -8,6 +8,7 @@ mod current;
 pub mod rules;
 mod shop;
 mod storefront;
+mod vat_id;
 
 pub use changes::{
     BankTransferChanges, CashOnDeliveryChanges, HomeChanges, InvoiceChanges, ReturnChanges, SellerChanges, ShopChanges,
@@ -16,3 +17,4 @@ pub use client::{SettingsApi, SettingsClient};
 pub use current::CurrentShop;
 pub use shop::{BankTransfer, CashOnDelivery, Home, InvoiceSettings, InvoiceTiming, ReturnSettings, Seller, Shop};
 pub use storefront::{CornerStyle, FontPair, PasswordPage, PasswordPageChanges, Theme, ThemeChanges};
+pub use vat_id::VatId;

@@ -118,6 +118,11 @@ impl Shop {
         offered.or(self.languages.first().copied()).unwrap_or_default()
     }
 
+    /// Returns the wanted language unless it is the shop's first, which needs no translation.
+    pub fn foreign_language(&self, wanted: Option<Language>) -> Option<Language> {
+        wanted.filter(|language| *language != self.language(None))
+    }
+
     /// Returns whether checkout offers a way to pay that needs no payment provider.
     pub fn takes_manual_payments(&self) -> bool {
         self.bank_transfer.enabled || self.cash_on_delivery.enabled || self.pay_at_pickup

@@ -23,7 +23,6 @@ use crate::model::{
 use crate::repository::checkouts::NewCheckout;
 use crate::repository::{carts, checkouts, products};
 use crate::rules::{Rules, RulesCache};
-use crate::shop::pages;
 use crate::{Carts, SERVICE};
 
 /// Batcher for checkout requests.
@@ -73,7 +72,9 @@ impl Carts {
         id: CartId,
         input: &CheckoutCart,
     ) -> Result<Option<Translation>, Error> {
-        let Some(language) = self.foreign_language(caller.language.or(input.language)) else { return Ok(None) };
+        let Some(language) = self.config.shop.get().foreign_language(caller.language.or(input.language)) else {
+            return Ok(None);
+        };
         let Some(stored) = self.usable_cart(caller, id).await? else { return Ok(None) };
         Ok(Some(Translation { language, names: self.catalogue.names(caller, language, &stored.product_ids()).await }))
     }
@@ -175,7 +176,7 @@ impl Begun<'_> {
             }
             Checkout::Begin => {
                 if let Some(version) = request.input.terms_version {
-                    pages::check_terms(tx, version).await?;
+                    content::check_terms(tx, version).await?;
                 }
                 stored.decide_vat(&self.shop);
                 let (checkout, repriced) = self.price(stored, request)?;

@@ -29,7 +29,6 @@ mod quotes;
 mod repository;
 mod rules;
 mod shipping;
-pub mod shop;
 mod staff_orders;
 mod taxes;
 mod vat_ids;
@@ -57,10 +56,11 @@ use cart_client::zones::ZonesApi;
 use catalogue::Catalogue;
 use checkout::Checkouts;
 pub use consumers::consumers;
+use content::{Content, ShippingMethods};
 use database::migrate::{MigrateError, Migrations};
 use database::{BoxFuture, Database, Lookup, OldRows};
 pub use discounts::imports::DiscountImports;
-use events::{CartId, Language};
+use events::CartId;
 use include_dir::{Dir, include_dir};
 use markets::PriceLists;
 use new_carts::NewCarts;
@@ -78,7 +78,7 @@ pub const SERVICE: &str = "cart";
 /// Database schema that the service owns.
 pub const SCHEMA: &str = "cart";
 
-/// The service's tables, excluding those that every schema has.
+/// The service's tables, excluding [`content::TABLES`] and those that every schema has.
 pub const TABLES: &[&str] = &[
     "products",
     "carts",
@@ -93,16 +93,9 @@ pub const TABLES: &[&str] = &[
     "redemptions",
     "redemption_keys",
     "wrong_codes",
-    "pages",
-    "page_versions",
-    "menus",
-    "layouts",
     "saga_states",
     "inventory_locks",
-    "shop_settings",
     "tax_rates",
-    "translations",
-    "translated_pages",
 ];
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
@@ -112,19 +105,25 @@ const ABANDON_BATCH: i64 = 500;
 
 /// Returns the service's operations, except those of the shop settings.
 pub fn api(carts: Arc<Carts>) -> Api {
+    let shipping_methods = ShippingMethods {
+        read: |db| Box::pin(crate::repository::destinations::methods(db)),
+        revise: |tx| Box::pin(crate::rules::revise(tx)),
+    };
+    let content =
+        Arc::new(Content { database: carts.database.clone(), shop: carts.config.shop.clone(), shipping_methods });
     Api::default()
         .with::<dyn CartApi>(carts.clone())
         .with::<dyn CartMetadataApi>(carts.clone())
         .with::<dyn DemoSamplesApi>(carts.clone())
         .with::<dyn DiscountsApi>(carts.clone())
         .with::<dyn DiscountImportsApi>(DiscountImports::new(carts.database.clone(), carts.config.shop.clone()))
-        .with::<dyn PagesApi>(carts.clone())
-        .with::<dyn StorefrontApi>(carts.clone())
+        .with::<dyn PagesApi>(content.clone())
+        .with::<dyn StorefrontApi>(content.clone())
         .with::<dyn QuotesApi>(carts.clone())
         .with::<dyn ShippingApi>(carts.clone())
         .with::<dyn StaffOrdersApi>(carts.clone())
         .with::<dyn MarketsApi>(carts.clone())
-        .with::<dyn ContentTranslationsApi>(carts.clone())
+        .with::<dyn ContentTranslationsApi>(content)
         .with::<dyn VatIdsApi>(carts.clone())
         .with::<dyn ZonesApi>(carts.clone())
         .with::<dyn TaxesApi>(carts)
@@ -222,11 +221,6 @@ impl Carts {
             old_checkouts,
             config,
         })
-    }
-
-    /// Returns the wanted language unless it is the shop's first, which needs no translation.
-    fn foreign_language(&self, wanted: Option<Language>) -> Option<Language> {
-        wanted.filter(|language| *language != self.config.shop.get().language(None))
     }
 
     /// Marks idle carts as abandoned and returns their number.

@@ -38,7 +38,7 @@ impl QuotesApi for Carts {
         cart_ids: &[CartId],
     ) -> Result<Vec<CartShippingOptions>, Error> {
         let (place, seller) = (SendTo::country(region).place()?, seller_place(&self.config.shop.get()));
-        let language = self.foreign_language(caller.language);
+        let language = self.config.shop.get().foreign_language(caller.language);
         self.price_each(caller, cart_ids, Some(place.country_code), |stored, rules, offers| {
             let delivery = Delivery {
                 zones: &rules.zones,
@@ -67,7 +67,7 @@ impl Carts {
     ) -> Result<Vec<(CartId, Result<Quote, Error>)>, Error> {
         let (place, method_id) = (to.place()?, to.shipping_method_id);
         let seller = seller_place(&self.config.shop.get());
-        let language = self.foreign_language(caller.language);
+        let language = self.config.shop.get().foreign_language(caller.language);
         self.price_each(caller, cart_ids, Some(place.country_code), |stored, rules, offers| {
             let delivery = Delivery {
                 zones: &rules.zones,

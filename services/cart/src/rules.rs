@@ -4,6 +4,7 @@
 use std::sync::{Arc, PoisonError, RwLock};
 
 use cart_client::{Destination, Percent};
+use content::MethodTexts;
 use database::{Connection, Row, Transaction};
 use events::{Language, PriceBreakdown};
 use service::Error;
@@ -11,7 +12,6 @@ use uuid::Uuid;
 
 use crate::model::Zone;
 use crate::repository::destinations;
-use crate::shop::translations::MethodTexts;
 use crate::{Carts, discounts, taxes};
 
 database::statements! {

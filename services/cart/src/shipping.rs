@@ -24,7 +24,7 @@ const DELETE: Action = Action::named("shipping_method.delete");
 impl ShippingApi for Carts {
     async fn shipping_methods(&self, _caller: &Caller) -> Result<Vec<ShippingMethod>, Error> {
         let db = self.database.read().await?;
-        Ok(destinations::read(&db).await?.into_iter().flat_map(|zone| zone.methods).collect())
+        destinations::methods(&db).await
     }
 
     async fn create_shipping_method(

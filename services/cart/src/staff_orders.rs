@@ -62,7 +62,7 @@ impl StaffOrdersApi for Carts {
             prices.record_in(&mut snapshot, shop.currency);
         }
         if let Some(breakdown) = &mut snapshot.breakdown {
-            rules.translate(self.foreign_language(caller.language), breakdown);
+            rules.translate(self.config.shop.get().foreign_language(caller.language), breakdown);
         }
         let methods = |place: Place| {
             let delivery = Delivery { zones, taxes, seller, place: &place, method_id: None };

@@ -11,9 +11,9 @@ use database::Transaction;
 use events::{CartId, VatIdCheck};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods};
+use shop_settings::VatId;
 
-use self::model::VatId;
-pub use self::model::{check_seller, is_same, reverse_charge_country};
+pub use self::model::{is_same, reverse_charge_country};
 pub use self::vies::Vies;
 use crate::Carts;
 use crate::handlers::{lock_for_change, store};

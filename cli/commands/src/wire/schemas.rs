@@ -45,15 +45,15 @@ pub fn migrations(service: ServiceName) -> Result<Migrations, Error> {
 }
 
 /// A service's own tables, besides those that every schema has.
-pub fn tables(service: ServiceName) -> &'static [&'static str] {
+pub fn tables(service: ServiceName) -> Vec<&'static str> {
     match service {
-        ServiceName::Users => users::TABLES,
-        ServiceName::Products => products::TABLES,
-        ServiceName::Cart => cart::TABLES,
-        ServiceName::Orders => orders::TABLES,
-        ServiceName::Payments => payments::TABLES,
-        ServiceName::Analytics => analytics::TABLES,
-        ServiceName::Gateway => &[],
+        ServiceName::Users => users::TABLES.to_vec(),
+        ServiceName::Products => products::TABLES.to_vec(),
+        ServiceName::Cart => [cart::TABLES, content::TABLES].concat(),
+        ServiceName::Orders => orders::TABLES.to_vec(),
+        ServiceName::Payments => payments::TABLES.to_vec(),
+        ServiceName::Analytics => analytics::TABLES.to_vec(),
+        ServiceName::Gateway => Vec::new(),
     }
 }
 
@@ -168,7 +168,7 @@ pub async fn check_schemas(settings: &Settings) -> Result<Vec<SchemaCheck>, Erro
 /// Checks that a service finds its schema as this release needs it.
 pub async fn check(database: &Database, service: ServiceName) -> Result<(), Error> {
     let migrations = migrations(service)?;
-    let tables = [tables(service), operations::TABLES].concat();
+    let tables = [&tables(service), operations::TABLES].concat();
     startup::check(database, &migrations, &tables)
         .await
         .map_err(|error: StartupError| Error::Startup { service, error })

@@ -150,7 +150,7 @@ fn statements() -> Vec<(&'static str, Vec<(&'static str, &'static str)>)> {
     vec![
         with_operations(users::SCHEMA, [users::statements(), operations::problems::STATEMENTS.to_vec()].concat()),
         with_operations(products::SCHEMA, products::statements()),
-        with_operations(cart::SCHEMA, cart::statements()),
+        with_operations(cart::SCHEMA, [cart::statements(), content::statements()].concat()),
         with_operations(orders::SCHEMA, orders::statements()),
         with_operations(payments::SCHEMA, payments::statements()),
         with_operations(analytics::SCHEMA, [analytics::statements(), webhooks::statements()].concat()),

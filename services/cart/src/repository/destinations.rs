@@ -74,6 +74,11 @@ pub async fn read(db: &Connection) -> Result<Vec<Zone>, Error> {
     Ok(zones)
 }
 
+/// Reads the methods of all zones.
+pub async fn methods(db: &Connection) -> Result<Vec<ShippingMethod>, Error> {
+    Ok(read(db).await?.into_iter().flat_map(|zone| zone.methods).collect())
+}
+
 /// Creates or updates a shipping zone and returns it with its row id. A zone for `GB` replaces one stored as `UK`, and
 /// keeps its methods.
 pub async fn put(tx: &Transaction, region: Region, rate: &Rate) -> Result<(Uuid, Destination), Error> {

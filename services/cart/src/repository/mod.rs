@@ -5,7 +5,7 @@ pub mod checkouts;
 pub mod destinations;
 pub mod products;
 
-/// Returns every SQL statement of the service with its name.
+/// Returns every SQL statement of the service with its name, apart from [`content::statements`].
 pub fn statements() -> Vec<(&'static str, &'static str)> {
     [
         carts::ALL,
@@ -16,15 +16,10 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         crate::discounts::redemptions::ALL,
         crate::discounts::repository::ALL,
         crate::discounts::wrong_codes::ALL,
-        crate::shop::pages::repository::ALL,
-        crate::shop::storefront::repository::ALL,
         crate::pruning::ALL,
         crate::rules::ALL,
-        crate::shop::settings::repository::ALL,
         crate::shipping::repository::ALL,
         crate::taxes::repository::ALL,
-        crate::shop::translations::repository::ALL,
-        translation::repository::ALL,
         crate::vat_ids::repository::ALL,
     ]
     .concat()

@@ -7,9 +7,8 @@ use events::VatIdCheck;
 use serde::Deserialize;
 use serde_json::json;
 use service::Error;
+use shop_settings::VatId;
 use tokio::sync::{OnceCell, Semaphore};
-
-use super::model::{VatId, invalid};
 
 /// Shorter than the timeout of calls between services, which a checkout's check is part of.
 const TIMEOUT: Duration = Duration::from_secs(5);
@@ -63,7 +62,7 @@ impl Vies {
                         return Ok(VatIdCheck { verified: true, name, consultation_number, ..unverified });
                     }
                     (None, Some(false)) | (Some("INVALID_INPUT"), _) => {
-                        return Err(invalid(
+                        return Err(VatId::invalid(
                             "this VAT ID is not registered for trade in the EU; correct it or remove it",
                         ));
                     }

@@ -24,12 +24,14 @@ use support::Shop;
 #[tokio::test]
 async fn every_statement_fits_the_schema() {
     let shop = Shop::open().await;
-    testkit::prepare_all(&shop.database, &cart::statements()).await;
+    testkit::prepare_all(&shop.database, &[cart::statements(), content::statements()].concat()).await;
 }
 
 #[tokio::test]
 async fn a_migrated_schema_passes_the_startup_check() {
     let shop = Shop::open().await;
     let migrations = cart::migrations().expect("well-formed");
-    database::startup::check(&shop.database, &migrations, cart::TABLES).await.expect("complete");
+    database::startup::check(&shop.database, &migrations, &[cart::TABLES, content::TABLES].concat())
+        .await
+        .expect("complete");
 }

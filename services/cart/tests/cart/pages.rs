@@ -34,7 +34,7 @@ async fn shoppers_see_published_pages_without_their_source() {
 #[tokio::test]
 async fn saving_detects_conflicts_and_limits() {
     let shop = Shop::open().await;
-    let (pages, admin) = (&shop.carts, shop.someone(Role::Admin));
+    let (pages, admin) = (shop.client(), shop.someone(Role::Admin));
     let first = pages.save_page(&admin, "terms", new(PageKind::Terms, "One")).await.expect("saved");
     assert_eq!(pages.save_page(&admin, "terms", edit(&first, "One")).await.expect("unchanged"), first);
     pages.save_page(&admin, "terms", edit(&first, "Two")).await.expect("saved");
@@ -54,7 +54,7 @@ async fn saving_detects_conflicts_and_limits() {
 #[tokio::test]
 async fn a_checkout_accepts_only_the_current_terms_which_stay_readable() {
     let shop = Shop::open().await;
-    let (carts, admin, ada) = (&shop.carts, shop.someone(Role::Admin), shop.shopper());
+    let (carts, admin, ada) = (shop.client(), shop.someone(Role::Admin), shop.shopper());
     let cart = shop.cart_with(&ada, shop.product("10.00").await, 1).await;
     let accepting = |version| CheckoutCart { terms_version: Some(version), ..checkout() };
     let old = carts.save_page(&admin, "terms", new(PageKind::Terms, "Old")).await.expect("saved");

@@ -1,6 +1,6 @@
 //! Shop settings: defaults, partial changes, conflicts and the audit log.
 
-use cart::shop::settings::ShopSettings;
+use content::ShopSettings;
 use events::Currency;
 use serde_json::{Value, json};
 use service::{Caller, Claims, Permissions, Role};

@@ -95,6 +95,11 @@ impl Shop {
         Shop { testbed, database, carts, catalogue, keys, transport, running }
     }
 
+    /// Returns a client that calls the service in this process.
+    pub fn client(&self) -> cart_client::CartClient {
+        cart::api(Arc::clone(&self.carts)).client()
+    }
+
     /// Serves the same service over HTTP and returns a client.
     pub async fn over_http(&self) -> cart_client::CartClient {
         let (router, _) = cart::api(Arc::clone(&self.carts)).into_parts();

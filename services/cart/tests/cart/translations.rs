@@ -14,7 +14,7 @@ use crate::support::{Shop, checkout, refusal};
 
 async fn translate(shop: &Shop, id: &str, key: &str, text: &str) {
     let input = SaveTranslations { language: "fr".into(), changes: vec![TextChange::new(id, key, text)] };
-    shop.carts.save_content_translations(&shop.someone(Role::Admin), input).await.expect("saved");
+    shop.client().save_content_translations(&shop.someone(Role::Admin), input).await.expect("saved");
 }
 
 fn french(shop: &Shop) -> Caller {
@@ -24,7 +24,7 @@ fn french(shop: &Shop) -> Caller {
 #[tokio::test]
 async fn translated_terms_are_a_version_that_stays_readable_and_is_never_outdated() {
     let shop = Shop::open().await;
-    let (carts, admin, ada, french) = (&shop.carts, shop.someone(Role::Admin), shop.shopper(), french(&shop));
+    let (carts, admin, ada, french) = (shop.client(), shop.someone(Role::Admin), shop.shopper(), french(&shop));
     let cart = shop.cart_with(&ada, shop.product("10.00").await, 1).await;
     let accept = |version| carts.checkout(&ada, cart.id, CheckoutCart { terms_version: Some(version), ..checkout() });
     let terms = |markdown: &str, expected_version| SavePage {

@@ -1,5 +1,4 @@
-//! Content pages: the implementation of [`PagesApi`]. The cart service stores them because checkout verifies the accepted
-//! terms. See ADR 43 in `docs/adr`.
+//! Content pages: the implementation of [`PagesApi`]. See ADR 43 in `docs/adr`.
 
 pub(super) mod markdown;
 mod model;
@@ -11,22 +10,21 @@ use cart_client::pages::{
 };
 use database::audit::{self, Action, Operator, Subject};
 use database::{Connection, Transaction};
-use markdown::Rendered;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, async_methods, validate};
 use uuid::Uuid;
 
-use super::translations;
-use crate::Carts;
+use self::markdown::Rendered;
+use crate::{Content, translations};
 
 const SAVE_PAGE: Action = Action::named("page.save");
 const DELETE_PAGE: Action = Action::named("page.delete");
 
 #[async_methods]
-impl PagesApi for Carts {
+impl PagesApi for Content {
     async fn list_pages(&self, caller: &Caller) -> Result<PageList, Error> {
         let db = self.database.read().await?;
-        let mut items = repository::list(&db, self.content_language(caller)).await?;
+        let mut items = repository::list(&db, self.language(caller)).await?;
         items.retain(|page| page.published || caller.can(Permission::SettingsRead));
         items.sort_by_cached_key(|page| (page.kind, page.title.to_lowercase(), page.slug.clone()));
         Ok(PageList { items })
@@ -37,7 +35,7 @@ impl PagesApi for Carts {
             return Err(page_not_found());
         }
         let db = self.database.read().await?;
-        visible_to(caller, repository::current(&db, slug, self.content_language(caller)).await?)
+        visible_to(caller, repository::current(&db, slug, self.language(caller)).await?)
     }
 
     async fn get_terms(&self, caller: &Caller, version: Uuid) -> Result<Page, Error> {
@@ -84,7 +82,7 @@ impl PagesApi for Carts {
 }
 
 /// Checks that `version` is the current version of the published terms. Errors: 409 `terms_changed`.
-pub(crate) async fn check_terms(db: &Connection, version: Uuid) -> Result<(), Error> {
+pub async fn check_terms(db: &Connection, version: Uuid) -> Result<(), Error> {
     if repository::is_current_terms(db, version).await? {
         return Ok(());
     }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 use service::Error;
-use shop_settings::{Shop, ShopChanges};
+use shop_settings::{Shop, ShopChanges, VatId};
 
 /// The settings that the merchant has set, in the JSON shape of [`Shop`]. Keys of a later release are preserved.
 #[derive(Debug, Default)]
@@ -45,7 +45,11 @@ impl Stored {
             next.settings["cash_on_delivery"]["max_total"] = Value::Null;
         }
         let shop = next.shop(defaults)?;
-        crate::vat_ids::check_seller(&shop)?;
+        // Invoices with reverse charge must state the seller's VAT ID.
+        if shop.reverse_charge && VatId::of_seller(&shop).is_none() {
+            let message = "reverse charge needs the seller's EU VAT ID, such as DE123456789";
+            return Err(Error::invalid("reverse_charge", "invalid", message));
+        }
         let Shop { bank_transfer: transfer, password_page, .. } = shop;
         if password_page.password.map_or(password_page.enabled, |password| password.chars().count() < 6) {
             return Err(Error::invalid("password_page.password", "too_short", "must have at least 6 characters"));

@@ -8,7 +8,7 @@ use shop_settings::Shop;
 use translation::TextFormat::{self, Line, Markdown, Text};
 use translation::{Markup, Texts, TranslatableKind, Translation, wording_key};
 
-use crate::shop::pages::markdown;
+use crate::pages::markdown;
 
 /// The id of the texts in the settings.
 pub const SHOP_ID: &str = "shop";

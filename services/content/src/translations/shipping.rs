@@ -2,15 +2,23 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use cart_client::shipping::{MAX_DESCRIPTION_CHARS, MAX_NAME_CHARS, ShippingTerms};
-use database::Connection;
+use cart_client::shipping::{MAX_DESCRIPTION_CHARS, MAX_NAME_CHARS, ShippingMethod, ShippingTerms};
+use database::{BoxFuture, Connection, Transaction};
 use events::Language;
 use service::Error;
 use translation::TextFormat::{Line, Text};
 use translation::{TextChange, Texts, TranslatableKind, Translation, wording_key};
 
 use super::repository;
-use crate::model::Zone;
+
+/// Access to the shipping methods, which the cart service owns.
+#[derive(Clone, Copy)]
+pub struct ShippingMethods {
+    /// Reads the methods of all zones.
+    pub read: fn(&Connection) -> BoxFuture<'_, Result<Vec<ShippingMethod>, Error>>,
+    /// Invalidates every cached [`MethodTexts`], in the transaction that changes them.
+    pub revise: fn(&Transaction) -> BoxFuture<'_, Result<(), Error>>,
+}
 
 /// The translations of all shipping methods, by language and id.
 #[derive(Default)]
@@ -31,9 +39,9 @@ impl MethodTexts {
 }
 
 /// Describes the methods of all zones.
-pub fn originals(zones: &[Zone]) -> Vec<Translation> {
+pub fn originals(methods: &[ShippingMethod]) -> Vec<Translation> {
     let mut described = BTreeMap::new();
-    for terms in zones.iter().flat_map(|zone| &zone.methods).map(|method| &method.terms) {
+    for terms in methods.iter().map(|method| &method.terms) {
         let name = terms.name.as_deref();
         let new = || Translation::new(TranslatableKind::ShippingMethod, id(terms), name.unwrap_or_default());
         let method = described.entry(name).or_insert_with(new);
@@ -44,9 +52,9 @@ pub fn originals(zones: &[Zone]) -> Vec<Translation> {
 }
 
 /// Lets a change name a method by its own id, and that method's description as `description`.
-pub fn resolve_method_id(zones: &[Zone], change: &mut TextChange) {
+pub fn resolve_method_id(methods: &[ShippingMethod], change: &mut TextChange) {
     let Ok(wanted) = change.id.parse::<events::ShippingMethodId>() else { return };
-    let Some(method) = zones.iter().flat_map(|zone| &zone.methods).find(|method| method.id == wanted) else { return };
+    let Some(method) = methods.iter().find(|method| method.id == wanted) else { return };
     change.id = id(&method.terms);
     if change.key == "description" {
         change.key = description_key(&method.terms);

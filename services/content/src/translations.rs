@@ -2,7 +2,7 @@
 
 pub(super) mod model;
 pub(crate) mod repository;
-mod shipping;
+pub(crate) mod shipping;
 
 use cart_client::CartClient;
 use cart_client::storefront::MenuHandle;
@@ -19,15 +19,13 @@ use translation::{
 };
 use uuid::Uuid;
 
-pub use self::shipping::MethodTexts;
-use super::{pages, storefront};
-use crate::repository::destinations;
-use crate::{Carts, rules};
+use self::shipping::ShippingMethods;
+use crate::{Content, pages, storefront};
 
 const SAVE: Action = Action::named("translations.save");
 
 #[async_methods]
-impl ContentTranslationsApi for Carts {
+impl ContentTranslationsApi for Content {
     async fn list_content_translations(
         &self,
         _caller: &Caller,
@@ -35,10 +33,10 @@ impl ContentTranslationsApi for Carts {
         page: &PageQuery,
     ) -> Result<Page<Translation>, Error> {
         validate(filter)?;
-        let (shop, after) = (self.config.shop.get(), page.after::<String>()?.unwrap_or_default());
+        let (shop, after) = (self.shop.get(), page.after::<String>()?.unwrap_or_default());
         let language = target_language(&filter.language, shop.language(None))?;
         let db = self.database.read().await?;
-        let mut originals = originals(&db, &shop, filter.kind).await?;
+        let mut originals = originals(&db, &shop, self.shipping_methods, filter.kind).await?;
         originals.retain(|original| original.id > after);
         originals.sort_by(|one, other| one.id.cmp(&other.id));
         Page::new(page, translation::matching(&db, language, filter, originals).await?, |found| found.id.clone())
@@ -50,14 +48,14 @@ impl ContentTranslationsApi for Carts {
         input: SaveTranslations,
     ) -> Result<SavedTranslations, Error> {
         validate(&input)?;
-        let shop = self.config.shop.get();
+        let (shop, host) = (self.shop.get(), self.shipping_methods);
         let language = target_language(&input.language, shop.language(None))?;
         let operation = Operation::new(CartClient::SAVE_CONTENT_TRANSLATIONS, caller, None, &input)?;
         let reason = format!("{language}: {}", input.ids().join(", ")).chars().take(200).collect();
         let operator = Operator { actor: caller.actor()?, reason: Some(reason) };
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
-                let saved = save(tx, &shop, language, input).await?;
+                let saved = save(tx, &shop, host, language, input).await?;
                 audit::record(tx, &operator, SAVE, &[Subject::new(Uuid::nil())], audit::Outcome::Done).await?;
                 Ok(saved)
             })
@@ -72,15 +70,8 @@ impl ContentTranslationsApi for Carts {
 
     async fn shop_texts(&self, caller: &Caller) -> Result<ShopTexts, Error> {
         let db = self.database.read().await?;
-        let texts = texts(&db, self.content_language(caller), model::SHOP_ID.to_owned()).await?;
-        Ok(model::shop_texts(&self.config.shop.get(), &texts))
-    }
-}
-
-impl Carts {
-    /// Returns the caller's language, unless it is that of the originals.
-    pub(super) fn content_language(&self, caller: &Caller) -> Option<Language> {
-        caller.language.filter(|language| *language != self.config.shop.get().language(None))
+        let texts = texts(&db, self.language(caller), model::SHOP_ID.to_owned()).await?;
+        Ok(model::shop_texts(&self.shop.get(), &texts))
     }
 }
 
@@ -106,15 +97,16 @@ pub(super) async fn publish_page(tx: &Transaction, slug: &str) -> Result<(), Err
 async fn save(
     tx: &Transaction,
     shop: &Shop,
+    host: ShippingMethods,
     language: Language,
     mut input: SaveTranslations,
 ) -> Result<SavedTranslations, Error> {
     pages::repository::lock(tx).await?;
-    let zones = destinations::read(tx).await?;
-    input.changes.iter_mut().for_each(|change| shipping::resolve_method_id(&zones, change));
-    let (ids, mut named) = (input.ids(), shipping::originals(&zones));
+    let methods = (host.read)(tx).await?;
+    input.changes.iter_mut().for_each(|change| shipping::resolve_method_id(&methods, change));
+    let (ids, mut named) = (input.ids(), shipping::originals(&methods));
     for kind in [TranslatableKind::Page, TranslatableKind::Menu, TranslatableKind::Sections, TranslatableKind::Shop] {
-        named.extend(originals(tx, shop, kind).await?);
+        named.extend(originals(tx, shop, host, kind).await?);
     }
     named.retain(|original| ids.contains(&original.id));
     let changes_rules = named.iter().any(|original| original.kind == TranslatableKind::ShippingMethod);
@@ -125,13 +117,18 @@ async fn save(
         }
     }
     if changes_rules {
-        rules::revise(tx).await?;
+        (host.revise)(tx).await?;
     }
     Ok(saved)
 }
 
 /// Reads all objects of a kind.
-async fn originals(db: &Connection, shop: &Shop, kind: TranslatableKind) -> Result<Vec<Translation>, Error> {
+async fn originals(
+    db: &Connection,
+    shop: &Shop,
+    host: ShippingMethods,
+    kind: TranslatableKind,
+) -> Result<Vec<Translation>, Error> {
     match kind {
         TranslatableKind::Page => repository::pages(db).await,
         TranslatableKind::Sections => repository::layouts(db).await,
@@ -142,7 +139,7 @@ async fn originals(db: &Connection, shop: &Shop, kind: TranslatableKind) -> Resu
             }
             Ok(menus)
         }
-        TranslatableKind::ShippingMethod => Ok(shipping::originals(&destinations::read(db).await?)),
+        TranslatableKind::ShippingMethod => Ok(shipping::originals(&(host.read)(db).await?)),
         TranslatableKind::Shop => Ok(vec![model::shop(shop)]),
         TranslatableKind::Product | TranslatableKind::Category | TranslatableKind::Option => {
             Err(Error::invalid("kind", "invalid", "must be page, menu, sections, shipping_method or shop"))

@@ -13,18 +13,17 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods, validate};
 use uuid::Uuid;
 
-use super::translations::model::{menu_id, sections_id, translated_menu, translated_sections};
-use super::{pages, translations};
-use crate::Carts;
+use crate::translations::model::{menu_id, sections_id, translated_menu, translated_sections};
+use crate::{Content, pages, translations};
 
 const SAVE_MENU: Action = Action::named("menu.save");
 const SAVE_SECTIONS: Action = Action::named("sections.save");
 
 #[async_methods]
-impl StorefrontApi for Carts {
+impl StorefrontApi for Content {
     async fn get_menu(&self, caller: &Caller, handle: MenuHandle) -> Result<Menu, Error> {
         let db = self.database.read().await?;
-        let texts = translations::texts(&db, self.content_language(caller), menu_id(handle)).await?;
+        let texts = translations::texts(&db, self.language(caller), menu_id(handle)).await?;
         Ok(translated_menu(repository::menu(&db, handle).await?, &texts))
     }
 
@@ -51,7 +50,7 @@ impl StorefrontApi for Carts {
         let db = self.database.read().await?;
         let page = query.page.as_deref();
         let Some(sections) = repository::published(&db, page).await? else { return Ok(SectionList::default()) };
-        let texts = translations::texts(&db, self.content_language(caller), sections_id(page)).await?;
+        let texts = translations::texts(&db, self.language(caller), sections_id(page)).await?;
         Ok(SectionList { sections: Some(model::for_shoppers(translated_sections(sections, &texts))) })
     }
 

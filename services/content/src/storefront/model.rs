@@ -5,7 +5,7 @@ use cart_client::storefront::{RenderedSection, Section, SectionKind};
 use products_client::{UPLOADS, is_upload_name};
 use service::Error;
 
-use crate::shop::pages::markdown;
+use crate::pages::markdown;
 
 /// Maximum length of a section's plain text, in characters.
 const MAX_TEXT_CHARS: usize = 2_000;

@@ -1,0 +1,48 @@
+//! The shop's content: its settings, pages, menus and sections, and their translations.
+//!
+//! It runs in the cart service, which has its migrations, because checkout verifies the accepted terms in its own
+//! transaction. `cart-client` and `shop-settings` declare its operations.
+
+mod pages;
+mod settings;
+mod storefront;
+mod translations;
+
+use database::Database;
+pub use pages::check_terms;
+pub use settings::ShopSettings;
+use shop_settings::CurrentShop;
+pub use translations::shipping::{MethodTexts, ShippingMethods};
+
+/// The content's tables, in the schema of the cart service.
+pub const TABLES: &[&str] =
+    &["shop_settings", "pages", "page_versions", "menus", "layouts", "translations", "translated_pages"];
+
+/// Implements the operations on pages, menus, sections and translations.
+pub struct Content {
+    /// The database of the cart service.
+    pub database: Database,
+    /// The shop settings.
+    pub shop: CurrentShop,
+    /// The shipping methods, whose texts are translated here.
+    pub shipping_methods: ShippingMethods,
+}
+
+impl Content {
+    /// Returns the caller's language, unless it is that of the originals.
+    fn language(&self, caller: &service::Caller) -> Option<events::Language> {
+        self.shop.get().foreign_language(caller.language)
+    }
+}
+
+/// Returns every SQL statement of the content with its name.
+pub fn statements() -> Vec<(&'static str, &'static str)> {
+    [
+        pages::repository::ALL,
+        settings::repository::ALL,
+        storefront::repository::ALL,
+        translations::repository::ALL,
+        translation::repository::ALL,
+    ]
+    .concat()
+}
