@@ -8,10 +8,10 @@ mod woocommerce;
 use std::path::PathBuf;
 
 use events::Currency;
-use products::imports::Imports;
 use products_client::imports::{DecimalSeparator, HeadingMapping, ImportOptions, ImportSummary, ImportsApi, LineKind};
 use products_client::woocommerce::FetchWooCommerce;
 use servers::Progress;
+use shop_import::Imports;
 use tokio::sync::oneshot;
 use tokio_util::sync::CancellationToken;
 

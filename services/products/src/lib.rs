@@ -22,7 +22,6 @@ mod groups;
 mod handlers;
 pub mod image_store;
 mod images;
-pub mod imports;
 pub mod model;
 mod order_stock;
 mod presence;

@@ -57,7 +57,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
     let fixed = fixed.chain(crate::sync::repository::ALL.iter().copied());
     let fixed = fixed.chain(crate::order_stock::repository::ALL.iter().copied());
     let fixed = fixed.chain(crate::price_lists::statements());
-    fixed.chain(lists).chain(facets).chain(attributes).chain(crate::imports::statements()).collect()
+    fixed.chain(lists).chain(facets).chain(attributes).collect()
 }
 
 /// The columns that [`product`] reads.

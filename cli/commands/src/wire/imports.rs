@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use database::Database;
 use orders_client::imported::OrderImportApi;
-use products::imports::{self, Imports, Owners};
 use products_client::ProductsClient;
 use products_client::imports::ImportsApi;
 use service::{Api, Caller, Client, HttpClient, TokenKeys};
+use shop_import::{Imports, Owners};
 use shop_settings::{SettingsApi, SettingsClient};
 use tokio_util::sync::CancellationToken;
 use users_client::UsersClient;
@@ -37,7 +37,7 @@ pub async fn with_importer<T>(settings: &Settings, command: impl AsyncFnOnce(&Im
     };
     let worker = async {
         let _leaves_presence = worker_done.drop_guard_ref();
-        imports::work(Arc::clone(&importer), command_done.clone()).await;
+        shop_import::work(Arc::clone(&importer), command_done.clone()).await;
     };
     let presence = products::background(products, worker_done.clone());
     let (result, (), ()) = tokio::join!(Box::pin(command), Box::pin(worker), Box::pin(presence));

@@ -32,10 +32,10 @@ use orders_client::withdrawals::WithdrawalsApi;
 use orders_client::{OrderLinksApi, OrdersClient};
 use payments::Providers;
 use payments_client::PaymentsClient;
-use products::imports::{Imports, Owners};
 use products_client::ProductsClient;
 use service::health::{Check, Standard, standard_routes};
 use service::{Api, Client, ConfigError, HttpClient, Shutdown, server, telemetry};
+use shop_import::{Imports, Owners};
 use shop_settings::{SettingsApi, SettingsClient};
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
@@ -352,7 +352,7 @@ impl<'a> Process<'a> {
                 cart: self.clients.get(ServiceName::Cart).into(),
                 keys: self.settings.keys()?,
             });
-            self.tasks.spawn("imports", products::imports::work(imports, self.tasks.token()));
+            self.tasks.spawn("imports", shop_import::work(imports, self.tasks.token()));
         }
         Ok(())
     }

@@ -11,7 +11,6 @@ mod woocommerce;
 use std::sync::Arc;
 
 use events::{ProductCreated, ProductUpdated, StockChanged};
-use products::imports::Imports;
 use products_client::imports::{
     CHUNK_BYTES, CreateImport, ExportQuery, HeadingMapping, Import, ImportId, ImportOptions, ImportStatus,
     ImportSummary, ImportsApi, LineKind,
@@ -20,6 +19,7 @@ use products_client::sync::ProductSyncApi;
 use products_client::{CreateProduct, GroupsApi, Precondition, Product, ProductsApi, UpdateGroup, UpdateProduct};
 use service::PageQuery;
 use service::changes::ChangeQuery;
+use shop_import::Imports;
 use testkit::eventually;
 
 use crate::support::{Order, SOON, Shop, euros, new_product, stock};
@@ -44,7 +44,7 @@ impl Importer {
     }
 
     fn start_worker(&self) {
-        tokio::spawn(products::imports::work(self.imports.clone(), self.shop.shutdown.clone()));
+        tokio::spawn(shop_import::work(self.imports.clone(), self.shop.shutdown.clone()));
     }
 
     async fn upload(&self, file: &str) -> ImportId {

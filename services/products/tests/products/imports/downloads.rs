@@ -152,7 +152,7 @@ async fn an_edit_during_the_download_is_kept_and_another_worker_resumes() {
     let config = ProductsConfig { image_hosts: Hosts::Any, ..Default::default() };
     let (importer, host) = (Importer::without_worker(Shop::with(config).await), Host::start().await);
     let first = importer.shop.shutdown.child_token();
-    let worker = tokio::spawn(products::imports::work(importer.imports.clone(), first.clone()));
+    let worker = tokio::spawn(shop_import::work(importer.imports.clone(), first.clone()));
     let file = host.file("a,A,Title,Default Title,A,5,@slow.jpg,\nb,B,Title,Default Title,B,5,@slow.jpg,\n");
     let edit = async {
         host.wait_for_request("slow.jpg").await;

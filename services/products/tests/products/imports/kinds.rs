@@ -5,10 +5,10 @@ use std::sync::{Arc, Mutex};
 use cart_client::CartClient;
 use events::UserId;
 use orders_client::imported::{ImportCustomers, ImportOrders, OrderImportApi};
-use products::imports::Owners;
 use products_client::imports::{ImportKind, ImportOptions, ImportStatus, ImportsApi, LineKind, MoveReportKind};
 use service::imports::{Effect, MAX_BYTES, Outcome, Outcomes};
 use service::{Api, Caller, Claims, Error, PageQuery, Permission, Role, async_methods};
+use shop_import::Owners;
 use tokio_util::sync::CancellationToken;
 
 use super::Importer;
@@ -84,7 +84,7 @@ async fn report(importer: &Importer) -> MoveReportKind {
 #[tokio::test]
 async fn an_interrupted_import_repeats_only_its_last_batch() {
     let (importer, orders) = connected().await;
-    let worker = tokio::spawn(products::imports::work(importer.imports.clone(), orders.crash.clone()));
+    let worker = tokio::spawn(shop_import::work(importer.imports.clone(), orders.crash.clone()));
     let numbers: Vec<String> = (1..300).map(|number| number.to_string()).collect();
     let id = importer.upload(&file(&format!("{} crash", numbers.join(" ")))).await;
     let preview = importer.preview(id, ImportOptions::default()).await;

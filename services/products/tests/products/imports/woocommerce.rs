@@ -1,13 +1,13 @@
 //! Fetching from a fake WooCommerce shop on a loopback address.
 
 use products::ProductsConfig;
-use products::imports::Imports;
 use products_client::imports::{ImportOptions, ImportSummary, ImportsApi, LineKind};
 use products_client::woocommerce::WooCommerceKind::{Orders, Products};
 use products_client::woocommerce::{FetchWooCommerce, WooCommerceApi, WooCommerceFetch, WooCommerceKind};
 use serde_json::{Value, json};
 use service::guarded_client::Hosts;
 use service::{Error, PageQuery};
+use shop_import::Imports;
 use testkit::WooCommerce;
 
 use super::Importer;

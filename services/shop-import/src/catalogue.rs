@@ -1,0 +1,160 @@
+//! One pass over a file of products. A batch, its events, its report entries and the job's position commit together.
+
+use std::sync::{Arc, Mutex, PoisonError};
+
+use cache::Tag;
+use catalogue_files::{self as file, Catalogue};
+use database::{Transaction, outbox};
+use events::{CorrelationId, Draft, ProductId};
+use products::importing::{self, Change};
+use products::model::entry::{self, EventVersion};
+use service::Error;
+
+use super::Imports;
+use super::batch::{Context, Progress, Stop, is_transient};
+use super::model::plan::{self, Carried, Plan, Rules};
+use super::model::report::Report;
+use super::repository::leases::Job;
+use super::repository::snapshot::{self, Pass};
+use super::repository::{downloads, history, writes};
+
+/// Variants per transaction. An order for one of them waits until the batch commits. A product is never split.
+const BATCH_VARIANTS: usize = 500;
+const BATCH_CATEGORIES: usize = 500;
+
+struct Run {
+    context: Arc<Context>,
+    rules: Rules,
+    event_version: EventVersion,
+    carried: Mutex<Carried>,
+}
+
+/// Previews or imports the products, from the job's position to the end.
+pub async fn run(imports: &Imports, job: &Job, catalogue: Catalogue) -> Result<(), Stop> {
+    let run = Arc::new(Run {
+        context: Context::new(imports, job),
+        rules: Rules::new(&catalogue, &job.import.options),
+        event_version: imports.event_version,
+        carried: Mutex::default(),
+    });
+    let mut progress = run.context.begin(job, Report::of_file(&catalogue), catalogue.issues).await?;
+    let mut products = catalogue.products.into_iter().skip(progress.position);
+    while let Some(batch) = next_batch(&mut products) {
+        progress = match run.process(&progress, Arc::clone(&batch)).await {
+            Err(Stop::Failed(error)) if !is_transient(&error) => run.one_by_one(progress, &batch).await?,
+            result => result?,
+        };
+    }
+    if run.context.pass == Pass::Import {
+        for categories in catalogue.categories.chunks(BATCH_CATEGORIES) {
+            run.add_categories(categories.to_vec()).await?;
+        }
+    }
+    Ok(())
+}
+
+fn next_batch(products: &mut impl Iterator<Item = file::Product>) -> Option<Arc<[file::Product]>> {
+    let (mut batch, mut variants) = (Vec::new(), 0);
+    while variants < BATCH_VARIANTS
+        && let Some(product) = products.next()
+    {
+        variants += product.variants.len();
+        batch.push(product);
+    }
+    (!batch.is_empty()).then(|| batch.into())
+}
+
+impl Run {
+    async fn process(self: &Arc<Self>, progress: &Progress, batch: Arc<[file::Product]>) -> Result<Progress, Stop> {
+        let (run, position) = (Arc::clone(self), progress.position + batch.len());
+        let mut report = Report::after(progress.summary.clone());
+        let work = self.context.database.write_batch(move |tx| {
+            Box::pin(async move {
+                run.context.hold(tx).await?;
+                let snapshot = snapshot::load(tx, &batch, run.context.pass).await?;
+                let plan = {
+                    let mut carried = run.carried.lock().unwrap_or_else(PoisonError::into_inner);
+                    if run.context.pass == Pass::Import {
+                        carried.forget_categories();
+                    }
+                    plan::plan(&batch, snapshot, &run.rules, &mut carried, &mut report)
+                };
+                if run.context.pass == Pass::Import {
+                    let id = CorrelationId::new();
+                    let created =
+                        plan.new_variants.iter().map(|new| entry::created_event(new, run.event_version, id)).collect();
+                    apply(tx, &plan, &run.context, created, id).await?;
+                }
+                run.context.save(tx, position, report).await
+            })
+        });
+        work.await
+    }
+
+    /// Retries a failed batch product by product, so that only the product at fault is refused.
+    async fn one_by_one(self: &Arc<Self>, mut progress: Progress, batch: &[file::Product]) -> Result<Progress, Stop> {
+        for product in batch {
+            progress = match self.process(&progress, Arc::new([product.clone()])).await {
+                Err(Stop::Failed(error)) if !is_transient(&error) => {
+                    tracing::warn!(?error, import_id = %self.context.lease.import_id, line = product.line, "cannot import a product");
+                    let reason = format!("The product cannot be saved: {}.", error.message);
+                    let mut report = Report::after(progress.summary);
+                    product.variants.iter().for_each(|row| report.refused(row, reason.clone()));
+                    self.context.store(progress.position + 1, report).await?
+                }
+                result => result?,
+            };
+        }
+        Ok(progress)
+    }
+
+    /// Creates the categories that have no products, and records the old URLs of all. Repeating it changes nothing.
+    async fn add_categories(&self, categories: Vec<file::Category>) -> Result<(), Stop> {
+        let context = Arc::clone(&self.context);
+        let work = self.context.database.write_batch(move |tx| {
+            Box::pin(async move {
+                context.hold(tx).await?;
+                let names = categories.iter().flat_map(|category| &category.path).collect();
+                let tree = snapshot::load_categories(tx, names, Pass::Import).await?;
+                let (ids, new_categories) = tree.resolve_each(&categories);
+                tx.keep_until_end(context.cache.changing(vec![CATEGORIES]).await);
+                writes::write(tx, &Plan { new_categories, ..Plan::default() }, &context.author).await?;
+                Ok::<_, Stop>(history::write_categories(tx, &ids).await?)
+            })
+        });
+        work.await
+    }
+}
+
+/// Writes a plan, with the events of its new variants (`events`) and those of its changes.
+pub async fn apply(
+    tx: &Transaction,
+    plan: &Plan,
+    context: &Context,
+    mut events: Vec<Draft>,
+    correlation_id: CorrelationId,
+) -> Result<(), Error> {
+    let tags = cache_tags(plan);
+    if !tags.is_empty() {
+        tx.keep_until_end(context.cache.changing(tags).await);
+    }
+    let updated = writes::write(tx, plan, &context.author).await?;
+    if let Some(wanted) = &plan.images {
+        downloads::queue(tx, context.lease.import_id, &wanted.downloads).await?;
+    }
+    let ids: Vec<ProductId> = plan.stock_changes.iter().map(|change| change.product_id).collect();
+    let restocked = if ids.is_empty() { Vec::new() } else { importing::find_variants(tx, &ids).await? };
+    events.extend(entry::updated_events(&updated, &restocked, correlation_id));
+    Ok(outbox::record(tx, &events).await?)
+}
+
+fn cache_tags(plan: &Plan) -> Vec<Tag> {
+    let variants = plan.new_variants.iter().chain(&plan.changed_variants).map(|variant| &variant.id);
+    let stock = plan.stock_changes.iter().map(|change| &change.product_id);
+    let mut tags: Vec<Tag> = variants.chain(stock).map(product_tag).collect();
+    if !tags.is_empty() || !plan.changed_groups.is_empty() {
+        tags.extend([CATALOGUE, STOCK]);
+    }
+    tags.extend((!plan.new_categories.is_empty()).then_some(CATEGORIES));
+    tags
+}

@@ -1,0 +1,174 @@
+//! The image download worker: leases a few URLs, stores their images, and updates the products that use them.
+
+mod fetch;
+
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::time::Duration;
+
+use cache::Backend;
+use database::Transaction;
+use events::UserId;
+use futures_util::future::try_join_all;
+use product_images::Format;
+use products::importing;
+use products::model::picture::{Upload, uploads};
+use products::model::variants::Group;
+use products_client::imports::ImportStatus;
+use service::Error;
+use service::guarded_client::Hosts;
+use tokio_util::sync::CancellationToken;
+use uuid::Uuid;
+
+use super::Imports;
+use super::model::images::{MAX_ATTEMPTS, Stored, retry_delay};
+use super::model::report::Report;
+use super::repository::downloads::{self, Batch, Leased};
+use super::repository::{jobs, lines};
+use fetch::Failure;
+
+/// Concurrent downloads per process. Each holds up to 25 MB.
+const BATCH_DOWNLOADS: i64 = 6;
+/// Longer than a request may take, with time to process the images.
+const LEASE: Duration = Duration::from_secs(120);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
+/// Stands in for the uploader of a downloaded image, so that it is pruned like an upload.
+const DOWNLOADER: UserId = UserId(Uuid::nil());
+
+/// Downloads images until `shutdown`. Any number of processes can do so.
+pub async fn work(imports: &Imports, shutdown: &CancellationToken) {
+    while !shutdown.is_cancelled() {
+        match imports.download_batch(shutdown).await {
+            Ok(0) => {}
+            Ok(_) => continue,
+            Err(error) => tracing::warn!(?error, "image downloads interrupted; they resume when their lease expires"),
+        }
+        shutdown.run_until_cancelled(tokio::time::sleep(POLL_INTERVAL)).await;
+    }
+}
+
+impl Imports {
+    /// Returns the number of downloads that were attempted.
+    async fn download_batch(&self, shutdown: &CancellationToken) -> Result<usize, Error> {
+        let Some((import_id, hosts)) = downloads::next_import(&self.database.read().await?).await? else {
+            return Ok(0);
+        };
+        let lease =
+            self.database.write_statement(move |tx| Box::pin(downloads::lease(tx, import_id, BATCH_DOWNLOADS, LEASE)));
+        let batch = Batch { import_id, hosts, items: lease.await? };
+        let ids: Vec<i64> = batch.items.iter().map(|item| item.id).collect();
+        let attempted = ids.len();
+        match shutdown.run_until_cancelled(self.download_all(&batch)).await.transpose()? {
+            Some(failures) => {
+                let cache = self.cache.clone();
+                self.database.write(move |tx| Box::pin(finish(tx, cache, batch, failures))).await?;
+            }
+            None => {
+                self.database
+                    .write_statement(move |tx| Box::pin(async move { downloads::release(tx, &ids).await }))
+                    .await?;
+            }
+        }
+        Ok(attempted)
+    }
+
+    /// Requests each URL of the batch that is not stored yet, once. Returns the failures by URL.
+    async fn download_all(&self, batch: &Batch) -> Result<HashMap<String, Failure>, Error> {
+        let stored = downloads::stored(&self.database.write_autocommit().await?, urls(batch)).await?;
+        let is_wanted = |item: &&Leased| item.attempt <= MAX_ATTEMPTS && !stored.has(&item.download.url);
+        let wanted: BTreeSet<&String> = batch.items.iter().filter(is_wanted).map(|item| &item.download.url).collect();
+        let results = try_join_all(wanted.iter().map(|url| self.download(batch.hosts, url))).await?;
+        Ok(wanted.into_iter().zip(results).filter_map(|(url, result)| Some((url.clone(), result.err()?))).collect())
+    }
+
+    async fn download(&self, hosts: Hosts, url: &str) -> Result<Result<(), Failure>, Error> {
+        let bytes = match fetch::get(self.client(hosts), url).await {
+            Ok(bytes) => bytes,
+            Err(failure) => return Ok(Err(failure)),
+        };
+        let process = move || {
+            let format = Format::of_file(&bytes).ok_or("it is not a JPEG, PNG, WebP, GIF or AVIF image")?;
+            Upload::new(format, bytes.into()).normalized().map_err(|error| error.to_string())
+        };
+        let upload = match self.image_thread.run(process).await {
+            Ok(Ok(upload)) => upload,
+            Ok(Err(reason)) => return Ok(Err(Failure::permanent(reason))),
+            Err(error) => {
+                tracing::error!(?error, "the image decoder panicked");
+                return Ok(Err(Failure::permanent("the image cannot be read")));
+            }
+        };
+        let content = self.image_store.save(&upload.bytes).await;
+        let url = url.to_owned();
+        let store = self.database.write(move |tx| {
+            Box::pin(async move {
+                pictures::store(tx, &upload, &content, DOWNLOADER).await?;
+                downloads::store_source(tx, &url, &upload.file).await
+            })
+        });
+        store.await.map(Ok)
+    }
+}
+
+fn urls(batch: &Batch) -> impl Iterator<Item = &String> {
+    batch.items.iter().map(|item| &item.download.url)
+}
+
+/// Records the outcome of a batch: the products' new images, the retries and the report.
+async fn finish(
+    tx: &Transaction,
+    cache: Backend,
+    batch: Batch,
+    failures: HashMap<String, Failure>,
+) -> Result<(), Error> {
+    let import = jobs::lock(tx, batch.import_id).await?.filter(|import| import.status == ImportStatus::Downloading);
+    let Some(summary) = import.and_then(|import| import.summary) else { return Ok(()) };
+    let stored = downloads::stored(tx, urls(&batch)).await?;
+
+    let mut finished = BTreeMap::new();
+    for item in &batch.items {
+        let outcome = match failures.get(&item.download.url) {
+            _ if stored.has(&item.download.url) => Ok(()),
+            Some(Failure::Temporary { reason, retry_after }) => match retry_delay(item.attempt, *retry_after) {
+                Some(delay) => {
+                    downloads::postpone(tx, item.id, delay).await?;
+                    continue;
+                }
+                None => Err(format!("{reason} ({MAX_ATTEMPTS} attempts)")),
+            },
+            Some(Failure::Permanent { reason }) => Err(reason.clone()),
+            None => Err(format!("it was interrupted {MAX_ATTEMPTS} times")),
+        };
+        finished.insert(item.id, (&item.download, outcome));
+    }
+
+    let removed = downloads::remove(tx, &Vec::from_iter(finished.keys().copied())).await?;
+    let (mut report, mut group_ids) = (Report::after(summary), Vec::new());
+    for (download, outcome) in removed.iter().filter_map(|id| finished.get(id)) {
+        match outcome {
+            Ok(()) => {
+                report.summary.images_downloaded += 1;
+                group_ids.push(download.group_id);
+            }
+            Err(reason) => report.image_failed(download, reason),
+        }
+    }
+    let groups = importing::lock_groups(tx, &group_ids).await?;
+    replace_urls(tx, &Editor::of_service(cache), groups, &stored).await?;
+    lines::insert(tx, batch.import_id, &report.lines).await?;
+    downloads::save(tx, batch.import_id, &report.summary).await
+}
+
+/// Replaces the URLs that locked groups still show, so an edit made during the download is kept.
+async fn replace_urls(tx: &Transaction, editor: &Editor, groups: Vec<Group>, stored: &Stored) -> Result<(), Error> {
+    if groups.is_empty() {
+        return Ok(());
+    }
+    let variants = importing::lock_variants(tx, &Vec::from_iter(groups.iter().map(|group| group.id))).await?;
+    let changed = variants.iter().filter_map(|old| Some(stored.in_variant(old)).filter(|new| new != old));
+    let groups = groups.into_iter().map(|group| stored.in_group(group));
+    // Every group is written: its new version keeps an editor who loaded it earlier from restoring the URLs.
+    importing::update_groups(tx, &Vec::from_iter(groups)).await?;
+    editor.write(tx, &Vec::from_iter(changed)).await?;
+    importing::touch_images(tx, &uploads(stored.0.values().map(String::as_str))?).await?;
+    Ok(())
+}

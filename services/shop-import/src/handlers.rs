@@ -1,0 +1,185 @@
+//! Handlers of imports and the export, used by HTTP and in-process clients alike.
+
+use axum::body::Bytes;
+use cart_client::pages::PagesApi;
+use catalogue_files::Writer;
+use database::Transaction;
+use events::ProductGroupId;
+use products::importing::{self, writing_actor};
+use products_client::ProductsClient;
+use products_client::imports::{
+    CreateImport, DecimalSeparator, ExportPart, ExportQuery, Import, ImportId, ImportLine, ImportOptions, ImportStatus,
+    ImportsApi, LineKind, MoveReport, RemoteImages,
+};
+use service::idempotency::{self, Operation};
+use service::{Caller, Error, Page, PageQuery, async_methods, pagination, validate};
+use sha2::{Digest, Sha256};
+use uuid::Uuid;
+
+use super::Imports;
+use super::model::categories::Tree;
+use super::model::export;
+use super::model::job::{self, Access, Command, no_import};
+use super::repository::{downloads, files, jobs, lines, moves, shop};
+
+/// A part of the export ends with the product that reaches this many variants.
+const EXPORT_VARIANTS: i64 = 500;
+
+#[async_methods]
+impl ImportsApi for Imports {
+    async fn create_import(&self, caller: &Caller, new: CreateImport) -> Result<Import, Error> {
+        let actor = writing_actor(caller)?;
+        validate(&new)?;
+        let size_bytes = job::checked_size(new.size_bytes)?;
+        let operation = Operation::new(ProductsClient::CREATE_IMPORT, caller, None, &new)?;
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move { jobs::insert(tx, &new.file_name, size_bytes, &actor).await })
+        })
+        .await
+    }
+
+    async fn upload_chunk(&self, caller: &Caller, id: ImportId, number: u32, bytes: Bytes) -> Result<(), Error> {
+        let input = (id, number, hex::encode(Sha256::digest(&bytes)));
+        let operation = Operation::new(ProductsClient::UPLOAD_CHUNK, caller, None, &input)?;
+        let caller = caller.clone();
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let import = lock_for(tx, &caller, id, Command::Upload).await?;
+                // Only a fetched file has a kind before its preview.
+                if import.kind.is_some() {
+                    return Err(Error::conflict("import_status_conflict", "the import is fetched from WooCommerce"));
+                }
+                job::check_chunk(import.size_bytes, number, bytes.len())?;
+                files::store(tx, id, number, &bytes).await
+            })
+        })
+        .await
+    }
+
+    async fn preview_import(&self, caller: &Caller, id: ImportId, options: ImportOptions) -> Result<Import, Error> {
+        validate(&options)?;
+        let input = (id, &options);
+        let operation = Operation::new(ProductsClient::PREVIEW_IMPORT, caller, None, &input)?;
+        let caller = caller.clone();
+        let queue = idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let import = lock_for(tx, &caller, id, Command::Preview).await?;
+                if files::count(tx, id).await? < job::chunk_count(import.size_bytes) {
+                    return Err(Error::conflict("upload_incomplete", "the file has not been uploaded completely"));
+                }
+                jobs::queue_preview(tx, id, &options, &job::allowed_kinds(&caller, Access::Write)).await
+            })
+        });
+        queue.await.inspect(|_| self.queued.notify_one())
+    }
+
+    async fn start_import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error> {
+        let actor = writing_actor(caller)?;
+        let operation = Operation::new(ProductsClient::START_IMPORT, caller, None, &id)?;
+        let caller = caller.clone();
+        let hosts = self.image_hosts;
+        let queue = idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                lock_for(tx, &caller, id, Command::Start).await?;
+                jobs::queue_import(tx, id, &actor, hosts).await
+            })
+        });
+        queue.await.inspect(|_| self.queued.notify_one())
+    }
+
+    async fn cancel_import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error> {
+        let operation = Operation::new(ProductsClient::CANCEL_IMPORT, caller, None, &id)?;
+        let caller = caller.clone();
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                lock_for(tx, &caller, id, Command::Cancel).await?;
+                files::delete(tx, id).await?;
+                downloads::delete(tx, id).await?;
+                let import = jobs::cancel(tx, id).await?;
+                if import.summary.is_none() {
+                    lines::delete(tx, id).await?;
+                }
+                Ok(job::shown_to(&caller, import))
+            })
+        })
+        .await
+    }
+
+    async fn import(&self, caller: &Caller, id: ImportId) -> Result<Import, Error> {
+        let import = jobs::find(&self.database.read().await?, id).await?.ok_or_else(no_import)?;
+        Ok(job::shown_to(caller, import))
+    }
+
+    async fn imports(&self, caller: &Caller, page: &PageQuery) -> Result<Page<Import>, Error> {
+        Ok(jobs::list(&self.database.read().await?, page).await?.map(|import| job::shown_to(caller, import)))
+    }
+
+    async fn import_lines(
+        &self,
+        caller: &Caller,
+        id: ImportId,
+        kind: LineKind,
+        page: &PageQuery,
+    ) -> Result<Page<ImportLine>, Error> {
+        let db = self.database.read().await?;
+        let import = jobs::find(&db, id).await?.ok_or_else(no_import)?;
+        job::authorise(caller, import.kind.unwrap_or_default(), Access::Read)?;
+        lines::list(&db, id, kind, page).await
+    }
+
+    async fn export(&self, _caller: &Caller, query: &ExportQuery) -> Result<ExportPart, Error> {
+        let after: Option<ProductGroupId> = query.cursor.as_deref().map(pagination::decode).transpose()?;
+        let db = self.database.read().await?;
+        let next = shop::next_groups(&db, after.unwrap_or(ProductGroupId(Uuid::nil())), EXPORT_VARIANTS + 1).await?;
+        let group_ids = export::part(&next, EXPORT_VARIANTS);
+        let products = shop::products(&db, &group_ids, &shop::variant_ids(&db, &group_ids).await?).await?;
+        let mut categories = Tree::default();
+        shop::add_categories(&db, &products, &mut categories).await?;
+        drop(db);
+
+        let separator = export::decimal_separator(query.decimal_separator.unwrap_or(DecimalSeparator::Point));
+        let mut writer = Writer::new(Vec::new(), separator).map_err(Error::internal)?;
+        if after.is_some() {
+            writer.get_mut().clear();
+        }
+        for product in products.values().filter_map(|shop| export::product(shop, &categories)) {
+            writer.write(&product).map_err(Error::internal)?;
+        }
+        let variants: usize = products.values().map(|shop| shop.variants.len()).sum();
+        Ok(ExportPart {
+            csv: String::from_utf8(writer.into_inner()).map_err(Error::internal)?,
+            variants: u32::try_from(variants).map_err(Error::internal)?,
+            next_cursor: group_ids
+                .last()
+                .filter(|_| group_ids.len() < next.len())
+                .map(pagination::encode)
+                .transpose()?,
+        })
+    }
+
+    async fn remote_images(&self, _caller: &Caller) -> Result<RemoteImages, Error> {
+        Ok(RemoteImages { count: shop::remote_images(&self.database.read().await?).await? })
+    }
+
+    async fn move_report(&self, caller: &Caller) -> Result<MoveReport, Error> {
+        let pages = self.owners()?.cart.list_pages(&Caller::anonymous(caller.correlation_id)).await?;
+        let db = self.database.read().await?;
+        let mut kinds = Vec::new();
+        for kind in job::allowed_kinds(caller, Access::Read) {
+            kinds.extend(moves::report(&db, kind).await?);
+        }
+        let (broken_url_count, broken_urls) = importing::broken_urls(&db, &pages).await?;
+        Ok(MoveReport { kinds, remote_images: shop::remote_images(&db).await?, broken_url_count, broken_urls })
+    }
+}
+
+/// Locks an import whose kind and status allow the caller's command.
+async fn lock_for(tx: &Transaction, caller: &Caller, id: ImportId, command: Command) -> Result<Import, Error> {
+    let import = jobs::lock(tx, id).await?.ok_or_else(no_import)?;
+    // The uploader of a forbidden file can still delete it.
+    if (import.status, command) != (ImportStatus::Failed, Command::Cancel) {
+        job::authorise(caller, import.kind.unwrap_or_default(), Access::Write)?;
+    }
+    job::check(import.status, command)?;
+    Ok(import)
+}

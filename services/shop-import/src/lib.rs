@@ -1,0 +1,98 @@
+//! Imports, and the export of products (ADR 32, ADR 64).
+//!
+//! The console and `prost import` store a job and its file. A leased worker ([`work`]) reads the file with
+//! `catalogue_files` and goes through it in batches, first as a preview and then for real. Both passes use the same
+//! pure planner; only the second locks and writes. On request, a second worker then downloads the images.
+//! Customers, passwords, orders and discounts go to the services that own them ([`Owners`]).
+
+mod batch;
+mod catalogue;
+mod downloads;
+mod handlers;
+mod inventory;
+mod model;
+mod owners;
+mod reader;
+mod records;
+mod redirects;
+mod repository;
+mod woocommerce;
+mod worker;
+
+use std::sync::{Arc, OnceLock};
+use std::time::Duration;
+
+use cache::Backend;
+use database::Database;
+pub use owners::Owners;
+use products_client::imports::ImportsApi;
+use products_client::woocommerce::WooCommerceApi;
+pub use repository::statements;
+use service::Api;
+use service::guarded_client::{GuardedClient, Hosts, Policy};
+use shop_settings::CurrentShop;
+use tokio::sync::Notify;
+pub use worker::work;
+
+use crate::{EventVersion, Products};
+
+/// Downloads and WooCommerce pages also have shorter deadlines of their own, which include their redirects.
+const HTTP: Policy = Policy {
+    allow_private_setting: "PRODUCTS_IMAGE_HOSTS=any",
+    timeout: Duration::from_secs(90),
+    connect_timeout: Some(Duration::from_secs(10)),
+    idle_timeout: Duration::from_secs(90),
+};
+
+/// The importer and exporter; as `Arc<dyn ImportsApi>` it is the client inside one process.
+pub struct Imports {
+    database: Database,
+    cache: Backend,
+    shop: CurrentShop,
+    image_hosts: Hosts,
+    event_version: EventVersion,
+    image_thread: ImageThread,
+    image_store: ImageStore,
+    public_client: GuardedClient,
+    unrestricted_client: GuardedClient,
+    owners: OnceLock<Owners>,
+    /// Wakes this process's worker. Other processes find the job by polling.
+    queued: Notify,
+}
+
+impl Imports {
+    /// An importer that shares the service's database and cache.
+    pub fn new(products: &Products) -> Arc<Imports> {
+        Arc::new(Imports {
+            database: products.database.clone(),
+            cache: products.cached.backend.clone(),
+            shop: products.config.shop.clone(),
+            image_hosts: products.config.image_hosts,
+            event_version: products.config.event_version,
+            image_thread: products.incoming_images.clone(),
+            image_store: products.image_store.clone(),
+            public_client: GuardedClient::new(Hosts::Public, HTTP),
+            unrestricted_client: GuardedClient::new(Hosts::Any, HTTP),
+            owners: OnceLock::new(),
+            queued: Notify::new(),
+        })
+    }
+
+    /// Connects the importer to the other services, once. They are built after this service, because they call it.
+    pub fn connect(&self, owners: Owners) {
+        self.owners.get_or_init(|| owners);
+    }
+
+    /// Adds the importer's operations to an API.
+    pub fn add_to(self: &Arc<Self>, api: Api) -> Api {
+        api.with::<dyn ImportsApi>(self.clone()).with::<dyn WooCommerceApi>(self.clone())
+    }
+
+    /// A job keeps the hosts of the process that started it, so every worker needs both clients.
+    fn client(&self, hosts: Hosts) -> &GuardedClient {
+        match hosts {
+            Hosts::Public => &self.public_client,
+            Hosts::Any => &self.unrestricted_client,
+        }
+    }
+}

@@ -1,0 +1,142 @@
+//! The values that imports gave a variant. A field that now has another value has been edited in the shop.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use catalogue_files as file;
+use events::Metadata;
+use products::model::variants::Group;
+use products_client::Product;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use sha2::{Digest, Sha256};
+
+use super::snapshot::{Safety, ShopProduct, Snapshot};
+
+/// Fields that are kept or imported together. The names are stored.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Part {
+    Handle,
+    Name,
+    Description,
+    Brand,
+    Tags,
+    Categories,
+    Images,
+    ImageAlts,
+    Swatches,
+    Seo,
+    Safety,
+    Sku,
+    Options,
+    Price,
+    Status,
+    StockPolicy,
+    Weight,
+    TaxClass,
+    RequiresShipping,
+    Barcode,
+    NetContent,
+    Supplier,
+    Metadata,
+}
+
+/// A variant's row in its last product file, and the values that imports gave it.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Baseline {
+    /// The [`product_key`]; `None` if the row did not describe a whole product.
+    pub key: Option<String>,
+    pub name: Option<String>,
+    pub permalink: Option<String>,
+    pub sku: String,
+    pub source_id: Option<String>,
+    pub option_values: Vec<String>,
+    pub stock: Option<u32>,
+    pub values: Values,
+}
+
+/// The fields of a variant and its product. A missing one counts as edited.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Values {
+    fingerprints: BTreeMap<Part, String>,
+    /// In full, because a download replaces an address and is not an edit.
+    pub images: Option<Vec<String>>,
+}
+
+/// Identifies a product among the files of one source.
+pub fn product_key(product: &file::Product) -> Option<String> {
+    let id = product.source.as_ref().map(|source| format!("id:{}", source.id));
+    id.or_else(|| product.handle.clone()).or_else(|| Some(format!("sku:{}", product.variants.first()?.sku)))
+}
+
+/// A row's option values.
+pub fn option_values(row: &file::Variant) -> Vec<String> {
+    row.options.iter().flatten().map(|option| option.value.clone()).collect()
+}
+
+impl Values {
+    /// The values of a variant in the shop.
+    pub fn current(shop: &ShopProduct, variant: &Product) -> Values {
+        Values::of(&shop.group, &shop.safety, variant, shop.private_metadata.get(&variant.id))
+    }
+
+    /// The values of a variant with its product and its private metadata.
+    pub fn of(group: &Group, safety: &Safety, variant: &Product, private: Option<&Metadata>) -> Values {
+        let shown = &group.presentation;
+        let fields = [
+            (Part::Handle, json!(group.slug)),
+            (Part::Name, json!(group.title(variant))),
+            (Part::Description, json!([variant.description, group.description_html])),
+            (Part::Brand, json!(variant.brand)),
+            (Part::Tags, json!(variant.tags)),
+            (Part::Categories, json!(variant.category_ids)),
+            (Part::ImageAlts, json!(BTreeSet::from_iter(shown.image_alts.iter().map(|image| &image.alt)))),
+            (Part::Swatches, json!(shown.swatches)),
+            (Part::Seo, json!([shown.seo_title, shown.seo_description])),
+            (Part::Safety, json!([safety.manufacturer, safety.information])),
+            (Part::Sku, json!(variant.sku)),
+            (Part::Options, json!(variant.options)),
+            (Part::Price, json!([variant.price, variant.compare_at_price])),
+            (Part::Status, json!(variant.draft)),
+            (Part::StockPolicy, json!(variant.stock_policy)),
+            (Part::Weight, json!(variant.weight_grams)),
+            (Part::TaxClass, json!(variant.tax_class)),
+            (Part::RequiresShipping, json!(variant.requires_shipping)),
+            (Part::Barcode, json!(variant.barcode)),
+            (Part::NetContent, json!(variant.net_content.map(|net| (net.amount.normalize().to_string(), net.unit)))),
+            (Part::Supplier, json!(variant.supplier_id)),
+            (Part::Metadata, json!([variant.metadata, private.filter(|entries| !entries.is_empty())])),
+        ];
+        let fingerprints = fields.map(|(part, value)| (part, hex::encode(&Sha256::digest(value.to_string())[..4])));
+        Values { fingerprints: fingerprints.into(), images: Some(variant.images.clone()) }
+    }
+
+    /// The values that imports gave a variant. Without a baseline, they are known only if it has never changed.
+    pub fn imported(shop: &ShopProduct, variant: &Product, snapshot: &Snapshot) -> Values {
+        let is_as_imported =
+            variant.version == 1 && shop.group.version == 1 && snapshot.last_imports.contains_key(&variant.id);
+        match snapshot.baselines.get(&variant.id) {
+            Some(baseline) => baseline.values.clone(),
+            None if is_as_imported => Values::current(shop, variant),
+            None => Values::default(),
+        }
+    }
+
+    /// Takes over the values that an import changed. An edit that it did not overwrite stays an edit.
+    pub fn with_changes(mut self, before: &Values, after: Values) -> Values {
+        let changed = after.fingerprints.into_iter().filter(|(part, now)| before.fingerprints.get(part) != Some(now));
+        self.fingerprints.extend(changed);
+        if before.images != after.images {
+            self.images = after.images;
+        }
+        self
+    }
+}
+
+/// The parts of a variant that have been edited in the shop.
+pub fn edited(shop: &ShopProduct, variant: &Product, snapshot: &Snapshot) -> BTreeSet<Part> {
+    let (imported, current) = (Values::imported(shop, variant, snapshot), Values::current(shop, variant));
+    let shown = |values: &Values| values.images.as_deref().map(|images| snapshot.stored_images.gallery(images));
+    let changed = current.fingerprints.iter().filter(|(part, now)| imported.fingerprints.get(*part) != Some(*now));
+    changed.map(|(part, _)| *part).chain((shown(&imported) != shown(&current)).then_some(Part::Images)).collect()
+}

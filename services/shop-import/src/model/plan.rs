@@ -1,0 +1,192 @@
+//! The planner: turns a batch of a file and a snapshot of the shop into writes and report entries.
+
+use std::collections::{BTreeSet, HashSet};
+
+use catalogue_files::{self as file, Catalogue, Format};
+use events::{Currency, Metadata, ProductGroupId, ProductId};
+use products::model::variants::Group;
+use products_client::Product;
+use products_client::imports::ImportOptions;
+
+use super::baseline::Baseline;
+use super::categories::Node;
+use super::images::Wanted;
+use super::links;
+use super::matching::Claims;
+use super::report::Report;
+use super::snapshot::{LastImport, Safety, Snapshot};
+use super::stock::StockMode;
+
+mod history;
+mod product;
+mod row;
+
+use product::PlannedProduct;
+use row::PlannedRow;
+
+/// Settings that apply to a whole file.
+#[derive(Debug)]
+pub struct Rules {
+    pub format: Format,
+    /// The currency that the merchant chose.
+    pub currency: Option<Currency>,
+    pub stock: StockMode,
+    pub downloads_images: bool,
+    pub keeps_edits: bool,
+    /// The hosts of the shop that the file comes from.
+    pub old_hosts: BTreeSet<String>,
+    /// All handles of the file.
+    pub handles: HashSet<String>,
+    /// All sources of the file.
+    pub sources: HashSet<file::Source>,
+    /// All SKUs that were generated for the file.
+    pub generated_skus: HashSet<String>,
+}
+
+impl Rules {
+    /// The rules for a file.
+    pub fn new(catalogue: &Catalogue, options: &ImportOptions) -> Rules {
+        let handles = catalogue.products.iter().filter_map(|product| product.handle.clone()).collect();
+        let rows = catalogue.products.iter().flat_map(|product| &product.variants);
+        Rules {
+            format: catalogue.format,
+            currency: options.currency,
+            stock: StockMode::of(catalogue.format, options),
+            keeps_edits: options.keep_edits,
+            downloads_images: options.download_images,
+            old_hosts: links::old_hosts(&catalogue.products, &handles),
+            handles,
+            sources: catalogue.products.iter().filter_map(|product| product.source.clone()).collect(),
+            generated_skus: rows.filter(|row| row.sku_generated).map(|row| row.sku.clone()).collect(),
+        }
+    }
+}
+
+/// The state that the planner carries from batch to batch.
+#[derive(Debug, Default)]
+pub struct Carried {
+    claims: Claims,
+    /// Paths in lower case. A preview creates no categories, so each batch finds the same ones missing.
+    reported_categories: HashSet<Vec<String>>,
+}
+
+impl Carried {
+    /// For the import pass, where the snapshot shows whether an earlier batch committed its categories.
+    pub fn forget_categories(&mut self) {
+        self.reported_categories.clear();
+    }
+}
+
+/// The writes of one batch.
+#[derive(Debug, Default)]
+pub struct Plan {
+    /// Parents first.
+    pub new_categories: Vec<Node>,
+    pub new_groups: Vec<Group>,
+    pub changed_groups: Vec<Group>,
+    /// New or changed safety fields of groups.
+    pub safety: Vec<(ProductGroupId, Safety)>,
+    /// New or changed metadata of variants: the public list, then the private one.
+    pub metadata: Vec<(ProductId, Metadata, Metadata)>,
+    pub new_variants: Vec<Product>,
+    pub changed_variants: Vec<Product>,
+    /// Changed variants whose options change.
+    pub changed_options: Vec<ProductId>,
+    /// Changes to the stock of existing variants.
+    pub stock_changes: Vec<StockChange>,
+    pub last_imports: Vec<(ProductId, LastImport)>,
+    pub baselines: Vec<(ProductId, Baseline)>,
+    /// The paths of products in the old shop.
+    pub old_urls: Vec<(String, ProductGroupId)>,
+    /// Those of `old_urls` that the old shop stated, which replace paths derived from names.
+    pub permalinks: Vec<String>,
+    /// Rows of an inventory file whose variant the shop lacks.
+    pub waiting_stock: Vec<file::StockLevel>,
+    /// The keys of inventory rows that no longer wait.
+    pub applied_stock: Vec<String>,
+    /// `None` unless the merchant chose to download images.
+    pub images: Option<Wanted>,
+}
+
+/// An entry of the inventory history.
+#[derive(Debug, Clone, Copy)]
+pub struct StockChange {
+    pub product_id: ProductId,
+    pub change: i32,
+    pub stock_after: i32,
+}
+
+/// Plans a batch, and adds every row of it to the report.
+pub fn plan(
+    products: &[file::Product],
+    mut snapshot: Snapshot,
+    rules: &Rules,
+    carried: &mut Carried,
+    report: &mut Report,
+) -> Plan {
+    let mut plan = Plan { images: rules.downloads_images.then(|| Wanted::new(products)), ..Plan::default() };
+    if !rules.keeps_edits {
+        snapshot.categories.as_imported.clear();
+    }
+    for product in products {
+        let mut product = snapshot.stored_images.in_file(product);
+        links::make_relative(&mut product, &rules.old_hosts);
+        match history::plan(&mut product, &snapshot, rules, &mut carried.claims, &mut plan, report) {
+            Err(reason) => product.variants.iter().for_each(|row| report.refused(row, reason.clone())),
+            Ok(PlannedProduct { group, safety, new_categories, rows, siblings }) => {
+                plan.safety.extend(group.as_ref().map(|group| group.id).zip(safety));
+                for node in new_categories {
+                    snapshot.categories.insert(node.clone());
+                    let path = snapshot.categories.path(node.id);
+                    if carried.reported_categories.insert(path.iter().map(|name| name.to_lowercase()).collect()) {
+                        report.category(path.join(" > "));
+                    }
+                    plan.new_categories.push(node);
+                }
+                match group {
+                    Some(group) if !snapshot.products.contains_key(&group.id) => {
+                        snapshot.taken_slugs.insert(group.slug.clone());
+                        report.summary.created_products += 1;
+                        plan.new_groups.push(group);
+                    }
+                    group => plan.changed_groups.extend(group),
+                }
+                plan.changed_variants.extend(siblings);
+                for (row, planned) in product.variants.iter().zip(rows) {
+                    match planned {
+                        Ok(planned) => plan.add_row(row, planned, report),
+                        Err(reason) => report.refused(row, reason),
+                    }
+                }
+            }
+        }
+    }
+    report.summary.images += plan.images.as_ref().map_or(0, |wanted| wanted.downloads.len() as u32);
+    plan
+}
+
+impl Plan {
+    fn add_row(&mut self, row: &file::Variant, planned: PlannedRow, report: &mut Report) {
+        let PlannedRow { variant, update, last_import, private_metadata, notices } = planned;
+        self.metadata.extend(private_metadata.map(|private| (variant.id, variant.metadata.clone(), private)));
+        notices.into_iter().for_each(|notice| report.notice(row.line, &variant, notice));
+        self.last_imports.extend(last_import.map(|last| (variant.id, last)));
+        if let Some(wanted) = &mut self.images {
+            wanted.add(row.line, &variant);
+        }
+        let Some(update) = update else {
+            report.created(row, &variant);
+            self.new_variants.push(variant);
+            return;
+        };
+        report.matched(row, &variant, update.changes.0);
+        let in_file = row.stock_counted.or(row.stock).map(u32::cast_signed);
+        report.summary.stock_kept += u32::from(in_file.is_some_and(|stock| stock != update.stock_after.max(0)));
+        if update.stock_after != update.stock_before {
+            let change = update.stock_after - update.stock_before;
+            self.stock_changes.push(StockChange { product_id: variant.id, change, stock_after: update.stock_after });
+        }
+        self.changed_options.extend(update.changes_options.then_some(variant.id));
+        self.changed_variants.extend(update.changes_variant.then_some(variant));
+    }
+}

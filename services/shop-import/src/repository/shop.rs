@@ -1,0 +1,98 @@
+//! Reads whole products and category paths, for the planner and the export.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+
+use database::{Connection, Row};
+use events::{CategoryId, Metadata, ProductGroupId, ProductId};
+use products::importing;
+use service::Error;
+
+use crate::model::categories::{Node, Tree};
+use crate::model::snapshot::{Safety, ShopProduct};
+
+database::statements! {
+    READ_GROUPS = "SELECT id, name, slug, description_html, images, version, manufacturer, safety_information,
+            seo_title, seo_description, image_alts, swatches
+        FROM product_groups WHERE id = ANY($1) AND num_nulls(deleted_at) = 1";
+    VARIANT_IDS = "SELECT id FROM products WHERE group_id = ANY($1) AND deleted_at IS NULL";
+    READ_VARIANTS = concat!("SELECT ", product_columns!(),
+        ", p.private_metadata FROM products p WHERE p.id = ANY($1) AND num_nulls(p.deleted_at) = 1 ORDER BY p.id");
+    READ_ANCESTORS = "WITH RECURSIVE family AS (
+            SELECT id, parent_id, name FROM categories WHERE id = ANY($1)
+            UNION SELECT c.id, c.parent_id, c.name FROM categories c JOIN family ON c.id = family.parent_id)
+        SELECT * FROM family";
+    NEXT_GROUPS = "SELECT g.id, (SELECT count(*) FROM products p WHERE p.group_id = g.id AND p.deleted_at IS NULL) AS variants
+        FROM product_groups g WHERE g.id > $1 AND g.deleted_at IS NULL ORDER BY g.id LIMIT $2";
+    REMOTE_IMAGES = "SELECT count(DISTINCT url)::int FROM (
+            SELECT url FROM products p, unnest(array_prepend(p.image_url::text, p.images::text[])) AS url
+            WHERE p.deleted_at IS NULL AND url LIKE 'http%'
+            UNION ALL
+            SELECT found[1] FROM product_groups g, regexp_matches(g.description_html, '<img [^>]*src=\"([^\"]+)', 'g') AS found
+            WHERE g.deleted_at IS NULL AND g.description_html LIKE '%<img %'
+            LIMIT 100000) uses";
+    TOP_CATEGORY_NAMES = "SELECT name FROM categories WHERE parent_id IS NULL AND deleted_at IS NULL";
+}
+
+/// The variants of these groups.
+pub async fn variant_ids(db: &Connection, group_ids: &[ProductGroupId]) -> Result<Vec<ProductId>, Error> {
+    Ok(db.query(VARIANT_IDS, &[&group_ids]).await?.iter().map(|row| row.get("id")).collect())
+}
+
+/// These groups, each with those of the variants that belong to it.
+pub async fn products(
+    db: &Connection,
+    group_ids: &[ProductGroupId],
+    variant_ids: &[ProductId],
+) -> Result<BTreeMap<ProductGroupId, ShopProduct>, Error> {
+    let mut products = BTreeMap::new();
+    for row in db.query(READ_GROUPS, &[&group_ids]).await? {
+        let group = importing::group_from_row(&row);
+        let safety = Safety { manufacturer: row.get("manufacturer"), information: row.get("safety_information") };
+        products
+            .insert(group.id, ShopProduct { group, safety, private_metadata: HashMap::new(), variants: Vec::new() });
+    }
+    for row in db.query(READ_VARIANTS, &[&variant_ids]).await? {
+        let variant = product(&row)?;
+        if let Some(shop) = products.get_mut(&variant.group_id) {
+            let private: Metadata = row.get("private_metadata");
+            shop.private_metadata.extend((!private.is_empty()).then_some((variant.id, private)));
+            shop.variants.push(variant);
+        }
+    }
+    Ok(products)
+}
+
+/// Adds the categories of these products to the tree, with their ancestors.
+pub async fn add_categories(
+    db: &Connection,
+    products: &BTreeMap<ProductGroupId, ShopProduct>,
+    tree: &mut Tree,
+) -> Result<(), Error> {
+    let variants = products.values().flat_map(|shop| &shop.variants);
+    let ids: BTreeSet<CategoryId> = variants.flat_map(|variant| variant.category_ids.iter().copied()).collect();
+    db.query(READ_ANCESTORS, &[&Vec::from_iter(ids)]).await?.iter().for_each(|row| tree.insert(node(row)));
+    Ok(())
+}
+
+/// The groups after `after` in creation order, each with its number of variants.
+pub async fn next_groups(
+    db: &Connection,
+    after: ProductGroupId,
+    limit: i64,
+) -> Result<Vec<(ProductGroupId, i64)>, Error> {
+    Ok(db.query(NEXT_GROUPS, &[&after, &limit]).await?.iter().map(|row| (row.get("id"), row.get("variants"))).collect())
+}
+
+/// The names of the top-level categories.
+pub async fn top_category_names(db: &Connection) -> Result<Vec<String>, Error> {
+    Ok(db.query(TOP_CATEGORY_NAMES, &[]).await?.iter().map(|row| row.get("name")).collect())
+}
+
+/// The number of image URLs on other sites, in galleries and descriptions.
+pub async fn remote_images(db: &Connection) -> Result<i32, Error> {
+    Ok(db.query_one(REMOTE_IMAGES, &[]).await?.get(0))
+}
+
+pub(super) fn node(row: &Row) -> Node {
+    Node { id: row.get("id"), parent_id: row.get("parent_id"), name: row.get("name") }
+}

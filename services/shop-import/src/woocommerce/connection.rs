@@ -1,0 +1,354 @@
+//! Requests to a WooCommerce shop. No error repeats a query string or a response's body, which can contain the key.
+
+use std::time::Duration;
+
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use chrono::Utc;
+use hmac::{Hmac, KeyInit, Mac};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+use products_client::woocommerce::FetchWooCommerce;
+use reqwest::header::ACCEPT;
+use reqwest::{RequestBuilder, Response, StatusCode, Url};
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use service::Error;
+use service::guarded_client::{ErrorKind, GuardedClient, Hosts, RequestError, read_body};
+use sha2::Sha256;
+use uuid::Uuid;
+
+use super::lists::List;
+
+/// For a page with its redirects. A step must end within the default request timeout.
+const TIMEOUT: Duration = Duration::from_secs(22);
+const MAX_PAGE_BYTES: usize = 8 << 20;
+/// A higher number in a header is not believed.
+const MAX_COUNT: u32 = 10_000_000;
+/// The characters that OAuth escapes.
+const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
+
+/// The way in which a site's API can be called.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub struct Access(Permalinks, Authentication);
+
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+enum Permalinks {
+    Pretty,
+    /// The route is a query parameter.
+    Plain,
+}
+
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+enum Authentication {
+    Basic,
+    /// One-legged OAuth 1.0a, the only way that WooCommerce accepts over http.
+    Signed,
+    /// The last resort if the server drops the `Authorization` header, because it may log the key.
+    Query,
+}
+
+#[derive(Debug, Clone, Copy)]
+pub struct PageRequest {
+    pub list: List,
+    /// Counted from 1.
+    pub number: u32,
+    pub size: u32,
+}
+
+/// A page, with the numbers of records and pages in its whole list.
+#[derive(Debug, Default)]
+pub struct Page {
+    pub records: Vec<Value>,
+    pub total: Option<u32>,
+    pub pages: Option<u32>,
+}
+
+/// A failure that may pass.
+#[derive(Debug)]
+pub struct Setback {
+    /// Completes the sentence "WooCommerce did not send a page: …".
+    pub reason: String,
+    pub retry_after_s: Option<u32>,
+    /// Whether a smaller page may help.
+    pub may_be_overloaded: bool,
+}
+
+impl Setback {
+    pub fn new(reason: impl Into<String>) -> Setback {
+        Setback { reason: reason.into(), retry_after_s: None, may_be_overloaded: false }
+    }
+
+    pub fn overloaded(reason: impl Into<String>) -> Setback {
+        Setback { may_be_overloaded: true, ..Setback::new(reason) }
+    }
+}
+
+#[derive(Debug)]
+pub enum Failure {
+    Temporary(Setback),
+    /// No connection was made, for this reason.
+    Unreachable(String),
+    Permanent(Error),
+}
+
+impl From<RequestError> for Failure {
+    fn from(RequestError { kind, reason }: RequestError) -> Failure {
+        match kind {
+            ErrorKind::Setup => Failure::Permanent(Error::internal(reason)),
+            ErrorKind::Refused => Failure::Permanent(invalid_url(&reason)),
+            ErrorKind::Unreachable => Failure::Unreachable(reason),
+            ErrorKind::TimedOut | ErrorKind::Interrupted => Failure::Temporary(Setback::new(reason)),
+        }
+    }
+}
+
+/// A response that is neither a redirect nor a server error.
+enum Reply {
+    Page(Page),
+    /// One of WordPress's errors, with its code.
+    Error(StatusCode, Value),
+    /// A web page, such as the home page or that of a firewall.
+    Other(StatusCode),
+}
+
+/// A shop and its key, for the duration of one step.
+pub struct Connection<'a> {
+    /// The home page, with a slash at the end.
+    pub site: Url,
+    client: &'a GuardedClient,
+    key: &'a str,
+    secret: &'a str,
+}
+
+impl<'a> Connection<'a> {
+    /// Errors: 422 for a URL that is invalid or not allowed.
+    pub fn new(client: &'a GuardedClient, hosts: Hosts, request: &'a FetchWooCommerce) -> Result<Self, Error> {
+        Ok(Connection {
+            site: site(&request.url, client, hosts)?,
+            client,
+            key: request.consumer_key.trim(),
+            secret: request.consumer_secret.trim(),
+        })
+    }
+
+    /// Finds the way in which the site lets the key read a list.
+    pub async fn discover(&self, list: List) -> Result<Access, Failure> {
+        use Authentication::{Basic, Query, Signed};
+        let ways = if self.site.scheme() == "https" { [Basic, Signed, Query] } else { [Signed, Basic, Query] };
+        in_time(async {
+            let mut failure = None;
+            for permalinks in [Permalinks::Pretty, Permalinks::Plain] {
+                for access in ways.map(|way| Access(permalinks, way)) {
+                    match self.get(access, PageRequest { list, number: 1, size: 1 }).await? {
+                        Reply::Page(_) => return Ok(access),
+                        // The header has arrived, so no other way helps.
+                        Reply::Error(_, code)
+                            if matches!(access.1, Basic) && code == "woocommerce_rest_authentication_error" =>
+                        {
+                            return Err(Failure::Permanent(key_refused()));
+                        }
+                        Reply::Error(status, _) if is_refusal(status) => failure = Some(key_refused()),
+                        Reply::Other(status) if is_refusal(status) => {
+                            let cause = format!("a firewall or password protection responded with {status}");
+                            failure = failure.or_else(|| Some(not_found(&cause)));
+                        }
+                        Reply::Error(..) | Reply::Other(_) => break,
+                    }
+                }
+            }
+            let cause = "use the URL of the site's home page, and check that WooCommerce is active";
+            Err(Failure::Permanent(failure.unwrap_or_else(|| not_found(cause))))
+        })
+        .await
+    }
+
+    pub async fn page(&self, access: Access, request: PageRequest) -> Result<Page, Failure> {
+        let reason = match in_time(self.get(access, request)).await? {
+            Reply::Page(page) => return Ok(page),
+            Reply::Error(StatusCode::UNAUTHORIZED, _) => return Err(Failure::Permanent(key_refused())),
+            // The preview says which settings are missing.
+            Reply::Error(..) | Reply::Other(StatusCode::NOT_FOUND) if request.list.is_settings() => {
+                return Ok(Page::default());
+            }
+            Reply::Error(StatusCode::FORBIDDEN, _) => return Err(Failure::Permanent(key_refused())),
+            // The page's records, or the variations' product, have been deleted meanwhile.
+            Reply::Error(_, Value::String(code))
+                if code.ends_with("invalid_page_number") || code.ends_with("invalid_id") =>
+            {
+                return Ok(Page::default());
+            }
+            Reply::Error(status, _) => format!("the server responded with {status}"),
+            Reply::Other(status) => format!("the server responded with {status}, but not with JSON"),
+        };
+        Err(Failure::Temporary(Setback::new(reason)))
+    }
+
+    async fn get(&self, Access(permalinks, way): Access, request: PageRequest) -> Result<Reply, Failure> {
+        let (number, size) = (request.number.to_string(), request.size.to_string());
+        let route = format!("/wc/v3/{}", request.list.route());
+        let mut query: Vec<(&str, &str)> = request.list.parameters();
+        query.extend([("page", number.as_str()), ("per_page", size.as_str())]);
+        let mut url = self.site.clone();
+        match permalinks {
+            Permalinks::Pretty => url.set_path(&format!("{}wp-json{route}", self.site.path())),
+            Permalinks::Plain => query.push(("rest_route", &route)),
+        }
+        match self.client.follow(url, |request, url| self.prepare(request, url, &query, way), approve_redirect).await? {
+            Some(response) => read(response).await,
+            None => Ok(Reply::Other(StatusCode::FOUND)),
+        }
+    }
+
+    fn prepare(&self, get: RequestBuilder, url: &Url, query: &[(&str, &str)], way: Authentication) -> RequestBuilder {
+        let request = get.header(ACCEPT, "application/json").query(query);
+        match way {
+            Authentication::Basic => request.basic_auth(self.key, Some(self.secret)),
+            Authentication::Query => request.query(&[("consumer_key", self.key), ("consumer_secret", self.secret)]),
+            Authentication::Signed => {
+                let (nonce, now) = (Uuid::new_v4().simple().to_string(), Utc::now().timestamp().to_string());
+                let oauth = [
+                    ("oauth_consumer_key", self.key),
+                    ("oauth_nonce", nonce.as_str()),
+                    ("oauth_signature_method", "HMAC-SHA256"),
+                    ("oauth_timestamp", now.as_str()),
+                ];
+                let signature = signature(url, [query, oauth.as_slice()].concat(), self.secret);
+                request.query(&oauth).query(&[("oauth_signature", signature)])
+            }
+        }
+    }
+}
+
+/// The signature of a GET request, as in RFC 5849.
+fn signature(url: &Url, mut parameters: Vec<(&str, &str)>, secret: &str) -> String {
+    let escape = |text: &str| utf8_percent_encode(text, RESERVED).to_string();
+    parameters.sort_unstable();
+    let pairs: Vec<String> = parameters.iter().map(|(name, value)| format!("{name}={}", escape(value))).collect();
+    let mut mac =
+        Hmac::<Sha256>::new_from_slice(format!("{secret}&").as_bytes()).expect("HMAC takes a key of any length");
+    mac.update(format!("GET&{}&{}", escape(url.as_str()), escape(&pairs.join("&"))).as_bytes());
+    BASE64_STANDARD.encode(mac.finalize().into_bytes())
+}
+
+/// The home page of the site, also if the merchant pastes a URL of its dashboard or API.
+fn site(text: &str, client: &GuardedClient, hosts: Hosts) -> Result<Url, Error> {
+    let url = Url::parse(text).ok().filter(|url| matches!(url.scheme(), "http" | "https"));
+    let mut url = url.ok_or_else(|| invalid_url("write it like https://shop.example.com"))?;
+    client.check(&url).map_err(|private| invalid_url(&private.reason))?;
+    if url.scheme() == "http" && hosts == Hosts::Public {
+        return Err(invalid_url("it must use https; PRODUCTS_IMAGE_HOSTS=any allows http and private addresses"));
+    }
+    if !url.username().is_empty() || url.password().is_some() {
+        return Err(invalid_url("it must not contain a user name or password"));
+    }
+    let folders = url.path().split('/').take_while(|folder| !["wp-admin", "wp-json"].contains(folder));
+    let path: String = folders.filter(|folder| !folder.is_empty()).flat_map(|folder| [folder, "/"]).collect();
+    url.set_path(&path);
+    url.set_query(None);
+    url.set_fragment(None);
+    Ok(url)
+}
+
+fn approve_redirect(from: &Url, mut to: Url) -> Result<Url, Failure> {
+    if !is_same_site(from, &to) {
+        let cause = format!("it redirects to {}; if that is your shop, use its URL", to.origin().ascii_serialization());
+        return Err(Failure::Permanent(not_found(&cause)));
+    }
+    to.set_query(None);
+    Ok(to)
+}
+
+/// Whether the key may follow a redirect: to another path, to https, or to the name with or without `www`. An IP
+/// address cannot change, and the client's resolver checks a name.
+fn is_same_site(from: &Url, to: &Url) -> bool {
+    let names = from.domain().zip(to.domain());
+    let is_alias = names.is_some_and(|(from, to)| from.trim_start_matches("www.") == to.trim_start_matches("www."));
+    (is_alias || from.host() == to.host())
+        && from.port() == to.port()
+        && [from.scheme(), "https"].contains(&to.scheme())
+}
+
+async fn read(response: Response) -> Result<Reply, Failure> {
+    let number =
+        |name: &str| response.headers().get(name)?.to_str().ok()?.parse::<u32>().ok().filter(|&n| n <= MAX_COUNT);
+    let (status, total, pages) = (response.status(), number("x-wp-total"), number("x-wp-totalpages"));
+    if status.is_server_error() || matches!(status, StatusCode::REQUEST_TIMEOUT | StatusCode::TOO_MANY_REQUESTS) {
+        return Err(Failure::Temporary(Setback {
+            reason: format!("the server responded with {status}"),
+            retry_after_s: number("retry-after"),
+            may_be_overloaded: !matches!(status, StatusCode::TOO_MANY_REQUESTS | StatusCode::SERVICE_UNAVAILABLE),
+        }));
+    }
+    let too_large =
+        || Failure::Temporary(Setback::overloaded(format!("it is larger than {} MB", MAX_PAGE_BYTES >> 20)));
+    let bytes = read_body(response, MAX_PAGE_BYTES).await?.ok_or_else(too_large)?;
+    // Plugins print byte order marks and PHP warnings before the JSON.
+    let body = String::from_utf8_lossy(&bytes);
+    let mut starts = body.match_indices(['[', '{']).take(20);
+    Ok(
+        match starts.find_map(|(start, _)| serde_json::from_str::<Value>(&body[start..]).ok().map(|json| (start, json)))
+        {
+            // A list after a key is the end of a truncated response.
+            Some((start, Value::Array(records))) if status.is_success() && !body[..start].trim_end().ends_with(':') => {
+                Reply::Page(Page { records, total, pages })
+            }
+            Some((_, error)) if status.is_client_error() => Reply::Error(status, error["code"].clone()),
+            _ => Reply::Other(status),
+        },
+    )
+}
+
+async fn in_time<T>(requests: impl Future<Output = Result<T, Failure>>) -> Result<T, Failure> {
+    let late = |_| Failure::Temporary(Setback::overloaded(format!("it took more than {} s", TIMEOUT.as_secs())));
+    tokio::time::timeout(TIMEOUT, requests).await.map_err(late)?
+}
+
+fn is_refusal(status: StatusCode) -> bool {
+    matches!(status, StatusCode::UNAUTHORIZED | StatusCode::FORBIDDEN)
+}
+
+fn invalid_url(reason: &str) -> Error {
+    Error::invalid("url", "invalid", format!("the shop's URL cannot be used: {reason}"))
+}
+
+pub fn not_found(cause: &str) -> Error {
+    Error::conflict("woocommerce_not_found", format!("WooCommerce's API was not found at this URL: {cause}"))
+}
+
+fn key_refused() -> Error {
+    Error::conflict(
+        "woocommerce_key_refused",
+        "WooCommerce refused the API key; it needs read access, an administrator as its user, and permalinks other than Plain",
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_pasted_url_becomes_the_home_page_or_is_refused() {
+        let client = GuardedClient::new(Hosts::Public, crate::HTTP);
+        let home = |text| site(text, &client, Hosts::Public).ok().map(String::from);
+        assert_eq!(home(" https://Example.com").unwrap(), "https://example.com/");
+        assert_eq!(
+            home("https://example.com/store/wp-admin/admin.php?page=wc#keys").unwrap(),
+            "https://example.com/store/"
+        );
+        for refused in
+            ["example.com", "http://example.com", "https://ck:cs@example.com", "https://10.0.0.1", "https://[::1]"]
+        {
+            assert_eq!(home(refused), None, "{refused}");
+        }
+    }
+
+    #[test]
+    fn the_key_follows_redirects_only_within_its_site() {
+        let follows = |from: &str, to: &str| is_same_site(&from.parse().unwrap(), &to.parse().unwrap());
+        assert!(follows("http://example.com/a", "https://www.example.com/b"));
+        for other in ["http://example.com", "https://example.com:8443", "https://blog.example.com", "https://10.0.0.1"]
+        {
+            assert!(!follows("https://example.com", other), "{other}");
+        }
+    }
+}

@@ -1,0 +1,123 @@
+//! One step of a fetch.
+
+use std::time::{Duration, Instant};
+
+use database::Transaction;
+use futures_util::future::join_all;
+use products::importing::writing_actor;
+use products_client::imports::ImportKind;
+use products_client::woocommerce::{FetchWooCommerce, WooCommerceApi, WooCommerceFetch, WooCommerceKind};
+use service::{Caller, Error, async_methods, validate};
+
+use super::connection::{Connection, Failure, Setback, not_found};
+use super::file::{self, End};
+use super::lists::List;
+use super::repository::{self, Fetch};
+use crate::Imports;
+use crate::model::job::{self, Command, no_import};
+use crate::repository::{files, jobs};
+
+/// A step starts no request after this time.
+const STEP: Duration = Duration::from_secs(3);
+
+#[async_methods]
+impl WooCommerceApi for Imports {
+    async fn fetch_woocommerce(&self, caller: &Caller, request: FetchWooCommerce) -> Result<WooCommerceFetch, Error> {
+        let (actor, started) = (writing_actor(caller)?, Instant::now());
+        validate(&request)?;
+        let connection = Connection::new(self.client(self.image_hosts), self.image_hosts, &request)?;
+        let mut fetch =
+            repository::resume(&self.database.read().await?, connection.site.to_string(), request.kind).await?;
+        let (mut retry_after_seconds, mut retry_reason) = (0, None);
+        while !fetch.progress.is_complete() {
+            let (mut lines, setback) = Box::pin(next_pages(&connection, &mut fetch)).await?;
+            let retry = setback.map(|setback| (fetch.progress.fail(&setback), setback.reason));
+            if fetch.progress.is_complete() {
+                let end = End { kind: fetch.kind, total: fetch.progress.total };
+                lines += &serde_json::to_string(&end).map_err(Error::internal)?;
+            }
+            let actor = actor.clone();
+            fetch =
+                self.database.write(move |tx| Box::pin(async move { store(tx, fetch, &lines, &actor).await })).await?;
+            if let Some((delay_s, reason)) = retry {
+                let reason = format!("WooCommerce did not send a page: {reason}");
+                let given_up =
+                    || Error::conflict("woocommerce_unavailable", format!("{reason}; try again to continue"));
+                retry_after_seconds = delay_s.ok_or_else(given_up)?;
+                retry_reason = Some(reason);
+            }
+            if retry_reason.is_some() || started.elapsed() > STEP {
+                break;
+            }
+        }
+        let (id, progress) = (fetch.import_id.ok_or_else(no_import)?, fetch.progress);
+        let import = jobs::find(&self.database.read().await?, id).await?.ok_or_else(no_import)?;
+        Ok(WooCommerceFetch {
+            import,
+            fetched: progress.fetched.min(progress.total.unwrap_or(u32::MAX)),
+            total: progress.total,
+            complete: progress.is_complete(),
+            retry_after_seconds,
+            retry_reason,
+        })
+    }
+}
+
+/// Sends the next requests. Returns the lines to store, and the reason if a request has to be repeated.
+async fn next_pages(connection: &Connection<'_>, fetch: &mut Fetch) -> Result<(String, Option<Setback>), Error> {
+    let (mut lines, mut failure) = (String::new(), None);
+    if let Some(access) = fetch.progress.access {
+        let requests = fetch.progress.requests();
+        let pages = join_all(requests.clone().into_iter().map(|request| connection.page(access, request))).await;
+        for (request, page) in requests.into_iter().zip(pages) {
+            match page {
+                Ok(mut page) => {
+                    fetch.progress.advance(request, &mut page);
+                    lines += &file::lines(request.list, page.records);
+                }
+                Err(error) => failure = Some(error),
+            }
+        }
+    } else {
+        match connection.discover(List::Records(fetch.kind)).await {
+            Ok(access) => fetch.progress.access = Some(access),
+            Err(error) => failure = Some(error),
+        }
+    }
+    match failure {
+        None => Ok((lines, None)),
+        Some(Failure::Temporary(setback)) => Ok((lines, Some(setback))),
+        // Probably a mistyped URL.
+        Some(Failure::Unreachable(reason)) if fetch.import_id.is_none() => Err(not_found(&reason)),
+        Some(Failure::Unreachable(reason)) => Ok((lines, Some(Setback::new(reason)))),
+        Some(Failure::Permanent(error)) => Err(error),
+    }
+}
+
+/// Appends lines to the job's file, and saves the progress that includes them.
+async fn store(tx: &Transaction, fetch: Fetch, lines: &str, actor: &str) -> Result<Fetch, Error> {
+    let import = match fetch.import_id {
+        Some(id) => jobs::lock(tx, id).await?.ok_or_else(no_import)?,
+        None => {
+            let kind = match fetch.kind {
+                WooCommerceKind::Products => ImportKind::Products,
+                WooCommerceKind::Customers => ImportKind::Customers,
+                WooCommerceKind::Orders => ImportKind::Orders,
+                WooCommerceKind::Discounts => ImportKind::Discounts,
+            };
+            let import = jobs::insert(tx, &format!("{} ({})", fetch.url, fetch.kind.name()), 0, actor).await?;
+            jobs::set_kind(tx, import.id, kind).await?;
+            files::append(tx, import.id, file::FIRST_LINE.as_bytes()).await?;
+            import
+        }
+    };
+    job::check(import.status, Command::Upload)?;
+    let (url, kind) = (fetch.url.clone(), fetch.kind);
+    let Some(saved) = repository::save(tx, import.id, fetch).await? else {
+        return repository::resume(tx, url, kind).await;
+    };
+    if !lines.is_empty() {
+        files::append(tx, import.id, lines.as_bytes()).await?;
+    }
+    Ok(saved)
+}
