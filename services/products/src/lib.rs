@@ -22,13 +22,14 @@ mod groups;
 mod handlers;
 pub mod image_store;
 mod images;
+pub mod importing;
 pub mod model;
 mod order_stock;
 mod presence;
 mod price_index;
 mod price_lists;
 mod redirects;
-pub mod repository;
+mod repository;
 mod seed;
 mod sync;
 mod translations;
@@ -62,7 +63,6 @@ use products_client::{GroupsApi, Product, ProductsApi};
 pub use repository::statements;
 pub use seed::{SeedReport, seed};
 use service::Api;
-use service::guarded_client::Hosts;
 use shop_settings::CurrentShop;
 use tokio_util::sync::CancellationToken;
 
@@ -80,7 +80,6 @@ pub const TABLES: &[&str] = &[
     "price_history",
     "pictures",
     "picture_sizes",
-    "picture_sources",
     "picture_bucket",
     "unused_objects",
     "inventory_history",
@@ -88,19 +87,8 @@ pub const TABLES: &[&str] = &[
     "edit_holds",
     "inventory_reservations",
     "past_sales",
-    "imports",
-    "import_chunks",
-    "import_lines",
-    "import_downloads",
     "imported_variants",
-    "moved_files",
-    "moved_records",
-    "import_baselines",
-    "imported_categories",
-    "imported_redirects",
     "old_urls",
-    "waiting_stock",
-    "woocommerce_fetches",
     "change_feed",
     "redirects",
     "customer_groups",
@@ -118,7 +106,7 @@ pub const TABLES: &[&str] = &[
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 
-/// Returns the service's operations, except those of [`imports`].
+/// Returns the service's operations, except those of `shop-import`.
 pub fn api(products: Arc<Products>) -> Api {
     Api::default()
         .with::<dyn ProductsApi>(products.clone())
@@ -155,8 +143,6 @@ pub struct ProductsConfig {
     pub sweep_interval: Duration,
     /// How long an uploaded image is kept while no product uses it.
     pub picture_grace: Duration,
-    /// The addresses from which imports that this process starts may download images.
-    pub image_hosts: Hosts,
     /// The bucket for new images. Without one, they are stored in PostgreSQL.
     pub image_bucket: Option<storage::Bucket>,
     /// The version of `ProductCreated` that this process publishes.
@@ -171,7 +157,6 @@ impl Default for ProductsConfig {
             overdue_grace: Duration::from_secs(10 * 60),
             sweep_interval: Duration::from_secs(60),
             picture_grace: Duration::from_secs(24 * 60 * 60),
-            image_hosts: Hosts::Public,
             image_bucket: None,
             event_version: EventVersion::V1,
         }
@@ -272,7 +257,7 @@ pub fn background(service: Arc<Products>, shutdown: CancellationToken) -> BoxFut
 }
 
 /// Runs `work` at every `interval`. Logs failures and retries at the next interval.
-async fn every<F>(interval: Duration, shutdown: &CancellationToken, work: impl Fn() -> F)
+pub async fn every<F>(interval: Duration, shutdown: &CancellationToken, work: impl Fn() -> F)
 where
     F: Future<Output = Result<(), service::Error>>,
 {

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use cache::Backend;
 use catalogue_files::Issue;
 use database::{Database, Transaction};
+use products::Products;
 use products_client::imports::{ImportFailure, ImportOptions, ImportStatus, ImportSummary};
 use service::Error;
 
@@ -57,7 +57,7 @@ pub struct Progress {
 /// A pass over the file of a leased job.
 pub struct Context {
     pub database: Database,
-    pub cache: Backend,
+    pub products: Arc<Products>,
     pub lease: Lease,
     pub pass: Pass,
     pub author: Author,
@@ -69,7 +69,7 @@ impl Context {
     pub fn new(imports: &Imports, job: &Job) -> Arc<Context> {
         Arc::new(Context {
             database: imports.database.clone(),
-            cache: imports.cache.clone(),
+            products: imports.products.clone(),
             lease: job.lease,
             pass: if job.import.status == ImportStatus::Importing { Pass::Import } else { Pass::Preview },
             author: Author { reason: format!("Import of {}", job.import.file_name), actor: job.actor.clone() },

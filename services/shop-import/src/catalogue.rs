@@ -2,12 +2,11 @@
 
 use std::sync::{Arc, Mutex, PoisonError};
 
-use cache::Tag;
 use catalogue_files::{self as file, Catalogue};
 use database::{Transaction, outbox};
 use events::{CorrelationId, Draft, ProductId};
 use products::importing::{self, Change};
-use products::model::entry::{self, EventVersion};
+use products::model::entry;
 use service::Error;
 
 use super::Imports;
@@ -25,7 +24,6 @@ const BATCH_CATEGORIES: usize = 500;
 struct Run {
     context: Arc<Context>,
     rules: Rules,
-    event_version: EventVersion,
     carried: Mutex<Carried>,
 }
 
@@ -34,7 +32,6 @@ pub async fn run(imports: &Imports, job: &Job, catalogue: Catalogue) -> Result<(
     let run = Arc::new(Run {
         context: Context::new(imports, job),
         rules: Rules::new(&catalogue, &job.import.options),
-        event_version: imports.event_version,
         carried: Mutex::default(),
     });
     let mut progress = run.context.begin(job, Report::of_file(&catalogue), catalogue.issues).await?;
@@ -80,9 +77,8 @@ impl Run {
                     plan::plan(&batch, snapshot, &run.rules, &mut carried, &mut report)
                 };
                 if run.context.pass == Pass::Import {
-                    let id = CorrelationId::new();
-                    let created =
-                        plan.new_variants.iter().map(|new| entry::created_event(new, run.event_version, id)).collect();
+                    let (id, version) = (CorrelationId::new(), run.context.products.config().event_version);
+                    let created = plan.new_variants.iter().map(|new| entry::created_event(new, version, id)).collect();
                     apply(tx, &plan, &run.context, created, id).await?;
                 }
                 run.context.save(tx, position, report).await
@@ -117,7 +113,7 @@ impl Run {
                 let names = categories.iter().flat_map(|category| &category.path).collect();
                 let tree = snapshot::load_categories(tx, names, Pass::Import).await?;
                 let (ids, new_categories) = tree.resolve_each(&categories);
-                tx.keep_until_end(context.cache.changing(vec![CATEGORIES]).await);
+                context.products.invalidate(tx, &[Change::Categories]).await;
                 writes::write(tx, &Plan { new_categories, ..Plan::default() }, &context.author).await?;
                 Ok::<_, Stop>(history::write_categories(tx, &ids).await?)
             })
@@ -134,10 +130,7 @@ pub async fn apply(
     mut events: Vec<Draft>,
     correlation_id: CorrelationId,
 ) -> Result<(), Error> {
-    let tags = cache_tags(plan);
-    if !tags.is_empty() {
-        tx.keep_until_end(context.cache.changing(tags).await);
-    }
+    context.products.invalidate(tx, &changes(plan)).await;
     let updated = writes::write(tx, plan, &context.author).await?;
     if let Some(wanted) = &plan.images {
         downloads::queue(tx, context.lease.import_id, &wanted.downloads).await?;
@@ -148,13 +141,13 @@ pub async fn apply(
     Ok(outbox::record(tx, &events).await?)
 }
 
-fn cache_tags(plan: &Plan) -> Vec<Tag> {
-    let variants = plan.new_variants.iter().chain(&plan.changed_variants).map(|variant| &variant.id);
-    let stock = plan.stock_changes.iter().map(|change| &change.product_id);
-    let mut tags: Vec<Tag> = variants.chain(stock).map(product_tag).collect();
-    if !tags.is_empty() || !plan.changed_groups.is_empty() {
-        tags.extend([CATALOGUE, STOCK]);
+fn changes(plan: &Plan) -> Vec<Change> {
+    let variants = plan.new_variants.iter().chain(&plan.changed_variants).map(|variant| variant.id);
+    let stock = plan.stock_changes.iter().map(|change| change.product_id);
+    let mut changes: Vec<Change> = variants.chain(stock).map(Change::Variant).collect();
+    if !changes.is_empty() || !plan.changed_groups.is_empty() {
+        changes.push(Change::Lists);
     }
-    tags.extend((!plan.new_categories.is_empty()).then_some(CATEGORIES));
-    tags
+    changes.extend((!plan.new_categories.is_empty()).then_some(Change::Categories));
+    changes
 }

@@ -3,21 +3,18 @@
 mod fetch;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::sync::Arc;
 use std::time::Duration;
 
-use cache::Backend;
 use database::Transaction;
-use events::UserId;
 use futures_util::future::try_join_all;
-use product_images::Format;
-use products::importing;
-use products::model::picture::{Upload, uploads};
+use products::model::picture::uploads;
 use products::model::variants::Group;
+use products::{Products, importing};
 use products_client::imports::ImportStatus;
 use service::Error;
 use service::guarded_client::Hosts;
 use tokio_util::sync::CancellationToken;
-use uuid::Uuid;
 
 use super::Imports;
 use super::model::images::{MAX_ATTEMPTS, Stored, retry_delay};
@@ -31,8 +28,6 @@ const BATCH_DOWNLOADS: i64 = 6;
 /// Longer than a request may take, with time to process the images.
 const LEASE: Duration = Duration::from_secs(120);
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
-/// Stands in for the uploader of a downloaded image, so that it is pruned like an upload.
-const DOWNLOADER: UserId = UserId(Uuid::nil());
 
 /// Downloads images until `shutdown`. Any number of processes can do so.
 pub async fn work(imports: &Imports, shutdown: &CancellationToken) {
@@ -59,8 +54,8 @@ impl Imports {
         let attempted = ids.len();
         match shutdown.run_until_cancelled(self.download_all(&batch)).await.transpose()? {
             Some(failures) => {
-                let cache = self.cache.clone();
-                self.database.write(move |tx| Box::pin(finish(tx, cache, batch, failures))).await?;
+                let products = self.products.clone();
+                self.database.write(move |tx| Box::pin(finish(tx, products, batch, failures))).await?;
             }
             None => {
                 self.database
@@ -85,24 +80,15 @@ impl Imports {
             Ok(bytes) => bytes,
             Err(failure) => return Ok(Err(failure)),
         };
-        let process = move || {
-            let format = Format::of_file(&bytes).ok_or("it is not a JPEG, PNG, WebP, GIF or AVIF image")?;
-            Upload::new(format, bytes.into()).normalized().map_err(|error| error.to_string())
+        let image = match self.products.prepare_image(bytes).await {
+            Ok(image) => image,
+            Err(reason) => return Ok(Err(Failure::Permanent { reason })),
         };
-        let upload = match self.image_thread.run(process).await {
-            Ok(Ok(upload)) => upload,
-            Ok(Err(reason)) => return Ok(Err(Failure::permanent(reason))),
-            Err(error) => {
-                tracing::error!(?error, "the image decoder panicked");
-                return Ok(Err(Failure::permanent("the image cannot be read")));
-            }
-        };
-        let content = self.image_store.save(&upload.bytes).await;
         let url = url.to_owned();
         let store = self.database.write(move |tx| {
             Box::pin(async move {
-                pictures::store(tx, &upload, &content, DOWNLOADER).await?;
-                downloads::store_source(tx, &url, &upload.file).await
+                let file = image.store(tx).await?;
+                downloads::store_source(tx, &url, &file).await
             })
         });
         store.await.map(Ok)
@@ -116,7 +102,7 @@ fn urls(batch: &Batch) -> impl Iterator<Item = &String> {
 /// Records the outcome of a batch: the products' new images, the retries and the report.
 async fn finish(
     tx: &Transaction,
-    cache: Backend,
+    products: Arc<Products>,
     batch: Batch,
     failures: HashMap<String, Failure>,
 ) -> Result<(), Error> {
@@ -153,13 +139,13 @@ async fn finish(
         }
     }
     let groups = importing::lock_groups(tx, &group_ids).await?;
-    replace_urls(tx, &Editor::of_service(cache), groups, &stored).await?;
+    replace_urls(tx, &products, groups, &stored).await?;
     lines::insert(tx, batch.import_id, &report.lines).await?;
     downloads::save(tx, batch.import_id, &report.summary).await
 }
 
 /// Replaces the URLs that locked groups still show, so an edit made during the download is kept.
-async fn replace_urls(tx: &Transaction, editor: &Editor, groups: Vec<Group>, stored: &Stored) -> Result<(), Error> {
+async fn replace_urls(tx: &Transaction, products: &Products, groups: Vec<Group>, stored: &Stored) -> Result<(), Error> {
     if groups.is_empty() {
         return Ok(());
     }
@@ -168,7 +154,7 @@ async fn replace_urls(tx: &Transaction, editor: &Editor, groups: Vec<Group>, sto
     let groups = groups.into_iter().map(|group| stored.in_group(group));
     // Every group is written: its new version keeps an editor who loaded it earlier from restoring the URLs.
     importing::update_groups(tx, &Vec::from_iter(groups)).await?;
-    editor.write(tx, &Vec::from_iter(changed)).await?;
+    products.edit_variants(tx, &Vec::from_iter(changed)).await?;
     importing::touch_images(tx, &uploads(stored.0.values().map(String::as_str))?).await?;
     Ok(())
 }

@@ -77,7 +77,7 @@ impl ImportsApi for Imports {
         let actor = writing_actor(caller)?;
         let operation = Operation::new(ProductsClient::START_IMPORT, caller, None, &id)?;
         let caller = caller.clone();
-        let hosts = self.image_hosts;
+        let hosts = self.hosts;
         let queue = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 lock_for(tx, &caller, id, Command::Start).await?;
@@ -168,7 +168,8 @@ impl ImportsApi for Imports {
         for kind in job::allowed_kinds(caller, Access::Read) {
             kinds.extend(moves::report(&db, kind).await?);
         }
-        let (broken_url_count, broken_urls) = importing::broken_urls(&db, &pages).await?;
+        let (broken_url_count, broken_urls) =
+            importing::broken_urls(&db, |path| pages.at_old_path(path).is_some()).await?;
         Ok(MoveReport { kinds, remote_images: shop::remote_images(&db).await?, broken_url_count, broken_urls })
     }
 }

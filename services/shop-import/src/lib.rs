@@ -1,4 +1,5 @@
 //! Imports, and the export of products (ADR 32, ADR 64).
+//! They run in the products service, whose migrations create their tables, and use it through [`products::importing`].
 //!
 //! The console and `prost import` store a job and its file. A leased worker ([`work`]) reads the file with
 //! `catalogue_files` and goes through it in batches, first as a preview and then for real. Both passes use the same
@@ -22,9 +23,9 @@ mod worker;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
-use cache::Backend;
 use database::Database;
 pub use owners::Owners;
+use products::Products;
 use products_client::imports::ImportsApi;
 use products_client::woocommerce::WooCommerceApi;
 pub use repository::statements;
@@ -34,7 +35,21 @@ use shop_settings::CurrentShop;
 use tokio::sync::Notify;
 pub use worker::work;
 
-use crate::{EventVersion, Products};
+/// The tables of imports, in the products service's schema.
+pub const TABLES: &[&str] = &[
+    "picture_sources",
+    "imports",
+    "import_chunks",
+    "import_lines",
+    "import_downloads",
+    "moved_files",
+    "moved_records",
+    "import_baselines",
+    "imported_categories",
+    "imported_redirects",
+    "waiting_stock",
+    "woocommerce_fetches",
+];
 
 /// Downloads and WooCommerce pages also have shorter deadlines of their own, which include their redirects.
 const HTTP: Policy = Policy {
@@ -47,12 +62,9 @@ const HTTP: Policy = Policy {
 /// The importer and exporter; as `Arc<dyn ImportsApi>` it is the client inside one process.
 pub struct Imports {
     database: Database,
-    cache: Backend,
     shop: CurrentShop,
-    image_hosts: Hosts,
-    event_version: EventVersion,
-    image_thread: ImageThread,
-    image_store: ImageStore,
+    products: Arc<Products>,
+    hosts: Hosts,
     public_client: GuardedClient,
     unrestricted_client: GuardedClient,
     owners: OnceLock<Owners>,
@@ -61,16 +73,13 @@ pub struct Imports {
 }
 
 impl Imports {
-    /// An importer that shares the service's database and cache.
-    pub fn new(products: &Products) -> Arc<Imports> {
+    /// Creates an importer for this catalogue. The jobs that it starts may download from `hosts`.
+    pub fn new(products: Arc<Products>, hosts: Hosts) -> Arc<Imports> {
         Arc::new(Imports {
-            database: products.database.clone(),
-            cache: products.cached.backend.clone(),
-            shop: products.config.shop.clone(),
-            image_hosts: products.config.image_hosts,
-            event_version: products.config.event_version,
-            image_thread: products.incoming_images.clone(),
-            image_store: products.image_store.clone(),
+            database: products.database().clone(),
+            shop: products.config().shop.clone(),
+            products,
+            hosts,
             public_client: GuardedClient::new(Hosts::Public, HTTP),
             unrestricted_client: GuardedClient::new(Hosts::Any, HTTP),
             owners: OnceLock::new(),

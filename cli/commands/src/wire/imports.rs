@@ -25,8 +25,8 @@ pub async fn with_importer<T>(settings: &Settings, command: impl AsyncFnOnce(&Im
     let products = catalogue(settings, open_database(settings, ServiceName::Products).await?).await?;
     // A running shop now stops trusting its in-process cache, so it shows this process's changes at once.
     products.join().await?;
-    let (importer, worker_done, command_done) =
-        (Imports::new(&products), CancellationToken::new(), CancellationToken::new());
+    let importer = Imports::new(products.clone(), settings.tunables.import_hosts);
+    let (worker_done, command_done) = (CancellationToken::new(), CancellationToken::new());
     // The catalogue can be imported without JWT_SECRET.
     if let Ok(keys) = settings.keys() {
         importer.connect(Box::pin(owners(settings, keys)).await?);
@@ -77,7 +77,8 @@ async fn client(
 /// The exporter, which only reads.
 pub async fn exporter(settings: &Settings) -> Result<Arc<dyn ImportsApi>, Error> {
     let database = open_database(settings, ServiceName::Products).await?;
-    Ok(Imports::new(&products::Products::new(database, settings.tunables.products.clone())))
+    let products = products::Products::new(database, settings.tunables.products.clone());
+    Ok(Imports::new(products, settings.tunables.import_hosts))
 }
 
 /// Loads the shop settings from cart's database, or else from `CART_URL`. Without either, the defaults apply.

@@ -395,7 +395,7 @@ impl<'a> Process<'a> {
                 let products = catalogue(self.settings, database.clone()).await?;
                 super::images::register(self.settings, &database).await?;
                 products.join().await?;
-                let imports = Imports::new(&products);
+                let imports = Imports::new(products.clone(), self.settings.tunables.import_hosts);
                 self.imports = Some(imports.clone());
                 let (users, keys, stop) =
                     (self.clients.of::<UsersClient>(ServiceName::Users), self.settings.keys()?, token.clone());

@@ -149,7 +149,7 @@ fn statements() -> Vec<(&'static str, Vec<(&'static str, &'static str)>)> {
     let with_operations = |schema, own: Vec<_>| (schema, [own, everywhere.clone()].concat());
     vec![
         with_operations(users::SCHEMA, [users::statements(), operations::problems::STATEMENTS.to_vec()].concat()),
-        with_operations(products::SCHEMA, products::statements()),
+        with_operations(products::SCHEMA, [products::statements(), shop_import::statements()].concat()),
         with_operations(cart::SCHEMA, [cart::statements(), content::statements()].concat()),
         with_operations(orders::SCHEMA, orders::statements()),
         with_operations(payments::SCHEMA, payments::statements()),

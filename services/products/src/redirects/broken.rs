@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use cart_client::pages::PageList;
 use database::Connection;
 use products_client::imports::BrokenUrl;
 use products_client::redirects::split_locale;
@@ -19,12 +18,15 @@ const MAX_STEPS: usize = 4;
 
 /// Checks imported redirects, the URLs of imported products and categories, and the links in product descriptions.
 /// Returns the number of those without a target, and the first 100.
-pub async fn broken_urls(db: &Connection, pages: &PageList) -> Result<(u32, Vec<BrokenUrl>), Error> {
+pub async fn broken_urls(
+    db: &Connection,
+    is_content_page: impl Fn(&str) -> bool,
+) -> Result<(u32, Vec<BrokenUrl>), Error> {
     let mut broken = BTreeMap::new();
     for paths in repository::doubtful_urls(db).await?.chunks(URLS_PER_QUERY) {
         let mut open: Vec<(String, String)> = paths.iter().map(|path| (path.clone(), path.clone())).collect();
         for _ in 0..MAX_STEPS {
-            open.retain(|(_, reached)| !is_other_page(reached, pages));
+            open.retain(|(_, reached)| !is_other_page(reached, &is_content_page));
             let lookups: Vec<_> = open.iter().map(|(_, reached)| lookups(reached)).collect();
             let targets = repository::resolve(db, &lookups).await?;
             for ((path, reached), target) in std::mem::take(&mut open).into_iter().zip(targets) {
@@ -45,11 +47,11 @@ pub async fn broken_urls(db: &Connection, pages: &PageList) -> Result<(u32, Vec<
 }
 
 /// Whether an address is another site's, a content page or a page that every shop has.
-fn is_other_page(address: &str, pages: &PageList) -> bool {
+fn is_other_page(address: &str, is_content_page: impl Fn(&str) -> bool) -> bool {
     let local = split_locale(address).map_or_else(|| address.to_owned(), |(_, local)| local);
     !address.starts_with('/')
         || (model::parse(&local).is_some_and(|url| !model::is_wordpress_link(&url))
-            && lookup_key(&local).is_some_and(|path| model::is_fixed(&path) || pages.at_old_path(&path).is_some()))
+            && lookup_key(&local).is_some_and(|path| model::is_fixed(&path) || is_content_page(&path)))
 }
 
 /// A product or category that exists is its own target.

@@ -127,7 +127,7 @@ fn summary(row: &Row) -> Result<ProductGroup, Error> {
 }
 
 /// Reads a row of `product_groups`.
-pub(crate) fn group(row: &Row) -> Group {
+pub fn group(row: &Row) -> Group {
     Group {
         id: row.get("id"),
         name: row.get("name"),

@@ -2,11 +2,16 @@
 
 use database::{Connection, Transaction};
 use events::{Metadata, ProductId};
+use products_client::Product;
 use service::Error;
+
+use super::{product, product_columns};
 
 database::statements! {
     /// Private metadata is not among the columns of a product, so that it reaches no cache and no stored response.
     PRIVATE_METADATA = "SELECT id, private_metadata FROM products WHERE id = ANY($1)";
+    READ_VARIANTS = concat!("SELECT ", product_columns!(),
+        ", p.private_metadata FROM products p WHERE p.id = ANY($1) AND num_nulls(p.deleted_at) = 1 ORDER BY p.id");
     SET_METADATA = "UPDATE products SET metadata = $2, private_metadata = $3, change_position = NULL WHERE id = $1";
 }
 
@@ -14,6 +19,14 @@ database::statements! {
 pub async fn private(db: &Connection, ids: &[ProductId]) -> Result<Vec<(ProductId, Metadata)>, Error> {
     let rows = db.query(PRIVATE_METADATA, &[&ids]).await?;
     Ok(rows.iter().map(|row| (row.get("id"), row.get("private_metadata"))).collect())
+}
+
+/// Reads the variants that exist, ordered by id.
+pub async fn variants_with_private_metadata(
+    db: &Connection,
+    ids: &[ProductId],
+) -> Result<Vec<(Product, Metadata)>, Error> {
+    db.query(READ_VARIANTS, &[&ids]).await?.iter().map(|row| Ok((product(row)?, row.get("private_metadata")))).collect()
 }
 
 /// Replaces both lists of a locked product.

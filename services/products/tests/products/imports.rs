@@ -19,6 +19,7 @@ use products_client::sync::ProductSyncApi;
 use products_client::{CreateProduct, GroupsApi, Precondition, Product, ProductsApi, UpdateGroup, UpdateProduct};
 use service::PageQuery;
 use service::changes::ChangeQuery;
+use service::guarded_client::Hosts;
 use shop_import::Imports;
 use testkit::eventually;
 
@@ -40,7 +41,11 @@ impl Importer {
     }
 
     fn without_worker(shop: Shop) -> Importer {
-        Importer { imports: Imports::new(&shop.products), shop }
+        Importer { imports: Imports::new(shop.products.clone(), Hosts::default()), shop }
+    }
+
+    fn with_hosts(self, hosts: Hosts) -> Importer {
+        Importer { imports: Imports::new(self.shop.products.clone(), hosts), ..self }
     }
 
     fn start_worker(&self) {

@@ -9,8 +9,9 @@ use crate::support::Shop;
 async fn every_statement_fits_the_schema() {
     let shop = Shop::without_consumers().await;
     let database = shop.db.database(products::SERVICE, products::SCHEMA);
-    prepare_all(&database, &products::statements()).await;
-    database::startup::check(&database, &products::migrations().unwrap(), products::TABLES).await.unwrap();
+    prepare_all(&database, &[products::statements(), shop_import::statements()].concat()).await;
+    let tables = [products::TABLES, shop_import::TABLES].concat();
+    database::startup::check(&database, &products::migrations().unwrap(), &tables).await.unwrap();
 }
 
 #[tokio::test]

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use database::{Connection, Row};
-use events::{CategoryId, Metadata, ProductGroupId, ProductId};
+use events::{CategoryId, ProductGroupId, ProductId};
 use products::importing;
 use service::Error;
 
@@ -15,8 +15,6 @@ database::statements! {
             seo_title, seo_description, image_alts, swatches
         FROM product_groups WHERE id = ANY($1) AND num_nulls(deleted_at) = 1";
     VARIANT_IDS = "SELECT id FROM products WHERE group_id = ANY($1) AND deleted_at IS NULL";
-    READ_VARIANTS = concat!("SELECT ", product_columns!(),
-        ", p.private_metadata FROM products p WHERE p.id = ANY($1) AND num_nulls(p.deleted_at) = 1 ORDER BY p.id");
     READ_ANCESTORS = "WITH RECURSIVE family AS (
             SELECT id, parent_id, name FROM categories WHERE id = ANY($1)
             UNION SELECT c.id, c.parent_id, c.name FROM categories c JOIN family ON c.id = family.parent_id)
@@ -51,10 +49,8 @@ pub async fn products(
         products
             .insert(group.id, ShopProduct { group, safety, private_metadata: HashMap::new(), variants: Vec::new() });
     }
-    for row in db.query(READ_VARIANTS, &[&variant_ids]).await? {
-        let variant = product(&row)?;
+    for (variant, private) in importing::variants_with_private_metadata(db, variant_ids).await? {
         if let Some(shop) = products.get_mut(&variant.group_id) {
-            let private: Metadata = row.get("private_metadata");
             shop.private_metadata.extend((!private.is_empty()).then_some((variant.id, private)));
             shop.variants.push(variant);
         }

@@ -25,7 +25,7 @@ impl WooCommerceApi for Imports {
     async fn fetch_woocommerce(&self, caller: &Caller, request: FetchWooCommerce) -> Result<WooCommerceFetch, Error> {
         let (actor, started) = (writing_actor(caller)?, Instant::now());
         validate(&request)?;
-        let connection = Connection::new(self.client(self.image_hosts), self.image_hosts, &request)?;
+        let connection = Connection::new(self.client(self.hosts), self.hosts, &request)?;
         let mut fetch =
             repository::resume(&self.database.read().await?, connection.site.to_string(), request.kind).await?;
         let (mut retry_after_seconds, mut retry_reason) = (0, None);

@@ -34,6 +34,8 @@ pub struct Tunables {
     pub shop: CurrentShop,
     /// Products.
     pub products: ProductsConfig,
+    /// The addresses from which imports that this process starts may download.
+    pub import_hosts: Hosts,
     /// Cart.
     pub cart: CartConfig,
     /// Users.
@@ -87,6 +89,9 @@ impl Tunables {
         let sends_email = users.sends_email.clone();
         let tunables = Tunables {
             products: products(env, &shop)?,
+            import_hosts: env
+                .choice("PRODUCTS_IMAGE_HOSTS", &[("public", Hosts::Public), ("any", Hosts::Any)])?
+                .unwrap_or_default(),
             cart: cart(env, &shop)?,
             users: UsersConfig { keyring: secrets::Keyring::from_env(env)?, shop: shop.clone(), ..users },
             orders: orders(env, &shop, sends_email)?,
@@ -145,9 +150,6 @@ fn products(env: &Env, shop: &CurrentShop) -> Result<ProductsConfig, ConfigError
         overdue_grace: seconds(env, "PRODUCTS_HOLD_GRACE_S", default.overdue_grace)?,
         sweep_interval: seconds(env, "PRODUCTS_SWEEP_S", default.sweep_interval)?,
         picture_grace: seconds(env, "PRODUCTS_PICTURE_GRACE_S", default.picture_grace)?,
-        image_hosts: env
-            .choice("PRODUCTS_IMAGE_HOSTS", &[("public", Hosts::Public), ("any", Hosts::Any)])?
-            .unwrap_or(default.image_hosts),
         image_bucket: env.get("IMAGES_TO").map(open).transpose()?,
         event_version: env
             .choice("PRODUCTS_EVENT_VERSION", &[("1", EventVersion::V1), ("2", EventVersion::V2)])?

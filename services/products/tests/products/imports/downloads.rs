@@ -5,7 +5,6 @@ use std::sync::{Arc, Mutex};
 use axum::extract::{Path, State};
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Redirect, Response};
-use products::ProductsConfig;
 use products_client::imports::{ImportOptions, ImportStatus, ImportsApi};
 use products_client::{GroupsApi, UpdateProduct};
 use service::guarded_client::Hosts;
@@ -75,8 +74,7 @@ fn downloading() -> ImportOptions {
 }
 
 async fn importer_for_loopback() -> Importer {
-    let config = ProductsConfig { image_hosts: Hosts::Any, ..Default::default() };
-    let importer = Importer::without_worker(Shop::with(config).await);
+    let importer = Importer::without_worker(Shop::without_consumers().await).with_hosts(Hosts::Any);
     importer.start_worker();
     importer
 }
@@ -149,8 +147,8 @@ async fn no_image_is_downloaded_from_private_addresses_or_without_opting_in() {
 
 #[tokio::test]
 async fn an_edit_during_the_download_is_kept_and_another_worker_resumes() {
-    let config = ProductsConfig { image_hosts: Hosts::Any, ..Default::default() };
-    let (importer, host) = (Importer::without_worker(Shop::with(config).await), Host::start().await);
+    let (importer, host) =
+        (Importer::without_worker(Shop::without_consumers().await).with_hosts(Hosts::Any), Host::start().await);
     let first = importer.shop.shutdown.child_token();
     let worker = tokio::spawn(shop_import::work(importer.imports.clone(), first.clone()));
     let file = host.file("a,A,Title,Default Title,A,5,@slow.jpg,\nb,B,Title,Default Title,B,5,@slow.jpg,\n");

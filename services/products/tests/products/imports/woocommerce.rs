@@ -1,13 +1,11 @@
 //! Fetching from a fake WooCommerce shop on a loopback address.
 
-use products::ProductsConfig;
 use products_client::imports::{ImportOptions, ImportSummary, ImportsApi, LineKind};
 use products_client::woocommerce::WooCommerceKind::{Orders, Products};
 use products_client::woocommerce::{FetchWooCommerce, WooCommerceApi, WooCommerceFetch, WooCommerceKind};
 use serde_json::{Value, json};
 use service::guarded_client::Hosts;
 use service::{Error, PageQuery};
-use shop_import::Imports;
 use testkit::WooCommerce;
 
 use super::Importer;
@@ -19,8 +17,8 @@ struct Move {
 }
 
 impl Move {
-    async fn new(image_hosts: Hosts) -> Move {
-        let importer = Importer::without_worker(Shop::with(ProductsConfig { image_hosts, ..Default::default() }).await);
+    async fn new(hosts: Hosts) -> Move {
+        let importer = Importer::without_worker(Shop::without_consumers().await).with_hosts(hosts);
         importer.start_worker();
         Move { importer, source: WooCommerce::start().await }
     }
@@ -87,7 +85,7 @@ async fn a_fetch_retries_gives_up_and_resumes_without_keeping_the_key() {
     assert!(error.message.contains("not with JSON") && !format!("{error:?}").contains("_example"), "{error:?}");
 
     shop.configure(json!({"lists": {"orders": orders(251)}})).await;
-    shop.importer.imports = Imports::new(&shop.importer.shop.products);
+    shop.importer = shop.importer.with_hosts(Hosts::Any);
     let step = shop.fetch(shop.request(Orders)).await.unwrap();
     assert_eq!((step.complete, step.fetched, shop.importer.count("imports").await), (true, 251, 1));
     assert_eq!(
@@ -133,7 +131,7 @@ async fn the_api_is_found_behind_a_redirect_and_a_wrong_key_or_url_leaves_no_job
 
 #[tokio::test]
 async fn a_private_address_is_refused_by_default() {
-    let shop = Move::new(ProductsConfig::default().image_hosts).await;
+    let shop = Move::new(Hosts::default()).await;
     for url in [shop.source.url.clone(), shop.source.url.replace("http://127.0.0.1", "https://localhost")] {
         let error = shop.fetch(FetchWooCommerce { url, ..shop.request(Orders) }).await.unwrap_err();
         assert!(error.fields[0].message.contains("has a private address"), "{error:?}");

@@ -12,6 +12,7 @@ const SOURCES: Record<string, string[]> = {
   'services/payments/src': ['checkout', 'console', 'orders'],
   'services/products/client/src': ['console', 'consoleImports'],
   'services/products/src': ['console', 'consoleImports'],
+  'services/shop-import/src': ['console', 'consoleImports'],
   'services/users/src': ['account', 'checkout', 'console', 'sections'],
   'services/webhooks/src': ['console'],
 }

@@ -1,0 +1,101 @@
+//! The interface for `shop-import`, which writes the catalogue in its jobs' transactions. Besides this module, it uses
+//! only the rules in [`crate::model`].
+//!
+//! A transaction locks categories, groups, variants, redirects and uploads in this order. Before it writes, it calls
+//! [`Products::invalidate`].
+
+use database::{Database, Transaction};
+use events::{ProductId, UserId};
+use product_images::Format;
+use products_client::Product;
+use service::Error;
+use uuid::Uuid;
+
+use crate::cached::{CATALOGUE, CATEGORIES, STOCK, product_tag};
+use crate::editor::Editor;
+pub use crate::editor::writing_actor;
+use crate::model::picture::Upload;
+pub use crate::redirects::broken_urls;
+pub use crate::redirects::model::{NewRedirect, lookup_key};
+pub use crate::redirects::repository::lock as lock_redirects;
+pub use crate::repository::batch::{insert as insert_variants, update as update_variants};
+pub use crate::repository::catalogue::find_many as find_variants;
+pub use crate::repository::categories::lock_tree as lock_category_tree;
+pub use crate::repository::groups::{
+    group as group_from_row, insert as insert_groups, lock as lock_groups, lock_variants, update as update_groups,
+};
+pub use crate::repository::metadata::variants_with_private_metadata;
+pub use crate::repository::pictures::touch as touch_images;
+use crate::repository::pictures::{self, Content};
+pub use crate::sync::repository::list_variants_again;
+use crate::{Products, ProductsConfig};
+
+/// Stands in for the uploader of a downloaded image, so that it is pruned like an upload.
+const DOWNLOADER: UserId = UserId(Uuid::nil());
+
+/// A part of the catalogue that a transaction writes.
+pub enum Change {
+    /// One variant, or its stock.
+    Variant(ProductId),
+    /// Any product or stock level, and so the lists.
+    Lists,
+    /// The category tree.
+    Categories,
+}
+
+/// An image from [`Products::prepare_image`].
+pub struct PreparedImage(Upload, Content);
+
+impl PreparedImage {
+    /// Stores the image, and returns its file name.
+    pub async fn store(self, tx: &Transaction) -> Result<String, Error> {
+        pictures::store(tx, &self.0, &self.1, DOWNLOADER).await?;
+        Ok(self.0.file)
+    }
+}
+
+impl Products {
+    /// The service's connection pool.
+    pub fn database(&self) -> &Database {
+        &self.database
+    }
+
+    /// The service's settings.
+    pub fn config(&self) -> &ProductsConfig {
+        &self.config
+    }
+
+    /// Invalidates the cache entries that a transaction is about to outdate.
+    pub async fn invalidate(&self, tx: &Transaction, changes: &[Change]) {
+        let mut tags = Vec::new();
+        for change in changes {
+            match change {
+                Change::Variant(id) => tags.push(product_tag(id)),
+                Change::Lists => tags.extend([CATALOGUE, STOCK]),
+                Change::Categories => tags.push(CATEGORIES),
+            }
+        }
+        if !tags.is_empty() {
+            tx.keep_until_end(self.cached.backend.changing(tags).await);
+        }
+    }
+
+    /// Writes locked variants as an edit by the service, with its events and cache invalidation.
+    pub async fn edit_variants(&self, tx: &Transaction, variants: &[Product]) -> Result<(), Error> {
+        Editor::of_service(self.cached.backend.clone()).write(tx, variants).await
+    }
+
+    /// Normalises a downloaded file, and saves it in the bucket if there is one. Errors: why the file is unusable.
+    pub async fn prepare_image(&self, bytes: Vec<u8>) -> Result<PreparedImage, String> {
+        let process = move || {
+            let format = Format::of_file(&bytes).ok_or("it is not a JPEG, PNG, WebP, GIF or AVIF image")?;
+            Upload::new(format, bytes.into()).normalized().map_err(|error| error.to_string())
+        };
+        let upload = self.incoming_images.run(process).await.unwrap_or_else(|error| {
+            tracing::error!(?error, "the image decoder panicked");
+            Err("the image cannot be read".to_owned())
+        })?;
+        let content = self.image_store.save(&upload.bytes).await;
+        Ok(PreparedImage(upload, content))
+    }
+}
