@@ -1,9 +1,11 @@
-//! Tests that generate the pages `docs/reference/cli.md` and `docs/reference/errors.md`, and check the committed ones.
+//! Tests that generate pages of `docs/reference`, and check the committed ones.
 
 mod commands;
 mod errors;
+mod graphql;
 mod markdown;
 mod source;
+mod tables;
 
 /// Compares a committed page with the generated text. `./prost generate` sets `UPDATE_SCHEMA`, which writes it first.
 fn check(page: &str, generated: &str) {
@@ -23,4 +25,14 @@ fn the_committed_command_reference_is_that_of_the_code() {
 #[test]
 fn the_committed_error_reference_is_that_of_the_code() {
     check("docs/reference/errors.md", &errors::page());
+}
+
+#[test]
+fn the_committed_graphql_reference_is_that_of_the_schema() {
+    check("docs/reference/graphql.md", &graphql::page());
+}
+
+#[tokio::test]
+async fn the_committed_database_reference_is_that_of_the_migrations() {
+    check("docs/reference/database.md", &tables::page().await);
 }
