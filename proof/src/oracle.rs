@@ -1,6 +1,6 @@
 //! Invariants of the checkout model: those that hold in every state, and those that hold once all work has finished.
 
-use cart::discounts::model::Redemption;
+use cart::pricing::discounts::model::Redemption;
 use cart_client::CartStatus;
 use orders::checkout::saga::State;
 use products_client::StockPolicy;

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cart::discounts::model::Redemption;
+use cart::pricing::discounts::model::Redemption;
 use cart_client::CartStatus;
 use orders::checkout::saga::State;
 use payments_client::{PaymentStatus, RefundStatus};

@@ -1,6 +1,6 @@
 //! Adapter for the cart service's logic: `StoredCart::checkout` and `CartState`.
 
-use cart::model::{CartState, Checkout, StoredCart};
+use cart::carts::model::{CartState, Checkout, StoredCart};
 use cart_client::{CartItem, CartStatus};
 use events::{CartId, CartItemId, Money, OrderId, ProductId, UserId};
 

@@ -1,6 +1,6 @@
 //! Adapter for the cart service's discount logic: `check_limits` and `Redemption::next`.
 
-use cart::discounts::model::{Limits, Redemption, Settlement, Uses, check_limits};
+use cart::pricing::discounts::model::{Limits, Redemption, Settlement, Uses, check_limits};
 
 use crate::message::{Kind, Message};
 use crate::setup::{Mistake, Setup};

@@ -1,5 +1,8 @@
 //! Product lookup for the cart: tries an in-memory cache, then the local read model, then the products service.
 
+mod model;
+pub(crate) mod repository;
+
 use std::collections::HashMap;
 use std::future::Future;
 use std::sync::Arc;
@@ -12,8 +15,8 @@ use products_client::{Category, MAX_IDS, Product, ProductsApi};
 use service::{Caller, Error};
 use uuid::Uuid;
 
-use crate::model::{CatalogueProduct, ProductDetails};
-use crate::repository::products;
+pub use self::model::ProductDetails;
+use crate::carts::model::CatalogueProduct;
 
 /// Maximum number of products in the in-memory cache.
 const CACHED: u64 = 10_000;
@@ -43,7 +46,7 @@ impl Catalogue {
     /// Creates the lookup on `database`. Products missing from the read model are fetched from `api`.
     pub fn new(database: Database, api: Arc<dyn ProductsApi>) -> Catalogue {
         let cache = Cache::builder().max_capacity(CACHED).time_to_live(CACHED_FOR).build();
-        let table = Lookup::new(database.clone(), |db, ids| Box::pin(products::find_each(db, ids)));
+        let table = Lookup::new(database.clone(), |db, ids| Box::pin(repository::find_each(db, ids)));
         Catalogue { database, api, table, cache }
     }
 
@@ -61,7 +64,7 @@ impl Catalogue {
 
     /// Reads a product from the read model, even a deleted one, and refreshes its cache entry.
     pub async fn reread(&self, db: &Connection, id: ProductId) -> Result<Option<Arc<CatalogueProduct>>, Error> {
-        Ok(products::find(db, id).await?.map(|copy| self.cache(copy)))
+        Ok(repository::find(db, id).await?.map(|copy| self.cache(copy)))
     }
 
     fn cache(&self, copy: CatalogueProduct) -> Arc<CatalogueProduct> {
@@ -110,7 +113,7 @@ impl Catalogue {
             // Read first: a product that is missing from the response may be published again a moment later.
             let mut missing = {
                 let db = self.database.read().await?;
-                products::find_each(&db, ids).await?
+                repository::find_each(&db, ids).await?
             };
             let mut found = self.api.products_by_ids(&untranslated(caller), ids).await?;
             found.sort_by_key(|product| product.id);
@@ -121,7 +124,9 @@ impl Catalogue {
             if !found.is_empty() {
                 let rows: Vec<_> = found.into_iter().map(copy_of).collect();
                 self.database
-                    .write_statement(move |db| Box::pin(async move { Ok::<_, Error>(products::put(db, &rows).await?) }))
+                    .write_statement(move |db| {
+                        Box::pin(async move { Ok::<_, Error>(repository::put(db, &rows).await?) })
+                    })
                     .await?;
                 self.forget(ids.iter().copied());
             }
@@ -129,7 +134,7 @@ impl Catalogue {
                 let seen: Vec<_> = missing.values().map(|copy| (copy.id, copy.version)).collect();
                 self.database
                     .write_statement(move |db| {
-                        Box::pin(async move { Ok::<_, Error>(products::settle(db, &seen).await?) })
+                        Box::pin(async move { Ok::<_, Error>(repository::settle(db, &seen).await?) })
                     })
                     .await?;
             }
@@ -144,7 +149,7 @@ impl Catalogue {
         loop {
             let ids = {
                 let db = self.database.read().await?;
-                products::stale(&db, after, BACKFILL_BATCH).await?
+                repository::stale(&db, after, BACKFILL_BATCH).await?
             };
             let Some(&last) = ids.last() else { return Ok(refreshed) };
             self.refresh(&caller, &ids).await?;
@@ -162,7 +167,7 @@ impl Catalogue {
         let row = copy_of(product);
         let copy = row.0.clone();
         self.database
-            .write_statement(move |db| Box::pin(async move { Ok::<_, Error>(products::put(db, &[row]).await?) }))
+            .write_statement(move |db| Box::pin(async move { Ok::<_, Error>(repository::put(db, &[row]).await?) }))
             .await?;
         Ok(Some(self.cache(copy)).filter(|copy| !copy.deleted))
     }

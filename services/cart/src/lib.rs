@@ -9,35 +9,17 @@
 //! read model is fetched from the products service, outside any transaction. So are the prices of price lists: a cart
 //! that has one takes the current prices whenever its shopper reads it.
 
-mod additions;
-mod catalogue;
-mod checkout;
-mod consumers;
-mod demo_samples;
-/// Public so that the `proof` crate can call the rules in its model.
+// Public so that the `proof` crate and the tests can call their rules.
 #[doc(hidden)]
-pub mod discounts;
-mod handlers;
-mod markets;
-mod metadata;
-/// Public so that the `proof` crate can call these rules.
+pub mod carts;
 #[doc(hidden)]
-pub mod model;
-mod new_carts;
-mod pruning;
-mod quotes;
-mod repository;
-mod rules;
-mod shipping;
-mod staff_orders;
-mod taxes;
-mod vat_ids;
-mod zones;
+pub mod catalogue;
+#[doc(hidden)]
+pub mod pricing;
 
 use std::sync::Arc;
 use std::time::Duration;
 
-use additions::Additions;
 use cart_client::CartApi;
 use cart_client::demo_samples::DemoSamplesApi;
 use cart_client::discounts::DiscountsApi;
@@ -53,24 +35,27 @@ use cart_client::taxes::TaxesApi;
 use cart_client::translations::ContentTranslationsApi;
 use cart_client::vat_ids::VatIdsApi;
 use cart_client::zones::ZonesApi;
-use catalogue::Catalogue;
-use checkout::Checkouts;
-pub use consumers::consumers;
 use content::{Content, ShippingMethods};
 use database::migrate::{MigrateError, Migrations};
 use database::{BoxFuture, Database, Lookup, OldRows};
-pub use discounts::imports::DiscountImports;
 use events::CartId;
 use include_dir::{Dir, include_dir};
-use markets::PriceLists;
-use new_carts::NewCarts;
 use products_client::ProductsClient;
-use quotes::inputs::QuoteInputs;
-pub use repository::statements;
-use rules::RulesCache;
 use service::{Api, TokenKeys};
 use shop_settings::CurrentShop;
 use tokio_util::sync::CancellationToken;
+
+use crate::carts::checkout::Checkouts;
+use crate::carts::editing::additions::Additions;
+use crate::carts::editing::new_carts::NewCarts;
+use crate::carts::quotes::inputs::QuoteInputs;
+use crate::catalogue::Catalogue;
+use crate::pricing::markets::price_lists::PriceLists;
+use crate::pricing::rules::RulesCache;
+
+pub use crate::carts::consumers::consumers;
+pub use crate::carts::repository::statements;
+pub use crate::pricing::discounts::imports::DiscountImports;
 
 /// Name of the service: its role, queues and URL.
 pub const SERVICE: &str = "cart";
@@ -106,8 +91,8 @@ const ABANDON_BATCH: i64 = 500;
 /// Returns the service's operations, except those of the shop settings.
 pub fn api(carts: Arc<Carts>) -> Api {
     let shipping_methods = ShippingMethods {
-        read: |db| Box::pin(crate::repository::destinations::methods(db)),
-        revise: |tx| Box::pin(crate::rules::revise(tx)),
+        read: |db| Box::pin(crate::pricing::shipping::zones::repository::methods(db)),
+        revise: |tx| Box::pin(crate::pricing::rules::revise(tx)),
     };
     let content =
         Arc::new(Content { database: carts.database.clone(), shop: carts.config.shop.clone(), shipping_methods });
@@ -175,11 +160,11 @@ impl Default for CartConfig {
 /// The cart service; implements [`cart_client::CartApi`].
 pub struct Carts {
     database: Database,
-    by_id: Lookup<CartId, model::StoredCart, service::Error>,
+    by_id: Lookup<CartId, crate::carts::model::StoredCart, service::Error>,
     quote_inputs: QuoteInputs,
     catalogue: Catalogue,
     price_lists: PriceLists,
-    vies: vat_ids::Vies,
+    vies: crate::pricing::vat_ids::Vies,
     old_checkouts: OldRows,
     checkouts: Checkouts,
     new_carts: NewCarts,
@@ -194,16 +179,21 @@ impl Carts {
     pub fn new(database: Database, products: Arc<ProductsClient>, keys: TokenKeys, config: CartConfig) -> Arc<Carts> {
         let price_lists = PriceLists::new(products.clone(), keys);
         let catalogue = Catalogue::new(database.clone(), products);
-        let old_checkouts = pruning::checkouts(config.kept_days);
+        let old_checkouts = crate::carts::jobs::pruning::checkouts(config.kept_days);
         let rules = Arc::new(RulesCache::default());
-        let checkouts =
-            checkout::batcher(database.clone(), Arc::clone(&rules), config.checkout_overdue_after, config.shop.clone());
-        let additions = additions::batcher(database.clone(), Arc::clone(&rules), config.shop.clone());
-        let new_carts = new_carts::batcher(database.clone(), catalogue.clone());
-        let quote_inputs = quotes::inputs::lookup(database.clone(), Arc::clone(&rules));
+        let checkouts = crate::carts::checkout::batcher(
+            database.clone(),
+            Arc::clone(&rules),
+            config.checkout_overdue_after,
+            config.shop.clone(),
+        );
+        let additions =
+            crate::carts::editing::additions::batcher(database.clone(), Arc::clone(&rules), config.shop.clone());
+        let new_carts = crate::carts::editing::new_carts::batcher(database.clone(), catalogue.clone());
+        let quote_inputs = crate::carts::quotes::inputs::lookup(database.clone(), Arc::clone(&rules));
         let by_id = Lookup::new(database.clone(), |db, ids| {
             Box::pin(async move {
-                let found = repository::carts::read(db, ids).await?;
+                let found = crate::carts::repository::carts::read(db, ids).await?;
                 Ok(found.into_iter().map(|stored| (stored.cart.id, stored)).collect())
             })
         });
@@ -213,7 +203,7 @@ impl Carts {
             quote_inputs,
             catalogue,
             price_lists,
-            vies: vat_ids::Vies::new(config.vies_url.clone()),
+            vies: crate::pricing::vat_ids::Vies::new(config.vies_url.clone()),
             checkouts,
             new_carts,
             additions,
@@ -230,7 +220,7 @@ impl Carts {
             let idle = self.config.abandoned_after;
             let marked = self
                 .database
-                .write_statement(move |db| Box::pin(repository::carts::abandon(db, idle, ABANDON_BATCH)))
+                .write_statement(move |db| Box::pin(crate::carts::repository::carts::abandon(db, idle, ABANDON_BATCH)))
                 .await?;
             abandoned += marked;
             if marked < ABANDON_BATCH.unsigned_abs() {
@@ -247,7 +237,7 @@ impl Carts {
     /// Counts the checkouts that have been pending for too long.
     pub async fn overdue_checkouts(&self) -> Result<i64, service::Error> {
         let db = self.database.read().await?;
-        Ok(repository::checkouts::overdue(&db).await?)
+        Ok(crate::carts::repository::checkouts::overdue(&db).await?)
     }
 
     async fn sweep(&self) -> Result<(), service::Error> {
@@ -257,7 +247,7 @@ impl Carts {
             metrics::counter!("carts_abandoned_total").increment(abandoned);
         }
         self.prune_abandoned().await?;
-        discounts::wrong_codes::prune(&self.database).await?;
+        crate::pricing::discounts::wrong_codes::prune(&self.database).await?;
         let overdue = self.overdue_checkouts().await?;
         if overdue > 0 {
             tracing::warn!(overdue, "checkouts have been pending for too long; see `prost saga list`");
@@ -271,7 +261,7 @@ impl Carts {
 pub fn background(service: Arc<Carts>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
     Box::pin(async move {
         let prune = service.old_checkouts.scan_daily(&service.database, "delete finished checkouts", &shutdown);
-        let categories = discounts::follow_categories(&service, &shutdown);
+        let categories = crate::pricing::discounts::follow_categories(&service, &shutdown);
         let price_lists = service.price_lists.follow(&shutdown);
         tokio::join!(sweep(&service, &shutdown), categories, price_lists, backfill(&service, &shutdown), prune);
     })

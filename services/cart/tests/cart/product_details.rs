@@ -1,6 +1,6 @@
 //! Tests of the product details in the read model.
 
-use cart::model::ProductDetails;
+use cart::catalogue::ProductDetails;
 use events::{CategoryId, ProductCreated, ProductGroupId, ProductId};
 use products_client::Product;
 use tokio_postgres::types::Json;

@@ -1,0 +1,75 @@
+//! Metadata of carts and their lines: the implementation of [`CartMetadataApi`].
+
+use cart_client::metadata::{CartMetadataApi, CreateCart, PrivateCartMetadata, UpdateCartMetadata};
+use cart_client::{Cart, CartClient, MAX_CARTS};
+use events::{CartId, Metadata};
+use service::idempotency::{self, Operation};
+use service::{Caller, Error, Permission, async_methods};
+
+use crate::Carts;
+use crate::carts::handlers::store;
+use crate::carts::model::{cart_not_found, metadata};
+use crate::carts::repository::carts;
+
+#[async_methods]
+impl CartMetadataApi for Carts {
+    async fn create_with_metadata(&self, caller: &Caller, input: CreateCart) -> Result<Cart, Error> {
+        let mut stored = self.new_cart(caller, input.market.clone()).await?;
+        stored.cart.metadata = Metadata::default().apply("metadata", &input.metadata)?;
+        let operation = Operation::new(CartClient::CREATE_WITH_METADATA, caller, None, &input)?;
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                carts::create(tx, &mut stored).await?;
+                Ok(stored.cart)
+            })
+        })
+        .await
+    }
+
+    async fn update_metadata(
+        &self,
+        caller: &Caller,
+        cart_id: CartId,
+        input: UpdateCartMetadata,
+    ) -> Result<Cart, Error> {
+        if !input.private_metadata.is_empty() {
+            caller.require(Permission::OrdersWrite)?;
+        }
+        let held = Some(cart_id.uuid());
+        let operation = Operation::new(CartClient::UPDATE_METADATA, caller, held, &(cart_id, &input))?;
+        let caller = caller.clone();
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let mut stored = carts::lock(tx, &[cart_id]).await?.pop().ok_or_else(cart_not_found)?;
+                let is_own = stored.cart.user_id.is_some_and(|owner| caller.user_id() == Some(owner));
+                // A change by staff is not shopping: it must not revive the cart, or make it its owner's latest.
+                if caller.can(Permission::OrdersWrite) && !is_own {
+                    stored.check_changeable()?;
+                    let line = metadata::update(&mut stored, input)?;
+                    match line {
+                        Some(line) => carts::put_items(tx, &stored, &[line]).await?,
+                        None => carts::save_metadata(tx, &stored).await?,
+                    }
+                    return Ok(stored.cart);
+                }
+                stored.check_usable(caller.user_id())?;
+                stored.reopen_for_change()?;
+                let line = metadata::update(&mut stored, input)?;
+                store(tx, &mut stored, line.as_slice(), &[]).await?;
+                Ok(stored.cart)
+            })
+        })
+        .await
+    }
+
+    async fn private_metadata(&self, _caller: &Caller, cart_ids: &[CartId]) -> Result<Vec<PrivateCartMetadata>, Error> {
+        if cart_ids.len() > MAX_CARTS {
+            return Err(Error::invalid("ids", "too_many", format!("request at most {MAX_CARTS} carts at a time")));
+        }
+        let db = self.database.read().await?;
+        let found = carts::read(&db, cart_ids).await?.into_iter().filter(|stored| !stored.private_metadata.is_empty());
+        Ok(found
+            .map(|stored| PrivateCartMetadata { cart_id: stored.cart.id, private_metadata: stored.private_metadata })
+            .collect())
+    }
+}

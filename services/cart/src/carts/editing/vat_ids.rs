@@ -1,0 +1,97 @@
+//! The VAT IDs of business buyers: the implementation of [`VatIdsApi`]. VIES is always asked outside a transaction.
+
+pub(crate) mod repository;
+
+use cart_client::vat_ids::{SetVatId, VatIdsApi};
+use cart_client::{Cart, CartClient, CheckoutCart};
+use chrono::{TimeDelta, Utc};
+use database::Transaction;
+use events::{CartId, VatIdCheck};
+use service::idempotency::{self, Operation};
+use service::{Caller, Error, async_methods};
+use shop_settings::VatId;
+
+use crate::Carts;
+use crate::carts::handlers::{lock_for_change, store};
+use crate::carts::model::{StoredCart, cart_not_found};
+
+/// How long a checkout relies on an earlier check.
+const CHECK_TTL: TimeDelta = TimeDelta::days(1);
+
+#[async_methods]
+impl VatIdsApi for Carts {
+    async fn set_vat_id(&self, caller: &Caller, id: CartId, input: SetVatId) -> Result<Cart, Error> {
+        let operation = Operation::new(CartClient::SET_VAT_ID, caller, Some(id.uuid()), &(id, &input))?;
+        let check = match VatId::entered(input.vat_id.as_deref().unwrap_or_default())? {
+            Some(vat_id) => {
+                self.by_id.find(id).await?.ok_or_else(cart_not_found)?.check_usable(caller.user_id())?;
+                Some(self.check_vat_id(caller, &vat_id).await?)
+            }
+            None => None,
+        };
+        let caller = caller.clone();
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move { put(tx, &caller, id, check).await })
+        })
+        .await
+    }
+}
+
+impl Carts {
+    /// Puts a checkout's VAT ID on its cart, and repeats a check that is out of date.
+    ///
+    /// Errors: as [`VatIdsApi::set_vat_id`]; 409 `cart_changed` if VIES no longer confirms the cart's ID.
+    pub(crate) async fn prepare_vat_id(&self, caller: &Caller, id: CartId, input: &CheckoutCart) -> Result<(), Error> {
+        if input.vat_id.is_none() && !self.config.shop.get().reverse_charge {
+            return Ok(());
+        }
+        // The checkout decides about any other cart: it may be a repeat.
+        let is_open =
+            |stored: &StoredCart| stored.check_usable(caller.user_id()).and(stored.check_changeable()).is_ok();
+        let Some(stored) = self.by_id.find(id).await?.filter(is_open) else { return Ok(()) };
+        let known = stored.cart.vat_id_check;
+        let known_id = known.as_ref().map(|check| check.vat_id.as_str());
+        let wanted = VatId::entered(input.vat_id.as_deref().or(known_id).unwrap_or_default())?;
+        let is_known = wanted.as_ref().map(VatId::as_str) == known_id;
+        if is_known && known.as_ref().is_none_or(|check| Utc::now() - check.checked_at < CHECK_TTL) {
+            return Ok(());
+        }
+        let check = match &wanted {
+            Some(vat_id) => Some(self.check_vat_id(caller, vat_id).await?),
+            None => None,
+        };
+        let is_lost = known.is_some_and(|old| old.verified) && check.as_ref().is_some_and(|new| !new.verified);
+        let caller = caller.clone();
+        match self.database.write(move |tx| Box::pin(async move { put(tx, &caller, id, check).await })).await {
+            // A concurrent request has started the checkout.
+            Err(error) if error.code == "cart_not_active" => Ok(()),
+            Ok(_) if is_lost && input.expected_total.is_none() => Err(Error::conflict(
+                "cart_changed",
+                "the VAT ID cannot be verified now, so VAT is charged; review the new total",
+            )),
+            result => result.map(drop),
+        }
+    }
+
+    async fn check_vat_id(&self, caller: &Caller, vat_id: &VatId) -> Result<VatIdCheck, Error> {
+        let seller = VatId::of_seller(&self.config.shop.get())
+            .ok_or_else(|| Error::conflict("vat_id_not_accepted", "this shop does not accept VAT IDs"))?;
+        repository::count_check(&self.database, caller).await?;
+        self.vies.check(vat_id, &seller).await
+    }
+}
+
+async fn put(tx: &Transaction, caller: &Caller, id: CartId, check: Option<VatIdCheck>) -> Result<Cart, Error> {
+    let mut stored = lock_for_change(tx, caller, id).await?;
+    stored.cart.vat_id_check = check;
+    repository::save(tx, &stored.cart).await?;
+    store(tx, &mut stored, &[], &[]).await?;
+    Ok(stored.cart)
+}
+
+/// Gives a merged cart the VAT ID of the cart that it took in, if that has one.
+pub async fn inherit(tx: &Transaction, merged: &mut StoredCart, given: &StoredCart) -> Result<(), Error> {
+    let Some(check) = &given.cart.vat_id_check else { return Ok(()) };
+    merged.cart.vat_id_check = Some(check.clone());
+    repository::save(tx, &merged.cart).await
+}

@@ -1,0 +1,477 @@
+//! Business rules for carts. No I/O.
+
+mod list_prices;
+pub(crate) mod metadata;
+mod payment;
+mod quote;
+mod repeat;
+
+use std::collections::HashMap;
+
+use cart_client::taxes::Place;
+use cart_client::{AddItem, Cart, CartItem, CartStatus, CheckoutCart, MAX_QUANTITY, Region};
+use chrono::{SubsecRound, Utc};
+use events::{
+    CartCheckoutInitiated, CartId, CartItemId, CorrelationId, Currency, ItemAddedToCart, Market, Metadata,
+    MetadataChange, MetadataWithLines, Money, MoneyError, OrderId, ProductId, ProductPrice, UserId,
+};
+use pricing::{Discount, with_lower_prices};
+use service::{Caller, Error, Permission};
+
+use crate::catalogue::ProductDetails;
+use crate::pricing::discounts::code_key;
+use crate::pricing::shipping::delivery::Delivery;
+use crate::pricing::shipping::zones::Zone;
+use crate::pricing::taxes::TaxTable;
+
+pub use list_prices::{ListPrices, StalePrices};
+pub use payment::{Shopper, with_payment_terms};
+pub use quote::StaleDetails;
+pub use repeat::check_repeat;
+
+/// Maximum number of gift cards that one order buys. Each gets its own email.
+const MAX_GIFT_CARDS: i32 = 20;
+
+/// Maximum number of lines in a cart.
+pub const MAX_LINES: usize = 100;
+
+/// Maximum number of discount codes on a cart.
+pub const MAX_CODES: usize = 5;
+
+// A full cart at the maximum price must not overflow `Money`, so a cart stays readable after any repricing.
+const _: () = assert!(MAX_LINES as i64 * MAX_QUANTITY as i64 * products_client::MAX_PRICE_MINOR <= Money::MAX_MINOR);
+
+/// A product in the cart's read model of the catalogue.
+#[derive(Debug, Clone, PartialEq)]
+pub struct CatalogueProduct {
+    /// Product id.
+    pub id: ProductId,
+    /// Display name.
+    pub name: String,
+    /// Stock keeping unit.
+    pub sku: String,
+    /// Unit price.
+    pub price: Money,
+    /// Path of the product's image.
+    pub image_url: Option<String>,
+    /// Product version that this entry reflects.
+    pub version: i64,
+    /// Whether the product is deleted or a draft.
+    pub deleted: bool,
+}
+
+/// A cart as stored: its public view plus internal fields.
+#[derive(Debug, Clone, PartialEq)]
+pub struct StoredCart {
+    /// The public view.
+    pub cart: Cart,
+    /// Incremented on every change.
+    pub version: i64,
+    /// The cart's pending or confirmed order.
+    pub order_id: Option<OrderId>,
+    /// The discount codes that the shopper entered, in that order.
+    pub codes: Vec<String>,
+    /// The details of the lines' products, as read with the cart. Stale details are left out.
+    pub details: HashMap<ProductId, ProductDetails>,
+    /// The private metadata of the cart and its lines.
+    pub private_metadata: MetadataWithLines,
+    /// The shipping price that staff set. It is never stored.
+    pub shipping_price: Option<Money>,
+    /// The country in which the buyer accounts for the VAT, if the goods are shipped there. It is never stored.
+    pub reverse_charge_in: Option<Region>,
+}
+
+/// The effect of a checkout request, given the cart's current state.
+#[derive(Debug, PartialEq)]
+pub enum Checkout {
+    /// Start a new checkout.
+    Begin,
+    /// A checkout with this order id has already started; return the same response.
+    Begun(OrderId),
+}
+
+/// Returns the 404 error for a cart that does not exist or belongs to someone else.
+pub fn cart_not_found() -> Error {
+    Error::not_found("cart_not_found", "cart not found")
+}
+
+/// Returns the 404 error for a line that is in none of the caller's carts.
+pub fn item_not_found() -> Error {
+    Error::not_found("cart_item_not_found", "cart item not found")
+}
+
+/// Returns the 404 error for a product that is not, or no longer, in the catalogue.
+pub fn product_not_found() -> Error {
+    Error::not_found("product_not_found", "product not found")
+}
+
+impl StoredCart {
+    /// Creates an empty, unsaved cart. Its timestamps come from this process's clock until it is stored.
+    pub fn new(id: CartId, user_id: Option<UserId>, currency: Currency) -> StoredCart {
+        let now = chrono::Utc::now();
+        let cart = Cart {
+            id,
+            user_id,
+            status: CartStatus::Active,
+            items: Vec::new(),
+            total: Money::zero(currency),
+            item_count: 0,
+            created_at: now,
+            updated_at: now,
+            metadata: Metadata::default(),
+            market: Market::default(),
+            has_list_prices: false,
+            vat_id_check: None,
+        };
+        StoredCart {
+            cart,
+            version: 1,
+            order_id: None,
+            codes: Vec::new(),
+            details: HashMap::new(),
+            shipping_price: None,
+            reverse_charge_in: None,
+            private_metadata: MetadataWithLines::default(),
+        }
+    }
+
+    /// Checks that the caller may read the cart. Anyone who knows its id may read an anonymous cart.
+    pub fn check_readable(&self, caller: &Caller) -> Result<(), Error> {
+        if caller.can(Permission::OrdersRead) { Ok(()) } else { self.check_usable(caller.user_id()) }
+    }
+
+    /// Checks that this user, or an anonymous caller if `None`, may use the cart.
+    pub fn check_usable(&self, user: Option<UserId>) -> Result<(), Error> {
+        if self.cart.user_id.is_none() || self.cart.user_id == user { Ok(()) } else { Err(cart_not_found()) }
+    }
+
+    /// Checks that the lines may be changed, and increments the version. Reactivates an abandoned cart.
+    pub fn reopen_for_change(&mut self) -> Result<(), Error> {
+        self.check_changeable()?;
+        self.cart.status = CartStatus::Active;
+        self.version += 1;
+        Ok(())
+    }
+
+    /// Checks that the cart is neither checking out nor ordered.
+    pub fn check_changeable(&self) -> Result<(), Error> {
+        match self.cart.status {
+            CartStatus::Active | CartStatus::Abandoned => Ok(()),
+            CartStatus::CheckingOut => {
+                Err(Error::conflict("cart_not_active", "this cart is being checked out and cannot be changed"))
+            }
+            CartStatus::Ordered => {
+                Err(Error::conflict("cart_not_active", "this cart has been ordered and cannot be changed"))
+            }
+        }
+    }
+
+    /// Adds a product or increases its quantity. Returns the line, updated to the current price.
+    pub fn add(
+        &mut self,
+        product: &CatalogueProduct,
+        quantity: i32,
+        changes: &[MetadataChange],
+    ) -> Result<CartItem, Error> {
+        let entries = Metadata::default().apply_within("metadata", changes, Metadata::MAX_LINE_BYTES)?;
+        self.check_currency(product.price.currency())?;
+        let lines = self.cart.items.len();
+        match self.cart.items.iter_mut().find(|item| item.product_id == product.id) {
+            Some(item) => {
+                metadata::check_same(item, &entries)?;
+                item.quantity = item.quantity.saturating_add(quantity);
+                item.unit_price = product.price;
+            }
+            None if lines >= MAX_LINES => return Err(cart_full()),
+            None => self.cart.items.push(CartItem {
+                id: CartItemId::new(),
+                product_id: product.id,
+                name: product.name.clone(),
+                sku: Some(product.sku.clone()),
+                quantity,
+                unit_price: product.price,
+                line_total: product.price,
+                metadata: entries,
+            }),
+        }
+        self.recount()?;
+        self.cart.items.iter().find(|item| item.product_id == product.id).cloned().ok_or_else(item_not_found)
+    }
+
+    /// Like [`StoredCart::add`], at the list prices if there are any. Other lines may then change their price too.
+    pub fn add_at(
+        &mut self,
+        product: &CatalogueProduct,
+        input: &AddItem,
+        prices: Option<&ListPrices>,
+    ) -> Result<CartItem, Error> {
+        self.check_prices(prices)?;
+        let Some(prices) = prices else { return self.add(product, input.quantity, &input.metadata) };
+        let added = self.add(&prices.offer(product, input.quantity), input.quantity, &input.metadata)?;
+        self.follow(prices)?;
+        self.cart.items.iter().find(|item| item.id == added.id).cloned().ok_or_else(item_not_found)
+    }
+
+    /// Sets the quantity of a line, and its price if there is a new one.
+    pub fn set_quantity(
+        &mut self,
+        item_id: CartItemId,
+        quantity: i32,
+        price: Option<Money>,
+    ) -> Result<CartItem, Error> {
+        if let Some(price) = price {
+            self.check_currency(price.currency())?;
+        }
+        let item = self.cart.items.iter_mut().find(|item| item.id == item_id).ok_or_else(item_not_found)?;
+        item.quantity = quantity;
+        item.unit_price = price.unwrap_or(item.unit_price);
+        self.recount()?;
+        self.cart.items.iter().find(|item| item.id == item_id).cloned().ok_or_else(item_not_found)
+    }
+
+    /// Removes a line.
+    pub fn remove(&mut self, item_id: CartItemId) -> Result<(), Error> {
+        let before = self.cart.items.len();
+        self.cart.items.retain(|item| item.id != item_id);
+        if self.cart.items.len() == before { Err(item_not_found()) } else { self.recount() }
+    }
+
+    /// Removes all lines.
+    pub fn clear(&mut self) -> Result<(), Error> {
+        self.cart.items.clear();
+        self.recount()
+    }
+
+    /// Returns this cart merged with `other`. Quantities of the same product add up. If `other` is anonymous its prices
+    /// win, because the shopper saw them last. Its discount codes are added as far as they fit.
+    ///
+    /// Errors: as [`add`](StoredCart::add), if anything in `other` does not fit; 409 if metadata would be lost.
+    pub fn merged_with(&self, other: &StoredCart) -> Result<StoredCart, Error> {
+        let mut merged = self.clone();
+        for line in &other.cart.items {
+            merged.check_currency(line.unit_price.currency())?;
+            match merged.cart.items.iter_mut().find(|item| item.product_id == line.product_id) {
+                Some(item) => {
+                    metadata::check_same(item, &line.metadata)?;
+                    item.quantity += line.quantity;
+                    if other.cart.user_id.is_none() {
+                        item.unit_price = line.unit_price;
+                    }
+                }
+                None => merged.cart.items.push(CartItem { id: CartItemId::new(), ..line.clone() }),
+            }
+        }
+        if merged.cart.items.len() > MAX_LINES {
+            return Err(cart_full());
+        }
+        metadata::merge(&mut merged, other)?;
+        for code in &other.codes {
+            let is_known = merged.codes.iter().any(|known| code_key(known) == code_key(code));
+            if !is_known && merged.codes.len() < MAX_CODES {
+                merged.codes.push(code.clone());
+            }
+        }
+        merged.recount()?;
+        Ok(merged)
+    }
+
+    /// Decides whether a checkout request by this user starts a checkout or repeats one.
+    pub fn checkout(&self, user: UserId) -> Result<Checkout, Error> {
+        self.check_usable(Some(user))?;
+        match (self.cart.status, self.order_id) {
+            (CartStatus::Ordered, _) => {
+                Err(Error::conflict("cart_already_ordered", "this cart has already been ordered"))
+            }
+            (CartStatus::CheckingOut, Some(order_id)) => Ok(Checkout::Begun(order_id)),
+            (CartStatus::CheckingOut, None) => Err(Error::internal("a cart in checkout has no order id")),
+            (CartStatus::Active | CartStatus::Abandoned, _) if self.cart.items.is_empty() => {
+                Err(Error::conflict("cart_empty", "this cart is empty"))
+            }
+            (CartStatus::Active | CartStatus::Abandoned, _) => Ok(Checkout::Begin),
+        }
+    }
+
+    /// Builds the snapshot of a new checkout, which is both the response and the event.
+    ///
+    /// Errors: as [`StoredCart::price_for_checkout`]; 422 if the tax depends on a region that the address does not give.
+    pub fn snapshot(
+        &self,
+        user: UserId,
+        input: CheckoutCart,
+        zones: &[Zone],
+        taxes: &TaxTable,
+        seller: Option<&Place>,
+        discounts: &[&Discount],
+    ) -> Result<CartCheckoutInitiated, Error> {
+        if self.gift_card_items().map(|item| item.quantity).sum::<i32>() > MAX_GIFT_CARDS {
+            let message = format!("an order can buy at most {MAX_GIFT_CARDS} gift cards");
+            return Err(Error::conflict("too_many_gift_cards", message));
+        }
+        let customer_note = input.trimmed_note().map(str::to_owned);
+        let mut shipping_address = input.shipping_address.tidy();
+        let place = Place::of(&shipping_address).ok_or_else(|| Error::internal("a valid address has no country"))?;
+        let delivery = Delivery { zones, taxes, seller, place: &place, method_id: input.shipping_method_id };
+        let breakdown = self.price_for_checkout(discounts, delivery)?;
+        let route = self.route(delivery)?;
+        if let Some(route) = route.filter(|route| route.pickup_place.is_none()) {
+            let taxed = breakdown.lines.iter().filter(|line| line.rate.is_some());
+            let classes: Vec<Option<&str>> = taxed.map(|line| line.tax_class.as_deref()).collect();
+            if taxes.lacks_region(&place, &classes, route.zone.destination.rate.tax_percent) {
+                let message =
+                    "the tax depends on the state or province, which the postal code does not settle; give it";
+                return Err(Error::invalid("shipping_address.region_code", "required", message));
+            }
+            // The tax report needs the region that was taxed.
+            if taxes.has_regions(&shipping_address.country_code) {
+                shipping_address = shipping_address.with_derived_region();
+            }
+        }
+        let zone = route.map(|route| route.zone);
+        let mut checkout = CartCheckoutInitiated {
+            cart_id: self.cart.id,
+            order_id: OrderId::new(),
+            correlation_id: CorrelationId::new(),
+            user_id: user,
+            lines: self.cart.items.iter().map(quote::order_line).collect(),
+            total: breakdown.total,
+            charges: (zone.is_some() || self.shipping_price.is_some()).then_some(breakdown.charges),
+            tax_rate: zone.map(Zone::tax_rate),
+            breakdown: None,
+            payment_method: input.payment_method.trim().to_owned(),
+            gift_cards: input.gift_cards,
+            transfer_days: None,
+            email: None,
+            shipping_address,
+            billing_address: input.billing_address.map(events::Address::tidy),
+            language: input.language,
+            terms_version: input.terms_version,
+            customer_note,
+            // PostgreSQL stores microseconds.
+            newsletter_consent_at: input.newsletter_consent.then(|| Utc::now().trunc_subsecs(6)),
+            network: None,
+            market: Market::default(),
+            vat: Box::default(),
+            metadata: metadata::public(&self.cart),
+            private_metadata: MetadataWithLines::default(),
+        };
+        self.state_vat(&mut checkout, delivery)?;
+        pricing::attach(&mut checkout, breakdown).map_err(too_expensive)?;
+        Ok(checkout)
+    }
+
+    /// Starts the checkout: assigns the cart to the user and freezes it.
+    pub fn begin_checkout(&mut self, checkout: &CartCheckoutInitiated) {
+        self.cart.user_id = Some(checkout.user_id);
+        self.cart.status = CartStatus::CheckingOut;
+        self.order_id = Some(checkout.order_id);
+        self.version += 1;
+    }
+
+    /// Builds the event for an added product.
+    pub fn item_added(&self, item: &CartItem, quantity: i32) -> ItemAddedToCart {
+        ItemAddedToCart {
+            cart_id: self.cart.id,
+            user_id: self.cart.user_id,
+            product_id: item.product_id,
+            quantity: quantity.unsigned_abs(),
+            unit_price: item.unit_price,
+        }
+    }
+
+    /// One currency per cart; an empty cart takes any, unless its market sets one.
+    fn check_currency(&mut self, currency: Currency) -> Result<(), Error> {
+        if self.cart.items.is_empty() && self.cart.market.currency.is_none() {
+            self.cart.total = Money::zero(currency);
+        }
+        let own = self.cart.total.currency();
+        if own == currency {
+            return Ok(());
+        }
+        let message = format!("this cart is in {own} but the product is priced in {currency}; use a separate cart");
+        Err(Error::conflict("currency_mismatch", message))
+    }
+
+    /// Recomputes the line totals, the total and the item count.
+    fn recount(&mut self) -> Result<(), Error> {
+        let mut total = Money::zero(self.cart.total.currency());
+        for item in &mut self.cart.items {
+            if item.quantity > MAX_QUANTITY {
+                let message = format!("a cart can contain at most {MAX_QUANTITY} units of one product");
+                return Err(Error::unprocessable("quantity_too_large", message));
+            }
+            item.line_total = item.unit_price.times(item.quantity.unsigned_abs()).map_err(too_expensive)?;
+            total = total.plus(item.line_total).map_err(too_expensive)?;
+        }
+        self.cart.total = total;
+        self.cart.item_count = self.cart.items.iter().map(|item| i64::from(item.quantity)).sum();
+        Ok(())
+    }
+}
+
+/// Returns the checkout at the `current` prices where they are lower, if the shopper expects exactly that total.
+///
+/// Errors: 409 if the shopper expects another total.
+pub fn at_lower_prices(
+    checkout: &CartCheckoutInitiated,
+    expected: Money,
+    current: &[ProductPrice],
+) -> Result<CartCheckoutInitiated, Error> {
+    let lowered = with_lower_prices(checkout, current).map_err(too_expensive)?;
+    if lowered.total == expected {
+        return Ok(lowered);
+    }
+    let message = format!("the total is {}, not {expected}; review the cart and check out again", checkout.total);
+    Err(Error::conflict("cart_changed", message))
+}
+
+fn cart_full() -> Error {
+    Error::conflict("cart_full", format!("a cart can contain at most {MAX_LINES} different products"))
+}
+
+fn too_expensive(error: MoneyError) -> Error {
+    Error::unprocessable("total_too_large", "the cart total exceeds the maximum amount").with_source(error)
+}
+
+/// The part of a cart's state that order events read and change.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct CartState {
+    /// Cart id.
+    pub cart_id: CartId,
+    /// Cart status.
+    pub status: CartStatus,
+    /// The cart's pending or confirmed order.
+    pub order_id: Option<OrderId>,
+    /// Incremented on every change.
+    pub version: i64,
+}
+
+impl CartState {
+    /// Applies an order confirmation and returns whether the cart changed. Only the cart's pending order has an effect.
+    pub fn confirm(&mut self, order_id: OrderId) -> bool {
+        self.leave_checkout(order_id, CartStatus::Ordered)
+    }
+
+    /// Reopens the cart after its order failed, and returns whether the cart changed. A late request from an earlier
+    /// order must not reopen a newer checkout, and an ordered cart stays ordered.
+    pub fn reopen(&mut self, order_id: OrderId) -> bool {
+        let changed = self.leave_checkout(order_id, CartStatus::Active);
+        if changed {
+            self.order_id = None;
+        }
+        changed
+    }
+
+    fn leave_checkout(&mut self, order_id: OrderId, to: CartStatus) -> bool {
+        match self.status {
+            CartStatus::CheckingOut if self.order_id == Some(order_id) => {
+                self.status = to;
+                self.version += 1;
+                true
+            }
+            CartStatus::CheckingOut | CartStatus::Active | CartStatus::Ordered | CartStatus::Abandoned => false,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

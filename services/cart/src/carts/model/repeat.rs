@@ -1,0 +1,62 @@
+//! A checkout of a cart that already has an open order: a repeat, or a request for another order.
+
+use cart_client::CheckoutCart;
+use cart_client::taxes::Place;
+use events::payment_method::GIFT_CARD;
+use events::{Address, CartCheckoutInitiated, ShippingMethodId};
+use service::Error;
+
+use crate::pricing::shipping::zones::Zone;
+
+/// Checks that a request asks for the order that its cart already has.
+///
+/// Errors: 409 `cart_has_open_order` for another payment method, gift card, address, shipping method, note, consent
+/// or VAT ID.
+pub fn check_repeat(open: &CartCheckoutInitiated, input: &CheckoutCart, zones: &[Zone]) -> Result<(), Error> {
+    let address = input.shipping_address.clone().tidy();
+    let difference = if !has_gift_cards(open, input) {
+        "gift card"
+    } else if input.payment_method.trim() != open.payment_method && open.payment_method != GIFT_CARD {
+        "payment method"
+    } else if address != open.shipping_address && address.with_derived_region() != open.shipping_address {
+        "shipping address"
+    } else if input.billing_address.clone().map(Address::tidy) != open.billing_address {
+        "billing address"
+    } else if !has_method(open, input.shipping_method_id, zones) {
+        "shipping method"
+    } else if input.trimmed_note() != open.customer_note.as_deref() {
+        "note"
+    } else if input.newsletter_consent != open.newsletter_consent_at.is_some() {
+        "newsletter choice"
+    } else if !crate::pricing::vat_ids::is_same(open, input) {
+        "VAT ID"
+    } else {
+        return Ok(());
+    };
+    let order = open.order_id;
+    Err(Error::conflict(
+        "cart_has_open_order",
+        format!(
+            "this cart has the open order {order} with another {difference}; pay for that order, or cancel it first"
+        ),
+    ))
+}
+
+/// An order omits the cards that its total did not need. Amounts do not count, because the order has lowered them.
+fn has_gift_cards(open: &CartCheckoutInitiated, input: &CheckoutCart) -> bool {
+    let needed = if open.left_to_pay().is_zero() { open.gift_cards.len() } else { input.gift_cards.len() };
+    input.gift_cards.iter().take(needed).map(|card| card.id).eq(open.gift_cards.iter().map(|card| card.id))
+}
+
+/// The default method of the address's zone may be named or not, and an order records it only if it has details.
+fn has_method(open: &CartCheckoutInitiated, wanted: Option<ShippingMethodId>, zones: &[Zone]) -> bool {
+    let zone = Place::of(&open.shipping_address)
+        .and_then(|place| Zone::serving(zones, place.country_code, open.total.currency()));
+    let is_default = |id: ShippingMethodId| zone.is_some_and(|zone| zone.id == id.uuid());
+    let breakdown = open.breakdown.as_deref();
+    match (wanted, breakdown.and_then(|it| it.shipping_method.as_ref()).map(|method| method.id)) {
+        _ if breakdown.is_some_and(|it| !it.requires_shipping()) => true,
+        (Some(id), None) | (None, Some(id)) => is_default(id),
+        (wanted, ordered) => wanted == ordered,
+    }
+}

@@ -1,0 +1,97 @@
+//! The responses to quote requests, built from [`StoredCart::price`]. No I/O.
+
+use cart_client::Quote;
+use cart_client::quotes::{CartPrice, CartShippingOptions, CodeStatus, ShippingLimit, ShippingOption, unpaid_order};
+use cart_client::shipping::ShippingMethod;
+use events::DiscountTarget;
+use pricing::{Discount, Skipped, Unavailable};
+use service::Error;
+
+use crate::carts::model::StoredCart;
+use crate::pricing::discounts::{Offers, code_key, skipped_error};
+use crate::pricing::shipping::delivery::Delivery;
+use crate::pricing::shipping::zones::Zone;
+
+/// Quotes a cart for an address. Errors: as [`StoredCart::price_for_checkout`].
+pub fn quote(stored: &StoredCart, discounts: &[&Discount], delivery: Delivery<'_>) -> Result<Quote, Error> {
+    let breakdown = stored.price_for_checkout(discounts, delivery)?;
+    let item_ids = stored.cart.items.iter().map(|item| item.id).collect();
+    Ok(Quote { charges: breakdown.charges, total: breakdown.total, breakdown: Some(breakdown), item_ids })
+}
+
+/// Prices a cart's goods, and explains each of its codes.
+pub fn cart_price(stored: &StoredCart, offers: &Offers<'_>) -> Result<CartPrice, Error> {
+    let priced = stored.price(&offers.discounts, None)?;
+    let requires_shipping = stored.requires_shipping();
+    let skipped = |code: &str| {
+        let has_code = |discount: &Discount| discount.code.as_deref().map(code_key) == Some(code_key(code));
+        // A code without an offer is refused, or the cart's order did not use it.
+        let Some(discount) = offers.discounts.iter().find(|discount| has_code(discount)) else {
+            return Some(Skipped::NothingToSave);
+        };
+        let (_, reason) = priced.skipped.iter().find(|(id, _)| *id == discount.id)?;
+        // Without an address, shipping has no price yet.
+        let saves_later = discount.target == DiscountTarget::Shipping && requires_shipping;
+        Some(*reason).filter(|reason| !(saves_later && *reason == Skipped::NothingToSave))
+    };
+    let status = |code: &String| {
+        let refusal = offers.refused.iter().find(|(refused, _)| refused == code).map(|(_, error)| error.clone());
+        let (blocks_checkout, skipped) = (refusal.is_some(), skipped(code));
+        let unpaid_order_id = refusal.as_ref().and_then(unpaid_order);
+        let problem = refusal.or_else(|| skipped.map(|reason| skipped_error(code, reason)));
+        let (min_subtotal, min_quantity) = match skipped {
+            Some(Skipped::BelowSubtotal(minimum)) => (Some(minimum), None),
+            Some(Skipped::BelowQuantity(minimum)) => (None, Some(minimum)),
+            _ => (None, None),
+        };
+        let (problem_code, problem) = problem.map(|error| (error.code.to_string(), error.message.to_string())).unzip();
+        CodeStatus {
+            code: code.clone(),
+            blocks_checkout,
+            problem_code,
+            problem,
+            min_subtotal,
+            min_quantity,
+            unpaid_order_id,
+        }
+    };
+    let discount_codes = stored.codes.iter().map(status).collect();
+    Ok(CartPrice {
+        cart_id: stored.cart.id,
+        discount_total: priced.breakdown.discount_total,
+        subtotal: priced.breakdown.subtotal,
+        discounts: priced.breakdown.discounts,
+        discount_codes,
+        requires_shipping,
+    })
+}
+
+/// Prices a cart with each method on offer.
+pub fn shipping_options(
+    stored: &StoredCart,
+    discounts: &[&Discount],
+    delivery: Delivery<'_>,
+) -> Result<CartShippingOptions, Error> {
+    let currency = stored.cart.total.currency();
+    let own = Zone::serving(delivery.zones, delivery.place.country_code, currency);
+    let option = |method: &ShippingMethod| -> Result<ShippingOption, Error> {
+        let priced = stored.price(discounts, Some(Delivery { method_id: Some(method.id), ..delivery }))?;
+        let unavailable_reason = priced.unavailable.map(|limit| match limit {
+            Unavailable::BelowWeight(_) => ShippingLimit::MinWeight,
+            Unavailable::AboveWeight(_) => ShippingLimit::MaxWeight,
+            Unavailable::BelowSubtotal(_) => ShippingLimit::MinSubtotal,
+            Unavailable::AboveSubtotal(_) => ShippingLimit::MaxSubtotal,
+        });
+        Ok(ShippingOption {
+            // Another zone's default is not that of this address.
+            method: ShippingMethod {
+                is_default: own.is_some_and(|zone| zone.id == method.id.uuid()),
+                ..method.clone()
+            },
+            price: priced.breakdown.charges.shipping_total,
+            unavailable_reason,
+        })
+    };
+    let methods = delivery.methods(currency).into_iter().filter(|_| stored.requires_shipping());
+    Ok(CartShippingOptions { cart_id: stored.cart.id, options: methods.map(option).collect::<Result<_, _>>()? })
+}

@@ -1,0 +1,37 @@
+//! Lifecycle rules of carts and pricing. See ADR 71.
+
+use database::lifecycle::*;
+
+/// The service's tables, excluding those of `content` and those that every schema has.
+pub const TABLES: &[Table] = &[
+    table("products", Reverted, Impersonal, Unaffected),
+    table("carts", Reverted, Personal("metadata private_metadata vat_id_check", Expires, Exported("carts")), Unaffected),
+    table("cart_items", Reverted, Personal("metadata private_metadata", Expires, Exported("carts")), Unaffected),
+    table("saga_states", Reverted, Personal("payload waiting_email", Expires, Omitted), Unaffected),
+    table("inventory_locks", Reverted, Impersonal, Unaffected),
+    table("destinations", Reverted, Impersonal, Unaffected),
+    table("destination_revisions", Reverted, Impersonal, Unaffected),
+    table("shipping_methods", Reverted, Impersonal, Unaffected),
+    table("tax_rates", Reverted, Impersonal, Unaffected),
+    table("discounts", Kept(&[DISABLED_DISCOUNTS]), Impersonal, Unaffected),
+    table("discount_codes", Reverted, Impersonal, Unaffected),
+    table("imported_discounts", Reverted, Impersonal, Unaffected),
+    table("imported_code_uses", Reverted, Personal("email_hash", Retained, Omitted), Unaffected),
+    table("redemptions", Reverted, Personal("email_hash", Retained, Omitted), Unaffected),
+    table("redemption_keys", Reverted, Impersonal, Unaffected),
+    table("wrong_codes", Reverted, Personal("address", Expires, Omitted), Unaffected),
+];
+
+const DISABLED_DISCOUNTS: Keep = Keep {
+    subject: "disabled discounts",
+    // These keys are random, and never change.
+    source: Source::Identifying("SELECT 1 FROM former_keys JOIN redemption_keys USING (inner_key)"),
+    save: "CREATE TEMP TABLE former_keys AS TABLE redemption_keys;
+        CREATE TEMP TABLE former_disabled_discounts AS SELECT id FROM discounts WHERE disabled",
+    merge: "WITH disabled AS (
+            UPDATE discounts SET disabled = true WHERE NOT disabled AND id IN (TABLE former_disabled_discounts) RETURNING id)
+        SELECT format('Discounts that stay disabled: %s', count(*)) FROM disabled HAVING count(*) > 0",
+};
+
+/// Erases the hash of the email address from the redemptions of the user `$1`.
+pub const ERASE_REDEMPTIONS: &str = "UPDATE redemptions SET email_hash = '' WHERE user_id = $1";

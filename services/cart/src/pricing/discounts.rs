@@ -1,0 +1,16 @@
+//! Discounts: their codes, their limits and the redemptions that count against them. See ADR 46 in `docs/adr`.
+
+mod categories;
+mod handlers;
+pub(crate) mod imports;
+mod ledger;
+pub mod model;
+pub(crate) mod redemptions;
+pub(crate) mod repository;
+mod terms;
+pub(crate) mod wrong_codes;
+
+pub(crate) use categories::follow_categories;
+pub use ledger::{Ledger, Offers};
+pub use model::{Customer, Rule, code_key, skipped_error};
+pub use repository::load_automatic;

@@ -1,0 +1,97 @@
+//! Shipping methods: the implementation of [`ShippingApi`]. Each change first revises the pricing rules, which locks
+//! them, so changes to zones and methods run one at a time.
+
+use cart_client::CartClient;
+use cart_client::shipping::{CreateShippingMethod, ShippingApi, ShippingMethod, UpdateShippingMethod};
+use database::Transaction;
+use database::audit::{self, Action, Operator, Subject};
+use events::ShippingMethodId;
+use service::idempotency::{self, Operation};
+use service::{Caller, Error, async_methods};
+
+use crate::Carts;
+use crate::pricing::rules;
+use crate::pricing::shipping::methods::{self, repository};
+use crate::pricing::shipping::zones::{Zone, repository as destinations};
+
+const CREATE: Action = Action::named("shipping_method.create");
+const UPDATE: Action = Action::named("shipping_method.update");
+const DELETE: Action = Action::named("shipping_method.delete");
+
+#[async_methods]
+impl ShippingApi for Carts {
+    async fn shipping_methods(&self, _caller: &Caller) -> Result<Vec<ShippingMethod>, Error> {
+        let db = self.database.read().await?;
+        destinations::methods(&db).await
+    }
+
+    async fn create_shipping_method(
+        &self,
+        caller: &Caller,
+        input: CreateShippingMethod,
+    ) -> Result<ShippingMethod, Error> {
+        let operation = Operation::new(CartClient::CREATE_SHIPPING_METHOD, caller, None, &input)?;
+        let mut method = methods::new_method(input)?;
+        let operator = Operator { actor: caller.actor()?, reason: None };
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let zones = lock_zones(tx).await?;
+                let zone = methods::zone_for(&zones, &method)?;
+                method.country_code = zone.destination.country_code;
+                repository::save(tx, zone.id, &method).await?;
+                record(tx, operator, CREATE, &method).await?;
+                Ok(method)
+            })
+        })
+        .await
+    }
+
+    async fn update_shipping_method(
+        &self,
+        caller: &Caller,
+        id: ShippingMethodId,
+        changes: UpdateShippingMethod,
+    ) -> Result<ShippingMethod, Error> {
+        let operation = Operation::new(CartClient::UPDATE_SHIPPING_METHOD, caller, None, &(id, &changes))?;
+        let operator = Operator { actor: caller.actor()?, reason: None };
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let zones = lock_zones(tx).await?;
+                let (zone, method) = methods::find(&zones, id)?;
+                let method = methods::changed(method.clone(), changes)?;
+                repository::save(tx, zone.id, &method).await?;
+                record(tx, operator, UPDATE, &method).await?;
+                Ok(method)
+            })
+        })
+        .await
+    }
+
+    async fn delete_shipping_method(&self, caller: &Caller, id: ShippingMethodId) -> Result<(), Error> {
+        let operation = Operation::new(CartClient::DELETE_SHIPPING_METHOD, caller, None, &id)?;
+        let operator = Operator { actor: caller.actor()?, reason: None };
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let zones = lock_zones(tx).await?;
+                let (_, method) = methods::find(&zones, id)?;
+                methods::check_deletable(method)?;
+                repository::delete(tx, id).await?;
+                record(tx, operator, DELETE, method).await
+            })
+        })
+        .await
+    }
+}
+
+pub(crate) async fn lock_zones(tx: &Transaction) -> Result<Vec<Zone>, Error> {
+    rules::revise(tx).await?;
+    destinations::read(tx).await
+}
+
+async fn record(tx: &Transaction, operator: Operator, action: Action, method: &ShippingMethod) -> Result<(), Error> {
+    let name = method.terms.name.as_deref().unwrap_or("default");
+    let reason = format!("{}: {name}, {}", method.country_code, method.terms.price);
+    let operator = Operator { reason: Some(reason), ..operator };
+    audit::record(tx, &operator, action, &[Subject::new(method.id.uuid())], audit::Outcome::Done).await?;
+    Ok(())
+}

@@ -1,0 +1,92 @@
+//! Access to the price lists of the products service. Only their markets are cached, so that a shop without lists
+//! fetches no prices. Call nothing here inside a transaction.
+
+use std::sync::{Arc, PoisonError, RwLock};
+use std::time::Duration;
+
+use events::{Market, ProductId, UserId};
+use products_client::prices::{LineToPrice, PriceLookup, PriceMarkets, PricesApi};
+use service::{Caller, Error, TokenKeys};
+use tokio_util::sync::CancellationToken;
+
+use crate::SERVICE;
+use crate::carts::model::ListPrices;
+use crate::catalogue::promptly;
+
+const POLL_EVERY: Duration = Duration::from_millis(500);
+
+/// The price lists of the products service.
+pub struct PriceLists {
+    api: Arc<dyn PricesApi>,
+    keys: TokenKeys,
+    cached: RwLock<Arc<PriceMarkets>>,
+}
+
+impl PriceLists {
+    /// Creates the access. `keys` sign the service's own calls.
+    pub fn new(api: Arc<dyn PricesApi>, keys: TokenKeys) -> PriceLists {
+        PriceLists { api, keys, cached: RwLock::default() }
+    }
+
+    /// Returns whether a list is known to be running or scheduled.
+    pub async fn exist(&self) -> bool {
+        !self.known().await.lists.is_empty()
+    }
+
+    /// Returns the lists' markets with every change made in this process, and the others up to the last poll.
+    pub async fn known(&self) -> Arc<PriceMarkets> {
+        let cached = self.cached();
+        match self.api.known_price_revision() {
+            Some(revision) if revision > cached.revision => self.current().await,
+            _ => cached,
+        }
+    }
+
+    /// Fetches the lists' markets. If that fails, the cached ones serve: the stock reservation checks every price.
+    pub async fn current(&self) -> Arc<PriceMarkets> {
+        let fetch = async { self.api.price_markets(&Caller::of_service(SERVICE, &self.keys)?).await };
+        match promptly(Box::pin(fetch)).await {
+            Ok(markets) => {
+                let mut cached = self.cached.write().unwrap_or_else(PoisonError::into_inner);
+                if markets.revision >= cached.revision {
+                    *cached = Arc::new(markets);
+                }
+            }
+            Err(error) => tracing::debug!(%error, "could not fetch the markets of the price lists"),
+        }
+        self.cached()
+    }
+
+    /// Fetches the prices of products with all their tiers, because a quantity is final only under its cart's lock.
+    pub async fn prices(
+        &self,
+        caller: &Caller,
+        market: Market,
+        buyer: Option<UserId>,
+        products: Vec<ProductId>,
+    ) -> Result<ListPrices, Error> {
+        let service = Caller { correlation_id: caller.correlation_id, ..Caller::of_service(SERVICE, &self.keys)? };
+        let lines = products.into_iter().map(|product_id| LineToPrice { product_id, quantity: 1 }).collect();
+        let found =
+            self.api.unit_prices(&service, PriceLookup { market: market.clone(), user_id: buyer, lines }).await?;
+        Ok(ListPrices { market, buyer, found })
+    }
+
+    /// Polls the lists' markets until `shutdown`.
+    pub async fn follow(&self, shutdown: &CancellationToken) {
+        let repeat = async {
+            loop {
+                self.current().await;
+                tokio::time::sleep(POLL_EVERY).await;
+            }
+        };
+        tokio::select! {
+            () = repeat => {}
+            () = shutdown.cancelled() => {}
+        }
+    }
+
+    fn cached(&self) -> Arc<PriceMarkets> {
+        Arc::clone(&self.cached.read().unwrap_or_else(PoisonError::into_inner))
+    }
+}

@@ -1,0 +1,128 @@
+//! In-memory cache of the pricing rules: shipping zones and methods, tax rates and automatic discounts. Every quote and
+//! checkout needs them, and they rarely change.
+
+use std::sync::{Arc, PoisonError, RwLock};
+
+use cart_client::{Destination, Percent};
+use content::MethodTexts;
+use database::{Connection, Row, Transaction};
+use events::{Language, PriceBreakdown};
+use service::Error;
+use uuid::Uuid;
+
+use super::shipping::zones::{Zone, repository as destinations};
+use super::{discounts, taxes};
+use crate::Carts;
+
+database::statements! {
+    READ = "SELECT revision, tax_revision FROM destination_revisions";
+    REVISE = "INSERT INTO destination_revisions (revision) VALUES ($1)
+         ON CONFLICT (latest) DO UPDATE SET revision = excluded.revision";
+    REVISE_TAXES = "INSERT INTO destination_revisions (revision, tax_revision) VALUES ($1, $1)
+         ON CONFLICT (latest) DO UPDATE SET revision = excluded.revision, tax_revision = excluded.tax_revision";
+}
+
+/// The pricing rules of one revision. The default is that of a shop that never had any.
+#[derive(Default)]
+pub struct Rules {
+    revision: Option<Uuid>,
+    tax_revision: Option<Uuid>,
+    /// The shipping zones with their methods.
+    pub zones: Vec<Zone>,
+    /// The tax rates.
+    pub taxes: Arc<taxes::TaxTable>,
+    /// The automatic discounts.
+    pub automatic: Vec<discounts::Rule>,
+    /// The translations of the shipping methods.
+    pub method_texts: MethodTexts,
+}
+
+impl Rules {
+    /// Completes one of the stored `zones` with [`Destination::taxed_by_rates`].
+    pub fn with_tax_status(&self, zone: Destination, zones: &[Zone]) -> Destination {
+        let serves = |country| {
+            let serving = Zone::serving(zones, country, zone.rate.shipping.currency());
+            serving.is_some_and(|it| it.destination.country_code == zone.country_code)
+        };
+        let taxed_by_rates = zone.rate.tax_percent == Percent::ZERO && self.taxes.taxes_any(serves);
+        Destination { taxed_by_rates, ..zone }
+    }
+
+    /// Translates the shipping method of a breakdown.
+    pub fn translate(&self, language: Option<Language>, breakdown: &mut PriceBreakdown) {
+        let Some(chosen) = breakdown.shipping_method.as_mut().filter(|_| language.is_some()) else { return };
+        let Some(method) = self.zones.iter().flat_map(|zone| &zone.methods).find(|it| it.id == chosen.id) else {
+            return;
+        };
+        let mut terms = method.terms.clone();
+        self.method_texts.translate(language, &mut terms);
+        (chosen.name, chosen.description) = (terms.name, terms.description);
+    }
+}
+
+impl Carts {
+    /// Returns the current rules. Do not call this while holding a connection.
+    pub(crate) async fn current_rules(&self) -> Result<Arc<Rules>, Error> {
+        let db = self.database.read().await?;
+        self.rules.current(&db).await
+    }
+}
+
+/// The rules that this process read last. Callers pass the current revision, so stale rules are never used.
+#[derive(Default)]
+pub struct RulesCache {
+    rules: RwLock<Arc<Rules>>,
+    /// Lets one caller reload while the others wait, because the tax table may be large.
+    reloading: tokio::sync::Mutex<()>,
+}
+
+impl RulesCache {
+    /// Returns the rules of `revision`, reloading them on a cache miss. A reload may return a newer revision.
+    pub async fn at(&self, db: &Connection, revision: Option<Uuid>) -> Result<Arc<Rules>, Error> {
+        let known = self.known();
+        if known.revision == revision {
+            return Ok(known);
+        }
+        let _reloading = self.reloading.lock().await;
+        // The revision is read first, so the rules are never older than the revision that they are cached under.
+        let row = db.query_opt(READ, &[]).await?;
+        let column = |name: &str| row.as_ref().and_then(|row: &Row| row.get::<_, Option<Uuid>>(name));
+        let (revision, tax_revision, known) = (column("revision"), column("tax_revision"), self.known());
+        if known.revision == revision {
+            return Ok(known);
+        }
+        let taxes = match known.tax_revision == tax_revision {
+            true => Arc::clone(&known.taxes),
+            false => Arc::new(taxes::load(db).await?),
+        };
+        let zones = destinations::read(db).await?;
+        let automatic = discounts::load_automatic(db).await?;
+        let method_texts = MethodTexts::load(db).await?;
+        let rules = Arc::new(Rules { revision, tax_revision, zones, taxes, automatic, method_texts });
+        *self.rules.write().unwrap_or_else(PoisonError::into_inner) = Arc::clone(&rules);
+        Ok(rules)
+    }
+
+    /// Returns the current rules, at the cost of one statement.
+    pub async fn current(&self, db: &Connection) -> Result<Arc<Rules>, Error> {
+        let revision = db.query_opt(READ, &[]).await?.map(|row| row.get("revision"));
+        self.at(db, revision).await
+    }
+
+    fn known(&self) -> Arc<Rules> {
+        Arc::clone(&self.rules.read().unwrap_or_else(PoisonError::into_inner))
+    }
+}
+
+/// Invalidates the cached rules of all processes. Call it in every transaction that changes zones, methods or automatic
+/// discounts. It locks the revision until the transaction ends.
+pub async fn revise(tx: &Transaction) -> Result<(), Error> {
+    tx.execute(REVISE, &[&Uuid::new_v4()]).await?;
+    Ok(())
+}
+
+/// Like [`revise`], for a change to the tax rates.
+pub async fn revise_taxes(tx: &Transaction) -> Result<(), Error> {
+    tx.execute(REVISE_TAXES, &[&Uuid::new_v4()]).await?;
+    Ok(())
+}

@@ -1,0 +1,6 @@
+//! Shipping zones and their methods.
+
+pub mod delivery;
+pub mod methods;
+pub mod zone_plan;
+pub mod zones;

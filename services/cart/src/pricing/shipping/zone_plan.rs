@@ -1,0 +1,123 @@
+//! The effect of saving a zone of many countries. No I/O.
+
+use std::cmp::Reverse;
+
+use cart_client::shipping::ShippingMethod;
+use cart_client::zones::SetZone;
+use cart_client::{Percent, Rate, Region};
+use events::Currency;
+use service::{Error, validate};
+use uuid::Uuid;
+
+use super::methods::check_count;
+use super::zones::{Zone, destination_not_found, with_checked_exemption};
+
+/// The changes that save a zone.
+pub struct Plan {
+    /// The stored zone that is replaced; `None` for a new one.
+    pub zone_id: Option<Uuid>,
+    pub name: Option<String>,
+    pub currency: Currency,
+    /// The zone's countries. Never empty.
+    pub rates: Vec<(Region, Rate)>,
+    /// The countries that leave other zones.
+    pub moved: Vec<Region>,
+    /// The countries that the zone no longer has.
+    pub removed: Vec<Region>,
+    /// The methods that it takes from the zones that it absorbs.
+    pub methods: Vec<ShippingMethod>,
+}
+
+/// Checks a request, and returns the rates of each country. Errors: 422.
+pub fn rates(input: &SetZone) -> Result<Vec<(Region, Rate)>, Error> {
+    validate(input)?;
+    validate(&input.rate)?;
+    if input.name.as_ref().is_some_and(|name| name.contains(char::is_control)) {
+        return Err(Error::invalid("name", "invalid", "must not contain control characters"));
+    }
+    let shared = with_checked_exemption(input.rate.clone())?;
+    let listed = countries(input.country_codes.iter().copied(), "country_codes")?;
+    let mut rates: Vec<(Region, Rate)> = listed.into_iter().map(|region| (region, shared.clone())).collect();
+    let taxed = countries(input.tax_percents.iter().map(|tax| tax.country_code), "tax_percents")?;
+    for (region, tax) in taxed.into_iter().zip(&input.tax_percents) {
+        let Some((_, rate)) = rates.iter_mut().find(|(listed, _)| *listed == region) else {
+            return Err(Error::invalid("tax_percents", "invalid", format!("{region} is not a country of this zone")));
+        };
+        rate.tax_percent = tax.tax_percent;
+        if rate.tax_percent != Percent::ZERO {
+            (rate.tax_category, rate.exemption_reason) = (None, None);
+        }
+    }
+    Ok(rates)
+}
+
+fn countries(regions: impl Iterator<Item = Region>, field: &str) -> Result<Vec<Region>, Error> {
+    let mut countries = Vec::new();
+    for region in regions {
+        let Some(country) = region.checked().ok().filter(|country| *country != Region::Elsewhere) else {
+            let message = format!("`{region}` is not a country; use its ISO 3166-1 code, such as DE");
+            return Err(Error::invalid(field, "invalid", message));
+        };
+        if countries.contains(&country) {
+            return Err(Error::invalid(field, "duplicate", format!("list {country} only once")));
+        }
+        countries.push(country);
+    }
+    Ok(countries)
+}
+
+/// Plans the changes to the stored zones. Without a `zone_id`, the zone continues one that is listed completely.
+///
+/// Errors: 404 for an unknown zone, 409 for too many methods, 422 for another currency.
+pub fn plan(zones: &[Zone], input: &SetZone, mut rates: Vec<(Region, Rate)>) -> Result<Plan, Error> {
+    let currency = input.rate.shipping.currency();
+    let (mut listed, mut unlisted) = (Vec::new(), Vec::new());
+    for zone in zones.iter().filter(|zone| zone.destination.rate.shipping.currency() == currency) {
+        let country = zone.destination.country_code.checked().ok();
+        match rates.iter_mut().find(|(region, _)| Some(*region) == country) {
+            Some((_, rate)) => {
+                keep_omitted(rate, &zone.destination.rate);
+                listed.push(zone);
+            }
+            None => unlisted.push(zone),
+        }
+    }
+    let absorbed = || listed.iter().copied().filter(|zone| unlisted.iter().all(|other| other.id != zone.id));
+    let target = match input.zone_id {
+        Some(id) => Some(zones.iter().find(|zone| zone.id == id).ok_or_else(destination_not_found)?),
+        None => {
+            absorbed().min_by_key(|zone| (zone.destination.zone_id.is_none(), Reverse(zone.methods.len()), zone.id))
+        }
+    };
+    if let Some(own) = target.map(|zone| zone.destination.rate.shipping.currency()).filter(|own| *own != currency) {
+        return Err(Error::invalid("shipping", "invalid", format!("must be in {own}, the currency of this zone")));
+    }
+    let own = target.map_or(&[][..], |zone| &zone.methods);
+    let mut methods: Vec<ShippingMethod> = Vec::new();
+    for method in absorbed().flat_map(|zone| &zone.methods).filter(|method| !method.is_default) {
+        if own.iter().chain(&methods).all(|known| known.terms != method.terms) {
+            methods.push(method.clone());
+        }
+    }
+    check_count(own.len() + methods.len())?;
+    let zone_id = target.map(|zone| zone.id);
+    let name = input.name.as_deref().or_else(|| target?.destination.zone_name.as_deref());
+    let country = |zone: &&Zone| zone.destination.country_code;
+    Ok(Plan {
+        zone_id,
+        name: name.map(str::trim).filter(|name| !name.is_empty()).map(str::to_owned),
+        currency,
+        rates,
+        moved: listed.iter().filter(|zone| Some(zone.id) != zone_id).map(country).collect(),
+        removed: unlisted.iter().filter(|zone| Some(zone.id) == zone_id).map(country).collect(),
+        methods,
+    })
+}
+
+/// Keeps the settings that a request omits, also for a country that changes its zone.
+fn keep_omitted(rate: &mut Rate, old: &Rate) {
+    rate.shipping_tax = rate.shipping_tax.or(old.shipping_tax);
+    if rate.tax_percent == Percent::ZERO && rate.tax_category.is_none() {
+        (rate.tax_category, rate.exemption_reason) = (old.tax_category, old.exemption_reason.clone());
+    }
+}

@@ -1,0 +1,106 @@
+//! A shipping zone, and its part in a price. No I/O.
+
+pub mod repository;
+
+use cart_client::shipping::{ShippingMethod, ShippingTerms};
+use cart_client::taxes::Place;
+use cart_client::{Destination, Rate, Region};
+use events::{AppliedRate, ChosenShipping, Currency, TaxCategory, TaxRate, TaxRegion};
+use service::Error;
+use uuid::Uuid;
+
+use crate::pricing::taxes::region_of;
+
+/// One country of a shipping zone, with the zone's methods.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Zone {
+    /// Id of the zone and of its default method. The countries of one zone share it.
+    pub id: Uuid,
+    /// The country and its rates.
+    pub destination: Destination,
+    /// The methods, the default first.
+    pub methods: Vec<ShippingMethod>,
+}
+
+impl Zone {
+    /// Finds the zone for a country and currency, falling back to the rest-of-world zone.
+    pub fn serving(zones: &[Zone], region: Region, currency: Currency) -> Option<&Zone> {
+        let to = |region| {
+            let is_it = |it: &Destination| it.country_code == region && it.rate.shipping.currency() == currency;
+            zones.iter().find(|zone| is_it(&zone.destination))
+        };
+        let alias = || to(Region::UK).filter(|_| region == Region::GB);
+        to(region).or_else(alias).or_else(|| to(Region::Elsewhere))
+    }
+
+    /// Gives a rate of 0 % that has no reason of its own the reason of this zone.
+    pub fn explain(&self, rate: AppliedRate) -> AppliedRate {
+        let own = &self.destination.rate;
+        match own.tax_category.filter(|_| rate.category == TaxCategory::Zero) {
+            Some(category) => AppliedRate { category, exemption_reason: own.exemption_reason.clone(), ..rate },
+            None => rate,
+        }
+    }
+
+    /// Returns the zone's own tax rate.
+    pub fn tax_rate(&self) -> TaxRate {
+        let rate = &self.destination.rate;
+        TaxRate { thousandths: rate.tax_percent.thousandths(), included: rate.tax_included }
+    }
+}
+
+/// Checks the reason for a zone's rate of 0 %, and trims its text.
+pub fn with_checked_exemption(rate: Rate) -> Result<Rate, Error> {
+    let checked =
+        crate::pricing::taxes::category(rate.tax_percent, rate.tax_category, rate.exemption_reason.as_deref());
+    let (_, exemption_reason) = checked.map_err(|error| {
+        let field = if error.field == "category" { "tax_category" } else { "exemption_reason" };
+        Error::invalid(field, "invalid", error.message)
+    })?;
+    let tax_category = rate.tax_category.filter(|category| *category != TaxCategory::Standard);
+    Ok(Rate { tax_category, exemption_reason, ..rate })
+}
+
+/// Converts a method to the input of the pricing function.
+pub fn for_pricing(method: &ShippingMethod, pickup_place: Option<&Place>) -> pricing::ShippingMethod {
+    let ShippingTerms { name, pickup, description, min_days, max_days, .. } = &method.terms;
+    let days = |days: &Option<i32>| days.and_then(|days| u16::try_from(days).ok());
+    let has_details = name.is_some() || *pickup || description.is_some() || min_days.is_some() || max_days.is_some();
+    pricing::ShippingMethod {
+        details: has_details.then(|| ChosenShipping {
+            id: method.id,
+            name: name.clone(),
+            pickup: *pickup,
+            taxed_at: pickup_place
+                .map(|place| TaxRegion { country_code: place.country_code.to_string(), region_code: region_of(place) }),
+            description: description.clone(),
+            min_days: days(min_days),
+            max_days: days(max_days),
+        }),
+        price: method.terms.price,
+        free_from: method.terms.free_from,
+        min_weight_grams: method.terms.min_weight_grams.map(i32::unsigned_abs),
+        max_weight_grams: method.terms.max_weight_grams.map(i32::unsigned_abs),
+        min_subtotal: method.terms.min_subtotal,
+        max_subtotal: method.terms.max_subtotal,
+    }
+}
+
+/// Returns the 404 error for a shipping zone that does not exist.
+pub fn destination_not_found() -> Error {
+    Error::not_found("destination_not_found", "no shipping zone exists for this country and currency")
+}
+
+/// Returns the 409 error for a country that has no shipping zone in the cart's currency.
+pub fn destination_not_served(region: Region) -> Error {
+    let message = format!("this cart cannot be shipped to {region}; choose an address in another country");
+    Error::conflict("destination_not_served", message)
+}
+
+/// Returns the 409 error for a method that the zone does not have, or whose limits the cart violates.
+pub fn shipping_method_unavailable() -> Error {
+    Error::conflict(
+        "shipping_method_unavailable",
+        "this shipping method is not available for this cart and address; choose another one",
+    )
+}

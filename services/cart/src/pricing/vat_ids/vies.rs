@@ -1,0 +1,108 @@
+//! Client of the REST interface of VIES, the EU's register of VAT IDs.
+
+use std::time::Duration;
+
+use chrono::{SubsecRound, Utc};
+use events::VatIdCheck;
+use serde::Deserialize;
+use serde_json::json;
+use service::Error;
+use shop_settings::VatId;
+use tokio::sync::{OnceCell, Semaphore};
+
+/// Shorter than the timeout of calls between services, which a checkout's check is part of.
+const TIMEOUT: Duration = Duration::from_secs(5);
+const MAX_CONCURRENT_CHECKS: usize = 8;
+const MAX_RESPONSE_BYTES: usize = 16 * 1024;
+const MAX_TEXT_CHARS: usize = 200;
+
+/// Checks VAT IDs.
+pub struct Vies {
+    url: Option<String>,
+    client: OnceCell<reqwest::Client>,
+    permits: Semaphore,
+}
+
+/// VIES reports a failure in the body, also with status 200.
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct Response {
+    valid: Option<bool>,
+    name: Option<String>,
+    request_identifier: Option<String>,
+    error_wrappers: Option<Vec<Failure>>,
+}
+
+#[derive(Deserialize)]
+struct Failure {
+    error: String,
+}
+
+impl Vies {
+    /// Creates a client for the URL of `check-vat-number`. Without one, no ID is verified.
+    pub fn new(url: Option<String>) -> Vies {
+        Vies { url, client: OnceCell::new(), permits: Semaphore::new(MAX_CONCURRENT_CHECKS) }
+    }
+
+    /// Checks a buyer's ID. It stays unverified if VIES fails. Errors: 422 if VIES rejects it.
+    pub async fn check(&self, buyer: &VatId, seller: &VatId) -> Result<VatIdCheck, Error> {
+        let unverified = VatIdCheck {
+            vat_id: buyer.as_str().to_owned(),
+            verified: false,
+            checked_at: Utc::now().trunc_subsecs(0),
+            name: None,
+            consultation_number: None,
+        };
+        let failure = match self.request(buyer, seller).await {
+            Ok(Response { valid, name, request_identifier, error_wrappers }) => {
+                match (error_wrappers.iter().flatten().next().map(|failure| failure.error.as_str()), valid) {
+                    (None, Some(true)) => {
+                        let (name, consultation_number) =
+                            (name.as_deref().and_then(stated), request_identifier.as_deref().and_then(stated));
+                        return Ok(VatIdCheck { verified: true, name, consultation_number, ..unverified });
+                    }
+                    (None, Some(false)) | (Some("INVALID_INPUT"), _) => {
+                        return Err(VatId::invalid(
+                            "this VAT ID is not registered for trade in the EU; correct it or remove it",
+                        ));
+                    }
+                    (code, _) => code.unwrap_or("the response has no result").to_owned(),
+                }
+            }
+            Err(error) => error.to_string(),
+        };
+        tracing::warn!(failure, country = buyer.parts().0, "VIES did not check a VAT ID, so VAT is charged");
+        Ok(unverified)
+    }
+
+    async fn request(
+        &self,
+        buyer: &VatId,
+        seller: &VatId,
+    ) -> Result<Response, Box<dyn std::error::Error + Send + Sync>> {
+        let url: reqwest::Url = self.url.as_deref().ok_or("no URL is configured")?.parse()?;
+        let _permit = self.permits.try_acquire().map_err(|_| "too many checks are running")?;
+        let client = self.client.get_or_try_init(|| async { service::client::plain_client(&url, TIMEOUT) }).await?;
+        // VIES gives a consultation number only to a requester with a VAT ID.
+        let body = json!({
+            "countryCode": buyer.parts().0, "vatNumber": buyer.parts().1,
+            "requesterMemberStateCode": seller.parts().0, "requesterNumber": seller.parts().1,
+        });
+        let mut response = client.post(url).json(&body).send().await?;
+        let mut bytes = Vec::new();
+        while let Some(chunk) = response.chunk().await? {
+            bytes.extend_from_slice(&chunk);
+            if bytes.len() > MAX_RESPONSE_BYTES {
+                return Err("the response is too large".into());
+            }
+        }
+        serde_json::from_slice(&bytes)
+            .map_err(|_| format!("unexpected response with status {}", response.status()).into())
+    }
+}
+
+/// Returns a text as one short line. A state that does not disclose it sends `---`.
+fn stated(text: &str) -> Option<String> {
+    let line: String = text.replace(char::is_control, " ").trim().chars().take(MAX_TEXT_CHARS).collect();
+    line.contains(char::is_alphanumeric).then_some(line)
+}
