@@ -1,4 +1,4 @@
-//! GraphiQL, served from the bundle that `web/graphiql` builds. It loads nothing from other origins.
+//! GraphiQL, served from the bundle that `web/graphiql` builds. It loads no code or fonts from other origins.
 
 use std::sync::Arc;
 
@@ -13,9 +13,9 @@ use crate::assets::WebBundle;
 static GRAPHIQL: WebBundle = WebBundle { folder: "graphiql", policy: POLICY, not_built: NOT_BUILT };
 
 /// Content security policy: no inline or third-party scripts. The editor needs inline styles, and embeds its fonts in
-/// its style sheet.
+/// its style sheet. The shop's icon can redirect to any `https` URL.
 const POLICY: HeaderValue = HeaderValue::from_static(
-    "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; \
+    "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' https: data:; \
      font-src 'self' data:; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
 );
 

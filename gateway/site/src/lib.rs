@@ -11,6 +11,7 @@ mod edition;
 mod feed;
 mod first_data;
 mod graphiql;
+mod icon;
 mod page;
 mod password;
 mod redirects;
@@ -81,6 +82,8 @@ pub struct Site {
     pub pages: Arc<PageCache>,
     /// The origin of absolute URLs. Without it, they use the request's `Host`.
     pub shop_url: Option<String>,
+    /// Whether the gateway was started with the demo's features.
+    pub offers_demo: bool,
     /// The built web app.
     pub web: WebFiles,
     /// Runs a GraphQL request for an anonymous caller, and returns its data if there are no errors.
@@ -129,6 +132,10 @@ pub fn router(site: Site) -> Router {
         .route("/graphiql/", get(graphiql::page))
         .route("/graphiql/{*file}", get(graphiql::asset))
         .route("/robots.txt", get(sitemap::robots))
+        .route("/favicon.ico", get(icon::icon))
+        // Swagger UI's page links to these.
+        .route("/docs/favicon-16x16.png", get(icon::icon))
+        .route("/docs/favicon-32x32.png", get(icon::icon))
         .fallback(page_or_file)
         .with_state(site)
 }

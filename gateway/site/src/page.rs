@@ -177,6 +177,7 @@ pub fn fill(shell: &str, describer: &Describer<'_>, outcome: Outcome, first: &Fi
     let json_ld = content.json_ld.as_ref().map(script_text);
     let data = json!({
         "shop": shop.name,
+        "revision": shop.revision,
         "page": content,
         "url": canonical,
         "alternates": alternates,

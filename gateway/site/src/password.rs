@@ -108,7 +108,7 @@ async fn page(site: &Site, headers: &HeaderMap, next: &str, notice: Notice) -> R
     });
     let data = json!({
         "name": shop.name, "logo": shop.logo_url, "seller": shop.seller, "language": language, "texts": texts,
-        "message": shop.password_page.message, "next": next, "notice": notice,
+        "message": shop.password_page.message, "next": next, "notice": notice, "revision": shop.revision,
     });
     let status = if notice == Notice::Blocked { StatusCode::TOO_MANY_REQUESTS } else { StatusCode::FORBIDDEN };
     Ok((status, [(CONTENT_SECURITY_POLICY, POLICY)], Html(render("password.html", &data)?)).into_response())

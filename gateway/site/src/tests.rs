@@ -104,6 +104,7 @@ fn only_missing_and_private_pages_are_noindex() {
         let (status, page) = parsed(&Describer { shop: &shop, edition: &edition, translated: &[] }, outcome);
         assert_eq!((status.as_u16(), select(&page, "meta[name=robots]", "").len()), (expected, noindex));
         assert!(select(&page, "title", "").concat().ends_with("Teahouse"));
+        assert_eq!(select(&page, "link[rel=icon]", "href"), ["/favicon.ico?v=0"]);
         assert!(select(&page, "link[rel=canonical]", "").is_empty());
     }
 }

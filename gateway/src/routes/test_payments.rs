@@ -18,8 +18,8 @@ use shop_settings::Shop;
 use crate::Gateway;
 
 /// The only inline content is this module's stylesheet.
-const POLICY: &str =
-    "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; img-src 'self' https:; base-uri 'none'; \
+                      form-action 'self'; frame-ancestors 'none'";
 
 const STYLE: &str = "\
     :root{color-scheme:light dark;font:1rem/1.5 system-ui,sans-serif}\

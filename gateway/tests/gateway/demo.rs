@@ -45,6 +45,7 @@ async fn a_demo_shop_lists_its_logins_and_lets_admins_send_poison_messages() {
     let running = running_demo(demo(sent.clone(), event_id), Some(Shop::default()));
     let login = json!({"email": "demo@prost.example", "password": "demo", "role": "ADMIN"});
     assert_eq!(running.post(LOGINS, None).await["data"], json!({"demo": {"logins": [login]}}));
+    assert!(running.get("/favicon.ico").await.2.contains("<path"), "the icon is the demo's glass");
     let customer = running.shop.token(Role::User);
     for (token, code) in [(None, "UNAUTHENTICATED"), (Some(customer.as_str()), "FORBIDDEN")] {
         assert_eq!(running.post(POISON, token).await["errors"][0]["extensions"]["code"], code);
@@ -70,6 +71,14 @@ async fn sending_a_poison_message_is_idempotent() {
         running.post(POISON, Some(&admin)).await;
     }
     assert_eq!(sent.load(Ordering::SeqCst), 4, "a different or missing key sends a new poison message");
+}
+
+#[tokio::test]
+async fn a_former_demo_has_its_initial_as_its_icon() {
+    for shop in [Shop { live: true, ..Shop::default() }, Shop { demo_removed: true, ..Shop::default() }] {
+        let running = running_demo(demo(Arc::default(), EventId::new()), Some(shop));
+        assert!(running.get("/favicon.ico").await.2.contains(">P</text>"));
+    }
 }
 
 #[tokio::test]

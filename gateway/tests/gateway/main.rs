@@ -11,6 +11,7 @@ mod demo;
 mod destinations;
 mod executed;
 mod http;
+mod icon;
 mod keys;
 mod orders;
 mod payment_options;

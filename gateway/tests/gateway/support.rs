@@ -56,6 +56,7 @@ impl Running {
             .with::<dyn users_client::api_keys::ApiKeysApi>(api_keys.clone())
             .with::<dyn products_client::ProductsApi>(shop.clone())
             .with::<dyn products_client::sync::ProductSyncApi>(Arc::new(crate::sync::EverySku))
+            .with::<dyn cart_client::zones::ZonesApi>(shop.clone())
             .with::<dyn cart_client::CartApi>(shop.clone())
             .with::<dyn orders_client::OrdersApi>(shop.clone())
             .with::<dyn payments_client::PaymentsApi>(shop.clone())
@@ -93,6 +94,10 @@ impl Running {
         let (parts, body) = response.into_parts();
         let body = body.collect().await.unwrap().to_bytes();
         (parts.status, parts.headers, String::from_utf8(body.to_vec()).unwrap())
+    }
+
+    pub async fn get(&self, path: &str) -> (StatusCode, HeaderMap, String) {
+        self.send(Request::get(path).body(Body::empty()).unwrap()).await
     }
 
     /// Posts a document, as an anonymous caller or with a token.

@@ -19,6 +19,7 @@ const FIXED_PATHS: &[&str] = &[
     "/checkout/review",
     "/collections",
     "/collections/all",
+    "/favicon.ico",
     "/feeds/google.xml",
     "/forgotten-password",
     "/graphql",

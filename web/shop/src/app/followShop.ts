@@ -15,7 +15,7 @@ const CONSOLE_THEME = { fonts: 'MODERN', corners: 'SOFT' }
 
 const timeout = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms))
 
-/** Holds back the first page until the shop settings apply, and keeps colour, favicon, theme and language in line with them. */
+/** Holds back the first page until the shop settings apply, and keeps colour, theme and language in line with them. */
 export function followShop(router: Router) {
   const { shop } = useShop()
   let branding: Awaited<ReturnType<typeof loadBranding>>

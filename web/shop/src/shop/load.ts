@@ -40,6 +40,5 @@ export function firstLoad() {
   return (first = { shop, selling: shop.then(loadSelling) })
 }
 
-/** Loads the code for the accent colour and the favicon, unless the shop looks like the built-in demo. */
-export const loadBranding = ({ demo, accentColor, logoUrl }: Shop) =>
-  demo && !accentColor && !logoUrl ? undefined : import('./branding').catch(() => undefined)
+/** Loads the code for the accent colour, if the shop has one. */
+export const loadBranding = ({ accentColor }: Shop) => (accentColor ? import('./branding').catch(() => undefined) : undefined)

@@ -55,7 +55,11 @@ async function take(loading: ReturnType<typeof firstLoad>) {
   else if (current.value === FALLBACK) setTimeout(() => void refresh(), RETRY_MS)
 }
 
-const refresh = () => take({ shop: loadShop(), selling: loadSelling() })
+async function refresh() {
+  await take({ shop: loadShop(), selling: loadSelling() })
+  // A browser reads the icon again only from a new URL.
+  document.querySelector('link[rel="icon"]')?.setAttribute('href', `/favicon.ico?v=${Date.now()}`)
+}
 
 /** Takes the settings that the head start requested. Never rejects. */
 export const startShop = () => take(firstLoad())
