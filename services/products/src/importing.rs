@@ -14,7 +14,7 @@ use uuid::Uuid;
 use crate::cached::{CATALOGUE, CATEGORIES, STOCK, product_tag};
 use crate::editor::Editor;
 pub use crate::editor::writing_actor;
-use crate::model::picture::Upload;
+use crate::model::picture::{Content, Upload};
 pub use crate::redirects::broken_urls;
 pub use crate::redirects::model::{NewRedirect, lookup_key};
 pub use crate::redirects::repository::lock as lock_redirects;
@@ -25,8 +25,8 @@ pub use crate::repository::groups::{
     group as group_from_row, insert as insert_groups, lock as lock_groups, lock_variants, update as update_groups,
 };
 pub use crate::repository::metadata::variants_with_private_metadata;
+use crate::repository::pictures;
 pub use crate::repository::pictures::touch as touch_images;
-use crate::repository::pictures::{self, Content};
 pub use crate::sync::repository::list_variants_again;
 use crate::{Products, ProductsConfig};
 

@@ -1,6 +1,7 @@
 //! Migrations and schema checks for all services, across their databases.
 
 use database::Database;
+use database::lifecycle::{FOUNDATION_TABLES, Table};
 use database::migrate::{self, DataLoss, Migrations, Roles, Step, Target};
 use database::startup::{self, StartupError};
 use messaging::{Declares, Transport};
@@ -45,16 +46,26 @@ pub fn migrations(service: ServiceName) -> Result<Migrations, Error> {
 }
 
 /// A service's own tables, besides those that every schema has.
-pub fn tables(service: ServiceName) -> Vec<&'static str> {
+pub fn tables(service: ServiceName) -> Vec<Table> {
     match service {
-        ServiceName::Users => users::TABLES.to_vec(),
-        ServiceName::Products => products::TABLES.to_vec(),
+        ServiceName::Users => users::lifecycle::TABLES.to_vec(),
+        ServiceName::Products => [products::TABLES, shop_import::TABLES].concat(),
         ServiceName::Cart => [cart::TABLES, content::TABLES].concat(),
         ServiceName::Orders => orders::TABLES.to_vec(),
-        ServiceName::Payments => payments::TABLES.to_vec(),
-        ServiceName::Analytics => analytics::TABLES.to_vec(),
+        ServiceName::Payments => payments::lifecycle::TABLES.to_vec(),
+        ServiceName::Analytics => [analytics::lifecycle::TABLES, webhooks::lifecycle::TABLES].concat(),
         ServiceName::Gateway => Vec::new(),
     }
+}
+
+/// Returns every table of the shop, with the name of its service or `messaging`.
+pub fn declared_tables() -> Vec<(&'static str, Table)> {
+    let mut all = Vec::from_iter(messaging::lifecycle::TABLES.iter().map(|table| ("messaging", *table)));
+    for service in Settings::with_database() {
+        let tables = [&tables(service), FOUNDATION_TABLES, operations::TABLES].concat();
+        all.extend(tables.into_iter().map(|table| (service.as_str(), table)));
+    }
+    all
 }
 
 /// Applies pending migrations for one service or all. Also enables the services' logins and declares the broker's
