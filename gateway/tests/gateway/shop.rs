@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
 
+use cart_client::zones::{SetZone, ZonesApi};
 use cart_client::{
     AddItem, Cart, CartApi, CartItem, CartQuote, CartStatus, CheckoutCart, Destination, Quote, Rate, Region, SendTo,
     UpdateItem,
@@ -384,6 +385,22 @@ impl CartApi for Shop {
     async fn checkout(&self, _: &Caller, _: CartId, _: CheckoutCart) -> Result<CartCheckoutInitiated, Error> {
         outside()
     }
+    async fn quotes(&self, caller: &Caller, to: &SendTo, ids: &[CartId]) -> Result<Vec<CartQuote>, Error> {
+        self.called(caller, "quotes")?;
+        let charges = Charges { shipping_total: euros("4.90"), ..Charges::none(Currency::EUR) };
+        let quote = (to.country_code != Region::Country(*b"AQ")).then(|| Quote {
+            charges,
+            total: euros("154.90"),
+            breakdown: None,
+            item_ids: Vec::new(),
+        });
+        let quote = if to.country_code == Region::Country(*b"CA") { Some(quote_with_two_taxes()) } else { quote };
+        Ok(ids.iter().map(|id| CartQuote { cart_id: *id, quote: quote.clone() }).collect())
+    }
+}
+
+#[async_methods]
+impl ZonesApi for Shop {
     async fn destinations(&self, caller: &Caller) -> Result<Vec<Destination>, Error> {
         self.called(caller, "destinations")?;
         let tax_percent = "19".parse().unwrap();
@@ -406,17 +423,11 @@ impl CartApi for Shop {
         self.called(caller, "remove_destination")?;
         Err(Error::not_found("destination_not_found", "there is no such destination"))
     }
-    async fn quotes(&self, caller: &Caller, to: &SendTo, ids: &[CartId]) -> Result<Vec<CartQuote>, Error> {
-        self.called(caller, "quotes")?;
-        let charges = Charges { shipping_total: euros("4.90"), ..Charges::none(Currency::EUR) };
-        let quote = (to.country_code != Region::Country(*b"AQ")).then(|| Quote {
-            charges,
-            total: euros("154.90"),
-            breakdown: None,
-            item_ids: Vec::new(),
-        });
-        let quote = if to.country_code == Region::Country(*b"CA") { Some(quote_with_two_taxes()) } else { quote };
-        Ok(ids.iter().map(|id| CartQuote { cart_id: *id, quote: quote.clone() }).collect())
+    async fn set_zone(&self, _: &Caller, _: SetZone) -> Result<Vec<Destination>, Error> {
+        outside()
+    }
+    async fn remove_zone(&self, _: &Caller, _: uuid::Uuid) -> Result<(), Error> {
+        outside()
     }
 }
 

@@ -15,8 +15,7 @@ use products_client::{Category, MAX_IDS, Product, ProductsApi};
 use service::{Caller, Error};
 use uuid::Uuid;
 
-pub use self::model::ProductDetails;
-use crate::carts::model::CatalogueProduct;
+pub use self::model::{CatalogueProduct, ProductDetails};
 
 /// Maximum number of products in the in-memory cache.
 const CACHED: u64 = 10_000;

@@ -4,7 +4,76 @@
 pub mod discounts;
 mod handlers;
 pub(crate) mod markets;
+pub(crate) mod revision;
 pub(crate) mod rules;
 pub(crate) mod shipping;
 pub(crate) mod taxes;
 pub(crate) mod vat_ids;
+
+use std::sync::Arc;
+
+use cart_client::markets::MarketChoice;
+use database::Database;
+use events::Market;
+use service::Error;
+use shop_settings::CurrentShop;
+
+use self::discounts::Discounts;
+use self::markets::{Markets, PriceLists};
+use self::rules::{Rules, RulesCache};
+use self::vat_ids::Vies;
+use crate::CartConfig;
+use crate::catalogue::Catalogue;
+
+/// The sources of all pricing data. Implements the operations on shipping and taxes.
+pub struct Pricing {
+    database: Database,
+    shop: CurrentShop,
+    /// The discounts.
+    pub discounts: Arc<Discounts>,
+    pub(crate) rules: Arc<RulesCache>,
+    pub(crate) price_lists: PriceLists,
+    pub(crate) vies: Vies,
+}
+
+impl Pricing {
+    pub(crate) fn new(database: Database, catalogue: Catalogue, price_lists: PriceLists, config: &CartConfig) -> Self {
+        let (shop, vies) = (config.shop.clone(), Vies::new(config.vies_url.clone()));
+        let discounts = Arc::new(Discounts { database: database.clone(), catalogue, shop: shop.clone() });
+        Pricing { database, shop, discounts, rules: Arc::default(), price_lists, vies }
+    }
+
+    /// Returns the current rules. Do not call this while holding a connection.
+    pub(crate) async fn current_rules(&self) -> Result<Arc<Rules>, Error> {
+        let db = self.database.read().await?;
+        self.rules.current(&db).await
+    }
+
+    /// Like [`Pricing::nearest_market`], but refuses a currency that has no prices for the country.
+    pub(crate) async fn chosen_market(&self, choice: MarketChoice) -> Result<Market, Error> {
+        let market =
+            self.nearest_market(Market { country_code: choice.country_code, currency: choice.currency_code }).await?;
+        let currency = market.currency.unwrap_or(self.shop.get().currency);
+        let Some(wanted) = choice.currency_code.filter(|wanted| *wanted != currency) else { return Ok(market) };
+        let place = market.country_code.as_deref().unwrap_or("a cart without a country");
+        Err(Error::invalid("currency_code", "invalid", format!("the shop has no prices in {wanted} for {place}")))
+    }
+
+    /// Returns the wanted country, with the wanted currency if it has prices and else with the country's. The shop's
+    /// own currency is left out.
+    pub(crate) async fn nearest_market(&self, wanted: Market) -> Result<Market, Error> {
+        let country_code = wanted.country_code.as_deref().map(markets::checked_country).transpose()?;
+        let (country, base) = (country_code.as_deref(), self.shop.get().currency);
+        let offered = |markets: &Markets<'_>| wanted.currency.filter(|it| markets.currencies(country).contains(it));
+        let known = self.price_lists.known().await;
+        let currency = match offered(&Markets::new(&known, base)) {
+            Some(currency) => currency,
+            None => {
+                let (lists, rules) = (self.price_lists.current().await, self.current_rules().await?);
+                let markets = Markets::new(&lists, base);
+                offered(&markets).unwrap_or_else(|| markets.default_currency(country, &rules.zones))
+            }
+        };
+        Ok(Market { country_code, currency: (currency != base).then_some(currency) })
+    }
+}

@@ -2,7 +2,7 @@
 
 use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use cart_client::zones::{CountryTax, SetZone, ZonesApi};
-use cart_client::{CartApi, CartClient, Rate, Region};
+use cart_client::{CartClient, Rate, Region};
 use gateway_core::errors::{UserError, settle};
 use gateway_core::scalars::{Decimal, MoneyInput, id_of};
 use gateway_shop::pricing::destinations::{Destination, ShippingTax, region};

@@ -2,7 +2,8 @@
 
 use async_graphql::{Enum, SimpleObject};
 use cart_client::pages::{PageKind, PagesApi};
-use cart_client::{CartApi, Destination, Percent};
+use cart_client::zones::ZonesApi;
+use cart_client::{Destination, Percent};
 use events::OrderStatus;
 use gateway_shop::scope::Scope;
 use orders_client::{OrderFilter, OrdersApi};

@@ -1,7 +1,8 @@
 //! Shipping zones (`Destination` in the API): shipping rate and tax per country.
 
 use async_graphql::{Context, Enum, ID, Object, Result};
-use cart_client::{CartApi, Percent, Region};
+use cart_client::zones::ZonesApi;
+use cart_client::{Percent, Region};
 use gateway_core::errors::fault;
 use gateway_core::scalars::{DateTime, Decimal, Money};
 use service::Error;

@@ -1,7 +1,7 @@
 //! Mutations of the discount codes on a cart.
 
 use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
-use cart_client::discounts::{DiscountsApi, EnteredCode};
+use cart_client::discounts::{CartCodesApi, EnteredCode};
 use cart_client::quotes::CodeStatus;
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;

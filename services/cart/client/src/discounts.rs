@@ -347,7 +347,7 @@ pub struct EnteredCode {
     pub code: String,
 }
 
-/// Manages discounts (DISCOUNTS_READ or DISCOUNTS_WRITE), and the codes on a cart (anyone who may change the cart).
+/// Manages discounts (DISCOUNTS_READ or DISCOUNTS_WRITE).
 ///
 /// Operations on one discount fail with `discount_not_found` (404) if it does not exist.
 #[service::api(client = CartClient, tag = "discounts")]
@@ -394,7 +394,11 @@ pub trait DiscountsApi: Send + Sync {
         id: DiscountId,
         page: &CodePageQuery,
     ) -> Result<Page<SingleUseCode>, Error>;
+}
 
+/// Changes the discount codes on a cart (anyone who may change the cart).
+#[service::api(client = CartClient, tag = "discounts")]
+pub trait CartCodesApi: Send + Sync {
     /// Puts a discount code on a cart. This reserves no use. Entering a code twice is no error.
     #[post("/cart/{id}/discount-codes", public, id = "apply_discount_code",
         errors(409 = "`cart_not_active`, `too_many_discount_codes`, or the reason why the code does not apply",

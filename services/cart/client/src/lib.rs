@@ -21,7 +21,7 @@ pub use destinations::{
     CartQuote, Destination, DestinationList, InCurrency, Quote, QuoteList, Rate, Region, SendTo, ShippingTax,
 };
 pub use events::Percent;
-use events::{CartCheckoutInitiated, CartId, CartItemId, Currency, UserId};
+use events::{CartCheckoutInitiated, CartId, CartItemId, UserId};
 use service::{Caller, Error, Found};
 pub use types::{
     AddItem, Cart, CartItem, CartList, CartStatus, CheckoutCart, ListActiveCarts, ListCarts, MAX_QUANTITY, UpdateItem,
@@ -130,31 +130,6 @@ pub trait CartApi: Send + Sync {
     // cart cannot be used.
     #[post("/cart/{id}/checkout", signed_in, id = "checkout_cart", errors(409))]
     async fn checkout(&self, caller: &Caller, id: CartId, input: CheckoutCart) -> Result<CartCheckoutInitiated, Error>;
-
-    /// Lists the shipping zones with their shipping and tax rates.
-    // If there are none, the shop ships everywhere for free and without tax.
-    #[get("/destinations", public, id = "list_destinations", tag = "destinations", list = DestinationList)]
-    async fn destinations(&self, caller: &Caller) -> Result<Vec<Destination>, Error>;
-
-    /// Sets the rates of a country, or of the rest of the world (`*`), for carts in the currency of `shipping`
-    /// ({access}).
-    // Once any shipping zone exists, the shop ships only to its zones.
-    #[put("/destinations/{country_code}", staff(SettingsWrite), tag = "destinations")]
-    async fn set_destination(
-        &self,
-        caller: &Caller,
-        #[param(String, pattern = "^([A-Za-z]{2}|[*])$")] country_code: Region,
-        rate: Rate,
-    ) -> Result<Destination, Error>;
-
-    /// Removes a shipping zone ({access}).
-    #[delete("/destinations/{country_code}", staff(SettingsWrite), tag = "destinations")]
-    async fn remove_destination(
-        &self,
-        caller: &Caller,
-        #[param(String, pattern = "^([A-Za-z]{2}|[*])$")] country_code: Region,
-        #[query(InCurrency.currency)] currency: Currency,
-    ) -> Result<(), Error>;
 
     /// Quotes several carts for an address, omitting carts that the caller may not see.
     // Omits carts that the caller may not see. Errors: more than `MAX_CARTS` ids.

@@ -1,13 +1,13 @@
 //! Shipping zones of many countries, which share their shipping methods.
 
-use events::Percent;
+use events::{Currency, Percent};
 use garde::Validate;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::{CartClient, Destination, DestinationList, Rate, Region};
+use crate::{CartClient, Destination, DestinationList, InCurrency, Rate, Region};
 
 /// Request to create or replace a zone of many countries.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
@@ -46,9 +46,34 @@ pub struct CountryTax {
     pub tax_percent: Percent,
 }
 
-/// Edits zones of many countries. They are read as one destination per country.
+/// Manages shipping zones. They are read as one destination per country.
 #[service::api(client = CartClient, tag = "destinations")]
 pub trait ZonesApi: Send + Sync {
+    /// Lists the shipping zones with their shipping and tax rates.
+    // If there are none, the shop ships everywhere for free and without tax.
+    #[get("/destinations", public, id = "list_destinations", list = DestinationList)]
+    async fn destinations(&self, caller: &Caller) -> Result<Vec<Destination>, Error>;
+
+    /// Sets the rates of a country, or of the rest of the world (`*`), for carts in the currency of `shipping`
+    /// ({access}).
+    // Once any shipping zone exists, the shop ships only to its zones.
+    #[put("/destinations/{country_code}", staff(SettingsWrite))]
+    async fn set_destination(
+        &self,
+        caller: &Caller,
+        #[param(String, pattern = "^([A-Za-z]{2}|[*])$")] country_code: Region,
+        rate: Rate,
+    ) -> Result<Destination, Error>;
+
+    /// Removes a shipping zone ({access}).
+    #[delete("/destinations/{country_code}", staff(SettingsWrite))]
+    async fn remove_destination(
+        &self,
+        caller: &Caller,
+        #[param(String, pattern = "^([A-Za-z]{2}|[*])$")] country_code: Region,
+        #[query(InCurrency.currency)] currency: Currency,
+    ) -> Result<(), Error>;
+
     /// Saves countries as one zone ({access}). They leave their former zones in this currency, and a zone that is listed
     /// completely brings its shipping methods along.
     #[put("/zones", staff(SettingsWrite), list = DestinationList,

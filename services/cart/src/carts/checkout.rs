@@ -15,16 +15,16 @@ use service::idempotency::{self, Requests};
 use service::{Caller, Error, OnConstraint};
 use shop_settings::{CurrentShop, Shop};
 
-use super::model::{
-    Checkout, ListPrices, Shopper, StoredCart, at_lower_prices, cart_not_found, check_repeat, with_payment_terms,
-};
+use super::Carts;
+use super::model::{Checkout, Shopper, StoredCart, at_lower_prices, cart_not_found, check_repeat, with_payment_terms};
 use super::repository::carts;
 use super::repository::checkouts::{self, NewCheckout};
+use crate::SERVICE;
 use crate::catalogue::repository as products;
 use crate::pricing::discounts::{Customer, Ledger};
+use crate::pricing::markets::ListPrices;
 use crate::pricing::rules::{Rules, RulesCache};
 use crate::pricing::shipping::delivery::seller_place;
-use crate::{Carts, SERVICE};
 
 /// Batcher for checkout requests.
 pub type Checkouts = Requests<Request, CartCheckoutInitiated>;

@@ -10,18 +10,18 @@ use chrono::{DateTime, Utc};
 use database::{Command, Transaction, outbox};
 use events::topology::{Exchange, QUEUES};
 use events::{
-    CartId, CartReopened, DecodeError, DiscountReleaseRequested, Draft, Envelope, Event, EventId, OrderConfirmed,
-    OrderId, ProductCreated, ProductId, ProductUpdated, ReopenRequested, ReservationId, StockLine, StockReleased,
-    StockReserved,
+    CartId, CartReopened, DecodeError, DiscountReleaseRequested, Draft, Envelope, EventId, OrderConfirmed, OrderId,
+    ProductCreated, ProductId, ProductUpdated, ReopenRequested, ReservationId, StockLine, StockReleased, StockReserved,
 };
 use messaging::{Consumer, Handler, HandlerError};
 use service::async_methods;
 
-use super::model::{CartState, CatalogueProduct};
+use super::Carts;
+use super::model::CartState;
 use super::repository::checkouts::{self, ReservationLine};
-use crate::catalogue::{ProductDetails, repository as products};
+use crate::SERVICE;
+use crate::catalogue::{CatalogueProduct, ProductDetails, repository as products};
 use crate::pricing::discounts::redemptions;
-use crate::{Carts, SERVICE};
 
 /// Creates the consumers of this service, one per queue.
 pub fn consumers(service: &Arc<Carts>) -> Vec<Consumer> {

@@ -1,30 +1,24 @@
 //! Implementation of [`CartApi`]. Each operation validates the input and runs one transaction.
 
 use cart_client::{
-    AddItem, Cart, CartApi, CartClient, CartItem, CartQuote, CartStatus, CheckoutCart, Destination, MAX_CARTS, Rate,
-    Region, SendTo, UpdateItem, WhoseCart,
+    AddItem, Cart, CartApi, CartClient, CartQuote, CartStatus, CheckoutCart, MAX_CARTS, SendTo, UpdateItem, WhoseCart,
 };
-use database::audit::{self, Action, Operator, Subject};
 use database::{Transaction, outbox};
-use events::{
-    CartChanged, CartCheckoutInitiated, CartCleared, CartId, CartItemId, Currency, Draft, Money, ProductId, UserId,
-};
-use futures_util::try_join;
+use events::{CartCheckoutInitiated, CartCleared, CartId, CartItemId, Draft, Money, ProductId, UserId};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, async_methods, validate};
 
+use super::Carts;
 use super::checkout::Request;
 use super::editing::additions::{self, Addition};
 use super::editing::new_carts::NewCartRequest;
-use super::model::{CatalogueProduct, ListPrices, StoredCart, cart_not_found, item_not_found, product_not_found};
+use super::editing::{changed, lock_for_change, store, vat_ids};
+use super::model::{StoredCart, cart_not_found, item_not_found, product_not_found};
 use super::repository::{carts, checkouts};
-use crate::catalogue::repository as products;
+use crate::SERVICE;
+use crate::catalogue::{CatalogueProduct, repository as products};
 use crate::pricing::discounts::Customer;
-use crate::pricing::shipping::zones::{destination_not_found, repository as destinations};
-use crate::{Carts, SERVICE};
-
-pub(crate) const SET_DESTINATION: Action = Action::named("destination.set");
-pub(crate) const REMOVE_DESTINATION: Action = Action::named("destination.remove");
+use crate::pricing::markets::ListPrices;
 
 #[async_methods]
 impl CartApi for Carts {
@@ -204,68 +198,10 @@ impl CartApi for Carts {
         .await
     }
 
-    async fn destinations(&self, _caller: &Caller) -> Result<Vec<Destination>, Error> {
-        let db = self.database.read().await?;
-        let zones = destinations::read(&db).await?;
-        let rules = self.rules.current(&db).await?;
-        Ok(zones.iter().map(|zone| rules.with_tax_status(zone.destination.clone(), &zones)).collect())
-    }
-
-    async fn set_destination(&self, caller: &Caller, region: Region, rate: Rate) -> Result<Destination, Error> {
-        validate(&rate)?;
-        let operation = Operation::new(CartClient::SET_DESTINATION, caller, None, &(region, &rate))?;
-        let (region, rate) = (region.checked()?, crate::pricing::shipping::zones::with_checked_exemption(rate)?);
-        let operator = Operator { actor: caller.actor()?, reason: Some(describe_rate(region, &rate)) };
-        let rules = self.current_rules().await?;
-        idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move {
-                let (id, destination) = destinations::put(tx, region, &rate).await?;
-                audit::record(tx, &operator, SET_DESTINATION, &[Subject::new(id)], audit::Outcome::Done).await?;
-                Ok(rules.with_tax_status(destination, &destinations::read(tx).await?))
-            })
-        })
-        .await
-    }
-
-    async fn remove_destination(&self, caller: &Caller, region: Region, currency: Currency) -> Result<(), Error> {
-        let operation = Operation::new(CartClient::REMOVE_DESTINATION, caller, None, &(region, currency))?;
-        let operator = Operator { actor: caller.actor()?, reason: Some(format!("{region}, {currency}")) };
-        idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move {
-                // The code is not checked, so that every stored zone can be removed.
-                let id = match destinations::delete(tx, region, currency).await? {
-                    None if region == Region::UK => destinations::delete(tx, Region::GB, currency).await?,
-                    deleted => deleted,
-                };
-                let id = id.ok_or_else(destination_not_found)?;
-                audit::record(tx, &operator, REMOVE_DESTINATION, &[Subject::new(id)], audit::Outcome::Done).await?;
-                Ok(())
-            })
-        })
-        .await
-    }
-
     async fn quotes(&self, caller: &Caller, to: &SendTo, cart_ids: &[CartId]) -> Result<Vec<CartQuote>, Error> {
         let quotes = self.quote_each(caller, to, cart_ids).await?;
         Ok(quotes.into_iter().map(|(cart_id, quote)| CartQuote { cart_id, quote: quote.ok() }).collect())
     }
-}
-
-/// Describes a shipping zone's new rates for the audit log.
-pub(crate) fn describe_rate(region: Region, rate: &Rate) -> String {
-    let free = rate.free_from.map(|limit| format!(", free shipping from {limit}")).unwrap_or_default();
-    let tax = if rate.tax_included { "included" } else { "added" };
-    let shipping_tax = rate.shipping_tax.map(|rule| format!(", shipping tax {}", rule.as_str())).unwrap_or_default();
-    let category = rate.tax_category.map(|category| format!(", VAT category {}", category.code())).unwrap_or_default();
-    format!("{region}: {}{free}, {} % tax {tax}{shipping_tax}{category}", rate.shipping, rate.tax_percent)
-}
-
-/// Locks a cart that the caller may use and that can be changed now.
-pub(crate) async fn lock_for_change(tx: &Transaction, caller: &Caller, cart_id: CartId) -> Result<StoredCart, Error> {
-    let mut stored = carts::lock(tx, &[cart_id]).await?.pop().ok_or_else(cart_not_found)?;
-    stored.check_usable(caller.user_id())?;
-    stored.reopen_for_change()?;
-    Ok(stored)
 }
 
 /// Like `lock_for_change`, but finds the cart by one of its lines. Reports the line as not found if the caller may not
@@ -274,31 +210,6 @@ async fn lock_by_item(tx: &Transaction, caller: &Caller, item_id: CartItemId) ->
     let cart_id = carts::of_item(tx, item_id).await?.ok_or_else(item_not_found)?;
     let found = lock_for_change(tx, caller, cart_id).await;
     found.map_err(|error| if error.is_not_found() { item_not_found() } else { error })
-}
-
-/// Stores a changed cart, the given lines and the events. The statements are pipelined.
-pub(crate) async fn store(
-    tx: &Transaction,
-    stored: &mut StoredCart,
-    items: &[CartItem],
-    drafts: &[Draft],
-) -> Result<(), Error> {
-    let put = async {
-        match items {
-            [] => Ok(()),
-            items => carts::put_items(tx, stored, items).await,
-        }
-    };
-    let record = async { Ok(outbox::record(tx, drafts).await?) };
-    let (updated_at, (), ()) = try_join!(carts::save(tx, stored), put, record)?;
-    stored.cart.updated_at = updated_at;
-    Ok(())
-}
-
-/// Builds the `CartChanged` event, published when a line is removed or updated.
-pub(crate) fn changed(stored: &StoredCart, caller: &Caller) -> Draft {
-    let event = CartChanged { cart_id: stored.cart.id, total: stored.cart.total };
-    Draft::new(&event, stored.version, caller.correlation_id, SERVICE)
 }
 
 /// Builds the `CartCleared` event, or nothing if the cart was already empty.
@@ -391,7 +302,7 @@ async fn adopt(
         merged.version += 1;
         moved.push(changed(&merged, caller));
     }
-    crate::carts::editing::vat_ids::inherit(tx, &mut merged, &given).await?;
+    vat_ids::inherit(tx, &mut merged, &given).await?;
     let items = merged.cart.items.clone();
     carts::delete(tx, cart_id).await?;
     store(tx, &mut merged, &items, &moved).await?;

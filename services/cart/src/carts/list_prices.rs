@@ -6,10 +6,11 @@ use cart_client::Cart;
 use events::{CartId, CartItemId, ProductId, UserId};
 use service::{Caller, Error};
 
-use super::model::{ListPrices, StalePrices, StoredCart};
+use super::Carts;
+use super::model::{StalePrices, StoredCart};
 use super::repository::carts;
-use crate::Carts;
 use crate::catalogue::promptly;
+use crate::pricing::markets::ListPrices;
 
 impl Carts {
     /// Runs `attempt` with the prices that `fetch` returns, or with none in a shop without price lists. If the locked
@@ -23,7 +24,7 @@ impl Carts {
         P: Future<Output = Result<Option<ListPrices>, Error>>,
         F: Future<Output = Result<T, Error>>,
     {
-        let prices = if self.price_lists.exist().await { Box::pin(fetch()).await? } else { None };
+        let prices = if self.pricing.price_lists.exist().await { Box::pin(fetch()).await? } else { None };
         match attempt(prices).await {
             Err(error) if StalePrices::caused(&error) => {}
             result => return result,
@@ -34,7 +35,7 @@ impl Carts {
 
     /// Returns whether price lists may concern this cart.
     pub(crate) async fn uses_lists(&self, stored: &StoredCart) -> bool {
-        stored.check_changeable().is_ok() && (stored.cart.has_list_prices || self.price_lists.exist().await)
+        stored.check_changeable().is_ok() && (stored.cart.has_list_prices || self.pricing.price_lists.exist().await)
     }
 
     /// Reads a cart that the caller may use. Refusing is left to the transaction, which may have a response to replay.
@@ -71,7 +72,7 @@ impl Carts {
     ) -> Result<ListPrices, Error> {
         let mut products = stored.product_ids();
         products.extend(added);
-        self.price_lists.prices(caller, stored.price_market(), stored.cart.user_id, products).await
+        self.pricing.price_lists.prices(caller, stored.price_market(), stored.cart.user_id, products).await
     }
 
     /// Fetches the prices of a cart's lines for an order that the caller has shipped to `country`.
@@ -82,7 +83,7 @@ impl Carts {
         country: String,
     ) -> Result<ListPrices, Error> {
         let buyer = stored.cart.user_id.or(caller.user_id());
-        self.price_lists.prices(caller, stored.market_in(country), buyer, stored.product_ids()).await
+        self.pricing.price_lists.prices(caller, stored.market_in(country), buyer, stored.product_ids()).await
     }
 
     /// Fetches the user's prices for the cart that results from adopting this one.
@@ -99,7 +100,7 @@ impl Carts {
         let mut products = given.product_ids();
         products.extend(own.iter().flat_map(StoredCart::product_ids));
         let market = own.as_ref().map_or(&given, |own| own.seen_last(&given)).price_market();
-        self.price_lists.prices(caller, market, Some(user), products).await.map(Some)
+        self.pricing.price_lists.prices(caller, market, Some(user), products).await.map(Some)
     }
 
     /// Like [`Carts::shown`], for several carts.

@@ -1,5 +1,6 @@
 //! Business rules for carts. No I/O.
 
+pub(crate) mod codes;
 mod list_prices;
 pub(crate) mod metadata;
 mod payment;
@@ -18,13 +19,14 @@ use events::{
 use pricing::{Discount, with_lower_prices};
 use service::{Caller, Error, Permission};
 
-use crate::catalogue::ProductDetails;
+use crate::catalogue::{CatalogueProduct, ProductDetails};
 use crate::pricing::discounts::code_key;
+use crate::pricing::markets::ListPrices;
 use crate::pricing::shipping::delivery::Delivery;
 use crate::pricing::shipping::zones::Zone;
 use crate::pricing::taxes::TaxTable;
 
-pub use list_prices::{ListPrices, StalePrices};
+pub use list_prices::StalePrices;
 pub use payment::{Shopper, with_payment_terms};
 pub use quote::StaleDetails;
 pub use repeat::check_repeat;
@@ -40,25 +42,6 @@ pub const MAX_CODES: usize = 5;
 
 // A full cart at the maximum price must not overflow `Money`, so a cart stays readable after any repricing.
 const _: () = assert!(MAX_LINES as i64 * MAX_QUANTITY as i64 * products_client::MAX_PRICE_MINOR <= Money::MAX_MINOR);
-
-/// A product in the cart's read model of the catalogue.
-#[derive(Debug, Clone, PartialEq)]
-pub struct CatalogueProduct {
-    /// Product id.
-    pub id: ProductId,
-    /// Display name.
-    pub name: String,
-    /// Stock keeping unit.
-    pub sku: String,
-    /// Unit price.
-    pub price: Money,
-    /// Path of the product's image.
-    pub image_url: Option<String>,
-    /// Product version that this entry reflects.
-    pub version: i64,
-    /// Whether the product is deleted or a draft.
-    pub deleted: bool,
-}
 
 /// A cart as stored: its public view plus internal fields.
 #[derive(Debug, Clone, PartialEq)]

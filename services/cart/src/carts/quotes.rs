@@ -15,8 +15,8 @@ use events::{CartId, ProductId};
 use service::{Caller, Error, async_methods};
 
 use self::inputs::Inputs;
-use super::model::{StaleDetails, StoredCart};
-use crate::Carts;
+use super::Carts;
+use super::model::{StaleDetails, StoredCart, cart_not_found};
 use crate::pricing::discounts::redemptions::Wanted;
 use crate::pricing::discounts::{Customer, Ledger, Offers};
 use crate::pricing::rules::Rules;
@@ -25,8 +25,7 @@ use crate::pricing::shipping::delivery::{Delivery, seller_place};
 #[async_methods]
 impl QuotesApi for Carts {
     async fn quote(&self, caller: &Caller, id: CartId, to: &SendTo) -> Result<Quote, Error> {
-        let (_, quote) =
-            self.quote_each(caller, to, &[id]).await?.pop().ok_or_else(crate::carts::model::cart_not_found)?;
+        let (_, quote) = self.quote_each(caller, to, &[id]).await?.pop().ok_or_else(cart_not_found)?;
         quote
     }
 

@@ -1,7 +1,26 @@
-//! Product details in the cart's read model of the catalogue.
+//! Products in the cart's read model of the catalogue.
 
-use events::{CategoryId, GIFT_CARD_TAX_CLASS, ProductGroupId, tax_class_key};
+use events::{CategoryId, GIFT_CARD_TAX_CLASS, Money, ProductGroupId, ProductId, tax_class_key};
 use serde::{Deserialize, Serialize};
+
+/// A product in the cart's read model of the catalogue.
+#[derive(Debug, Clone, PartialEq)]
+pub struct CatalogueProduct {
+    /// Product id.
+    pub id: ProductId,
+    /// Display name.
+    pub name: String,
+    /// Stock keeping unit.
+    pub sku: String,
+    /// Unit price.
+    pub price: Money,
+    /// Path of the product's image.
+    pub image_url: Option<String>,
+    /// Product version that this entry reflects.
+    pub version: i64,
+    /// Whether the product is deleted or a draft.
+    pub deleted: bool,
+}
 
 /// The facts about a product that discounts, tax rates and shipping methods depend on.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]

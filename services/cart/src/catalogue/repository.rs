@@ -7,8 +7,7 @@ use events::{Currency, Money, ProductId};
 use service::Error;
 use tokio_postgres::types::Json;
 
-use super::ProductDetails;
-use crate::carts::model::CatalogueProduct;
+use super::{CatalogueProduct, ProductDetails};
 
 database::statements! {
     FIND = "SELECT product_id, name, sku, price, currency, image_url, version, deleted FROM products WHERE product_id = $1";

@@ -11,6 +11,17 @@ mod terms;
 pub(crate) mod wrong_codes;
 
 pub(crate) use categories::follow_categories;
+use database::Database;
 pub use ledger::{Ledger, Offers};
-pub use model::{Customer, Rule, code_key, skipped_error};
+pub use model::{Customer, Rule, checked_code, code_key, skipped_error};
 pub use repository::load_automatic;
+use shop_settings::CurrentShop;
+
+use crate::catalogue::Catalogue;
+
+/// Implements the operations on discounts.
+pub struct Discounts {
+    pub(super) database: Database,
+    pub(super) catalogue: Catalogue,
+    pub(super) shop: CurrentShop,
+}

@@ -1,6 +1,7 @@
 //! The currencies of a country, and the tax in its prices. No I/O.
 
-pub mod price_lists;
+mod list_prices;
+mod price_lists;
 
 use std::collections::BTreeSet;
 
@@ -14,6 +15,9 @@ use service::Error;
 
 use super::rules::Rules;
 use super::shipping::zones::Zone;
+
+pub use self::list_prices::ListPrices;
+pub use self::price_lists::PriceLists;
 
 /// The markets that the price lists open at one moment.
 pub struct Markets<'a> {

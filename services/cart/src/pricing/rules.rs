@@ -5,22 +5,13 @@ use std::sync::{Arc, PoisonError, RwLock};
 
 use cart_client::{Destination, Percent};
 use content::MethodTexts;
-use database::{Connection, Row, Transaction};
+use database::Connection;
 use events::{Language, PriceBreakdown};
 use service::Error;
 use uuid::Uuid;
 
 use super::shipping::zones::{Zone, repository as destinations};
-use super::{discounts, taxes};
-use crate::Carts;
-
-database::statements! {
-    READ = "SELECT revision, tax_revision FROM destination_revisions";
-    REVISE = "INSERT INTO destination_revisions (revision) VALUES ($1)
-         ON CONFLICT (latest) DO UPDATE SET revision = excluded.revision";
-    REVISE_TAXES = "INSERT INTO destination_revisions (revision, tax_revision) VALUES ($1, $1)
-         ON CONFLICT (latest) DO UPDATE SET revision = excluded.revision, tax_revision = excluded.tax_revision";
-}
+use super::{discounts, revision, taxes};
 
 /// The pricing rules of one revision. The default is that of a shop that never had any.
 #[derive(Default)]
@@ -60,14 +51,6 @@ impl Rules {
     }
 }
 
-impl Carts {
-    /// Returns the current rules. Do not call this while holding a connection.
-    pub(crate) async fn current_rules(&self) -> Result<Arc<Rules>, Error> {
-        let db = self.database.read().await?;
-        self.rules.current(&db).await
-    }
-}
-
 /// The rules that this process read last. Callers pass the current revision, so stale rules are never used.
 #[derive(Default)]
 pub struct RulesCache {
@@ -85,9 +68,7 @@ impl RulesCache {
         }
         let _reloading = self.reloading.lock().await;
         // The revision is read first, so the rules are never older than the revision that they are cached under.
-        let row = db.query_opt(READ, &[]).await?;
-        let column = |name: &str| row.as_ref().and_then(|row: &Row| row.get::<_, Option<Uuid>>(name));
-        let (revision, tax_revision, known) = (column("revision"), column("tax_revision"), self.known());
+        let ((revision, tax_revision), known) = (revision::read(db).await?, self.known());
         if known.revision == revision {
             return Ok(known);
         }
@@ -105,24 +86,11 @@ impl RulesCache {
 
     /// Returns the current rules, at the cost of one statement.
     pub async fn current(&self, db: &Connection) -> Result<Arc<Rules>, Error> {
-        let revision = db.query_opt(READ, &[]).await?.map(|row| row.get("revision"));
+        let (revision, _) = revision::read(db).await?;
         self.at(db, revision).await
     }
 
     fn known(&self) -> Arc<Rules> {
         Arc::clone(&self.rules.read().unwrap_or_else(PoisonError::into_inner))
     }
-}
-
-/// Invalidates the cached rules of all processes. Call it in every transaction that changes zones, methods or automatic
-/// discounts. It locks the revision until the transaction ends.
-pub async fn revise(tx: &Transaction) -> Result<(), Error> {
-    tx.execute(REVISE, &[&Uuid::new_v4()]).await?;
-    Ok(())
-}
-
-/// Like [`revise`], for a change to the tax rates.
-pub async fn revise_taxes(tx: &Transaction) -> Result<(), Error> {
-    tx.execute(REVISE_TAXES, &[&Uuid::new_v4()]).await?;
-    Ok(())
 }

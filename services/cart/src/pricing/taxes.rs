@@ -12,7 +12,6 @@ mod tests;
 use database::Connection;
 use service::Error;
 
-pub(crate) use model::category;
 pub use places::{region_key, region_of};
 pub use table::TaxTable;
 

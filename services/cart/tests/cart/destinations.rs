@@ -1,5 +1,6 @@
 //! Tests of shipping zones, quotes and taxes.
 
+use cart_client::zones::ZonesApi;
 use cart_client::{Cart, CartApi, CartStatus, CheckoutCart, Rate, Region, SendTo};
 use events::{CartCheckoutInitiated, CartId, Charges, Currency, Money};
 use futures_util::future::join_all;
@@ -36,7 +37,7 @@ async fn shop_with_zones() -> (Shop, Caller) {
     let shop = Shop::open().await;
     let admin = shop.someone(Role::Admin);
     for (region, rate) in [(GERMANY, rate("4.90", "19", true)), (Region::Elsewhere, rate("15.00", "8.875", false))] {
-        shop.carts.set_destination(&admin, region, rate).await.expect("set");
+        shop.pricing.set_destination(&admin, region, rate).await.expect("set");
     }
     (shop, admin)
 }
@@ -89,7 +90,7 @@ async fn a_shop_without_zones_ships_everywhere_for_free() {
 async fn checkout_is_rejected_for_a_country_without_a_zone() {
     let (shop, admin) = shop_with_zones().await;
     let ada = shop.shopper();
-    shop.carts.remove_destination(&admin, Region::Elsewhere, Currency::EUR).await.expect("removed");
+    shop.pricing.remove_destination(&admin, Region::Elsewhere, Currency::EUR).await.expect("removed");
     let cart = cart_of(&shop, &ada, "9.00").await;
     let refused = shop.carts.checkout(&ada, cart.id, to("at")).await.expect_err("refused");
     assert_eq!((refused.code.as_ref(), refused.status.as_u16()), ("destination_not_served", 409));
@@ -103,7 +104,7 @@ async fn checkout_is_rejected_for_a_country_without_a_zone() {
 
     let dollars =
         Rate { shipping: Money::parse("5", "USD".parse().unwrap()).unwrap(), free_from: None, ..rate("1", "0", true) };
-    shop.carts.set_destination(&admin, Region::Country(*b"AT"), dollars).await.expect("set");
+    shop.pricing.set_destination(&admin, Region::Country(*b"AT"), dollars).await.expect("set");
     assert_eq!(refusal(shop.carts.checkout(&ada, cart.id, to("AT")).await), "destination_not_served", "it is in euros");
     shop.carts.checkout(&ada, cart.id, to("DE")).await.expect("begun");
 }
@@ -113,11 +114,11 @@ async fn uk_means_gb_and_unknown_countries_are_refused() {
     let (shop, admin) = shop_with_zones().await;
     let ada = shop.shopper();
     let cart = cart_of(&shop, &ada, "10.00").await;
-    let set = shop.carts.set_destination(&admin, Region::UK, rate("2.00", "20", false)).await.expect("set");
+    let set = shop.pricing.set_destination(&admin, Region::UK, rate("2.00", "20", false)).await.expect("set");
     assert_eq!(set.country_code, Region::GB);
 
     let unknown = Region::Country(*b"XX");
-    assert_eq!(refusal(shop.carts.set_destination(&admin, unknown, rate("1", "0", true)).await), "validation_failed");
+    assert_eq!(refusal(shop.pricing.set_destination(&admin, unknown, rate("1", "0", true)).await), "validation_failed");
     assert_eq!(refusal(shop.carts.quotes(&ada, &SendTo::country(unknown), &[cart.id]).await), "validation_failed");
     let wrong = events::Address { postal_code: "hello".to_owned(), ..to("AU").shipping_address };
     let order = CheckoutCart { billing_address: Some(wrong), ..to("UK") };
@@ -126,7 +127,7 @@ async fn uk_means_gb_and_unknown_countries_are_refused() {
 
     let begun = shop.carts.checkout(&ada, cart.id, to("uk")).await.expect("begun");
     assert_eq!((begun.shipping_address.country_code.as_str(), begun.total), ("GB", eur("14.40")));
-    shop.carts.remove_destination(&admin, Region::UK, Currency::EUR).await.expect("removed");
+    shop.pricing.remove_destination(&admin, Region::UK, Currency::EUR).await.expect("removed");
 }
 
 #[tokio::test]
@@ -136,7 +137,7 @@ async fn checkout_is_rejected_if_the_rate_changed_since_the_quote() {
     let (earlier, cart) = (cart_of(&shop, &ada, "10.00").await, cart_of(&shop, &ada, "10.00").await);
     let order = |total| CheckoutCart { expected_total: Some(eur(total)), ..to("DE") };
     shop.carts.checkout(&ada, earlier.id, order("14.90")).await.expect("begun, and the rate is cached");
-    shop.carts.set_destination(&admin, GERMANY, rate("5.90", "19", true)).await.expect("set");
+    shop.pricing.set_destination(&admin, GERMANY, rate("5.90", "19", true)).await.expect("set");
     let refused = shop.carts.checkout(&ada, cart.id, order("14.90")).await.expect_err("refused");
     assert_eq!(refused.code, "cart_changed");
     assert!(refused.message.contains("15.90 EUR"), "{}", refused.message);

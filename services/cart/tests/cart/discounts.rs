@@ -10,8 +10,8 @@ use axum::{Json, Router};
 use cart::{CartConfig, Carts};
 use cart_client::demo_samples::DemoSamplesApi;
 use cart_client::discounts::{
-    BuyXGetY, CodePageQuery, Discount, DiscountFilter, DiscountStatus, DiscountTerms, DiscountsApi, EnteredCode,
-    GenerateCodes, UpdateDiscount,
+    BuyXGetY, CartCodesApi, CodePageQuery, Discount, DiscountFilter, DiscountStatus, DiscountTerms, DiscountsApi,
+    EnteredCode, GenerateCodes, UpdateDiscount,
 };
 use cart_client::quotes::{QuotesApi, unpaid_order};
 use cart_client::{CartApi, Region, SendTo};
@@ -46,11 +46,11 @@ fn entered(code: &str) -> EnteredCode {
 }
 
 async fn create(shop: &Shop, terms: DiscountTerms) -> Discount {
-    shop.carts.create_discount(&shop.someone(Role::Admin), terms).await.expect("created")
+    shop.discounts.create_discount(&shop.someone(Role::Admin), terms).await.expect("created")
 }
 
 async fn reread(shop: &Shop, discount: &Discount) -> Discount {
-    shop.carts.get_discount(&shop.someone(Role::Admin), discount.id).await.expect("found")
+    shop.discounts.get_discount(&shop.someone(Role::Admin), discount.id).await.expect("found")
 }
 
 /// Starts another instance of the service on the shop's database, whose products service has these categories.
@@ -261,7 +261,7 @@ async fn a_limit_set_later_counts_past_and_concurrent_checkouts() {
     let (admin, all) = (shop.someone(Role::Admin), buyers(&shop, 45, "OPEN").await);
     let limit = |limit: Option<i32>| {
         let change = UpdateDiscount { usage_limit: Some(limit), ..Default::default() };
-        shop.carts.update_discount(&admin, discount.id, change)
+        shop.discounts.update_discount(&admin, discount.id, change)
     };
     race(&shop, &all[..3], "no refusal").await;
     assert_eq!(shop.number(USED).await, 0, "an unlimited discount has no counter");
@@ -364,8 +364,8 @@ async fn a_category_includes_its_subcategories_even_later_ones() {
     let categories = Arc::new(Mutex::new(vec![green.clone(), tea.clone()]));
     let (carts, admin) = (second_instance(&shop, Arc::clone(&categories)).await, shop.someone(Role::Admin));
     let terms = |id: CategoryId| DiscountTerms { category_ids: vec![id], ..ten_percent("TEA") };
-    assert_eq!(refusal(carts.create_discount(&admin, terms(matcha.id)).await), "validation_failed");
-    carts.create_discount(&admin, terms(tea.id)).await.expect("created");
+    assert_eq!(refusal(carts.pricing.discounts.create_discount(&admin, terms(matcha.id)).await), "validation_failed");
+    carts.pricing.discounts.create_discount(&admin, terms(tea.id)).await.expect("created");
 
     let (ada, mut cart_ids) = (shop.shopper(), Vec::new());
     for id in [green.id, matcha.id] {
@@ -377,7 +377,7 @@ async fn a_category_includes_its_subcategories_even_later_ones() {
     apply(0).await.expect("a subcategory");
     assert_eq!(refusal(apply(1).await), "discount_no_eligible_products");
     categories.lock().expect("not poisoned").insert(0, matcha);
-    carts.refresh_discount_categories().await.expect("refreshed");
+    carts.pricing.discounts.refresh_categories().await.expect("refreshed");
     apply(1).await.expect("a new subcategory");
 }
 
@@ -390,8 +390,11 @@ async fn buy_x_get_y_follows_the_subcategories_of_the_qualifying_products() {
     let (carts, admin) = (second_instance(&shop, Arc::clone(&categories)).await, shop.someone(Role::Admin));
     let offer = BuyXGetY { buy_quantity: 2, get_quantity: 1, category_ids: vec![tea.id], ..BuyXGetY::default() };
     let terms = |target| DiscountTerms { target, buy_x_get_y: Some(offer.clone()), ..ten_percent("TEA") };
-    assert_eq!(refusal(carts.create_discount(&admin, terms(DiscountTarget::Order)).await), "validation_failed");
-    carts.create_discount(&admin, terms(DiscountTarget::Product)).await.expect("created");
+    assert_eq!(
+        refusal(carts.pricing.discounts.create_discount(&admin, terms(DiscountTarget::Order)).await),
+        "validation_failed"
+    );
+    carts.pricing.discounts.create_discount(&admin, terms(DiscountTarget::Product)).await.expect("created");
 
     let (ada, product) = (shop.shopper(), ProductId::new());
     shop.deliver_event(&ProductCreated { category_id: Some(green.id), ..created(product, "10.00") }, 1).await;
@@ -399,7 +402,7 @@ async fn buy_x_get_y_follows_the_subcategories_of_the_qualifying_products() {
     let apply = || shop.carts.apply_code(&ada, cart_id, entered("TEA"));
     assert_eq!(refusal(apply().await), cart_client::quotes::below_quantity("TEA", 3).code);
     categories.lock().expect("not poisoned").push(green);
-    carts.refresh_discount_categories().await.expect("refreshed");
+    carts.pricing.discounts.refresh_categories().await.expect("refreshed");
     apply().await.expect("a new subcategory");
 }
 
@@ -484,7 +487,7 @@ async fn a_sample_code_is_disabled_for_an_owner_who_kept_the_demo_account() {
     let claims = Claims::new(UserId::new(), "admin@prost.example", "admin", Role::Admin);
     let owner = Caller { claims: Some(Arc::new(claims)), ..shop.anonymous() };
     let terms = DiscountTerms { name: Some("Welcome discount".to_owned()), ..ten_percent("WELCOME10") };
-    let sample = shop.carts.create_discount(&owner, terms).await.expect("created");
-    shop.carts.remove_demo_samples(&owner).await.expect("removed");
+    let sample = shop.discounts.create_discount(&owner, terms).await.expect("created");
+    shop.pricing.remove_demo_samples(&owner).await.expect("removed");
     assert_eq!(reread(&shop, &sample).await.status, DiscountStatus::Disabled);
 }

@@ -1,9 +1,10 @@
 //! Tests of shipping methods, and of quotes and checkouts that combine them with discounts and tax rates.
 
-use cart_client::discounts::{DiscountTerms, DiscountsApi, EnteredCode};
+use cart_client::discounts::{CartCodesApi, DiscountTerms, DiscountsApi, EnteredCode};
 use cart_client::quotes::{QuotesApi, ShippingLimit};
 use cart_client::shipping::{CreateShippingMethod, MAX_METHODS, ShippingApi, UpdateShippingMethod};
 use cart_client::taxes::{SetTaxRate, TaxesApi};
+use cart_client::zones::ZonesApi;
 use cart_client::{AddItem, CartApi, CartStatus, CheckoutCart, Quote, Rate, Region, SendTo, ShippingTax};
 use events::{CartId, Currency, DiscountTarget, ProductCreated, ProductId, ShippingMethodId};
 use products_client::Product;
@@ -29,7 +30,7 @@ fn rate() -> Rate {
 async fn open() -> (Shop, Caller, Caller) {
     let shop = Shop::open().await;
     let (admin, ada) = (shop.someone(Role::Admin), shop.shopper());
-    shop.carts.set_destination(&admin, Region::GB, rate()).await.expect("set");
+    shop.pricing.set_destination(&admin, Region::GB, rate()).await.expect("set");
     (shop, admin, ada)
 }
 
@@ -41,7 +42,7 @@ fn express(fields: Value) -> CreateShippingMethod {
 }
 
 async fn add_method(shop: &Shop, admin: &Caller, fields: Value) -> ShippingMethodId {
-    shop.carts.create_shipping_method(admin, express(fields)).await.expect("created").id
+    shop.pricing.create_shipping_method(admin, express(fields)).await.expect("created").id
 }
 
 async fn product(shop: &Shop, price: &str, edit: impl FnOnce(&mut ProductCreated)) -> ProductId {
@@ -79,8 +80,11 @@ async fn the_worked_example_costs_the_same_in_quote_and_checkout() {
         tax_class: Some("reduced-rate".to_owned()),
         ..SetTaxRate::new("7".parse().expect("a percentage"))
     };
-    shop.carts.set_tax_rate(&admin, reduced).await.expect("set");
-    shop.carts.create_discount(&admin, percent_off(DiscountTarget::Order, "10", Some("TEN"))).await.expect("created");
+    shop.pricing.set_tax_rate(&admin, reduced).await.expect("set");
+    shop.discounts
+        .create_discount(&admin, percent_off(DiscountTarget::Order, "10", Some("TEN")))
+        .await
+        .expect("created");
     let mug = shop.product("9.99").await;
     let book = product(&shop, "12.50", |book| book.tax_class = Some("Reduced rate".to_owned())).await;
     let cart = shop.cart_with(&ada, mug, 3).await;
@@ -120,7 +124,7 @@ async fn a_method_outside_its_limits_is_refused_and_never_swapped() {
         unavailable.push(add_method(&shop, &admin, fields).await);
         expected.push((eur("9.90"), Some(limit)));
     }
-    shop.carts.set_destination(&admin, Region::Elsewhere, rate()).await.expect("set");
+    shop.pricing.set_destination(&admin, Region::Elsewhere, rate()).await.expect("set");
     unavailable.push(add_method(&shop, &admin, json!({"country_code": "*"})).await);
     let tea = product(&shop, "10.00", |tea| tea.weight_grams = Some(500)).await;
     let cart = shop.cart_with(&ada, tea, 2).await.id;
@@ -143,11 +147,11 @@ async fn free_shipping_counts_the_subtotal_after_discounts() {
     let (shop, admin, ada) = open().await;
     let cart = shop.cart_with(&ada, shop.product("50.00").await, 1).await.id;
     assert_eq!(options(&*shop.carts, &ada, cart).await, [(eur("0"), None)]);
-    shop.carts.create_discount(&admin, percent_off(DiscountTarget::Order, "10", None)).await.expect("created");
+    shop.discounts.create_discount(&admin, percent_off(DiscountTarget::Order, "10", None)).await.expect("created");
     assert_eq!(options(&*shop.carts, &ada, cart).await, [(eur("4.90"), None)]);
 
     let half = percent_off(DiscountTarget::Shipping, "50", Some("HALF"));
-    shop.carts.create_discount(&admin, half).await.expect("created");
+    shop.discounts.create_discount(&admin, half).await.expect("created");
     shop.carts.apply_code(&ada, cart, EnteredCode { code: "HALF".to_owned() }).await.expect("applied");
     let goods = shop.carts.cart_prices(&ada, &[cart]).await.expect("priced").remove(0);
     assert_eq!(goods.discount_codes[0].problem_code, None, "a shipping code applies before there is an address");
@@ -193,8 +197,8 @@ async fn a_weight_limit_fetches_the_details_that_the_read_model_lacks() {
 async fn a_zone_keeps_its_rule_for_tax_on_shipping() {
     let (shop, admin, ada) = open().await;
     let untaxed = Rate { shipping_tax: Some(ShippingTax::Untaxed), ..rate() };
-    shop.carts.set_destination(&admin, Region::GB, untaxed.clone()).await.expect("set");
-    assert_eq!(shop.carts.set_destination(&admin, Region::GB, rate()).await.expect("set").rate, untaxed);
+    shop.pricing.set_destination(&admin, Region::GB, untaxed.clone()).await.expect("set");
+    assert_eq!(shop.pricing.set_destination(&admin, Region::GB, rate()).await.expect("set").rate, untaxed);
     let cart = shop.cart_with(&ada, shop.product("11.90").await, 1).await.id;
     let begun = shop.carts.checkout(&ada, cart, checkout()).await.expect("begun");
     assert_eq!((begun.total, begun.due().included_tax), (eur("16.80"), eur("1.90")));
@@ -205,7 +209,7 @@ async fn the_reason_for_a_zone_without_tax_applies_to_goods_and_shipping() {
     use events::TaxCategory::{Exempt, Export};
 
     let (shop, admin, ada) = open().await;
-    let set = async |rate| shop.carts.set_destination(&admin, Region::GB, rate).await;
+    let set = async |rate| shop.pricing.set_destination(&admin, Region::GB, rate).await;
     let untaxed = || Rate { tax_percent: events::Percent::ZERO, ..rate() };
     let reason = Some("Small business".to_owned());
     for invalid in [
@@ -286,9 +290,9 @@ async fn open_in_utah() -> (Shop, Caller, Caller) {
     let shop = Shop::open_with(config).await;
     let (admin, ada) = (shop.someone(Role::Admin), shop.shopper());
     let zone = Rate { shipping: eur("0"), tax_percent: events::Percent::ZERO, tax_included: false, ..rate() };
-    shop.carts.set_destination(&admin, "US".parse().expect("a country"), zone).await.expect("set");
+    shop.pricing.set_destination(&admin, "US".parse().expect("a country"), zone).await.expect("set");
     let rates = "US,UT,,,7.25,,1,0,1,\nUS,NY,,,4,,1,0,1,";
-    shop.carts.import_tax_rates(&admin, rates.into(), Default::default()).await.expect("imported");
+    shop.pricing.import_tax_rates(&admin, rates.into(), Default::default()).await.expect("imported");
     (shop, admin, ada)
 }
 
@@ -314,20 +318,20 @@ async fn pickup_is_taxed_at_its_place_and_needs_no_zone_for_the_shopper() {
 
     let change = |place: Value| serde_json::from_value(json!({"pickup_place": place})).expect("changes");
     let unknown = change(json!({"country_code": "US", "region_code": "Bavaria"}));
-    assert_eq!(refusal(shop.carts.update_shipping_method(&admin, pickup, unknown).await), "validation_failed");
+    assert_eq!(refusal(shop.pricing.update_shipping_method(&admin, pickup, unknown).await), "validation_failed");
     let branch = change(json!({"country_code": "US", "region_code": "New York"}));
-    shop.carts.update_shipping_method(&admin, pickup, branch).await.expect("changed");
+    shop.pricing.update_shipping_method(&admin, pickup, branch).await.expect("changed");
     assert_eq!(collect(checkout()).await, (eur("4.00"), "NY".to_owned()));
 
     for vague in [json!({"country_code": "US"}), json!({"country_code": "CH", "postal_code": "8001"})] {
-        shop.carts.update_shipping_method(&admin, pickup, change(vague)).await.expect("changed");
+        shop.pricing.update_shipping_method(&admin, pickup, change(vague)).await.expect("changed");
         let cart = shop.cart_with(&ada, tea, 1).await.id;
         let input = CheckoutCart { shipping_method_id: Some(pickup), ..to_zip("84101") };
         let begun = shop.carts.checkout(&ada, cart, input).await.expect("begun");
         assert_eq!(begun.due().tax_total, eur("7.25"), "without a region or a zone, the shopper's address decides");
     }
     let branch = change(json!({"country_code": "US", "region_code": "NY"}));
-    shop.carts.update_shipping_method(&admin, pickup, branch).await.expect("changed");
+    shop.pricing.update_shipping_method(&admin, pickup, branch).await.expect("changed");
 
     let cart = shop.cart_with(&ada, tea, 1).await.id;
     assert_eq!(options(shop.carts.as_ref(), &ada, cart).await, [(eur("0"), None)]);
@@ -337,10 +341,10 @@ async fn pickup_is_taxed_at_its_place_and_needs_no_zone_for_the_shopper() {
 #[tokio::test]
 async fn a_pickup_abroad_and_a_delivery_are_different_orders() {
     let (shop, admin, ada) = open_in_utah().await;
-    let home = shop.carts.shipping_methods(&admin).await.expect("listed")[0].id;
+    let home = shop.pricing.shipping_methods(&admin).await.expect("listed")[0].id;
     let pickup = serde_json::from_value(json!({"pickup": true})).expect("changes");
-    shop.carts.update_shipping_method(&admin, home, pickup).await.expect("changed");
-    shop.carts.set_destination(&admin, Region::GB, rate()).await.expect("set");
+    shop.pricing.update_shipping_method(&admin, home, pickup).await.expect("changed");
+    shop.pricing.set_destination(&admin, Region::GB, rate()).await.expect("set");
     let cart = shop.cart_with(&ada, shop.product("100.00").await, 1).await.id;
     shop.carts
         .checkout(&ada, cart, CheckoutCart { shipping_method_id: Some(home), ..checkout() })

@@ -9,6 +9,8 @@ use std::time::Duration;
 use axum::extract::{Query, State};
 use axum::routing::get;
 use axum::{Json, Router};
+use cart::pricing::Pricing;
+use cart::pricing::discounts::Discounts;
 use cart::{CartConfig, Carts};
 use cart_client::{AddItem, Cart, CartApi, CheckoutCart, UpdateItem};
 use database::{Database, outbox};
@@ -60,6 +62,8 @@ pub struct Shop {
     pub testbed: TestDatabase,
     pub database: Database,
     pub carts: Arc<Carts>,
+    pub pricing: Arc<Pricing>,
+    pub discounts: Arc<Discounts>,
     pub catalogue: OtherCatalogue,
     pub keys: TokenKeys,
     pub transport: Transport,
@@ -92,7 +96,8 @@ impl Shop {
             tokio::spawn(consumer.run(transport.clone(), running.clone()));
         }
 
-        Shop { testbed, database, carts, catalogue, keys, transport, running }
+        let (pricing, discounts) = (carts.pricing.clone(), carts.pricing.discounts.clone());
+        Shop { testbed, database, carts, pricing, discounts, catalogue, keys, transport, running }
     }
 
     /// Returns a client that calls the service in this process.

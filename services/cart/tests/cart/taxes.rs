@@ -1,7 +1,7 @@
 //! Tax rates: storage, import and the comparison of places.
 
-use cart_client::CartApi;
 use cart_client::taxes::{CompareTaxes, Place, SetTaxRate, TaxImportOptions, TaxRateFilter, TaxesApi};
+use cart_client::zones::ZonesApi;
 use events::Currency;
 use serde_json::json;
 use service::{PageQuery, Role};
@@ -42,21 +42,21 @@ async fn a_rate_is_replaced_by_its_scope_or_its_id() {
 #[tokio::test]
 async fn a_zone_without_its_own_rate_reports_the_rates_within_it() {
     let shop = Shop::open().await;
-    let (carts, admin) = (&shop.carts, shop.someone(Role::Admin));
+    let (pricing, admin) = (&shop.pricing, shop.someone(Role::Admin));
     let add_zone = async |country: &str| {
         let zone =
             json!({"shipping": {"amount": "5.00", "currency": "EUR"}, "tax_percent": "0", "tax_included": false});
         let zone = serde_json::from_value(zone).expect("a rate");
-        carts.set_destination(&admin, country.parse().expect("a country"), zone).await.expect("saved").taxed_by_rates
+        pricing.set_destination(&admin, country.parse().expect("a country"), zone).await.expect("saved").taxed_by_rates
     };
     let taxed = async || {
-        let zones = carts.destinations(&admin).await.expect("listed");
+        let zones = pricing.destinations(&admin).await.expect("listed");
         zones.iter().map(|zone| zone.taxed_by_rates).collect::<Vec<_>>()
     };
     assert!(!add_zone("*").await);
     let california = SetTaxRate { region_code: Some("CA".to_owned()), ..rate("US", "7.25") };
-    carts.set_tax_rate(&admin, california).await.expect("saved");
-    carts.set_tax_rate(&admin, rate("CH", "0")).await.expect("saved");
+    pricing.set_tax_rate(&admin, california).await.expect("saved");
+    pricing.set_tax_rate(&admin, rate("CH", "0")).await.expect("saved");
     assert_eq!(taxed().await, [true]);
     assert!(add_zone("US").await);
     assert_eq!(taxed().await, [true, false]);
@@ -65,7 +65,7 @@ async fn a_zone_without_its_own_rate_reports_the_rates_within_it() {
 #[tokio::test]
 async fn a_table_of_all_zip_codes_is_imported_whole_or_not_at_all() {
     let shop = Shop::open().await;
-    let (taxes, admin) = (&shop.carts, shop.someone(Role::Admin));
+    let (taxes, admin) = (&shop.pricing, shop.someone(Role::Admin));
     let zone = json!({"shipping": {"amount": "5.00", "currency": "EUR"}, "tax_percent": "0", "tax_included": false});
     let zone = serde_json::from_value(zone).expect("a rate");
     taxes.set_destination(&admin, "US".parse().expect("a country"), zone).await.expect("saved");
@@ -102,7 +102,7 @@ async fn a_table_of_all_zip_codes_is_imported_whole_or_not_at_all() {
 #[tokio::test]
 async fn saving_a_rate_gives_the_resulting_rate_with_four_decimals() {
     let shop = Shop::open().await;
-    let (taxes, admin) = (&shop.carts, shop.someone(Role::Admin));
+    let (taxes, admin) = (&shop.pricing, shop.someone(Role::Admin));
     let zone =
         json!({"shipping": {"amount": "5.00", "currency": "EUR"}, "tax_percent": "5.0625", "tax_included": false});
     let zone = serde_json::from_value(zone).expect("a rate");

@@ -47,7 +47,7 @@ impl Fixture {
         let shop = Shop::open_with(config).await;
         let rate = json!({"shipping": eur("6"), "tax_percent": "20", "tax_included": true});
         let zone = from_value(json!({"country_codes": ["AT", "DE", "FR"], "rate": rate})).expect("valid");
-        shop.carts.set_zone(&shop.someone(Role::Admin), zone).await.expect("accepted");
+        shop.pricing.set_zone(&shop.someone(Role::Admin), zone).await.expect("accepted");
         let ada = shop.shopper();
         let cart = shop.cart_with(&ada, shop.product("12.00").await, 3).await.id;
         Fixture { shop, settings, ada, cart, response }
@@ -94,7 +94,7 @@ async fn only_goods_sent_to_the_foreign_country_of_the_vat_id_are_free_of_vat() 
 
     let pickup =
         from_value(json!({"country_code": "DE", "name": "Pickup", "pickup": true, "price": eur("0")})).unwrap();
-    let pickup = f.shop.carts.create_shipping_method(&f.shop.someone(Role::Admin), pickup).await.unwrap();
+    let pickup = f.shop.pricing.create_shipping_method(&f.shop.someone(Role::Admin), pickup).await.unwrap();
     let to = SendTo { shipping_method_id: Some(pickup.id), ..SendTo::country("FR".parse().unwrap()) };
     assert_eq!(f.shop.carts.quote(&f.ada, f.cart, &to).await.unwrap().total, eur("36"));
 
@@ -108,7 +108,7 @@ async fn only_goods_sent_to_the_foreign_country_of_the_vat_id_are_free_of_vat() 
 async fn a_checkout_is_net_also_when_it_is_repeated_or_a_price_falls() {
     let f = Fixture::open().await;
     let discount = DiscountTerms { amount: Some(eur("1.20")), ..DiscountTerms::new(DiscountTarget::Order) };
-    f.shop.carts.create_discount(&f.shop.someone(Role::Admin), discount).await.unwrap();
+    f.shop.discounts.create_discount(&f.shop.someone(Role::Admin), discount).await.unwrap();
     let order = f.shop.carts.checkout(&f.ada, f.cart, to_paris(Some(FRENCH))).await.unwrap();
     assert_eq!((order.total, order.lines[0].unit_price), (eur("34"), eur("10")));
     assert_eq!(order.catalogue_lines()[0].unit_price, eur("12"));

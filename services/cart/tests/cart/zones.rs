@@ -21,11 +21,11 @@ fn with_french_tax(zone: SetZone) -> SetZone {
 
 async fn add_method(shop: &Shop, admin: &Caller, country: &str, name: &str) -> ShippingMethodId {
     let method = from_value(json!({"country_code": country, "name": name, "price": eur("10")})).expect("valid");
-    shop.carts.create_shipping_method(admin, method).await.expect("accepted").id
+    shop.pricing.create_shipping_method(admin, method).await.expect("accepted").id
 }
 
 async fn methods(shop: &Shop) -> String {
-    let methods = shop.carts.shipping_methods(&shop.anonymous()).await.expect("accepted").into_iter();
+    let methods = shop.pricing.shipping_methods(&shop.anonymous()).await.expect("accepted").into_iter();
     let described =
         methods.map(|it| it.terms.name.unwrap_or(format!("{} {}", it.country_code, it.terms.price.amount())));
     Vec::from_iter(described).join(", ")
@@ -70,10 +70,10 @@ async fn merged_zones_bring_their_methods_and_a_country_that_leaves_takes_none()
     let shop = Shop::open().await;
     let admin = shop.someone(Role::Admin);
     for (country, method) in [("AT", "Express"), ("BE", "Express"), ("FR", "Freight")] {
-        shop.carts.set_destination(&admin, country.parse().unwrap(), zone(&[]).rate).await.unwrap();
+        shop.pricing.set_destination(&admin, country.parse().unwrap(), zone(&[]).rate).await.unwrap();
         add_method(&shop, &admin, country, method).await;
     }
-    shop.carts.set_zone(&admin, zone(&["FR", "BE", "AT"])).await.unwrap();
-    shop.carts.set_zone(&admin, zone(&["AT", "BE"])).await.unwrap();
+    shop.pricing.set_zone(&admin, zone(&["FR", "BE", "AT"])).await.unwrap();
+    shop.pricing.set_zone(&admin, zone(&["AT", "BE"])).await.unwrap();
     assert_eq!(methods(&shop).await, "AT 5.00, BE 5.00, FR 5.00, Express, Freight");
 }

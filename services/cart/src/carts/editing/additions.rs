@@ -13,12 +13,12 @@ use service::idempotency::{self, Requests};
 use service::{Caller, Error};
 use shop_settings::CurrentShop;
 
-use super::codes;
 use crate::SERVICE;
-use crate::carts::model::{CatalogueProduct, ListPrices, StoredCart, cart_not_found, product_not_found};
+use crate::carts::model::{StoredCart, cart_not_found, codes, product_not_found};
 use crate::carts::repository::carts;
-use crate::catalogue::repository as products;
+use crate::catalogue::{CatalogueProduct, repository as products};
 use crate::pricing::discounts::{Customer, Ledger};
+use crate::pricing::markets::ListPrices;
 use crate::pricing::rules::RulesCache;
 
 /// Batcher for additions to existing carts.

@@ -6,8 +6,8 @@ use events::{CartId, Metadata};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, async_methods};
 
-use crate::Carts;
-use crate::carts::handlers::store;
+use super::store;
+use crate::carts::Carts;
 use crate::carts::model::{cart_not_found, metadata};
 use crate::carts::repository::carts;
 

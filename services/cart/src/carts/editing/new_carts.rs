@@ -10,9 +10,10 @@ use service::Error;
 use service::idempotency::{self, Requests};
 
 use crate::SERVICE;
-use crate::carts::model::{CatalogueProduct, ListPrices, StoredCart, product_not_found};
+use crate::carts::model::{StoredCart, product_not_found};
 use crate::carts::repository::carts::{self, NewCart};
-use crate::catalogue::Catalogue;
+use crate::catalogue::{Catalogue, CatalogueProduct};
+use crate::pricing::markets::ListPrices;
 
 /// Maximum attempts when a product changes between reading its price and writing the cart.
 const ATTEMPTS: u32 = 5;

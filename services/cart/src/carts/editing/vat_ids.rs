@@ -11,8 +11,8 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods};
 use shop_settings::VatId;
 
-use crate::Carts;
-use crate::carts::handlers::{lock_for_change, store};
+use super::{lock_for_change, store};
+use crate::carts::Carts;
 use crate::carts::model::{StoredCart, cart_not_found};
 
 /// How long a checkout relies on an earlier check.
@@ -77,7 +77,7 @@ impl Carts {
         let seller = VatId::of_seller(&self.config.shop.get())
             .ok_or_else(|| Error::conflict("vat_id_not_accepted", "this shop does not accept VAT IDs"))?;
         repository::count_check(&self.database, caller).await?;
-        self.vies.check(vat_id, &seller).await
+        self.pricing.vies.check(vat_id, &seller).await
     }
 }
 

@@ -6,7 +6,7 @@
 
 use database::OldRows;
 
-use crate::Carts;
+use crate::carts::Carts;
 
 /// Number of abandoned carts deleted per statement.
 const BATCH: i64 = 500;

@@ -1,5 +1,6 @@
 //! The price of a stored cart. Quotes and checkouts both get it from [`StoredCart::price`].
 
+use cart_client::taxes::Place;
 use cart_client::{CartItem, ShippingTax};
 use events::{
     CartCheckoutInitiated, GrossPrice, Money, OrderLine, PriceBreakdown, ProductId, STANDARD_TAX_CLASS, tax_class_key,
@@ -11,7 +12,7 @@ use shop_settings::Shop;
 use super::{StoredCart, too_expensive};
 use crate::catalogue::ProductDetails;
 use crate::pricing::shipping::delivery::{Delivery, Route};
-use crate::pricing::shipping::zones::{for_pricing, shipping_method_unavailable};
+use crate::pricing::shipping::zones::{Zone, destination_not_served, for_pricing, shipping_method_unavailable};
 use crate::pricing::vat_ids::reverse_charge_country;
 
 /// The cause of the error for a cart whose price depends on product details that the read model lacks.
@@ -107,6 +108,25 @@ impl StoredCart {
         }
         priced.breakdown.lines.truncate(self.cart.items.len());
         Ok(priced)
+    }
+
+    /// Finds the method and the zone. `None` in a shop without zones, which ships everywhere for free and without tax.
+    ///
+    /// Errors: 409 `destination_not_served`, 409 `shipping_method_unavailable`.
+    pub(super) fn route<'a>(&self, to: Delivery<'a>) -> Result<Option<Route<'a>>, Error> {
+        let (currency, is_shipped) = (self.cart.total.currency(), self.requires_shipping());
+        let zone_at = |place: &Place| Zone::serving(to.zones, place.country_code, currency);
+        let (own, chosen) = (zone_at(to.place), to.method_id.filter(|_| is_shipped));
+        let method = match chosen {
+            Some(id) => to.methods(currency).into_iter().find(|method| method.id == id),
+            None => own.and_then(|zone| zone.methods.first()),
+        };
+        let pickup_place = method.filter(|_| is_shipped).and_then(|method| to.pickup_place(method, currency));
+        match pickup_place.and_then(zone_at).or(own) {
+            None if !to.zones.is_empty() => Err(destination_not_served(to.place.country_code)),
+            _ if chosen.is_some() && method.is_none() => Err(shipping_method_unavailable()),
+            zone => Ok(zone.map(|zone| Route { zone, method, pickup_place })),
+        }
     }
 
     /// Like [`StoredCart::price`], but also refuses a shipping method whose limits the cart violates.

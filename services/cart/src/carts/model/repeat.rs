@@ -5,6 +5,7 @@ use cart_client::taxes::Place;
 use events::payment_method::GIFT_CARD;
 use events::{Address, CartCheckoutInitiated, ShippingMethodId};
 use service::Error;
+use shop_settings::VatId;
 
 use crate::pricing::shipping::zones::Zone;
 
@@ -28,7 +29,7 @@ pub fn check_repeat(open: &CartCheckoutInitiated, input: &CheckoutCart, zones: &
         "note"
     } else if input.newsletter_consent != open.newsletter_consent_at.is_some() {
         "newsletter choice"
-    } else if !crate::pricing::vat_ids::is_same(open, input) {
+    } else if !has_same_vat_id(open, input) {
         "VAT ID"
     } else {
         return Ok(());
@@ -59,4 +60,13 @@ fn has_method(open: &CartCheckoutInitiated, wanted: Option<ShippingMethodId>, zo
         (Some(id), None) | (None, Some(id)) => is_default(id),
         (wanted, ordered) => wanted == ordered,
     }
+}
+
+/// Returns whether a repeated checkout names the VAT ID of its open order, or leaves it out.
+fn has_same_vat_id(open: &CartCheckoutInitiated, input: &CheckoutCart) -> bool {
+    let ordered = open.vat.buyer.as_ref().map(|check| check.vat_id.as_str());
+    input
+        .vat_id
+        .as_deref()
+        .is_none_or(|text| VatId::entered(text).is_ok_and(|id| id.as_ref().map(VatId::as_str) == ordered))
 }

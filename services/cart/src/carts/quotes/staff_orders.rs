@@ -13,9 +13,10 @@ use products_client::MAX_PRICE_MINOR;
 use service::{Caller, Error, async_methods, validate};
 use uuid::Uuid;
 
-use crate::Carts;
-use crate::carts::model::{CatalogueProduct, ListPrices, StoredCart};
-use crate::catalogue::ProductDetails;
+use crate::carts::Carts;
+use crate::carts::model::StoredCart;
+use crate::catalogue::{CatalogueProduct, ProductDetails};
+use crate::pricing::markets::ListPrices;
 use crate::pricing::shipping::delivery::{Delivery, seller_place};
 
 type Product = (CatalogueProduct, ProductDetails);
@@ -32,13 +33,13 @@ impl StaffOrdersApi for Carts {
         let shop = self.config.shop.get();
         let ids: Vec<ProductId> = terms.items.iter().filter_map(|item| item.product_id).collect();
         let products = self.catalogue.on_sale(caller, &ids).await?;
-        let prices = match self.price_lists.exist().await {
-            true => Some(self.price_lists.prices(caller, self.market_of(&terms).await?, buyer, ids).await?),
+        let prices = match self.pricing.price_lists.exist().await {
+            true => Some(self.pricing.price_lists.prices(caller, self.market_of(&terms).await?, buyer, ids).await?),
             false => None,
         };
         let cart = cart_of(&terms, &products, prices.as_ref(), shop.currency)?;
         let discount = terms.discount.map(|entered| discount(entered, &cart)).transpose()?;
-        let rules = self.current_rules().await?;
+        let rules = self.pricing.current_rules().await?;
         let input = CheckoutCart {
             payment_method: String::new(),
             shipping_address: terms.shipping_address,
@@ -87,7 +88,9 @@ impl Carts {
         let market = Market { country_code: Some(terms.shipping_address.clone().tidy().country_code), currency: None };
         let currency = match entered {
             Some(amount) => amount.currency(),
-            None => self.nearest_market(market.clone()).await?.currency.unwrap_or(self.config.shop.get().currency),
+            None => {
+                self.pricing.nearest_market(market.clone()).await?.currency.unwrap_or(self.config.shop.get().currency)
+            }
         };
         Ok(Market { currency: Some(currency), ..market })
     }

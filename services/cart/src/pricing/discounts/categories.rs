@@ -6,17 +6,17 @@ use events::CorrelationId;
 use service::{Caller, Error};
 use tokio_util::sync::CancellationToken;
 
+use super::Discounts;
 use super::repository::{self, Coverage};
 use super::terms::with_subcategories;
-use crate::Carts;
-use crate::pricing::rules;
+use crate::pricing::revision;
 
 const POLL_EVERY: Duration = Duration::from_secs(5);
 
-impl Carts {
+impl Discounts {
     /// Updates the discounts whose subcategories have changed. Calls the products service only if a current discount
     /// has categories.
-    pub async fn refresh_discount_categories(&self) -> Result<(), Error> {
+    pub async fn refresh_categories(&self) -> Result<(), Error> {
         let stored = {
             let db = self.database.read().await?;
             repository::coverages(&db).await?
@@ -41,7 +41,7 @@ impl Carts {
                     // The rows are not updated in id order, so row locks could deadlock with a checkout.
                     repository::lock_all(tx).await?;
                     repository::cover(tx, &changed).await?;
-                    rules::revise(tx).await
+                    revision::revise(tx).await
                 })
             })
             .await
@@ -49,11 +49,11 @@ impl Carts {
 }
 
 /// Refreshes the subcategories of discounts until `shutdown`.
-pub async fn follow_categories(service: &Carts, shutdown: &CancellationToken) {
+pub async fn follow_categories(service: &Discounts, shutdown: &CancellationToken) {
     let repeat = async {
         loop {
             tokio::time::sleep(POLL_EVERY).await;
-            if let Err(error) = service.refresh_discount_categories().await {
+            if let Err(error) = service.refresh_categories().await {
                 tracing::warn!(%error, "could not refresh the categories of discounts; retrying at the next interval");
             }
         }

@@ -1,32 +1,29 @@
 //! Implementation of [`DiscountsApi`].
 
+use cart_client::CartClient;
 use cart_client::discounts::{
-    CodePageQuery, Discount, DiscountFilter, DiscountTerms, DiscountsApi, EnteredCode, GenerateCodes, GeneratedCodes,
-    MAX_AUTOMATIC, MAX_CODES_PER_PAGE, SingleUseCode, UpdateDiscount,
+    CodePageQuery, Discount, DiscountFilter, DiscountTerms, DiscountsApi, GenerateCodes, GeneratedCodes, MAX_AUTOMATIC,
+    MAX_CODES_PER_PAGE, SingleUseCode, UpdateDiscount,
 };
-use cart_client::{Cart, CartClient};
 use chrono::{NaiveDate, Utc};
 use database::Transaction;
 use database::audit::{self, Action, Operator, Subject};
-use events::{CartId, CategoryId, DiscountId};
+use events::{CategoryId, DiscountId};
 use products_client::Category;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, async_methods, pagination, validate};
 
 use super::model::Covered;
 use super::repository::{self, Stored};
-use super::{Customer, terms, wrong_codes};
-use crate::Carts;
-use crate::carts::editing::additions::{Addition, Request};
-use crate::carts::editing::codes;
-use crate::pricing::rules;
+use super::{Discounts, terms};
+use crate::pricing::revision;
 
 const CREATE: Action = Action::named("discount.create");
 const UPDATE: Action = Action::named("discount.update");
 const GENERATE_CODES: Action = Action::named("discount.generate_codes");
 
 #[async_methods]
-impl DiscountsApi for Carts {
+impl DiscountsApi for Discounts {
     async fn list_discounts(
         &self,
         _caller: &Caller,
@@ -134,36 +131,14 @@ impl DiscountsApi for Carts {
         let next_cursor = items.last().filter(|_| has_more).map(|last| pagination::encode(&last.code)).transpose()?;
         Ok(Page { items, next_cursor, cursors: Vec::new() })
     }
-
-    async fn apply_code(&self, caller: &Caller, cart_id: CartId, input: EnteredCode) -> Result<Cart, Error> {
-        let code = codes::checked(&input.code)?;
-        let held = Some(cart_id.uuid());
-        let operation = Operation::new(CartClient::APPLY_CODE, caller, held, &(cart_id, &input))?;
-        let code = wrong_codes::admit(&self.database, &self.config, caller, code).await?;
-        let customer = caller.user().ok().map(|claims| Customer::new(claims.user_id, &claims.email));
-        let request = Request::new(caller, cart_id, Addition::Code(code, customer));
-        let attempt = || self.additions.submit((operation.clone(), request.clone()));
-        Box::pin(self.with_fresh_details(caller, &[cart_id], attempt)).await
-    }
-
-    async fn remove_code(&self, caller: &Caller, cart_id: CartId, input: EnteredCode) -> Result<Cart, Error> {
-        let code = codes::checked(&input.code)?;
-        let held = Some(cart_id.uuid());
-        let operation = Operation::new(CartClient::REMOVE_CODE, caller, held, &(cart_id, &input))?;
-        let caller = caller.clone();
-        idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move { codes::remove(tx, &caller, cart_id, &code).await })
-        })
-        .await
-    }
 }
 
-fn today(service: &Carts) -> NaiveDate {
-    Utc::now().with_timezone(&service.config.shop.get().time_zone).date_naive()
+fn today(service: &Discounts) -> NaiveDate {
+    Utc::now().with_timezone(&service.shop.get().time_zone).date_naive()
 }
 
 /// Fetches all categories, unless none are chosen.
-async fn categories_for(service: &Carts, caller: &Caller, chosen: &[CategoryId]) -> Result<Vec<Category>, Error> {
+async fn categories_for(service: &Discounts, caller: &Caller, chosen: &[CategoryId]) -> Result<Vec<Category>, Error> {
     if chosen.is_empty() { Ok(Vec::new()) } else { service.catalogue.categories(caller).await }
 }
 
@@ -202,7 +177,7 @@ async fn update(
 
 /// Invalidates the cached automatic discounts, and checks their number under the revision's lock.
 async fn revise_automatic(tx: &Transaction) -> Result<(), Error> {
-    rules::revise(tx).await?;
+    revision::revise(tx).await?;
     if repository::count_automatic(tx).await? <= MAX_AUTOMATIC {
         return Ok(());
     }

@@ -3,34 +3,19 @@
 mod model;
 pub(crate) mod repository;
 
-use std::sync::Arc;
-
 use cart_client::imports::{DiscountImportsApi, ImportCodeUses, ImportDiscounts};
-use database::{Database, Transaction};
+use database::Transaction;
 use events::DiscountId;
 use service::imports::{Batch, Outcome, Outcomes, check_size};
 use service::{Caller, Error, async_methods};
-use shop_settings::CurrentShop;
 
 use self::model::{Change, Incoming, Plan, Version};
+use super::Discounts;
 use super::repository::{self as discounts, Stored};
-use crate::pricing::rules;
-
-/// Implements [`DiscountImportsApi`].
-pub struct DiscountImports {
-    database: Database,
-    shop: CurrentShop,
-}
-
-impl DiscountImports {
-    /// Creates the feature on the database of the cart service.
-    pub fn new(database: Database, shop: CurrentShop) -> Arc<DiscountImports> {
-        Arc::new(DiscountImports { database, shop })
-    }
-}
+use crate::pricing::revision;
 
 #[async_methods]
-impl DiscountImportsApi for DiscountImports {
+impl DiscountImportsApi for Discounts {
     async fn import_discounts(&self, _caller: &Caller, input: ImportDiscounts) -> Result<Outcomes, Error> {
         check_size(&input.records)?;
         let (batch, zone) = (input.batch, self.shop.get().time_zone);
@@ -66,7 +51,7 @@ async fn apply(tx: &Transaction, batch: Batch, records: Vec<Result<Incoming, Out
         repository::record(tx, id, change, batch.import_id).await?;
     }
     if plan.changes.iter().any(|change| change.result.terms.is_automatic()) {
-        rules::revise(tx).await?;
+        revision::revise(tx).await?;
     }
     Ok(Outcomes { items: plan.outcomes })
 }

@@ -1,6 +1,6 @@
 //! Rules for using a discount: dates, limits and the states of a redemption. No I/O.
 
-use cart_client::discounts::{DiscountStatus, DiscountTerms};
+use cart_client::discounts::{DiscountStatus, DiscountTerms, MAX_CODE_CHARS};
 use cart_client::quotes::{below_quantity, below_subtotal};
 use chrono::NaiveDate;
 use events::{CategoryId, DiscountId, DiscountValue, ProductGroupId, ProductId, UserId};
@@ -213,6 +213,15 @@ impl Rule {
             Err(Refusal::Exhausted) => DiscountStatus::Exhausted,
         }
     }
+}
+
+/// Trims an entered code. Errors: 422 if it cannot be a code.
+pub fn checked_code(entered: &str) -> Result<String, Error> {
+    let code = entered.trim();
+    if (1..=MAX_CODE_CHARS).contains(&code.chars().count()) && !code.contains(char::is_control) {
+        return Ok(code.to_owned());
+    }
+    Err(Error::invalid("code", "invalid", format!("must be 1 to {MAX_CODE_CHARS} printable characters")))
 }
 
 /// Returns the form in which codes are compared. Lower case comes first, so that `ẞ`, `ß` and `SS` match.

@@ -6,14 +6,14 @@ use cart_client::shipping::ShippingApi;
 use events::{Currency, DiscountTarget, Money};
 use service::{Caller, Error, async_methods};
 
-use crate::Carts;
+use crate::pricing::Pricing;
 use crate::pricing::discounts::repository;
 
 const DEMO_ADMIN: &str = "admin@prost.example";
 const METHODS: [&str; 2] = ["Demo express", "Demo shop counter"];
 
 #[async_methods]
-impl DemoSamplesApi for Carts {
+impl DemoSamplesApi for Pricing {
     async fn remove_demo_samples(&self, caller: &Caller) -> Result<(), Error> {
         // One key cannot serve several changes.
         let caller = caller.with_idempotency_key(None);
@@ -29,7 +29,8 @@ impl DemoSamplesApi for Carts {
         for (id, terms) in found {
             // The demo page renews the usage limit, and the sale's category differs from shop to shop.
             if samples.contains(&DiscountTerms { usage_limit: None, category_ids: Vec::new(), ..terms }) {
-                self.update_discount(&caller, id, UpdateDiscount { disabled: Some(true), ..Default::default() })
+                self.discounts
+                    .update_discount(&caller, id, UpdateDiscount { disabled: Some(true), ..Default::default() })
                     .await?;
             }
         }

@@ -9,17 +9,16 @@ use events::ShippingMethodId;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods};
 
-use crate::Carts;
-use crate::pricing::rules;
+use crate::pricing::Pricing;
 use crate::pricing::shipping::methods::{self, repository};
-use crate::pricing::shipping::zones::{Zone, repository as destinations};
+use crate::pricing::shipping::zones::repository as destinations;
 
 const CREATE: Action = Action::named("shipping_method.create");
 const UPDATE: Action = Action::named("shipping_method.update");
 const DELETE: Action = Action::named("shipping_method.delete");
 
 #[async_methods]
-impl ShippingApi for Carts {
+impl ShippingApi for Pricing {
     async fn shipping_methods(&self, _caller: &Caller) -> Result<Vec<ShippingMethod>, Error> {
         let db = self.database.read().await?;
         destinations::methods(&db).await
@@ -35,7 +34,7 @@ impl ShippingApi for Carts {
         let operator = Operator { actor: caller.actor()?, reason: None };
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
-                let zones = lock_zones(tx).await?;
+                let zones = destinations::lock(tx).await?;
                 let zone = methods::zone_for(&zones, &method)?;
                 method.country_code = zone.destination.country_code;
                 repository::save(tx, zone.id, &method).await?;
@@ -56,7 +55,7 @@ impl ShippingApi for Carts {
         let operator = Operator { actor: caller.actor()?, reason: None };
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
-                let zones = lock_zones(tx).await?;
+                let zones = destinations::lock(tx).await?;
                 let (zone, method) = methods::find(&zones, id)?;
                 let method = methods::changed(method.clone(), changes)?;
                 repository::save(tx, zone.id, &method).await?;
@@ -72,7 +71,7 @@ impl ShippingApi for Carts {
         let operator = Operator { actor: caller.actor()?, reason: None };
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
-                let zones = lock_zones(tx).await?;
+                let zones = destinations::lock(tx).await?;
                 let (_, method) = methods::find(&zones, id)?;
                 methods::check_deletable(method)?;
                 repository::delete(tx, id).await?;
@@ -81,11 +80,6 @@ impl ShippingApi for Carts {
         })
         .await
     }
-}
-
-pub(crate) async fn lock_zones(tx: &Transaction) -> Result<Vec<Zone>, Error> {
-    rules::revise(tx).await?;
-    destinations::read(tx).await
 }
 
 async fn record(tx: &Transaction, operator: Operator, action: Action, method: &ShippingMethod) -> Result<(), Error> {

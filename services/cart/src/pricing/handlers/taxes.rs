@@ -15,19 +15,19 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, async_methods, validate};
 use uuid::Uuid;
 
-use crate::Carts;
-use crate::pricing::rules::{self, Rules};
-use crate::pricing::shipping::zones::{Zone, repository as destinations};
+use crate::pricing::rules::Rules;
+use crate::pricing::shipping::zones::{Zone, repository as destinations, tax_warnings};
 use crate::pricing::taxes::file::{self, RateFile};
 use crate::pricing::taxes::repository::{self, ListKey};
 use crate::pricing::taxes::{self, TaxTable, model, review};
+use crate::pricing::{Pricing, revision};
 
 const SET: Action = Action::named("tax_rate.set");
 const REMOVE: Action = Action::named("tax_rate.remove");
 const IMPORT: Action = Action::named("tax_rate.import");
 
 #[async_methods]
-impl TaxesApi for Carts {
+impl TaxesApi for Pricing {
     async fn tax_rates(
         &self,
         _caller: &Caller,
@@ -63,11 +63,7 @@ impl TaxesApi for Carts {
             Box::pin(async move {
                 let tax_rate = save(tx, rate, replaced).await?;
                 let table = taxes::load(tx).await?;
-                warnings.extend(review::zone_warnings(
-                    &table,
-                    slice::from_ref(&tax_rate),
-                    &destinations::read(tx).await?,
-                ));
+                warnings.extend(tax_warnings(&table, slice::from_ref(&tax_rate), &destinations::read(tx).await?));
                 publish(tx, &operator, SET, tax_rate.id.uuid()).await?;
                 Ok(SavedTaxRate { resulting_percent: review::resulting_percent(&table, &tax_rate), tax_rate, warnings })
             })
@@ -110,8 +106,7 @@ impl TaxesApi for Carts {
 
     async fn compare_taxes(&self, _caller: &Caller, input: CompareTaxes) -> Result<TaxComparison, Error> {
         validate(&input)?;
-        let db = self.database.read().await?;
-        let rules = self.rules.current(&db).await?;
+        let rules = self.current_rules().await?;
         let mut classes: Vec<Option<&str>> = input.tax_classes.iter().map(|class| Some(class.as_str())).collect();
         if classes.is_empty() {
             classes.push(None);
@@ -171,7 +166,7 @@ async fn import(tx: &Transaction, file: RateFile, options: TaxImportOptions) -> 
     let (all, zones) = (repository::all(tx).await?, destinations::read(tx).await?);
     let checks = tokio::task::spawn_blocking(move || {
         let table = TaxTable::new(all);
-        (review::compounded_line(&table, &compound), review::zone_warnings(&table, &rates, &zones))
+        (review::compounded_line(&table, &compound), tax_warnings(&table, &rates, &zones))
     });
     let (compounded, mut warnings) = checks.await.map_err(Error::internal)?;
     if let Some(line) = compounded {
@@ -204,5 +199,5 @@ async fn count_within_limit(tx: &Transaction) -> Result<usize, Error> {
 /// Records a change in the audit log, and makes all processes reload their tax table.
 async fn publish(tx: &Transaction, operator: &Operator, action: Action, subject: Uuid) -> Result<(), Error> {
     audit::record(tx, operator, action, &[Subject::new(subject)], audit::Outcome::Done).await?;
-    rules::revise_taxes(tx).await
+    revision::revise_taxes(tx).await
 }

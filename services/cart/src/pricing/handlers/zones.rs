@@ -1,33 +1,73 @@
-//! Zones of many countries: the implementation of [`ZonesApi`]. Each country keeps its own row and tax rate.
+//! Shipping zones: the implementation of [`ZonesApi`]. Each country keeps its own row and tax rate.
 
 use cart_client::zones::{SetZone, ZonesApi};
-use cart_client::{CartClient, Destination};
+use cart_client::{CartClient, Destination, Rate, Region};
 use database::Transaction;
-use database::audit::{self, Operator, Subject};
+use database::audit::{self, Action, Operator, Subject};
+use events::Currency;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, async_methods};
+use service::{Caller, Error, async_methods, validate};
 use uuid::Uuid;
 
-use super::shipping_methods;
-use crate::Carts;
-use crate::carts::handlers::{REMOVE_DESTINATION, SET_DESTINATION, describe_rate};
+use crate::pricing::Pricing;
 use crate::pricing::shipping::methods;
 use crate::pricing::shipping::zone_plan::{self, Plan};
-use crate::pricing::shipping::zones::{destination_not_found, repository as destinations};
+use crate::pricing::shipping::zones::{destination_not_found, repository as destinations, with_checked_exemption};
+
+const SET_DESTINATION: Action = Action::named("destination.set");
+const REMOVE_DESTINATION: Action = Action::named("destination.remove");
 
 #[async_methods]
-impl ZonesApi for Carts {
+impl ZonesApi for Pricing {
+    async fn destinations(&self, _caller: &Caller) -> Result<Vec<Destination>, Error> {
+        let db = self.database.read().await?;
+        let zones = destinations::read(&db).await?;
+        let rules = self.rules.current(&db).await?;
+        Ok(zones.iter().map(|zone| rules.with_tax_status(zone.destination.clone(), &zones)).collect())
+    }
+
+    async fn set_destination(&self, caller: &Caller, region: Region, rate: Rate) -> Result<Destination, Error> {
+        validate(&rate)?;
+        let operation = Operation::new(CartClient::SET_DESTINATION, caller, None, &(region, &rate))?;
+        let (region, rate) = (region.checked()?, with_checked_exemption(rate)?);
+        let operator = Operator { actor: caller.actor()?, reason: Some(describe_rate(region, &rate)) };
+        let rules = self.current_rules().await?;
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let (id, destination) = destinations::put(tx, region, &rate).await?;
+                audit::record(tx, &operator, SET_DESTINATION, &[Subject::new(id)], audit::Outcome::Done).await?;
+                Ok(rules.with_tax_status(destination, &destinations::read(tx).await?))
+            })
+        })
+        .await
+    }
+
+    async fn remove_destination(&self, caller: &Caller, region: Region, currency: Currency) -> Result<(), Error> {
+        let operation = Operation::new(CartClient::REMOVE_DESTINATION, caller, None, &(region, currency))?;
+        let operator = Operator { actor: caller.actor()?, reason: Some(format!("{region}, {currency}")) };
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                // The code is not checked, so that every stored zone can be removed.
+                let id = match destinations::delete(tx, region, currency).await? {
+                    None if region == Region::UK => destinations::delete(tx, Region::GB, currency).await?,
+                    deleted => deleted,
+                };
+                let id = id.ok_or_else(destination_not_found)?;
+                audit::record(tx, &operator, REMOVE_DESTINATION, &[Subject::new(id)], audit::Outcome::Done).await?;
+                Ok(())
+            })
+        })
+        .await
+    }
+
     async fn set_zone(&self, caller: &Caller, input: SetZone) -> Result<Vec<Destination>, Error> {
         let operation = Operation::new(CartClient::SET_ZONE, caller, None, &input)?;
         let rates = zone_plan::rates(&input)?;
         let operator = Operator { actor: caller.actor()?, reason: None };
-        let rules = {
-            let db = self.database.read().await?;
-            self.rules.current(&db).await?
-        };
+        let rules = self.current_rules().await?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
-                let plan = zone_plan::plan(&shipping_methods::lock_zones(tx).await?, &input, rates)?;
+                let plan = zone_plan::plan(&destinations::lock(tx).await?, &input, rates)?;
                 let id = save(tx, operator, &plan).await?;
                 let zones = destinations::read(tx).await?;
                 let saved = zones.iter().filter(|zone| zone.id == id);
@@ -80,4 +120,13 @@ async fn save(tx: &Transaction, mut operator: Operator, plan: &Plan) -> Result<U
         methods::repository::save(tx, id, method).await?;
     }
     Ok(id)
+}
+
+/// Describes a shipping zone's new rates for the audit log.
+fn describe_rate(region: Region, rate: &Rate) -> String {
+    let free = rate.free_from.map(|limit| format!(", free shipping from {limit}")).unwrap_or_default();
+    let tax = if rate.tax_included { "included" } else { "added" };
+    let shipping_tax = rate.shipping_tax.map(|rule| format!(", shipping tax {}", rule.as_str())).unwrap_or_default();
+    let category = rate.tax_category.map(|category| format!(", VAT category {}", category.code())).unwrap_or_default();
+    format!("{region}: {}{free}, {} % tax {tax}{shipping_tax}{category}", rate.shipping, rate.tax_percent)
 }

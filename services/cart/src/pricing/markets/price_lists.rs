@@ -9,8 +9,8 @@ use products_client::prices::{LineToPrice, PriceLookup, PriceMarkets, PricesApi}
 use service::{Caller, Error, TokenKeys};
 use tokio_util::sync::CancellationToken;
 
+use super::ListPrices;
 use crate::SERVICE;
-use crate::carts::model::ListPrices;
 use crate::catalogue::promptly;
 
 const POLL_EVERY: Duration = Duration::from_millis(500);

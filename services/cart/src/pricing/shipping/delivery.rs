@@ -3,11 +3,9 @@
 use cart_client::shipping::ShippingMethod;
 use cart_client::taxes::Place;
 use events::{Currency, ShippingMethodId};
-use service::Error;
 use shop_settings::Shop;
 
-use super::zones::{Zone, destination_not_served, shipping_method_unavailable};
-use crate::carts::model::StoredCart;
+use super::zones::Zone;
 use crate::pricing::taxes::TaxTable;
 
 /// The shipping address of a cart, with the rules that depend on it.
@@ -65,30 +63,9 @@ impl<'a> Delivery<'a> {
     }
 
     /// Returns a pickup's place if that settles the tax: it has a zone, and a region where the rates need one.
-    fn pickup_place(self, method: &'a ShippingMethod, currency: Currency) -> Option<&'a Place> {
+    pub fn pickup_place(self, method: &'a ShippingMethod, currency: Currency) -> Option<&'a Place> {
         let place = method.terms.pickup_place.as_ref().or(self.seller).filter(|_| method.terms.pickup)?;
         let zone = Zone::serving(self.zones, place.country_code, currency)?;
         (!self.taxes.lacks_region(place, &[None], zone.destination.rate.tax_percent)).then_some(place)
-    }
-}
-
-impl StoredCart {
-    /// Finds the method and the zone. `None` in a shop without zones, which ships everywhere for free and without tax.
-    ///
-    /// Errors: 409 `destination_not_served`, 409 `shipping_method_unavailable`.
-    pub fn route<'a>(&self, to: Delivery<'a>) -> Result<Option<Route<'a>>, Error> {
-        let (currency, is_shipped) = (self.cart.total.currency(), self.requires_shipping());
-        let zone_at = |place: &Place| Zone::serving(to.zones, place.country_code, currency);
-        let (own, chosen) = (zone_at(to.place), to.method_id.filter(|_| is_shipped));
-        let method = match chosen {
-            Some(id) => to.methods(currency).into_iter().find(|method| method.id == id),
-            None => own.and_then(|zone| zone.methods.first()),
-        };
-        let pickup_place = method.filter(|_| is_shipped).and_then(|method| to.pickup_place(method, currency));
-        match pickup_place.and_then(zone_at).or(own) {
-            None if !to.zones.is_empty() => Err(destination_not_served(to.place.country_code)),
-            _ if chosen.is_some() && method.is_none() => Err(shipping_method_unavailable()),
-            zone => Ok(zone.map(|zone| Route { zone, method, pickup_place })),
-        }
     }
 }

@@ -2,14 +2,18 @@
 
 pub mod repository;
 
+use std::collections::BTreeSet;
+
 use cart_client::shipping::{ShippingMethod, ShippingTerms};
-use cart_client::taxes::Place;
+use cart_client::taxes::{self, Place};
 use cart_client::{Destination, Rate, Region};
-use events::{AppliedRate, ChosenShipping, Currency, TaxCategory, TaxRate, TaxRegion};
+use events::{AppliedRate, ChosenShipping, Currency, Percent, TaxCategory, TaxRate, TaxRegion};
 use service::Error;
 use uuid::Uuid;
 
-use crate::pricing::taxes::region_of;
+use crate::pricing::taxes::model::category;
+use crate::pricing::taxes::review::places;
+use crate::pricing::taxes::{TaxTable, region_of};
 
 /// One country of a shipping zone, with the zone's methods.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -51,8 +55,7 @@ impl Zone {
 
 /// Checks the reason for a zone's rate of 0 %, and trims its text.
 pub fn with_checked_exemption(rate: Rate) -> Result<Rate, Error> {
-    let checked =
-        crate::pricing::taxes::category(rate.tax_percent, rate.tax_category, rate.exemption_reason.as_deref());
+    let checked = category(rate.tax_percent, rate.tax_category, rate.exemption_reason.as_deref());
     let (_, exemption_reason) = checked.map_err(|error| {
         let field = if error.field == "category" { "tax_category" } else { "exemption_reason" };
         Error::invalid(field, "invalid", error.message)
@@ -103,4 +106,32 @@ pub fn shipping_method_unavailable() -> Error {
         "shipping_method_unavailable",
         "this shipping method is not available for this cart and address; choose another one",
     )
+}
+
+/// Warns of rates that no shipping zone covers, and of a rate that replaces a zone's but seems meant to add to it.
+pub fn tax_warnings(table: &TaxTable, rates: &[taxes::TaxRate], zones: &[Zone]) -> Vec<String> {
+    if zones.is_empty() {
+        return vec!["the shop has no shipping zones, so it charges no tax; add a zone".to_owned()];
+    }
+    let serving = |country: Region| {
+        zones.iter().filter_map(move |zone| Zone::serving(zones, country, zone.destination.rate.shipping.currency()))
+    };
+    let countries: BTreeSet<&str> = rates.iter().filter_map(|rate| rate.country_code.as_deref()).collect();
+    let is_missing = |code: &&str| code.parse::<Region>().is_ok_and(|country| serving(country).next().is_none());
+    let missing: Vec<&str> = countries.into_iter().filter(is_missing).collect();
+    let uncovered = (!missing.is_empty())
+        .then(|| format!("no shipping zone covers {}; rates apply only within a zone", missing.join(", ")));
+    let replacing = rates.iter().filter(|rate| rate.priority > 1).find_map(|rate| {
+        let place = places(rate).next().filter(|place| table.applying(place, &rate.tax_class).len() == 1)?;
+        let mut own = serving(place.country_code).map(|zone| zone.destination.rate.tax_percent);
+        let own = own.find(|percent| *percent != Percent::ZERO)?;
+        Some(format!(
+            "the rate of {} % with priority {} replaces the shipping zone's {own} %; to charge both, add {own} % as a \
+             rate for {} with priority 1",
+            rate.percent,
+            rate.priority,
+            rate.country_code.as_deref().unwrap_or("every country")
+        ))
+    });
+    uncovered.into_iter().chain(replacing).collect()
 }

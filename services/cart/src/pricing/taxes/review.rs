@@ -1,6 +1,6 @@
-//! Checks of rates that were just saved, against all other rates and the shipping zones. No I/O.
+//! Checks of rates that were just saved, against all other rates. No I/O.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::HashMap;
 
 use cart_client::Region;
 use cart_client::taxes::{Place, TaxRate};
@@ -9,39 +9,10 @@ use events::Percent;
 use super::TaxTable;
 use super::model::scope;
 use super::places::Pattern;
-use crate::pricing::shipping::zones::Zone;
 
 /// Returns the sum of all rates that apply in the first place of this one.
 pub fn resulting_percent(table: &TaxTable, rate: &TaxRate) -> Option<Percent> {
     Some(table.rates(&places(rate).next()?, Some(rate.tax_class.as_str()), Percent::ZERO).0.percent)
-}
-
-/// Warns of rates that no shipping zone covers, and of a rate that replaces a zone's but seems meant to add to it.
-pub fn zone_warnings(table: &TaxTable, rates: &[TaxRate], zones: &[Zone]) -> Vec<String> {
-    if zones.is_empty() {
-        return vec!["the shop has no shipping zones, so it charges no tax; add a zone".to_owned()];
-    }
-    let serving = |country: Region| {
-        zones.iter().filter_map(move |zone| Zone::serving(zones, country, zone.destination.rate.shipping.currency()))
-    };
-    let countries: BTreeSet<&str> = rates.iter().filter_map(|rate| rate.country_code.as_deref()).collect();
-    let is_missing = |code: &&str| code.parse::<Region>().is_ok_and(|country| serving(country).next().is_none());
-    let missing: Vec<&str> = countries.into_iter().filter(is_missing).collect();
-    let uncovered = (!missing.is_empty())
-        .then(|| format!("no shipping zone covers {}; rates apply only within a zone", missing.join(", ")));
-    let replacing = rates.iter().filter(|rate| rate.priority > 1).find_map(|rate| {
-        let place = places(rate).next().filter(|place| table.applying(place, &rate.tax_class).len() == 1)?;
-        let mut own = serving(place.country_code).map(|zone| zone.destination.rate.tax_percent);
-        let own = own.find(|percent| *percent != Percent::ZERO)?;
-        Some(format!(
-            "the rate of {} % with priority {} replaces the shipping zone's {own} %; to charge both, add {own} % as a \
-             rate for {} with priority 1",
-            rate.percent,
-            rate.priority,
-            rate.country_code.as_deref().unwrap_or("every country")
-        ))
-    });
-    uncovered.into_iter().chain(replacing).collect()
 }
 
 /// Finds a compound rate that applies together with another rate, and so would tax a tax. `compound` has the line of
@@ -60,7 +31,7 @@ pub fn compounded_line(table: &TaxTable, compound: &HashMap<String, u32>) -> Opt
 }
 
 /// Returns a place for each of a rate's postal codes or cities, or one for its whole region or country.
-fn places(rate: &TaxRate) -> impl Iterator<Item = Place> {
+pub fn places(rate: &TaxRate) -> impl Iterator<Item = Place> {
     let country_code = rate.country_code.as_deref().and_then(|code| code.parse().ok()).unwrap_or(Region::Elsewhere);
     let count = if rate.postal_codes.is_empty() { rate.cities.len().max(1) } else { rate.postal_codes.len() };
     (0..count).map(move |at| Place {

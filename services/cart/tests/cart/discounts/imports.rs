@@ -1,6 +1,5 @@
 //! Discounts from another shop.
 
-use cart::DiscountImports;
 use cart_client::imports::{CodeUse, DiscountImportsApi, ImportCodeUses, ImportDiscounts, ImportedDiscount};
 use service::imports::Effect::{self, Changed, Created, Refused, Skipped, Unchanged};
 use service::imports::{Batch, Source};
@@ -11,26 +10,26 @@ fn batch() -> Batch {
     Batch { import_id: uuid::Uuid::now_v7(), source: Source::Shopify, dry_run: false }
 }
 
-fn in_berlin(shop: &Shop) -> Arc<DiscountImports> {
+async fn open_in_berlin() -> Shop {
     let settings = shop_settings::Shop { time_zone: "Europe/Berlin".parse().expect("a zone"), ..Default::default() };
-    DiscountImports::new(shop.database.clone(), CurrentShop::with_defaults(settings))
+    Shop::open_with(CartConfig { shop: CurrentShop::with_defaults(settings), ..CartConfig::default() }).await
 }
 
 async fn import(shop: &Shop, batch: Batch, records: &[ImportedDiscount]) -> Vec<Effect> {
     let input = ImportDiscounts { batch, records: records.to_vec() };
-    let outcomes = in_berlin(shop).import_discounts(&shop.someone(Role::Admin), input).await.expect("imported");
+    let outcomes = shop.discounts.import_discounts(&shop.someone(Role::Admin), input).await.expect("imported");
     outcomes.items.iter().map(|outcome| outcome.effect).collect()
 }
 
 async fn find(shop: &Shop, code: &str) -> Discount {
     let filter = DiscountFilter { search: Some(code.to_owned()) };
-    let found = shop.carts.list_discounts(&shop.someone(Role::Admin), &filter, &PageQuery::first(1)).await;
+    let found = shop.discounts.list_discounts(&shop.someone(Role::Admin), &filter, &PageQuery::first(1)).await;
     found.expect("listed").items.remove(0)
 }
 
 #[tokio::test]
 async fn each_record_has_the_same_outcome_in_a_preview_an_import_and_its_repetition() {
-    let shop = Shop::open().await;
+    let shop = open_in_berlin().await;
     create(&shop, ten_percent("OWN")).await;
     let plain = |code: &str| ImportedDiscount::new(ten_percent(code));
     let records = [
@@ -61,10 +60,10 @@ async fn each_record_has_the_same_outcome_in_a_preview_an_import_and_its_repetit
 
 #[tokio::test]
 async fn uses_in_both_shops_count_against_both_limits() {
-    let shop = Shop::open().await;
+    let shop = open_in_berlin().await;
     let used = CodeUse { code: "once".to_owned(), order: "#1001".to_owned(), email: "Ada@example.com".to_owned() };
     let uses = ImportCodeUses { records: vec![used; 2] };
-    in_berlin(&shop).import_code_uses(&shop.someone(Role::Admin), uses).await.expect("recorded");
+    shop.discounts.import_code_uses(&shop.someone(Role::Admin), uses).await.expect("recorded");
     let terms = DiscountTerms { usage_limit: Some(5), per_customer_limit: Some(1), ..ten_percent("ONCE") };
     let mut records = [ImportedDiscount { used: 3, ..ImportedDiscount::new(terms) }];
     import(&shop, batch(), &records).await;
@@ -86,7 +85,7 @@ async fn uses_in_both_shops_count_against_both_limits() {
 
 #[tokio::test]
 async fn a_discount_follows_its_source_until_it_is_edited() {
-    let shop = Shop::open().await;
+    let shop = open_in_berlin().await;
     let mut records = [ImportedDiscount::new(ten_percent("OLD"))];
     records[0].unsupported.push("Its products are unknown.".to_owned());
     import(&shop, batch(), &records).await;
@@ -95,7 +94,10 @@ async fn a_discount_follows_its_source_until_it_is_edited() {
         assert_eq!(import(&shop, repeated, &records).await, [Changed]);
     }
     let renamed = UpdateDiscount { code: Some(Some("NEW".to_owned())), disabled: Some(false), ..Default::default() };
-    shop.carts.update_discount(&shop.someone(Role::Admin), find(&shop, "old").await.id, renamed).await.expect("saved");
+    shop.discounts
+        .update_discount(&shop.someone(Role::Admin), find(&shop, "old").await.id, renamed)
+        .await
+        .expect("saved");
     records[0].terms.percent = "30".parse().ok();
     assert_eq!(import(&shop, batch(), &records).await, [Unchanged]);
     records[0].ends_at = "2024-05-31T22:00:00Z".parse().ok();

@@ -10,9 +10,8 @@ use service::email_address;
 use service::imports::{Effect, Outcome};
 use uuid::Uuid;
 
-use crate::carts::editing::codes;
 use crate::pricing::discounts::model::Covered;
-use crate::pricing::discounts::{code_key, terms};
+use crate::pricing::discounts::{checked_code, code_key, terms};
 
 /// The highest usage limit.
 const MAX_USES: u32 = 1_000_000_000;
@@ -206,7 +205,7 @@ pub(super) fn covered(terms: &DiscountTerms) -> Covered {
 /// Normalises a use. `None` if no checkout can have its code or email address, so that it would never count.
 pub(super) fn countable(CodeUse { code, order, email }: CodeUse) -> Option<CodeUse> {
     Some(CodeUse {
-        code: code_key(&codes::checked(&code).ok()?),
+        code: code_key(&checked_code(&code).ok()?),
         order: order.chars().filter(|c| !c.is_control()).take(255).collect(),
         email: email_address::parse(&email).ok()?.to_lowercase(),
     })

@@ -9,7 +9,7 @@ use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 use super::Zone;
-use crate::pricing::rules;
+use crate::pricing::revision;
 use crate::pricing::taxes::repository::exact_or;
 
 database::statements! {
@@ -74,6 +74,12 @@ pub async fn read(db: &Connection) -> Result<Vec<Zone>, Error> {
     Ok(zones)
 }
 
+/// Like [`read`], after revising the pricing rules, which locks them.
+pub async fn lock(tx: &Transaction) -> Result<Vec<Zone>, Error> {
+    revision::revise(tx).await?;
+    read(tx).await
+}
+
 /// Reads the methods of all zones.
 pub async fn methods(db: &Connection) -> Result<Vec<ShippingMethod>, Error> {
     Ok(read(db).await?.into_iter().flat_map(|zone| zone.methods).collect())
@@ -84,7 +90,7 @@ pub async fn methods(db: &Connection) -> Result<Vec<ShippingMethod>, Error> {
 pub async fn put(tx: &Transaction, region: Region, rate: &Rate) -> Result<(Uuid, Destination), Error> {
     let Rate { shipping, free_from, tax_percent, tax_included, shipping_tax, tax_category, exemption_reason } = rate;
     let (country, currency) = (region.to_string(), shipping.currency().code());
-    rules::revise(tx).await?;
+    revision::revise(tx).await?;
     if region == Region::GB {
         tx.execute(RENAME_UK, &[&currency]).await?;
         tx.query_opt(DELETE, &[&"UK", &currency]).await?;
@@ -109,7 +115,7 @@ pub async fn put(tx: &Transaction, region: Region, rate: &Rate) -> Result<(Uuid,
 
 /// Removes a country from its zone, and the last one with the methods. Returns its row id if it existed.
 pub async fn delete(tx: &Transaction, region: Region, currency: Currency) -> Result<Option<Uuid>, Error> {
-    rules::revise(tx).await?;
+    revision::revise(tx).await?;
     let (country, currency) = (region.to_string(), currency.code());
     let deleted = match tx.query_opt(HAND_OVER, &[&country, &currency]).await? {
         None => tx.query_opt(DELETE, &[&country, &currency]).await?,
@@ -126,7 +132,7 @@ pub async fn join(tx: &Transaction, rows: &[Uuid], zone_id: Uuid, name: Option<&
 
 /// Deletes a zone of many countries, and returns their codes.
 pub async fn delete_zone(tx: &Transaction, zone_id: Uuid) -> Result<Vec<String>, Error> {
-    rules::revise(tx).await?;
+    revision::revise(tx).await?;
     Ok(tx.query(DELETE_ZONE, &[&zone_id]).await?.iter().map(|row| row.get("country_code")).collect())
 }
 
