@@ -42,13 +42,7 @@ impl QuotesApi for Carts {
         let (place, seller) = (SendTo::country(region).place()?, seller_place(&self.config.shop.get()));
         let language = self.config.shop.get().foreign_language(caller.language);
         self.price_each(caller, cart_ids, Some(place.country_code), |stored, rules, offers| {
-            let delivery = Delivery {
-                zones: &rules.zones,
-                taxes: &rules.taxes,
-                seller: seller.as_ref(),
-                place: &place,
-                method_id: None,
-            };
+            let delivery = rules.delivery(seller.as_ref(), &place);
             let mut offered = model::shipping_options(stored, &offers.discounts, delivery)?;
             for option in &mut offered.options {
                 rules.method_texts.translate(language, &mut option.method.terms);
@@ -71,13 +65,7 @@ impl Carts {
         let seller = seller_place(&self.config.shop.get());
         let language = self.config.shop.get().foreign_language(caller.language);
         self.price_each(caller, cart_ids, Some(place.country_code), |stored, rules, offers| {
-            let delivery = Delivery {
-                zones: &rules.zones,
-                taxes: &rules.taxes,
-                seller: seller.as_ref(),
-                place: &place,
-                method_id,
-            };
+            let delivery = Delivery { method_id, ..rules.delivery(seller.as_ref(), &place) };
             let mut quote = model::quote(stored, &offers.discounts, delivery);
             if let Ok(Quote { breakdown: Some(breakdown), .. }) = &mut quote {
                 rules.translate(language, breakdown);

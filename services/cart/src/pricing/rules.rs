@@ -3,6 +3,7 @@
 
 use std::sync::{Arc, PoisonError, RwLock};
 
+use cart_client::taxes::Place;
 use cart_client::{Destination, Percent};
 use content::MethodTexts;
 use database::Connection;
@@ -10,6 +11,7 @@ use events::{Language, PriceBreakdown};
 use service::Error;
 use uuid::Uuid;
 
+use super::shipping::delivery::Delivery;
 use super::shipping::zones::{Zone, repository as destinations};
 use super::{discounts, revision, taxes};
 
@@ -29,6 +31,11 @@ pub struct Rules {
 }
 
 impl Rules {
+    /// Returns the delivery to a place, with its zone's default method.
+    pub fn delivery<'a>(&'a self, seller: Option<&'a Place>, place: &'a Place) -> Delivery<'a> {
+        Delivery { zones: &self.zones, taxes: &self.taxes, seller, place, method_id: None }
+    }
+
     /// Completes one of the stored `zones` with [`Destination::taxed_by_rates`].
     pub fn with_tax_status(&self, zone: Destination, zones: &[Zone]) -> Destination {
         let serves = |country| {

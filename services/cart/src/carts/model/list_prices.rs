@@ -25,16 +25,9 @@ impl ListPrices {
 }
 
 /// The cause of the error for a locked cart that needs other list prices than were fetched for it.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
+#[error("the cart's market or owner changed while its prices were fetched")]
 pub struct StalePrices;
-
-impl std::fmt::Display for StalePrices {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("the cart's market or owner changed while its prices were fetched")
-    }
-}
-
-impl std::error::Error for StalePrices {}
 
 impl StalePrices {
     /// Returns whether fetching the prices again would resolve this error.

@@ -16,16 +16,9 @@ use crate::pricing::shipping::zones::{Zone, destination_not_served, for_pricing,
 use crate::pricing::vat_ids::reverse_charge_country;
 
 /// The cause of the error for a cart whose price depends on product details that the read model lacks.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
+#[error("the read model lacks the current details of a product")]
 pub struct StaleDetails;
-
-impl std::fmt::Display for StaleDetails {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("the read model lacks the current details of a product")
-    }
-}
-
-impl std::error::Error for StaleDetails {}
 
 impl StaleDetails {
     /// Returns whether refreshing the products' details would resolve this error.

@@ -17,7 +17,7 @@ use crate::carts::Carts;
 use crate::carts::model::StoredCart;
 use crate::catalogue::{CatalogueProduct, ProductDetails};
 use crate::pricing::markets::ListPrices;
-use crate::pricing::shipping::delivery::{Delivery, seller_place};
+use crate::pricing::shipping::delivery::seller_place;
 
 type Product = (CatalogueProduct, ProductDetails);
 
@@ -68,8 +68,7 @@ impl StaffOrdersApi for Carts {
             rules.translate(self.config.shop.get().foreign_language(caller.language), breakdown);
         }
         let methods = |place: Place| {
-            let delivery = Delivery { zones, taxes, seller, place: &place, method_id: None };
-            delivery.methods(snapshot.total.currency()).into_iter().cloned().collect()
+            rules.delivery(seller, &place).methods(snapshot.total.currency()).into_iter().cloned().collect()
         };
         Ok(PricedOrder {
             group_ids: snapshot.lines.iter().map(|line| cart.details.get(&line.product_id)?.group_id).collect(),
