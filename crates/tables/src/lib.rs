@@ -1,15 +1,18 @@
 //! Reads a CSV, zipped CSV or xlsx file into a table of text cells. It detects the encoding, the separator, the sheet
 //! and the row of headings, so that every importer accepts files as people and spreadsheets save them.
+//! [`CsvWriter`] writes the exports.
 
 mod archive;
 mod delimited;
 mod encoding;
 mod problems;
+mod write;
 mod xlsx;
 
 use std::cmp::Reverse;
 
 pub use problems::{Error, ErrorKind, Notice, NoticeKind, quoted};
+pub use write::{BYTE_ORDER_MARK, CsvWriter};
 
 /// Maximum size of a file, and of an xlsx file's unpacked contents (200 MB).
 pub const FILE_BYTES: usize = 200 * 1024 * 1024;
@@ -23,15 +26,6 @@ pub type IsHeading<'a> = &'a dyn Fn(&str) -> bool;
 
 /// The headings must be within this many rows of the top.
 const HEADING_SEARCH_ROWS: usize = 50;
-
-/// Characters that make a spreadsheet treat a cell as a formula.
-const FORMULA_STARTS: [char; 6] = ['=', '+', '-', '@', '\t', '\r'];
-
-/// Whether a text is exported with an apostrophe in front. Text that only looks escaped gets one too, so that reading
-/// can always remove exactly one.
-pub fn needs_apostrophe(text: &str) -> bool {
-    text.trim_start_matches('\'').starts_with(FORMULA_STARTS)
-}
 
 /// The non-empty rows of a file. Only non-empty cells are stored, all in one string, because exports are mostly empty
 /// cells and a sheet can have a huge range.
@@ -140,7 +134,7 @@ impl Table {
     fn push_cell(&mut self, line: u32, column: usize, text: &str, kind: CellKind) -> Result<(), Error> {
         let is_padding = |c: char| c.is_whitespace() || c.is_control() || c == '\u{feff}';
         let text = text.trim_matches(is_padding);
-        let text = text.strip_prefix('\'').filter(|rest| needs_apostrophe(rest)).map_or(text, str::trim_start);
+        let text = text.strip_prefix('\'').filter(|rest| write::needs_apostrophe(rest)).map_or(text, str::trim_start);
         if text.is_empty() {
             return Ok(());
         }

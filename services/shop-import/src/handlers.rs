@@ -2,7 +2,7 @@
 
 use axum::body::Bytes;
 use cart_client::pages::PagesApi;
-use catalogue_files::Writer;
+use catalogue_files::{write_headings, write_product};
 use database::Transaction;
 use events::ProductGroupId;
 use products::importing::{self, writing_actor};
@@ -138,16 +138,13 @@ impl ImportsApi for Imports {
         drop(db);
 
         let separator = export::decimal_separator(query.decimal_separator.unwrap_or(DecimalSeparator::Point));
-        let mut writer = Writer::new(Vec::new(), separator).map_err(Error::internal)?;
-        if after.is_some() {
-            writer.get_mut().clear();
-        }
+        let mut csv = if after.is_none() { write_headings(separator) } else { String::new() };
         for product in products.values().filter_map(|shop| export::product(shop, &categories)) {
-            writer.write(&product).map_err(Error::internal)?;
+            csv += &write_product(&product, separator);
         }
         let variants: usize = products.values().map(|shop| shop.variants.len()).sum();
         Ok(ExportPart {
-            csv: String::from_utf8(writer.into_inner()).map_err(Error::internal)?,
+            csv,
             variants: u32::try_from(variants).map_err(Error::internal)?,
             next_cursor: group_ids
                 .last()

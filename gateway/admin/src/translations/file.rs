@@ -1,15 +1,15 @@
 //! The CSV file of translations, with one row for each text.
 
 use service::{Error, FieldError};
-use tables::{Table, needs_apostrophe, quoted};
+use tables::{CsvWriter, Table, quoted};
 use translation::{MAX_CHANGES, TextChange, Translation, TranslationStatus, fingerprint};
 
 /// The columns of an export. An import does not read Status and Original.
 pub const HEADINGS: [&str; 7] = ["ID", "Field", "Language", "Status", "Original", "Translation", "Fingerprint"];
 
 /// Writes the rows of one object.
-pub fn rows(translation: &Translation, language: &str) -> Result<String, Error> {
-    let mut writer = csv::WriterBuilder::new().quote_style(csv::QuoteStyle::Always).from_writer(Vec::new());
+pub fn rows(translation: &Translation, language: &str) -> String {
+    let mut writer = CsvWriter::quoting_all();
     for field in &translation.fields {
         let status = match field.status {
             TranslationStatus::Missing => "missing",
@@ -18,11 +18,9 @@ pub fn rows(translation: &Translation, language: &str) -> Result<String, Error> 
         };
         let (text, fingerprint) = (field.text.as_deref().unwrap_or_default(), fingerprint(&field.original));
         let cells: [&str; 7] = [&translation.id, &field.key, language, status, &field.original, text, &fingerprint];
-        let cells = cells.map(|cell| if needs_apostrophe(cell) { format!("'{cell}") } else { cell.to_owned() });
-        writer.write_record(cells).map_err(Error::internal)?;
+        writer.texts(cells).end_row();
     }
-    String::from_utf8(writer.into_inner().map_err(|error| Error::internal(error.into_error()))?)
-        .map_err(Error::internal)
+    writer.finish()
 }
 
 /// Reads the rows that have a translation, with their line numbers. Errors: 422.

@@ -60,7 +60,7 @@ impl TranslationQueries {
         let query = PageQuery { cursor: after, with_cursors: Some(true), ..PageQuery::first(100) };
         let page = list(Scope::of(ctx), &filter, &query).await.map_err(fault)?;
         for (translation, cursor) in page.items.iter().zip(page.cursors) {
-            csv += &file::rows(translation, &filter.language).map_err(fault)?;
+            csv += &file::rows(translation, &filter.language);
             if csv.len() > PART_BYTES {
                 return Ok(TranslationExport { csv, next_cursor: Some(cursor) });
             }

@@ -22,6 +22,6 @@ impl TaxReportApi for Orders {
             let rule = format!("the report has more than {MAX_ROWS} rows; choose a shorter period");
             return Err(Error::invalid("to", "invalid", rule));
         }
-        Ok(TaxReport { csv: model::to_csv(&rows)?, rows })
+        Ok(TaxReport { csv: model::to_csv(&rows), rows })
     }
 }

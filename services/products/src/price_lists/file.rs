@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use events::{Currency, Money, ProductId};
 use products_client::price_lists::{Number, PriceChange};
 use service::{Error, FieldError};
-use tables::{Record, Table, quoted};
+use tables::{CsvWriter, Record, Table, quoted};
 
 use super::terms::check_amount;
 
@@ -143,13 +143,11 @@ pub struct ExportRow {
 }
 
 /// Writes rows for [`HEADINGS`], in which a spreadsheet finds no formula.
-pub fn write(rows: &[ExportRow], currency: Currency) -> Result<String, Error> {
-    let text = |text: &str| if tables::needs_apostrophe(text) { format!("'{text}") } else { text.to_owned() };
-    let mut writer = csv::Writer::from_writer(Vec::new());
+pub fn write(rows: &[ExportRow], currency: Currency) -> String {
+    let mut writer = CsvWriter::new(b',');
     for row in rows {
-        let price = row.price.map(Money::amount).unwrap_or_default();
-        let cells = [text(&row.sku), text(&row.name), row.base_price.amount(), price, currency.to_string()];
-        writer.write_record(cells).map_err(Error::internal)?;
+        let prices = [row.base_price.amount(), row.price.map(Money::amount).unwrap_or_default()];
+        writer.texts([&row.sku, &row.name]).numbers(prices).texts([currency.code()]).end_row();
     }
-    String::from_utf8(writer.into_inner().map_err(Error::internal)?).map_err(Error::internal)
+    writer.finish()
 }

@@ -110,7 +110,7 @@ impl PriceListsApi for Products {
         let last = rows.get(usize::from(EXPORT_ROWS) - 1);
         let headings = if after.is_none() { file::HEADINGS } else { "" };
         Ok(PriceExport {
-            csv: format!("{headings}{}", file::write(&rows, currency)?),
+            csv: format!("{headings}{}", file::write(&rows, currency)),
             next_cursor: last.map(|row| pagination::encode(&row.product_id)).transpose()?,
         })
     }

@@ -28,7 +28,7 @@ pub use model::{
 pub use options::ReadOptions;
 pub use records::{Entry, Kind, Record, RecordFile, Redirect, StockLevel};
 pub use values::text::is_number_like;
-pub use write::Writer;
+pub use write::{write_headings, write_product};
 
 /// The contents of a file of any kind.
 #[derive(Debug)]

@@ -1,17 +1,12 @@
 //! CSV writer for Prost's own format.
 
-use std::io;
-
 use catalogue_values::number::DecimalSeparator;
 use events::Money;
 use rust_decimal::Decimal;
-use tables::needs_apostrophe;
+use tables::{BYTE_ORDER_MARK, CsvWriter};
 
 use crate::values::{images, list, metadata, presentation, text};
 use crate::{CategoryPath, Field, Product, Variant};
-
-/// Without it, spreadsheets read UTF-8 as their region's legacy encoding.
-const BYTE_ORDER_MARK: &str = "\u{feff}";
 
 const COLUMNS: usize = 40;
 
@@ -59,53 +54,30 @@ const HEADINGS: [&str; COLUMNS] = [
     "swatches",
 ];
 
-/// Writes products one by one, so that an export needs no more memory than its largest product.
-///
-/// The file has every column, so a value that is not stated is written as an empty cell. Give each product its slug.
-pub struct Writer<W: io::Write> {
-    output: W,
-    decimal_separator: DecimalSeparator,
+/// Writes the start of a file: the byte order mark and the headings.
+pub fn write_headings(separator: DecimalSeparator) -> String {
+    let mut file = writer(separator);
+    file.texts(HEADINGS).end_row();
+    format!("{BYTE_ORDER_MARK}{}", file.finish())
 }
 
-impl<W: io::Write> Writer<W> {
-    /// Writes the byte order mark and the headings. With a decimal comma, cells are separated by semicolons.
-    pub fn new(mut output: W, decimal_separator: DecimalSeparator) -> io::Result<Self> {
-        output.write_all(BYTE_ORDER_MARK.as_bytes())?;
-        let mut writer = Writer { output, decimal_separator };
-        writer.write_rows([HEADINGS.map(str::to_owned)])?;
-        Ok(writer)
+/// Writes one row per variant. Only the first has the product's own cells, apart from the slug.
+///
+/// The file has every column, so a value that is not stated is written as an empty cell. Give each product its slug.
+pub fn write_product(product: &Product, separator: DecimalSeparator) -> String {
+    let slug_only = Product { handle: product.handle.clone(), ..Product::default() };
+    let mut file = writer(separator);
+    for (product, variant) in std::iter::once(product).chain(std::iter::repeat(&slug_only)).zip(&product.variants) {
+        file.texts(row(product, variant, separator)).end_row();
     }
+    file.finish()
+}
 
-    /// Writes one row per variant. Only the first has the product's own cells, apart from the slug.
-    pub fn write(&mut self, product: &Product) -> io::Result<()> {
-        let slug_only = Product { handle: product.handle.clone(), ..Product::default() };
-        let products = std::iter::once(product).chain(std::iter::repeat(&slug_only));
-        let separator = self.decimal_separator;
-        self.write_rows(products.zip(&product.variants).map(|(product, variant)| row(product, variant, separator)))
-    }
-
-    /// The output, with every row so far. To stream, write to a `Vec<u8>` and take its contents after each batch.
-    pub fn get_mut(&mut self) -> &mut W {
-        &mut self.output
-    }
-
-    /// Returns the output.
-    pub fn into_inner(self) -> W {
-        self.output
-    }
-
-    fn write_rows(&mut self, rows: impl IntoIterator<Item = [String; COLUMNS]>) -> io::Result<()> {
-        let delimiter = match self.decimal_separator {
-            DecimalSeparator::Point => b',',
-            DecimalSeparator::Comma => b';',
-        };
-        // `csv::Writer` gives no mutable access to its output, so each call has its own.
-        let mut csv = csv::WriterBuilder::new().delimiter(delimiter).from_writer(&mut self.output);
-        for row in rows {
-            csv.write_record(row.map(as_text))?;
-        }
-        csv.flush()
-    }
+fn writer(separator: DecimalSeparator) -> CsvWriter {
+    CsvWriter::new(match separator {
+        DecimalSeparator::Point => b',',
+        DecimalSeparator::Comma => b';',
+    })
 }
 
 fn row(product: &Product, variant: &Variant, separator: DecimalSeparator) -> [String; COLUMNS] {
@@ -158,12 +130,6 @@ fn row(product: &Product, variant: &Variant, separator: DecimalSeparator) -> [St
         presentation::write(product.image_alts.as_ref()),
         presentation::write(product.swatches.as_ref()),
     ]
-}
-
-/// Keeps a spreadsheet from running a cell as a formula.
-fn as_text(cell: String) -> String {
-    let trimmed = cell.trim();
-    if needs_apostrophe(trimmed) { format!("'{trimmed}") } else { trimmed.to_owned() }
 }
 
 /// Keeps a spreadsheet from reading a code as a number.

@@ -3,7 +3,7 @@
 
 use std::collections::HashSet;
 
-use catalogue_files::{Catalogue, ErrorCode, Format, ReadError, ReadOptions};
+use catalogue_files::{Catalogue, Format, ReadError, ReadOptions};
 use catalogue_values::number::DecimalSeparator;
 use serde_json::Value;
 
@@ -28,8 +28,7 @@ struct Origin {
 pub fn read(file: File, options: &ReadOptions, notices: &mut Vec<String>) -> Result<Catalogue, ReadError> {
     let categories = categories::read(&file);
     let weight_heading = read_settings(&file, notices);
-    let unwritable = |error: csv::Error| ReadError::new(ErrorCode::UnsupportedFile, error.to_string());
-    let (csv, origins) = export(file, &categories, &weight_heading).map_err(unwritable)?;
+    let (csv, origins) = export(file, &categories, &weight_heading);
     let options = ReadOptions {
         heading_map: vec![("image_alts".to_owned(), "image_alts".to_owned())],
         encoding: None,
@@ -38,7 +37,7 @@ pub fn read(file: File, options: &ReadOptions, notices: &mut Vec<String>) -> Res
     };
     let (mut products, mut issues) = (Vec::new(), Vec::new());
     if !origins.is_empty() {
-        Catalogue { products, issues, .. } = catalogue_files::read(&csv, &options)?;
+        Catalogue { products, issues, .. } = catalogue_files::read(csv.as_bytes(), &options)?;
     }
     let origin = |line: u32| origins.get(line.checked_sub(FIRST_LINE)? as usize);
     let id = |line: u32| origin(line).map_or(0, |origin| file::line(origin.id));
@@ -95,8 +94,8 @@ fn read_settings(file: &File, notices: &mut Vec<String>) -> String {
     "Unused".to_owned()
 }
 
-fn export(file: File, categories: &Categories, weight_heading: &str) -> csv::Result<(Vec<u8>, Vec<Origin>)> {
-    let (mut writer, mut origins) = (csv::Writer::from_writer(Vec::new()), Vec::new());
+fn export(file: File, categories: &Categories, weight_heading: &str) -> (String, Vec<Origin>) {
+    let (mut writer, mut origins) = (tables::CsvWriter::new(b','), Vec::new());
     let mut write = |record: &Value, parent: Option<&Value>| {
         let cells = [
             variant_cells(record, parent),
@@ -107,22 +106,22 @@ fn export(file: File, categories: &Categories, weight_heading: &str) -> csv::Res
         if origins.is_empty() {
             let attributes =
                 (1..=ATTRIBUTES).flat_map(|n| [format!("Attribute {n} name"), format!("Attribute {n} value(s)")]);
-            writer.write_record(cells.iter().map(|&(heading, _)| heading.to_owned()).chain(attributes))?;
+            writer.texts(cells.iter().map(|&(heading, _)| heading.to_owned()).chain(attributes)).end_row();
         }
         let (slug, permalink) = (categories::slug_of(record), json::text(&record["permalink"]));
         origins.push(Origin { id: json::id(&record["id"]).unwrap_or(0), slug, permalink });
         let cells = cells.into_iter().map(|(_, cell)| cell).chain(attribute_cells(record));
-        writer.write_record(cells.map(|cell| cell.replace(char::is_control, " ")))
+        writer.texts(cells.map(|cell| cell.replace(char::is_control, " "))).end_row();
     };
     for (id, place) in &file.records {
         let product = file.record(place);
-        write(&product, None)?;
+        write(&product, None);
         let places = file.variations.get(id).into_iter().flat_map(|index| index.values());
         let mut variations: Vec<Value> = places.map(|place| file.record(place)).collect();
         variations.sort_by_key(|variation| json::id(&variation["menu_order"]));
-        variations.iter().try_for_each(|variation| write(variation, Some(&product)))?;
+        variations.iter().for_each(|variation| write(variation, Some(&product)));
     }
-    Ok((writer.into_inner().map_err(|error| error.into_error())?, origins))
+    (writer.finish(), origins)
 }
 
 /// Headings and cells that differ between a product and its variations.

@@ -10,13 +10,12 @@ use orders_client::tax_report::TaxPeriod;
 use rust_decimal::{Decimal, RoundingStrategy};
 use service::Error;
 use shop_settings::{CurrentShop, Shop};
+use tables::{BYTE_ORDER_MARK, CsvWriter};
 
-use crate::accounting::tax_report::model::{as_text, instants};
+use crate::accounting::tax_report::model::instants;
 
 /// The last columns of every file.
 const LAST_COLUMNS: [&str; 7] = ["currency", "tax_percent", "vat_category", "net", "tax", "gross", "test"];
-/// Makes spreadsheets read the file as UTF-8.
-const BYTE_ORDER_MARK: &str = "\u{feff}";
 
 /// The time that a report covers.
 pub struct Period {
@@ -113,30 +112,23 @@ pub fn to_csv(heading: Option<&[&str]>, entries: &[Entry], decimal: DecimalSepar
         DecimalSeparator::Point => (".", b','),
         DecimalSeparator::Comma => (",", b';'),
     };
-    let start = heading.map_or("", |_| BYTE_ORDER_MARK);
-    let mut file = csv::WriterBuilder::new().delimiter(delimiter).from_writer(start.as_bytes().to_vec());
+    let mut file = CsvWriter::new(delimiter);
     if let Some(heading) = heading {
-        file.write_record(heading.iter().copied().chain(LAST_COLUMNS)).map_err(Error::internal)?;
+        file.texts(heading).texts(LAST_COLUMNS).end_row();
     }
     for entry in entries {
         for Taxed { rate, net, tax } in &entry.amounts {
-            let numbers = [
-                net.currency().code().to_owned(),
-                rate.map(|(percent, _)| String::from(percent)).unwrap_or_default(),
-                rate.map_or("", |(_, code)| code).to_owned(),
-                net.amount(),
-                tax.amount(),
-                net.plus(*tax).map_err(Error::internal)?.amount(),
-            ];
-            let texts = entry.cells.iter().map(|cell| as_text(Some(cell)));
-            file.write_record(
-                texts.chain(numbers.map(|number| number.replace('.', point))).chain([entry.test.to_string()]),
-            )
-            .map_err(Error::internal)?;
+            let gross = net.plus(*tax).map_err(Error::internal)?;
+            file.shopper_texts(&entry.cells)
+                .texts([net.currency().code()])
+                .numbers([rate.map(|(percent, _)| String::from(percent).replace('.', point)).unwrap_or_default()])
+                .texts([rate.map_or("", |(_, code)| code)])
+                .numbers([*net, *tax, gross].map(|money| money.amount().replace('.', point)))
+                .texts([entry.test.to_string()])
+                .end_row();
         }
     }
-    let bytes = file.into_inner().map_err(|error| Error::internal(error.into_error()))?;
-    String::from_utf8(bytes).map_err(Error::internal)
+    Ok(format!("{}{}", heading.map_or("", |_| BYTE_ORDER_MARK), file.finish()))
 }
 
 #[cfg(test)]

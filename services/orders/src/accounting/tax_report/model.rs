@@ -5,10 +5,9 @@ use std::ops::Range;
 use chrono::{DateTime, Days, TimeZone, Utc};
 use orders_client::tax_report::{TaxPeriod, TaxReportRow};
 use service::Error;
+use tables::CsvWriter;
 
 use crate::record::model::start_of;
-
-const FORMULA_STARTS: [char; 4] = ['=', '+', '-', '@'];
 
 /// Validates a period, and returns the time that it covers in `zone`.
 pub fn instants(period: TaxPeriod, zone: &impl TimeZone) -> Result<Range<DateTime<Utc>>, Error> {
@@ -17,39 +16,20 @@ pub fn instants(period: TaxPeriod, zone: &impl TimeZone) -> Result<Range<DateTim
 }
 
 /// Writes the rows as CSV, with a heading.
-pub fn to_csv(rows: &[TaxReportRow]) -> Result<String, Error> {
-    let mut file = csv::Writer::from_writer(Vec::new());
+pub fn to_csv(rows: &[TaxReportRow]) -> String {
+    let mut file = CsvWriter::new(b',');
     let heading =
         ["country", "region", "tax_percent", "vat_category", "currency", "net", "tax", "gross", "orders", "tax_name"];
-    file.write_record(heading).map_err(Error::internal)?;
+    file.texts(heading).end_row();
     for row in rows {
-        let record = [
-            as_text(row.country_code.as_deref()),
-            as_text(row.region_code.as_deref()),
-            row.percent.map(String::from).unwrap_or_default(),
-            row.category_code().unwrap_or_default().to_owned(),
-            row.gross.currency().code().to_owned(),
-            row.net.amount(),
-            row.tax.amount(),
-            row.gross.amount(),
-            row.orders.to_string(),
-            as_text(row.name.as_deref()),
-        ];
-        file.write_record(record).map_err(Error::internal)?;
+        file.shopper_texts([row.country_code.as_deref(), row.region_code.as_deref()].map(Option::unwrap_or_default))
+            .numbers([row.percent.map(String::from).unwrap_or_default()])
+            .texts([row.category_code().unwrap_or_default(), row.gross.currency().code()])
+            .numbers([row.net.amount(), row.tax.amount(), row.gross.amount(), row.orders.to_string()])
+            .shopper_texts([row.name.as_deref().unwrap_or_default()])
+            .end_row();
     }
-    let bytes = file.into_inner().map_err(|error| Error::internal(error.into_error()))?;
-    String::from_utf8(bytes).map_err(Error::internal)
-}
-
-/// Keeps a spreadsheet from running a shopper's text as a formula, also one that splits cells at another separator.
-pub fn as_text(text: Option<&str>) -> String {
-    let text = text.unwrap_or_default().replace(|it: char| it == ';' || it.is_control(), " ");
-    // A spreadsheet that splits at this comma would drop the quotes that follow it.
-    let text = FORMULA_STARTS
-        .iter()
-        .chain(&['"'])
-        .fold(text, |text, start| text.replace(&format!(",{start}"), &format!(", {start}")));
-    if text.trim_start().starts_with(FORMULA_STARTS) { format!("'{text}") } else { text }
+    file.finish()
 }
 
 #[cfg(test)]
@@ -79,15 +59,8 @@ mod tests {
 
     #[test]
     fn text_starts_no_formula_after_either_separator() {
-        for (typed, written) in [("Example;=3+4;", "Example =3+4 "), ("A,=1", "A, =1"), ("A,\"=1,", "A, \"=1,")] {
-            assert_eq!(as_text(Some(typed)), written);
-        }
-    }
-
-    #[test]
-    fn a_region_is_never_a_formula() {
-        for (typed, written) in [("NY", "NY"), ("=1+1", "'=1+1"), ("\t@A1", "' @A1"), ("A;=1", "A =1")] {
-            assert_eq!(as_text(Some(typed)), written);
-        }
+        let mut file = CsvWriter::new(b'|');
+        file.shopper_texts(["NY", "=1+1", "\t@A1", "Example;=3+4;", "A,=1", "A,\"=1,"]).end_row();
+        assert_eq!(file.finish(), "NY|'=1+1|'@A1|Example =3+4|A, =1|\"A, \"\"=1,\"\n");
     }
 }

@@ -1,6 +1,8 @@
 //! Writing a catalogue and reading it again gives the same catalogue.
 
-use catalogue_files::{Field, NetContent, OptionValue, Product, StockPolicy, Unit, Variant, Writer};
+use catalogue_files::{
+    Field, NetContent, OptionValue, Product, StockPolicy, Unit, Variant, write_headings, write_product,
+};
 use catalogue_values::number::DecimalSeparator;
 use catalogue_values::{html, limits};
 use events::{MetadataChange, Money};
@@ -18,9 +20,7 @@ pub fn seeded() -> ProptestConfig {
 }
 
 fn write(products: &[Product], separator: DecimalSeparator) -> Vec<u8> {
-    let mut writer = Writer::new(Vec::new(), separator).expect("writes to memory");
-    products.iter().for_each(|product| writer.write(product).expect("writes to memory"));
-    writer.into_inner()
+    products.iter().fold(write_headings(separator), |file, product| file + &write_product(product, separator)).into()
 }
 
 /// Trimmed text of the characters that CSV, lists, spreadsheets and HTML give a meaning.
