@@ -1,15 +1,10 @@
 //! Daily cleanup that processes each row once it is old enough, e.g. to erase an address, by scanning in id order.
 
 use std::sync::{Mutex, PoisonError};
-use std::time::Duration;
 
-use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
 use crate::{Database, Error, Transaction, WriteSql};
-
-/// Interval between scans. The cleanup is not urgent.
-const EVERY: Duration = Duration::from_secs(24 * 60 * 60);
 
 /// Expands to SQL for the lowest UUIDv7 of `$days` days ago, by the database's clock. `$days` is SQL too, e.g. `"$1"`.
 #[macro_export]
@@ -62,23 +57,6 @@ impl OldRows {
         }
         *self.begin_after.lock().unwrap_or_else(PoisonError::into_inner) = waits.map_or(after, just_before);
         Ok(done)
-    }
-
-    /// Scans at startup and then daily, until `shutdown`. `what` describes the cleanup in log lines.
-    pub async fn scan_daily(&self, database: &Database, what: &'static str, shutdown: &CancellationToken) {
-        loop {
-            match self.scan::<Error>(database).await {
-                Ok(0) => {}
-                Ok(rows) => tracing::info!(rows, what, "cleaned up old rows"),
-                Err(error) => {
-                    tracing::warn!(%error, what, "could not clean up old rows; the next daily run will retry")
-                }
-            }
-            tokio::select! {
-                () = tokio::time::sleep(EVERY) => {}
-                () = shutdown.cancelled() => return,
-            }
-        }
     }
 }
 

@@ -8,6 +8,7 @@ use std::time::Duration;
 use database::BoxFuture;
 use database::Database;
 use futures_util::future::join_all;
+use service::jobs::{Jobs, Next};
 use tokio::sync::mpsc;
 use tokio::time::{Instant, sleep, sleep_until};
 use tokio_util::sync::CancellationToken;
@@ -42,7 +43,7 @@ const SHORTEST_PAUSE: Duration = Duration::from_secs(5);
 /// Maximum retry delay while the server is unavailable.
 const LONGEST_PAUSE: Duration = Duration::from_secs(5 * 60);
 
-/// Sends the emails queued in `service`'s database until `shutdown`. Several instances may run concurrently.
+/// Sends the emails queued in `service`'s database until shutdown. Several instances may run concurrently.
 ///
 /// Shutdown interrupts an attempt only until the content is sent. After that it waits for the acknowledgement.
 pub fn deliver(
@@ -50,13 +51,14 @@ pub fn deliver(
     database: Database,
     recipients: Arc<dyn Recipients>,
     mailer: Arc<Mailer>,
-    shutdown: CancellationToken,
+    jobs: Jobs,
 ) -> BoxFuture<'static, ()> {
     Box::pin(async move {
-        let delivery = Delivery { service, database, recipients, mailer, shutdown };
+        let delivery = Delivery { service, database, recipients, mailer, shutdown: jobs.shutdown().clone() };
         // Starts at zero, so that the alert sees the first rejection as an increase.
         delivery.count_rejections(0);
-        tokio::join!(delivery.send_until_shutdown(), delivery.keep_up_until_shutdown());
+        let upkeep = jobs.every(UPKEEP, "prune and count emails").run(|| delivery.keep_up());
+        tokio::join!(delivery.send_until_shutdown(&jobs), upkeep);
     })
 }
 
@@ -97,14 +99,15 @@ fn lanes(jobs: Vec<Job>) -> Vec<Vec<Job>> {
 }
 
 impl Delivery {
-    async fn send_until_shutdown(&self) {
+    async fn send_until_shutdown(&self, jobs: &Jobs) {
         let (mut pause, mut used) = (SHORTEST_PAUSE, None::<Arc<MailConfig>>);
-        while !self.shutdown.is_cancelled() {
+        let mut job = jobs.every(POLL_INTERVAL, "send emails");
+        while job.is_due().await {
             let round = async {
-                let Some(config) = self.mailer.config() else { return Ok(false) };
+                let Some(config) = self.mailer.config() else { return Ok(Next::Interval) };
                 match &used {
                     None if self.shutdown.run_until_cancelled(self.mailer.wait_for_settings()).await.is_none() => {
-                        return Ok(false);
+                        return Ok(Next::Interval);
                     }
                     Some(used) if !Arc::ptr_eq(used, &config) => {
                         table::resume(&self.database.write_autocommit().await?).await?;
@@ -114,24 +117,18 @@ impl Delivery {
                 }
                 self.send_batch(used.insert(config), &mut pause).await
             };
-            let has_more = Box::pin(round).await.unwrap_or_else(|error| {
-                tracing::warn!(service = self.service, %error, "cannot process the email queue; will retry");
-                false
-            });
-            if !has_more {
-                self.shutdown.run_until_cancelled(sleep(POLL_INTERVAL)).await;
-            }
+            job.attempt(round).await;
         }
     }
 
     /// Sends a batch of due emails, and returns whether to continue at once. `pause` is the current retry delay, applied
     /// if the server is unavailable.
-    async fn send_batch(&self, config: &MailConfig, pause: &mut Duration) -> Result<bool, database::Error> {
+    async fn send_batch(&self, config: &MailConfig, pause: &mut Duration) -> Result<Next, database::Error> {
         let per_second = config.server.rate.map_or(usize::MAX, |rate| rate.get() as usize);
         let (lease, limit) = (Uuid::new_v4(), per_second.min(MAX_SESSIONS * EMAILS_PER_SESSION));
         let mut batch = table::claim(&self.database.write_autocommit().await?, limit as i64, lease, LEASE).await?;
         if batch.is_empty() {
-            return Ok(false);
+            return Ok(Next::Interval);
         }
         batch.sort_by_key(|claimed| claimed.recorded_at);
         let ids: Vec<Uuid> = batch.iter().map(|claimed| claimed.email.id).collect();
@@ -153,12 +150,12 @@ impl Delivery {
             table::claim(&db, POSTPONED_AT_ONCE, lease, LEASE).await?;
             table::postponed(&db, lease, &reason, *pause).await?;
             *pause = (*pause * 2).min(LONGEST_PAUSE);
-            return Ok(false);
+            return Ok(Next::Interval);
         }
         if sent < ids.len() {
             table::released(&self.database.write_autocommit().await?, &ids, lease).await?;
         }
-        Ok(ids.len() == limit)
+        Ok(if ids.len() == limit { Next::Now } else { Next::Interval })
     }
 
     /// Looks up and sends a batch. Returns the reason if the server was unavailable to a connection.
@@ -307,15 +304,6 @@ impl Delivery {
 
     fn count_rejections(&self, count: u64) {
         metrics::counter!("mails_sender_rejections_total", "service" => self.service).increment(count);
-    }
-
-    async fn keep_up_until_shutdown(&self) {
-        while !self.shutdown.is_cancelled() {
-            if let Err(error) = self.keep_up().await {
-                tracing::debug!(service = self.service, %error, "email queue upkeep failed; will retry");
-            }
-            self.shutdown.run_until_cancelled(sleep(UPKEEP)).await;
-        }
     }
 
     async fn keep_up(&self) -> Result<(), database::Error> {

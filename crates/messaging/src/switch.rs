@@ -4,8 +4,6 @@
 //! cannot reach the broker, so it must not start while [`is_broker_used`]; [`drain_broker`] ends that state. Every move
 //! writes before it deletes, and consumers skip the duplicates that a crash leaves.
 
-use std::time::Duration;
-
 use database::Database;
 use events::topology::{QUEUES, Queue};
 use tokio_postgres::Client;
@@ -17,9 +15,6 @@ use crate::dead_letters::DeadLetterFilter;
 use crate::postgres::{PostgresTransport, Wakes};
 use crate::rabbit::RabbitTransport;
 use crate::transport::{Inner, Transport, TransportError};
-
-/// Polling interval. Polling never ends, because processes that have not been restarted yet still enqueue.
-const POLL: Duration = Duration::from_secs(2);
 
 database::statements! {
     /// False in a database without queues, and before `migrate up`.
@@ -79,27 +74,8 @@ impl Forwarder {
         Ok(Some(Forwarder { service, from, to: rabbit.clone(), queues }))
     }
 
-    /// Forwards until `shutdown`. A retry is forwarded when it is due.
-    pub async fn run(self, shutdown: CancellationToken) {
-        while !shutdown.is_cancelled() {
-            match self.forward(&shutdown).await {
-                Ok(0) => {}
-                Ok(moved) => {
-                    tracing::info!(service = self.service, moved, "moved messages from PostgreSQL to RabbitMQ")
-                }
-                // The service's other tasks report an outage of the database.
-                Err(TransportError::Database(error)) if error.is_unavailable() => {
-                    tracing::debug!(%error, "cannot look for messages in PostgreSQL's queues");
-                }
-                Err(error) => {
-                    tracing::warn!(service = self.service, %error, "cannot move messages from PostgreSQL to RabbitMQ; retrying");
-                }
-            }
-            shutdown.run_until_cancelled(tokio::time::sleep(POLL)).await;
-        }
-    }
-
-    async fn forward(&self, shutdown: &CancellationToken) -> Result<usize, TransportError> {
+    /// Forwards the messages and retries that are due, and returns their number. It stops early at `shutdown`.
+    pub async fn forward(&self, shutdown: &CancellationToken) -> Result<usize, TransportError> {
         let mut moved = 0;
         for backlog in self.from.backlogs(self.service).await? {
             let Some(queue) = QUEUES.iter().find(|queue| queue.name() == backlog.queue) else { continue };

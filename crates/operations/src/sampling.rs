@@ -4,23 +4,16 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use service::Error;
-use tokio_util::sync::CancellationToken;
+use service::jobs::Jobs;
 
 use crate::Operations;
 
 /// Sampling interval; matches the usual scrape interval.
 const INTERVAL: Duration = Duration::from_secs(15);
 
-/// Samples this service's outbox and queues until `shutdown`.
-pub async fn sample(operations: Arc<Operations>, shutdown: CancellationToken) {
-    loop {
-        if let Err(error) = operations.sample_once().await {
-            tracing::debug!(service = operations.service, ?error, "cannot sample outbox and queue metrics; will retry");
-        }
-        if shutdown.run_until_cancelled(tokio::time::sleep(INTERVAL)).await.is_none() {
-            return;
-        }
-    }
+/// Samples this service's outbox and queues until shutdown.
+pub async fn sample(operations: Arc<Operations>, jobs: Jobs) {
+    jobs.every(INTERVAL, "measure queues").run(|| operations.sample_once()).await;
 }
 
 impl Operations {

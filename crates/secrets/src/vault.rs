@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use database::audit::{self, Action, Operator, Outcome, Subject};
 use database::{BoxFuture, Connection, Database, Row, Transaction};
+use service::jobs::Jobs;
 use service::{Caller, Error};
-use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
 use crate::column::PAGE;
@@ -144,19 +144,21 @@ impl Vault {
         Ok(changed)
     }
 
-    /// Runs [`Vault::reseal`] now and every hour, until `shutdown`.
-    pub fn maintain(self, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+    /// Runs [`Vault::reseal`] now and every hour, until shutdown.
+    pub fn maintain(self, jobs: Jobs) -> BoxFuture<'static, ()> {
         Box::pin(async move {
-            while let Some(result) = shutdown.run_until_cancelled(self.reseal()).await {
-                let schema = self.database.schema();
-                match &result {
-                    Ok(0) => {}
-                    Ok(count) => tracing::info!(schema, count, "encrypted stored secrets with the current key"),
-                    Err(error) => tracing::warn!(schema, %error, "could not encrypt stored secrets; retrying"),
+            let reseal = || async {
+                let count = self.reseal().await?;
+                if count > 0 {
+                    tracing::info!(
+                        schema = self.database.schema(),
+                        count,
+                        "encrypted stored secrets with the current key"
+                    );
                 }
-                let pause = if result.is_ok() { RESEAL_INTERVAL } else { RETRY_DELAY };
-                shutdown.run_until_cancelled(tokio::time::sleep(pause)).await;
-            }
+                Ok::<_, Error>(())
+            };
+            jobs.every(RESEAL_INTERVAL, "encrypt secrets").retry_after(RETRY_DELAY).interruptible().run(reseal).await;
         })
     }
 

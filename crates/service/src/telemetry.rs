@@ -105,13 +105,11 @@ pub fn metrics() -> &'static PrometheusHandle {
     })
 }
 
-/// Runs periodic upkeep that bounds the recorder's memory, until cancelled. Start it once per process.
-pub async fn metrics_upkeep(shutdown: tokio_util::sync::CancellationToken) {
-    let mut tick = tokio::time::interval(UPKEEP_INTERVAL);
-    loop {
-        tokio::select! {
-            () = shutdown.cancelled() => return,
-            _ = tick.tick() => metrics().run_upkeep(),
-        }
-    }
+/// Runs periodic upkeep that bounds the recorder's memory, until shutdown. Start it once per process.
+pub async fn metrics_upkeep(jobs: crate::jobs::Jobs) {
+    let upkeep = || async {
+        metrics().run_upkeep();
+        Ok::<_, crate::Error>(())
+    };
+    jobs.every(UPKEEP_INTERVAL, "compact metrics").run(upkeep).await;
 }

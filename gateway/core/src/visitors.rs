@@ -14,6 +14,7 @@ use analytics_client::visits::{
 use events::OrderId;
 use moka::future::Cache;
 use moka::policy::EvictionPolicy;
+use service::jobs::Jobs;
 use service::{Caller, Error, Shutdown, TokenKeys};
 
 use crate::session::Session;
@@ -65,13 +66,10 @@ impl Visitors {
             unsent: Mutex::default(),
             sending: tokio::sync::Mutex::default(),
         });
-        let (sender, stop) = (visitors.clone(), shutdown.token());
-        shutdown.spawn("visit counts", async move {
-            while !stop.is_cancelled() {
-                stop.run_until_cancelled(tokio::time::sleep(SEND_INTERVAL)).await;
-                sender.send().await;
-            }
-        });
+        let job =
+            Jobs::new("gateway", shutdown.token()).every(SEND_INTERVAL, "count visits").delayed().with_final_run();
+        let sender = visitors.clone();
+        shutdown.spawn("visit counts", async move { job.run(|| sender.try_send()).await });
         visitors
     }
 
@@ -112,19 +110,21 @@ impl Visitors {
 
     /// Sends the sums so far. They are lost if the analytics service is down.
     pub async fn send(&self) {
+        if let Err(error) = self.try_send().await {
+            tracing::warn!(%error, "the latest visits could not be counted");
+        }
+    }
+
+    async fn try_send(&self) -> Result<(), Error> {
         let _sending = self.sending.lock().await;
         let Unsent { sources, missing_paths, .. } = std::mem::take(&mut *self.unsent());
         if sources.is_empty() && missing_paths.is_empty() {
-            return;
+            return Ok(());
         }
         let missing_paths = missing_paths.into_iter().map(|(path, requests)| CountedPath { path, requests }).collect();
         let batch = VisitBatch { sources: sources.into_values().collect(), missing_paths };
         let send = async { self.analytics.count_visits(&Caller::of_service("gateway", &self.keys)?, batch).await };
-        if let Err(error) =
-            tokio::time::timeout(SEND_TIMEOUT, send).await.unwrap_or_else(|late| Err(Error::unavailable(late)))
-        {
-            tracing::warn!(%error, "the latest visits could not be counted");
-        }
+        tokio::time::timeout(SEND_TIMEOUT, send).await.map_err(Error::unavailable)?
     }
 
     fn visitor(&self, caller: &Caller, session: &Session) -> u64 {

@@ -7,7 +7,8 @@ use std::time::{Duration, Instant};
 
 use chrono::{TimeDelta, Utc};
 use chrono_tz::Tz;
-use tokio_util::sync::CancellationToken;
+use service::Error;
+use service::jobs::Jobs;
 
 use crate::Analytics;
 use crate::rebuild::{self, Next, Rebuilt};
@@ -22,27 +23,27 @@ const STALLED: TimeDelta = TimeDelta::seconds(60);
 /// The actor of these rebuilds in the audit log.
 const ACTOR: &str = "time zone setting";
 
-/// Keeps the reports in the shop's time zone, until `shutdown`. Does nothing while the settings are unknown.
-pub async fn follow_time_zone(service: Arc<Analytics>, shutdown: CancellationToken) {
+/// Keeps the reports in the shop's time zone, until shutdown. Does nothing while the settings are unknown.
+pub async fn follow_time_zone(service: Arc<Analytics>, jobs: Jobs) {
     let wanted = || service.config.shop.loaded().map(|shop| shop.time_zone);
     let mut checked: Option<(Tz, Instant)> = None;
-    while shutdown.run_until_cancelled(tokio::time::sleep(POLL)).await.is_some() {
+    let (mut job, shutdown) = (jobs.every(POLL, "follow the time zone").delayed(), jobs.shutdown());
+    while job.is_due().await {
         let Some(zone) = wanted() else { continue };
         if checked.is_some_and(|(known, at)| known == zone && at.elapsed() < RECHECK) {
             continue;
         }
-        match shutdown.run_until_cancelled(Box::pin(begin_if_needed(&service, zone))).await {
-            None | Some(Ok(None)) => {}
-            Some(Err(error)) => tracing::warn!(%error, "cannot check the time zone of the reports"),
-            Some(Ok(Some(begun))) => {
-                let next = |_| if shutdown.is_cancelled() || wanted() != Some(zone) { Next::Stop } else { Next::Go };
-                match Box::pin(rebuild::continue_with(&service.database, begun, next)).await {
-                    Ok(Rebuilt::Shown) => tracing::info!(%zone, "reports rebuilt in the shop's time zone"),
-                    Ok(Rebuilt::GivenUp) => tracing::info!(%zone, "report rebuild for the time zone cancelled"),
-                    Err(error) => tracing::error!(%error, %zone, "report rebuild for the time zone failed"),
-                }
+        let rebuild = async {
+            let begun = shutdown.run_until_cancelled(Box::pin(begin_if_needed(&service, zone))).await;
+            let Some(begun) = begun.transpose()?.flatten() else { return Ok(()) };
+            let next = |_| if shutdown.is_cancelled() || wanted() != Some(zone) { Next::Stop } else { Next::Go };
+            match Box::pin(rebuild::continue_with(&service.database, begun, next)).await.map_err(Error::internal)? {
+                Rebuilt::Shown => tracing::info!(%zone, "reports rebuilt in the shop's time zone"),
+                Rebuilt::GivenUp => tracing::info!(%zone, "report rebuild for the time zone cancelled"),
             }
-        }
+            Ok::<_, Error>(())
+        };
+        job.attempt(rebuild).await;
         checked = Some((zone, Instant::now()));
     }
 }

@@ -14,9 +14,9 @@ use std::time::{Duration, Instant};
 use database::{BoxFuture, Connection, Database};
 use events::UserId;
 use service::changes::ChangeQuery;
+use service::jobs::{Jobs, Next};
 use service::{Caller, Error, Found};
 use tokio::sync::Mutex;
-use tokio_util::sync::CancellationToken;
 use users_client::changes::UserChangesApi;
 use users_client::{MAX_IDS, User};
 
@@ -108,24 +108,15 @@ impl Customers {
     }
 }
 
-/// Applies changes of users and orders to the customer records until `shutdown`.
-pub fn follow_changes(customers: Arc<Customers>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+/// Applies changes of users and orders to the customer records until shutdown.
+pub fn follow_changes(customers: Arc<Customers>, jobs: Jobs) -> BoxFuture<'static, ()> {
     Box::pin(async move {
-        let follow = async {
-            let mut pause = MIN_PAUSE;
-            loop {
-                tokio::time::sleep(pause).await;
-                let started = Instant::now();
-                pause = match customers.apply_batch().await {
-                    Ok(true) => Duration::ZERO,
-                    Ok(false) => (started.elapsed() * PAUSE_FACTOR).clamp(MIN_PAUSE, MAX_PAUSE),
-                    Err(error) => {
-                        tracing::warn!(%error, "could not update the customer records; retrying");
-                        MAX_PAUSE
-                    }
-                };
-            }
+        let apply = || async {
+            let started = Instant::now();
+            let has_more = customers.apply_batch().await?;
+            let pause = (started.elapsed() * PAUSE_FACTOR).clamp(MIN_PAUSE, MAX_PAUSE);
+            Ok::<_, Error>(if has_more { Next::Now } else { Next::After(pause) })
         };
-        shutdown.run_until_cancelled(follow).await;
+        jobs.every(MIN_PAUSE, "update customers").delayed().retry_after(MAX_PAUSE).interruptible().run(apply).await;
     })
 }

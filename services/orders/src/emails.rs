@@ -17,8 +17,8 @@ use payments_client::accounts::account_of;
 use payments_client::hosted::MANUAL_PROVIDER;
 use products_client::ProductsApi;
 use serde_json::{Value, json};
+use service::jobs::Jobs;
 use service::{Caller, Error, TokenKeys, async_methods};
-use tokio_util::sync::CancellationToken;
 use users_client::User;
 
 use self::images::Images;
@@ -167,14 +167,14 @@ fn customers(links: Arc<Links>) -> Batcher<UserId, Option<Recipient>, Error> {
     })
 }
 
-/// Sends queued order emails until `shutdown`.
+/// Sends queued order emails until shutdown.
 pub async fn deliver_emails(
     links: Arc<Links>,
     payments: Arc<dyn PaymentsApi>,
     products: Arc<dyn ProductsApi>,
     pages: Arc<dyn PagesApi>,
     mailer: Arc<Mailer>,
-    shutdown: CancellationToken,
+    jobs: Jobs,
 ) {
     let database = links.orders.database.clone();
     let sources = Sources {
@@ -185,5 +185,5 @@ pub async fn deliver_emails(
         customers: customers(links),
         payments,
     };
-    mail::deliver(SERVICE, database, Arc::new(sources), mailer, shutdown).await;
+    mail::deliver(SERVICE, database, Arc::new(sources), mailer, jobs).await;
 }

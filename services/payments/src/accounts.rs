@@ -18,7 +18,7 @@ use payments_client::RefundStatus;
 use payments_client::hosted::MANUAL_PROVIDER;
 use repository::Locked;
 pub(crate) use repository::{ALL, is_awaiting, shown};
-use tokio_util::sync::CancellationToken;
+use service::jobs::Jobs;
 use uuid::Uuid;
 
 use crate::handlers::provider_missing;
@@ -172,20 +172,10 @@ fn plan(worker: &Worker, locked: &Locked, request: &ItemRefundRequested) -> Resu
     }
 }
 
-/// Reviews the accounts whose payments have changed, until `shutdown`. Several instances can run at once.
-pub(crate) async fn run(worker: &Arc<Worker>, shutdown: &CancellationToken) {
-    let rounds = async {
-        loop {
-            tokio::select! {
-                () = worker.review_due.notified() => {}
-                () = tokio::time::sleep(worker.config.sweep) => {}
-            }
-            if let Err(error) = review_changed(worker).await {
-                tracing::warn!(%error, "failed to poll for changed accounts");
-            }
-        }
-    };
-    shutdown.run_until_cancelled(rounds).await;
+/// Reviews the accounts whose payments have changed, until shutdown. Several instances can run at once.
+pub(crate) async fn run(worker: &Arc<Worker>, jobs: &Jobs) {
+    let job = jobs.every(worker.config.sweep, "review accounts").delayed().woken_by(&worker.review_due);
+    job.interruptible().run(|| review_changed(worker)).await;
 }
 
 async fn review_changed(worker: &Arc<Worker>) -> Result<(), StoreError> {

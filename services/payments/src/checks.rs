@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use database::{Transaction, outbox};
 use events::{Currency, PaymentId};
-use tokio_util::sync::CancellationToken;
+use service::jobs::Jobs;
 
 pub(crate) use repository::{ALL, catch_up, disputes_of, save_disputes, schedule, watch_expired};
 
@@ -37,21 +37,15 @@ pub(crate) enum Checked {
     AtRest,
 }
 
-/// Runs due checks until `shutdown`, one at a time to stay far below the provider's rate limit.
-pub(crate) async fn run(worker: &Worker, shutdown: &CancellationToken) {
-    let checks = async {
-        loop {
-            let has_external = worker.providers().names().iter().any(|name| !repository::BUILT_IN.contains(name));
-            if has_external && let Err(error) = run_due(worker).await {
-                tracing::warn!(%error, "failed to poll for due payment checks");
-            }
-            tokio::time::sleep(worker.config.sweep).await;
-        }
-    };
-    shutdown.run_until_cancelled(checks).await;
+/// Runs due checks until shutdown, one at a time to stay far below the provider's rate limit.
+pub(crate) async fn run(worker: &Worker, jobs: &Jobs) {
+    jobs.every(worker.config.sweep, "check payments").interruptible().run(|| run_due(worker)).await;
 }
 
 async fn run_due(worker: &Worker) -> Result<(), StoreError> {
+    if worker.providers().names().iter().all(|name| repository::BUILT_IN.contains(name)) {
+        return Ok(());
+    }
     while let Some((payment_id, currency, name)) = repository::claim(&worker.database).await? {
         let providers = worker.providers();
         let Some(provider) = providers.named(&name) else { continue };

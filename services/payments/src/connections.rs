@@ -10,8 +10,8 @@ use std::time::Duration;
 
 use database::{Connection, Database, Error};
 use payments_client::connections::ProviderKind;
+use service::jobs::Jobs;
 use tokio::sync::Mutex;
-use tokio_util::sync::CancellationToken;
 use users_client::connections::{ConnectionSource, ConnectionStatus, ConsoleConnections, SHOP_URL, is_loopback};
 
 pub use console::{Console, SECRETS};
@@ -167,18 +167,9 @@ fn offers_sandbox(providers: &Providers) -> bool {
     providers.for_method(paypal::NAME).is_some_and(|paypal| !paypal.moves_real_money())
 }
 
-/// Follows the changes of other replicas, and deletes disconnected keys, until `shutdown`.
-pub(crate) async fn run(worker: &Worker, shutdown: &CancellationToken) {
-    if worker.connections.console.allowed == ConsoleConnections::Off {
-        return;
+/// Follows the changes of other replicas, and deletes disconnected keys, until shutdown.
+pub(crate) async fn run(worker: &Worker, jobs: &Jobs) {
+    if worker.connections.console.allowed != ConsoleConnections::Off {
+        jobs.every(POLL_INTERVAL, "read connections").delayed().interruptible().run(|| worker.connections.poll()).await;
     }
-    let polls = async {
-        loop {
-            tokio::time::sleep(POLL_INTERVAL).await;
-            if let Err(error) = worker.connections.poll().await {
-                tracing::debug!(%error, "failed to read the saved connections; retrying");
-            }
-        }
-    };
-    shutdown.run_until_cancelled(polls).await;
 }

@@ -5,7 +5,7 @@ mod repository;
 use std::time::Duration;
 
 use database::Database;
-use tokio_util::sync::CancellationToken;
+use service::jobs::Jobs;
 
 pub(crate) use repository::ALL;
 
@@ -14,22 +14,15 @@ use crate::repository::shown;
 /// Matches the usual scrape interval.
 const INTERVAL: Duration = Duration::from_secs(15);
 
-/// Updates the gauges until `shutdown`. `providers` names the configured providers.
-pub(crate) async fn run(database: &Database, providers: &[&str], shutdown: &CancellationToken) {
+/// Updates the gauges until shutdown. `providers` names the configured providers.
+pub(crate) async fn run(database: &Database, providers: &[&str], jobs: &Jobs) {
     if let Err(error) = log_unconfigured_providers(database, providers).await {
         tracing::warn!(%error, "failed to check for open payments of unconfigured providers");
     }
     // Export the counter from the start, or the first failure would not register as an increase.
     refunds_failed().increment(0);
     misconfigurations().increment(0);
-    loop {
-        if let Err(error) = count(database).await {
-            tracing::debug!(%error, "failed to count open payments; retrying");
-        }
-        if shutdown.run_until_cancelled(tokio::time::sleep(INTERVAL)).await.is_none() {
-            return;
-        }
-    }
+    jobs.every(INTERVAL, "count open payments").run(|| count(database)).await;
 }
 
 /// Counter of refunds that were rejected or returned to the shop. Each needs manual attention.

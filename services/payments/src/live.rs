@@ -3,9 +3,9 @@
 
 use std::time::Duration;
 
-use database::{Connection, Database, Error};
+use database::{Connection, Error};
+use service::jobs::Jobs;
 use shop_settings::CurrentShop;
-use tokio_util::sync::CancellationToken;
 
 use crate::worker::Worker;
 
@@ -36,25 +36,19 @@ pub(crate) async fn is_live_on(db: &Connection, shop: &CurrentShop) -> Result<bo
     }
 }
 
-/// Stores each change of the setting until `shutdown`.
-pub(crate) async fn run(worker: &Worker, shutdown: &CancellationToken) {
+/// Stores each change of the setting until shutdown.
+pub(crate) async fn run(worker: &Worker, jobs: &Jobs) {
     let mut stored = None;
-    loop {
-        let is_last = shutdown.run_until_cancelled(tokio::time::sleep(INTERVAL)).await.is_none();
-        let current = worker.config.shop.loaded().map(|shop| shop.live);
-        if let Some(live) = current.filter(|_| current != stored) {
-            match store(&worker.database, live).await {
-                Ok(()) => stored = current,
-                Err(error) => tracing::debug!(%error, "failed to store the live setting; retrying"),
-            }
-        }
-        if is_last {
-            return;
-        }
+    let mut job = jobs.every(INTERVAL, "follow live mode").delayed().with_final_run();
+    while job.is_due().await {
+        job.attempt(store_change(worker, &mut stored)).await;
     }
 }
 
-async fn store(database: &Database, live: bool) -> Result<(), Error> {
-    database.write_autocommit().await?.execute(STORE_MODE, &[&live]).await?;
+async fn store_change(worker: &Worker, stored: &mut Option<bool>) -> Result<(), Error> {
+    if let Some(live) = worker.config.shop.loaded().map(|shop| shop.live).filter(|live| Some(*live) != *stored) {
+        worker.database.write_autocommit().await?.execute(STORE_MODE, &[&live]).await?;
+        *stored = Some(live);
+    }
     Ok(())
 }

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use database::{Database, Error};
-use tokio::time::{Instant, sleep};
-use tokio_util::sync::CancellationToken;
+use service::jobs::Jobs;
+use tokio::time::Instant;
 
 use crate::Providers;
 use crate::worker::Worker;
@@ -54,28 +54,18 @@ async fn refusing(database: &Database) -> Result<Vec<String>, Error> {
     Ok(database.read().await?.query(REFUSED_KEYS, &[]).await?.iter().map(|row| row.get(0)).collect())
 }
 
-/// Records refused keys until `shutdown`, and tries them again until they work or are gone. A provider that has refused
+/// Records refused keys until shutdown, and tries them again until they work or are gone. A provider that has refused
 /// nothing gets no request.
-pub(crate) async fn watch_keys(worker: &Worker, shutdown: &CancellationToken) {
-    let watch = async {
-        loop {
-            let (providers, due) = (worker.providers(), Instant::now() + worker.config.sweep * RECHECK_SWEEPS);
-            let seen = refused_here(&providers);
-            if let Err(error) = check_keys(worker, &providers).await {
-                tracing::debug!(%error, "failed to record refused keys; retrying");
-            }
-            loop {
-                sleep(worker.config.sweep).await;
-                if Instant::now() >= due
-                    || !Arc::ptr_eq(&providers, &worker.providers())
-                    || seen != refused_here(&providers)
-                {
-                    break;
-                }
-            }
+pub(crate) async fn watch_keys(worker: &Worker, jobs: &Jobs) {
+    let mut job = jobs.every(worker.config.sweep, "check refused keys").interruptible();
+    let (mut providers, mut seen, mut due) = (worker.providers(), Vec::new(), Instant::now());
+    while job.is_due().await {
+        if Instant::now() >= due || !Arc::ptr_eq(&providers, &worker.providers()) || seen != refused_here(&providers) {
+            providers = worker.providers();
+            (seen, due) = (refused_here(&providers), Instant::now() + worker.config.sweep * RECHECK_SWEEPS);
+            job.attempt(check_keys(worker, &providers)).await;
         }
-    };
-    shutdown.run_until_cancelled(watch).await;
+    }
 }
 
 fn refused_here(providers: &Providers) -> Vec<String> {

@@ -11,9 +11,9 @@ use database::Database;
 use events::payment_method::{self, HOSTED};
 use events::{PaymentId, RefundId};
 use service::Token;
+use service::jobs::Jobs;
 use shop_settings::CurrentShop;
 use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore, mpsc};
-use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 use uuid::Uuid;
 
@@ -233,23 +233,10 @@ impl Worker {
         }
     }
 
-    /// Polls for due work until `shutdown`, then waits for the calls in progress.
-    pub async fn run(self: &Arc<Self>, shutdown: &CancellationToken) {
-        loop {
-            tokio::select! {
-                () = self.due.notified() => {}
-                () = tokio::time::sleep(self.config.sweep) => {}
-                () = shutdown.cancelled() => break,
-            }
-            tokio::select! {
-                result = self.sweep() => {
-                    if let Err(error) = result {
-                        tracing::warn!(%error, "failed to poll for due payments");
-                    }
-                }
-                () = shutdown.cancelled() => break,
-            }
-        }
+    /// Polls for due work until shutdown, then waits for the calls in progress.
+    pub async fn run(self: &Arc<Self>, jobs: &Jobs) {
+        let job = jobs.every(self.config.sweep, "send charges and refunds").delayed().woken_by(&self.due);
+        job.interruptible().run(|| self.sweep()).await;
         self.slots.close();
         self.calls.close();
         self.calls.wait().await;

@@ -63,8 +63,8 @@ use products_client::{GroupsApi, Product, ProductsApi};
 pub use repository::statements;
 pub use seed::{SeedReport, seed};
 use service::Api;
+use service::jobs::Jobs;
 use shop_settings::CurrentShop;
-use tokio_util::sync::CancellationToken;
 
 /// Name of the service. Its database role is `prost_products`, and its queue names start with it.
 pub const SERVICE: &str = "products";
@@ -226,7 +226,7 @@ pub async fn redis_cache(database: &Database, url: &str) -> Result<Backend, serv
     Backend::redis(url, &format!("prost:{SERVICE}:{identity}")).map_err(service::Error::internal)
 }
 
-/// Runs the background jobs until `shutdown`: keeps this process registered ([`Products::join`]), deletes unused
+/// Runs the background jobs until shutdown: keeps this process registered ([`Products::join`]), deletes unused
 /// uploads and old prices, and reports overdue stock reservations.
 ///
 /// It never releases a reservation. Only the saga knows whether an order still needs it, and a second timer here could
@@ -235,42 +235,22 @@ pub async fn redis_cache(database: &Database, url: &str) -> Result<Backend, serv
 /// stores an order before it places it, so every reservation has a known order. An overdue reservation therefore means
 /// that a saga is stuck or that the orders service is down. `products_overdue_hold_lines` and a warning report this;
 /// investigate with `prost saga`.
-pub fn background(service: Arc<Products>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+pub fn background(service: Arc<Products>, jobs: Jobs) -> BoxFuture<'static, ()> {
     Box::pin(async move {
         let held = service.presence.lock().unwrap_or_else(PoisonError::into_inner).take();
         let ProductsConfig { sweep_interval, picture_grace, .. } = service.config;
         let prune_interval = (picture_grace / PRUNES_PER_GRACE).max(Duration::from_secs(1));
-        // These stop at once, since the bucket may not respond.
-        let store = &service.image_store;
-        let check_bucket = Box::pin(every(sweep_interval, &shutdown, || store.check()));
-        let prune_objects = Box::pin(every(prune_interval, &shutdown, || store.prune()));
         tokio::join!(
-            shutdown.run_until_cancelled(check_bucket),
-            shutdown.run_until_cancelled(prune_objects),
-            presence::keep(&service.database, &service.cached.backend, held, &shutdown),
-            every(sweep_interval, &shutdown, || service.report_overdue()),
-            every(prune_interval, &shutdown, || service.prune_pictures()),
-            every(prune_interval, &shutdown, || service.prune_price_history()),
-            every(sweep_interval, &shutdown, || service.prune_price_indexes()),
+            presence::keep(&service.database, &service.cached.backend, held, jobs.shutdown()),
+            jobs.every(sweep_interval, "report overdue reservations").run(|| service.report_overdue()),
+            jobs.every(prune_interval, "prune images").run(|| service.prune_pictures()),
+            jobs.every(prune_interval, "prune the price history").run(|| service.prune_price_history()),
+            jobs.every(sweep_interval, "prune price indexes").run(|| service.prune_price_indexes()),
+            // These stop at once, since the bucket may not respond.
+            jobs.every(sweep_interval, "check the image bucket").interruptible().run(|| service.image_store.check()),
+            jobs.every(prune_interval, "prune the image bucket").interruptible().run(|| service.image_store.prune()),
         );
     })
-}
-
-/// Runs `work` at every `interval`. Logs failures and retries at the next interval.
-pub async fn every<F>(interval: Duration, shutdown: &CancellationToken, work: impl Fn() -> F)
-where
-    F: Future<Output = Result<(), service::Error>>,
-{
-    let mut tick = tokio::time::interval(interval);
-    loop {
-        tokio::select! {
-            () = shutdown.cancelled() => return,
-            _ = tick.tick() => {}
-        }
-        if let Err(error) = work().await {
-            tracing::warn!(?error, "background job failed; retrying at the next interval");
-        }
-    }
 }
 
 impl Products {

@@ -14,6 +14,7 @@ use products::{Products, importing};
 use products_client::imports::ImportStatus;
 use service::Error;
 use service::guarded_client::Hosts;
+use service::jobs::Next;
 use tokio_util::sync::CancellationToken;
 
 use super::Imports;
@@ -27,31 +28,18 @@ use fetch::Failure;
 const BATCH_DOWNLOADS: i64 = 6;
 /// Longer than a request may take, with time to process the images.
 const LEASE: Duration = Duration::from_secs(120);
-const POLL_INTERVAL: Duration = Duration::from_secs(1);
-
-/// Downloads images until `shutdown`. Any number of processes can do so.
-pub async fn work(imports: &Imports, shutdown: &CancellationToken) {
-    while !shutdown.is_cancelled() {
-        match imports.download_batch(shutdown).await {
-            Ok(0) => {}
-            Ok(_) => continue,
-            Err(error) => tracing::warn!(?error, "image downloads interrupted; they resume when their lease expires"),
-        }
-        shutdown.run_until_cancelled(tokio::time::sleep(POLL_INTERVAL)).await;
-    }
-}
 
 impl Imports {
-    /// Returns the number of downloads that were attempted.
-    async fn download_batch(&self, shutdown: &CancellationToken) -> Result<usize, Error> {
+    /// Downloads one batch of images. After an error, they resume when their lease expires.
+    pub(super) async fn download_batch(&self, shutdown: &CancellationToken) -> Result<Next, Error> {
         let Some((import_id, hosts)) = downloads::next_import(&self.database.read().await?).await? else {
-            return Ok(0);
+            return Ok(Next::Interval);
         };
         let lease =
             self.database.write_statement(move |tx| Box::pin(downloads::lease(tx, import_id, BATCH_DOWNLOADS, LEASE)));
         let batch = Batch { import_id, hosts, items: lease.await? };
         let ids: Vec<i64> = batch.items.iter().map(|item| item.id).collect();
-        let attempted = ids.len();
+        let next = if ids.is_empty() { Next::Interval } else { Next::Now };
         match shutdown.run_until_cancelled(self.download_all(&batch)).await.transpose()? {
             Some(failures) => {
                 let products = self.products.clone();
@@ -63,7 +51,7 @@ impl Imports {
                     .await?;
             }
         }
-        Ok(attempted)
+        Ok(next)
     }
 
     /// Requests each URL of the batch that is not stored yet, once. Returns the failures by URL.

@@ -7,6 +7,7 @@ use catalogue_files::{Contents, ReadOptions};
 use database::BoxFuture;
 use products_client::imports::{ImportFailure, ImportKind};
 use service::Error;
+use service::jobs::{HOUR, Jobs, Next};
 use tokio_util::sync::CancellationToken;
 
 use super::batch::{self, Stop};
@@ -14,38 +15,30 @@ use super::model::{export, failure, job};
 use super::reader::Reader;
 use super::repository::leases::{self, Job, LEASE, Lease};
 use super::repository::{files, jobs, moves, shop};
-use super::{Imports, catalogue, downloads, records, woocommerce};
+use super::{Imports, catalogue, records, woocommerce};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
-const PRUNE_INTERVAL: Duration = Duration::from_secs(60 * 60);
 const KEEP_JOBS: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 const KEEP_RESULTS: Duration = Duration::from_secs(90 * 24 * 60 * 60);
 /// Attempts without progress after which a job fails. Bounds the restarts that a file can cause by exhausting memory.
 const MAX_ATTEMPTS: i32 = 5;
 
-/// Runs previews, imports and image downloads until `shutdown`. Any number of processes can do so.
-pub fn work(imports: Arc<Imports>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+/// Runs previews, imports and image downloads until shutdown. Any number of processes can do so.
+pub fn work(imports: Arc<Imports>, jobs: Jobs) -> BoxFuture<'static, ()> {
     Box::pin(async move {
         let reader = Reader::start();
-        let jobs = async {
-            while !shutdown.is_cancelled() {
-                match imports.database.write_statement(|tx| Box::pin(leases::take(tx))).await {
-                    Ok(Some(job)) => {
-                        if let Err(error) = Box::pin(imports.attempt(&job, &reader, &shutdown)).await {
-                            tracing::warn!(?error, import_id = %job.import.id, "import interrupted; it resumes when its lease expires");
-                        }
-                        continue;
-                    }
-                    Ok(None) => {}
-                    Err(error) => tracing::warn!(?error, "cannot poll for imports"),
-                }
-                shutdown.run_until_cancelled(tokio::time::timeout(POLL_INTERVAL, imports.queued.notified())).await;
+        let import_next = || async {
+            let leased = imports.database.write_statement(|tx| Box::pin(leases::take(tx))).await?;
+            let Some(job) = leased else { return Ok(Next::Interval) };
+            if let Err(error) = Box::pin(imports.attempt(&job, &reader, jobs.shutdown())).await {
+                tracing::warn!(?error, import_id = %job.import.id, "import interrupted; it resumes when its lease expires");
             }
+            Ok::<_, Error>(Next::Now)
         };
         tokio::join!(
-            jobs,
-            Box::pin(downloads::work(&imports, &shutdown)),
-            products::every(PRUNE_INTERVAL, &shutdown, || imports.prune())
+            jobs.every(POLL_INTERVAL, "run imports").woken_by(&imports.queued).run(import_next),
+            jobs.every(POLL_INTERVAL, "download images").run(|| imports.download_batch(jobs.shutdown())),
+            jobs.every(HOUR, "prune imports").run(|| imports.prune()),
         );
     })
 }

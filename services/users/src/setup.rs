@@ -14,7 +14,7 @@ use database::Database;
 use events::UserId;
 use mail::Mailer;
 use service::Error;
-use tokio_util::sync::CancellationToken;
+use service::jobs::Jobs;
 use users_client::Secret;
 
 use crate::demo_admin::revoke_grants;
@@ -130,35 +130,24 @@ impl Users {
     }
 }
 
-/// Applies changes of the shop's live mode until `shutdown`, and once more then. Logs the demo logins out when the
+/// Applies changes of the shop's live mode until shutdown, and once more then. Logs the demo logins out when the
 /// settings become outdated, because the shop may then go live unnoticed.
-pub async fn follow_mode(users: Arc<Users>, shutdown: CancellationToken) {
+pub async fn follow_mode(users: Arc<Users>, jobs: Jobs) {
     let (mut applied, mut was_outdated) = (None, false);
-    loop {
-        let is_last = shutdown.is_cancelled();
-        let mut pause = FOLLOW_INTERVAL;
-        if let Some(mode) = users.current_mode().filter(|mode| applied != Some(*mode)) {
-            match users.enter(mode).await {
-                Ok(()) => applied = Some(mode),
-                Err(error) => {
-                    tracing::warn!(%error, "could not store whether the shop is live; retrying");
-                    pause = RETRY_DELAY;
-                }
+    let mut job = jobs.every(FOLLOW_INTERVAL, "follow live mode").retry_after(RETRY_DELAY).with_final_run();
+    while job.is_due().await {
+        let follow = async {
+            let entered = match users.current_mode().filter(|mode| applied != Some(*mode)) {
+                Some(mode) => users.enter(mode).await.map(|()| applied = Some(mode)),
+                None => Ok(()),
+            };
+            let is_outdated = users.config.shop.is_outdated();
+            if is_outdated && !was_outdated {
+                users.log_out_demo_logins().await?;
             }
-        }
-        let is_outdated = users.config.shop.is_outdated();
-        if is_outdated
-            && !was_outdated
-            && let Err(error) = users.log_out_demo_logins().await
-        {
-            tracing::warn!(%error, "could not log out the demo logins; retrying");
-            pause = RETRY_DELAY;
-        } else {
             was_outdated = is_outdated;
-        }
-        if is_last {
-            return;
-        }
-        shutdown.run_until_cancelled(tokio::time::sleep(pause)).await;
+            entered
+        };
+        job.attempt(follow).await;
     }
 }

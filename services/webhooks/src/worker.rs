@@ -5,8 +5,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use database::{BoxFuture, Database, Error};
+use service::jobs::{HOUR, Jobs};
 use tokio::task::{Id, JoinSet};
-use tokio::time::{Instant, sleep};
+use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
 use super::repository::log;
@@ -20,38 +21,28 @@ const MISSING_KEY_PAUSE: Duration = Duration::from_secs(5);
 /// Shortest time between polls.
 const REST: Duration = Duration::from_millis(50);
 const SAMPLE_INTERVAL: Duration = Duration::from_secs(15);
-const PRUNE_INTERVAL: Duration = Duration::from_secs(60 * 60);
 
-/// Loads and sends deliveries, and prunes the log, until `shutdown`.
-pub fn work(webhooks: Arc<Webhooks>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+/// Loads and sends deliveries, and prunes the log, until shutdown.
+pub fn work(webhooks: Arc<Webhooks>, jobs: Jobs) -> BoxFuture<'static, ()> {
     Box::pin(async move {
         // Exported from the start, so that `increase` sees the first failure.
         metrics::counter!("webhook_attempts_total", "outcome" => "failed").increment(0);
-        let maintenance = Box::pin(shutdown.run_until_cancelled(maintain(&webhooks.database)));
-        tokio::join!(Box::pin(dispatch(&webhooks, &shutdown)), maintenance);
+        tokio::join!(
+            dispatch(&webhooks, &jobs),
+            jobs.every(SAMPLE_INTERVAL, "count pending webhooks").interruptible().run(|| sample(&webhooks.database)),
+            jobs.every(HOUR, "prune the webhook log").interruptible().run(|| prune(&webhooks.database)),
+        );
     })
 }
 
-async fn dispatch(webhooks: &Arc<Webhooks>, shutdown: &CancellationToken) {
+async fn dispatch(webhooks: &Arc<Webhooks>, jobs: &Jobs) {
     let mut tasks: JoinSet<()> = JoinSet::new();
     let mut running: HashMap<Job, Id> = HashMap::new();
-    while !shutdown.is_cancelled() {
-        match shutdown.run_until_cancelled(due_jobs(webhooks)).await {
-            Some(Ok(jobs)) => {
-                for job in jobs {
-                    let start = || tasks.spawn(run(webhooks.clone(), job, shutdown.clone())).id();
-                    running.entry(job).or_insert_with(start);
-                }
-            }
-            Some(Err(error)) => tracing::warn!(%error, "could not poll for webhook deliveries; retrying"),
-            None => break,
-        }
-        sleep(REST).await;
+    let mut poll = jobs.every(POLL_INTERVAL, "dispatch webhooks").woken_by(&webhooks.wake).interruptible();
+    loop {
         let mut ended = tokio::select! {
             Some(ended) = tasks.join_next_with_id() => Some(ended),
-            () = webhooks.wake.notified() => None,
-            () = sleep(POLL_INTERVAL) => None,
-            () = shutdown.cancelled() => None,
+            is_due = poll.is_due() => if is_due { None } else { break },
         };
         while let Some(result) = ended.take().or_else(|| tasks.try_join_next_with_id()) {
             let id = match result {
@@ -63,6 +54,15 @@ async fn dispatch(webhooks: &Arc<Webhooks>, shutdown: &CancellationToken) {
             };
             running.retain(|_, task| *task != id);
         }
+        let start_due = async {
+            for job in due_jobs(webhooks).await? {
+                let start = || tasks.spawn(run(webhooks.clone(), job, jobs.shutdown().clone())).id();
+                running.entry(job).or_insert_with(start);
+            }
+            Ok::<_, Error>(())
+        };
+        poll.attempt(start_due).await;
+        sleep(REST).await;
     }
     while tasks.join_next().await.is_some() {}
 }
@@ -81,22 +81,6 @@ async fn run(webhooks: Arc<Webhooks>, job: Job, shutdown: CancellationToken) {
         tracing::warn!(?job, ?error, "webhook deliveries are delayed; retrying");
         let lacks_key = std::error::Error::source(&error).is_some_and(|cause| cause.is::<secrets::Unreadable>());
         shutdown.run_until_cancelled(sleep(if lacks_key { MISSING_KEY_PAUSE } else { POLL_INTERVAL })).await;
-    }
-}
-
-async fn maintain(database: &Database) {
-    let mut next_prune = Instant::now();
-    loop {
-        if let Err(error) = sample(database).await {
-            tracing::warn!(%error, "could not measure the webhook backlog");
-        }
-        if Instant::now() >= next_prune {
-            next_prune = Instant::now() + PRUNE_INTERVAL;
-            if let Err(error) = prune(database).await {
-                tracing::warn!(%error, "could not prune the webhook log; retrying in an hour");
-            }
-        }
-        sleep(SAMPLE_INTERVAL).await;
     }
 }
 

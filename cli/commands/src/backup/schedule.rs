@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use servers::Progress;
-use tokio::time::{sleep, timeout};
+use service::jobs::{Jobs, Next};
+use tokio::time::timeout;
 use tokio_postgres::Client;
 use tokio_util::sync::CancellationToken;
 
@@ -73,7 +74,7 @@ impl Scheduler {
             let (folder, recipients) = (folder.as_ref(), config.recipients.as_ref());
             let backup = Backup { settings: &settings, folder, destination: &destination, recipients };
             let schedule = Schedule { backup, config: &config, is_starting: true };
-            runtime.block_on(stop.run_until_cancelled(Box::pin(schedule.run())));
+            runtime.block_on(stop.run_until_cancelled(Box::pin(schedule.run(Jobs::new("process", stop.clone())))));
             drop(running);
         };
         let thread = std::thread::Builder::new().name("backup".to_owned()).stack_size(STACK_BYTES);
@@ -103,13 +104,12 @@ struct Schedule<'a> {
 }
 
 impl Schedule<'_> {
-    async fn run(mut self) {
-        loop {
-            let wait = Box::pin(self.poll()).await.unwrap_or_else(|error| {
-                tracing::warn!(error = one_line(&error), "cannot update the backup schedule; retrying");
-                POLL
-            });
-            sleep(wait.min(POLL).min(self.config.every)).await;
+    async fn run(mut self, jobs: Jobs) {
+        let interval = POLL.min(self.config.every);
+        let mut job = jobs.every(interval, "schedule backups");
+        while job.is_due().await {
+            let wait = Box::pin(self.poll()).await.map_err(|error| service::Error::internal(one_line(&error)));
+            job.attempt(std::future::ready(wait.map(|wait| Next::After(wait.min(interval))))).await;
         }
     }
 

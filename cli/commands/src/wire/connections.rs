@@ -6,6 +6,7 @@ use std::time::Duration;
 use database::Database;
 use mail::{MailConfig, Mailer};
 use payments::{PayPalConfig, StripeConfig};
+use service::jobs::Jobs;
 use service::{Caller, Found, Shutdown, TokenKeys};
 use users::connections::{Follower, Saved};
 use users_client::UsersClient;
@@ -82,6 +83,7 @@ pub(super) async fn follow_mail(
     source: MailSource,
     queue: &Database,
     tasks: &Shutdown,
+    jobs: &Jobs,
 ) -> Result<Arc<Follower>, Error> {
     let console = settings.mail_console()?;
     let follower = Follower::new(console.clone(), mailer.clone());
@@ -92,17 +94,10 @@ pub(super) async fn follow_mail(
     if follower.refresh(source.read()).await.is_err() && has_emails(queue).await? {
         mailer.suspend();
     }
-    let (polled, stop) = (follower.clone(), tasks.token());
+    let (polled, jobs) = (follower.clone(), jobs.clone());
     tasks.spawn("mail settings", async move {
-        let polls = async {
-            loop {
-                tokio::time::sleep(POLL_INTERVAL).await;
-                if let Err(error) = polled.refresh(source.read()).await {
-                    tracing::debug!(?error, "cannot read the saved mail server; retrying");
-                }
-            }
-        };
-        stop.run_until_cancelled(Box::pin(polls)).await;
+        let job = jobs.every(POLL_INTERVAL, "read mail settings").delayed().interruptible();
+        job.run(|| polled.refresh(source.read())).await;
     });
     Ok(follower)
 }

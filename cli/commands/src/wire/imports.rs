@@ -6,6 +6,7 @@ use database::Database;
 use orders_client::imported::OrderImportApi;
 use products_client::ProductsClient;
 use products_client::imports::ImportsApi;
+use service::jobs::Jobs;
 use service::{Api, Caller, Client, HttpClient, TokenKeys};
 use shop_import::{Imports, Owners};
 use shop_settings::{SettingsApi, SettingsClient};
@@ -37,9 +38,9 @@ pub async fn with_importer<T>(settings: &Settings, command: impl AsyncFnOnce(&Im
     };
     let worker = async {
         let _leaves_presence = worker_done.drop_guard_ref();
-        shop_import::work(Arc::clone(&importer), command_done.clone()).await;
+        shop_import::work(Arc::clone(&importer), Jobs::new(products::SERVICE, command_done.clone())).await;
     };
-    let presence = products::background(products, worker_done.clone());
+    let presence = products::background(products, Jobs::new(products::SERVICE, worker_done.clone()));
     let (result, (), ()) = tokio::join!(Box::pin(command), Box::pin(worker), Box::pin(presence));
     Ok(result)
 }

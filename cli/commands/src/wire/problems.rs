@@ -13,12 +13,13 @@ use operations::OperationsClient;
 use operations::problems::{Alerts, Channel, Kind, Monitor, ShopHealth, Source};
 use secrets::Vault;
 use service::Shutdown;
+use service::jobs::Jobs;
 use webhooks::Webhooks;
 
 use super::{Error, Settings};
 use crate::service_name::ServiceName;
 
-/// Returns the sources of a service's own problems, apart from [`of_webhooks`].
+/// Returns the sources of a service's own problems, apart from [`of_webhooks`] and [`of_jobs`].
 pub fn sources(
     settings: &Settings,
     service: ServiceName,
@@ -76,6 +77,11 @@ pub fn of_webhooks(webhooks: Arc<Webhooks>) -> Source {
     Source::new(Kind::WebhooksFailing, webhooks, |webhooks| async move { webhooks.failing().await })
 }
 
+/// Returns the source of failing jobs.
+pub fn of_jobs(jobs: &Jobs) -> Source {
+    Source::new(Kind::JobsFailing, jobs.clone(), |jobs| async move { Ok(jobs.problem()) })
+}
+
 /// Starts the alerts of the users service.
 pub fn alerts(
     settings: &Settings,
@@ -91,6 +97,7 @@ pub fn alerts(
 pub fn monitor(
     settings: &Settings,
     client: impl Fn(ServiceName) -> OperationsClient,
+    jobs: Jobs,
     tasks: &Shutdown,
 ) -> Result<ShopHealth, Error> {
     let health = ShopHealth::default();
@@ -98,6 +105,7 @@ pub fn monitor(
         services: Settings::with_database().map(|service| (service.as_str(), client(service))).collect(),
         users: client(ServiceName::Users),
         fallback: start_alerts(settings, None, Vec::new(), tasks)?,
+        jobs,
         health: health.clone(),
         keys: settings.keys()?,
         interval: settings.tunables.problems.interval,

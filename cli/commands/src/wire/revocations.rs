@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use database::{Database, PoolLimits};
+use service::jobs::Jobs;
 use service::{Caller, Shutdown, TokenKeys};
 use users::RevocationFeed;
 use users_client::revocations::{RevocationsApi, RevocationsQuery};
@@ -14,7 +15,7 @@ use crate::service_name::ServiceName;
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// Timeout of one request to one source.
 const POLL_TIMEOUT: Duration = Duration::from_secs(3);
-/// Number of failed polls in a row that is logged. Fewer are normal while the users service starts.
+/// Number of failed polls in a row at which advice is logged. Fewer are normal while the users service starts.
 const FAILURES_TO_WARN: u32 = 5;
 
 struct Source {
@@ -44,39 +45,26 @@ struct Follower {
     sources: Vec<Source>,
     /// Whether `USERS_URL` is set. Otherwise the address is a guess, at which another program may respond.
     is_address_known: bool,
-    failures: u32,
 }
 
 impl Follower {
-    async fn poll(&mut self) {
+    async fn poll(&mut self) -> Result<(), service::Error> {
         let mut errors = Vec::new();
         for source in &mut self.sources {
-            let Err(error) = source.poll(&self.keys).await else {
-                if std::mem::take(&mut self.failures) >= FAILURES_TO_WARN {
-                    tracing::info!("token revocations are up to date again");
-                }
-                return;
-            };
+            let Err(error) = source.poll(&self.keys).await else { return Ok(()) };
             errors.push(error);
         }
         // An older users service has no feed. Admins must be able to work until it is upgraded.
         if self.is_address_known && errors.iter().any(service::Error::is_not_found) {
             self.keys.revocations().update(&[]);
         }
-        self.failures = self.failures.saturating_add(1);
-        if self.failures == FAILURES_TO_WARN {
-            tracing::warn!(
-                ?errors,
-                "cannot read token revocations, so staff are refused and shoppers' revoked tokens are accepted; check that USERS_URL is set and \
-                 that the users service is running and upgraded"
-            );
-        }
+        Err(service::Error::unavailable(format!("{errors:?}")))
     }
 }
 
 /// Loads the revocations once, if it can, and then polls for more until `tasks` stop. `local` is the database of the
 /// users service if that runs in this process.
-pub async fn follow(settings: &Settings, local: Option<Database>, tasks: &Shutdown) -> Result<(), Error> {
+pub async fn follow(settings: &Settings, local: Option<Database>, tasks: &Shutdown, jobs: &Jobs) -> Result<(), Error> {
     let keys = settings.keys()?;
     keys.revocations().expect_update();
     let sources = match local {
@@ -84,19 +72,18 @@ pub async fn follow(settings: &Settings, local: Option<Database>, tasks: &Shutdo
         None => remote_sources(settings)?,
     };
     let is_address_known = settings.url(ServiceName::Users).is_some();
-    let mut follower = Follower { keys, sources, is_address_known, failures: 0 };
-    follower.poll().await;
-    let polls = async move {
-        loop {
-            tokio::time::sleep(POLL_INTERVAL).await;
-            follower.poll().await;
-        }
-    };
-    let stop = tasks.token();
+    let mut follower = Follower { keys, sources, is_address_known };
+    let mut job = jobs.every(POLL_INTERVAL, "read token revocations").interruptible();
+    job.attempt(follower.poll()).await;
     tasks.spawn("token revocations", async move {
-        tokio::select! {
-            () = stop.cancelled() => {}
-            () = polls => {}
+        while job.is_due().await {
+            job.attempt(follower.poll()).await;
+            if job.failures() == FAILURES_TO_WARN {
+                tracing::warn!(
+                    "cannot read token revocations, so staff are refused and shoppers' revoked tokens are accepted; \
+                     check that USERS_URL is set and that the users service is running and upgraded"
+                );
+            }
         }
     });
     Ok(())

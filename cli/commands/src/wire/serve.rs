@@ -34,6 +34,7 @@ use payments::Providers;
 use payments_client::PaymentsClient;
 use products_client::ProductsClient;
 use service::health::{Check, Standard, standard_routes};
+use service::jobs::{HOUR, Jobs};
 use service::{Api, Client, ConfigError, HttpClient, Shutdown, server, telemetry};
 use shop_import::{Imports, Owners};
 use shop_settings::{SettingsApi, SettingsClient};
@@ -75,7 +76,8 @@ pub async fn serve(
     let exporter = export_traces(&settings, services)?;
     let mut process = Process::new(&settings, services, shutdown.clone())?;
     if process.clients.0.contains_key(&ServiceName::Cart) {
-        shop::follow(&settings, process.clients.of::<SettingsClient>(ServiceName::Cart), &process.tasks).await?;
+        shop::follow(&settings, process.clients.of::<SettingsClient>(ServiceName::Cart), &process.tasks, &process.jobs)
+            .await?;
     }
     let mut servers = tokio::task::JoinSet::new();
     for (service, listener) in listeners {
@@ -86,7 +88,7 @@ pub async fn serve(
         process.start_imports()?;
         // Before the first request, and after users is mounted, which comes first if it runs here.
         if servers.is_empty() {
-            revocations::follow(&settings, process.users_database.take(), &process.tasks).await?;
+            revocations::follow(&settings, process.users_database.take(), &process.tasks, &process.jobs).await?;
         }
         let app = server::app(router, settings.app(service)?);
         let token = shutdown.clone();
@@ -249,6 +251,8 @@ struct Process<'a> {
     sockets: Shutdown,
     /// Consumers, relays and workers: stopped after the servers, and waited for.
     tasks: Shutdown,
+    /// The periodic jobs that belong to no single service.
+    jobs: Jobs,
     wakes: Wakes,
     brokers: Brokers,
     /// Sends the emails of all services, while a mail server is connected.
@@ -258,7 +262,7 @@ struct Process<'a> {
     /// The database of the users service, once it is mounted in this process.
     users_database: Option<Database>,
     /// The importer of the products service, until its worker starts.
-    imports: Option<Arc<Imports>>,
+    imports: Option<(Arc<Imports>, Jobs)>,
 }
 
 impl<'a> Process<'a> {
@@ -268,7 +272,8 @@ impl<'a> Process<'a> {
         shutdown: CancellationToken,
     ) -> Result<Process<'a>, Error> {
         let tasks = Shutdown::new();
-        tasks.spawn("metrics", telemetry::metrics_upkeep(tasks.token()));
+        let jobs = Jobs::new("process", tasks.token());
+        tasks.spawn("metrics", telemetry::metrics_upkeep(jobs.clone()));
         let alone = services.len() == ServiceName::ALL.len();
         let wakes = match services.first().map(|any| (any, settings.messages(*any))) {
             // Listen for wake-up notifications from other processes, unless all services run in this one.
@@ -292,6 +297,7 @@ impl<'a> Process<'a> {
             shutdown,
             sockets,
             tasks,
+            jobs,
             wakes,
             brokers,
             mailer,
@@ -305,22 +311,24 @@ impl<'a> Process<'a> {
     async fn mount(&mut self, service: ServiceName) -> Result<Router, Error> {
         let database = open_database(self.settings, service).await?;
         let transport = self.transport(service, Some(&database))?;
+        let jobs = Jobs::new(service.as_str(), self.tasks.token());
         if let Some(forwarder) = switch::prepare(self.settings, service, &database, &transport).await? {
-            self.tasks.spawn("forwarding to RabbitMQ", forwarder.run(self.tasks.token()));
+            self.tasks.spawn("forwarding to RabbitMQ", switch::forward(service, forwarder, jobs.clone()));
         }
         transport.enable_direct_enqueue(&database);
         let vault = super::secrets::vault(self.settings, service, database.clone(), self.settings.keyring()).await?;
         if let Some(vault) = &vault {
-            self.tasks.spawn("stored secrets", vault.clone().maintain(self.tasks.token()));
+            self.tasks.spawn("stored secrets", vault.clone().maintain(jobs.clone()));
         }
         let mut sources = problems::sources(self.settings, service, &database, &self.mailer, vault.clone())?;
-        let (mut api, consumers) = self.build(service, database.clone(), &transport, &mut sources).await?;
+        sources.extend([&jobs, &self.jobs].map(problems::of_jobs));
+        let (mut api, consumers) = self.build(service, database.clone(), &transport, &jobs, &mut sources).await?;
         if service == ServiceName::Users {
             let alerts = problems::alerts(self.settings, database.clone(), self.mailer.clone(), &self.tasks)?;
             api = api.with::<dyn AlertsApi>(alerts);
         }
         let operations = Operations::new(service.as_str(), database.clone(), transport.clone());
-        self.tasks.spawn("sampling", operations::sample(operations.clone(), self.tasks.token()));
+        self.tasks.spawn("sampling", operations::sample(operations.clone(), jobs.clone()));
         let api = api.with::<dyn ProblemsApi>(Checks::new(operations.clone(), sources));
         let api = api.with::<dyn OperationsApi>(operations);
         self.clients.0.entry(service).or_insert_with(|| api.client());
@@ -332,10 +340,7 @@ impl<'a> Process<'a> {
             let relay = Relay::new(service.as_str(), database.clone(), transport.clone());
             self.tasks.spawn("relay", relay.run(self.tasks.token()));
         }
-        self.tasks.spawn(
-            "maintenance",
-            maintain(database.clone(), self.settings.tunables.retention.clone(), self.tasks.token()),
-        );
+        self.tasks.spawn("maintenance", maintain(database.clone(), self.settings.tunables.retention.clone(), jobs));
         let checks = vec![database_check(database), self.messages_check(service, transport)];
         let (router, openapi) = api.into_parts();
         Ok(router.merge(standard_routes(self.standard(service, checks), openapi)))
@@ -345,14 +350,14 @@ impl<'a> Process<'a> {
     fn start_imports(&mut self) -> Result<(), Error> {
         let is_ready =
             [ServiceName::Cart, ServiceName::Orders].iter().all(|service| self.clients.0.contains_key(service));
-        if let Some(imports) = self.imports.take_if(|_| is_ready) {
+        if let Some((imports, jobs)) = self.imports.take_if(|_| is_ready) {
             imports.connect(Owners {
                 users: self.clients.get(ServiceName::Users).into(),
                 orders: self.clients.get(ServiceName::Orders).into(),
                 cart: self.clients.get(ServiceName::Cart).into(),
                 keys: self.settings.keys()?,
             });
-            self.tasks.spawn("imports", shop_import::work(imports, self.tasks.token()));
+            self.tasks.spawn("imports", shop_import::work(imports, jobs));
         }
         Ok(())
     }
@@ -363,10 +368,10 @@ impl<'a> Process<'a> {
         service: ServiceName,
         database: Database,
         transport: &Transport,
+        jobs: &Jobs,
         problem_sources: &mut Vec<Source>,
     ) -> Result<(Api, Vec<Consumer>), Error> {
         let tunables = &self.settings.tunables;
-        let token = self.tasks.token();
         Ok(match service {
             ServiceName::Users => {
                 let config = users::UsersConfig { demo_admin: self.settings.demo_admin()?, ..tunables.users.clone() };
@@ -374,16 +379,16 @@ impl<'a> Process<'a> {
                 users.log_out_demo_admins().await?;
                 let api_keys = users::api_keys::ApiKeys::new(database.clone(), self.settings.keys()?);
                 let setup = users::setup::Setup::new(users.clone(), self.mailer.clone());
-                self.tasks.spawn("live mode", users::setup::follow_mode(users.clone(), token.clone()));
+                self.tasks.spawn("live mode", users::setup::follow_mode(users.clone(), jobs.clone()));
                 self.users_database = Some(database.clone());
                 let source = MailSource::Database(database.clone());
                 let follower =
-                    Box::pin(follow_mail(self.settings, &self.mailer, source, &database, &self.tasks)).await?;
+                    Box::pin(follow_mail(self.settings, &self.mailer, source, &database, &self.tasks, jobs)).await?;
                 let connections = users::connections::Connections::new(users.clone(), follower);
                 let delivery =
-                    mail::deliver(users::SERVICE, database, users.clone(), self.mailer.clone(), token.clone());
+                    mail::deliver(users::SERVICE, database, users.clone(), self.mailer.clone(), jobs.clone());
                 self.tasks.spawn("email delivery of users", delivery);
-                self.tasks.spawn("users", users::background(users.clone(), token));
+                self.tasks.spawn("users", users::background(users.clone(), jobs.clone()));
                 let api = users::api(users.clone())
                     .with::<dyn SetupApi>(setup)
                     .with::<dyn ConfirmationApi>(connections.clone())
@@ -396,24 +401,24 @@ impl<'a> Process<'a> {
                 super::images::register(self.settings, &database).await?;
                 products.join().await?;
                 let imports = Imports::new(products.clone(), self.settings.tunables.import_hosts);
-                self.imports = Some(imports.clone());
-                let (users, keys, stop) =
-                    (self.clients.of::<UsersClient>(ServiceName::Users), self.settings.keys()?, token.clone());
+                self.imports = Some((imports.clone(), jobs.clone()));
+                let (users, keys, own_jobs) =
+                    (self.clients.of::<UsersClient>(ServiceName::Users), self.settings.keys()?, jobs.clone());
                 self.tasks.spawn("closed accounts", async move {
-                    products::remove_closed_accounts(&database, users.as_ref(), &keys, &stop).await
+                    products::remove_closed_accounts(&database, users.as_ref(), &keys, &own_jobs).await
                 });
-                self.tasks.spawn("products", products::background(products.clone(), token));
+                self.tasks.spawn("products", products::background(products.clone(), jobs.clone()));
                 (imports.add_to(products::api(products.clone())), products::consumers(&products))
             }
             ServiceName::Cart => {
                 let defaults = tunables.shop_defaults.clone();
                 let settings = content::ShopSettings::new(database.clone(), defaults, tunables.shop.clone());
                 if !self.clients.0.contains_key(&ServiceName::Cart) {
-                    shop::follow(self.settings, settings.clone(), &self.tasks).await?;
+                    shop::follow(self.settings, settings.clone(), &self.tasks, &self.jobs).await?;
                 }
                 let products = self.clients.of::<ProductsClient>(ServiceName::Products);
                 let cart = cart::Carts::new(database, products, self.settings.keys()?, tunables.cart.clone());
-                self.tasks.spawn("cart", cart::background(cart.clone(), token));
+                self.tasks.spawn("cart", cart::background(cart.clone(), jobs.clone()));
                 (cart::api(cart.clone()).with::<dyn SettingsApi>(settings), cart::consumers(&cart))
             }
             ServiceName::Orders => {
@@ -422,7 +427,7 @@ impl<'a> Process<'a> {
                 let (users, keys) = (self.clients.of::<UsersClient>(ServiceName::Users), self.settings.keys()?);
                 if !self.has_users {
                     let source = MailSource::Service(users.clone(), keys.clone());
-                    Box::pin(follow_mail(self.settings, &self.mailer, source, &database, &self.tasks)).await?;
+                    Box::pin(follow_mail(self.settings, &self.mailer, source, &database, &self.tasks, jobs)).await?;
                 }
                 let importer = orders::customers::imported::Importer::new(database.clone(), users.clone());
                 let config = tunables.orders.clone();
@@ -436,15 +441,15 @@ impl<'a> Process<'a> {
                     config,
                 );
                 self.tasks
-                    .spawn("buyers", orders::report_buyers(orders.clone(), users.clone(), keys.clone(), token.clone()));
+                    .spawn("buyers", orders::report_buyers(orders.clone(), users.clone(), keys.clone(), jobs.clone()));
                 let links = links::Links::new(orders.clone(), users.clone(), keys.clone());
                 let customers = orders::customers::Customers::new(links.clone(), users);
                 let stock = self.clients.of::<ProductsClient>(ServiceName::Products);
                 let edits = edits::Edits::new(orders.clone(), cart.clone(), stock, payments.clone(), keys.clone());
-                self.tasks.spawn("edits", edits::release_abandoned(edits.clone(), token.clone()));
+                self.tasks.spawn("edits", edits::release_abandoned(edits.clone(), jobs.clone()));
                 let drafts = orders::customers::drafts::Drafts::new(customers.clone(), cart);
                 let tracking_files = TrackingFiles::new(orders.clone(), payments.clone());
-                self.tasks.spawn("customers", orders::customers::follow_changes(customers.clone(), token.clone()));
+                self.tasks.spawn("customers", orders::customers::follow_changes(customers.clone(), jobs.clone()));
                 let refunds = refunds::Refunds::new(orders.clone(), payments.clone(), keys.clone());
                 let api = orders::api(orders.clone())
                     .with::<dyn CustomersApi>(customers.clone())
@@ -462,9 +467,9 @@ impl<'a> Process<'a> {
                     .with::<dyn ReturnsApi>(returns::Returns::new(links.clone(), payments.clone()))
                     .with::<dyn FormsApi>(links.clone())
                     .with::<dyn WithdrawalsApi>(withdrawals::Withdrawals::new(links.clone()));
-                self.tasks.spawn("refund sync", refunds::sync_with_payments(refunds, token.clone()));
+                self.tasks.spawn("refund sync", refunds::sync_with_payments(refunds, jobs.clone()));
                 let logos = invoices::LogoCopier::new(self.clients.of::<ProductsClient>(ServiceName::Products));
-                self.tasks.spawn("invoices", invoices::issue_invoices(orders.clone(), logos, token.clone()));
+                self.tasks.spawn("invoices", invoices::issue_invoices(orders.clone(), logos, jobs.clone()));
                 let products = self.clients.of::<ProductsClient>(ServiceName::Products);
                 let pages = self.clients.of::<CartClient>(ServiceName::Cart);
                 let delivery = orders::deliver_emails(
@@ -473,11 +478,11 @@ impl<'a> Process<'a> {
                     products,
                     pages,
                     self.mailer.clone(),
-                    token.clone(),
+                    jobs.clone(),
                 );
                 self.tasks.spawn("email delivery of orders", delivery);
-                self.tasks.spawn("orders", orders::background(orders.clone(), transport.clone(), token.clone()));
-                self.tasks.spawn("reconciliation", orders::reconcile(orders.clone(), payments, keys, token));
+                self.tasks.spawn("orders", orders::background(orders.clone(), transport.clone(), jobs.clone()));
+                self.tasks.spawn("reconciliation", orders::reconcile(orders.clone(), payments, keys, jobs.clone()));
                 (api, orders::consumers(&orders))
             }
             ServiceName::Payments => {
@@ -490,7 +495,7 @@ impl<'a> Process<'a> {
                     (self.settings.payments_console()?, self.clients.of::<UsersClient>(ServiceName::Users));
                 let payments =
                     Box::pin(payments::Payments::with_console(database, providers, config, console, users)).await?;
-                self.tasks.spawn("payments", payments::background(payments.clone(), token));
+                self.tasks.spawn("payments", payments::background(payments.clone(), jobs.clone()));
                 (payments::api(payments.clone()), payments::consumers(&payments))
             }
             ServiceName::Analytics => {
@@ -504,8 +509,8 @@ impl<'a> Process<'a> {
                 };
                 let webhooks = webhooks::Webhooks::new(database, tunables.webhooks, self.settings.keyring(), sources);
                 problem_sources.push(problems::of_webhooks(webhooks.clone()));
-                self.tasks.spawn("webhooks", webhooks::work(webhooks.clone(), token.clone()));
-                self.tasks.spawn("time zone of reports", analytics::follow_time_zone(analytics.clone(), token));
+                self.tasks.spawn("webhooks", webhooks::work(webhooks.clone(), jobs.clone()));
+                self.tasks.spawn("time zone of reports", analytics::follow_time_zone(analytics.clone(), jobs.clone()));
                 let api = analytics::api(analytics.clone()).with::<dyn WebhooksApi>(webhooks.clone());
                 (api, analytics::consumers(&analytics, vec![webhooks]))
             }
@@ -550,7 +555,8 @@ impl Process<'_> {
         let tap = gateway::tap_source(transport.clone());
         let demo = self.settings.is_demo()?.then(|| demo::of_gateway(self.settings, transport.clone())).transpose()?;
         // The monitor stops with the servers, so that a shutdown is no problem.
-        let health = problems::monitor(self.settings, |service| self.clients.get(service).into(), &self.sockets)?;
+        let client = |service| self.clients.get(service).into();
+        let health = problems::monitor(self.settings, client, self.jobs.clone(), &self.sockets)?;
         let config = gateway::GatewayConfig { demo, health, web, ..self.settings.gateway()? };
         let gateway = gateway::Gateway::new(self.clients.of_gateway(), tap, config, self.sockets.clone());
         let router = gateway::router(gateway);
@@ -588,14 +594,6 @@ fn database_check(database: Database) -> Check {
 }
 
 /// Prunes a schema's bookkeeping tables at startup and then every hour.
-async fn maintain(database: Database, keep: Retention, shutdown: CancellationToken) {
-    loop {
-        if let Err(error) = maintenance::run_once(&database, &keep).await {
-            tracing::warn!(schema = database.schema(), %error, "maintenance failed; retrying in an hour");
-        }
-        tokio::select! {
-            () = tokio::time::sleep(Duration::from_secs(3600)) => {}
-            () = shutdown.cancelled() => return,
-        }
-    }
+async fn maintain(database: Database, keep: Retention, jobs: Jobs) {
+    jobs.every(HOUR, "prune events and idempotency records").run(|| maintenance::run_once(&database, &keep)).await;
 }

@@ -1,14 +1,20 @@
 //! Wiring for a change of transport: forwarding to RabbitMQ, draining it, and finding stranded messages.
 
+use std::time::Duration;
+
 use database::{Database, Login, PoolLimits};
 use messaging::switch::{self, Forwarder};
 use messaging::{Transport, TransportError, Wakes};
+use service::jobs::Jobs;
 
 use super::error::Error;
 use super::names::login;
 use super::owner::connect;
 use super::settings::{Messages, Settings};
 use crate::service_name::ServiceName;
+
+/// Forwarding never ends, because processes that have not been restarted yet still enqueue.
+const FORWARD_INTERVAL: Duration = Duration::from_secs(2);
 
 /// Creates a pool of one connection, which is opened when it is needed.
 fn open_one(login: &Login) -> Result<Database, Error> {
@@ -51,6 +57,18 @@ pub async fn prepare(
             }
         }
     }
+}
+
+/// Forwards a service's messages until shutdown.
+pub async fn forward(service: ServiceName, forwarder: Forwarder, jobs: Jobs) {
+    let forward = || async {
+        let moved = forwarder.forward(jobs.shutdown()).await.map_err(service::Error::unavailable)?;
+        if moved > 0 {
+            tracing::info!(%service, moved, "moved messages from PostgreSQL to RabbitMQ");
+        }
+        Ok::<_, service::Error>(())
+    };
+    jobs.every(FORWARD_INTERVAL, "forward to RabbitMQ").run(forward).await;
 }
 
 /// Returns whether the shop has run on RabbitMQ since the broker was last drained.

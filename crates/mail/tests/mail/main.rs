@@ -11,6 +11,7 @@ use events::UserId;
 use include_dir::{Dir, include_dir};
 use mail::{Email, EmailFilter, EmailStatus, Language, Mail, MailConfig, Mailer, Recipient, Recipients};
 use serde_json::json;
+use service::jobs::Jobs;
 use service::{Env, Error, async_methods};
 use shop_settings::{CurrentShop, Seller, Shop};
 use testkit::{FaultProxy, MailServer, TestDatabase, eventually, foundation_with};
@@ -76,7 +77,7 @@ impl Service {
     fn deliver(&self, url: &str) -> JoinHandle<()> {
         let (database, accounts) = (self.database.clone(), self.accounts.clone());
         let mailer = mailer(url);
-        tokio::spawn(mail::deliver("orders", database, accounts, mailer, CancellationToken::new()))
+        tokio::spawn(mail::deliver("orders", database, accounts, mailer, Jobs::new("orders", CancellationToken::new())))
     }
 
     async fn db(&self) -> Transaction {
@@ -173,7 +174,7 @@ async fn an_email_waits_for_the_shop_settings_and_follows_them() {
     let shop = CurrentShop::default();
     let mailer = Mailer::new(MailConfig::from_env(&env, &[&TEMPLATES]).unwrap().unwrap(), shop.clone());
     let (database, accounts) = (service.database.clone(), service.accounts.clone());
-    tokio::spawn(mail::deliver("orders", database, accounts, mailer, CancellationToken::new()));
+    tokio::spawn(mail::deliver("orders", database, accounts, mailer, Jobs::new("orders", CancellationToken::new())));
     tokio::time::sleep(Duration::from_millis(300)).await;
 
     shop.set(Shop {
@@ -272,7 +273,13 @@ async fn an_outage_is_a_problem_until_a_new_server_takes_the_waiting_emails() {
     // This server offers no encryption.
     let mailer = mailer(&format!("{}?tls=required", server.url()));
     let (database, accounts) = (service.database.clone(), service.accounts.clone());
-    tokio::spawn(mail::deliver("orders", database, accounts, mailer.clone(), CancellationToken::new()));
+    tokio::spawn(mail::deliver(
+        "orders",
+        database,
+        accounts,
+        mailer.clone(),
+        Jobs::new("orders", CancellationToken::new()),
+    ));
     let until_problem_is = async |expected: bool| {
         eventually(Duration::from_secs(20), || async {
             let problem = mailer.problem(&service.database).await.unwrap();

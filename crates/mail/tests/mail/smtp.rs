@@ -1,5 +1,6 @@
 //! Tests against a loopback SMTP server whose replies each test chooses.
 
+use service::jobs::Jobs;
 use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
 use tokio::net::{TcpListener, TcpStream};
 
@@ -48,7 +49,7 @@ async fn reply(peer: &mut BufReader<TcpStream>, text: &str) {
 impl Service {
     fn deliver_until(&self, url: &str, shutdown: &CancellationToken) -> JoinHandle<()> {
         let (database, accounts) = (self.database.clone(), self.accounts.clone());
-        tokio::spawn(mail::deliver("orders", database, accounts, mailer(url), shutdown.clone()))
+        tokio::spawn(mail::deliver("orders", database, accounts, mailer(url), Jobs::new("orders", shutdown.clone())))
     }
 
     async fn due(&self) -> i64 {

@@ -91,6 +91,8 @@ impl ShopHealth {
         }
         // A service that is down hides its problems, so none counts as gone.
         let mut complete = !found.contains_key(&Kind::ServiceDown);
+        // An outage also fails jobs, which is no second problem.
+        found.retain(|kind, _| complete || *kind != Kind::JobsFailing);
         state.listed.retain(|kind, _| !complete || found.contains_key(kind));
         state.streaks.retain(|kind, _| found.contains_key(kind));
         for (kind, details) in found {
@@ -98,7 +100,7 @@ impl ShopHealth {
             *streak = streak.saturating_add(1);
             // An ordinary restart of a service or of the mail server causes these for a moment.
             if *streak >= SETTLING_CHECKS
-                || !matches!(kind, Kind::ServiceDown | Kind::CheckoutsFailing | Kind::EmailsFailing)
+                || !matches!(kind, Kind::ServiceDown | Kind::CheckoutsFailing | Kind::EmailsFailing | Kind::JobsFailing)
             {
                 state.listed.insert(kind, Vec::from_iter(details).join("\n"));
             } else {
@@ -137,6 +139,14 @@ mod tests {
         assert!(!health.is_healthy());
         assert_eq!(after_checks(&health, 1, &[Kind::BackupsOff]), [Kind::BackupsOff]);
         assert!(health.is_healthy());
+    }
+
+    #[test]
+    fn failing_jobs_are_listed_only_if_they_outlast_an_outage() {
+        let health = ShopHealth::default();
+        assert_eq!(after_checks(&health, 9, &[Kind::ServiceDown, Kind::JobsFailing]), [Kind::ServiceDown]);
+        assert!(after_checks(&health, SETTLING_CHECKS - 1, &[Kind::JobsFailing]).is_empty());
+        assert_eq!(after_checks(&health, 1, &[Kind::JobsFailing]), [Kind::JobsFailing]);
     }
 
     #[test]

@@ -33,6 +33,8 @@ pub enum Kind {
     DeadLetters,
     /// An outbox has failed or old events.
     EventsUnsent,
+    /// A periodic job keeps failing.
+    JobsFailing,
     /// Advice: a live shop has no scheduled backups.
     BackupsOff,
     /// Advice: an upgraded shop still has unencrypted secrets.
@@ -138,6 +140,11 @@ impl Kind {
                 "Orders may wait until they are sent. See the cause under Settings > System, and retry the \
                  failed ones.",
             ),
+            Kind::JobsFailing => (
+                "A background job keeps failing",
+                "Invoices, refunds or cleanups may be delayed. Search the server's log for \"a job failed\" to find \
+                 the cause. The store tries again by itself.",
+            ),
             Kind::BackupsOff => (
                 "Automatic backups are off",
                 "Set BACKUP_TO on the server to a folder or an S3 bucket, unless you back up the database another \
@@ -217,6 +224,11 @@ impl Kind {
                 "Einige Aktualisierungen verzögern sich",
                 "Bestellungen warten möglicherweise darauf. Prüfen Sie die Ursache unter Einstellungen > System \
                  und versuchen Sie es erneut.",
+            ),
+            Kind::JobsFailing => (
+                "Eine Hintergrundaufgabe schlägt wiederholt fehl",
+                "Rechnungen, Erstattungen oder Bereinigungen können sich verzögern. Suchen Sie im Protokoll des \
+                 Servers nach „a job failed“, um die Ursache zu finden. Der Shop versucht es von selbst erneut.",
             ),
             Kind::BackupsOff => (
                 "Automatische Sicherungen sind ausgeschaltet",

@@ -6,8 +6,9 @@ use std::time::{Duration, Instant};
 
 use futures_util::FutureExt;
 use futures_util::future::join_all;
+use service::jobs::Jobs;
 use service::{Caller, Error, Found, TokenKeys};
-use tokio::time::{sleep, timeout};
+use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 
 use super::{Alerts, AlertsApi, Kind, ProblemReport, ProblemsApi, ShopHealth, ShopProblem, checks};
@@ -24,6 +25,8 @@ pub struct Monitor {
     pub users: OperationsClient,
     /// Announces an outage of the users service.
     pub fallback: Arc<Alerts>,
+    /// The jobs of this process, which may have no service to report them.
+    pub jobs: Jobs,
     /// Receives the list.
     pub health: ShopHealth,
     /// Signs the calls.
@@ -35,15 +38,8 @@ pub struct Monitor {
 impl Monitor {
     /// Checks at once, and then repeatedly until `shutdown`.
     pub async fn run(self, shutdown: CancellationToken) {
-        let checks = async {
-            loop {
-                if let Err(error) = self.check().await {
-                    tracing::warn!(?error, "cannot report the shop's problems; will retry");
-                }
-                sleep(self.interval).await;
-            }
-        };
-        shutdown.run_until_cancelled(Box::pin(checks)).await;
+        let jobs = Jobs::new("gateway", shutdown);
+        jobs.every(self.interval, "check for problems").interruptible().run(|| self.check()).await;
     }
 
     async fn check(&self) -> Result<(), Error> {
@@ -53,7 +49,9 @@ impl Monitor {
             calls.push(problems_of(service, client, &caller));
         }
         let before = self.health.problems();
-        let mut report = self.health.update(join_all(calls).await.concat(), Instant::now());
+        let mut findings = join_all(calls).await.concat();
+        findings.extend(self.jobs.problem().map(|detail| ShopProblem::new(Kind::JobsFailing, &detail)));
+        let mut report = self.health.update(findings, Instant::now());
         log_changes(&before, &report);
 
         match call(self.users.report_problems(&caller, report.clone())).await {

@@ -6,6 +6,7 @@ use std::time::Duration;
 use database::Database;
 use operations::problems::{Alert, Alerts, AlertsApi, Channel, Checks, Kind, Monitor, ProblemsApi, ShopHealth, Source};
 use operations::{Operations, OperationsClient};
+use service::jobs::Jobs;
 use service::{Api, Error, Shutdown, TokenKeys, async_methods};
 use testkit::{TestDatabase, foundation_with};
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
@@ -59,6 +60,7 @@ impl Fixture {
             services: vec![("users", users.clone())],
             users,
             fallback: self.alerts(None, tasks),
+            jobs: Jobs::new("process", tasks.token()),
             health: ShopHealth::default(),
             keys: TokenKeys::new("a secret of tests that is long enough", None).expect("long enough"),
             interval: INTERVAL,

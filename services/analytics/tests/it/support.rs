@@ -8,6 +8,7 @@ use analytics_client::{AnalyticsApi, Report, ReportName, ReportQuery, Rows};
 use chrono::{DateTime, Utc};
 use events::*;
 use messaging::Transport;
+use service::jobs::Jobs;
 use service::{Caller, Claims, Role, TokenKeys};
 use shop_settings::CurrentShop;
 use testkit::{TestDatabase, eventually, publish_to_postgres};
@@ -49,7 +50,8 @@ impl World {
     }
 
     pub fn start(&self) {
-        self.consumers.spawn(analytics::follow_time_zone(self.analytics.clone(), self.shutdown.clone()));
+        self.consumers
+            .spawn(analytics::follow_time_zone(self.analytics.clone(), Jobs::new("analytics", self.shutdown.clone())));
         for consumer in analytics::consumers(&self.analytics, Vec::new()) {
             self.consumers.spawn(consumer.run(self.transport.clone(), self.shutdown.clone()));
         }

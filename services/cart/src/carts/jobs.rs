@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use database::BoxFuture;
 use service::Error;
-use tokio_util::sync::CancellationToken;
+use service::jobs::Jobs;
 
 use super::Carts;
 use super::repository::{carts, checkouts};
@@ -58,41 +58,24 @@ impl Carts {
     }
 }
 
-/// Runs the background jobs until `shutdown`: marks abandoned carts, reports overdue checkouts and deletes old data.
-pub fn background(service: Arc<Carts>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+/// Runs the background jobs until shutdown: marks abandoned carts, reports overdue checkouts and deletes old data.
+pub fn background(service: Arc<Carts>, jobs: Jobs) -> BoxFuture<'static, ()> {
     Box::pin(async move {
-        let prune = service.old_checkouts.scan_daily(&service.database, "delete finished checkouts", &shutdown);
-        let categories = discounts::follow_categories(&service.pricing.discounts, &shutdown);
-        let price_lists = service.pricing.price_lists.follow(&shutdown);
-        tokio::join!(sweep(&service, &shutdown), categories, price_lists, backfill(&service, &shutdown), prune);
+        let interval = service.config.sweep_every;
+        tokio::join!(
+            jobs.every(interval, "sweep carts").run(|| service.sweep()),
+            jobs.every(interval, "fetch product details").interruptible().run(|| backfill(&service)),
+            jobs.scan_daily("delete finished checkouts", &service.old_checkouts, &service.database),
+            discounts::follow_categories(&service.pricing.discounts, &jobs),
+            service.pricing.price_lists.follow(&jobs),
+        );
     })
 }
 
-async fn backfill(service: &Carts, shutdown: &CancellationToken) {
-    let repeat = async {
-        loop {
-            match service.backfill_product_details().await {
-                Ok(0) => {}
-                Ok(products) => tracing::info!(products, "fetched missing product details"),
-                Err(error) => tracing::warn!(%error, "could not fetch product details; retrying at the next interval"),
-            }
-            tokio::time::sleep(service.config.sweep_every).await;
-        }
-    };
-    tokio::select! {
-        () = repeat => {}
-        () = shutdown.cancelled() => {}
+async fn backfill(service: &Carts) -> Result<(), Error> {
+    let products = service.backfill_product_details().await?;
+    if products > 0 {
+        tracing::info!(products, "fetched missing product details");
     }
-}
-
-async fn sweep(service: &Carts, shutdown: &CancellationToken) {
-    loop {
-        if let Err(error) = service.sweep().await {
-            tracing::warn!(%error, "cart sweep failed; retrying at the next interval");
-        }
-        tokio::select! {
-            () = tokio::time::sleep(service.config.sweep_every) => {}
-            () = shutdown.cancelled() => return,
-        }
-    }
+    Ok(())
 }

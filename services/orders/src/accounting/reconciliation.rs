@@ -16,8 +16,8 @@ use events::{Money, OrderDeleted, OrderId, OrderStatus};
 use payments_client::accounts::account_of;
 use payments_client::{MAX_ORDERS, Payment, PaymentStatus, PaymentsApi, Refund, RefundStatus};
 pub(crate) use repository::ALL;
+use service::jobs::Jobs;
 use service::{Caller, Error, TokenKeys};
-use tokio_util::sync::CancellationToken;
 
 use super::pruning::QUIET_DAYS;
 use crate::record::repository::first_id_of;
@@ -110,25 +110,20 @@ struct Reconciler {
 }
 
 /// Runs a round of reconciliation immediately and then every [`crate::OrdersConfig::reconcile_interval`], until
-/// `shutdown`.
+/// shutdown.
 pub fn reconcile(
     service: Arc<Orders>,
     payments: Arc<dyn PaymentsApi>,
     keys: TokenKeys,
-    shutdown: CancellationToken,
+    jobs: Jobs,
 ) -> BoxFuture<'static, ()> {
     Box::pin(async move {
         let mut reconciler = Reconciler::default();
-        let rounds = async {
-            loop {
-                if let Err(error) = reconciler.round(&service, &*payments, &keys).await {
-                    tracing::warn!(?error, "payment reconciliation failed; retrying in the next round");
-                }
-                tokio::time::sleep(service.config.reconcile_interval).await;
-            }
-        };
         // Safe to cancel at any point: a write in progress completes independently.
-        shutdown.run_until_cancelled(rounds).await;
+        let mut job = jobs.every(service.config.reconcile_interval, "reconcile payments").interruptible();
+        while job.is_due().await {
+            job.attempt(reconciler.round(&service, &*payments, &keys)).await;
+        }
     })
 }
 

@@ -3,7 +3,7 @@
 use std::time::Instant;
 
 use messaging::Transport;
-use tokio_util::sync::CancellationToken;
+use service::jobs::Jobs;
 
 use super::{monitoring, runner};
 use crate::Orders;
@@ -15,15 +15,12 @@ const OPEN: [&str; 6] = ["PENDING", "CART_VALIDATED", "INVENTORY_RESERVED", "FAI
 /// States in which a saga waits for a compensation.
 const COMPENSATING: &[&str] = &["FAILED", "CANCELLING", "STUCK"];
 
-/// Checks the sagas at each interval until `shutdown`.
-pub async fn watch(service: &Orders, transport: &Transport, shutdown: &CancellationToken) {
+/// Checks the sagas at each interval until shutdown.
+pub async fn watch(service: &Orders, transport: &Transport, jobs: &Jobs) {
     let hearing_time = service.config.hearing_time.min(service.config.reservation_deadline / 30);
     let mut hears_since = None;
-    loop {
-        tokio::select! {
-            () = tokio::time::sleep(service.config.watch_interval) => {}
-            () = shutdown.cancelled() => return,
-        }
+    let mut job = jobs.every(service.config.watch_interval, "check saga deadlines").delayed();
+    while job.is_due().await {
         hears_since = match transport.check_flow().await {
             Ok(()) => hears_since.or(Some(Instant::now())),
             Err(_) => None,
@@ -31,8 +28,8 @@ pub async fn watch(service: &Orders, transport: &Transport, shutdown: &Cancellat
         // After an outage, let queued replies arrive first, so that an order paid in time does not expire because its
         // payment event was delayed. Compensations are still retried meanwhile.
         let has_heard = hears_since.is_some_and(|since| since.elapsed() >= hearing_time);
-        if let Err(error) = round(service, (!has_heard).then_some(COMPENSATING)).await {
-            tracing::warn!(%error, "the watchdog failed to check sagas; retrying");
+        job.attempt(round(service, (!has_heard).then_some(COMPENSATING))).await;
+        if job.failures() > 0 {
             hears_since = None;
         }
     }

@@ -13,6 +13,7 @@ use mail::{Email, EmailFilter};
 use orders::OrdersConfig;
 use orders::after_sale::links::Links;
 use products_client::ProductsClient;
+use service::jobs::Jobs;
 use shop_settings::CurrentShop;
 use testkit::MailServer;
 use tokio_util::sync::CancellationToken;
@@ -122,7 +123,14 @@ pub async fn deliver(links: Arc<Links>, payments: Arc<FakePayments>, settings: C
     let mailer = mail::Mailer::new(config.unwrap().unwrap(), settings);
     let url = listen(Router::new().route("/pages", get(async || Json(PageList { items: Vec::new() })))).await;
     let (products, pages) = (Arc::new(ProductsClient::http(&url).unwrap()), Arc::new(CartClient::http(&url).unwrap()));
-    tokio::spawn(orders::deliver_emails(links, payments, products, pages, mailer, CancellationToken::new()));
+    tokio::spawn(orders::deliver_emails(
+        links,
+        payments,
+        products,
+        pages,
+        mailer,
+        Jobs::new("orders", CancellationToken::new()),
+    ));
     server
 }
 

@@ -26,6 +26,7 @@ use orders::{Orders, OrdersConfig};
 use orders_client::{CancelOrder, Order, OrdersApi, PlaceOrder, SagaDetail, ShipOrder};
 use payments_client::hosted::{HostedPaymentsApi, ProviderStatus};
 use serde_json::{Value, json};
+use service::jobs::Jobs;
 use service::server::{AppConfig, app};
 use service::{Caller, Claims, Error, IdempotencyKey, Role, TokenKeys};
 use testkit::{TestDatabase, drain_until_idle, eventually, foundation_with, publish_to_postgres};
@@ -202,7 +203,7 @@ impl Shop {
 
     pub fn watch(&self, orders: &Arc<Orders>) {
         let transport = self.test.transport(&self.test.database("orders", "orders"));
-        tokio::spawn(orders::background(Arc::clone(orders), transport, self.running.clone()));
+        tokio::spawn(orders::background(Arc::clone(orders), transport, Jobs::new("orders", self.running.clone())));
     }
 
     pub fn shopper(&self) -> Caller {

@@ -6,6 +6,7 @@ use payments::{
     TestProvider, UnknownOutcome,
 };
 use service::async_methods;
+use service::jobs::Jobs;
 use testkit::eventually;
 use tokio_util::sync::CancellationToken;
 
@@ -252,7 +253,7 @@ async fn a_crash_between_charge_and_record_results_in_one_charge_and_its_event()
     let provider = Arc::new(TestProvider::new(database.clone(), Duration::ZERO));
     let restarted = Payments::new(database, Providers::new(provider), fast_polling());
     let shutdown = CancellationToken::new();
-    let background = tokio::spawn(payments::background(restarted, shutdown.clone()));
+    let background = tokio::spawn(payments::background(restarted, Jobs::new("payments", shutdown.clone())));
     dying.wait_for_event(&order, "PaymentProcessed", 1).await;
     let charges = dying.provider_charges(&order).await;
     assert_eq!(charges.len(), 1);

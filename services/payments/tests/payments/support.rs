@@ -15,6 +15,7 @@ use payments::{
     UnknownOutcome,
 };
 use serde_json::Value;
+use service::jobs::Jobs;
 use service::{Caller, Claims, Role};
 use testkit::{TestDatabase, drain_until_idle, eventually, foundation_with, publish_to_postgres};
 use tokio::task::JoinHandle;
@@ -107,7 +108,7 @@ impl Shop {
         let orders = test.database("orders", "orders");
         let shutdown = CancellationToken::new();
         let mut tasks = vec![
-            tokio::spawn(payments::background(Arc::clone(&service), shutdown.clone())),
+            tokio::spawn(payments::background(Arc::clone(&service), Jobs::new("payments", shutdown.clone()))),
             tokio::spawn(Relay::new("orders", orders.clone(), test.transport(&orders)).run(shutdown.clone())),
             tokio::spawn(Relay::new("payments", database.clone(), test.transport(&database)).run(shutdown.clone())),
         ];

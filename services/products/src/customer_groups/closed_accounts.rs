@@ -5,8 +5,8 @@
 use std::time::Duration;
 
 use database::Database;
+use service::jobs::Jobs;
 use service::{Caller, Error, TokenKeys};
-use tokio_util::sync::CancellationToken;
 use users_client::{MAX_IDS, UsersApi};
 use uuid::Uuid;
 
@@ -15,24 +15,13 @@ use super::repository;
 /// The pause before each page of members.
 const PAUSE: Duration = Duration::from_secs(5);
 
-/// Checks all members in turn, until `shutdown`.
-pub async fn remove_closed_accounts(
-    database: &Database,
-    users: &dyn UsersApi,
-    keys: &TokenKeys,
-    shutdown: &CancellationToken,
-) {
-    let check = async {
-        let mut after = Uuid::nil();
-        loop {
-            tokio::time::sleep(PAUSE).await;
-            match check_page(database, users, keys, after).await {
-                Ok(next) => after = next,
-                Err(error) => tracing::warn!(%error, "cannot check customer groups for closed accounts; retrying"),
-            }
-        }
-    };
-    shutdown.run_until_cancelled(Box::pin(check)).await;
+/// Checks all members in turn, until shutdown.
+pub async fn remove_closed_accounts(database: &Database, users: &dyn UsersApi, keys: &TokenKeys, jobs: &Jobs) {
+    let mut after = Uuid::nil();
+    let mut job = jobs.every(PAUSE, "remove closed accounts from groups").delayed().interruptible();
+    while job.is_due().await {
+        job.attempt(async { check_page(database, users, keys, after).await.map(|next| after = next) }).await;
+    }
 }
 
 /// Returns the id after which the next page starts.

@@ -11,6 +11,7 @@ use products_client::{
     RelatedQuery, StockAdjustment, SuggestionQuery, UpdateCategory, UpdateProduct,
 };
 use servers::{Progress, RedisServer, Server};
+use service::jobs::Jobs;
 use service::{Caller, PageQuery};
 use testkit::eventually;
 use tokio_util::sync::CancellationToken;
@@ -237,7 +238,7 @@ async fn process(shop: &Shop) -> (Arc<Products>, Backend, CancellationToken) {
     let (backend, shutdown) = (Backend::in_process(), CancellationToken::new());
     let products = shop.another(backend.clone()).await;
     products.join().await.unwrap();
-    tokio::spawn(products::background(products.clone(), shutdown.clone()));
+    tokio::spawn(products::background(products.clone(), Jobs::new("products", shutdown.clone())));
     (products, backend, shutdown)
 }
 

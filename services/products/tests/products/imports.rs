@@ -20,6 +20,7 @@ use products_client::{CreateProduct, GroupsApi, Precondition, Product, ProductsA
 use service::PageQuery;
 use service::changes::ChangeQuery;
 use service::guarded_client::Hosts;
+use service::jobs::Jobs;
 use shop_import::Imports;
 use testkit::eventually;
 
@@ -49,7 +50,7 @@ impl Importer {
     }
 
     fn start_worker(&self) {
-        tokio::spawn(shop_import::work(self.imports.clone(), self.shop.shutdown.clone()));
+        tokio::spawn(shop_import::work(self.imports.clone(), Jobs::new("products", self.shop.shutdown.clone())));
     }
 
     async fn upload(&self, file: &str) -> ImportId {

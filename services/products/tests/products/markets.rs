@@ -7,6 +7,7 @@ use products_client::translations::TranslationsApi;
 use products_client::{CreateProduct, GroupsApi, Product, ProductFilter, ProductOption, ProductsApi, UpdateProduct};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
+use service::jobs::Jobs;
 use service::{Caller, PageQuery, Role};
 
 use crate::support::{Shop, caller, euros};
@@ -148,7 +149,7 @@ async fn an_index_is_filled_in_batches_and_deleted_once_unused() {
     assert_eq!(shop.products.facets(&shop.anyone, &ProductFilter::default()).await.unwrap().total_count, 5001);
 
     shop.owner.batch_execute("UPDATE catalog.price_indexes SET used_at = now() - interval '8 days'").await.unwrap();
-    tokio::spawn(products::background(shop.products.clone(), shop.shutdown.clone()));
+    tokio::spawn(products::background(shop.products.clone(), Jobs::new("products", shop.shutdown.clone())));
     let pruned = async {
         while shop.owner.query_opt("SELECT FROM catalog.indexed_prices LIMIT 1", &[]).await.unwrap().is_some() {}
     };

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use events::{Draft, OrderId, StockRefusal, StockReleased, StockReservationFailed, StockReserved};
 use products_client::{Precondition, Product, ProductsApi, UpdateProduct};
+use service::jobs::Jobs;
 use testkit::{eventually, id_of_days_ago, publish_to_postgres};
 
 use crate::support::{Order, SOON, Shop, euros, stock};
@@ -418,7 +419,7 @@ async fn an_overdue_reservation_is_reported_and_kept() {
 
     let rendered = service::telemetry::metrics();
     let shutdown = tokio_util::sync::CancellationToken::new();
-    let sweeper = tokio::spawn(products::background(shop.products.clone(), shutdown.clone()));
+    let sweeper = tokio::spawn(products::background(shop.products.clone(), Jobs::new("products", shutdown.clone())));
     eventually(SOON, || async {
         let metrics = rendered.render();
         if metrics.contains("products_overdue_hold_lines 1") { Ok(()) } else { Err(metrics) }

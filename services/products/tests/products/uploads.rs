@@ -8,6 +8,7 @@ use products_client::{
     CreateProduct, MAX_PICTURE_BYTES, NewPicture, PictureQuery, Precondition, ProductsApi, UPLOADS, UpdateProduct,
     UploadedPicture,
 };
+use service::jobs::Jobs;
 use service::{Error, IdempotencyKey};
 use testkit::eventually;
 
@@ -141,7 +142,7 @@ async fn unused_images_are_deleted_after_the_grace_period() {
     let less = UpdateProduct { images: Some(Vec::new()), ..Default::default() };
     shop.products.update_product(&shop.admin, product.id, Precondition::Exists, less).await.unwrap();
 
-    tokio::spawn(products::background(shop.products.clone(), shop.shutdown.clone()));
+    tokio::spawn(products::background(shop.products.clone(), Jobs::new("products", shop.shutdown.clone())));
     let uploads = async || -> Vec<String> {
         let sql = "SELECT file FROM catalog.pictures WHERE uploaded_by IS NOT NULL";
         shop.owner.query(sql, &[]).await.unwrap().iter().map(|row| row.get("file")).collect()
@@ -166,7 +167,7 @@ async fn an_image_assigned_during_cleanup_is_kept() {
         shop.owner.execute("UPDATE catalog.pictures SET used_at = 'epoch'", &[]).await.unwrap();
         let another = shop.another(crate::support::trusted()).await;
         let ends = shop.shutdown.child_token();
-        let sweeper = tokio::spawn(products::background(another, ends.clone()));
+        let sweeper = tokio::spawn(products::background(another, Jobs::new("products", ends.clone())));
         let new = CreateProduct { image_url: Some(picture.url.clone()), ..new_product(&n.to_string(), 1) };
         match shop.products.create_product(&shop.admin, new).await {
             Ok(product) => {

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use events::UserId;
 use futures_util::future::{join, join_all};
+use service::jobs::Jobs;
 use service::{Caller, Quota, Role};
 use testkit::eventually;
 use tokio_util::sync::CancellationToken;
@@ -167,7 +168,7 @@ async fn expired_guests_without_a_session_are_removed() {
     owner.execute(without_sessions, &[&still_here.user.id]).await.unwrap();
 
     let shutdown = CancellationToken::new();
-    let background = tokio::spawn(users::background(world.users.clone(), shutdown.clone()));
+    let background = tokio::spawn(users::background(world.users.clone(), Jobs::new("users", shutdown.clone())));
     let admin = world.admin().await;
     let exists = async |id: UserId| world.users.profile(&admin, id).await.is_ok();
     eventually(Duration::from_secs(10), || async {

@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use service::Permission;
+use service::jobs::Jobs;
 use shop_settings::{CurrentShop, Shop};
 use testkit::eventually;
 use tokio_util::sync::CancellationToken;
@@ -95,7 +96,7 @@ async fn a_live_shop_refuses_demo_logins_also_without_its_settings() {
     let world = World::with(UsersConfig { shop: shop.clone(), ..open() }).await;
     world.users.seed().await.unwrap();
     let stop = CancellationToken::new();
-    tokio::spawn(follow_mode(world.users.clone(), stop.clone()));
+    tokio::spawn(follow_mode(world.users.clone(), Jobs::new("users", stop.clone())));
     let _stops = stop.drop_guard();
 
     for (revision, login) in [1, 3].into_iter().zip(demo_logins()) {
@@ -172,7 +173,7 @@ async fn the_keys_and_invitations_of_the_demo_admin_end_with_the_demo() {
                 shop.set(Shop { revision: 1, live: true, ..Shop::default() });
                 let stopped = CancellationToken::new();
                 stopped.cancel();
-                follow_mode(world.users.clone(), stopped).await;
+                follow_mode(world.users.clone(), Jobs::new("users", stopped)).await;
             }
             "removed" => setup.remove_demo_logins(&own).await.unwrap(),
             _ => assert_eq!(world.users.lock_demo_logins().await.unwrap().len(), 2),

@@ -12,6 +12,7 @@ use events::{CorrelationId, Draft, UserId};
 use messaging::Transport;
 use serde_json::{Value, json};
 use service::guarded_client::Hosts;
+use service::jobs::Jobs;
 use service::server::{AppConfig, DRAIN_TIMEOUT, app, serve};
 use service::{Api, Caller, Claims, PageQuery, Role, TokenKeys};
 use testkit::{TestDatabase, eventually, prepare_all, publish_to_postgres};
@@ -158,7 +159,7 @@ impl Shop {
             keys: keys.clone(),
         };
         let webhooks = Webhooks::new(database.clone(), WebhooksConfig { hosts, max_webhooks: 3 }, keyring(), sources);
-        tokio::spawn(webhooks::work(webhooks.clone(), CancellationToken::new()));
+        tokio::spawn(webhooks::work(webhooks.clone(), Jobs::new("analytics", CancellationToken::new())));
         let (router, _openapi) = Api::default().with::<dyn WebhooksApi>(webhooks.clone()).into_parts();
         let router = app(router, AppConfig::new(analytics::SERVICE, keys.clone()));
         let (listener, url) = bind().await;

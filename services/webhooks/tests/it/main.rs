@@ -17,6 +17,7 @@ use fixture::{ORDER, PRODUCT, Receiver, Shop, subscription};
 use hmac::{Hmac, KeyInit, Mac};
 use serde_json::{Value, json};
 use service::guarded_client::Hosts;
+use service::jobs::Jobs;
 use service::{Caller, Claims, IdempotencyKey, Permission, Role};
 use sha2::Sha256;
 use tokio_util::sync::CancellationToken;
@@ -185,7 +186,7 @@ async fn deliveries_and_payloads_are_deleted_after_30_days() {
         messages.push(delivery.message_id);
     }
     // A worker prunes when it starts.
-    tokio::spawn(webhooks::work(shop.webhooks.clone(), CancellationToken::new()));
+    tokio::spawn(webhooks::work(shop.webhooks.clone(), Jobs::new("analytics", CancellationToken::new())));
     shop.until("SELECT count(*) = 1 FROM webhook_messages").await;
     shop.until("SELECT count(*) = 1 FROM webhook_deliveries").await;
     assert_eq!(shop.log(&shop.admin, id).await[0].message_id, messages[1]);

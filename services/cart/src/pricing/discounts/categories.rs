@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use events::CorrelationId;
+use service::jobs::Jobs;
 use service::{Caller, Error};
-use tokio_util::sync::CancellationToken;
 
 use super::Discounts;
 use super::repository::{self, Coverage};
@@ -48,18 +48,8 @@ impl Discounts {
     }
 }
 
-/// Refreshes the subcategories of discounts until `shutdown`.
-pub async fn follow_categories(service: &Discounts, shutdown: &CancellationToken) {
-    let repeat = async {
-        loop {
-            tokio::time::sleep(POLL_EVERY).await;
-            if let Err(error) = service.refresh_categories().await {
-                tracing::warn!(%error, "could not refresh the categories of discounts; retrying at the next interval");
-            }
-        }
-    };
-    tokio::select! {
-        () = repeat => {}
-        () = shutdown.cancelled() => {}
-    }
+/// Refreshes the subcategories of discounts until shutdown.
+pub async fn follow_categories(service: &Discounts, jobs: &Jobs) {
+    let job = jobs.every(POLL_EVERY, "refresh discount categories").delayed().interruptible();
+    job.run(|| service.refresh_categories()).await;
 }

@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use events::{Market, ProductId, UserId};
 use products_client::prices::{LineToPrice, PriceLookup, PriceMarkets, PricesApi};
+use service::jobs::Jobs;
 use service::{Caller, Error, TokenKeys};
-use tokio_util::sync::CancellationToken;
 
 use super::ListPrices;
 use crate::SERVICE;
@@ -44,17 +44,20 @@ impl PriceLists {
 
     /// Fetches the lists' markets. If that fails, the cached ones serve: the stock reservation checks every price.
     pub async fn current(&self) -> Arc<PriceMarkets> {
-        let fetch = async { self.api.price_markets(&Caller::of_service(SERVICE, &self.keys)?).await };
-        match promptly(Box::pin(fetch)).await {
-            Ok(markets) => {
-                let mut cached = self.cached.write().unwrap_or_else(PoisonError::into_inner);
-                if markets.revision >= cached.revision {
-                    *cached = Arc::new(markets);
-                }
-            }
-            Err(error) => tracing::debug!(%error, "could not fetch the markets of the price lists"),
+        if let Err(error) = self.refresh().await {
+            tracing::debug!(%error, "could not fetch the markets of the price lists");
         }
         self.cached()
+    }
+
+    async fn refresh(&self) -> Result<(), Error> {
+        let fetch = async { self.api.price_markets(&Caller::of_service(SERVICE, &self.keys)?).await };
+        let markets = promptly(Box::pin(fetch)).await?;
+        let mut cached = self.cached.write().unwrap_or_else(PoisonError::into_inner);
+        if markets.revision >= cached.revision {
+            *cached = Arc::new(markets);
+        }
+        Ok(())
     }
 
     /// Fetches the prices of products with all their tiers, because a quantity is final only under its cart's lock.
@@ -72,18 +75,9 @@ impl PriceLists {
         Ok(ListPrices { market, buyer, found })
     }
 
-    /// Polls the lists' markets until `shutdown`.
-    pub async fn follow(&self, shutdown: &CancellationToken) {
-        let repeat = async {
-            loop {
-                self.current().await;
-                tokio::time::sleep(POLL_EVERY).await;
-            }
-        };
-        tokio::select! {
-            () = repeat => {}
-            () = shutdown.cancelled() => {}
-        }
+    /// Polls the lists' markets until shutdown.
+    pub async fn follow(&self, jobs: &Jobs) {
+        jobs.every(POLL_EVERY, "read price lists").interruptible().run(|| self.refresh()).await;
     }
 
     fn cached(&self) -> Arc<PriceMarkets> {

@@ -7,8 +7,8 @@ use database::{BoxFuture, Transaction};
 use events::OrderId;
 use mail::Mail;
 use service::Error;
+use service::jobs::{Jobs, Next};
 use shop_settings::Shop;
-use tokio_util::sync::CancellationToken;
 
 use super::{LogoCopier, emails, model, repository};
 use crate::{Orders, OrdersConfig};
@@ -16,26 +16,15 @@ use crate::{Orders, OrdersConfig};
 /// Maximum number of orders in one transaction.
 const BATCH: i64 = 200;
 
-/// Issues invoices and credit notes until `shutdown`. Several instances can run at once.
-pub fn issue_invoices(
-    orders: Arc<Orders>,
-    mut logos: LogoCopier,
-    shutdown: CancellationToken,
-) -> BoxFuture<'static, ()> {
+/// Issues invoices and credit notes until shutdown. Several instances can run at once.
+pub fn issue_invoices(orders: Arc<Orders>, mut logos: LogoCopier, jobs: Jobs) -> BoxFuture<'static, ()> {
     Box::pin(async move {
         // Polling lets orders accumulate, so that a busy shop pays for one commit per batch.
-        while shutdown.run_until_cancelled(tokio::time::sleep(orders.config.watch_interval)).await.is_some() {
-            while !shutdown.is_cancelled() {
-                shutdown.run_until_cancelled(logos.refresh(&orders)).await;
-                match orders.issue_due_invoices(Utc::now()).await {
-                    Ok(taken) if i64::try_from(taken) == Ok(BATCH) => {}
-                    Ok(_) => break,
-                    Err(error) => {
-                        tracing::warn!(%error, "cannot process the invoice queue; will retry");
-                        break;
-                    }
-                }
-            }
+        let mut job = jobs.every(orders.config.watch_interval, "issue invoices").delayed();
+        while job.is_due().await {
+            jobs.shutdown().run_until_cancelled(logos.refresh(&orders)).await;
+            let next = |taken| if i64::try_from(taken) == Ok(BATCH) { Next::Now } else { Next::Interval };
+            job.attempt(async { orders.issue_due_invoices(Utc::now()).await.map(next) }).await;
         }
     })
 }

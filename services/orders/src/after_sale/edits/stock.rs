@@ -5,24 +5,17 @@ use std::sync::Arc;
 use database::BoxFuture;
 use events::OrderEditId;
 use products_client::order_stock::{GiveBackStock, TakeStock};
+use service::jobs::Jobs;
 use service::{Caller, Error};
-use tokio_util::sync::CancellationToken;
 
 use super::{Edits, Plan, repository};
 use crate::SERVICE;
 
-/// Gives back the stock of interrupted edits until `shutdown`. Several instances can run at once.
-pub fn release_abandoned(edits: Arc<Edits>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+/// Gives back the stock of interrupted edits until shutdown. Several instances can run at once.
+pub fn release_abandoned(edits: Arc<Edits>, jobs: Jobs) -> BoxFuture<'static, ()> {
     Box::pin(async move {
-        let rounds = async {
-            loop {
-                tokio::time::sleep(edits.orders.config.watch_interval).await;
-                if let Err(error) = edits.abandon_overdue().await {
-                    tracing::warn!(?error, "failed to look for interrupted edits; retrying");
-                }
-            }
-        };
-        shutdown.run_until_cancelled(rounds).await;
+        let job = jobs.every(edits.orders.config.watch_interval, "abandon interrupted edits").delayed();
+        job.interruptible().run(|| edits.abandon_overdue()).await;
     })
 }
 

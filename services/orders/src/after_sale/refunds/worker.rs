@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use database::{BoxFuture, Transaction};
 use events::OrderId;
+use service::jobs::Jobs;
 use service::{Caller, Error};
-use tokio_util::sync::CancellationToken;
 
 use super::Refunds;
 use super::repository::{self, Check};
@@ -16,19 +16,12 @@ const BATCH: i64 = 50;
 /// An unanswered request is repeated from this check on, which is about 15 seconds after it was made.
 const REPEAT_FROM_ATTEMPT: i32 = 4;
 
-/// Keeps the refund ledger up to date until `shutdown`. Several instances can run at once.
-pub fn sync_with_payments(refunds: Arc<Refunds>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+/// Keeps the refund ledger up to date until shutdown. Several instances can run at once.
+pub fn sync_with_payments(refunds: Arc<Refunds>, jobs: Jobs) -> BoxFuture<'static, ()> {
     Box::pin(async move {
-        let rounds = async {
-            loop {
-                tokio::time::sleep(refunds.orders.config.watch_interval).await;
-                if let Err(error) = refunds.sync_due().await {
-                    tracing::warn!(?error, "failed to compare refunds with the payments service; retrying");
-                }
-            }
-        };
+        let job = jobs.every(refunds.orders.config.watch_interval, "update refunds").delayed();
         // Safe to cancel at any point: a write in progress completes independently, and a lease expires.
-        shutdown.run_until_cancelled(rounds).await;
+        job.interruptible().run(|| refunds.sync_due()).await;
     })
 }
 

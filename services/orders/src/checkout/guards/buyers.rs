@@ -9,8 +9,8 @@ use std::time::Duration;
 
 use database::BoxFuture;
 use events::UserId;
+use service::jobs::Jobs;
 use service::{Caller, Error, Found, TokenKeys};
-use tokio_util::sync::CancellationToken;
 use users_client::guests::{GuestLimitApi, MAX_BUYERS, RecordBuyers};
 
 use crate::{Orders, SERVICE};
@@ -48,23 +48,15 @@ impl Buyers {
     }
 }
 
-/// Reports new buyers twice a second until `shutdown`.
+/// Reports new buyers twice a second until shutdown.
 pub fn report_buyers(
     service: Arc<Orders>,
     users: Arc<dyn GuestLimitApi>,
     keys: TokenKeys,
-    shutdown: CancellationToken,
+    jobs: Jobs,
 ) -> BoxFuture<'static, ()> {
     Box::pin(async move {
-        let report = async {
-            loop {
-                tokio::time::sleep(INTERVAL).await;
-                if let Err(error) = service.buyers.report(&*users, &keys).await {
-                    tracing::warn!(%error, "could not report buyers to the users service; retrying");
-                    tokio::time::sleep(RETRY_DELAY).await;
-                }
-            }
-        };
-        shutdown.run_until_cancelled(report).await;
+        let job = jobs.every(INTERVAL, "report buyers").delayed().retry_after(INTERVAL + RETRY_DELAY);
+        job.interruptible().run(|| service.buyers.report(&*users, &keys)).await;
     })
 }

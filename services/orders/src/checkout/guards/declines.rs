@@ -2,13 +2,11 @@
 
 pub(crate) mod repository;
 
-use std::time::Duration;
-
 use database::Command;
 use events::OrderId;
 use orders_client::{PaymentMethodKind, PlaceOrder};
+use service::jobs::{HOUR, Jobs};
 use service::{Caller, Error};
-use tokio_util::sync::CancellationToken;
 
 use crate::checkout::model::Stored;
 use crate::{Orders, OrdersConfig};
@@ -40,12 +38,7 @@ pub(crate) fn record<'a>(config: &OrdersConfig, moved: &[&Stored]) -> Option<Com
     (!orders.is_empty()).then(|| repository::record(orders, config.declines.window))
 }
 
-/// Deletes expired declines until `shutdown`.
-pub(crate) async fn prune_hourly(service: &Orders, shutdown: &CancellationToken) {
-    let mut hourly = tokio::time::interval(Duration::from_secs(60 * 60));
-    while shutdown.run_until_cancelled(hourly.tick()).await.is_some() {
-        if let Err(error) = repository::prune(&service.database).await {
-            tracing::warn!(%error, "could not prune declined payments; retrying in an hour");
-        }
-    }
+/// Deletes expired declines until shutdown.
+pub(crate) async fn prune_hourly(service: &Orders, jobs: &Jobs) {
+    jobs.every(HOUR, "prune declined payments").run(|| repository::prune(&service.database)).await;
 }

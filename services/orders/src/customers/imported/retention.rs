@@ -1,7 +1,7 @@
 //! Applies the shop's retention periods to imported orders. That of addresses starts with the import.
 
 use database::OldRows;
-use tokio_util::sync::CancellationToken;
+use service::jobs::Jobs;
 
 use crate::Orders;
 
@@ -25,13 +25,13 @@ database::statements! {
         queued AS (INSERT INTO customer_changes (user_id) SELECT DISTINCT user_id FROM done WHERE user_id IS NOT NULL)", progress!());
 }
 
-/// Erases old addresses and deletes expired orders, daily until `shutdown`.
-pub async fn run_daily(service: &Orders, shutdown: &CancellationToken) {
+/// Erases old addresses and deletes expired orders, daily until shutdown.
+pub async fn run_daily(service: &Orders, jobs: &Jobs) {
     let addresses = OldRows::new(FORGET_IMPORTED, service.config.addresses_kept_days);
     let prune = async {
         if let Some(days) = service.config.kept_days {
-            OldRows::new(PRUNE_IMPORTED, days).scan_daily(&service.database, "delete imported orders", shutdown).await;
+            jobs.scan_daily("delete imported orders", &OldRows::new(PRUNE_IMPORTED, days), &service.database).await;
         }
     };
-    tokio::join!(addresses.scan_daily(&service.database, "forget imported addresses", shutdown), prune);
+    tokio::join!(jobs.scan_daily("forget imported addresses", &addresses, &service.database), prune);
 }

@@ -8,6 +8,7 @@ use axum::response::{IntoResponse, Redirect, Response};
 use products_client::imports::{ImportOptions, ImportStatus, ImportsApi};
 use products_client::{GroupsApi, UpdateProduct};
 use service::guarded_client::Hosts;
+use service::jobs::Jobs;
 use testkit::eventually;
 use tokio::sync::Semaphore;
 
@@ -150,7 +151,7 @@ async fn an_edit_during_the_download_is_kept_and_another_worker_resumes() {
     let (importer, host) =
         (Importer::without_worker(Shop::without_consumers().await).with_hosts(Hosts::Any), Host::start().await);
     let first = importer.shop.shutdown.child_token();
-    let worker = tokio::spawn(shop_import::work(importer.imports.clone(), first.clone()));
+    let worker = tokio::spawn(shop_import::work(importer.imports.clone(), Jobs::new("products", first.clone())));
     let file = host.file("a,A,Title,Default Title,A,5,@slow.jpg,\nb,B,Title,Default Title,B,5,@slow.jpg,\n");
     let edit = async {
         host.wait_for_request("slow.jpg").await;

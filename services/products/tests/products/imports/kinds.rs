@@ -7,6 +7,7 @@ use events::UserId;
 use orders_client::imported::{ImportCustomers, ImportOrders, OrderImportApi};
 use products_client::imports::{ImportKind, ImportOptions, ImportStatus, ImportsApi, LineKind, MoveReportKind};
 use service::imports::{Effect, MAX_BYTES, Outcome, Outcomes};
+use service::jobs::Jobs;
 use service::{Api, Caller, Claims, Error, PageQuery, Permission, Role, async_methods};
 use shop_import::Owners;
 use tokio_util::sync::CancellationToken;
@@ -84,7 +85,7 @@ async fn report(importer: &Importer) -> MoveReportKind {
 #[tokio::test]
 async fn an_interrupted_import_repeats_only_its_last_batch() {
     let (importer, orders) = connected().await;
-    let worker = tokio::spawn(shop_import::work(importer.imports.clone(), orders.crash.clone()));
+    let worker = tokio::spawn(shop_import::work(importer.imports.clone(), Jobs::new("products", orders.crash.clone())));
     let numbers: Vec<String> = (1..300).map(|number| number.to_string()).collect();
     let id = importer.upload(&file(&format!("{} crash", numbers.join(" ")))).await;
     let preview = importer.preview(id, ImportOptions::default()).await;
