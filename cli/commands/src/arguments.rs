@@ -5,14 +5,15 @@ use std::path::PathBuf;
 use clap::{Parser, Subcommand};
 
 use crate::{
-    analytics, backup, bench, broker, completions, dlq, doctor, export, images, import, install, invocation, mail,
-    migrate, outbox, probe, psql, reset, restore, saga, secrets, serve, status, up, users,
+    analytics, backup, bench, broker, completions, customers, dlq, doctor, erase, export, images, import, install,
+    invocation, mail, migrate, numbers, outbox, probe, psql, reset, restore, saga, secrets, serve, status, up, users,
+    webhooks,
 };
 
 /// Help for the commands that the `./prost` script handles without this binary.
 const IN_THE_REPOSITORY: &str = "\
 Development commands (need the repository and Rust):
-  test       Run all tests against real servers (--quick: unit tests only)
+  test       Run the basic tests against real servers (--extended: all others)
   generate   Regenerate the API schemas and the web app's types
   chaos      Inject faults into a shop under load and check its invariants
   proof      Model-check and simulate the checkout
@@ -65,15 +66,25 @@ pub enum Command {
     Export(export::Options),
     /// Show where the images are stored, or move them to or from object storage
     Images(images::Options),
-    /// Promote a user to admin, or reset a password
+    /// Promote a user to admin, reset a password, or log everybody out
     Users(users::Options),
+    /// Rebuild the customer records
+    #[command(subcommand)]
+    Customers(customers::Action),
+    /// Erase the personal data of a closed account, withdrawals or old invoices
+    Erase(erase::Options),
+    /// Show the last order, invoice and credit note numbers, or continue after higher ones
+    Numbers(numbers::Options),
+    /// Disable all webhooks, e.g. in a restored copy
+    #[command(subcommand)]
+    Webhooks(webhooks::Action),
     /// Check the encryption of stored secrets, or rotate their key
     Secrets(secrets::Options),
     /// Inspect, replay or discard dead letters: messages that a service could not handle
     Dlq(dlq::Options),
     /// Inspect order sagas, and retry stuck ones
     Saga(saga::Options),
-    /// Inspect, retry or discard unpublished events
+    /// Inspect, retry or discard unpublished events, or publish events again
     Outbox(outbox::Options),
     /// List emails, and retry failed ones
     Mail(mail::Options),

@@ -1,10 +1,12 @@
-//! `prost images`: shows where the images are stored, and moves them.
+//! `prost images`: shows where the images are stored, and moves or deletes them.
 
 use products::image_store::{ImageStore, Place, StoreError, Usage};
+use products::lifecycle::{COMPACT_IMAGES, DELETE_IMAGE};
 use products_client::UPLOADS;
 use servers::Progress;
 
 use crate::{
+    backup::connect,
     data_folder::DataFolder,
     error::{Error, Result},
     operator,
@@ -19,7 +21,7 @@ pub struct Options {
     action: Action,
 }
 
-#[derive(Debug, Clone, Copy, clap::Subcommand)]
+#[derive(Debug, Clone, clap::Subcommand)]
 enum Action {
     /// Count the images in PostgreSQL and in the bucket
     Status,
@@ -28,6 +30,13 @@ enum Action {
         /// Destination of the images
         #[arg(long, value_name = "PLACE")]
         to: Target,
+    },
+    /// Free the disk space of images that have left PostgreSQL; blocks requests for images meanwhile
+    Compact,
+    /// Delete an image that the bucket has lost
+    Delete {
+        /// The image's file name
+        name: String,
     },
 }
 
@@ -43,8 +52,17 @@ enum Target {
 pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
     session::run(&folder, Needs::Databases, async |settings, progress| {
         let store = wire::image_store(settings).await?;
-        if let Action::Move { to } = options.action {
-            Box::pin(move_all(&store, to, progress)).await?;
+        match &options.action {
+            Action::Status => {}
+            Action::Move { to } => Box::pin(move_all(&store, *to, progress)).await?,
+            Action::Compact => connect(settings, products::SERVICE).await?.batch_execute(COMPACT_IMAGES).await?,
+            Action::Delete { name } => {
+                let file = name.strip_prefix(UPLOADS).unwrap_or(name);
+                if connect(settings, products::SERVICE).await?.execute(DELETE_IMAGE, &[&file]).await? == 0 {
+                    let fix = "Use the name that the failed backup or move printed";
+                    return Err(Error::failed(format!("no image in the bucket is named {name}"), fix));
+                }
+            }
         }
         let Usage { in_database, in_bucket } = store.usage().await?;
         terminal::finish(progress);

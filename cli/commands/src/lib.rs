@@ -9,10 +9,12 @@ mod backup;
 mod bench;
 mod broker;
 mod completions;
+mod customers;
 mod data_folder;
 mod dlq;
 mod doctor;
 mod down;
+mod erase;
 mod error;
 mod export;
 mod images;
@@ -22,6 +24,7 @@ mod invocation;
 mod logging;
 mod mail;
 mod migrate;
+mod numbers;
 mod open_files;
 mod operator;
 mod outbox;
@@ -42,6 +45,7 @@ mod status;
 mod terminal;
 mod up;
 mod users;
+mod webhooks;
 mod wire;
 
 use std::process::ExitCode;
@@ -51,6 +55,7 @@ use clap::{CommandFactory, Parser};
 use data_folder::DataFolder;
 use error::{Error, Result};
 use gateway::WebFiles;
+pub use wire::declared_tables;
 
 /// Runs the command that the program's arguments name. The gateway serves `web`.
 pub fn main(web: WebFiles) -> ExitCode {
@@ -89,6 +94,10 @@ async fn run(mut folder: DataFolder, arguments: Arguments, web: WebFiles) -> Res
         Command::Images(options) => Box::pin(images::run(folder, options)).await,
         Command::Secrets(options) => secrets::run(folder, options).await,
         Command::Users(options) => users::run(folder, options).await,
+        Command::Customers(action) => Box::pin(customers::run(folder, action)).await,
+        Command::Erase(options) => Box::pin(erase::run(folder, options)).await,
+        Command::Numbers(options) => Box::pin(numbers::run(folder, options)).await,
+        Command::Webhooks(action) => Box::pin(webhooks::run(folder, action)).await,
         Command::Dlq(options) => dlq::run(folder, options).await,
         Command::Saga(options) => saga::run(folder, options).await,
         Command::Outbox(options) => outbox::run(folder, options).await,

@@ -10,7 +10,7 @@ use uuid::Uuid;
 use crate::{
     error::{Error, Result},
     service_name::ServiceName,
-    signals,
+    signals, terminal,
 };
 
 /// Service filter and output format.
@@ -41,6 +41,27 @@ pub struct Reason {
     /// Reason to record in the audit log
     #[arg(long, value_name = "TEXT", value_parser = NonEmptyStringValueParser::new())]
     pub reason: String,
+}
+
+/// Confirmation of a destructive command.
+#[derive(Debug, Clone, clap::Args)]
+pub struct Confirmation {
+    /// Do not ask for confirmation
+    #[arg(long, global = true)]
+    yes: bool,
+}
+
+impl Confirmation {
+    /// Fails unless the user passed `--yes` or agrees now.
+    pub fn require(&self, question: &str) -> Result<()> {
+        match if self.yes { Some(true) } else { terminal::confirm(question)? } {
+            Some(true) => Ok(()),
+            Some(false) => Err(Error::failed("the command was not confirmed", "Nothing was changed")),
+            None => {
+                Err(Error::Usage("this command needs confirmation, but there is no terminal: add --yes".to_owned()))
+            }
+        }
+    }
 }
 
 /// Action on dead letters or failed events.

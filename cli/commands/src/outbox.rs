@@ -1,7 +1,9 @@
-//! `prost outbox status|list|retry|discard`: manages events that are recorded but not published.
+//! `prost outbox`: manages events that are recorded but not published, and publishes lost ones again.
 
 use std::sync::Arc;
 
+use chrono::{TimeDelta, Utc};
+use database::lifecycle::REPLAY_EVENTS;
 use events::EventId;
 use operations::{Operations, OperationsApi, OutboxFilter, OutboxStatus, UnsentEvent, UnsentStatus};
 use serde_json::json;
@@ -10,9 +12,11 @@ use service::Caller;
 use uuid::Uuid;
 
 use crate::{
+    backup::{connect, is_publisher},
     data_folder::DataFolder,
     error::{Error, Result},
     operator::{self, Reason, Resolution, Scope, Which, counted, shortened, time},
+    service_name::ServiceName,
     session::{self, Needs},
     terminal, wire,
 };
@@ -54,6 +58,12 @@ enum Action {
         #[command(flatten)]
         why: Reason,
     },
+    /// Publish recent events again, after the broker lost them; consumers skip duplicates
+    Republish {
+        /// Age of the oldest event to publish, in minutes
+        #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=525_600))]
+        minutes: u32,
+    },
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
@@ -81,6 +91,7 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
                 });
                 list(&all, OutboxFilter { status, about }, limit, json).await
             }
+            Action::Republish { minutes } => Box::pin(republish(settings, service, minutes, json)).await,
             Action::Retry { which } => resolve(&all, which, Resolution::Retry, progress, json).await,
             Action::Discard { which, why } => {
                 resolve(&all, which, Resolution::Discard(why.reason), progress, json).await
@@ -88,6 +99,21 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
         }
     })
     .await
+}
+
+async fn republish(settings: &wire::Settings, only: Option<ServiceName>, minutes: u32, json: bool) -> Result<()> {
+    let (since, mut queued) = (Utc::now() - TimeDelta::minutes(minutes.into()), 0);
+    for service in ServiceName::ALL.into_iter().filter(|service| only.is_none_or(|only| only == *service)) {
+        if is_publisher(&wire::migrations(service)?) {
+            queued += connect(settings, service.as_str()).await?.execute(REPLAY_EVENTS, &[&since]).await?;
+        } else if only.is_some() {
+            return Err(Error::Usage(format!("{service} publishes no events")));
+        }
+    }
+    if json {
+        return terminal::print_json(&json!({ "queued": queued }));
+    }
+    terminal::print(&format!("Events queued for publishing: {queued}\n"))
 }
 
 async fn status(all: &[Arc<Operations>], json: bool) -> Result<()> {

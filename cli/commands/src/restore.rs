@@ -2,7 +2,6 @@
 
 mod keep;
 mod load;
-mod numbers;
 mod report;
 mod secrets;
 mod source;
@@ -16,13 +15,13 @@ use servers::{Progress, Server};
 use tokio_postgres::Client;
 
 use self::keep::{Kept, Transactions};
-use self::numbers::Number;
 use crate::{
     backup::archive::Archive,
     backup::destination::is_file,
     backup::{APPLICATION, TABLES, images, is_migrated},
     data_folder::DataFolder,
     error::{Error, Result},
+    numbers::{self, Number},
     operator,
     service_name::ServiceName,
     session::{self, Needs},

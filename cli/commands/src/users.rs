@@ -1,12 +1,14 @@
-//! `prost users`: creates the first admin, promotes users, and resets passwords and two-factor authentication.
+//! `prost users`: creates the first admin, promotes users, resets credentials and ends sessions.
 
 use std::time::Duration;
 
 use tokio::time::{Instant, sleep};
 
 use crate::{
+    backup::connect,
     data_folder::DataFolder,
     error::{Error, Result},
+    operator::Confirmation,
     session::{self, Needs},
     terminal, wire,
 };
@@ -40,6 +42,10 @@ enum Action {
     },
     /// Print a one-time link that creates the first admin; it is valid for 24 hours, and replaces earlier links
     SetupLink,
+    /// End every session; guests cannot log in again, and access tokens work until they expire
+    EndSessions(Confirmation),
+    /// Refuse all earlier access tokens and the setup link, as a restore does; sessions continue
+    RevokeTokens,
 }
 
 /// Runs the command.
@@ -49,6 +55,9 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
         while folder.postgres().port().is_none() && folder.last_shop()?.is_none() && Instant::now() < end {
             sleep(Duration::from_millis(50)).await;
         }
+    }
+    if let Action::EndSessions(confirmation) = &options.action {
+        confirmation.require("Log out all staff, customers and guests?")?;
     }
     let told =
         session::run(&folder, Needs::Databases, async |settings, _| apply(settings, &options.action).await).await?;
@@ -71,6 +80,14 @@ async fn apply(settings: &wire::Settings, action: &Action) -> Result<String> {
             let caller = crate::operator::caller()?;
             wire::reset_totp(settings, &caller, email).await.map_err(|error| without_account(error, email))?;
             Ok(format!("{email} can now log in without a code.\n"))
+        }
+        Action::EndSessions(_) => {
+            let revoked = connect(settings, users::SERVICE).await?.execute(users::lifecycle::END_SESSIONS, &[]).await?;
+            Ok(format!("All sessions have ended. Refresh tokens revoked: {revoked}\n"))
+        }
+        Action::RevokeTokens => {
+            connect(settings, users::SERVICE).await?.batch_execute(users::lifecycle::VOID_TOKENS).await?;
+            Ok("Earlier access tokens and setup links are refused.\n".to_owned())
         }
         Action::SetupLink => match wire::new_setup_link(settings, &settings.setup_origin()?).await? {
             Some(link) => Ok(format!("{}\n", crate::up::setup_invitation(&link))),

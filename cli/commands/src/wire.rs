@@ -27,7 +27,9 @@ pub use imports::{exporter, with_importer};
 pub use names::{is_shared, isolation_given_up, login, names, serves_another_shop, shop_name};
 pub use operators::{accounts, mail_databases, operators, reports, sagas};
 pub use owner::{connect, ensure_database};
-pub use schemas::{ShopDatabase, check_schemas, databases, migrate_down, migrate_status, migrate_up, migrations};
+pub use schemas::{
+    ShopDatabase, check_schemas, databases, declared_tables, migrate_down, migrate_status, migrate_up, migrations,
+};
 pub use secrets::vaults;
 pub use seed::{is_past_demo, seed};
 pub use serve::serve;

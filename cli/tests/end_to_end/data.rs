@@ -3,6 +3,7 @@
 mod backup;
 mod images;
 mod import;
+mod lifecycles;
 mod personal_data;
 mod plans;
 pub mod pruning;

@@ -2,4 +2,5 @@
 
 mod ignored_tests;
 mod layers;
+mod lifecycles;
 mod metrics;

@@ -4,6 +4,7 @@ mod changes;
 mod consumers;
 mod facts;
 mod handlers;
+pub mod lifecycle;
 mod rebuild;
 mod reports;
 mod repository;
@@ -30,21 +31,6 @@ pub use time_zone::follow_time_zone;
 pub const SERVICE: &str = "analytics";
 /// Database schema name. The service has its own database.
 pub const SCHEMA: &str = "public";
-/// Tables that the service requires, besides those common to every schema.
-pub const TABLES: &[&str] = &[
-    "events_archive",
-    "facts",
-    "reports",
-    "secret_encryption",
-    "generations",
-    "webhooks",
-    "webhook_messages",
-    "webhook_deliveries",
-    "visits",
-    "visit_orders",
-    "missing_paths",
-];
-
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 
 /// Returns the service's operations.

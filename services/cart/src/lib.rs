@@ -14,6 +14,7 @@
 pub mod carts;
 #[doc(hidden)]
 pub mod catalogue;
+pub mod lifecycle;
 #[doc(hidden)]
 pub mod pricing;
 
@@ -50,26 +51,6 @@ pub const SERVICE: &str = "cart";
 
 /// Database schema that the service owns.
 pub const SCHEMA: &str = "cart";
-
-/// The service's tables, excluding [`content::TABLES`] and those that every schema has.
-pub const TABLES: &[&str] = &[
-    "products",
-    "carts",
-    "cart_items",
-    "destinations",
-    "destination_revisions",
-    "shipping_methods",
-    "discounts",
-    "discount_codes",
-    "imported_discounts",
-    "imported_code_uses",
-    "redemptions",
-    "redemption_keys",
-    "wrong_codes",
-    "saga_states",
-    "inventory_locks",
-    "tax_rates",
-];
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 

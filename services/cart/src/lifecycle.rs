@@ -5,7 +5,12 @@ use database::lifecycle::*;
 /// The service's tables, excluding those of `content` and those that every schema has.
 pub const TABLES: &[Table] = &[
     table("products", Reverted, Impersonal, Unaffected),
-    table("carts", Reverted, Personal("metadata private_metadata vat_id_check", Expires, Exported("carts")), Unaffected),
+    table(
+        "carts",
+        Reverted,
+        Personal("metadata private_metadata vat_id_check", Expires, Exported("carts")),
+        Unaffected,
+    ),
     table("cart_items", Reverted, Personal("metadata private_metadata", Expires, Exported("carts")), Unaffected),
     table("saga_states", Reverted, Personal("payload waiting_email", Expires, Omitted), Unaffected),
     table("inventory_locks", Reverted, Impersonal, Unaffected),

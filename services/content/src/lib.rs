@@ -3,6 +3,7 @@
 //! It runs in the cart service, which has its migrations, because checkout verifies the accepted terms in its own
 //! transaction. `cart-client` and `shop-settings` declare its operations.
 
+pub mod lifecycle;
 mod pages;
 mod settings;
 mod storefront;
@@ -13,10 +14,6 @@ pub use pages::check_terms;
 pub use settings::ShopSettings;
 use shop_settings::CurrentShop;
 pub use translations::shipping::{MethodTexts, ShippingMethods};
-
-/// The content's tables, in the schema of the cart service.
-pub const TABLES: &[&str] =
-    &["shop_settings", "pages", "page_versions", "menus", "layouts", "translations", "translated_pages"];
 
 /// Implements the operations on pages, menus, sections and translations.
 pub struct Content {

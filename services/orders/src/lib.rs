@@ -10,7 +10,7 @@ pub mod checkout;
 mod consumers;
 pub mod customers;
 mod emails;
-mod privacy;
+pub mod lifecycle;
 mod record;
 
 use std::sync::Arc;
@@ -47,49 +47,6 @@ use shop_settings::CurrentShop;
 pub const SERVICE: &str = "orders";
 /// Database schema name.
 pub const SCHEMA: &str = "orders";
-/// Tables that the service requires.
-pub const TABLES: &[&str] = &[
-    "orders",
-    "order_keys",
-    "order_items",
-    "saga_states",
-    "compensation_log",
-    "inventory_reservations",
-    "timeline",
-    "parcels",
-    "fulfillments",
-    "fulfillment_items",
-    "order_notes",
-    "order_refunds",
-    "order_refund_parts",
-    "order_edits",
-    "pending_edits",
-    "sales",
-    "sale_additions",
-    "sale_checks",
-    "returns",
-    "return_items",
-    "withdrawals",
-    "form_submissions",
-    "invoices",
-    "invoice_logos",
-    "invoice_series",
-    "invoices_due",
-    "change_feed",
-    "declined_payments",
-    "draft_orders",
-    "order_tags",
-    "past_mails",
-    "customers",
-    "customer_users",
-    "customer_changes",
-    "user_feed",
-    "imported_buyers",
-    "imported_orders",
-    "imported_totals",
-    mail::TABLE,
-];
-
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 
 /// Templates of the order emails.
@@ -142,7 +99,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         after_sale::fulfillments::tracking_files::repository::ALL,
         accounting::reconciliation::ALL,
         after_sale::refunds::repository::ALL,
-        privacy::ALL,
+        lifecycle::erasure::ALL,
         checkout::monitoring::problems::ALL,
         after_sale::returns::repository::ALL,
         after_sale::withdrawals::repository::ALL,
@@ -248,7 +205,7 @@ impl Orders {
         config: OrdersConfig,
     ) -> Arc<Orders> {
         let card_provider = payments.map(CardProvider::new);
-        let addresses = privacy::addresses(config.addresses_kept_days);
+        let addresses = lifecycle::erasure::addresses(config.addresses_kept_days);
         let placements = checkout::placement::batcher(database.clone(), config.reservation_deadline);
         let stored_responses = StoredResponses::new(database.clone());
         let shop = config.shop.clone();

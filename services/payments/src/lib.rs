@@ -16,6 +16,7 @@ mod gift_cards;
 mod handlers;
 mod hosted;
 mod item_refunds;
+pub mod lifecycle;
 mod live;
 /// Public for the `proof` crate, which calls these functions.
 #[doc(hidden)]
@@ -54,6 +55,7 @@ pub use provider::{
     ReversalOutcome, UnknownOutcome, WebhookSubject,
 };
 use service::Api;
+use service::jobs::Jobs;
 pub use stripe::{Movement, MovementKind, Stripe, StripeConfig, StripeMode, Untrusted, verify_stripe_signature};
 pub use test_provider::TestProvider;
 use tokio::sync::{Mutex, mpsc};
@@ -66,30 +68,6 @@ use worker::{ProviderResponse, Worker};
 pub const SERVICE: &str = "payments";
 /// Database schema name.
 pub const SCHEMA: &str = "payments";
-/// Tables that the service requires, besides those common to every schema.
-pub const TABLES: &[&str] = &[
-    "payments",
-    "refunds",
-    "disputes",
-    "connections",
-    "refused_keys",
-    "accounts",
-    "account_credits",
-    "gift_cards",
-    "gift_card_codes",
-    "gift_card_entries",
-    "gift_card_attempts",
-    "paypal_orders",
-    "payment_checks",
-    "shop_mode",
-    "stripe_intents",
-    "stripe_refund_keys",
-    "stripe_sessions",
-    "test_provider_charges",
-    "test_provider_pages",
-    "test_provider_refunds",
-];
-
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 
 /// Returns the service's operations.
@@ -177,25 +155,25 @@ impl Payments {
     }
 }
 
-/// Calls the providers and records their results until `shutdown`. Returns once every call in progress is recorded.
-pub fn background(service: Arc<Payments>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+/// Calls the providers and records their results until shutdown. Returns once every call in progress is recorded.
+pub fn background(service: Arc<Payments>, jobs: Jobs) -> BoxFuture<'static, ()> {
     Box::pin(async move {
         let mut responses = service.responses.lock().await;
         let finished = CancellationToken::new();
         let work = async {
-            service.worker.run(&shutdown).await;
+            service.worker.run(&jobs).await;
             finished.cancel();
         };
         let providers = service.worker.providers().names();
-        let count = gauges::run(&service.database, &providers, &shutdown);
+        let count = gauges::run(&service.database, &providers, &jobs);
         tokio::join!(
             work,
             recorder::run(&service.worker, &mut responses, &finished),
-            accounts::run(&service.worker, &shutdown),
-            checks::run(&service.worker, &shutdown),
-            live::run(&service.worker, &shutdown),
-            Box::pin(connections::run(&service.worker, &shutdown)),
-            Box::pin(problems::watch_keys(&service.worker, &shutdown)),
+            accounts::run(&service.worker, &jobs),
+            checks::run(&service.worker, &jobs),
+            live::run(&service.worker, &jobs),
+            connections::run(&service.worker, &jobs),
+            problems::watch_keys(&service.worker, &jobs),
             count
         );
     })

@@ -23,6 +23,7 @@ mod handlers;
 pub mod image_store;
 mod images;
 pub mod importing;
+pub mod lifecycle;
 pub mod model;
 mod order_stock;
 mod presence;
@@ -71,38 +72,6 @@ pub const SERVICE: &str = "products";
 
 /// Database schema that the service owns.
 pub const SCHEMA: &str = "catalog";
-
-/// The service's tables, excluding those that every schema has.
-pub const TABLES: &[&str] = &[
-    "categories",
-    "products",
-    "product_groups",
-    "price_history",
-    "pictures",
-    "picture_sizes",
-    "picture_bucket",
-    "unused_objects",
-    "inventory_history",
-    "order_holds",
-    "edit_holds",
-    "inventory_reservations",
-    "past_sales",
-    "imported_variants",
-    "old_urls",
-    "change_feed",
-    "redirects",
-    "customer_groups",
-    "customer_group_members",
-    "price_book",
-    "price_lists",
-    "past_price_lists",
-    "list_prices",
-    "past_list_prices",
-    "translations",
-    "price_indexes",
-    "indexed_prices",
-    "price_changes",
-];
 
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 

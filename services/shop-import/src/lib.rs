@@ -11,6 +11,7 @@ mod catalogue;
 mod downloads;
 mod handlers;
 mod inventory;
+pub mod lifecycle;
 mod model;
 mod owners;
 mod reader;
@@ -34,22 +35,6 @@ use service::guarded_client::{GuardedClient, Hosts, Policy};
 use shop_settings::CurrentShop;
 use tokio::sync::Notify;
 pub use worker::work;
-
-/// The tables of imports, in the products service's schema.
-pub const TABLES: &[&str] = &[
-    "picture_sources",
-    "imports",
-    "import_chunks",
-    "import_lines",
-    "import_downloads",
-    "moved_files",
-    "moved_records",
-    "import_baselines",
-    "imported_categories",
-    "imported_redirects",
-    "waiting_stock",
-    "woocommerce_fetches",
-];
 
 /// Downloads and WooCommerce pages also have shorter deadlines of their own, which include their redirects.
 const HTTP: Policy = Policy {

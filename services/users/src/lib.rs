@@ -14,6 +14,7 @@ mod guests;
 mod handlers;
 mod hasher;
 mod imports;
+pub mod lifecycle;
 pub mod metadata;
 mod model;
 mod password_hash;
@@ -41,8 +42,8 @@ use include_dir::{Dir, include_dir};
 pub use revocations::RevocationFeed;
 use secrets::{Column, Vault};
 use service::idempotency::StoredResponses;
+use service::jobs::{HOUR, Jobs};
 use service::{Api, TokenKeys};
-use tokio_util::sync::CancellationToken;
 pub use totp::reset_totp;
 use users_client::UsersApi;
 use users_client::address_book::AddressBookApi;
@@ -60,25 +61,6 @@ use users_client::verification::VerificationApi;
 pub const SERVICE: &str = "users";
 /// Database schema that the service owns.
 pub const SCHEMA: &str = "users";
-/// The service's tables, excluding those that every schema has.
-pub const TABLES: &[&str] = &[
-    "users",
-    "refresh_tokens",
-    "login_failures",
-    "new_guests",
-    "imported_users",
-    "user_changes",
-    "setup",
-    "connections",
-    "api_keys",
-    "backup_schedule",
-    "staff_roles",
-    "staff_invitations",
-    "problem_alerts",
-    mail::TABLE,
-    secrets::TABLE,
-];
-
 /// The service's columns of secrets.
 pub const SECRETS: &[Column] = &[totp::repository::SECRET, connections::SEALED];
 
@@ -157,18 +139,7 @@ impl Users {
     }
 }
 
-/// Runs the hourly cleanup of expired refresh tokens, expired login failures and old guests, until `shutdown`.
-pub fn background(service: Arc<Users>, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
-    Box::pin(async move {
-        let mut hourly = tokio::time::interval(std::time::Duration::from_secs(60 * 60));
-        loop {
-            tokio::select! {
-                _ = hourly.tick() => {}
-                () = shutdown.cancelled() => return,
-            }
-            if let Err(error) = service.prune().await {
-                tracing::warn!(%error, "could not prune guests, sessions and login failures; retrying in an hour");
-            }
-        }
-    })
+/// Runs the hourly cleanup of expired refresh tokens, expired login failures and old guests, until shutdown.
+pub fn background(service: Arc<Users>, jobs: Jobs) -> BoxFuture<'static, ()> {
+    Box::pin(async move { jobs.every(HOUR, "prune guests and sessions").run(|| service.prune()).await })
 }

@@ -6,6 +6,7 @@
 
 mod handlers;
 mod http;
+pub mod lifecycle;
 mod loader;
 mod messages;
 mod model;

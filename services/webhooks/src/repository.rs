@@ -12,6 +12,7 @@ macro_rules! of_shop {
         )
     };
 }
+pub(crate) use of_shop;
 
 pub mod endpoints;
 pub mod log;

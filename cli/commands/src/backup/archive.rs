@@ -74,7 +74,7 @@ impl Manifest {
     /// Returns the number of orders, including failed ones.
     pub fn orders(&self) -> u64 {
         let tables = self.schemas.get(orders::SERVICE).into_iter().flat_map(|schema| &schema.tables);
-        tables.filter(|table| table.name == "orders").map(|table| table.rows).sum()
+        tables.filter(|table| table.name == orders::lifecycle::ORDERS).map(|table| table.rows).sum()
     }
 
     /// Returns the number of rows in all tables.

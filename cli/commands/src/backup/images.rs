@@ -5,6 +5,7 @@ use futures_util::stream::BoxStream;
 use futures_util::{StreamExt, TryStreamExt};
 use hyper::body::Bytes;
 use products::image_store::{StoreError, copy_text, read_object};
+use products::lifecycle::IMAGES;
 use storage::Bucket;
 use tokio_postgres::CopyOutStream;
 
@@ -15,23 +16,12 @@ const CONCURRENT_READS: usize = 8;
 /// A null in the text format of `COPY`.
 const NULL: &[u8] = br"\N";
 
-/// Positions of columns in a row of `pictures`.
+/// Positions of columns in a row of [`IMAGES`].
 #[derive(Clone, Copy)]
 struct Positions {
     file: usize,
     bytes: usize,
     object: usize,
-}
-
-/// Returns the `WHERE` clause that leaves out a table's references to the bucket. Sizes are computed again on demand.
-pub fn condition(service: &str, table: &str, columns: &[String]) -> &'static str {
-    match (service, table) {
-        (products::SERVICE, "unused_objects" | "picture_bucket") => " WHERE false",
-        (products::SERVICE, "picture_sizes") if columns.iter().any(|column| column == "object") => {
-            " WHERE object IS NULL"
-        }
-        _ => "",
-    }
 }
 
 /// Returns a table's rows, with each image's bytes in place of its object's name.
@@ -44,7 +34,7 @@ pub fn inline(
 ) -> BoxStream<'static, Result<Bytes>> {
     let rows = rows.map_err(Error::from);
     let positions = ["file", "bytes", "object"].map(|name| columns.iter().position(|column| column == name));
-    let (products::SERVICE, "pictures", [Some(file), Some(bytes), Some(object)]) = (service, table, positions) else {
+    let (products::SERVICE, IMAGES, [Some(file), Some(bytes), Some(object)]) = (service, table, positions) else {
         return rows.boxed();
     };
     let (bucket, positions) = (bucket.cloned(), Positions { file, bytes, object });

@@ -8,6 +8,7 @@ use service::jobs::{Jobs, Next};
 use tokio::time::timeout;
 use tokio_postgres::Client;
 use tokio_util::sync::CancellationToken;
+use users::lifecycle::backup_schedule::{BEGUN, FAILED, FORGET, LOCK, NEXT, REGISTER, SUCCEEDED};
 
 use super::names::{self, Name};
 use super::{Backup, connect};
@@ -30,27 +31,6 @@ const FAILURE_CHARS: usize = 500;
 
 /// The session is idle during a backup. Keepalives release the lock of a host that has vanished.
 const SESSION: &str = "SET idle_session_timeout = 0; SET tcp_keepalives_idle = 60";
-const LOCK: &str = "SELECT pg_try_advisory_lock(hashtext('users.backup_schedule')::bigint)";
-/// Applies the settings at startup ($4), or if no schedule is stored. A new destination, new keys or a failure make a
-/// backup due at once.
-const REGISTER: &str = "INSERT INTO backup_schedule AS stored (destination, recipients) VALUES ($1, $2)
-    ON CONFLICT (id) DO UPDATE SET destination = $1, recipients = $2, failures = 0, (due_at, retry_at) = (
-        SELECT CASE WHEN at_once THEN now() ELSE least(stored.due_at, stored.succeeded_at + make_interval(secs => $3)) END,
-               CASE WHEN NOT at_once THEN stored.retry_at END
-        FROM (SELECT (stored.destination, stored.recipients) IS DISTINCT FROM ($1, $2) OR stored.failure IS NOT NULL) AS due (at_once))
-    WHERE $4 OR stored.destination IS NULL";
-const NEXT: &str = "SELECT series, now(), greatest(due_at, retry_at) FROM backup_schedule";
-/// A backup that takes the process down with it must not do so again at every start.
-const BEGUN: &str = "UPDATE backup_schedule SET retry_at = now() + make_interval(secs => least($1::float8, 900))";
-/// The pause lasts at least as long as the backup, so that vacuuming can catch up.
-const SUCCEEDED: &str =
-    "UPDATE backup_schedule SET succeeded_at = $1, took = now() - $1::timestamptz, name = $2, size_bytes = $3,
-    due_at = greatest($1::timestamptz + make_interval(secs => $4), now() + (now() - $1::timestamptz)),
-    failure = $5, failures = 0, retry_at = NULL";
-/// The delay doubles from 15 seconds to 15 minutes, but never exceeds the interval.
-const FAILED: &str = "UPDATE backup_schedule SET failure = $1, failures = failures + 1,
-    retry_at = now() + make_interval(secs => least($2::float8, 900, 15 << least(failures, 6)))";
-const FORGET: &str = "UPDATE backup_schedule SET destination = NULL, failure = NULL";
 
 /// The thread that takes scheduled backups.
 pub struct Scheduler {

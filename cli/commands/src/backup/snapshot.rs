@@ -195,9 +195,11 @@ async fn dump(
     for row in client.query(TABLES, &[&schema]).await? {
         let (name, columns): (String, Vec<String>) = (row.get(0), row.get(1));
         writer.start_table(service, &name).map_err(unwritable())?;
-        let own = shop.filter(|_| name == "webhooks" && columns.iter().any(|column| column == "shop"));
-        let own = own.map(|shop| format!(" WHERE shop = '{}'", shop.replace('\'', "''")));
-        let own = own.as_deref().unwrap_or_else(|| images::condition(service, &name, &columns));
+        let own = match (service, shop) {
+            (products::SERVICE, _) => products::lifecycle::backup_filter(&name, &columns).to_owned(),
+            (_, Some(shop)) => webhooks::lifecycle::backup_filter(&name, &columns, shop).unwrap_or_default(),
+            _ => String::new(),
+        };
         let copy = format!("COPY (SELECT {} FROM {schema}.{}{own}) TO STDOUT", quoted_list(&columns), quoted(&name));
         let bucket = settings.tunables.products.image_bucket.as_ref();
         let mut stream = images::inline(client.copy_out(copy.as_str()).await?, bucket, service, &name, &columns);

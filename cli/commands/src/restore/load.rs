@@ -3,6 +3,7 @@
 use std::io::{Cursor, Read};
 
 use chrono::{DateTime, NaiveDate, Utc};
+use database::lifecycle::{RENEW_RECORDS, REPLAY_EVENTS};
 use database::migrate::{Migration, Migrations, Roles};
 use futures_util::SinkExt;
 use servers::Progress;
@@ -13,7 +14,7 @@ use crate::{
     backup::archive::{Archive, CHUNK, Schema, Table},
     backup::{TABLES, is_publisher, quoted, quoted_list},
     error::{Error, Result},
-    terminal,
+    terminal, wire,
 };
 
 /// Statements that empty a schema. Its privileges, its extensions and the table that records its roles stay.
@@ -39,12 +40,6 @@ const RECORD_MIGRATION: &str =
 /// Never lowers a sequence, because a rollback would not raise it again.
 const SET_SEQUENCE: &str =
     "SELECT setval(s, greatest($2::bigint, pg_sequence_last_value(s))) FROM to_regclass(quote_ident($1)) AS s";
-const REPLAY_EVENTS: &str = "INSERT INTO outbox (event_id, recorded_at)
-    SELECT event_id, recorded_at FROM events WHERE recorded_at >= $1 ON CONFLICT DO NOTHING";
-/// An old backup's records would otherwise be pruned at startup, and the replayed events applied twice. The margin is
-/// for the clocks of different servers.
-const RENEW_RECORDS: &str = "UPDATE idempotency_records SET created_at = now()
-    WHERE created_at >= $1::timestamptz - interval '10 minutes' AND action NOT LIKE 'http:%'";
 
 /// Replaces `schemas` with the backup's in the client's open transaction, migrates them, and queues the events since
 /// `replay_from` for publishing.
@@ -77,7 +72,7 @@ pub async fn replace(
         }
         if schema == "messaging" {
             // The replay replaces the messages of the old broker.
-            client.batch_execute("DELETE FROM broker_use").await?;
+            messaging::switch::forget_broker(client).await.map_err(|error| wire::Error::Transport(error.into()))?;
         } else {
             client.execute(RENEW_RECORDS, &[&replay_from]).await?;
         }

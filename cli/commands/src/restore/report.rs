@@ -3,6 +3,8 @@
 use std::collections::{HashMap, HashSet};
 
 use chrono::{DateTime, TimeDelta, Utc};
+use orders::lifecycle::restore::NUMBERS_OF_ORDERS;
+use payments::lifecycle::KNOWN_REFERENCES;
 use payments::{Movement, MovementKind};
 use uuid::Uuid;
 
@@ -10,35 +12,12 @@ use super::keep::Kept;
 use crate::{
     backup::connect,
     error::{Error, Result},
-    operator, terminal,
+    numbers, operator, terminal,
     wire::{self, Settings},
 };
 
 /// A payment may be created some time before it is paid.
 const LOOK_BACK: TimeDelta = TimeDelta::days(1);
-
-const KNOWN_REFERENCES: &str =
-    "SELECT provider_ref FROM payments.payments WHERE provider_ref = ANY ($1) AND captured > 0
-    UNION ALL SELECT intent_id FROM payments.stripe_intents JOIN payments.payments ON id = payment_id
-        WHERE intent_id = ANY ($1) AND status = 'pending' AND processing
-    UNION ALL SELECT provider_ref FROM payments.refunds WHERE provider_ref = ANY ($1)";
-const ORDER_NUMBERS: &str = "SELECT order_id, number FROM order_keys WHERE order_id = ANY ($1)";
-const LAST_NUMBERS: &str = "SELECT 'P-' || last_value FROM order_numbers WHERE is_called
-    UNION ALL (SELECT series || '-' || lpad(last_sequence::text, greatest(6, length(last_sequence::text)), '0')
-               FROM invoice_series ORDER BY series)";
-const ACCESS: &str = "(SELECT format('%s: %s, %s two-factor authentication',
-            CASE WHEN u.role = 'admin' THEN 'Admin' ELSE 'Staff (' || r.name || ')' END, u.email,
-            CASE WHEN u.totp_enabled THEN 'with' ELSE 'without' END)
-        FROM users u LEFT JOIN staff_roles r ON r.id = u.staff_role_id
-        WHERE u.deleted_at IS NULL AND (u.role = 'admin' OR r.id IS NOT NULL) ORDER BY 1)
-    UNION ALL SELECT 'No admin of your own: create one with the command `users setup-link`'
-        WHERE NOT EXISTS (SELECT FROM users WHERE role = 'admin' AND deleted_at IS NULL AND email <> 'admin@prost.example')
-    UNION ALL (SELECT 'Invitation: ' || email FROM staff_invitations WHERE expires_at > now() ORDER BY id)
-    UNION ALL (SELECT format('API key: %s (%s…)', name, prefix) FROM api_keys
-        WHERE revoked_at IS NULL AND coalesce(expires_at > now(), true) ORDER BY id)";
-const WEBHOOKS: &str = "SELECT 'Webhook: ' || url FROM webhooks WHERE enabled ORDER BY id";
-const MODE: &str = "SELECT CASE WHEN EXISTS (SELECT FROM shop_settings WHERE settings ->> 'live' = 'true')
-    THEN 'Mode: live' ELSE 'Mode: test, not live' END";
 
 const UNDONE: &str = "\
 The restore could not read all of this shop's later state, so changes since the backup may be undone. Repeat them: revoked API keys and
@@ -51,17 +30,18 @@ again with --continue-after NUMBER before you start the shop.
 /// Describes what was kept of the replaced shop, and lists who has access now and the last numbers.
 pub async fn review(settings: &Settings, kept: &Kept) -> Result<String> {
     let mut access = Vec::new();
-    for (service, query) in [(users::SERVICE, ACCESS), (analytics::SERVICE, WEBHOOKS), (cart::SERVICE, MODE)] {
-        access.extend(lines(settings, service, query).await?);
+    for (service, query) in [
+        (users::SERVICE, users::lifecycle::REVIEW),
+        (analytics::SERVICE, webhooks::lifecycle::REVIEW),
+        (cart::SERVICE, content::lifecycle::REVIEW),
+    ] {
+        let rows = connect(settings, service).await?.query(query, &[]).await?;
+        access.extend(rows.iter().map(|row| row.get::<_, String>(0)));
     }
-    Ok(review_text(kept, &access, &lines(settings, orders::SERVICE, LAST_NUMBERS).await?))
+    Ok(review_text(kept, &access, &numbers::last(&connect(settings, orders::SERVICE).await?).await?))
 }
 
-async fn lines(settings: &Settings, service: &str, query: &str) -> Result<Vec<String>> {
-    Ok(connect(settings, service).await?.query(query, &[]).await?.iter().map(|row| row.get(0)).collect())
-}
-
-fn review_text(kept: &Kept, access: &[String], last_numbers: &[String]) -> String {
+fn review_text(kept: &Kept, access: &[String], last_numbers: &str) -> String {
     let list = |lines: &[String]| lines.iter().map(|line| format!("  {line}\n")).collect::<Vec<_>>().concat();
     let mut text = "Access tokens from before the restore are refused.\n".to_owned();
     if !kept.lines.is_empty() {
@@ -73,8 +53,7 @@ fn review_text(kept: &Kept, access: &[String], last_numbers: &[String]) -> Strin
     if !kept.is_same_shop || !kept.failures.is_empty() {
         text.push_str(UNDONE);
     }
-    let last = if last_numbers.is_empty() { "none".to_owned() } else { last_numbers.join(", ") };
-    format!("{text}\nReview the restored shop:\n{}  Last numbers: {last}\n\n", list(access))
+    format!("{text}\nReview the restored shop:\n{}  Last numbers: {last_numbers}\n\n", list(access))
 }
 
 /// Compares the shop's payments with those of its providers, as far as they can be listed.
@@ -114,7 +93,7 @@ async fn at_stripe(settings: &Settings, taken_at: DateTime<Utc>) -> Result<Strin
     }
     // Stripe knows the order id of every payment, also if the restore lost that order.
     let ids: Vec<Uuid> = missing.iter().filter_map(|movement| movement.order_id).collect();
-    let rows = connect(settings, orders::SERVICE).await?.query(ORDER_NUMBERS, &[&ids]).await?;
+    let rows = connect(settings, orders::SERVICE).await?.query(NUMBERS_OF_ORDERS, &[&ids]).await?;
     let numbers: HashMap<Uuid, &str> = rows.iter().map(|row| (row.get(0), row.get(1))).collect();
     let row = |movement: &Movement| {
         [
@@ -155,7 +134,7 @@ mod tests {
     #[test]
     fn the_review_warns_unless_every_later_change_was_kept() {
         let text = |is_same_shop, failures| {
-            review_text(&Kept { is_same_shop, failures, ..Kept::default() }, &["Mode: live".to_owned()], &[])
+            review_text(&Kept { is_same_shop, failures, ..Kept::default() }, &["Mode: live".to_owned()], "none")
         };
         assert!(!text(true, Vec::new()).contains(UNDONE));
         assert!(text(false, Vec::new()).contains(UNDONE));

@@ -32,7 +32,7 @@ pub async fn operators(settings: &Settings, only: Option<ServiceName>) -> Result
 pub async fn mail_databases(settings: &Settings, only: Option<ServiceName>) -> Result<Vec<Database>, Error> {
     let mut all = Vec::new();
     for service in Settings::with_database().filter(|service| only.is_none_or(|only| only == *service)) {
-        if tables(service).contains(&mail::TABLE) {
+        if tables(service).iter().any(|table| table.name == mail::TABLE) {
             all.push(open(settings, service).await?);
         }
     }

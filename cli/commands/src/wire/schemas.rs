@@ -49,9 +49,9 @@ pub fn migrations(service: ServiceName) -> Result<Migrations, Error> {
 pub fn tables(service: ServiceName) -> Vec<Table> {
     match service {
         ServiceName::Users => users::lifecycle::TABLES.to_vec(),
-        ServiceName::Products => [products::TABLES, shop_import::TABLES].concat(),
-        ServiceName::Cart => [cart::TABLES, content::TABLES].concat(),
-        ServiceName::Orders => orders::TABLES.to_vec(),
+        ServiceName::Products => [products::lifecycle::TABLES, shop_import::lifecycle::TABLES].concat(),
+        ServiceName::Cart => [cart::lifecycle::TABLES, content::lifecycle::TABLES].concat(),
+        ServiceName::Orders => orders::lifecycle::TABLES.to_vec(),
         ServiceName::Payments => payments::lifecycle::TABLES.to_vec(),
         ServiceName::Analytics => [analytics::lifecycle::TABLES, webhooks::lifecycle::TABLES].concat(),
         ServiceName::Gateway => Vec::new(),

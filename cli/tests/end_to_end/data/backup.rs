@@ -228,10 +228,39 @@ async fn a_shop_on_rabbitmq_is_replaced_only_with_consent_and_finishes_its_order
     Box::pin(revoked.assert_kept(&shop)).await;
     oracle::holds(&shop, 0, SOON).await;
 
+    Box::pin(recovery_commands_work(&shop)).await;
+}
+
+/// Runs the commands for a restored copy, and for a point-in-time recovery.
+async fn recovery_commands_work(shop: &Shop) {
     let page = include_str!("../../../../docs/operators/backup.md");
-    let analytics = testkit::connect(shop.setting("ANALYTICS_DATABASE_URL")).await;
-    for line in page.lines().filter(|line| line.starts_with("prost psql")) {
-        let database = if line.contains("--service analytics") { &analytics } else { &owner };
-        database.batch_execute(line.split('"').nth(1).expect("a statement")).await.expect(line);
+    let line = page.lines().find(|line| line.starts_with("prost numbers")).expect("how to continue the numbers");
+    let printed = shop.run(&Vec::from_iter(line.split(' ').skip(1)));
+    assert!(printed.contains("P-200000") && printed.contains("INV-2026-001234"), "{printed}");
+    shop.assert_fails(&["numbers", "--continue-after", "P-199999"], "the shop has a higher number");
+    shop.assert_fails(&["outbox", "republish", "--minutes", "5", "--service", "analytics"], "publishes no events");
+
+    let (owner, analytics) = (shop.database.owner().await, connect(shop.analytics_url()).await);
+    let spoil = "UPDATE orders.customers SET order_count = 999 WHERE account_id IS NOT NULL RETURNING id";
+    eventually(SOON, || async { owner.query(spoil, &[]).await.expect("update").pop().ok_or("no customer".to_owned()) })
+        .await;
+    for (command, database, rows) in [
+        (&["customers", "rebuild"][..], &owner, "orders.customers WHERE order_count = 999"),
+        (&["webhooks", "disable", "--yes"], &analytics, "webhooks WHERE enabled"),
+        (&["users", "end-sessions", "--yes"], &owner, "users.refresh_tokens WHERE revoked_at IS NULL"),
+    ] {
+        let count = format!("SELECT count(*) FROM {rows}");
+        assert!(!shop.run(command).ends_with(": 0\n"), "{command:?} found nothing");
+        eventually(SOON, || async {
+            if oracle::count(database, &count).await == 0 { Ok(()) } else { Err(count.clone()) }
+        })
+        .await;
     }
+    let earlier = shop.client().signed_in(Role::User);
+    shop.run(&["users", "revoke-tokens"]);
+    eventually(SOON, || async {
+        let refusal = earlier.try_graphql("{ __typename }", serde_json::json!({})).await.err();
+        refusal.filter(|text| text.contains("UNAUTHENTICATED")).ok_or("the token still works".to_owned())
+    })
+    .await;
 }

@@ -13,12 +13,6 @@ const IMAGE_BASE64: &str = "iVBORw0KGgoJ";
 const UPLOAD: &str = r#"mutation($content: String!) {
     uploadPicture(input: {contentType: "image/png", contentBase64: $content}) { url } }"#;
 
-fn assert_refused(shop: &Shop, arguments: &[&str], reason: &str) {
-    let output = shop.command(arguments).output().expect("run prost");
-    let errors = String::from_utf8_lossy(&output.stderr);
-    assert!(!output.status.success() && errors.contains(reason), "expected `{reason}`: {errors}");
-}
-
 #[tokio::test]
 async fn s3_images_are_in_a_backup_that_restores_without_the_bucket() {
     let (s3, mut shop) = tokio::join!(ObjectStorage::start(), Shop::migrated(Transport::Postgres));
@@ -33,13 +27,16 @@ async fn s3_images_are_in_a_backup_that_restores_without_the_bucket() {
         assert!(shop.run(&["images", "move", "--to", place]).contains("Images moved: 1\n"));
     }
     let file = std::env::temp_dir().join(format!("prost-{}.zip", uuid::Uuid::new_v4())).display().to_string();
+    shop.run(&["images", "compact"]);
     shop.run(&["backup", &file]);
 
     shop.end("all", Signal::SIGKILL);
     s3.stop().await;
     shop.change_setting("IMAGES_TO", None);
-    assert_refused(&shop, &["backup", &format!("{file}.2")], "IMAGES_TO is not set");
-    assert_refused(&shop, &["serve", "products"], "images are in s3://shop/images");
+    shop.assert_fails(&["backup", &format!("{file}.2")], "IMAGES_TO is not set");
+    shop.assert_fails(&["serve", "products"], "images are in s3://shop/images");
+    assert!(shop.run(&["images", "delete", url]).contains("Images in the bucket: 0\n"));
+    shop.assert_fails(&["images", "delete", url], "no image in the bucket is named");
     shop.run(&["restore", &file, "--yes"]);
     std::fs::remove_file(file).unwrap();
     let known = shop.database.owner().await.query("TABLE catalog.unused_objects", &[]).await.unwrap();

@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use database::lifecycle::{Erased, Exported, Personal};
 use serde_json::{Value, json};
 use testkit::connect;
-use tokio_postgres::Client as Postgres;
 use uuid::Uuid;
 
+use super::lifecycles::{TABLES, declared};
 use crate::support::after_sale::one_unit;
 use crate::support::{Shop, Transport, client, oracle};
 use service::Role;
@@ -21,39 +22,37 @@ const COMMENT: &str = "my neighbour Charles opened it";
 const NOTE: &str = "leave it with Mrs Babbage";
 const SAVED_STREET: &str = "7 Compiler Close";
 const PARCEL: &str = "00340434161094042557";
+const PAGE: &str = include_str!("../../../../docs/operators/personal-data.md");
+/// Completes the withdrawal, and adds an old invoice and a use of a discount.
+const ERASABLE_ROWS: &str = "UPDATE orders.withdrawals SET done_at = now();
+    INSERT INTO orders.invoices SELECT old.* FROM orders.invoices i, jsonb_populate_record(i, jsonb_build_object(
+        'id', gen_random_uuid(), 'order_id', gen_random_uuid(), 'series', 'OLD', 'number', 'OLD-1', 'issued_on', '2015-12-31')) old;
+    INSERT INTO cart.redemptions (order_id, discount_id, state, user_id, email_hash, currency, discounted, order_total)
+        SELECT id, id, 'confirmed', user_id, 'hash', currency, 0, total FROM orders.orders LIMIT 1";
 
 /// The documented places of one kind of data: rows of the table whose second column names it.
 fn documented(kind: &str) -> BTreeSet<String> {
-    let text = include_str!("../../../../docs/operators/personal-data.md");
-    let rows = text.lines().filter(|line| line.starts_with("| `"));
+    let rows = PAGE.lines().filter(|line| line.starts_with("| `"));
     let cells = rows.map(|row| row.split('|').map(str::trim).collect::<Vec<_>>());
     cells.filter(|cells| cells[2].contains(kind)).map(|cells| cells[1].trim_matches('`').to_owned()).collect()
 }
 
-/// Every table of a database that has a row with this text in it.
-async fn tables_containing(database: &Postgres, text: &str) -> BTreeSet<String> {
-    let tables = "SELECT n.nspname::text AS schema, c.relname::text AS name FROM pg_class c
-                  JOIN pg_namespace n ON n.oid = c.relnamespace
-                  WHERE c.relkind = 'r' AND n.nspname NOT IN ('pg_catalog', 'information_schema')";
+/// Returns every table that contains this text, and checks that it declares those columns as personal.
+async fn everywhere(shop: &Shop, text: &str) -> BTreeSet<String> {
     let mut found = BTreeSet::new();
-    for row in database.query(tables, &[]).await.expect("list the tables") {
-        let (schema, name): (String, String) = (row.get("schema"), row.get("name"));
-        let sql = format!("SELECT EXISTS (SELECT 1 FROM {schema}.{name} t WHERE t::text ILIKE $1) AS found");
-        let row = database.query_one(&sql, &[&format!("%{text}%")]).await.expect("search a table");
-        if row.get("found") {
-            let name = if name.starts_with("events_2") || name == "events_default" { "events" } else { &name };
-            found.insert(format!("{schema}.{name}"));
+    for database in [shop.database.owner().await, connect(shop.analytics_url()).await] {
+        for table in database.query(TABLES, &[]).await.expect("list the tables") {
+            let name: &str = table.get(0);
+            let sql = format!("SELECT c.key FROM {name} t, jsonb_each_text(to_jsonb(t)) c WHERE c.value ILIKE $1");
+            for row in database.query(&sql, &[&format!("%{text}%")]).await.expect("search a table") {
+                let column: &str = row.get(0);
+                let is_declared =
+                    matches!(declared(name).data, Personal(all, ..) if all.split(' ').any(|it| it == column));
+                assert!(is_declared, "{name}.{column} contains `{text}`, but is not declared as personal");
+                found.insert(name.replace("public.", "analytics."));
+            }
         }
     }
-    found
-}
-
-async fn everywhere(shop: &Shop, text: &str) -> BTreeSet<String> {
-    let mut found = tables_containing(&shop.database.owner().await, text).await;
-    let analytics = connect(shop.analytics_url()).await;
-    found.extend(
-        tables_containing(&analytics, text).await.into_iter().map(|table| table.replace("public.", "analytics.")),
-    );
     found
 }
 
@@ -122,6 +121,7 @@ async fn personal_data_is_stored_as_documented_until_the_account_is_closed() {
     let id = registered["registerUser"]["user"]["id"].as_str().expect("an id");
     let export = call(&shop, reqwest::Method::GET, &format!("/profile/{id}/export"), token).await;
     assert_eq!(export["user"]["email"], EMAIL);
+    assert_exported_as_declared(&admin, &sent).await;
 
     call(&shop, reqwest::Method::DELETE, &format!("/profile/{id}"), token).await;
     oracle::holds(&shop, 0, SOON).await;
@@ -133,12 +133,58 @@ async fn personal_data_is_stored_as_documented_until_the_account_is_closed() {
     let owner = shop.database.owner().await;
     assert_eq!(oracle::count(&owner, "SELECT count(*) FROM orders.orders").await, 3, "orders are kept");
     assert_eq!(oracle::count(&owner, "SELECT count(*) FROM orders.invoices").await, 1, "invoices are kept");
+    Box::pin(erase_with_commands(&shop, id)).await;
 
     let log = shop.postgres.as_ref().expect("a private PostgreSQL").log();
     assert!(log.contains("duration: ") && log.contains("users_email_unique"), "the log lacks the expected lines");
     let leaked =
         log.lines().find(|line| [EMAIL, STREET, CANCEL_REASON, PARCEL, COMMENT].iter().any(|text| line.contains(text)));
     assert_eq!(leaked, None, "PostgreSQL's log");
+}
+
+/// Compares the keys of the export of an order's customer with those that the tables declare.
+async fn assert_exported_as_declared(admin: &client::Client, order: &str) {
+    let found =
+        admin.graphql("query($id: ID!) { order(id: $id) { customerRecord { id } } }", json!({"id": order})).await;
+    let copy =
+        admin.graphql("query($id: ID!) { customerData(id: $id) }", found["order"]["customerRecord"].clone()).await;
+    let copy: Value = serde_json::from_str(copy["customerData"].as_str().expect("an export")).expect("JSON");
+    let keys = [&copy, &copy["purchases"]].into_iter().flat_map(|part| part.as_object().expect("an object").keys());
+    // An export has `imported_orders` only if there are any.
+    let keys = keys.map(String::as_str).filter(|key| *key != "purchases").chain(["imported_orders"]);
+    let declared = commands::declared_tables().into_iter().filter_map(|(_, table)| match table.data {
+        Personal(_, _, Exported(key)) => Some(key),
+        _ => None,
+    });
+    assert_eq!(BTreeSet::from_iter(keys), BTreeSet::from_iter(declared));
+}
+
+/// Erases the remaining data of a closed account with the commands of the manual.
+async fn erase_with_commands(shop: &Shop, user: &str) {
+    let (owner, nobody) = (shop.database.owner().await, Uuid::nil().to_string());
+    shop.assert_fails(&["erase", "orders", user], "add --yes");
+    shop.assert_fails(&["erase", "orders", &nobody, "--yes"], "has no orders");
+    shop.assert_fails(&["erase", "discount-uses", user, "--yes"], "has used no discount");
+    shop.assert_fails(&["erase", "withdrawals", "nobody@example.org", "--yes"], "no withdrawal has");
+    shop.assert_fails(&["erase", "invoices", "--before", "9999-01-01", "--yes"], "not in the future");
+    assert!(shop.run(&["erase", "withdrawals", EMAIL, "--yes"]).contains("which stay: 1"));
+    owner.batch_execute(ERASABLE_ROWS).await.expect("add rows to erase");
+
+    let erase = |line: &str| {
+        let line = line.replace("USER_ID", user).replace("ines@example.com", &EMAIL.to_uppercase());
+        shop.run(&Vec::from_iter(line.split(' ').skip(1).chain(["--yes"])))
+    };
+    let printed: String = PAGE.lines().filter(|line| line.starts_with("prost erase")).map(erase).collect();
+    for expected in ["notes deleted: 1\n", "Orders erased: 3\n", "Withdrawals deleted: 1\n", "uses erased: 1\n"] {
+        assert!(printed.contains(expected), "{expected}: {printed}");
+    }
+    assert_eq!(oracle::count(&owner, "SELECT count(*) FROM cart.redemptions WHERE email_hash <> ''").await, 0);
+    owner.batch_execute("DELETE FROM orders.invoices").await.expect_err("the newer invoice stays, and is protected");
+    for text in [EMAIL, STREET, CANCEL_REASON, COMMENT, NOTE, SAVED_STREET, PARCEL] {
+        for table in everywhere(shop, text).await {
+            assert!(!matches!(declared(&table).data, Personal(_, Erased, _)), "{table} still contains `{text}`");
+        }
+    }
 }
 
 fn address(street: &str) -> Value {

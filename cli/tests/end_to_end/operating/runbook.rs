@@ -118,12 +118,9 @@ async fn messages_that_the_broker_lost_can_be_republished() {
     }
 
     let folder = folder();
-    let again: Vec<&str> = commands().into_iter().filter(|line| line.contains(".outbox (event_id")).collect();
-    assert_eq!(again.len(), 4, "{again:?}");
-    for line in again {
-        let output = run(&shop, line, &folder);
-        assert!(output.status.success(), "{line}: {}", String::from_utf8_lossy(&output.stderr));
-    }
+    let line = commands().into_iter().find(|line| line.contains("outbox republish")).expect("how to republish");
+    let output = run(&shop, line, &folder);
+    assert!(output.status.success(), "{line}: {}", String::from_utf8_lossy(&output.stderr));
     shop.start("products");
     shop.start("cart");
     shop.ready().await;

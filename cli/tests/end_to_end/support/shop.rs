@@ -208,6 +208,13 @@ impl Shop {
         String::from_utf8(output.stdout).expect("UTF-8")
     }
 
+    /// Runs a command that must fail with this text in its error message.
+    pub fn assert_fails(&self, arguments: &[&str], reason: &str) {
+        let output = self.command(arguments).output().expect("run prost");
+        let errors = String::from_utf8_lossy(&output.stderr);
+        assert!(!output.status.success() && errors.contains(reason), "expected `{reason}`: {errors}");
+    }
+
     /// A command of the binary, with the shop's environment.
     pub fn command(&self, arguments: &[&str]) -> Command {
         // A long storm may use the optimised build.

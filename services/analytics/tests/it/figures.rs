@@ -16,7 +16,7 @@ async fn every_statement_fits_the_schema() {
     let world = World::new().await;
     let database = world.db.database(analytics::SERVICE, analytics::SCHEMA);
     prepare_all(&database, &analytics::statements()).await;
-    database::startup::check(&database, &analytics::migrations().unwrap(), analytics::TABLES).await.unwrap();
+    database::startup::check(&database, &analytics::migrations().unwrap(), analytics::lifecycle::TABLES).await.unwrap();
 }
 
 /// Ten orders (five confirmed, three declined, two cancelled) and an abandoned cart.

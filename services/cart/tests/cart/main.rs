@@ -31,7 +31,11 @@ async fn every_statement_fits_the_schema() {
 async fn a_migrated_schema_passes_the_startup_check() {
     let shop = Shop::open().await;
     let migrations = cart::migrations().expect("well-formed");
-    database::startup::check(&shop.database, &migrations, &[cart::TABLES, content::TABLES].concat())
-        .await
-        .expect("complete");
+    database::startup::check(
+        &shop.database,
+        &migrations,
+        &[cart::lifecycle::TABLES, content::lifecycle::TABLES].concat(),
+    )
+    .await
+    .expect("complete");
 }

@@ -17,7 +17,8 @@ use users_client::{UpdateProfile, User, UserFilter};
 
 use super::{Customers, drafts, projection, repository};
 use crate::after_sale::{links, withdrawals};
-use crate::{privacy, record};
+use crate::lifecycle::erasure;
+use crate::record;
 
 const CREATE: Action = Action::named("customer.create");
 const UPDATE: Action = Action::named("customer.update");
@@ -191,8 +192,8 @@ impl Customers {
 
 async fn erase_orders(tx: &Transaction, users: Vec<UserId>, email: String) -> Result<(), Error> {
     let is_open = repository::has_open_claim(tx, &users).await?
-        || privacy::erase_orders(tx, &users).await?.is_some()
-        || repository::erase_address(tx, &email, &users).await?;
+        || erasure::erase_orders_of(tx, &users).await?.is_some()
+        || erasure::erase_address(tx, &email, &users).await?;
     if is_open {
         let message = "this customer has an open order, return, refund or withdrawal; finish or cancel it first";
         return Err(Error::conflict("customer_has_open_orders", message));

@@ -43,15 +43,6 @@ database::statements! {
         WHERE id = $1";
     OPEN_CLAIMS = concat!("SELECT id FROM orders WHERE user_id = ANY ($1) AND (", payment_status!(), " = 'REFUND_PENDING' OR balance_due IS NOT NULL
         OR (SELECT bool_or(status NOT IN ('DECLINED', 'CLOSED')) FROM returns WHERE order_id = orders.id))");
-    /// The users' ids find what was stored under an earlier address.
-    ERASE_ADDRESS = "WITH drafts AS (
-                DELETE FROM draft_orders
-                WHERE lower(email) = lower($1) OR order_id = ANY (ARRAY(SELECT id FROM orders WHERE user_id = ANY ($2)))),
-            forms AS (DELETE FROM form_submissions WHERE lower(email) = lower($1)),
-        receipts AS (DELETE FROM mails WHERE lower(coalesce(data -> 'withdrawal', data -> 'form') ->> 'email') = lower($1))
-        DELETE FROM withdrawals
-        WHERE lower(email) = lower($1) OR sender_id = ANY ($2) OR customer_id = ANY ($2) AND return_id IS NOT NULL
-        RETURNING done_at IS NULL AS is_open";
     DELETE_CUSTOMER = "DELETE FROM customers WHERE id = $1";
 }
 
@@ -159,11 +150,6 @@ pub async fn edit(tx: &Transaction, id: CustomerId, fields: CustomerFields) -> R
 /// Returns whether any of these users has a balance due, or an unfinished return or refund.
 pub async fn has_open_claim(db: &Connection, users: &[UserId]) -> Result<bool, Error> {
     Ok(!db.query(OPEN_CLAIMS, &[&users]).await?.is_empty())
-}
-
-/// Deletes the drafts and withdrawals of an email address. Returns whether a withdrawal was open.
-pub async fn erase_address(tx: &Transaction, email: &str, users: &[UserId]) -> Result<bool, Error> {
-    Ok(tx.query(ERASE_ADDRESS, &[&email, &users]).await?.iter().any(|row| row.get("is_open")))
 }
 
 /// Deletes a record.

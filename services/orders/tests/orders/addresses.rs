@@ -46,10 +46,14 @@ async fn an_address_can_be_corrected_until_the_order_ships() {
 /// Returns the tables of the orders schema that contain this text.
 async fn tables_containing(shop: &Shop, text: &str) -> Vec<&'static str> {
     let mut found = Vec::new();
-    for table in orders::TABLES.iter().chain(&["events", "operator_acts", "idempotency_records"]) {
+    for table in orders::lifecycle::TABLES.iter().map(|table| table.name).chain([
+        "events",
+        "operator_acts",
+        "idempotency_records",
+    ]) {
         let sql = format!("SELECT count(*) FROM orders.{table} t WHERE t::text LIKE '%{text}%'");
         if shop.number(&sql).await > 0 {
-            found.push(*table);
+            found.push(table);
         }
     }
     found

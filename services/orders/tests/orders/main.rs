@@ -50,5 +50,5 @@ async fn every_statement_fits_the_schema() {
 #[tokio::test]
 async fn a_migrated_schema_passes_the_startup_check() {
     let shop = Shop::open().await;
-    database::startup::check(&shop.database, &orders::migrations().unwrap(), orders::TABLES).await.unwrap();
+    database::startup::check(&shop.database, &orders::migrations().unwrap(), orders::lifecycle::TABLES).await.unwrap();
 }

@@ -11,7 +11,7 @@ async fn every_statement_fits_the_schema() {
 async fn a_migrated_schema_passes_the_startup_check() {
     let test = TestDatabase::new(&migrations()).await;
     let database = test.database("payments", "payments");
-    database::startup::check(&database, &payments::migrations().unwrap(), payments::TABLES).await.unwrap();
+    database::startup::check(&database, &payments::migrations().unwrap(), payments::lifecycle::TABLES).await.unwrap();
 }
 
 #[tokio::test]

@@ -10,7 +10,7 @@ async fn every_statement_fits_the_schema() {
     let shop = Shop::without_consumers().await;
     let database = shop.db.database(products::SERVICE, products::SCHEMA);
     prepare_all(&database, &[products::statements(), shop_import::statements()].concat()).await;
-    let tables = [products::TABLES, shop_import::TABLES].concat();
+    let tables = [products::lifecycle::TABLES, shop_import::lifecycle::TABLES].concat();
     database::startup::check(&database, &products::migrations().unwrap(), &tables).await.unwrap();
 }
 

@@ -12,7 +12,7 @@ async fn every_statement_fits_the_schema() {
     let world = World::new().await;
     let database = world.db.database(users::SERVICE, users::SCHEMA);
     prepare_all(&database, &users::statements()).await;
-    database::startup::check(&database, &users::migrations().unwrap(), users::TABLES).await.unwrap();
+    database::startup::check(&database, &users::migrations().unwrap(), users::lifecycle::TABLES).await.unwrap();
 }
 
 #[tokio::test]

@@ -1,21 +1,28 @@
-//! `--continue-after`: raises the counters of order, invoice and credit note numbers.
+//! `prost numbers`: shows and raises the counters of order, invoice and credit note numbers.
 
 use std::str::FromStr;
 
+use orders::lifecycle::restore::{LAST_NUMBERS, RAISE_ORDERS, RAISE_SERIES};
 use tokio_postgres::Client;
 
-use crate::error::Result;
-
-const RAISE_ORDERS: &str =
-    "SELECT setval('order_numbers', $1::bigint) FROM order_numbers WHERE last_value <= $1::bigint";
-/// The date must not be in the future in any time zone, because no later document gets an earlier one.
-const RAISE_SERIES: &str = "INSERT INTO invoice_series AS counter (series, last_sequence, last_issued_on)
-    VALUES ($1, $2, current_date - 1)
-    ON CONFLICT (series) DO UPDATE SET last_sequence = excluded.last_sequence
-    WHERE counter.last_sequence <= excluded.last_sequence RETURNING series";
+use crate::{
+    backup::connect,
+    data_folder::DataFolder,
+    error::{Error, Result},
+    session::{self, Needs},
+    terminal,
+};
 
 /// Leaves the counters room to go on.
 const MAX_DIGITS: usize = 12;
+
+/// Options of `numbers`.
+#[derive(Debug, Clone, clap::Args)]
+pub struct Options {
+    /// The last number that was issued elsewhere, e.g. P-100250 or INV-2026-000123; repeat for each series
+    #[arg(long, value_name = "NUMBER")]
+    continue_after: Vec<Number>,
+}
 
 /// The number of an order, an invoice or a credit note.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -45,6 +52,23 @@ impl FromStr for Number {
         };
         Ok(Number { series, sequence: sequence.ok_or(EXPECTED)? })
     }
+}
+
+/// Runs the command.
+pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
+    let (refused, last) = session::run(&folder, Needs::Databases, async |settings, _| {
+        let client = connect(settings, orders::SERVICE).await?;
+        Ok((continue_after(&client, &options.continue_after).await?, last(&client).await?))
+    })
+    .await?;
+    terminal::print(&format!("Last numbers: {last}\n"))?;
+    if refused.is_empty() { Ok(()) } else { Err(Error::failed(refused.join("\n"), "A counter can only be raised")) }
+}
+
+/// Lists the last number of each series on one line.
+pub async fn last(client: &Client) -> Result<String> {
+    let numbers: Vec<String> = client.query(LAST_NUMBERS, &[]).await?.iter().map(|row| row.get(0)).collect();
+    Ok(if numbers.is_empty() { "none".to_owned() } else { numbers.join(", ") })
 }
 
 /// Raises the counters in the schema of orders. Returns a line for each number that is below its counter.

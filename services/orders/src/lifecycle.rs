@@ -1,0 +1,87 @@
+//! Lifecycle rules of orders, invoices and customers. See ADR 71.
+
+pub mod erasure;
+pub mod restore;
+
+use database::lifecycle::*;
+
+use self::restore::{ERASED_CUSTOMERS, ERASED_IMPORTS, ERASED_ORDERS, INVOICE_NUMBERS, ORDER_NUMBERS};
+
+/// The service's tables, excluding those that every schema has.
+pub const TABLES: &[Table] = &[
+    table("order_keys", Kept(&[ORDER_NUMBERS]), Personal("recipient", Erased, Exported("orders")), Unaffected),
+    table("invoice_series", Kept(&[INVOICE_NUMBERS]), Impersonal, Unaffected),
+    table(ORDERS, Kept(&[ERASED_ORDERS]), Personal(ORDER_COLUMNS, Erased, Exported("orders")), ExcludesTests),
+    table("order_items", Kept(&[ERASED_ORDERS]), Personal("metadata", Erased, Exported("orders")), Unaffected),
+    table("saga_states", Kept(&[ERASED_ORDERS]), Personal("payload", Erased, Omitted), Unaffected),
+    table("timeline", Kept(&[ERASED_ORDERS]), Personal("detail", Erased, Omitted), Unaffected),
+    table("parcels", Kept(&[ERASED_ORDERS]), Personal("tracking", Erased, Exported("orders")), Unaffected),
+    table("fulfillments", Kept(&[ERASED_ORDERS]), Personal("tracking", Erased, Exported("fulfillments")), Unaffected),
+    table("order_notes", Kept(&[ERASED_ORDERS]), Personal("text author", Erased, Exported("order_notes")), Unaffected),
+    table(
+        "returns",
+        Kept(&[ERASED_ORDERS]),
+        Personal("comment staff_message", Erased, Exported("returns")),
+        ExcludesTests,
+    ),
+    table("order_refunds", Reverted, Personal("reason", Retained, Omitted), ExcludesTests),
+    table("order_tags", Reverted, Personal("tags keys", Retained, Exported("order_tags")), Unaffected),
+    table("compensation_log", Reverted, Impersonal, Unaffected),
+    table("inventory_reservations", Reverted, Impersonal, Unaffected),
+    table("fulfillment_items", Reverted, Impersonal, Unaffected),
+    table("order_refund_parts", Reverted, Impersonal, Unaffected),
+    table("order_edits", Reverted, Impersonal, Unaffected),
+    table("pending_edits", Reverted, Impersonal, Unaffected),
+    table("return_items", Reverted, Impersonal, Unaffected),
+    table("sales", Reverted, Impersonal, ExcludesTests),
+    table("sale_additions", Reverted, Impersonal, ExcludesTests),
+    table("sale_checks", Reverted, Impersonal, Unaffected),
+    table("withdrawals", Reverted, Personal("name email network", Erased, Exported("withdrawals")), ExcludesTests),
+    table("form_submissions", Reverted, Personal("email network", Erased, Omitted), Unaffected),
+    table("invoices", Reverted, Personal("buyer_name document", Retained, Exported("invoices")), ExcludesTests),
+    table("invoice_logos", Reverted, Impersonal, Unaffected),
+    table("invoices_due", Reverted, Impersonal, Unaffected),
+    table("change_feed", Reverted, Impersonal, Unaffected),
+    table("declined_payments", Reverted, Personal("network", Expires, Omitted), Unaffected),
+    table(
+        "draft_orders",
+        Kept(&[ERASED_CUSTOMERS]),
+        Personal("email content priced", Erased, Exported("draft_orders")),
+        Unaffected,
+    ),
+    table(
+        "customers",
+        Kept(&[ERASED_CUSTOMERS, ERASED_IMPORTS]),
+        Personal(CUSTOMER_COLUMNS, Erased, Exported("customer")),
+        Unaffected,
+    ),
+    table(
+        "customer_users",
+        Kept(&[ERASED_CUSTOMERS, ERASED_IMPORTS]),
+        Personal("username name", Erased, Omitted),
+        Unaffected,
+    ),
+    table("customer_changes", Kept(&[ERASED_IMPORTS]), Impersonal, Unaffected),
+    table("user_feed", Reverted, Impersonal, Unaffected),
+    table("imported_buyers", Kept(&[ERASED_IMPORTS]), Personal("record consent_at", Erased, Omitted), Unaffected),
+    table(
+        "imported_orders",
+        Kept(&[ERASED_IMPORTS]),
+        Personal("record words", Erased, Exported("imported_orders")),
+        Unaffected,
+    ),
+    table("imported_totals", Reverted, Impersonal, Unaffected),
+    table("past_mails", Reverted, Impersonal, Unaffected),
+    table(mail::TABLE, Reverted, Personal("data last_error", Expires, Omitted), Unaffected),
+];
+
+/// The table with one row per order.
+pub const ORDERS: &str = "orders";
+/// Erasure removes the name from `vat_id_check`. The VAT ID stays as proof.
+const ORDER_COLUMNS: &str =
+    "shipping_address billing_address cancel_reason customer_note metadata network vat_id_check";
+const CUSTOMER_COLUMNS: &str =
+    "email name entered_name words phone addresses note tags tag_keys consent consent_at spent";
+
+/// Queues the users `$1`, so that their customer records are computed again.
+pub const REBUILD_CUSTOMERS: &str = "INSERT INTO customer_changes (user_id) SELECT unnest($1::uuid[])";

@@ -1,0 +1,110 @@
+//! Erasure of personal data: after its retention period, on request, and again after a restore.
+
+use database::{OldRows, Transaction};
+use events::{OrderId, UserId};
+
+use crate::Orders;
+
+/// The one statement that erases orders, without its final `SELECT`. `$page` selects each order's `id`, and whether it
+/// `waits` for a later run. Triggers on `shipping_address` erase the other columns that the tables declare.
+///
+/// An order keeps the country and region that the tax report needs. Its saga snapshot gets a blank address rather than
+/// none, so that it still deserialises.
+macro_rules! erase_orders {
+    ($page:expr) => {
+        concat!("WITH page AS MATERIALIZED (", $page, "),
+        erased AS (
+            UPDATE orders SET shipping_address = NULL, billing_address = NULL, cancel_reason = NULL,
+                tax_country = coalesce(tax_country, shipping_address ->> 'country_code'),
+                tax_region = CASE WHEN tax_country IS NULL THEN shipping_address ->> 'region_code' ELSE tax_region END
+            FROM page
+            WHERE orders.id = page.id AND NOT page.waits
+              AND (shipping_address IS NOT NULL OR billing_address IS NOT NULL OR cancel_reason IS NOT NULL)
+              AND (status IN ('SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED') OR status = 'CONFIRMED'
+                   AND (SELECT bool_and(cancelled = quantity) FROM order_items WHERE order_id = orders.id))
+            RETURNING orders.id),
+        arrived AS (
+            DELETE FROM parcels USING page WHERE order_id = page.id AND NOT waits),
+        untracked AS (
+            UPDATE fulfillments SET tracking = NULL FROM page
+            WHERE order_id = page.id AND NOT waits AND tracking IS NOT NULL),
+        unnoted AS (
+            DELETE FROM order_notes USING page WHERE order_id = page.id AND NOT waits),
+        snapshots AS (
+            UPDATE saga_states SET payload = (payload - 'email' - 'billing_address') || '{\"shipping_address\": {\"full_name\": \"\", \"line1\": \"\", \"city\": \"\", \"postal_code\": \"\", \"country_code\": \"ZZ\"}}'
+            FROM erased WHERE order_id = erased.id),
+        words AS (
+            UPDATE timeline SET detail = NULL FROM erased
+            WHERE order_id = erased.id AND event = 'OrderCancelled' AND detail IS NOT NULL) ")
+    };
+}
+pub(super) use erase_orders;
+
+/// Erases the orders that match a condition, except unfinished ones and those that wait for an invoice. A confirmed
+/// order is finished once all its units are cancelled.
+macro_rules! erase_finished {
+    ($orders:expr) => {
+        concat!(erase_orders!(concat!("
+            SELECT id, CASE status
+                    WHEN 'CONFIRMED' THEN (SELECT bool_or(cancelled < quantity) FROM order_items WHERE order_id = orders.id)
+                    ELSE status NOT IN ('SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED') END IS NOT FALSE
+                AND shipping_address IS NOT NULL
+                OR EXISTS (SELECT FROM invoices_due WHERE order_id = orders.id) AS waits
+            FROM orders
+            WHERE ", $orders)), "
+        SELECT (SELECT id FROM page ORDER BY id DESC LIMIT 1) AS last,
+               (SELECT id FROM page WHERE waits ORDER BY id LIMIT 1) AS waits,
+               (SELECT count(*) FROM erased) AS done")
+    };
+}
+
+/// Erases the finished orders of the users `$1`. Returns their `last` order, one that `waits`, and the number `done`.
+pub const ORDERS_OF_USERS: &str = erase_finished!("user_id = ANY ($1)");
+/// Deletes the finished withdrawals of the email address `$1`, and the emails of all. Counts those `done` and `open`.
+pub const WITHDRAWALS_OF_SENDER: &str = "WITH
+        deleted AS (DELETE FROM withdrawals WHERE lower(email) = lower($1) AND done_at IS NOT NULL),
+        receipts AS (DELETE FROM mails WHERE lower(data -> 'withdrawal' ->> 'email') = lower($1))
+    SELECT count(done_at) AS done, count(*) - count(done_at) AS open FROM withdrawals WHERE lower(email) = lower($1)";
+/// Lets the schema's owner delete invoices. Run [`PROTECT_INVOICES`] in the same transaction.
+pub const UNPROTECT_INVOICES: &str =
+    "SET LOCAL lock_timeout = '10s'; ALTER TABLE invoices DISABLE TRIGGER invoices_unchangeable";
+/// Deletes the invoices and credit notes from before the day `$1`.
+pub const INVOICES_BEFORE: &str = "DELETE FROM invoices WHERE issued_on < $1";
+/// Makes invoices unchangeable again.
+pub const PROTECT_INVOICES: &str = "ALTER TABLE invoices ENABLE TRIGGER invoices_unchangeable";
+
+database::statements! {
+    FORGET = erase_finished!(concat!("id > $1 AND id < ", database::first_id_days_ago!("$2"), " ORDER BY id LIMIT 1000"));
+    FORGET_OF_USERS = ORDERS_OF_USERS;
+    /// The users' ids find what was stored under an earlier address.
+    ERASE_ADDRESS = "WITH drafts AS (
+                DELETE FROM draft_orders
+                WHERE lower(email) = lower($1) OR order_id = ANY (ARRAY(SELECT id FROM orders WHERE user_id = ANY ($2)))),
+            forms AS (DELETE FROM form_submissions WHERE lower(email) = lower($1)),
+        receipts AS (DELETE FROM mails WHERE lower(coalesce(data -> 'withdrawal', data -> 'form') ->> 'email') = lower($1))
+        DELETE FROM withdrawals
+        WHERE lower(email) = lower($1) OR sender_id = ANY ($2) OR customer_id = ANY ($2) AND return_id IS NOT NULL
+        RETURNING done_at IS NULL AS is_open";
+}
+
+/// Erases the finished orders of these users. Returns an unfinished one, if they have any.
+pub(crate) async fn erase_orders_of(tx: &Transaction, users: &[UserId]) -> Result<Option<OrderId>, database::Error> {
+    Ok(tx.query_one(FORGET_OF_USERS, &[&users]).await?.get("waits"))
+}
+
+/// Deletes the drafts and withdrawals of an email address. Returns whether a withdrawal was open.
+pub(crate) async fn erase_address(tx: &Transaction, email: &str, users: &[UserId]) -> Result<bool, database::Error> {
+    Ok(tx.query(ERASE_ADDRESS, &[&email, &users]).await?.iter().any(|row| row.get("is_open")))
+}
+
+/// Creates the job that erases the addresses of orders placed more than `kept_days` days ago.
+pub(crate) fn addresses(kept_days: i32) -> OldRows {
+    OldRows::new(FORGET, kept_days)
+}
+
+impl Orders {
+    /// Erases the addresses of old orders that are shipped or finished. Returns the number of orders changed.
+    pub async fn forget_addresses(&self) -> Result<i64, service::Error> {
+        self.addresses.scan(&self.database).await
+    }
+}

@@ -1,0 +1,78 @@
+//! What a restore keeps of orders: erasures and the counters of numbers.
+
+use database::lifecycle::{Keep, Source};
+
+use super::erasure::erase_orders;
+
+pub(super) const ORDER_NUMBERS: Keep = Keep {
+    subject: "order numbers",
+    source: Source::AnyShop,
+    save: "CREATE TEMP TABLE former_order_number AS SELECT last_value FROM order_numbers WHERE is_called",
+    merge: "DO $$ BEGIN
+        PERFORM setval('order_numbers', greatest(f.last_value, n.last_value)) FROM former_order_number f, order_numbers n;
+        END $$",
+};
+
+pub(super) const INVOICE_NUMBERS: Keep = Keep {
+    subject: "invoice numbers",
+    source: Source::AnyShop,
+    save: "CREATE TEMP TABLE former_series AS SELECT * FROM invoice_series WHERE last_sequence > 0",
+    merge: include_str!("restore/invoice_numbers.sql"),
+};
+
+pub(super) const ERASED_ORDERS: Keep = Keep {
+    subject: "erased addresses",
+    source: Source::SameShop,
+    save: "CREATE TEMP TABLE former_erased_orders AS
+            SELECT id FROM orders WHERE shipping_address IS NULL AND billing_address IS NULL;
+        CREATE TEMP TABLE former_withdrawals AS SELECT id FROM withdrawals",
+    merge: concat!(
+        "CREATE TEMP TABLE revived_orders AS
+            SELECT id, status IN ('SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED') AS is_finished
+            FROM former_erased_orders JOIN orders USING (id) WHERE shipping_address IS NOT NULL OR billing_address IS NOT NULL;",
+        erase_orders!("SELECT id, NOT is_finished AS waits FROM revived_orders"),
+        "SELECT format('Orders whose addresses stay erased: %s', count(*)) FROM erased HAVING count(*) > 0;
+        SELECT 'Review these orders, which are open again and so have their erased addresses back: ' || string_agg(number, ', ' ORDER BY number)
+            FROM revived_orders r JOIN order_keys k ON k.order_id = r.id WHERE NOT is_finished HAVING count(*) > 0;
+        SELECT format('Review the withdrawals: %s of them are back, and were erased or missing in the replaced shop', count(*))
+            FROM withdrawals w WHERE NOT EXISTS (SELECT FROM former_withdrawals WHERE id = w.id) HAVING count(*) > 0"
+    ),
+};
+
+pub(super) const ERASED_CUSTOMERS: Keep = Keep {
+    subject: "erased customers",
+    source: Source::SameShop,
+    save: "CREATE TEMP TABLE former_erasures AS SELECT * FROM operator_acts WHERE action = 'customer.erase'",
+    merge: "INSERT INTO operator_acts SELECT (jsonb_populate_record(NULL::operator_acts, to_jsonb(act))).*
+            FROM former_erasures act ON CONFLICT DO NOTHING;
+        WITH erased AS (DELETE FROM customers WHERE id IN (SELECT subject_id FROM former_erasures) RETURNING email)
+        DELETE FROM draft_orders WHERE lower(email) IN (SELECT lower(email) FROM erased)",
+};
+
+pub(super) const ERASED_IMPORTS: Keep = Keep {
+    subject: "erasures of imported customers and orders",
+    source: Source::SameShop,
+    save: "CREATE TEMP TABLE former_erased_buyers (user_id uuid, account text);
+        CREATE TEMP TABLE former_erased_imports (key text, erased text);
+        DO $$ BEGIN IF to_regclass('imported_orders') IS NOT NULL THEN
+            INSERT INTO former_erased_buyers SELECT user_id, account FROM imported_buyers WHERE is_erased;
+            INSERT INTO former_erased_imports SELECT key, erased FROM imported_orders WHERE erased IS NOT NULL;
+        END IF; END $$",
+    merge: include_str!("restore/imported.sql"),
+};
+
+/// Raises the counter of orders to `$1`. Returns no row if it is higher.
+pub const RAISE_ORDERS: &str =
+    "SELECT setval('order_numbers', $1::bigint) FROM order_numbers WHERE last_value <= $1::bigint";
+/// Raises the counter of the series `$1` to `$2`. Returns no row if it is higher.
+/// The date must not be in the future in any time zone, because no later document gets an earlier one.
+pub const RAISE_SERIES: &str = "INSERT INTO invoice_series AS counter (series, last_sequence, last_issued_on)
+    VALUES ($1, $2, current_date - 1)
+    ON CONFLICT (series) DO UPDATE SET last_sequence = excluded.last_sequence
+    WHERE counter.last_sequence <= excluded.last_sequence RETURNING series";
+/// Lists the last number of orders and of each series.
+pub const LAST_NUMBERS: &str = "SELECT 'P-' || last_value FROM order_numbers WHERE is_called
+    UNION ALL (SELECT series || '-' || lpad(last_sequence::text, greatest(6, length(last_sequence::text)), '0')
+               FROM invoice_series ORDER BY series)";
+/// Selects the id and number of the orders `$1`.
+pub const NUMBERS_OF_ORDERS: &str = "SELECT order_id, number FROM order_keys WHERE order_id = ANY ($1)";

@@ -1,0 +1,52 @@
+//! Lifecycle rules of payments and gift cards. See ADR 71.
+
+use database::lifecycle::*;
+
+/// The service's tables, excluding those that every schema has.
+pub const TABLES: &[Table] = &[
+    table("shop_mode", Kept(&[LIVE_MODE]), Impersonal, StoresMode),
+    table("payments", Reverted, Personal("email", Expires, Exported("payments")), ExcludesTests),
+    table("refunds", Reverted, Personal("reason", Retained, Exported("payments")), Unaffected),
+    table("disputes", Reverted, Impersonal, Unaffected),
+    table("accounts", Reverted, Impersonal, Unaffected),
+    table("account_credits", Reverted, Impersonal, Unaffected),
+    table("gift_cards", Kept(&[GIFT_CARDS]), Personal("note", Retained, Exported("gift_cards")), ExcludesTests),
+    table("gift_card_codes", Reverted, Impersonal, Unaffected),
+    table("gift_card_entries", Kept(&[GIFT_CARDS]), Impersonal, Unaffected),
+    table("gift_card_attempts", Reverted, Personal("network", Expires, Omitted), Unaffected),
+    table("connections", Kept(&[CONNECTIONS]), Impersonal, Unaffected),
+    table("refused_keys", Reverted, Impersonal, Unaffected),
+    table("paypal_orders", Reverted, Impersonal, Unaffected),
+    table("payment_checks", Reverted, Impersonal, Unaffected),
+    table("stripe_intents", Reverted, Impersonal, Unaffected),
+    table("stripe_refund_keys", Reverted, Impersonal, Unaffected),
+    table("stripe_sessions", Reverted, Impersonal, Unaffected),
+    table("test_provider_charges", Reverted, Impersonal, Unaffected),
+    table("test_provider_pages", Reverted, Impersonal, Unaffected),
+    table("test_provider_refunds", Reverted, Impersonal, Unaffected),
+];
+
+const LIVE_MODE: Keep = Keep {
+    subject: "the refusal of test payments",
+    source: Source::SameShop,
+    save: "CREATE TEMP TABLE former_live_mode AS SELECT live FROM shop_mode WHERE live",
+    merge: "INSERT INTO shop_mode (live) TABLE former_live_mode ON CONFLICT (only_row) DO UPDATE SET live = true",
+};
+
+const GIFT_CARDS: Keep = Keep {
+    subject: "spent and disabled gift cards",
+    source: Source::SameShop,
+    save: "CREATE TEMP TABLE former_gift_cards (id uuid, balance numeric, disabled boolean);
+        DO $$ BEGIN IF to_regclass('gift_cards') IS NOT NULL THEN
+            INSERT INTO former_gift_cards SELECT id, balance, disabled FROM gift_cards;
+        END IF; END $$",
+    merge: include_str!("lifecycle/gift_cards.sql"),
+};
+
+const CONNECTIONS: Keep = secrets::keep_connections("the connections to Stripe and PayPal");
+
+/// Selects those of the provider's references `$1` that a restored shop knows.
+pub const KNOWN_REFERENCES: &str = "SELECT provider_ref FROM payments WHERE provider_ref = ANY ($1) AND captured > 0
+    UNION ALL SELECT intent_id FROM stripe_intents JOIN payments ON id = payment_id
+        WHERE intent_id = ANY ($1) AND status = 'pending' AND processing
+    UNION ALL SELECT provider_ref FROM refunds WHERE provider_ref = ANY ($1)";

@@ -1,0 +1,51 @@
+//! Lifecycle rules of the catalogue. See ADR 71.
+
+use database::lifecycle::*;
+
+/// The service's tables, excluding those of `shop-import` and those that every schema has.
+pub const TABLES: &[Table] = &[
+    table("categories", Reverted, Impersonal, Unaffected),
+    table("products", Reverted, Impersonal, Unaffected),
+    table("product_groups", Reverted, Impersonal, Unaffected),
+    table("price_history", Reverted, Impersonal, Unaffected),
+    table(IMAGES, Reverted, Impersonal, Unaffected),
+    table("picture_sizes", Reverted, Impersonal, Unaffected),
+    table("picture_bucket", Reverted, Impersonal, Unaffected),
+    table("unused_objects", Reverted, Impersonal, Unaffected),
+    table("inventory_history", Reverted, Impersonal, Unaffected),
+    table("order_holds", Reverted, Impersonal, Unaffected),
+    table("edit_holds", Reverted, Impersonal, Unaffected),
+    table("inventory_reservations", Reverted, Impersonal, Unaffected),
+    table("past_sales", Reverted, Impersonal, Unaffected),
+    table("imported_variants", Reverted, Impersonal, Unaffected),
+    table("old_urls", Reverted, Impersonal, Unaffected),
+    table("change_feed", Reverted, Impersonal, Unaffected),
+    table("redirects", Reverted, Impersonal, Unaffected),
+    table("customer_groups", Reverted, Impersonal, Unaffected),
+    table("customer_group_members", Reverted, Personal("group_id", Erased, Omitted), Unaffected),
+    table("price_book", Reverted, Impersonal, Unaffected),
+    table("price_lists", Reverted, Impersonal, Unaffected),
+    table("past_price_lists", Reverted, Impersonal, Unaffected),
+    table("list_prices", Reverted, Impersonal, Unaffected),
+    table("past_list_prices", Reverted, Impersonal, Unaffected),
+    table("translations", Reverted, Impersonal, Unaffected),
+    table("price_indexes", Reverted, Impersonal, Unaffected),
+    table("indexed_prices", Reverted, Impersonal, Unaffected),
+    table("price_changes", Reverted, Impersonal, Unaffected),
+];
+
+/// The table of images. A backup fills its column `bytes` from the bucket's `object`.
+pub const IMAGES: &str = "pictures";
+/// Deletes the image with the file name `$1`, if it belongs in the bucket.
+pub const DELETE_IMAGE: &str = "DELETE FROM pictures WHERE file = $1 AND object IS NOT NULL";
+/// Frees the disk space of moved and deleted images. Only the schema's owner can run it.
+pub const COMPACT_IMAGES: &str = "VACUUM FULL pictures, picture_sizes";
+
+/// Returns the `WHERE` clause that leaves a table's references to the bucket out of a backup. Sizes are computed again.
+pub fn backup_filter(table: &str, columns: &[String]) -> &'static str {
+    match table {
+        "unused_objects" | "picture_bucket" => " WHERE false",
+        "picture_sizes" if columns.iter().any(|column| column == "object") => " WHERE object IS NULL",
+        _ => "",
+    }
+}
