@@ -1,8 +1,7 @@
 // Generates these checked-in files from the gateway's schema and from Nuxt UI:
 //
-//   src/graphql/generated/introspection.d.ts  the schema as types, for typed documents
-//   src/graphql/generated/embedded.ts         object types without an id, which the cache keeps inside their parents
-//   src/ui/nuxt-ui.d.ts                       the Nuxt UI components in use, as global ones for the templates' types
+//   src/graphql/generated/embedded.ts  object types without an id, which the cache keeps inside their parents
+//   src/ui/nuxt-ui.d.ts                the Nuxt UI components in use, as global ones for the templates' types
 //
 // `npm run generate` after changing gateway/schema.graphql or the set of Nuxt UI components in use. A unit test fails
 // until then.
@@ -10,15 +9,12 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { argv } from 'node:process'
 import { fileURLToPath } from 'node:url'
-import { minifyIntrospection, outputIntrospectionFile } from '@gql.tada/internal'
-import { buildSchema, introspectionFromSchema, isObjectType } from 'graphql'
+import { buildSchema, isObjectType } from 'graphql'
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url))
 const componentsDir = here('../node_modules/@nuxt/ui/dist/runtime/components')
 
-function introspection(schema) {
-  return outputIntrospectionFile(minifyIntrospection(introspectionFromSchema(schema)), { fileType: '.d.ts' })
-}
+export const readSchema = () => buildSchema(readFileSync(here('../../../gateway/schema.graphql'), 'utf8'))
 
 function embedded(schema) {
   const roots = [schema.getQueryType(), schema.getMutationType(), schema.getSubscriptionType()]
@@ -47,10 +43,8 @@ function nuxtUi() {
 
 /** The generated files' contents, by path. */
 export function generate() {
-  const schema = buildSchema(readFileSync(here('../../../gateway/schema.graphql'), 'utf8'))
   return new Map([
-    [here('../src/graphql/generated/introspection.d.ts'), introspection(schema)],
-    [here('../src/graphql/generated/embedded.ts'), embedded(schema)],
+    [here('../src/graphql/generated/embedded.ts'), embedded(readSchema())],
     [here('../src/ui/nuxt-ui.d.ts'), nuxtUi()],
   ])
 }

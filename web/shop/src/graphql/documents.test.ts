@@ -1,12 +1,10 @@
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { buildSchema, Kind, validate } from 'graphql'
+import { Kind, validate } from 'graphql'
 import type { DocumentNode } from 'graphql'
 import { expect, it } from 'vitest'
-import { generate } from '../../scripts/generate.js'
+import { generate, readSchema } from '../../scripts/generate.js'
 
-const root = join(import.meta.dirname, '../../../..')
-const schema = buildSchema(readFileSync(join(root, 'gateway/schema.graphql'), 'utf8'))
+const schema = readSchema()
 
 const modules = import.meta.glob<Record<string, DocumentNode>>('../**/documents.ts', { eager: true })
 const operations = Object.entries(modules)

@@ -1,8 +1,8 @@
 import { initGraphQLTada } from 'gql.tada'
-import type { introspection } from './generated/introspection'
+import type { introspection } from '#introspection'
 
 /**
- * Typed documents: result types are inferred from the gateway's committed schema.
+ * Typed documents: result types are inferred from the gateway's schema, whose types `npm run types` generates.
  * Documents live in `<domain>/documents.ts`, where a test validates them against that schema.
  */
 export const graphql = initGraphQLTada<{
