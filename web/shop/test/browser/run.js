@@ -1,9 +1,9 @@
-// Runs the browser tests, three files at a time: all of them, or the files named as arguments.
+// Runs the browser tests: the basic tier (`basic/`), every other file with `--extended`, or the files named as arguments.
 //
 // An intermittent failure is a defect. But CI machines are often shared, so with CI=true a file with a failure runs once
 // more at the end, with its own shop, as the Rust tests do. If it passes then, its failures are reported as FLAKY.
 import { readdirSync } from 'node:fs'
-import { basename } from 'node:path'
+import { relative } from 'node:path'
 import process, { argv, env } from 'node:process'
 import { run } from 'node:test'
 import { spec } from 'node:test/reporters'
@@ -16,8 +16,21 @@ const FILE_TIMEOUT_MS = 20 * 60_000
 
 /** These start first, so that the run does not end with one long file running alone. */
 const SLOWEST = ['storefront/pages.test.js', 'console/pages.test.js', 'console/console.test.js', 'storefront/checkout.test.js']
-const everyFile = () =>
-  [...new Set([...SLOWEST, ...readdirSync(here, { recursive: true }).filter((name) => name.endsWith('.test.js'))])].map((name) => here + name)
+
+const tierOf = (name) => (name.startsWith('basic/') ? 'basic' : 'extended')
+
+function filesOf(tier) {
+  const found = readdirSync(here, { recursive: true }).filter((name) => name.endsWith('.test.js'))
+  return [...new Set([...SLOWEST, ...found])].filter((name) => tierOf(name) === tier).map((name) => here + name)
+}
+
+function selectedFiles(args) {
+  if (args.length === 0) return filesOf('basic')
+  if (args.join() === '--extended') return filesOf('extended')
+  if (args.every((name) => name.endsWith('.test.js'))) return args
+  console.error('Usage: npm run test:browser [-- --extended | FILE.test.js…]')
+  process.exit(2)
+}
 
 /** Runs test files, prints their progress, and returns each failed test's name and file. */
 async function failuresOf(files) {
@@ -31,25 +44,25 @@ async function failuresOf(files) {
   return failures
 }
 
-/** Runs all files, with one shop for those that call `openShop({ shared: true })`. */
-async function failuresOfAll() {
-  if (env.SHOP) return failuresOf(everyFile())
+/** Runs files, with one shop for those that call `openShop({ shared: true })`. */
+async function failuresWithSharedShop(files) {
   const { origin, prost } = await startProst()
   env.SHARED_SHOP = origin
   try {
-    return await failuresOf(everyFile())
+    return await failuresOf(files)
   } finally {
     delete env.SHARED_SHOP
     await prost('reset', '--yes')
   }
 }
 
-const named = argv.slice(2)
-const deleteTemplate = named.length === 1 || env.SHOP ? undefined : await createTemplate()
-let failures = await (named.length > 0 ? failuresOf(named) : failuresOfAll()).finally(deleteTemplate)
+const files = selectedFiles(argv.slice(2))
+const isSharing = files.length > 1 && !env.SHOP
+const deleteTemplate = isSharing ? await createTemplate() : undefined
+let failures = await (isSharing ? failuresWithSharedShop(files) : failuresOf(files)).finally(deleteTemplate)
 if (failures.length > 0 && env.CI === 'true') {
   const first = failures
   failures = await failuresOf([...new Set(first.map(({ file }) => file))])
-  if (failures.length === 0) for (const { name, file } of first) console.log(`FLAKY ${basename(file)}: ${name}`)
+  if (failures.length === 0) for (const { name, file } of first) console.log(`FLAKY ${relative(here, file)}: ${name}`)
 }
 process.exitCode = failures.length > 0 ? 1 : 0
