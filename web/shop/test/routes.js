@@ -174,16 +174,6 @@ export const routes = [
     },
   },
   {
-    name: 'order-offline',
-    prepare: async (page) => {
-      await page.routeWebSocket('**/graphql', (socket) => socket.close({ code: 4900, reason: 'lost' }))
-      await beginCheckout(page)
-      await enterDetails(page, 'Slow payment')
-      await page.getByRole('button', { name: /^Pay now/ }).click()
-      await page.getByText('Connection lost.').waitFor()
-    },
-  },
-  {
     name: 'account-address',
     prepare: async (page) => {
       await becomeCustomer(page)

@@ -62,7 +62,7 @@ const subscribe = (port) =>
 
 /** Buys a product on the example's page, and returns the order's number. */
 async function buy(origin) {
-  const { page, context, complaints, leave } = await visitor({ browser: shop.browser, origin })
+  const { page, context, complaints, leave } = await visitor({ browser: shop.browser, origin }, { fresh: true })
   await page.goto('/')
   await page.locator('option').first().waitFor({ state: 'attached' })
   const entries = { Email: 'ada@example.com', 'Full name': 'Ada Ohm', Street: 'Am Hof 1', 'Postal code': '50667', City: 'Cologne' }

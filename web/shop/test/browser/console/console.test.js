@@ -377,7 +377,8 @@ describe('messages', () => {
 
       // Delays the second round until Stop was pressed.
       let rounds = 0
-      const stopped = new Promise((resolve) => page.exposeFunction('stopped', resolve))
+      let resume
+      const stopped = new Promise((resolve) => (resume = resolve))
       await page.route('**/graphql', async (route) => {
         const { query, variables } = route.request().postDataJSON()
         if (query.includes('replayDeadLetters') && !variables.input.dryRun && ++rounds === 2) await stopped
@@ -389,7 +390,7 @@ describe('messages', () => {
       await page.getByRole('progressbar').waitFor()
       await page.getByText('1 message replayed.').waitFor()
       await page.getByRole('dialog').getByRole('button', { name: 'Stop' }).click()
-      await page.evaluate(() => globalThis.stopped())
+      resume()
       await page.getByText('Stopped early.').waitFor()
       await page.getByRole('dialog').getByRole('link', { name: 'View audit log' }).click()
       await page.getByRole('cell', { name: 'Replayed a dead letter' }).first().waitFor()

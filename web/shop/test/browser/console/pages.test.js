@@ -7,7 +7,8 @@ import { buy } from '../../shopper.js'
 import { assertRouteAccessible } from '../support/accessible.js'
 import { createProduct, followOrder, replayDeadLetter } from '../support/consoleJourneys.js'
 import { caller, logInAsOperator, placeOrder, poison, stick, unsend } from '../support/operator.js'
-import { PHONE, openShop, visitor } from '../support/shop.js'
+import { load, navigate } from '../support/settled.js'
+import { IS_EXHAUSTIVE, PHONE, openShop, visitor } from '../support/shop.js'
 
 let shop, order, poisoned
 before(async () => {
@@ -44,15 +45,23 @@ function operatorVisit(look) {
   return visit
 }
 
+/** Leaves the previous page and its dialogs without starting the app again. The way leads over a search for nothing. */
+async function switchTo(page, path) {
+  await navigate(page, '/console/find')
+  await navigate(page, path)
+}
+
 describe('pages', () => {
   const visit = operatorVisit({ device: 'phone' })
+  // Some routes end with unsaved changes.
+  before(() => visit.page.on('dialog', (dialog) => dialog.accept()))
   // Mocked responses must not reach the next page, and they turn the browser's cache off.
   afterEach(() => visit.page.unrouteAll({ behavior: 'wait' }))
 
   for (const route of consoleRoutes) {
     test(`${route.name} is accessible`, async () => {
       visit.complaints.length = 0
-      await assertRouteAccessible(visit.page, route)
+      await assertRouteAccessible(visit.page, route, IS_EXHAUSTIVE ? load : switchTo)
       assert.deepEqual(visit.complaints, [])
     })
   }

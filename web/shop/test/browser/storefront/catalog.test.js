@@ -103,7 +103,7 @@ test('Back closes the cart before it leaves the page', async () => {
 })
 
 test('the cart works when the browser blocks storage', async () => {
-  const { page, complaints, leave } = await visitor(shop)
+  const { page, complaints, leave } = await visitor(shop, { fresh: true })
   await page.addInitScript(() => {
     const get = () => {
       throw new globalThis.DOMException('storage is blocked', 'SecurityError')

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { beginCheckout, buy, enterDetails } from '../../shopper.js'
+import { assertAccessible } from '../support/accessible.js'
 import { caller, holdPayments, placeOrder, visitConsole } from '../support/operator.js'
 import { PHONE, openShop, visitor } from '../support/shop.js'
 
@@ -56,7 +57,7 @@ test('the subscription alone shows each step', async (t) => {
 })
 
 test('a lost subscription is reported and reconnects', async (t) => {
-  const { page, leave } = await visitor(shop)
+  const { page, leave } = await visitor(shop, { fresh: true })
   const sockets = []
   let isOpen = true
   await page.routeWebSocket('**/graphql', (socket) => {
@@ -80,9 +81,11 @@ test('a lost subscription is reported and reconnects', async (t) => {
 })
 
 test('without a WebSocket, the page polls', async (t) => {
-  const { page, leave } = await visitor(shop)
+  const { page, leave } = await visitor(shop, { fresh: true })
   await page.routeWebSocket('**/graphql', (socket) => socket.close({ code: 4900, reason: 'blocked' }))
   const pay = await orderUnpaid(t, page)
+  await page.getByText('Connection lost.').waitFor()
+  await assertAccessible(page)
   await pay()
   await heading(page, 'Order confirmed')
   await leave()

@@ -37,7 +37,7 @@ for (const route of routes) {
 }
 
 test('the browser reaches no host but 127.0.0.1 and localhost', async () => {
-  const { page, leave } = await visitor(shop)
+  const { page, leave } = await visitor(shop, { fresh: true })
   // Without the block, Chromium resolves every *.localhost to loopback and reaches the shop.
   await assert.rejects(page.goto(`http://blocked.localhost:${new URL(shop.origin).port}/`), /ERR_NAME_NOT_RESOLVED/)
   await leave()
@@ -89,7 +89,7 @@ for (const look of LOOKS) {
   const locale = look.device === 'phone' ? 'de-DE' : 'en-GB'
   for (const [name, path] of Object.entries(firstPages)) {
     test(`a first visit to ${name} on a ${look.device}, ${locale}, has its data in the HTML, does not shift, and fits the budget`, async (t) => {
-      const { page, complaints, leave } = await visitor(shop, { ...look, locale })
+      const { page, complaints, leave } = await visitor(shop, { ...look, locale, fresh: true })
       await page.addInitScript(watchShifts)
       const requests = []
       page.on('request', (request) => requests.push(request))
@@ -112,7 +112,7 @@ for (const look of LOOKS) {
   }
 
   test(`on a ${look.device}, an order does not shift while it updates or after a reload`, async () => {
-    const { page, leave } = await visitor(shop, look)
+    const { page, leave } = await visitor(shop, { ...look, fresh: true })
     await page.addInitScript(watchShifts)
     await buy(page, 'Slow payment')
     await assertStill(page)
@@ -154,7 +154,7 @@ test('nothing moves if the visitor prefers reduced motion', async () => {
 })
 
 test('the checks above detect a layout shift, and the transitions that other visitors get', async () => {
-  const { page, leave } = await visitor(shop, { motion: 'no-preference' })
+  const { page, leave } = await visitor(shop, { motion: 'no-preference', fresh: true })
   await page.addInitScript(watchShifts)
   await load(page, '/')
   assert.ok((await page.evaluate(longestMotionMs)) > SEEN_MS)

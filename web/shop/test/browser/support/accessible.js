@@ -28,12 +28,12 @@ const lookOf = (page) => page.evaluate(() => `${innerWidth} px wide, ${document.
  *
  * Axe runs in one of the two looks, which the route's name selects, or in both in an exhaustive run.
  */
-export async function assertRouteAccessible(page, { name, path, prepare }) {
+export async function assertRouteAccessible(page, { name, path, prepare }, open = load) {
   const checks = [assertAccessible, IS_EXHAUSTIVE ? assertAccessible : assertFits]
   const [onPhone, onDesktop] = name.length % 2 === 0 ? checks : checks.toReversed()
 
   await setLook(page, 'phone', 'dark')
-  if (path) await load(page, path)
+  if (path) await open(page, path)
   await prepare?.(page)
   await page.locator('html.dark').waitFor()
   await onPhone(page)

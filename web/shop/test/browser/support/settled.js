@@ -44,6 +44,13 @@ export async function load(page, path) {
   await settled(page)
 }
 
+/** Like `load`, but through the router of the app that is already running, as a link does. */
+export async function navigate(page, path) {
+  const failure = await page.evaluate((to) => document.querySelector('#app').__vue_app__.config.globalProperties.$router.push(to), path)
+  if (failure) throw new Error(`the router did not go from ${page.url()} to ${path}`)
+  await settled(page)
+}
+
 /** Runs in the page: whether four frames pass without a DOM change or a CSS transition. */
 async function staysUnchanged() {
   let isChanged = false

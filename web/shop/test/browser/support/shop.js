@@ -60,6 +60,8 @@ const DEFAULT_SETTINGS = {
   CONSOLE_CONNECTIONS: 'off',
   // Test shops may be on a small disk in memory.
   PROBLEMS_DISK_MIN_MB: '1',
+  // Hashing has a low priority, and the tests keep every core busy.
+  BCRYPT_WAIT_S: '60',
   // Each connection is a process that has to load the schema and plan its statements.
   DATABASE_POOL_MAX: '6',
   DATABASE_POOL_WARM: '1',
@@ -108,7 +110,7 @@ async function copyTemplate(dataDir, postgresPort) {
 }
 
 /**
- * Opens a shop and a browser. A debug binary serves the application from where `npm run build` puts it.
+ * Opens a shop and a browser. The binary serves the application that it was built with.
  *
  * With `shared`, a full run reuses the shop that run.js started. Other files use it at the same time, so the tests may add
  * their own customers, carts and orders, but must not change products, stock levels or settings, or count all orders.
@@ -120,7 +122,7 @@ export async function openShop({ shared = false, empty = false, settings } = {})
   const reset = () => prost?.('reset', '--yes')
   try {
     const browser = await chromium.launch(CHROMIUM)
-    return { origin, prost, browser, close: () => browser.close().finally(reset) }
+    return { origin, prost, browser, idleTabs: new Map(), close: () => browser.close().finally(reset) }
   } catch (error) {
     await reset()
     throw error
@@ -128,31 +130,51 @@ export async function openShop({ shared = false, empty = false, settings } = {})
 }
 
 /**
- * A new browser context. `complaints` collects errors, content security policy violations and requests to other
- * origins.
+ * A tab without cookies or storage. `complaints` collects errors, content security policy violations and requests to
+ * other origins.
+ *
+ * After `leave`, the next visitor reuses the tab, whose process has the app cached and compiled. A `fresh` tab is used
+ * once: for an empty cache, and for init scripts and WebSocket routes, which cannot be removed.
  */
-export async function visitor(
-  { browser, origin },
-  { device = 'desktop', theme = 'light', locale = 'en-GB', motion = 'reduce' } = {},
-) {
-  const context = await browser.newContext({
-    ...DEVICES[device],
-    baseURL: origin,
-    colorScheme: theme,
-    reducedMotion: motion,
-    locale,
+export async function visitor(shop, { device = 'desktop', theme = 'light', locale = 'en-GB', motion = 'reduce', fresh = false } = {}) {
+  const kind = `${device} ${locale}`
+  const page = (!fresh && shop.idleTabs.get(kind)?.pop()) || (await openTab(shop, { ...DEVICES[device], locale }))
+  await page.emulateMedia({ colorScheme: theme, reducedMotion: motion })
+  const complaints = []
+  const listeners = Object.entries({
+    console: (message) => message.type() === 'error' && complaints.push(message.text().slice(0, 300)),
+    pageerror: (error) => complaints.push(error.message),
+    request: (request) => {
+      const url = new URL(request.url())
+      if (!['data:', 'blob:'].includes(url.protocol) && url.host !== new URL(shop.origin).host) complaints.push(`asked for ${url}`)
+    },
   })
+  for (const [event, listener] of listeners) page.on(event, listener)
+
+  async function leave() {
+    for (const [event, listener] of listeners) page.off(event, listener)
+    if (fresh) return page.context().close()
+    await resetTab(page, DEVICES[device])
+    shop.idleTabs.set(kind, [...(shop.idleTabs.get(kind) ?? []), page])
+  }
+  return { page, context: page.context(), complaints, leave }
+}
+
+async function openTab({ browser, origin }, options) {
+  const context = await browser.newContext({ ...options, baseURL: origin })
   context.setDefaultTimeout(LONGEST_WAIT_MS)
   const page = await context.newPage()
   trackRequests(page)
-  const complaints = []
-  page.on('console', (message) => message.type() === 'error' && complaints.push(message.text().slice(0, 300)))
-  page.on('pageerror', (error) => complaints.push(error.message))
-  page.on('request', (request) => {
-    const url = new URL(request.url())
-    if (!['data:', 'blob:'].includes(url.protocol) && url.host !== new URL(origin).host) complaints.push(`asked for ${url}`)
-  })
-  return { page, context, complaints, leave: () => context.close() }
+  return page
+}
+
+async function resetTab(page, { viewport }) {
+  for (const other of page.context().pages()) if (other !== page) await other.close()
+  await page.unrouteAll({ behavior: 'ignoreErrors' })
+  // A document of the same origin stops the app, and keeps the process.
+  await page.goto('/robots.txt')
+  await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()))
+  await Promise.all([page.context().clearCookies(), page.setViewportSize(viewport), page.mouse.move(0, 0)])
 }
 
 /** Resolves to a server on the port, or to null if the port is in use. It does not keep the process alive. */
