@@ -20,7 +20,7 @@ pub(crate) use repository::{ALL, lock};
 use shop_settings::CurrentShop;
 use uuid::Uuid;
 
-use crate::live;
+use crate::lifecycle::live;
 use crate::repository::StoreError;
 
 /// The order for which a card is issued.

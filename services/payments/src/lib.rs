@@ -17,7 +17,6 @@ mod handlers;
 mod hosted;
 mod item_refunds;
 pub mod lifecycle;
-mod live;
 /// Public for the `proof` crate, which calls these functions.
 #[doc(hidden)]
 pub mod model;
@@ -101,7 +100,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         webhooks::ALL,
         gauges::ALL,
         hosted::ALL,
-        live::ALL,
+        lifecycle::live::ALL,
         stripe::ALL,
         test_provider::ALL,
     ]
@@ -171,7 +170,7 @@ pub fn background(service: Arc<Payments>, jobs: Jobs) -> BoxFuture<'static, ()> 
             recorder::run(&service.worker, &mut responses, &finished),
             accounts::run(&service.worker, &jobs),
             checks::run(&service.worker, &jobs),
-            live::run(&service.worker, &jobs),
+            lifecycle::live::run(&service.worker, &jobs),
             connections::run(&service.worker, &jobs),
             problems::watch_keys(&service.worker, &jobs),
             count

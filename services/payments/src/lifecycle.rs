@@ -1,5 +1,7 @@
 //! Lifecycle rules of payments and gift cards. See ADR 71.
 
+pub(crate) mod live;
+
 use database::lifecycle::*;
 
 /// The service's tables, excluding those that every schema has.

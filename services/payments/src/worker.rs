@@ -18,10 +18,11 @@ use tokio_util::task::TaskTracker;
 use uuid::Uuid;
 
 use crate::connections::Connections;
+use crate::lifecycle::live;
 use crate::model::{Payment, Refund, Request};
 use crate::provider::{Charge, ChargeOutcome, PaymentProvider, Providers, Reversal, ReversalOutcome, UnknownOutcome};
 use crate::repository::{self, StoreError};
-use crate::{checks, hosted, live, test_provider};
+use crate::{checks, hosted, test_provider};
 
 /// Settings of the payments service.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -11,7 +11,7 @@ use service::{Error, Role};
 use tokio::time::{Instant, sleep};
 use users_client::{Secret, User};
 
-use crate::setup::FOLLOW_INTERVAL;
+use crate::lifecycle::live::FOLLOW_INTERVAL;
 use crate::{DEMO_LOGINS, DemoLogin, SERVICE, Users, api_keys, repository, staff};
 
 /// How long a demo login waits for the shop settings.

@@ -1,6 +1,7 @@
 //! Lifecycle rules of accounts and access. See ADR 71.
 
 pub mod backup_schedule;
+pub mod live;
 
 use database::lifecycle::*;
 

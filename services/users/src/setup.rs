@@ -14,19 +14,13 @@ use database::Database;
 use events::UserId;
 use mail::Mailer;
 use service::Error;
-use service::jobs::Jobs;
 use users_client::Secret;
 
-use crate::demo_admin::revoke_grants;
 use crate::sessions::token_hash;
 use crate::{DEMO_LOGINS, Users};
 
 /// How long a setup link is valid.
 pub const LINK_LIFETIME: Duration = Duration::from_secs(24 * 60 * 60);
-/// Interval between reads of this process's copy of the shop settings, which cost no I/O.
-pub(crate) const FOLLOW_INTERVAL: Duration = Duration::from_millis(100);
-/// Delay before the settings are stored again after a database error.
-const RETRY_DELAY: Duration = Duration::from_secs(2);
 
 /// Implements [`users_client::setup::SetupApi`].
 pub struct Setup {
@@ -49,7 +43,7 @@ pub(crate) struct Mode {
 }
 
 impl Mode {
-    fn is_past_demo(self) -> bool {
+    pub(crate) fn is_past_demo(self) -> bool {
         self.is_live || self.demo_removed
     }
 }
@@ -86,12 +80,12 @@ impl Users {
         Ok(stored.demo_removed || self.current_mode().unwrap_or(stored).is_past_demo())
     }
 
-    fn current_mode(&self) -> Option<Mode> {
+    pub(crate) fn current_mode(&self) -> Option<Mode> {
         self.config.shop.loaded().map(|shop| Mode { is_live: shop.live, demo_removed: shop.demo_removed })
     }
 
     /// Returns the ids of the demo logins. `address` is the client that the hashing is charged to.
-    async fn demo_logins(&self, address: Option<IpAddr>) -> Result<Vec<UserId>, Error> {
+    pub(crate) async fn demo_logins(&self, address: Option<IpAddr>) -> Result<Vec<UserId>, Error> {
         let mut ids = Vec::new();
         for login in DEMO_LOGINS {
             let Some(found) = self.demo_account(login).await? else { continue };
@@ -100,54 +94,5 @@ impl Users {
             }
         }
         Ok(ids)
-    }
-
-    /// Stores the mode, and revokes the demo logins' access if it refuses them.
-    async fn enter(&self, mode: Mode) -> Result<(), Error> {
-        self.database.write(move |tx| Box::pin(async move { repository::store_mode(tx, mode).await })).await?;
-        if !mode.is_past_demo() {
-            return Ok(());
-        }
-        for id in self.demo_logins(None).await? {
-            let revoked = self.database.write(move |tx| {
-                Box::pin(async move {
-                    revoke_grants(tx, id).await?;
-                    crate::repository::end_sessions(tx, id).await
-                })
-            });
-            revoked.await?;
-        }
-        Ok(())
-    }
-
-    async fn log_out_demo_logins(&self) -> Result<(), Error> {
-        for id in self.demo_logins(None).await? {
-            self.database
-                .write(move |tx| Box::pin(async move { crate::repository::end_sessions(tx, id).await }))
-                .await?;
-        }
-        Ok(())
-    }
-}
-
-/// Applies changes of the shop's live mode until shutdown, and once more then. Logs the demo logins out when the
-/// settings become outdated, because the shop may then go live unnoticed.
-pub async fn follow_mode(users: Arc<Users>, jobs: Jobs) {
-    let (mut applied, mut was_outdated) = (None, false);
-    let mut job = jobs.every(FOLLOW_INTERVAL, "follow live mode").retry_after(RETRY_DELAY).with_final_run();
-    while job.is_due().await {
-        let follow = async {
-            let entered = match users.current_mode().filter(|mode| applied != Some(*mode)) {
-                Some(mode) => users.enter(mode).await.map(|()| applied = Some(mode)),
-                None => Ok(()),
-            };
-            let is_outdated = users.config.shop.is_outdated();
-            if is_outdated && !was_outdated {
-                users.log_out_demo_logins().await?;
-            }
-            was_outdated = is_outdated;
-            entered
-        };
-        job.attempt(follow).await;
     }
 }

@@ -379,7 +379,7 @@ impl<'a> Process<'a> {
                 users.log_out_demo_admins().await?;
                 let api_keys = users::api_keys::ApiKeys::new(database.clone(), self.settings.keys()?);
                 let setup = users::setup::Setup::new(users.clone(), self.mailer.clone());
-                self.tasks.spawn("live mode", users::setup::follow_mode(users.clone(), jobs.clone()));
+                self.tasks.spawn("live mode", users::lifecycle::live::follow_mode(users.clone(), jobs.clone()));
                 self.users_database = Some(database.clone());
                 let source = MailSource::Database(database.clone());
                 let follower =

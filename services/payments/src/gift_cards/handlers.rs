@@ -18,7 +18,8 @@ use uuid::Uuid;
 
 use super::model::{self, Card, NewCard, check_text};
 use super::repository::{self, Counted};
-use crate::{Payments, live};
+use crate::Payments;
+use crate::lifecycle::live;
 
 const CREATE: Action = Action::named("gift_card.create");
 const UPDATE: Action = Action::named("gift_card.update");

@@ -13,10 +13,11 @@ use service::{Caller, Error, Permission, async_methods, idempotency};
 
 use super::{read_soon, repository, shop_url};
 use crate::handlers::{MAX_REASON_CHARS, not_found};
+use crate::lifecycle::live;
 use crate::model::{self, MARKED_PAID, Verdict};
 use crate::provider::UnknownOutcome;
 use crate::repository::{lock_payments_of_orders, save_payments, shown};
-use crate::{Payments, accounts, announce, live, test_provider};
+use crate::{Payments, accounts, announce, test_provider};
 
 const MARK_PAID: Action = Action::named("payment.mark_paid");
 /// Least time between two reads that a shopper triggers, to protect the provider's rate limit.

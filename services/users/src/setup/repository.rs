@@ -32,7 +32,7 @@ pub(super) async fn mode(db: &Connection) -> Result<Mode, Error> {
     Ok(Mode { is_live: row.get("is_live"), demo_removed: row.get("demo_removed") })
 }
 
-pub(super) async fn store_mode(tx: &Transaction, mode: Mode) -> Result<(), Error> {
+pub(crate) async fn store_mode(tx: &Transaction, mode: Mode) -> Result<(), Error> {
     tx.execute(STORE_MODE, &[&mode.is_live, &mode.demo_removed]).await?;
     Ok(())
 }
