@@ -47,7 +47,7 @@ fn only_repeated_and_lasting_failures_are_a_problem() {
     let (jobs, start) = (jobs(), Instant::now());
     let mut job = jobs.every(HOUR, "sweep").retry_after(2 * HOUR);
     for minutes in [&[0, 1, 2, 3, 5][..], &[60, 120, 180]] {
-        for minute in minutes {
+        for &minute in minutes {
             assert_eq!(jobs.problem(), None);
             job.record(failure(), start + Duration::from_secs(minute * 60));
         }
@@ -61,9 +61,9 @@ fn only_repeated_and_lasting_failures_are_a_problem() {
 fn a_flapping_job_warns_once_a_minute() {
     let (jobs, start) = (jobs(), Instant::now());
     let mut job = jobs.every(HOUR, "sweep");
-    let warned = (0..150).filter(|second| {
-        let now = start + Duration::from_secs(*second);
-        job.record(if second % 2 == 0 { failure() } else { Ok(Next::Interval) }, now);
+    let warned = (0..150_u64).filter(|&second| {
+        let now = start + Duration::from_secs(second);
+        job.record(if second.is_multiple_of(2) { failure() } else { Ok(Next::Interval) }, now);
         job.warned_at == Some(now)
     });
     assert_eq!(Vec::from_iter(warned), [0, 60, 120]);
