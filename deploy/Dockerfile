@@ -2,10 +2,11 @@
 # One image for every service: `prost serve SERVICE`. Build it from the repository's root:
 #   docker build -f deploy/Dockerfile -t prost .
 
-# Builds the web assets, which are embedded in the binary below.
+# Builds the web assets and the manual, which are embedded in the binary below.
 FROM node:22-bookworm-slim AS web
 WORKDIR /src/web
 COPY web ./
+COPY docs ../docs
 RUN --mount=type=cache,target=/root/.npm \
     for part in */package.json; do \
         (cd "$(dirname "$part")" && npm ci --omit=dev --no-audit --no-fund && npm run build) || exit 1; \
@@ -21,7 +22,7 @@ COPY gateway gateway
 COPY cli cli
 COPY proof proof
 COPY fuzz/checks fuzz/checks
-COPY docs/asyncapi.json docs/
+COPY --from=web /src/docs/asyncapi.json docs/
 COPY --from=web /src/web/dist web/dist
 # The commit that `prost --version` names.
 ARG PROST_COMMIT

@@ -11,12 +11,13 @@ export default typescript.config(
     },
   },
   {
-    files: ['src/**/*.{ts,vue}', 'vite.config.ts'],
+    files: ['src/**/*.{ts,vue}', 'scripts/*.ts', 'vite.config.ts'],
     extends: [...typescript.configs.strict, ...vue.configs['flat/recommended'], ...vueI18n.configs.recommended],
     languageOptions: { parserOptions: { parser: typescript.parser } },
     settings: {
       'vue-i18n': {
-        localeDir: './src/**/i18n/*.json',
+        // texts.test.ts checks that the other languages have the same keys.
+        localeDir: './src/**/i18n/en.json',
         messageSyntaxVersion: '^11.0.0',
       },
     },

@@ -10,13 +10,14 @@ import { consoleIcons } from './scripts/consoleIcons.js'
 import { consoleVueUse } from './scripts/consoleVueUse.js'
 import { contentSecurityPolicy } from './scripts/contentSecurityPolicy.js'
 import { firstData } from './scripts/firstData.js'
+import { manual } from './scripts/manual.js'
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url))
 
 /** The shop that the dev and preview servers proxy to: `PROST_URL=http://127.0.0.1:9100 npm run dev`. */
 const shop = process.env.PROST_URL ?? 'http://127.0.0.1:8080'
 const proxy = Object.fromEntries(
-  ['/graphql', '/downloads', '/images', '/pictures', '/imports', '/tax-rate-imports', '/test-payments'].map((path) => [path, { target: shop, ws: path === '/graphql' }]),
+  ['/graphql', '/downloads', '/favicon.ico', '/images', '/manual', '/pictures', '/imports', '/tax-rate-imports', '/test-payments'].map((path) => [path, { target: shop, ws: path === '/graphql' }]),
 )
 
 const isOneOf = (files: string[]) => (id: string) => files.some((file) => id.endsWith(file))
@@ -73,6 +74,7 @@ export default defineConfig({
     consoleIcons(here('./src/console')),
     consoleVueUse(here('./src/console')),
     firstData(here('./src')),
+    manual(here('../../docs'), here('./scripts/manual.css')),
     compress(GROUPS.map(({ name }) => name)),
   ],
   define: {

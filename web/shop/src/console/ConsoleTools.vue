@@ -14,6 +14,17 @@ import ThemeSwitch from '@/app/shell/ThemeSwitch.vue'
       icon="i-lucide-store"
       :aria-label="$t('console.toShop')"
     />
+    <UButton
+      v-if="$route.meta.help"
+      :to="`/manual/${$route.meta.help.replace(/#|$/, '.html$&')}`"
+      external
+      target="_blank"
+      color="neutral"
+      variant="ghost"
+      icon="i-lucide-circle-help"
+      :title="$t('console.help')"
+      :aria-label="$t('console.help')"
+    />
     <ThemeSwitch />
     <LanguageSwitch />
   </div>
