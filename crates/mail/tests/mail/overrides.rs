@@ -3,10 +3,7 @@
 use std::fs;
 
 use super::*;
-
-fn load(files: &[(&str, &str)]) -> Result<(), String> {
-    config_with("smtp://127.0.0.1:25", files).map(drop)
-}
+use service::jobs::Jobs;
 
 fn config_with(url: &str, files: &[(&str, &str)]) -> Result<MailConfig, String> {
     let folder = std::env::temp_dir().join(format!("templates-{}", Uuid::new_v4()));
@@ -36,28 +33,52 @@ fn an_invalid_template_is_refused_at_startup() {
         ("letter.html", "{{ words }}", "letter.html, line 1: "),
         ("greetings.de.txt", "Gruß\nHallo", "unknown template greetings.de.txt; expected one of greeting.de.txt"),
     ] {
-        let error = load(&[(name, text)]).expect_err(name);
+        let error = config_with("smtp://127.0.0.1:25", &[(name, text)]).map(drop).expect_err(name);
         assert!(error.starts_with("MAIL_TEMPLATES=") && error.contains(reason), "{error}");
     }
 }
 
-#[test]
-fn a_shop_can_override_or_disable_single_templates() {
-    load(&[("greeting.de.txt", "Gruß\nHallo {{ recipient }}"), ("letter.html", "{{ subject }}")]).unwrap();
-    load(&[("greeting.de.txt", "")]).unwrap();
-    load(&[]).unwrap();
+#[tokio::test]
+async fn a_shop_can_override_or_disable_single_templates() {
+    let greet_twice = async |files: &[(&str, &str)]| {
+        let service = Service::new(&["ada@reader.test"]).await;
+        for language in [Language::German, Language::English] {
+            service.write_to(service.user("ada@reader.test"), Uuid::now_v7(), language).await;
+        }
+        (deliver_with(&service, files).await, service)
+    };
+    let own = [("greeting.de.txt", "Gruß\nHallo {{ recipient }}"), ("letter.html", "<h1>{{ subject }}</h1>")];
+    let (mut server, _service) = greet_twice(&own).await;
+    let (german, english) = (server.next_email().await, server.next_email().await);
+    assert_eq!((&*german.subject, german.text.trim(), german.html.trim()), ("Gruß", "Hallo Ada", "<h1>Gruß</h1>"));
+    assert!(english.text.starts_with("Hello Ada,"), "{}", english.text);
+    assert_eq!(english.html.trim(), "<h1>A greeting</h1>");
+
+    let (mut server, service) = greet_twice(&[("greeting.de.txt", "")]).await;
+    assert_eq!(server.next_email().await.subject, "A greeting", "the German email would have come first");
+    eventually(Duration::from_secs(30), async || match &service.emails().await[..] {
+        [only] if only.language == "en" => Ok(()),
+        emails => Err(format!("the disabled email is still queued: {emails:?}")),
+    })
+    .await;
+}
+
+/// Delivers the service's emails with these templates, to the returned server.
+async fn deliver_with(service: &Service, files: &[(&str, &str)]) -> MailServer {
+    let (server, shop) = (MailServer::start().await, CurrentShop::default());
+    shop.set(Shop::default());
+    let mailer = Mailer::new(config_with(server.url(), files).unwrap(), shop);
+    let (database, accounts) = (service.database.clone(), service.accounts.clone());
+    tokio::spawn(mail::deliver("orders", database, accounts, mailer, Jobs::new("orders", CancellationToken::new())));
+    server
 }
 
 /// Sends the greeting with these templates and this data.
 async fn receive(files: &[(&str, &str)], data: serde_json::Value) -> testkit::ReceivedEmail {
-    let (mut server, service, shop) = (MailServer::start().await, Service::new(&[]).await, CurrentShop::default());
-    shop.set(Shop::default());
+    let service = Service::new(&[]).await;
     let mail = Mail::to_address("greeting", Uuid::now_v7(), "ada@reader.test", Language::English, data);
     mail::record(&service.db().await, &[mail]).await.unwrap();
-    let mailer = Mailer::new(config_with(server.url(), files).unwrap(), shop);
-    let (database, accounts) = (service.database.clone(), service.accounts.clone());
-    tokio::spawn(mail::deliver("orders", database, accounts, mailer, CancellationToken::new()));
-    server.next_email().await
+    deliver_with(&service, files).await.next_email().await
 }
 
 const ELEMENTS: (&str, &str) = (
