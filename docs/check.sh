@@ -29,14 +29,14 @@ check_links --exclude-path '404\.html' 'target/book/**/*.html'
 check_links --files-from - < <(git ls-files -co --exclude-standard '*.md' ':!cli/commands/src/reference')
 
 # Pages that code names. Released migrations and snapshots keep the paths of their time.
-check_links --root-dir "$PWD" --default-extension md - < <(
-    git grep -IhoE 'docs/[A-Za-z0-9/-]+\.md(#[a-z0-9_-]+)?' -- ':!*/migrations/*' ':!cli/tests/release' | sed 's|.*|[&](/&)|'
-)
+git grep -IhoE 'docs/[A-Za-z0-9/-]+\.md(#[a-z0-9_-]+)?' -- ':!*/migrations/*' ':!cli/tests/release' |
+    sort -u | sed 's|.*|[&](/&)|' >target/named-pages.md
+check_links --root-dir "$PWD" target/named-pages.md
 
 # The book is read without the sources, so pages name source files instead of linking to them.
 while IFS=: read -r page path; do
     [ -e "$path" ] || fail "$page names $path, which does not exist"
 done < <(git grep -oE '[`](cli|crates|deploy|examples|gateway|proof|services|web)/[a-z][A-Za-z0-9_./-]*[`]' -- 'docs/*.md' ':(glob)*.md' |
-    tr -d '`' | grep -vE 'NAME|web/dist')
+    tr -d '`' | grep -vE 'NAME|PRODUCER|LANGUAGE|web/dist')
 
 exit "$status"
