@@ -7,7 +7,9 @@ const ROOT = join(import.meta.dirname, '../../../../..')
 /** The services whose error codes a page can receive, and the domains whose `errors` may translate them. */
 const SOURCES: Record<string, string[]> = {
   'crates/service/src': ['ui'],
+  'crates/shop-settings/src': ['cart', 'checkout', 'console', 'sections'],
   'services/cart/src': ['cart', 'checkout', 'console', 'sections'],
+  'services/content/src': ['cart', 'checkout', 'console', 'sections'],
   'services/orders/src': ['checkout', 'console', 'orders', 'pages', 'sections'],
   'services/payments/src': ['checkout', 'console', 'orders'],
   'services/products/client/src': ['console', 'consoleImports'],

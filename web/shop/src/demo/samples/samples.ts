@@ -33,7 +33,7 @@ export class Refused extends Error {
 
 const euros = (amount: string) => ({ amount, currencyCode: 'EUR' })
 
-// `removeDemoData` recognises the offers by these values: see services/cart/src/demo_samples.rs.
+// `removeDemoData` recognises the offers by these values: see services/cart/src/pricing/handlers/demo_samples.rs.
 const ZONES = [
   { countryCode: 'DE', shipping: euros('4.90'), freeFrom: euros('60.00'), taxPercent: '19', taxIncluded: true },
   { countryCode: 'US', shipping: euros('14.90'), freeFrom: null, taxPercent: '5', taxIncluded: false },
