@@ -1,5 +1,6 @@
 //! Checks of the source tree, which need no shop.
 
+mod build;
 mod ignored_tests;
 mod layers;
 mod lifecycles;

@@ -1,4 +1,4 @@
-//! `./prost test` runs every test: none is ignored, skipped or filtered out.
+//! The two tiers of `./prost test` run every test: none is ignored, skipped or filtered out.
 
 use std::path::Path;
 use std::process::Command;

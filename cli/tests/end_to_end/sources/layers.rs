@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cargo_metadata::{DependencyKind, MetadataCommand};
 
+mod modules;
+
 const SERVICES: &str = "users products cart orders payments analytics webhooks";
 const GATEWAY: &str = "gateway gateway-core gateway-shop gateway-admin gateway-site";
 
@@ -25,7 +27,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("orders-client", "cart-client");
     allow("catalogue-files", "users-client orders-client cart-client");
     allow("translation", "events database service");
-    allow("products products-client cart cart-client gateway-admin", "translation");
+    allow("products products-client content cart-client gateway-admin", "translation");
     allow("pricing traces demo-catalogue catalogue-files invoice", "events");
     allow("database", "events traces");
     allow("messaging service", "events traces database");
@@ -44,9 +46,12 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("payments payments-client", "users-client");
     allow("secrets", "database service");
     allow("users payments webhooks commands", "secrets");
-    allow("products", "users-client orders-client cart-client");
-    allow("products", "demo-catalogue catalogue-files product-images cache");
-    allow("cart", "products-client pricing");
+    allow("catalogue-values", "events tables");
+    allow("products catalogue-files shop-import fuzz-checks", "catalogue-values");
+    allow("content shop-import", "events database service shop-settings cart-client products-client");
+    allow("shop-import", "products users-client orders-client tables catalogue-files");
+    allow("products", "users-client demo-catalogue product-images cache");
+    allow("cart", "products-client pricing content");
     allow("orders", "cart-client payments-client products-client users-client mail invoice pricing");
     allow("webhooks", "orders-client products-client users-client");
 
@@ -58,48 +63,11 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("gateway", "asyncapi gateway-shop gateway-admin gateway-schema gateway-site");
 
     allow("commands", "events traces asyncapi database messaging service operations mail servers cache pricing");
-    allow("commands", &format!("shop-settings gateway {SERVICES} {clients}"));
+    allow("commands", &format!("shop-settings gateway content shop-import {SERVICES} {clients}"));
     allow("cli", "commands gateway");
     allow("proof", "events pricing orders products products-client cart cart-client payments payments-client");
     allow("fuzz-checks", "events service gateway payments catalogue-files pricing");
     rules
-}
-
-/// A crate with `test = false` would skip its unit tests silently.
-#[test]
-fn crates_without_a_test_build_have_no_unit_tests() {
-    let search = std::process::Command::new("grep")
-        .args([
-            "-rl",
-            "cfg(test)",
-            "gateway/shop",
-            "gateway/admin",
-            "gateway/graphql",
-            "gateway/schema",
-            "crates/service-macros",
-            "crates/tables",
-            "cli/src",
-        ])
-        .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/.."))
-        .output()
-        .expect("run grep");
-    assert_eq!((search.status.code(), String::from_utf8_lossy(&search.stdout).as_ref()), (Some(1), ""));
-}
-
-/// Elsewhere, the dev profile in Cargo.toml would skip them silently.
-#[test]
-fn debug_assertions_are_only_in_crates_that_enable_them() {
-    let search = std::process::Command::new("grep")
-        .args(["-rlE", "--include=*.rs", "debug_assert(ions|(_eq|_ne)?!)"])
-        .args(["cli", "crates", "gateway", "proof", "services"])
-        .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/.."))
-        .output()
-        .expect("run grep");
-    assert!(search.status.success());
-    let enabled = ["crates/service/", "cli/src/", "cli/tests/", "gateway/src/", "gateway/tests/"];
-    for file in String::from_utf8_lossy(&search.stdout).lines() {
-        assert!(enabled.iter().any(|folder| file.starts_with(folder)), "{file} is built without debug assertions");
-    }
 }
 
 #[test]
@@ -125,75 +93,4 @@ fn dependencies_run_one_way() {
         }
     }
     assert!(broken.is_empty(), "{}", broken.join("\n"));
-}
-
-/// Imports among the top-level modules of `cli`, found by a text search for `crate::`.
-mod cli_modules {
-    use std::collections::{BTreeMap, BTreeSet};
-    use std::fs;
-    use std::path::Path;
-
-    /// Returns the code of a Rust file, or of each one below a folder, without comment lines.
-    fn code(path: &Path) -> String {
-        if path.is_dir() {
-            fs::read_dir(path).expect("a folder").map(|entry| code(&entry.expect("an entry").path())).collect()
-        } else if path.extension().is_some_and(|extension| extension == "rs") {
-            let text = fs::read_to_string(path).expect("a source file");
-            text.split_inclusive('\n').filter(|line| !line.trim_start().starts_with("//")).collect()
-        } else {
-            String::new()
-        }
-    }
-
-    fn first_name(path: &str) -> String {
-        path.trim_start().chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect()
-    }
-
-    /// Returns `a`, `b` and `d` for `crate::a::X` and `crate::{b::{c, Y}, d}`.
-    fn imported_modules(code: &str) -> BTreeSet<String> {
-        let mut names = BTreeSet::new();
-        for path in code.split("crate::").skip(1) {
-            names.insert(first_name(path));
-            let mut depth = 0;
-            for (at, character) in path.char_indices() {
-                match character {
-                    '{' => depth += 1,
-                    '}' => depth -= 1,
-                    _ => {}
-                }
-                if depth <= 0 {
-                    break;
-                }
-                if depth == 1 && matches!(character, '{' | ',') {
-                    names.insert(first_name(&path[at + 1..]));
-                }
-            }
-        }
-        names
-    }
-
-    #[test]
-    fn imports_have_no_cycle() {
-        let mut imports: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
-        for entry in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/commands/src")).expect("the sources") {
-            let path = entry.expect("an entry").path();
-            let module = path.file_stem().expect("a name").to_string_lossy().into_owned();
-            let mut others = imported_modules(&code(&path));
-            others.remove(&module);
-            imports.entry(module).or_default().extend(others);
-        }
-        assert!(imports["arguments"].contains("up"), "the search misses imports: {imports:?}");
-        // A module in a cycle both imports and is imported. Remove all others until nothing changes.
-        loop {
-            let before = imports.clone();
-            imports.retain(|module, others| {
-                others.retain(|other| before.contains_key(other));
-                !others.is_empty() && before.values().any(|imported| imported.contains(module))
-            });
-            if imports == before {
-                break;
-            }
-        }
-        assert!(imports.is_empty(), "these modules import each other in a cycle: {imports:#?}");
-    }
 }
