@@ -13,7 +13,25 @@ defaults:
     shell: bash
 
 jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    env:
+      EXHAUSTIVE: "true"
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2
+      - name: Install Rust
+        run: |
+          version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
+          rustup toolchain install "$version" --profile default
+          rustup default "$version"
+      - run: .ci/run
+
   build:
+    needs: test
     strategy:
       matrix:
         # An archive needs a glibc at least as new as its builder's: 2.35 here.

@@ -9,7 +9,7 @@ the storefront and console, licences, shell completions, a systemd unit, a Caddy
 Usage: ./prost package [--debug] [--output FOLDER]
 
 Options:
-  --debug          Package the unoptimised build: complete and quicker to build, but too slow for a real shop
+  --debug          Package the quick build of ./prost up, which is less optimised
   --output FOLDER  Where to put the archive [default: package, in cargo's target folder]
 
 The archive's path goes to stdout.

@@ -166,7 +166,7 @@ impl Copy {
         let mut cargo = Command::new("cargo");
         // --workspace gives every build the same features, so that dependencies are built once.
         cargo.current_dir(&self.tree).args(["test", "--quiet", "--locked", "--workspace", "--test", &killer.binary]);
-        cargo.env("CARGO_TARGET_DIR", &self.target).env("CARGO_PROFILE_DEV_DEBUG", "0").stderr(Stdio::null());
+        cargo.env("CARGO_TARGET_DIR", &self.target).stderr(Stdio::null());
         cargo
     }
 }

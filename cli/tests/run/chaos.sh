@@ -25,16 +25,8 @@ Progress goes to stderr and the result to stdout. The exit code is 1 if an invar
 TEXT
 }
 
-usage_error() {
-    printf 'error: %s\n' "$1" >&2
-    "$2" >&2
-    exit 2
-}
-
 # Runs one of the end-to-end tests of chaos, whose length the environment says.
-chaos_test() (
-    cd "$root" && cargo test --quiet --locked -p cli --test end_to_end -- --exact --nocapture "faults::chaos::$1"
-)
+chaos_test() (cargo_test --quiet --test end_to_end -- --exact --nocapture "faults::chaos::$1")
 
 # A disk of its own for the PostgreSQL of a storm, small enough to be filled; only root may mount one.
 mount_disk() {
@@ -90,7 +82,6 @@ run_chaos() {
     fi
     prepare_servers
     trap clean_up_chaos EXIT
-    (cd "$root" && cargo test --no-run --locked -p cli --test end_to_end) >&2
     if [ "$what" = soak ]; then
         chaos_test soak::outbox_and_queue_stay_small_and_fast
         return
@@ -128,8 +119,8 @@ Progress goes to stderr and the result to stdout. SHOP_LOG=warn shows the servic
 TEXT
 }
 
-# Release 0.2.0.
-last_release=697e922
+# Release 0.3.0.
+last_release=1c404d1
 
 # Builds the last release, without its web pages, unless an earlier run did. Keeps only the binary.
 build_last_release() {
@@ -190,11 +181,8 @@ run_cluster() {
 
 # What the tests of chaos and of mutants start and stop.
 prepare_servers() {
-    export TESTKIT_DIR=$target/test-servers
-    scratch=$target/test-shops
-    binary=$target/debug/prost
-    trap clean_up EXIT
-    (cd "$root" && cargo build --locked -p cli --bin prost) >&2
+    use_test_servers
+    (cargo_test --no-run --test end_to_end) >&2
     "$binary" servers install >&2
 }
 

@@ -4,25 +4,24 @@
 # No test may reach a real provider, mail server, bucket or alert receiver.
 unset "${!STRIPE_@}" "${!PAYPAL_@}" "${!BACKUP_@}" SMTP_URL IMAGES_TO ALERT_URL
 
-deny_version=0.20.2
-
-# The Rust tests that run first, as a nextest filter: unit tests, generated files, checks of the sources and docs, and
-# the comparison with released interfaces.
-quick_filter='kind(lib) | kind(bin) | package(asyncapi)
-    | (package(gateway) & test(/^schema::/))
-    | (package(proof) & test(/^mutants::/))
-    | (package(cli) & test(/^(command_line|deploy::file|ignored_tests|layers|metrics)::/))
-    | (package(cli) & test(/^release::/) & not test(/^release::(data|startup)::/))'
+export RUSTC_WRAPPER=${RUSTC_WRAPPER:-$root/cli/tests/rustc.sh}
+test_profile=${TEST_PROFILE:-dev}
 
 test_usage() {
     cat <<'TEXT'
-Runs all tests against real servers, which it starts and stops. The quick checks run first; if one
-of them fails, the slow tests are skipped.
+Runs the basic tests: unit and contract tests, the services on PostgreSQL, a checkout over RabbitMQ, a crash,
+authorisation and a purchase in the browser. Installs what they need, and starts and stops their servers.
 
-Usage: ./prost test [--quick]
+Usage: ./prost test [--extended | --quick]
 
 Options:
-  --quick  Run only the unit tests, which need no server
+  --extended  Run all other tests and checks instead
+  --quick     Run only the unit tests, which need no server
+
+Environment:
+  CHROMIUM      The browser to use [default: the first one on the path]
+  EXHAUSTIVE    true runs every case of the tests that take a sample
+  TEST_PROFILE  dev reuses the build of ./prost up; test checks overflows, and rebuilds faster [default: dev]
 TEXT
 }
 
@@ -42,243 +41,39 @@ step() {
     say "== $ending after $((SECONDS - begin)) s: $name"
 }
 
-# Remembers what could not be tested, so that nobody takes it for passed.
-not_run() {
-    say "== NOT RUN: $1: $2"
-    summary+=("$(printf '%-8s %7s  %s: %s' 'NOT RUN' '' "$1" "$2")")
+passed_so_far() { [ "$failures" -eq 0 ]; }
+
+# Reports that the tool $1 could not be installed, which fails in CI. Skips the Rust tests that further arguments name.
+missing() {
+    local name
+    summary+=("$(printf '%-8s %7s  %s' 'NOT RUN' '' "the tests that need $1: install it, or give ./prost micromamba and sudo")")
+    [ "${CI:-}" != true ] || failures=$((failures + 1))
+    for name in "${@:2}"; do skipped+=(--skip "$name"); done
 }
 
-has_nextest() { cargo nextest --version >/dev/null 2>&1; }
+# The Rust tests of the extended tier, as a nextest filter.
+extended_filter() { grep -vE '^(#|$)' "$root/cli/tests/extended.txt" | sed 's/.*/(&)/' | paste -sd '|' -; }
 
 # nextest reads .config/nextest.toml, which has the timeouts and the limits on parallel tests.
 rust_tests() (
     local profile=default threads=$((3 * $(getconf _NPROCESSORS_ONLN) + 1))
-    cd "$root" || return
     [ "${CI:-}" != true ] || profile=ci
-    if has_nextest; then
-        # Most tests spend much of their time waiting. More than 16 could use up the shared PostgreSQL's connections.
-        NEXTEST_TEST_THREADS=$((threads < 16 ? threads : 16)) \
-            cargo nextest run --profile "$profile" --workspace --locked --no-tests=pass "$@"
-    else
-        say "cargo-nextest is not installed: using cargo test"
-        cargo test --workspace --locked "$@"
-    fi
+    # Most tests spend much of their time waiting. More than 16 could use up the shared PostgreSQL's connections.
+    cd "$root" && NEXTEST_TEST_THREADS=$((threads < 16 ? threads : 16)) \
+        cargo nextest run --profile "$profile" --cargo-profile "$test_profile" --workspace --locked "$@"
 )
 
-quick_rust_tests() {
-    if has_nextest; then rust_tests -E "$quick_filter" "${skipped[@]}"; else rust_tests --no-fail-fast --lib --bins; fi
-}
+# Call it in a subshell. Only --workspace selects the same features as ./prost up.
+cargo_test() { cd "$root" && use_huge_pages && exec cargo test --profile "$test_profile" --workspace --locked "$@"; }
 
-slow_rust_tests() {
-    if has_nextest; then
-        rust_tests -E "not ($quick_filter)" "${skipped[@]}"
-    else
-        rust_tests --no-fail-fast --test '*' "${skipped[@]}"
-    fi
-}
+doc_tests() (RUSTDOC=$root/cli/tests/rustdoc.sh cargo_test --doc --quiet)
 
-doc_tests() (cd "$root" && RUSTDOC=$root/cli/tests/rustdoc.sh cargo test --workspace --locked --doc --quiet)
+dependency_checks() (cd "$root" && cargo-deny --log-level error check --hide-inclusion-graph licenses bans sources)
 
-# cargo-deny from the path, or from where an earlier run put it.
-find_deny() {
-    deny=$(command -v cargo-deny) || deny=$tools/cargo-deny/bin/cargo-deny
-    [ -x "$deny" ]
-}
+# Runs `npm run` in the folder $1, with the further arguments.
+npm_run() (need_node && cd "$root/$1" && install_web && "${npm[@]}" run --silent "${@:2}")
 
-# Prefers conda-forge's build. Compiling it takes about three minutes on two cores, even as a debug build.
-install_deny() (
-    cd / || return
-    if command -v micromamba >/dev/null; then
-        micromamba create --quiet --yes --prefix "$tools/cargo-deny" --channel conda-forge 'cargo-deny>=0.19' && return
-        say "micromamba could not install cargo-deny: compiling it"
-    fi
-    env -u CARGO_TARGET_DIR cargo install --quiet --locked --debug --version "$deny_version" \
-        --root "$tools/cargo-deny" cargo-deny
-)
-
-dependency_checks() (cd "$root" && "$deny" --log-level error check --hide-inclusion-graph licenses bans sources)
-
-dependency_steps() {
-    if ! find_deny && [ "${CI:-}" = true ]; then
-        step "installing cargo-deny" install_deny
-    fi
-    if find_deny; then
-        step "licences and sources of dependencies" dependency_checks
-    else
-        not_run "licences and sources of dependencies" \
-            "cargo-deny is missing (cargo install --locked cargo-deny, or CI=true ./prost test)"
-    fi
-}
-
-# Docker Compose from where an earlier run put it, or from the path. The tests find the `docker compose` plugin themselves.
-find_compose() {
-    export DOCKER_COMPOSE=$tools/docker-compose/bin/docker-compose
-    # conda-forge's build calls its version "dev".
-    [ -x "$DOCKER_COMPOSE" ] || docker compose version >/dev/null 2>&1 ||
-        [[ $(docker-compose version --short 2>/dev/null) =~ ^(v?[2-9]|dev) ]]
-}
-
-install_compose() (
-    cd / && command -v micromamba >/dev/null &&
-        micromamba create --quiet --yes --prefix "$tools/docker-compose" --channel conda-forge 'docker-compose>=2.27' >&2
-)
-
-# The deployment tests read deploy/compose.yaml with `docker compose config`, which needs no container engine.
-compose_steps() {
-    find_compose && return
-    if [ "${CI:-}" = true ] && install_compose && find_compose; then return; fi
-    skipped+=(--skip deploy::file:: --skip deploy::shop::)
-    not_run "deployment tests" "Docker Compose is missing (install it, or CI=true ./prost test with micromamba)"
-}
-
-find_caddy() {
-    export CADDY=$tools/caddy/bin/caddy
-    [ -x "$CADDY" ] || command -v caddy >/dev/null
-}
-
-# Not with apt, whose package starts a web server.
-install_caddy() (
-    cd / && command -v micromamba >/dev/null &&
-        micromamba create --quiet --yes --prefix "$tools/caddy" --channel conda-forge 'caddy>=2.6' >&2
-)
-
-# The tests of deploy/caddy and deploy/systemd.
-server_steps() {
-    if ! command -v systemd-analyze >/dev/null; then
-        skipped+=(--skip deploy::server::systemd_accepts_the_unit)
-        not_run "the systemd unit" "systemd-analyze is missing"
-    fi
-    find_caddy && return
-    if [ "${CI:-}" = true ] && install_caddy && find_caddy; then return; fi
-    skipped+=(--skip deploy::server::a_shop_works_behind_caddy)
-    not_run "the shop behind Caddy" "Caddy is missing (install it, or CI=true ./prost test with micromamba)"
-}
-
-find_seaweedfs() { [ -x "$tools/seaweedfs/bin/weed" ] || command -v weed >/dev/null; }
-
-install_seaweedfs() (
-    cd / && micromamba create --quiet --yes --prefix "$tools/seaweedfs" --channel conda-forge 'seaweedfs=4.18'
-)
-
-# The S3 server for the tests of backups and images, and the standard tool that must open an encrypted backup.
-storage_steps() {
-    if [ "${CI:-}" = true ]; then
-        find_seaweedfs || step "installing SeaweedFS" install_seaweedfs
-        command -v age >/dev/null || step "installing age" apt_install age
-    fi
-    if ! find_seaweedfs; then
-        skipped+=(--skip ::s3_)
-        not_run "S3 tests" "SeaweedFS is missing (install it, or CI=true ./prost test with micromamba)"
-    fi
-    if ! command -v age >/dev/null; then
-        skipped+=(--skip age_tool_)
-        not_run "tests with the age tool" "age is missing (install it, or CI=true ./prost test)"
-    fi
-}
-
-install_actionlint() (
-    cd / && micromamba create --quiet --yes --prefix "$tools/actionlint" --channel conda-forge 'actionlint>=1.7.7'
-)
-
-workflow_steps() {
-    local actionlint
-    actionlint=$(command -v actionlint) || actionlint=$tools/actionlint/bin/actionlint
-    if [ ! -x "$actionlint" ] && [ "${CI:-}" = true ]; then step "installing actionlint" install_actionlint; fi
-    if [ -x "$actionlint" ]; then
-        step "GitHub workflows" "$actionlint" "$root"/.github/workflows/*.yml
-    else
-        not_run "GitHub workflows" "actionlint is missing (install it, or CI=true ./prost test with micromamba)"
-    fi
-}
-
-find_pgbouncer() { PATH=$PATH:/usr/sbin command -v pgbouncer; }
-
-# The test starts its own process, so the service that the package brings is turned off.
-install_pgbouncer() {
-    apt_install pgbouncer || return 1
-    as_root sh -c 'invoke-rc.d pgbouncer stop; update-rc.d pgbouncer disable' >&2 || true
-}
-
-pgbouncer_steps() {
-    if find_pgbouncer >/dev/null || { [ "${CI:-}" = true ] && install_pgbouncer; }; then
-        PGBOUNCER=$(find_pgbouncer) && export PGBOUNCER && return
-    fi
-    skipped+=(--skip connecting::pgbouncer_)
-    not_run "PgBouncer test" "PgBouncer is missing (install it, or CI=true ./prost test)"
-}
-
-
-# Runs a command with the chart's tools from where an earlier run put them, or from the path.
-with_chart_tools() (
-    PATH=$tools/kubernetes-validate/bin:$tools/kubernetes-helm/bin:$tools/promtool/usr/bin:$PATH
-    "$@"
-)
-
-has_chart_tools() { command -v helm && command -v promtool && python3 -c 'import kubernetes_validate'; } >/dev/null 2>&1
-
-install_chart_tools() (
-    mkdir -p "$tools/promtool" && cd "$tools/promtool" || return
-    command -v helm >/dev/null ||
-        micromamba create --quiet --yes --prefix "$tools/kubernetes-helm" --channel conda-forge 'kubernetes-helm>=4' || return
-    if ! command -v promtool >/dev/null; then
-        # conda-forge has no promtool. Debian's package is only unpacked, because installing it starts a server.
-        local package=prometheus
-        as_root apt-get update -q || return
-        if apt-cache show promtool 2>/dev/null | grep -q '^Version'; then package=promtool; fi
-        apt-get download -q "$package" && dpkg --extract "$package"_*.deb . && rm "$package"_*.deb || return
-    fi
-    local venv=$tools/kubernetes-validate
-    [ -x "$venv/bin/pip" ] || python3 -m venv "$venv" || { apt_install python3-venv && python3 -m venv "$venv"; } || return
-    "$venv/bin/pip" install --quiet kubernetes-validate==1.37.0
-)
-
-chart_steps() {
-    if ! with_chart_tools has_chart_tools && [ "${CI:-}" = true ]; then
-        step "installing helm, promtool and kubernetes-validate" with_chart_tools install_chart_tools
-    fi
-    if with_chart_tools has_chart_tools; then
-        step "Helm chart and alerts" with_chart_tools python3 "$root/deploy/helm/tests/check.py"
-    else
-        not_run "Helm chart and alerts" \
-            "helm, promtool or kubernetes-validate is missing (install them, or CI=true ./prost test with micromamba)"
-    fi
-}
-
-find_chromium() {
-    local name
-    # The headless shell has no browser UI to render for each test, and so takes less CPU time.
-    for name in chromium-headless-shell chromium chromium-browser google-chrome; do
-        if CHROMIUM=$(command -v "$name"); then
-            export CHROMIUM
-            return 0
-        fi
-    done
-    return 1
-}
-
-browser_tests() (
-    need_node && cd "$root/web/$1" && install_web && PROST=$binary SHOPS_DIR=$scratch "${npm[@]}" run --silent test:browser
-)
-
-# The web parts that have tests of this kind.
-web_with() {
-    (cd "$root/web" && grep -lE "^[[:space:]]*\"$1\"[[:space:]]*:" -- */package.json 2>/dev/null | sed 's|/.*||') || true
-}
-
-browser_steps() {
-    local name
-    if ! find_chromium; then
-        not_run "web parts in a browser" "Chromium is missing, and could not be installed"
-        return 0
-    fi
-    for name in $(web_with test:browser); do step "web/$name in a browser" browser_tests "$name"; done
-}
-
-# Runs the npm script $2 of web/$1.
-web_script() (need_node && cd "$root/web/$1" && install_web && "${npm[@]}" run --silent "$2")
-
-# Checks the examples' types and lints them, with the ESLint of web/shop. A browser test runs them.
-example_checks() (need_node && cd "$root/examples" && install_web && "${npm[@]}" run --silent test)
+browser_tests() { PROST=$binary SHOPS_DIR=$scratch npm_run web/shop test:browser -- "$@"; }
 
 # The servers that the tests started and left for each other, and the shops of tests that were cut off.
 clean_up() {
@@ -292,80 +87,100 @@ clean_up() {
     done
 }
 
-# Compiles the tests in the time that the downloads and the web checks leave idle.
-start_test_build() {
-    (cd "$root" && use_huge_pages && exec nice -n 19 cargo test --no-run --workspace --locked) >&2 &
-    test_build=$!
-}
-
-# The second build embeds web parts that were finished after the first had begun.
-finish_test_build() {
-    wait "$test_build" && rust_tests --no-run
-}
-
-passed_so_far() { [ "$failures" -eq 0 ]; }
-
-# Returns at the first stage that fails.
-quick_steps() {
-    local name
-    start_test_build
-    dependency_steps
-    workflow_steps
-    compose_steps
-    pgbouncer_steps
-    server_steps
-    storage_steps
-    chart_steps
-    find_chromium || apt_install chromium-headless-shell || true
-    step "web parts" build_web --include=dev
-    passed_so_far || return 0
-    for name in $(web_with test); do step "web/$name: tests" web_script "$name" test; done
-    step "examples: types and lint" example_checks
-    passed_so_far || return 0
-    # This also builds the binary that the tests call, with the same features.
-    step "building the tests" finish_test_build
-    passed_so_far || return 0
-    step "installing PostgreSQL, RabbitMQ and Redis" "$binary" servers install
-    passed_so_far || return 0
-    step "quick Rust tests" quick_rust_tests
-}
-
-# The tutorial's test runs its commands with these.
-tutorial_tools() { { command -v curl && command -v jq; } >/dev/null || apt_install curl jq; }
-
-slow_steps() {
-    step "installing curl and jq" tutorial_tools
-    step "slow Rust tests" slow_rust_tests
-    step "documentation tests" doc_tests
-    browser_steps
-}
-
-every_test() {
+use_test_servers() {
     binary=$target/debug/prost
     scratch=${TEST_DATA_DIR:-$target}/test-shops
     export TESTKIT_DIR=${TEST_DATA_DIR:-$target}/test-servers
     trap clean_up EXIT
-    quick_steps
-    if passed_so_far; then slow_steps; else not_run "all later steps" "a quick check failed"; fi
+}
+
+# After ./prost up the pages are built, but the packages for tests are missing.
+build_web_for_tests() (build_web --include=dev && need_node && cd "$root/web/shop" && install_web)
+
+# The second build embeds web parts that were finished after the first had begun.
+finish_test_build() { wait "$1" && (cargo_test --no-run --quiet); }
+
+# Builds the web parts, the binary and the tests, and installs the servers. The function $1 runs beside the compiler.
+prepare_tests() {
+    use_test_servers
+    (cargo_test --no-run) >&2 &
+    local build=$!
+    step "installing Chromium" need_chromium
+    passed_so_far || say "install Chromium or Chrome, or name its program in CHROMIUM"
+    step "building the web parts" build_web_for_tests
+    passed_so_far && "$1"
+    passed_so_far && step "building the tests" finish_test_build "$build"
+    passed_so_far && step "installing PostgreSQL, RabbitMQ and Redis" "$binary" servers install
+    passed_so_far
+}
+
+basic_checks() { step "web unit tests" npm_run web/shop unit; }
+
+basic_tier() {
+    prepare_tests basic_checks || return 0
+    step "Rust tests" rust_tests -E "not ($(extended_filter))"
+    step "browser tests" browser_tests
+}
+
+extended_tools() {
+    need_compose || missing "Docker Compose" deploy::file:: deploy::shop::
+    # Not with apt, whose package starts a web server.
+    need_conda caddy caddy '>=2.6' || missing Caddy a_shop_works_behind_caddy
+    need_conda weed seaweedfs =4.18 || missing SeaweedFS ::s3_
+    need_apt age || missing age age_tool_
+    need_pgbouncer || missing PgBouncer connecting::pgbouncer_
+    command -v systemd-analyze >/dev/null || missing systemd systemd_accepts_the_unit
+    need_apt curl && need_apt jq
+}
+
+# Runs the step that follows $2, if the command $2 provides the tool $1.
+step_with() { if $2; then step "${@:3}"; else missing "$1"; fi; }
+
+finish_web_checks() { wait "$1" && wait "$2"; }
+
+extended_checks() {
+    # These use the time that the downloads leave idle.
+    npm_run web/shop types >&2 &
+    local types=$!
+    { npm_run web/shop lint && npm_run examples test; } >&2 &
+    local lint=$!
+    step "installing tools" extended_tools
+    step_with cargo-deny 'need_crate cargo-deny 0.19' "licences and sources of dependencies" dependency_checks
+    step_with actionlint 'need_conda actionlint actionlint >=1.7.7' "GitHub workflows" actionlint "$root"/.github/workflows/*.yml
+    step_with "Helm or promtool" need_chart_tools "Helm chart and alerts" "$chart_python" "$root/deploy/helm/tests/check.py"
+    step_with "mdBook or lychee" need_book_tools "the manual and its links" "$root/docs/check.sh"
+    step "web and examples: types and lint" finish_web_checks "$types" "$lint"
+}
+
+extended_tier() {
+    prepare_tests extended_checks || return 0
+    step "Rust tests" rust_tests -E "$(extended_filter)" "${skipped[@]}"
+    step "documentation tests" doc_tests
+    step "browser tests" browser_tests --extended
+}
+
+unit_tests() { step "unit tests" rust_tests --lib --bins -- --skip the_committed_database_reference; }
+
+usage_error() {
+    printf 'error: %s\n' "$1" >&2
+    "$2" >&2
+    exit 2
 }
 
 run_test() {
-    local begin=$SECONDS
-    case ${1:-} in
-    '') every_test ;;
-    --quick) step "unit tests" rust_tests --lib --bins --no-fail-fast ;;
-    -h | --help)
-        test_usage
-        return 0
-        ;;
-    *)
-        printf 'error: unexpected argument %s\n' "$1" >&2
-        test_usage >&2
-        return 2
-        ;;
+    local begin=$SECONDS tier
+    case $* in
+    '') tier=basic_tier ;;
+    --extended) tier=extended_tier ;;
+    --quick) tier=unit_tests ;;
+    -h | --help) test_usage && return ;;
+    *) usage_error "unexpected argument $*" test_usage ;;
     esac
+    [[ $test_profile =~ ^(dev|test)$ ]] || usage_error "TEST_PROFILE must be dev or test, not $test_profile" test_usage
+    need_nextest || die "cargo-nextest is missing and could not be installed" "See the errors above, or https://nexte.st"
+    "$tier"
     printf '%s\n' "${summary[@]}"
-    if [ "$failures" -gt 0 ]; then
+    if ! passed_so_far; then
         printf 'FAILED after %d s\n' $((SECONDS - begin))
         return 1
     fi

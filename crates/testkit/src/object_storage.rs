@@ -10,7 +10,7 @@ const SECRET_KEY: &str = "example-secret-key";
 
 /// A per-test SeaweedFS on loopback, with one bucket. Stops and deletes its data when dropped.
 ///
-/// Start the test's name with `s3_`, so that `./prost test` reports it as not run if SeaweedFS is missing.
+/// Start the test's name with `s3_`, which puts it into the extended tier, where SeaweedFS is installed.
 pub struct ObjectStorage {
     port: u16,
     /// Cleans up and exits when its stdin closes.
@@ -26,7 +26,7 @@ impl ObjectStorage {
             .chain(std::env::split_paths(&folders))
             .map(|folder| folder.join("weed"))
             .find(|program| program.is_file())
-            .expect("SeaweedFS is missing: install it, or run CI=true ./prost test with micromamba");
+            .expect("SeaweedFS is missing: install it, or run ./prost test --extended with micromamba");
         let mut python = Command::new("python3");
         python
             .args(["-c", include_str!("object_storage.py")])

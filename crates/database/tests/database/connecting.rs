@@ -100,7 +100,7 @@ impl PgBouncer {
             config.get_ports()[0]
         );
         let path = format!("{}:/usr/sbin", std::env::var("PATH").unwrap_or_default());
-        let mut command = Command::new(std::env::var("PGBOUNCER").unwrap_or_else(|_| "pgbouncer".to_owned()));
+        let mut command = Command::new("pgbouncer");
         // PgBouncer refuses to run as root.
         if folder.0.metadata().expect("the folder exists").uid() == 0 {
             command.args(["-u", "nobody"]);

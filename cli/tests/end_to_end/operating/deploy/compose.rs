@@ -7,12 +7,11 @@ use std::sync::LazyLock;
 
 use serde_json::Value;
 
-/// The command that runs Compose: the one that `./prost test` found, one that it installed earlier, or the system's.
+/// The command that runs Compose: the one that `./prost test --extended` installed, or the system's.
 static COMPOSE: LazyLock<Vec<String>> = LazyLock::new(|| {
     let variable = |name: &str| std::env::var(name).unwrap_or_default();
     let installed = |cache: String| vec![format!("{cache}/prost/docker-compose/bin/docker-compose")];
     let candidates = [
-        vec![variable("DOCKER_COMPOSE")],
         installed("/var/cache".to_owned()),
         installed(format!("{}/.cache", variable("HOME"))),
         vec!["docker".to_owned(), "compose".to_owned()],
@@ -21,7 +20,7 @@ static COMPOSE: LazyLock<Vec<String>> = LazyLock::new(|| {
     let works = |words: &Vec<String>| {
         Command::new(&words[0]).args(&words[1..]).arg("version").output().is_ok_and(|output| output.status.success())
     };
-    candidates.into_iter().find(works).expect("Docker Compose is missing: install it, or run CI=true ./prost test")
+    candidates.into_iter().find(works).expect("Docker Compose is missing: install it, or run ./prost test --extended")
 });
 
 /// Returns the path of the `deploy` folder.

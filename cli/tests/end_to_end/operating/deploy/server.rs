@@ -77,10 +77,10 @@ impl Caddy {
         let variable = |name: &str| std::env::var(name).unwrap_or_default();
         let installed = |cache: &str| format!("{cache}/prost/caddy/bin/caddy");
         let user_cache = format!("{}/.cache", variable("HOME"));
-        [variable("CADDY"), installed("/var/cache"), installed(&user_cache), "caddy".to_owned()]
+        [installed("/var/cache"), installed(&user_cache), "caddy".to_owned()]
             .into_iter()
             .find(|program| Command::new(program).arg("version").output().is_ok_and(|output| output.status.success()))
-            .expect("Caddy is missing: install it, or run CI=true ./prost test")
+            .expect("Caddy is missing: install it, or run ./prost test --extended")
     }
 
     fn try_client(&self, address: Ipv4Addr) -> Result<reqwest::Client, String> {
