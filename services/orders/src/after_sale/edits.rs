@@ -43,7 +43,7 @@ pub struct Edits {
 impl OrderEditsApi for Edits {
     async fn edits_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<OrderEdit>, Error> {
         let owner = caller.owner_filter(Permission::OrdersRead)?;
-        fulfillments::model::check_batch(ids)?;
+        record::model::check_batch(ids)?;
         let db = self.orders.database.read().await?;
         Ok(repository::of_orders(&db, ids, owner).await?)
     }
