@@ -3,7 +3,7 @@
 use cart_client::quotes::QuotesApi;
 use cart_client::shipping::{ShippingApi, UpdateShippingMethod};
 use cart_client::zones::{SetZone, ZonesApi};
-use cart_client::{CartApi, Region, SendTo};
+use cart_client::{Region, SendTo};
 use events::{Currency, Money, ShippingMethodId};
 use serde_json::{from_value, json};
 use service::{Caller, Role};

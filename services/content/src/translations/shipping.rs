@@ -11,13 +11,15 @@ use translation::{TextChange, Texts, TranslatableKind, Translation, wording_key}
 
 use super::repository;
 
+type Query<'a, T> = BoxFuture<'a, Result<T, Error>>;
+
 /// Access to the shipping methods, which the cart service owns.
 #[derive(Clone, Copy)]
 pub struct ShippingMethods {
     /// Reads the methods of all zones.
-    pub read: fn(&Connection) -> BoxFuture<'_, Result<Vec<ShippingMethod>, Error>>,
+    pub read: fn(&Connection) -> Query<'_, Vec<ShippingMethod>>,
     /// Invalidates every cached [`MethodTexts`], in the transaction that changes them.
-    pub revise: fn(&Transaction) -> BoxFuture<'_, Result<(), Error>>,
+    pub revise: fn(&Transaction) -> Query<'_, ()>,
 }
 
 /// The translations of all shipping methods, by language and id.
