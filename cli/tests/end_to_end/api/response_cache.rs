@@ -56,19 +56,24 @@ async fn change(admin: &Client, field: &str, input: Value) {
 }
 
 #[tokio::test]
-async fn a_cached_list_shows_every_change_immediately() {
+async fn cached_responses_are_private_and_current() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
+    cached_responses_are_not_shared_across_roles_or_variables(&shop).await;
+    a_cached_list_shows_every_change_immediately(&shop).await;
+}
+
+async fn a_cached_list_shows_every_change_immediately(shop: &Shop) {
     let admin = shop.client().signed_in(Role::Admin);
     let (guest, shopper) = (shop.client(), shop.client().signed_in(Role::User));
     let tea = admin.create_product("Sencha", "9.90", 50).await;
     let seen = async || guest.graphql(LIST, json!({})).await;
 
     for units in 40..45 {
-        cached_list(&shop, &guest).await;
+        cached_list(shop, &guest).await;
         change(&admin, "adjustStock", json!({"productId": tea, "setTo": units, "reason": "count"})).await;
         assert_eq!(node(&seen().await, &tea).expect("listed")["stockQuantity"], units);
     }
-    cached_list(&shop, &guest).await;
+    cached_list(shop, &guest).await;
     let price = json!({"amount": "8.80", "currencyCode": "EUR"});
     change(&admin, "updateProduct", json!({"id": tea, "price": price})).await;
     assert_eq!(node(&seen().await, &tea).expect("listed")["price"], price);
@@ -76,39 +81,37 @@ async fn a_cached_list_shows_every_change_immediately() {
     // A sale shows as soon as the buyer can see its reservation.
     for sold in 1..4 {
         let cart = shopper.cart_with(&tea, 1).await;
-        cached_list(&shop, &guest).await;
+        cached_list(shop, &guest).await;
         let order = shopper.checkout(&cart, "pm_card_visa").await;
         shopper.order_in(&order, &["INVENTORY_RESERVED", "PAYMENT_PROCESSED", "CONFIRMED"], SOON).await;
         assert_eq!(node(&seen().await, &tea).expect("listed")["stockQuantity"], 44 - sold);
         shopper.order_in(&order, &["CONFIRMED"], SOON).await;
     }
 
-    cached_list(&shop, &guest).await;
+    cached_list(shop, &guest).await;
     let coffee = admin.create_product("Guji", "12.50", 1).await;
     assert!(node(&seen().await, &coffee).is_some());
-    cached_list(&shop, &guest).await;
+    cached_list(shop, &guest).await;
     change(&admin, "deleteProduct", json!({"id": tea})).await;
     assert_eq!(node(&seen().await, &tea), None);
 
-    let before = cached_list(&shop, &guest).await["products"]["totalCount"].as_i64().expect("a count");
+    let before = cached_list(shop, &guest).await["products"]["totalCount"].as_i64().expect("a count");
     shop.run(&["seed"]); // another process
     assert!(seen().await["products"]["totalCount"].as_i64().expect("a count") > before);
     // Caching resumes after the other process has ended.
-    cached_list(&shop, &guest).await;
+    cached_list(shop, &guest).await;
 }
 
-#[tokio::test]
-async fn cached_responses_are_not_shared_across_roles_or_variables() {
-    let shop = Shop::in_one_process(Transport::Postgres).await;
+async fn cached_responses_are_not_shared_across_roles_or_variables(shop: &Shop) {
     let admin = shop.client().signed_in(Role::Admin);
     let tea = admin.create_product("Sencha", "9.90", 5).await;
-    cached_list(&shop, &shop.client()).await;
-    let before = hits(&shop).await;
-    let queries = query_count(&shop).await;
+    cached_list(shop, &shop.client()).await;
+    let before = hits(shop).await;
+    let queries = query_count(shop).await;
     for _ in 0..3 {
         shop.client().graphql(LIST, json!({})).await;
     }
-    assert_eq!(query_count(&shop).await, queries + 3, "cached responses are counted too");
+    assert_eq!(query_count(shop).await, queries + 3, "cached responses are counted too");
     let history = "query($id: ID!) { product(id: $id) { name stockHistory { edges { node { reason } } } } }";
     for _ in 0..2 {
         let data = admin.graphql(history, json!({"id": tea})).await;
@@ -128,7 +131,7 @@ async fn cached_responses_are_not_shared_across_roles_or_variables() {
         for filter in [&euros, &euros, &dollars, &dollars] {
             shop.client().graphql(LIST, filter.clone()).await;
         }
-        let hits = hits(&shop).await;
+        let hits = hits(shop).await;
         if hits >= before + 2 { Ok(()) } else { Err(format!("{hits} of {}", before + 2)) }
     })
     .await;

@@ -15,7 +15,7 @@ const UPLOAD: &str = r#"mutation($content: String!) {
 
 #[tokio::test]
 async fn s3_images_are_in_a_backup_that_restores_without_the_bucket() {
-    let (s3, mut shop) = tokio::join!(ObjectStorage::start(), Shop::migrated(Transport::Postgres));
+    let (s3, mut shop) = tokio::join!(ObjectStorage::start(), Shop::stopped(Transport::Postgres));
     for (name, value) in s3.environment().into_iter().chain([("IMAGES_TO", s3.url("images"))]) {
         shop.change_setting(name, Some(&value));
     }

@@ -60,8 +60,7 @@ pub async fn place_sample_orders(shop: &Shop) {
     admin.invoice(&order).await;
 }
 
-async fn poison_is_parked_and_the_rest_passes(transport: Transport) {
-    let shop = Shop::in_one_process(transport).await;
+async fn poison_is_parked_and_the_rest_passes(shop: &Shop) {
     let mut expected = Vec::new();
     for exchange in Exchange::ALL {
         let kind = EVENTS.iter().find(|event| event.exchange == exchange).expect("every exchange has events");
@@ -86,18 +85,8 @@ async fn poison_is_parked_and_the_rest_passes(transport: Transport) {
             expected.extend(poison.iter().map(|body| oracle::dead_letter(&queue.name(), body)));
         }
     }
-    place_sample_orders(&shop).await;
-    oracle::holds_with_dead_letters(&shop, &expected, SOON).await;
-}
-
-#[tokio::test]
-async fn poison_is_parked_on_postgres() {
-    poison_is_parked_and_the_rest_passes(Transport::Postgres).await;
-}
-
-#[tokio::test]
-async fn poison_is_parked_on_rabbitmq() {
-    poison_is_parked_and_the_rest_passes(Transport::Rabbit).await;
+    place_sample_orders(shop).await;
+    oracle::holds_with_dead_letters(shop, &expected, SOON).await;
 }
 
 /// A published message: exchange, routing key and body.
@@ -127,28 +116,27 @@ async fn send_again(shop: &Shop, random: &mut SmallRng, duplicates: &mut usize) 
     }
 }
 
-async fn duplicates_change_nothing(transport: Transport) {
-    let shop = Shop::in_one_process(transport).await;
-    place_sample_orders(&shop).await;
-    oracle::holds(&shop, 0, SOON).await;
-    let before = state(&shop).await;
+async fn duplicates_change_nothing(shop: &Shop) {
+    place_sample_orders(shop).await;
+    oracle::holds(shop, 0, SOON).await;
+    let before = state(shop).await;
 
     // Sends duplicates while new orders are in progress, including duplicates of their events.
     let (mut random, mut duplicates) = (SmallRng::seed_from_u64(1), 0);
     let again_and_again = async {
         for _ in 0..4 {
-            send_again(&shop, &mut random, &mut duplicates).await;
+            send_again(shop, &mut random, &mut duplicates).await;
         }
     };
-    tokio::join!(place_sample_orders(&shop), again_and_again);
-    send_again(&shop, &mut random, &mut duplicates).await;
+    tokio::join!(place_sample_orders(shop), again_and_again);
+    send_again(shop, &mut random, &mut duplicates).await;
     // A burst of duplicates of one event.
-    let (exchange, routing_key, body) = &published(&shop).await[0];
+    let (exchange, routing_key, body) = &published(shop).await[0];
     shop.publish(exchange, &[(routing_key.as_str(), body.as_str()); 100]).await;
     duplicates += 100;
     assert!(duplicates > 200, "only {duplicates} duplicates");
-    oracle::holds(&shop, 0, SOON).await;
-    let after = state(&shop).await;
+    oracle::holds(shop, 0, SOON).await;
+    let after = state(shop).await;
     for ((table, _), (before, after)) in STATE.iter().zip(before.iter().zip(&after)) {
         let gone: Vec<&Value> = before.iter().filter(|row| !after.contains(row)).collect();
         assert!(gone.is_empty(), "{table} changed: {gone:?}");
@@ -184,11 +172,15 @@ async fn rows(shop: &Shop, tables: &[(&str, &str)]) -> Vec<Vec<Value>> {
 }
 
 #[tokio::test]
-async fn duplicate_events_change_nothing_on_postgres() {
-    duplicates_change_nothing(Transport::Postgres).await;
+async fn duplicates_and_poison_change_nothing_on_postgres() {
+    let shop = Shop::in_one_process(Transport::Postgres).await;
+    duplicates_change_nothing(&shop).await;
+    poison_is_parked_and_the_rest_passes(&shop).await;
 }
 
 #[tokio::test]
-async fn duplicate_events_change_nothing_on_rabbitmq() {
-    duplicates_change_nothing(Transport::Rabbit).await;
+async fn duplicates_and_poison_change_nothing_on_rabbitmq() {
+    let shop = Shop::in_one_process(Transport::Rabbit).await;
+    duplicates_change_nothing(&shop).await;
+    poison_is_parked_and_the_rest_passes(&shop).await;
 }

@@ -26,7 +26,7 @@ fn only_fault(findings: &[Value]) -> (&str, &str, &str) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn doctor_passes_a_healthy_shop() {
-    let shop = Shop::migrated(Transport::Rabbit).await;
+    let shop = Shop::stopped(Transport::Rabbit).await;
     // Declaring the topology over this link takes longer than a readiness probe waits.
     let broker = shop.broker.as_ref().expect("a broker").url();
     let slow = FaultProxy::of_url(broker).await;
@@ -46,7 +46,7 @@ async fn doctor_passes_a_healthy_shop() {
 
 #[tokio::test]
 async fn doctor_reports_each_problem_with_advice() {
-    let shop = Shop::migrated(Transport::Postgres).await;
+    let shop = Shop::stopped(Transport::Postgres).await;
     let doctor = || shop.command(&["doctor", "--json"]);
 
     let (findings, code) = examine(doctor().env("DATABASE_POOL_MAX", "5000"));

@@ -11,7 +11,7 @@ const SETTINGS: [&str; 5] =
 
 #[tokio::test]
 async fn no_setting_is_newly_required() {
-    let shop = Shop::migrated(Transport::Postgres).await;
+    let shop = Shop::stopped(Transport::Postgres).await;
     let ports = SERVICES.map(|service| format!("{}_PORT", service.to_uppercase()));
     let names = SETTINGS.into_iter().chain(ports.iter().map(String::as_str));
     let mut serve = Command::new(env!("CARGO_BIN_EXE_prost"));

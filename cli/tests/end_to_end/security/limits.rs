@@ -43,13 +43,19 @@ fn outcome(response: &Response) -> &str {
 }
 
 #[tokio::test]
-async fn failed_logins_lock_only_that_account_at_that_address() {
+async fn limits_apply_behind_a_trusted_proxy() {
     let world = behind_a_proxy().await;
+    failed_logins_lock_only_that_account_at_that_address(&world).await;
+    the_rate_limit_applies_per_address(&world).await;
+    only_listed_origins_may_make_cross_origin_requests(&world).await;
+}
+
+async fn failed_logins_lock_only_that_account_at_that_address(world: &World) {
     let (ann, bob) = (world.person(Role::User).await, world.person(Role::User).await);
     for _ in 0..10 {
-        assert_eq!(outcome(&log_in(&world, &ann.email, "a wrong guess", "198.51.100.1").await), "INVALID_CREDENTIALS");
+        assert_eq!(outcome(&log_in(world, &ann.email, "a wrong guess", "198.51.100.1").await), "INVALID_CREDENTIALS");
     }
-    let locked = log_in(&world, &ann.email, PASSWORD, "198.51.100.1").await;
+    let locked = log_in(world, &ann.email, PASSWORD, "198.51.100.1").await;
     assert_eq!(outcome(&locked), "RATE_LIMITED", "the right password, too: {}", locked.text);
     assert!(
         locked.json["errors"][0]["extensions"]["retryAfter"].as_u64().is_some_and(|after| after > 60),
@@ -57,28 +63,30 @@ async fn failed_logins_lock_only_that_account_at_that_address() {
         locked.text
     );
     // Hops that the client adds before the proxy's are ignored.
-    let spoofed = log_in(&world, &ann.email, PASSWORD, "203.0.113.77, 198.51.100.1").await;
+    let spoofed = log_in(world, &ann.email, PASSWORD, "203.0.113.77, 198.51.100.1").await;
     assert_eq!(outcome(&spoofed), "RATE_LIMITED", "{}", spoofed.text);
-    assert_eq!(outcome(&log_in(&world, &ann.email, PASSWORD, "198.51.100.2").await), "OK", "from another address");
-    assert_eq!(outcome(&log_in(&world, &bob.email, PASSWORD, "198.51.100.1").await), "OK", "another account");
+    assert_eq!(outcome(&log_in(world, &ann.email, PASSWORD, "198.51.100.2").await), "OK", "from another address");
+    assert_eq!(outcome(&log_in(world, &bob.email, PASSWORD, "198.51.100.1").await), "OK", "another account");
 }
 
 #[tokio::test]
-async fn forwarded_addresses_are_ignored_without_a_trusted_proxy() {
+async fn limits_apply_by_default() {
     let world = World::open().await;
+    forwarded_addresses_are_ignored_without_a_trusted_proxy(&world).await;
+    graphql_document_limits_are_enforced(&world).await;
+}
+
+async fn forwarded_addresses_are_ignored_without_a_trusted_proxy(world: &World) {
     let ann = world.person(Role::User).await;
     let mut outcomes = Vec::new();
     for guess in 0..11 {
-        outcomes.push(
-            outcome(&log_in(&world, &ann.email, "a wrong guess", &format!("203.0.113.{guess}")).await).to_owned(),
-        );
+        outcomes
+            .push(outcome(&log_in(world, &ann.email, "a wrong guess", &format!("203.0.113.{guess}")).await).to_owned());
     }
     assert_eq!(outcomes.pop().as_deref(), Some("RATE_LIMITED"), "{outcomes:?}");
 }
 
-#[tokio::test]
-async fn the_rate_limit_applies_per_address() {
-    let world = behind_a_proxy().await;
+async fn the_rate_limit_applies_per_address(world: &World) {
     let get = |from: &'static str, path: &'static str| {
         let request = world.request("gateway", Method::GET, path).header("x-forwarded-for", from);
         async { world.send(request).await.expect("a response") }
@@ -99,7 +107,7 @@ async fn the_rate_limit_applies_per_address() {
     assert_eq!(get("198.51.100.10", path).await.status, 200, "another address is not limited");
     assert_eq!(get("198.51.100.9", "/health").await.status, 200, "health checks are not limited");
 
-    let mut socket = Socket::open_with(&world, &[("x-forwarded-for", "198.51.100.11")]).await.expect("opened");
+    let mut socket = Socket::open_with(world, &[("x-forwarded-for", "198.51.100.11")]).await.expect("opened");
     socket.send(r#"{"type": "connection_init"}"#).await.expect("send");
     socket.receive().await.expect("acknowledged");
     let mut admitted = 0;
@@ -117,9 +125,7 @@ async fn the_rate_limit_applies_per_address() {
     assert_eq!(admitted, 199, "the handshake counts, and each operation after it");
 }
 
-#[tokio::test]
-async fn only_listed_origins_may_make_cross_origin_requests() {
-    let world = behind_a_proxy().await;
+async fn only_listed_origins_may_make_cross_origin_requests(world: &World) {
     for (service, path) in [("gateway", "/graphql"), ("orders", "/orders"), ("users", "/login")] {
         for (origin, is_allowed) in [(ALLOWED_ORIGIN, true), (OTHER_ORIGIN, false), ("null", false)] {
             let preflight = world.request(service, Method::OPTIONS, path).header("origin", origin);
@@ -133,9 +139,9 @@ async fn only_listed_origins_may_make_cross_origin_requests() {
             }
         }
     }
-    assert!(Socket::open_with(&world, &[("origin", ALLOWED_ORIGIN)]).await.is_ok());
+    assert!(Socket::open_with(world, &[("origin", ALLOWED_ORIGIN)]).await.is_ok());
     for origin in [OTHER_ORIGIN, "null", "http://127.0.0.1:1"] {
-        let refused = Socket::open_with(&world, &[("origin", origin)]).await;
+        let refused = Socket::open_with(world, &[("origin", origin)]).await;
         assert!(refused.is_err_and(|error| error.contains("403")), "{origin}");
     }
     // A form on another origin can send these without a preflight.
@@ -148,9 +154,7 @@ async fn only_listed_origins_may_make_cross_origin_requests() {
     }
 }
 
-#[tokio::test]
-async fn graphql_document_limits_are_enforced() {
-    let world = World::open().await;
+async fn graphql_document_limits_are_enforced(world: &World) {
     let nested =
         |depth: usize| format!("{}id{}", "{category(id: 1){products{edges{node".repeat(depth), "}}}}}".repeat(depth));
     let aliases = (0..31).map(|n| format!("a{n}: __typename ")).collect::<String>();

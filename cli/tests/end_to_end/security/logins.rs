@@ -26,8 +26,14 @@ async fn services_take_orders_without_the_owners_login() {
 }
 
 #[tokio::test]
-async fn migrate_status_creates_no_database() {
+async fn database_commands_do_only_what_they_say() {
     let shop = Shop::migrated(Transport::Postgres).await;
+    migrate_status_creates_no_database(&shop).await;
+    psql_has_the_privileges_of_the_owner_or_the_chosen_service(&shop).await;
+    every_schema_goes_down_and_up_again(&shop).await;
+}
+
+async fn migrate_status_creates_no_database(shop: &Shop) {
     let nowhere = format!("{}_nowhere", shop.database.owner_url());
     let name = nowhere.rsplit('/').next().expect("a database").to_owned();
     let output = shop
@@ -45,9 +51,7 @@ async fn migrate_status_creates_no_database() {
     assert_eq!(made, 0);
 }
 
-#[tokio::test]
-async fn every_schema_goes_down_and_up_again() {
-    let shop = Shop::migrated(Transport::Postgres).await;
+async fn every_schema_goes_down_and_up_again(shop: &Shop) {
     let migrate = |arguments: &[&str]| {
         let output = shop.command(&[&["migrate", "--json"][..], arguments].concat()).output().expect("run prost");
         let steps = || serde_json::from_slice::<serde_json::Value>(&output.stdout).expect("JSON");
@@ -65,9 +69,7 @@ async fn every_schema_goes_down_and_up_again() {
     assert_eq!(migrate(&["up", "--service", "orders"]), Some(with_queues), "the service and the messaging schema");
 }
 
-#[tokio::test]
-async fn psql_has_the_privileges_of_the_owner_or_the_chosen_service() {
-    let shop = Shop::migrated(Transport::Postgres).await;
+async fn psql_has_the_privileges_of_the_owner_or_the_chosen_service(shop: &Shop) {
     let psql = |service: &[&str], sql: &str| {
         let arguments = [&["psql"], service, &["--", "--no-align", "--tuples-only", "--command", sql]].concat();
         let output = shop.command(&arguments).output().expect("run prost");

@@ -137,11 +137,16 @@ async fn every_service_rejects_invalid_tokens() {
 }
 
 #[tokio::test]
-async fn a_token_is_accepted_only_in_the_authorization_header() {
+async fn misplaced_expired_and_forged_tokens_are_rejected() {
     let world = World::open().await;
+    a_token_is_accepted_only_in_the_authorization_header(&world).await;
+    every_operation_and_field_rejects_expired_and_forged_tokens(&world).await;
+}
+
+async fn a_token_is_accepted_only_in_the_authorization_header(world: &World) {
     let token = signed(Algorithm::HS256, JWT_SECRET, &json!(claims()));
     for (entry_point, request) in
-        entry_points(&world).into_iter().filter(|(entry_point, _)| !entry_point.starts_with("gateway"))
+        entry_points(world).into_iter().filter(|(entry_point, _)| !entry_point.starts_with("gateway"))
     {
         let elsewhere = request
             .query(&[("access_token", &token), ("token", &token), ("authorization", &format!("Bearer {token}"))])
@@ -197,18 +202,16 @@ fn unless_closed(live: &Result<GraphqlResult, String>) -> Option<String> {
     (!is_closed).then(|| format!("{live:?}"))
 }
 
-#[tokio::test]
-async fn every_operation_and_field_rejects_expired_and_forged_tokens() {
-    let world = World::open().await;
-    let (operations, rules, schema) = (openapi::operations(&world).await, rules(), Schema::of(&world).await);
+async fn every_operation_and_field_rejects_expired_and_forged_tokens(world: &World) {
+    let (operations, rules, schema) = (openapi::operations(world).await, rules(), Schema::of(world).await);
     let field_rules = fields::rules();
     let described = |operation: &&Operation| rules.iter().any(|rule| rule.describes(operation));
     let mut failures = Vec::new();
-    let before = State::when_idle(&world).await;
+    let before = State::when_idle(world).await;
     for (what, token) in bad_tokens().into_iter().filter(|(what, _)| EVERYWHERE.contains(&what.as_str())) {
         for operation in operations.iter().filter(described) {
             let rule = rules.iter().find(|rule| rule.describes(operation)).expect("a rule");
-            let request = with_dummy_ids(&world, operation, rule);
+            let request = with_dummy_ids(world, operation, rule);
             let without = request.try_clone().expect("a body in memory");
             let response = world.send(request.bearer_auth(&token)).await.expect("a response");
             let violation = if DISREGARDED.contains(&rule.path) {
@@ -241,5 +244,5 @@ async fn every_operation_and_field_rejects_expired_and_forged_tokens() {
         }
     }
     assert!(failures.is_empty(), "{} failures:\n{}", failures.len(), failures.join("\n"));
-    assert_eq!(State::now(&world).await.changed(&before), Vec::<&str>::new());
+    assert_eq!(State::now(world).await.changed(&before), Vec::<&str>::new());
 }

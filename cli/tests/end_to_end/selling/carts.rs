@@ -53,8 +53,14 @@ async fn rest(shop: &Shop, service: &str, request: &str, if_match: Option<&str>,
 }
 
 #[tokio::test]
-async fn no_precondition_is_ignored() {
+async fn conflicting_requests_are_refused() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
+    no_precondition_is_ignored(&shop).await;
+    a_cart_that_does_not_fit_is_refused_and_merged_later(&shop).await;
+    a_second_checkout_for_another_total_is_refused(&shop).await;
+}
+
+async fn no_precondition_is_ignored(shop: &Shop) {
     let (admin, shopper) = (shop.client().signed_in(Role::Admin), shop.client().signed_in(Role::User));
     let id = admin.create_product("Sencha", "5.00", 10).await;
     let order = shopper.checkout(&shopper.cart_with(&id, 3).await, "pm_card_visa").await;
@@ -91,13 +97,11 @@ async fn no_precondition_is_ignored() {
         ("orders", &deliver, "\"1\"", 412),
         ("orders", &deliver, "*", 200),
     ] {
-        assert_eq!(rest(&shop, service, request, Some(tag), count.clone()).await, expected, "{request} {tag}");
+        assert_eq!(rest(shop, service, request, Some(tag), count.clone()).await, expected, "{request} {tag}");
     }
 }
 
-#[tokio::test]
-async fn a_second_checkout_for_another_total_is_refused() {
-    let shop = Shop::in_one_process(Transport::Postgres).await;
+async fn a_second_checkout_for_another_total_is_refused(shop: &Shop) {
     let (admin, shopper) = (shop.client().signed_in(Role::Admin), shop.client().signed_in(Role::User));
     let cart = shopper.cart_with(&admin.create_product("Sencha", "5.00", 10).await, 1).await;
     // The order cannot reserve its stock, so the cart stays in checkout.
@@ -156,9 +160,7 @@ async fn a_lowered_price_is_charged_and_keeps_free_shipping() {
     oracle::holds(&shop, 0, SOON).await;
 }
 
-#[tokio::test]
-async fn a_cart_that_does_not_fit_is_refused_and_merged_later() {
-    let shop = Shop::in_one_process(Transport::Postgres).await;
+async fn a_cart_that_does_not_fit_is_refused_and_merged_later(shop: &Shop) {
     let (admin, shopper, guest) =
         (shop.client().signed_in(Role::Admin), shop.client().signed_in(Role::User), shop.client());
     let first = admin.create_product("Tea", "1.00", 1).await;

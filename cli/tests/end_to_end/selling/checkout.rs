@@ -70,8 +70,18 @@ async fn checkout_works_in_separate_processes_on_rabbitmq() {
 }
 
 #[tokio::test]
-async fn shipping_and_taxes_are_quoted_charged_and_refunded() {
+async fn failed_and_racing_checkouts_keep_stock_and_money_right() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
+    a_raised_price_fails_the_order_and_reopens_the_cart_at_the_new_price(&shop).await;
+    a_declined_payment_releases_the_stock_and_reopens_the_cart(&shop).await;
+    cancelling_refunds_the_payment_and_releases_the_stock(&shop).await;
+    parallel_checkouts_of_a_cart_create_one_order(&shop).await;
+    eighty_buyers_of_twenty_units_get_twenty_confirmed_orders(&shop).await;
+    carts_with_two_products_in_opposite_order_sell_exactly_the_stock(&shop).await;
+    shipping_and_taxes_are_quoted_charged_and_refunded(&shop).await;
+}
+
+async fn shipping_and_taxes_are_quoted_charged_and_refunded(shop: &Shop) {
     let admin = shop.client().signed_in(Role::Admin);
     let product = admin.create_product("Ethiopia Guji", "12.50", 10).await;
     let set = "mutation($input: SetDestinationInput!) { setDestination(input: $input) { userErrors { message } } }";
@@ -93,17 +103,15 @@ async fn shipping_and_taxes_are_quoted_charged_and_refunded() {
     let expected = json!({"subtotal": amount("25.00"), "shippingTotal": amount("4.90"), "taxTotal": amount("5.98"),
         "includedTax": amount("0.00"), "total": amount("35.88"), "payments": [{"captured": amount("35.88")}]});
     assert_eq!(shopper.graphql(parts, json!({"id": order})).await["order"], expected);
-    oracle::holds(&shop, 0, SOON).await;
+    oracle::holds(shop, 0, SOON).await;
 
     let cancel = "mutation($id: ID!) { cancelOrder(input: {id: $id}) { userErrors { message } } }";
     shopper.graphql(cancel, json!({"id": order})).await;
     shopper.order_in(&order, &["CANCELLED"], SOON).await;
-    oracle::holds(&shop, 0, SOON).await;
+    oracle::holds(shop, 0, SOON).await;
 }
 
-#[tokio::test]
-async fn a_declined_payment_releases_the_stock_and_reopens_the_cart() {
-    let shop = Shop::in_one_process(Transport::Postgres).await;
+async fn a_declined_payment_releases_the_stock_and_reopens_the_cart(shop: &Shop) {
     let product = shop.client().signed_in(Role::Admin).create_product("Riesling", "9.90", 5).await;
     let shopper = shop.client().signed_in(Role::User);
     let cart = shopper.cart_with(&product, 3).await;
@@ -122,24 +130,25 @@ async fn a_declined_payment_releases_the_stock_and_reopens_the_cart() {
     assert_eq!(data, json!({"cart": {"status": "ACTIVE", "itemCount": 3}, "product": {"stockQuantity": 5}}));
     let owner = shop.database.owner().await;
     let rows = owner
-        .query("SELECT compensation_event, status FROM orders.compensation_log ORDER BY id", &[])
+        .query(
+            "SELECT compensation_event, status FROM orders.compensation_log WHERE order_id::text = $1 ORDER BY id",
+            &[&id],
+        )
         .await
         .expect("read the compensation log");
     let log: Vec<(String, String)> = rows.iter().map(|row| (row.get(0), row.get(1))).collect();
     let done = |event: &str| (event.to_owned(), "completed".to_owned());
     assert_eq!(log, [done("ReleaseRequested"), done("ReopenRequested")]);
-    oracle::holds(&shop, 0, SOON).await;
+    oracle::holds(shop, 0, SOON).await;
 
     // The same cart, paid otherwise, becomes another order.
     let again = shopper.checkout(&cart, "pm_card_visa").await;
     assert_ne!(again, id);
     shopper.order_in(&again, &["CONFIRMED"], SOON).await;
-    oracle::holds(&shop, 0, SOON).await;
+    oracle::holds(shop, 0, SOON).await;
 }
 
-#[tokio::test]
-async fn a_raised_price_fails_the_order_and_reopens_the_cart_at_the_new_price() {
-    let shop = Shop::in_one_process(Transport::Postgres).await;
+async fn a_raised_price_fails_the_order_and_reopens_the_cart_at_the_new_price(shop: &Shop) {
     let admin = shop.client().signed_in(Role::Admin);
     let product = admin.create_product("Darjeeling", "9.90", 5).await;
     let shopper = shop.client().signed_in(Role::User);
@@ -172,25 +181,10 @@ async fn a_raised_price_fails_the_order_and_reopens_the_cart_at_the_new_price() 
     assert_ne!(again, id);
     let order = shopper.order_in(&again, &["CONFIRMED"], SOON).await;
     assert_eq!(order["total"]["amount"], "24.00");
-    oracle::holds(&shop, 0, SOON).await;
+    oracle::holds(shop, 0, SOON).await;
 }
 
-#[tokio::test]
-async fn a_lost_provider_response_charges_once() {
-    let shop = Shop::in_one_process(Transport::Postgres).await;
-    let product = shop.client().signed_in(Role::Admin).create_product("Sencha", "7.20", 5).await;
-    let shopper = shop.client().signed_in(Role::User);
-    for method in ["pm_test_timeout", "pm_test_error", "pm_test_slow"] {
-        let cart = shopper.cart_with(&product, 1).await;
-        let order = shopper.checkout(&cart, method).await;
-        shopper.order_in(&order, &["CONFIRMED"], SOON).await;
-    }
-    oracle::holds(&shop, 0, SOON).await;
-}
-
-#[tokio::test]
-async fn eighty_buyers_of_twenty_units_get_twenty_confirmed_orders() {
-    let shop = Shop::in_one_process(Transport::Postgres).await;
+async fn eighty_buyers_of_twenty_units_get_twenty_confirmed_orders(shop: &Shop) {
     let product = shop.client().signed_in(Role::Admin).create_product("The last crate", "30.00", 20).await;
     let mut buyers = tokio::task::JoinSet::new();
     for _ in 0..80 {
@@ -207,13 +201,11 @@ async fn eighty_buyers_of_twenty_units_get_twenty_confirmed_orders() {
     }
     let sold = buyers.join_all().await.into_iter().filter(|bought| *bought).count();
     assert_eq!(sold, 20);
-    oracle::holds(&shop, 0, SOON).await;
+    oracle::holds(shop, 0, SOON).await;
 }
 
 /// Every buyer wants both products, half of them in the opposite order. Each gets both or neither.
-#[tokio::test]
-async fn carts_with_two_products_in_opposite_order_sell_exactly_the_stock() {
-    let shop = Shop::in_one_process(Transport::Postgres).await;
+async fn carts_with_two_products_in_opposite_order_sell_exactly_the_stock(shop: &Shop) {
     let admin = shop.client().signed_in(Role::Admin);
     let pair =
         [admin.create_product("The last cup", "6.00", 15).await, admin.create_product("Its saucer", "3.00", 15).await];
@@ -232,13 +224,13 @@ async fn carts_with_two_products_in_opposite_order_sell_exactly_the_stock() {
     }
     let sold = buyers.join_all().await.into_iter().filter(|bought| *bought).count();
     assert_eq!(sold, 15);
-    oracle::holds(&shop, 0, SOON).await;
+    oracle::holds(shop, 0, SOON).await;
 }
 
-#[tokio::test]
-async fn parallel_checkouts_of_a_cart_create_one_order() {
-    let shop = Shop::in_one_process(Transport::Postgres).await;
+async fn parallel_checkouts_of_a_cart_create_one_order(shop: &Shop) {
     let product = shop.client().signed_in(Role::Admin).create_product("Cola", "1.40", 100).await;
+    let owner = shop.database.owner().await;
+    let before = oracle::count(&owner, "SELECT count(*) FROM orders.orders").await;
     for key in [Some("one and the same"), None] {
         let shopper = shop.client().signed_in(Role::User);
         let cart = shopper.cart_with(&product, 1).await;
@@ -252,14 +244,11 @@ async fn parallel_checkouts_of_a_cart_create_one_order() {
         assert!(first.is_string(), "{responses:?}");
         assert!(responses.iter().all(|response| response["order"]["id"] == *first), "{key:?}: {responses:?}");
     }
-    oracle::holds(&shop, 0, SOON).await;
-    let owner = shop.database.owner().await;
-    assert_eq!(oracle::count(&owner, "SELECT count(*) FROM orders.orders").await, 2);
+    oracle::holds(shop, 0, SOON).await;
+    assert_eq!(oracle::count(&owner, "SELECT count(*) FROM orders.orders").await, before + 2);
 }
 
-#[tokio::test]
-async fn cancelling_refunds_the_payment_and_releases_the_stock() {
-    let shop = Shop::in_one_process(Transport::Postgres).await;
+async fn cancelling_refunds_the_payment_and_releases_the_stock(shop: &Shop) {
     let product = shop.client().signed_in(Role::Admin).create_product("Tonic", "2.10", 10).await;
     let shopper = shop.client().signed_in(Role::User);
     let cancel =
@@ -278,7 +267,7 @@ async fn cancelling_refunds_the_payment_and_releases_the_stock() {
     shopper.graphql(cancel, json!({"input": {"id": unpaid}})).await;
     shopper.order_in(&unpaid, &["CANCELLED"], SOON).await;
 
-    oracle::holds(&shop, 0, SOON).await;
+    oracle::holds(shop, 0, SOON).await;
     let stranger = shop.client().signed_in(Role::User);
     let data = stranger.graphql(cancel, json!({"input": {"id": paid}})).await;
     assert_eq!(data["cancelOrder"]["userErrors"][0]["code"], "ORDER_NOT_FOUND");

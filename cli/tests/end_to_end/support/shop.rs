@@ -96,6 +96,11 @@ impl Shop {
         shop
     }
 
+    /// Starts no process.
+    pub async fn stopped(transport: Transport) -> Shop {
+        Shop::prepare(transport, None, None).await
+    }
+
     /// Creates the tables with `prost migrate up` and starts no process. All other shops clone a template database.
     pub async fn migrated(transport: Transport) -> Shop {
         let (database, analytics) = (TestDatabase::empty().await, TestDatabase::empty().await);

@@ -35,45 +35,48 @@ async fn posts(world: &World, key: &str) -> Vec<(Request, u16)> {
 }
 
 #[tokio::test]
-async fn anonymous_callers_need_a_random_key() {
+async fn guessable_keys_are_rejected() {
     let world = World::open().await;
+    anonymous_callers_need_a_random_key(&world).await;
+    a_guessable_key_is_a_user_error_in_graphql(&world).await;
+}
+
+async fn anonymous_callers_need_a_random_key(world: &World) {
     for key in GUESSABLE {
-        for (request, _) in posts(&world, key).await {
-            let before = State::when_idle(&world).await;
-            let refused = request.send(&world).await.expect("a response");
+        for (request, _) in posts(world, key).await {
+            let before = State::when_idle(world).await;
+            let refused = request.send(world).await.expect("a response");
             assert_eq!(refused.violation(), None, "{}", request.name());
             let actual = (refused.status, refused.json["error"].as_str(), refused.json["fields"][0]["field"].as_str());
             let expected = (400, Some("invalid_idempotency_key"), Some("idempotency_key"));
             assert_eq!(actual, expected, "{} {}", request.name(), refused.text);
             assert!(refused.text.contains("random UUID"), "the message has advice: {}", refused.text);
-            assert_eq!(State::now(&world).await.changed(&before), Vec::<&str>::new(), "{}", request.name());
+            assert_eq!(State::now(world).await.changed(&before), Vec::<&str>::new(), "{}", request.name());
         }
     }
-    for (request, status) in posts(&world, &Uuid::new_v4().to_string()).await {
-        let first = request.send(&world).await.expect("a response");
+    for (request, status) in posts(world, &Uuid::new_v4().to_string()).await {
+        let first = request.send(world).await.expect("a response");
         assert_eq!(first.status, status, "{} {}", request.name(), first.text);
-        let before = State::when_idle(&world).await;
-        let again = request.send(&world).await.expect("a response");
+        let before = State::when_idle(world).await;
+        let again = request.send(world).await.expect("a response");
         assert_eq!(difference(&first, &again), None, "{}", request.name());
-        assert_eq!(State::now(&world).await.changed(&before), Vec::<&str>::new(), "{}", request.name());
+        assert_eq!(State::now(world).await.changed(&before), Vec::<&str>::new(), "{}", request.name());
     }
     // A cart's id scopes the key, so any key is accepted.
     let cart = world.succeed(world.request("cart", Method::POST, "/cart")).await.json;
     let owner = world.person(Role::User).await;
-    let product = Fixtures::of(&world, "cart", &owner).fill("$product").await;
+    let product = Fixtures::of(world, "cart", &owner).fill("$product").await;
     let add = anonymous("cart", "/cart/items", json!({"cart_id": cart["id"], "product_id": product}), "1");
-    let first = add.send(&world).await.expect("a response");
+    let first = add.send(world).await.expect("a response");
     assert_eq!((first.status, first.json["item_count"].as_u64()), (201, Some(1)), "{}", first.text);
-    assert_eq!(difference(&first, &add.send(&world).await.expect("a response")), None);
+    assert_eq!(difference(&first, &add.send(world).await.expect("a response")), None);
 }
 
-#[tokio::test]
-async fn a_guessable_key_is_a_user_error_in_graphql() {
-    let world = World::open().await;
+async fn a_guessable_key_is_a_user_error_in_graphql(world: &World) {
     let owner = world.person(Role::User).await;
-    let mut fixtures = Fixtures::of(&world, "users", &owner);
+    let mut fixtures = Fixtures::of(world, "users", &owner);
     let (product, refresh) = (fixtures.fill("$product").await, fixtures.fill("$refresh").await);
-    let before = State::when_idle(&world).await;
+    let before = State::when_idle(world).await;
     for (field, input) in [
         ("createCart", json!({})),
         ("addToCart", json!({"productId": product})),
@@ -96,5 +99,5 @@ async fn a_guessable_key_is_a_user_error_in_graphql() {
             assert_eq!(response["data"][field]["userErrors"], expected, "{field} {key}: {response}");
         }
     }
-    assert_eq!(State::now(&world).await.changed(&before), Vec::<&str>::new());
+    assert_eq!(State::now(world).await.changed(&before), Vec::<&str>::new());
 }
