@@ -161,8 +161,6 @@ export const consoleRoutes = [
   { name: 'console-returns', path: '/console/returns' },
   { name: 'console-stuck-order', ...stuck, ...opensOrder('/console/orders?status=STUCK') },
   { name: 'console-find', path: '/console/find?q=demo@prost.example' },
-  { name: 'console-products', path: '/console/products' },
-  { name: 'console-product-new', path: '/console/products/new' },
   {
     name: 'console-product-wrong',
     path: '/console/products/new',

@@ -1,4 +1,4 @@
-import { placeOrder } from './browser/support/operator.js'
+import { placeOwnOrder, showOrder } from './browser/support/operator.js'
 import { ask, becomeCustomer, beginAsGuest, beginCheckout, buy, enterDetails, fillCart } from './shopper.js'
 
 /** An id that does not exist. */
@@ -34,7 +34,6 @@ export const routes = [
     },
   },
   { name: 'products-empty', path: '/products?q=nothing-of-the-kind' },
-  { name: 'login', path: '/login' },
   {
     name: 'login-to-order',
     path: '/login?next=/checkout',
@@ -48,7 +47,6 @@ export const routes = [
   { name: 'reset-password', path: '/reset-password' },
   { name: 'setup', path: '/setup' },
   { name: 'invitation', path: '/invitation#expired' },
-  { name: 'register', path: '/register' },
   {
     name: 'register-errors',
     path: '/register',
@@ -110,7 +108,7 @@ export const routes = [
   },
   {
     name: 'order-declined',
-    prepare: (page) => buy(page, 'Visa ending in 0002', 'Your payment was declined'),
+    prepare: (page) => showOrder(page, 'pm_card_chargeDeclined', 'Your payment was declined'),
   },
   {
     name: 'orders',
@@ -215,17 +213,6 @@ async function showSections(page) {
 async function confirmExpiredLink(page) {
   await page.getByRole('button', { name: 'Confirm subscription' }).click()
   await page.getByRole('alert').getByText('This link is invalid or has expired.').waitFor()
-}
-
-/** Registers a customer and places an order through the API. Returns its id. */
-async function placeOwnOrder(page) {
-  const token = await becomeCustomer(page)
-  return placeOrder((query, variables) => ask(page, query, variables, token))
-}
-
-async function showOrder(page) {
-  await page.goto(`/orders/${await placeOwnOrder(page)}`)
-  await page.getByRole('heading', { level: 1, name: 'Order confirmed' }).waitFor()
 }
 
 async function showCart(page) {

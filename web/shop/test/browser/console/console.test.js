@@ -74,25 +74,19 @@ describe('products', () => {
       await page.getByText('Enter an amount like 12.50.').waitFor()
 
       await page.getByLabel('Title').fill('Test Tonic')
-      await page.getByLabel('SKU').fill(SKU)
+      await page.getByLabel('SKU').fill('BEE-TRI-330')
       await page.getByLabel('Price', { exact: true }).fill('2,40')
       await page.locator('input[type=file]').setInputFiles({ name: 'tonic.png', mimeType: 'image/png', buffer: PIXEL })
       await page.getByRole('img', { name: 'Image 1' }).waitFor()
+      await page.getByRole('button', { name: 'Save' }).click()
+      await page.getByText('Another product has this SKU.').waitFor()
+      await page.getByLabel('SKU').fill(SKU)
       await page.getByRole('button', { name: 'Save' }).click()
       await page.getByRole('heading', { level: 1, name: 'Test Tonic' }).waitFor()
       const image = page.getByRole('img', { name: 'Image 1' })
       await image.scrollIntoViewIfNeeded()
       const loaded = await image.evaluate((element) => element.decode().then(() => element.currentSrc))
       assert.match(loaded, /\/pictures\/[0-9a-f]{64}\.png\?size=200$/)
-    }))
-
-  test('a duplicate SKU is reported at the field', () =>
-    withConsole('/console/products/new', async (page) => {
-      await page.getByLabel('Title').fill('Another')
-      await page.getByLabel('SKU').fill(SKU)
-      await page.getByLabel('Price', { exact: true }).fill('1')
-      await page.getByRole('button', { name: 'Save' }).click()
-      await page.getByText('Another product has this SKU.').waitFor()
     }))
 
   test('a product and its stock are edited by keyboard', () =>
@@ -111,21 +105,11 @@ describe('products', () => {
       await page.keyboard.press('ArrowRight')
       await tab(page.getByLabel('Available quantity'))
       await page.keyboard.type('7')
+      await page.getByText('New quantity: 7').waitFor()
       await tab(page.getByLabel('Reason'))
       await page.keyboard.type('Found behind the door')
       await page.keyboard.press('Enter')
       await page.getByRole('listitem').filter({ hasText: 'Found behind the door' }).filter({ hasText: '+7' }).waitFor()
-    }))
-
-  test('stock is set to a quantity, and the reason is recorded', () =>
-    withConsole(`/console/products?q=${SKU}`, async (page) => {
-      await page.getByRole('link', { name: 'Test Tonic' }).click()
-      await page.getByText('Set quantity').click()
-      await page.getByLabel('Available quantity').fill('40')
-      await page.getByLabel('Reason').fill('First delivery')
-      await page.getByText('New quantity: 40').waitFor()
-      await page.getByRole('button', { name: 'Adjust stock' }).click()
-      await page.getByRole('listitem').filter({ hasText: 'First delivery' }).filter({ hasText: '+33' }).waitFor()
     }))
 
   test('concurrent edits are merged', () =>

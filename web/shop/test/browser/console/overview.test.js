@@ -128,3 +128,9 @@ test('a problem shows with a link to its page, and clears, without a reload', ()
     await assertAccessible(page)
     await alert.waitFor({ state: 'detached' })
   }))
+
+test('Help opens the section of the manual in a new tab', () =>
+  visitConsole(shop, '/console/taxes', async (page) => {
+    const [manual] = await Promise.all([page.context().waitForEvent('page'), page.getByRole('link', { name: 'Help' }).click()])
+    assert.equal(await manual.locator(':target').textContent(), 'Set tax rates')
+  }))

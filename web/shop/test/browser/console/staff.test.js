@@ -3,9 +3,8 @@
 import assert from 'node:assert/strict'
 import { createHmac, randomUUID } from 'node:crypto'
 import { after, before, test } from 'node:test'
-import { ask, becomeCustomer } from '../../shopper.js'
 import { assertAccessible } from '../support/accessible.js'
-import { caller, placeOrder, visitConsole } from '../support/operator.js'
+import { caller, placeOwnOrder, visitConsole } from '../support/operator.js'
 import { load, settled } from '../support/settled.js'
 import { openShop, visitor } from '../support/shop.js'
 
@@ -96,8 +95,7 @@ test('Fulfilment sees only its pages, without an error', async () => {
 
 test('Fulfilment ships an order, but cannot refund it', async () => {
   const shopper = await visitor(shop)
-  const token = await becomeCustomer(shopper.page)
-  const id = await placeOrder((query, variables) => ask(shopper.page, query, variables, token))
+  const id = await placeOwnOrder(shopper.page)
   await shopper.leave()
 
   await load(page, `/console/orders/${id}`)

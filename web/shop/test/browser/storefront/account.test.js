@@ -12,13 +12,6 @@ after(() => shop?.close())
 const account = (page) => page.getByRole('button', { name: 'Account', exact: true })
 const cart = (page, count) => page.getByRole('button', { name: `Cart, ${count}` })
 
-async function newCustomer(page) {
-  const token = await becomeCustomer(page)
-  await page.goto('/')
-  await account(page).waitFor()
-  return token
-}
-
 test('on a phone, registering keeps the guest cart', async () => {
   const { page, complaints, leave } = await visitor(shop, PHONE)
   await fillCart(page)
@@ -56,7 +49,9 @@ test('guest items that do not fit into the account’s cart are listed until the
 
 test('two tabs share a login, which storage and scripts cannot read, and log out together', async () => {
   const { page, context, leave } = await visitor(shop)
-  await newCustomer(page)
+  await becomeCustomer(page)
+  await page.goto('/cart')
+  await account(page).waitFor()
   const other = await context.newPage()
   await other.goto('/account')
   await other.getByRole('heading', { name: 'Your account' }).waitFor()
@@ -74,7 +69,7 @@ test('two tabs share a login, which storage and scripts cannot read, and log out
 
 test('a customer edits the profile, downloads their data and deletes the account', async () => {
   const { page, leave } = await visitor(shop)
-  await newCustomer(page)
+  await becomeCustomer(page)
   await page.goto('/account')
   const name = `grace-${Date.now()}`
   await page.getByLabel('Name').fill(name)
@@ -107,5 +102,37 @@ test('a customer edits the profile, downloads their data and deletes the account
   await dialog.getByLabel('Password').fill('correct-horse-2')
   await confirm.click()
   await page.getByRole('link', { name: 'Log in' }).waitFor()
+  await leave()
+})
+
+test('the console requires a login, and a wrong password shows an error', async () => {
+  const { page, complaints, leave } = await visitor(shop)
+  await page.goto('/console')
+  await page.getByLabel('Email').fill('admin@prost.example')
+  await page.getByLabel('Password').fill('wrong-password')
+  await page.getByRole('main').getByRole('button', { name: 'Log in' }).click()
+  await page.getByRole('alert').waitFor()
+  await page.getByLabel('Password').fill('admin-password')
+  await page.getByRole('main').getByRole('button', { name: 'Log in' }).click()
+  await page.getByRole('heading', { name: 'Overview' }).waitFor()
+  assert.deepEqual(complaints, [])
+  await leave()
+})
+
+test('a login from the checkout keeps its input, and Back then skips the login page', async () => {
+  const { page, leave } = await visitor(shop)
+  await fillCart(page)
+  await page.goto('/cart')
+  await page.getByRole('link', { name: 'Check out' }).click()
+  await page.getByLabel('Full name').fill('Grace Hopper')
+  await page.getByRole('main').getByRole('link', { name: 'Log in' }).click()
+  await page.getByRole('link', { name: 'Create account' }).click()
+  await page.getByRole('main').getByRole('link', { name: 'Log in' }).click()
+  await page.getByRole('button', { name: 'Use customer account' }).click()
+  await page.waitForURL((url) => url.pathname === '/checkout')
+  assert.equal(await page.getByLabel('Full name').inputValue(), 'Grace Hopper')
+  await page.goBack()
+  await page.waitForURL('**/cart')
+  await page.getByRole('spinbutton', { name: /^Quantity of/ }).first().waitFor()
   await leave()
 })

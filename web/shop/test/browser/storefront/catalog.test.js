@@ -83,15 +83,8 @@ test('a product page has a gallery to swipe and zoom, has structured data, and a
   await page.getByRole('spinbutton', { name: 'Quantity' }).press('ArrowUp')
   await page.getByRole('button', { name: 'Add to cart' }).first().click()
   await page.getByText(/In your cart: 2 ×/).waitFor()
-  assert.deepEqual(complaints, [])
-  await leave()
-})
 
-test('Back closes the cart before it leaves the page', async () => {
-  const { page, leave } = await visitor(shop)
-  await page.goto('/products?q=kabinett')
-  await page.getByRole('main').getByRole('link', { name: /Kabinett/ }).first().click()
-  await page.getByRole('button', { name: 'Add to cart' }).first().click()
+  // Back closes the cart before it leaves the page.
   const cart = page.getByRole('dialog', { name: 'Your cart' })
   await cart.waitFor()
   await page.goBack()
@@ -99,6 +92,7 @@ test('Back closes the cart before it leaves the page', async () => {
   assert.match(page.url(), /\/products\/[a-z0-9-]*kabinett[a-z0-9-]*$/)
   await page.goBack()
   await page.waitForURL('**/products?q=kabinett')
+  assert.deepEqual(complaints, [])
   await leave()
 })
 

@@ -15,18 +15,18 @@ const EXPERIMENTS = [
   ['Send poison message', 'The poison message did not block the queue.'],
 ]
 
-for (const [button, result] of EXPERIMENTS) {
-  test(`${button}: ${result}`, async () => {
-    const { page, complaints, leave } = await visitor(shop)
-    await page.goto('/break-it')
+test('each experiment reaches its result', async () => {
+  const { page, complaints, leave } = await visitor(shop)
+  await page.goto('/break-it')
+  for (const [button, result] of EXPERIMENTS) {
     await page.getByRole('button', { name: button }).click()
-    await page.getByRole('log').getByText(result).waitFor({ timeout: 60_000 })
-    await page.reload()
-    await page.getByRole('link', { name: 'Log in' }).waitFor()
-    assert.deepEqual(complaints, [])
-    await leave()
-  })
-}
+    await page.getByRole('log').getByText(result).waitFor()
+  }
+  await page.reload()
+  await page.getByRole('link', { name: 'Log in' }).waitFor()
+  assert.deepEqual(complaints, [])
+  await leave()
+})
 
 test('the demo account and sample address complete an order without typing', async () => {
   const { page, complaints, leave } = await visitor(shop)

@@ -17,11 +17,10 @@ const isDark = (page) => page.evaluate(() => globalThis.document.documentElement
 
 test('a browser set to German buys in German', async () => {
   const { page, complaints, leave } = await visitor(shop, { locale: 'de-DE' })
-  await page.goto('/')
-  await speaks(page, 'de')
   await fillCart(page, { token: await becomeCustomer(page) })
   await page.goto('/checkout')
   await heading(page, 'Kasse')
+  await speaks(page, 'de')
   await page.getByRole('button', { name: /^Zahlungspflichtig bestellen/ }).click()
   await page.getByLabel('Vor- und Nachname').and(page.locator('[aria-invalid="true"]')).waitFor()
   await page.getByLabel('Vor- und Nachname').fill(ADDRESS.fullName)
@@ -78,10 +77,8 @@ test('the demo’s categories have German names', async () => {
 })
 
 test('the console marks catalogue text as English', async () => {
-  const { page, leave } = await visitor(shop)
-  await logInAsOperator(page)
-  await page.evaluate(() => localStorage.setItem('prost.locale', 'de'))
-  await page.goto('/console/products')
+  const { page, leave } = await visitor(shop, { locale: 'de-DE' })
+  await logInAsOperator(page, '/console/products')
   const table = page.getByRole('table', { name: 'Produkte' })
   await table.locator('a[lang=en]').first().waitFor()
   await table.locator('a[lang=en]').first().click()
@@ -94,11 +91,9 @@ test('the console marks catalogue text as English', async () => {
 
 test('the console marks error texts from services as English', async () => {
   const { eventId } = await poison(await caller(shop, 'admin@prost.example', 'admin-password'))
-  const { page, leave } = await visitor(shop)
-  await logInAsOperator(page)
-  await page.evaluate(() => localStorage.setItem('prost.locale', 'de'))
+  const { page, leave } = await visitor(shop, { locale: 'de-DE' })
   const inEnglish = page.locator('[lang=en]').filter({ hasText: 'malformed payload' }).filter({ visible: true })
-  await page.goto(`/console/find?q=${eventId}`)
+  await logInAsOperator(page, `/console/find?q=${eventId}`)
   await heading(page, `Ergebnisse für „${eventId}“`)
   await inEnglish.first().waitFor()
   await page.goto(`/console/messages/dead?about=${eventId}`)

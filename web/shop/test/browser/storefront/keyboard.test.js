@@ -1,7 +1,7 @@
 // Keyboard use: every tab stop has a visible focus, and dialogs trap the focus and return it.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
-import { ADDRESS, anyProduct, becomeCustomer, fillCart } from '../../shopper.js'
+import { ADDRESS, becomeCustomer, fillCart } from '../../shopper.js'
 import { focusIsOn, tabTo } from '../support/keys.js'
 import { load } from '../support/settled.js'
 import { LOOKS, openShop, visitor } from '../support/shop.js'
@@ -65,9 +65,8 @@ for (const look of LOOKS) {
 
 test('the cart drawer traps the focus and returns it', async () => {
   const { page, leave } = await visitor(shop)
-  await page.goto('/')
-  await fillCart(page, { product: await anyProduct(page) })
-  await page.reload()
+  await fillCart(page)
+  await load(page, '/')
   const cart = page.getByRole('button', { name: 'Cart, 1 item' })
   await tabTo(page, cart)
   await page.keyboard.press('Enter')

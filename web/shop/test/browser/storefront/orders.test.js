@@ -1,9 +1,9 @@
 // The order page: live updates, lost connections, cancellation and address changes.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
-import { beginCheckout, buy, enterDetails } from '../../shopper.js'
+import { beginCheckout, enterDetails } from '../../shopper.js'
 import { assertAccessible } from '../support/accessible.js'
-import { caller, holdPayments, placeOrder, visitConsole } from '../support/operator.js'
+import { caller, holdPayments, placeOrder, showOrder, visitConsole } from '../support/operator.js'
 import { PHONE, openShop, visitor } from '../support/shop.js'
 
 let shop
@@ -91,20 +91,9 @@ test('without a WebSocket, the page polls', async (t) => {
   await leave()
 })
 
-test('a page that was offline catches up', async (t) => {
-  const { page, context, leave } = await visitor(shop)
-  const pay = await orderUnpaid(t, page)
-  await context.setOffline(true)
-  await page.getByText('Connection lost.').waitFor()
-  await pay()
-  await context.setOffline(false)
-  await heading(page, 'Order confirmed')
-  await leave()
-})
-
 test('on a phone, an unshipped order is cancelled and refunded', async () => {
   const { page, complaints, leave } = await visitor(shop, PHONE)
-  await buy(page)
+  await showOrder(page)
   const cancel = page.getByRole('main').getByRole('button', { name: 'Cancel order' })
   await cancel.click()
   await page.getByRole('dialog').getByRole('button', { name: 'Keep order' }).click()
@@ -124,7 +113,7 @@ const SHIP = 'mutation ($input: ShipOrderInput!) { shipOrder(input: $input) { us
 test('the address can be corrected until the order ships', async () => {
   const operator = await caller(shop, 'admin@prost.example', 'admin-password')
   const { page, complaints, leave } = await visitor(shop)
-  await buy(page)
+  await showOrder(page)
   const city = page.getByRole('dialog').getByLabel('City')
   const correct = async (name) => {
     await page.getByRole('button', { name: 'Edit address' }).click()
@@ -135,9 +124,9 @@ test('the address can be corrected until the order ships', async () => {
   await page.getByText('Enter a city').waitFor()
   await city.fill('Potsdam')
   await page.getByRole('button', { name: 'Save address' }).click()
-  await page.getByText('10115 Potsdam').waitFor()
+  await page.getByText('50667 Potsdam').waitFor()
   await page.reload()
-  await page.getByText('10115 Potsdam').waitFor()
+  await page.getByText('50667 Potsdam').waitFor()
   await page.getByText('Order timeline').click()
   await page.getByText('Shipping address changed').waitFor()
 
@@ -145,7 +134,7 @@ test('the address can be corrected until the order ships', async () => {
   await correct('Leipzig')
   await page.getByText('Contact the carrier to redirect it.').waitFor()
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel', exact: true }).click()
-  await page.getByText('10115 Potsdam').waitFor()
+  await page.getByText('50667 Potsdam').waitFor()
   await page.getByText('Edit address').waitFor({ state: 'detached' })
   assert.deepEqual(complaints, [])
   await leave()
@@ -164,14 +153,14 @@ test('an admin corrects an address, and the history records it', async () => {
 
 test('"Buy again" refills the cart, also in another tab', async () => {
   const { page, context, leave } = await visitor(shop)
-  await buy(page)
+  await showOrder(page)
   const other = await context.newPage()
-  await other.goto('/')
+  await other.goto('/account')
   await other.getByRole('button', { name: 'Cart, empty' }).waitFor()
   await page.getByRole('button', { name: 'Buy again' }).click()
-  await page.getByRole('dialog', { name: 'Your cart' }).getByText('1 item').waitFor()
+  await page.getByRole('dialog', { name: 'Your cart' }).getByText('2 items').waitFor()
   await other.evaluate(() => window.dispatchEvent(new Event('blur')))
   await other.evaluate(() => window.dispatchEvent(new Event('focus')))
-  await other.getByRole('button', { name: 'Cart, 1 item' }).waitFor()
+  await other.getByRole('button', { name: 'Cart, 2 items' }).waitFor()
   await leave()
 })

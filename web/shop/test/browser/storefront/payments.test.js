@@ -34,7 +34,6 @@ async function cancel(page) {
   await heading(page, 'Order cancelled')
 }
 
-/** Returns the path of the order in the console. */
 async function recordRefund(staff) {
   const notice = staff.getByText(/^Refund due: /)
   await notice.waitFor()
@@ -45,6 +44,7 @@ async function recordRefund(staff) {
   await notice.waitFor({ state: 'detached' })
 }
 
+/** Returns the path of the order in the console. */
 async function orderByTransfer(page) {
   await beginCheckout(page)
   await enterDetails(page, 'Bank transfer')

@@ -1,7 +1,7 @@
-// Products with variants: choosing one and buying it, facets, the category tree, drafts and backorders.
+// Variants, facets, the category tree, drafts, backorders, and stock and prices that change during a visit.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
-import { adminToken, ask, becomeCustomer, enterDetails } from '../../shopper.js'
+import { adminToken, anyProduct, ask, becomeCustomer, beginCheckout, enterDetails, fillCart } from '../../shopper.js'
 import { assertAccessible } from '../support/accessible.js'
 import { logInAsOperator } from '../support/operator.js'
 import { DEVICES, openShop, visitor } from '../support/shop.js'
@@ -15,6 +15,7 @@ const COFFEE = 'sunday-roast'
 
 const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor()
 const radio = (page, name) => page.getByRole('radio', { name, exact: true })
+const cartButton = (page, count) => page.getByRole('button', { name: `Cart, ${count}` })
 const cards = (page) => page.getByRole('main').getByRole('article')
 
 async function variantsOf(page, slug) {
@@ -154,5 +155,67 @@ test('a draft is not found by a shopper, and an admin can look at it but not buy
   await page.goto(`/products/${id}`)
   await page.getByText(/^Draft: /).waitFor()
   assert.ok(await page.getByRole('button', { name: 'Add to cart' }).isDisabled())
+  await leave()
+})
+
+test('an item that sold out during checkout fails the order and is marked in the cart', async () => {
+  const { page, leave } = await visitor(shop)
+  const [product, admin] = [await anyProduct(page), await adminToken(page)]
+  await beginCheckout(page, { product })
+  await enterDetails(page)
+  const setStock = (setTo) =>
+    ask(
+      page,
+      'mutation ($input: AdjustStockInput!) { adjustStock(input: $input) { product { id } } }',
+      { input: { productId: product.id, setTo, reason: 'Test: sold elsewhere' } },
+      admin,
+    )
+  await setStock(0)
+  await page.getByRole('button', { name: /^Pay now/ }).click()
+  await heading(page, 'Out of stock')
+  await page.getByRole('link', { name: 'View cart' }).click()
+  await page.getByText('This item is sold out.').waitFor()
+  await setStock(product.stockQuantity)
+  await leave()
+})
+
+test('cart lines are changed, removed and restored, and show price changes', async () => {
+  const { page, complaints, leave } = await visitor(shop)
+  const product = await anyProduct(page)
+  await fillCart(page, { product })
+  await page.goto('/cart')
+  const quantity = page.getByRole('spinbutton', { name: `Quantity of ${product.name}` })
+  await page.getByRole('button', { name: 'Increase quantity' }).click({ clickCount: 3 })
+  await cartButton(page, '4 items').waitFor()
+  await page.getByRole('button', { name: `Remove ${product.name}` }).click()
+  await cartButton(page, 'empty').waitFor()
+  const undo = page.getByRole('button', { name: 'Undo' })
+  await undo.waitFor()
+  await page.keyboard.press('Enter')
+  await cartButton(page, '4 items').waitFor()
+  assert.equal(await quantity.inputValue(), '4')
+
+  const admin = await adminToken(page)
+  const { product: before } = await ask(page, 'query ($id: ID!) { product(id: $id) { price { amount currencyCode } } }', {
+    id: product.id,
+  })
+  const setPrice = (price) =>
+    ask(
+      page,
+      'mutation ($input: UpdateProductInput!) { updateProduct(input: $input) { product { id } } }',
+      { input: { id: product.id, price } },
+      admin,
+    )
+  await setPrice({ ...before.price, amount: '1.11' })
+  await page.reload()
+  await page.getByText('The price has dropped. You pay only €1.11').waitFor()
+  await setPrice({ ...before.price, amount: '911.11' })
+  await page.reload()
+  await page.getByText('The price has changed to').waitFor()
+  await page.getByRole('button', { name: 'Accept new price' }).click()
+  await page.getByText('Each €911.11').waitFor()
+  await cartButton(page, '4 items').waitFor()
+  await setPrice(before.price)
+  assert.deepEqual(complaints, [])
   await leave()
 })

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { ask } from '../../shopper.js'
+import { ask, becomeCustomer } from '../../shopper.js'
 import { visitor } from './shop.js'
 
 const LOGIN = 'mutation ($input: LoginUserInput!) { loginUser(input: $input) { token } }'
@@ -15,7 +15,7 @@ export async function logIn(page, email, password, next) {
   await page.waitForURL((url) => url.pathname !== '/login')
 }
 
-/** Logs in through the API and opens a page of the console. login.test.js covers the form. */
+/** Logs in through the API and opens a page of the console. account.test.js covers the form. */
 export async function logInAsOperator(page, next = '/console', input = { email: 'admin@prost.example', password: 'admin-password' }) {
   await ask(page, LOGIN, { input })
   await page.goto(next)
@@ -65,6 +65,18 @@ export async function placeOrder(ask, paymentMethod = 'pm_card_visa') {
     return ['CONFIRMED', 'COMPENSATED'].includes(order.status)
   })
   return id
+}
+
+/** Registers a customer in the page's browser, places their order through the API, and returns its id. */
+export async function placeOwnOrder(page, paymentMethod) {
+  const token = await becomeCustomer(page)
+  return placeOrder((query, variables) => ask(page, query, variables, token), paymentMethod)
+}
+
+/** Opens the page of a new customer's order. */
+export async function showOrder(page, paymentMethod, outcome = 'Order confirmed') {
+  await page.goto(`/orders/${await placeOwnOrder(page, paymentMethod)}`)
+  await page.getByRole('heading', { level: 1, name: outcome }).waitFor()
 }
 
 /** Returns the number of an order. */
