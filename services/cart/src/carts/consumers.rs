@@ -10,8 +10,9 @@ use chrono::{DateTime, Utc};
 use database::{Command, Transaction, outbox};
 use events::topology::{Exchange, QUEUES};
 use events::{
-    CartId, CartReopened, DecodeError, DiscountReleaseRequested, Draft, Envelope, EventId, OrderConfirmed, OrderId,
-    ProductCreated, ProductId, ProductUpdated, ReopenRequested, ReservationId, StockLine, StockReleased, StockReserved,
+    CartId, CartReopened, DecodeError, DiscountReleaseRequested, Draft, Envelope, Event, EventId, OrderConfirmed,
+    OrderId, ProductCreated, ProductId, ProductUpdated, ReopenRequested, ReservationId, StockLine, StockReleased,
+    StockReserved,
 };
 use messaging::{Consumer, Handler, HandlerError};
 use service::async_methods;
