@@ -57,7 +57,15 @@ fn parse_past_day(text: &str) -> Result<NaiveDate, &'static str> {
 
 /// Runs the command.
 pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
-    options.confirmation.require("Erase this data permanently?")?;
+    options.confirmation.require(&match &options.data {
+        Data::Orders { user_id } => format!("Permanently erase the personal data in the orders of {user_id}?"),
+        Data::DiscountUses { user_id } => format!("Permanently erase the discount uses of {user_id}?"),
+        Data::Withdrawals { email } => format!("Permanently delete the withdrawals of {email}?"),
+        Data::Invoices { before } => {
+            let years = Utc::now().date_naive().years_since(*before).unwrap_or_default();
+            format!("Permanently delete all invoices and credit notes before {before}? Full years since then: {years}.")
+        }
+    })?;
     let text = session::run(&folder, Needs::Databases, async |settings, _| erase(settings, options.data).await).await?;
     terminal::print(&text)
 }

@@ -37,6 +37,8 @@ enum Action {
     Delete {
         /// The image's file name
         name: String,
+        #[command(flatten)]
+        confirmation: operator::Confirmation,
     },
 }
 
@@ -50,13 +52,16 @@ enum Target {
 
 /// Runs the command.
 pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
+    if let Action::Delete { name, confirmation } = &options.action {
+        confirmation.require(&format!("Permanently delete {name}, even if the bucket still has it?"))?;
+    }
     session::run(&folder, Needs::Databases, async |settings, progress| {
         let store = wire::image_store(settings).await?;
         match &options.action {
             Action::Status => {}
             Action::Move { to } => Box::pin(move_all(&store, *to, progress)).await?,
             Action::Compact => connect(settings, products::SERVICE).await?.batch_execute(COMPACT_IMAGES).await?,
-            Action::Delete { name } => {
+            Action::Delete { name, .. } => {
                 let file = name.strip_prefix(UPLOADS).unwrap_or(name);
                 if connect(settings, products::SERVICE).await?.execute(DELETE_IMAGE, &[&file]).await? == 0 {
                     let fix = "Use the name that the failed backup or move printed";

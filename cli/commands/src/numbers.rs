@@ -9,6 +9,7 @@ use crate::{
     backup::connect,
     data_folder::DataFolder,
     error::{Error, Result},
+    operator::Confirmation,
     session::{self, Needs},
     terminal,
 };
@@ -22,6 +23,8 @@ pub struct Options {
     /// The last number that was issued elsewhere, e.g. P-100250 or INV-2026-000123; repeat for each series
     #[arg(long, value_name = "NUMBER")]
     continue_after: Vec<Number>,
+    #[command(flatten)]
+    confirmation: Confirmation,
 }
 
 /// The number of an order, an invoice or a credit note.
@@ -56,6 +59,10 @@ impl FromStr for Number {
 
 /// Runs the command.
 pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
+    for Number { series, sequence } in &options.continue_after {
+        let series = series.as_deref().unwrap_or("P");
+        options.confirmation.require(&format!("A counter cannot be lowered again. Raise {series} to {sequence}?"))?;
+    }
     let (refused, last) = session::run(&folder, Needs::Databases, async |settings, _| {
         let client = connect(settings, orders::SERVICE).await?;
         Ok((continue_after(&client, &options.continue_after).await?, last(&client).await?))

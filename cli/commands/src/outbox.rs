@@ -61,7 +61,7 @@ enum Action {
     /// Publish recent events again, after the broker lost them; consumers skip duplicates
     Republish {
         /// Age of the oldest event to publish, in minutes
-        #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=525_600))]
+        #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
         minutes: u32,
     },
 }
@@ -102,6 +102,12 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
 }
 
 async fn republish(settings: &wire::Settings, only: Option<ServiceName>, minutes: u32, json: bool) -> Result<()> {
+    // The last hour is for the events to reach their consumers.
+    let limit = (i64::from(settings.tunables.retention.applied_days) * 24 - 1) * 60;
+    if i64::from(minutes) > limit {
+        let cause = "consumers could apply older events twice (IDEMPOTENCY_RECORDS_KEPT_DAYS)";
+        return Err(Error::Usage(format!("--minutes can be at most {limit}: {cause}")));
+    }
     let (since, mut queued) = (Utc::now() - TimeDelta::minutes(minutes.into()), 0);
     for service in ServiceName::ALL.into_iter().filter(|service| only.is_none_or(|only| only == *service)) {
         if is_publisher(&wire::migrations(service)?) {

@@ -107,6 +107,7 @@ prepare_tests() {
     local build=$!
     step "installing Chromium" need_chromium
     passed_so_far || say "install Chromium or Chrome, or name its program in CHROMIUM"
+    step "installing Python" need_apt python3
     step "building the web parts" build_web_for_tests
     passed_so_far && "$1"
     passed_so_far && step "building the tests" finish_test_build "$build"

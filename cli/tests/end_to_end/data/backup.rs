@@ -235,9 +235,11 @@ async fn a_shop_on_rabbitmq_is_replaced_only_with_consent_and_finishes_its_order
 async fn recovery_commands_work(shop: &Shop) {
     let page = include_str!("../../../../docs/operators/backup.md");
     let line = page.lines().find(|line| line.starts_with("prost numbers")).expect("how to continue the numbers");
-    let printed = shop.run(&Vec::from_iter(line.split(' ').skip(1)));
+    let printed = shop.run(&Vec::from_iter(line.split(' ').skip(1).chain(["--yes"])));
     assert!(printed.contains("P-200000") && printed.contains("INV-2026-001234"), "{printed}");
-    shop.assert_fails(&["numbers", "--continue-after", "P-199999"], "the shop has a higher number");
+    shop.assert_fails(&["numbers", "--continue-after", "P-199999", "--yes"], "the shop has a higher number");
+    shop.assert_fails(&["numbers", "--continue-after", "P-900000"], "needs confirmation");
+    shop.assert_fails(&["outbox", "republish", "--minutes", "50000"], "at most 43140");
     shop.assert_fails(&["outbox", "republish", "--minutes", "5", "--service", "analytics"], "publishes no events");
 
     let (owner, analytics) = (shop.database.owner().await, connect(shop.analytics_url()).await);

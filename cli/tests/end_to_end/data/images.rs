@@ -35,8 +35,9 @@ async fn s3_images_are_in_a_backup_that_restores_without_the_bucket() {
     shop.change_setting("IMAGES_TO", None);
     shop.assert_fails(&["backup", &format!("{file}.2")], "IMAGES_TO is not set");
     shop.assert_fails(&["serve", "products"], "images are in s3://shop/images");
-    assert!(shop.run(&["images", "delete", url]).contains("Images in the bucket: 0\n"));
-    shop.assert_fails(&["images", "delete", url], "no image in the bucket is named");
+    shop.assert_fails(&["images", "delete", url], "needs confirmation");
+    assert!(shop.run(&["images", "delete", url, "--yes"]).contains("Images in the bucket: 0\n"));
+    shop.assert_fails(&["images", "delete", url, "--yes"], "no image in the bucket is named");
     shop.run(&["restore", &file, "--yes"]);
     std::fs::remove_file(file).unwrap();
     let known = shop.database.owner().await.query("TABLE catalog.unused_objects", &[]).await.unwrap();
