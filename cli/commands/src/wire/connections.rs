@@ -97,7 +97,7 @@ pub(super) async fn follow_mail(
     let (polled, jobs) = (follower.clone(), jobs.clone());
     tasks.spawn("mail settings", async move {
         let job = jobs.every(POLL_INTERVAL, "read mail settings").delayed().interruptible();
-        job.run(|| polled.refresh(source.read())).await;
+        job.run(|| async { polled.refresh(source.read()).await.map(drop) }).await;
     });
     Ok(follower)
 }
