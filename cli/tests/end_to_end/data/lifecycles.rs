@@ -13,7 +13,7 @@ pub const TABLES: &str = "SELECT relnamespace::regnamespace || '.' || relname, a
 /// Returns the declaration of the table `schema.name`.
 pub fn declared(name: &str) -> Table {
     let name = name.replace("catalog.", "products.").replace("public.", "analytics.");
-    let mut tables = commands::declared_tables().into_iter();
+    let mut tables = prost::declared_tables().into_iter();
     let found = tables.find(|(service, table)| name == format!("{service}.{}", table.name));
     found.unwrap_or_else(|| panic!("{name} declares no lifecycle: add it to its crate's lifecycle::TABLES")).1
 }
@@ -33,5 +33,5 @@ async fn every_table_declares_its_lifecycle() {
         }
         assert!(!columns.contains(&"test") || table.live == ExcludesTests, "{name} has test rows");
     }
-    assert_eq!(commands::declared_tables().len(), rows.len(), "a table is declared twice, or does not exist");
+    assert_eq!(prost::declared_tables().len(), rows.len(), "a table is declared twice, or does not exist");
 }

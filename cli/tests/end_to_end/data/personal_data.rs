@@ -152,7 +152,7 @@ async fn assert_exported_as_declared(admin: &client::Client, order: &str) {
     let keys = [&copy, &copy["purchases"]].into_iter().flat_map(|part| part.as_object().expect("an object").keys());
     // An export has `imported_orders` only if there are any.
     let keys = keys.map(String::as_str).filter(|key| *key != "purchases").chain(["imported_orders"]);
-    let declared = commands::declared_tables().into_iter().filter_map(|(_, table)| match table.data {
+    let declared = prost::declared_tables().into_iter().filter_map(|(_, table)| match table.data {
         Personal(_, _, Exported(key)) => Some(key),
         _ => None,
     });

@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use commands::declared_tables;
 use database::lifecycle::*;
+use prost::declared_tables;
 
 /// Whether every service has the table.
 fn is_shared(table: &Table) -> bool {
