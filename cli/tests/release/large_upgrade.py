@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Times the checkouts of a large shop on release 0.2.0 while a newer build migrates its database.
+"""Times the checkouts of a large shop on release 0.3.0 while a newer build migrates its database.
 
 Usage: large_upgrade.py OLD_BINARY NEW_BINARY NEW_FOLDER [ORDERS]
 
@@ -25,7 +25,8 @@ ADDRESS = {"fullName": "Erika Example", "line1": "1 Example Street", "city": "Ex
 MISSING = """SELECT (SELECT count(*) FROM orders.timeline t WHERE event = 'OrderConfirmed'
                      AND NOT EXISTS (SELECT FROM orders.sales WHERE order_id = t.order_id))
                   + (SELECT count(*) FROM orders.orders o
-                     WHERE NOT EXISTS (SELECT FROM orders.customer_changes WHERE user_id = o.user_id));"""
+                     WHERE NOT EXISTS (SELECT FROM orders.customer_changes WHERE user_id = o.user_id)
+                     AND NOT EXISTS (SELECT FROM orders.customer_users WHERE user_id = o.user_id));"""
 
 
 def prost(binary: str, *arguments: str, text: str = "") -> str:
