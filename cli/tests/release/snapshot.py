@@ -14,6 +14,7 @@ import json
 import os
 import re
 import socket
+import socketserver
 import subprocess
 import sys
 import tempfile
@@ -22,7 +23,9 @@ import time
 import urllib.error
 import urllib.request
 import uuid
+from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 BINARY, CHECKOUT, OUTPUT = (Path(argument).resolve() for argument in sys.argv[1:])
 SERVICES = ["gateway", "products", "cart", "users", "orders", "payments", "analytics"]
@@ -57,6 +60,7 @@ UNLISTED_VALUES = {
     "import --map": ["Artikelnummer=SKU", "Notiz="],
     "import --decimal-separator": [".", ","],
     "export --decimal-separator": [".", ","],
+    "restore --continue-after": ["P-100250", "INV-2026-000123"],
     "saga list --status": ["PENDING", "CART_VALIDATED", "INVENTORY_RESERVED", "PAYMENT_PROCESSED", "CONFIRMED", "SHIPPED", "DELIVERED", "FAILED", "COMPENSATED", "CANCELLING", "CANCELLED", "STUCK", "stuck"],
 }
 # An argument is recorded with the first of these that it accepts, and with the id if it accepts that too.
@@ -119,6 +123,21 @@ SETTING_VALUES = {
     "DEMO": ["true"],
     "JWT_SECRET": [SECRET],
     "JWT_SECRET_PREVIOUS": [f"{SECRET}, rotated"],
+    "SECRETS_KEY": [f"{SECRET}, for secrets".replace(" ", "-")],
+    "SECRETS_KEY_PREVIOUS": [f"{SECRET}, rotated".replace(" ", "-")],
+    "SECRETS_KEY_FILE": [".secrets-key"],
+    "CONSOLE_CONNECTIONS": ["off", "local"],
+    "IMAGES_TO": ["s3://example/images"],
+    "BACKUP_TO": ["s3://example/backups", "/var/backups/prost"],
+    "BACKUP_AGE_RECIPIENT": ["age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p"],
+    "BACKUP_BEFORE_MIGRATE": ["false"],
+    **{f"AWS_{name}": ["example"] for name in ["ACCESS_KEY_ID", "SECRET_ACCESS_KEY", "SESSION_TOKEN"]},
+    "AWS_ENDPOINT_URL": ["https://storage.invalid"],
+    "ALERT_URL": ["https://alerts.invalid/prost"],
+    "PROBLEMS_DISK_PATH": ["."],
+    **{f"PAYPAL_{name}": ["example"] for name in ["CLIENT_ID", "CLIENT_SECRET", "WEBHOOK_ID"]},
+    "PAYPAL_MODE": ["sandbox", "live"],
+    "PAYPAL_API_BASE": ["https://paypal.invalid"],
     "BCRYPT_THREADS": ["2"],
     "PRODUCTS_EVENT_VERSION": ["2"],
     "PRODUCTS_IMAGE_HOSTS": ["any"],
@@ -148,10 +167,14 @@ SETTING_VALUES = {
 
 
 class AlwaysOk(http.server.BaseHTTPRequestHandler):
+    """Responds 200 to every request, with a body that passes as a VIES check, a PayPal token and a PayPal order."""
+
     def do_GET(self):
         self.rfile.read(int(self.headers.get("Content-Length", 0)))
         self.send_response(200)
         self.end_headers()
+        order = {"id": "EXAMPLE", "status": "PAYER_ACTION_REQUIRED", "links": [{"rel": "payer-action", "href": "https://paypal.invalid/pay"}]}
+        self.wfile.write(json.dumps({"valid": True, "name": "Example SARL", "access_token": "example", "expires_in": 3600, **order}).encode())
 
     do_POST = do_GET
 
@@ -159,10 +182,23 @@ class AlwaysOk(http.server.BaseHTTPRequestHandler):
         pass
 
 
+class MailSink(socketserver.StreamRequestHandler):
+    """Accepts and discards every email."""
+
+    def handle(self) -> None:
+        self.wfile.write(b"220 ready\r\n")
+        for command in self.rfile:
+            if command == b"DATA\r\n":
+                self.wfile.write(b"354 continue\r\n")
+                while self.rfile.readline() not in (b".\r\n", b""):
+                    pass
+            self.wfile.write(b"250 ok\r\n")
+
+
 @contextlib.contextmanager
-def local_server():
-    """Yields the port of a loopback server that responds 200 to every request."""
-    with http.server.HTTPServer(("127.0.0.1", 0), AlwaysOk) as server:
+def local_server(handler=AlwaysOk):
+    """Yields the port of a loopback server."""
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), handler) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         yield server.server_port
         server.shutdown()
@@ -171,16 +207,18 @@ def local_server():
 def settings():
     """Lists the documented settings. `prost probe` validates them all, then calls only the gateway's port."""
     pairs = []
-    for names, default in re.findall(r"^\| (`.*?) \|(.*?)\|", (CHECKOUT / "docs/configuration.md").read_text(), re.MULTILINE):
+    (page,) = CHECKOUT.glob("docs/**/configuration.md")
+    for names, default in re.findall(r"^\| (`.*?) \|(.*?)\|", page.read_text(), re.MULTILINE):
         for name in re.findall(r"`(.*?)`", names):
             values = [value for value in default.split() if value != "chosen"] + SETTING_VALUES.get(name, [])
             assert values, f"no sample value for {name}"
             expanded = dict.fromkeys(name.replace("<SERVICE>", service.upper()) for service in SERVICES)
             pairs += [(one, value) for one in expanded for value in values]
     first = dict(reversed(pairs))
-    with local_server() as port, tempfile.TemporaryDirectory() as empty:
+    with local_server() as port, tempfile.TemporaryDirectory() as folder:
+        Path(folder, ".secrets-key").write_text("0" * 64)
         for name, value in pairs:
-            run(BINARY, "probe", "gateway", cwd=empty, env={**first, name: value, "GATEWAY_PORT": str(port)})
+            run(BINARY, "probe", "gateway", cwd=folder, env={**first, name: value, "GATEWAY_PORT": str(port)})
     return "".join(f"{name}={value}\n" for name, value in pairs)
 
 
@@ -233,6 +271,9 @@ class Shop:
 
     def __init__(self, server):
         self.port, self.processes = free_ports(len(SERVICES)), {}
+        # Bound but not listening, so it refuses connections.
+        self.closed_port = socket.socket()
+        self.closed_port.bind(("127.0.0.1", 0))
         # Access tokens by caller, and the requests that had an idempotency key.
         self.tokens, self.retries = {}, []
         self.databases = {"prost": f"{server}/sample", "analytics": f"{server}/sample_analytics"}
@@ -248,6 +289,9 @@ class Shop:
             "RUST_LOG": "error",
             "ORDERS_UNDO_PATIENCE_S": "300",
             "WEBHOOKS_ALLOW_PRIVATE": "true",
+            # As in the tests. Only `connections` changes these two.
+            "CONSOLE_CONNECTIONS": "off",
+            "CART_VIES_URL": "none:",
         }
 
     def start(self, *services, **settings):
@@ -257,8 +301,17 @@ class Shop:
             wait_for(service, functools.partial(self.is_ready, service))
 
     def is_ready(self, service):
-        probe = subprocess.run([BINARY, "probe", service], env=self.environment, capture_output=True, check=False)
-        return probe.returncode == 0
+        assert self.processes[service].poll() is None, f"{service} has ended"
+        try:
+            return self.request(service, "/readyz")[0] == 200
+        except OSError:
+            return False
+
+    def disconnect(self, service: str) -> None:
+        """Restarts a service without a broker, so that it responds to requests but exchanges no events."""
+        self.stop(service)
+        self.start(service, AMQP_URL=f"amqp://127.0.0.1:{self.closed_port.getsockname()[1]}", RUST_LOG="off")
+        run(BINARY, "broker", "forget", env=self.environment)
 
     def stop(self, *services):
         for service in services:
@@ -297,6 +350,13 @@ class Shop:
             self.retries.append({"request": request, "status": status, "response": without_session(response)})
         return status, response
 
+    @contextlib.contextmanager
+    def unrecorded(self) -> Iterator[None]:
+        """Leaves out of the retries the requests that have a date, or need a connection or a two-factor login."""
+        count = len(self.retries)
+        yield
+        del self.retries[count:]
+
     def rest(self, service, caller, operation, body=None, fails=None, headers=None):
         method, path = operation.split()
         headers = {"Idempotency-Key": str(uuid.uuid4()), **(headers or {})}
@@ -320,8 +380,11 @@ class Shop:
     def create(self, caller, name, field, /, **fields):
         return self.mutate(caller, name, f"{field} {{ id }}", **fields)[field]["id"]
 
+    def sql(self, query: str, database: str = "prost") -> str:
+        return run("psql", "-XAtc", query, self.databases[database]).strip()
+
     def wait_until(self, condition, database="prost"):
-        wait_for(condition, lambda: run("psql", "-XAtc", f"SELECT {condition}", self.databases[database]) == "t\n")
+        wait_for(condition, lambda: self.sql(f"SELECT {condition}", database) == "t")
 
     def wait_for_saga(self, order, status):
         self.wait_until(f"status = '{status}' FROM orders.saga_states WHERE order_id = '{order}'")
@@ -330,13 +393,15 @@ class Shop:
         self.wait_until(f"status = '{status}' FROM orders.orders WHERE id = '{order}'")
 
     def wait_until_idle(self):
-        tables = ["messaging.messages", "orders.invoices_due", "orders.sale_checks", "payments.refunds WHERE status = 'pending'"]
+        tables = ["messaging.messages", "orders.invoices_due", "orders.sale_checks", "orders.customer_changes", "payments.refunds WHERE status = 'pending'"]
+        tables += ["orders.orders WHERE status IN ('CART_VALIDATED', 'INVENTORY_RESERVED', 'FAILED', 'CANCELLING')"]
         tables += [f"{schema}.outbox" for schema in ["catalog", "cart", "orders", "payments"]]
         self.wait_until(f"NOT EXISTS (SELECT FROM {' UNION ALL SELECT FROM '.join(tables)})")
 
 
 ADMIN, ADA, BOB, EVE, GUEST = (f"{name}@example.com" for name in ["admin", "ada", "bob", "eve", "guest"])
 ADDRESS = {"full_name": "Erika Example", "line1": "1 Example Street", "city": "Example", "postal_code": "12345", "country_code": "DE"}
+ADDRESS_INPUT = {"fullName": "Erika Example", "line1": "1 Example Street", "city": "Example", "postalCode": "12345", "countryCode": "DE"}
 METADATA = {"metadata": [{"key": "note", "value": "Happy birthday"}]}
 PNG = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg=="
 SESSION = ["token", "expires_at", "refresh_token", "refresh_expires_at"]
@@ -398,6 +463,12 @@ def add_accounts(shop):
     shop.tokens[member] = enabled["session"]["token"]
     codes = users(member, "POST /totp/recovery-codes", {"password": PASSWORD, "code": enabled["recovery_codes"][0]})
     users(member, "POST /totp/disable", {"password": PASSWORD, "code": codes[0]})
+    with shop.unrecorded():
+        member = "wes@example.com"
+        link = users(ADMIN, "POST /staff/invitations", {"email": member, "role_id": clerk})["url"]
+        users(None, "POST /invitation/accept", {"token": link.split("#")[1], "username": "wes", "password": PASSWORD})
+        secret = users(member, "POST /totp/setup", {"password": PASSWORD})["secret"]
+        users(member, "POST /totp/confirm", {"code": totp_code(secret)})
 
     revoked = users(ADMIN, "POST /api-keys", {"name": "Old", "permissions": ["ORDERS_READ"]})["api_key"]["id"]
     users(ADMIN, f"POST /api-keys/{revoked}/revoke")
@@ -468,6 +539,161 @@ def add_settings(shop, tin):
     cart(f"PATCH /discounts/{welcome}", {"name": "Welcome", "combinable": True})
     cart(f"POST /discounts/{welcome}/codes", {"count": 2, "prefix": "VIP-"})
     return express
+
+
+def add_content(shop: Shop, tea: str, tin: str) -> None:
+    """Adds storefront content, redirects and translations."""
+    admin, create = (functools.partial(method, ADMIN) for method in [shop.mutate, shop.create])
+    admin("updateShop", languages=["en", "de", "fr"], theme={"fonts": "CLASSIC", "corners": "ROUND", "announcement": "New harvest"})
+    gifts = create("createCategory", "category", name="Gifts", rules={"tags": ["gift"]}, sort="MANUAL", productOrder=[tin])
+    admin("updateProductGroup", id=tin, slug="tea-tin", seoTitle="Tea tins", swatches=[{"value": "S", "color": "#336633"}])
+    admin("duplicateProductGroup", id=tin, name="Winter tin")
+    link = {"title": "Gifts", "url": "/collections/gifts"}
+    admin("saveMenu", "menu { revision }", handle="main", items=[{"title": "Home", "url": "/", "items": [link]}])
+    sections = [{"kind": "HERO", "heading": "Fresh tea", "link": link}, {"kind": "PRODUCT_ROW", "productIds": [tea]}]
+    admin("saveSections", "layout { revision }", sections=sections, publish=True)
+    admin("saveSections", sections=[*sections, {"kind": "FAQ", "questions": [{"question": "How hot?", "answer": "80 °C"}]}], publish=False)
+    admin("deleteRedirect", id=create("createRedirect", "redirect", **{"from": "/unused", "to": "/"}))
+    for translated, name in [(tea, "Thé vert"), (gifts, "Cadeaux"), ("page:terms", "Conditions")]:
+        admin("setTranslation", "translation { status }", id=translated, language="fr", name=name)
+    admin("importTranslations", "imported", language="fr", file=f"ID,Field,Translation\n{tin},name,Boîte\n")
+
+
+def add_markets(shop: Shop) -> dict[str, str]:
+    """Adds price lists, zones and ways to pay. Returns the ids of their products by SKU, and of the pickup method."""
+    admin, create = (functools.partial(method, ADMIN) for method in [shop.mutate, shop.create])
+    product = functools.partial(create, "createProduct", "product", stockQuantity=100)
+    red = product(name="Mug", sku="MUG-RED", price=euros("4.00"), options=[{"name": "Colour", "value": "Red"}])
+    blue = product(name="Mug", sku="MUG-BLUE", price=euros("5.00"), options=[{"name": "Colour", "value": "Blue"}], groupId=red)
+    voucher = product(name="Voucher", sku="VOUCHER", price=euros("10.00"), taxClass="prost-gift-card")
+    create("createDiscount", "discount", target="PRODUCT", percent="100", code="THREE", productIds=[red], buyXGetY={"buyQuantity": 2, "getQuantity": 1})
+
+    group, unused = (create("createCustomerGroup", "customerGroup", name=name) for name in ["Cafés", "Unused"])
+    admin("updateCustomerGroup", id=group, showNetPrices=True)
+    admin("deleteCustomerGroup", id=unused)
+    admin("setCustomerGroup", accountId=shop.graphql(BOB, "{ me { id } }")["me"]["id"], groupId=group)
+    price_list = functools.partial(create, "createPriceList", "priceList", currencyCode="EUR")
+    price_list(name="Trade", customerGroupId=group, minQuantity=2, prices=[{"productId": red, "amount": "3.00"}])
+    francs = price_list(name="Francs", currencyCode="CHF", countryCodes=["CH"], exchangeRate="0.95")
+    admin("updatePriceList", id=francs, roundTo="0.05")
+    admin("importPrices", "summary { changed }", id=francs, contentBase64=base64.b64encode(b"SKU,Price\nMUG-BLUE,4.50").decode())
+    admin("deletePriceList", id=price_list(name="Unused", minQuantity=50, percentOff="5"))
+    with shop.unrecorded():
+        end = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(days=7)
+        price_list(name="Sale", endsAt=end.isoformat(), prices=[{"productId": blue, "amount": "4.50"}])
+
+    zone = functools.partial(admin, "setDestinations", "destinations { zoneId }", shipping=euros("6.00"), taxPercent="20", taxIncluded=True)
+    zone(name="Neighbours", countryCodes=["FR", "NL"], taxPercents=[{"countryCode": "NL", "taxPercent": "21"}])
+    zone(countryCodes=["CH"], shipping={"amount": "8.00", "currencyCode": "CHF"}, taxPercent="8.1")
+    admin("removeDestinations", zoneId=zone(name="Unused", countryCodes=["BE", "LU"])["destinations"][0]["zoneId"])
+    admin("updateShop", cashOnDelivery={"enabled": True, "countryCodes": ["DE"]}, payAtPickup=True, reverseCharge=True)
+    pickup = create("createShippingMethod", "shippingMethod", countryCode="NL", name="Pickup", price=euros("0.00"), pickup=True, pickupPlace={"countryCode": "DE"})
+    return {"MUG-RED": red, "MUG-BLUE": blue, "VOUCHER": voucher, "pickup": pickup}
+
+
+# Exports of Shopify and WordPress. The hash is that of "example-password".
+EXPORTS = {
+    "customers": "Customer ID,First Name,Last Name,Email,Accepts Email Marketing,Tags\n7001,Ines,Example,ines@example.com,yes,vip\n",
+    "passwords": "ID,user_login,user_pass,user_email\n2,ines,$P$BsaltsaltsymqwwX7QbKmxXPMeoRtO1,ines@example.com\n",
+    "orders": "Name,Email,Financial Status,Total,Created at,Lineitem quantity,Lineitem name,Lineitem price\n"
+    "#1001,ines@example.com,paid,8.00,2024-05-20,2,Mug,4.00\n#1002,ada@example.com,pending,4.00,2024-05-21,1,Mug,4.00\n",
+    "redirects": "Redirect from,Redirect to\n/products/old-mug,/products/mug\n",
+}
+
+
+def add_customers(shop: Shop) -> None:
+    """Adds customer records, an address book and the history of a previous shop."""
+    kept, erased = (shop.create(ADMIN, "createCustomer", "customer", email=f"{name}@example.com", addresses=[ADDRESS_INPUT]) for name in ["cleo", "erased"])
+    shop.mutate(ADMIN, "updateCustomer", id=kept, name="Cleo", note="Prefers email", tags=["vip"], newsletterConsent=True)
+    shop.mutate(ADMIN, "eraseCustomer", id=erased)
+    saved = shop.mutate(ADA, "saveAddress", "addresses { id }", address=ADDRESS_INPUT)["addresses"][0]["id"]
+    shop.mutate(ADA, "removeAddress", id=saved)
+    shop.mutate(ADA, "saveAddress", address=ADDRESS_INPUT, isDefault=True)
+    with tempfile.TemporaryDirectory() as folder:
+        for name, text in EXPORTS.items():
+            Path(folder, f"{name}.csv").write_text(text)
+        run(BINARY, "import", "--yes", *Path(folder).iterdir(), env=shop.environment)
+
+
+@contextlib.contextmanager
+def connections(shop: Shop) -> Iterator[None]:
+    """Runs the shop with loopback servers for email, PayPal and VIES. The saved connections stay, but are then unused."""
+    with local_server() as port, local_server(MailSink) as mail_port:
+        url = f"http://127.0.0.1:{port}"
+        shop.stop(*SERVICES)
+        shop.start(*SERVICES, CONSOLE_CONNECTIONS="local", PAYPAL_API_BASE=url, CART_VIES_URL=url)
+        connect = functools.partial(shop.mutate, ADMIN, password=PASSWORD, shopUrl="https://shop.example.com")
+        with shop.unrecorded():
+            connect("connectPayPal", clientId="example", clientSecret="example")
+            connect("connectEmail", host="127.0.0.1", port=mail_port, security="NONE", sender="orders@example.com")
+        shop.mutate(ADMIN, "encryptSecrets")
+        yield
+        shop.wait_until_idle()
+        shop.wait_until("bool_and(sent_at IS NOT NULL) FROM orders.mails")
+        shop.stop(*SERVICES)
+    shop.start(*SERVICES)
+
+
+def sell_in_markets(shop: Shop, ids: dict[str, str]) -> list[str]:
+    """Places an order for each way to price, pay and edit, and returns their ids. `changes` finds them by their
+    tags. They stay small, for the reason in `sell_and_take_back`."""
+    admin, create = (functools.partial(method, ADMIN) for method in [shop.mutate, shop.create])
+    red, blue = ({"productId": ids[sku], "quantity": 1} for sku in ["MUG-RED", "MUG-BLUE"])
+    placed = []
+
+    def settle(order: str, tag: str, status: str = "CONFIRMED") -> str:
+        shop.wait_for_order(order, status)
+        shop.wait_until_idle()
+        admin("tagOrders", orderIds=[order], add=[tag])
+        placed.append(order)
+        return order
+
+    def cart(caller: str = EVE, sku: str = "MUG-RED", quantity: int = 2) -> str:
+        return shop.create(caller, "addToCart", "cart", productId=ids[sku], quantity=quantity)
+
+    def buy(cart_id: str, caller: str = EVE, method: str = "pm_card_visa", place: str = "DE 12345", **fields: Any) -> str:
+        address = ADDRESS_INPUT | dict(zip(["countryCode", "postalCode"], place.split(), strict=True))
+        return shop.create(caller, "checkout", "order", cartId=cart_id, paymentMethod=method, shippingAddress=address, **fields)
+
+    def unit(order: str) -> list[dict[str, Any]]:
+        return [{"itemId": shop.graphql(ADMIN, f'{{ order(id: "{order}") {{ items {{ id }} }} }}')["order"]["items"][0]["id"], "quantity": 1}]
+
+    settle(buy(cart(BOB), BOB, note="Ring twice", newsletterConsent=True), "group")
+    settle(buy(shop.create(EVE, "setCartMarket", "cart", cartId=cart(), countryCode="CH", currencyCode="CHF"), place="CH 8001"), "francs")
+    settle(buy(shop.create(EVE, "setCartVatId", "cart", cartId=cart(), vatId="FR40123456824"), place="FR 75001", language="fr"), "reverse-charge")
+    settle(buy(shop.create(EVE, "applyDiscountCode", "cart", cartId=cart(quantity=3), code="THREE")), "free-unit")
+    settle(buy(cart(), method="pay_at_pickup", place="NL 1011AB", shippingMethodId=ids["pickup"]), "pickup")
+    admin("markOrderPaid", orderId=settle(buy(cart(), method="cash_on_delivery"), "partly-paid"), amount=euros("5.00"))
+
+    settle(buy(cart(sku="VOUCHER", quantity=1)), "voucher", "DELIVERED")
+    spent, unspent = (admin("createGiftCard", "giftCard { id } code", amount=euros("5.00")) for _ in range(2))
+    # `changes` reads the code from the note.
+    admin("updateGiftCard", id=unspent["giftCard"]["id"], note=unspent["code"])
+    order = settle(buy(cart(quantity=3), giftCardCodes=[spent["code"]]), "gift-card")
+    admin("cancelOrderItems", orderId=order, items=unit(order), destination="STORE_CREDIT")
+
+    order = settle(buy(cart()), "edited")
+    admin("editOrder", "edit { id }", orderId=order, add=[red, blue], remove=unit(order))
+    order = settle(buy(cart()), "exchanged")
+    admin("shipOrder", id=order)
+    returned = shop.create(EVE, "requestReturn", "return", orderId=order, items=unit(order), reason="DAMAGED")
+    admin("approveReturn", id=returned)
+    admin("receiveReturn", id=returned, restock=True)
+    admin("editOrder", "edit { id }", orderId=order, add=[blue], returnId=returned)
+    shop.wait_until_idle()
+    admin("markOrderPaid", orderId=order)
+    admin("shipOrder", id=order)
+    admin("deliverOrder", id=order)
+
+    items = [red | {"unitPrice": euros("3.50")}, {"name": "Engraving", "quantity": 1, "unitPrice": euros("2.00")}]
+    draft = {"email": "cleo@example.com", "items": items, "shippingAddress": ADDRESS_INPUT}
+    completed, unused, still_open = (create("createDraftOrder", "draftOrder", **draft) for _ in range(3))
+    admin("updateDraftOrder", id=still_open, discount={"percent": "10"}, **draft)
+    admin("deleteDraftOrder", id=unused)
+    settle(create("completeDraftOrder", "order", id=completed, paymentMethod="paid"), "draft")
+    # `changes` checks this cart out.
+    cart()
+    return placed
 
 
 def edit_carts(shop, tin):
@@ -585,6 +811,11 @@ def trade(shop):
     edit_carts(shop, tin)
     with webhook(shop):
         after_sale = sell_and_take_back(shop, tin, express)
+    add_content(shop, tea, tin)
+    add_customers(shop)
+    markets = add_markets(shop)
+    with connections(shop):
+        after_sale += sell_in_markets(shop, markets)
 
     def cart(lines=None):
         cart_id = None
@@ -593,8 +824,7 @@ def trade(shop):
         return cart_id
 
     def checkout(caller, cart_id, status, method="pm_card_visa", **place):
-        address = {"fullName": "Erika Example", "line1": "1 Example Street", "city": "Example", "postalCode": "12345", "countryCode": "DE", **place}
-        order = shop.create(caller, "checkout", "order", cartId=cart_id, paymentMethod=method, shippingAddress=address)
+        order = shop.create(caller, "checkout", "order", cartId=cart_id, paymentMethod=method, shippingAddress=ADDRESS_INPUT | place)
         shop.wait_for_order(order, status)
         return order
 
@@ -618,14 +848,17 @@ def trade(shop):
 
     shop.stop("payments", "analytics")
     declined = checkout(BOB, carts.pop(), "INVENTORY_RESERVED", method="pm_card_chargeDeclined")
-    shop.stop("products")
+    # With price lists, a checkout calls products.
+    shop.disconnect("products")
     reserved = checkout(ADA, carts.pop(), "CART_VALIDATED")
     # Payments declines one order and products reserves for the other. Both stop again before orders reacts.
-    shop.stop("orders")
+    shop.stop("orders", "products")
     shop.start("payments", "products")
     shop.wait_until("EXISTS (SELECT FROM payments.events WHERE event_type = 'PaymentFailed')")
     shop.wait_until(f"EXISTS (SELECT FROM catalog.inventory_reservations WHERE order_id = '{reserved}')")
-    shop.stop("payments", "products")
+    shop.wait_until("NOT EXISTS (SELECT FROM catalog.outbox UNION ALL SELECT FROM payments.outbox)")
+    shop.stop("payments")
+    shop.disconnect("products")
     shop.start("orders")
     shop.wait_for_order(declined, "FAILED")
     shop.wait_for_order(reserved, "INVENTORY_RESERVED")
@@ -641,14 +874,10 @@ def trade(shop):
     # Without orders, a checkout exists only as a queued event.
     shop.stop("orders")
     queued = checkout_in_cart(BOB, carts.pop())
-    # Without a broker, it stays in the outbox. The port is bound here and refuses connections.
-    shop.stop("cart")
-    with socket.socket() as broker:
-        broker.bind(("127.0.0.1", 0))
-        shop.start("cart", AMQP_URL=f"amqp://127.0.0.1:{broker.getsockname()[1]}", RUST_LOG="off")
-        unsent = checkout_in_cart(ADA, carts.pop())
-        shop.stop(*shop.processes)
-    run(BINARY, "broker", "forget", env=shop.environment)
+    # Without a broker, it stays in the outbox.
+    shop.disconnect("cart")
+    unsent = checkout_in_cart(ADA, carts.pop())
+    shop.stop(*shop.processes)
     settled = [confirmed, shipped, delivered, cancelled, out_of_stock, *after_sale]
     return settled, [declined, reserved, stuck, cancelling, validated, queued, unsent]
 
@@ -674,13 +903,20 @@ METADATA_FIELDS = "metadata { key value } privateMetadata { key value }"
 HISTORY = (
     "number createdAt updatedAt shippedAt deliveredAt tracking { carrier number } timeline { event service at } invoices { number issuedOn } "
     f"fulfillmentStatus fulfillments {{ number items {{ sku quantity }} cancelledAt }} notes {{ text author }} {METADATA_FIELDS} "
-    f"refunds {{ status amount {MONEY} tax {MONEY} items {{ quantity }} }} returns {{ number status items {{ quantity receivedQuantity }} }}"
+    f"refunds {{ status amount {MONEY} tax {MONEY} items {{ quantity }} }} returns {{ number status items {{ quantity receivedQuantity }} }} "
+    f"test tags customerNote paymentMethod paymentStatus reverseCharge vatIdCheck {{ vatId verified }} balanceDue {MONEY} currentTotal {MONEY} "
+    f"giftCardTotal {MONEY} editable items {{ editId unshippedQuantity }} edits {{ added {{ name quantity }} removed {{ name quantity }} difference {MONEY} }}"
 )
 USER = "id email username role isGuest createdAt"
 PRODUCT = (
     f"id name description sku price {MONEY} stockQuantity inStock version createdAt category {{ id name description }} "
-    f"group {{ slug variantCount }} options {{ name value }} stockPolicy taxClass brand tags {METADATA_FIELDS}"
+    f"group {{ slug variantCount }} options {{ name value }} stockPolicy taxClass brand tags {METADATA_FIELDS} "
+    f"basePrice {MONEY} compareAtPrice {MONEY} giftCard group {{ seoTitle swatches {{ value color }} }}"
 )
+
+
+def call(shop: Shop, email: str, query: str) -> dict[str, Any]:
+    return {"email": email, "query": query, "data": shop.graphql(email, query)}
 
 
 def responses(shop, settled, in_flight):
@@ -694,20 +930,82 @@ def responses(shop, settled, in_flight):
         '{ shop { name seller { company vatId } home { headline } bankTransfer { enabled } } page(slug: "terms") { title html version } }',
         "{ staffRoles { name permissions } staffMembers { email role { name } } staffInvitations { email } apiKeys { edges { node { name prefix revokedAt } } } }",
         "{ webhooks { url events enabled pendingCount failedCount } productImports { status } withdrawals { edges { node { orderNumber doneAt } } } }",
+        "{ priceLists { name currencyCode countryCodes minQuantity customerGroupId exchangeRate roundTo endsAt status priceCount } }",
+        "{ customerGroups { name showNetPrices memberCount } markets { countryCode currencyCode } destinations { zoneName } }",
+        f"{{ giftCards {{ edges {{ node {{ lastCharacters source orderId amount {MONEY} balance {MONEY} }} }} }} }}",
+        f"{{ draftOrders {{ edges {{ node {{ email orderId total {MONEY} items {{ name quantity manualPrice }} }} }} }} }}",
+        f"{{ customers {{ edges {{ node {{ email name note tags newsletterConsentAt orderCount importedOrderCount totalSpent {MONEY} }} }} }} }}",
+        f"{{ importedOrders {{ edges {{ node {{ number email placedAt paymentStatus total {MONEY} items {{ name quantity }} }} }} }} }}",
+        "{ moveReport { kinds { kind sourceCount shopCount } } redirects { edges { node { from to } } } }",
+        '{ menu(handle: "main") { items { title items { url } } } categoryBySlug(slug: "gifts") { sort productOrder rules { tags } } }',
+        "{ sections { kind heading productIds } layout { hasUnpublishedChanges sections { kind questions { answer } } } }",
+        "{ shop { theme { fonts corners announcement } cashOnDelivery { enabled countryCodes } payAtPickup reverseCharge } }",
+        *(f'{{ translations(filter: {{language: "fr", kind: {kind}}}) {{ edges {{ node {{ title name status }} }} }} }}' for kind in ["PRODUCT", "CATEGORY", "PAGE"]),
         "{ reports { checkoutFunnel { checkouts stockReserved paid confirmed shipped delivered } } }",
         *(f'{{ order(id: "{order}") {{ {ORDER} {HISTORY} }} }}' for order in settled),
         *(f'{{ order(id: "{order}") {{ {ORDER} }} }}' for order in in_flight),
     ]
     calls = [(ADMIN, query) for query in queries]
     calls += [(email, f"{{ me {{ {USER} orders {{ edges {{ node {{ id status }} }} }} }} }}") for email in [ADA, BOB]]
-    return [{"email": email, "query": query, "data": shop.graphql(email, query)} for email, query in calls]
+    calls += [(BOB, f"{{ products(sort: NAME) {{ edges {{ node {{ sku netPrice {MONEY} priceTiers {{ minQuantity price {MONEY} }} }} }} }} }}")]
+    calls += [(ADA, "{ myAddresses { isDefault address { line1 } } }")]
+    return [call(shop, email, query) for email, query in calls]
 
 
-def write_list(name, values, **fields):
-    """Writes NAME.json, with one line per value."""
-    head = "".join(f'  "{key}": "{value}",\n' for key, value in fields.items())
-    lines = ",\n".join(f"    {json.dumps(one, ensure_ascii=False)}" for one in values)
-    write(f"{name}.json", f'{{\n{head}  "{name}": [\n{lines}\n  ]\n}}\n')
+def changes(shop: Shop) -> list[dict[str, Any]]:
+    """Continues the work that the dump left open. It records no prices, whose rules a later release may improve."""
+
+    def nodes(field: str, selection: str) -> list[Any]:
+        return [edge["node"] for edge in shop.graphql(ADMIN, f"{{ list: {field} {{ edges {{ node {{ id {selection} }} }} }} }}")["list"]["edges"]]
+
+    def change(name: str, caller: str = ADMIN, /, **fields: Any) -> None:
+        literal = re.sub(r'"(\w+)":', r"\1:", json.dumps(fields))
+        made.append(call(shop, caller, f"mutation {{ {name}(input: {literal}) {{ userErrors {{ message }} }} }}"))
+        assert not made[-1]["data"][name]["userErrors"], made[-1]
+
+    def last_unit(tag: str) -> list[dict[str, Any]]:
+        return [{"itemId": orders[tag]["items"][-1]["id"], "quantity": 1}]
+
+    made: list[dict[str, Any]] = []
+    orders = {tag: order for order in nodes("orders(first: 50)", "tags items { id productId }") for tag in order["tags"]}
+    mug = orders["group"]["items"][0]["productId"]
+    for tag in ["group", "francs", "reverse-charge", "free-unit", "gift-card", "edited", "draft"]:
+        change("editOrder", orderId=orders[tag]["id"], add=[{"productId": mug, "quantity": 2}], remove=last_unit(tag))
+    change("shipOrder", id=orders["edited"]["id"])
+    change("refundOrderItems", orderId=orders["exchanged"]["id"], items=last_unit("exchanged"), restock=True)
+    change("markOrderPaid", orderId=orders["partly-paid"]["id"])
+    change("cancelOrder", id=orders["pickup"]["id"], reason="Not collected")
+    change("completeDraftOrder", id=next(one["id"] for one in nodes("draftOrders", "orderId") if not one["orderId"]), paymentMethod="paid")
+    change("updateCustomer", id=nodes('customers(q: "ines")', "")[0]["id"], note="Moved here")
+    change("loginUser", email="ines@example.com", password="example-password")
+    change("setTranslation", id="page:terms", language="fr", name="Conditions de vente")
+    change("saveMenu", handle="main", items=[], expectedRevision=1)
+    for price_list in shop.graphql(ADMIN, "{ priceLists { id name } }")["priceLists"]:
+        change("updatePriceList", id=price_list["id"], name=f"{price_list['name']}, renamed")
+    cart = shop.sql(f"SELECT cart_id FROM cart.cart_items WHERE product_id = '{mug}' ORDER BY created_at DESC LIMIT 1")
+    codes = [card["note"] for card in nodes("giftCards", "source note") if card["source"] == "STAFF" and card["note"]]
+    change("checkout", EVE, cartId=cart, paymentMethod="pm_card_visa", shippingAddress=ADDRESS_INPUT, giftCardCodes=codes)
+    return made
+
+
+OUTCOMES = [
+    f"{{ giftCards {{ edges {{ node {{ balance {MONEY} }} }} }} draftOrders {{ edges {{ node {{ orderStatus }} }} }} priceLists {{ name priceCount }} }}",
+    *(
+        f'{{ orders(tag: "{tag}") {{ edges {{ node {{ status paymentStatus fulfillmentStatus edits {{ added {{ quantity }} }} }} }} }} }}'
+        for tag in ["francs", "edited", "exchanged", "partly-paid", "pickup"]
+    ),
+]
+# What the id of each order item, and the key of each added line, derive from.
+DERIVED_IDS = """SELECT json_agg(ids) FROM (
+    SELECT array_remove(ARRAY[order_id, edit_id, product_id], NULL) FROM orders.order_items
+    UNION SELECT ARRAY[edit_id, product_id] FROM orders.order_items WHERE edit_id IS NOT NULL) AS derived (ids)"""
+
+
+def write_json(name: str, **fields: Any) -> None:
+    """Writes NAME.json, with one line per item of a list."""
+    line = functools.partial(json.dumps, ensure_ascii=False)
+    text = lambda value: "[\n    " + ",\n    ".join(map(line, value)) + "\n  ]" if isinstance(value, list) else line(value)
+    write(f"{name}.json", "{\n" + ",\n".join(f'  "{key}": {text(value)}' for key, value in fields.items()) + "\n}\n")
 
 
 def record_shop(server):
@@ -720,18 +1018,25 @@ def record_shop(server):
         dumped_at = datetime.datetime.now(datetime.timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
         for name, url in shop.databases.items():
             write(f"{name}.sql", dump(url))
+        (OUTPUT / "backup.zip").unlink(missing_ok=True)
+        run(BINARY, "backup", OUTPUT / "backup.zip", env=shop.environment)
+        write("products.csv", run(BINARY, "export", env=shop.environment))
         # The release itself finishes the orders in flight. Later versions must come to the same result.
         shop.start(*SERVICES)
         ended = "'CONFIRMED', 'SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED'"
         shop.wait_until(f"count(*) = {len(settled + in_flight)} FROM orders.orders WHERE status IN ({ended})")
         shop.wait_until_idle()
-        write_list("responses", responses(shop, settled, in_flight), dumped_at=dumped_at, password=PASSWORD)
+        recording = {"derived_ids": json.loads(shop.sql(DERIVED_IDS)), "responses": responses(shop, settled, in_flight)}
         # Later versions must replay these requests as the release itself does.
         shop.tokens.clear()
         replays = [(retry, *shop.send(**retry["request"])) for retry in shop.retries]
         changed = [f"{retry}: {status} {body}" for retry, status, body in replays if (status, without_session(body)) != (retry["status"], retry["response"])]
         assert not changed, "\n".join(changed)
-        write_list("retries", shop.retries, password=PASSWORD, jwt_secret=SECRET)
+        write_json("retries", password=PASSWORD, jwt_secret=SECRET, retries=shop.retries)
+        recording["changes"] = changes(shop)
+        shop.wait_until_idle()
+        recording["outcomes"] = [call(shop, ADMIN, query) for query in OUTCOMES]
+        write_json("responses", dumped_at=dumped_at, password=PASSWORD, **recording)
     finally:
         shop.stop(*shop.processes)
 

@@ -10,6 +10,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use service::Role;
 use testkit::{connect, eventually};
+use uuid::Uuid;
 
 use super::snapshot::Snapshot;
 use super::time_shift::{Ids, shift};
@@ -39,6 +40,12 @@ struct Recording {
     /// Password of every account.
     password: String,
     responses: Vec<Response>,
+    /// Mutations of the release's data that must still succeed.
+    #[serde(default)]
+    changes: Vec<Response>,
+    /// The responses once those have taken effect.
+    #[serde(default)]
+    outcomes: Vec<Response>,
 }
 
 #[derive(Deserialize)]
@@ -48,13 +55,23 @@ struct Response {
     data: Value,
 }
 
+/// Computes the `derived_ids` of `responses.json`. In each list, an id is the UUIDv5 namespace of the rest.
+fn derived_ids(responses: &str) -> Vec<String> {
+    let mut responses: Value = serde_json::from_str(responses).expect("JSON");
+    let lists: Option<Vec<Vec<Uuid>>> = serde_json::from_value(responses["derived_ids"].take()).expect("lists of ids");
+    let derive = |ids: Vec<Uuid>| ids.into_iter().rev().reduce(|name, space| Uuid::new_v5(&space, name.as_bytes()));
+    lists.into_iter().flatten().filter_map(derive).map(String::from).collect()
+}
+
 /// Restores both dumps as if they had been made just now, and returns the JSON file `recording` with the same times
 /// and ids.
 async fn restore<T: DeserializeOwned>(shop: &Shop, snapshot: &Snapshot, ids: Ids, recording: &str) -> T {
     let dumped_at = snapshot.json("responses.json")["dumped_at"].take();
     let dumped_at: DateTime<Utc> = serde_json::from_value(dumped_at).expect("a time");
     let now = Utc::now();
-    let read = |file: &str| shift(&snapshot.text(file), dumped_at.naive_utc(), now.naive_utc(), ids);
+    let shifted = |file: &str| shift(&snapshot.text(file), dumped_at.naive_utc(), now.naive_utc(), ids);
+    let (old, new) = (derived_ids(&snapshot.text("responses.json")), derived_ids(&shifted("responses.json")));
+    let read = |file: &str| old.iter().zip(&new).fold(shifted(file), |text, (old, new)| text.replace(old, new));
     for (url, file) in [(shop.database.owner_url(), "prost.sql"), (shop.analytics_url(), "analytics.sql")] {
         let owner = connect(url).await;
         for sql in [DROP_SCHEMAS, &read(file), CREATE_PARTITIONS] {
@@ -80,10 +97,10 @@ async fn log_in(shop: &Shop, email: &str, password: &str) -> Client {
     shop.client().with_token(data["loginUser"]["token"].as_str().unwrap_or_else(|| panic!("{email}: {data}")))
 }
 
-async fn changed_responses(shop: &Shop, recording: &Recording) -> Vec<String> {
+async fn changed_responses(shop: &Shop, password: &str, recorded: &[Response]) -> Vec<String> {
     let mut changed = Vec::new();
-    for responses in recording.responses.chunk_by(|one, next| one.email == next.email) {
-        let client = log_in(shop, &responses[0].email, &recording.password).await;
+    for responses in recorded.chunk_by(|one, next| one.email == next.email) {
+        let client = log_in(shop, &responses[0].email, password).await;
         for Response { query, data, .. } in responses {
             let current = client.graphql(query, json!({})).await;
             if current != *data {
@@ -163,13 +180,18 @@ async fn migrate_and_sell(version: &str) {
     shop.ready().await;
     // The oracle requires empty queues and outboxes, no dead letters, and a final status for every order.
     oracle::holds(&shop, 0, TIMEOUT).await;
-    snapshot.assert_compatible(&changed_responses(&shop, &recording).await);
+    snapshot.assert_compatible(&changed_responses(&shop, &recording.password, &recording.responses).await);
 
-    assert_earlier_sales(&shop).await;
+    // Later releases record their sales themselves.
+    if matches!(version, "0.1.0" | "0.2.0") {
+        assert_earlier_sales(&shop).await;
+    }
 
     Box::pin(ship_and_refund(&shop)).await;
     buy(&shop, &recording.password).await;
+    snapshot.assert_compatible(&changed_responses(&shop, &recording.password, &recording.changes).await);
     oracle::holds(&shop, 0, TIMEOUT).await;
+    snapshot.assert_compatible(&changed_responses(&shop, &recording.password, &recording.outcomes).await);
 }
 
 #[tokio::test]
@@ -183,15 +205,20 @@ async fn the_data_of_0_2_0_migrates_and_keeps_selling() {
 }
 
 #[tokio::test]
-async fn a_backup_of_0_2_0_restores_the_same_shop_as_its_dump() {
-    let snapshot = Snapshot::of("0.2.0");
-    let (dumped, restored) = (Shop::migrated(Transport::Postgres).await, Shop::migrated(Transport::Postgres).await);
-    restore::<Value>(&dumped, &snapshot, Ids::Kept, "responses.json").await;
-    dumped.run(&["migrate", "up"]);
-    restored.run(&["restore", "--yes", &snapshot.path("backup.zip").to_string_lossy()]);
+async fn the_data_of_0_3_0_migrates_and_keeps_selling() {
+    Box::pin(migrate_and_sell("0.3.0")).await;
+}
 
-    let (dumped, restored) = (dumped.database.owner().await, restored.database.owner().await);
-    for rows in [
+/// Restores the release's backup, and compares it with the migrated dump in the basic tables and in `further_rows`.
+async fn restore_backup(snapshot: &Snapshot, further_rows: &[&str]) -> Shop {
+    let (dumped, mut shop) = (Shop::migrated(Transport::Postgres).await, Shop::migrated(Transport::Postgres).await);
+    restore::<Value>(&dumped, snapshot, Ids::Kept, "responses.json").await;
+    dumped.run(&["migrate", "up"]);
+    shop.change_setting("JWT_SECRET", snapshot.json("retries.json")["jwt_secret"].as_str());
+    shop.run(&["restore", "--yes", &snapshot.path("backup.zip").to_string_lossy()]);
+
+    let (dumped, restored) = (dumped.database.owner().await, shop.database.owner().await);
+    let basic_rows = [
         "id, status, total, shipping_address FROM orders.orders",
         "order_id, product_id, quantity, price FROM orders.order_items",
         "order_id FROM orders.sales",
@@ -200,11 +227,36 @@ async fn a_backup_of_0_2_0_restores_the_same_shop_as_its_dump() {
         "id, name, price, stock_quantity FROM catalog.products",
         "id, email, password_hash FROM users.users",
         "id, status, total FROM cart.carts",
-    ] {
+    ];
+    for rows in basic_rows.iter().chain(further_rows) {
         let sql = format!("SELECT array_agg(r::text ORDER BY r::text) FROM (SELECT {rows}) r");
         let expected: Vec<String> = dumped.query_one(&sql, &[]).await.expect(rows).get(0);
         assert_eq!(restored.query_one(&sql, &[]).await.expect(rows).get::<_, Vec<String>>(0), expected, "{rows}");
     }
+    shop
+}
+
+#[tokio::test]
+async fn a_backup_of_0_2_0_restores_the_same_shop_as_its_dump() {
+    Box::pin(restore_backup(&Snapshot::of("0.2.0"), &[])).await;
+}
+
+#[tokio::test]
+async fn a_backup_of_0_3_0_restores_the_same_shop_with_its_secrets_and_matches_its_product_export() {
+    let snapshot = Snapshot::of("0.3.0");
+    let rows = [
+        "id, customer_group_id, revision FROM catalog.price_lists",
+        "id, balance FROM payments.gift_cards",
+        "id, order_id FROM orders.order_edits",
+        "id, email, tags FROM orders.customers",
+        "id, total FROM orders.imported_orders",
+    ];
+    let shop = Box::pin(restore_backup(&snapshot, &rows)).await;
+    // A secret is encrypted for its row's id, so it is unreadable in a shop whose ids are shifted.
+    let secrets = shop.run(&["secrets", "status"]);
+    assert!(secrets.contains("Encrypted with this key: 6\n") && secrets.contains("Unreadable: 0\n"), "{secrets}");
+    let import = shop.run(&["import", "--yes", &snapshot.path("products.csv").to_string_lossy()]);
+    assert!(import.contains(" 0 changed, 10 unchanged, 0 skipped"), "{import}");
 }
 
 /// Each release has its own tests, so that they run in parallel.
@@ -212,5 +264,5 @@ async fn a_backup_of_0_2_0_restores_the_same_shop_as_its_dump() {
 fn every_snapshot_has_data_tests() {
     let mut versions: Vec<String> = Snapshot::all().iter().map(Snapshot::version).collect();
     versions.sort_unstable();
-    assert_eq!(versions, ["0.1.0", "0.2.0"], "add the release's tests to data.rs and data/retries.rs");
+    assert_eq!(versions, ["0.1.0", "0.2.0", "0.3.0"], "add the release's tests to data.rs and data/retries.rs");
 }

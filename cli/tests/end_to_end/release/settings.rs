@@ -45,9 +45,10 @@ async fn the_released_values_are_still_accepted() {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
     let port = listener.local_addr().expect("an address").port().to_string();
     tokio::spawn(axum::serve(listener, axum::Router::new().fallback(async || "ready")).into_future());
-    // MAIL_TEMPLATES names the working directory.
-    let empty = std::env::temp_dir().join(format!("prost-settings-{}", Uuid::new_v4().simple()));
-    std::fs::create_dir(&empty).expect("create a folder");
+    // MAIL_TEMPLATES names the working directory, so the file of SECRETS_KEY_FILE is hidden.
+    let folder = std::env::temp_dir().join(format!("prost-settings-{}", Uuid::new_v4().simple()));
+    std::fs::create_dir(&folder).expect("create a folder");
+    std::fs::write(folder.join(".secrets-key"), "0".repeat(64)).expect("write a key");
     for snapshot in Snapshot::all() {
         let settings = snapshot.text("settings.txt");
         let pairs = pairs(&settings);
@@ -56,12 +57,12 @@ async fn the_released_values_are_still_accepted() {
         let errors = [None].into_iter().chain(further).filter_map(|replacement| {
             let mut probe = Command::new(env!("CARGO_BIN_EXE_prost"));
             probe.env_clear().envs(&first).envs(replacement).env("GATEWAY_PORT", &port);
-            let output = probe.args(["probe", "gateway"]).current_dir(&empty).output().expect("run prost");
+            let output = probe.args(["probe", "gateway"]).current_dir(&folder).output().expect("run prost");
             (!output.status.success()).then(|| String::from_utf8_lossy(&output.stderr).into_owned())
         });
         let mut errors: Vec<String> = errors.collect();
         errors.dedup();
         snapshot.assert_compatible(&errors);
     }
-    std::fs::remove_dir(empty).expect("clean up");
+    std::fs::remove_dir_all(folder).expect("clean up");
 }

@@ -131,3 +131,8 @@ async fn upgrade_and_retry(version: &str) {
 async fn requests_retried_across_the_upgrade_from_0_2_0_return_their_stored_responses() {
     Box::pin(upgrade_and_retry("0.2.0")).await;
 }
+
+#[tokio::test]
+async fn requests_retried_across_the_upgrade_from_0_3_0_return_their_stored_responses() {
+    Box::pin(upgrade_and_retry("0.3.0")).await;
+}
