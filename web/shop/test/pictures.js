@@ -19,6 +19,12 @@ const browser = await chromium.launch({
   args: ['--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage', '--hide-scrollbars', ...LOOPBACK_ONLY],
 })
 
+async function openConsole(page, route) {
+  const { path, prepare } = consoleRoutes.find(({ name }) => name === route)
+  await logInAsOperator(page, path)
+  await prepare?.(page)
+}
+
 const PICTURES = {
   home: (page) => page.goto('/'),
   async order(page) {
@@ -26,11 +32,7 @@ const PICTURES = {
     await buy(page)
   },
   async timeline(page) {
-    await page.goto('/login')
-    await logInAsOperator(page)
-    const { path, prepare } = consoleRoutes.find(({ name }) => name === 'console-order')
-    await page.goto(path, { waitUntil: 'networkidle' })
-    await prepare(page)
+    await openConsole(page, 'console-order')
     await page.getByRole('link', { name: 'Technical details' }).click()
     await page.getByRole('option').last().scrollIntoViewIfNeeded()
   },
@@ -38,6 +40,10 @@ const PICTURES = {
     await logInAsOperator(page, '/console/storefront')
     await page.frameLocator('iframe').getByRole('heading', { level: 1 }).waitFor()
   },
+  product: (page) => logInAsOperator(page, '/console/products/new'),
+  zone: (page) => openConsole(page, 'console-destination'),
+  discount: (page) => logInAsOperator(page, '/console/discounts/new'),
+  shipping: (page) => openConsole(page, 'console-order'),
   async category(page) {
     await logInAsOperator(page, '/console/categories')
     await page.getByRole('link', { name: 'Coffee' }).click()
