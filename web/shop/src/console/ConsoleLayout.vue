@@ -29,7 +29,7 @@ useHealth()
     >
       <div class="flex items-center gap-x-3 px-4 pt-3 lg:flex-wrap lg:px-5 lg:pt-6">
         <p class="min-w-0 text-lg leading-tight"><ShopLogo /></p>
-        <p class="text-sm text-muted">{{ $t('console.title') }}</p>
+        <p class="text-sm text-muted max-sm:sr-only">{{ $t('console.title') }}</p>
         <ConsoleTools class="ml-auto lg:hidden" />
       </div>
       <FindBox v-if="can('ORDERS_READ') || can('CUSTOMERS_READ') || can('SYSTEM_READ')" class="px-4 pt-3 lg:px-3 lg:pt-5" />
