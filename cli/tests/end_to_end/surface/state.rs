@@ -12,12 +12,13 @@ use crate::support::oracle;
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Counts unfinished work: unsent or unhandled messages, open provider calls, invoices to issue,
-/// and refund checks, except those that keep waiting for a stalled refund.
+/// and refund checks, except those that keep waiting for a stalled refund. A balance that is paid later is no work.
 const UNFINISHED: &str = "SELECT
     (SELECT count(*) FROM messaging.messages m JOIN messaging.queues q ON q.id = m.queue_id WHERE NOT q.transient)
   + (SELECT count(*) FROM messaging.delayed_messages)
   + (SELECT count(*) FROM catalog.imports WHERE status IN ('previewing', 'importing'))
-  + (SELECT count(*) FROM payments.payments WHERE status IN ('pending', 'authorized') OR needs_review)
+  + (SELECT count(*) FROM payments.payments
+     WHERE (status IN ('pending', 'authorized') AND NOT (in_account AND next_attempt_at = 'infinity')) OR needs_review)
   + (SELECT count(*) FROM payments.refunds WHERE status = 'pending' AND next_attempt_at < now() + interval '1 hour')
   + (SELECT count(*) FROM orders.invoices_due)
   + (SELECT count(*) FROM orders.sale_checks WHERE attempts < 3)

@@ -91,6 +91,9 @@ async fn upgrade_and_retry(version: &str) {
     assert!(recording.retries.len() > 100, "only {} requests were recorded", recording.retries.len());
     shop.change_setting("JWT_SECRET", Some(recording.jwt_secret.as_str()));
     shop.run(&["migrate", "up"]);
+    // Each poll of an open payment page changes its row.
+    let stop_polls = "UPDATE payments.payments SET next_attempt_at = 'infinity' WHERE status = 'pending' AND polls > 0";
+    shop.database.owner().await.batch_execute(stop_polls).await.expect("stop the polls");
     shop.start("all");
     shop.ready().await;
 
