@@ -14,7 +14,8 @@ use super::source;
 const TEMPLATE: &str = include_str!("errors.md");
 
 /// The code that creates API errors.
-const SOURCES: [&str; 5] = ["crates/service", "crates/operations", "crates/mail", "gateway", "services"];
+const SOURCES: [&str; 6] =
+    ["crates/service", "crates/operations", "crates/mail", "crates/shop-settings", "gateway", "services"];
 
 /// The constructors of `service::Error` that take a code and a message, with their status.
 const CONSTRUCTORS: [(&str, u16); 5] =
