@@ -104,12 +104,12 @@ describe('products', () => {
       await tab(page.getByRole('radio', { name: 'Add or remove' }))
       await page.keyboard.press('ArrowRight')
       await tab(page.getByLabel('Available quantity'))
-      await page.keyboard.type('7')
+      await page.keyboard.type('40')
       await tab(page.getByLabel('Reason'))
-      await page.getByText('New quantity: 7').waitFor()
+      await page.getByText('New quantity: 40').waitFor()
       await page.keyboard.type('Found behind the door')
       await page.keyboard.press('Enter')
-      await page.getByRole('listitem').filter({ hasText: 'Found behind the door' }).filter({ hasText: '+7' }).waitFor()
+      await page.getByRole('listitem').filter({ hasText: 'Found behind the door' }).filter({ hasText: '+40' }).waitFor()
     }))
 
   test('concurrent edits are merged', () =>
