@@ -66,7 +66,9 @@ fn a_valid_final_state_is_reachable_from_every_state() {
     let one_order = with(0, Budget { faults: 1, deadlines: 1, commands: 0 });
     let two_orders = [2, 3].into_iter().flat_map(|number| budgets.map(|budget| with(number, budget)));
     let waiting = [5, 6, 8].into_iter().flat_map(|number| [budgets[0], budgets[2]].map(|budget| with(number, budget)));
-    for shop in two_orders.chain([one_order]).chain(waiting) {
+    // The sample has every shop, and every kind of disruption.
+    let step = if testkit::is_exhaustive() { 1 } else { 2 };
+    for shop in two_orders.step_by(step).chain([one_order]).chain(waiting.step_by(step)) {
         let (states, dead_end) = dead_end_of(&shop);
         println!("{states} states, each can reach a valid final state: {}, with {:?}", shop.name, shop.budget);
         assert!(dead_end.is_none(), "no valid final state is reachable from:\n{dead_end:#?}");

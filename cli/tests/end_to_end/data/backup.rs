@@ -243,6 +243,7 @@ async fn recovery_commands_work(shop: &Shop) {
     shop.assert_fails(&["outbox", "republish", "--minutes", "5", "--service", "analytics"], "publishes no events");
 
     let (owner, analytics) = (shop.database.owner().await, connect(shop.analytics_url()).await);
+    analytics.batch_execute("UPDATE webhooks SET enabled = true").await.expect("enable the webhook");
     let spoil = "UPDATE orders.customers SET order_count = 999 WHERE account_id IS NOT NULL RETURNING id";
     eventually(SOON, || async { owner.query(spoil, &[]).await.expect("update").pop().ok_or("no customer".to_owned()) })
         .await;

@@ -1,6 +1,6 @@
 //! Chaos tests: inject a seeded sequence of faults (a storm) into a shop under load, then check its invariants.
 //!
-//! `./prost chaos` runs a long storm with extra infrastructure, see [`infrastructure`]. `./prost test` runs a short one
+//! `./prost chaos` runs a long storm with extra infrastructure, see [`infrastructure`]. The extended tests run a short one
 //! on each transport, with a fixed list of faults. The seed determines the faults and their order, but not their
 //! timing.
 

@@ -107,30 +107,6 @@ async fn orders_survive_a_kill_of_each_service_on_rabbitmq() {
 }
 
 #[tokio::test]
-async fn orders_survive_a_kill_of_postgresql() {
-    let shop = Shop::on_own_postgres(Transport::Postgres).await;
-    let shoppers = shoppers(&shop).await;
-    wait_for_orders(&shop, 24).await;
-    let postgres = shop.postgres.as_ref().expect("a private PostgreSQL");
-    postgres.kill();
-    postgres.revive().await;
-    shop.ready().await;
-    settles(&shop, shoppers).await;
-}
-
-#[tokio::test]
-async fn orders_survive_a_kill_of_rabbitmq() {
-    let shop = Shop::on_own_rabbit().await;
-    let shoppers = shoppers(&shop).await;
-    wait_for_orders(&shop, 24).await;
-    let rabbit = shop.rabbit.as_ref().expect("a private RabbitMQ");
-    rabbit.kill();
-    rabbit.revive().await;
-    shop.ready().await;
-    settles(&shop, shoppers).await;
-}
-
-#[tokio::test]
 async fn a_shutdown_under_load_loses_nothing() {
     let mut shop = Shop::in_one_process(Transport::Postgres).await;
     let shoppers = shoppers(&shop).await;

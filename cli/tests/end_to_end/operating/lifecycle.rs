@@ -269,7 +269,7 @@ fn a_shop_starts_twice_recovers_from_kill_9_and_stops() {
 fn a_stopped_shop_keeps_its_data_and_options() {
     let shop = TestShop::new();
     let copy = TestShop::new();
-    shop.succeed(&["up", "--detach", "--no-seed", "--port", &shop.port.to_string()]);
+    parallel_starts_make_one_shop(&shop);
     shop.succeed(&["down"]);
     let copied = Command::new("cp").arg("-a").args([&shop.data_dir, &copy.data_dir]).status().expect("copy");
     assert!(copied.success());
@@ -393,9 +393,7 @@ fn a_shop_starts_with_rabbitmq_and_redis_on_the_given_host() {
     assert_eq!(shop.status()["ready"], true);
 }
 
-#[test]
-fn parallel_starts_make_one_shop() {
-    let shop = TestShop::new();
+fn parallel_starts_make_one_shop(shop: &TestShop) {
     let port = shop.port.to_string();
     let starts: Vec<_> = (0..3)
         .map(|_| {

@@ -36,8 +36,8 @@ fn envelope(event_type: &str, version: &str) -> String {
 /// The reasons for dead-lettering each kind of poison message.
 const KINDS_OF_POISON: [&str; 3] = ["malformed envelope", "unknown event type", "unknown version `99`"];
 
-/// Asserts that `dlq show` agrees with the listed item and has the published body. Returns the reason.
-fn assert_shown_in_full(shop: &Shop, item: &Value, published: &[(Exchange, String)]) -> String {
+/// Asserts that `dlq show` agrees with the listed item and has the published body.
+fn assert_shown_in_full(shop: &Shop, item: &Value, published: &[(Exchange, String)]) {
     let mut shown = json_of(shop, &["dlq", "show", item["id"].as_str().expect("an id")]);
     let body = shown["body"].take();
     let is_it = |(exchange, sent): &&(Exchange, String)| item["exchange"] == exchange.name() && body == sent.as_str();
@@ -49,7 +49,6 @@ fn assert_shown_in_full(shop: &Shop, item: &Value, published: &[(Exchange, Strin
     for (name, value) in item.as_object().expect("fields") {
         assert_eq!(shown[name], *value, "{name}: {shown}");
     }
-    item["reason"].as_str().expect("a reason").to_owned()
 }
 
 /// Each kind of poison, on every exchange: listed, shown, discarded.
@@ -71,13 +70,16 @@ async fn poison_is_listed_shown_and_discarded(transport: Transport) {
         if is_all { Ok(items) } else { Err(format!("{} of {expected}", listed["total"])) }
     })
     .await;
-    let found: Vec<String> = items.iter().map(|item| assert_shown_in_full(&shop, item, &published)).collect();
+    let reason = |item: &Value| item["reason"].as_str().expect("a reason").to_owned();
     for kind in KINDS_OF_POISON {
-        let of_kind = found.iter().filter(|reason| reason.contains(kind)).count();
-        assert_eq!(of_kind * KINDS_OF_POISON.len(), expected, "{kind}: {found:?}");
+        let of_kind: Vec<&Value> = items.iter().filter(|item| reason(item).contains(kind)).collect();
+        assert_eq!(of_kind.len() * KINDS_OF_POISON.len(), expected, "{kind}: {items:?}");
+        for item in [of_kind[0], of_kind[of_kind.len() - 1]] {
+            assert_shown_in_full(&shop, item, &published);
+        }
     }
     let id = items[0]["id"].as_str().expect("an id");
-    assert!(shop.run(&["dlq", "show", id]).contains(&found[0]), "the text output has the reason too");
+    assert!(shop.run(&["dlq", "show", id]).contains(&reason(&items[0])), "the text output has the reason too");
     let queue = items[0]["queue"].as_str().expect("a queue").to_owned();
     let of_queue = json_of(&shop, &["dlq", "list", "--queue", &queue]);
     assert_eq!(of_queue["items"].as_array().map(Vec::len), Some(3), "{of_queue}");

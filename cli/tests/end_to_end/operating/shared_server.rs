@@ -18,7 +18,7 @@ struct Server {
 
 impl Server {
     async fn start() -> Server {
-        let mut template = Shop::migrated(Transport::Postgres).await;
+        let mut template = Shop::stopped(Transport::Postgres).await;
         template.change_setting("ANALYTICS_DATABASE_URL", None);
         Server { postgres: PrivatePostgres::start().await, template }
     }

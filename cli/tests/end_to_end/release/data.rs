@@ -171,7 +171,7 @@ async fn assert_earlier_sales(shop: &Shop) {
 
 async fn migrate_and_sell(version: &str) {
     let snapshot = Snapshot::of(version);
-    let mut shop = Shop::migrated(Transport::Postgres).await;
+    let mut shop = Shop::stopped(Transport::Postgres).await;
     let recording: Recording = restore(&shop, &snapshot, Ids::Shifted, "responses.json").await;
     assert_has_unfinished_work(&shop).await;
 
@@ -211,7 +211,7 @@ async fn the_data_of_0_3_0_migrates_and_keeps_selling() {
 
 /// Restores the release's backup, and compares it with the migrated dump in the basic tables and in `further_rows`.
 async fn restore_backup(snapshot: &Snapshot, further_rows: &[&str]) -> Shop {
-    let (dumped, mut shop) = (Shop::migrated(Transport::Postgres).await, Shop::migrated(Transport::Postgres).await);
+    let (dumped, mut shop) = (Shop::stopped(Transport::Postgres).await, Shop::stopped(Transport::Postgres).await);
     restore::<Value>(&dumped, snapshot, Ids::Kept, "responses.json").await;
     dumped.run(&["migrate", "up"]);
     shop.change_setting("JWT_SECRET", snapshot.json("retries.json")["jwt_secret"].as_str());

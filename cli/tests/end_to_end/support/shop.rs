@@ -143,13 +143,6 @@ impl Shop {
         shop
     }
 
-    /// Starts one process per service, on a dedicated RabbitMQ that the test may kill.
-    pub async fn on_own_rabbit() -> Shop {
-        let mut shop = Shop::prepare(Transport::Rabbit, None, Some(PrivateRabbit::start().await)).await;
-        shop.start_each().await;
-        shop
-    }
-
     async fn prepare(transport: Transport, postgres: Option<PrivatePostgres>, rabbit: Option<PrivateRabbit>) -> Shop {
         let deploy = [
             users::migrations(),

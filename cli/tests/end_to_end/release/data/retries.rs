@@ -86,7 +86,7 @@ fn remove_session(value: &mut Value) {
 
 async fn upgrade_and_retry(version: &str) {
     let snapshot = Snapshot::of(version);
-    let mut shop = Shop::migrated(Transport::Postgres).await;
+    let mut shop = Shop::stopped(Transport::Postgres).await;
     let recording: Recording = restore(&shop, &snapshot, Ids::Kept, "retries.json").await;
     assert!(recording.retries.len() > 100, "only {} requests were recorded", recording.retries.len());
     shop.change_setting("JWT_SECRET", Some(recording.jwt_secret.as_str()));

@@ -13,8 +13,15 @@ use super::shop::{Behaviour, GatedHandler, LIMIT, Shop, drafts, id, queue_of};
 const PREFETCH: u32 = 200;
 
 #[tokio::test]
-async fn under_a_memory_alarm_orders_wait_in_the_outbox_and_then_drain() {
-    let (shop, node) = (Shop::new().await, PrivateRabbit::start().await);
+async fn clients_recover_from_memory_alarms_and_lost_connections() {
+    let node = PrivateRabbit::start().await;
+    Box::pin(under_a_memory_alarm_orders_wait_in_the_outbox_and_then_drain(&node)).await;
+    Box::pin(dead_lettering_under_a_memory_alarm_blocks_no_other_message(&node)).await;
+    Box::pin(prefetch_stays_bounded_across_repeated_broker_losses(&node)).await;
+}
+
+async fn under_a_memory_alarm_orders_wait_in_the_outbox_and_then_drain(node: &PrivateRabbit) {
+    let shop = Shop::new().await;
     let broker = node.broker().await;
     let transport = broker.transport();
     let _orders = shop.consuming(queue_of("orders"), GatedHandler::new([]), &transport);
@@ -44,9 +51,8 @@ async fn under_a_memory_alarm_orders_wait_in_the_outbox_and_then_drain() {
     assert!(shop.unsent().await.is_empty());
 }
 
-#[tokio::test]
-async fn dead_lettering_under_a_memory_alarm_blocks_no_other_message() {
-    let (shop, node) = (Shop::new().await, PrivateRabbit::start().await);
+async fn dead_lettering_under_a_memory_alarm_blocks_no_other_message(node: &PrivateRabbit) {
+    let shop = Shop::new().await;
     let broker = node.broker().await;
     let transport = broker.transport();
     transport.declare().await.expect("declare");
@@ -137,9 +143,8 @@ fn losses() -> Vec<Loss> {
     [vec![Loss::Connections; connections], vec![Loss::Node; kills]].concat()
 }
 
-#[tokio::test]
-async fn prefetch_stays_bounded_across_repeated_broker_losses() {
-    let (shop, node) = (Shop::new().await, PrivateRabbit::start().await);
+async fn prefetch_stays_bounded_across_repeated_broker_losses(node: &PrivateRabbit) {
+    let shop = Shop::new().await;
     let broker = node.broker().await;
     let transport = broker.transport();
     transport.declare().await.expect("declare");
@@ -151,7 +156,7 @@ async fn prefetch_stays_bounded_across_repeated_broker_losses() {
         let consumer = shop.consuming(queue, handler.clone(), &transport);
         for loss in few {
             lost += 1;
-            lose_and_recover(&shop, &node, broker.url(), &handler, *loss, lost).await;
+            lose_and_recover(&shop, node, broker.url(), &handler, *loss, lost).await;
         }
         drop(consumer);
         Operator::at(broker.url()).await.until(queue, 0, 0).await;
