@@ -43,7 +43,7 @@ fn debug_assertions_are_only_in_crates_that_enable_them() {
 /// Returns each crate that this selection links, with its features.
 fn features(selection: &[&str]) -> BTreeSet<String> {
     let tree = Command::new(env!("CARGO"))
-        .args(["tree", "--frozen", "--edges", "no-proc-macro,no-build", "--prefix", "none", "--format", "{p} {f}"])
+        .args(["tree", "--locked", "--edges", "no-proc-macro,no-build", "--prefix", "none", "--format", "{p} {f}"])
         .args(selection)
         .output()
         .expect("run cargo");
