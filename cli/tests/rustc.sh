@@ -1,6 +1,10 @@
 #!/bin/sh
 # Wraps rustc to leave test code unoptimised. A profile sets one level for a crate and its tests.
 case " $* " in
-*' opt-level=1 '*' --test '*) exec "$@" -C opt-level=0 ;;
-*) exec "$@" ;;
+*' opt-level=1 '*' --test '*)
+    # Level 0 turns debug assertions on by default, and rust-embed needs the same setting in every crate.
+    case "$*" in *debug-assertions=*) ;; *) set -- "$@" -C debug-assertions=off ;; esac
+    set -- "$@" -C opt-level=0
+    ;;
 esac
+exec "$@"
