@@ -1,4 +1,4 @@
-//! What shoppers and staff do, through the gateway.
+//! Shopper and staff workflows, through the gateway.
 
 mod carts;
 mod checkout;

@@ -1,4 +1,4 @@
-//! What happens to a table's rows in a restore, an erasure, a data export and when the shop goes live. See ADR 71.
+//! Rules for a table's rows in a restore, an erasure, a data export and the switch to live mode. See ADR 71.
 //!
 //! Each service lists its tables in `lifecycle::TABLES`. The variants are exported so that a table fits on one line.
 
@@ -22,7 +22,7 @@ pub const fn table(name: &'static str, restore: Restore, data: Data, live: Live)
     Table { name, restore, data, live }
 }
 
-/// What a restore does with the changes since the backup.
+/// The effect of a restore on the changes since the backup.
 #[derive(Debug, Clone, Copy)]
 pub enum Restore {
     /// The rows are the backup's again.
@@ -64,7 +64,7 @@ pub enum Data {
     Personal(&'static str, Erasure, Export),
 }
 
-/// What erasing a customer does with a table's personal data.
+/// The effect of erasing a customer on a table's personal data.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Erasure {
     /// It is deleted or masked.
@@ -84,7 +84,7 @@ pub enum Export {
     Omitted,
 }
 
-/// What going live does with a table. It deletes no order or payment, because a shop can return to test mode.
+/// The effect of going live on a table. It deletes no order or payment, because a shop can return to test mode.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Live {
     /// Nothing.

@@ -46,7 +46,7 @@ pub struct Step {
     pub payment: Option<PaymentUpdate>,
 }
 
-/// What the payments service reports besides a saga input.
+/// Details that the payments service reports with a saga input.
 #[derive(Debug, Clone)]
 pub enum PaymentUpdate {
     /// The order may be confirmed with a balance.

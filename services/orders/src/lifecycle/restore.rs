@@ -1,4 +1,4 @@
-//! What a restore keeps of orders: erasures and the counters of numbers.
+//! Restore rules of orders: they keep erasures, and the counters of order and invoice numbers.
 
 use database::lifecycle::{Keep, Source};
 
