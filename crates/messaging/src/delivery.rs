@@ -27,7 +27,7 @@ pub(crate) enum PublishError {
     /// The broker could not be reached. The message is not at fault.
     #[error("broker unreachable: {0}")]
     Unreachable(String),
-    /// A full queue rejected the message; other queues may have received it. The message is not at fault.
+    /// A queue is full, missing or unbound; other queues may have received the message. The message is not at fault.
     #[error("{0}")]
     NotKept(String),
     /// The broker refused this message, e.g. as unroutable.

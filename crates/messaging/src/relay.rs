@@ -250,10 +250,10 @@ impl Relay {
             tracing::warn!(
                 service = self.service,
                 events = results.not_kept.len(),
-                "a queue is full or has no leader; the events will be sent again"
+                error = results.not_kept_error,
+                "a queue did not accept events; they will be sent again"
             );
-            outbox::not_sent(&db, &results.not_kept, lease, "a queue is full or has no leader", Cause::QueueFull)
-                .await?;
+            outbox::not_sent(&db, &results.not_kept, lease, &results.not_kept_error, Cause::QueueFull).await?;
         }
         if results.away.is_empty() {
             return Ok(Round::Empty);
@@ -277,6 +277,7 @@ struct PublishResults {
     sent: Vec<EventId>,
     refused: Vec<(EventId, String)>,
     not_kept: Vec<EventId>,
+    not_kept_error: String,
     away: Vec<EventId>,
     away_error: String,
 }
@@ -291,7 +292,10 @@ async fn publish(service: &'static str, transport: Transport, events: Vec<Record
         match result {
             Ok(()) => results.sent.push(event_id),
             Err(PublishError::Refused(error)) => results.refused.push((event_id, error)),
-            Err(PublishError::NotKept(_)) => results.not_kept.push(event_id),
+            Err(PublishError::NotKept(error)) => {
+                results.not_kept.push(event_id);
+                results.not_kept_error = error;
+            }
             Err(PublishError::Unreachable(error)) => {
                 results.away.push(event_id);
                 results.away_error = error;

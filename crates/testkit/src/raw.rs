@@ -89,14 +89,17 @@ pub async fn lose_messages(url: &str, queue: &str) -> u32 {
     lost
 }
 
-/// Removes all bindings of these queues to their topic exchanges.
+/// Removes all bindings through which new events reach these queues.
 pub async fn unbind_in_rabbit(url: &str, queues: impl Iterator<Item = &Queue>) {
     let connection = Connection::connect(url, ConnectionProperties::default()).await.expect("connect to RabbitMQ");
     let channel = connection.create_channel().await.expect("open a channel");
     for queue in queues {
-        for key in queue.routing_keys {
-            let (name, exchange) = (queue.name().into(), queue.exchange.name().into());
-            channel.queue_unbind(name, exchange, (*key).into(), FieldTable::default()).await.expect("unbind");
+        let name = queue.name();
+        for exchange in [queue.exchange.to_string(), format!("prost.queues.{}", queue.exchange)] {
+            for key in [queue.routing_keys, &[name.as_str()]].concat() {
+                let (name, exchange) = (name.as_str().into(), exchange.as_str().into());
+                channel.queue_unbind(name, exchange, key.into(), FieldTable::default()).await.expect("unbind");
+            }
         }
     }
     connection.close(200, "done".into()).await.expect("close the connection");

@@ -60,6 +60,7 @@ lists["orders"] = [
     {"id": 1001, "number": "1001", "customer_id": 2, "billing": ADDRESS | {"email": "ada@example.com"}},
     {"id": 1002, "number": "1002", "refunds": [{"id": 1003, "reason": "", "total": "-12.00"}]},
 ]
+ROOTS = {"pretty": "/wp-json/", "index": "/index.php/wp-json/", "plain": "/index.php?rest_route=/"}
 config = {"folder": "", "permalinks": "pretty", "authentication": "oauth", "faults": []}
 requests = []
 
@@ -77,15 +78,23 @@ class Handler(BaseHTTPRequestHandler):
         url = urlsplit(self.path)
         query = dict(parse_qsl(url.query))
         requests.append(f"{url.path} {query.get('page')}x{query.get('per_page')}")
+        if "consumer_secret" in query or SECRET in self.path:
+            requests.append("secret in URL")
+        if "redirect" in config:
+            return self.respond(301, "", {"Location": config["redirect"] + self.path})
         if not url.path.startswith(config["folder"] + "/"):
             return self.respond(301, "", {"Location": config["folder"] + self.path})
         path = url.path.removeprefix(config["folder"])
-        if path == "/" and "rest_route" in query:
+        root = ROOTS[config["permalinks"]]
+        if "rest_route" in query:
             route = query["rest_route"].removeprefix("/wc/v3/")
-        elif path.startswith("/wp-json/") and config["permalinks"] == "pretty":
-            route = path.removeprefix("/wp-json/wc/v3/")
+        elif path.startswith(root):
+            route = path.removeprefix(root + "wc/v3/")
         else:
-            return self.web_page(404)
+            link = config.get("link", origin + config["folder"] + root)
+            links = f'<{origin}/?p=7>; rel=shortlink, <{link}>; rel="https://api.w.org/"'
+            headers = {"Content-Type": "text/html"} | ({"Link": links} if link else {})
+            return self.respond(200 if path in ("/", "/shop/") else 404, "<!doctype html>", headers)
         fault = config["faults"].pop(0) if config["faults"] else None
         if isinstance(fault, int):
             return self.web_page(fault)
@@ -96,10 +105,10 @@ class Handler(BaseHTTPRequestHandler):
         return self.send_list(route, query, fault)
 
     def is_authenticated(self, path, query):
+        if "wp-json/wc/" not in path:
+            return False
         if config["authentication"] == "basic":
             return self.headers["Authorization"] == "Basic " + b64encode(f"{KEY}:{SECRET}".encode()).decode()
-        if config["authentication"] == "query":
-            return (query.get("consumer_key"), query.get("consumer_secret")) == (KEY, SECRET)
         signature = query.pop("oauth_signature", None)
         parameters = "&".join(f"{name}={quote(value, safe='')}" for name, value in sorted(query.items()))
         text = "&".join(quote(part, safe="") for part in ["GET", f"http://{self.headers['Host']}{path}", parameters])

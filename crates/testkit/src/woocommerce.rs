@@ -11,8 +11,10 @@ use tokio::process::{Child, Command};
 /// - `lists` replaces the records of routes such as `orders`. Missing fields get default values.
 /// - `faults` lists what happens to the next requests: `null` for nothing, a status for an HTML page, `"empty"` for a
 ///   page without its records, or `"warning"` for PHP's output before the JSON.
-/// - `authentication` is `oauth`, as over http, `basic`, as over https, or `query`, as if the header were dropped.
-/// - `permalinks` is `pretty` or `plain`.
+/// - `authentication` is `oauth`, as over http or if the `Authorization` header is dropped, or `basic`.
+/// - `permalinks` is `pretty`, `index` for `/index.php/`, or `plain`.
+/// - `link` replaces the API's root in the `Link` header of web pages, and `null` removes the header.
+/// - `redirect` sends every request to another origin.
 /// - `folder` moves the site to a path such as `/store`, and redirects there.
 pub struct WooCommerce {
     /// The URL of its home page.

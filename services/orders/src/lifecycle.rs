@@ -5,7 +5,7 @@ pub mod restore;
 
 use database::lifecycle::*;
 
-use self::restore::{ERASED_CUSTOMERS, ERASED_IMPORTS, ERASED_ORDERS, INVOICE_NUMBERS, ORDER_NUMBERS};
+use self::restore::{CUSTOMERS, ERASED_IMPORTS, ERASED_ORDERS, INVOICE_NUMBERS, ORDER_NUMBERS};
 
 /// The service's tables, excluding those that every schema has.
 pub const TABLES: &[Table] = &[
@@ -37,8 +37,13 @@ pub const TABLES: &[Table] = &[
     table("sales", Reverted, Impersonal, ExcludesTests),
     table("sale_additions", Reverted, Impersonal, ExcludesTests),
     table("sale_checks", Reverted, Impersonal, Unaffected),
-    table("withdrawals", Reverted, Personal("name email network", Erased, Exported("withdrawals")), ExcludesTests),
-    table("form_submissions", Reverted, Personal("email network", Erased, Omitted), Unaffected),
+    table(
+        "withdrawals",
+        Kept(&[CUSTOMERS]),
+        Personal("name email network", Erased, Exported("withdrawals")),
+        ExcludesTests,
+    ),
+    table("form_submissions", Kept(&[CUSTOMERS]), Personal("email network", Erased, Omitted), Unaffected),
     table("invoices", Reverted, Personal("buyer_name document", Retained, Exported("invoices")), ExcludesTests),
     table("invoice_logos", Reverted, Impersonal, Unaffected),
     table("invoices_due", Reverted, Impersonal, Unaffected),
@@ -46,23 +51,19 @@ pub const TABLES: &[Table] = &[
     table("declined_payments", Reverted, Personal("network", Expires, Omitted), Unaffected),
     table(
         "draft_orders",
-        Kept(&[ERASED_CUSTOMERS]),
+        Kept(&[CUSTOMERS]),
         Personal("email content priced", Erased, Exported("draft_orders")),
         Unaffected,
     ),
     table(
         "customers",
-        Kept(&[ERASED_CUSTOMERS, ERASED_IMPORTS]),
+        Kept(&[CUSTOMERS, ERASED_IMPORTS]),
         Personal(CUSTOMER_COLUMNS, Erased, Exported("customer")),
         Unaffected,
     ),
-    table(
-        "customer_users",
-        Kept(&[ERASED_CUSTOMERS, ERASED_IMPORTS]),
-        Personal("username name", Erased, Omitted),
-        Unaffected,
-    ),
+    table("customer_users", Kept(&[CUSTOMERS, ERASED_IMPORTS]), Personal("username name", Erased, Omitted), Unaffected),
     table("customer_changes", Kept(&[ERASED_IMPORTS]), Impersonal, Unaffected),
+    table("customer_merges", Kept(&[CUSTOMERS]), Impersonal, Unaffected),
     table("user_feed", Reverted, Impersonal, Unaffected),
     table("imported_buyers", Kept(&[ERASED_IMPORTS]), Personal("record consent_at", Erased, Omitted), Unaffected),
     table(
@@ -74,7 +75,7 @@ pub const TABLES: &[Table] = &[
     table("imported_totals", Reverted, Impersonal, Unaffected),
     table("muted_occasions", Reverted, Impersonal, Unaffected),
     table("past_mails", Reverted, Impersonal, Unaffected),
-    table(mail::TABLE, Reverted, Personal("data last_error", Expires, Omitted), Unaffected),
+    table(mail::TABLE, Kept(&[CUSTOMERS]), Personal("data last_error", Expires, Omitted), Unaffected),
 ];
 
 /// The table with one row per order.

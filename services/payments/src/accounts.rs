@@ -50,12 +50,12 @@ pub(crate) async fn open(tx: &Transaction, worker: &Worker, payments: &[NewPayme
             decline(tx, Payment { in_account: false, ..locked.account.checkout().clone() }).await?;
             continue;
         };
-        for ((id, card), debit) in uses.into_iter().zip(debits) {
+        for ((_, card), debit) in uses.into_iter().zip(debits) {
             locked.account.raise(locked.account.billed.plus(card.amount)?)?;
-            let payment = locked.account.add(id, GIFT_CARD, card.amount);
+            let payment = locked.account.add(debit.payment_id, GIFT_CARD, card.amount);
             payment.receive(card.id.to_string());
             payment.test = debit.test;
-            locked.cards_used.insert(id, debit.last_characters);
+            locked.cards_used.insert(debit.payment_id, debit.last_characters);
         }
         locked.received = locked.account.captured()?;
         locked.gift_cards_sold.clone_from(&new.gift_cards_sold);

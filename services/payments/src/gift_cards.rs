@@ -1,6 +1,8 @@
 //! Gift cards. This file has the ledger's operations, which run in the transaction of an order's account.
 //!
 //! A card's row is its lock. It is taken after the order's, and several cards are locked in id order.
+//!
+//! A restore keeps the ledger and reverts the orders, so each operation first counts the entries that it made before.
 
 mod codes;
 mod handlers;
@@ -33,6 +35,7 @@ pub(crate) struct Owner {
 
 /// A card that has paid.
 pub(crate) struct Debited {
+    pub payment_id: PaymentId,
     pub last_characters: String,
     pub test: bool,
 }
@@ -51,7 +54,15 @@ pub(crate) async fn debit(
         cards.retain(|card| !card.shown.test);
     }
     let (mut entries, mut debited) = (Vec::new(), Vec::new());
+    let kept = repository::kept_debits(tx, &ids, order_id).await?;
     for (payment_id, used) in uses {
+        if let Some(&(payment_id, amount)) = kept.get(&used.id) {
+            let is_same = |card: &Card| card.shown.id == used.id && amount == used.debited().decimal();
+            let Some(at) = cards.iter().position(is_same) else { return Ok(None) };
+            let card = cards.swap_remove(at).shown;
+            debited.push(Debited { payment_id, last_characters: card.last_characters, test: card.test });
+            continue;
+        }
         let Some(at) = cards.iter().position(|card| card.can_pay(used, user_id)) else { return Ok(None) };
         let card = cards.swap_remove(at).shown;
         entries.push(Entry {
@@ -62,7 +73,7 @@ pub(crate) async fn debit(
             order_amount: used.debit.and(Some(used.amount)),
             order_id: Some(order_id),
         });
-        debited.push(Debited { last_characters: card.last_characters, test: card.test });
+        debited.push(Debited { payment_id: *payment_id, last_characters: card.last_characters, test: card.test });
     }
     repository::post(tx, &entries).await?;
     Ok(Some(debited))
@@ -96,9 +107,20 @@ pub(crate) async fn issue_credit(
     refund_id: RefundId,
     amount: Money,
 ) -> Result<GiftCardIssued, StoreError> {
+    let issued = |gift_card_id, amount| GiftCardIssued {
+        order_id: owner.order_id,
+        gift_card_id,
+        amount,
+        refund_id: Some(refund_id),
+    };
+    let amount = match repository::kept_credit(tx, owner.order_id, amount).await? {
+        Some((card, kept)) if kept.minor() >= amount.minor() => return Ok(issued(card, amount)),
+        Some((_, kept)) => amount.minus(kept)?,
+        None => amount,
+    };
     let card = NewCard::of(owner, GiftCardSource::StoreCredit, amount);
     let gift_card_id = repository::issue(tx, &card, Uuid::new_v5(&refund_id.uuid(), b"store credit")).await?;
-    Ok(GiftCardIssued { order_id: owner.order_id, gift_card_id, amount, refund_id: Some(refund_id) })
+    Ok(issued(gift_card_id, amount))
 }
 
 /// Takes refunded value off an order's cards. Returns false, and changes nothing, if too much of it is spent.
@@ -117,6 +139,20 @@ pub(crate) async fn withdraw(
     }
     repository::post(tx, &entries).await?;
     Ok(true)
+}
+
+/// Reduces the cards that an order has bought to the money that the shop keeps of its payments. Call it after saving
+/// them. Returns false if too much is spent, and the cards are then empty.
+pub(crate) async fn withdraw_unpaid(tx: &Transaction, order_id: OrderId) -> Result<bool, StoreError> {
+    let sold = repository::lock_sold(tx, order_id).await?;
+    let Some(currency) = sold.first().map(|card| card.shown.amount.currency()) else { return Ok(true) };
+    // Read under the cards' locks, which serialise the refunds of different payments.
+    let Some(kept) = repository::kept(tx, order_id, currency).await? else { return Ok(true) };
+    let withdrawn = repository::withdrawn(tx, &Vec::from_iter(&sold), currency).await?;
+    let unpaid = Money::sum(currency, sold.iter().map(|card| card.shown.amount))?.minus(withdrawn)?.minus(kept)?;
+    let entries = model::proportional_withdrawals(&sold, unpaid)?;
+    repository::post(tx, &entries).await?;
+    Ok(entries.iter().map(|entry| entry.amount.minor()).sum::<i64>() >= unpaid.minor())
 }
 
 /// Empties and revokes the cards that an order has bought.

@@ -16,7 +16,7 @@ use service::{Caller, Error, Page, Permission, async_methods, idempotency};
 use crate::model::{self, RefundRefusal};
 use crate::provider::{PaymentProvider, ReversalOutcome};
 use crate::repository::{self, StoreError, shown};
-use crate::{Payments, accounts, announce, checks};
+use crate::{Payments, accounts, announce, checks, gift_cards};
 
 pub(crate) const MAX_REASON_CHARS: usize = 500;
 const REFUND: Action = Action::named("payment.refund");
@@ -73,6 +73,9 @@ impl PaymentsApi for Payments {
                 }
                 payment.check_promised(request.expected_refunded).map_err(refused)?;
                 payment.check_due(request.expected_refund_due).map_err(refused)?;
+                let promised = |payment: &model::Payment| payment.bill.as_ref().map(|bill| bill.promised);
+                let promised_before = promised(&payment);
+                let is_optional = !request.returned_elsewhere && payment.refund_request.is_none();
                 let refund = match (request.returned_elsewhere || name == MANUAL_PROVIDER, providers.named(&name)) {
                     _ if request.record_later && name != MANUAL_PROVIDER => {
                         return Err(Error::invalid("record_later", "invalid", "is only for a bank transfer"));
@@ -83,6 +86,14 @@ impl PaymentsApi for Payments {
                     (false, None) => return Err(provider_missing(&name)),
                 };
                 repository::save_payments(tx, &[&payment]).await?;
+                if payment.in_account && !refund.overpayment && promised(&payment) != promised_before {
+                    let is_covered = gift_cards::withdraw_unpaid(tx, payment.order_id).await?;
+                    // Money that has gone back, or must go back, is recorded even so.
+                    if !is_covered && is_optional {
+                        let message = "this amount includes gift card value that has been spent; refund less";
+                        return Err(Error::conflict("gift_card_spent", message));
+                    }
+                }
                 let subject = Subject::of_saga(payment_id.uuid(), payment.correlation_id);
                 audit::record(tx, &operator, REFUND, &[subject], audit::Outcome::Done).await?;
                 Ok(shown::refund_by_id(tx, refund.id).await?)

@@ -13,7 +13,7 @@ pub const TABLES: &[Table] = &[
     table("accounts", Reverted, Impersonal, Unaffected),
     table("account_credits", Reverted, Impersonal, Unaffected),
     table("gift_cards", Kept(&[GIFT_CARDS]), Personal("note", Retained, Exported("gift_cards")), ExcludesTests),
-    table("gift_card_codes", Reverted, Impersonal, Unaffected),
+    table("gift_card_codes", Kept(&[GIFT_CARDS]), Impersonal, Unaffected),
     table("gift_card_entries", Kept(&[GIFT_CARDS]), Impersonal, Unaffected),
     table("gift_card_attempts", Reverted, Personal("network", Expires, Omitted), Unaffected),
     table("connections", Kept(&[CONNECTIONS]), Impersonal, Unaffected),
@@ -36,11 +36,15 @@ const LIVE_MODE: Keep = Keep {
 };
 
 const GIFT_CARDS: Keep = Keep {
-    subject: "spent and disabled gift cards",
+    subject: "gift cards",
     source: Source::SameShop,
-    save: "CREATE TEMP TABLE former_gift_cards (id uuid, balance numeric, disabled boolean);
+    save: "CREATE TEMP TABLE former_gift_cards (fields jsonb);
+        CREATE TEMP TABLE former_gift_card_codes (fields jsonb);
+        CREATE TEMP TABLE former_gift_card_entries (fields jsonb);
         DO $$ BEGIN IF to_regclass('gift_cards') IS NOT NULL THEN
-            INSERT INTO former_gift_cards SELECT id, balance, disabled FROM gift_cards;
+            INSERT INTO former_gift_cards SELECT to_jsonb(c) FROM gift_cards c;
+            INSERT INTO former_gift_card_codes SELECT to_jsonb(c) FROM gift_card_codes c;
+            INSERT INTO former_gift_card_entries SELECT to_jsonb(e) FROM gift_card_entries e;
         END IF; END $$",
     merge: include_str!("lifecycle/gift_cards.sql"),
 };

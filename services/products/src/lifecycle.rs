@@ -22,7 +22,7 @@ pub const TABLES: &[Table] = &[
     table("change_feed", Reverted, Impersonal, Unaffected),
     table("redirects", Reverted, Impersonal, Unaffected),
     table("customer_groups", Reverted, Impersonal, Unaffected),
-    table("customer_group_members", Reverted, Personal("group_id", Erased, Omitted), Unaffected),
+    table("customer_group_members", Kept(&[GROUP_MEMBERS]), Personal("group_id", Erased, Omitted), Unaffected),
     table("price_book", Reverted, Impersonal, Unaffected),
     table("price_lists", Reverted, Impersonal, Unaffected),
     table("past_price_lists", Reverted, Impersonal, Unaffected),
@@ -33,6 +33,18 @@ pub const TABLES: &[Table] = &[
     table("indexed_prices", Reverted, Impersonal, Unaffected),
     table("price_changes", Reverted, Impersonal, Unaffected),
 ];
+
+const GROUP_MEMBERS: Keep = Keep {
+    subject: "the members of customer groups",
+    source: Source::SameShop,
+    save: "CREATE TEMP TABLE former_group_log AS
+            SELECT * FROM operator_acts WHERE action IN ('customer_group.assign', 'customer_group.delete');
+        CREATE TEMP TABLE former_members (user_id uuid, group_id uuid);
+        DO $$ BEGIN IF to_regclass('customer_group_members') IS NOT NULL THEN
+            INSERT INTO former_members SELECT user_id, group_id FROM customer_group_members;
+        END IF; END $$",
+    merge: include_str!("lifecycle/members.sql"),
+};
 
 /// The table of images. A backup fills its column `bytes` from the bucket's `object`.
 pub const IMAGES: &str = "pictures";

@@ -22,7 +22,9 @@ const LOOK_BACK: TimeDelta = TimeDelta::days(1);
 const UNDONE: &str = "\
 The restore could not read all of this shop's later state, so changes since the backup may be undone. Repeat them: revoked API keys and
 invitations, removed staff and permissions, passwords, two-factor authentication, closed accounts, erased addresses, webhooks and their
-secrets, disabled discounts, bank details and going live.
+secrets, disabled discounts, bank details, going live, erased customers, withdrawn newsletter consent and removals from customer groups.
+Gift cards and store credit may have the backup's balances, so value that was spent since can be spent again, and later cards do not work.
+Find those in the shop's emails, disable the spent gift cards, and issue new ones for the rest. Later uses of discount codes do not count.
 Order, invoice and credit note numbers that were issued after the last ones below will be used again. To prevent that, run the command
 again with --continue-after NUMBER before you start the shop.
 ";

@@ -4,6 +4,8 @@
 //! `RESTORE_POSTGRES_BIN=/path/to/bin` makes the first test restore on that newer PostgreSQL.
 
 mod later_changes;
+mod later_customers;
+mod later_gift_cards;
 mod later_payments;
 mod scheduled;
 mod secrets;
@@ -142,6 +144,7 @@ async fn a_backup_under_load_opens_in_an_empty_data_folder() {
     for expected in ["will be used again", "API key: Warehouse", "Mode: test", "P-200000, CN-2020-000007, TEST-INV-"] {
         assert!(printed.contains(expected), "{expected}: {printed}");
     }
+    assert!(printed.contains("can be spent again"), "{printed}");
     assert!(printed.contains(secrets::LOST), "{printed}");
     let status = format!("SELECT status FROM orders.orders WHERE id = '{before}'");
     assert_eq!(succeeded(&folder.prost(&["psql", "--", "-XAtc", &status])).trim(), "CONFIRMED");
@@ -177,7 +180,7 @@ async fn a_backup_under_load_opens_in_an_empty_data_folder() {
     std::fs::remove_file(folder.file("data/jwt-secret")).expect("delete the secret");
     let printed = succeeded(&folder.prost(&["restore", &second, "--yes"]));
     assert!(printed.contains("Mode: live") && printed.contains("as they were in the backup: name"), "{printed}");
-    assert!(printed.contains("stay spent or disabled: 1") && !printed.contains("password_page"), "{printed}");
+    assert!(printed.contains("or stay disabled: 1") && !printed.contains("password_page"), "{printed}");
     assert_eq!(std::fs::read_to_string(folder.file("data/jwt-secret")).expect("read").trim(), JWT_SECRET);
     let rotated = servers::new_secret();
     std::fs::write(folder.file("data/jwt-secret"), &rotated).expect("rotate the secret");
@@ -194,6 +197,9 @@ async fn a_shop_on_rabbitmq_is_replaced_only_with_consent_and_finishes_its_order
     let (shopper, owner) = (shop.client().signed_in(Role::User), shop.database.owner().await);
     let (file, unloadable) = (folder.file("shop.zip"), folder.file("unloadable.zip"));
     let access = Box::pin(later_changes::grant(&shop, &product)).await;
+    let admin = shop.client().signed_in(Role::Admin);
+    let customer_changes = Box::pin(later_customers::create(&shop, &admin)).await;
+    let gift_cards = Box::pin(later_gift_cards::Orders::place(&shop, &admin)).await;
     Box::pin(back_up_under_load(&shop, &product, &file)).await;
     let break_rule = "ALTER TABLE orders.invoice_series DROP CONSTRAINT invoice_series_last_sequence_check;
                       INSERT INTO orders.invoice_series VALUES ('X', 0, current_date)";
@@ -202,6 +208,10 @@ async fn a_shop_on_rabbitmq_is_replaced_only_with_consent_and_finishes_its_order
     // The added table makes a restore rebuild the schema, with its constraints.
     owner.batch_execute("CREATE TABLE orders.added (id integer)").await.expect("change the schema");
     let after = buy(&shopper, &product).await;
+    for (mutation, input) in customer_changes {
+        admin.mutate(mutation, "", input).await;
+    }
+    let new_code = Box::pin(gift_cards.refund_and_spend(&shop, &admin)).await;
     let revoked = Box::pin(access.revoke(&shop)).await;
     let restore =
         |shop: &Shop, arguments: &[&str]| shop.command(&["restore"]).args(arguments).output().expect("run prost");
@@ -226,6 +236,8 @@ async fn a_shop_on_rabbitmq_is_replaced_only_with_consent_and_finishes_its_order
     shop.ready().await;
     assert!(shop.client().signed_in(Role::Admin).order(&after).await.is_null(), "it came after the backup");
     Box::pin(revoked.assert_kept(&shop)).await;
+    Box::pin(later_customers::assert_kept(&shop)).await;
+    Box::pin(gift_cards.assert_credited_once(&shop, &new_code)).await;
     oracle::holds(&shop, 0, SOON).await;
 
     Box::pin(recovery_commands_work(&shop)).await;

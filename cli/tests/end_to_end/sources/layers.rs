@@ -22,7 +22,8 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     let clients = SERVICES.split(' ').map(|service| format!("{service}-client ")).collect::<String>();
     allow("addresses events asyncapi cache servers product-images service-macros tables", "");
     allow("catalogue-files cart orders products gateway-admin fuzz-checks", "tables");
-    allow("storage", "");
+    allow("storage html-limits", "");
+    allow("catalogue-values content", "html-limits");
     allow("products commands", "storage");
     allow("orders-client", "cart-client");
     allow("catalogue-files", "users-client orders-client cart-client");

@@ -66,9 +66,12 @@ const RULES: &[(&str, &str)] = &[
                      AND provider_ref NOT IN ('returned elsewhere', 'store credit'))) AS net
              FROM payments.payments p WHERE provider = 'gift_card' GROUP BY 1)
          SELECT c.id::text FROM payments.gift_cards c LEFT JOIN spent ON spent.card = c.id::text,
-         LATERAL (SELECT sum(amount) AS total, coalesce(sum(amount) FILTER (WHERE kind = 'withdrawn'), 0) AS withdrawn,
-                      coalesce(sum(amount - order_amount), 0) AS converted
-                  FROM payments.gift_card_entries WHERE gift_card_id = c.id) entries
+         LATERAL (SELECT sum(amount) AS total, coalesce(sum(amount) FILTER (WHERE kind = 'withdrawn' OR is_lost), 0) AS withdrawn,
+                      coalesce(sum(amount - order_amount) FILTER (WHERE NOT is_lost), 0) AS converted
+                  FROM payments.gift_card_entries e, LATERAL (
+                      SELECT kind IN ('spent', 'refunded') AND EXISTS (SELECT FROM users.setup WHERE restored_at > e.created_at)
+                          AND NOT EXISTS (SELECT FROM payments.payments WHERE order_id = e.order_id) AS is_lost) restored
+                  WHERE gift_card_id = c.id) entries
          WHERE c.balance < 0 OR c.balance IS DISTINCT FROM entries.total
             OR c.balance <> c.amount - coalesce(spent.net, 0) + entries.withdrawn + entries.converted
          UNION ALL SELECT 'store credit'

@@ -78,7 +78,7 @@ fn send(event: &EventKind) -> Value {
         "messages": [{ "$ref": message_of(exchange.name(), event) }],
         "tags": [{ "name": exchange.publisher() }],
         "bindings": { "amqp": {
-            "cc": [routing_key], "deliveryMode": 2, "mandatory": true, "bindingVersion": BINDING,
+            "cc": [routing_key], "deliveryMode": 2, "mandatory": false, "bindingVersion": BINDING,
         } },
     })
 }

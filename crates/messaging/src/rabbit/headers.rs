@@ -17,6 +17,20 @@ pub(super) const LETTER: &str = "x-prost-letter";
 pub(super) const TRACEPARENT: &str = "traceparent";
 /// Set by quorum queues: the number of times a message was returned unacknowledged.
 pub(super) const DELIVERY_COUNT: &str = "x-delivery-count";
+/// Marks an event on a topic exchange that is sent to Prost's queues separately. It has no `x-` prefix, because a
+/// headers exchange ignores such names.
+const FANNED_OUT: &str = "prost-fanned-out";
+
+/// Returns a table with only the [`FANNED_OUT`] header.
+pub(super) fn fanned_out() -> FieldTable {
+    let mut headers = FieldTable::default();
+    headers.insert(FANNED_OUT.into(), AMQPValue::LongString("true".into()));
+    headers
+}
+
+pub(super) fn is_fanned_out(properties: &BasicProperties) -> bool {
+    properties.headers().as_ref().is_some_and(|headers| headers.inner().contains_key(FANNED_OUT))
+}
 
 /// Returns the publisher's headers, without those of the broker and of Prost. RabbitMQ's `x-death` must not be
 /// forwarded, because the broker drops a message that appears to cycle between queues.

@@ -6,6 +6,7 @@
 
 mod browse_lock;
 mod dead_letters;
+mod fan_out;
 mod headers;
 mod link;
 mod nodes;
@@ -30,7 +31,7 @@ use lapin::types::{FieldTable, ShortString};
 use tokio::time::timeout;
 
 use self::link::{Link, Slot, request};
-use self::publisher::{Message, Publisher};
+use self::publisher::Publisher;
 pub(crate) use self::receiver::RabbitReceiver;
 pub use self::rights::{Rights, rights};
 pub(crate) use self::tap::RabbitTap;
@@ -181,16 +182,7 @@ impl RabbitTransport {
     }
 
     pub async fn publish(&self, batch: &[Recorded]) -> Vec<Result<(), PublishError>> {
-        let messages: Vec<Message<'_>> = batch
-            .iter()
-            .map(|outgoing| Message {
-                exchange: &outgoing.exchange,
-                routing_key: &outgoing.routing_key,
-                body: outgoing.body.as_bytes(),
-                properties: publisher::event_properties(outgoing),
-            })
-            .collect();
-        self.events.publish(&messages).await
+        fan_out::publish(&self.events, batch).await
     }
 
     pub async fn subscribe(&self, queue: &Queue, prefetch: u16) -> Result<RabbitReceiver, TransportError> {

@@ -3,19 +3,18 @@
 //! It works around two pitfalls. First, the broker confirms an unroutable message like any other; only the return that
 //! precedes the confirm reveals the failure. Second, when the broker confirms several messages at once, lapin attaches
 //! a return to the next confirmed message instead of the returned one. So each channel carries one batch at a time, and
-//! returns are matched by message id. Concurrent batches use separate channels.
+//! returns are matched by message id and routing key. Concurrent batches use separate channels.
 
 use std::collections::HashMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
-use database::outbox::Recorded;
 use futures_util::StreamExt;
 use futures_util::stream::FuturesUnordered;
 use lapin::message::BasicReturnMessage;
 use lapin::options::{BasicPublishOptions, ConfirmSelectOptions};
-use lapin::types::{AMQPValue, FieldTable, ShortString};
+use lapin::types::ShortString;
 use lapin::{BasicProperties, Channel, Confirmation};
 use tokio::sync::{Mutex, MutexGuard};
 use tokio::time::timeout;
@@ -33,7 +32,7 @@ const OPEN_LIMIT: Duration = Duration::from_secs(4);
 /// is down, RabbitMQ 3.10 nacks all its later messages too. The minimum age limits channel churn while a queue is full.
 const REPLACE_AFTER: Duration = Duration::from_secs(1);
 
-/// A message to publish. Its `message_id` must be unique within the batch.
+/// A message to publish. The pair of its `message_id` and routing key must be unique within the batch.
 pub(super) struct Message<'a> {
     pub exchange: &'a str,
     pub routing_key: &'a str,
@@ -50,24 +49,12 @@ pub(super) fn properties(message_id: ShortString) -> BasicProperties {
         .with_message_id(message_id)
 }
 
-/// Returns the properties of an event. They include its correlation id and trace context, for consumers that do not
-/// parse the body.
-pub(super) fn event_properties(outgoing: &Recorded) -> BasicProperties {
-    let properties = properties(outgoing.event_id.to_string().into())
-        .with_correlation_id(outgoing.correlation_id.to_string().into());
-    let Some(traceparent) = &outgoing.traceparent else { return properties };
-    let mut headers = FieldTable::default();
-    headers.insert(headers::TRACEPARENT.into(), AMQPValue::LongString(traceparent.as_str().into()));
-    properties.with_headers(headers)
-}
-
 /// Pool of publishing channels (lanes), opened on demand. A batch waits if all of them are busy.
 pub(super) struct Publisher {
     connection: Arc<Slot>,
     lanes: Vec<Mutex<Lane>>,
     turn: AtomicUsize,
-    /// A message found no queue or exchange, so the topology may need to be declared again. All lanes wait for that:
-    /// a message published between two bindings would reach only some of its queues, and still be confirmed.
+    /// A message found no queue or exchange, so the topology may need to be declared again. All lanes wait for that.
     doubtful: Mutex<bool>,
 }
 
@@ -106,8 +93,8 @@ impl Publisher {
         self.lanes[turn % self.lanes.len()].lock().await
     }
 
-    /// Publishes a batch and returns one result per message, in order. `Ok` means that the broker routed and confirmed
-    /// it.
+    /// Publishes a batch and returns one result per message, in order. `Ok` means that the broker confirmed it and did
+    /// not return it.
     pub async fn publish(&self, messages: &[Message<'_>]) -> Vec<Result<(), PublishError>> {
         let Ok(mut lane) = timeout(LIMIT, self.lane()).await else {
             return all_unreachable(messages, "the previous batch is still waiting for the broker");
@@ -202,13 +189,15 @@ fn all_unreachable(messages: &[Message<'_>], why: &str) -> Vec<Result<(), Publis
 /// Publishes all messages, then awaits their confirms until the timeout, the first failure or `connection.blocked`.
 #[expect(clippy::disallowed_methods, reason = "the one place from which messages leave")]
 async fn attempt_on(open: &Open, messages: &[Message<'_>]) -> Attempt {
-    let options = BasicPublishOptions { mandatory: true, ..BasicPublishOptions::default() };
     let mut confirms: FuturesUnordered<_> = messages
         .iter()
         .enumerate()
         .map(|(index, message)| async move {
             let (exchange, key) = (ShortString::from(message.exchange), ShortString::from(message.routing_key));
             let properties = message.properties.clone();
+            // A marked message is only for taps and outside consumers, and there may be none.
+            let mandatory = !headers::is_fanned_out(&properties);
+            let options = BasicPublishOptions { mandatory, ..BasicPublishOptions::default() };
             let sent = open.channel.basic_publish(exchange, key, options, message.body, properties).await;
             match sent {
                 Ok(confirm) => (index, confirm.await),
@@ -260,7 +249,7 @@ fn judge(
     confirmed: Vec<Option<Confirmation>>,
     failure: &str,
 ) -> Vec<Result<(), PublishError>> {
-    let mut returned: HashMap<String, String> = HashMap::new();
+    let mut returned: HashMap<(String, String), String> = HashMap::new();
     let mut verdicts = Vec::with_capacity(confirmed.len());
     let unreachable = |why: &str| Err(PublishError::Unreachable(why.to_owned()));
     for confirmation in confirmed {
@@ -273,19 +262,21 @@ fn judge(
             None => (unreachable(failure), None),
         };
         if let Some(message) = message {
-            returned.insert(id_of(&message.properties).to_owned(), reason_of(&message));
+            returned.insert(key_of(&message.properties, message.delivery.routing_key.as_str()), reason_of(&message));
         }
         verdicts.push(verdict);
     }
-    let result_of = |(message, verdict): (&Message<'_>, _)| match returned.get(id_of(&message.properties)) {
-        Some(reason) => Err(PublishError::Refused(format!("unroutable: {reason}"))),
-        None => verdict,
-    };
+    let result_of =
+        |(message, verdict): (&Message<'_>, _)| match returned.get(&key_of(&message.properties, message.routing_key)) {
+            Some(reason) => Err(PublishError::Refused(format!("unroutable: {reason}"))),
+            None => verdict,
+        };
     messages.iter().zip(verdicts).map(result_of).collect()
 }
 
-fn id_of(properties: &BasicProperties) -> &str {
-    properties.message_id().as_ref().map(ShortString::as_str).unwrap_or_default()
+fn key_of(properties: &BasicProperties, routing_key: &str) -> (String, String) {
+    let id = properties.message_id().as_ref().map(ShortString::as_str).unwrap_or_default();
+    (id.to_owned(), routing_key.to_owned())
 }
 
 fn reason_of(message: &BasicReturnMessage) -> String {

@@ -1,12 +1,12 @@
 //! Least-privilege RabbitMQ permissions for each service's login.
 //!
-//! A service may publish to its own exchange, consume its own queues, and send its messages to the retry queues that
+//! A service may publish to its own exchanges, consume its own queues, and send its messages to the retry queues that
 //! all services share. Through the retry queues it could send to any queue, as it could on the Postgres transport. It
 //! cannot consume another service's queue.
 
 use events::topology::{Exchange, QUEUES, Queue};
 
-use super::topology::{BACK, tiers};
+use super::topology::{BACK, queues_exchange, tiers};
 
 /// RabbitMQ permissions: three regular expressions over exchange and queue names.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -34,13 +34,17 @@ pub fn rights(service: &str) -> Rights {
     let dead: Vec<String> = queues.iter().map(|queue| exactly(&queue.dead_letter_exchange())).collect();
     let back = if queues.is_empty() { Vec::new() } else { vec![exactly(BACK)] };
     let retries = if queues.is_empty() { Vec::new() } else { tiers().map(|tier| exactly(&tier)).collect() };
-    let sources: Vec<String> = queues.iter().map(|queue| exactly(queue.exchange.name())).collect();
-    let publishes: Vec<String> = published.map(|exchange| exactly(exchange.name())).collect();
+    let sources: Vec<String> = queues.iter().flat_map(|queue| exchanges_of(queue.exchange)).collect();
+    let publishes: Vec<String> = published.flat_map(exchanges_of).collect();
     Rights {
         configure: any_of(own.clone()),
         write: any_of([publishes, own.clone(), dead.clone(), back.clone(), retries].concat()),
         read: any_of([sources, own, dead, back].concat()),
     }
+}
+
+fn exchanges_of(topic: Exchange) -> [String; 2] {
+    [exactly(topic.name()), exactly(&queues_exchange(topic))]
 }
 
 fn exactly(name: &str) -> String {
@@ -65,10 +69,11 @@ mod tests {
     fn every_exchange_has_one_publisher_and_every_queue_one_reader() {
         let services = ["users", "products", "cart", "orders", "payments", "analytics", "gateway"];
         for exchange in Exchange::ALL {
-            let name = exactly(exchange.name());
-            let writers: Vec<&str> =
-                services.into_iter().filter(|service| allows(&rights(service).write, &name)).collect();
-            assert_eq!(writers, [exchange.publisher()], "{exchange}");
+            for name in exchanges_of(exchange) {
+                let writers: Vec<&str> =
+                    services.into_iter().filter(|service| allows(&rights(service).write, &name)).collect();
+                assert_eq!(writers, [exchange.publisher()], "{name}");
+            }
         }
         for queue in QUEUES {
             let name = exactly(&queue.name());

@@ -69,7 +69,7 @@ pub struct TransferMutations;
 impl TransferMutations {
     /// Records money that arrived for an order, by transfer or in cash (ORDERS_WRITE). If the order was cancelled or has
     /// expired, the amount becomes its payment's `refundDue`. For an order that is paid online and has no balance due,
-    /// the userError is PAYMENT_NOT_MANUAL.
+    /// the userError is PAYMENT_NOT_MANUAL. Money that buys gift cards also needs REFUNDS_WRITE.
     async fn mark_order_paid(
         &self,
         ctx: &Context<'_>,

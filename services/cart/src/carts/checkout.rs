@@ -18,7 +18,9 @@ use service::{Caller, Error, OnConstraint};
 use shop_settings::{CurrentShop, Shop};
 
 use super::Carts;
-use super::model::{Checkout, Pricer, Shopper, Sources, StoredCart, at_lower_prices, cart_not_found, check_repeat};
+use super::model::{
+    Checkout, Pricer, Shopper, Sources, StoredCart, at_lower_prices, cart_not_found, check_method_known, check_repeat,
+};
 use super::repository::carts;
 use super::repository::checkouts::{self, NewCheckout};
 use crate::SERVICE;
@@ -184,6 +186,7 @@ impl Begun<'_> {
                 let checkout = as_expected(tx, checkout, request).await?;
                 let rates = request.prices.as_ref().map(|prices| prices.rates.clone()).unwrap_or_default();
                 let checkout = with_payment_terms(checkout, &self.shop, request.email.as_deref(), &rates)?;
+                check_method_known(&checkout)?;
                 let waiting = request.waiting_shopper().filter(|_| checkout.waits_for_shopper());
                 if let Some(shopper) = waiting {
                     shopper.check_limit(&self.waiting, &self.shop)?;

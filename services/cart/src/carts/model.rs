@@ -27,7 +27,7 @@ use crate::pricing::shipping::tariff::Tariff;
 use crate::pricing::shipping::zones::Zone;
 
 pub use list_prices::StalePrices;
-pub use payment::Shopper;
+pub use payment::{Shopper, check_method_known};
 pub use pricer::{Pricer, Sources};
 pub use quote::StaleDetails;
 pub use repeat::check_repeat;

@@ -20,7 +20,8 @@ fn reopen(of: &CartCheckoutInitiated) -> ReopenRequested {
 async fn an_unavailable_method_is_refused_unless_there_is_nothing_to_pay() {
     let shop = Shop::open().await;
     let (ada, coffee, sample) = (shop.shopper(), shop.product("4.00").await, shop.product("0.00").await);
-    for method in ["bank_transfer", "cash_on_delivery", "pay_at_pickup", "gift_card", "none"] {
+    for method in ["bank_transfer", "cash_on_delivery", "pay_at_pickup", "gift_card", "none", "mollie", "BANK_TRANSFER"]
+    {
         let cart = shop.cart_with(&ada, coffee, 1).await;
         assert_eq!(refusal(shop.carts.checkout(&ada, cart.id, paying(method)).await), "payment_method_unavailable");
         assert_eq!(shop.get(&ada, cart.id).await.status, CartStatus::Active);

@@ -82,3 +82,33 @@ async fn translations_follow_moved_links_and_drafts_that_are_published() {
     let refused = carts.save_content_translations(&admin, SaveTranslations { language: "fr".into(), changes }).await;
     assert_eq!(refused.expect_err("the upload would be deleted as unused").fields[0].field, "changes[0].text");
 }
+
+#[tokio::test]
+async fn oversized_html_of_an_earlier_release_is_not_loaded() {
+    let shop = Shop::open().await;
+    let (carts, admin, home) = (shop.client(), shop.someone(Role::Admin), LayoutQuery::default());
+    let section = |text: &str| Section { kind: SectionKind::RichText, text: Some(text.into()), ..Section::default() };
+    let sections =
+        SaveSections { sections: ["Cups", "Tea"].map(section).into(), publish: true, ..SaveSections::default() };
+    carts.save_sections(&admin, sections).await.expect("saved");
+    translate(&shop, "sections", &wording_key("richText", "Tea"), "Thé").await;
+    let page = SavePage {
+        title: "Terms".into(),
+        kind: PageKind::Terms,
+        markdown: "*1* < 2".into(),
+        published: true,
+        expected_version: None,
+    };
+    carts.save_page(&admin, "terms", page).await.expect("saved");
+    let inflate = "UPDATE cart.page_versions SET html = repeat('<b>', 400000);
+        UPDATE cart.layouts SET draft = replace(draft::text, '<p>Cups', repeat('<b>', 400000))::jsonb;
+        UPDATE cart.layouts SET published = draft;
+        UPDATE cart.translations SET texts = replace(texts::text, '<p>', repeat('<b>', 400000))::jsonb";
+    shop.testbed.owner().await.batch_execute(inflate).await.expect("updated");
+
+    assert_eq!(carts.get_page(&admin, "terms").await.expect("read").html, "<p>1 &lt; 2</p>");
+    let shown = carts.list_sections(&french(&shop), &home).await.expect("read").sections.expect("some");
+    for sections in [shown, carts.get_layout(&admin, &home).await.expect("read").sections] {
+        assert_eq!(Vec::from_iter(sections.into_iter().filter_map(|section| section.html)), ["", "<p>Tea</p>\n"]);
+    }
+}

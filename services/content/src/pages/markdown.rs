@@ -10,6 +10,9 @@ use shop_settings::rules;
 /// Maximum nesting of quotes, lists and emphasis. Sanitising takes quadratic time in it.
 const MAX_DEPTH: usize = 50;
 
+/// Maximum size of rendered HTML. The queries that read stored HTML have the same limit.
+const MAX_HTML_BYTES: usize = 1_000_000;
+
 /// The HTML elements that a page may contain. Without images, a page loads nothing from other hosts.
 const ELEMENTS: &str = "a b blockquote br code dd del dl dt em h2 h3 h4 h5 h6 hr i li ol p pre strong sub sup table tbody td th thead tr u ul";
 
@@ -24,9 +27,9 @@ pub struct Rendered {
 
 /// Renders CommonMark with tables. Line breaks are kept, so that an address stays on its lines.
 ///
-/// Errors: 422 if the source is nested too deeply or contains NUL.
+/// Errors: 422 if the source is too complex or contains NUL.
 pub fn render(source: &str) -> Result<Rendered, Error> {
-    let html = sanitiser().clean(&unsafe_html(source)?).to_string();
+    let html = safe_html(source, &sanitiser())?;
     Ok(Rendered { text: plain_text(&html), html })
 }
 
@@ -34,7 +37,7 @@ pub fn render(source: &str) -> Result<Rendered, Error> {
 pub fn render_with_images(source: &str) -> Result<String, Error> {
     let mut sanitiser = sanitiser();
     sanitiser.add_tags(["img"]).set_tag_attribute_value("img", "loading", "lazy");
-    let html = sanitiser.clean(&unsafe_html(source)?).to_string();
+    let html = safe_html(source, &sanitiser)?;
     if image_urls(&html).any(|url| url.is_empty() || rules::image_url(url, &()).is_err()) {
         return Err(Error::invalid("markdown", "invalid", "each image must be uploaded, or start with https://"));
     }
@@ -55,15 +58,48 @@ fn sanitiser() -> Builder<'static> {
     builder
 }
 
-fn unsafe_html(source: &str) -> Result<String, Error> {
+fn safe_html(source: &str, sanitiser: &Builder<'_>) -> Result<String, Error> {
     if source.contains('\0') {
         return Err(Error::invalid("markdown", "invalid", "must not contain NUL characters"));
+    }
+    if table_cells(source) > source.len() {
+        return Err(Error::invalid("markdown", "too_long", "has table rows with too many missing cells"));
     }
     let events: Vec<Event<'_>> = Parser::new_ext(source, Options::ENABLE_TABLES).map(adapt).collect();
     check_depth(&events)?;
     let mut unsafe_html = String::new();
     html::push_html(&mut unsafe_html, events.into_iter());
-    Ok(unsafe_html)
+    let max_bytes = MAX_HTML_BYTES.min(20 * source.len() + 1_000);
+    check_html(&unsafe_html, max_bytes)?;
+    let html = sanitiser.clean(&unsafe_html).to_string();
+    // Without the removed elements, the rest can parse differently.
+    check_html(&html, max_bytes)?;
+    Ok(html)
+}
+
+fn check_html(html: &str, max_bytes: usize) -> Result<(), Error> {
+    if html.len() > max_bytes {
+        return Err(Error::invalid(
+            "markdown",
+            "too_long",
+            "must grow to at most 20 times its size, and 1 MB, as HTML",
+        ));
+    }
+    html_limits::check(html).map_err(|limit| Error::invalid("markdown", "too_deep", limit.to_string()))
+}
+
+/// An upper bound for the cells of all tables. The parser fills up short rows before it returns its first event.
+fn table_cells(source: &str) -> usize {
+    let (mut columns, mut cells) = (0, 0);
+    for line in source.lines().flat_map(|line| line.split('\r')) {
+        if line.trim_matches([' ', '\t']).is_empty() {
+            columns = 0;
+        } else if line.chars().all(|c| c.is_whitespace() || "|-:>".contains(c)) {
+            columns = line.split('|').filter(|cell| cell.contains('-')).count().max(columns);
+        }
+        cells += columns;
+    }
+    cells
 }
 
 /// Keeps line breaks, and leaves `h1` to the page's title.
@@ -124,6 +160,22 @@ mod tests {
             assert!(!html.contains(forbidden), "{html}");
         }
         assert!(html.contains("<b>c</b>") && html.contains("href=\"/pages/terms\""), "{html}");
+    }
+
+    #[test]
+    fn text_that_multiplies_is_rejected() {
+        let unclosed: String = (0..900).map(|number| ["<b a=", &number.to_string(), ">"].concat()).collect();
+        for (source, cause) in [
+            (unclosed + &"\n\nx".repeat(2_500), "500 deep"),
+            (format!("x <a href='/{}'>{}", "x".repeat(5_000), "\n\nx".repeat(2_500)), "unclosed"),
+            (format!("{}\n{}\n{}", "|a".repeat(500), "|-".repeat(500), "x\n".repeat(500)), "missing cells"),
+            (format!("[a]: /{}\n\n{}", "x".repeat(500), "[a] ".repeat(100)), "20 times"),
+        ] {
+            for error in [render(&source).unwrap_err(), render_with_images(&source).unwrap_err()] {
+                assert!(error.fields[0].message.contains(cause), "{error:?}");
+            }
+        }
+        assert!(render(&format!("<b>Sizes\n\n|a|b|c|\n|-|-|-|\n{}", "|1|2|\n".repeat(500))).is_ok());
     }
 
     #[test]

@@ -15,12 +15,12 @@ database::statements! {
     LIST_PAGES = "SELECT v.id, v.slug, v.kind, v.title, v.published, v.created_at
         FROM pages p JOIN page_versions v ON v.id = coalesce(
             (SELECT version FROM translated_pages WHERE original = p.version AND language = $1), p.version)";
-    CURRENT_PAGE = "SELECT id, slug, kind, title, published, markdown, html, plain_text, created_at FROM page_versions
-        WHERE id = (
+    CURRENT_PAGE = "SELECT id, slug, kind, title, published, markdown, bounded_html(html, plain_text) AS html, plain_text, created_at
+        FROM page_versions WHERE id = (
             SELECT coalesce(t.version, p.version)
             FROM pages p LEFT JOIN translated_pages t ON t.original = p.version AND t.language = $2 WHERE p.slug = $1)";
-    PAGE_VERSION = "SELECT id, slug, kind, title, published, markdown, html, plain_text, created_at FROM page_versions
-        WHERE id = $1";
+    PAGE_VERSION = "SELECT id, slug, kind, title, published, markdown, bounded_html(html, plain_text) AS html, plain_text, created_at
+        FROM page_versions WHERE id = $1";
     CURRENT_TERMS = "SELECT id FROM page_versions WHERE id = (SELECT version FROM pages WHERE kind = 'terms') AND published
         AND id IN ($1, (SELECT original FROM translated_pages WHERE version = $1))";
     SAVE_PAGE = "WITH page AS (

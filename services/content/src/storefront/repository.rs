@@ -13,8 +13,10 @@ database::statements! {
     MENU = "SELECT revision, items FROM menus WHERE handle = $1";
     SAVE_MENU = "INSERT INTO menus (handle, revision, items) VALUES ($1, $2, $3)
         ON CONFLICT (handle) DO UPDATE SET revision = $2, items = $3";
-    LAYOUT = "SELECT revision, draft, draft IS DISTINCT FROM published AS differs FROM layouts WHERE slug = coalesce($1, '')";
-    PUBLISHED_SECTIONS = "SELECT published FROM layouts WHERE slug = coalesce($1, '') AND published IS NOT NULL
+    LAYOUT = "SELECT revision, bounded_sections(draft) AS draft, draft IS DISTINCT FROM published AS differs
+        FROM layouts WHERE slug = coalesce($1, '')";
+    PUBLISHED_SECTIONS = "SELECT bounded_sections(published) AS published FROM layouts
+        WHERE slug = coalesce($1, '') AND published IS NOT NULL
         AND (page IS NULL OR (SELECT v.published FROM page_versions v WHERE id = (SELECT version FROM pages WHERE slug = $1)))";
     SAVE_DRAFT = "INSERT INTO layouts (slug, page, revision, draft, draft_images) VALUES (coalesce($1, ''), $1, $2, $3, $4)
         ON CONFLICT (slug) DO UPDATE SET revision = $2, draft = $3, draft_images = $4";

@@ -7,7 +7,7 @@ use mail::Mail;
 use serde_json::json;
 use shop_settings::Shop;
 
-use super::model::Stored;
+use super::model::{Stored, ships_at_confirmation};
 use super::saga::{Command, Compensation, State};
 use crate::record::invoice_queue::Reason;
 use crate::record::occasions::{self, Occasion};
@@ -65,7 +65,8 @@ fn to_shopper(saga: &Stored, command: &Command, shop: &Shop, is_transfer: bool) 
         Command::RequestPayment => (is_by_staff && saga.snapshot.waits_for_shopper()).then(|| email(PAYMENT_LINK)),
         Command::ExtendReservation => Some(email(PROCESSING)),
         Command::Confirm => {
-            Some(occasions::announcing(email(CONFIRMED), Reason::Confirmation.occasion(shop).as_slice()))
+            let shipment = Reason::Shipment.occasion(shop).filter(|_| ships_at_confirmation(&saga.snapshot));
+            Some(occasions::announcing(email(CONFIRMED), Reason::Confirmation.occasion(shop).or(shipment).as_slice()))
         }
         Command::EndCancelled => {
             let mut cancelled = email(CANCELLED);

@@ -236,6 +236,11 @@ pub fn gift_cards_sold(checkout: &CartCheckoutInitiated) -> Vec<GiftCardLine> {
         .collect()
 }
 
+/// Returns whether an order has only gift cards. They go out by email, so staff have nothing to ship.
+pub fn ships_at_confirmation(checkout: &CartCheckoutInitiated) -> bool {
+    gift_cards_sold(checkout).len() == checkout.lines.len()
+}
+
 /// Returns the failure of a step that fails an order. Defaults to `EXPIRED`.
 pub fn failure_of(saga: &Stored, step: &Step) -> Failure {
     let reason = if saga.state == State::InventoryReserved && saga.snapshot.waits_for_shopper() {

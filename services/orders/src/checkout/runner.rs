@@ -48,6 +48,7 @@ struct Changes {
     requested: Vec<Envelope>,
     completed: Vec<(OrderId, &'static str)>,
     confirmed: Vec<OrderId>,
+    shipped_at_confirmation: Vec<OrderId>,
     released: Vec<OrderId>,
     balances: Vec<(OrderId, Money)>,
     delayed: Vec<(OrderId, DateTime<Utc>)>,
@@ -163,6 +164,7 @@ impl Decided {
         commands.extend(repository::commit_reservations(&changes.confirmed));
         commands.extend(repository::release_reservations(&changes.released));
         commands.extend(invoice_queue::queue(config, &changes.confirmed, Reason::Confirmation));
+        commands.extend(invoice_queue::queue(config, &changes.shipped_at_confirmation, Reason::Shipment));
         commands.extend(mail::recording(&changes.emails));
         Box::pin(outbox::record_with(tx, commands, &changes.drafts)).await?;
         for (order_id, state) in &changes.reached {
@@ -228,10 +230,8 @@ impl Changes {
         self.moved.insert(saga.order_id);
         saga.state = to;
         saga.version += 1;
-        // Gift cards go out by email, so staff have nothing to ship.
-        if commands.contains(&Command::Confirm)
-            && model::gift_cards_sold(&saga.snapshot).len() == saga.snapshot.lines.len()
-        {
+        if commands.contains(&Command::Confirm) && model::ships_at_confirmation(&saga.snapshot) {
+            self.shipped_at_confirmation.push(saga.order_id);
             for input in [Input::Ship, Input::Deliver] {
                 self.take(config, saga, &Step::of(step.order_id, input));
             }

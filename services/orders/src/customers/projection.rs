@@ -86,7 +86,8 @@ database::statements! {
           AND earlier.consent_set_at > coalesce(c.consent_set_at, '-infinity')";
     RENAME = "UPDATE customers SET email = $2 WHERE id = $1";
     MOVE_USERS = "UPDATE customer_users SET customer_id = $2 WHERE customer_id = $1";
-    MERGE = "WITH gone AS (DELETE FROM customers WHERE id = $1 RETURNING *)
+    MERGE = "WITH gone AS (DELETE FROM customers WHERE id = $1 RETURNING *),
+        recorded AS (INSERT INTO customer_merges (id, into_id) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET into_id = $2)
         UPDATE customers c SET created_at = least(c.created_at, gone.created_at),
             created_by_staff = c.created_by_staff OR gone.created_by_staff,
             entered_name = coalesce(c.entered_name, gone.entered_name), phone = coalesce(c.phone, gone.phone),

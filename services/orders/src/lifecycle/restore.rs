@@ -1,4 +1,4 @@
-//! Restore rules of orders: they keep erasures, and the counters of order and invoice numbers.
+//! Restore rules of orders: they keep erasures, withdrawn consent, and the counters of order and invoice numbers.
 
 use database::lifecycle::{Keep, Source};
 
@@ -24,29 +24,33 @@ pub(super) const ERASED_ORDERS: Keep = Keep {
     subject: "erased addresses",
     source: Source::SameShop,
     save: "CREATE TEMP TABLE former_erased_orders AS
-            SELECT id FROM orders WHERE shipping_address IS NULL AND billing_address IS NULL;
-        CREATE TEMP TABLE former_withdrawals AS SELECT id FROM withdrawals",
+            SELECT id FROM orders WHERE shipping_address IS NULL AND billing_address IS NULL",
     merge: concat!(
         "CREATE TEMP TABLE revived_orders AS
-            SELECT id, status IN ('SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED') AS is_finished
+            SELECT id, status IN ('SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED') OR status = 'CONFIRMED'
+                AND NOT EXISTS (SELECT FROM order_items WHERE order_id = orders.id AND cancelled < quantity) AS is_finished
             FROM former_erased_orders JOIN orders USING (id) WHERE shipping_address IS NOT NULL OR billing_address IS NOT NULL;",
         erase_orders!("SELECT id, NOT is_finished AS waits FROM revived_orders"),
         "SELECT format('Orders whose addresses stay erased: %s', count(*)) FROM erased HAVING count(*) > 0;
         SELECT 'Review these orders, which are open again and so have their erased addresses back: ' || string_agg(number, ', ' ORDER BY number)
-            FROM revived_orders r JOIN order_keys k ON k.order_id = r.id WHERE NOT is_finished HAVING count(*) > 0;
-        SELECT format('Review the withdrawals: %s of them are back, and were erased or missing in the replaced shop', count(*))
-            FROM withdrawals w WHERE NOT EXISTS (SELECT FROM former_withdrawals WHERE id = w.id) HAVING count(*) > 0"
+            FROM revived_orders r JOIN order_keys k ON k.order_id = r.id WHERE NOT is_finished HAVING count(*) > 0"
     ),
 };
 
-pub(super) const ERASED_CUSTOMERS: Keep = Keep {
-    subject: "erased customers",
+pub(super) const CUSTOMERS: Keep = Keep {
+    subject: "erased and unsubscribed customers",
     source: Source::SameShop,
-    save: "CREATE TEMP TABLE former_erasures AS SELECT * FROM operator_acts WHERE action = 'customer.erase'",
-    merge: "INSERT INTO operator_acts SELECT (jsonb_populate_record(NULL::operator_acts, to_jsonb(act))).*
-            FROM former_erasures act ON CONFLICT DO NOTHING;
-        WITH erased AS (DELETE FROM customers WHERE id IN (SELECT subject_id FROM former_erasures) RETURNING email)
-        DELETE FROM draft_orders WHERE lower(email) IN (SELECT lower(email) FROM erased)",
+    save: "CREATE TEMP TABLE former_erasures AS SELECT * FROM operator_acts WHERE action = 'customer.erase';
+        CREATE TEMP TABLE former_withdrawals AS SELECT id FROM withdrawals;
+        CREATE TEMP TABLE former_unsubscribed (id uuid, email text, withdrawn_at timestamptz, user_id uuid);
+        CREATE TEMP TABLE former_merges (id uuid, into_id uuid);
+        DO $$ BEGIN IF to_regclass('customers') IS NOT NULL THEN
+            INSERT INTO former_unsubscribed SELECT id, email, consent_set_at, user_id
+                FROM customers LEFT JOIN customer_users ON customer_id = id WHERE NOT consent AND consent_at IS NULL;
+        END IF; IF to_regclass('customer_merges') IS NOT NULL THEN
+            INSERT INTO former_merges SELECT id, into_id FROM customer_merges;
+        END IF; END $$",
+    merge: include_str!("restore/customers.sql"),
 };
 
 pub(super) const ERASED_IMPORTS: Keep = Keep {

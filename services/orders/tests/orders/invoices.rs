@@ -545,6 +545,15 @@ async fn a_sold_gift_card_is_invoiced_but_is_neither_taxed_nor_revenue() {
 }
 
 #[tokio::test]
+async fn an_order_of_only_gift_cards_is_invoiced_without_a_parcel() {
+    let f = Fixture::open(InvoiceTiming::Shipment).await;
+    for (it, invoices) in [(priced(&[GIFT_CARD_TAX_CLASS]), 1), (priced(&["tea", GIFT_CARD_TAX_CLASS]), 0)] {
+        confirm(&f.shop, &it).await;
+        assert_eq!(f.documents(&it).await.len(), invoices);
+    }
+}
+
+#[tokio::test]
 async fn the_invoice_of_an_unpaid_order_states_what_is_due() {
     let f = Fixture::open(InvoiceTiming::Confirmation).await;
     let mut it = priced(&["tea"]);

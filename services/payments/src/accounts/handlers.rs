@@ -90,6 +90,7 @@ pub(super) fn start_page(worker: &Worker, locked: &mut Locked, method: &str) -> 
 pub(crate) async fn record_money(
     tx: &Transaction,
     providers: &Providers,
+    caller: &Caller,
     order_id: OrderId,
     request: &MarkPaid,
 ) -> Result<Option<PaymentId>, Error> {
@@ -106,6 +107,12 @@ pub(crate) async fn record_money(
     let takes_transfers = account.payments.iter().any(|it| it.is_manual() && it.status != PaymentStatus::Declined);
     if !takes_transfers && (account.stage != Stage::Accepted || due.is_zero()) {
         return Err(not_manual());
+    }
+    // This money issues gift cards. So does a part of it, once the rest arrives.
+    let issues_cards =
+        account.stage == Stage::Awaiting && account.ending().is_none() && !locked.gift_cards_sold.is_empty();
+    if issues_cards && !caller.can(Permission::RefundsWrite) {
+        return Err(Error::forbidden("this order buys gift cards, so the permission REFUNDS_WRITE is required"));
     }
     let Some(amount) = request.amount.or(account.unrecorded()).or((!due.is_zero()).then_some(due)) else {
         return Ok(None);

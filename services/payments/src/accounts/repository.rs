@@ -151,6 +151,9 @@ impl Locked {
         let ended =
             account.refunds.iter().filter(|it| it.status != RefundStatus::Pending && !loaded.refunds.contains(it));
         repository::save_refunds(tx, &Vec::from_iter(ended.cloned())).await?;
+        if !self.gift_cards_sold.is_empty() && loaded.stage == Stage::Accepted {
+            gift_cards::withdraw_unpaid(tx, owner.order_id).await?;
+        }
         let ids: Vec<PaymentId> = account.payments.iter().map(|payment| payment.id).collect();
         tx.execute(MARK_REVIEWED, &[&ids]).await?;
         Ok(outbox::record(tx, &self.drafts).await?)

@@ -94,6 +94,22 @@ pub(super) fn withdrawals(mut cards: Vec<&Card>, amount: Money) -> Result<Option
     Ok((left <= 0).then_some(entries))
 }
 
+/// Takes up to `amount` off the cards in proportion to their balances, as orders splits a plain refund over its lines.
+pub(super) fn proportional_withdrawals(cards: &[Card], amount: Money) -> Result<Vec<Entry>, MoneyError> {
+    let mut balances: i64 = cards.iter().map(|card| card.shown.balance.minor()).sum();
+    let (mut left, mut entries) = (amount.minor().clamp(0, balances), Vec::new());
+    for card in cards.iter().filter(|card| !card.shown.balance.is_zero()) {
+        let balance = card.shown.balance.minor();
+        let part = i128::from(left) * i128::from(balance) / i128::from(balances);
+        let part = i64::try_from(part).expect("a part is at most its card's balance");
+        if part > 0 {
+            entries.push(card.withdrawal(Money::from_minor(part, amount.currency())?));
+        }
+        (left, balances) = (left - part, balances - balance);
+    }
+    Ok(entries)
+}
+
 pub(super) fn check_amount(amount: Money) -> Result<(), Error> {
     if amount.minor() > 0 && amount.decimal() <= Decimal::from(MAX_AMOUNT) {
         return Ok(());

@@ -48,12 +48,19 @@ impl PaymentProvider for GiftCardProvider {
 
 async fn credit(tx: &Transaction, reversal: Reversal) -> Result<ReversalOutcome, StoreError> {
     let refused = |reason: &str| Ok(ReversalOutcome::Refused { reason: reason.to_owned() });
+    let purchase = repository::purchase_of_debited(tx, reversal.charge).await?;
+    if let Some(purchase) = purchase {
+        // All at once, to keep the lock order.
+        repository::lock_sold(tx, purchase).await?;
+    }
     let Some(card) = repository::lock_debited(tx, reversal.charge).await? else {
         return refused("no gift card made this payment");
     };
     let debit = repository::debit(tx, &card, &reversal).await?;
     if !debit.has_refund {
         let Reversal { key, amount, .. } = reversal;
+        // A restore keeps the ledger but not the refunds, so a repeated refund may be on the card already.
+        let amount = std::cmp::min_by_key(amount, debit.uncredited, |money| money.minor());
         if amount.minor() > debit.refundable.minor() {
             return refused("the refund exceeds what the gift card paid");
         }
@@ -67,6 +74,10 @@ async fn credit(tx: &Transaction, reversal: Reversal) -> Result<ReversalOutcome,
         // Earlier refunds in another currency were rounded up, and may have returned the whole debit.
         entries.retain(|entry| !entry.amount.is_zero());
         repository::post(tx, &entries).await?;
+        // A part of the purchase may have been refunded while the card was spent.
+        if let Some(purchase) = purchase {
+            super::withdraw_unpaid(tx, purchase).await?;
+        }
     }
     Ok(ReversalOutcome::Reversed { reference: reversal.key.to_string() })
 }

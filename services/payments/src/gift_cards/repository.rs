@@ -1,5 +1,6 @@
 //! SQL for gift cards, their codes and their ledger.
 
+use std::collections::HashMap;
 use std::ops::Range;
 use std::time::Duration;
 
@@ -11,11 +12,13 @@ use payments_client::gift_cards::{
     GiftCard, GiftCardCode, GiftCardSource, GiftCardTotals, GiftCardTransaction, GiftCardTransactionKind,
     UpdateGiftCard,
 };
+use rust_decimal::Decimal;
 use serde::de::DeserializeOwned;
 use uuid::Uuid;
 
 use super::codes::{self, Seed};
 use super::model::{Card, Entry, NewCard};
+use crate::model::STORE_CREDIT;
 use crate::provider::Reversal;
 use crate::repository::StoreError;
 
@@ -57,14 +60,32 @@ database::statements! {
             SELECT kind, amount, order_id, created_at FROM gift_card_entries WHERE gift_card_id = wanted.card
             ORDER BY created_at DESC LIMIT 100) AS latest
         ORDER BY created_at";
-    /// An entry without an order comes from a restore, and stands for spending since the backup.
+    /// An entry without an order is a correction by a restore.
     WITHDRAWN = "SELECT coalesce(-sum(amount), 0) AS withdrawn FROM gift_card_entries
         WHERE gift_card_id = ANY($1) AND kind = 'withdrawn' AND order_id IS NOT NULL";
-    DEBIT = "SELECT order_id, EXISTS (SELECT FROM gift_card_entries WHERE id = $2) AS has_refund, debited, refundable
+    /// An overpayment whose refund was refused belongs to the customer.
+    KEPT = "SELECT sum(captured - promised - (
+            SELECT coalesce(sum(r.amount), 0) FROM refunds r
+            WHERE r.payment_id = p.id AND r.overpayment AND r.status = 'failed')) AS kept
+        FROM payments p WHERE (order_id = $1 OR added_to = $1)
+            AND EXISTS (SELECT FROM accounts a WHERE a.order_id = $1 AND a.stage = 'accepted')";
+    PURCHASE_OF_DEBITED_CARD = "SELECT order_id FROM gift_cards
+        WHERE id = (SELECT gift_card_id FROM gift_card_entries WHERE id = $1) AND source = 'sold'";
+    DEBIT = "SELECT order_id, EXISTS (SELECT FROM gift_card_entries WHERE id = $2) AS has_refund, debited, refundable,
+            greatest(0, coalesce(order_amount, amount) + refundable + (
+                SELECT sum(amount) FROM refunds
+                WHERE payment_id = $1 AND (id = $2 OR status = 'pending' OR provider_ref = id::text))) AS uncredited
         FROM gift_card_entries debit, LATERAL (
             SELECT -sum(amount) AS debited, -sum(coalesce(order_amount, amount)) AS refundable FROM gift_card_entries
             WHERE gift_card_id = debit.gift_card_id AND order_id = debit.order_id) AS rest
         WHERE id = $1";
+    /// The last of an order's entries on each card: a debit, or its refund.
+    KEPT_DEBITS = "SELECT DISTINCT ON (gift_card_id) gift_card_id, id, -amount AS debited FROM gift_card_entries
+        WHERE gift_card_id = ANY($1) AND order_id = $2 AND kind IN ('spent', 'refunded') ORDER BY gift_card_id, created_at DESC";
+    KEPT_CREDIT = "SELECT id, sum(amount) OVER () - (
+                SELECT coalesce(sum(amount), 0) FROM refunds WHERE provider_ref = $3 AND payment_id = ANY(ARRAY(
+                    SELECT id FROM payments WHERE order_id = $1 UNION ALL SELECT id FROM payments WHERE added_to = $1))) AS kept
+        FROM gift_cards WHERE order_id = $1 AND source = 'store_credit' ORDER BY amount = $2 DESC, id DESC LIMIT 1";
     CARD_TOTALS = "SELECT currency,
             coalesce(sum(amount) FILTER (WHERE heading = 'opening'), 0) AS opening,
             coalesce(sum(amount) FILTER (WHERE heading = 'sold'), 0) AS sold,
@@ -224,6 +245,41 @@ pub(super) async fn withdrawn(db: &Connection, cards: &[&Card], currency: Curren
     Ok(Money::from_decimal(db.query_one(WITHDRAWN, &[&ids]).await?.get("withdrawn"), currency)?)
 }
 
+/// Returns an order's captures less its refunds; `None` if its payments are gone, as a card outlives them.
+pub(super) async fn kept(db: &Connection, order_id: OrderId, currency: Currency) -> Result<Option<Money>, StoreError> {
+    let kept: Option<Decimal> = db.query_one(KEPT, &[&order_id]).await?.get("kept");
+    Ok(kept.map(|kept| Money::from_decimal(kept, currency)).transpose()?)
+}
+
+/// Returns the order that bought the card which made a payment.
+pub(super) async fn purchase_of_debited(db: &Connection, payment_id: PaymentId) -> Result<Option<OrderId>, StoreError> {
+    Ok(db.query_opt(PURCHASE_OF_DEBITED_CARD, &[&payment_id]).await?.and_then(|row| row.get("order_id")))
+}
+
+/// Returns the debits of an unpaid order, which a restore has kept. The amount is negative if one was refunded.
+pub(super) async fn kept_debits(
+    db: &Connection,
+    cards: &[GiftCardId],
+    order_id: OrderId,
+) -> Result<HashMap<GiftCardId, (PaymentId, Decimal)>, StoreError> {
+    if cards.is_empty() {
+        return Ok(HashMap::new());
+    }
+    let rows = db.query(KEPT_DEBITS, &[&cards, &order_id]).await?;
+    Ok(rows.iter().map(|row| (row.get("gift_card_id"), (row.get("id"), row.get("debited")))).collect())
+}
+
+/// Returns an order's store credit beyond its stored refunds, which a restore has kept, and the card that best fits `amount`.
+pub(super) async fn kept_credit(
+    db: &Connection,
+    order_id: OrderId,
+    amount: Money,
+) -> Result<Option<(GiftCardId, Money)>, StoreError> {
+    let row = db.query_opt(KEPT_CREDIT, &[&order_id, &amount.decimal(), &STORE_CREDIT]).await?;
+    let Some(row) = row.filter(|row| row.get::<_, Decimal>("kept") > Decimal::ZERO) else { return Ok(None) };
+    Ok(Some((row.get("id"), Money::from_decimal(row.get("kept"), amount.currency())?)))
+}
+
 /// The payment that a refund reverses.
 pub(super) struct Debit {
     pub order_id: Option<OrderId>,
@@ -231,6 +287,8 @@ pub(super) struct Debit {
     pub refundable: Money,
     /// The same in the card's currency.
     pub debited: Money,
+    /// The part of the payment's refunds that the ledger lacks, in the order's currency.
+    pub uncredited: Money,
     /// Whether this refund is in the ledger already.
     pub has_refund: bool,
 }
@@ -239,7 +297,8 @@ pub(super) async fn debit(db: &Connection, card: &Card, reversal: &Reversal) -> 
     let row = db.query_one(DEBIT, &[&reversal.charge, &reversal.key]).await?;
     let refundable = Money::from_decimal(row.get("refundable"), reversal.amount.currency())?;
     let debited = Money::from_decimal(row.get("debited"), card.shown.balance.currency())?;
-    Ok(Debit { order_id: row.get("order_id"), refundable, debited, has_refund: row.get("has_refund") })
+    let uncredited = Money::from_decimal(row.get("uncredited"), reversal.amount.currency())?;
+    Ok(Debit { order_id: row.get("order_id"), refundable, uncredited, debited, has_refund: row.get("has_refund") })
 }
 
 pub(super) async fn totals(

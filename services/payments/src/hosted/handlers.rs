@@ -58,7 +58,7 @@ impl HostedPaymentsApi for Payments {
         let reason = request.note.clone().filter(|note| !note.trim().is_empty());
         let operator = Operator { actor: caller.actor()?, reason };
         let operation = idempotency::Operation::new(PaymentsClient::MARK_PAID, caller, None, &(order_id, &request))?;
-        let providers = self.worker.providers();
+        let (providers, caller) = (self.worker.providers(), caller.clone());
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 // The row lock decides a race with the order's cancellation or expiry.
@@ -69,7 +69,7 @@ impl HostedPaymentsApi for Payments {
                     if !payment.in_account && amounts.all(|amount| *amount == expected && !payment.is_settled()) {
                         record_transfer(tx, &mut payment).await?
                     } else {
-                        accounts::record_money(tx, &providers, order_id, &request).await?
+                        accounts::record_money(tx, &providers, &caller, order_id, &request).await?
                     };
                 if let Some(id) = recorded {
                     let subject = Subject::of_saga(id.uuid(), payment.correlation_id);

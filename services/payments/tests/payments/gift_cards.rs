@@ -8,6 +8,7 @@ use payments_client::gift_cards::{
     CheckGiftCard, CreateGiftCard, GiftCard, GiftCardCode, GiftCardFilter, GiftCardPeriod, GiftCardWithCode,
     GiftCardsApi, ResolveGiftCards, UpdateGiftCard,
 };
+use payments_client::{CreateRefund, PaymentsApi};
 use serde_json::{Value, json};
 use service::{IdempotencyKey, PageQuery, Role};
 use testkit::eventually;
@@ -35,7 +36,7 @@ async fn resolve(shop: &Shop, order: &Order, codes: &[&GiftCardCode]) -> Vec<Gif
 }
 
 /// Requests an order's payment, and returns the type of the reply.
-async fn pay(shop: &Shop, order: &Order, cards: &[GiftCardUse], sold: &[Value]) -> String {
+pub async fn pay(shop: &Shop, order: &Order, cards: &[GiftCardUse], sold: &[Value]) -> String {
     let request = json!({"order_id": order.id, "user_id": order.user, "statuses": [], "amount": order.amount,
         "payment_method": order.method, "due_at": order.due_at, "gift_cards": cards, "gift_cards_sold": sold});
     let request: PaymentRequested = serde_json::from_value(request).unwrap();
@@ -45,6 +46,21 @@ async fn pay(shop: &Shop, order: &Order, cards: &[GiftCardUse], sold: &[Value]) 
         names.find(|name| name == "PaymentProcessed" || name == "PaymentFailed").ok_or_else(|| "no reply".to_owned())
     })
     .await
+}
+
+/// Returns an order line that sells one card.
+pub fn card_line(value: &str) -> Value {
+    json!({"product_id": ProductId::new(), "quantity": 1, "value": euro(value)})
+}
+
+/// Returns the balances of an order's cards.
+pub async fn balances(shop: &Shop, order: &Order) -> Vec<String> {
+    let cards = shop.service.gift_cards_of_orders(&admin(), &[order.id]).await.unwrap();
+    cards.iter().map(|card| card.balance.amount()).collect()
+}
+
+fn plain_refund(amount: &str) -> CreateRefund {
+    CreateRefund { amount: Some(euro(amount)), reason: "unwanted".to_owned(), ..CreateRefund::default() }
 }
 
 /// Returns opening, sold, given, spent, refunded, withdrawn and outstanding, for days relative to today.
@@ -109,6 +125,18 @@ async fn no_card_is_debited_if_one_is_disabled_short_repeated_or_resolved_by_ano
 }
 
 #[tokio::test]
+async fn a_checkout_that_resumes_after_a_restore_uses_its_earlier_debit() {
+    let shop = Shop::open().await;
+    let (card, order) = (create(&shop, "30").await, Order::new("gift_card", "10"));
+    let uses = resolve(&shop, &order, &[&card.code]).await;
+    let debit = "WITH card AS (UPDATE payments.gift_cards SET balance = 20 RETURNING id)
+        INSERT INTO payments.gift_card_entries SELECT gen_random_uuid(), id, 'spent', -10, $1 FROM card";
+    shop.owner.execute(debit, &[&order.id]).await.unwrap();
+    assert_eq!(pay(&shop, &order, &uses, &[]).await, "PaymentProcessed");
+    assert_eq!(check(&shop, &card.code.0).await, "20.00");
+}
+
+#[tokio::test]
 async fn a_live_shop_refuses_test_cards_and_leaves_them_out_of_the_report() {
     let config = fast_polling();
     let settings = config.shop.clone();
@@ -164,4 +192,42 @@ async fn refunding_a_purchase_withdraws_only_unspent_value_and_cancelling_it_rev
     let enable = UpdateGiftCard { disabled: Some(false), note: None };
     let refused = shop.service.update_gift_card(&admin(), cards[1].id, enable).await.unwrap_err();
     assert_eq!(refused.code, "gift_card_disabled");
+}
+
+#[tokio::test]
+async fn a_plain_refund_beyond_the_goods_reduces_the_cards_in_proportion() {
+    let (shop, order) = (Shop::open().await, Order::new("pm_card_visa", "62.50"));
+    pay(&shop, &order, &[], &[card_line("40"), card_line("10")]).await;
+    let payment = shop.shown(&order).await.id;
+    for (amount, expected) in [("12.50", ["40.00", "10.00"]), ("37.50", ["10.00", "2.50"]), ("0.01", ["10.00", "2.49"])]
+    {
+        shop.service.refund(&admin(), payment, plain_refund(amount)).await.unwrap();
+        assert_eq!(balances(&shop, &order).await, expected);
+    }
+}
+
+#[tokio::test]
+async fn spent_value_is_not_refunded_and_if_it_was_refunded_elsewhere_it_never_returns_to_the_card() {
+    let (shop, purchase) = (Shop::open().await, Order::new("pm_card_visa", "62.50"));
+    pay(&shop, &purchase, &[], &[card_line("50")]).await;
+    let card = shop.service.gift_cards_of_orders(&admin(), &[purchase.id]).await.unwrap()[0].id;
+    let code = shop.service.gift_card_code(&admin(), card).await.unwrap().code;
+    let spending = Order::new("gift_card", "30");
+    pay(&shop, &spending, &resolve(&shop, &spending, &[&code]).await, &[]).await;
+
+    let payment = shop.shown(&purchase).await.id;
+    for amount in ["32.51", "62.50"] {
+        let staff = admin().with_idempotency_key(Some(IdempotencyKey::new("1").unwrap()));
+        let refused = shop.service.refund(&staff, payment, plain_refund(amount)).await.unwrap_err();
+        assert_eq!(refused.code, "gift_card_spent");
+    }
+    assert!(shop.shown(&purchase).await.refunds.is_empty());
+    assert_eq!(balances(&shop, &purchase).await, ["20.00"]);
+
+    let made = CreateRefund { returned_elsewhere: true, ..plain_refund("50") };
+    shop.service.refund(&admin(), payment, made).await.unwrap();
+    assert_eq!(balances(&shop, &purchase).await, ["0.00"]);
+    shop.request_refund(&spending).await;
+    shop.wait_for_event(&spending, "PaymentRefunded", 2).await;
+    assert_eq!(balances(&shop, &purchase).await, ["12.50"]);
 }

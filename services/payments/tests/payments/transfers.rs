@@ -1,12 +1,15 @@
 //! Bank transfers: marking them as paid, and refunds made by hand.
 
-use events::{Draft, ItemRefundRequested, RefundId, UserId};
+use events::{Draft, ItemRefundRequested, PaymentRequested, RefundId, UserId};
 use payments_client::hosted::{HostedPaymentsApi, MarkPaid};
 use payments_client::{
     CreateRefund, Payment, PaymentStatus, PaymentsApi, RefundResolution, RefundStatus, ResolveRefund,
     StalledRefundsApi, TakeBackRefund,
 };
+use serde_json::json;
+use service::{Caller, Claims, Permission, Role};
 
+use crate::gift_cards::{balances, card_line};
 use crate::support::{Order, Shop, admin, euro};
 
 async fn awaited(shop: &Shop) -> Order {
@@ -155,4 +158,31 @@ async fn a_transfer_that_meets_the_end_of_its_order_is_due_for_a_refund() {
     let due = shop.service.refunds_due(&admin()).await.unwrap();
     assert_eq!(due.iter().map(|payment| payment.refund_due).collect::<Vec<_>>(), [Some(euro("20.00")); 3]);
     shop.close().await;
+}
+
+#[tokio::test]
+async fn recording_money_that_buys_gift_cards_needs_the_refunds_permission() {
+    let (shop, order) = (Shop::open().await, Order::new("bank_transfer", "500"));
+    let request = json!({"order_id": order.id, "user_id": order.user, "statuses": [], "amount": order.amount,
+        "payment_method": order.method, "due_at": order.due_at, "gift_cards_sold": [card_line("500")]});
+    let request: PaymentRequested = serde_json::from_value(request).unwrap();
+    shop.send(vec![Draft::new(&request, 1, order.correlation, "orders")]).await;
+    let goods = awaited(&shop).await;
+    let staff = |permissions: &[Permission]| {
+        let mut claims = Claims::new(order.user, "sam@example.com", "sam", Role::User);
+        claims.scopes = permissions.iter().copied().collect();
+        Caller { claims: Some(claims.into()), ..admin() }
+    };
+
+    let packer = staff(&[Permission::OrdersWrite]);
+    for amount in [None, Some(euro("499.99")), Some(euro("600"))] {
+        let refused = shop.service.mark_paid(&packer, order.id, MarkPaid { amount, ..MarkPaid::default() }).await;
+        assert_eq!(refused.unwrap_err().code, "forbidden");
+    }
+    assert!(balances(&shop, &order).await.is_empty());
+    shop.service.mark_paid(&packer, goods.id, MarkPaid::default()).await.unwrap();
+
+    let accountant = staff(&[Permission::OrdersWrite, Permission::RefundsWrite]);
+    shop.service.mark_paid(&accountant, order.id, MarkPaid::default()).await.unwrap();
+    assert_eq!(balances(&shop, &order).await, ["500.00"]);
 }

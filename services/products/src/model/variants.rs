@@ -118,16 +118,13 @@ pub struct Description {
 impl Description {
     /// The description after an edit. New HTML also provides the text; new text alone removes the outdated HTML.
     ///
-    /// Errors: 422 if the HTML is nested too deeply, or if it or its text is too long.
+    /// Errors: 422 if the HTML is too complex, or if it or its text is too long.
     pub fn edited(self, text: Option<Option<String>>, html: Option<Option<String>>) -> Result<Description, Error> {
         match (text, html) {
             (text, Some(Some(html))) => {
-                if catalogue_values::html::is_too_deep(&html) {
-                    let message = format!("must not nest tags more than {} deep", catalogue_values::html::MAX_DEPTH);
-                    return Err(Error::invalid("description_html", "too_long", message));
-                }
-                let html = catalogue_values::html::sanitize(&html);
-                let text = text.unwrap_or_else(|| Some(catalogue_values::html::to_text(&html)));
+                let html = catalogue_values::html::sanitize(&html)
+                    .map_err(|limit| Error::invalid("description_html", "too_long", limit.to_string()))?;
+                let text = text.unwrap_or_else(|| Some(catalogue_values::html::text_of_sanitized(&html)));
                 let text_chars = text.as_ref().map_or(0, |text| text.chars().count());
                 if html.chars().count() > MAX_HTML_CHARS || text_chars > products_client::MAX_DESCRIPTION_CHARS {
                     let message = "must be at most 100000 characters after sanitising, and 50000 as plain text";

@@ -5,6 +5,7 @@ use std::collections::{HashMap, HashSet};
 use std::sync::LazyLock;
 
 use ammonia::Builder;
+pub use html_limits::{TooComplex, check};
 
 /// Allowed elements that start a new line.
 const BLOCKS: [&str; 25] = [
@@ -49,14 +50,6 @@ const SECTIONS: [&str; 9] =
 const UNWRAPPED: [&str; 9] = ["span", "font", "meta", "html", "body", "video", "audio", "embed", "link"];
 /// Elements whose removal a reader notices.
 const EMBEDDED: [&str; 8] = ["iframe", "video", "audio", "embed", "object", "svg", "script", "form"];
-/// Elements that need no end tag.
-const UNCLOSED: [&str; 19] = [
-    "br", "hr", "img", "meta", "link", "input", "source", "embed", "col", "wbr", "area", "param", "p", "li", "dt",
-    "dd", "tr", "td", "th",
-];
-
-/// Maximum depth of nested elements. Parsing time grows with the square of the depth.
-pub const MAX_DEPTH: usize = 500;
 
 /// Removing an element can leave markup that parses differently, so cleaning is repeated until nothing changes.
 const PASSES: usize = 8;
@@ -85,43 +78,23 @@ static SANITIZER: LazyLock<Builder<'static>> = LazyLock::new(|| {
 
 /// Removes everything but formatting, lists, tables, headings, links and https images. `h1` becomes `h2`, because the
 /// product's name is the page's heading. Sanitising the result again does not change it.
-pub fn sanitize(html: &str) -> String {
+pub fn sanitize(html: &str) -> Result<String, TooComplex> {
     let mut current = Cow::Borrowed(html);
     for _ in 0..PASSES {
+        check(&current)?;
         let clean = rewrite(&SANITIZER.clean(&current).to_string());
         if clean == current {
             break;
         }
         current = Cow::Owned(clean);
     }
-    current.into_owned()
+    Ok(current.into_owned())
 }
 
 /// The text of an HTML fragment, with entities decoded and blocks on lines of their own.
-pub fn to_text(html: &str) -> String {
-    text_of_sanitized(&SANITIZER.clean(html).to_string())
-}
-
-/// Whether more than [`MAX_DEPTH`] elements are open at once. It does not parse, so it can run before [`sanitize`].
-pub fn is_too_deep(html: &str) -> bool {
-    let mut open: Vec<&str> = Vec::new();
-    for tag in html.split('<').skip(1) {
-        let name = tag_name(tag);
-        let is_element = name.starts_with(|c: char| c.is_ascii_alphabetic()) && !name.contains(['@', '.']);
-        // Only SVG elements close themselves.
-        let is_closed = !is_block(name) && tag.split('>').next().is_some_and(|inner| inner.ends_with('/'));
-        if tag.starts_with('/') {
-            if let Some(position) = open.iter().rposition(|other| other.eq_ignore_ascii_case(name)) {
-                open.remove(position);
-            }
-        } else if is_element && !is_closed && !UNCLOSED.iter().any(|other| other.eq_ignore_ascii_case(name)) {
-            open.push(name);
-        }
-        if open.len() > MAX_DEPTH {
-            return true;
-        }
-    }
-    false
+pub fn to_text(html: &str) -> Result<String, TooComplex> {
+    check(html)?;
+    Ok(text_of_sanitized(&SANITIZER.clean(html).to_string()))
 }
 
 /// The start tags, without their brackets, of the images and embedded content that sanitising removes.

@@ -24,9 +24,9 @@ pub(crate) fn product<'a, T>(
     mut variant: impl FnMut(Row<'a>, &T) -> Result<Variant, Rejection>,
 ) -> Option<Product> {
     let others = variant_rows.iter().filter(|row| row.line() != first_row.line());
-    let check_depths =
-        || std::iter::once(&first_row).chain(others.clone()).try_for_each(|&row| description::check_depth(row));
-    let (product, shared) = match first_row.check_width().and_then(|()| check_depths()).and_then(|()| product()) {
+    let check_markup =
+        || std::iter::once(&first_row).chain(others.clone()).try_for_each(|&row| description::check_markup(row));
+    let (product, shared) = match first_row.check_width().and_then(|()| check_markup()).and_then(|()| product()) {
         Ok(read) => read,
         Err(rejection) => {
             let message = format!("The product's row, line {}, is not imported. Correct it first.", first_row.line());

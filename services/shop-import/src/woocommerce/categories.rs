@@ -20,8 +20,7 @@ pub fn read(file: &File) -> Categories {
         let mut path: CategoryPath = ancestors.take(limits::CATEGORY_DEPTH).filter_map(name).collect();
         path.reverse();
         let slug = slug_of(record).unwrap_or(slug::from_name(path.last()?));
-        let markup = Some(json::raw(&record["description"])).filter(|markup| !html::is_too_deep(markup));
-        let description = markup.map(|markup| html::to_text(&markup)).filter(|text| !text.is_empty());
+        let description = html::to_text(&json::raw(&record["description"])).ok().filter(|text| !text.is_empty());
         Some(Category { path, slug, description })
     };
     records.iter().filter_map(|(&id, record)| Some((id, category(record)?))).collect()

@@ -8,7 +8,7 @@ use chrono::Utc;
 use hmac::{Hmac, KeyInit, Mac};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use products_client::woocommerce::FetchWooCommerce;
-use reqwest::header::ACCEPT;
+use reqwest::header::{ACCEPT, LINK};
 use reqwest::{RequestBuilder, Response, StatusCode, Url};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -21,6 +21,8 @@ use super::lists::List;
 
 /// For a page with its redirects. A step must end within the default request timeout.
 const TIMEOUT: Duration = Duration::from_secs(22);
+/// For the web page that names the API. The rest of [`TIMEOUT`] is left for the usual addresses.
+const LINK_TIMEOUT: Duration = Duration::from_secs(8);
 const MAX_PAGE_BYTES: usize = 8 << 20;
 /// A higher number in a header is not believed.
 const MAX_COUNT: u32 = 10_000_000;
@@ -31,7 +33,7 @@ const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 pub struct Access(Permalinks, Authentication);
 
-#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
 enum Permalinks {
     Pretty,
     /// The route is a query parameter.
@@ -41,10 +43,10 @@ enum Permalinks {
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 enum Authentication {
     Basic,
-    /// One-legged OAuth 1.0a, the only way that WooCommerce accepts over http.
+    /// One-legged OAuth 1.0a, for http and for servers that drop the `Authorization` header. The URL has a signature
+    /// instead of the secret. A fetch that 0.3.0 started may have stored `Query`.
+    #[serde(alias = "Query")]
     Signed,
-    /// The last resort if the server drops the `Authorization` header, because it may log the key.
-    Query,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -113,7 +115,7 @@ enum Reply {
 
 /// A shop and its key, for the duration of one step.
 pub struct Connection<'a> {
-    /// The home page, with a slash at the end.
+    /// The page that the merchant entered, with a slash at the end.
     pub site: Url,
     client: &'a GuardedClient,
     key: &'a str,
@@ -131,39 +133,73 @@ impl<'a> Connection<'a> {
         })
     }
 
-    /// Finds the way in which the site lets the key read a list.
-    pub async fn discover(&self, list: List) -> Result<Access, Failure> {
-        use Authentication::{Basic, Query, Signed};
-        let ways = if self.site.scheme() == "https" { [Basic, Signed, Query] } else { [Signed, Basic, Query] };
+    /// Finds the API's root, and the way in which it lets the key read a list.
+    pub async fn discover(&self, list: List) -> Result<(Url, Access), Failure> {
         in_time(async {
-            let mut failure = None;
-            for permalinks in [Permalinks::Pretty, Permalinks::Plain] {
-                for access in ways.map(|way| Access(permalinks, way)) {
-                    match self.get(access, PageRequest { list, number: 1, size: 1 }).await? {
-                        Reply::Page(_) => return Ok(access),
-                        // The header has arrived, so no other way helps.
-                        Reply::Error(_, code)
-                            if matches!(access.1, Basic) && code == "woocommerce_rest_authentication_error" =>
-                        {
-                            return Err(Failure::Permanent(key_refused()));
-                        }
-                        Reply::Error(status, _) if is_refusal(status) => failure = Some(key_refused()),
-                        Reply::Other(status) if is_refusal(status) => {
-                            let cause = format!("a firewall or password protection responded with {status}");
-                            failure = failure.or_else(|| Some(not_found(&cause)));
-                        }
-                        Reply::Error(..) | Reply::Other(_) => break,
-                    }
+            let (home, link) = self.locate().await;
+            match link {
+                // WordPress may be set to another scheme or `www` than its server responds at.
+                Some(link) if is_same_site(&home, &link) || is_same_site(&link, &home) => {
+                    let mut root = home;
+                    root.set_path(link.path());
+                    root.set_query(link.query());
+                    self.try_roots(roots(&folder(root.clone()), Some(root)), list).await
                 }
+                // Behind a proxy, WordPress may not know its public address.
+                Some(link) => self.try_roots(roots(&home, None), list).await.map_err(|failure| match failure {
+                    Failure::Permanent(_) => elsewhere(&link),
+                    failure => failure,
+                }),
+                None => self.try_roots(roots(&home, None), list).await,
             }
-            let cause = "use the URL of the site's home page, and check that WooCommerce is active";
-            Err(Failure::Permanent(failure.unwrap_or_else(|| not_found(cause))))
         })
         .await
     }
 
-    pub async fn page(&self, access: Access, request: PageRequest) -> Result<Page, Failure> {
-        let reason = match in_time(self.get(access, request)).await? {
+    /// Requests the entered page without the key. Returns its URL at the site's own origin, and the API that it names.
+    async fn locate(&self) -> (Url, Option<Url>) {
+        let approve = |from: &Url, to: Url| if is_same_site(from, &to) { Ok(to) } else { Err(elsewhere(&to)) };
+        let request = self.client.follow(self.site.clone(), |request, _| request, approve);
+        // The API may work although the page does not. Otherwise its requests report the failure.
+        let Ok(Ok(Some(response))) = tokio::time::timeout(LINK_TIMEOUT, request).await else {
+            return (self.site.clone(), None);
+        };
+        let mut home = response.url().clone();
+        let link =
+            response.headers().get_all(LINK).iter().find_map(|links| home.join(api_link(links.to_str().ok()?)?).ok());
+        home.set_path(self.site.path());
+        (folder(home), link)
+    }
+
+    async fn try_roots(&self, roots: Vec<(Url, Permalinks)>, list: List) -> Result<(Url, Access), Failure> {
+        use Authentication::{Basic, Signed};
+        let mut failure = None;
+        for (root, permalinks) in roots {
+            for way in if root.scheme() == "https" { [Basic, Signed] } else { [Signed, Basic] } {
+                let access = Access(permalinks, way);
+                match self.get(root.clone(), access, PageRequest { list, number: 1, size: 1 }).await? {
+                    Reply::Page(_) => return Ok((root, access)),
+                    // The header has arrived, so no other way helps.
+                    Reply::Error(_, code)
+                        if matches!(way, Basic) && code == "woocommerce_rest_authentication_error" =>
+                    {
+                        return Err(Failure::Permanent(key_refused()));
+                    }
+                    Reply::Error(status, _) if is_refusal(status) => failure = Some(key_refused()),
+                    Reply::Other(status) if is_refusal(status) => {
+                        let cause = format!("a firewall or password protection responded with {status}");
+                        failure = failure.or_else(|| Some(not_found(&cause)));
+                    }
+                    Reply::Error(..) | Reply::Other(_) => break,
+                }
+            }
+        }
+        let cause = "use the URL of the site's home page, and check that WooCommerce is active";
+        Err(Failure::Permanent(failure.unwrap_or_else(|| not_found(cause))))
+    }
+
+    pub async fn page(&self, root: &Url, access: Access, request: PageRequest) -> Result<Page, Failure> {
+        let reason = match in_time(self.get(root.clone(), access, request)).await? {
             Reply::Page(page) => return Ok(page),
             Reply::Error(StatusCode::UNAUTHORIZED, _) => return Err(Failure::Permanent(key_refused())),
             // The preview says which settings are missing.
@@ -183,14 +219,13 @@ impl<'a> Connection<'a> {
         Err(Failure::Temporary(Setback::new(reason)))
     }
 
-    async fn get(&self, Access(permalinks, way): Access, request: PageRequest) -> Result<Reply, Failure> {
+    async fn get(&self, mut url: Url, Access(permalinks, way): Access, request: PageRequest) -> Result<Reply, Failure> {
         let (number, size) = (request.number.to_string(), request.size.to_string());
         let route = format!("/wc/v3/{}", request.list.route());
         let mut query: Vec<(&str, &str)> = request.list.parameters();
         query.extend([("page", number.as_str()), ("per_page", size.as_str())]);
-        let mut url = self.site.clone();
         match permalinks {
-            Permalinks::Pretty => url.set_path(&format!("{}wp-json{route}", self.site.path())),
+            Permalinks::Pretty => url.set_path(&format!("{}{route}", url.path().trim_end_matches('/'))),
             Permalinks::Plain => query.push(("rest_route", &route)),
         }
         match self.client.follow(url, |request, url| self.prepare(request, url, &query, way), approve_redirect).await? {
@@ -203,7 +238,6 @@ impl<'a> Connection<'a> {
         let request = get.header(ACCEPT, "application/json").query(query);
         match way {
             Authentication::Basic => request.basic_auth(self.key, Some(self.secret)),
-            Authentication::Query => request.query(&[("consumer_key", self.key), ("consumer_secret", self.secret)]),
             Authentication::Signed => {
                 let (nonce, now) = (Uuid::new_v4().simple().to_string(), Utc::now().timestamp().to_string());
                 let oauth = [
@@ -233,7 +267,7 @@ fn signature(url: &Url, mut parameters: Vec<(&str, &str)>, secret: &str) -> Stri
 /// The home page of the site, also if the merchant pastes a URL of its dashboard or API.
 fn site(text: &str, client: &GuardedClient, hosts: Hosts) -> Result<Url, Error> {
     let url = Url::parse(text).ok().filter(|url| matches!(url.scheme(), "http" | "https"));
-    let mut url = url.ok_or_else(|| invalid_url("write it like https://shop.example.com"))?;
+    let url = url.ok_or_else(|| invalid_url("write it like https://shop.example.com"))?;
     client.check(&url).map_err(|private| invalid_url(&private.reason))?;
     if url.scheme() == "http" && hosts == Hosts::Public {
         return Err(invalid_url("it must use https; PRODUCTS_IMAGE_HOSTS=any allows http and private addresses"));
@@ -241,24 +275,56 @@ fn site(text: &str, client: &GuardedClient, hosts: Hosts) -> Result<Url, Error> 
     if !url.username().is_empty() || url.password().is_some() {
         return Err(invalid_url("it must not contain a user name or password"));
     }
-    let folders = url.path().split('/').take_while(|folder| !["wp-admin", "wp-json"].contains(folder));
+    Ok(folder(url))
+}
+
+/// Cuts a URL before WordPress's own paths, and ends it with a slash.
+fn folder(mut url: Url) -> Url {
+    let folders = url.path().split('/').take_while(|folder| !["wp-admin", "wp-json", "index.php"].contains(folder));
     let path: String = folders.filter(|folder| !folder.is_empty()).flat_map(|folder| [folder, "/"]).collect();
     url.set_path(&path);
     url.set_query(None);
     url.set_fragment(None);
-    Ok(url)
+    url
 }
 
+/// The API's root in a `Link` header, which WordPress sends with every page.
+fn api_link(header: &str) -> Option<&str> {
+    let mut links = header.split('<').filter_map(|link| link.split_once('>'));
+    let names_api =
+        |parameters: &str| parameters.split(['"', '=', ' ', ';', ',']).any(|word| word == "https://api.w.org/");
+    links.find(|(_, parameters)| names_api(parameters)).map(|(target, _)| target)
+}
+
+/// The roots to try: the linked one, and then the usual ones, because caches and plugins remove the link.
+fn roots(home: &Url, link: Option<Url>) -> Vec<(Url, Permalinks)> {
+    use Permalinks::{Plain, Pretty};
+    let linked = link.map(|mut root| {
+        let permalinks = if root.query_pairs().any(|(name, _)| name == "rest_route") { Plain } else { Pretty };
+        root.set_query(None);
+        (root, permalinks)
+    });
+    // WooCommerce 10 reads the key only if the URL contains `wp-json/wc/`, even with plain permalinks.
+    let usual = [("wp-json/", Pretty), ("index.php/wp-json/", Pretty), ("", Plain), ("index.php/wp-json/wc/v3", Plain)];
+    let usual = usual.into_iter().filter_map(|(path, permalinks)| Some((home.join(path).ok()?, permalinks)));
+    linked.clone().into_iter().chain(usual.filter(|root| Some(root) != linked.as_ref())).collect()
+}
+
+/// A request with the key stays at its origin.
 fn approve_redirect(from: &Url, mut to: Url) -> Result<Url, Failure> {
-    if !is_same_site(from, &to) {
-        let cause = format!("it redirects to {}; if that is your shop, use its URL", to.origin().ascii_serialization());
-        return Err(Failure::Permanent(not_found(&cause)));
+    if from.origin() != to.origin() {
+        return Err(elsewhere(&to));
     }
     to.set_query(None);
     Ok(to)
 }
 
-/// Whether the key may follow a redirect: to another path, to https, or to the name with or without `www`. An IP
+fn elsewhere(url: &Url) -> Failure {
+    let cause = format!("it points to {}; if that is your shop, use its URL", url.origin().ascii_serialization());
+    Failure::Permanent(not_found(&cause))
+}
+
+/// Whether a URL is still the merchant's site: another path, https, or the name with or without `www`. An IP
 /// address cannot change, and the client's resolver checks a name.
 fn is_same_site(from: &Url, to: &Url) -> bool {
     let names = from.domain().zip(to.domain());
@@ -318,7 +384,7 @@ pub fn not_found(cause: &str) -> Error {
 fn key_refused() -> Error {
     Error::conflict(
         "woocommerce_key_refused",
-        "WooCommerce refused the API key; it needs read access, an administrator as its user, and permalinks other than Plain",
+        "WooCommerce refused the API key; it needs read access, an administrator as its user, permalinks other than Plain, and a server that passes on the Authorization header or has the right time",
     )
 }
 
@@ -343,7 +409,7 @@ mod tests {
     }
 
     #[test]
-    fn the_key_follows_redirects_only_within_its_site() {
+    fn the_api_is_looked_for_only_within_the_site() {
         let follows = |from: &str, to: &str| is_same_site(&from.parse().unwrap(), &to.parse().unwrap());
         assert!(follows("http://example.com/a", "https://www.example.com/b"));
         for other in ["http://example.com", "https://example.com:8443", "https://blog.example.com", "https://10.0.0.1"]

@@ -7,6 +7,7 @@ use futures_util::future::join_all;
 use products::importing::writing_actor;
 use products_client::imports::ImportKind;
 use products_client::woocommerce::{FetchWooCommerce, WooCommerceApi, WooCommerceFetch, WooCommerceKind};
+use reqwest::Url;
 use service::{Caller, Error, async_methods, validate};
 
 use super::connection::{Connection, Failure, Setback, not_found};
@@ -66,9 +67,10 @@ impl WooCommerceApi for Imports {
 /// Sends the next requests. Returns the lines to store, and the reason if a request has to be repeated.
 async fn next_pages(connection: &Connection<'_>, fetch: &mut Fetch) -> Result<(String, Option<Setback>), Error> {
     let (mut lines, mut failure) = (String::new(), None);
-    if let Some(access) = fetch.progress.access {
+    if let (Some(root), Some(access)) = (&fetch.progress.root, fetch.progress.access) {
+        let root = Url::parse(root).map_err(Error::internal)?;
         let requests = fetch.progress.requests();
-        let pages = join_all(requests.clone().into_iter().map(|request| connection.page(access, request))).await;
+        let pages = join_all(requests.clone().into_iter().map(|request| connection.page(&root, access, request))).await;
         for (request, page) in requests.into_iter().zip(pages) {
             match page {
                 Ok(mut page) => {
@@ -79,8 +81,8 @@ async fn next_pages(connection: &Connection<'_>, fetch: &mut Fetch) -> Result<(S
             }
         }
     } else {
-        match connection.discover(List::Records(fetch.kind)).await {
-            Ok(access) => fetch.progress.access = Some(access),
+        match Box::pin(connection.discover(List::Records(fetch.kind))).await {
+            Ok((root, access)) => (fetch.progress.root, fetch.progress.access) = (Some(root.into()), Some(access)),
             Err(error) => failure = Some(error),
         }
     }

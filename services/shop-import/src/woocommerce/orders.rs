@@ -126,8 +126,10 @@ fn item(line: &Value, amounts: &Amounts) -> Result<ImportedItem, String> {
 /// Translation plugins leave tags in the names of variations.
 fn name(line: &Value) -> String {
     let name = json::raw(&line["name"]);
-    if name.contains("</") && !html::is_too_deep(&name) {
-        html::to_text(&name)
+    if name.contains("</")
+        && let Ok(text) = html::to_text(&name)
+    {
+        text
     } else {
         html::decode_entities(&name).into_owned()
     }

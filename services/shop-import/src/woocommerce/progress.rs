@@ -30,6 +30,9 @@ const CONCURRENCY: usize = 4;
 pub struct Progress {
     /// `None` until the API has accepted the key.
     pub access: Option<Access>,
+    /// The URL of the API's root, found together with `access`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub root: Option<String>,
     /// Records of the main list that are fetched, and that WooCommerce has announced.
     pub fetched: u32,
     pub total: Option<u32>,
@@ -113,7 +116,7 @@ impl Cursor {
 impl Progress {
     pub fn new(kind: WooCommerceKind) -> Progress {
         let cursors = List::of(kind).into_iter().map(Cursor::new).collect();
-        Progress { access: None, fetched: 0, total: None, cursors, failures: 0, slowdown: 0 }
+        Progress { access: None, root: None, fetched: 0, total: None, cursors, failures: 0, slowdown: 0 }
     }
 
     pub fn is_complete(&self) -> bool {

@@ -320,11 +320,11 @@ impl FaultInjector {
         proxy.pass();
     }
 
-    /// Unbinds all queues of one exchange. On PostgreSQL only the owner can bind them again, as `prost migrate up` does.
+    /// Unbinds queues of one exchange. On PostgreSQL only the owner can bind them again, as `prost migrate up` does.
     async fn unbind_for(&mut self, duration: Duration, random: &mut SmallRng) {
         let exchange = *Exchange::ALL.choose(random).expect("there are exchanges");
         if self.shop.rabbit.is_some() {
-            return self.unbind_in_rabbit_for(duration, exchange).await;
+            return self.unbind_in_rabbit_for(duration, exchange, random).await;
         }
         let owner = self.owner().await;
         let sql = "DELETE FROM messaging.bindings USING messaging.queues
@@ -334,35 +334,18 @@ impl FaultInjector {
         messaging::declare_queues(&owner).await.expect("bind again");
     }
 
-    /// RabbitMQ reports only whether any queue took a message, so the guarantees exclude a partly bound exchange. A service
-    /// that reconnects binds queues one at a time. Therefore only the publisher runs while bindings are missing, and it
-    /// cannot publish while this test changes them.
-    async fn unbind_in_rabbit_for(&mut self, duration: Duration, exchange: Exchange) {
-        /// Lets the broker handle what it has already read.
-        const DRAIN: Duration = Duration::from_secs(1);
-        let (exchange, publisher) = match exchange {
-            Exchange::Products => (exchange, "products"),
-            Exchange::Cart => (exchange, "cart"),
-            // The gateway's live feed is bound to the orders' exchange too, and only its own connection can unbind it.
-            Exchange::Orders | Exchange::Payments => (Exchange::Payments, "payments"),
-        };
+    /// Unbinds one of the exchange's queues or all of them, while the services run.
+    async fn unbind_in_rabbit_for(&mut self, duration: Duration, exchange: Exchange, random: &mut SmallRng) {
+        let mut queues: Vec<_> = QUEUES.iter().filter(|queue| queue.exchange == exchange).collect();
+        if random.random_bool(0.5) {
+            queues = vec![*queues.choose(random).expect("every exchange has a queue")];
+        }
         self.shop.recover().await;
-        let shop = &self.shop;
-        let (rabbit, broker) = shop.rabbit.as_ref().zip(shop.broker.as_ref()).expect("a private RabbitMQ");
-        rabbit.raise_memory_alarm().await;
-        SERVICES
-            .iter()
-            .filter(|service| **service != publisher)
-            .for_each(|service| shop.signal(service, Signal::SIGSTOP));
-        sleep(DRAIN).await;
-        testkit::unbind_in_rabbit(broker.url(), QUEUES.iter().filter(|queue| queue.exchange == exchange)).await;
-        rabbit.lift_memory_alarm().await;
+        let broker = self.shop.broker.as_ref().expect("a private RabbitMQ");
+        testkit::unbind_in_rabbit(broker.url(), queues.into_iter()).await;
         sleep(duration).await;
         // A relay without events has not noticed the loss.
-        shop.signal(publisher, Signal::SIGSTOP);
-        sleep(DRAIN).await;
         broker.transport().declare().await.expect("bind again");
-        SERVICES.iter().for_each(|service| shop.signal(service, Signal::SIGCONT));
     }
 
     async fn owner(&self) -> Client {

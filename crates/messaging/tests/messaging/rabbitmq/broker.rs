@@ -21,12 +21,10 @@ impl Operator {
         Operator { channel, _connection: connection }
     }
 
-    /// Removes all of the queue's bindings to its topic exchange.
-    pub async fn unbind(&self, queue: &Queue) {
-        for key in queue.routing_keys {
-            let (name, exchange) = (queue.name().into(), queue.exchange.name().into());
-            self.channel.queue_unbind(name, exchange, (*key).into(), FieldTable::default()).await.expect("unbind");
-        }
+    /// Declares a third-party queue with the same bindings as `like`.
+    pub async fn bind_outsider(&self, name: &str, like: &Queue, arguments: FieldTable) {
+        self.channel.queue_declare(name.into(), QueueDeclareOptions::default(), arguments).await.expect("declare");
+        self.bind_to_topic(name, like).await;
     }
 
     /// Declares a full third-party queue with the same bindings as `like`.
@@ -34,19 +32,14 @@ impl Operator {
         let mut arguments = FieldTable::default();
         arguments.insert("x-max-length".into(), AMQPValue::LongInt(0));
         arguments.insert("x-overflow".into(), AMQPValue::LongString("reject-publish".into()));
-        self.channel.queue_declare("full".into(), QueueDeclareOptions::default(), arguments).await.expect("declare");
+        self.bind_outsider("full", like, arguments).await;
+    }
+
+    /// Binds a queue to the topic exchange, as third parties and release 0.3.0 do.
+    pub async fn bind_to_topic(&self, name: &str, like: &Queue) {
         for key in like.routing_keys {
-            let (exchange, key) = (like.exchange.name(), *key);
-            self.channel
-                .queue_bind(
-                    "full".into(),
-                    exchange.into(),
-                    key.into(),
-                    QueueBindOptions::default(),
-                    FieldTable::default(),
-                )
-                .await
-                .expect("bind");
+            let (exchange, key, options) = (like.exchange.name().into(), (*key).into(), QueueBindOptions::default());
+            self.channel.queue_bind(name.into(), exchange, key, options, FieldTable::default()).await.expect("bind");
         }
     }
 

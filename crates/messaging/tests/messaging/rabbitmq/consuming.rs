@@ -1,6 +1,5 @@
 //! Consuming from RabbitMQ: retries, acknowledgements, dead letters and lost subscriptions.
 
-use std::cell::Cell;
 use std::time::{Duration, Instant};
 
 use events::topology::Exchange;
@@ -98,15 +97,9 @@ async fn a_deleted_queue_is_redeclared_and_consumed_again() {
     shop.until_applied("orders", 1).await;
     let operator = Operator::at(broker.url()).await;
     operator.delete(queue_of("orders")).await;
-    // As with a new queue, messages published before it is bound again never reach it.
-    let recorded = Cell::new(1);
-    eventually(LIMIT, || async {
-        shop.record(&drafts(1)).await;
-        recorded.set(recorded.get() + 1);
-        if shop.applied("orders").await > 1 { Ok(()) } else { Err("nothing came after the deletion".to_owned()) }
-    })
-    .await;
-    shop.until_applied("analytics", recorded.get()).await;
+    shop.record(&drafts(1)).await;
+    shop.until_applied("orders", 2).await;
+    shop.until_applied("analytics", 2).await;
 }
 
 #[tokio::test]

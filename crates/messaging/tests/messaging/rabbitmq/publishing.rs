@@ -3,13 +3,15 @@
 use std::collections::HashSet;
 use std::time::{Duration, Instant};
 
+use database::outbox::MAX_ATTEMPTS;
 use events::topology::Exchange;
+use lapin::types::FieldTable;
 use messaging::{Declares, RabbitConfig, Transport};
-use testkit::{FaultProxy, TestBroker, eventually};
+use testkit::{FaultProxy, TestBroker, eventually, publish_to_rabbit, unbind_in_rabbit};
 
 use super::broker::Operator;
 use super::frame_proxy::FrameProxy;
-use super::shop::{LIMIT, Shop, drafts, id, queue_of};
+use super::shop::{GatedHandler, LIMIT, Shop, drafts, id, queue_of};
 
 #[tokio::test]
 async fn an_unroutable_event_stays_unsent_and_lost_bindings_are_redeclared() {
@@ -17,13 +19,12 @@ async fn an_unroutable_event_stays_unsent_and_lost_bindings_are_redeclared() {
     let transport = broker.transport();
     eventually(LIMIT, || async { transport.check().await.map_err(|error| error.to_string()) }).await;
     let operator = Operator::at(broker.url()).await;
-    operator.unbind(queue_of("orders")).await;
-    operator.unbind(queue_of("analytics")).await;
+    unbind_in_rabbit(broker.url(), ["orders", "analytics"].into_iter().map(queue_of)).await;
 
     shop.record(&drafts(1)).await;
     shop.relay_once(&transport).await;
     let unsent = shop.unsent().await;
-    assert!(matches!(&unsent[..], [one] if one.attempts == 1 && one.error.starts_with("unroutable")), "{unsent:?}");
+    assert!(matches!(&unsent[..], [one] if one.attempts == 0 && one.error.starts_with("unroutable")), "{unsent:?}");
 
     shop.fast_forward().await;
     let other = Shop::new().await;
@@ -33,6 +34,64 @@ async fn an_unroutable_event_stays_unsent_and_lost_bindings_are_redeclared() {
     assert!(other.unsent().await.is_empty(), "a concurrent batch waits for the bindings");
     assert_eq!(operator.ready(&queue_of("orders").name()).await, 2);
     assert_eq!(operator.ready(&queue_of("analytics").name()).await, 2);
+}
+
+#[tokio::test]
+async fn an_event_stays_in_the_outbox_until_each_of_its_queues_has_it() {
+    let (shop, broker) = (Shop::new().await, TestBroker::new().await);
+    broker.transport().declare().await.expect("declare");
+    // This publisher cannot repair the topology.
+    let transport = Transport::rabbit(RabbitConfig { url: broker.url().to_owned(), declares: Declares::OwnQueues });
+    let (orders, analytics) = (queue_of("orders"), queue_of("analytics"));
+    let waits_for = async |queue: String| {
+        shop.fast_forward().await;
+        shop.relay_once(&transport).await;
+        let unsent = shop.unsent().await;
+        assert!(unsent.len() == 3 && unsent.iter().all(|row| row.error.contains(&queue)), "{unsent:?}");
+    };
+
+    Operator::at(broker.url()).await.delete(orders).await;
+    shop.record(&drafts(3)).await;
+    waits_for(orders.name()).await;
+    broker.transport().declare().await.expect("declare again");
+    shop.fast_forward().await;
+    shop.relay_once(&transport).await;
+
+    unbind_in_rabbit(broker.url(), [analytics].into_iter()).await;
+    shop.record(&drafts(3)).await;
+    for _ in 0..=MAX_ATTEMPTS {
+        waits_for(analytics.name()).await;
+    }
+    let _orders = shop.consuming(orders, GatedHandler::new([]), &transport);
+    shop.until_applied("orders", 6).await;
+
+    let _analytics = shop.consuming(analytics, GatedHandler::new([]), &transport);
+    shop.until_applied("analytics", 3).await;
+    shop.fast_forward().await;
+    shop.relay_once(&transport).await;
+    shop.until_applied("analytics", 6).await;
+    assert!(shop.unsent().await.is_empty());
+}
+
+#[tokio::test]
+async fn after_an_upgrade_each_queue_gets_the_events_of_both_releases_once() {
+    let (shop, broker) = (Shop::new().await, TestBroker::new().await);
+    broker.transport().declare().await.expect("declare");
+    let (operator, orders) = (Operator::at(broker.url()).await, queue_of("orders"));
+    operator.bind_to_topic(&orders.name(), orders).await;
+    operator.bind_outsider("partner", orders, FieldTable::default()).await;
+
+    let transport = broker.transport();
+    transport.declare().await.expect("upgrade");
+    shop.record(&drafts(1)).await;
+    shop.relay_once(&transport).await;
+    publish_to_rabbit(broker.url(), "payments.events", &[("payment.failed", b"from 0.3.0".as_slice())]).await;
+
+    for queue in [orders.name(), queue_of("analytics").name(), "partner".to_owned()] {
+        assert_eq!(operator.ready(&queue).await, 2, "{queue}");
+    }
+    let event = operator.take("partner").await.expect("an event");
+    assert_eq!((event.exchange.as_str(), event.routing_key.as_str()), ("payments.events", "payment.failed"));
 }
 
 #[tokio::test]

@@ -1,9 +1,25 @@
-//! The limit on a shopper's unpaid orders.
+//! The payment methods that checkout knows, and the limit on a shopper's unpaid orders.
 
-use events::UserId;
+use events::payment_method::{has_page, is_manual};
+use events::{CartCheckoutInitiated, UserId};
 use service::{Error, email_address};
 use shop_settings::Shop;
 use uuid::Uuid;
+
+/// Prefixes of the ids that Stripe and the test provider can charge.
+const CARD_TOKEN_PREFIXES: [&str; 3] = ["pm_", "card_", "src_"];
+
+/// Refuses a payment method that is neither one of Prost's nor a card token, unless nothing is left to pay.
+///
+/// Errors: 409 `payment_method_unavailable`.
+pub fn check_method_known(checkout: &CartCheckoutInitiated) -> Result<(), Error> {
+    let method = checkout.payment_method.as_str();
+    let is_token = CARD_TOKEN_PREFIXES.iter().any(|prefix| method.starts_with(prefix));
+    if is_token || has_page(method) || is_manual(method) || checkout.left_to_pay().is_zero() {
+        return Ok(());
+    }
+    Err(cart_client::payment_method_unavailable())
+}
 
 /// UUID namespace for hashes of email addresses.
 const EMAILS: Uuid = Uuid::from_u128(0x3d0c_58e1_7b42_4f96_8c15_e9a2_604b_d7f3);

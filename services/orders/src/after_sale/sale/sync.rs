@@ -178,7 +178,7 @@ impl Sale {
         Some(shares)
     }
 
-    /// Splits a plain amount. It withdraws no gift card, so it falls on their lines last.
+    /// Splits a plain amount. It falls on gift card lines last, as the payments service reduces the cards only then.
     fn split_plain(&self, amount: Money) -> Option<Vec<Share>> {
         let (mut goods, mut cards) = (self.balances(), self.balances());
         for (position, (good, card)) in goods.iter_mut().zip(&mut cards).enumerate() {

@@ -8,7 +8,8 @@ use tokio_util::sync::CancellationToken;
 
 use super::webhooks::{address, send};
 use super::{StripeShop, WEBHOOK_SECRET, list, post};
-use crate::support::{Order, euro};
+use crate::gift_cards::{balances, card_line, pay};
+use crate::support::{Order, SOON, euro};
 
 impl StripeShop {
     /// Creates a refund or dispute of the order's payment at Stripe, and returns it.
@@ -192,4 +193,17 @@ async fn a_thin_event_is_refused_until_its_object_can_be_read() {
     assert_eq!(stripe.shop.shown(&order).await.flags(), [PaymentFlag::Disputed]);
     shutdown.cancel();
     stripe.shop.close().await;
+}
+
+#[tokio::test]
+async fn a_partial_dashboard_refund_reduces_a_sold_gift_card() {
+    let (stripe, shutdown) = (StripeShop::open().await, CancellationToken::new());
+    let (url, order) = (address(&stripe.shop, &shutdown).await, Order::new("pm_card_visa", "62.50"));
+    pay(&stripe.shop, &order, &[], &[card_line("50")]).await;
+    deliver(&url, "refund.created", &stripe.refund_in_dashboard(&order, "5000").await).await;
+    testkit::eventually(SOON, || async {
+        let left = balances(&stripe.shop, &order).await;
+        if left == ["12.50"] { Ok(()) } else { Err(format!("{left:?}")) }
+    })
+    .await;
 }

@@ -74,8 +74,8 @@ async fn fetched_products_update_those_of_the_csv_export_and_a_second_fetch_chan
 async fn a_fetch_retries_gives_up_and_resumes_without_keeping_the_key() {
     let mut shop = Move::new(Hosts::Any).await;
     let orders = |count: u32| Value::from_iter((1..=count).map(|id| json!({"id": id})));
-    let faults = json!([null, null, null, null, "warning", 429, 200, 503, 403, 504, 200]);
-    shop.configure(json!({"lists": {"orders": orders(250)}, "authentication": "query", "faults": faults})).await;
+    let faults = json!([null, null, "warning", 429, 200, 503, 403, 504, 200]);
+    shop.configure(json!({"lists": {"orders": orders(250)}, "faults": faults})).await;
     for delay_s in [2, 2, 4, 8, 16] {
         let step = shop.fetch(shop.request(Orders)).await.unwrap();
         assert_eq!((step.fetched, step.total, step.retry_after_seconds), (50, Some(250), delay_s));
@@ -118,15 +118,47 @@ async fn an_empty_page_and_an_invalid_record_are_reported() {
 }
 
 #[tokio::test]
-async fn the_api_is_found_behind_a_redirect_and_a_wrong_key_or_url_leaves_no_job() {
+async fn the_api_is_found_behind_a_redirect_and_a_wrong_key_or_missing_api_leaves_no_job() {
     let shop = Move::new(Hosts::Any).await;
     shop.configure(json!({"folder": "/store", "permalinks": "plain", "authentication": "basic"})).await;
     let wrong_key = FetchWooCommerce { consumer_secret: "wrong".to_owned(), ..shop.request(Orders) };
     assert_eq!(shop.fetch(wrong_key).await.unwrap_err().code, "woocommerce_key_refused");
-    let wrong_url = FetchWooCommerce { url: format!("{}/store/blog", shop.source.url), ..shop.request(Orders) };
-    assert_eq!(shop.fetch(wrong_url).await.unwrap_err().code, "woocommerce_not_found");
+    assert!(!shop.configure(json!({"faults": [404, 404, 404]})).await.contains(&"secret in URL".to_owned()));
+    assert_eq!(shop.fetch(shop.request(Orders)).await.unwrap_err().code, "woocommerce_not_found");
     assert_eq!(shop.importer.count("imports").await, 0);
     assert_eq!(shop.fetch(shop.request(Orders)).await.unwrap().fetched, 2);
+}
+
+#[tokio::test]
+async fn the_api_is_found_from_any_page_with_any_permalinks_and_no_url_has_the_secret() {
+    let shop = Move::new(Hosts::Any).await;
+    for (site, path) in [
+        (json!({"permalinks": "pretty"}), "/shop/"),
+        (json!({"permalinks": "plain"}), "/?post_type=product"),
+        (json!({"permalinks": "index"}), "/index.php/shop/"),
+        (json!({"folder": "/store", "authentication": "basic"}), "/store/shop"),
+        (json!({"link": null}), "/store"),
+    ] {
+        shop.configure(site).await;
+        shop.importer.shop.owner.execute("DELETE FROM catalog.woocommerce_fetches", &[]).await.unwrap();
+        let request = FetchWooCommerce { url: format!("{}{path}", shop.source.url), ..shop.request(Orders) };
+        assert_eq!(shop.fetch(request).await.expect(path).fetched, 2);
+        assert!(!shop.configure(json!({})).await.contains(&"secret in URL".to_owned()), "{path}");
+    }
+}
+
+#[tokio::test]
+async fn a_link_or_redirect_to_another_origin_is_named_and_not_followed() {
+    let (mut shop, other) = (Move::new(Hosts::Any).await, WooCommerce::start().await);
+    for site in
+        [json!({"link": format!("{}/wp-json/", other.url), "faults": [404, 404, 404]}), json!({"redirect": other.url})]
+    {
+        shop.configure(site).await;
+        let error = shop.fetch(shop.request(Orders)).await.unwrap_err();
+        assert!(error.message.contains(&other.url), "{error:?}");
+    }
+    shop.source = other;
+    assert!(shop.configure(json!({})).await.is_empty());
 }
 
 #[tokio::test]

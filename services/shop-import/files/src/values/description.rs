@@ -15,12 +15,15 @@ const TAGS: usize = 30_000;
 pub(crate) type Descriptions = (Field<String>, Field<String>);
 
 /// Refuses a row whose description would take too long to parse.
-pub(crate) fn check_depth(row: Row<'_>) -> Result<(), Rejection> {
-    let mut columns = [Column::Description, Column::DescriptionHtml, Column::ShortDescription].into_iter();
-    columns.find(|&column| row.peek(column).is_some_and(html::is_too_deep)).map_or(Ok(()), |column| {
-        let problem = format!("nests HTML tags more than {} deep. Close or remove them.", html::MAX_DEPTH);
-        Err(super::invalid(row, column, &problem))
-    })
+pub(crate) fn check_markup(row: Row<'_>) -> Result<(), Rejection> {
+    for column in [Column::Description, Column::DescriptionHtml, Column::ShortDescription] {
+        if let Some(markup) =
+            row.peek(column).filter(|text| column == Column::DescriptionHtml || html::has_markup(text))
+        {
+            html::check(markup).map_err(|limit| super::invalid(row, column, &format!("{limit}.")))?;
+        }
+    }
+    Ok(())
 }
 
 /// A cell of plain text that may have been pasted as HTML.
@@ -59,7 +62,14 @@ pub(crate) fn from_markup(row: Row<'_>, markup: &str) -> Descriptions {
         );
         row.notice(IssueCode::ValueIgnored, message);
     }
-    let clean = html::sanitize(&composed(&markup[..end]));
+    // Cells that pass alone can exceed a limit once they are joined or cleaned.
+    let clean = match html::sanitize(&composed(&markup[..end])) {
+        Ok(clean) => clean,
+        Err(limit) => {
+            row.notice(IssueCode::ValueIgnored, format!("The description is left out, because it {limit}."));
+            return (Field::Absent, Field::Absent);
+        }
+    };
     let text = plain(row, &html::text_of_sanitized(&clean));
     if cut(&clean, limits::DESCRIPTION_HTML_CHARS).is_some() {
         let limit = limits::DESCRIPTION_HTML_CHARS;

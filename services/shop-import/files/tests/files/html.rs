@@ -1,6 +1,6 @@
 //! HTML and slugs.
 
-use catalogue_values::html::{sanitize, to_text};
+use catalogue_values::html::{TooComplex, sanitize, to_text};
 use catalogue_values::slug;
 use proptest::prelude::*;
 
@@ -17,7 +17,45 @@ fn sanitising_keeps_formatting_and_removes_the_rest() {
         ("<img src=http://example.com/a><img src=//example.com/a><img src='data:image/png,x'>", ""),
         ("<table><td colspan=2>A</table>", "<table><tbody><tr><td colspan=\"2\">A</td></tr></tbody></table>"),
     ] {
-        assert_eq!(sanitize(html), clean);
+        assert_eq!(sanitize(html).unwrap(), clean);
+    }
+}
+
+/// Repeats a text, with a new number for its `#`.
+fn numbered(text: &str, count: usize) -> String {
+    (0..count).map(|number| text.replace('#', &number.to_string())).collect()
+}
+
+#[test]
+fn html_that_multiplies_or_parses_slowly_is_refused() {
+    use TooComplex::{Attributes, Cost, Depth};
+    let paragraphs = "<p>x".repeat(2_500);
+    for (html, limit) in [
+        (format!("<p>{}{paragraphs}", numbered("<b a=#>", 900)), Depth),
+        (format!("<p>{}{paragraphs}", numbered("<b a=#>", 30)), Cost),
+        (format!("<p><a href='/{}'>{paragraphs}", "x".repeat(5_000)), Cost),
+        ("<div>".repeat(501), Depth),
+        ("<span/>".repeat(501), Depth),
+        ("<div><!-- </div> -->".repeat(501), Depth),
+        ("<span>".repeat(490) + &"</x>".repeat(5_000), Cost),
+        (numbered("<html a#>", 5_000), Cost),
+        (format!("<!-- <a b=' --></p c=\">\"{}", numbered(" a#", 1_000)), Attributes),
+    ] {
+        assert_eq!((sanitize(&html).err(), to_text(&html).err()), (Some(limit), Some(limit)), "{html:.60}");
+    }
+}
+
+#[test]
+fn sloppy_html_passes() {
+    for html in [
+        numbered("<p><font face='Arial, Helvetica' size=2><b>Feature #<o:p></o:p>", 300),
+        numbered("<div><span style='color: red'>Line #<br>", 150),
+        format!("<table>{}", numbered("<tr><td><b>#<td><i>cm</b>", 1_000)),
+        format!("<ul><li><a href=https://example.com/sizes><b>{}", numbered("<li>Size #", 200)),
+        format!("<svg><path d='{}'/></svg><img src='data:{}'>", "1 2 ".repeat(2_000), "a/".repeat(2_000)),
+        "<div>".repeat(500),
+    ] {
+        assert_eq!(sanitize(&html).err(), None, "{html:.60}");
     }
 }
 
@@ -25,7 +63,7 @@ fn sanitising_keeps_formatting_and_removes_the_rest() {
 fn text_has_a_line_per_block() {
     let html = "<h1>Caf&eacute;&nbsp;&amp;lt;</h1>\n<p>a\n  <b>b</b>c<br>d</p><ul><li>e<li>f</ul>\
                 <table><tr><td>g<td>h</table><script>i</script>";
-    assert_eq!(to_text(html), "Café &lt;\na bc\nd\ne\nf\ng h");
+    assert_eq!(to_text(html).unwrap(), "Café &lt;\na bc\nd\ne\nf\ng h");
 }
 
 #[test]
@@ -73,8 +111,8 @@ proptest! {
 
     #[test]
     fn sanitising_twice_changes_nothing(pieces in prop::collection::vec(prop::sample::select(PIECES), 0..14)) {
-        let clean = sanitize(&pieces.concat());
-        prop_assert_eq!(sanitize(&clean), clean);
+        let clean = sanitize(&pieces.concat()).unwrap();
+        prop_assert_eq!(sanitize(&clean).unwrap(), clean);
     }
 
     #[test]

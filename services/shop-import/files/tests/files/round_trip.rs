@@ -107,10 +107,10 @@ prop_compose! {
             let values = variant.options.take().into_iter().flatten().map(|option| format!("{}{index}.", option.value));
             variant.options = Some(option_names.iter().cloned().zip(values).map(|(name, value)| OptionValue { name, value }).collect());
         }
-        let markup = markup.map(|text| html::sanitize(&format!("<p>Text {text}</p>")));
+        let markup = markup.map(|text| html::sanitize(&format!("<p>Text {text}</p>")).expect("simple HTML"));
         Product {
             name: Some(name),
-            description: markup.as_deref().map_or(lines.map(|lines| lines.join("\n")), |markup| Field::Value(html::to_text(markup))),
+            description: markup.as_deref().map_or(lines.map(|lines| lines.join("\n")), |markup| Field::Value(html::text_of_sanitized(markup))),
             description_html: markup.into(),
             brand,
             manufacturer,

@@ -1,0 +1,1 @@
+DROP FUNCTION bounded_sections, bounded_texts, bounded_html;
