@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { RouterLink } from 'vue-router'
 import { useFormat } from '@/ui/useFormat'
-import { useBackupStatus } from '../status/useStatus'
+import { useBackupStatus } from './useStatus'
 
 /** The time of the last backup. The problem list reports a missing or failed one. */
 const { backup } = useBackupStatus()
