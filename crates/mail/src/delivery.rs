@@ -200,7 +200,7 @@ impl Delivery {
             };
             if let Err(Fault { rejects_shop: true, reason, .. }) = &result {
                 let (service, id) = (self.service, claimed.email.id);
-                tracing::error!(service, %id, reason, "the mail server rejects the shop's emails; check the sender and the login");
+                tracing::error!(service, %id, reason, "the mail server rejects the shop's emails; check the sender, the login and the quota");
                 self.count_rejections(1);
             }
             if let Err(Fault { effect: Effect::Postpone, reason, .. }) = result {
@@ -309,6 +309,10 @@ impl Delivery {
                 Err(Fault { effect: Effect::Defer, reason, .. }) => {
                     tracing::info!(service, %id, template, reason, "email deferred; will retry");
                     table::deferred(&db, id, lease, reason).await?;
+                    "deferred"
+                }
+                Err(Fault { effect: Effect::Hold, reason, .. }) => {
+                    table::held(&db, id, lease, reason).await?;
                     "deferred"
                 }
                 // These are due again, without an attempt.

@@ -77,6 +77,14 @@ impl Session {
             vec![MailParameter::SmtpUtfEight, MailParameter::Body(MailBodyParameter::EightBitMime)]
         };
         self.command(Step::Sender, Mail::new(Some(from.clone()), options)).await?;
+        match self.recipient(to).await {
+            // The session ends without content, so the sender gets no email.
+            Err(fault) if fault.is_ambiguous() && to != from => Err(fault.compared_with(self.recipient(from).await)),
+            result => result,
+        }
+    }
+
+    async fn recipient(&mut self, to: &Address) -> Result<(), Fault> {
         self.command(Step::Recipient(to), Rcpt::new(to.clone(), Vec::new())).await
     }
 

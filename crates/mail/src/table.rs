@@ -32,11 +32,17 @@ database::statements! {
     VOID = "DELETE FROM mails WHERE id = $1 AND lease = $2";
     REFUSED = "UPDATE mails SET failed_at = now(), attempts = attempts + 1, last_error = $3, lease = NULL
         WHERE id = $1 AND lease = $2";
-    /// Retries after 10 s, 30 s, 90 s and so on, which gives nine attempts in a day.
+    /// Retries after 10 s, 30 s, 90 s and so on. The last attempt comes after a day, when a daily quota is free again.
     DEFERRED = "UPDATE mails
         SET attempts = attempts + 1, last_error = $3, lease = NULL,
-            next_attempt_at = now() + 10 * power(3, least(attempts, 10)) * interval '1 second',
-            failed_at = CASE WHEN now() + 10 * power(3, least(attempts, 10)) * interval '1 second' > tried_until THEN now() END
+            next_attempt_at = least(now() + 10 * power(3, least(attempts, 10)) * interval '1 second', tried_until),
+            failed_at = CASE WHEN now() >= tried_until THEN now() END
+        WHERE id = $1 AND lease = $2";
+    /// An error without attempts counts as an outage. The delay grows with the email's age.
+    HELD = "UPDATE mails
+        SET attempts = 0, last_error = $3, lease = NULL,
+            next_attempt_at = now() + least(greatest((now() - recorded_at) / 4, '10 s'), '15 min'),
+            failed_at = CASE WHEN now() > tried_until THEN now() END
         WHERE id = $1 AND lease = $2";
     /// A server outage does not count as an attempt, so emails go out soon after it ends. Expired emails still fail.
     POSTPONED = "UPDATE mails
@@ -148,6 +154,11 @@ pub(crate) async fn refused(tx: &Transaction, id: Uuid, lease: Uuid, reason: &st
 /// Schedules a retry after a temporary failure.
 pub(crate) async fn deferred(tx: &Transaction, id: Uuid, lease: Uuid, reason: &str) -> Result<(), Error> {
     tx.execute(DEFERRED, &[&id, &lease, &reason]).await.map(drop)
+}
+
+/// Schedules a retry after the server has rejected the shop.
+pub(crate) async fn held(tx: &Transaction, id: Uuid, lease: Uuid, reason: &str) -> Result<(), Error> {
+    tx.execute(HELD, &[&id, &lease, &reason]).await.map(drop)
 }
 
 /// Postpones all emails still under this lease by `pause`, because the server is unavailable.

@@ -59,7 +59,7 @@ impl Service {
 }
 
 #[tokio::test]
-async fn an_email_waits_while_the_server_rejects_the_shop() {
+async fn an_email_waits_and_is_a_problem_while_the_server_rejects_the_shop() {
     let (listener, url) = listen().await;
     let service = Service::new(&[ADA]).await;
     service.write_to(service.user(ADA), Uuid::now_v7(), Language::English).await;
@@ -69,10 +69,22 @@ async fn an_email_waits_while_the_server_rejects_the_shop() {
         ("MAIL", 550, "unknown account"),
         ("RCPT", 553, "sender not yours"),
         (".", 554, "address is not verified"),
+        ("RCPT", 550, "Sending quota exceeded"),
+        (".", 554, "5.2.2 mailbox full; STOREDRV.Submission"),
+        ("RCPT", 550, "Kontingent aufgebraucht"),
     ] {
-        reply(&mut accept_until(&listener, line).await, &format!("{code} {text}")).await;
+        let (mut peer, rejection) = (accept_until(&listener, line).await, format!("{code} {text}"));
+        reply(&mut peer, &rejection).await;
+        let mut next = String::new();
+        peer.read_line(&mut next).await.unwrap();
+        if next.starts_with("RCPT TO:<tea@shop.test>") {
+            reply(&mut peer, &rejection).await;
+        }
+        drop(peer);
         service.wait_for(text, |email| email.last_error.as_ref().is_some_and(|error| error.contains(text))).await;
         assert_eq!(service.emails().await[0].status, EmailStatus::Pending, "{text}");
+        let problem = mailer(&url).problem(&service.database).await.unwrap();
+        assert!(problem.is_some_and(|problem| problem.contains(text)), "{text}");
         service.let_time_pass().await;
     }
     reply(&mut accept_until(&listener, ".").await, "250 queued").await;
