@@ -2,6 +2,7 @@
 
 mod access;
 mod bucket;
+mod checksum;
 mod http;
 
 pub use access::Access;

@@ -8,7 +8,7 @@ use tokio::process::{Child, Command};
 const KEY_ID: &str = "example-key-id";
 const SECRET_KEY: &str = "example-secret-key";
 
-/// A per-test SeaweedFS on loopback, with one bucket. Stops and deletes its data when dropped.
+/// A per-test SeaweedFS on loopback, with one bucket that requires checksums. Stops and deletes its data when dropped.
 ///
 /// Start the test's name with `s3_`, which puts it into the extended tier, where SeaweedFS is installed.
 pub struct ObjectStorage {
@@ -20,6 +20,15 @@ pub struct ObjectStorage {
 impl ObjectStorage {
     /// Starts a server, and waits until it stores objects.
     pub async fn start() -> ObjectStorage {
+        ObjectStorage::start_with(&[]).await
+    }
+
+    /// Starts a server whose bucket keeps every version for a day.
+    pub async fn with_object_lock() -> ObjectStorage {
+        ObjectStorage::start_with(&["--object-lock"]).await
+    }
+
+    async fn start_with(flags: &[&str]) -> ObjectStorage {
         let port = crate::reserve_ports().start;
         let folders = std::env::var_os("PATH").unwrap_or_default();
         let weed = std::iter::once(servers::tools_folder().join("seaweedfs/bin"))
@@ -32,11 +41,12 @@ impl ObjectStorage {
             .args(["-c", include_str!("object_storage.py")])
             .arg(weed)
             .arg(port.to_string())
-            .args([KEY_ID, SECRET_KEY]);
+            .args([KEY_ID, SECRET_KEY])
+            .args(flags);
         let mut supervisor = python.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("start python3");
         let mut output = BufReader::new(supervisor.stdout.take().expect("its stdout")).lines();
-        output.next_line().await.expect("read its output").expect("SeaweedFS did not start");
-        ObjectStorage { port, supervisor }
+        let port = output.next_line().await.expect("read its output").expect("SeaweedFS did not start");
+        ObjectStorage { port: port.parse().expect("a port"), supervisor }
     }
 
     /// Returns the S3 URL of a prefix in the bucket.

@@ -29,7 +29,7 @@ struct Fixture {
 
 impl Fixture {
     async fn new() -> Fixture {
-        let (s3, shop) = tokio::join!(ObjectStorage::start(), Shop::without_consumers());
+        let (s3, shop) = tokio::join!(ObjectStorage::with_object_lock(), Shop::without_consumers());
         let database = shop.db.database(products::SERVICE, products::SCHEMA);
         let bucket = open(&s3.url("images"), s3.environment()).expect("a bucket");
         Fixture { store: ImageStore::new(database.clone(), Some(bucket.clone())), s3, shop, database, bucket }
@@ -75,7 +75,7 @@ impl Fixture {
 
 /// The steps share one server, because starting it takes longer than all of them.
 #[tokio::test]
-async fn s3_stores_images_and_large_files() {
+async fn s3_stores_images_and_large_files_under_object_lock() {
     let fixture = Fixture::new().await;
     Box::pin(a_large_file_is_sent_in_parts(&fixture.s3)).await;
     Box::pin(images_move_both_ways_unchanged(&fixture)).await;
@@ -87,6 +87,7 @@ async fn s3_stores_images_and_large_files() {
 
 async fn a_large_file_is_sent_in_parts(s3: &ObjectStorage) {
     let bucket = open(&s3.url("große Dateien/"), s3.environment()).expect("a bucket");
+    bucket.check().await.expect("check");
     let (path, bytes) = (std::env::temp_dir().join(uuid::Uuid::new_v4().to_string()), b"123456789".repeat(1_000_000));
     std::fs::write(&path, &bytes).expect("write");
     bucket.upload("a.zip", &path).await.expect("upload");
@@ -98,6 +99,7 @@ async fn a_large_file_is_sent_in_parts(s3: &ObjectStorage) {
     assert!(std::fs::read(&path).expect("read") == bytes);
     std::fs::remove_file(path).expect("remove");
     assert_eq!((bucket.delete("a.zip").await, bucket.delete("a.zip").await), (Ok(()), Ok(())));
+    assert_eq!(bucket.list().await, Ok(Vec::new()));
     assert!(matches!(bucket.get("a.zip").await, Err(storage::Error::NotFound(_))));
     assert!(matches!(bucket.get("../a.zip").await, Err(storage::Error::Invalid(_))));
 }
