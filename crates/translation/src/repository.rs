@@ -10,7 +10,10 @@ use crate::Texts;
 
 database::statements! {
     LOCK_TRANSLATIONS: WriteSql = "SELECT pg_advisory_xact_lock('translations'::regclass::oid::int, 0)";
-    READ_TRANSLATIONS = "SELECT id, texts FROM translations WHERE language = $1 AND id = ANY($2)";
+    /// Leaves out texts with over 1 MB of HTML, which releases up to 0.3.0 could store.
+    READ_TRANSLATIONS = "SELECT id,
+            texts - ARRAY(SELECT key FROM jsonb_each(texts) WHERE octet_length(value ->> 'html') > 1000000) AS texts
+        FROM translations WHERE language = $1 AND id = ANY($2)";
     TRANSLATED_LANGUAGES = "SELECT tag FROM unnest($1::text[]) AS tag,
         LATERAL (SELECT FROM translations WHERE language = tag ORDER BY id LIMIT 1) found";
     WRITE_TRANSLATIONS = "WITH emptied AS (

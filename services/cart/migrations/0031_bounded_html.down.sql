@@ -1,1 +1,1 @@
-DROP FUNCTION bounded_sections, bounded_texts, bounded_html;
+DROP FUNCTION bounded_sections, bounded_html;

@@ -7,10 +7,6 @@ CREATE FUNCTION bounded_sections(sections jsonb) RETURNS jsonb LANGUAGE sql IMMU
     FROM jsonb_array_elements(sections) WITH ORDINALITY AS listed (section, place)
 $$;
 
-CREATE FUNCTION bounded_texts(texts jsonb) RETURNS jsonb LANGUAGE sql IMMUTABLE STRICT AS $$
-    SELECT texts - ARRAY(SELECT key FROM jsonb_each(texts) WHERE octet_length(value ->> 'html') > 1000000)
-$$;
-
 -- A page may be a legal text, so it keeps its words.
 CREATE FUNCTION bounded_html(html text, plain_text text) RETURNS text LANGUAGE sql IMMUTABLE AS $$
     SELECT CASE WHEN octet_length(html) <= 1000000 THEN html

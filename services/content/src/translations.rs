@@ -97,7 +97,7 @@ impl ContentTranslationsApi for Content {
 /// Reads an object's translations; without a language there are none.
 pub(super) async fn texts(db: &Connection, language: Option<Language>, id: String) -> Result<Texts, Error> {
     let Some(language) = language else { return Ok(Texts::default()) };
-    repository::shown_texts(db, language, &id).await
+    Ok(translation::repository::read(db, language, &[id]).await?.into_values().next().unwrap_or_default())
 }
 
 /// Stores a version of the page for each language in which it now reads differently. The pages must be locked.

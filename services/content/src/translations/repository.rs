@@ -15,7 +15,6 @@ database::statements! {
     PAGE_TEXTS = "SELECT v.slug, v.title, v.markdown FROM pages p JOIN page_versions v ON v.id = p.version";
     /// With the draft, so that it can be translated before it is published.
     SECTION_TEXTS = "SELECT page, bounded_sections(draft) || coalesce(bounded_sections(published), '[]') AS sections FROM layouts";
-    SHOWN_TEXTS = "SELECT bounded_texts(texts) AS texts FROM translations WHERE language = $1 AND id = $2";
     METHOD_TEXTS = "SELECT language, id, texts FROM translations WHERE language = ANY($1) AND id LIKE 'shipping:%'";
     SAVE_TRANSLATED_PAGE = "WITH translated AS (
             INSERT INTO translated_pages (original, language, version) VALUES ($1, $2, $3)
@@ -37,12 +36,6 @@ pub async fn layouts(db: &Connection) -> Result<Vec<Translation>, Error> {
         Ok(model::sections(row.get("page"), serde_json::from_value(row.get("sections")).map_err(Error::internal)?))
     };
     db.query(SECTION_TEXTS, &[]).await?.iter().map(layout).collect()
-}
-
-/// Reads an object's translations, except those with oversized HTML.
-pub async fn shown_texts(db: &Connection, language: Language, id: &str) -> Result<Texts, Error> {
-    let row = db.query_opt(SHOWN_TEXTS, &[&language.as_str(), &id]).await?;
-    Ok(row.as_ref().map(translation::repository::texts).transpose()?.unwrap_or_default())
 }
 
 /// Reads the translations of all shipping methods, by language and id.
