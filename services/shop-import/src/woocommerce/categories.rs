@@ -13,15 +13,19 @@ use super::json;
 /// Categories by WooCommerce's id.
 pub type Categories = BTreeMap<u64, Category>;
 
-pub fn read(file: &File) -> Categories {
+/// Reads the categories, and adds a notice for each description that is left out.
+pub fn read(file: &File, notices: &mut Vec<String>) -> Categories {
     let records: BTreeMap<u64, Value> = file.categories.iter().map(|(&id, place)| (id, file.record(place))).collect();
-    let category = |record: &Value| {
+    let mut category = |record: &Value| {
         let ancestors = std::iter::successors(Some(record), |child| records.get(&json::id(&child["parent"])?));
         let mut path: CategoryPath = ancestors.take(limits::CATEGORY_DEPTH).filter_map(name).collect();
         path.reverse();
         let slug = slug_of(record).unwrap_or(slug::from_name(path.last()?));
-        let description = html::to_text(&json::raw(&record["description"])).ok().filter(|text| !text.is_empty());
-        Some(Category { path, slug, description })
+        let description = html::to_text(&json::raw(&record["description"])).unwrap_or_else(|limit| {
+            notices.push(format!("The description of the category {slug} is left out, because it {limit}."));
+            String::new()
+        });
+        Some(Category { path, slug, description: Some(description).filter(|text| !text.is_empty()) })
     };
     records.iter().filter_map(|(&id, record)| Some((id, category(record)?))).collect()
 }

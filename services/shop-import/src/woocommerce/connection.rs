@@ -23,6 +23,8 @@ use super::lists::List;
 const TIMEOUT: Duration = Duration::from_secs(22);
 /// For the web page that names the API. The rest of [`TIMEOUT`] is left for the usual addresses.
 const LINK_TIMEOUT: Duration = Duration::from_secs(8);
+/// Number of folders in which the API is looked for, from a page that does not name it upwards.
+const MAX_FOLDERS: usize = 3;
 const MAX_PAGE_BYTES: usize = 8 << 20;
 /// A higher number in a header is not believed.
 const MAX_COUNT: u32 = 10_000_000;
@@ -150,7 +152,13 @@ impl<'a> Connection<'a> {
                     Failure::Permanent(_) => elsewhere(&link),
                     failure => failure,
                 }),
-                None => self.try_roots(roots(&home, None), list).await,
+                // The page may lie below the home page.
+                None => {
+                    let parent = |page: &Url| page.join("..").ok().filter(|parent| parent != page);
+                    let homes = std::iter::successors(Some(home), parent).take(MAX_FOLDERS);
+                    let roots = homes.flat_map(|home| roots(&home, None)).collect();
+                    self.try_roots(roots, list).await
+                }
             }
         })
         .await

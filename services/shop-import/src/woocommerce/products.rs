@@ -26,7 +26,7 @@ struct Origin {
 
 /// Reads the products, and adds notices about all of them.
 pub fn read(file: File, options: &ReadOptions, notices: &mut Vec<String>) -> Result<Catalogue, ReadError> {
-    let categories = categories::read(&file);
+    let categories = categories::read(&file, notices);
     let weight_heading = read_settings(&file, notices);
     let (csv, origins) = export(file, &categories, &weight_heading);
     let options = ReadOptions {

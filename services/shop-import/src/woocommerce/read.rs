@@ -37,7 +37,9 @@ pub fn open(bytes: Vec<u8>, options: &ReadOptions, targets: Targets) -> Result<C
         WooCommerceKind::Orders => records(file, Kind::Orders, notices, Box::new(orders::read)),
         WooCommerceKind::Discounts => {
             let currency = currency(&file, options, &mut notices);
-            let reader = coupons::Reader { currency, categories: categories::read(&file), targets };
+            // Coupons import no descriptions.
+            let categories = categories::read(&file, &mut Vec::new());
+            let reader = coupons::Reader { currency, categories, targets };
             records(file, Kind::Discounts, notices, Box::new(move |record, notices| reader.read(record, notices)))
         }
     };

@@ -108,13 +108,15 @@ async fn an_empty_page_and_an_invalid_record_are_reported() {
         |id: u32| json!({"id": id, "name": "Cup", "sku": id, "regular_price": if id == 7 { "ask" } else { "5" }});
     let products: Vec<Value> = (1..=101).map(product).collect();
     let faults = json!([null, null, null, null, null, null, "empty"]);
-    shop.configure(json!({"lists": {"products": products}, "faults": faults})).await;
+    let categories = json!([{"id": 5, "name": "Cups", "slug": "cups", "description": "<div>".repeat(501)}]);
+    shop.configure(json!({"lists": {"products": products, "products/categories": categories}, "faults": faults})).await;
     let id = shop.fetch(shop.request(Products)).await.unwrap().import.id;
     assert_eq!(shop.importer.preview(id, ImportOptions::default()).await.summary.unwrap().created, 99);
     let page = PageQuery::default();
     let lines = |kind| shop.importer.imports.import_lines(&shop.importer.shop.admin, id, kind, &page);
     assert_eq!(lines(LineKind::Refused).await.unwrap().items[0].line, 7);
     assert!(format!("{:?}", lines(LineKind::Skipped).await.unwrap().items).contains("has 101 products, but sent 100"));
+    assert!(format!("{:?}", lines(LineKind::Notice).await.unwrap().items).contains("category cups is left out"));
 }
 
 #[tokio::test]
@@ -138,6 +140,7 @@ async fn the_api_is_found_from_any_page_with_any_permalinks_and_no_url_has_the_s
         (json!({"permalinks": "index"}), "/index.php/shop/"),
         (json!({"folder": "/store", "authentication": "basic"}), "/store/shop"),
         (json!({"link": null}), "/store"),
+        (json!({"permalinks": "pretty"}), "/store/shop/"),
     ] {
         shop.configure(site).await;
         shop.importer.shop.owner.execute("DELETE FROM catalog.woocommerce_fetches", &[]).await.unwrap();
