@@ -1,5 +1,6 @@
 //! `prost doctor`: checks the machine and the shop, and suggests fixes.
 
+mod problems;
 mod services;
 
 use std::path::Path;
@@ -74,11 +75,14 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
     findings.extend(memory());
     findings.extend(disk(folder.path()));
     findings.push(open_files()?);
-    findings.push(shop(&folder).await?);
+    // A hung shop makes both wait.
+    let (state, problems) = tokio::join!(shop(&folder), Box::pin(problems::check(&folder)));
+    findings.push(state?);
     if !folder.is_named {
         findings.extend(services::check().await?);
     }
     findings.extend(database(&folder).await?);
+    findings.extend(problems?);
     for finding in &mut findings {
         finding.found = folder.adapt(&finding.found);
         finding.advice = finding.advice.as_deref().map(|advice| folder.adapt(advice));

@@ -46,13 +46,14 @@ struct Status {
     problems: Option<Vec<Problem>>,
 }
 
+/// An entry of the shop's list of problems.
 #[derive(Serialize, Deserialize)]
-struct Problem {
+pub(crate) struct Problem {
     kind: String,
-    urgent: bool,
-    title: String,
-    advice: String,
-    detail: String,
+    pub urgent: bool,
+    pub title: String,
+    pub advice: String,
+    pub detail: String,
 }
 
 #[derive(Serialize)]
@@ -106,10 +107,14 @@ fn check(status: &Status, folder: &DataFolder) -> Result<()> {
 }
 
 /// Reads the gateway's list, which is available without the database.
-async fn problems(folder: &DataFolder, shop: &Shop) -> Option<Vec<Problem>> {
+pub(crate) async fn problems(folder: &DataFolder, shop: &Shop) -> Option<Vec<Problem>> {
     let keys = TokenKeys::new(&folder.jwt_secret().ok()?, None).ok()?;
-    let token = Caller::of_service("status", &keys).ok()?.token?;
-    let url = local_url(shop.host, shop.port + ServiceName::Gateway.port_offset());
+    problems_at(&local_url(shop.host, shop.port + ServiceName::Gateway.port_offset()), &keys).await
+}
+
+/// Reads the list of the gateway at `url`.
+pub(crate) async fn problems_at(url: &str, keys: &TokenKeys) -> Option<Vec<Problem>> {
+    let token = Caller::of_service("status", keys).ok()?.token?;
     let request = servers::local_http_client(TIMEOUT).ok()?.post(format!("{url}/graphql")).bearer_auth(token.reveal());
     let query = json!({"query": "{ shopProblems { kind urgent title advice detail } }"});
     let response: Value = request.json(&query).send().await.ok()?.json().await.ok()?;

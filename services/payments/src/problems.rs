@@ -3,11 +3,12 @@
 use std::sync::Arc;
 
 use database::{Database, Error};
+use events::payment_method::GIFT_CARD;
 use service::jobs::Jobs;
 use tokio::time::Instant;
 
-use crate::Providers;
 use crate::worker::Worker;
+use crate::{Payments, Providers, test_provider};
 
 /// Sweeps between two checks of a refused key.
 const RECHECK_SWEEPS: u32 = 10;
@@ -29,6 +30,25 @@ database::statements! {
              GROUP BY provider
              HAVING (array_agg(failure_code ORDER BY id DESC))[1:3] = array_fill('PAYMENT_UNAVAILABLE'::text, '{3}')
          ) AS refusing";
+    /// Payments that wait for the merchant, and refusals of the account within a day that no payment has disproved.
+    ACTION_NEEDED = "WITH newest AS (SELECT id, provider, provider_reason, order_number, notices, captured, updated_at
+                 FROM payments ORDER BY id DESC LIMIT 300)
+         SELECT string_agg(format('%s %s the payment of %s (%s)', provider, verb, order_number, provider_reason), '; ')
+         FROM (SELECT provider, 'holds' AS verb, order_number, provider_reason FROM payments
+               WHERE status IN ('pending', 'authorized') AND notices && '{accept_at_provider,verify_account}'
+               UNION ALL SELECT provider, 'refused', order_number, provider_reason FROM newest
+               WHERE 'account_refused' = ANY(notices) AND updated_at > now() - interval '1 day' AND NOT EXISTS (
+                   SELECT FROM newest later WHERE later.provider = newest.provider AND later.id > newest.id AND later.captured > 0)
+               LIMIT 3) AS found";
+}
+
+/// Describes a live shop whose customers can pay only with gift cards.
+pub fn missing_method(payments: &Payments) -> Option<String> {
+    let shop = payments.worker.config.shop.loaded()?;
+    let providers = payments.worker.providers();
+    let has_provider = providers.offered().any(|provider| ![test_provider::NAME, GIFT_CARD].contains(&provider.name()));
+    let has_manual = shop.bank_transfer.enabled || shop.cash_on_delivery.enabled || shop.pay_at_pickup;
+    (shop.live && !has_provider && !has_manual).then(|| "the shop is live, and every payment method is off".to_owned())
 }
 
 /// Names the providers that refuse the shop's key, if any do.
@@ -48,6 +68,11 @@ pub async fn stalled_charges(database: &Database) -> Result<Option<String>, Erro
     }
     let refusing: Option<String> = db.query_one(REFUSED_PAGES, &[]).await?.get(0);
     Ok(refusing.map(|names| format!("the shop's account cannot take payments at {names}; test the connection")))
+}
+
+/// Describes up to three payments that a provider holds or has refused because of the merchant's account.
+pub async fn action_needed(database: &Database) -> Result<Option<String>, Error> {
+    Ok(database.read().await?.query_one(ACTION_NEEDED, &[]).await?.get(0))
 }
 
 async fn refusing(database: &Database) -> Result<Vec<String>, Error> {

@@ -25,7 +25,7 @@ pub(super) async fn check() -> Result<Vec<Finding>> {
     if logins.chain(["DATABASE_URL".to_owned()]).all(|name| env.get(&name).is_none()) {
         return Ok(Vec::new());
     }
-    let settings = Settings::new(env)?;
+    let settings = Settings::outside(env)?;
     let mut runs_here = false;
     for service in ServiceName::ALL.into_iter().filter(|service| settings.url(*service).is_none()) {
         runs_here = runs_here || responds(&settings.url_or_default(service)?).await?;

@@ -40,6 +40,12 @@ pub fn sources(
             sources.extend([
                 emails,
                 Source::new(Kind::BackupFailed, db(), |db| async move { Ok(users::backups::failed(&db).await?) }),
+                Source::new(Kind::BackupFailed, settings.recovery.clone(), |recovery| async move {
+                    Ok(recovery.get().and_then(|status| status.problem(chrono::Utc::now())))
+                }),
+                Source::new(Kind::BackupFailed, settings.saved_bucket.clone(), |saved| async move {
+                    Ok(saved.borrow().clone().and_then(Result::err))
+                }),
                 Source::new(Kind::BackupOverdue, db(), |db| async move { Ok(users::backups::overdue(&db).await?) }),
                 Source::new(Kind::BackupsOff, db(), |db| async move { Ok(users::backups::off(&db).await?) }),
             ]);
@@ -50,6 +56,7 @@ pub fn sources(
             Source::new(Kind::CheckoutsFailing, db(), orders::checkout::monitoring::problems::stalled),
         ]),
         ServiceName::Payments => sources.extend([
+            Source::new(Kind::PaymentActionNeeded, db(), |db| async move { Ok(payments::action_needed(&db).await?) }),
             Source::new(Kind::PaymentKeyRefused, db(), |db| async move { Ok(payments::refused_key(&db).await?) }),
             Source::new(Kind::CheckoutsFailing, db(), |db| async move { Ok(payments::stalled_charges(&db).await?) }),
         ]),
@@ -76,6 +83,11 @@ pub fn sources(
 /// Returns the source of failing webhooks.
 pub fn of_webhooks(webhooks: Arc<Webhooks>) -> Source {
     Source::new(Kind::WebhooksFailing, webhooks, |webhooks| async move { webhooks.failing().await })
+}
+
+/// Returns the source of a live shop without a payment method.
+pub fn of_payment_methods(payments: Arc<payments::Payments>) -> Source {
+    Source::new(Kind::NoPaymentMethod, payments, |payments| async move { Ok(payments::missing_method(&payments)) })
 }
 
 /// Returns the source of refused VAT ID checks.

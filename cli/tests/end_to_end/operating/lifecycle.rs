@@ -253,6 +253,8 @@ fn a_shop_starts_twice_recovers_from_kill_9_and_stops() {
     assert_eq!(shop.status()["ready"], true);
     let failed = (0..200).map(|_| shop.run(&["status", "--check"])).find(|check| check.status.code() == Some(1));
     assert!(String::from_utf8_lossy(&failed.expect("a problem").stdout).contains("running out of disk space"));
+    let found = String::from_utf8_lossy(&shop.run(&["doctor"]).stdout).into_owned();
+    assert!(found.contains("bad   problems: The server is running out of disk space"), "{found}");
 
     let last = shop.pid();
     shop.succeed(&["down"]);

@@ -83,7 +83,7 @@ async fn listed(admin: &Client) -> Value {
     admin.graphql(r#"{ shopProblems(language: "de-AT") { title } }"#, json!({})).await["shopProblems"].take()
 }
 
-#[tokio::test]
+#[tokio::test(flavor = "multi_thread")]
 async fn each_problem_is_reported_once_and_clears() {
     let (mut mail, paypal, receiver) = tokio::join!(MailServer::start(), PayPalPeer::start(), Receiver::start());
     let smtp = FaultProxy::of_url(mail.url()).await;
@@ -128,6 +128,9 @@ async fn each_problem_is_reported_once_and_clears() {
     }
     receiver.has_each_once("problems").await;
     assert_eq!([health(&shop, "/health/shop").await, health(&shop, "/health").await], [503, 200]);
+    let doctor = shop.command(&["doctor"]).env_remove("SMTP_URL").output().expect("run prost");
+    let found = String::from_utf8_lossy(&doctor.stdout);
+    assert!(found.contains("bad   problems: Emails cannot be sent"), "{found}");
 
     shop.stop_gracefully("all").await;
     smtp.pass();

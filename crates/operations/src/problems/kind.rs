@@ -11,13 +11,17 @@ pub enum Kind {
     ServiceDown,
     /// Purchases end in server errors, or do not advance.
     CheckoutsFailing,
+    /// A live shop offers no payment method.
+    NoPaymentMethod,
     /// A payment provider refuses the shop's key.
     PaymentKeyRefused,
+    /// A payment provider holds or refuses payments until the merchant acts.
+    PaymentActionNeeded,
     /// The key of some stored secrets is missing.
     SecretsUnreadable,
     /// Little disk space is left.
     DiskLow,
-    /// The last scheduled backup failed.
+    /// The last scheduled backup failed, or continuous backup is interrupted.
     BackupFailed,
     /// A scheduled backup was not made.
     BackupOverdue,
@@ -92,10 +96,20 @@ impl Kind {
                 "Check the server's disk space and log, and your payment provider's status page. Then place an \
                  order yourself.",
             ),
+            Kind::NoPaymentMethod => (
+                "Customers have no way to pay",
+                "Connect a payment provider under Settings > Connections, or turn on bank transfer or cash on \
+                 delivery under Settings > Payments.",
+            ),
             Kind::PaymentKeyRefused => (
                 "A payment provider refuses your key",
                 "Create a new key at the provider. Enter it under Settings > Connections, or on the server if it \
                  is set there.",
+            ),
+            Kind::PaymentActionNeeded => (
+                "Your payment account needs your attention",
+                "Sign in at the payment provider. Accept the payments that wait there, and resolve any limit on \
+                 your account.",
             ),
             Kind::SecretsUnreadable => (
                 "Saved keys and passwords cannot be read",
@@ -114,13 +128,13 @@ impl Kind {
             ),
             Kind::BackupOverdue => (
                 "A backup is overdue",
-                "Check that the process that makes backups is running and has BACKUP_TO. If you turned them off \
-                 on purpose, run \"prost backup --forget-schedule\".",
+                "Check that the process that makes backups is running and has a destination. If you turned them \
+                 off on purpose, run \"prost backup --forget-schedule\".",
             ),
             Kind::EmailsFailing => (
                 "Emails cannot be sent",
-                "Check the mail server, login and sender under Settings > Connections. Waiting emails are retried \
-                 for a day.",
+                "Check the mail server, login and sender under Settings > Connections, and your mail provider's \
+                 sending limit. Waiting emails are retried for a day.",
             ),
             Kind::ImagesUnavailable => (
                 "Images cannot be loaded or saved",
@@ -168,8 +182,7 @@ impl Kind {
             ),
             Kind::BackupsOff => (
                 "Automatic backups are off",
-                "Set BACKUP_TO on the server to a folder or an S3 bucket, unless you back up the database another \
-                 way.",
+                "Set them up under Settings > Connections, unless you back up the database another way.",
             ),
             Kind::SecretsUnencrypted => (
                 "Webhook and two-factor secrets are not encrypted yet",
@@ -192,10 +205,20 @@ impl Kind {
                 "Prüfen Sie Speicherplatz und Protokoll des Servers sowie die Statusseite Ihres Zahlungsanbieters. \
                  Bestellen Sie dann selbst zur Probe.",
             ),
+            Kind::NoPaymentMethod => (
+                "Kunden können nicht bezahlen",
+                "Verbinden Sie unter Einstellungen > Verbindungen einen Zahlungsanbieter oder schalten Sie unter \
+                 Einstellungen > Zahlungen Überweisung oder Nachnahme ein.",
+            ),
             Kind::PaymentKeyRefused => (
                 "Ein Zahlungsanbieter lehnt Ihren Schlüssel ab",
                 "Erstellen Sie beim Anbieter einen neuen Schlüssel. Tragen Sie ihn unter Einstellungen > \
                  Verbindungen ein, oder auf dem Server, falls er dort festgelegt ist.",
+            ),
+            Kind::PaymentActionNeeded => (
+                "Ihr Zahlungskonto braucht Ihre Aufmerksamkeit",
+                "Melden Sie sich beim Zahlungsanbieter an. Nehmen Sie dort wartende Zahlungen an und klären Sie \
+                 Einschränkungen Ihres Kontos.",
             ),
             Kind::SecretsUnreadable => (
                 "Gespeicherte Schlüssel und Passwörter sind nicht lesbar",
@@ -214,13 +237,13 @@ impl Kind {
             ),
             Kind::BackupOverdue => (
                 "Eine Sicherung ist überfällig",
-                "Prüfen Sie, ob der Prozess für Sicherungen läuft und BACKUP_TO hat. Haben Sie sie absichtlich \
+                "Prüfen Sie, ob der Prozess für Sicherungen läuft und ein Ziel hat. Haben Sie sie absichtlich \
                  abgeschaltet, führen Sie „prost backup --forget-schedule“ aus.",
             ),
             Kind::EmailsFailing => (
                 "E-Mails können nicht gesendet werden",
-                "Prüfen Sie Mailserver, Anmeldung und Absender unter Einstellungen > Verbindungen. Wartende \
-                 E-Mails werden einen Tag lang erneut versucht.",
+                "Prüfen Sie Mailserver, Anmeldung und Absender unter Einstellungen > Verbindungen sowie das \
+                 Versandlimit Ihres Anbieters. Wartende E-Mails werden einen Tag lang erneut versucht.",
             ),
             Kind::ImagesUnavailable => (
                 "Bilder können nicht geladen oder gespeichert werden",
@@ -268,8 +291,7 @@ impl Kind {
             ),
             Kind::BackupsOff => (
                 "Automatische Sicherungen sind ausgeschaltet",
-                "Setzen Sie BACKUP_TO auf dem Server auf einen Ordner oder S3-Bucket, falls Sie die Datenbank \
-                 nicht anders sichern.",
+                "Richten Sie sie unter Einstellungen > Verbindungen ein, falls Sie die Datenbank nicht anders sichern.",
             ),
             Kind::SecretsUnencrypted => (
                 "Webhook- und Zwei-Faktor-Schlüssel sind noch unverschlüsselt",

@@ -17,8 +17,11 @@ const DETAILS = { text: 'consoleStatus.links.details', to: { name: 'console-stat
 
 /** The page on which a kind of problem is solved. The others are solved on the server. */
 const LINKS: Record<string, { text: string; to: RouteLocationRaw }> = {
+  no_payment_method: { text: 'consoleStatus.links.review', to: { name: 'console-settings', hash: '#payments' } },
   payment_key_refused: CONNECTIONS,
   emails_failing: CONNECTIONS,
+  backup_failed: CONNECTIONS,
+  backups_off: CONNECTIONS,
   vat_threshold_near: TAXES,
   vat_threshold_passed: TAXES,
   vat_checks_refused: { text: 'consoleStatus.links.review', to: { name: 'console-settings' } },
