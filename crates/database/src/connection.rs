@@ -13,7 +13,7 @@ use tokio_postgres::{Row, Statement};
 use tokio_postgres_rustls::MakeRustlsConnect;
 
 use crate::transaction::{BEGIN_OF_A_READ, BEGIN_SNAPSHOT};
-use crate::{AsSql, BoxFuture, Command, Error, ReadOnly, ReadSql};
+use crate::{AsSql, BoxFuture, Command, Error, ReadOnly, ReadSql, is_primary_lost};
 
 /// Client-side timeout. The server cancels a statement after [`STATEMENT_TIMEOUT`], so a longer silence means that the
 /// server is unreachable.
@@ -50,8 +50,8 @@ pub struct Connection {
     phase: Mutex<Phase>,
     /// A statement has failed.
     failed: AtomicBool,
-    /// The server rejected a write as read-only. It may have become a standby, with another server now the primary.
-    read_only: AtomicBool,
+    /// The connection broke, or the server rejected a write as read-only. Another server may now be the primary.
+    stale: AtomicBool,
 }
 
 impl Connection {
@@ -62,7 +62,7 @@ impl Connection {
             in_flight: AtomicU32::new(0),
             phase: Mutex::new(Phase::Outside),
             failed: AtomicBool::new(false),
-            read_only: AtomicBool::new(false),
+            stale: AtomicBool::new(false),
         }
     }
 
@@ -185,19 +185,21 @@ impl Connection {
         result.map_err(|error| {
             self.failed.store(true, Ordering::Relaxed);
             if error.code() == Some(&SqlState::READ_ONLY_SQL_TRANSACTION) {
-                self.has_refused_to_write();
+                // A deliberately read-only server must not cause constant reconnects.
+                self.mark_stale(REOPENED_AFTER);
+            } else if is_primary_lost(&error) {
+                self.mark_stale(Duration::ZERO);
             }
             Error::from(error)
         })
     }
 
     /// Marks this connection for closing and closes idle ones: after a failover they may still lead to the former
-    /// primary. Recently opened ones are kept, so that a deliberately read-only server does not cause constant
-    /// reconnects.
-    fn has_refused_to_write(&self) {
-        self.read_only.store(true, Ordering::Relaxed);
+    /// primary. Those younger than `keep` stay open.
+    fn mark_stale(&self, keep: Duration) {
+        self.stale.store(true, Ordering::Relaxed);
         if let Some(pool) = Object::pool(self.client()) {
-            pool.retain(|_, metrics| metrics.age() < REOPENED_AFTER);
+            pool.retain(|_, metrics| metrics.age() < keep);
         }
     }
 
@@ -292,7 +294,7 @@ pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 impl Drop for Connection {
     fn drop(&mut self) {
         let abandoned = self.in_flight.load(Ordering::Relaxed) > 0 || self.is_in_transaction();
-        if !abandoned && !self.read_only.load(Ordering::Relaxed) {
+        if !abandoned && !self.stale.load(Ordering::Relaxed) {
             return;
         }
         let Some(object) = self.object.take() else { return };

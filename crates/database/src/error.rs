@@ -152,6 +152,15 @@ pub fn is_conflict(error: &tokio_postgres::Error) -> bool {
     )
 }
 
+/// Returns whether the connection broke, or its server is stopping, starting or read-only. A new connection may reach
+/// the primary.
+pub fn is_primary_lost(error: &tokio_postgres::Error) -> bool {
+    match error.code().map(SqlState::code) {
+        Some(code) => code.starts_with("08") || matches!(code, "57P01" | "57P02" | "57P03" | "25006"),
+        None => error.is_closed() || std::error::Error::source(error).is_some_and(|cause| cause.is::<std::io::Error>()),
+    }
+}
+
 fn is_conversion(error: &tokio_postgres::Error) -> bool {
     let text = error.to_string();
     text.starts_with("error deserializing column")

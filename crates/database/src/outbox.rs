@@ -270,7 +270,7 @@ pub enum Cause {
     Refused,
     /// The broker could not be reached.
     BrokerAway,
-    /// A destination queue was full.
+    /// A destination queue was full, missing or unbound.
     QueueFull,
 }
 

@@ -7,7 +7,8 @@ use std::time::Duration;
 
 use deadpool::managed::QueueMode;
 use deadpool_postgres::{
-    Connect, Hook, HookError, Manager, ManagerConfig, Object, Pool, RecyclingMethod, Runtime, Timeouts, WeakPool,
+    Connect, Hook, HookError, Manager, ManagerConfig, Object, Pool, PoolError, RecyclingMethod, Runtime, Timeouts,
+    WeakPool,
 };
 use events::TraceParent;
 use tokio::sync::Notify;
@@ -18,11 +19,12 @@ use tokio_postgres_rustls::MakeRustlsConnect;
 use tracing::Instrument;
 
 use crate::connection::STATEMENT_TIMEOUT;
+use crate::failover::{FAILOVER_WAIT, Failover};
 use crate::handover::{self, Handover, HandoverReceiver};
 use crate::migrate::assume_role;
 use crate::tls::{ADDRESS_LIMIT, Endpoint, drive};
 use crate::transaction::{Destination, Wake};
-use crate::{BoxFuture, Connection, Driver, Error, Transaction};
+use crate::{BoxFuture, Connection, Driver, Error, Transaction, is_primary_lost};
 
 /// Timeout for logging in once the server has been reached.
 const LOGIN_LIMIT: Duration = Duration::from_secs(3);
@@ -50,6 +52,8 @@ pub struct PoolLimits {
     pub idle_time: Duration,
     /// How long a request waits for a free connection.
     pub wait: Duration,
+    /// How long requests wait for a lost server, counted from the start of the outage.
+    pub failover_wait: Duration,
 }
 
 impl Default for PoolLimits {
@@ -60,6 +64,7 @@ impl Default for PoolLimits {
             lifetime: Duration::from_secs(5 * 60),
             idle_time: Duration::from_secs(10 * 60),
             wait: Duration::from_secs(5),
+            failover_wait: FAILOVER_WAIT,
         }
     }
 }
@@ -177,6 +182,7 @@ impl Connect for Connector {
 #[derive(Clone)]
 pub struct Database {
     pool: Pool,
+    failover: Arc<Failover>,
     tls: MakeRustlsConnect,
     schema: Arc<str>,
     outbox_nudge: Arc<Notify>,
@@ -230,6 +236,7 @@ impl Database {
             .expect("a runtime is given, which is all that build checks");
         let database = Database {
             pool,
+            failover: Arc::new(Failover::new(limits.failover_wait)),
             tls,
             schema: login.schema.as_str().into(),
             outbox_nudge: Arc::default(),
@@ -240,9 +247,20 @@ impl Database {
         Ok(database)
     }
 
-    /// Takes a connection for reading. Dropping a read in progress cancels its statement in the server.
+    /// Takes a connection for reading. Dropping a read in progress cancels its statement in the server. During a
+    /// failover, this and all writes wait for the new primary ([`PoolLimits::failover_wait`]).
     pub async fn read(&self) -> Result<Connection, Error> {
-        Ok(Connection::new(self.pool.get().await?, self.tls.clone()))
+        Ok(Connection::new(self.take().await?, self.tls.clone()))
+    }
+
+    /// Boxed, to keep the futures of all callers small.
+    fn take(&self) -> BoxFuture<'_, Result<Object, PoolError>> {
+        Box::pin(self.failover.get(&self.pool))
+    }
+
+    /// Like [`Database::read`], but does not wait for a failover. For health checks.
+    pub async fn read_now(&self) -> Result<Connection, Error> {
+        Ok(Connection::new(self.failover.try_get(&self.pool).await?, self.tls.clone()))
     }
 
     async fn writer(&self, trace: Option<TraceParent>) -> Result<Transaction, Error> {
@@ -299,18 +317,27 @@ impl Database {
         }
     }
 
+    async fn open(&self, begin: Begin, trace: Option<TraceParent>) -> Result<Transaction, Error> {
+        let tx = self.writer(trace).await?;
+        match begin {
+            Begin::First => tx.begin().await?,
+            Begin::Batch => tx.begin_batch().await?,
+            Begin::ByTheWork => tx.set_ends_with_the_work(),
+            Begin::Never => {}
+        }
+        Ok(tx)
+    }
+
     /// Runs `work` on its own task. The inner result is that of the work. This is not generic, because each
     /// instantiation of a task is slow to compile.
     fn detach(&self, begin: Begin, work: Work) -> BoxFuture<'static, Result<Result<Erased, Erased>, Error>> {
         let (database, trace) = (self.clone(), traces::current());
         let transaction = async move {
-            let tx = database.writer(trace).await?;
-            match begin {
-                Begin::First => tx.begin().await?,
-                Begin::Batch => tx.begin_batch().await?,
-                Begin::ByTheWork => tx.set_ends_with_the_work(),
-                Begin::Never => {}
-            }
+            let tx = match database.open(begin, trace).await {
+                // Only BEGIN was sent.
+                Err(Error::Postgres(error)) if is_primary_lost(&error) => database.open(begin, trace).await?,
+                opened => opened?,
+            };
             let result = work(&tx).await;
             if result.is_ok() {
                 tx.commit().await?;

@@ -87,6 +87,8 @@ pub struct Transaction {
     connection: Connection,
     /// No statement follows the transaction's work, so COMMIT can be pipelined with its last statements.
     ends_with_the_work: AtomicBool,
+    /// [`Transaction::last`] has sent COMMIT, whatever its outcome.
+    commit_sent: AtomicBool,
     kept: Mutex<Vec<Box<dyn Any + Send>>>,
     after_commit: Mutex<Vec<Box<dyn FnOnce() + Send>>>,
     destination: Destination,
@@ -115,6 +117,7 @@ impl Transaction {
         Transaction {
             connection,
             ends_with_the_work: AtomicBool::new(false),
+            commit_sent: AtomicBool::new(false),
             kept: Mutex::default(),
             after_commit: Mutex::default(),
             destination,
@@ -243,6 +246,7 @@ impl Transaction {
             return self.all(commands).await;
         }
         self.prepare_all(commands).await?;
+        self.commit_sent.store(true, Ordering::Relaxed);
         let has_failed = self.has_failed();
         let end = async {
             // A statement whose parameters fail to serialise never reaches the server, so the others would commit.
@@ -261,6 +265,11 @@ impl Transaction {
     /// Returns whether [`Transaction::last`] has already committed the transaction.
     pub(crate) fn has_committed(&self) -> bool {
         self.phase() == Phase::Committed
+    }
+
+    /// Returns whether a transaction is open and no COMMIT was sent, so that a lost connection certainly rolls it back.
+    pub fn is_before_commit(&self) -> bool {
+        self.is_in_transaction() && !self.commit_sent.load(Ordering::Relaxed)
     }
 
     fn commit_statement(&self) -> &'static str {

@@ -106,7 +106,7 @@ impl PostgresTransport {
     }
 
     pub async fn check(&self) -> Result<(), TransportError> {
-        self.database.read().await?.query_one("SELECT 1", &[]).await?;
+        self.database.read_now().await?.query_one("SELECT 1", &[]).await?;
         Ok(())
     }
 

@@ -43,18 +43,38 @@ fn constant(operation: &Operation) -> TokenStream {
 
 fn method(interface: &Interface, operation: &Operation) -> TokenStream {
     let (name, signature, constant) = (&interface.name, &operation.signature, operation.constant());
-    let (method, arguments) = (&signature.ident, operation.arguments.iter().map(|argument| &argument.name));
     let checks = operation.arguments.iter().filter_map(|argument| {
         let (check, name) = (argument.check.as_ref()?, &argument.name);
         Some(quote!(#check(#name)?;))
     });
-    let call = http_call(operation);
+    let (local_call, call) = (local_call(operation), http_call(operation));
     quote! {
         #signature {
             match self.0.target::<dyn #name>(Self::#constant, caller)? {
-                ::service::client::Target::Local(local) => local.#method(caller, #(#arguments),*).await,
+                ::service::client::Target::Local(local) => { #local_call }
                 ::service::client::Target::Http(http) => { #(#checks)* #call }
             }
+        }
+    }
+}
+
+fn local_call(operation: &Operation) -> TokenStream {
+    let (method, constant) = (&operation.signature.ident, operation.constant());
+    let arguments = operation.arguments.iter().map(|Argument { name, is_borrowed, .. }| {
+        if *is_borrowed { quote!(#name) } else { quote!(::std::clone::Clone::clone(&#name)) }
+    });
+    let repeats = match operation.options.idempotent {
+        true => quote!(::service::Repeats::of_idempotent_work()),
+        false => quote!(::service::Repeats::of(Self::#constant, caller)),
+    };
+    quote! {
+        let mut repeats = #repeats;
+        loop {
+            let error = match local.#method(caller, #(#arguments),*).await {
+                Ok(output) => break Ok(output),
+                Err(error) => error,
+            };
+            repeats.after(error).await?;
         }
     }
 }

@@ -31,6 +31,7 @@ use crate::declaration::Interface;
 /// | `status = 201` | Status of a success. Default: 200, or 204 for `()` |
 /// | `errors(404, 409 = "text")` | Error responses other than the standard ones |
 /// | `ignores_key` | A repeated idempotency key runs the operation again |
+/// | `idempotent` | Safe to repeat without a key after a database failover, like a GET (`service::Repeats`) |
 /// | `id = "…"`, `tag = "…"` | OpenAPI operation id and tag. Default: the method's name, and the trait's tag |
 /// | `list = CartList` | Sends the returned `Vec` as this type's `items` |
 /// | `timeout = DURATION` | Replaces the client's timeout |
@@ -38,7 +39,7 @@ use crate::declaration::Interface;
 /// | `params(…)`, `request_body(…)`, `responses(…)` | Replace the derived ones, in the syntax of `utoipa::path` |
 ///
 /// An argument that the path names is a path parameter. The others are query parameters in a GET or DELETE, and else
-/// the JSON body. A slice is the query parameter `ids`.
+/// the JSON body. A slice is the query parameter `ids`. Arguments must be `Clone`.
 ///
 /// | On an argument | Meaning |
 /// |---|---|

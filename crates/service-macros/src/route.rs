@@ -28,6 +28,10 @@ pub fn implement(interface: &Interface) -> TokenStream {
             fn routes() -> Vec<::service::api::Route<Self>> {
                 vec![#(#routes),*]
             }
+
+            fn calling(client: ::service::Client) -> ::std::sync::Arc<Self> {
+                ::std::sync::Arc::new(#client::from(client))
+            }
         }
     }
 }

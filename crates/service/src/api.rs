@@ -28,6 +28,9 @@ use crate::preconditions;
 pub trait Interface: Send + Sync + 'static {
     /// Returns a route for each operation.
     fn routes() -> Vec<Route<Self>>;
+
+    /// Returns the implementation that calls `client`.
+    fn calling(client: Client) -> Arc<Self>;
 }
 
 /// The REST route of one operation.
@@ -55,6 +58,9 @@ pub struct Api {
 impl Api {
     /// Adds a trait's operations: `api.with::<dyn CartApi>(carts)`.
     pub fn with<T: Interface + ?Sized>(mut self, service: Arc<T>) -> Self {
+        let implementation: Arc<dyn Any + Send + Sync> = Arc::new(service);
+        // Routes use a local client too, because it repeats calls after a failover.
+        let service = T::calling(Client::Local(vec![Arc::clone(&implementation)].into()));
         for Route { endpoint, document, respond } in T::routes() {
             let service = service.clone();
             let respond = move |caller, request| -> Responding<'static> {
@@ -63,7 +69,7 @@ impl Api {
             };
             self = self.route(endpoint, document, Arc::new(respond));
         }
-        self.implementations.push(Arc::new(service));
+        self.implementations.push(implementation);
         self
     }
 

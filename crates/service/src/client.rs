@@ -25,9 +25,9 @@ use crate::proxies::FORWARDED_FOR;
 use crate::signed_address::CLIENT;
 use crate::spans;
 
-/// Request timeout. Longer than the server's wait for an in-flight request with the same idempotency key, so that the
-/// resulting 409 still arrives.
-const TIMEOUT: Duration = Duration::from_secs(8);
+/// Request timeout. Longer than the server's waits for a database failover and for an in-flight request with the same
+/// idempotency key, so that their results still arrive.
+const TIMEOUT: Duration = database::FAILOVER_WAIT.saturating_add(Duration::from_secs(2));
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Shorter than the server's idle timeout, so that a request never races the server closing the connection.
@@ -197,7 +197,7 @@ impl Request<'_> {
         self
     }
 
-    /// Replaces the default timeout of 8 seconds.
+    /// Replaces the default timeout of 12 seconds.
     pub fn timeout(mut self, timeout: Duration) -> Self {
         self.builder = self.builder.map(|builder| builder.timeout(timeout));
         self

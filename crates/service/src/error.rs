@@ -210,6 +210,15 @@ impl Error {
         self.sources().find_map(|e| e.downcast_ref::<tokio_postgres::Error>())?.as_db_error()?.constraint()
     }
 
+    /// Whether a statement of this process lost the primary database server. False if no connection was available,
+    /// because the pool has then already waited.
+    pub(crate) fn is_primary_lost(&self) -> bool {
+        self.sources()
+            .take_while(|e| !matches!(e.downcast_ref::<database::Error>(), Some(database::Error::Pool(_))))
+            .find_map(|e| e.downcast_ref::<tokio_postgres::Error>())
+            .is_some_and(database::is_primary_lost)
+    }
+
     /// Returns the response body.
     pub fn body(&self) -> ErrorBody {
         ErrorBody {

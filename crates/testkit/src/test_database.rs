@@ -174,7 +174,13 @@ pub fn foundation_with(service: &str, schema: &str, tables: &str) -> Migrations 
 }
 
 fn test_limits() -> PoolLimits {
-    PoolLimits { max: 8, warm: 0, wait: Duration::from_secs(10), ..PoolLimits::default() }
+    PoolLimits {
+        max: 8,
+        warm: 0,
+        wait: Duration::from_secs(10),
+        failover_wait: Duration::ZERO,
+        ..PoolLimits::default()
+    }
 }
 
 /// Connects, and runs the connection in the background.

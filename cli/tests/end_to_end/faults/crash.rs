@@ -132,6 +132,36 @@ async fn a_database_outage_creates_no_dead_letters() {
     postgres.revive().await;
     shop.ready().await;
     settles(&shop, shoppers).await;
+    a_checkout_without_a_key_survives_the_loss_of_its_connection(&shop).await;
+}
+
+/// Blocks each checkout in its last statements.
+pub(super) const LOCK_CHECKOUTS: &str = "BEGIN; LOCK cart.saga_states IN SHARE MODE";
+
+/// Waits until [`LOCK_CHECKOUTS`] blocks a checkout, and returns the id of its server process.
+pub(super) async fn blocked_checkout(owner: &tokio_postgres::Client) -> i32 {
+    let sql = "SELECT pid FROM pg_stat_activity
+               WHERE wait_event_type = 'Lock' AND query LIKE '%INSERT INTO saga_states%' AND application_name = 'prost-cart'";
+    testkit::eventually(RECOVERY, || async {
+        let rows = owner.query(sql, &[]).await.expect("read the activity");
+        rows.first().map(|row| row.get(0)).ok_or_else(|| "no checkout is blocked".to_owned())
+    })
+    .await
+}
+
+async fn a_checkout_without_a_key_survives_the_loss_of_its_connection(shop: &Shop) {
+    let product = shop.client().signed_in(Role::Admin).create_product("Interrupted", "3.00", 1).await;
+    let shopper = shop.client().signed_in(Role::User);
+    let cart = shopper.cart_with(&product, 1).await;
+    let (locker, owner) = (shop.database.owner().await, shop.database.owner().await);
+    locker.batch_execute(LOCK_CHECKOUTS).await.expect("lock the checkouts");
+    let interrupt = async {
+        let pid = blocked_checkout(&owner).await;
+        owner.execute("SELECT pg_terminate_backend($1, 5000)", &[&pid]).await.expect("end the connection");
+        locker.batch_execute("COMMIT").await.expect("unlock");
+    };
+    let (order, ()) = tokio::join!(shopper.checkout(&cart, "pm_card_visa"), interrupt);
+    shopper.order_in(&order, &["CONFIRMED"], RECOVERY).await;
 }
 
 /// Consecutive failures of one refund.

@@ -4,6 +4,7 @@ mod batcher;
 mod blocking;
 mod cancellation;
 mod connecting;
+mod failover;
 mod handover;
 mod idempotency;
 mod lookup;

@@ -51,12 +51,20 @@ where
             }
             let (operations, items): (Vec<Operation>, Vec<I>) = requests.into_iter().unzip();
             if !operations.iter().any(Operation::is_keyed) {
-                return database.write_opening(move |tx| effect(tx, items, attempt)).await;
+                return database.write_opening(move |tx| Box::pin(split_if_lost(tx, effect(tx, items, attempt)))).await;
             }
             let each = async move |tx: &Transaction| each_once(tx, &operations, items, &*effect).await;
-            database.write_opening(move |tx| Box::pin(async move { each(tx).await })).await
+            database.write_opening(move |tx| Box::pin(split_if_lost(tx, Box::pin(async move { each(tx).await })))).await
         })
     })
+}
+
+/// Runs a batch. If it loses its connection before COMMIT, it had no effect. The error is then not reported as an
+/// outage, so the batcher runs each request again, also those without a key.
+async fn split_if_lost<T>(tx: &Transaction, batch: BoxFuture<'_, BatchResults<T, Error>>) -> BatchResults<T, Error> {
+    batch
+        .await
+        .map_err(|error| if error.is_primary_lost() && tx.is_before_commit() { Error::internal(error) } else { error })
 }
 
 fn only<T>(responses: Vec<Option<Result<T, Error>>>) -> Result<T, Error> {

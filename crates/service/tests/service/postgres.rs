@@ -1,4 +1,5 @@
 //! Tests that need a real PostgreSQL server.
 
 mod errors;
+mod failover;
 mod idempotency;

@@ -130,7 +130,7 @@ pub trait CartApi: Send + Sync {
     // `destination_not_served` (409), `shipping_method_unavailable` (409), `terms_changed` (409), `cart_not_found`
     // (404), `cart_already_ordered` (409), `validation_failed` (422); a 409 such as `discount_expired` if a code on the
     // cart cannot be used.
-    #[post("/cart/{id}/checkout", signed_in, id = "checkout_cart", errors(409))]
+    #[post("/cart/{id}/checkout", signed_in, id = "checkout_cart", idempotent, errors(409))]
     async fn checkout(&self, caller: &Caller, id: CartId, input: CheckoutCart) -> Result<CartCheckoutInitiated, Error>;
 
     /// Quotes several carts for an address, omitting carts that the caller may not see.

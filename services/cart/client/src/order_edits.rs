@@ -125,6 +125,6 @@ pub struct VariantOffer {
 #[service::api(client = CartClient)]
 pub trait EditPricesApi: Send + Sync {
     /// Prices variants in the context of an order (ADMIN role). Stores nothing. For the orders service only.
-    #[post("/edit-prices", admin, ignores_key, errors(409))]
+    #[post("/edit-prices", admin, ignores_key, idempotent, errors(409))]
     async fn edit_prices(&self, caller: &Caller, terms: EditTerms) -> Result<EditPrices, Error>;
 }

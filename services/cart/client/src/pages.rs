@@ -205,7 +205,7 @@ pub trait PagesApi: Send + Sync {
     ) -> Result<(), Error>;
 
     /// Renders Markdown as saving it would ({access}). Changes nothing.
-    #[post("/page-previews", staff(SettingsRead), ignores_key)]
+    #[post("/page-previews", staff(SettingsRead), ignores_key, idempotent)]
     async fn preview_page(&self, caller: &Caller, input: PreviewPage) -> Result<PagePreview, Error>;
 }
 

@@ -235,7 +235,7 @@ pub struct ForBuyer {
 pub trait StaffOrdersApi: Send + Sync {
     /// Prices an order like a checkout, with the given prices and without automatic discounts ({access}). Stores nothing.
     /// The currency is that of the given amounts, and else that of the shipping country.
-    #[post("/order-prices", staff(OrdersWrite), ignores_key, errors(409))]
+    #[post("/order-prices", staff(OrdersWrite), ignores_key, idempotent, errors(409))]
     async fn price_order(
         &self,
         caller: &Caller,
@@ -244,7 +244,7 @@ pub trait StaffOrdersApi: Send + Sync {
     ) -> Result<PricedOrder, Error>;
 
     /// Prices a draft order like its customer's cart, and then applies the given prices ({access}). Stores nothing.
-    #[post("/draft-prices", staff(OrdersWrite), ignores_key, errors(409))]
+    #[post("/draft-prices", staff(OrdersWrite), ignores_key, idempotent, errors(409))]
     async fn price_draft(&self, caller: &Caller, input: PriceDraft) -> Result<PricedOrder, Error>;
 
     /// Takes one use of each discount of an order that staff enter, once per order ({access}). For the orders service.

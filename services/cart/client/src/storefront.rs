@@ -305,6 +305,6 @@ pub trait StorefrontApi: Send + Sync {
     async fn save_sections(&self, caller: &Caller, input: SaveSections) -> Result<Layout, Error>;
 
     /// Renders sections as saving them would ({access}). Changes nothing.
-    #[post("/section-previews", staff(SettingsRead), ignores_key)]
+    #[post("/section-previews", staff(SettingsRead), ignores_key, idempotent)]
     async fn preview_sections(&self, caller: &Caller, input: PreviewSections) -> Result<SectionList, Error>;
 }

@@ -278,6 +278,6 @@ pub trait TaxesApi: Send + Sync {
     ) -> Result<TaxImport, Error>;
 
     /// Checks whether two places have the same taxes. Changes nothing. The orders service uses it for address corrections.
-    #[post("/tax-comparisons", signed_in, ignores_key)]
+    #[post("/tax-comparisons", signed_in, ignores_key, idempotent)]
     async fn compare_taxes(&self, caller: &Caller, input: CompareTaxes) -> Result<TaxComparison, Error>;
 }

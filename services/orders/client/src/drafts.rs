@@ -74,7 +74,7 @@ pub trait DraftOrdersApi: Send + Sync {
     async fn draft_order(&self, caller: &Caller, id: DraftOrderId) -> Result<DraftOrder, Error>;
 
     /// Price a draft without saving it ({access}).
-    #[post("/draft-order-previews", staff(OrdersWrite), ignores_key, errors(409))]
+    #[post("/draft-order-previews", staff(OrdersWrite), ignores_key, idempotent, errors(409))]
     async fn preview_draft_order(&self, caller: &Caller, input: DraftContent) -> Result<PricedOrder, Error>;
 
     /// Create a draft ({access}).

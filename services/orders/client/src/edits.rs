@@ -152,7 +152,7 @@ pub trait OrderEditsApi: Send + Sync {
     ) -> Result<Vec<OrderEdit>, Error>;
 
     /// Compute an edit without making it ({access}). It does not check the stock.
-    #[post("/orders/{id}/edit-preview", staff(OrdersWrite), ignores_key,
+    #[post("/orders/{id}/edit-preview", staff(OrdersWrite), ignores_key, idempotent,
         errors(409 = "the order's status or its units do not allow this edit"))]
     async fn preview_edit(&self, caller: &Caller, id: OrderId, input: EditOrder) -> Result<OrderEditPreview, Error>;
 

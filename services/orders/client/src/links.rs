@@ -138,6 +138,6 @@ pub struct LinkedOrder {
 #[service::api(client = OrdersClient)]
 pub trait OrderLinksApi: Send + Sync {
     /// Read an order with the token of the link in its emails. Changes nothing; POST keeps the token out of access logs.
-    #[post("/orders/{id}/view", public, id = "view_order", ignores_key)]
+    #[post("/orders/{id}/view", public, id = "view_order", ignores_key, idempotent)]
     async fn open(&self, caller: &Caller, id: OrderId, link: OpenLink) -> Result<LinkedOrder, Error>;
 }

@@ -62,7 +62,7 @@ pub struct TrackingRow {
 pub trait TrackingFilesApi: Send + Sync {
     /// Check each row of a CSV file of up to 1,000 rows ({access}). Changes nothing: send the rows that are ready to
     /// `POST /fulfillments/bulk`.
-    #[post("/tracking-file-previews", staff(OrdersWrite), ignores_key)]
+    #[post("/tracking-file-previews", staff(OrdersWrite), ignores_key, idempotent)]
     async fn preview_tracking_file(
         &self,
         caller: &Caller,

@@ -26,11 +26,11 @@ pub trait PricesApi: Send + Sync {
     async fn price_markets(&self, caller: &Caller) -> Result<PriceMarkets, Error>;
 
     /// Returns the unit prices of lines for a market and a customer (ADMIN role). For services.
-    #[post("/prices/lookup", admin, ignores_key)]
+    #[post("/prices/lookup", admin, ignores_key, idempotent)]
     async fn unit_prices(&self, caller: &Caller, lookup: PriceLookup) -> Result<UnitPrices, Error>;
 
     /// Returns the prices of variants without sales, including drafts and deleted ones (ADMIN role). For services.
-    #[post("/prices/regular", admin, ignores_key)]
+    #[post("/prices/regular", admin, ignores_key, idempotent)]
     async fn regular_prices(&self, caller: &Caller, input: RegularPriceLookup) -> Result<Vec<RegularPrice>, Error>;
 }
 

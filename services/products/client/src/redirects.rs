@@ -50,7 +50,7 @@ pub trait RedirectsApi: Send + Sync {
     async fn delete_redirect(&self, caller: &Caller, #[param(Uuid)] id: RedirectId) -> Result<Redirect, Error>;
 
     /// Returns the target of each path, following chains of redirects and the URL patterns of Shopify and WooCommerce.
-    #[post("/redirects/lookup", public, ignores_key)]
+    #[post("/redirects/lookup", public, ignores_key, idempotent)]
     async fn resolve_redirects(&self, caller: &Caller, lookup: ResolveRedirects) -> Result<RedirectTargets, Error>;
 }
 

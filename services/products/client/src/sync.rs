@@ -121,7 +121,7 @@ pub struct ProductPrivateMetadata {
 #[service::api(client = ProductsClient, tag = "products")]
 pub trait ProductSyncApi: Send + Sync {
     /// Returns the products with these SKUs, omitting those that do not exist. Drafts need CATALOGUE_READ.
-    #[post("/products/sku-lookup", public, ignores_key)]
+    #[post("/products/sku-lookup", public, ignores_key, idempotent)]
     async fn products_by_sku(&self, caller: &Caller, lookup: SkuLookup) -> Result<Vec<Product>, Error>;
 
     /// Sets the stock and prices of up to 1,000 products, and returns one result for each item ({access}).

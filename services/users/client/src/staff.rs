@@ -213,7 +213,7 @@ pub trait StaffApi: Send + Sync {
 
     /// Describes the invitation of a link.
     // Errors: 422 `invalid_invitation`.
-    #[post("/invitation/preview", anonymous, ignores_key)]
+    #[post("/invitation/preview", anonymous, ignores_key, idempotent)]
     async fn preview_invitation(&self, caller: &Caller, input: InvitationToken) -> Result<InvitationPreview, Error>;
 
     /// Accepts an invitation and logs in, with a new account or the password of an existing one.

@@ -9,14 +9,14 @@ use service::ids::UpTo1000;
 use service::{Api, Caller, Error, Page, PageQuery, async_methods};
 use utoipa::ToSchema;
 
-#[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 pub struct Thing {
     pub name: String,
     pub count: u32,
     pub place: Place,
 }
 
-#[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 pub struct Place {
     pub city: String,
 }

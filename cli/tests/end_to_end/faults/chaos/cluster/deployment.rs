@@ -89,9 +89,14 @@ impl Deployment {
 
     /// Migrates, starts one process per service, and waits until all are ready.
     pub async fn open(&mut self) {
+        self.open_as(&SERVICES).await;
+    }
+
+    /// Like [`Deployment::open`], with a process for each of these arguments of `prost serve`.
+    pub async fn open_as(&mut self, processes: &[&str]) {
         self.migrate().await;
-        for service in SERVICES {
-            self.start(service, self.port(service));
+        for &process in processes {
+            self.start(process, self.port(if process == "all" { "gateway" } else { process }));
         }
         self.ready().await;
     }
