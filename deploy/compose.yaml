@@ -221,11 +221,14 @@ services:
     # Needed because `seed` and lookups by email address run the code of the users service.
     environment: &admin-environment
       <<: [*administrator, *common, *secrets-key, *storage]
+      GATEWAY_URL: http://gateway:8080 # for the problems that `doctor` lists
       SHOP_URL:
       BACKUP_TO: ${BACKUP_TO:-}
       BACKUP_EVERY_S:
       BACKUP_KEEP:
       BACKUP_AGE_RECIPIENT:
+      # Passed on so that it is refused, and not ignored.
+      BACKUP_CONTINUOUS:
     restart: "no"
     depends_on:
       postgres: {condition: service_healthy}

@@ -1,11 +1,13 @@
 //! `prost serve SERVICE…`: runs services in this process, configured only by environment variables.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use gateway::WebFiles;
 use service::Env;
 use tokio::signal::unix::SignalKind;
 use tokio_util::sync::CancellationToken;
+use users::connections::bucket::Installation;
 
 use crate::{
     backup::schedule::Scheduler,
@@ -29,7 +31,10 @@ pub async fn run(options: Options, web: WebFiles) -> Result<()> {
     logging::start(logging::Default::Informative)?;
     let services: BTreeSet<ServiceName> = options.services.into_iter().flat_map(|selection| selection.0).collect();
     let services: Vec<ServiceName> = services.into_iter().collect();
-    let settings = Settings::new(Env::process())?;
+    let settings = Settings::outside(Env::process())?;
+    let is_whole = services.len() == ServiceName::ALL.len() && settings.owner_url().is_ok();
+    let settings =
+        Arc::new(settings.installed_as(if is_whole { Installation::OneProcess } else { Installation::Partial }));
     for warning in settings.warnings() {
         tracing::warn!("{warning}");
     }
@@ -42,7 +47,7 @@ pub async fn run(options: Options, web: WebFiles) -> Result<()> {
         }
         _ => std::process::exit(130),
     })?;
-    let start_backups = || Scheduler::start(Settings::new(Env::process())?, None, &shutdown);
+    let start_backups = || Scheduler::start(settings.clone(), None, &shutdown);
     let scheduler = services.contains(&ServiceName::Users).then(start_backups).transpose()?;
     let served = wire::serve(settings, &services, web, shutdown).await;
     if let Some(scheduler) = scheduler {

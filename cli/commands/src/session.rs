@@ -58,7 +58,7 @@ struct StartedServers {
 impl StartedServers {
     async fn settings(&mut self, folder: &DataFolder, needs: Needs, progress: &Progress) -> Result<Settings> {
         if folder.gives_way_to_environment() {
-            return Ok(Settings::new(Env::process())?);
+            return Ok(Settings::outside(Env::process())?);
         }
         if !folder.exists() {
             return Err(Error::failed(

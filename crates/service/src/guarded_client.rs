@@ -9,7 +9,7 @@ use std::time::Duration;
 use reqwest::header::LOCATION;
 use reqwest::{Client, Method, RequestBuilder, Response, Url, redirect};
 
-use self::public_hosts::{PrivateHost, PublicOnly};
+pub use self::public_hosts::{PrivateHost, PublicOnly};
 
 /// The number of redirects that [`GuardedClient::follow`] follows.
 pub const MAX_REDIRECTS: usize = 5;

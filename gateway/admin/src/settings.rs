@@ -1,5 +1,6 @@
 //! The shop's settings and pages.
 
+pub mod backups;
 pub mod checklist;
 pub mod connections;
 pub mod demo;

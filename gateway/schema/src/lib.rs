@@ -52,6 +52,7 @@ use gateway_admin::pricing::discounts::DiscountQueries;
 use gateway_admin::pricing::shipping::ShippingMutations;
 use gateway_admin::pricing::taxes::{TaxMutations, TaxQueries};
 use gateway_admin::secrets::SecretMutations;
+use gateway_admin::settings::backups::{BackupConnectionMutations, BackupConnectionQueries};
 use gateway_admin::settings::connections::{ConnectionMutations, ConnectionQueries};
 use gateway_admin::settings::demo::DemoMutations;
 use gateway_admin::settings::pages::{PageMutations, PagePreviewQueries};
@@ -167,6 +168,7 @@ struct AdminQueries(
     UserQueries,
     SetupQueries,
     ConnectionQueries,
+    BackupConnectionQueries,
     OperationQueries,
     BackupQueries,
     ReportQueries,
@@ -255,6 +257,7 @@ struct MarketMutations(PriceListMutations, CustomerGroupMutations, TranslationMu
 #[derive(MergedObject, Default)]
 struct IntegrationMutations(
     ConnectionMutations,
+    BackupConnectionMutations,
     RedirectMutations,
     WebhookMutations,
     SecretMutations,

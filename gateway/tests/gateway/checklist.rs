@@ -23,6 +23,7 @@ fn warnings_name_the_unfinished_steps() {
         caller_is_demo: true,
         was_demo: true,
         demo_admin_id: None,
+        has_backups: Some(false),
     };
     let demo = Facts {
         accounts: Some(accounts),
@@ -39,14 +40,14 @@ fn warnings_name_the_unfinished_steps() {
     let steps = ["SHOP_DETAILS", "PRODUCTS", "SHIPPING", "PAYMENTS", "EMAIL", "LEGAL_PAGES"];
     assert_eq!(
         codes(&demo, &Shop::default()),
-        [&steps[..], &["DEMO_PRODUCTS", "TEST_ORDERS", "NO_OWN_ADMIN"][..]].concat()
+        [&steps[..], &["BACKUPS", "DEMO_PRODUCTS", "TEST_ORDERS", "NO_OWN_ADMIN"][..]].concat()
     );
 
     let given = Some("given".to_owned());
     let seller = Seller { line1: given.clone(), country_code: given.clone(), email: given, ..Seller::default() };
     let shop = Shop { name: "Teahouse".to_owned(), seller, ..Shop::default() };
     let ready = |live_key| Facts {
-        accounts: Some(SetupStatus { sends_email: true, has_own_admin: true, ..accounts }),
+        accounts: Some(SetupStatus { sends_email: true, has_own_admin: true, has_backups: Some(true), ..accounts }),
         demo_variants: Some(0),
         has_zones: Some(true),
         provider: Some(ProviderStatus {

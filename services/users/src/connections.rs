@@ -1,5 +1,7 @@
-//! The mail server that an admin connects in the console, and the password check of all connections (ADR 69).
+//! The mail server and the bucket that an admin connects in the console, and the password check of all connections
+//! (ADR 69).
 
+pub mod bucket;
 mod handlers;
 mod model;
 pub(crate) mod repository;
@@ -26,11 +28,11 @@ pub(crate) const SEALED: Column = Column {
     id: "name",
     format: Format::Text,
     may_be_plain: false,
-    label: "'Mail server'",
+    label: "CASE name WHEN 'email' THEN 'Mail server' ELSE 'Bucket for backups' END",
     remedy: "Connect it again under Settings > Connections.",
 };
 
-/// The saved settings of the mail server.
+/// The saved settings of a connection.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Saved {
     /// The encrypted settings.
@@ -40,9 +42,9 @@ pub struct Saved {
 }
 
 impl Saved {
-    /// Reads them from the database of the users service.
+    /// Reads the mail server's from the database of the users service.
     pub async fn read(database: &Database) -> Result<Option<Saved>, Error> {
-        Ok(repository::find(&database.read().await?).await?)
+        Ok(repository::find(&database.read().await?, NAME).await?)
     }
 }
 

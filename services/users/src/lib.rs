@@ -47,7 +47,6 @@ use service::{Api, TokenKeys};
 pub use totp::reset_totp;
 use users_client::UsersApi;
 use users_client::address_book::AddressBookApi;
-use users_client::backups::BackupsApi;
 use users_client::changes::UserChangesApi;
 use users_client::guests::GuestLimitApi;
 use users_client::imports::UserImportsApi;
@@ -74,14 +73,13 @@ pub fn migrations() -> Result<Migrations, MigrateError> {
     Migrations::of_service(SERVICE, SCHEMA, &MIGRATIONS)
 }
 
-/// Returns the service's operations, except those of [`api_keys`], [`connections`] and [`setup`].
+/// Returns the service's operations, except those of [`api_keys`], [`backups`], [`connections`] and [`setup`].
 pub fn api(users: Arc<Users>) -> Api {
     Api::default()
         .with::<dyn RevocationsApi>(Arc::new(RevocationFeed(users.database.clone())))
         .with::<dyn UserImportsApi>(UserImports::new(users.database.clone()))
         .with::<dyn UsersApi>(users.clone())
         .with::<dyn AddressBookApi>(users.clone())
-        .with::<dyn BackupsApi>(users.clone())
         .with::<dyn GuestLimitApi>(users.clone())
         .with::<dyn UserChangesApi>(users.clone())
         .with::<dyn VerificationApi>(users.clone())

@@ -52,7 +52,7 @@ const BACKUP_SCHEDULE: Keep = Keep {
     merge: "INSERT INTO backup_schedule SELECT (jsonb_populate_record(NULL::backup_schedule, fields)).* FROM former_schedule",
 };
 
-const CONNECTIONS: Keep = secrets::keep_connections("the connection to the mail server");
+const CONNECTIONS: Keep = secrets::keep_connections("the connections for email and backups");
 
 /// Voids the access tokens and the setup link from before a restore. A token states its time in whole seconds, so the
 /// shop must not start within this second.

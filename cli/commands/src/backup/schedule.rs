@@ -1,8 +1,10 @@
 //! Scheduled backups. Their state is one row in the schema of users, and an advisory lock picks the replica.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use chrono::{DateTime, Utc};
+use futures_util::future::{FutureExt, join_all};
 use servers::Progress;
 use service::jobs::{Jobs, Next};
 use tokio::time::timeout;
@@ -11,62 +13,125 @@ use tokio_util::sync::CancellationToken;
 use users::lifecycle::backup_schedule::{BEGUN, FAILED, FORGET, LOCK, NEXT, REGISTER, SUCCEEDED};
 
 use super::names::{self, Name};
-use super::{Backup, connect};
+use super::{Backup, STACK_BYTES, connect, continuous, one_line};
 use crate::{
     data_folder::DataFolder,
     error::{Error, Result},
-    operator,
     wire::{BackupConfig, Settings},
 };
 
 /// Longest time between two reads of the schedule.
 const POLL: Duration = Duration::from_secs(60);
+/// Time until a process with new settings tries the lock again.
+const LOCK_RETRY: Duration = Duration::from_secs(10);
 /// Bounds a backup whose connection hangs, since its snapshot holds back vacuuming.
 const TIME_LIMIT: Duration = Duration::from_secs(12 * 3600);
 /// Time that an interrupted backup gets to remove its temporary files.
 const STOP_LIMIT: Duration = Duration::from_secs(3);
-/// The stack size of a main thread, on which the other backups run.
-const STACK_BYTES: usize = 8 * 1024 * 1024;
-const FAILURE_CHARS: usize = 500;
 
 /// The session is idle during a backup. Keepalives release the lock of a host that has vanished.
 const SESSION: &str = "SET idle_session_timeout = 0; SET tcp_keepalives_idle = 60";
 
-/// The thread that takes scheduled backups.
+/// The threads that take scheduled and continuous backups.
 pub struct Scheduler {
-    stop: CancellationToken,
-    stopped: CancellationToken,
+    shop: Arc<Shop>,
+    /// One token per thread, which is cancelled when the thread ends.
+    ended: Vec<CancellationToken>,
 }
 
 impl Scheduler {
-    /// Takes backups until `shutdown`, if `BACKUP_TO` is set. `folder` is the shop's data folder, if it has one.
-    pub fn start(settings: Settings, folder: Option<DataFolder>, shutdown: &CancellationToken) -> Result<Scheduler> {
-        let scheduler = Scheduler { stop: shutdown.child_token(), stopped: CancellationToken::new() };
-        let (stop, running) = (scheduler.stop.clone(), scheduler.stopped.clone().drop_guard());
-        let mut config = settings.backups()?;
-        let Some(destination) = config.destination.take() else { return Ok(scheduler) };
-        if settings.owner_url().is_err() {
+    /// Takes backups until `shutdown`, to `BACKUP_TO` or to the bucket that is saved in the console. `folder` is the
+    /// shop's data folder, if it has one.
+    pub fn start(
+        settings: Arc<Settings>,
+        folder: Option<DataFolder>,
+        shutdown: &CancellationToken,
+    ) -> Result<Scheduler> {
+        let environment = settings.backups()?;
+        if environment.destination.is_some() && settings.owner_url().is_err() {
             let fix = "Set it, or move BACKUP_TO to a process that runs `prost backup --schedule`";
             return Err(Error::failed("BACKUP_TO needs the owner's login in DATABASE_URL", fix));
         }
-        let runtime = tokio::runtime::Handle::current();
-        let work = move || {
-            let (folder, recipients) = (folder.as_ref(), config.recipients.as_ref());
-            let backup = Backup { settings: &settings, folder, destination: &destination, recipients };
-            let schedule = Schedule { backup, config: &config, is_starting: true };
-            runtime.block_on(stop.run_until_cancelled(Box::pin(schedule.run(Jobs::new("process", stop.clone())))));
-            drop(running);
-        };
-        let thread = std::thread::Builder::new().name("backup".to_owned()).stack_size(STACK_BYTES);
-        thread.spawn(work).map_err(Error::system("starting the backup scheduler"))?;
-        Ok(scheduler)
+        let shop = Arc::new(Shop { settings, folder, environment, stop: shutdown.child_token() });
+        let ended = vec![
+            shop.spawn("backup", Shop::back_up_on_schedule)?,
+            shop.spawn("backup-wal", Shop::back_up_continuously)?,
+        ];
+        Ok(Scheduler { shop, ended })
     }
 
-    /// Interrupts a running backup, which is repeated within 15 minutes.
+    /// Interrupts a running backup, which is repeated within 15 minutes, and stores the last changes if backup is
+    /// continuous. Call it after the services have drained.
     pub async fn stop(self) {
-        self.stop.cancel();
-        if timeout(STOP_LIMIT, self.stopped.cancelled()).await.is_err() {
+        let Shop { settings, folder, environment, stop } = &*self.shop;
+        stop.cancel();
+        if timeout(STOP_LIMIT, join_all(self.ended.iter().map(CancellationToken::cancelled))).await.is_err() {
             tracing::warn!("a backup did not stop in time; the next one removes its temporary files");
+        }
+        let config = settings.with_saved_bucket(environment);
+        if let Some(folder) = folder.as_ref().filter(|_| config.continuous) {
+            Box::pin(continuous::flush(settings, folder, &config)).await;
+        }
+    }
+}
+
+/// The state that the threads share.
+struct Shop {
+    settings: Arc<Settings>,
+    folder: Option<DataFolder>,
+    environment: BackupConfig,
+    stop: CancellationToken,
+}
+
+impl Shop {
+    /// Runs `work` on a thread until the scheduler stops. Returns a token that is cancelled when the thread ends.
+    fn spawn<F: Future + 'static>(self: &Arc<Self>, name: &str, work: fn(Arc<Shop>) -> F) -> Result<CancellationToken> {
+        let (shop, runtime, ended) = (self.clone(), tokio::runtime::Handle::current(), CancellationToken::new());
+        let running = ended.clone().drop_guard();
+        let thread = std::thread::Builder::new().name(name.to_owned()).stack_size(STACK_BYTES).spawn(move || {
+            runtime.block_on(shop.stop.run_until_cancelled(Box::pin(work(shop.clone()))));
+            drop(running);
+        });
+        thread.map_err(Error::system("starting the backup scheduler"))?;
+        Ok(ended)
+    }
+
+    /// Runs `work` with the present settings. Drops it and returns when they change in the console, and no sooner.
+    async fn until_changed(&self, work: impl AsyncFnOnce(BackupConfig)) {
+        let mut saved = self.settings.saved_bucket.subscribe();
+        let work = Box::pin(work(self.settings.with_saved_bucket(&self.environment)));
+        tokio::select! {
+            biased;
+            _ = saved.changed() => {}
+            () = work.then(|()| std::future::pending()) => {}
+        }
+    }
+
+    async fn back_up_on_schedule(self: Arc<Self>) {
+        let (settings, folder) = (&*self.settings, self.folder.as_ref());
+        loop {
+            let work = async |config: BackupConfig| {
+                let Some(destination) = &config.destination else { return };
+                let backup = Backup { settings, folder, destination, recipients: config.recipients.as_ref() };
+                let schedule = Schedule { backup, config: &config, is_starting: true };
+                schedule.run(Jobs::new("process", self.stop.clone())).await;
+            };
+            self.until_changed(work).await;
+            // A poll may have stored the schedule again before this replica learnt of the disconnection.
+            let is_disconnected = settings.saved_bucket.borrow().is_none();
+            if is_disconnected && let Err(error) = forget(settings).await {
+                tracing::warn!(error = one_line(&error), "cannot end the schedule of backups");
+            }
+        }
+    }
+
+    async fn back_up_continuously(self: Arc<Self>) {
+        let (settings, Some(folder)) = (&*self.settings, &self.folder) else { return };
+        loop {
+            let work = async |config: BackupConfig| {
+                continuous::run(settings, folder, &config, &settings.recovery).await;
+            };
+            self.until_changed(work).await;
         }
     }
 }
@@ -98,7 +163,8 @@ impl Schedule<'_> {
         let client = connect(self.backup.settings, users::SERVICE).await?;
         client.batch_execute(SESSION).await?;
         if !client.query_one(LOCK, &[]).await?.get::<_, bool>(0) {
-            return Ok(POLL);
+            // After a change in the console, the holder may be a backup that is being interrupted.
+            return Ok(if self.is_starting { LOCK_RETRY } else { POLL });
         }
         let (destination, every_s) = (self.backup.destination.to_string(), self.config.every.as_secs_f64());
         let keys = self.backup.recipients.map(|keys| keys.0.as_slice()).unwrap_or_default();
@@ -127,18 +193,16 @@ impl Schedule<'_> {
         destination.create()?;
         // Listing first finds an unreachable destination before the tables are read.
         let earlier = destination.list().await?;
-        let (_, bytes) = self.backup.take(&name.file, &Progress::silent()).await?;
+        let (manifest, bytes) = self.backup.take(&name.file, &Progress::silent()).await?;
         tracing::info!(%destination, file = name.file, bytes, "backed up the shop");
         // This failure is not retried before the next backup, as each attempt would add a file.
         let deleted = destination.delete(&names::expired(&earlier, name, self.config.keep)).await;
         let failure =
             deleted.err().map(|error| format!("the backup is stored, but old ones remain: {}", one_line(&error)));
+        let failure =
+            manifest.lost_images_warning().into_iter().chain(failure).reduce(|one, other| format!("{one}; {other}"));
         let every_s = self.config.every.as_secs_f64();
         client.execute(SUCCEEDED, &[&began_at, &name.file, &bytes.cast_signed(), &every_s, &failure]).await?;
         Ok(())
     }
-}
-
-fn one_line(error: &Error) -> String {
-    operator::shortened(&error.to_string().replace("\n  ", ". "), FAILURE_CHARS)
 }

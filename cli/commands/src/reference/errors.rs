@@ -23,6 +23,7 @@ const CONSTRUCTORS: [(&str, u16); 5] =
 
 /// Status and meaning of the API codes whose message is built elsewhere, or depends on the case.
 const API: &[(&str, u16, &str)] = &[
+    ("backup_connection_failed", 409, "the bucket is unreachable, has a private address, or rejects the access key"),
     ("bad_request", 400, "the request is malformed"),
     ("edit_amount_changed", 409, "the edit's difference is not the expected one"),
     ("forbidden", 403, "the caller lacks the required role"),
@@ -93,7 +94,8 @@ const GRAPHQL: &[(&str, &str)] = &[
 ];
 
 /// The code that gives orders and payments their failure codes, and the other capitalised literals in it.
-const FAILURE_SOURCES: [&str; 7] = [
+const FAILURE_SOURCES: [&str; 8] = [
+    "services/payments/client/src/hosted.rs",
     "services/payments/src/accounts.rs",
     "services/payments/src/page.rs",
     "services/payments/src/provider.rs",
@@ -105,7 +107,8 @@ const FAILURE_SOURCES: [&str; 7] = [
 const SAGA_NAMES: [&str; 3] = ["CANCELLATION", "FAILURE", "STUCK"];
 
 /// The gateway's other capitalised literals: the setup checklist's warnings, and a payment's failure code.
-const NOT_GRAPHQL_ERRORS: [&str; 31] = [
+const NOT_GRAPHQL_ERRORS: [&str; 32] = [
+    "BACKUPS",
     "COUNTRY_KEPT_APART",
     "CURRENCY_WITHOUT_EXCHANGE_RATE",
     "CURRENCY_WITHOUT_PRICES",
@@ -146,7 +149,9 @@ const FAILURES: &[(&str, &str)] = &[
     ("AMOUNT_TOO_LARGE", "The amount is above Stripe's limit"),
     ("AMOUNT_TOO_SMALL", "The amount is below Stripe's limit"),
     ("AUTHENTICATION_REQUIRED", "The bank requires 3-D Secure, which needs the payment method `hosted`"),
+    ("BACK_TO_CART", "The shopper left the payment page to change the cart; the order is cancelled"),
     ("EXPIRED", "The stock was not reserved, or the order not paid, before its deadline"),
+    ("PAYMENT_MODES_MIXED", "A real gift card was combined with a test payment, or the reverse"),
     ("GIFT_CARD_UNAVAILABLE", "A gift card was spent or disabled during the checkout"),
     ("INVALID_PAYMENT_METHOD", "The provider does not accept the payment method"),
     ("NOTHING_DUE", "A payment was closed because nothing was left to pay; its order does not fail"),

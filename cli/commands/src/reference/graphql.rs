@@ -36,9 +36,9 @@ const SUBJECTS: [(&str, &str); 16] = [
     ("Invoices and reports", "invoice report sales visitors"),
     ("Shipping and tax", "destination shipping tax countr"),
     ("Content and translations", "page menu section layout terms redirect paths translation contact newsletter"),
-    ("Staff and API keys", "staff invitation apikey totp recovery admin"),
+    ("Staff and API keys", "staff invitation apikey totp recoverycode admin"),
     ("Webhooks", "webhook"),
-    ("Running a shop", "deadletter outbox saga queues operator search backup problems poison secrets"),
+    ("Running a shop", "deadletter outbox saga queues operator search backup recovery problems poison secrets"),
     ("Settings and connections", "shop setup connect demo"),
     ("Customers and accounts", "customer user account guest address email password profile session logout mydata me"),
 ];

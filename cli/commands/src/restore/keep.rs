@@ -109,10 +109,15 @@ pub async fn merge(transactions: &Transactions, saved: Saved) -> Result<Kept> {
         }
     }
     let schedule = transactions.of(users::SERVICE).await?.query_opt(LEAVE_SERIES, &[]).await?;
+    let resumption = if schedule.as_ref().is_some_and(|row| row.get(1)) {
+        "Backups to the bucket under Settings > Connections resume when the shop starts."
+    } else {
+        "To resume backups, set BACKUP_TO and the other BACKUP_* settings again."
+    };
     let destination = schedule.and_then(|row| row.get::<_, Option<String>>(0)).filter(|_| !kept.is_same_shop);
     kept.backup_advice = destination.map(|destination| {
         format!(
-            "To resume backups, set BACKUP_TO and any BACKUP_AGE_RECIPIENT again.\n\
+            "{resumption}\n\
              They start a new series, so the files now in {destination} stay until you delete them.\n"
         )
     });

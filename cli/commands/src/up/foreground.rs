@@ -8,6 +8,7 @@ use servers::{FolderLock, Progress, Server, Started, watch};
 use service::Env;
 use tokio::{signal::unix::SignalKind, task::JoinHandle};
 use tokio_util::sync::CancellationToken;
+use users::connections::bucket::Installation;
 
 use crate::{
     backup::{before_upgrade, schedule::Scheduler},
@@ -130,7 +131,8 @@ async fn open(
     let logs = vec![folder.log(), folder.postgres().log(), folder.rabbit().log(), folder.redis().log()];
     watches.push(servers::rotate_logs(logs, watching.clone()));
     progress.step("starting the services");
-    let serving = wire::serve(settings, &ServiceName::ALL, web, signals.stop.clone());
+    let settings = Arc::new(settings.installed_as(Installation::DataFolder));
+    let serving = wire::serve(settings.clone(), &ServiceName::ALL, web, signals.stop.clone());
     tokio::pin!(serving);
     let url = plan.shop.url();
     let outcome = tokio::select! {
@@ -140,7 +142,7 @@ async fn open(
                 terminal::finish(progress);
                 drop(starting);
                 announce(plan, &logins, &invitation, audience)?;
-                let scheduler = Scheduler::start(private_settings(folder, &plan.shop)?, Some(folder.clone()), &signals.stop)?;
+                let scheduler = Scheduler::start(settings, Some(folder.clone()), &signals.stop)?;
                 let served = serving.await;
                 scheduler.stop().await;
                 ended(served, signals)
@@ -206,7 +208,8 @@ async fn prepare(plan: &Plan, private: &[Arc<dyn Server>], progress: &Progress) 
             return Err(Error::failed(cause, "Choose a bucket, or a folder on another disk"));
         }
         let kind = if backups.recipients.is_some() { "encrypted" } else { "unencrypted" };
-        progress.step(format!("{kind} backups go to {destination}"));
+        let pace = if backups.continuous { " continuously" } else { "" };
+        progress.step(format!("{kind} backups go to {destination}{pace}"));
     }
     Box::pin(before_upgrade::take(&plan.folder, &settings, progress)).await?;
     progress.step("migrating the databases");

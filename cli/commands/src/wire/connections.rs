@@ -1,4 +1,4 @@
-//! Connections that are saved in the console: for commands, and for the mailer of a running process (ADR 69).
+//! Connections that are saved in the console: for commands, and for a running process (ADR 69).
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -8,7 +8,8 @@ use mail::{MailConfig, Mailer};
 use payments::{PayPalConfig, StripeConfig};
 use service::jobs::Jobs;
 use service::{Caller, Found, Shutdown, TokenKeys};
-use users::connections::{Follower, Saved};
+use users::connections::bucket::BucketConnection;
+use users::connections::{Connections, Follower, Saved};
 use users_client::UsersClient;
 use users_client::connections::{ConsoleConnections, EmailConnectionApi};
 
@@ -104,4 +105,18 @@ pub(super) async fn follow_mail(
 
 async fn has_emails(queue: &Database) -> Result<bool, service::Error> {
     Ok(mail::is_used(&queue.read().await?).await?)
+}
+
+/// Keeps [`Settings::saved_bucket`] current until `tasks` stop.
+pub(super) async fn follow_bucket(
+    settings: &Settings,
+    connections: Arc<Connections>,
+    database: &Database,
+    tasks: &Shutdown,
+    jobs: &Jobs,
+) -> Result<Arc<BucketConnection>, Error> {
+    let (console, current) = (settings.bucket_console()?, settings.saved_bucket.clone());
+    let bucket = BucketConnection::new(connections, database.clone(), console, current).await?;
+    tasks.spawn("backup settings", bucket.clone().follow(jobs.clone()));
+    Ok(bucket)
 }

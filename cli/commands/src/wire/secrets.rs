@@ -24,8 +24,12 @@ pub(super) async fn vault(
     // A saved connection that the environment overrides is not missed.
     Ok(match service {
         ServiceName::Users => {
-            let unused = if settings.mail_console()?.applies() { Vec::new() } else { vec!["email"] };
-            Some(Vault::new(database, keyring, users::SECRETS).with_unused(unused))
+            let applied = [
+                ("email", settings.mail_console()?.applies()),
+                (users::connections::bucket::NAME, settings.bucket_console()?.applies()),
+            ];
+            let unused = applied.into_iter().filter_map(|(name, applies)| (!applies).then_some(name));
+            Some(Vault::new(database, keyring, users::SECRETS).with_unused(unused.collect()))
         }
         ServiceName::Payments => {
             let is_off = settings.payments_console()?.allowed == ConsoleConnections::Off;

@@ -15,7 +15,7 @@ use operations::problems::{AlertsApi, Checks, ProblemsApi, Source};
 use operations::{Operations, OperationsApi};
 use orders::accounting::invoices;
 use orders::after_sale::fulfillments::tracking_files::TrackingFiles;
-use orders::after_sale::{edits, gift_cards, links, refunds, returns, withdrawals};
+use orders::after_sale::{delivery_reports, edits, gift_cards, links, refunds, returns, withdrawals};
 use orders_client::customers::CustomersApi;
 use orders_client::drafts::DraftOrdersApi;
 use orders_client::edits::OrderEditsApi;
@@ -43,11 +43,12 @@ use tokio_util::sync::CancellationToken;
 use traces::Exporter;
 use users_client::UsersClient;
 use users_client::api_keys::ApiKeysApi;
+use users_client::backups::{BackupConnectionApi, BackupsApi};
 use users_client::connections::{ConfirmationApi, EmailConnectionApi};
 use users_client::setup::SetupApi;
 use webhooks_client::WebhooksApi;
 
-use super::connections::{MailSource, follow_mail};
+use super::connections::{MailSource, follow_bucket, follow_mail};
 use super::settings::{Messages, QUEUE_POOL};
 use super::{Error, Settings, demo, problems, revocations, schemas, shop, switch};
 use crate::open_files;
@@ -65,7 +66,7 @@ const SLOW_PAYMENT: Duration = Duration::from_secs(3);
 /// Runs services in this process until `shutdown`. Then it drains them: stops accepting requests and messages, finishes
 /// those in flight, and empties the outboxes.
 pub async fn serve(
-    settings: Settings,
+    settings: Arc<Settings>,
     services: &[ServiceName],
     web: WebFiles,
     shutdown: CancellationToken,
@@ -385,12 +386,18 @@ impl<'a> Process<'a> {
                 let follower =
                     Box::pin(follow_mail(self.settings, &self.mailer, source, &database, &self.tasks, jobs)).await?;
                 let connections = users::connections::Connections::new(users.clone(), follower);
+                let bucket =
+                    Box::pin(follow_bucket(self.settings, connections.clone(), &database, &self.tasks, jobs)).await?;
+                let backups =
+                    users::backups::Status { database: database.clone(), recovery: self.settings.recovery.clone() };
                 let delivery =
                     mail::deliver(users::SERVICE, database, users.clone(), self.mailer.clone(), jobs.clone());
                 self.tasks.spawn("email delivery of users", delivery);
                 self.tasks.spawn("users", users::background(users.clone(), jobs.clone()));
                 let api = users::api(users.clone())
                     .with::<dyn SetupApi>(setup)
+                    .with::<dyn BackupsApi>(Arc::new(backups))
+                    .with::<dyn BackupConnectionApi>(bucket)
                     .with::<dyn ConfirmationApi>(connections.clone())
                     .with::<dyn EmailConnectionApi>(connections)
                     .with::<dyn ApiKeysApi>(api_keys);
@@ -444,13 +451,15 @@ impl<'a> Process<'a> {
                 self.tasks
                     .spawn("buyers", orders::report_buyers(orders.clone(), users.clone(), keys.clone(), jobs.clone()));
                 let links = links::Links::new(orders.clone(), users.clone(), keys.clone());
-                let customers = orders::customers::Customers::new(links.clone(), users);
+                let customers = orders::customers::Customers::new(links.clone(), users, payments.clone());
                 let stock = self.clients.of::<ProductsClient>(ServiceName::Products);
                 let edits = edits::Edits::new(orders.clone(), cart.clone(), stock, payments.clone(), keys.clone());
                 self.tasks.spawn("edits", edits::release_abandoned(edits.clone(), jobs.clone()));
                 let drafts = orders::customers::drafts::Drafts::new(customers.clone(), cart);
                 let tracking_files = TrackingFiles::new(orders.clone(), payments.clone());
                 self.tasks.spawn("customers", orders::customers::follow_changes(customers.clone(), jobs.clone()));
+                let reports = delivery_reports::send(orders.clone(), payments.clone(), keys.clone(), jobs.clone());
+                self.tasks.spawn("delivery reports", reports);
                 let refunds = refunds::Refunds::new(orders.clone(), payments.clone(), keys.clone());
                 let api = orders::api(orders.clone())
                     .with::<dyn CustomersApi>(customers.clone())
@@ -498,6 +507,7 @@ impl<'a> Process<'a> {
                 let payments =
                     Box::pin(payments::Payments::with_console(database, providers, config, console, users)).await?;
                 self.tasks.spawn("payments", payments::background(payments.clone(), jobs.clone()));
+                problem_sources.push(problems::of_payment_methods(payments.clone()));
                 (payments::api(payments.clone()), payments::consumers(&payments))
             }
             ServiceName::Analytics => {
@@ -591,7 +601,7 @@ impl Process<'_> {
 fn database_check(database: Database) -> Check {
     Check::new("database", move || {
         let database = database.clone();
-        async move { database.read().await?.query_one("SELECT 1", &[]).await.map(|_| ()) }
+        async move { database.read_now().await?.query_one("SELECT 1", &[]).await.map(|_| ()) }
     })
 }
 

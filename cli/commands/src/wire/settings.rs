@@ -20,6 +20,8 @@ use service::telemetry::LogFormat;
 use service::{ConfigError, Env, Revocations, TokenKeys};
 
 pub use self::backups::{BackupConfig, Destination, Recipients};
+use users::backups::Recovery;
+use users::connections::bucket::{Current, Installation};
 use users_client::connections::{ConsoleConnections, SHOP_URL, Variables};
 
 use self::collector::Collector;
@@ -38,6 +40,12 @@ pub struct Settings {
     is_demo_by_default: bool,
     /// Timeouts, limits and retention periods of the services.
     pub tunables: Tunables,
+    /// Decides which backups this process can take to a saved bucket.
+    installation: Installation,
+    /// The bucket that is saved in the console. The users service sets it for the scheduler.
+    pub saved_bucket: Current,
+    /// The state of continuous backup. The scheduler sets it for the users service.
+    pub recovery: Recovery,
 }
 
 /// Message transport of a service.
@@ -60,6 +68,9 @@ impl Settings {
             revocations: Revocations::default(),
             is_demo_by_default: false,
             tunables,
+            installation: Installation::Partial,
+            saved_bucket: Current::default(),
+            recovery: Recovery::default(),
         };
         settings.check_urls()?;
         for service in ServiceName::ALL {
@@ -71,6 +82,7 @@ impl Settings {
         settings.is_demo()?;
         settings.collector()?;
         settings.backups()?;
+        settings.bucket_console()?;
         settings.mail()?;
         LogFormat::from_env(&settings.env)?;
         settings.env.get("RUST_LOG"); // checked where the log is started
@@ -245,7 +257,7 @@ impl Settings {
             warm: count(read("DATABASE_POOL_WARM", default.warm as u64)?).min(max),
             lifetime: Duration::from_secs(read("DATABASE_POOL_LIFETIME_S", default.lifetime.as_secs())?),
             idle_time: Duration::from_secs(read("DATABASE_POOL_IDLE_S", default.idle_time.as_secs())?),
-            wait: default.wait,
+            ..default
         })
     }
 

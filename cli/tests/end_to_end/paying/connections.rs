@@ -55,6 +55,8 @@ async fn separate_services_use_saved_connections_without_a_restart() {
     assert_eq!(change(&ada, "connectEmail", PASSWORD, mail_form(&mail)).await, "CONSOLE");
     assert_eq!(change(&ada, "connectStripe", PASSWORD, stripe_form()).await, "CONSOLE");
 
+    assert_eq!(change(&ada, "connectBackups", PASSWORD, json!({})).await, "BACKUPS_UNSUPPORTED");
+
     let (product, owner) = (ada.create_product("Sencha", "12.50", 1000).await, shop.database.owner().await);
     // Orders learns of the mail server with its next poll.
     eventually(SOON, || async {
@@ -84,6 +86,7 @@ async fn a_change_needs_a_private_password_and_leaves_no_value_behind() {
     let (ada, demo) = (admin(&shop, "ada", PASSWORD).await, admin(&shop, "eve", "admin-password").await);
     assert_eq!(change(&demo, "connectStripe", "admin-password", stripe_form()).await, "OWN_ADMIN_REQUIRED");
     assert_eq!(change(&ada, "connectStripe", PASSWORD, stripe_form()).await, "CONSOLE");
+    assert_eq!(change(&demo, "connectBackups", "admin-password", json!({})).await, "OWN_ADMIN_REQUIRED");
     let mut login = mail_form(&mail);
     (login["username"], login["smtpPassword"]) = (json!("shop"), json!(KEY));
     assert_eq!(change(&ada, "connectEmail", PASSWORD, login).await, "MAIL_CONNECTION_FAILED");

@@ -24,7 +24,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("catalogue-files cart orders products gateway-admin fuzz-checks", "tables");
     allow("storage html-limits", "");
     allow("catalogue-values content", "html-limits");
-    allow("products commands", "storage");
+    allow("users products commands", "storage");
     allow("orders-client", "cart-client");
     allow("catalogue-files", "users-client orders-client cart-client");
     allow("translation", "events database service");

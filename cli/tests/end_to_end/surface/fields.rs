@@ -30,6 +30,7 @@ pub const PUBLIC_TYPES: &[&str] = &[
     "DemoLogin",
     "Destination",
     "GiftCardBalance",
+    "MinimumCharge",
     "GroupOption",
     "HomePage",
     "ImageAlt",
@@ -122,6 +123,8 @@ pub const OWNED_TYPES: &[&str] = &[
 /// Types visible only with a permission.
 pub const STAFF_TYPES: &[&str] = &[
     "BackupStatus",
+    "BackupConnection",
+    "RecoveryKey",
     "Connections",
     "ConnectionStatus",
     "ShopProblem",
@@ -533,7 +536,22 @@ fn accounts() -> Vec<FieldRule> {
         change("Mutation.testConnection", staff(SettingsWrite), json!({"service": "STRIPE"})),
         change("Mutation.testPayPalConnection", staff(SettingsWrite), json!({})),
         field("Query.connections", ADMIN, json!({})),
+        field("Query.backupConnection", ADMIN, json!({})),
         // This shop has `CONSOLE_CONNECTIONS=off`.
+        change(
+            "Mutation.createRecoveryKey",
+            ADMIN.absent(),
+            json!({"password": PASSWORD, "bucket": {"url": "shop", "endpoint": "http://localhost",
+                "accessKeyId": "id", "secretAccessKey": "secret"}}),
+        ),
+        change(
+            "Mutation.connectBackups",
+            ADMIN.absent(),
+            json!({"password": PASSWORD, "bucket": {"url": "shop", "endpoint": "http://localhost",
+                "accessKeyId": "id", "secretAccessKey": "secret"}}),
+        ),
+        change("Mutation.testBackupConnection", ADMIN, json!({})),
+        change("Mutation.disconnectBackups", ADMIN.absent(), json!({"password": PASSWORD})),
         change("Mutation.connectStripe", ADMIN.absent(), json!({"password": PASSWORD})),
         change("Mutation.connectPayPal", ADMIN.absent(), json!({"password": PASSWORD})),
         change(
@@ -693,6 +711,7 @@ fn shopping() -> Vec<FieldRule> {
         change("Mutation.takeBackRefund", staff(RefundsWrite), take_back),
         change("Mutation.resolveRefund", staff(RefundsWrite), resolve),
         field("Query.paymentOptions", PUBLIC, json!({})),
+        field("Query.paymentsToReview", staff(OrdersRead), json!({})),
         field("Query.refundsDue", staff(RefundsRead), json!({})),
         field(
             "Query.refundPreview",
@@ -710,7 +729,10 @@ fn shopping() -> Vec<FieldRule> {
             json!({"orderId": "$order", "items": [{"itemId": "$order_item", "quantity": 1}], "reason": "sold out"}),
         ),
         change("Mutation.checkPayment", own_or(OrdersWrite), json!({"orderId": "$order"})),
+        change("Mutation.returnToCart", own_or(RefundsWrite), json!({"orderId": "$order"})),
         change("Mutation.markOrderPaid", staff(OrdersWrite), json!({"orderId": "$transfer", "note": "statement 14"})),
+        change("Mutation.markOrderAsTest", staff(RefundsWrite), json!({"orderId": "$order"})),
+        change("Mutation.waiveOrderBalance", staff(RefundsWrite), json!({"orderId": "$owing", "reason": "too small"})),
         field("Subscription.orderStatus", own_or(OrdersRead), json!({"orderId": "$order"})),
     ]
 }

@@ -599,6 +599,10 @@ fn orders() -> Vec<Rule> {
             .at("/orders/$order/refunds")
             .body(json!({"items": [{"item_id": "$order_item", "quantity": 1}], "reason": "damaged"}))
             .responds(201),
+        post("orders", "/orders/{id}/mark-as-test", staff(RefundsWrite)).at("/orders/$order/mark-as-test"),
+        post("orders", "/orders/{id}/waive-balance", staff(RefundsWrite))
+            .at("/orders/$owing/waive-balance")
+            .body(json!({"reason": "too small"})),
         post("orders", "/orders/{id}/cancel-items", staff(RefundsWrite))
             .at("/orders/$order/cancel-items")
             .body(json!({"items": [{"item_id": "$order_item", "quantity": 1}], "reason": "sold out"})),
@@ -654,12 +658,21 @@ fn payments() -> Vec<Rule> {
             .at("/payments/$payment/refunds/$stalled/resolve")
             .body(json!({"resolution": "abandon", "reason": "not at Stripe"})),
         get("payments", "/payment-provider", PUBLIC),
+        get("payments", "/payment-provider/minimum-charges", PUBLIC),
+        post("payments", "/order-payments/{order_id}/mark-as-test", staff(RefundsWrite))
+            .at("/order-payments/$transfer/mark-as-test"),
         // This shop has no Stripe key.
         get("payments", "/payment-provider/connection", staff(SettingsWrite).absent()),
         post("payments", "/order-payments/{order_id}/check", own_or(OrdersWrite)).at("/order-payments/$order/check"),
+        post("payments", "/order-payments/{order_id}/close-page", own_or(RefundsWrite))
+            .at("/order-payments/$order/close-page")
+            .responds(204),
         post("payments", "/order-payments/{order_id}/mark-paid", staff(OrdersWrite))
             .at("/order-payments/$transfer/mark-paid")
             .body(json!({"note": "statement 14"})),
+        post("payments", "/payment-erasures", ADMIN)
+            .body(json!({"orders": [{"id": "$order", "on_request": false}]}))
+            .responds(204),
         // The order is paid in full.
         post("payments", "/order-payments/{order_id}/pay-balance", own_or(OrdersWrite))
             .at("/order-payments/$order/pay-balance")
@@ -668,6 +681,11 @@ fn payments() -> Vec<Rule> {
         // This shop has no PayPal account.
         get("payments", "/payment-provider/paypal/connection", staff(SettingsWrite).absent()),
         post("payments", "/webhooks/paypal", ABSENT).upload("application/json", b"{}"),
+get("payments", "/payments-to-review", staff(OrdersRead)),
+put("payments", "/order-payments/{order_id}/delivery", ADMIN).at("/order-payments/$order/delivery").body(json!({
+                "address": {"full_name": "Ada", "line1": "Weg 1", "city": "Berlin", "postal_code": "10115", "country_code": "DE"},
+                "parcels": [{"carrier": "DHL", "number": "1"}],
+            })).responds(204),
         get("payments", "/refunds-due", staff(RefundsRead)),
         // Nobody can guess a page's token.
         get("payments", "/test-payments/{token}", ABSENT).at("/test-payments/$unique"),
@@ -688,6 +706,9 @@ fn gift_cards() -> Vec<Rule> {
             .body(json!({"note": "Lost"})),
         post("payments", "/gift-cards/{id}/code", ADMIN).at("/gift-cards/$gift_card/code"),
         get("payments", "/gift-cards/by-orders", listed(OrdersRead)).at("/gift-cards/by-orders?ids=$credited"),
+        post("payments", "/order-payments/{order_id}/block-gift-cards", ADMIN)
+            .at("/order-payments/$order/block-gift-cards")
+            .responds(204),
         get("payments", "/gift-cards/status", PUBLIC),
         get("payments", "/gift-cards/report", staff(OrdersRead).or(RefundsRead))
             .at("/gift-cards/report?from=2026-01-01&to=2026-12-31"),
@@ -855,7 +876,16 @@ fn daily_work() -> Vec<Rule> {
 
 /// This shop has `CONSOLE_CONNECTIONS=off`, so no request can make it call a provider or mail server.
 fn connections() -> Vec<Rule> {
+    let bucket =
+        json!({"url": "shop", "endpoint": "http://localhost", "access_key_id": "id", "secret_access_key": "key"});
     vec![
+        get("users", "/connections/backups", ADMIN),
+        put("users", "/connections/backups", ADMIN).body(json!({"password": PASSWORD, "bucket": bucket})).responds(409),
+        post("users", "/connections/backups/key", ADMIN)
+            .body(json!({"password": PASSWORD, "bucket": bucket}))
+            .responds(409),
+        post("users", "/connections/backups/test", ADMIN).responds(409),
+        post("users", "/connections/backups/disconnect", ADMIN).body(json!({"password": PASSWORD})).responds(409),
         get("users", "/connections/email", ADMIN),
         get("payments", "/connections", ADMIN),
         post("users", "/connections/confirm", ADMIN).body(json!({"password": PASSWORD})).responds(409),

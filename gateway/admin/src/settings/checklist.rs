@@ -49,7 +49,7 @@ pub struct SetupStep {
 /// A reason not to go live yet.
 #[derive(Debug, Clone, PartialEq, Eq, SimpleObject)]
 pub struct SetupWarning {
-    /// The kind of an open step, or STRIPE_TEST_KEY, PAYPAL_SANDBOX, NO_SHOP_URL, NO_TAX_REASON,
+    /// The kind of an open step, or BACKUPS, STRIPE_TEST_KEY, PAYPAL_SANDBOX, NO_SHOP_URL, NO_TAX_REASON,
     /// DEMO_PRODUCTS, REMOTE_IMAGES, TEST_ORDERS, NO_OWN_ADMIN or INCOMPLETE.
     /// In a shop that was a demo also DEMO_STAFF, DEMO_API_KEYS, DEMO_WEBHOOKS, DEMO_BANK_DETAILS, DEMO_NOTIFICATIONS,
     /// DEMO_MENUS, DEMO_SECTIONS, DEMO_ANNOUNCEMENT, DEMO_REDIRECTS, DEMO_GIFT_CARDS, DEMO_PRICE_LISTS or
@@ -88,6 +88,8 @@ pub struct PayPalSetup {
 pub struct Setup {
     /// The steps, in the suggested order.
     steps: Vec<SetupStep>,
+    /// Whether backups are scheduled, which is a further step before GO_LIVE; null if the users service did not respond.
+    backups: Option<bool>,
     /// The warnings that `updateShop` would return when the shop goes live.
     pub warnings: Vec<SetupWarning>,
     /// Stripe's configuration; null if it is not connected, or if the payments service did not respond.
@@ -176,7 +178,9 @@ impl Facts {
         let has_demo_products = self.demo_variants.is_some_and(|count| count > 0);
         let needs_own_admin = self.accounts.is_some_and(|it| it.has_demo_logins && !it.has_own_admin);
         let open = steps.iter().filter(|step| step.done == Some(false)).filter_map(|step| step.kind.warning());
+        let backups = self.accounts.and_then(|it| it.has_backups);
         let others = [
+            (backups == Some(false), BACKUPS),
             (stripe.is_some_and(|stripe| !stripe.live_key), STRIPE_TEST_KEY),
             (paypal.is_some_and(|paypal| !paypal.live), PAYPAL_SANDBOX),
             (self.provider.is_some_and(|it| has_provider(it) && !it.return_url_set), NO_SHOP_URL),
@@ -197,6 +201,7 @@ impl Facts {
             .collect();
         Setup {
             steps,
+            backups,
             warnings,
             stripe,
             paypal,
@@ -243,6 +248,7 @@ fn known<T>(result: Result<T, Error>) -> Option<T> {
 /// A warning's code and message.
 type Warning = (&'static str, &'static str);
 
+const BACKUPS: Warning = ("BACKUPS", "no backups are scheduled, so the shop's data would be lost with its server");
 const STRIPE_TEST_KEY: Warning =
     ("STRIPE_TEST_KEY", "Stripe has a test key, so test cards are accepted and no money is collected");
 

@@ -305,7 +305,7 @@ impl ConnectionMutations {
 }
 
 /// Encrypts the shop's other secrets after a connection was saved.
-async fn connected(
+pub(super) async fn connected(
     scope: &Scope,
     saved: Result<connections::ConnectionStatus, Error>,
 ) -> Result<ConnectionStatus, Error> {

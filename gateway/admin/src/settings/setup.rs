@@ -78,7 +78,7 @@ pub struct TestConnectionInput {
 #[derive(Debug, SimpleObject)]
 pub struct ConnectionTest {
     /// Why the test failed, in English, with the service's own message; null if it succeeded.
-    failure: Option<String>,
+    pub(super) failure: Option<String>,
 }
 
 payload! {
@@ -104,7 +104,7 @@ payload! {
     }
 }
 
-fn failure_of(test: Result<(), Error>) -> Result<Option<String>, Error> {
+pub(super) fn failure_of(test: Result<(), Error>) -> Result<Option<String>, Error> {
     match test {
         Ok(()) => Ok(None),
         Err(error) if error.is_domain() => Ok(Some(error.message.to_string())),

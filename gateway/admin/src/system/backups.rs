@@ -26,6 +26,14 @@ pub struct BackupStatus {
     last_size_bytes: Option<f64>,
     /// Why the last attempt failed, in English; null if it succeeded.
     failure: Option<String>,
+    /// Whether changes are also backed up continuously.
+    continuous: bool,
+    /// The earliest moment that continuous backup can restore; null without it.
+    recoverable_from: Option<DateTime>,
+    /// The latest moment that any backup can restore; null before the first.
+    recoverable_until: Option<DateTime>,
+    /// Why continuous backup is interrupted, in English; null if it works or is off.
+    continuous_failure: Option<String>,
 }
 
 /// Queries about backups.
@@ -48,6 +56,10 @@ impl BackupQueries {
             last_name: schedule.last_name,
             last_size_bytes: schedule.last_size_bytes.map(|bytes| bytes as f64),
             failure: schedule.failure,
+            continuous: schedule.continuous,
+            recoverable_from: schedule.recoverable_from.map(DateTime),
+            recoverable_until: schedule.recoverable_until.map(DateTime),
+            continuous_failure: schedule.continuous_failure,
         }))
     }
 }

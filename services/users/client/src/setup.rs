@@ -48,6 +48,9 @@ pub struct SetupStatus {
     /// The demo admin's account, while its password is public or locked.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub demo_admin_id: Option<UserId>,
+    /// Whether backups are scheduled.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub has_backups: Option<bool>,
 }
 
 /// The result of sending a test email.

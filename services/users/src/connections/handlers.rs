@@ -15,8 +15,8 @@ use uuid::Uuid;
 use super::{Follower, NAME, SEALED, Saved, failed, model, repository};
 use crate::{DEMO_LOGINS, Users};
 
-const SAVE: Action = Action::named("connection.save");
-const REMOVE: Action = Action::named("connection.remove");
+pub(super) const SAVE: Action = Action::named("connection.save");
+pub(super) const REMOVE: Action = Action::named("connection.remove");
 
 /// Implements the operations on connections.
 pub struct Connections {
@@ -31,7 +31,7 @@ impl Connections {
     }
 
     /// Returns the caller's account if they may change connections.
-    async fn confirm(&self, caller: &Caller, password: Secret) -> Result<User, Error> {
+    pub(super) async fn confirm(&self, caller: &Caller, password: Secret) -> Result<User, Error> {
         self.follower.console.allowed.check_editable()?;
         let users = &self.users;
         // The password alone decides, because anybody can change the demo admin's address.
@@ -99,8 +99,8 @@ impl EmailConnectionApi for Connections {
         let actor = caller.actor()?;
         let saved = self.users.database.write(move |tx| {
             Box::pin(async move {
-                repository::save(tx, &sealed).await?;
-                record(tx, actor, SAVE).await
+                repository::save(tx, NAME, &sealed).await?;
+                record(tx, actor, SAVE, NAME).await
             })
         });
         saved.await?;
@@ -112,8 +112,8 @@ impl EmailConnectionApi for Connections {
         let (actor, is_overridden) = (caller.actor()?, self.follower.console.is_overridden());
         let deleted = self.users.database.write(move |tx| {
             Box::pin(async move {
-                if repository::delete(tx).await? {
-                    return record(tx, actor, REMOVE).await;
+                if repository::delete(tx, NAME).await? {
+                    return record(tx, actor, REMOVE, NAME).await;
                 }
                 if is_overridden { Err(set_in_environment()) } else { Ok(()) }
             })
@@ -123,8 +123,8 @@ impl EmailConnectionApi for Connections {
     }
 }
 
-async fn record(tx: &Transaction, actor: String, action: Action) -> Result<(), Error> {
-    let operator = Operator { actor, reason: Some(NAME.to_owned()) };
+pub(super) async fn record(tx: &Transaction, actor: String, action: Action, name: &str) -> Result<(), Error> {
+    let operator = Operator { actor, reason: Some(name.to_owned()) };
     audit::record(tx, &operator, action, &[Subject::new(Uuid::nil())], Outcome::Done).await?;
     Ok(())
 }

@@ -75,6 +75,7 @@ impl SetupApi for Setup {
             demo_admin_id: admin
                 .filter(|admin| demo.contains(&admin.user.id) || admin.password_hash == LOCKED_HASH)
                 .map(|admin| admin.user.id),
+            has_backups: Some(crate::backups::are_scheduled(&db).await?),
             sends_email: self.mailer.is_enabled(),
             has_demo_logins: !demo.is_empty(),
             has_own_admin: repository::has_admin_besides(&db, &demo).await?,

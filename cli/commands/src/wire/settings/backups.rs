@@ -4,13 +4,19 @@ use std::fmt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use service::ConfigError;
+use service::guarded_client::Hosts;
+use service::{ConfigError, Env};
 use storage::{Access, Bucket};
+use users::connections::bucket::{Console, Installation};
+use users_client::connections::ConsoleConnections;
 
 use super::tunables::whole;
 use super::{Error, Settings};
 
+const CONTINUOUS: &str = "BACKUP_CONTINUOUS";
+
 /// Validated `BACKUP_*` variables.
+#[derive(Clone)]
 pub struct BackupConfig {
     /// The destination of scheduled backups; `None` if they are off.
     pub destination: Option<Destination>,
@@ -22,9 +28,14 @@ pub struct BackupConfig {
     pub recipients: Option<Recipients>,
     /// Whether `up` takes a backup before it migrates.
     pub before_migrate: bool,
+    /// Whether changes are also backed up continuously.
+    pub continuous: bool,
+    /// Most WAL that waits for an unreachable destination. Beyond it, the WAL is dropped.
+    pub wal_limit_mb: u64,
 }
 
 /// A place that holds backups.
+#[derive(Clone)]
 pub enum Destination {
     /// A folder of this machine.
     Folder(PathBuf),
@@ -42,6 +53,7 @@ impl fmt::Display for Destination {
 }
 
 /// Public `age` keys. The private key of any one opens a backup.
+#[derive(Clone)]
 pub struct Recipients(pub Vec<String>);
 
 impl Recipients {
@@ -64,7 +76,46 @@ fn recipient(key: &str) -> Option<Box<dyn age::Recipient>> {
 }
 
 impl Settings {
-    /// Returns the settings of backups.
+    /// Like [`Settings::new`], for a PostgreSQL that Prost does not manage.
+    pub fn outside(env: Env) -> Result<Settings, Error> {
+        if env.parse_or(CONTINUOUS, false, "true or false")? {
+            let expected = "false with an outside PostgreSQL. Use that server's own point-in-time recovery; see \
+                docs/operators/operations.md#point-in-time-recovery";
+            return Err(ConfigError::invalid(CONTINUOUS, "true", expected).into());
+        }
+        Settings::new(env)
+    }
+
+    /// States how this process runs. By default, it takes no backups to a saved bucket.
+    pub fn installed_as(self, installation: Installation) -> Settings {
+        Settings { installation, ..self }
+    }
+
+    /// Returns the settings for a bucket that is saved in the console.
+    pub fn bucket_console(&self) -> Result<Console, Error> {
+        let allows_private = self.env.parse_or("BACKUP_ALLOW_PRIVATE", false, "true or false")?;
+        Ok(Console {
+            allowed: ConsoleConnections::from_env(&self.env)?,
+            hosts: if allows_private { Hosts::Any } else { Hosts::Public },
+            keyring: self.keyring(),
+            is_overridden: self.env.get("BACKUP_TO").is_some(),
+            installation: self.installation,
+        })
+    }
+
+    /// Adds the bucket that is now saved in the console, if one applies, to the result of [`Settings::backups`].
+    pub fn with_saved_bucket(&self, environment: &BackupConfig) -> BackupConfig {
+        let Some(Ok(saved)) = self.saved_bucket.borrow().clone() else { return environment.clone() };
+        BackupConfig {
+            destination: Some(Destination::Bucket(saved.bucket)),
+            recipients: Some(Recipients(vec![saved.public_key])),
+            // Without BACKUP_TO, the variable can only be false.
+            continuous: self.installation == Installation::DataFolder && self.env.get(CONTINUOUS).is_none(),
+            ..*environment
+        }
+    }
+
+    /// Returns the environment's settings of backups.
     pub fn backups(&self) -> Result<BackupConfig, Error> {
         let env = &self.env;
         let destination = match env.get("BACKUP_TO") {
@@ -82,21 +133,33 @@ impl Settings {
         };
         let recipients = env.get("BACKUP_AGE_RECIPIENT").map(|_| Recipients(env.list("BACKUP_AGE_RECIPIENT")));
         recipients.as_ref().map(Recipients::encryptor).transpose()?;
+        let continuous = env.parse_or(CONTINUOUS, false, "true or false")?;
+        if continuous && destination.is_none() {
+            let expected = "BACKUP_TO to be set too. Backups that are set up in the console need neither";
+            return Err(ConfigError::invalid(CONTINUOUS, "true", expected).into());
+        }
         Ok(BackupConfig {
             destination,
             every: Duration::from_secs(whole(env, "BACKUP_EVERY_S", 86_400, 1)?),
             keep: whole(env, "BACKUP_KEEP", 7, 1)?,
             recipients,
             before_migrate: env.parse_or("BACKUP_BEFORE_MIGRATE", true, "true or false")?,
+            continuous,
+            wal_limit_mb: whole(env, "BACKUP_WAL_LIMIT_MB", 2048, 32)?,
         })
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use service::Env;
-
     use super::*;
+
+    #[test]
+    fn continuous_backup_is_refused_with_an_outside_postgres() {
+        let env = Env::map([("BACKUP_TO", "/backups"), (CONTINUOUS, "true")]);
+        assert!(Settings::new(env.clone()).unwrap().backups().unwrap().continuous);
+        assert!(Settings::outside(env).err().unwrap().to_string().contains("own point-in-time recovery"));
+    }
 
     #[test]
     fn a_wrong_backup_setting_is_refused_without_showing_a_private_key() {
@@ -104,6 +167,9 @@ mod tests {
             ("BACKUP_TO", "backups"),
             ("BACKUP_TO", "s3://bucket-without-keys"),
             ("BACKUP_KEEP", "0"),
+            ("BACKUP_CONTINUOUS", "true"),
+            ("BACKUP_CONTINUOUS", "yes"),
+            ("BACKUP_WAL_LIMIT_MB", "31"),
             ("BACKUP_EVERY_S", "1d"),
             ("BACKUP_AGE_RECIPIENT", ","),
             ("BACKUP_AGE_RECIPIENT", "AGE-SECRET-KEY-1EXAMPLE"),
