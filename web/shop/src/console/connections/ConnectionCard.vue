@@ -5,6 +5,8 @@ import { useToast } from '@nuxt/ui/composables/useToast'
 import { useSession } from '@/account/useSession'
 import { useFormat } from '@/ui/useFormat'
 import type { Setup } from '../setup/useSetup'
+import BackupNote from '../status/BackupNote.vue'
+import BackupDialog from './BackupDialog.vue'
 import ConnectDialog from './ConnectDialog.vue'
 import { providerOf, stateOf } from './connectionState'
 import ConnectionTag from './ConnectionTag.vue'
@@ -39,11 +41,14 @@ const lock = computed(() => {
   if (!isAdmin.value) return 'staff'
   if (connection.value?.source === 'ENVIRONMENT') return 'environment'
   if (props.connections?.editable === false) return 'off'
+  if (props.kind === 'BACKUPS' && props.connections?.bucket.supported === false && connection.value?.source === 'NONE') return 'separate'
   return props.setup.callerIsDemo ? 'demo' : null
 })
 const mayChange = computed(() => connection.value !== undefined && !lock.value)
+const hasSavedBucket = computed(() => props.kind === 'BACKUPS' && isWorking.value && connection.value?.source === 'CONSOLE')
+const mayTest = computed(() => (props.kind === 'BACKUPS' ? hasSavedBucket.value : isWorking.value && can('SETTINGS_WRITE')))
 
-const dialog = ref<'connect' | 'disconnect' | null>(null)
+const dialog = ref<'connect' | 'key' | 'disconnect' | null>(null)
 
 function finish(text: 'connected' | 'disconnected') {
   toast.add({ title: textOf(text), icon: 'i-lucide-check' })
@@ -64,22 +69,34 @@ function finish(text: 'connected' | 'disconnected') {
         <template v-if="connection?.savedAt && isWorking">{{ $t('consoleConnections.savedAt', { time: dateTime(connection.savedAt) }) }}</template>
       </p>
     </div>
+    <BackupNote v-if="kind === 'BACKUPS' && isWorking && can('SYSTEM_READ')" />
     <p v-for="note in notes" :key="note" class="text-toned">{{ note }}</p>
     <p v-if="lock" class="flex gap-2 text-muted">
       <UIcon name="i-lucide-lock" class="mt-0.5 size-4 shrink-0" />
       {{ $t(`consoleConnections.locks.${lock}`) }}
     </p>
-    <div v-if="mayChange || (isWorking && can('SETTINGS_WRITE'))" class="flex flex-wrap gap-2">
+    <div v-if="mayChange || mayTest" class="flex flex-wrap gap-2">
       <UButton v-if="mayChange" color="neutral" variant="outline" @click="dialog = 'connect'">
         {{ isWorking ? $t('consoleConnections.change') : connectText }}
       </UButton>
-      <ConnectionTest v-if="isWorking" :key="connection?.savedAt ?? ''" :kind="kind" />
+      <ConnectionTest v-if="mayTest" :key="connection?.savedAt ?? ''" :kind="kind" />
+      <UButton v-if="mayChange && hasSavedBucket" color="neutral" variant="outline" @click="dialog = 'key'">{{ textOf('replaceKey') }}</UButton>
       <UButton v-if="mayChange && connection?.source === 'CONSOLE' && !connection.disconnecting" color="neutral" variant="ghost" @click="dialog = 'disconnect'">
         {{ $t('consoleConnections.disconnect') }}
       </UButton>
     </div>
 
-    <ConnectDialog v-if="dialog === 'connect' && connections" :kind="kind" :title="connectText" :setup="setup" :connections="connections" @done="finish('connected')" @close="dialog = null" />
-    <DisconnectDialog v-else-if="dialog === 'disconnect'" :kind="kind" @done="finish('disconnected')" @close="dialog = null" />
+    <DisconnectDialog v-if="dialog === 'disconnect'" :kind="kind" @done="finish('disconnected')" @close="dialog = null" />
+    <template v-else-if="dialog && connections">
+      <BackupDialog
+        v-if="kind === 'BACKUPS'"
+        :title="dialog === 'key' ? textOf('replaceKey') : connectText"
+        :saved="connections.bucket"
+        :key-only="dialog === 'key'"
+        @done="finish('connected')"
+        @close="dialog = null"
+      />
+      <ConnectDialog v-else :kind="kind" :title="connectText" :setup="setup" :connections="connections" @done="finish('connected')" @close="dialog = null" />
+    </template>
   </section>
 </template>

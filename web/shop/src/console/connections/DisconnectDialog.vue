@@ -2,17 +2,20 @@
 import { ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import ActionDialog from '../parts/dialogs/ActionDialog.vue'
-import { DisconnectMutation } from './documents'
+import { DisconnectBackupsMutation, DisconnectMutation } from './documents'
 import OwnPasswordField from './OwnPasswordField.vue'
 import type { ConnectionKind } from './useConnections'
 
 const props = defineProps<{ kind: ConnectionKind }>()
 const emit = defineEmits<{ done: []; close: [] }>()
-const { run, pending, userErrors, fault } = useAction(DisconnectMutation)
+const service = useAction(DisconnectMutation)
+const backups = useAction(DisconnectBackupsMutation)
+const { pending, userErrors, fault } = props.kind === 'BACKUPS' ? backups : service
 const password = ref('')
 
 async function confirm() {
-  if (await run({ kind: props.kind, password: password.value })) emit('done')
+  const input = { password: password.value }
+  if (await (props.kind === 'BACKUPS' ? backups.run(input) : service.run({ ...input, kind: props.kind }))) emit('done')
 }
 </script>
 

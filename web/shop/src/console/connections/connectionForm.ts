@@ -1,4 +1,4 @@
-import type { ConnectionKind } from './useConnections'
+import type { ServiceKind } from './useConnections'
 
 export const MAIL_PORTS = { STARTTLS: 587, TLS: 465, NONE: 25 }
 const MAX_PORT = 65_535
@@ -24,20 +24,20 @@ export const EMPTY_FORM = {
 export type ConnectionForm = typeof EMPTY_FORM
 
 export interface FormContext {
-  kind: ConnectionKind
+  kind: ServiceKind
   /** Whether empty fields keep their saved values, as they do for a payment provider. */
   keepsSaved: boolean
   asksForShopUrl: boolean
 }
 
-const given = (text: string) => text.trim() || undefined
+export const given = (text: string) => text.trim() || undefined
 
 /** Whether each text field that the dialog shows is valid, by name. */
 export function validityOf(form: ConnectionForm, { kind, keepsSaved, asksForShopUrl }: FormContext): Record<string, boolean> {
   const required = (text: string, pattern = /./) => pattern.test(text.trim())
   const optional = (text: string, pattern = /./) => !given(text) || required(text, pattern)
   const requiredOnce = keepsSaved ? optional : required
-  const fields: Record<ConnectionKind, Record<string, boolean>> = {
+  const fields: Record<ServiceKind, Record<string, boolean>> = {
     STRIPE: { secretKey: requiredOnce(form.secretKey, /^[sr]k_\S+$/), webhookSecret: optional(form.webhookSecret, /^whsec_\S+$/) },
     PAYPAL: { clientId: requiredOnce(form.clientId), clientSecret: requiredOnce(form.clientSecret), webhookId: true },
     EMAIL: {

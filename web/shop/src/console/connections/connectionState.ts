@@ -3,7 +3,7 @@ import type { ConnectionKind, Connections } from './useConnections'
 
 export type ConnectionState = 'none' | 'unknown' | 'test' | 'connected' | 'unreadable' | 'disconnecting'
 
-/** A payment provider's configuration in common terms; null if it is not connected, and for email. */
+/** A payment provider's configuration in common terms; null if it is not connected, and for other connections. */
 export function providerOf(kind: ConnectionKind, { stripe, paypal }: Setup) {
   if (kind === 'STRIPE' && stripe) return { isLive: stripe.liveKey, hasWebhook: stripe.webhookSecret, hasShopUrl: stripe.shopUrl }
   if (kind === 'PAYPAL' && paypal) return { isLive: paypal.live, hasWebhook: paypal.webhookId, hasShopUrl: paypal.shopUrl }
@@ -14,7 +14,8 @@ export function providerOf(kind: ConnectionKind, { stripe, paypal }: Setup) {
 export function stateOf(kind: ConnectionKind, setup: Setup, connections?: Connections): ConnectionState {
   if (connections?.[kind].disconnecting) return 'disconnecting'
   if (connections?.[kind].unreadable) return 'unreadable'
-  if (kind === 'EMAIL') {
+  if (kind === 'BACKUPS' && connections) return connections.BACKUPS.source === 'NONE' ? 'none' : 'connected'
+  if (kind === 'EMAIL' || kind === 'BACKUPS') {
     const isDone = setup.steps.find((step) => step.kind === kind)?.done
     if (isDone) return 'connected'
     return isDone === false ? 'none' : 'unknown'
@@ -25,4 +26,4 @@ export function stateOf(kind: ConnectionKind, setup: Setup, connections?: Connec
 }
 
 /** The connections of each step of the checklist. */
-export const KINDS_BY_STEP: Record<string, ConnectionKind[]> = { PAYMENTS: ['STRIPE', 'PAYPAL'], EMAIL: ['EMAIL'] }
+export const KINDS_BY_STEP: Record<string, ConnectionKind[]> = { PAYMENTS: ['STRIPE', 'PAYPAL'], EMAIL: ['EMAIL'], BACKUPS: ['BACKUPS'] }

@@ -26,6 +26,15 @@ export const ConnectionsQuery = graphql(
         shopUrl
         editable
       }
+      backupConnection {
+        status {
+          ...ConnectionFields
+        }
+        supported
+        url
+        endpoint
+        region
+      }
       passwordResetByMail
     }
   `,
@@ -98,6 +107,62 @@ export const TestConnectionMutation = graphql(`
 export const TestPayPalConnectionMutation = graphql(`
   mutation TestPayPalConnection {
     testPayPalConnection {
+      test {
+        failure
+      }
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const CreateRecoveryKeyMutation = graphql(`
+  mutation CreateRecoveryKey($input: CreateRecoveryKeyInput!) {
+    createRecoveryKey(input: $input) {
+      recoveryKey {
+        fileName
+        file
+        publicKey
+      }
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const ConnectBackupsMutation = graphql(`
+  mutation ConnectBackups($input: ConnectBackupsInput!) {
+    connectBackups(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const DisconnectBackupsMutation = graphql(`
+  mutation DisconnectBackups($input: DisconnectBackupsInput!) {
+    disconnectBackups(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const TestBackupConnectionMutation = graphql(`
+  mutation TestBackupConnection {
+    testBackupConnection {
       test {
         failure
       }

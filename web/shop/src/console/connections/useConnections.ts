@@ -8,11 +8,15 @@ import { useShop } from '@/shop/useShop'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { emailInput, payPalInput, stripeInput } from './connectionForm'
 import type { ConnectionForm } from './connectionForm'
-import { ConnectEmailMutation, ConnectPayPalMutation, ConnectStripeMutation, ConnectionsQuery, TestConnectionMutation, TestPayPalConnectionMutation } from './documents'
+import { ConnectEmailMutation, ConnectPayPalMutation, ConnectStripeMutation, ConnectionsQuery, TestBackupConnectionMutation, TestConnectionMutation, TestPayPalConnectionMutation } from './documents'
 import type { DisconnectMutation } from './documents'
 
-export type Connections = ResultOf<typeof ConnectionsQuery>['connections']
-export type ConnectionKind = VariablesOf<typeof DisconnectMutation>['input']['kind']
+export type Connections = ReturnType<typeof connectionsOf>
+/** The connections that share one form and one mutation to disconnect. */
+export type ServiceKind = VariablesOf<typeof DisconnectMutation>['input']['kind']
+export type ConnectionKind = ServiceKind | 'BACKUPS'
+
+const connectionsOf = ({ connections, backupConnection: bucket }: ResultOf<typeof ConnectionsQuery>) => ({ ...connections, BACKUPS: bucket.status, bucket })
 
 const EVERY_MS = 5_000
 
@@ -38,11 +42,11 @@ export function useConnections(refreshSetup: () => unknown) {
       reloadLater.start()
     },
   )
-  return { connections: computed(() => data.value?.connections), error, refresh }
+  return { connections: computed(() => data.value && connectionsOf(data.value)), error, refresh }
 }
 
 /** Saves a connection, which the server first tests. */
-export function useConnect(kind: ConnectionKind) {
+export function useConnect(kind: ServiceKind) {
   const [stripe, paypal, email] = [useAction(ConnectStripeMutation), useAction(ConnectPayPalMutation), useAction(ConnectEmailMutation)] as const
   return {
     STRIPE: { ...stripe, save: (form: ConnectionForm) => stripe.run(stripeInput(form)) },
@@ -51,14 +55,22 @@ export function useConnect(kind: ConnectionKind) {
   }[kind]
 }
 
-/** Tests the connection to a payment provider or the mail server. `result` is that of the last finished test. */
+/** Tests a connection. `result` is that of the last finished test. */
 export function useConnectionTest(kind: ConnectionKind) {
   const paypal = useMutation(TestPayPalConnectionMutation)
   const other = useMutation(TestConnectionMutation)
-  const { error, fetching } = kind === 'PAYPAL' ? paypal : other
-  const payload = computed(() => (fetching.value ? undefined : (paypal.data.value?.testPayPalConnection ?? other.data.value?.testConnection)))
+  const bucket = useMutation(TestBackupConnectionMutation)
+  const { error, fetching } = { STRIPE: other, EMAIL: other, PAYPAL: paypal, BACKUPS: bucket }[kind]
+  const payload = computed(() =>
+    fetching.value ? undefined : (paypal.data.value?.testPayPalConnection ?? bucket.data.value?.testBackupConnection ?? other.data.value?.testConnection),
+  )
+
+  function run() {
+    if (kind === 'BACKUPS') return bucket.executeMutation({})
+    return kind === 'PAYPAL' ? paypal.executeMutation({}) : other.executeMutation({ input: { service: kind === 'EMAIL' ? 'SMTP' : kind } })
+  }
   return {
-    run: () => (kind === 'PAYPAL' ? paypal.executeMutation({}) : other.executeMutation({ input: { service: kind === 'EMAIL' ? 'SMTP' : kind } })),
+    run,
     result: computed(() => payload.value?.test),
     userErrors: computed(() => payload.value?.userErrors ?? []),
     fault: error,

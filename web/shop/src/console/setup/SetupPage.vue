@@ -63,7 +63,7 @@ function finish() {
 <template>
   <PageHead :title="$t('consoleSetup.title')" :text="setup ? $t('consoleSetup.progress', progress) : undefined" />
   <FaultNotice v-if="error && !setup" :fault="error" @retry="refresh" />
-  <LoadingLines v-else-if="!setup" :count="7" />
+  <LoadingLines v-else-if="!setup" :count="8" />
   <div v-else class="max-w-3xl space-y-8">
     <FaultNotice v-if="connectionsError" :fault="connectionsError" @retry="refreshConnections" />
     <section v-if="setup.hasDemoData && isAdmin" class="space-y-3">

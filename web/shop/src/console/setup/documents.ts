@@ -7,6 +7,7 @@ export const SetupQuery = graphql(`
         kind
         done
       }
+      backups
       warnings {
         code
         message

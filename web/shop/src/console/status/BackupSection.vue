@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { computed } from 'vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import DetailList from '../parts/layout/DetailList.vue'
@@ -8,7 +7,7 @@ import OutcomeTag from '../parts/values/OutcomeTag.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import { useBackupStatus } from './useStatus'
 
-const { backup, error, refresh } = useBackupStatus()
+const { backup, state, recoverable, error, refresh } = useBackupStatus()
 const { dateTime, textRegion } = useFormat()
 
 const LOOKS = {
@@ -18,13 +17,6 @@ const LOOKS = {
   waiting: { icon: 'i-lucide-clock', tone: 'busy' },
   current: { icon: 'i-lucide-check', tone: 'good' },
 } as const
-
-const state = computed(() => {
-  if (!backup.value) return 'off'
-  if (backup.value.failure) return 'failed'
-  if (backup.value.overdue) return 'overdue'
-  return backup.value.lastSuccessAt ? 'current' : 'waiting'
-})
 
 function sizeOf(bytes: number) {
   const [unit, value] = bytes < 1e9 ? (['megabyte', bytes / 1e6] as const) : (['gigabyte', bytes / 1e9] as const)
@@ -41,6 +33,14 @@ function sizeOf(bytes: number) {
     <LoadingLines v-else-if="backup === undefined" :count="3" />
     <p v-else-if="!backup" class="text-sm text-toned">{{ $t('consoleStatus.backups.off') }}</p>
     <DetailList v-else class="wrap-anywhere">
+      <template v-if="recoverable">
+        <dt>{{ $t('consoleStatus.backups.data') }}</dt>
+        <dd>{{ recoverable }}</dd>
+      </template>
+      <dt>{{ $t('consoleStatus.backups.continuous') }}</dt>
+      <dd v-if="backup.continuousFailure"><span lang="en" class="text-error">{{ backup.continuousFailure }}</span></dd>
+      <dd v-else-if="backup.recoverableFrom">{{ $t('consoleStatus.backups.since', { time: dateTime(backup.recoverableFrom) }) }}</dd>
+      <dd v-else>{{ $t(backup.continuous ? 'consoleStatus.backups.starting' : 'consoleStatus.backups.periodic') }}</dd>
       <dt>{{ $t('consoleStatus.backups.last') }}</dt>
       <dd>{{ backup.lastSuccessAt ? dateTime(backup.lastSuccessAt) : $t('console.none') }}</dd>
       <template v-if="backup.lastName">

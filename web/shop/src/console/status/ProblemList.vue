@@ -20,7 +20,6 @@ const LINKS: Record<string, { text: string; to: RouteLocationRaw }> = {
   no_payment_method: { text: 'consoleStatus.links.review', to: { name: 'console-settings', hash: '#payments' } },
   payment_key_refused: CONNECTIONS,
   emails_failing: CONNECTIONS,
-  backup_failed: CONNECTIONS,
   backups_off: CONNECTIONS,
   vat_threshold_near: TAXES,
   vat_threshold_passed: TAXES,

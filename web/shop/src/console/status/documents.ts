@@ -24,6 +24,10 @@ export const BackupStatusQuery = graphql(`
       lastName
       lastSizeBytes
       failure
+      continuous
+      continuousFailure
+      recoverableFrom
+      recoverableUntil
     }
   }
 `)

@@ -1,8 +1,10 @@
-// An empty shop goes live and sells, with payments and email connected in the console. A demo becomes the merchant’s own.
+// An empty shop goes live and sells, with payments, email and backups connected in the console. A demo becomes the merchant’s own.
 import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
 import { after, before, test } from 'node:test'
 import { beginCheckout, enterDetails } from '../../shopper.js'
 import { assertAccessible } from '../support/accessible.js'
+import { openBucket } from '../support/bucket.js'
 import { openMailbox } from '../support/mailbox.js'
 import { caller, logInAsOperator, until, untilOffered } from '../support/operator.js'
 import { openPayPal } from '../support/paypal.js'
@@ -11,17 +13,18 @@ import { openStripe } from '../support/stripe.js'
 
 const PASSWORD = 'correct horse'
 
-let shop, demo, mailbox, stripe, paypal, merchant
+let shop, demo, mailbox, stripe, paypal, bucket, merchant
 before(async () => {
   mailbox = await openMailbox()
   stripe = await openStripe()
   paypal = await openPayPal()
+  bucket = await openBucket()
   demo = await openShop()
   const doubles = { STRIPE_API_BASE: stripe.env.STRIPE_API_BASE, PAYPAL_API_BASE: paypal.url }
   shop = await openShop({ empty: true, settings: { ...doubles, CONSOLE_CONNECTIONS: 'local', PROBLEMS_CHECK_S: '1' } })
   await stripe.sendWebhooksTo(shop.origin)
 })
-after(() => Promise.all([shop, demo, mailbox, stripe, paypal].map((server) => server?.close())))
+after(() => Promise.all([shop, demo, mailbox, stripe, paypal, bucket].map((server) => server?.close())))
 
 const press = (part, name) => part.getByRole('button', { name, exact: true }).click()
 
@@ -35,7 +38,7 @@ async function followSetupLink(target) {
   await visit.page.goto(stdout.match(/\/setup#token=\w+/)[0])
   await fill(visit.page, { Email: 'ada@example.com', Username: 'ada', Password: PASSWORD })
   await press(visit.page, 'Create admin account')
-  await visit.page.getByText('0 of 7 steps done.').waitFor()
+  await visit.page.getByText('0 of 8 steps done.').waitFor()
   return visit
 }
 
@@ -111,7 +114,36 @@ test('email is connected, and a test email arrives', async () => {
   await press(page, 'Send test email')
   await page.getByText('The mail server accepted an email to ada@example.com.').waitFor()
   await until(() => mailbox.emails.some((email) => email.includes('Test email')))
-  await page.getByText('2 of 7 steps done.').waitFor()
+  await page.getByText('2 of 8 steps done.').waitFor()
+})
+
+test('backups start once the recovery key is downloaded, and a new access key keeps it', async () => {
+  const { page } = merchant
+  const [card, dialog] = [page.getByRole('region', { name: 'Backup storage' }), page.getByRole('dialog')]
+  const access = { 'Access key ID': 'id', 'Secret access key': 'secret', 'Your password': PASSWORD }
+  await press(card, 'Set up backups')
+  await fill(dialog, { Bucket: 'mistyped', Endpoint: bucket.url, ...access })
+  await press(dialog, 'Test and continue')
+  await dialog.getByText('NoSuchBucket').waitFor()
+  await assertAccessible(page)
+  await fill(dialog, { Bucket: 'shop/backups' })
+  await press(dialog, 'Test and continue')
+
+  assert.ok(await dialog.getByRole('button', { name: 'Back up with this key' }).isDisabled())
+  const [download] = await Promise.all([page.waitForEvent('download'), press(dialog, 'Download recovery key')])
+  const file = await readFile(await download.path(), 'utf8')
+  assert.ok(file.includes(`prost restore s3://shop/backups --identity ${download.suggestedFilename()}`))
+  assert.match(file, /^AGE-SECRET-KEY-1\w+$/m)
+  await press(dialog, 'Back up with this key')
+  await card.getByText(/Recoverable up to .*\d:\d\d/).waitFor()
+  await page.getByText('3 of 8 steps done.').waitFor()
+
+  await press(card, 'Change')
+  await saveConnection(page, { ...access, 'Access key ID': 'another' })
+  await press(card, 'Disconnect')
+  await page.getByLabel('Your password').fill(PASSWORD)
+  await press(dialog, 'Disconnect')
+  await page.getByText('2 of 8 steps done.').waitFor()
 })
 
 test('the shop goes live after a warning about its open steps', async () => {

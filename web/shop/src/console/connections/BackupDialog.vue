@@ -1,0 +1,97 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useAction } from '@/graphql/useAction'
+import { save } from '../parts/files/download'
+import { bucketForm, bucketInput, bucketValidity, isMoved } from './bucketForm'
+import ConnectionField from './ConnectionField.vue'
+import ConnectionFormFrame from './ConnectionFormFrame.vue'
+import { ConnectBackupsMutation, CreateRecoveryKeyMutation } from './documents'
+import OwnPasswordField from './OwnPasswordField.vue'
+import type { Connections } from './useConnections'
+
+/** Saves the bucket for backups, or with `keyOnly` replaces the recovery key. No key is used before it is downloaded. */
+const props = defineProps<{ title: string; saved: Connections['bucket']; keyOnly: boolean }>()
+const emit = defineEmits<{ done: []; close: [] }>()
+const create = useAction(CreateRecoveryKeyMutation)
+const connect = useAction(ConnectBackupsMutation)
+
+const form = ref(bucketForm(props.saved))
+const key = computed(() => create.payload.value?.recoveryKey)
+const isDownloaded = ref(false)
+
+const step = computed(() => {
+  if (key.value) return 'download'
+  if (props.keyOnly) return 'replace'
+  return isMoved(form.value, props.saved) || !props.saved.url ? 'bucket' : 'credentials'
+})
+const needsKey = computed(() => step.value === 'replace' || step.value === 'bucket')
+const outcome = computed(() => {
+  const { pending, userErrors, fault } = needsKey.value ? create : connect
+  return { pending: pending.value, errors: userErrors.value, fault: fault.value }
+})
+const validity = computed((): Record<string, boolean> => {
+  if (key.value) return {}
+  const own = { password: form.value.password !== '' }
+  return props.keyOnly ? own : { ...bucketValidity(form.value), ...own }
+})
+
+const inputOf = () => ({ password: form.value.password, bucket: props.keyOnly ? undefined : bucketInput(form.value) })
+/** The entries that passed the test, and that the key's file names. */
+let input = inputOf()
+
+async function submit() {
+  if (outcome.value.pending) return
+  if (!key.value) input = inputOf()
+  connect.userErrors.value = []
+  if (needsKey.value) await create.run(input)
+  else if (await connect.run({ ...input, publicKey: key.value?.publicKey })) emit('done')
+}
+
+function download({ fileName, file }: { fileName: string; file: string }) {
+  save(fileName, 'text/plain', file)
+  isDownloaded.value = true
+}
+</script>
+
+<template>
+  <UModal
+    open
+    :title="key ? $t('consoleConnections.BACKUPS.keyTitle') : title"
+    :description="$t(`consoleConnections.BACKUPS.steps.${step}.text`)"
+    :dismissible="!outcome.pending && !key"
+    :ui="{ header: 'shrink-0', description: 'mt-2 text-toned', content: 'max-w-xl' }"
+    @update:open="emit('close')"
+  >
+    <template #body>
+      <ConnectionFormFrame
+        :key="key?.publicKey"
+        v-bind="outcome"
+        :state="form"
+        :validity="validity"
+        :confirm="$t(`consoleConnections.BACKUPS.steps.${step}.confirm`)"
+        :disabled="step === 'download' && !isDownloaded"
+        @submit="submit"
+        @cancel="emit('close')"
+      >
+        <template v-if="key">
+          <p class="text-sm text-toned">{{ $t('consoleConnections.BACKUPS.keepKey') }}</p>
+          <p v-if="saved.url" class="text-sm text-toned">{{ $t('consoleConnections.BACKUPS.earlierKey') }}</p>
+          <UButton color="neutral" variant="outline" size="lg" :icon="isDownloaded ? 'i-lucide-check' : 'i-lucide-download'" @click="download(key)">
+            {{ $t('consoleConnections.BACKUPS.download') }}
+          </UButton>
+        </template>
+        <OwnPasswordField v-else-if="keyOnly" v-model="form.password" />
+        <template v-else>
+          <ConnectionField v-model="form.url" name="url" :help="$t('consoleConnections.help.url')" />
+          <div class="grid gap-4 sm:grid-cols-2">
+            <ConnectionField v-model="form.endpoint" name="endpoint" inputmode="url" :help="$t('consoleConnections.help.endpoint')" />
+            <ConnectionField v-model="form.region" name="region" :help="$t('consoleConnections.help.region')" />
+          </div>
+          <ConnectionField v-model="form.accessKeyId" name="accessKeyId" :help="$t('consoleConnections.help.accessKeyId')" />
+          <ConnectionField v-model="form.secretAccessKey" name="secretAccessKey" secret />
+          <OwnPasswordField v-model="form.password" class="border-t border-default pt-5" />
+        </template>
+      </ConnectionFormFrame>
+    </template>
+  </UModal>
+</template>
