@@ -110,7 +110,8 @@ pub async fn merge(transactions: &Transactions, saved: Saved) -> Result<Kept> {
     }
     let schedule = transactions.of(users::SERVICE).await?.query_opt(LEAVE_SERIES, &[]).await?;
     let resumption = if schedule.as_ref().is_some_and(|row| row.get(1)) {
-        "Backups to the bucket under Settings > Connections resume when the shop starts."
+        "Backups to the bucket under Settings > Connections resume when the shop starts.\n\
+         Start a trial copy with CONSOLE_CONNECTIONS=off."
     } else {
         "To resume backups, set BACKUP_TO and the other BACKUP_* settings again."
     };
@@ -118,7 +119,7 @@ pub async fn merge(transactions: &Transactions, saved: Saved) -> Result<Kept> {
     kept.backup_advice = destination.map(|destination| {
         format!(
             "{resumption}\n\
-             They start a new series, so the files now in {destination} stay until you delete them.\n"
+             Backups start a new series, so the files now in {destination} stay until you delete them.\n"
         )
     });
     for (service, rule) in saved.rules {

@@ -106,9 +106,15 @@ impl Settings {
     /// Adds the bucket that is now saved in the console, if one applies, to the result of [`Settings::backups`].
     pub fn with_saved_bucket(&self, environment: &BackupConfig) -> BackupConfig {
         let Some(Ok(saved)) = self.saved_bucket.borrow().clone() else { return environment.clone() };
+        let mut recipients = Recipients(vec![saved.public_key]);
+        recipients.0.extend(environment.recipients.iter().flat_map(|keys| keys.0.clone()));
+        if recipients.encryptor().is_err() {
+            tracing::warn!("BACKUP_AGE_RECIPIENT is post-quantum, so only the console's recovery key opens backups");
+            recipients.0.truncate(1);
+        }
         BackupConfig {
             destination: Some(Destination::Bucket(saved.bucket)),
-            recipients: Some(Recipients(vec![saved.public_key])),
+            recipients: Some(recipients),
             // Without BACKUP_TO, the variable can only be false.
             continuous: self.installation == Installation::DataFolder && self.env.get(CONTINUOUS).is_none(),
             ..*environment

@@ -139,13 +139,16 @@ impl BackupConnectionApi for BucketConnection {
         test(&self.console.open(&variables).await?.bucket).await?;
         let sealed =
             self.console.keyring.seal(&SEALED, NAME, &serde_json::to_vec(&variables).map_err(Error::internal)?)?;
-        let (actor, has_new_key) = (caller.actor()?, input.public_key.is_some());
+        let before = self.backup_connection(caller).await?;
+        let is_moved = variables.get(model::URL) != before.url.as_deref()
+            || variables.get(model::ENDPOINT) != before.endpoint.as_deref();
+        let (actor, has_new_key) = (caller.actor()?, variables.get(model::PUBLIC_KEY) != before.public_key.as_deref());
         let saved = self.database.write(move |tx| {
             Box::pin(async move {
                 repository::save(tx, NAME, &sealed).await?;
                 repository::make_backup_due(tx).await?;
-                if has_new_key {
-                    // The status must not count a backup that only the earlier key opens.
+                if is_moved || has_new_key {
+                    // The status must not count a backup that needs the earlier bucket or key.
                     repository::forget_last_backup(tx).await?;
                 }
                 record(tx, actor, SAVE, if has_new_key { "backups, new recovery key" } else { NAME }).await

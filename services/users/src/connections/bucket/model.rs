@@ -100,6 +100,8 @@ pub(super) fn recovery_key(variables: &Variables, now: DateTime<Utc>) -> Recover
          #   prost restore {url} --identity {FILE_NAME}\n\
          #\n\
          # Add --check to test the backup and this key without changing anything.\n\
+         # If the shop runs as a systemd service, follow \"Restore\" in the manual, docs/operators/backup.md.\n\
+         # Start a trial copy with CONSOLE_CONNECTIONS=off, or it uses your bucket, payment accounts and mail server.\n\
          #\n\
          # public key: {public_key}\n\
          {private_key}\n",
