@@ -4,6 +4,7 @@
 
 pub mod archive;
 pub mod before_upgrade;
+pub mod continuous;
 pub mod destination;
 pub mod encryption;
 pub mod images;
@@ -29,6 +30,10 @@ use crate::{
     terminal,
     wire::{self, Destination, Recipients, Settings},
 };
+
+/// The stack size of a main thread, on which the other backups run.
+const STACK_BYTES: usize = 8 * 1024 * 1024;
+const FAILURE_CHARS: usize = 500;
 
 /// Options of `backup`.
 #[derive(Debug, Clone, clap::Args)]
@@ -68,7 +73,7 @@ async fn run_schedule(folder: &DataFolder) -> Result<()> {
         return Err(Error::failed("--schedule needs DATABASE_URL, and no --data-dir", fix));
     }
     logging::start(logging::Default::Informative)?;
-    let settings = Settings::new(Env::process())?;
+    let settings = Settings::outside(Env::process())?;
     for warning in settings.warnings() {
         tracing::warn!("{warning}");
     }
@@ -76,7 +81,7 @@ async fn run_schedule(folder: &DataFolder) -> Result<()> {
         return Err(Error::failed("BACKUP_TO is not set", "Set it to a folder or to s3://bucket/prefix"));
     }
     let stop = operator::stop_on_signal()?;
-    let scheduler = Scheduler::start(settings, None, &stop)?;
+    let scheduler = Scheduler::start(settings.into(), None, &stop)?;
     stop.cancelled().await;
     scheduler.stop().await;
     Ok(())
@@ -102,8 +107,9 @@ async fn run_once(folder: &DataFolder, settings: &Settings, file: &Path, progres
     let folder = Some(folder).filter(|folder| !folder.gives_way_to_environment());
     let backup = Backup { settings, folder, destination: &destination, recipients: recipients.as_ref() };
     let (manifest, bytes) = backup.take(&name, progress).await?;
+    let lost = manifest.lost_images_warning().map(|warning| format!("Warning: {warning}\n")).unwrap_or_default();
     Ok(format!(
-        "Backed up the shop as of {} UTC to {}: {} rows, {} kB.\n{advice}\n",
+        "Backed up the shop as of {} UTC to {}: {} rows, {} kB.\n{advice}\n{lost}",
         operator::time(manifest.taken_at),
         file.display(),
         manifest.rows(),
@@ -124,10 +130,7 @@ impl Backup<'_> {
     /// Writes, verifies and stores a backup. Returns its manifest and its size in bytes.
     async fn take(&self, name: &str, progress: &Progress) -> Result<(Manifest, u64)> {
         let scratch = partial::scratch_folder(self.folder);
-        let staging = match self.destination {
-            Destination::Folder(folder) => folder,
-            Destination::Bucket(_) => &scratch,
-        };
+        let staging = self.destination.staging(&scratch);
         // The destination of an encrypted backup never sees the plain archive.
         let plain_staging = if self.recipients.is_some() { &scratch } else { staging };
         let (manifest, plain) = Box::pin(snapshot::write(self, plain_staging, progress)).await?;
@@ -146,6 +149,19 @@ impl Backup<'_> {
         Box::pin(self.destination.store(name, file)).await?;
         Ok((manifest, bytes))
     }
+}
+
+/// Backs up the shop in `folder` to a nameless file there, and opens that.
+pub async fn to_archive(settings: &Settings, folder: &DataFolder) -> Result<Archive> {
+    let destination = Destination::Folder(folder.path().to_owned());
+    let backup = Backup { settings, folder: Some(folder), destination: &destination, recipients: None };
+    let (_, file) = snapshot::write(&backup, folder.path(), &Progress::silent()).await?;
+    Archive::open(file.path())
+}
+
+/// Formats a failure for the console.
+fn one_line(error: &Error) -> String {
+    operator::shortened(&error.to_string().replace("\n  ", ". "), FAILURE_CHARS)
 }
 
 /// Connects to a service's database as the owner, with that service's schema as the search path.

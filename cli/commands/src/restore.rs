@@ -1,7 +1,10 @@
 //! `prost restore`: replaces a shop's data with a backup's, or creates the shop from it. See ADR 49.
 
+mod choice;
 mod keep;
 mod load;
+mod moment;
+mod recovery;
 mod report;
 mod secrets;
 mod source;
@@ -10,11 +13,14 @@ mod versions;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use chrono::TimeDelta;
+use chrono::{DateTime, TimeDelta, Utc};
 use servers::{Progress, Server};
 use tokio_postgres::Client;
+use tokio_util::sync::CancellationToken;
 
+use self::choice::Choice;
 use self::keep::{Kept, Transactions};
+use self::source::Opened;
 use crate::{
     backup::archive::Archive,
     backup::destination::is_file,
@@ -41,6 +47,9 @@ const SERVICES_CONNECTED: &str = "SELECT min(application_name) FROM pg_stat_acti
 pub struct Options {
     /// A backup's path or S3 URL; or the shop's BACKUP_TO, for its newest backup
     file: PathBuf,
+    /// Recover a continuous backup to an earlier moment, e.g. '2026-01-31 14:30 +01:00'; UTC if it has no offset
+    #[arg(long, value_name = "TIME", value_parser = moment::parse, conflicts_with = "list")]
+    at: Option<DateTime<Utc>>,
     /// The file with the private age key that opens an encrypted backup, or - for stdin
     #[arg(long, short, value_name = "KEY_FILE")]
     identity: Option<PathBuf>,
@@ -75,34 +84,37 @@ struct Target {
 /// Runs the command.
 pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
     if options.list {
-        return terminal::print(&source::list(&options.file).await?);
+        return terminal::print(&choice::list(&options.file).await?);
     }
-    // The newest backup may be from after the restore, and would hide the lost payments.
     if options.list_payments && !is_file(&options.file) {
-        return Err(Error::Usage("--list-payments needs the file that was restored, not its folder".to_owned()));
+        // The newest backup may be from after the restore, and would hide the lost payments.
+        let usage = "--list-payments needs the file that was restored, not its folder, or the moment in --at";
+        return list_payments(&folder, options.at.ok_or_else(|| Error::Usage(usage.to_owned()))?).await;
     }
-    let file = source::choose(&options.file).await?;
+    let choice = choice::choose(&options.file, options.at).await?;
+    // A recovery takes long, and needs the data folder's disk.
+    if matches!(choice, Choice::Recovery(_)) && !options.check {
+        prepare(&folder)?;
+    }
     let progress = terminal::progress();
-    let opened = Box::pin(source::open(&file, options.identity.as_deref(), &folder, &progress)).await;
+    let opened = Box::pin(source::open(&options.file, choice, options.identity.as_deref(), &folder, &progress)).await;
     terminal::finish(&progress);
-    let mut archive = opened?;
+    let Opened { mut archive, name, stop } = opened?;
     versions::check_versions(&archive.manifest)?;
     let taken_at = archive.manifest.taken_at;
     let (rows, orders) = (archive.manifest.rows(), archive.manifest.orders());
     let contents = format!("the shop as of {} UTC ({rows} rows; orders: {orders})", operator::time(taken_at));
+    let lost = archive.manifest.lost_images_warning().map(|warning| format!("Warning: {warning}\n"));
     if options.check {
-        return terminal::print(&format!("{} is intact. It contains {contents}.\n", file.display()));
+        return match archive.manifest.lost_images_warning() {
+            Some(cause) => Err(Error::failed(cause, format!("The rest of {name} can be restored: {contents}"))),
+            None => terminal::print(&format!("{name} is intact. It contains {contents}.\n")),
+        };
     }
     if options.list_payments {
-        let list = async |settings: &Settings, _: &Progress| report::payments(settings, taken_at).await;
-        return terminal::print(&session::run(&folder, Needs::Databases, list).await?);
+        return list_payments(&folder, taken_at).await;
     }
-    if !folder.gives_way_to_environment() {
-        folder.create()?;
-        if folder.running_shop()?.is_some() {
-            return Err(Error::failed("the shop is running", format!("Stop it first: {}", folder.command("down"))));
-        }
-    }
+    prepare(&folder)?;
     // Read now, because the session creates a missing one.
     let former_secret =
         if folder.gives_way_to_environment() { None } else { servers::read_secret(&folder.path().join("jwt-secret"))? };
@@ -121,7 +133,8 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
         {
             servers::write_secret(&folder.path().join("jwt-secret"), secret)?;
         }
-        let kept = Box::pin(replace(settings, &target, &mut archive, &options, progress)).await?;
+        let stop = stop.map_or_else(operator::stop_on_signal, Ok)?;
+        let kept = Box::pin(replace(settings, &target, &mut archive, &options, &stop, progress)).await?;
         let own_secret = former_secret.as_deref().filter(|_| kept.is_same_shop);
         let mut advice = restore_files(&folder, &archive, own_secret, progress).await?;
         advice.push_str(&Box::pin(self::secrets::recover(&folder, settings, archive.secrets_keys.as_deref())).await?);
@@ -129,13 +142,29 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
         advice.push_str(kept.backup_advice.as_deref().unwrap_or_default());
         terminal::finish(progress);
         terminal::print(&format!(
-            "Restored {contents} from {}.\n{advice}\n{}",
-            file.display(),
+            "Restored {contents} from {name}.\n{}{advice}\n{}",
+            lost.unwrap_or_default(),
             report::review(settings, &kept).await?
         ))?;
         terminal::print(&report::payments(settings, taken_at).await?)
     })
     .await
+}
+
+async fn list_payments(folder: &DataFolder, since: DateTime<Utc>) -> Result<()> {
+    let list = async |settings: &Settings, _: &Progress| report::payments(settings, since).await;
+    terminal::print(&Box::pin(session::run(folder, Needs::Databases, list)).await?)
+}
+
+/// Creates the data folder if it is the target, and fails if its shop is running.
+fn prepare(folder: &DataFolder) -> Result<()> {
+    if !folder.gives_way_to_environment() {
+        folder.create()?;
+        if folder.running_shop()?.is_some() {
+            return Err(Error::failed("the shop is running", format!("Stop it first: {}", folder.command("down"))));
+        }
+    }
+    Ok(())
 }
 
 /// Looks at the databases, and fails if a service is connected to one.
@@ -201,9 +230,9 @@ async fn replace(
     target: &Target,
     archive: &mut Archive,
     options: &Options,
+    stop: &CancellationToken,
     progress: &Progress,
 ) -> Result<Kept> {
-    let stop = operator::stop_on_signal()?;
     if !target.is_complete {
         progress.step("creating the databases and roles");
         Box::pin(wire::migrate_up(settings, None)).await?;

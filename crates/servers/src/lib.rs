@@ -26,7 +26,7 @@ pub use install::tools_folder;
 pub use local_http::local_http_client;
 pub use logs::{rotate_log, rotate_logs};
 pub use ports::{PortHolder, free_port, free_ports, holder_of, is_port_free};
-pub use postgres::{PostgresBinaries, PostgresServer};
+pub use postgres::{PostgresBinaries, PostgresServer, RecoveryTarget};
 pub use process::{command_line, find_program, is_running, log_tail, resident_memory_bytes, wait_until_gone};
 pub use progress::Progress;
 pub use rabbit::RabbitServer;

@@ -12,7 +12,7 @@ pub const TABLES: &[Table] = &[
     table("picture_sizes", Reverted, Impersonal, Unaffected),
     table("picture_bucket", Reverted, Impersonal, Unaffected),
     table("unused_objects", Reverted, Impersonal, Unaffected),
-    table("inventory_history", Reverted, Impersonal, Unaffected),
+    table("inventory_history", Reverted, Personal("reason", Retained, Omitted), Unaffected),
     table("order_holds", Reverted, Impersonal, Unaffected),
     table("edit_holds", Reverted, Impersonal, Unaffected),
     table("inventory_reservations", Reverted, Impersonal, Unaffected),
@@ -22,7 +22,12 @@ pub const TABLES: &[Table] = &[
     table("change_feed", Reverted, Impersonal, Unaffected),
     table("redirects", Reverted, Impersonal, Unaffected),
     table("customer_groups", Reverted, Impersonal, Unaffected),
-    table("customer_group_members", Kept(&[GROUP_MEMBERS]), Personal("group_id", Erased, Omitted), Unaffected),
+    table(
+        "customer_group_members",
+        Kept(&[GROUP_MEMBERS]),
+        Personal("group_id", Erased, Exported("customer_group")),
+        Unaffected,
+    ),
     table("price_book", Reverted, Impersonal, Unaffected),
     table("price_lists", Reverted, Impersonal, Unaffected),
     table("past_price_lists", Reverted, Impersonal, Unaffected),
@@ -50,14 +55,23 @@ const GROUP_MEMBERS: Keep = Keep {
 pub const IMAGES: &str = "pictures";
 /// Deletes the image with the file name `$1`, if it belongs in the bucket.
 pub const DELETE_IMAGE: &str = "DELETE FROM pictures WHERE file = $1 AND object IS NOT NULL";
+/// Selects the file name and the object of each image in the bucket.
+pub const IMAGE_OBJECTS: &str = "SELECT file, object FROM pictures WHERE object IS NOT NULL";
+/// Selects a number that changes with [`IMAGE_OBJECTS`].
+pub const IMAGE_OBJECTS_HASH: &str = "SELECT coalesce(bit_xor(hashtextextended(object, 0)), 0) FROM pictures";
+/// Gives the image with the file name `$1` the bytes `$2` in place of its object.
+pub const INLINE_IMAGE: &str = "UPDATE pictures SET bytes = $2, object = NULL WHERE file = $1";
 /// Frees the disk space of moved and deleted images. Only the schema's owner can run it.
 pub const COMPACT_IMAGES: &str = "VACUUM FULL pictures, picture_sizes";
 
 /// Returns the `WHERE` clause that leaves a table's references to the bucket out of a backup. Sizes are computed again.
-pub fn backup_filter(table: &str, columns: &[String]) -> &'static str {
+/// `lost` are the file names of the images that the backup lacks; a constraint keeps quotes out of them.
+pub fn backup_filter(table: &str, columns: &[String], lost: &[String]) -> String {
+    let present = format!(" WHERE file NOT IN ('{}')", lost.join("', '"));
     match table {
-        "unused_objects" | "picture_bucket" => " WHERE false",
-        "picture_sizes" if columns.iter().any(|column| column == "object") => " WHERE object IS NULL",
-        _ => "",
+        "unused_objects" | "picture_bucket" => " WHERE false".to_owned(),
+        "picture_sizes" if columns.iter().any(|column| column == "object") => present + " AND object IS NULL",
+        "picture_sources" => present,
+        _ => String::new(),
     }
 }

@@ -42,6 +42,12 @@ pub struct Manifest {
     pub has_jwt_secret: bool,
     /// The schemas by service name, since schema names depend on the deployment.
     pub schemas: BTreeMap<String, Schema>,
+    /// File names of the images that are left out, because their objects are lost.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub lost_images: Vec<String>,
+    /// The chain of continuous backup that has the later changes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub continued_in: Option<String>,
 }
 
 /// One service's data.
@@ -77,6 +83,14 @@ impl Manifest {
         tables.filter(|table| table.name == orders::lifecycle::ORDERS).map(|table| table.rows).sum()
     }
 
+    /// Names the first few lost images, if there are any.
+    pub fn lost_images_warning(&self) -> Option<String> {
+        let named = self.lost_images.chunks(3).next()?.join(", ");
+        let count = crate::operator::counted(self.lost_images.len(), "lost image");
+        let more = if self.lost_images.len() > 3 { ", …" } else { "" };
+        Some(format!("the backup lacks {count}, which must be uploaded again: {named}{more}"))
+    }
+
     /// Returns the number of rows in all tables.
     pub fn rows(&self) -> u64 {
         self.schemas.values().flat_map(|schema| &schema.tables).map(|table| table.rows).sum()
@@ -99,7 +113,13 @@ impl Writer {
         Writer { zip: ZipWriter::new(BufWriter::new(file)), digest: Sha256::new() }
     }
 
-    fn start(&mut self, name: &str) -> io::Result<()> {
+    /// Adds an empty folder.
+    pub fn add_folder(&mut self, name: &str) -> io::Result<()> {
+        self.zip.add_directory(name, SimpleFileOptions::default().unix_permissions(0o700)).map_err(io::Error::other)
+    }
+
+    /// Starts an entry.
+    pub fn start(&mut self, name: &str) -> io::Result<()> {
         let options = SimpleFileOptions::default()
             .compression_method(CompressionMethod::Deflated)
             .compression_level(Some(3))
@@ -140,6 +160,11 @@ impl Writer {
         }
         self.start(MANIFEST)?;
         self.append(&serde_json::to_vec_pretty(manifest)?)?;
+        self.close()
+    }
+
+    /// Completes an archive without a manifest, and returns its file.
+    pub fn close(self) -> io::Result<Partial> {
         self.zip.finish().map_err(io::Error::other)?.into_inner().map_err(io::IntoInnerError::into_error)
     }
 }
@@ -149,7 +174,8 @@ pub trait Source: Read + Seek + Send + Sync {}
 
 impl<T: Read + Seek + Send + Sync> Source for T {}
 
-type Zip = ZipArchive<BufReader<Box<dyn Source>>>;
+/// An archive being read.
+pub type Zip = ZipArchive<BufReader<Box<dyn Source>>>;
 
 /// A backup that has been read completely and found intact.
 pub struct Archive {
@@ -222,7 +248,7 @@ pub fn sha256(reader: &mut dyn Read) -> io::Result<String> {
 }
 
 /// Reads an entry to its end, where the archive checks its CRC.
-fn read_small(zip: &mut Zip, name: &str) -> io::Result<String> {
+pub fn read_small(zip: &mut Zip, name: &str) -> io::Result<String> {
     let mut text = String::new();
     zip.by_name(name).map_err(io::Error::other)?.take(SMALL_ENTRY).read_to_string(&mut text)?;
     Ok(text)
@@ -259,6 +285,8 @@ mod tests {
             without_demo: true,
             has_jwt_secret: true,
             schemas: BTreeMap::from([("products".to_owned(), schema)]),
+            lost_images: Vec::new(),
+            continued_in: None,
         };
         change(&mut manifest);
         writer.finish(&manifest, Some("secret"), None).unwrap().rename("shop.zip").unwrap();

@@ -1,7 +1,7 @@
 //! Storing, listing and fetching backups in a folder or a bucket.
 
 use std::fs::{self, DirBuilder, File};
-use std::io::{self, Seek};
+use std::io::{self, ErrorKind, Seek, Write};
 use std::os::unix::fs::DirBuilderExt;
 use std::path::Path;
 
@@ -51,7 +51,35 @@ impl Destination {
         DirBuilder::new().recursive(true).mode(0o700).create(folder).map_err(Error::system(format!("creating {self}")))
     }
 
-    async fn files(&self) -> Result<Vec<String>> {
+    /// Returns a folder inside this one.
+    #[must_use]
+    pub fn within(&self, name: &str) -> Destination {
+        match self {
+            Destination::Folder(folder) => Destination::Folder(folder.join(name)),
+            Destination::Bucket(bucket) => Destination::Bucket(bucket.within(name)),
+        }
+    }
+
+    /// Returns the local folder in which a file waits for [`Destination::store`].
+    pub fn staging<'a>(&'a self, scratch: &'a Path) -> &'a Path {
+        match self {
+            Destination::Folder(folder) => folder,
+            Destination::Bucket(_) => scratch,
+        }
+    }
+
+    /// Lists the folders inside.
+    pub async fn folders(&self) -> Result<Vec<String>> {
+        match self {
+            Destination::Folder(folder) => {
+                Ok(self.files().await?.into_iter().filter(|name| folder.join(name).is_dir()).collect())
+            }
+            Destination::Bucket(bucket) => bucket.folders().await.map_err(refused),
+        }
+    }
+
+    /// Lists the files, and on a disk also the folders.
+    pub async fn files(&self) -> Result<Vec<String>> {
         match self {
             Destination::Folder(folder) => {
                 let name =
@@ -75,9 +103,37 @@ impl Destination {
 
     /// Lists the automatic backups, newest first.
     pub async fn list(&self) -> Result<Vec<Name>> {
-        let mut names: Vec<Name> = self.files().await?.iter().filter_map(|file| Name::parse(file)).collect();
-        names.sort_by(|one, other| other.cmp(one));
-        Ok(names)
+        Ok(newest_first(&self.files().await?, |name| !name.is_chain()))
+    }
+
+    /// Lists the chains of continuous backup, newest first.
+    pub async fn chains(&self) -> Result<Vec<Name>> {
+        Ok(newest_first(&self.folders().await?, Name::is_chain))
+    }
+
+    /// Reads a small file, if it exists.
+    pub async fn get(&self, name: &str) -> Result<Option<Vec<u8>>> {
+        match self {
+            Destination::Folder(folder) => match fs::read(folder.join(name)) {
+                Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+                read => read.map(Some).map_err(Error::system(format!("reading {self}/{name}"))),
+            },
+            Destination::Bucket(bucket) => match bucket.get(name).await {
+                Err(storage::Error::NotFound(_)) => Ok(None),
+                read => read.map(Some).map_err(refused),
+            },
+        }
+    }
+
+    /// Replaces a small file atomically.
+    pub async fn put(&self, name: &str, bytes: Vec<u8>) -> Result<()> {
+        match self {
+            Destination::Folder(folder) => {
+                let file = Partial::create(folder).and_then(|mut file| file.write_all(&bytes).map(|()| file));
+                self.store(name, file.map_err(Error::system(format!("writing {self}/{name}")))?).await
+            }
+            Destination::Bucket(bucket) => bucket.put(name, bytes).await.map_err(refused),
+        }
     }
 
     /// Stores a complete file and reads it back. For a folder, the file must be in it already.
@@ -119,13 +175,32 @@ impl Destination {
     /// Deletes backups, given newest first. Starts with the oldest, because a bucket may still protect the others.
     pub async fn delete(&self, names: &[&Name]) -> Result<()> {
         for Name { file, .. } in names.iter().rev() {
-            match self {
-                Destination::Folder(folder) => {
-                    fs::remove_file(folder.join(file)).map_err(Error::system(format!("deleting {self}/{file}")))?;
-                }
-                Destination::Bucket(bucket) => bucket.delete(file).await.map_err(refused)?,
-            }
+            self.remove(file).await?;
         }
         Ok(())
     }
+
+    /// Deletes a file, if it exists.
+    pub async fn remove(&self, file: &str) -> Result<()> {
+        match self {
+            Destination::Folder(folder) => match fs::remove_file(folder.join(file)) {
+                Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
+                removed => removed.map_err(Error::system(format!("deleting {self}/{file}"))),
+            },
+            Destination::Bucket(bucket) => bucket.delete(file).await.map_err(refused),
+        }
+    }
+
+    /// Deletes the folder itself, unless it has other files. A bucket's folder vanishes with its last object.
+    pub fn remove_if_empty(&self) {
+        if let Destination::Folder(folder) = self {
+            drop(fs::remove_dir(folder));
+        }
+    }
+}
+
+fn newest_first(files: &[String], is_wanted: fn(&Name) -> bool) -> Vec<Name> {
+    let mut names: Vec<Name> = files.iter().filter_map(|file| Name::parse(file)).filter(is_wanted).collect();
+    names.sort_by(|one, other| other.cmp(one));
+    names
 }

@@ -64,17 +64,39 @@ impl Identities {
 
     /// Returns a reader that decrypts and authenticates `file`, which errors call `path`.
     pub fn decrypt(&self, file: File, path: &Path) -> Result<Box<dyn Source>> {
-        let keys = self.0.iter().map(|key| key.as_ref() as &dyn Identity);
-        match Decryptor::new_buffered(BufReader::new(file)).and_then(|decryptor| decryptor.decrypt(keys)) {
-            Ok(reader) => Ok(Box::new(reader)),
-            Err(DecryptError::NoMatchingKeys) => Err(Error::failed(
-                format!("{} is encrypted to another key", path.display()),
-                "Nothing was changed. Pass the private key for the BACKUP_AGE_RECIPIENT that the shop had then",
-            )),
-            Err(error) => Err(Error::failed(
+        self.try_decrypt(file).map_err(|error| match error {
+            DecryptError::NoMatchingKeys => Identities::wrong(path),
+            error => Error::failed(
                 format!("{} is damaged: {error}", path.display()),
                 "Nothing was changed. Copy the file again, or use another backup",
-            )),
+            ),
+        })
+    }
+
+    /// Like [`Identities::decrypt`], with the library's error.
+    pub fn try_decrypt(&self, file: File) -> Result<Box<dyn Source>, DecryptError> {
+        let keys = self.0.iter().map(|key| key.as_ref() as &dyn Identity);
+        Ok(Box::new(Decryptor::new_buffered(BufReader::new(file))?.decrypt(keys)?))
+    }
+
+    /// Returns the error for keys that do not open `path`.
+    pub fn wrong(path: &Path) -> Error {
+        Error::failed(
+            format!("{} is encrypted to another key", path.display()),
+            "Nothing was changed. Pass the recovery key, or the private key for BACKUP_AGE_RECIPIENT, that the shop had then",
+        )
+    }
+
+    /// Fails if the encrypted backup at `path` was given no keys.
+    pub fn required<'a>(given: Option<&'a Identities>, path: &Path) -> Result<&'a Identities> {
+        let fix = "Add --identity with the file that has your recovery key or private age key";
+        given.ok_or_else(|| Error::failed(format!("{} is encrypted", path.display()), fix))
+    }
+
+    /// Warns if a plain backup was given keys.
+    pub fn unused(given: Option<&Identities>) {
+        if given.is_some() {
+            crate::terminal::print_stderr("warning: the backup is not encrypted, so --identity is not used");
         }
     }
 }

@@ -24,6 +24,14 @@ struct Positions {
     object: usize,
 }
 
+/// A row to back up.
+pub enum Row {
+    /// Its line in the text format of `COPY`.
+    Line(Bytes),
+    /// The file name of an image whose object is missing or damaged.
+    LostImage(String),
+}
+
 /// Returns a table's rows, with each image's bytes in place of its object's name.
 pub fn inline(
     rows: CopyOutStream,
@@ -31,37 +39,37 @@ pub fn inline(
     service: &str,
     table: &str,
     columns: &[String],
-) -> BoxStream<'static, Result<Bytes>> {
+) -> BoxStream<'static, Result<Row>> {
     let rows = rows.map_err(Error::from);
     let positions = ["file", "bytes", "object"].map(|name| columns.iter().position(|column| column == name));
     let (products::SERVICE, IMAGES, [Some(file), Some(bytes), Some(object)]) = (service, table, positions) else {
-        return rows.boxed();
+        return rows.map_ok(Row::Line).boxed();
     };
     let (bucket, positions) = (bucket.cloned(), Positions { file, bytes, object });
     rows.map_ok(move |row| inline_row(row, bucket.clone(), positions)).try_buffered(CONCURRENT_READS).boxed()
 }
 
-async fn inline_row(row: Bytes, bucket: Option<Bucket>, at: Positions) -> Result<Bytes> {
+async fn inline_row(row: Bytes, bucket: Option<Bucket>, at: Positions) -> Result<Row> {
     // `COPY` escapes the tabs and newlines within a value.
     let mut values: Vec<&[u8]> = row.strip_suffix(b"\n").unwrap_or(&row).split(|byte| *byte == b'\t').collect();
     if values[at.object] == NULL {
-        return Ok(row);
+        return Ok(Row::Line(row));
     }
-    let image = read_object(bucket.as_ref(), &String::from_utf8_lossy(values[at.object])).await.map_err(|error| {
-        let fix = match error {
-            StoreError::Lost(_) => {
-                "Check IMAGES_TO. If the image is lost, see docs/operators/deploy.md#images-in-a-bucket"
-            }
-            _ => "A backup reads the image bucket, so it needs the shop's IMAGES_TO and AWS_* variables",
-        };
-        Error::failed(format!("cannot back up the image {}: {error}", String::from_utf8_lossy(values[at.file])), fix)
-    })?;
+    let file = String::from_utf8_lossy(values[at.file]).into_owned();
+    let image = match read_object(bucket.as_ref(), &String::from_utf8_lossy(values[at.object])).await {
+        Ok(image) => image,
+        Err(StoreError::Lost(_)) => return Ok(Row::LostImage(file)),
+        Err(error) => {
+            let fix = "A backup reads the image bucket, so it needs the shop's IMAGES_TO and AWS_* variables";
+            return Err(Error::failed(format!("cannot back up the image {file}: {error}"), fix));
+        }
+    };
     let encoded = copy_text(&image);
     values[at.bytes] = encoded.as_bytes();
     values[at.object] = NULL;
     let mut line = values.join(&b'\t');
     line.push(b'\n');
-    Ok(line.into())
+    Ok(Row::Line(line.into()))
 }
 
 /// Returns the lines to print after a restore, if the shop uses a bucket.

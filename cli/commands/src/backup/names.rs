@@ -1,10 +1,9 @@
 //! File names of automatic backups, and the rules that choose among them.
 
-use std::collections::BTreeSet;
-
 use chrono::{DateTime, NaiveDateTime, TimeDelta, Utc};
 
-const TIME: &str = "%Y%m%dT%H%M%SZ";
+/// The format of times in names.
+pub const TIME: &str = "%Y%m%dT%H%M%SZ";
 /// Number of schema versions whose backups from before an upgrade stay.
 const UPGRADES_KEPT: usize = 3;
 /// Younger ones stay too, so that the attempts of a failing upgrade cannot displace the backup from before it.
@@ -15,13 +14,22 @@ const UPGRADE_GRACE: TimeDelta = TimeDelta::days(7);
 pub struct Name {
     /// The whole name.
     pub file: String,
-    time: DateTime<Utc>,
+    /// When the backup began.
+    pub time: DateTime<Utc>,
     /// Identifies the shop, or before an upgrade, its schema version.
-    series: String,
+    pub series: String,
 }
 
 impl Name {
-    /// Builds a name. `extension` is `zip` or `zip.age`.
+    /// The extension of a folder with a chain of continuous backup.
+    pub const CHAIN: &str = "continuous";
+
+    /// Whether this names a chain's folder, and not a file.
+    pub fn is_chain(&self) -> bool {
+        self.file.ends_with(Name::CHAIN)
+    }
+
+    /// Builds a name. `extension` is `zip`, `zip.age` or [`Name::CHAIN`].
     pub fn new(time: DateTime<Utc>, series: &str, extension: &str) -> Name {
         Name { file: format!("prost-{}-{series}.{extension}", time.format(TIME)), time, series: series.to_owned() }
     }
@@ -31,18 +39,14 @@ impl Name {
         let (stem, extension) = file.strip_prefix("prost-")?.split_once('.')?;
         let (time, series) = stem.split_once('-')?;
         let name = Name::new(NaiveDateTime::parse_from_str(time, TIME).ok()?.and_utc(), series, extension);
-        let is_ours = matches!(extension, "zip" | "zip.age") && series.bytes().all(|byte| byte.is_ascii_hexdigit());
+        let is_ours =
+            matches!(extension, "zip" | "zip.age" | Name::CHAIN) && series.bytes().all(|byte| byte.is_ascii_hexdigit());
         Some(name).filter(|name| is_ours && name.file == file)
     }
 }
 
-/// Returns the newest backup of each series. Here and below, `all` has the newest first.
-pub fn newest_of_each(all: &[Name]) -> Vec<&Name> {
-    let mut seen = BTreeSet::new();
-    all.iter().filter(|name| seen.insert(name.series.clone())).collect()
-}
-
 /// Returns the scheduled backups that `new` displaces. `new` stays even if the clock has gone back.
+/// Here and below, `all` has the newest first.
 pub fn expired<'a>(all: &'a [Name], new: &Name, keep: usize) -> Vec<&'a Name> {
     all.iter().filter(|name| name.series == new.series && name.file != new.file).skip(keep - 1).collect()
 }
@@ -76,7 +80,6 @@ mod tests {
         let all = [(5, "a"), (4, "b"), (3, "a"), (2, "a"), (1, "b")].map(name);
         assert_eq!(expired(&all, &all[0], 2), [&all[3]]);
         assert_eq!(expired(&all, &all[3], 1), [&all[0], &all[2]]);
-        assert_eq!(newest_of_each(&all), [&all[0], &all[1]]);
     }
 
     #[test]

@@ -70,22 +70,29 @@ impl Partial {
         drop(self.path.parent().map(|folder| File::open(folder).and_then(|folder| folder.sync_all())));
         Ok(())
     }
+}
 
-    fn is_disk_nearly_full(&self) -> bool {
-        nix::sys::statvfs::fstatvfs(&self.file).is_ok_and(|disk| {
-            let bytes = |blocks| u128::from(blocks) * u128::from(disk.fragment_size());
-            bytes(disk.blocks_available()) < RESERVE_BYTES.min(bytes(disk.blocks()) / 20)
-        })
+/// Returns the bytes that backups may still use on a file's disk.
+pub fn spare_bytes(file: &File) -> u64 {
+    let spare = nix::sys::statvfs::fstatvfs(file).ok().filter(|disk| disk.blocks() > 0).map(|disk| {
+        let bytes = |blocks| u128::from(blocks) * u128::from(disk.fragment_size());
+        bytes(disk.blocks_available()).saturating_sub(RESERVE_BYTES.min(bytes(disk.blocks()) / 20))
+    });
+    spare.and_then(|spare| spare.try_into().ok()).unwrap_or(u64::MAX)
+}
+
+/// Fails if the disk of `file`, which is in `folder`, is nearly full.
+pub fn ensure_room(file: &File, folder: &Path) -> io::Result<()> {
+    match spare_bytes(file) {
+        0 => Err(io::Error::new(ErrorKind::StorageFull, format!("the disk of {} is nearly full", folder.display()))),
+        _ => Ok(()),
     }
 }
 
 impl Write for Partial {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         if self.bytes_until_check == 0 {
-            if self.is_disk_nearly_full() {
-                let folder = self.path.parent().unwrap_or(&self.path).display();
-                return Err(io::Error::new(ErrorKind::StorageFull, format!("the disk of {folder} is nearly full")));
-            }
+            ensure_room(&self.file, self.path.parent().unwrap_or(&self.path))?;
             self.bytes_until_check = CHECK_EVERY_BYTES;
         }
         let written = self.file.write(bytes)?;

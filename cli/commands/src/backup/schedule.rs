@@ -195,8 +195,11 @@ impl Schedule<'_> {
         let earlier = destination.list().await?;
         let (manifest, bytes) = self.backup.take(&name.file, &Progress::silent()).await?;
         tracing::info!(%destination, file = name.file, bytes, "backed up the shop");
+        let mut expired = names::expired(&earlier, name, self.config.keep);
+        // The oldest backup may be the last that has the lost images.
+        expired.pop_if(|_| !manifest.lost_images.is_empty());
         // This failure is not retried before the next backup, as each attempt would add a file.
-        let deleted = destination.delete(&names::expired(&earlier, name, self.config.keep)).await;
+        let deleted = destination.delete(&expired).await;
         let failure =
             deleted.err().map(|error| format!("the backup is stored, but old ones remain: {}", one_line(&error)));
         let failure =

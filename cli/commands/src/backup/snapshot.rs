@@ -15,6 +15,8 @@ use tokio_postgres::Client;
 use tokio_postgres::error::SqlState;
 
 use super::archive::{CHUNK, FORMAT, Manifest, Schema, Table, Writer};
+use super::continuous::wal;
+use super::images::Row;
 use super::partial::Partial;
 use super::{Backup, images};
 use crate::{
@@ -86,14 +88,14 @@ pub(super) async fn write(backup: &Backup<'_>, staging: &Path, progress: &Progre
         }
     }
 
-    let mut schemas = BTreeMap::new();
+    let (mut schemas, mut lost_images) = (BTreeMap::new(), Vec::new());
     for (database, client) in databases.iter().zip(&clients) {
         let shop = if wire::is_shared(client).await? { wire::shop_name(settings)? } else { None };
         for migrations in &database.schemas {
             progress.step(format!("backing up {}", migrations.service()));
             schemas.insert(
                 migrations.service().to_owned(),
-                dump(settings, client, migrations, shop.as_deref(), &mut writer).await?,
+                dump(settings, client, migrations, shop.as_deref(), &mut writer, &mut lost_images).await?,
             );
         }
         client.batch_execute("COMMIT").await?;
@@ -103,6 +105,10 @@ pub(super) async fn write(backup: &Backup<'_>, staging: &Path, progress: &Progre
         None => recipients.and_then(|_| Env::process().get("JWT_SECRET")),
     };
     let secrets_keys = recipients.map(|_| settings.keyring().export());
+    let slot = match folder.and(clients.first()) {
+        Some(client) => wal::slot(client).await?,
+        None => None,
+    };
     let manifest = Manifest {
         format: FORMAT,
         prost: env!("CARGO_PKG_VERSION").to_owned(),
@@ -114,6 +120,8 @@ pub(super) async fn write(backup: &Backup<'_>, staging: &Path, progress: &Progre
         },
         has_jwt_secret: jwt_secret.is_some(),
         schemas,
+        lost_images,
+        continued_in: slot.map(|slot| slot.chain.file),
     };
     let file = writer.finish(&manifest, jwt_secret.as_deref(), secrets_keys.as_deref()).map_err(unwritable())?;
     Ok((manifest, file))
@@ -188,15 +196,19 @@ async fn dump(
     migrations: &Migrations,
     shop: Option<&str>,
     writer: &mut Writer,
+    lost_images: &mut Vec<String>,
 ) -> Result<Schema> {
     let (service, schema) = (migrations.service(), migrations.schema());
     let unwritable = || Error::system("writing the backup");
     let mut tables = Vec::new();
-    for row in client.query(TABLES, &[&schema]).await? {
+    let mut listed = client.query(TABLES, &[&schema]).await?;
+    // Images go first, because the rows that refer to a lost one are left out too.
+    listed.sort_by_key(|row| row.get::<_, &str>(0) != products::lifecycle::IMAGES);
+    for row in listed {
         let (name, columns): (String, Vec<String>) = (row.get(0), row.get(1));
         writer.start_table(service, &name).map_err(unwritable())?;
         let own = match (service, shop) {
-            (products::SERVICE, _) => products::lifecycle::backup_filter(&name, &columns).to_owned(),
+            (products::SERVICE, _) => products::lifecycle::backup_filter(&name, &columns, lost_images),
             (_, Some(shop)) => webhooks::lifecycle::backup_filter(&name, &columns, shop).unwrap_or_default(),
             _ => String::new(),
         };
@@ -205,9 +217,14 @@ async fn dump(
         let mut stream = images::inline(client.copy_out(copy.as_str()).await?, bucket, service, &name, &columns);
         let (mut buffer, mut rows) = (Vec::new(), 0);
         // The server sends one message per row.
-        while let Some(line) = stream.try_next().await? {
-            rows += 1;
-            buffer.extend_from_slice(&line);
+        while let Some(row) = stream.try_next().await? {
+            match row {
+                Row::Line(line) => {
+                    rows += 1;
+                    buffer.extend_from_slice(&line);
+                }
+                Row::LostImage(file) => lost_images.push(file),
+            }
             if buffer.len() >= CHUNK {
                 writer.append(&buffer).map_err(unwritable())?;
                 buffer.clear();
@@ -216,6 +233,7 @@ async fn dump(
         writer.append(&buffer).map_err(unwritable())?;
         tables.push(Table { name, columns, rows, sha256: writer.sha256() });
     }
+    tables.sort_by(|one, other| one.name.cmp(&other.name));
     let applied = format!("SELECT checksum FROM {schema}.schema_migrations ORDER BY version");
     Ok(Schema {
         migrations: client.query(applied.as_str(), &[]).await?.iter().map(|row| row.get(0)).collect(),

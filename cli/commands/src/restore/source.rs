@@ -1,71 +1,69 @@
-//! Finds, fetches and decrypts the backup to restore.
+//! Fetches, decrypts and verifies the backup to restore.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use servers::Progress;
+use tokio_util::sync::CancellationToken;
 
+use super::choice::{self, Choice};
+use super::recovery;
 use crate::{
     backup::archive::{Archive, Source},
     backup::encryption::{Identities, is_encrypted},
-    backup::names::{self, Name},
-    backup::{destination::is_file, partial::scratch_folder},
+    backup::partial::scratch_folder,
     data_folder::DataFolder,
-    error::{Error, Result},
-    terminal,
+    error::Result,
+    operator,
     wire::Destination,
 };
 
-async fn backups_in(place: &Path) -> Result<Vec<Name>> {
-    let all = Destination::at(place)?.list().await?;
-    if all.is_empty() {
-        let fix = "Give the shop's BACKUP_TO, or the path of a backup file";
-        return Err(Error::failed(format!("{} has no scheduled backups", place.display()), fix));
-    }
-    Ok(all)
+/// An opened backup.
+pub struct Opened {
+    /// Its contents.
+    pub archive: Archive,
+    /// The arguments that select it again.
+    pub name: String,
+    /// Cancelled by Ctrl-C, if opening has taken over that signal.
+    pub stop: Option<CancellationToken>,
 }
 
-/// Returns a line for each automatic backup in a folder or bucket, newest first.
-pub async fn list(place: &Path) -> Result<String> {
-    let line = |name: &Name| format!("{}\n", place.join(&name.file).display());
-    Ok(backups_in(place).await?.iter().map(line).collect())
-}
-
-/// Returns the named file, or the newest backup in a folder or bucket. Does not choose between shops, because the newest
-/// may be an empty one that was started after the real one was lost.
-pub async fn choose(place: &Path) -> Result<PathBuf> {
-    if is_file(place) {
-        return Ok(place.to_owned());
-    }
-    let all = backups_in(place).await?;
-    let newest = names::newest_of_each(&all);
-    if let [only] = newest.as_slice() {
-        return Ok(place.join(&only.file));
-    }
-    let files: Vec<String> = newest.iter().map(|name| place.join(&name.file).display().to_string()).collect();
-    Err(Error::failed(
-        format!("{} has several series of backups. The newest of each:\n    {}", place.display(), files.join("\n    ")),
-        "Name one of these files. With --check, the command shows how many orders it has",
-    ))
-}
-
-/// Opens a backup file or object, and verifies all of it.
-pub async fn open(path: &Path, identity: Option<&Path>, folder: &DataFolder, progress: &Progress) -> Result<Archive> {
+/// Opens the backup that was chosen in `place`, and verifies all of it.
+pub async fn open(
+    place: &Path,
+    choice: Choice,
+    identity: Option<&Path>,
+    folder: &DataFolder,
+    progress: &Progress,
+) -> Result<Opened> {
     let identities = identity.map(Identities::read).transpose()?;
-    let (place, name) = Destination::of_file(path)?;
-    progress.step(format!("checking {}", path.display()));
     let scratch = scratch_folder(Some(folder).filter(|folder| !folder.gives_way_to_environment()));
-    let file = place.open(&name, &scratch).await?;
-    let source: Box<dyn Source> = match (is_encrypted(&file), identities) {
-        (true, Some(identities)) => identities.decrypt(file, path)?,
-        (true, None) => {
-            let fix = "Add --identity with the file that has your private age key";
-            return Err(Error::failed(format!("{} is encrypted", path.display()), fix));
+    match choice {
+        Choice::Recovery(recovery) => {
+            let stop = operator::stop_on_signal()?;
+            let archive = Box::pin(recovery::open(&recovery, identities.as_ref(), &scratch, &stop, progress)).await?;
+            let name =
+                format!("{} {}", recovery.chain.path.display(), super::moment::option(archive.manifest.taken_at));
+            Ok(Opened { archive, name, stop: Some(stop) })
         }
-        (false, Some(_)) => {
-            terminal::print_stderr("warning: the file is not encrypted, so --identity is not used");
-            Box::new(file)
+        Choice::File(path) => {
+            progress.step(format!("checking {}", path.display()));
+            let archive = open_file(&path, identities.as_ref(), &scratch).await?;
+            if let Some(chain) = archive.manifest.continued_in.as_ref().filter(|_| path != place) {
+                choice::check_newest(place, &path, chain, archive.manifest.taken_at).await?;
+            }
+            Ok(Opened { archive, name: path.display().to_string(), stop: None })
         }
-        (false, None) => Box::new(file),
+    }
+}
+
+async fn open_file(path: &Path, identities: Option<&Identities>, scratch: &Path) -> Result<Archive> {
+    let (place, name) = Destination::of_file(path)?;
+    let file = place.open(&name, scratch).await?;
+    let source: Box<dyn Source> = if is_encrypted(&file) {
+        Identities::required(identities, path)?.decrypt(file, path)?
+    } else {
+        Identities::unused(identities);
+        Box::new(file)
     };
     Archive::read(source, path)
 }

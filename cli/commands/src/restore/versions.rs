@@ -63,6 +63,8 @@ mod tests {
                 taken_at: Utc::now(),
                 used_broker: false,
                 without_demo: true,
+                lost_images: Vec::new(),
+                continued_in: None,
                 has_jwt_secret: false,
                 schemas: ServiceName::ALL.into_iter().map(schema).collect(),
             };

@@ -3,8 +3,11 @@
 //!
 //! `RESTORE_POSTGRES_BIN=/path/to/bin` makes the first test restore on that newer PostgreSQL.
 
+mod console;
+mod continuous;
 mod later_changes;
 mod later_customers;
+mod later_erasures;
 mod later_gift_cards;
 mod later_payments;
 mod scheduled;
@@ -39,6 +42,16 @@ impl TempFolder {
         TempFolder(path)
     }
 
+    /// Creates a folder whose shop accepts the tests' tokens.
+    fn with_secret() -> TempFolder {
+        let folder = TempFolder::new();
+        std::fs::create_dir(folder.file("data")).expect("create the data folder");
+        for (file, text) in [("data/README", ""), ("data/jwt-secret", JWT_SECRET)] {
+            std::fs::write(folder.file(file), text).expect("write a file");
+        }
+        folder
+    }
+
     fn file(&self, name: &str) -> String {
         self.0.join(name).display().to_string()
     }
@@ -55,7 +68,7 @@ impl TempFolder {
         }
         command.args(["--data-dir", &self.file("data")]).args(arguments).stdin(Stdio::null());
         command.envs(crate::support::shop::OFFLINE);
-        for inherited in ["BACKUP_TO", "IMAGES_TO"] {
+        for inherited in ["BACKUP_TO", "BACKUP_CONTINUOUS", "IMAGES_TO"] {
             command.env_remove(inherited);
         }
         command
@@ -199,6 +212,7 @@ async fn a_shop_on_rabbitmq_is_replaced_only_with_consent_and_finishes_its_order
     let access = Box::pin(later_changes::grant(&shop, &product)).await;
     let admin = shop.client().signed_in(Role::Admin);
     let customer_changes = Box::pin(later_customers::create(&shop, &admin)).await;
+    let open_order = Box::pin(later_erasures::create(&shop, &admin, &product)).await;
     let gift_cards = Box::pin(later_gift_cards::Orders::place(&shop, &admin)).await;
     Box::pin(back_up_under_load(&shop, &product, &file)).await;
     let break_rule = "ALTER TABLE orders.invoice_series DROP CONSTRAINT invoice_series_last_sequence_check;
@@ -211,7 +225,8 @@ async fn a_shop_on_rabbitmq_is_replaced_only_with_consent_and_finishes_its_order
     for (mutation, input) in customer_changes {
         admin.mutate(mutation, "", input).await;
     }
-    let new_code = Box::pin(gift_cards.refund_and_spend(&shop, &admin)).await;
+    Box::pin(later_erasures::erase(&shop, &admin, &open_order)).await;
+    let new_codes = Box::pin(gift_cards.refund_and_spend(&shop, &admin)).await;
     let revoked = Box::pin(access.revoke(&shop)).await;
     let restore =
         |shop: &Shop, arguments: &[&str]| shop.command(&["restore"]).args(arguments).output().expect("run prost");
@@ -237,7 +252,9 @@ async fn a_shop_on_rabbitmq_is_replaced_only_with_consent_and_finishes_its_order
     assert!(shop.client().signed_in(Role::Admin).order(&after).await.is_null(), "it came after the backup");
     Box::pin(revoked.assert_kept(&shop)).await;
     Box::pin(later_customers::assert_kept(&shop)).await;
-    Box::pin(gift_cards.assert_credited_once(&shop, &new_code)).await;
+    Box::pin(gift_cards.assert_credited_once(&shop, &new_codes)).await;
+    assert!(printed.contains("are open again"), "{printed}");
+    Box::pin(later_erasures::assert_kept(&shop, &open_order)).await;
     oracle::holds(&shop, 0, SOON).await;
 
     Box::pin(recovery_commands_work(&shop)).await;

@@ -5,13 +5,19 @@ use serde_json::json;
 use service::Role;
 use testkit::ObjectStorage;
 
-use crate::support::{Shop, Transport};
+use crate::support::{Client, Shop, Transport};
 
 /// A PNG's signature and one byte, which the shop stores unchanged.
-const IMAGE: &[u8] = b"\x89PNG\r\n\x1a\n\t";
+pub const IMAGE: &[u8] = b"\x89PNG\r\n\x1a\n\t";
 const IMAGE_BASE64: &str = "iVBORw0KGgoJ";
 const UPLOAD: &str = r#"mutation($content: String!) {
     uploadPicture(input: {contentType: "image/png", contentBase64: $content}) { url } }"#;
+
+/// Uploads [`IMAGE`], and returns its URL.
+pub async fn upload(admin: &Client) -> String {
+    let uploaded = admin.graphql(UPLOAD, json!({"content": IMAGE_BASE64})).await;
+    uploaded["uploadPicture"]["url"].as_str().expect("a URL").to_owned()
+}
 
 #[tokio::test]
 async fn s3_images_are_in_a_backup_that_restores_without_the_bucket() {
@@ -21,14 +27,19 @@ async fn s3_images_are_in_a_backup_that_restores_without_the_bucket() {
     }
     shop.start("all");
     shop.ready().await;
-    let uploaded = shop.client().signed_in(Role::Admin).graphql(UPLOAD, json!({"content": IMAGE_BASE64})).await;
-    let url = uploaded["uploadPicture"]["url"].as_str().unwrap();
+    let url = &upload(&shop.client().signed_in(Role::Admin)).await;
     for place in ["database", "bucket"] {
         assert!(shop.run(&["images", "move", "--to", place]).contains("Images moved: 1\n"));
     }
     let file = std::env::temp_dir().join(format!("prost-{}.zip", uuid::Uuid::new_v4())).display().to_string();
     shop.run(&["images", "compact"]);
-    shop.run(&["backup", &file]);
+    let lost =
+        "INSERT INTO catalog.pictures (file, content_type, etag, object) VALUES ('lost.png', 'image/png', '', 'gone');
+        INSERT INTO catalog.picture_sizes (file, size) VALUES ('lost.png', 200);
+        INSERT INTO catalog.picture_sources VALUES ('https://example.com/lost.png', 'lost.png')";
+    shop.database.owner().await.batch_execute(lost).await.unwrap();
+    assert!(shop.run(&["backup", &file]).contains("lacks 1 lost image"));
+    shop.run(&["images", "delete", "lost.png", "--yes"]);
 
     shop.end("all", Signal::SIGKILL);
     s3.stop().await;
@@ -38,7 +49,7 @@ async fn s3_images_are_in_a_backup_that_restores_without_the_bucket() {
     shop.assert_fails(&["images", "delete", url], "needs confirmation");
     assert!(shop.run(&["images", "delete", url, "--yes"]).contains("Images in the bucket: 0\n"));
     shop.assert_fails(&["images", "delete", url, "--yes"], "no image in the bucket is named");
-    shop.run(&["restore", &file, "--yes"]);
+    assert!(shop.run(&["restore", &file, "--yes"]).contains("uploaded again: lost.png"));
     std::fs::remove_file(file).unwrap();
     let known = shop.database.owner().await.query("TABLE catalog.unused_objects", &[]).await.unwrap();
     assert!(known.is_empty(), "a restored copy could delete the real shop's objects");

@@ -122,7 +122,7 @@ impl PostgresServer {
         Ok(owner.filter(|owner| *owner != here && owner.join("server.json").exists()))
     }
 
-    fn place_for_data(&self, user: Option<RunAs>, progress: &Progress) -> Result<PathBuf> {
+    pub(super) fn place_for_data(&self, user: Option<RunAs>, progress: &Progress) -> Result<PathBuf> {
         let folder = self.absolute_folder()?;
         let Some(user) = user else {
             return Ok(folder.join("data"));

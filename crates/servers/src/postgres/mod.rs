@@ -7,6 +7,7 @@
 mod binaries;
 mod cluster;
 mod launch;
+mod recovery;
 
 use std::path::{Path, PathBuf};
 
@@ -17,6 +18,7 @@ use tokio_postgres::NoTls;
 use crate::{Error, Progress, Result, Server, Started, folder, process};
 
 pub use binaries::PostgresBinaries;
+pub use recovery::RecoveryTarget;
 
 /// Settings saved between runs, in `server.json`.
 #[derive(Debug, Clone, Serialize, Deserialize)]

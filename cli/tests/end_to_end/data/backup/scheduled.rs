@@ -10,43 +10,40 @@ use service::Role;
 use testkit::{ObjectStorage, eventually, reserve_ports};
 
 use super::{SOON, TempFolder, assert_refused, buy, succeeded};
-use crate::support::shop::JWT_SECRET;
 use crate::support::{Client, Shop, Transport, oracle};
 
 /// Waits until the state of backups meets a condition, and returns it.
-async fn status_when(admin: &Client, is_met: impl Fn(&Value) -> bool) -> Value {
+pub async fn status_when(admin: &Client, is_met: impl Fn(&Value) -> bool) -> Value {
     eventually(SOON, || async {
-        let query = "{ backupStatus { lastName lastSuccessAt nextAt encrypted failure } }";
+        let query =
+            "{ backupStatus { lastName lastSuccessAt nextAt encrypted failure recoverableUntil continuousFailure } }";
         let status = admin.graphql(query, json!({})).await["backupStatus"].take();
         if is_met(&status) { Ok(status) } else { Err(status.to_string()) }
     })
     .await
 }
 
-fn files(folder: &str) -> Vec<String> {
+pub fn files(folder: &str) -> Vec<String> {
     let entries = fs::read_dir(folder).expect("list the folder");
     let mut names = Vec::from_iter(entries.map(|it| it.expect("an entry").file_name().to_string_lossy().into_owned()));
     names.sort();
     names
 }
 
-fn tool(program: &str, arguments: &[&str]) -> String {
+pub fn tool(program: &str, arguments: &[&str]) -> String {
     succeeded(&Command::new(program).args(arguments).output().expect(program))
 }
 
 #[tokio::test]
 async fn s3_and_an_age_tool_key_restore_a_shop_that_was_lost_under_load() {
-    let (s3, folder, port) = (ObjectStorage::start().await, TempFolder::new(), reserve_ports().start.to_string());
+    let (s3, folder, port) =
+        (ObjectStorage::start().await, TempFolder::with_secret(), reserve_ports().start.to_string());
     let (bucket, key) = (s3.url("backups"), folder.file("key.txt"));
     tool("age-keygen", &["-o", &key]);
     let public = tool("age-keygen", &["-y", &key]);
     let prost = |arguments: &[&str], settings: &[(&str, &str)]| {
         folder.command(arguments).envs(s3.environment()).envs(settings.iter().copied()).output().expect("run prost")
     };
-    fs::create_dir(folder.file("data")).expect("create the data folder");
-    for (file, text) in [("data/README", ""), ("data/jwt-secret", JWT_SECRET)] {
-        fs::write(folder.file(file), text).expect("give the shop the tests' secret");
-    }
     let settings = [
         ("BACKUP_TO", bucket.as_str()),
         ("BACKUP_AGE_RECIPIENT", &public),
