@@ -13,6 +13,7 @@ use orders_client::customers::{self, CustomerFilter, CustomersApi};
 use orders_client::notes::OrderNotesApi;
 use orders_client::summaries::OrderSummariesApi;
 use orders_client::{OrderFilter, fulfillments};
+use products_client::customer_groups::CustomerGroupsApi;
 use serde_json::json;
 use service::{Error, Found};
 use users_client::UsersApi;
@@ -163,9 +164,18 @@ async fn copy_of_data(scope: &Scope, id: CustomerId) -> Result<String, Error> {
         let summaries = clients.orders.order_summaries(caller, &ids).await?;
         tags.extend(summaries.iter().map(|order| json!({ "order_id": order.order_id, "tags": order.tags })));
     }
+    let group = group_name(scope, &data.customer).await?;
     let copy = json!({
         "customer": data.customer, "accounts": accounts, "purchases": purchases, "order_notes": notes, "order_tags": tags,
         "withdrawals": data.withdrawals, "draft_orders": data.draft_orders, "carts": carts,
+        "form_submissions": data.form_submissions, "customer_group": group,
     });
     serde_json::to_string_pretty(&copy).map_err(Error::internal)
+}
+
+async fn group_name(scope: &Scope, customer: &customers::Customer) -> Result<Option<String>, Error> {
+    let (products, caller) = (&scope.clients.products, &scope.caller);
+    let Some(account) = customer.account_id else { return Ok(None) };
+    let Some(id) = products.membership(caller, account).await?.group_id else { return Ok(None) };
+    Ok(products.customer_groups(caller).await?.into_iter().find(|group| group.id == id).map(|group| group.name))
 }

@@ -5,9 +5,10 @@ use events::{CustomerId, OrderId};
 use orders_client::fulfillments::{Fulfillment, FulfillmentsApi};
 use orders_client::imported::{ImportedApi, ImportedOrder, ImportedOrderFilter};
 use orders_client::invoices::{Invoice, InvoicesApi};
+use orders_client::refunds::{OrderRefund, RefundsApi};
 use orders_client::returns::{Return, ReturnsApi};
 use orders_client::withdrawals::{Withdrawal, WithdrawalsApi};
-use orders_client::{Order, OrderFilter, OrdersApi, fulfillments, invoices, returns};
+use orders_client::{Order, OrderFilter, OrdersApi, Timeline, fulfillments, invoices, refunds, returns};
 use payments_client::gift_cards::{GiftCard, GiftCardsApi};
 use payments_client::{Payment, PaymentsApi};
 use serde::Serialize;
@@ -33,8 +34,11 @@ struct OwnData {
 pub struct Purchases {
     /// The orders, newest first.
     pub orders: Vec<Order>,
+    /// These have the reasons for cancellations.
+    timelines: Vec<Timeline>,
     fulfillments: Vec<Fulfillment>,
     payments: Vec<Payment>,
+    refunds: Vec<OrderRefund>,
     gift_cards: Vec<GiftCard>,
     invoices: Vec<Invoice>,
     returns: Vec<Return>,
@@ -63,12 +67,23 @@ pub async fn purchases(scope: &Scope, filter: OrderFilter) -> Result<Purchases, 
     Ok(Purchases {
         imported_orders,
         payments: payments(scope, &orders).await?,
+        refunds: refunds_of(scope, &orders).await?,
         gift_cards: gift_cards(scope, &orders).await?,
         returns: returns_of(scope, &orders).await?,
+        timelines: timelines(scope, &orders).await?,
         fulfillments: parcels(scope, &orders).await?,
         invoices: invoices_of(scope, &orders).await?,
         orders,
     })
+}
+
+async fn timelines(scope: &Scope, orders: &[Order]) -> Result<Vec<Timeline>, Error> {
+    let mut all = Vec::new();
+    for some in orders.chunks(orders_client::MAX_TIMELINES) {
+        let ids: Vec<OrderId> = some.iter().map(|order| order.id).collect();
+        all.extend(scope.clients.orders.timelines(&scope.caller, &ids).await?);
+    }
+    Ok(all)
 }
 
 async fn parcels(scope: &Scope, orders: &[Order]) -> Result<Vec<Fulfillment>, Error> {
@@ -89,6 +104,15 @@ async fn payments(scope: &Scope, orders: &[Order]) -> Result<Vec<Payment>, Error
         payments.extend(scope.clients.payments.payments_of_orders(&scope.caller, &ids).await?);
     }
     Ok(payments)
+}
+
+async fn refunds_of(scope: &Scope, orders: &[Order]) -> Result<Vec<OrderRefund>, Error> {
+    let mut all = Vec::new();
+    for some in orders.chunks(refunds::MAX_ORDERS) {
+        let ids: Vec<OrderId> = some.iter().map(|order| order.id).collect();
+        all.extend(scope.clients.orders.refunds_of_orders(&scope.caller, &ids).await?);
+    }
+    Ok(all)
 }
 
 async fn gift_cards(scope: &Scope, orders: &[Order]) -> Result<Vec<GiftCard>, Error> {

@@ -148,6 +148,24 @@ pub struct CustomerData {
     pub withdrawals: Vec<Withdrawal>,
     /// Draft orders.
     pub draft_orders: Vec<DraftContent>,
+    /// Contact messages and newsletter sign-ups that were sent with the address, oldest first; absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub form_submissions: Vec<FormSubmission>,
+}
+
+/// A contact message or a newsletter sign-up.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct FormSubmission {
+    /// `contact` or `newsletter`.
+    pub form: String,
+    /// When it was sent.
+    pub received_at: DateTime<Utc>,
+    /// The sender's email address.
+    pub email: String,
+    /// The sender's name; null for a sign-up.
+    pub name: Option<String>,
+    /// The message; null for a sign-up.
+    pub message: Option<String>,
 }
 
 /// An order that a guest placed with the caller's verified address.

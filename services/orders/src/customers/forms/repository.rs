@@ -1,7 +1,8 @@
 //! SQL for the storefront's forms.
 
-use database::{Error, OldRows, Transaction};
+use database::{Connection, Error, OldRows, Row, Transaction};
 use events::{CustomerId, NetworkId};
+use orders_client::customers::FormSubmission;
 use uuid::Uuid;
 
 /// Number of days that a submission is stored, and a sign-up can be confirmed.
@@ -26,6 +27,10 @@ database::statements! {
                 created_by_staff = customers.created_by_staff OR customers.account_id IS NULL
             RETURNING id)
         SELECT ARRAY(SELECT id FROM subscribed) FROM valid";
+    /// Reads the emails, which have the text and outlive the submissions. Each member of staff gets a copy.
+    SUBMISSIONS_OF_SENDER = "SELECT DISTINCT recorded_at, CASE WHEN data -> 'form' ? 'text' THEN 'contact' ELSE 'newsletter' END AS form,
+            data #>> '{form,email}' AS email, data #>> '{form,name}' AS name, data #>> '{form,text}' AS message
+        FROM mails WHERE lower(data #>> '{form,email}') = lower($1) ORDER BY recorded_at";
     FORGET_SUBMISSIONS = concat!("WITH deleted AS (DELETE FROM form_submissions WHERE id = ANY (ARRAY(
             SELECT id FROM form_submissions WHERE id > $1 AND id < ", database::first_id_days_ago!("$2"), " ORDER BY id LIMIT 1000))
             RETURNING id)
@@ -70,6 +75,18 @@ pub async fn lock_recent(tx: &Transaction, new: &Submission) -> Result<Recent, E
 /// Stores a submission.
 pub async fn insert(tx: &Transaction, new: &Submission) -> Result<(), Error> {
     tx.execute(INSERT_SUBMISSION, &[&new.id, &new.form, &new.email, &new.network]).await.map(drop)
+}
+
+/// Lists the submissions with an email address, oldest first.
+pub async fn of_sender(db: &Connection, email: &str) -> Result<Vec<FormSubmission>, Error> {
+    let submission = |row: &Row| FormSubmission {
+        form: row.get("form"),
+        received_at: row.get("recorded_at"),
+        email: row.get("email"),
+        name: row.get("name"),
+        message: row.get("message"),
+    };
+    Ok(db.query(SUBMISSIONS_OF_SENDER, &[&email]).await?.iter().map(submission).collect())
 }
 
 /// Records a sign-up's consent. Returns the customers that changed; `None` if the sign-up has expired.
