@@ -22,7 +22,7 @@ pub const TABLES: &[Table] = &[
     table("discount_codes", Reverted, Impersonal, Unaffected),
     table("imported_discounts", Reverted, Impersonal, Unaffected),
     table("imported_code_uses", Reverted, Personal("email_hash", Retained, Omitted), Unaffected),
-    table("redemptions", Reverted, Personal("email_hash", Retained, Omitted), Unaffected),
+    table("redemptions", Kept(&[ERASED_USES]), Personal("email_hash", Retained, Omitted), Unaffected),
     table("redemption_keys", Reverted, Impersonal, Unaffected),
     table("wrong_codes", Reverted, Personal("address", Expires, Omitted), Unaffected),
 ];
@@ -36,6 +36,18 @@ const DISABLED_DISCOUNTS: Keep = Keep {
     merge: "WITH disabled AS (
             UPDATE discounts SET disabled = true WHERE NOT disabled AND id IN (TABLE former_disabled_discounts) RETURNING id)
         SELECT format('Discounts that stay disabled: %s', count(*)) FROM disabled HAVING count(*) > 0",
+};
+
+const ERASED_USES: Keep = Keep {
+    subject: "erased uses of discounts",
+    source: Source::SameShop,
+    save: "CREATE TEMP TABLE former_erased_uses AS SELECT order_id FROM redemptions WHERE email_hash = '';
+        CREATE TEMP TABLE former_uses_log AS SELECT * FROM operator_acts WHERE action = 'discount.erase_uses'",
+    merge: "INSERT INTO operator_acts SELECT (jsonb_populate_record(NULL::operator_acts, to_jsonb(act))).*
+            FROM former_uses_log act ON CONFLICT DO NOTHING;
+        WITH erased AS (
+            UPDATE redemptions SET email_hash = '' WHERE email_hash <> '' AND order_id IN (TABLE former_erased_uses) RETURNING order_id)
+        SELECT format('Discount uses that stay erased: %s', count(*)) FROM erased HAVING count(*) > 0",
 };
 
 /// Erases the hash of the email address from the redemptions of the user `$1`.

@@ -1,6 +1,12 @@
 //! Records of a shop's previous software, as an import job sends them.
 
+use events::UserId;
 use serde_json::{Value, json};
+use service::{Claims, Role, TokenKeys};
+use uuid::Uuid;
+
+use super::Shop;
+use super::shop::JWT_SECRET;
 
 pub fn euros(amount: &str) -> Value {
     json!({"amount": amount, "currency": "EUR"})
@@ -24,4 +30,20 @@ pub fn order(number: u8, changes: Value) -> Value {
 
 pub fn batch(import: &str, source: &str, records: &Value) -> Value {
     json!({"batch": {"import_id": import, "source": source, "dry_run": false}, "records": records})
+}
+
+/// Sends a batch of `customers`, `orders` or `passwords`, and returns the effect of each record.
+pub async fn send(shop: &Shop, kind: &str, batch: &Value) -> Vec<String> {
+    let url = format!("{}/imported-{kind}", shop.url(if kind == "passwords" { "users" } else { "orders" }));
+    let admin = Claims::new(UserId::new(), "admin@example.com".to_owned(), "admin".to_owned(), Role::Admin);
+    let token = TokenKeys::new(JWT_SECRET, None).expect("a valid secret").sign(&admin).expect("a token");
+    let request = super::client::http().post(&url).bearer_auth(token.reveal()).json(batch);
+    let response: Value = request.send().await.expect("a response").json().await.expect("JSON");
+    let outcomes = response["items"].as_array().unwrap_or_else(|| panic!("{response}"));
+    outcomes.iter().map(|it| it["effect"].as_str().expect("an effect").to_owned()).collect()
+}
+
+/// Imports one record.
+pub async fn import_one(shop: &Shop, kind: &str, record: Value) {
+    assert_ne!(send(shop, kind, &batch(&Uuid::now_v7().to_string(), "shopify", &json!([record]))).await, ["refused"]);
 }

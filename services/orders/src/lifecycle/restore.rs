@@ -24,23 +24,42 @@ pub(super) const ERASED_ORDERS: Keep = Keep {
     subject: "erased addresses",
     source: Source::SameShop,
     save: "CREATE TEMP TABLE former_erased_orders AS
-            SELECT id FROM orders WHERE shipping_address IS NULL AND billing_address IS NULL",
+            SELECT id FROM orders WHERE shipping_address IS NULL AND billing_address IS NULL;
+        CREATE TEMP TABLE former_erased_rows (id uuid PRIMARY KEY);
+        DO $$ BEGIN IF to_regclass('erased_rows') IS NOT NULL THEN INSERT INTO former_erased_rows TABLE erased_rows; END IF; END $$",
+    // An order that the backup has as open was finished later, so it needs no address either.
     merge: concat!(
-        "CREATE TEMP TABLE revived_orders AS
-            SELECT id, status IN ('SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED') OR status = 'CONFIRMED'
-                AND NOT EXISTS (SELECT FROM order_items WHERE order_id = orders.id AND cancelled < quantity) AS is_finished
-            FROM former_erased_orders JOIN orders USING (id) WHERE shipping_address IS NOT NULL OR billing_address IS NOT NULL;",
-        erase_orders!("SELECT id, NOT is_finished AS waits FROM revived_orders"),
+        "DELETE FROM former_erased_rows WHERE id IN (TABLE erased_rows);
+        INSERT INTO erased_rows TABLE former_erased_rows;
+        CREATE TEMP TABLE revived_orders AS
+            SELECT id, status, false AS waits, requested.id IS NOT NULL AS on_request
+            FROM former_erased_orders JOIN orders USING (id) LEFT JOIN former_erased_rows requested USING (id)
+            WHERE shipping_address IS NOT NULL OR billing_address IS NOT NULL OR requested.id IS NOT NULL;",
+        erase_orders!("TABLE revived_orders"),
         "SELECT format('Orders whose addresses stay erased: %s', count(*)) FROM erased HAVING count(*) > 0;
-        SELECT 'Review these orders, which are open again and so have their erased addresses back: ' || string_agg(number, ', ' ORDER BY number)
-            FROM revived_orders r JOIN order_keys k ON k.order_id = r.id WHERE NOT is_finished HAVING count(*) > 0"
+        SELECT 'These erased orders were finished, and are open again. Mark each as shipped or cancel it, as before: '
+                || string_agg(number, ', ' ORDER BY number)
+            FROM revived_orders r JOIN order_keys k ON k.order_id = r.id
+            WHERE status NOT IN ('SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED')
+              AND EXISTS (SELECT FROM order_items WHERE order_id = r.id AND cancelled < quantity) HAVING count(*) > 0"
     ),
+};
+
+/// The audit entry of `prost erase invoices` has the first day to keep as its reason.
+pub(super) const ERASED_INVOICES: Keep = Keep {
+    subject: "deleted invoices",
+    source: Source::SameShop,
+    save: "CREATE TEMP TABLE former_first_day AS SELECT max(reason::date) FROM operator_acts WHERE action = 'invoice.erase'",
+    merge: "ALTER TABLE invoices DISABLE TRIGGER invoices_unchangeable;
+        WITH deleted AS (DELETE FROM invoices WHERE issued_on < (TABLE former_first_day) RETURNING id)
+        SELECT format('Invoices and credit notes that stay deleted: %s', count(*)) FROM deleted HAVING count(*) > 0;
+        ALTER TABLE invoices ENABLE TRIGGER invoices_unchangeable",
 };
 
 pub(super) const CUSTOMERS: Keep = Keep {
     subject: "erased and unsubscribed customers",
     source: Source::SameShop,
-    save: "CREATE TEMP TABLE former_erasures AS SELECT * FROM operator_acts WHERE action = 'customer.erase';
+    save: "CREATE TEMP TABLE former_erasures AS SELECT * FROM operator_acts WHERE action LIKE '%.erase';
         CREATE TEMP TABLE former_withdrawals AS SELECT id FROM withdrawals;
         CREATE TEMP TABLE former_unsubscribed (id uuid, email text, withdrawn_at timestamptz, user_id uuid);
         CREATE TEMP TABLE former_merges (id uuid, into_id uuid);
@@ -54,12 +73,14 @@ pub(super) const CUSTOMERS: Keep = Keep {
 };
 
 pub(super) const ERASED_IMPORTS: Keep = Keep {
-    subject: "erasures of imported customers and orders",
+    subject: "imported customers and orders",
     source: Source::SameShop,
     save: "CREATE TEMP TABLE former_erased_buyers (user_id uuid, account text);
         CREATE TEMP TABLE former_erased_imports (key text, erased text);
+        CREATE TEMP TABLE former_non_subscribers (user_id uuid, changed_by uuid, consent jsonb);
         DO $$ BEGIN IF to_regclass('imported_orders') IS NOT NULL THEN
             INSERT INTO former_erased_buyers SELECT user_id, account FROM imported_buyers WHERE is_erased;
+            INSERT INTO former_non_subscribers SELECT user_id, changed_by, record -> 'newsletter_consent' FROM imported_buyers WHERE consent_at IS NULL;
             INSERT INTO former_erased_imports SELECT key, erased FROM imported_orders WHERE erased IS NOT NULL;
         END IF; END $$",
     merge: include_str!("restore/imported.sql"),

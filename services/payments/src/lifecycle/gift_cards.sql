@@ -14,8 +14,11 @@ WITH added AS (
 SELECT format('Repeat the refund of order %s %s. The card ending in %s already got %s %s, and is not credited twice', e.order_id,
         CASE kind WHEN 'issued' THEN 'as store credit' ELSE 'to its gift card' END, last_characters, trim_scale(e.amount), currency)
     FROM added e JOIN gift_cards c ON c.id = gift_card_id
-    WHERE (kind = 'refunded' OR kind = 'issued' AND source = 'store_credit') AND e.order_id IN (SELECT order_id FROM payments)
+    WHERE (kind = 'refunded' AND cause IS NULL OR kind = 'issued' AND source = 'store_credit') AND e.order_id IN (SELECT order_id FROM payments)
     ORDER BY e.created_at;
+
+UPDATE gift_cards SET note = NULL FROM former_gift_cards
+    WHERE id = (fields ->> 'id')::uuid AND note IS NOT NULL AND fields ->> 'note' IS NULL;
 
 -- If both shops used a card after they diverged, their entries can add up to an impossible balance.
 WITH ledger AS (

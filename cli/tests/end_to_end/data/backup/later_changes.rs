@@ -20,10 +20,9 @@ const IMPORT: &str = r#"WITH buyer AS (INSERT INTO orders.imported_buyers (user_
     SELECT gen_random_uuid(), key, 'shopify', now(), CASE key WHEN 'buyer' THEN user_id END, true, 'EUR', 1, 0,
         '{"number": "1", "email": "ines@example.com", "note": "Ring twice"}', user_id, user_id
     FROM buyer, unnest('{buyer,addresses,untouched}'::text[]) AS key"#;
-const ERASE_IMPORTED: &str = "UPDATE orders.imported_buyers SET is_erased = true, record = NULL;
+const ERASE_IMPORTED: &str = "UPDATE orders.imported_buyers SET is_erased = true, record = NULL WHERE created_by IS NULL;
     UPDATE orders.imported_orders SET erased = key, record = orders.without_erased(record, key), user_id = NULL WHERE key <> 'untouched'";
-const IMPORTED: &str =
-    "SELECT string_agg(o::text || b::text, ' ' ORDER BY key) FROM orders.imported_orders o, orders.imported_buyers b";
+const IMPORTED: &str = "SELECT string_agg(o::text || b::text, ' ' ORDER BY key) FROM orders.imported_orders o, orders.imported_buyers b WHERE b.is_erased";
 
 /// The responses that created what is revoked later.
 pub struct Access {

@@ -22,17 +22,29 @@ async fn issue(admin: &Client) -> Value {
     admin.mutate("CreateGiftCard", "code", json!({"amount": eur("20.00")})).await["code"].take()
 }
 
-async fn spend(shop: &Shop, product: &str, code: &Value, currency: &str) -> String {
-    let shopper = shop.client().signed_in(Role::User);
+async fn order(shopper: &Client, product: &str, currency: &str, mut input: Value) -> String {
     let cart =
         eventually(SOON, || shopper.try_mutate("CreateCart", "cart { id }", json!({"currencyCode": currency}))).await;
-    let cart = shopper.add(cart["cart"]["id"].as_str(), product, 1).await;
-    let input = json!({"cartId": cart, "paymentMethod": "gift_card", "giftCardCodes": [code],
-        "shippingAddress": address_of("Ines")});
+    input["cartId"] = json!(shopper.add(cart["cart"]["id"].as_str(), product, 1).await);
+    input["shippingAddress"] = address_of("Ines");
     let placed = shopper.mutate("Checkout", "order { id }", input).await;
     let order = placed["order"]["id"].as_str().expect("an id");
-    shopper.order_in(order, &["CONFIRMED"], SOON).await;
+    shopper.order_in(order, &["CONFIRMED", "DELIVERED"], SOON).await;
     order.to_owned()
+}
+
+async fn spend(shop: &Shop, product: &str, code: &Value, currency: &str) -> String {
+    let payment = json!({"paymentMethod": "gift_card", "giftCardCodes": [code]});
+    order(&shop.client().signed_in(Role::User), product, currency, payment).await
+}
+
+/// Sells a gift card, and returns its code.
+async fn sell(shop: &Shop, product: &str, currency: &str) -> Value {
+    let shopper = shop.client().signed_in(Role::User);
+    let id = order(&shopper, product, currency, json!({"paymentMethod": "pm_card_visa"})).await;
+    let found = shopper.graphql("query($id: ID!) { order(id: $id) { giftCards { id } } }", json!({"id": id})).await;
+    let card = json!({"orderId": id, "giftCardId": found["order"]["giftCards"][0]["id"]});
+    shopper.mutate("RevealGiftCard", "code", card).await["code"].take()
 }
 
 impl Orders {
@@ -66,19 +78,24 @@ impl Orders {
         .await;
     }
 
-    /// Refunds the orders, and spends half of the card again. Returns the code of a new card.
-    pub async fn refund_and_spend(&self, shop: &Shop, admin: &Client) -> Value {
+    /// Refunds the orders, and spends half of the card again. Returns new cards' codes, each with a currency to pay in.
+    pub async fn refund_and_spend(&self, shop: &Shop, admin: &Client) -> [(Value, &'static str); 3] {
         self.refund(shop).await;
         spend(shop, &self.product, &self.code, "USD").await;
-        issue(admin).await
+        let card = json!({"name": "Gift card", "sku": "GIFT", "price": eur("25.00"), "stockQuantity": 5, "taxClass": "prost-gift-card"});
+        let card = admin.mutate("CreateProduct", "product { id }", card).await;
+        let card = card["product"]["id"].as_str().expect("an id");
+        [(issue(admin).await, "EUR"), (sell(shop, card, "EUR").await, "USD"), (sell(shop, card, "USD").await, "USD")]
     }
 
-    pub async fn assert_credited_once(&self, shop: &Shop, new_code: &Value) {
+    pub async fn assert_credited_once(&self, shop: &Shop, new_codes: &[(Value, &str)]) {
         self.refund(shop).await;
-        spend(shop, &self.product, new_code, "EUR").await;
+        for (code, currency) in new_codes {
+            spend(shop, &self.product, code, currency).await;
+        }
         let balances =
             "SELECT string_agg(source || ' ' || trim_scale(balance), ', ' ORDER BY id) FROM payments.gift_cards";
         let row = shop.database.owner().await.query_one(balances, &[]).await.expect("read the cards");
-        assert_eq!(row.get::<_, &str>(0), "staff 10, store_credit 10, staff 10");
+        assert_eq!(row.get::<_, &str>(0), "staff 10, store_credit 10, staff 10, sold 15, sold 30");
     }
 }

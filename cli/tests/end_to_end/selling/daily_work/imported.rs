@@ -1,27 +1,19 @@
-use events::UserId;
 use serde_json::{Value, json};
-use service::{Claims, Role, TokenKeys};
+use service::Role;
 use uuid::Uuid;
 
 use super::customers::{PASSWORD, register};
 use super::{Desk, Processes, SOON, get};
-use crate::support::imported::{batch, euros, order};
-use crate::support::shop::JWT_SECRET;
+use crate::support::imported::{batch, euros, order, send};
 use crate::support::{Client, oracle};
 
 /// Previews, sends and repeats a batch, which must have the same effects each time. Returns those.
 async fn import(desk: &Desk, kind: &str, source: &str, records: &Value) -> Vec<String> {
     let mut body = batch(&Uuid::now_v7().to_string(), source, records);
-    let url = format!("{}/imported-{kind}", desk.shop.url(if kind == "passwords" { "users" } else { "orders" }));
-    let admin = Claims::new(UserId::new(), "admin@example.com".to_owned(), "admin".to_owned(), Role::Admin);
-    let token = TokenKeys::new(JWT_SECRET, None).expect("a valid secret").sign(&admin).expect("a token");
     let mut runs = Vec::new();
     for dry_run in [true, false, false] {
         body["batch"]["dry_run"] = json!(dry_run);
-        let request = crate::support::client::http().post(&url).bearer_auth(token.reveal()).json(&body);
-        let response: Value = request.send().await.expect("a response").json().await.expect("JSON");
-        let outcomes = response["items"].as_array().unwrap_or_else(|| panic!("{response}"));
-        runs.push(Vec::from_iter(outcomes.iter().map(|it| it["effect"].as_str().expect("an effect").to_owned())));
+        runs.push(send(&desk.shop, kind, &body).await);
     }
     runs.dedup();
     assert_eq!(runs.len(), 1, "{runs:?}");

@@ -26,7 +26,13 @@ statements AS (
     WHERE lower(email) IN (TABLE addresses) OR sender_id IN (TABLE buyers) OR customer_id IN (TABLE buyers) AND return_id IS NOT NULL)
 SELECT format('Customer records that stay erased: %s', count(*)) FROM erased HAVING count(*) > 0;
 
-SELECT format('Review the withdrawals: %s of them are back, and were erased or missing in the replaced shop', count(*))
+-- The backup may have no customer record for these.
+DELETE FROM draft_orders WHERE id IN (TABLE erased_rows);
+DELETE FROM form_submissions WHERE id IN (TABLE erased_rows);
+DELETE FROM mails WHERE id IN (TABLE erased_rows);
+DELETE FROM withdrawals WHERE id IN (TABLE erased_rows);
+
+SELECT format('Review the withdrawals: %s of them are back, and were expired or missing in the replaced shop', count(*))
     FROM withdrawals w WHERE NOT EXISTS (SELECT FROM former_withdrawals WHERE id = w.id) HAVING count(*) > 0;
 
 -- The backup may have an order with consent whose customer record was still to be computed.

@@ -22,3 +22,13 @@ UPDATE imported_orders o SET erased = f.erased, record = without_erased(record, 
 
 SELECT format('Imported orders whose personal data stays erased: %s', count(*))
     FROM former_erased_imports JOIN imported_orders USING (key) HAVING count(*) > 0;
+
+-- Keeps the consent withdrawn that a later import withdrew. The ids of imports sort by time.
+WITH withdrawn AS (
+    UPDATE imported_buyers b SET consent_at = NULL, changed_by = f.changed_by, record = jsonb_set_lax(record, '{newsletter_consent}', f.consent)
+    FROM former_non_subscribers f WHERE f.user_id = b.user_id AND consent_at IS NOT NULL AND f.changed_by >= b.changed_by
+    RETURNING b.user_id),
+queued AS (INSERT INTO customer_changes (user_id) TABLE withdrawn),
+-- Computing a record again brings back a consent that it has from elsewhere.
+records AS (UPDATE customers SET consent_at = NULL WHERE id IN (SELECT customer_id FROM customer_users JOIN withdrawn USING (user_id)))
+SELECT format('Imported newsletter consents that stay withdrawn: %s', count(*)) FROM withdrawn HAVING count(*) > 0;
