@@ -105,6 +105,9 @@ pub const FOUNDATION_TABLES: &[Table] = &[
     table("outbox", Reverted, Impersonal, Unaffected),
 ];
 
+/// Records a command in the audit log. Takes the entry's id, and the actor, action, subject and reason.
+pub const RECORD_COMMAND: &str =
+    "INSERT INTO operator_acts (id, actor, action, subject_id, reason, outcome) VALUES ($1, $2, $3, $4, $5, 'done')";
 /// Queues the events since the time `$1` for publishing again.
 pub const REPLAY_EVENTS: &str = "INSERT INTO outbox (event_id, recorded_at)
     SELECT event_id, recorded_at FROM events WHERE recorded_at >= $1 ON CONFLICT DO NOTHING";

@@ -28,16 +28,16 @@ macro_rules! sums {
 
 database::statements! {
     /// Archives each event once. The archive is permanent, so postal and email addresses, tracking information,
-    /// metadata, notes, consents, networks and the reasons for cancellations and refunds are removed.
+    /// metadata, notes, consents, networks, registered names and the reasons for cancellations and refunds are removed.
     ARCHIVE = "INSERT INTO events_archive (event_id, occurred_at, event_type, envelope)
         SELECT event_id, occurred_at, event_type, CASE event_type
             WHEN 'CartCheckoutInitiated' THEN jsonb_set(
                 envelope::jsonb #- '{payload,billing_address}' #- '{payload,email}'
                     #- '{payload,metadata}' #- '{payload,private_metadata}' #- '{payload,customer_note}'
-                    #- '{payload,newsletter_consent_at}' #- '{payload,network}',
+                    #- '{payload,newsletter_consent_at}' #- '{payload,network}' #- '{payload,vat,buyer,name}',
                 '{payload,shipping_address}',
                 '{\"full_name\": \"\", \"line1\": \"\", \"city\": \"\", \"postal_code\": \"\", \"country_code\": \"ZZ\"}', false)::json
-            WHEN 'PaymentRequested' THEN (envelope::jsonb #- '{payload,email}')::json
+            WHEN 'PaymentRequested' THEN (envelope::jsonb #- '{payload,email}' #- '{payload,shipping_address}')::json
             WHEN 'OrderCancelled' THEN (envelope::jsonb #- '{payload,reason}')::json
             WHEN 'ItemRefundRequested' THEN jsonb_set(envelope::jsonb, '{payload,reason}', '\"\"')::json
             WHEN 'OrderShipped' THEN (envelope::jsonb #- '{payload,tracking}')::json

@@ -12,6 +12,7 @@ use crate::checkout::guards::declines;
 use crate::checkout::watchdog;
 use crate::customers::imported::retention;
 use crate::customers::{drafts, forms};
+use crate::lifecycle::erasure;
 
 /// Runs the watchdog and the daily erasure of personal data until shutdown. Several instances can run at once, because each
 /// skips locked rows. `transport` must be the one that the service's consumers use.
@@ -24,7 +25,9 @@ pub fn background(service: Arc<Orders>, transport: Transport, jobs: Jobs) -> Box
         let erase = jobs.scan_daily("forget the texts of returns", &old_texts, &service.database);
         let old_drafts = drafts::repository::old(service.config.addresses_kept_days);
         let old_submissions = forms::repository::old();
+        let late_reasons = erasure::payments::late_reasons(service.config.addresses_kept_days);
         tokio::join!(
+            jobs.scan_daily("forget the reasons of refunds", &late_reasons, &service.database),
             jobs.scan_daily("delete old form submissions", &old_submissions, &service.database),
             jobs.scan_daily("delete old draft orders", &old_drafts, &service.database),
             drafts::release_abandoned(&service.database, &jobs),

@@ -13,6 +13,7 @@ use std::time::{Duration, Instant};
 
 use database::{BoxFuture, Connection, Database};
 use events::UserId;
+use payments_client::erasure::PaymentErasureApi;
 use service::changes::ChangeQuery;
 use service::jobs::{Jobs, Next};
 use service::{Caller, Error, Found};
@@ -22,6 +23,7 @@ use users_client::{MAX_IDS, User};
 
 use crate::SERVICE;
 use crate::after_sale::links::Links;
+use crate::lifecycle::erasure;
 
 /// The task pauses this many times as long as it has worked, within these bounds. Readers do not wait for it.
 const PAUSE_FACTOR: u32 = 30;
@@ -31,19 +33,26 @@ const MAX_PAUSE: Duration = Duration::from_secs(10);
 const READ_TIMEOUT: Duration = Duration::from_secs(2);
 /// How long a request waits that must know all of a customer's users.
 const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(8);
+/// How often erased orders are passed on to the payments service.
+const ERASURE_INTERVAL: Duration = Duration::from_secs(2);
 
 /// Keeps the customer records.
 pub struct Customers {
     pub(crate) links: Arc<Links>,
     feed: Arc<dyn UserChangesApi>,
+    payments: Arc<dyn PaymentErasureApi>,
     /// Keeps concurrent readers from applying the same batch.
     applying: Mutex<()>,
 }
 
 impl Customers {
     /// Creates the feature. A task must run [`follow_changes`].
-    pub fn new(links: Arc<Links>, feed: Arc<dyn UserChangesApi>) -> Arc<Customers> {
-        Arc::new(Customers { links, feed, applying: Mutex::new(()) })
+    pub fn new(
+        links: Arc<Links>,
+        feed: Arc<dyn UserChangesApi>,
+        payments: Arc<dyn PaymentErasureApi>,
+    ) -> Arc<Customers> {
+        Arc::new(Customers { links, feed, payments, applying: Mutex::new(()) })
     }
 
     pub(crate) fn database(&self) -> &Database {
@@ -98,6 +107,10 @@ impl Customers {
         Ok(has_more)
     }
 
+    async fn forward_erasures(&self) -> Result<Next, Error> {
+        erasure::payments::forward(self.database(), &*self.payments, &self.as_service()?).await
+    }
+
     /// Returns those of these users who are not closed.
     async fn users(&self, ids: &[UserId]) -> Result<Vec<User>, Error> {
         let (caller, mut users) = (self.as_service()?, Vec::new());
@@ -108,7 +121,7 @@ impl Customers {
     }
 }
 
-/// Applies changes of users and orders to the customer records until shutdown.
+/// Applies changes of users and orders to the customer records, and passes erasures on, until shutdown.
 pub fn follow_changes(customers: Arc<Customers>, jobs: Jobs) -> BoxFuture<'static, ()> {
     Box::pin(async move {
         let apply = || async {
@@ -117,6 +130,11 @@ pub fn follow_changes(customers: Arc<Customers>, jobs: Jobs) -> BoxFuture<'stati
             let pause = (started.elapsed() * PAUSE_FACTOR).clamp(MIN_PAUSE, MAX_PAUSE);
             Ok::<_, Error>(if has_more { Next::Now } else { Next::After(pause) })
         };
-        jobs.every(MIN_PAUSE, "update customers").delayed().retry_after(MAX_PAUSE).interruptible().run(apply).await;
+        tokio::join!(
+            jobs.every(MIN_PAUSE, "update customers").delayed().retry_after(MAX_PAUSE).interruptible().run(apply),
+            jobs.every(ERASURE_INTERVAL, "erase the texts of payments")
+                .interruptible()
+                .run(|| customers.forward_erasures())
+        );
     })
 }

@@ -37,6 +37,7 @@ use orders_client::fulfillments::FulfillmentsApi;
 use orders_client::metadata::OrderMetadataApi;
 use orders_client::notes::OrderNotesApi;
 use orders_client::tax_report::TaxReportApi;
+use orders_client::test_orders::TestOrdersApi;
 use orders_client::{Order, OrdersApi};
 use payments_client::hosted::HostedPaymentsApi;
 use service::idempotency::StoredResponses;
@@ -59,6 +60,7 @@ pub fn api(orders: Arc<Orders>) -> Api {
         .with::<dyn FulfillmentsApi>(after_sale::fulfillments::Fulfillments::new(orders.clone()))
         .with::<dyn OrderNotesApi>(orders.clone())
         .with::<dyn TaxReportApi>(orders.clone())
+        .with::<dyn TestOrdersApi>(orders.clone())
         .with::<dyn OrderBatchApi>(orders.clone())
         .with::<dyn OrderChangesApi>(orders.clone())
         .with::<dyn OrderMetadataApi>(orders.clone())
@@ -93,6 +95,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         customers::projection::ALL,
         customers::drafts::repository::ALL,
         after_sale::edits::repository::ALL,
+        after_sale::delivery_reports::repository::ALL,
         api::history::repository::ALL,
         customers::imported::reads::ALL,
         customers::imported::writes::ALL,
@@ -102,6 +105,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         accounting::reconciliation::ALL,
         after_sale::refunds::repository::ALL,
         lifecycle::erasure::ALL,
+        lifecycle::erasure::payments::ALL,
         checkout::monitoring::problems::ALL,
         after_sale::returns::repository::ALL,
         after_sale::withdrawals::repository::ALL,
@@ -109,6 +113,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         accounting::books::repository::ALL,
         accounting::distance_sales::repository::ALL,
         accounting::tax_report::repository::ALL,
+        accounting::test_orders::repository::ALL,
         accounting::pruning::ALL,
         accounting::invoices::repository::ALL,
     ]

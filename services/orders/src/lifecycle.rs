@@ -5,16 +5,26 @@ pub mod restore;
 
 use database::lifecycle::*;
 
-use self::restore::{CUSTOMERS, ERASED_IMPORTS, ERASED_ORDERS, INVOICE_NUMBERS, ORDER_NUMBERS};
+use self::restore::{CUSTOMERS, ERASED_IMPORTS, ERASED_INVOICES, ERASED_ORDERS, INVOICE_NUMBERS, ORDER_NUMBERS};
 
 /// The service's tables, excluding those that every schema has.
 pub const TABLES: &[Table] = &[
-    table("order_keys", Kept(&[ORDER_NUMBERS]), Personal("recipient", Erased, Exported("orders")), Unaffected),
+    table(
+        "order_keys",
+        Kept(&[ORDER_NUMBERS, ERASED_ORDERS]),
+        Personal("recipient", Erased, Exported("orders")),
+        Unaffected,
+    ),
     table("invoice_series", Kept(&[INVOICE_NUMBERS]), Impersonal, Unaffected),
     table(ORDERS, Kept(&[ERASED_ORDERS]), Personal(ORDER_COLUMNS, Erased, Exported("orders")), ExcludesTests),
-    table("order_items", Kept(&[ERASED_ORDERS]), Personal("metadata", Erased, Exported("orders")), Unaffected),
+    table(
+        "order_items",
+        Kept(&[ERASED_ORDERS]),
+        Personal("metadata private_metadata", Erased, Exported("orders")),
+        Unaffected,
+    ),
     table("saga_states", Kept(&[ERASED_ORDERS]), Personal("payload", Erased, Omitted), Unaffected),
-    table("timeline", Kept(&[ERASED_ORDERS]), Personal("detail", Erased, Omitted), Unaffected),
+    table("timeline", Kept(&[ERASED_ORDERS]), Personal("detail", Erased, Exported("timelines")), Unaffected),
     table("parcels", Kept(&[ERASED_ORDERS]), Personal("tracking", Erased, Exported("orders")), Unaffected),
     table("fulfillments", Kept(&[ERASED_ORDERS]), Personal("tracking", Erased, Exported("fulfillments")), Unaffected),
     table("order_notes", Kept(&[ERASED_ORDERS]), Personal("text author", Erased, Exported("order_notes")), Unaffected),
@@ -24,8 +34,10 @@ pub const TABLES: &[Table] = &[
         Personal("comment staff_message", Erased, Exported("returns")),
         ExcludesTests,
     ),
-    table("order_refunds", Reverted, Personal("reason", Retained, Omitted), ExcludesTests),
-    table("order_tags", Reverted, Personal("tags keys", Retained, Exported("order_tags")), Unaffected),
+    table("order_refunds", Kept(&[ERASED_ORDERS]), Personal("reason", Erased, Exported("refunds")), ExcludesTests),
+    table("order_tags", Kept(&[ERASED_ORDERS]), Personal("tags keys", Erased, Exported("order_tags")), Unaffected),
+    table("erasures_due", Kept(&[ERASED_ORDERS]), Impersonal, Unaffected),
+    table("erased_rows", Kept(&[ERASED_ORDERS]), Impersonal, Unaffected),
     table("compensation_log", Reverted, Impersonal, Unaffected),
     table("inventory_reservations", Reverted, Impersonal, Unaffected),
     table("fulfillment_items", Reverted, Impersonal, Unaffected),
@@ -36,15 +48,26 @@ pub const TABLES: &[Table] = &[
     table("return_items", Reverted, Impersonal, Unaffected),
     table("sales", Reverted, Impersonal, ExcludesTests),
     table("sale_additions", Reverted, Impersonal, ExcludesTests),
+    table("delivery_reports", Reverted, Impersonal, Unaffected),
     table("sale_checks", Reverted, Impersonal, Unaffected),
     table(
         "withdrawals",
         Kept(&[CUSTOMERS]),
-        Personal("name email network", Erased, Exported("withdrawals")),
+        Personal("name email order_number network", Erased, Exported("withdrawals")),
         ExcludesTests,
     ),
-    table("form_submissions", Kept(&[CUSTOMERS]), Personal("email network", Erased, Omitted), Unaffected),
-    table("invoices", Reverted, Personal("buyer_name document", Retained, Exported("invoices")), ExcludesTests),
+    table(
+        "form_submissions",
+        Kept(&[CUSTOMERS]),
+        Personal("email network", Erased, Exported("form_submissions")),
+        Unaffected,
+    ),
+    table(
+        "invoices",
+        Kept(&[ERASED_INVOICES]),
+        Personal("buyer_name document", Retained, Exported("invoices")),
+        ExcludesTests,
+    ),
     table("invoice_logos", Reverted, Impersonal, Unaffected),
     table("invoices_due", Reverted, Impersonal, Unaffected),
     table("change_feed", Reverted, Impersonal, Unaffected),
@@ -75,14 +98,19 @@ pub const TABLES: &[Table] = &[
     table("imported_totals", Reverted, Impersonal, Unaffected),
     table("muted_occasions", Reverted, Impersonal, Unaffected),
     table("past_mails", Reverted, Impersonal, Unaffected),
-    table(mail::TABLE, Kept(&[CUSTOMERS]), Personal("data last_error", Expires, Omitted), Unaffected),
+    table(
+        mail::TABLE,
+        Kept(&[CUSTOMERS]),
+        Personal("data last_error", Expires, Exported("form_submissions")),
+        Unaffected,
+    ),
 ];
 
 /// The table with one row per order.
 pub const ORDERS: &str = "orders";
-/// Erasure removes the name from `vat_id_check`. The VAT ID stays as proof.
-const ORDER_COLUMNS: &str =
-    "shipping_address billing_address cancel_reason customer_note metadata network vat_id_check";
+/// Erasure removes the name from `vat_id_check`, and that of a manual discount from `price_details`. The VAT ID and
+/// private metadata stay.
+const ORDER_COLUMNS: &str = "shipping_address billing_address cancel_reason customer_note metadata private_metadata network vat_id_check price_details";
 const CUSTOMER_COLUMNS: &str =
     "email name entered_name words phone addresses note tags tag_keys consent consent_at spent";
 

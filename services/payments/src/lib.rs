@@ -20,12 +20,15 @@ pub mod lifecycle;
 /// Public for the `proof` crate, which calls these functions.
 #[doc(hidden)]
 pub mod model;
+mod notices;
 mod page;
 mod paypal;
 mod problems;
+mod protection;
 mod provider;
 mod recorder;
 mod repository;
+mod rounding;
 mod stalled;
 mod stripe;
 mod test_provider;
@@ -43,12 +46,14 @@ use events::OrderId;
 use include_dir::{Dir, include_dir};
 use payments_client::accounts::AccountsApi;
 use payments_client::connections::ProviderConnectionsApi;
+use payments_client::erasure::PaymentErasureApi;
 use payments_client::gift_cards::GiftCardsApi;
 use payments_client::hosted::HostedPaymentsApi;
 use payments_client::paypal::PayPalApi;
+use payments_client::protection::ProtectionApi;
 use payments_client::{PaymentsApi, StalledRefundsApi};
 pub use paypal::{PayPal, PayPalConfig};
-pub use problems::{refused_key, stalled_charges};
+pub use problems::{action_needed, missing_method, refused_key, stalled_charges};
 pub use provider::{
     Activity, Charge, ChargeOutcome, PageRequest, PaymentProvider, ProviderRefund, Providers, Reversal,
     ReversalOutcome, UnknownOutcome, WebhookSubject,
@@ -75,8 +80,10 @@ pub fn api(payments: Arc<Payments>) -> Api {
         .with::<dyn PaymentsApi>(payments.clone())
         .with::<dyn HostedPaymentsApi>(payments.clone())
         .with::<dyn AccountsApi>(payments.clone())
+        .with::<dyn PaymentErasureApi>(payments.clone())
         .with::<dyn GiftCardsApi>(payments.clone())
         .with::<dyn PayPalApi>(payments.clone())
+        .with::<dyn ProtectionApi>(payments.clone())
         .with::<dyn ProviderConnectionsApi>(payments.clone())
         .with::<dyn StalledRefundsApi>(payments)
 }
@@ -96,10 +103,15 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         connections::ALL,
         problems::ALL,
         gift_cards::ALL,
+        gift_cards::cover::ALL,
         paypal::ALL,
+        notices::ALL,
+        protection::ALL,
+        rounding::ALL,
         webhooks::ALL,
         gauges::ALL,
         hosted::ALL,
+        lifecycle::erasure::ALL,
         lifecycle::live::ALL,
         stripe::ALL,
         test_provider::ALL,
@@ -170,6 +182,7 @@ pub fn background(service: Arc<Payments>, jobs: Jobs) -> BoxFuture<'static, ()> 
             recorder::run(&service.worker, &mut responses, &finished),
             accounts::run(&service.worker, &jobs),
             checks::run(&service.worker, &jobs),
+            checks::poll_disputes(&service.worker, &jobs),
             lifecycle::live::run(&service.worker, &jobs),
             connections::run(&service.worker, &jobs),
             problems::watch_keys(&service.worker, &jobs),

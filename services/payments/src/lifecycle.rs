@@ -1,5 +1,6 @@
 //! Lifecycle rules of payments and gift cards. See ADR 71.
 
+pub(crate) mod erasure;
 pub(crate) mod live;
 
 use database::lifecycle::*;
@@ -7,8 +8,8 @@ use database::lifecycle::*;
 /// The service's tables, excluding those that every schema has.
 pub const TABLES: &[Table] = &[
     table("shop_mode", Kept(&[LIVE_MODE]), Impersonal, StoresMode),
-    table("payments", Reverted, Personal("email", Expires, Exported("payments")), ExcludesTests),
-    table("refunds", Reverted, Personal("reason", Retained, Exported("payments")), Unaffected),
+    table("payments", Reverted, Personal("email ship_to", Erased, Exported("payments")), ExcludesTests),
+    table("refunds", Reverted, Personal("reason", Erased, Exported("payments")), Unaffected),
     table("disputes", Reverted, Impersonal, Unaffected),
     table("accounts", Reverted, Impersonal, Unaffected),
     table("account_credits", Reverted, Impersonal, Unaffected),
@@ -18,7 +19,7 @@ pub const TABLES: &[Table] = &[
     table("gift_card_attempts", Reverted, Personal("network", Expires, Omitted), Unaffected),
     table("connections", Kept(&[CONNECTIONS]), Impersonal, Unaffected),
     table("refused_keys", Reverted, Impersonal, Unaffected),
-    table("paypal_orders", Reverted, Impersonal, Unaffected),
+    table("paypal_orders", Reverted, Personal("address_stamp trackers", Erased, Omitted), Unaffected),
     table("payment_checks", Reverted, Impersonal, Unaffected),
     table("stripe_intents", Reverted, Impersonal, Unaffected),
     table("stripe_refund_keys", Reverted, Impersonal, Unaffected),

@@ -129,7 +129,7 @@ impl CustomerMutations {
     }
 
     /// Erases a customer for good (CUSTOMERS_WRITE): deletes the record, closes the account and guests, and erases the
-    /// addresses and notes of their orders. Invoices stay. Fails while an order, return, refund or withdrawal is open.
+    /// addresses, notes, tags and refund reasons of their orders. Invoices stay. Fails while an order, return, refund or withdrawal is open.
     async fn erase_customer(
         &self,
         ctx: &Context<'_>,

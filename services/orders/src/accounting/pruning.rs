@@ -22,7 +22,8 @@ database::statements! {
               AND NOT EXISTS (SELECT FROM invoices_due WHERE order_id = o.id)
             FOR UPDATE OF s, o SKIP LOCKED))
             RETURNING id, version, saga_correlation_id, status IN ('SHIPPED', 'DELIVERED') AS was_shipped),
-        erased AS (UPDATE order_refunds SET reason = NULL WHERE order_id = ANY (ARRAY(SELECT id FROM deleted)))
+        erased AS (UPDATE order_refunds SET reason = NULL WHERE order_id = ANY (ARRAY(SELECT id FROM deleted))),
+        queued AS (INSERT INTO erasures_due (on_request, order_id) SELECT false, id FROM deleted ON CONFLICT DO NOTHING)
         SELECT id, version, saga_correlation_id, was_shipped FROM deleted";
 }
 

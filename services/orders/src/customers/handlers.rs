@@ -15,7 +15,7 @@ use service::{
 };
 use users_client::{UpdateProfile, User, UserFilter};
 
-use super::{Customers, drafts, imported, projection, repository};
+use super::{Customers, drafts, forms, imported, projection, repository};
 use crate::after_sale::{links, withdrawals};
 use crate::lifecycle::erasure;
 use crate::record;
@@ -108,6 +108,9 @@ impl CustomersApi for Customers {
         buyers.retain(|id| imported::is_without_user(*id));
         buyers.extend(users.iter().map(|user| user.id));
         self.database().write(move |tx| Box::pin(erase_orders(tx, buyers, email))).await?;
+        if let Err(error) = self.forward_erasures().await {
+            tracing::warn!(?error, "cannot erase the texts of a customer's payments now; will retry");
+        }
         for user in users {
             self.links.users.delete_profile(&caller.with_idempotency_key(None), user.id).await.found()?;
         }
@@ -130,7 +133,8 @@ impl CustomersApi for Customers {
         let db = self.database().read().await?;
         let withdrawals = withdrawals::repository::of_customer(&db, &customer.email, &user_ids).await?;
         let draft_orders = drafts::repository::of_customer(&db, &customer.email, &user_ids).await?;
-        Ok(CustomerData { customer, user_ids, withdrawals, draft_orders })
+        let form_submissions = forms::repository::of_sender(&db, &customer.email).await?;
+        Ok(CustomerData { customer, user_ids, withdrawals, draft_orders, form_submissions })
     }
 
     async fn guest_orders(&self, caller: &Caller, page: PageQuery) -> Result<Page<GuestOrder>, Error> {

@@ -3,9 +3,11 @@
 pub mod accounts;
 mod activity;
 pub mod connections;
+pub mod erasure;
 pub mod gift_cards;
 pub mod hosted;
 pub mod paypal;
+pub mod protection;
 mod stalled;
 
 use std::fmt;
@@ -182,7 +184,7 @@ pub struct Payment {
     pub payment_method: String,
     /// Payment provider, e.g. `test`.
     pub provider: String,
-    /// True if the test provider or a Stripe test key handled the payment, so that no money moved; otherwise absent.
+    /// True if no real money moved, as with a test key or the transfer of a test order; otherwise absent.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub test: bool,
     /// Current status.
@@ -222,6 +224,16 @@ pub struct Payment {
     /// True while the result of a delayed method is awaited; otherwise absent.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub processing: bool,
+    /// Notices about the payment's state at its provider; absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub notices: Vec<protection::PaymentNotice>,
+    /// The provider's code for why the payment is held or was refused, e.g. `ECHECK`. Only for staff.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub provider_reason: Option<String>,
+    /// How much less the provider holds than `captured` minus `refunded`, because it takes only rounded amounts. Absent
+    /// if they agree.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub rounding: Option<Money>,
     /// The order's account, on its checkout payment. Absent if this payment alone pays the order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub account: Option<accounts::OrderAccount>,

@@ -45,6 +45,8 @@ pub enum Subject {
     Edit(OrderEditId),
     Refund(RefundId),
     Reversal(RefundId),
+    /// The order was marked as a test. This is its last document.
+    Annulment,
 }
 
 impl Subject {
@@ -86,6 +88,9 @@ pub struct Reserved {
 ///
 /// Errors: a refund does not match the invoice.
 pub fn missing(books: &Books, reasons: &[Reason], shop: &Shop, today: NaiveDate) -> Result<Vec<Draft>, Error> {
+    if books.issued.contains_key(&Subject::Annulment) {
+        return Ok(Vec::new());
+    }
     let draft = |subject: Subject, earlier: &[Subject], document: Invoice| {
         let settings = &shop.invoices;
         let prefix =
@@ -96,7 +101,9 @@ pub fn missing(books: &Books, reasons: &[Reason], shop: &Shop, today: NaiveDate)
         Draft { id: InvoiceId::new(), order_id, user_id, subject, earlier, series, sequence: 0, document }
     };
     let mut drafts = Vec::new();
-    if books.invoice.is_none() && reasons.iter().any(|reason| reason.decided(Some(shop)) == Some(Reason::Invoice)) {
+    // A restore can reopen an order whose buyer is erased.
+    let can_invoice = books.invoice.is_none() && books.order.shipping_address.is_some();
+    if can_invoice && reasons.iter().any(|reason| reason.decided(Some(shop)) == Some(Reason::Invoice)) {
         match content::invoice_of(books, shop, today) {
             Some(document) => drafts.push(draft(Subject::Checkout, &[], document)),
             None => {
@@ -129,6 +136,13 @@ pub fn missing(books: &Books, reasons: &[Reason], shop: &Shop, today: NaiveDate)
             further.push(draft(credit, &Vec::from_iter(invoices), note()?));
         } else if refund.failed_at.is_some() && is_issued(credit) && !is_issued(reversal) {
             further.push(draft(reversal, &[credit], Invoice { kind: Kind::Correction, settlement: None, ..note()? }));
+        }
+    }
+    if reasons.contains(&Reason::Test) && !invoice.test {
+        let note = content::annulment(books, invoice, shop).ok_or_else(|| mismatch(Subject::Annulment))?;
+        if !note.lines.is_empty() || !note.shipping.is_empty() {
+            let invoices: BTreeSet<Subject> = items.iter().map(Subject::of).collect();
+            further.push(draft(Subject::Annulment, &Vec::from_iter(invoices), note));
         }
     }
     drafts.extend(further);

@@ -1,0 +1,1 @@
+-- The names cannot be restored.
