@@ -4,6 +4,7 @@ mod backup;
 mod images;
 mod import;
 mod lifecycles;
+mod markers;
 mod personal_data;
 mod plans;
 pub mod pruning;

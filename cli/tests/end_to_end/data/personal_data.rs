@@ -179,6 +179,10 @@ async fn erase_with_commands(shop: &Shop, user: &str) {
         assert!(printed.contains(expected), "{expected}: {printed}");
     }
     assert_eq!(oracle::count(&owner, "SELECT count(*) FROM cart.redemptions WHERE email_hash <> ''").await, 0);
+    let audited =
+        "SELECT count(DISTINCT action) FROM (TABLE orders.operator_acts UNION ALL TABLE cart.operator_acts) acts
+        WHERE action LIKE '%.erase%' AND actor LIKE 'shell:%'";
+    assert_eq!(oracle::count(&owner, audited).await, 4);
     owner.batch_execute("DELETE FROM orders.invoices").await.expect_err("the newer invoice stays, and is protected");
     for text in [EMAIL, STREET, CANCEL_REASON, COMMENT, NOTE, SAVED_STREET, PARCEL] {
         for table in everywhere(shop, text).await {

@@ -53,6 +53,19 @@ fn the_manual_lists_the_tables_with_personal_data() {
 }
 
 #[test]
+fn the_manual_lists_the_tables_that_are_erased_with_an_order() {
+    let page = include_str!("../../../../docs/operators/personal-data.md");
+    let section = page.split("\n## ").find(|section| section.starts_with("Orders")).expect("a section on orders");
+    let statement = orders::lifecycle::erasure::ORDERS_OF_USERS;
+    let (_, after_page) = statement.split_once("erased AS (").expect("the part after the selection");
+    let (shared, _) = after_page.split_once("SELECT (SELECT id FROM page").expect("a result");
+    for table in orders::lifecycle::TABLES.iter().filter(|table| table.data != Impersonal) {
+        let is_erased = rules(table).iter().any(|rule| rule.merge.contains(shared.trim_end()));
+        assert_eq!(section.contains(&format!("| `orders.{}`", table.name)), is_erased, "{}", table.name);
+    }
+}
+
+#[test]
 fn backup_restore_and_erasure_code_names_no_table_of_a_service() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("commands/src");
     let mut paths = Vec::from(

@@ -40,10 +40,14 @@ const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("orders", Method::POST, "/orders/{id}/view"),
     ("orders", Method::POST, "/orders/{id}/refund-preview"),
     ("analytics", Method::DELETE, "/admin/reports/rebuild"),
+    ("payments", Method::POST, "/payment-erasures"),
     ("payments", Method::POST, "/webhooks/stripe"),
     // A check only triggers a read, and a test page is paid at most once.
     ("payments", Method::POST, "/order-payments/{order_id}/check"),
     ("payments", Method::POST, "/test-payments/{token}"),
+    // A page closes once, and a repeated block must last its full time.
+    ("payments", Method::POST, "/order-payments/{order_id}/close-page"),
+    ("payments", Method::POST, "/order-payments/{order_id}/block-gift-cards"),
     ("users", Method::POST, "/invitation/preview"),
     ("payments", Method::POST, "/webhooks/paypal"),
     ("orders", Method::POST, "/orders/{id}/edit-preview"),
