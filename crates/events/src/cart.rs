@@ -268,6 +268,9 @@ pub struct CartCheckoutInitiated {
     /// The gift cards that pay first, in this order; absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub gift_cards: Vec<GiftCardUse>,
+    /// The least that gift cards leave to the payment method, unless they cover the total; absent without such a limit.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub minimum_charge: Option<Money>,
     /// Number of days that the shopper has to pay. Only set for a bank transfer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(examples(7))]
@@ -349,6 +352,18 @@ impl CartCheckoutInitiated {
     pub fn left_to_pay(&self) -> Money {
         let rest = self.gift_cards.iter().try_fold(self.total, |rest, card| rest.minus(card.amount));
         rest.ok().filter(|rest| !rest.is_negative()).unwrap_or(Money::zero(self.total.currency()))
+    }
+
+    /// Takes less from the last gift cards if the rest is below the minimum charge. A card's share can fall to zero.
+    pub fn leave_minimum_charge(&mut self) {
+        let left = self.left_to_pay().minor();
+        let mut missing = self.minimum_charge.filter(|_| left > 0).map_or(0, |minimum| minimum.minor() - left);
+        for card in self.gift_cards.iter_mut().rev() {
+            let kept = missing.min(card.amount.minor()).max(0);
+            let share = Money::from_minor(card.amount.minor() - kept, card.amount.currency());
+            *card = card.limited_to(share.expect("at most the card's share"));
+            missing -= kept;
+        }
     }
 
     /// Returns whether staff entered the order.

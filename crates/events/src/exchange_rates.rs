@@ -42,6 +42,17 @@ impl ExchangeRates {
         self.rounded(balance, to, RoundingStrategy::ToZero)
     }
 
+    /// Returns the least that a provider with these `minimums` charges in `to`. The minimum of the currency in which it
+    /// pays the shop applies too. That one gets a margin of 20 %, because the provider converts at its own rate.
+    pub fn minimum_charge(&self, minimums: &[Money], payout: Currency, to: Currency) -> Option<Money> {
+        let listed = |currency| minimums.iter().copied().find(|minimum| minimum.currency() == currency);
+        let converted = listed(payout).filter(|_| payout != to).and_then(|minimum| {
+            let minor = self.rounded(minimum, to, RoundingStrategy::AwayFromZero)?.minor();
+            Money::from_minor(minor + minor / 5, to).ok()
+        });
+        listed(to).into_iter().chain(converted).max_by_key(|minimum| minimum.minor())
+    }
+
     fn rounded(&self, amount: Money, to: Currency, rounding: RoundingStrategy) -> Option<Money> {
         if amount.currency() == to {
             return Some(amount);
@@ -71,5 +82,16 @@ mod tests {
         assert_eq!(pairs.map(|(from, to)| convert(from, to).unwrap()), ["110.00", "1613", "0.91", "147", "10.00"]);
         assert_eq!(convert(eur, usd), None);
         assert_eq!(rates.convert_balance(Money::parse("10", eur).unwrap(), jpy).unwrap().amount(), "1612");
+    }
+
+    #[test]
+    fn a_minimum_charge_also_reaches_that_of_the_payout_currency() {
+        let [eur, sek, jpy, usd] = ["EUR", "SEK", "JPY", "USD"].map(|code| code.parse::<Currency>().unwrap());
+        let rate = |rate: &str| SellerRate { currency: eur, rate: rate.parse().unwrap() };
+        let rates = ExchangeRates::from_iter([(sek, rate("11")), (jpy, rate("161.25"))]);
+        let minimums = [(50, eur), (300, sek), (50, usd)].map(|(minor, it)| Money::from_minor(minor, it).unwrap());
+        let minimum = |to| rates.minimum_charge(&minimums, eur, to).unwrap().amount();
+        assert_eq!([eur, sek, jpy, usd].map(minimum), ["0.50", "6.60", "97", "0.50"]);
+        assert_eq!(rates.minimum_charge(&[], eur, sek), None);
     }
 }

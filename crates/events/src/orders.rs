@@ -10,8 +10,8 @@ use utoipa::ToSchema;
 use crate::cart::filled;
 use crate::envelope::event;
 use crate::{
-    CartId, DiscountSaving, GiftCardLine, GiftCardUse, Language, Market, Money, OrderEditId, OrderId, OrderLine,
-    OrderStatus, ProductId, RefundId, RefundedGiftCards, StockLine, UserId,
+    Address, CartId, DiscountSaving, GiftCardLine, GiftCardUse, Language, Market, Money, OrderEditId, OrderId,
+    OrderLine, OrderStatus, ProductId, RefundId, RefundedGiftCards, StockLine, UserId,
 };
 
 /// An order was validated and placed. Asks the products service to reserve its stock.
@@ -67,6 +67,9 @@ pub struct PaymentRequested {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(examples("ada@example.com"))]
     pub email: Option<String>,
+    /// The shipping address, for the provider's seller protection. Only set for a PayPal order that is shipped.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shipping_address: Option<Box<Address>>,
     /// Language of the payment page. Only set for a hosted payment.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub language: Option<Language>,
@@ -402,7 +405,7 @@ pub struct OrderDelivered {
 }
 event!(OrderDelivered, Orders, "order.delivered", "order", order_id);
 
-/// An order turned out to have a test payment, which an older release did not report.
+/// Staff marked an order as a test, or it has a test payment that an older release did not report.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct OrderMarkedAsTest {
     /// Id of the order.

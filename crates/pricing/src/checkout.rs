@@ -128,6 +128,7 @@ pub fn with_lower_prices(
         return Ok(agreed.clone());
     }
     attach(&mut lowered, breakdown)?;
+    lowered.leave_minimum_charge();
     Ok(lowered)
 }
 

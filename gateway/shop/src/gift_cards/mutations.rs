@@ -1,14 +1,15 @@
 //! A gift card's balance and code. Both are mutations, which keeps codes out of URLs and caches.
 
 use async_graphql::{Context, ID, InputObject, Object, Result};
-use events::ExchangeRates;
+use events::{Currency, ExchangeRates};
 use gateway_core::payload;
-use gateway_core::scalars::id_of;
+use gateway_core::scalars::{Money, id_of};
 use orders_client::gift_cards::{OrderGiftCardsApi, RevealGiftCard};
 use payments_client::gift_cards::{CheckGiftCard, GiftCardCode, GiftCardsApi};
-use service::Error;
+use payments_client::hosted::{HostedPaymentsApi, MinimumCharges};
+use service::{Error, Found};
 
-use crate::gift_cards::types::GiftCardBalance;
+use crate::gift_cards::types::{GiftCardBalance, MinimumCharge};
 use crate::pricing::rates;
 use crate::scope::Scope;
 
@@ -81,9 +82,10 @@ impl GiftCardCodeMutations {
             card.balance = balance.ok_or_else(|| {
                 Error::conflict("gift_card_currency", format!("a gift card in {own} cannot pay in {due}"))
             })?;
-            Ok::<_, Error>(card)
+            let minimums = minimum_charges(scope, card.balance.currency()).await?;
+            Ok::<_, Error>(GiftCardBalance::new(card, minimums))
         };
-        CheckGiftCardPayload::new(check.await.map(Into::into))
+        CheckGiftCardPayload::new(check.await)
     }
 
     /// Returns the code of a gift card that an order bought or got as store credit. The caller is the order's customer,
@@ -102,4 +104,17 @@ impl GiftCardCodeMutations {
         };
         RevealGiftCardPayload::new(reveal.await.map(|revealed| revealed.code))
     }
+}
+
+/// Returns the minimums that a checkout in this currency applies.
+async fn minimum_charges(scope: &Scope, currency: Currency) -> Result<Vec<MinimumCharge>, Error> {
+    // A payments service of the previous release lacks the route.
+    let methods = scope.clients.payments.minimum_charges(&scope.caller).await.found()?.unwrap_or_default();
+    let payout = scope.shop().currency;
+    let converts = currency != payout && !methods.is_empty();
+    let rates = if converts { rates::of_market(scope).await? } else { ExchangeRates::default() };
+    let minimum = |MinimumCharges { payment_method, amounts, .. }| {
+        Some(MinimumCharge { payment_method, amount: Money(rates.minimum_charge(&amounts, payout, currency)?) })
+    };
+    Ok(methods.into_iter().filter_map(minimum).collect())
 }

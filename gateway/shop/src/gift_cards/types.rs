@@ -106,10 +106,22 @@ pub struct GiftCardBalance {
     last_characters: String,
     /// The amount that is left.
     balance: Money,
+    /// The payment methods that have a minimum in the balance's currency. Unless gift cards cover the whole total,
+    /// checkout takes less from the last ones, so that this much is left to pay.
+    minimum_charges: Vec<MinimumCharge>,
 }
 
-impl From<gift_cards::GiftCardBalance> for GiftCardBalance {
-    fn from(card: gift_cards::GiftCardBalance) -> Self {
-        GiftCardBalance { last_characters: card.last_characters, balance: Money(card.balance) }
+impl GiftCardBalance {
+    pub(crate) fn new(card: gift_cards::GiftCardBalance, minimum_charges: Vec<MinimumCharge>) -> Self {
+        GiftCardBalance { last_characters: card.last_characters, balance: Money(card.balance), minimum_charges }
     }
+}
+
+/// The smallest amount that a payment method can charge.
+#[derive(SimpleObject)]
+pub struct MinimumCharge {
+    /// The payment method. `hosted` also stands for card tokens.
+    pub payment_method: String,
+    /// The amount.
+    pub amount: Money,
 }

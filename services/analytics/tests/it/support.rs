@@ -201,6 +201,7 @@ impl Story {
             tax_rate: None,
             breakdown: None,
             payment_method: "pm_card_visa".into(),
+            minimum_charge: None,
             transfer_days: None,
             gift_cards: Vec::new(),
             email: Some("ada@example.com".into()),
@@ -255,6 +256,7 @@ impl Story {
             email: Some("ada@example.com".into()),
             language: None,
             received: false,
+            shipping_address: None,
             gift_cards: Vec::new(),
             gift_cards_sold: Vec::new(),
         };

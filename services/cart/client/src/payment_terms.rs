@@ -16,6 +16,7 @@ pub fn with_payment_terms(
     rates: &ExchangeRates,
 ) -> Result<CartCheckoutInitiated, Error> {
     checkout.gift_cards = shares(&checkout, rates)?;
+    checkout.leave_minimum_charge();
     if checkout.left_to_pay().is_zero() && (checkout.payment_method != PAID || checkout.is_by_staff()) {
         if !checkout.gift_cards.is_empty() {
             GIFT_CARD.clone_into(&mut checkout.payment_method);

@@ -224,6 +224,12 @@ pub struct CheckoutCart {
     #[schema(max_items = 5)]
     #[garde(length(max = 5))]
     pub gift_cards: Vec<GiftCardUse>,
+    /// The payment method's minimum in each currency, from `GET /payment-provider/minimum-charges`. Gift cards leave at
+    /// least that much to pay, unless they cover the total.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 200)]
+    #[garde(length(max = 200))]
+    pub minimum_charges: Vec<Money>,
     /// The buyer's VAT ID; by default the cart's.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 30)]
@@ -245,6 +251,7 @@ impl CheckoutCart {
             newsletter_consent: false,
             shipping_method_id: None,
             gift_cards: Vec::new(),
+            minimum_charges: Vec::new(),
             vat_id: None,
         }
     }

@@ -183,8 +183,10 @@ impl Begun<'_> {
                     content::check_terms(tx, version).await?;
                 }
                 let (checkout, repriced) = self.price(stored, request)?;
-                let checkout = as_expected(tx, checkout, request).await?;
+                let mut checkout = as_expected(tx, checkout, request).await?;
                 let rates = request.prices.as_ref().map(|prices| prices.rates.clone()).unwrap_or_default();
+                checkout.minimum_charge =
+                    rates.minimum_charge(&request.input.minimum_charges, self.shop.currency, checkout.total.currency());
                 let checkout = with_payment_terms(checkout, &self.shop, request.email.as_deref(), &rates)?;
                 check_method_known(&checkout)?;
                 let waiting = request.waiting_shopper().filter(|_| checkout.waits_for_shopper());

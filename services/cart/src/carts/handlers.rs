@@ -184,8 +184,9 @@ impl CartApi for Carts {
             let user = caller.user()?.user_id;
             validate(&input)?;
             let held = Some(cart_id.uuid());
-            // The idempotency fingerprint omits what a retry may change: the language, and the gift cards' balances.
-            let asked = CheckoutCart { language: None, gift_cards: Vec::new(), ..input.clone() };
+            // The idempotency fingerprint omits what a retry may change: the language, balances and minimum charges.
+            let asked =
+                CheckoutCart { language: None, gift_cards: Vec::new(), minimum_charges: Vec::new(), ..input.clone() };
             let operation = Operation::new(CartClient::CHECKOUT, caller, held, &(cart_id, &asked))?;
             let is_deferred = events::payment_method::is_deferred(input.payment_method.trim());
             let email = if is_deferred { Some(caller.user()?.email.clone()) } else { None };

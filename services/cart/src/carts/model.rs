@@ -212,6 +212,7 @@ impl StoredCart {
             breakdown: None,
             payment_method: input.payment_method.trim().to_owned(),
             gift_cards: input.gift_cards,
+            minimum_charge: None,
             transfer_days: None,
             email: None,
             shipping_address,

@@ -216,6 +216,7 @@ pub fn created(product_id: ProductId, price: &str) -> ProductCreated {
 pub fn checkout() -> CheckoutCart {
     CheckoutCart {
         gift_cards: Vec::new(),
+        minimum_charges: Vec::new(),
         vat_id: None,
         payment_method: "pm_card_visa".to_owned(),
         billing_address: None,

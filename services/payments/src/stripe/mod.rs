@@ -239,9 +239,17 @@ impl PaymentProvider for Stripe {
             .map_err(|untrusted| Error::bad_request("invalid_signature", untrusted.to_string()))
     }
 
+    fn amount_step(&self, currency: Currency) -> Option<events::Money> {
+        amount::step(currency)
+    }
+
     fn describe(&self, status: &mut ProviderStatus) {
         status.stripe =
             Some(StripeStatus { live_key: self.moves_real_money(), webhook_secret: self.webhook_secret.is_some() });
+    }
+
+    fn minimum_charge(&self, currency: Currency) -> Option<events::Money> {
+        amount::minimum(currency)
     }
 
     fn moves_real_money(&self) -> bool {

@@ -89,7 +89,7 @@ pub(super) fn not_made(fault: &Fault) -> Result<ChargeOutcome, UnknownOutcome> {
     match fault.code.as_deref() {
         Some("amount_too_small") => Ok(decline(
             "AMOUNT_TOO_SMALL",
-            "The total is below the minimum for card payments. Please add more items to your cart.",
+            "The amount is below the minimum for card payments. Please pay another way, or contact the store.",
         )),
         Some("amount_too_large") => Ok(decline(
             "AMOUNT_TOO_LARGE",

@@ -38,5 +38,6 @@ const catalogLanguage = useCatalogLanguage()
       :busy="busy"
       class="mt-4"
     />
+    <p v-if="split?.isRaised && prices.total" class="mt-2 text-sm text-muted">{{ $t('checkout.giftCards.minimum') }}</p>
   </div>
 </template>

@@ -288,6 +288,12 @@ export const CheckGiftCardMutation = graphql(`
     checkGiftCard(input: $input) {
       giftCard {
         lastCharacters
+        minimumCharges {
+          paymentMethod
+          amount {
+            amount
+          }
+        }
         balance {
           amount
           currencyCode
@@ -320,7 +326,7 @@ export const CheckoutMutation = graphql(`
 
 export const PaymentOptionsQuery = graphql(`
   query PaymentOptions($currencyCode: String) {
-    paymentOptions {
+    paymentOptions(currencyCode: $currencyCode) {
       hosted
       otherMethods
       paypal
@@ -342,6 +348,24 @@ export const PaymentOptionsQuery = graphql(`
           amount
           currencyCode
         }
+      }
+    }
+  }
+`)
+
+export const ReturnToCartMutation = graphql(`
+  mutation ReturnToCart($input: ReturnToCartInput!) {
+    returnToCart(input: $input) {
+      order {
+        id
+        status
+        awaitingPayment
+        paymentProcessing
+      }
+      userErrors {
+        code
+        field
+        message
       }
     }
   }

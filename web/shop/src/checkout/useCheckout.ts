@@ -68,13 +68,14 @@ export function useCheckout() {
   const { pages, error: pagesFault, refresh: refreshPages } = usePageLinks()
   const giftCards = useGiftCards(cart)
   const purchase = computed(() => purchaseOf(cart.value, delivery.prices.value, form.shipping.values.countryCode))
-  const split = computed(() => purchase.value && splitTotal(purchase.value.total, giftCards.cards.value))
-  const payment = usePaymentMethods(purchase, computed(() => split.value?.left))
+  const splitFor = (method?: string) => purchase.value && splitTotal(purchase.value.total, giftCards.cards.value, method)
+  const payment = usePaymentMethods(purchase, computed(() => splitFor()?.left))
   const { methods } = payment
   const paymentMethod = computed({
     get: () => methods.value?.find((method) => method === entered.value.paymentMethod) ?? methods.value?.[0],
     set: (method) => (entered.value.paymentMethod = method ?? null),
   })
+  const split = computed(() => splitFor(paymentMethod.value))
   /** The total to confirm. Undefined until all that the order needs has loaded, and null if it cannot be delivered. */
   const total = computed(() => pages.value && methods.value && delivery.charges.value && delivery.charges.value.total)
 

@@ -363,6 +363,30 @@ fn a_gift_card_in_another_currency_is_debited_at_the_shops_rate_and_buys_no_card
 }
 
 #[test]
+fn gift_cards_leave_nothing_or_the_minimum_charge_also_after_a_price_falls() {
+    let cents = |minor| Money::from_minor(minor, Currency::EUR).unwrap();
+    let unpaid = ordered(&cart_of(&[(1, 10_000, 1)]), britain()).unwrap();
+    let pay = |balances: [i64; 2]| {
+        let card = |minor| events::GiftCardUse {
+            id: events::GiftCardId::new(),
+            proof: uuid::Uuid::nil(),
+            amount: cents(minor),
+            debit: None,
+        };
+        let (gift_cards, minimum_charge) = (balances.map(card).to_vec(), Some(cents(50)));
+        let checkout = CartCheckoutInitiated { gift_cards, minimum_charge, ..unpaid.clone() };
+        with_payment_terms(checkout, &shop_settings::Shop::default(), None, &events::ExchangeRates::default()).unwrap()
+    };
+    let shares = |checkout: CartCheckoutInitiated| [0, 1].map(|at| checkout.gift_cards[at].amount.minor());
+    assert_eq!(shares(pay([9_000, 1_200])), [9_000, 1_000]);
+    assert_eq!(shares(pay([9_000, 970])), [9_000, 950]);
+    assert_eq!(shares(pay([9_980, 10])), [9_950, 0]);
+    let lower = events::ProductPrice { product_id: unpaid.lines[0].product_id, unit_price: cents(9_510) };
+    let lowered = ::pricing::with_lower_prices(&pay([9_000, 500]), &[lower]).unwrap();
+    assert_eq!(shares(lowered), [9_000, 460]);
+}
+
+#[test]
 fn paying_later_depends_on_delivery_country_total_and_goods() {
     let methods = |cart: &StoredCart, zone: Zone, country: &str| {
         let max_total = Some(Money::from_minor(10_000, Currency::EUR).unwrap());

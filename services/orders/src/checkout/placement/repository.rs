@@ -68,7 +68,7 @@ database::statements! {
             subtotal = $5::numeric - shipping_total - $6::numeric,
             priced_subtotal = CASE WHEN $8::boolean THEN $5::numeric - shipping_total - $6::numeric END,
             price_details = $9::text::jsonb,
-             gift_card_total = CASE WHEN gift_card_total > $5::numeric THEN $5::numeric ELSE gift_card_total END
+            gift_card_total = $16::numeric
         WHERE id = $1";
 }
 
@@ -161,6 +161,7 @@ pub fn reprice(snapshot: &CartCheckoutInitiated) -> Command<'_> {
         .with(breakdown.is_some())
         .with(breakdown.as_ref().and_then(|prices| json_unless_default(&prices.details)));
     with_priced_lines(command, &priced_lines(snapshot, breakdown.as_ref()))
+        .with(model::gift_card_total(snapshot).map(Money::decimal))
 }
 
 fn json(value: &impl serde::Serialize) -> String {

@@ -49,8 +49,8 @@ export function useGiftCards(cart: Readonly<Ref<Pick<Cart, 'id' | 'total'> | nul
       const found = (await checking.run({ code: card.code, currencyCode: cart.value?.total.currencyCode }))?.giftCard
       if (checking.fault.value) continue
       if (!found || problemOf(found)) remove(card.code)
-      else if (found.balance.amount === card.balance.amount && found.balance.currencyCode === card.balance.currencyCode) continue
-      else card.balance = found.balance
+      else if (JSON.stringify({ ...card, ...found }) === JSON.stringify(card)) continue
+      else Object.assign(card, found)
       hasChanged.value = true
     }
   }

@@ -19,8 +19,8 @@ const methods = usePaymentMethods(() => props.draft)
 
 const cards = ref<GiftCard[]>([])
 const typedCode = ref('')
-const split = computed(() => splitTotal(props.draft.total, cards.value))
 const chosen = ref('')
+const split = computed(() => splitTotal(props.draft.total, cards.value, chosen.value))
 const method = computed(() => (isZero(split.value.left.amount) ? 'none' : chosen.value))
 const short = computed(() => [...shortProducts(props.draft.items).values()])
 </script>

@@ -45,5 +45,6 @@ async function add() {
       <UButton color="neutral" variant="ghost" icon="i-lucide-x" :aria-label="$t('consoleDrafts.remove', { name: lastCharacters })" @click="cards = cards.toSpliced(at, 1)" />
     </p>
     <p v-if="cards.length > 0" role="status" class="font-medium text-highlighted">{{ $t('consoleDrafts.complete.left', { amount: money(split.left) }) }}</p>
+    <p v-if="split.isRaised" class="text-muted">{{ $t('consoleDrafts.complete.minimum') }}</p>
   </div>
 </template>
