@@ -3,6 +3,7 @@
 
 mod handlers;
 pub mod model;
+mod modes;
 mod repository;
 
 use std::collections::BTreeSet;
@@ -14,6 +15,7 @@ use events::{GiftCardUse, ItemRefundRequested, Money, MoneyError, OrderId, Payme
 pub(crate) use handlers::record_money;
 use messaging::HandlerError;
 use model::{Effect, Split, Stage};
+pub(crate) use modes::mark_as_test;
 use payments_client::RefundStatus;
 use payments_client::hosted::MANUAL_PROVIDER;
 use repository::Locked;
@@ -42,12 +44,18 @@ pub(crate) fn cover(mut total: Money, cards: &mut Vec<GiftCardUse>) -> Result<Mo
 /// is declined.
 pub(crate) async fn open(tx: &Transaction, worker: &Worker, payments: &[NewPayment]) -> Result<(), StoreError> {
     let cards: Vec<_> = payments.iter().flat_map(|new| &new.gift_cards).map(|card| card.id).collect();
-    gift_cards::lock(tx, &cards).await?;
+    let is_test = gift_cards::lock_modes(tx, &cards).await?;
     for new in payments {
         let Some(mut locked) = Locked::load(tx, new.order_id).await? else { continue };
+        if modes::are_mixed(new, &is_test, &worker.providers()) {
+            let reason = "This gift card cannot be combined with the other payment: only one of them is a test.";
+            decline(tx, &locked, "PAYMENT_MODES_MIXED", reason).await?;
+            continue;
+        }
         let uses: Vec<_> = new.gift_cards.iter().map(|card| (PaymentId::new(), *card)).collect();
         let Some(debits) = gift_cards::debit(tx, new.order_id, new.user_id, &uses, &worker.config.shop).await? else {
-            decline(tx, Payment { in_account: false, ..locked.account.checkout().clone() }).await?;
+            let reason = "A gift card no longer has the balance that it had at checkout.";
+            decline(tx, &locked, "GIFT_CARD_UNAVAILABLE", reason).await?;
             continue;
         };
         for ((_, card), debit) in uses.into_iter().zip(debits) {
@@ -64,11 +72,10 @@ pub(crate) async fn open(tx: &Transaction, worker: &Worker, payments: &[NewPayme
     Ok(())
 }
 
-async fn decline(tx: &Transaction, mut payment: Payment) -> Result<(), StoreError> {
-    payment.settle(&Ok(ChargeOutcome::Declined {
-        code: "GIFT_CARD_UNAVAILABLE".to_owned(),
-        reason: "A gift card no longer has the balance that it had at checkout. You have not been charged.".to_owned(),
-    }));
+async fn decline(tx: &Transaction, locked: &Locked, code: &str, reason: &str) -> Result<(), StoreError> {
+    let mut payment = Payment { in_account: false, ..locked.account.checkout().clone() };
+    let reason = format!("{reason} You have not been charged.");
+    payment.settle(&Ok(ChargeOutcome::Declined { code: code.to_owned(), reason }));
     save_payments(tx, &[&payment]).await?;
     Ok(outbox::record(tx, announce::reply(&payment, SagaReply::Failed, payment.requested_by).as_slice()).await?)
 }
@@ -131,7 +138,7 @@ async fn credit(
     let mut split = plan(worker, locked, request);
     if split.is_ok()
         && !request.gift_cards_sold.is_empty()
-        && !gift_cards::withdraw(tx, order_id, &request.gift_cards_sold).await?
+        && !Box::pin(gift_cards::cover::withdraw(tx, request)).await?
     {
         split = Err("the gift card has been spent".to_owned());
     }

@@ -5,16 +5,16 @@
 //! A restore keeps the ledger and reverts the orders, so each operation first counts the entries that it made before.
 
 mod codes;
+pub(crate) mod cover;
 mod handlers;
 mod model;
 mod provider;
 mod repository;
 
+use std::collections::HashMap;
+
 use database::Transaction;
-use events::{
-    GiftCardId, GiftCardIssued, GiftCardLine, GiftCardUse, Money, OrderId, PaymentId, RefundId, RefundedGiftCards,
-    UserId,
-};
+use events::{GiftCardId, GiftCardIssued, GiftCardLine, GiftCardUse, Money, OrderId, PaymentId, RefundId, UserId};
 use model::{Card, Entry, NewCard};
 use payments_client::gift_cards::{GiftCardSource, GiftCardTransactionKind};
 pub(crate) use provider::GiftCardProvider;
@@ -53,6 +53,8 @@ pub(crate) async fn debit(
     if live::is_live_on(tx, shop).await? {
         cards.retain(|card| !card.shown.test);
     }
+    let blocked = repository::blocked(tx, &ids, order_id).await?;
+    cards.retain(|card| !blocked.contains(&card.shown.id));
     let (mut entries, mut debited) = (Vec::new(), Vec::new());
     let kept = repository::kept_debits(tx, &ids, order_id).await?;
     for (payment_id, used) in uses {
@@ -72,6 +74,7 @@ pub(crate) async fn debit(
             amount: used.debited(),
             order_amount: used.debit.and(Some(used.amount)),
             order_id: Some(order_id),
+            cause: None,
         });
         debited.push(Debited { payment_id: *payment_id, last_characters: card.last_characters, test: card.test });
     }
@@ -86,7 +89,7 @@ pub(crate) async fn issue_sold(
     lines: &[GiftCardLine],
 ) -> Result<Vec<GiftCardIssued>, StoreError> {
     let mut issued = Vec::new();
-    if !repository::lock_sold(tx, owner.order_id).await?.is_empty() {
+    if !repository::lock_of_order(tx, owner.order_id).await?.is_empty() {
         return Ok(issued);
     }
     for line in lines.iter().filter(|line| !line.value.is_zero()) {
@@ -123,43 +126,14 @@ pub(crate) async fn issue_credit(
     Ok(issued(gift_card_id, amount))
 }
 
-/// Takes refunded value off an order's cards. Returns false, and changes nothing, if too much of it is spent.
-pub(crate) async fn withdraw(
-    tx: &Transaction,
-    order_id: OrderId,
-    lines: &[RefundedGiftCards],
-) -> Result<bool, StoreError> {
-    let sold = repository::lock_sold(tx, order_id).await?;
-    let mut entries = Vec::new();
-    for line in lines {
-        let cards: Vec<&Card> = sold.iter().filter(|card| card.line_key == Some(line.line_key())).collect();
-        let earlier = repository::withdrawn(tx, &cards, line.total.currency()).await?;
-        let Some(more) = model::withdrawals(cards, line.total.minus(earlier)?)? else { return Ok(false) };
-        entries.extend(more);
-    }
-    repository::post(tx, &entries).await?;
-    Ok(true)
+/// Locks cards, and returns for each whether it is a test card.
+pub(crate) async fn lock_modes(tx: &Transaction, ids: &[GiftCardId]) -> Result<HashMap<GiftCardId, bool>, StoreError> {
+    Ok(lock(tx, ids).await?.iter().map(|card| (card.shown.id, card.shown.test)).collect())
 }
 
-/// Reduces the cards that an order has bought to the money that the shop keeps of its payments. Call it after saving
-/// them. Returns false if too much is spent, and the cards are then empty.
-pub(crate) async fn withdraw_unpaid(tx: &Transaction, order_id: OrderId) -> Result<bool, StoreError> {
-    let sold = repository::lock_sold(tx, order_id).await?;
-    let Some(currency) = sold.first().map(|card| card.shown.amount.currency()) else { return Ok(true) };
-    // Read under the cards' locks, which serialise the refunds of different payments.
-    let Some(kept) = repository::kept(tx, order_id, currency).await? else { return Ok(true) };
-    let withdrawn = repository::withdrawn(tx, &Vec::from_iter(&sold), currency).await?;
-    let unpaid = Money::sum(currency, sold.iter().map(|card| card.shown.amount))?.minus(withdrawn)?.minus(kept)?;
-    let entries = model::proportional_withdrawals(&sold, unpaid)?;
-    repository::post(tx, &entries).await?;
-    Ok(entries.iter().map(|entry| entry.amount.minor()).sum::<i64>() >= unpaid.minor())
-}
-
-/// Empties and revokes the cards that an order has bought.
-pub(crate) async fn withdraw_all(tx: &Transaction, order_id: OrderId) -> Result<(), StoreError> {
-    let sold = repository::lock_sold(tx, order_id).await?;
-    let unspent = sold.iter().filter(|card| !card.shown.balance.is_zero());
-    let entries: Vec<Entry> = unspent.map(|card| card.withdrawal(card.shown.balance)).collect();
-    repository::post(tx, &entries).await?;
-    repository::revoke_sold(tx, order_id).await
+/// Makes test cards of those that an order has issued. Returns false, and changes nothing, if one has paid a real order.
+pub(crate) async fn mark_as_test(tx: &Transaction, order_id: OrderId) -> Result<bool, StoreError> {
+    let issued = repository::of_orders(tx, &[order_id], None).await?;
+    let ids: Vec<GiftCardId> = issued.iter().filter(|card| !card.test).map(|card| card.id).collect();
+    Ok(lock(tx, &ids).await?.is_empty() || repository::mark_unspent_as_test(tx, &ids).await?)
 }

@@ -9,8 +9,9 @@ use std::sync::Arc;
 
 use chrono::{DateTime, Utc};
 use events::payment_method::{self, HOSTED};
-use events::{Currency, Money, OrderId, PaymentId, RefundId};
+use events::{Address, Currency, Money, OrderId, PaymentId, RefundId};
 use payments_client::hosted::{MANUAL_PROVIDER, ProviderStatus};
+use payments_client::protection::DeliveryReport;
 use payments_client::{Dispute, RefundStatus};
 use service::{Error, async_methods};
 
@@ -36,6 +37,8 @@ pub struct PageRequest {
     pub email: Option<String>,
     /// Language of the page, e.g. `de`.
     pub language: Option<String>,
+    /// The shipping address, if the order is shipped and its method protects sellers.
+    pub ship_to: Option<Box<Address>>,
     /// The order's payment deadline.
     pub due_at: DateTime<Utc>,
     /// The storefront's URL, without a trailing slash.
@@ -64,6 +67,8 @@ pub struct Activity {
     pub refunds: Vec<ProviderRefund>,
     /// The disputes, including closed ones.
     pub disputes: Vec<Dispute>,
+    /// Whether the money that a dispute took can also be listed in `refunds`.
+    pub repeats_chargebacks: bool,
 }
 
 /// A refund in the provider's records.
@@ -171,6 +176,12 @@ pub trait PaymentProvider: Send + Sync {
     /// Returns the name stored in the `provider` column.
     fn name(&self) -> &'static str;
 
+    /// Returns the amount of which charges and refunds must be multiples, or `None` if the provider does not take this
+    /// currency. The worker rounds them.
+    fn amount_step(&self, currency: Currency) -> Option<Money> {
+        Money::from_minor(1, currency).ok()
+    }
+
     /// Charges the payment method, or returns the earlier result for this key.
     async fn charge(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome>;
 
@@ -191,6 +202,19 @@ pub trait PaymentProvider: Send + Sync {
         Ok(None)
     }
 
+    /// Lists the disputes that have changed since a time, or all recent ones, for a webhook that lacks their events.
+    async fn changed_disputes(
+        &self,
+        _since: Option<DateTime<Utc>>,
+    ) -> Result<Vec<(PaymentId, Dispute)>, UnknownOutcome> {
+        Ok(Vec::new())
+    }
+
+    /// Brings the provider's record of a charge's delivery up to date.
+    async fn report_delivery(&self, _charge: PaymentId, _report: &DeliveryReport) -> Result<(), UnknownOutcome> {
+        Ok(())
+    }
+
     /// Returns what a verified webhook event refers to.
     async fn webhook_subject(&self, _event: &[u8]) -> Result<WebhookSubject, UnknownOutcome> {
         Ok(WebhookSubject::default())
@@ -205,6 +229,11 @@ pub trait PaymentProvider: Send + Sync {
 
     /// Adds the provider's settings, without secrets, to the public status.
     fn describe(&self, _status: &mut ProviderStatus) {}
+
+    /// Returns the smallest amount that the provider charges in a currency, if it has such a limit.
+    fn minimum_charge(&self, currency: Currency) -> Option<Money> {
+        self.amount_step(currency).filter(|step| step.minor() > 1)
+    }
 
     /// Returns whether this provider's charges are real. If not, their orders are test orders.
     fn moves_real_money(&self) -> bool {

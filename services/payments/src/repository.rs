@@ -6,8 +6,8 @@ use std::time::Duration;
 use chrono::{DateTime, Utc};
 use database::{Command, Connection, Row, Transaction};
 use events::{
-    CorrelationId, Currency, EventId, GiftCardLine, GiftCardUse, Language, Money, MoneyError, OrderId, PaymentId,
-    RefundId, TraceParent, UserId,
+    Address, CorrelationId, Currency, EventId, GiftCardLine, GiftCardUse, Language, Money, MoneyError, OrderId,
+    PaymentId, RefundId, TraceParent, UserId,
 };
 use messaging::HandlerError;
 use payments_client::{PaymentStatus, RefundStatus};
@@ -97,6 +97,8 @@ database::statements! {
         " FROM payments WHERE order_id = $1 FOR UPDATE");
     LOCK_ADDED_PAYMENTS =
         concat!("SELECT provider, ", payment_columns!(), " FROM payments WHERE added_to = $1 ORDER BY id FOR UPDATE");
+    ORDER_MODE = concat!("SELECT bool_or(test) AS test FROM (SELECT ", is_test!(), " id FROM payments
+         WHERE order_id = $1 OR added_to = $1 AND captured > 0) AS deciding WHERE id <> $2");
     FIND_PAYMENT = concat!("SELECT ", payment_columns!(), " FROM payments WHERE id = $1");
     /// Locks only the payments whose lease is still held.
     LOCK_LEASED_PAYMENTS = concat!("SELECT ", payment_columns!(),
@@ -203,6 +205,7 @@ pub(crate) struct NewPayment {
     pub lease: Option<Uuid>,
     pub order_number: Option<String>,
     pub email: Option<String>,
+    pub ship_to: Option<Box<Address>>,
     pub language: Option<Language>,
     /// Whether staff already have the money.
     pub received: bool,
@@ -296,6 +299,11 @@ pub(crate) async fn lock_payment_of_order(
 /// Locks and returns an order's further payments with their providers' names. Lock its checkout payment first.
 pub(crate) async fn lock_added_payments(tx: &Transaction, id: OrderId) -> Result<Vec<(String, Payment)>, StoreError> {
     tx.query(LOCK_ADDED_PAYMENTS, &[&id]).await?.iter().map(|row| Ok((row.get("provider"), payment(row)?))).collect()
+}
+
+/// Returns whether the other payments of a payment's order make it a test order; `None` if this payment decides that.
+pub(crate) async fn is_of_test_order(db: &Connection, payment: &Payment) -> Result<Option<bool>, StoreError> {
+    Ok(db.query_one(ORDER_MODE, &[&payment.order_id, &payment.id]).await?.get("test"))
 }
 
 /// Returns a payment without locking it.

@@ -4,6 +4,7 @@
 //! claims the rest under a new lease, by status and with `SKIP LOCKED`: work that found no free slot, is due for a
 //! retry, or was left by a crashed process.
 
+use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -22,7 +23,7 @@ use crate::lifecycle::live;
 use crate::model::{Payment, Refund, Request};
 use crate::provider::{Charge, ChargeOutcome, PaymentProvider, Providers, Reversal, ReversalOutcome, UnknownOutcome};
 use crate::repository::{self, StoreError};
-use crate::{checks, hosted, test_provider};
+use crate::{checks, hosted, rounding, test_provider};
 
 /// Settings of the payments service.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -160,7 +161,9 @@ impl Worker {
                 ProviderResponse::Charge { payment: charge.key, lease, said, test }
             }
             Call::Void(charge) => {
-                let said = self.in_time(provider.void(&charge)).await;
+                let void =
+                    async { provider.void(&rounding::charge(&self.database, &**provider, &charge).await?).await };
+                let said = self.in_time(void).await;
                 let test = !provider.moves_real_money() && !charge.amount.is_zero();
                 ProviderResponse::Charge { payment: charge.key, lease, said, test }
             }
@@ -186,7 +189,7 @@ impl Worker {
             return Ok(if outcome == ChargeOutcome::Voided { ChargeOutcome::unavailable() } else { outcome });
         }
         if !payment_method::has_page(&charge.method) {
-            provider.charge(charge).await
+            provider.charge(&rounding::charge(&self.database, &**provider, charge).await?).await
         } else if [HOSTED, provider.name()].contains(&charge.method.as_str()) {
             hosted::read_page(self, provider, charge).await
         } else {
@@ -204,7 +207,11 @@ impl Worker {
         if self.is_left_from_test_mode(provider, reversal.charge).await? {
             return Ok(ReversalOutcome::Reversed { reference: "test payment".to_owned() });
         }
-        let outcome = provider.refund(reversal).await?;
+        let rounded = Box::pin(rounding::refund(&self.database, &**provider, reversal)).await?;
+        if rounded.amount.is_zero() {
+            return Ok(ReversalOutcome::Reversed { reference: "rounded to zero".to_owned() });
+        }
+        let outcome = provider.refund(&rounded).await?;
         if matches!(outcome, ReversalOutcome::Refused { .. }) {
             checks::check(self, provider, reversal.charge, reversal.amount.currency()).await?;
         }
@@ -271,6 +278,10 @@ impl Worker {
         let names = self.providers().names();
         let rows = i64::try_from(limit).unwrap_or(i64::MAX);
         let payments = repository::claim_payments(&db, rows, lease, self.config.lease, &names).await?;
+        let mut is_test = HashMap::new();
+        for (_, payment) in payments.iter().filter(|(_, payment)| payment.in_account) {
+            is_test.extend(repository::is_of_test_order(&db, payment).await?.map(|test| (payment.id, test)));
+        }
         let mut calls: Vec<_> =
             payments.into_iter().filter_map(|(name, payment)| Some((name, call_of(payment)?))).collect();
         let rows = i64::try_from(limit - calls.len()).unwrap_or(i64::MAX);
@@ -283,7 +294,17 @@ impl Worker {
             self.connections.refresh(&db).await?;
         }
         let providers = self.providers();
-        Ok(calls.into_iter().filter_map(|(name, call)| Some((Arc::clone(providers.named(&name)?), call))).collect())
+        let with_provider = |(name, call): (String, Call)| {
+            let provider = Arc::clone(providers.named(&name)?);
+            // The provider's mode may have changed since the payment was stored.
+            let would_mix = |charge: &Charge| is_test.get(&charge.key) == Some(&provider.moves_real_money());
+            let call = match call {
+                Call::Charge(charge) if !charge.amount.is_zero() && would_mix(&charge) => Call::Void(charge),
+                call => call,
+            };
+            Some((provider, call))
+        };
+        Ok(calls.into_iter().filter_map(with_provider).collect())
     }
 }
 

@@ -1,6 +1,6 @@
 //! Payments that wait for the shopper: hosted payment pages and bank transfers. Also the provider's status.
 
-use events::{Money, OrderId};
+use events::{Currency, Money, OrderId};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use utoipa::ToSchema;
@@ -9,6 +9,9 @@ use crate::{Payment, PaymentsClient};
 
 /// Provider name of a bank transfer, which staff confirm and refund by hand.
 pub const MANUAL_PROVIDER: &str = "manual";
+
+/// Failure code of a payment whose page was closed unpaid by [`HostedPaymentsApi::close_payment_page`].
+pub const BACK_TO_CART: &str = "BACK_TO_CART";
 
 /// Maximum number of payments that [`HostedPaymentsApi::refunds_due`] returns.
 pub const MAX_REFUNDS_DUE: usize = 100;
@@ -20,6 +23,10 @@ pub trait HostedPaymentsApi: Send + Sync {
     // Open to any caller; contains no secret.
     #[get("/payment-provider", public)]
     async fn provider_status(&self, caller: &Caller) -> Result<ProviderStatus, Error>;
+
+    /// List the payment methods whose provider has a minimum charge, or refuses some currencies.
+    #[get("/payment-provider/minimum-charges", public)]
+    async fn minimum_charges(&self, caller: &Caller) -> Result<Vec<MinimumCharges>, Error>;
 
     /// Test the connection to Stripe: create a Checkout Session and expire it ({access}). Moves no money.
     // Errors: 401; 403 without SETTINGS_WRITE; 404 `stripe_not_configured`; 409 `stripe_connection_failed`.
@@ -34,19 +41,30 @@ pub trait HostedPaymentsApi: Send + Sync {
     #[post("/order-payments/{order_id}/check", signed_in, ignores_key)]
     async fn check_payment(&self, caller: &Caller, #[param(Uuid)] order_id: OrderId) -> Result<Payment, Error>;
 
+    /// Close the page of an order's checkout payment, if it is open. The order is then cancelled, unless the provider
+    /// reports the page as paid. Another customer's order needs REFUNDS_WRITE.
+    #[post("/order-payments/{order_id}/close-page", signed_in, ignores_key)]
+    async fn close_payment_page(&self, caller: &Caller, #[param(Uuid)] order_id: OrderId) -> Result<(), Error>;
+
     /// Record money that arrived for an order, by transfer or in cash ({access}). If the order has ended, its refund becomes
     /// due.
     // If the order was cancelled or has expired, the amount becomes `Payment::refund_due`. Repeating it has no effect.
     // Errors: 401; 403 without ORDERS_WRITE; 404 `payment_not_found`; 409 `payment_not_manual`; 422 for an invalid
     // note.
     #[post("/order-payments/{order_id}/mark-paid", staff(OrdersWrite),
-        errors(409 = "The order is paid online and has no balance due, or `balance_changed`"))]
+        errors(409 = "The order is paid online and has no balance due, `balance_changed` or `test_order`"))]
     async fn mark_paid(
         &self,
         caller: &Caller,
         #[param(Uuid)] order_id: OrderId,
         request: MarkPaid,
     ) -> Result<Payment, Error>;
+
+    /// Mark an order's payments, and the gift cards that it issued, as tests ({access}). This is the first step of
+    /// `POST /orders/{id}/mark-as-test`. Returns the checkout payment.
+    #[post("/order-payments/{order_id}/mark-as-test", staff(RefundsWrite),
+        errors(409 = "`real_payment`, `payment_open` or `gift_card_spent`"))]
+    async fn mark_payments_as_test(&self, caller: &Caller, #[param(Uuid)] order_id: OrderId) -> Result<Payment, Error>;
 
     /// List the oldest 100 bank transfers that staff must send back ({access}).
     // Errors: 401; 403 without REFUNDS_READ.
@@ -87,6 +105,19 @@ pub struct ProviderStatus {
     pub paypal: Option<crate::paypal::PayPalStatus>,
     /// Whether the shop's URL is known. Otherwise Stripe sends shoppers back to a loopback address.
     pub return_url_set: bool,
+}
+
+/// The smallest amounts that a payment method's provider charges.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct MinimumCharges {
+    /// The payment method. `hosted` also stands for card tokens.
+    pub payment_method: String,
+    /// One amount for each currency.
+    pub amounts: Vec<Money>,
+    /// The currencies that the provider does not take at all; absent if it takes all.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(value_type = Vec<String>)]
+    pub refused_currencies: Vec<Currency>,
 }
 
 /// Stripe's settings, without secrets.

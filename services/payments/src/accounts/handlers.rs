@@ -13,9 +13,10 @@ use super::model::Stage;
 use super::repository::Locked;
 use crate::handlers::not_found;
 use crate::hosted::not_manual;
+use crate::lifecycle::live;
 use crate::repository::{StoreError, shown};
 use crate::worker::Worker;
-use crate::{Payments, Providers};
+use crate::{Payments, protection};
 
 /// An order with this many payments gets no further page.
 const MAX_PAGES: usize = 100;
@@ -29,6 +30,7 @@ impl AccountsApi for Payments {
         if !payment_method::has_page(&request.payment_method) {
             return Err(Error::invalid("payment_method", "invalid", "payment_method must be `hosted` or `paypal`"));
         }
+        request.shipping_address.iter().try_for_each(service::validate)?;
         let operation = idempotency::Operation::new(PaymentsClient::PAY_BALANCE, caller, None, &(order_id, &request))?;
         let worker = Arc::clone(&self.worker);
         idempotency::write(&self.database, operation, move |tx| {
@@ -40,6 +42,11 @@ impl AccountsApi for Payments {
                 locked.account.review().map_err(StoreError::from)?;
                 let id = start_page(&worker, &mut locked, &request.payment_method)?;
                 locked.save(tx, &worker.providers()).await?;
+                if let Some(address) = &request.shipping_address
+                    && payment_method::protects_sellers(&request.payment_method)
+                {
+                    protection::store_address(tx, id, address).await?;
+                }
                 tx.after_commit(move || worker.nudge());
                 shown::payment_by_id(tx, id, owner).await?.ok_or_else(not_found)
             })
@@ -50,7 +57,6 @@ impl AccountsApi for Payments {
 
 /// Returns the payment on whose page the balance of a reviewed account can be paid, which it adds if necessary.
 pub(super) fn start_page(worker: &Worker, locked: &mut Locked, method: &str) -> Result<PaymentId, Error> {
-    let is_test = locked.owner().test;
     let account = &mut locked.account;
     let due = account.due().map_err(StoreError::from)?;
     if due.is_zero() || account.stage != Stage::Accepted {
@@ -65,15 +71,10 @@ pub(super) fn start_page(worker: &Worker, locked: &mut Locked, method: &str) -> 
     if let Some(page) = account.open_page().filter(|page| page.method() == method) {
         return Ok(page.id);
     }
-    // Real and test money do not mix, but a shop that is not live can try a page after a transfer or cash.
-    let is_manual =
-        account.payments.iter().all(|it| it.is_manual() || it.bill.as_ref().is_none_or(|bill| bill.captured.is_zero()));
-    let may_be_test = is_test || is_manual && worker.config.shop.loaded().is_some_and(|shop| !shop.live);
-    if !worker
-        .providers()
-        .for_method(method)
-        .is_some_and(|provider| if provider.moves_real_money() { !is_test } else { may_be_test })
-    {
+    // Real and test money do not mix.
+    if !worker.providers().for_method(method).is_some_and(|provider| {
+        provider.moves_real_money() != account.is_test() && provider.amount_step(due.currency()).is_some()
+    }) {
         return Err(Error::conflict(
             "payment_method_unavailable",
             "this payment method is not available; choose another one",
@@ -89,7 +90,7 @@ pub(super) fn start_page(worker: &Worker, locked: &mut Locked, method: &str) -> 
 /// Records money that staff received for an order. Returns its payment, or `None` if nothing was left to record.
 pub(crate) async fn record_money(
     tx: &Transaction,
-    providers: &Providers,
+    worker: &Worker,
     caller: &Caller,
     order_id: OrderId,
     request: &MarkPaid,
@@ -117,6 +118,12 @@ pub(crate) async fn record_money(
     let Some(amount) = request.amount.or(account.unrecorded()).or((!due.is_zero()).then_some(due)) else {
         return Ok(None);
     };
+    if account.is_test() && live::is_live_on(tx, &worker.config.shop).await? {
+        return Err(Error::conflict(
+            "test_order",
+            "a live shop records no money for a test order; cancel it, and enter a paid draft order instead",
+        ));
+    }
     if amount.currency() != due.currency() || amount.minor() <= 0 {
         return Err(Error::invalid("amount", "invalid", format!("amount must be above 0, in {}", due.currency())));
     }
@@ -133,7 +140,7 @@ pub(crate) async fn record_money(
         }
         account.accept();
     }
-    locked.save(tx, providers).await?;
+    locked.save(tx, &worker.providers()).await?;
     Ok(Some(id))
 }
 

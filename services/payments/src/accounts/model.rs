@@ -1,7 +1,7 @@
 //! The account of an order: its balance, and the decisions that involve all its payments. No I/O.
 
 use events::payment_method::{self, BANK_TRANSFER, GIFT_CARD};
-use events::{EventId, GiftCardLine, ItemRefundRequested, Money, MoneyError, PaymentId, RefundDestination, RefundId};
+use events::{EventId, ItemRefundRequested, Money, MoneyError, PaymentId, RefundDestination, RefundId};
 use payments_client::{PaymentStatus, RefundStatus};
 use uuid::Uuid;
 
@@ -82,6 +82,11 @@ impl Account {
         &self.payments[0]
     }
 
+    /// Returns whether this is a test order. Its first money decides that, unless staff have marked it.
+    pub fn is_test(&self) -> bool {
+        self.checkout().test || self.payments.iter().any(|payment| payment.test && !payment.has_failed())
+    }
+
     /// Returns the sum of all captures.
     pub fn captured(&self) -> Result<Money, MoneyError> {
         Money::sum(self.billed.currency(), self.payments.iter().flat_map(|it| &it.bill).map(|bill| bill.captured))
@@ -109,21 +114,6 @@ impl Account {
             let requested_by = checkout.requested_by.filter(|_| has_failed)?;
             Some(RefundRequest { requested_by, reason: "order_failed".to_owned() })
         })
-    }
-
-    /// Returns whether the gift cards that the order sold lose their balance: it has ended, or a chargeback or plain refund
-    /// took a whole payment and the others do not cover them.
-    pub fn revokes(&self, sold: &[GiftCardLine]) -> bool {
-        let kept: i64 =
-            self.payments.iter().flat_map(|it| &it.bill).map(|it| it.captured.minor() - it.promised.minor()).sum();
-        let value: i64 = sold.iter().map(|line| line.value.minor() * i64::from(line.quantity)).sum();
-        let mut plain = self
-            .refunds
-            .iter()
-            .filter(|it| it.part_of.is_none() && !it.overpayment && it.status != RefundStatus::Failed);
-        let lost_one =
-            plain.any(|refund| self.payments.iter().any(|it| it.id == refund.payment_id && it.is_all_promised()));
-        self.ending().is_some() || kept == 0 || lost_one && kept < value
     }
 
     /// Takes note of the order's total. It only grows, so a late or repeated report changes nothing.
@@ -169,9 +159,11 @@ impl Account {
         let checkout = self.checkout();
         let method = if checkout.is_manual() { checkout.method() } else { BANK_TRANSFER }.to_owned();
         let completes = self.unrecorded().is_some_and(|expected| amount.minor() >= expected.minor());
+        let test = self.is_test();
         let payment = if completes { &mut self.payments[0] } else { self.add(id, &method, amount) };
         payment.resize(amount);
         payment.receive(MARKED_PAID.to_owned());
+        payment.test = test;
         payment.id
     }
 
@@ -180,6 +172,10 @@ impl Account {
         if self.stage == Stage::Awaiting && self.ending().is_none() {
             self.stage = Stage::Accepted;
             self.effects.push(Effect::Accept);
+            // The money of a paid draft does not pass through `record`.
+            if self.checkout().is_manual() && self.checkout().is_settled() {
+                self.payments[0].test = self.is_test();
+            }
         }
     }
 

@@ -12,8 +12,8 @@ use payments_client::accounts::{Credit, OrderAccount};
 use tokio_postgres::types::Json;
 
 use super::model::{Account, Effect, Stage};
-use crate::gift_cards::{self, Owner};
-use crate::model::{Failure, Payment};
+use crate::gift_cards::{self, Owner, cover};
+use crate::model::{Failure, Payment, STORE_CREDIT};
 use crate::repository::{self, StoreError};
 use crate::{Providers, SERVICE, announce};
 
@@ -42,6 +42,7 @@ database::statements! {
          WHERE id = $1";
     MARK_REVIEWED = "UPDATE payments SET in_account = true, needs_review = false
          WHERE id = ANY($1) AND (needs_review OR NOT in_account)";
+    MARK_AS_TEST = "UPDATE payments SET test = true, updated_at = now() WHERE id = ANY($1) AND test IS NOT TRUE";
     TO_REVIEW = "SELECT id, coalesce(order_id, added_to) AS order_id FROM payments
          WHERE needs_review AND id > $1 ORDER BY id LIMIT 100";
 }
@@ -113,11 +114,7 @@ impl Locked {
     /// Returns the order as the owner of new gift cards.
     pub fn owner(&self) -> Owner {
         let Payment { order_id, user_id, .. } = *self.account.checkout();
-        Owner {
-            order_id,
-            user_id,
-            test: self.account.payments.iter().any(|payment| payment.test && !payment.has_failed()),
-        }
+        Owner { order_id, user_id, test: self.account.is_test() }
     }
 
     /// Adds an event for [`Locked::save`] to publish.
@@ -132,13 +129,11 @@ impl Locked {
         self.account.review()?;
         self.announce()?;
         let owner = self.owner();
-        if !self.gift_cards_sold.is_empty() && self.account.stage == Stage::Accepted {
-            if self.loaded.stage == Stage::Awaiting {
-                for issued in gift_cards::issue_sold(tx, &owner, &self.gift_cards_sold).await? {
-                    self.publish(&issued, None);
-                }
-            } else if self.account.revokes(&self.gift_cards_sold) {
-                gift_cards::withdraw_all(tx, owner.order_id).await?;
+        if !self.gift_cards_sold.is_empty()
+            && (self.loaded.stage, self.account.stage) == (Stage::Awaiting, Stage::Accepted)
+        {
+            for issued in gift_cards::issue_sold(tx, &owner, &self.gift_cards_sold).await? {
+                self.publish(&issued, None);
             }
         }
         tx.all(&self.commands(providers)?).await?;
@@ -151,8 +146,10 @@ impl Locked {
         let ended =
             account.refunds.iter().filter(|it| it.status != RefundStatus::Pending && !loaded.refunds.contains(it));
         repository::save_refunds(tx, &Vec::from_iter(ended.cloned())).await?;
-        if !self.gift_cards_sold.is_empty() && loaded.stage == Stage::Accepted {
-            gift_cards::withdraw_unpaid(tx, owner.order_id).await?;
+        let has_credit = account.refunds.iter().any(|refund| refund.provider_ref.as_deref() == Some(STORE_CREDIT));
+        if account.stage == Stage::Accepted && (has_credit || !self.gift_cards_sold.is_empty()) {
+            Box::pin(cover::settle(tx, owner.order_id)).await?;
+            cover::settle_funders(tx, owner.order_id).await?;
         }
         let ids: Vec<PaymentId> = account.payments.iter().map(|payment| payment.id).collect();
         tx.execute(MARK_REVIEWED, &[&ids]).await?;
@@ -237,6 +234,12 @@ impl Locked {
         }));
         Ok(commands)
     }
+}
+
+/// Marks the payments of a locked account as tests. Returns whether that changed any.
+pub(super) async fn mark_as_test(tx: &Transaction, account: &Account) -> Result<bool, StoreError> {
+    let ids: Vec<PaymentId> = account.payments.iter().map(|payment| payment.id).collect();
+    Ok(tx.execute(MARK_AS_TEST, &[&ids]).await? > 0)
 }
 
 pub(super) async fn has_credit(db: &Connection, id: RefundId) -> Result<bool, StoreError> {

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use database::{Connection, Row, Transaction};
-use events::{Currency, GiftCardId, Money, OrderId, PaymentId, UserId};
+use events::{GiftCardId, Money, OrderId, PaymentId, UserId};
 use payments_client::UnknownStatus;
 use payments_client::gift_cards::{
     GiftCard, GiftCardCode, GiftCardSource, GiftCardTotals, GiftCardTransaction, GiftCardTransactionKind,
@@ -25,8 +25,8 @@ use crate::repository::StoreError;
 macro_rules! cards_where {
     ($rest:literal) => {
         concat!(
-            "SELECT id, seed, last_characters, source, currency, amount, balance, test, disabled, revoked, order_id,
-                product_id, note, created_at FROM gift_cards WHERE ",
+            "SELECT id, seed, last_characters, source, currency, amount, balance, test, disabled OR revoked AS disabled,
+                revoked, order_id, product_id, note, created_at FROM gift_cards WHERE ",
             $rest
         )
     };
@@ -40,37 +40,33 @@ database::statements! {
         AND ($2::text IS NULL OR last_characters = $3 OR strpos(lower(note), lower($2)) > 0) ORDER BY id DESC LIMIT $4");
     ANY_CARD = "SELECT EXISTS (SELECT FROM gift_cards WHERE NOT test OR $1) AS issued";
     LOCK_CARDS = cards_where!("id = ANY($1) ORDER BY id FOR NO KEY UPDATE");
-    LOCK_SOLD_CARDS = cards_where!("order_id = $1 AND source = 'sold' ORDER BY id FOR NO KEY UPDATE");
+    LOCK_CARDS_OF_ORDER = cards_where!("order_id = $1 ORDER BY id FOR NO KEY UPDATE");
     LOCK_DEBITED_CARD = cards_where!("id = (SELECT gift_card_id FROM gift_card_entries WHERE id = $1) FOR NO KEY UPDATE");
     INSERT_CARD = "INSERT INTO gift_cards
             (id, seed, last_characters, source, currency, amount, test, order_id, user_id, product_id, note)
         VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, nullif($11, ''))";
     UPDATE_CARD = "UPDATE gift_cards SET disabled = coalesce($2, disabled), note = nullif(coalesce($3, note), '')
         WHERE id = $1";
-    REVOKE_SOLD_CARDS = "UPDATE gift_cards SET revoked = true, disabled = true
-        WHERE order_id = $1 AND source = 'sold' AND NOT revoked";
+    BLOCK_SOLD_CARDS = "UPDATE gift_cards SET blocked_until = now() + interval '1 minute' WHERE order_id = $1 AND source = 'sold'";
+    BLOCKED_CARDS = "SELECT id FROM gift_cards c WHERE id = ANY($1) AND source = 'sold'
+        AND (blocked_until > coalesce(to_timestamp($2::bigint), now())
+            OR (SELECT refund_requested_by IS NOT NULL FROM payments WHERE order_id = c.order_id))";
+    MARK_UNSPENT_AS_TEST = "UPDATE gift_cards SET test = true WHERE id = ANY($1) AND (
+        SELECT coalesce(sum(amount), 0) FROM gift_card_entries
+        WHERE gift_card_id = ANY($1) AND kind IN ('spent', 'refunded') AND cause IS NULL) >= 0";
     INSERT_CODE = "INSERT INTO gift_card_codes (hash, gift_card_id) VALUES ($1, $2) ON CONFLICT (hash) DO NOTHING";
     /// The only statement that changes a balance.
     POST_ENTRY = "WITH entry AS (
-            INSERT INTO gift_card_entries (id, gift_card_id, kind, amount, order_id, order_amount)
-            VALUES ($1, $2, $3, $4, $5, $6::numeric * sign($4::numeric)))
+            INSERT INTO gift_card_entries (id, gift_card_id, kind, amount, order_id, order_amount, cause)
+            VALUES ($1, $2, $3, $4, $5, $6::numeric * sign($4::numeric), $7))
         UPDATE gift_cards SET balance = balance + $4 WHERE id = $2";
     LATEST_ENTRIES = "SELECT card, kind, amount, order_id, created_at FROM unnest($1::uuid[]) AS wanted (card)
         CROSS JOIN LATERAL (
             SELECT kind, amount, order_id, created_at FROM gift_card_entries WHERE gift_card_id = wanted.card
             ORDER BY created_at DESC LIMIT 100) AS latest
         ORDER BY created_at";
-    /// An entry without an order is a correction by a restore.
-    WITHDRAWN = "SELECT coalesce(-sum(amount), 0) AS withdrawn FROM gift_card_entries
-        WHERE gift_card_id = ANY($1) AND kind = 'withdrawn' AND order_id IS NOT NULL";
-    /// An overpayment whose refund was refused belongs to the customer.
-    KEPT = "SELECT sum(captured - promised - (
-            SELECT coalesce(sum(r.amount), 0) FROM refunds r
-            WHERE r.payment_id = p.id AND r.overpayment AND r.status = 'failed')) AS kept
-        FROM payments p WHERE (order_id = $1 OR added_to = $1)
-            AND EXISTS (SELECT FROM accounts a WHERE a.order_id = $1 AND a.stage = 'accepted')";
-    PURCHASE_OF_DEBITED_CARD = "SELECT order_id FROM gift_cards
-        WHERE id = (SELECT gift_card_id FROM gift_card_entries WHERE id = $1) AND source = 'sold'";
+    ORDER_OF_DEBITED_CARD = "SELECT order_id FROM gift_cards
+        WHERE id = (SELECT gift_card_id FROM gift_card_entries WHERE id = $1)";
     DEBIT = "SELECT order_id, EXISTS (SELECT FROM gift_card_entries WHERE id = $2) AS has_refund, debited, refundable,
             greatest(0, coalesce(order_amount, amount) + refundable + (
                 SELECT sum(amount) FROM refunds
@@ -155,8 +151,8 @@ pub(crate) async fn lock(tx: &Transaction, ids: &[GiftCardId]) -> Result<Vec<Car
     tx.query(LOCK_CARDS, &[&ids]).await?.iter().map(card).collect()
 }
 
-pub(super) async fn lock_sold(tx: &Transaction, order_id: OrderId) -> Result<Vec<Card>, StoreError> {
-    tx.query(LOCK_SOLD_CARDS, &[&order_id]).await?.iter().map(card).collect()
+pub(super) async fn lock_of_order(tx: &Transaction, order_id: OrderId) -> Result<Vec<Card>, StoreError> {
+    tx.query(LOCK_CARDS_OF_ORDER, &[&order_id]).await?.iter().map(card).collect()
 }
 
 pub(super) async fn lock_debited(tx: &Transaction, payment_id: PaymentId) -> Result<Option<Card>, StoreError> {
@@ -187,6 +183,7 @@ pub(super) async fn issue(tx: &Transaction, new: &NewCard, key: Uuid) -> Result<
             kind: GiftCardTransactionKind::Issued,
             amount: new.amount,
             order_amount: None,
+            cause: None,
             order_id,
         }],
     )
@@ -199,9 +196,28 @@ pub(super) async fn update(tx: &Transaction, id: GiftCardId, changes: &UpdateGif
     Ok(())
 }
 
-pub(super) async fn revoke_sold(tx: &Transaction, order_id: OrderId) -> Result<(), StoreError> {
-    tx.execute(REVOKE_SOLD_CARDS, &[&order_id]).await?;
+pub(super) async fn block_sold(tx: &Transaction, order_id: OrderId) -> Result<(), StoreError> {
+    lock_of_order(tx, order_id).await?;
+    tx.execute(BLOCK_SOLD_CARDS, &[&order_id]).await?;
     Ok(())
+}
+
+/// Returns the cards that an order cannot spend, because their purchase is being cancelled. The order's own time counts,
+/// so that a backlog of payment requests does not outlast a block.
+pub(super) async fn blocked(
+    db: &Connection,
+    cards: &[GiftCardId],
+    order_id: OrderId,
+) -> Result<Vec<GiftCardId>, StoreError> {
+    if cards.is_empty() {
+        return Ok(Vec::new());
+    }
+    let placed_at_s = order_id.uuid().get_timestamp().map(|at| at.to_unix().0.cast_signed());
+    Ok(db.query(BLOCKED_CARDS, &[&cards, &placed_at_s]).await?.iter().map(|row| row.get("id")).collect())
+}
+
+pub(super) async fn mark_unspent_as_test(tx: &Transaction, ids: &[GiftCardId]) -> Result<bool, StoreError> {
+    Ok(tx.execute(MARK_UNSPENT_AS_TEST, &[&ids]).await? > 0)
 }
 
 pub(super) async fn add_code(tx: &Transaction, id: GiftCardId, code: &GiftCardCode) -> Result<(), StoreError> {
@@ -219,7 +235,8 @@ pub(super) async fn post(tx: &Transaction, entries: &[Entry]) -> Result<(), Stor
             GiftCardTransactionKind::Refunded => ("refunded", amount),
             GiftCardTransactionKind::Withdrawn => ("withdrawn", -amount),
         };
-        tx.execute(POST_ENTRY, &[&entry.id, &entry.card, &kind, &change, &entry.order_id, &order_amount]).await?;
+        tx.execute(POST_ENTRY, &[&entry.id, &entry.card, &kind, &change, &entry.order_id, &order_amount, &entry.cause])
+            .await?;
     }
     Ok(())
 }
@@ -239,21 +256,9 @@ pub(super) async fn add_transactions(db: &Connection, cards: &mut [GiftCard]) ->
     Ok(())
 }
 
-/// Returns the sum that refunds have withdrawn from these cards.
-pub(super) async fn withdrawn(db: &Connection, cards: &[&Card], currency: Currency) -> Result<Money, StoreError> {
-    let ids: Vec<GiftCardId> = cards.iter().map(|card| card.shown.id).collect();
-    Ok(Money::from_decimal(db.query_one(WITHDRAWN, &[&ids]).await?.get("withdrawn"), currency)?)
-}
-
-/// Returns an order's captures less its refunds; `None` if its payments are gone, as a card outlives them.
-pub(super) async fn kept(db: &Connection, order_id: OrderId, currency: Currency) -> Result<Option<Money>, StoreError> {
-    let kept: Option<Decimal> = db.query_one(KEPT, &[&order_id]).await?.get("kept");
-    Ok(kept.map(|kept| Money::from_decimal(kept, currency)).transpose()?)
-}
-
-/// Returns the order that bought the card which made a payment.
-pub(super) async fn purchase_of_debited(db: &Connection, payment_id: PaymentId) -> Result<Option<OrderId>, StoreError> {
-    Ok(db.query_opt(PURCHASE_OF_DEBITED_CARD, &[&payment_id]).await?.and_then(|row| row.get("order_id")))
+/// Returns the order that issued the card which made a payment.
+pub(super) async fn order_of_debited(db: &Connection, payment_id: PaymentId) -> Result<Option<OrderId>, StoreError> {
+    Ok(db.query_opt(ORDER_OF_DEBITED_CARD, &[&payment_id]).await?.and_then(|row| row.get("order_id")))
 }
 
 /// Returns the debits of an unpaid order, which a restore has kept. The amount is negative if one was refunded.

@@ -1,12 +1,13 @@
 //! Implementation of [`HostedPaymentsApi`].
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use database::audit::{self, Action, Operator, Subject};
 use database::{Transaction, outbox};
-use events::{OrderId, PaymentId, payment_method};
+use events::{Currency, OrderId, PaymentId, payment_method};
 use payments_client::hosted::{
-    HostedPaymentsApi, MarkPaid, ProviderStatus, TestPage, check_token, test_page_not_found,
+    HostedPaymentsApi, MarkPaid, MinimumCharges, ProviderStatus, TestPage, check_token, test_page_not_found,
 };
 use payments_client::{Payment, PaymentsClient};
 use service::{Caller, Error, Permission, async_methods, idempotency};
@@ -20,6 +21,7 @@ use crate::repository::{lock_payments_of_orders, save_payments, shown};
 use crate::{Payments, accounts, announce, test_provider};
 
 const MARK_PAID: Action = Action::named("payment.mark_paid");
+const MARK_AS_TEST: Action = Action::named("payment.mark_as_test");
 /// Least time between two reads that a shopper triggers, to protect the provider's rate limit.
 const CHECK_PAUSE: Duration = Duration::from_secs(1);
 
@@ -31,6 +33,20 @@ impl HostedPaymentsApi for Payments {
         let mut status = ProviderStatus { stripe: None, paypal: None, return_url_set };
         providers.offered().for_each(|provider| provider.describe(&mut status));
         Ok(status)
+    }
+
+    async fn minimum_charges(&self, _: &Caller) -> Result<Vec<MinimumCharges>, Error> {
+        let providers = self.worker.providers();
+        let named = providers.offered().map(|provider| provider.name()).filter(|name| payment_method::has_page(name));
+        let minimums = |method: &str| {
+            let provider = providers.for_method(method)?;
+            let amounts: Vec<_> = Currency::current().filter_map(|it| provider.minimum_charge(it)).collect();
+            let refused_currencies: Vec<_> =
+                Currency::current().filter(|it| provider.amount_step(*it).is_none()).collect();
+            let has_rules = !amounts.is_empty() || !refused_currencies.is_empty();
+            has_rules.then(|| MinimumCharges { payment_method: method.to_owned(), amounts, refused_currencies })
+        };
+        Ok(named.chain([payment_method::HOSTED]).filter_map(minimums).collect())
     }
 
     async fn test_provider_connection(&self, _caller: &Caller) -> Result<(), Error> {
@@ -51,6 +67,17 @@ impl HostedPaymentsApi for Payments {
         payments.into_iter().next().ok_or_else(not_found)
     }
 
+    async fn close_payment_page(&self, caller: &Caller, order_id: OrderId) -> Result<(), Error> {
+        let owner = caller.owner_filter(Permission::RefundsWrite)?;
+        let mut payments = self.by_order.find(order_id).await?.into_iter().flatten();
+        let checkout = payments.next().and_then(|payment| shown::visible(payment, owner)).ok_or_else(not_found)?;
+        let has_page = payment_method::has_page(&checkout.payment_method);
+        if has_page && repository::close_for_cart(&self.database, checkout.id).await? {
+            read_soon(&self.worker, checkout.id, Duration::ZERO).await?;
+        }
+        Ok(())
+    }
+
     async fn mark_paid(&self, caller: &Caller, order_id: OrderId, request: MarkPaid) -> Result<Payment, Error> {
         if request.note.as_ref().is_some_and(|note| note.chars().count() > MAX_REASON_CHARS) {
             return Err(Error::invalid("note", "too_long", "note must be at most 500 characters"));
@@ -58,24 +85,42 @@ impl HostedPaymentsApi for Payments {
         let reason = request.note.clone().filter(|note| !note.trim().is_empty());
         let operator = Operator { actor: caller.actor()?, reason };
         let operation = idempotency::Operation::new(PaymentsClient::MARK_PAID, caller, None, &(order_id, &request))?;
-        let (providers, caller) = (self.worker.providers(), caller.clone());
+        let (worker, caller) = (Arc::clone(&self.worker), caller.clone());
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 // The row lock decides a race with the order's cancellation or expiry.
                 let mut payment = lock_payments_of_orders(tx, &[order_id]).await?.pop().ok_or_else(not_found)?;
                 let expected = payment.bill.as_ref().ok_or_else(not_found)?.amount;
                 let mut amounts = request.amount.iter().chain(&request.expected_balance_due);
-                let recorded =
-                    if !payment.in_account && amounts.all(|amount| *amount == expected && !payment.is_settled()) {
-                        record_transfer(tx, &mut payment).await?
-                    } else {
-                        accounts::record_money(tx, &providers, &caller, order_id, &request).await?
-                    };
+                let recorded = if !payment.in_account
+                    && !payment.test
+                    && amounts.all(|amount| *amount == expected && !payment.is_settled())
+                {
+                    record_transfer(tx, &mut payment).await?
+                } else {
+                    accounts::record_money(tx, &worker, &caller, order_id, &request).await?
+                };
                 if let Some(id) = recorded {
                     let subject = Subject::of_saga(id.uuid(), payment.correlation_id);
                     audit::record(tx, &operator, MARK_PAID, &[subject], audit::Outcome::Done).await?;
                 }
                 shown::payment_by_id(tx, recorded.unwrap_or(payment.id), None).await?.ok_or_else(not_found)
+            })
+        })
+        .await
+    }
+
+    async fn mark_payments_as_test(&self, caller: &Caller, order_id: OrderId) -> Result<Payment, Error> {
+        let operator = Operator { actor: caller.actor()?, reason: None };
+        let operation = idempotency::Operation::new(PaymentsClient::MARK_PAYMENTS_AS_TEST, caller, None, &order_id)?;
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let (checkout, has_changed) = accounts::mark_as_test(tx, order_id).await?;
+                if has_changed {
+                    let subject = Subject::of_saga(checkout.id.uuid(), checkout.correlation_id);
+                    audit::record(tx, &operator, MARK_AS_TEST, &[subject], audit::Outcome::Done).await?;
+                }
+                shown::payment_by_id(tx, checkout.id, None).await?.ok_or_else(not_found)
             })
         })
         .await

@@ -3,12 +3,15 @@
 use std::collections::HashMap;
 
 use database::{Connection, Row};
-use events::{OrderId, PaymentId, RefundId, UserId};
+use events::{Money, OrderId, PaymentId, RefundId, UserId};
 use payments_client::hosted::MAX_REFUNDS_DUE;
+use payments_client::protection::PaymentNotice;
 use payments_client::{Dispute, RefundStatus};
+use rust_decimal::Decimal;
 
 use super::{StoreError, payment, refund};
 use crate::checks::disputes_of;
+use crate::notices;
 
 /// SQL condition for the payments for which [`crate::model::Payment::refund_due`] returns an amount. Each half of the
 /// union has a partial index.
@@ -16,7 +19,8 @@ macro_rules! has_refund_due {
     () => {
         "provider = 'manual' AND id = ANY(ARRAY(
              SELECT id FROM payments WHERE provider = 'manual' AND refund_requested_by IS NOT NULL AND promised < captured
-             UNION SELECT payment_id FROM refunds WHERE status = 'pending'))"
+             UNION SELECT payment_id FROM refunds WHERE status = 'pending'))
+         AND (payments.test AND (SELECT live FROM shop_mode)) IS NOT TRUE"
     };
 }
 
@@ -26,7 +30,9 @@ macro_rules! select_payments {
         concat!(
             "SELECT ",
             payment_columns!(),
-            ", provider, order_number, payment_url, method_used, created_at, updated_at,
+            ", provider, order_number, payment_url, method_used, created_at, updated_at, notices, provider_reason,
+                CASE WHEN refunded = 0 THEN rounding ELSE coalesce(rounding, 0) + (SELECT coalesce(sum(rounding), 0)
+                    FROM refunds WHERE payment_id = payments.id AND status = 'succeeded') END AS rounding,
                 EXISTS (SELECT FROM refunds WHERE payment_id = payments.id OFFSET 0)
                 OR EXISTS (SELECT FROM disputes WHERE payment_id = payments.id OFFSET 0) AS has_reversals
             FROM payments WHERE "
@@ -40,6 +46,11 @@ database::statements! {
     PAYMENT = concat!(select_payments!(), "id = $1 AND amount IS NOT NULL");
     COUNT_REFUNDS_DUE = concat!("SELECT count(*) FROM payments WHERE ", has_refund_due!());
     REFUNDS_DUE = concat!(select_payments!(), has_refund_due!(), " ORDER BY id LIMIT $1");
+    TO_REVIEW = concat!(select_payments!(), "id = ANY(ARRAY(
+             SELECT payment_id FROM disputes WHERE status IN ('inquiry', 'open')
+             UNION SELECT id FROM payments
+             WHERE status IN ('pending', 'authorized') AND notices && '{accept_at_provider,verify_account}'))
+         ORDER BY id LIMIT 20");
     REFUNDS_OF_PAYMENTS = concat!("SELECT ", refund_columns!(), ", created_at, updated_at
          FROM refunds WHERE payment_id = ANY($1) ORDER BY id");
     REFUND = concat!("SELECT ", refund_columns!(), ", created_at, updated_at FROM refunds WHERE id = $1");
@@ -78,7 +89,7 @@ async fn by_order(
     Ok(found)
 }
 
-/// Restricts a payment to what `owner` may see: only their own, and without the reasons of refunds. `None` is staff.
+/// Restricts a payment to what `owner` may see: only their own, without reasons and notices for staff. `None` is staff.
 pub(crate) fn visible(
     mut payment: payments_client::Payment,
     owner: Option<UserId>,
@@ -87,6 +98,8 @@ pub(crate) fn visible(
     for refund in &mut payment.refunds {
         (refund.reason, refund.failure_reason) = (String::new(), None);
     }
+    payment.notices.retain(|notice| *notice == PaymentNotice::ApproveAgain);
+    payment.provider_reason = None;
     (payment.user_id == owner).then_some(payment)
 }
 
@@ -104,6 +117,11 @@ pub(crate) async fn payment_by_id(
 pub(crate) async fn refunds_due(db: &Connection) -> Result<Vec<payments_client::Payment>, StoreError> {
     let limit = i64::try_from(MAX_REFUNDS_DUE).unwrap_or(i64::MAX);
     db.snapshot(Box::pin(async { all(db, &db.query(REFUNDS_DUE, &[&limit]).await?).await })).await
+}
+
+/// Loads the oldest payments that wait for the merchant at their provider.
+pub(crate) async fn to_review(db: &Connection) -> Result<Vec<payments_client::Payment>, StoreError> {
+    db.snapshot(Box::pin(async { all(db, &db.query(TO_REVIEW, &[]).await?).await })).await
 }
 
 /// Counts the bank transfers that staff must send back.
@@ -133,6 +151,9 @@ fn one(
     let processing = payment.processing && !payment.is_settled();
     let refund_due = payment.refund_due();
     let Some(bill) = payment.bill else { return Ok(None) };
+    let rounding =
+        row.get::<_, Option<Decimal>>("rounding").filter(|it| !it.is_zero() && bill.refunded != bill.captured);
+    let rounding = rounding.map(|it| Money::from_decimal(it, bill.amount.currency())).transpose()?;
     let (failure_code, failure_reason) = payment.failure.map(|failure| (failure.code, failure.reason)).unzip();
     Ok(Some(payments_client::Payment {
         id: payment.id,
@@ -155,6 +176,9 @@ fn one(
         refund_due,
         method_used: row.get("method_used"),
         processing,
+        notices: notices::of(row),
+        provider_reason: row.get("provider_reason"),
+        rounding,
         account: None,
         created_at: row.get("created_at"),
         updated_at: row.get("updated_at"),

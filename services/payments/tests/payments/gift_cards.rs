@@ -8,14 +8,14 @@ use payments_client::gift_cards::{
     CheckGiftCard, CreateGiftCard, GiftCard, GiftCardCode, GiftCardFilter, GiftCardPeriod, GiftCardWithCode,
     GiftCardsApi, ResolveGiftCards, UpdateGiftCard,
 };
-use payments_client::{CreateRefund, PaymentsApi};
+use payments_client::{CreateRefund, PaymentsApi, TakeBackRefund};
 use serde_json::{Value, json};
 use service::{IdempotencyKey, PageQuery, Role};
 use testkit::eventually;
 
 use crate::support::{Order, SOON, Shop, admin, caller, euro, fast_polling, test_provider};
 
-async fn create(shop: &Shop, amount: &str) -> GiftCardWithCode {
+pub async fn create(shop: &Shop, amount: &str) -> GiftCardWithCode {
     shop.service.create_gift_card(&admin(), CreateGiftCard { amount: euro(amount), note: None }).await.unwrap()
 }
 
@@ -30,7 +30,7 @@ async fn check(shop: &Shop, code: &str) -> String {
     result.map_or_else(|error| error.code.to_string(), |card| card.balance.amount())
 }
 
-async fn resolve(shop: &Shop, order: &Order, codes: &[&GiftCardCode]) -> Vec<GiftCardUse> {
+pub async fn resolve(shop: &Shop, order: &Order, codes: &[&GiftCardCode]) -> Vec<GiftCardUse> {
     let request = ResolveGiftCards { user_id: None, gift_card_codes: codes.iter().copied().cloned().collect() };
     shop.service.resolve_gift_cards(&caller(order.user, Role::User), request).await.unwrap()
 }
@@ -57,6 +57,29 @@ pub fn card_line(value: &str) -> Value {
 pub async fn balances(shop: &Shop, order: &Order) -> Vec<String> {
     let cards = shop.service.gift_cards_of_orders(&admin(), &[order.id]).await.unwrap();
     cards.iter().map(|card| card.balance.amount()).collect()
+}
+
+pub async fn wait_for_balances(shop: &Shop, order: &Order, expected: &[&str]) {
+    eventually(SOON, || async {
+        let left = balances(shop, order).await;
+        if left == expected { Ok(()) } else { Err(format!("{left:?}, not {expected:?}")) }
+    })
+    .await;
+}
+
+/// Resolves the first card of `issuer` for another order.
+pub async fn card_of(shop: &Shop, issuer: &Order, order: &Order) -> GiftCardUse {
+    let card = shop.service.gift_cards_of_orders(&admin(), &[issuer.id]).await.unwrap()[0].id;
+    resolve(shop, order, &[&shop.service.gift_card_code(&admin(), card).await.unwrap().code]).await[0]
+}
+
+/// Requests a refund by line with these fields.
+pub async fn refund_lines(shop: &Shop, order: &Order, mut fields: Value) {
+    (fields["order_id"], fields["refund_id"]) = (json!(order.id), json!(RefundId::new()));
+    (fields["reason"], fields["asked_by"]) = (json!("unwanted"), json!(UserId::new()));
+    let refund: ItemRefundRequested = serde_json::from_value(fields).unwrap();
+    shop.send(vec![Draft::new(&refund, 2, order.correlation, "orders")]).await;
+    shop.wait_until_idle().await;
 }
 
 fn plain_refund(amount: &str) -> CreateRefund {
@@ -171,12 +194,8 @@ async fn refunding_a_purchase_withdraws_only_unspent_value_and_cancelling_it_rev
 
     // The second refund would need the spent amount.
     for total in ["25", "50"] {
-        let refund = json!({"order_id": purchase.id, "refund_id": RefundId::new(),
-            "amount": euro("25"), "reason": "unwanted", "asked_by": UserId::new(),
-            "gift_cards_sold": [{"product_id": product, "total": euro(total)}]});
-        let refund: ItemRefundRequested = serde_json::from_value(refund).unwrap();
-        shop.send(vec![Draft::new(&refund, 2, purchase.correlation, "orders")]).await;
-        shop.wait_until_idle().await;
+        let lines = json!([{"product_id": product, "total": euro(total)}]);
+        refund_lines(&shop, &purchase, json!({"amount": euro("25"), "gift_cards_sold": lines})).await;
         assert_eq!(check(&shop, &code.0).await, "15.00");
         assert_eq!(report(&shop, -1, 0).await, Some([0, 50, 0, 10, 0, 25, 15]));
     }
@@ -230,4 +249,54 @@ async fn spent_value_is_not_refunded_and_if_it_was_refunded_elsewhere_it_never_r
     shop.request_refund(&spending).await;
     shop.wait_for_event(&spending, "PaymentRefunded", 2).await;
     assert_eq!(balances(&shop, &purchase).await, ["12.50"]);
+}
+
+#[tokio::test]
+async fn a_reverted_refund_gives_the_value_back_and_keeps_a_stolen_card_disabled() {
+    let (shop, order) = (Shop::open().await, Order::new("pm_card_visa", "62.50"));
+    pay(&shop, &order, &[], &[card_line("40"), card_line("10")]).await;
+    let cards = async || shop.service.gift_cards_of_orders(&admin(), &[order.id]).await.unwrap();
+    let disable = UpdateGiftCard { disabled: Some(true), note: None };
+    shop.service.update_gift_card(&admin(), cards().await[1].id, disable).await.unwrap();
+    let payment = shop.shown(&order).await.id;
+    for (amount, left, is_revoked) in [("50", ["10.00", "2.50"], false), ("62.50", ["0.00", "0.00"], true)] {
+        let made = CreateRefund { returned_elsewhere: true, ..plain_refund(amount) };
+        let refund = shop.service.refund(&admin(), payment, made).await.unwrap();
+        assert_eq!(balances(&shop, &order).await, left);
+        assert_eq!(cards().await[0].disabled, is_revoked);
+        let mistake = TakeBackRefund { reason: "never sent".to_owned() };
+        shop.service.take_back_refund(&admin(), payment, refund.id, mistake).await.unwrap();
+        assert_eq!(balances(&shop, &order).await, ["40.00", "10.00"]);
+        assert_eq!(Vec::from_iter(cards().await.iter().map(|card| card.disabled)), [false, true]);
+    }
+}
+
+#[tokio::test]
+async fn a_plain_refund_falls_on_unpaid_goods_before_the_card_and_a_later_edit_gives_nothing_back() {
+    let (shop, order) = (Shop::open().await, Order::new("pm_card_visa", "62.50"));
+    pay(&shop, &order, &[], &[card_line("50")]).await;
+    let payment = shop.shown(&order).await.id;
+    // An edit replaces goods of 10.00 with goods of 40.00.
+    refund_lines(&shop, &order, json!({"amount": euro("10"), "order_total": euro("102.50")})).await;
+    for (amount, left) in [("42.50", "50.00"), ("5", "45.00")] {
+        shop.service.refund(&admin(), payment, plain_refund(amount)).await.unwrap();
+        assert_eq!(balances(&shop, &order).await, [left]);
+    }
+    refund_lines(&shop, &order, json!({"amount": euro("1"), "order_total": euro("200")})).await;
+    assert_eq!(balances(&shop, &order).await, ["45.00"]);
+}
+
+#[tokio::test]
+async fn a_card_cannot_pay_while_its_purchase_is_being_cancelled() {
+    let (shop, purchase) = (Shop::open().await, Order::new("pm_card_visa", "50"));
+    pay(&shop, &purchase, &[], &[card_line("50")]).await;
+    let spend = async || {
+        let order = Order::new("gift_card", "10");
+        pay(&shop, &order, &[card_of(&shop, &purchase, &order).await], &[]).await
+    };
+    shop.service.block_gift_cards(&admin(), purchase.id).await.unwrap();
+    assert_eq!(spend().await, "PaymentFailed");
+    let expire = "UPDATE payments.gift_cards SET blocked_until = blocked_until - interval '2 minutes'";
+    shop.owner.batch_execute(expire).await.unwrap();
+    assert_eq!(spend().await, "PaymentProcessed", "the cancellation never came");
 }

@@ -9,6 +9,7 @@ mod gift_cards;
 mod hosted;
 mod http;
 mod item_refunds;
+mod modes;
 mod paypal;
 mod refunds;
 mod schema;
