@@ -4,5 +4,6 @@ mod connections;
 mod gift_card_emails;
 mod mixed_payments;
 pub mod paypal;
+mod settling;
 pub mod stripe;
 mod test_page;

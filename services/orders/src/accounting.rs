@@ -6,3 +6,4 @@ pub mod invoices;
 pub(crate) mod pruning;
 pub(crate) mod reconciliation;
 pub(crate) mod tax_report;
+pub(crate) mod test_orders;

@@ -107,7 +107,8 @@ const FAILURE_SOURCES: [&str; 8] = [
 const SAGA_NAMES: [&str; 3] = ["CANCELLATION", "FAILURE", "STUCK"];
 
 /// The gateway's other capitalised literals: the setup checklist's warnings, and a payment's failure code.
-const NOT_GRAPHQL_ERRORS: [&str; 32] = [
+const NOT_GRAPHQL_ERRORS: [&str; 33] = [
+    "AMOUNT_TOO_SMALL",
     "BACKUPS",
     "COUNTRY_KEPT_APART",
     "CURRENCY_WITHOUT_EXCHANGE_RATE",
@@ -151,13 +152,13 @@ const FAILURES: &[(&str, &str)] = &[
     ("AUTHENTICATION_REQUIRED", "The bank requires 3-D Secure, which needs the payment method `hosted`"),
     ("BACK_TO_CART", "The shopper left the payment page to change the cart; the order is cancelled"),
     ("EXPIRED", "The stock was not reserved, or the order not paid, before its deadline"),
-    ("PAYMENT_MODES_MIXED", "A real gift card was combined with a test payment, or the reverse"),
     ("GIFT_CARD_UNAVAILABLE", "A gift card was spent or disabled during the checkout"),
     ("INVALID_PAYMENT_METHOD", "The provider does not accept the payment method"),
     ("NOTHING_DUE", "A payment was closed because nothing was left to pay; its order does not fail"),
     ("ORDER_CALLED_OFF", "The order was cancelled before it was paid"),
     ("OUT_OF_STOCK", "A line has too little stock"),
     ("PAYMENT_DECLINED", "The bank or the provider declined the payment"),
+    ("PAYMENT_MODES_MIXED", "A real gift card was combined with a test payment, or the reverse"),
     ("PAYMENT_UNAVAILABLE", "The shop's account at the provider cannot take payments, or a live shop has none"),
     ("PRICE_CHANGED", "A price is now higher than the one in the cart"),
     ("PRODUCT_UNAVAILABLE", "A product was deleted or is a draft"),

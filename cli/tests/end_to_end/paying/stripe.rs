@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 use service::Role;
 use testkit::{MailServer, StripePeer};
 
+use super::settling;
 use crate::support::{Shop, client::http};
 use crate::surface::Log;
 
@@ -89,6 +90,14 @@ async fn an_order_is_paid_and_refunded_through_stripe() {
     let query = "query($id: ID!) { order(id: $id) { payments { status flags } } }";
     let payments = json!([{"status": "REFUNDED", "flags": ["REFUNDED_AT_PROVIDER"]}]);
     assert_eq!(shopper.graphql(query, json!({"id": order})).await["order"]["payments"], payments);
+
+    admin.turn_invoices_on().await;
+    let sticker = admin.create_product("Sticker", "0.30", 10).await;
+    let order = settling::a_gift_card_leaves_the_minimum_charge(&admin, &product).await;
+    assert_eq!(held(&stripe).await, 50);
+    settling::a_small_balance_is_waived(&admin, &order, &sticker).await;
+    settling::a_trial_order_becomes_a_test(&admin, &product, &sticker).await;
+    settling::a_real_gift_card_is_refused_with_a_test_key(&shop, &admin, &product).await;
 
     // Most shops expose only the gateway, so it forwards Stripe's webhooks.
     let forged =

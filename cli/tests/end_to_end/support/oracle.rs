@@ -66,8 +66,8 @@ const RULES: &[(&str, &str)] = &[
                      AND provider_ref NOT IN ('returned elsewhere', 'store credit'))) AS net
              FROM payments.payments p WHERE provider = 'gift_card' GROUP BY 1)
          SELECT c.id::text FROM payments.gift_cards c LEFT JOIN spent ON spent.card = c.id::text,
-         LATERAL (SELECT sum(amount) AS total, coalesce(sum(amount) FILTER (WHERE kind = 'withdrawn' OR is_lost), 0) AS withdrawn,
-                      coalesce(sum(amount - order_amount) FILTER (WHERE NOT is_lost), 0) AS converted
+         LATERAL (SELECT sum(amount) AS total, coalesce(sum(amount) FILTER (WHERE kind = 'withdrawn' OR cause IS NOT NULL OR is_lost), 0) AS withdrawn,
+                      coalesce(sum(amount - order_amount) FILTER (WHERE NOT is_lost AND kind <> 'withdrawn' AND cause IS NULL), 0) AS converted
                   FROM payments.gift_card_entries e, LATERAL (
                       SELECT kind IN ('spent', 'refunded') AND EXISTS (SELECT FROM users.setup WHERE restored_at > e.created_at)
                           AND NOT EXISTS (SELECT FROM payments.payments WHERE order_id = e.order_id) AS is_lost) restored
@@ -295,15 +295,19 @@ const RULES: &[(&str, &str)] = &[
     ),
     (
         "each succeeded refund of an invoiced order has one credit note with its amount and its tax",
-        "WITH due AS (
+        // Once an order is marked as a test, its documents add up to zero instead.
+        "WITH annulled AS (SELECT order_id FROM orders.invoices WHERE refund_id = order_id),
+         due AS (
              SELECT id, amount, tax FROM orders.order_refunds
-             WHERE succeeded_at IS NOT NULL AND failed_at IS NULL AND amount > 0
+             WHERE succeeded_at IS NOT NULL AND failed_at IS NULL AND amount > 0 AND order_id NOT IN (TABLE annulled)
                AND order_id IN (SELECT order_id FROM orders.invoices WHERE kind = 'invoice')),
          issued AS (
              SELECT refund_id AS id, total, tax FROM orders.invoices
-             WHERE kind = 'credit_note' AND order_id IN (SELECT order_id FROM orders.sales)
+             WHERE kind = 'credit_note' AND order_id IN (SELECT order_id FROM orders.sales) AND order_id NOT IN (TABLE annulled)
                AND refund_id NOT IN (SELECT refund_id FROM orders.invoices WHERE kind = 'correction'))
          SELECT id || ' has none' FROM (TABLE due EXCEPT ALL TABLE issued) missing
+         UNION ALL SELECT order_id || ' is not annulled in full' FROM orders.invoices JOIN annulled USING (order_id)
+             GROUP BY order_id HAVING sum(CASE kind WHEN 'credit_note' THEN -total ELSE total END) <> 0
          UNION ALL SELECT id || ' has a wrong one' FROM (TABLE issued EXCEPT ALL TABLE due) extra",
     ),
     (

@@ -153,6 +153,7 @@ impl<'a> Fixtures<'a> {
             "booked" => self.booked().await,
             "stalled" => self.stalled().await,
             "transfer" => self.transfer().await,
+            "owing" => self.owing().await,
             "fulfillment" => self.fulfillment().await,
             "imported_order" => self.imported_order().await,
             "customer" => self.create("/customers", json!({"email": format!("{unique}@example.com")})).await,
@@ -486,11 +487,18 @@ impl<'a> Fixtures<'a> {
         let order = self.made["order"].clone();
         let sql = format!(
             "UPDATE payments.payments
-             SET provider = 'manual', payment_method = 'bank_transfer', status = 'failed', captured = 0
+             SET provider = 'manual', payment_method = 'bank_transfer', status = 'failed', captured = 0, test = false
              WHERE order_id = '{order}'"
         );
         self.world.database.batch_execute(&sql).await.expect("make a transfer");
         order
+    }
+
+    /// Returns an order with a balance due.
+    async fn owing(&mut self) -> String {
+        let add = json!({"add": [{"product_id": self.product().await, "quantity": 1}]});
+        self.post_to_new_order("edits", add).await;
+        self.made["order"].clone()
     }
 
     async fn fulfillment(&mut self) -> String {

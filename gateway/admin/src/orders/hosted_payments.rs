@@ -1,4 +1,4 @@
-//! Bank transfers and cash: their arrival, and the refunds that are due.
+//! Money that staff settle by hand: transfers and cash, waived balances, trial orders, and the refunds that are due.
 
 use std::time::Duration;
 
@@ -11,9 +11,12 @@ use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::orders::order::Order;
 use gateway_shop::orders::payments::Payment;
 use gateway_shop::scope::Scope;
-use orders_client::OrdersApi;
+use orders_client::refunds::{RefundsApi, WaiveBalance};
+use orders_client::test_orders::TestOrdersApi;
+use orders_client::{OrdersApi, OrdersClient};
 use payments_client::accounts::account_of;
 use payments_client::hosted::{HostedPaymentsApi, MarkPaid};
+use payments_client::protection::ProtectionApi;
 use payments_client::{PaymentsApi, PaymentsClient};
 use service::Error;
 
@@ -45,12 +48,58 @@ payload! {
     }
 }
 
-/// Queries about bank transfers.
+/// Input for `waiveOrderBalance`.
+#[derive(Debug, InputObject)]
+pub struct WaiveOrderBalanceInput {
+    /// The order's id.
+    order_id: ID,
+    /// The reason, which only staff see; at most 500 characters.
+    reason: Option<String>,
+    /// The `Order.balanceDue` that staff were shown. If it differs now, the userError is BALANCE_CHANGED.
+    expected_balance_due: Option<MoneyInput>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+payload! {
+    /// The result of `waiveOrderBalance`.
+    WaiveOrderBalancePayload {
+        /// The order, with nothing due; null if there are userErrors.
+        order: Order
+    }
+}
+
+/// Input for `markOrderAsTest`.
+#[derive(Debug, InputObject)]
+pub struct MarkOrderAsTestInput {
+    /// The order's id.
+    order_id: ID,
+    /// Idempotency key. This mutation is safe to repeat with or without one.
+    idempotency_key: Option<String>,
+}
+
+payload! {
+    /// The result of `markOrderAsTest`.
+    MarkOrderAsTestPayload {
+        /// The test order; null if there are userErrors.
+        order: Order
+    }
+}
+
+/// Queries about payments that wait for staff.
 #[derive(Default)]
 pub struct TransferQueries;
 
 #[Object]
 impl TransferQueries {
+    /// The oldest 20 payments that have an undecided dispute, or wait for the merchant at the provider (ORDERS_READ).
+    #[graphql(complexity = "5 + 20 * child_complexity")]
+    async fn payments_to_review(&self, ctx: &Context<'_>) -> Result<Vec<Payment>> {
+        let scope = Scope::of(ctx);
+        let payments = scope.clients.payments.payments_to_review(&scope.caller).await.map_err(fault)?;
+        Ok(payments.into_iter().map(Payment).collect())
+    }
+
     /// The oldest 100 payments with a `refundDue`, which staff must send back (REFUNDS_READ). Record each refund
     /// with `refundPayment`.
     #[graphql(complexity = "5 + 20 * child_complexity")]
@@ -67,9 +116,43 @@ pub struct TransferMutations;
 
 #[Object]
 impl TransferMutations {
+    /// Waives a confirmed order's `balanceDue` (REFUNDS_WRITE). This lowers the price of the unpaid items, with a refund
+    /// that moves no money and a credit note. Without a balance, the userError is NOTHING_DUE.
+    async fn waive_order_balance(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The order and a reason.")] input: WaiveOrderBalanceInput,
+    ) -> Result<WaiveOrderBalancePayload> {
+        let scope = Scope::of_mutation(ctx);
+        let waive = async {
+            let caller = scope.caller_for(OrdersClient::WAIVE_BALANCE, input.idempotency_key.as_deref())?;
+            let expected = input.expected_balance_due.map(|due| due.money("expected_balance_due"));
+            let request = WaiveBalance { reason: input.reason, expected_balance_due: expected.transpose()? };
+            scope.clients.orders.waive_balance(&caller, id_of(&input.order_id, "order_id")?, request).await
+        };
+        WaiveOrderBalancePayload::new(waive.await.map(|waived| Order::new(waived.order, scope.caller.clone())))
+    }
+
+    /// Marks a trial order as a test, permanently (REFUNDS_WRITE). It leaves a live shop's books and reports, a credit note
+    /// cancels its invoices, and its gift cards become test cards. The userError is REAL_PAYMENT if a provider or a real
+    /// gift card paid it, PAYMENT_OPEN during an online payment, and GIFT_CARD_SPENT if its gift card paid another order.
+    async fn mark_order_as_test(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The order.")] input: MarkOrderAsTestInput,
+    ) -> Result<MarkOrderAsTestPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let mark = async {
+            let caller = scope.caller_for(OrdersClient::MARK_ORDER_AS_TEST, input.idempotency_key.as_deref())?;
+            scope.clients.orders.mark_order_as_test(&caller, id_of(&input.order_id, "order_id")?).await
+        };
+        MarkOrderAsTestPayload::new(mark.await.map(|order| Order::new(order, scope.caller.clone())))
+    }
+
     /// Records money that arrived for an order, by transfer or in cash (ORDERS_WRITE). If the order was cancelled or has
     /// expired, the amount becomes its payment's `refundDue`. For an order that is paid online and has no balance due,
     /// the userError is PAYMENT_NOT_MANUAL. Money that buys gift cards also needs REFUNDS_WRITE.
+    /// A live shop records no money for a test order: TEST_ORDER.
     async fn mark_order_paid(
         &self,
         ctx: &Context<'_>,

@@ -1,28 +1,33 @@
 //! Hosted payments, and the payment methods that the shop offers.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
-use events::{OrderId, PaymentId};
-use gateway_core::errors::settle;
+use cart_client::CartApi;
+use events::{Currency, OrderId, OrderStatus, PaymentId, payment_method};
+use gateway_core::errors::{UserError, fault, settle};
 use gateway_core::payload;
 use gateway_core::poll::poll;
 use gateway_core::scalars::id_of;
 use moka::future::Cache;
-use orders_client::{OpenLink, OrderLinksApi, OrdersApi};
+use orders_client::{OpenLink, OrderLinksApi, OrdersApi, PaymentMethodKind};
 use payments_client::accounts::{AccountsApi, PayBalance};
 use payments_client::gift_cards::GiftCardsApi;
-use payments_client::hosted::{HostedPaymentsApi, ProviderStatus};
+use payments_client::hosted::{HostedPaymentsApi, MinimumCharges, ProviderStatus};
+use payments_client::protection::PaymentNotice;
 use payments_client::{PaymentStatus, PaymentsApi};
-use service::{Caller, Error, Permission};
+use service::{Caller, Error, Found, Permission};
 use shop_settings::Shop;
 
+use crate::checkout::markets::choice;
 use crate::orders::order::Order;
+use crate::pricing::rates;
 use crate::scope::Scope;
 
 /// How long the provider's status, or the failure to get it, is cached.
 const MAX_AGE: Duration = Duration::from_secs(3);
-/// How long `payOrderBalance` waits for the provider to create its page.
+/// How long a mutation waits for the provider to create or close its page.
 const PAGE_TIMEOUT: Duration = Duration::from_secs(8);
 
 /// The payment methods that the shop offers at checkout.
@@ -80,10 +85,31 @@ pub struct CheckPaymentInput {
     idempotency_key: Option<String>,
 }
 
+/// The result of `checkPayment`.
+#[derive(SimpleObject)]
+pub struct CheckPaymentPayload {
+    /// The order, whose status changes shortly afterwards if it was paid; null with a token, or if there are userErrors.
+    order: Option<Order>,
+    /// Whether the provider has asked the shopper to return to the payment page, e.g. to choose another card. This is
+    /// the result of the previous read, so repeat the call after a few seconds.
+    approve_again: bool,
+    /// Why the mutation failed; empty on success.
+    user_errors: Vec<UserError>,
+}
+
+/// Input for `returnToCart`.
+#[derive(InputObject)]
+pub struct ReturnToCartInput {
+    /// The order's id.
+    order_id: ID,
+    /// Idempotency key. This mutation is safe to repeat with or without one.
+    idempotency_key: Option<String>,
+}
+
 payload! {
-    /// The result of `checkPayment`.
-    CheckPaymentPayload {
-        /// The order, whose status changes shortly afterwards if it was paid; null with a token, or if there are userErrors.
+    /// The result of `returnToCart`.
+    ReturnToCartPayload {
+        /// The order, which is CANCELLED if its cart is active again; null if there are userErrors.
         order: Order
     }
 }
@@ -114,7 +140,14 @@ payload! {
 
 /// Queries about payment methods.
 pub struct HostedPaymentQueries {
-    provider: Cache<(), Option<(ProviderStatus, bool)>>,
+    provider: Cache<(), Option<Arc<Offer>>>,
+}
+
+/// The facts of the payments service behind [`PaymentOptions`].
+struct Offer {
+    provider: ProviderStatus,
+    gift_cards: bool,
+    rules: Vec<MinimumCharges>,
 }
 
 impl Default for HostedPaymentQueries {
@@ -127,8 +160,16 @@ impl Default for HostedPaymentQueries {
 impl HostedPaymentQueries {
     /// The payment methods that the shop offers; null while the payments service is unavailable.
     /// The providers and `giftCards` are cached for 3 seconds.
-    async fn payment_options(&self, ctx: &Context<'_>) -> Option<PaymentOptions> {
+    async fn payment_options(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(
+            desc = "The currency to pay in, which a provider may not take. Defaults to that of the request's market."
+        )]
+        currency_code: Option<String>,
+    ) -> Result<Option<PaymentOptions>> {
         let scope = Scope::of(ctx);
+        let named = choice(None, currency_code.as_deref()).map_err(fault)?.currency_code;
         let load = async {
             let status = scope.clients.payments.provider_status(&scope.caller).await;
             let status = status
@@ -136,10 +177,26 @@ impl HostedPaymentQueries {
                 .ok()?;
             // The payments service of 0.2.0 has no gift cards.
             let cards = scope.clients.payments.gift_card_status(&scope.caller).await;
-            Some((status, cards.is_ok_and(|cards| cards.issued)))
+            // Without the rules, as in 0.3.0, the checkout decides.
+            let rules = scope.clients.payments.minimum_charges(&scope.caller).await.unwrap_or_default();
+            Some(Arc::new(Offer { provider: status, gift_cards: cards.is_ok_and(|cards| cards.issued), rules }))
         };
-        let (provider, gift_cards) = self.provider.get_with((), load).await?;
-        Some(PaymentOptions { gift_cards, ..PaymentOptions::new(provider, &scope.shop()) })
+        let Some(offer) = self.provider.get_with((), load).await else { return Ok(None) };
+        let mut options =
+            PaymentOptions { gift_cards: offer.gift_cards, ..PaymentOptions::new(offer.provider, &scope.shop()) };
+        let asked = ctx.look_ahead();
+        if !offer.rules.is_empty() && (asked.field("hosted").exists() || asked.field("paypal").exists()) {
+            let currency: Currency = match named {
+                Some(currency) => currency,
+                None => rates::currency_of_market(scope).await.map_err(fault)?,
+            };
+            let takes = |method: &str| {
+                !offer.rules.iter().any(|it| it.payment_method == method && it.refused_currencies.contains(&currency))
+            };
+            options.hosted &= takes(payment_method::HOSTED);
+            options.paypal &= takes(payment_method::PAYPAL);
+        }
+        Ok(Some(options))
     }
 }
 
@@ -157,17 +214,44 @@ impl HostedPaymentMutations {
         #[graphql(desc = "The order to check.")] input: CheckPaymentInput,
     ) -> Result<CheckPaymentPayload> {
         let scope = Scope::of_mutation(ctx);
+        let mut approve_again = false;
         let check = async {
             let is_linked = input.token.is_some();
             let (caller, id) = payer(scope, &input.order_id, input.token, input.idempotency_key.as_deref()).await?;
-            scope.clients.payments.check_payment(&caller, id).await?;
+            let mut payments = vec![scope.clients.payments.check_payment(&caller, id).await?];
+            if payments[0].account.is_some() {
+                payments = scope.clients.payments.payments_of_orders(&caller, &[id]).await?;
+            }
+            approve_again = payments.iter().any(|it| it.notices.contains(&PaymentNotice::ApproveAgain));
             if is_linked { Ok(None) } else { scope.clients.orders.order(&scope.caller, id).await.map(Some) }
         };
         let (order, user_errors) = settle(check.await)?;
         Ok(CheckPaymentPayload {
+            approve_again,
             order: order.flatten().map(|order| Order::new(order, scope.caller.clone())),
             user_errors,
         })
+    }
+
+    /// Closes the payment page of an unpaid checkout, cancels its order without an email, and waits until its cart is
+    /// active again. Any other order stays, also one whose page has just been paid. Another customer's order needs
+    /// REFUNDS_WRITE. If the provider takes over 8 seconds, the error is UNAVAILABLE: repeat the call.
+    async fn return_to_cart(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The order whose payment page the shopper has left.")] input: ReturnToCartInput,
+    ) -> Result<ReturnToCartPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let close = async {
+            let owner = scope.caller.owner_filter(Permission::RefundsWrite)?;
+            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
+            let order = scope.clients.orders.order(&scope.caller, id_of(&input.order_id, "order_id")?).await?;
+            if owner.is_some_and(|owner| owner != order.user_id) {
+                return Err(Error::not_found("order_not_found", "order not found"));
+            }
+            close_page(scope, &caller, order).await
+        };
+        ReturnToCartPayload::new(Box::pin(close).await.map(|order| Order::new(order, scope.caller.clone())))
     }
 
     /// Returns a page on which to pay a confirmed order's `balanceDue`. The caller is the order's customer, has the token
@@ -180,9 +264,26 @@ impl HostedPaymentMutations {
         let scope = Scope::of_mutation(ctx);
         let start = async {
             let (caller, id) = payer(scope, &input.order_id, input.token, input.idempotency_key.as_deref()).await?;
-            let request =
-                PayBalance { payment_method: input.payment_method, language: scope.language(input.language)? };
-            let payment = scope.clients.payments.pay_balance(&caller, id, request).await?;
+            let mut request = PayBalance {
+                payment_method: input.payment_method,
+                language: scope.language(input.language)?,
+                shipping_address: None,
+            };
+            if payment_method::protects_sellers(&request.payment_method) {
+                let order = scope.clients.orders.order(&caller, id).await.found()?;
+                request.shipping_address = order.and_then(|it| it.delivery_address().cloned());
+            }
+            let payment = match scope.clients.payments.pay_balance(&caller, id, request.clone()).await {
+                // Payments 0.3.0 takes no address, and an old order's address can be invalid today.
+                Err(error) if request.shipping_address.is_some() && !error.fields.is_empty() => {
+                    scope
+                        .clients
+                        .payments
+                        .pay_balance(&caller, id, PayBalance { shipping_address: None, ..request })
+                        .await?
+                }
+                started => started?,
+            };
             page_of(scope, &caller, payment.id).await
         };
         PayOrderBalancePayload::new(Box::pin(start).await)
@@ -215,7 +316,32 @@ async fn page_of(scope: &Scope, caller: &Caller, id: PaymentId) -> Result<String
     let payment = poll(PAGE_TIMEOUT, read).await.ok_or_else(|| Error::unavailable("the payment page is not ready"))?;
     match (payment.payment_url, payment.failure_reason) {
         (Some(url), _) => Ok(url),
+        (None, _) if payment.failure_code.as_deref() == Some("AMOUNT_TOO_SMALL") => Err(Error::conflict(
+            "balance_too_small",
+            "this balance is below the provider's minimum; the store can waive it",
+        )),
         (None, Some(reason)) => Err(Error::conflict("payment_method_unavailable", reason)),
         (None, None) => Err(Error::conflict("payment_processing", "this payment has already been made")),
     }
+}
+
+/// Closes the page of a checkout, and returns its order once that is paid or has ended.
+async fn close_page(
+    scope: &Scope,
+    caller: &Caller,
+    order: orders_client::Order,
+) -> Result<orders_client::Order, Error> {
+    let is_open = |order: &orders_client::Order| {
+        order.payment_method_kind == PaymentMethodKind::Hosted
+            && !order.payment_processing
+            && (order.awaiting_payment || matches!(order.status, OrderStatus::Cancelling | OrderStatus::Failed))
+    };
+    // An order that staff entered has no cart.
+    if !is_open(&order) || scope.clients.cart.get(&scope.caller, order.cart_id).await.found()?.is_none() {
+        return Ok(order);
+    }
+    scope.clients.payments.close_payment_page(caller, order.id).await?;
+    let read =
+        || async { Ok(Some(scope.clients.orders.order(&scope.caller, order.id).await?).filter(|it| !is_open(it))) };
+    poll(PAGE_TIMEOUT, read).await.ok_or_else(|| Error::unavailable("the payment page is not closed yet"))
 }

@@ -129,7 +129,7 @@ impl Order {
         self.order.status.into()
     }
 
-    /// Whether the test provider, a Stripe test key or PayPal's sandbox handled the payment, so that no money moved.
+    /// Whether no real money moved: a provider's test mode or a test gift card paid, or staff used `markOrderAsTest`.
     async fn test(&self) -> bool {
         self.order.test
     }

@@ -22,6 +22,7 @@ pub mod refunds;
 pub mod returns;
 pub mod summaries;
 pub mod tax_report;
+pub mod test_orders;
 pub mod tracking_files;
 mod types;
 pub mod withdrawals;
@@ -50,7 +51,7 @@ pub trait OrdersApi: Send + Sync {
     /// Place an order and start its saga.
     // Idempotent per cart: a second call returns the same order. Errors: those of the cart's checkout
     // (`cart_not_found`, `cart_empty`, `payment_method_unavailable`, `too_many_open_orders`, …).
-    #[post("/orders", signed_in, status = 202, errors(404, 409, 429))]
+    #[post("/orders", signed_in, status = 202, idempotent, errors(404, 409, 429))]
     async fn place(&self, caller: &Caller, input: PlaceOrder) -> Result<Order, Error>;
 
     /// Get an order.

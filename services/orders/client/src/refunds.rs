@@ -158,6 +158,19 @@ pub struct CancelOrderItems {
     pub destination: Option<RefundDestination>,
 }
 
+/// Body of `POST /orders/{id}/waive-balance`.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct WaiveBalance {
+    /// Reason for waiving it, up to 500 characters.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 500)]
+    pub reason: Option<String>,
+    /// The balance that staff were shown. If it differs now, the request fails with 409 `balance_changed`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub expected_balance_due: Option<Money>,
+}
+
 /// Body of `POST /orders/{id}/refund-preview`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -242,7 +255,7 @@ pub trait RefundsApi: Send + Sync {
 
     /// Compute a refund without making it ({access}).
     // Fails as the refund would.
-    #[post("/orders/{id}/refund-preview", staff(RefundsRead), ignores_key,
+    #[post("/orders/{id}/refund-preview", staff(RefundsRead), ignores_key, idempotent,
         errors(409 = "the order's status or its units do not allow this refund"))]
     async fn preview_refund(&self, caller: &Caller, id: OrderId, input: PreviewRefund) -> Result<RefundPreview, Error>;
 
@@ -251,6 +264,10 @@ pub trait RefundsApi: Send + Sync {
         errors(409 = "the order's status or its units do not allow this refund, or `refund_amount_changed`"))]
     async fn refund_items(&self, caller: &Caller, id: OrderId, input: RefundOrderItems)
     -> Result<RefundedOrder, Error>;
+
+    /// Waive the balance due of a confirmed order ({access}). This is a refund that is offset in full, so no money moves.
+    #[post("/orders/{id}/waive-balance", staff(RefundsWrite), errors(409 = "`nothing_due` or `balance_changed`"))]
+    async fn waive_balance(&self, caller: &Caller, id: OrderId, input: WaiveBalance) -> Result<RefundedOrder, Error>;
 
     /// Cancel and refund unshipped units of an order ({access}).
     // Errors: as `RefundsApi::refund_items`.

@@ -208,7 +208,7 @@ pub struct Order {
     pub cart_id: CartId,
     /// Current status.
     pub status: OrderStatus,
-    /// True if the test provider or a Stripe test key handled the payment, so that no money moved; otherwise absent.
+    /// True if it was paid with test money, or staff marked it as a test; otherwise absent.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub test: bool,
     /// How much of the order has been shipped. Absent only in responses from the previous release.
@@ -338,6 +338,12 @@ pub struct Order {
 }
 
 impl Order {
+    /// Returns the address to which parcels go; `None` for a pickup, if nothing is shipped, or once it is erased.
+    pub fn delivery_address(&self) -> Option<&Address> {
+        let is_pickup = self.shipping_method.as_ref().is_some_and(|method| method.pickup);
+        self.shipping_address.as_ref().filter(|_| self.requires_shipping && !is_pickup)
+    }
+
     /// Returns whether the buyer accounts for the VAT.
     pub fn is_reverse_charged(&self) -> bool {
         self.tax_lines.iter().any(|line| line.rate.reverse_charge.is_some())

@@ -195,14 +195,7 @@ impl Reconciler {
         let found = payments.payments_of_orders(caller, &ids).await?;
         let mut of_order: HashMap<OrderId, Vec<Payment>> = HashMap::new();
         found.into_iter().for_each(|payment| of_order.entry(payment.order_id).or_default().push(payment));
-        // Only the checkout payment makes a test order.
-        let is_test =
-            |payments: &[Payment]| payments[0].test || payments.iter().any(|it| it.test && !it.captured.is_zero());
-        let tests: Vec<OrderId> =
-            of_order.iter().filter(|(_, payments)| is_test(payments)).map(|(id, _)| *id).collect();
-        if !tests.is_empty() {
-            service.database.write(move |tx| Box::pin(repository::mark_as_test(tx, tests))).await?;
-        }
+        super::test_orders::follow_payments(service, &of_order).await?;
 
         let mut settled = Vec::new();
         for (order_id, status) in orders {
@@ -264,6 +257,9 @@ mod tests {
             payment_url: None,
             refund_due: None,
             method_used: None,
+            notices: Vec::new(),
+            provider_reason: None,
+            rounding: None,
             processing: false,
             account: None,
             created_at: long_ago,

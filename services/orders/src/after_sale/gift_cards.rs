@@ -3,21 +3,22 @@
 use std::sync::Arc;
 
 use database::audit::{self, Action, Operator, Subject};
-use events::{GiftCardId, GiftCardUse, Money, OrderId, OrderStatus, UserId};
+use events::{GiftCardId, GiftCardUse, Money, OrderId, OrderStatus, UserId, payment_method};
 use mail::{Due, MUST_MENTION, Mail};
 use orders_client::gift_cards::{OrderGiftCardsApi, RevealGiftCard, RevealedGiftCard, SendGiftCard};
-use orders_client::{Order, OrdersClient};
+use orders_client::{Order, OrdersClient, PaymentMethodKind};
 use payments_client::gift_cards::{
     GiftCard, GiftCardCode, GiftCardSource, GiftCardWithCode, GiftCardsApi, ResolveGiftCards,
 };
 use serde_json::{Value, json};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, TokenKeys, async_methods, email_address};
+use service::{Caller, Error, Found, TokenKeys, async_methods, email_address};
 use uuid::Uuid;
 
 use super::links::Links;
 use super::sale::Sale;
 use crate::checkout::emails::GIFT_CARD;
+use crate::checkout::saga::State;
 use crate::record::model::not_found;
 use crate::{Orders, SERVICE};
 
@@ -65,6 +66,31 @@ impl Orders {
         self.ledger()?.cards.resolve_gift_cards(&caller.with_idempotency_key(None), request).await
     }
 
+    /// Returns for each card whether it is a test card.
+    pub(crate) async fn gift_card_modes(&self, used: &[GiftCardUse]) -> Result<Vec<bool>, Error> {
+        let mut modes = Vec::new();
+        for card in used {
+            let Ledger { cards, keys } = self.ledger()?;
+            modes.push(cards.gift_card(&Caller::of_service(SERVICE, keys)?, card.id).await?.test);
+        }
+        Ok(modes)
+    }
+
+    /// Returns the least that gift cards must leave to a payment method, in each currency. Without cards it makes no call.
+    pub(crate) async fn minimum_charges(
+        &self,
+        caller: &Caller,
+        method: &str,
+        cards: &[GiftCardUse],
+    ) -> Result<Vec<Money>, Error> {
+        let Some(provider) = self.card_provider.as_ref().filter(|_| !cards.is_empty()) else { return Ok(Vec::new()) };
+        let method =
+            if PaymentMethodKind::of(method) == PaymentMethodKind::Card { payment_method::HOSTED } else { method };
+        // A payments service of the previous release lacks the route.
+        let all = provider.payments.minimum_charges(caller).await.found()?.unwrap_or_default();
+        Ok(all.into_iter().filter(|it| it.payment_method == method).flat_map(|it| it.amounts).collect())
+    }
+
     /// Returns the balance of the cards that an order sold; `None`, without a call, if it sells none.
     pub(crate) async fn unspent_gift_cards(&self, order: &Order) -> Result<Option<Money>, Error> {
         let sells_cards = order.items.iter().any(|item| item.gift_card);
@@ -73,13 +99,28 @@ impl Orders {
         Money::sum(order.total.currency(), sold.map(|card| card.balance)).map(Some).map_err(Error::internal)
     }
 
-    /// Refuses the cancellation of an order whose gift cards have less than it would refund for them.
-    pub(crate) async fn check_gift_cards_unspent(&self, id: OrderId) -> Result<(), Error> {
+    /// Prepares an order's cancellation: blocks the cards that it sold, which payments revokes only after the commit.
+    ///
+    /// Errors: 409 `gift_card_spent` if they have less than it would refund for them.
+    pub(crate) async fn block_gift_cards(&self, id: OrderId) -> Result<(), Error> {
+        let Some(Ledger { cards, keys }) = &self.gift_cards else { return Ok(()) };
         let Some(order) = self.by_id.find(id).await?.filter(has_issued_gift_cards) else { return Ok(()) };
-        let unspent = self.unspent_gift_cards(&order).await?;
         let db = self.database.read().await?;
-        let balances = Sale::read(&db, id).await?.balances();
-        let cards = order.items.iter().zip(balances).filter(|(item, _)| item.gift_card);
+        let sale = Sale::read(&db, id).await?;
+        drop(db);
+        if sale.state != State::Confirmed {
+            return Ok(());
+        }
+        // A cancellation that is refused anyway blocks nothing.
+        self.check_unspent(&order, &sale).await?;
+        // A payments service of the previous release lacks the route.
+        cards.block_gift_cards(&Caller::of_service(SERVICE, keys)?, id).await.found()?;
+        self.check_unspent(&order, &sale).await
+    }
+
+    async fn check_unspent(&self, order: &Order, sale: &Sale) -> Result<(), Error> {
+        let unspent = self.unspent_gift_cards(order).await?;
+        let cards = order.items.iter().zip(sale.balances()).filter(|(item, _)| item.gift_card);
         let refundable: i64 = cards.map(|(_, balance)| balance.rest().gross.minor()).sum();
         if unspent.is_some_and(|unspent| unspent.minor() < refundable) {
             return Err(Error::conflict(

@@ -14,7 +14,7 @@ pub(crate) use model::settlement;
 use model::{Audience, Selection};
 use orders_client::refunds::{
     CancelOrderItems, MAX_ORDERS, OrderRefund, OrderRefundStatus, PreviewRefund, RefundOrderItems, RefundPreview,
-    RefundedOrder, RefundsApi,
+    RefundedOrder, RefundsApi, WaiveBalance,
 };
 use orders_client::{Order, OrdersClient};
 use payments_client::PaymentsApi;
@@ -30,6 +30,7 @@ use crate::record::units::RefundSource;
 use crate::{Orders, OrdersConfig, record};
 
 const REFUND_ITEMS: Action = Action::named("order.refund_items");
+const WAIVE_BALANCE: Action = Action::named("order.waive_balance");
 const CANCEL_ITEMS: Action = Action::named("order.cancel_items");
 
 /// Refunds and cancels units of orders.
@@ -57,12 +58,25 @@ impl Refunds {
         PaymentView::for_refund(&self.orders, &*self.payments, caller, id).await
     }
 
+    /// Tries a request in memory, and returns whether it cancels the whole order.
+    async fn cancels_order(&self, view: &PaymentView, request: &Request) -> Result<bool, Error> {
+        let Selection::Unshipped(items) = &request.selection else { return Ok(false) };
+        let db = self.orders.database.read().await?;
+        let mut sale = Sale::read(&db, request.order_id).await?;
+        sale.sync(view);
+        let applied = model::apply(&mut sale, Selection::Unshipped(items.clone()), request.options.clone());
+        Ok(applied.is_ok_and(|applied| applied.preview.cancels_order))
+    }
+
     async fn run(&self, caller: &Caller, operation: Operation, request: Request) -> Result<RefundedOrder, Error> {
         // A stored response is replayed without the payments service.
         if let Some(response) = self.orders.stored_responses.to(&operation).await? {
             return response;
         }
         let view = self.view(caller, request.order_id).await?;
+        if view.sells_gift_cards() && Box::pin(self.cancels_order(&view, &request)).await? {
+            Box::pin(self.orders.block_gift_cards(request.order_id)).await?;
+        }
         let operator = Operator { actor: caller.actor()?, reason: request.options.reason.clone() };
         let config = self.orders.config.clone();
         idempotency::write(&self.orders.database, operation, move |tx| {
@@ -140,6 +154,19 @@ impl RefundsApi for Refunds {
         let source = if input.only_shipped { RefundSource::Shipped } else { RefundSource::UnshippedFirst };
         let selection = Selection::Units(input.items, source);
         Box::pin(self.run(caller, operation, Request { order_id: id, selection, options, action: REFUND_ITEMS })).await
+    }
+
+    async fn waive_balance(&self, caller: &Caller, id: OrderId, input: WaiveBalance) -> Result<RefundedOrder, Error> {
+        let admin = caller.authenticated()?.user_id;
+        model::check_reason(input.reason.as_deref())?;
+        let operation = Operation::new(OrdersClient::WAIVE_BALANCE, caller, None, &(id, &input))?;
+        let options = RefundOptions {
+            reason: input.reason,
+            expected_amount: input.expected_balance_due,
+            ..RefundOptions::by(admin)
+        };
+        let request = Request { order_id: id, selection: Selection::Balance, options, action: WAIVE_BALANCE };
+        Box::pin(self.run(caller, operation, request)).await
     }
 
     async fn cancel_items(

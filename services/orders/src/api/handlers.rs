@@ -2,9 +2,10 @@
 
 use std::slice;
 
+use cart_client::CheckoutCart;
 use database::audit::{self, Action, Operator, Subject};
 use database::{Connection, Transaction};
-use events::{Address, OrderDeleted, OrderId, UserId};
+use events::{Address, CartCheckoutInitiated, CartId, OrderDeleted, OrderId, UserId};
 use orders_client::summaries::is_tag;
 use orders_client::{
     CancelOrder, CorrectAddress, MAX_TIMELINES, MAX_USERS, Order, OrderCount, OrderFilter, OrdersApi, OrdersClient,
@@ -48,9 +49,11 @@ impl OrdersApi for Orders {
             }
             self.check_declines(caller, &input).await?;
             let gift_cards = self.resolve_gift_cards(caller, None, &input.gift_card_codes).await?;
-            self.check_card_provider(caller, &input, &gift_cards).await?;
+            let modes = self.gift_card_modes(&gift_cards).await?;
+            self.check_card_provider(caller, &input, &gift_cards, &modes).await?;
             // The cart checks out once per cart and key. Call it before our transaction, never inside it.
-            let checkout = cart_client::CheckoutCart {
+            let checkout = CheckoutCart {
+                minimum_charges: self.minimum_charges(caller, input.payment_method.trim(), &gift_cards).await?,
                 payment_method: input.payment_method,
                 gift_cards,
                 shipping_address: input.shipping_address,
@@ -63,13 +66,20 @@ impl OrdersApi for Orders {
                 shipping_method_id: input.shipping_method_id,
                 language,
             };
-            let snapshot = self.cart.checkout(caller, input.cart_id, checkout).await?;
+            let snapshot = self.check_out(caller, input.cart_id, checkout).await?;
             // A cart that missed its order's final event keeps returning this checkout. Do not recreate a deleted
             // order.
             if OrderDeleted::may_have_happened(snapshot.order_id) {
                 return self.order(caller, snapshot.order_id).await;
             }
-            self.placements.submit((operation, snapshot)).await.map(|order| self.with_instructions(order))
+            // After a failover, repeat only this step: the saga may already have closed or reopened the cart.
+            let mut repeats = service::Repeats::of_idempotent_work();
+            loop {
+                match self.placements.submit((operation.clone(), snapshot.clone())).await {
+                    Ok(order) => return Ok(self.with_instructions(order)),
+                    Err(error) => repeats.after(error).await?,
+                }
+            }
         };
         traces::step(SERVICE, "place order", Box::pin(place)).await
     }
@@ -141,7 +151,7 @@ impl OrdersApi for Orders {
             return Err(Error::invalid("reason", "too_long", "reason must be at most 500 characters"));
         }
         if caller.can(Permission::RefundsWrite) {
-            Box::pin(self.check_gift_cards_unspent(id)).await?;
+            Box::pin(self.block_gift_cards(id)).await?;
         }
         let step = Step { note: input.reason.clone(), ..Step::of(id, Input::Cancel) };
         let refusal = Error::conflict("order_not_cancellable", "this order can no longer be cancelled");
@@ -229,6 +239,25 @@ impl OrdersApi for Orders {
 }
 
 impl Orders {
+    /// Checks out a cart. A cart service of the previous release refuses minimum charges, and is asked again without.
+    async fn check_out(
+        &self,
+        caller: &Caller,
+        id: CartId,
+        input: CheckoutCart,
+    ) -> Result<CartCheckoutInitiated, Error> {
+        let without = (!input.minimum_charges.is_empty())
+            .then(|| Box::new(CheckoutCart { minimum_charges: Vec::new(), ..input.clone() }));
+        let error = match self.cart.checkout(caller, id, input).await {
+            Err(error) => error,
+            snapshot => return snapshot,
+        };
+        match without.filter(|_| error.fields.iter().any(|it| it.field == "minimum_charges")) {
+            Some(input) => self.cart.checkout(caller, id, *input).await,
+            None => Err(error),
+        }
+    }
+
     /// Runs a user's command in one transaction. `act` is the action name in the audit log.
     async fn step(
         &self,

@@ -181,12 +181,24 @@ impl Drafts {
         }
         let user_id = self.customers.owner(&draft, buyer).await?;
         let gift_cards = self.orders.resolve_gift_cards(&caller, Some(user_id), &input.gift_card_codes).await?;
-        let checkout =
-            CartCheckoutInitiated { user_id, gift_cards, payment_method: input.payment_method, language, ..checkout };
+        let minimums = self.orders.minimum_charges(&caller, &input.payment_method, &gift_cards).await?;
+        let minimum_charge = rates.minimum_charge(&minimums, shop.currency, checkout.total.currency());
+        let checkout = CartCheckoutInitiated {
+            user_id,
+            gift_cards,
+            minimum_charge,
+            payment_method: input.payment_method,
+            language,
+            ..checkout
+        };
         let checkout = model::with_payment(checkout, &draft.content.email, &shop, &rates)?;
         if checkout.payment_method == HOSTED && checkout.waits_for_shopper() && self.orders.refuses_cards(&caller).await
         {
             return Err(cart_client::payment_method_unavailable());
+        }
+        let modes = self.orders.gift_card_modes(&checkout.gift_cards).await?;
+        if let Some(conflict) = self.orders.mode_conflict(&caller, &checkout.payment_method, &modes).await {
+            return Err(conflict);
         }
         let order_id = Box::pin(self.redeem(&draft, &checkout)).await?;
         Ok(CartCheckoutInitiated { order_id, ..checkout })

@@ -26,11 +26,14 @@ pub enum Reason {
     Shipment,
     /// A refund succeeded or was reversed, or an edit added lines. Only an invoiced order gets a document for it.
     Refund,
+    /// Staff marked it as a test, so a credit note cancels its real invoices.
+    Test,
 }
 
 impl Reason {
     /// Every reason.
-    pub const ALL: [Reason; 4] = [Reason::Invoice, Reason::Confirmation, Reason::Shipment, Reason::Refund];
+    pub const ALL: [Reason; 5] =
+        [Reason::Invoice, Reason::Confirmation, Reason::Shipment, Reason::Refund, Reason::Test];
 
     /// Returns the stored name.
     pub fn as_str(self) -> &'static str {
@@ -39,13 +42,14 @@ impl Reason {
             Reason::Confirmation => "confirmation",
             Reason::Shipment => "shipment",
             Reason::Refund => "refund",
+            Reason::Test => "test",
         }
     }
 
     /// Applies the invoice settings; `None` if no document follows. Without settings, the decision is left to the worker.
     pub fn decided(self, shop: Option<&Shop>) -> Option<Reason> {
         let (timing, shop) = match (self, shop) {
-            (Reason::Invoice | Reason::Refund, _) | (_, None) => return Some(self),
+            (Reason::Invoice | Reason::Refund | Reason::Test, _) | (_, None) => return Some(self),
             (Reason::Confirmation, Some(shop)) => (InvoiceTiming::Confirmation, shop),
             (Reason::Shipment, Some(shop)) => (InvoiceTiming::Shipment, shop),
         };

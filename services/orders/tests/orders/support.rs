@@ -501,6 +501,7 @@ impl Checkout {
             tax_rate: None,
             breakdown: None,
             payment_method: "pm_card_visa".to_owned(),
+            minimum_charge: None,
             transfer_days: None,
             email: None,
             billing_address: None,

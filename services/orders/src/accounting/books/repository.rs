@@ -164,7 +164,7 @@ database::statements! {
         exchanged_for!("refund.id"), "
         ORDER BY succeeded_at, refund.id, sign, tax_percent DESC NULLS LAST, tax_category");
     /// `$2` is the last day. A test order's document from a real series is always listed, so that the series has no gap.
-    BOOK_INVOICES = concat!("SELECT id, order_id, CASE WHEN kind <> 'supplement' THEN refund_id END AS refund_id, document,
+    BOOK_INVOICES = concat!("SELECT id, order_id, CASE WHEN kind <> 'supplement' THEN nullif(refund_id, order_id) END AS refund_id, document,
                test OR (SELECT test FROM sales WHERE order_id = invoices.order_id) IS TRUE AS test
         FROM invoices
         WHERE (issued_on, id) > (greatest($1::date, (SELECT issued_on FROM invoices WHERE id = $4)), $4)

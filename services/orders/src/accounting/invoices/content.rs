@@ -217,6 +217,33 @@ pub fn credit_note(books: &Books, first: &Invoice, refund: &Refund, shop: &Shop)
     Some(note)
 }
 
+/// Builds the credit note that cancels all that is left of an order's invoices. No money moves.
+pub fn annulment(books: &Books, first: &Invoice, shop: &Shop) -> Option<Invoice> {
+    let (items, zero) = (&books.order.items, Money::zero(first.currency));
+    let credited = |position: usize| {
+        let refunds = books.refunds.iter().filter(|it| it.succeeded_at.is_some() && it.failed_at.is_none());
+        let parts = refunds.flat_map(|it| &it.parts).filter(|part| part.position == position);
+        Share::sum(first.currency, parts.map(|part| part.share))
+    };
+    let mut note = Invoice { kind: Kind::CreditNote, settlement: None, ..following(first, shop) };
+    for (position, item) in items.iter().enumerate() {
+        let line = first.lines.get(position).cloned().or_else(|| line(&books.order, item, first.language))?;
+        let taken = credited(position);
+        let (gross, tax) = (line.gross.minus(taken.gross).ok()?, line.tax.minus(taken.tax).ok()?);
+        let quantity = line.quantity.saturating_sub(taken.quantity);
+        note.lines.push(Line { quantity, gross, tax, discount: zero, ..line });
+    }
+    for (position, part) in (items.len()..).zip(&first.shipping) {
+        let taken = credited(position);
+        let (gross, tax) = (part.gross.minus(taken.gross).ok()?, part.tax.minus(taken.tax).ok()?);
+        note.shipping.push(Shipping { gross, tax, rate: part.rate.clone() });
+    }
+    note.lines.retain(|line| !line.gross.is_zero());
+    note.shipping.retain(|part| !part.gross.is_zero());
+    note.settlement = Some(Settlement::Credit { offset: note.totals().ok()?.total, store_credit: zero });
+    Some(note)
+}
+
 /// Returns the units that a part of a refund credits. A plain amount names none, but if it takes all that is left of a
 /// line, as a cancellation does, it credits the units that earlier refunds have not.
 fn credited_units(line: &Line, part: &RefundPart, refund: &Refund, ledger: &[Refund]) -> u32 {

@@ -24,7 +24,7 @@ pub(super) fn of(drafts: &[Draft]) -> Vec<Mail> {
             Subject::Checkout => following(occasions::announcing(email(draft), &[Occasion::Invoicing]), None),
             Subject::Edit(id) => following(email(draft), Some(Occasion::Edit(id))),
             Subject::Refund(id) => following(email(draft), Some(Occasion::Refund(id))),
-            Subject::Reversal(_) => email(draft),
+            Subject::Reversal(_) | Subject::Annulment => email(draft),
         }));
     }
     emails

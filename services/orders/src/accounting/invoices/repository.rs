@@ -120,6 +120,7 @@ pub async fn books(db: &Connection, ids: &[OrderId]) -> Result<HashMap<OrderId, 
                 Subject::Checkout
             }
             Kind::Supplement => Subject::Edit(row.get("refund_id")),
+            Kind::CreditNote if is_annulment(row) => Subject::Annulment,
             Kind::CreditNote => Subject::Refund(row.get("refund_id")),
             Kind::Correction => Subject::Reversal(row.get("refund_id")),
         };
@@ -164,6 +165,7 @@ pub async fn insert(tx: &Transaction, drafts: &[Draft], emails: &[Mail]) -> Resu
         .column(drafts, |it| it.user_id)
         .column(drafts, |it| match it.subject {
             Subject::Checkout => None,
+            Subject::Annulment => Some(it.order_id.uuid()),
             Subject::Edit(id) => Some(id.uuid()),
             Subject::Refund(id) | Subject::Reversal(id) => Some(id.uuid()),
         })
@@ -262,9 +264,17 @@ fn kind(row: &Row) -> Kind {
     kinds.into_iter().find(|kind| kind_name(*kind) == name).expect("the column's CHECK allows only known kinds")
 }
 
+/// An annulment has no refund, and stores its order's id in that place.
+fn is_annulment(row: &Row) -> bool {
+    row.get::<_, Option<OrderId>>("refund_id") == Some(row.get("order_id"))
+}
+
 fn summary(row: &Row) -> Result<Invoice, database::Error> {
-    let (refund_id, corrects_number) =
-        if kind(row) == Kind::Supplement { (None, None) } else { (row.get("refund_id"), row.get("corrects_number")) };
+    let (refund_id, corrects_number) = match kind(row) {
+        Kind::Supplement => (None, None),
+        _ if is_annulment(row) => (None, row.get("corrects_number")),
+        _ => (row.get("refund_id"), row.get("corrects_number")),
+    };
     Ok(Invoice {
         id: row.get("id"),
         kind: if kind(row) == Kind::CreditNote { InvoiceKind::CreditNote } else { InvoiceKind::Invoice },

@@ -1,9 +1,7 @@
 //! SQL for reconciliation: scans confirmed and finished orders by id.
 
-use database::{Connection, Error, Transaction, outbox};
-use events::{Draft, OrderId, OrderMarkedAsTest, OrderStatus};
-
-use crate::SERVICE;
+use database::{Connection, Error};
+use events::{OrderId, OrderStatus};
 
 database::statements! {
     ENDED = "SELECT id, status FROM orders
@@ -11,13 +9,6 @@ database::statements! {
           AND status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED')
         ORDER BY id LIMIT $2";
     AMONG = "SELECT id, status FROM orders WHERE id = ANY ($1)";
-    /// Skips locked orders until the next round.
-    MARK_AS_TEST = "WITH marked AS (
-            UPDATE orders SET test = true WHERE id = ANY (ARRAY(
-                SELECT id FROM orders WHERE id = ANY ($1) AND NOT test FOR NO KEY UPDATE SKIP LOCKED))
-            RETURNING id, version, saga_correlation_id),
-        sold AS (UPDATE sales SET test = true WHERE order_id = ANY (ARRAY(SELECT id FROM marked)))
-        SELECT id, version, saga_correlation_id FROM marked";
 }
 
 /// Returns up to `limit` confirmed or finished orders with an id greater than `after`.
@@ -32,17 +23,6 @@ pub(super) async fn ended(
 /// Returns the current status of these orders.
 pub(super) async fn among(db: &Connection, orders: &[OrderId]) -> Result<Vec<(OrderId, OrderStatus)>, Error> {
     Ok(db.query(AMONG, &[&orders]).await?.iter().map(order).collect())
-}
-
-/// Marks these orders as test orders, and publishes an event for each that was not marked yet.
-pub(super) async fn mark_as_test(tx: &Transaction, orders: Vec<OrderId>) -> Result<(), Error> {
-    let draft = |row: &database::Row| {
-        let event = OrderMarkedAsTest { order_id: row.get("id") };
-        Draft::new(&event, row.get("version"), row.get("saga_correlation_id"), SERVICE)
-    };
-    let marked: Vec<Draft> = tx.query(MARK_AS_TEST, &[&orders]).await?.iter().map(draft).collect();
-    outbox::record(tx, &marked).await?;
-    Ok(())
 }
 
 fn order(row: &database::Row) -> (OrderId, OrderStatus) {

@@ -26,6 +26,8 @@ pub(super) enum Selection {
     Unshipped(Option<Vec<ItemQuantity>>),
     /// The units that a return brought back.
     Returned(Vec<ItemQuantity>),
+    /// No units, but the balance due.
+    Balance,
 }
 
 /// The reader of a refund. Only staff see reasons.
@@ -73,6 +75,7 @@ pub(super) fn apply(sale: &mut Sale, selection: Selection, options: RefundOption
     let refund = match selection {
         Selection::Units(items, source) => Some(sale.refund_units(&items, source, options)?),
         Selection::Unshipped(items) => cancel(sale, items, options)?,
+        Selection::Balance => Some(sale.waive_balance(options)?),
         Selection::Returned(items) => Some(sale.refund_returned(&items, options)?),
     };
     let (shares, cancelled): (Vec<(usize, Share)>, Vec<u32>) = match &refund {

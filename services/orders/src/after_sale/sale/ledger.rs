@@ -8,7 +8,7 @@ use events::{
 use orders_client::refunds::ItemAmount;
 use orders_client::{ItemQuantity, OrderItem, PaymentMethodKind};
 use payments_client::RefundStatus;
-use pricing::refunds::{Balance, Share};
+use pricing::refunds::{Balance, Share, split};
 use rust_decimal::Decimal;
 use service::Error;
 
@@ -243,6 +243,46 @@ impl Sale {
         self.add_refund(items, items, options)
     }
 
+    /// Waives the balance due with a refund that is offset in full. `expected_amount` is the balance that staff saw.
+    ///
+    /// Errors: `nothing_due`, `balance_changed`, `refund_exceeds_captured`.
+    pub fn waive_balance(&mut self, options: RefundOptions) -> Result<Refund, Error> {
+        let due = self.order.amount_due();
+        if due.is_zero() || !self.state.is_sold() {
+            return Err(Error::conflict("nothing_due", "this order is not confirmed, or has no balance due"));
+        }
+        if options.expected_amount.is_some_and(|expected| expected != due) {
+            return Err(Error::conflict(
+                "balance_changed",
+                format!("the balance due is now {due}; check it and try again"),
+            ));
+        }
+        let shares = self
+            .unpaid_shares(due)
+            .ok_or_else(|| Error::conflict("refund_exceeds_captured", "the unpaid items have already been refunded"))?;
+        self.add_shares(shares, &[], options)
+    }
+
+    /// Divides the balance over the lines and shipping of the newest invoices, because money pays the oldest first.
+    fn unpaid_shares(&self, mut due: Money) -> Option<Vec<Share>> {
+        let balances = self.balances();
+        let mut shares = vec![Share::zero(due.currency()); balances.len()];
+        let edit_at = |position: usize| self.order.items.get(position).and_then(|item| item.edit_id);
+        let newest_first = (0..self.lines.len()).rev().chain(self.lines.len()..balances.len());
+        let positions: Vec<usize> = newest_first.filter(|position| !self.is_gift_card_at(*position)).collect();
+        for invoice in positions.chunk_by(|one, other| edit_at(*one) == edit_at(*other)) {
+            let parts: Vec<Balance> = invoice.iter().map(|position| balances[*position]).collect();
+            let taken = split(due, &parts).unwrap_or_else(|| parts.iter().map(Balance::rest).collect());
+            for (position, share) in invoice.iter().zip(taken) {
+                (shares[*position], due) = (share, due.minus(share.gross).ok()?);
+            }
+            if due.is_zero() {
+                return Some(shares);
+            }
+        }
+        None
+    }
+
     /// Checks that the sold gift cards still hold all that a cancellation would refund for them.
     ///
     /// Errors: `gift_card_spent`.
@@ -273,6 +313,15 @@ impl Sale {
         restockable: &[ItemQuantity],
         options: RefundOptions,
     ) -> Result<Refund, Error> {
+        self.add_shares(self.shares_of(items, &options)?, restockable, options)
+    }
+
+    fn add_shares(
+        &mut self,
+        shares: Vec<Share>,
+        restockable: &[ItemQuantity],
+        options: RefundOptions,
+    ) -> Result<Refund, Error> {
         let reason = options.reason.as_deref().map(str::trim).filter(|reason| !reason.is_empty()).map(str::to_owned);
         if reason.as_ref().is_some_and(|reason| reason.chars().count() > MAX_REASON_CHARS) {
             return Err(Error::invalid("reason", "too_long", "reason must be at most 500 characters"));
@@ -288,7 +337,6 @@ impl Sale {
             let message = "this order has 500 refunds; refund the rest as a plain amount";
             return Err(Error::conflict("too_many_refunds", message));
         }
-        let shares = self.shares_of(items, &options)?;
         self.require_unspent(&shares)?;
         let mut refund = Refund {
             reason,

@@ -51,7 +51,8 @@ database::statements! {
             UNION ALL SELECT created_at, 'order.add_note', author, text, NULL, NULL FROM order_notes WHERE order_id = $1
             UNION ALL SELECT created_at, 'return.create', NULL, number, NULL, NULL FROM returns WHERE order_id = $1
             UNION ALL SELECT acted_at, action, actor, reason, NULL, NULL FROM acts
-                WHERE action IN ('fulfillment.update', 'order.cancel_items', 'return.approve', 'return.decline', 'return.receive', 'return.close')
+                WHERE action IN ('fulfillment.update', 'order.cancel_items', 'return.approve', 'return.decline', 'return.receive', 'return.close',
+                                 'order.waive_balance', 'order.mark_as_test')
                    OR action = 'draft_order.save' AND reason IS NOT NULL
             UNION ALL SELECT recorded_at, 'email.' || state,
                 (SELECT min(actor) FROM acts WHERE action = 'order.resend_email' AND acted_at = recorded_at), template, NULL,

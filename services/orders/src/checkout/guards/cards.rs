@@ -6,10 +6,11 @@ use std::time::{Duration, Instant};
 
 use cart_client::SendTo;
 use cart_client::taxes::Place;
-use events::GiftCardUse;
 use events::payment_method::PAYPAL;
+use events::{Currency, GiftCardUse};
+use moka::future::Cache;
 use orders_client::{PaymentMethodKind, PlaceOrder};
-use payments_client::hosted::{HostedPaymentsApi, ProviderStatus};
+use payments_client::hosted::{HostedPaymentsApi, MinimumCharges, ProviderStatus};
 use service::{Caller, Error};
 
 use crate::Orders;
@@ -21,13 +22,14 @@ const TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The payments service's card provider, as last read.
 pub(crate) struct CardProvider {
-    payments: Arc<dyn HostedPaymentsApi>,
+    pub(crate) payments: Arc<dyn HostedPaymentsApi>,
     cached: Mutex<Option<(Instant, Option<ProviderStatus>)>>,
+    rules: Cache<(), Arc<[MinimumCharges]>>,
 }
 
 impl CardProvider {
     pub(crate) fn new(payments: Arc<dyn HostedPaymentsApi>) -> CardProvider {
-        CardProvider { payments, cached: Mutex::new(None) }
+        CardProvider { payments, cached: Mutex::new(None), rules: Cache::builder().time_to_live(CACHED_FOR).build() }
     }
 
     /// Returns whether a provider is missing; false while the payments service does not respond. A refusal never
@@ -47,6 +49,21 @@ impl CardProvider {
         *self.cached.lock().unwrap_or_else(PoisonError::into_inner) = Some((Instant::now(), status));
         status.is_some_and(is_missing)
     }
+
+    /// Returns the currencies that a method does not take; none while the payments service does not respond.
+    async fn refused_currencies(&self, caller: &Caller, method: &str) -> Vec<Currency> {
+        let load = async {
+            match tokio::time::timeout(TIMEOUT, self.payments.minimum_charges(caller)).await {
+                Ok(Ok(all)) => Arc::from(all),
+                unknown => {
+                    tracing::debug!(?unknown, "the method's currencies are unknown; the payments service will decide");
+                    Arc::default()
+                }
+            }
+        };
+        let rules = Box::pin(self.rules.get_with((), load)).await;
+        rules.iter().find(|it| it.payment_method == method).map(|it| it.refused_currencies.clone()).unwrap_or_default()
+    }
 }
 
 impl Orders {
@@ -58,7 +75,23 @@ impl Orders {
         }
     }
 
-    /// Refuses a card or hosted payment above 0.00 in a live shop without Stripe. Likewise PayPal, if it is not configured.
+    /// Returns the refusal for paying a rest with `method`, if that would mix test and real money. `modes` says for each
+    /// gift card whether it is a test card.
+    pub(crate) async fn mode_conflict(&self, caller: &Caller, method: &str, modes: &[bool]) -> Option<Error> {
+        let provider = self.card_provider.as_ref().filter(|_| !modes.is_empty())?;
+        // If the status is unknown, the payments service decides.
+        let status = provider.payments.provider_status(caller).await.ok()?;
+        let is_live = match PaymentMethodKind::of(method) {
+            _ if method == PAYPAL => status.paypal?.live,
+            PaymentMethodKind::Card | PaymentMethodKind::Hosted => status.stripe.is_some_and(|it| it.live_key),
+            PaymentMethodKind::BankTransfer | PaymentMethodKind::None => return None,
+        };
+        let message = "this payment method cannot be combined with this gift card: only one of them is a test";
+        modes.contains(&is_live).then(|| Error::conflict("payment_method_unavailable", message))
+    }
+
+    /// Refuses a card or hosted payment above 0.00 in a live shop without Stripe. Likewise PayPal, if it is not configured
+    /// or does not take the cart's currency, and a provider in another mode than the gift cards.
     ///
     /// Errors: 409 `payment_method_unavailable`.
     pub(crate) async fn check_card_provider(
@@ -66,17 +99,21 @@ impl Orders {
         caller: &Caller,
         input: &PlaceOrder,
         gift_cards: &[GiftCardUse],
+        modes: &[bool],
     ) -> Result<(), Error> {
         let kind = PaymentMethodKind::of(input.payment_method.trim());
+        let mut refused_currencies = Vec::new();
         let is_refused = match &self.card_provider {
             Some(provider) if input.payment_method.trim() == PAYPAL => {
+                refused_currencies = provider.refused_currencies(caller, PAYPAL).await;
                 provider.lacks(caller, |it| it.paypal.is_none()).await
             }
             _ => {
                 matches!(kind, PaymentMethodKind::Card | PaymentMethodKind::Hosted) && self.refuses_cards(caller).await
             }
         };
-        if !is_refused {
+        let conflict = self.mode_conflict(caller, input.payment_method.trim(), modes).await;
+        if !is_refused && conflict.is_none() && refused_currencies.is_empty() {
             return Ok(());
         }
         // Without a quote the checkout itself fails, with a more specific error.
@@ -88,9 +125,17 @@ impl Orders {
         let to = SendTo { country_code, region_code, postal_code, city, shipping_method_id: input.shipping_method_id };
         let quotes = self.cart.quotes(caller, &to, &[input.cart_id]).await?;
         let covered: i64 = gift_cards.iter().map(|card| card.amount.minor()).sum();
-        if quotes.into_iter().filter_map(|cart| cart.quote).any(|quote| quote.total.minor() > covered) {
-            return Err(cart_client::payment_method_unavailable());
+        let mut totals = quotes.into_iter().filter_map(|cart| cart.quote).map(|quote| quote.total);
+        match totals.find(|total| total.minor() > covered).map(|total| total.currency()) {
+            Some(_) if is_refused => Err(cart_client::payment_method_unavailable()),
+            Some(currency) if refused_currencies.contains(&currency) => Err(Error::conflict(
+                "payment_method_unavailable",
+                format!("this payment method is not available in {currency}; choose another one"),
+            )),
+            Some(currency) if gift_cards.iter().all(|card| card.amount.currency() == currency) => {
+                conflict.map_or(Ok(()), Err)
+            }
+            _ => Ok(()),
         }
-        Ok(())
     }
 }

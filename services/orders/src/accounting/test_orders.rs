@@ -1,0 +1,75 @@
+//! Orders that become test orders after their checkout. Their payments are marked first, and the order follows.
+
+pub(crate) mod repository;
+
+use std::collections::HashMap;
+
+use database::audit::Action;
+use events::OrderId;
+use orders_client::test_orders::TestOrdersApi;
+use orders_client::{Order, OrdersClient};
+use payments_client::Payment;
+use service::idempotency::{self, Operation};
+use service::{Caller, Error, async_methods};
+
+use crate::record::invoice_queue::{self, Reason};
+use crate::record::model::not_found;
+use crate::record::updates::{publish_update, record_audit_entry};
+use crate::{Orders, checkout, record};
+
+const MARK_AS_TEST: Action = Action::named("order.mark_as_test");
+
+#[async_methods]
+impl TestOrdersApi for Orders {
+    async fn mark_order_as_test(&self, caller: &Caller, id: OrderId) -> Result<Order, Error> {
+        let operation = Operation::new(OrdersClient::MARK_ORDER_AS_TEST, caller, None, &id)?;
+        if let Some(response) = self.stored_responses.to(&operation).await? {
+            return response.map(|order| self.with_instructions(order));
+        }
+        self.by_id.find(id).await?.ok_or_else(not_found)?;
+        let provider = self.card_provider.as_ref().ok_or_else(|| Error::internal("orders has no payments client"))?;
+        provider.payments.mark_payments_as_test(&caller.with_idempotency_key(None), id).await?;
+        let (caller, config) = (caller.clone(), self.config.clone());
+        let mark = idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                checkout::repository::lock(tx, &[id]).await?;
+                if let Some(annul) = invoice_queue::queue(&config, &[id], Reason::Test) {
+                    tx.run(&annul).await?;
+                }
+                if repository::mark(tx, &[id]).await?.is_empty() {
+                    return record::repository::order(tx, id).await;
+                }
+                let order = publish_update(tx, id).await?;
+                record_audit_entry(tx, &caller, MARK_AS_TEST, &order, None).await?;
+                Ok(order)
+            })
+        });
+        Box::pin(mark).await.map(|order| self.with_instructions(order))
+    }
+}
+
+/// Marks the orders whose test payment an older release did not report, or whose marking by staff was interrupted.
+pub(super) async fn follow_payments(
+    service: &Orders,
+    of_order: &HashMap<OrderId, Vec<Payment>>,
+) -> Result<(), database::Error> {
+    let select = |wanted: fn(&[Payment]) -> bool| -> Vec<OrderId> {
+        of_order.iter().filter(|(_, payments)| wanted(payments)).map(|(id, _)| *id).collect()
+    };
+    let tests = select(|all| all[0].test || all.iter().any(|it| it.test && !it.captured.is_zero()));
+    if tests.is_empty() {
+        return Ok(());
+    }
+    let (mut by_staff, config) = (select(|all| all.iter().any(|it| it.test && it.is_manual())), service.config.clone());
+    let mark = service.database.write(move |tx| {
+        Box::pin(async move {
+            let marked = repository::mark(tx, &tests).await?;
+            by_staff.retain(|id| marked.contains(id));
+            if let Some(annul) = invoice_queue::queue(&config, &by_staff, Reason::Test) {
+                tx.run(&annul).await?;
+            }
+            Ok(())
+        })
+    });
+    mark.await
+}
