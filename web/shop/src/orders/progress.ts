@@ -148,6 +148,7 @@ const FAILURES: Record<string, Outcome> = {
   AUTHENTICATION_REQUIRED: 'declined',
   PAYMENT_UNAVAILABLE: 'paymentUnavailable',
   GIFT_CARD_UNAVAILABLE: 'giftCardUnavailable',
+  PAYMENT_MODES_MIXED: 'giftCardUnavailable',
   OUT_OF_STOCK: 'outOfStock',
   PRICE_CHANGED: 'priceChanged',
   PRODUCT_UNAVAILABLE: 'unavailable',

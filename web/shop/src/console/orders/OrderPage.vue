@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { usePageTitle } from '@/app/usePageTitle'
 import FaultNotice from '@/ui/FaultNotice.vue'
@@ -14,6 +14,7 @@ import PageHead from '../parts/layout/PageHead.vue'
 import OutcomeTag from '../parts/values/OutcomeTag.vue'
 import OrderReturns from '../returns/OrderReturns.vue'
 import MarkPaid from './MarkPaid.vue'
+import MarkTestDialog from './MarkTestDialog.vue'
 import OrderActions from './OrderActions.vue'
 import OrderFacts from './OrderFacts.vue'
 import OrderHistory from './OrderHistory.vue'
@@ -24,7 +25,7 @@ import PaymentFlags from './PaymentFlags.vue'
 import PaymentNotice from './PaymentNotice.vue'
 import PaymentStatusTag from './PaymentStatusTag.vue'
 import TestTag from './TestTag.vue'
-import { flagsOf, isShippable } from './outcomes'
+import { flagsOf, isShippable, mayBeTrial } from './outcomes'
 import { useOrder } from './useOrders'
 
 const props = defineProps<{ id: string }>()
@@ -33,6 +34,7 @@ const { t } = useI18n()
 const { dateTime } = useFormat()
 const { order, saga, history, status, error, fetching, retry, changed } = useOrder(() => props.id)
 
+const isMarking = ref(false)
 const title = computed(() => t('consoleOrders.title', { id: order.value?.number ?? '' }))
 usePageTitle(() => title.value)
 </script>
@@ -75,7 +77,12 @@ usePageTitle(() => title.value)
         <OrderReturns :order="order" @tried="changed" />
         <OrderParcels :order="order" @tried="changed" />
         <OrderRefunds :order="order" />
-        <OrderPayments :payments="order.payments" :order-method="order.paymentMethod" @tried="changed" />
+        <OrderPayments :payments="order.payments" :order-method="order.paymentMethod" @tried="changed">
+          <UButton v-if="mayBeTrial(order) && can('REFUNDS_WRITE')" color="neutral" variant="ghost" size="sm" @click="isMarking = true">
+            {{ $t('consoleOrders.markTest.action') }}
+          </UButton>
+          <MarkTestDialog v-if="isMarking" :order-id="order.id" @tried="changed" @close="isMarking = false" />
+        </OrderPayments>
         <OrderGiftCards :order="order" />
         <OrderInvoices :order="order" @tried="changed" />
       </div>

@@ -44,7 +44,7 @@ function resolutionsOf(payment: ConsolePayment, refund: ConsoleRefund): Resoluti
 
 <template>
   <section>
-    <SectionHead :title="$t('consoleOrders.payments.title')" />
+    <SectionHead :title="$t('consoleOrders.payments.title')"><slot /></SectionHead>
     <p v-if="!payments?.length" class="border-t border-default py-4 text-sm text-muted">
       {{ $t(`consoleOrders.payments.${payments ? 'none' : 'unknown'}`) }}
     </p>
@@ -71,6 +71,10 @@ function resolutionsOf(payment: ConsolePayment, refund: ConsoleRefund): Resoluti
           {{ nameOf(payment.failureCode) }}
           <span v-if="detailOf(payment)" lang="en">· {{ detailOf(payment) }}</span>
         </p>
+        <p v-if="payment.providerReason" class="mt-1 wrap-anywhere text-muted">
+          {{ $t('consoleOrders.payments.providerReason') }} <code class="text-[0.8125rem]">{{ payment.providerReason }}</code>
+        </p>
+        <p v-if="payment.rounding" class="mt-1 text-muted">{{ $t('consoleOrders.payments.rounding') }} <MoneyText :value="payment.rounding" /></p>
         <p v-for="dispute in payment.disputes" :key="dispute.reference" class="mt-2 flex flex-wrap gap-x-4 text-muted">
           <span class="font-medium text-highlighted">{{ $t(`consoleOrders.dispute.${dispute.status}`) }}</span>
           <MoneyText :value="dispute.amount" />

@@ -86,14 +86,14 @@ export const isToCollect = (order: Billed & { paymentMethod: string }) =>
 /** An order with its payments' flags and its returns, where the query asks for them. */
 export interface Flagged {
   id: string
-  payments?: readonly { flags: readonly string[] }[] | null
+  payments?: readonly { flags: readonly string[]; notices?: readonly string[] }[] | null
   returns?: readonly { status: string; withdrawalId: string | null }[]
 }
 
 /** The reasons to review an order before shipping it. */
 export const flagsOf = ({ payments, returns }: Flagged) => [
   ...(returns?.some(({ status, withdrawalId }) => withdrawalId && status === 'REQUESTED') ? ['WITHDRAWN'] : []),
-  ...new Set(payments?.flatMap(({ flags }) => flags)),
+  ...new Set(payments?.flatMap(({ flags, notices = [] }) => [...flags, ...notices])),
 ]
 
 /** The same, with a balance that nobody will collect. */
@@ -159,3 +159,7 @@ export function receivableOf(order: Payable) {
 }
 
 export type Receivable = NonNullable<ReturnType<typeof receivableOf>>
+
+/** Whether an order counts as real although no provider or gift card has paid for it. */
+export const mayBeTrial = ({ test, payments }: { test: boolean; payments: readonly { manual: boolean; amount: { amount: string }; captured: { amount: string } }[] | null }) =>
+  !test && !!payments?.some(({ manual, amount }) => manual || isZero(amount.amount)) && payments.every(({ manual, captured }) => manual || isZero(captured.amount))

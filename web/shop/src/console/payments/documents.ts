@@ -67,6 +67,30 @@ export const MarkOrderPaidMutation = graphql(`
   }
 `)
 
+export const MarkOrderAsTestMutation = graphql(`
+  mutation MarkOrderAsTest($input: MarkOrderAsTestInput!) {
+    markOrderAsTest(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const WaiveOrderBalanceMutation = graphql(`
+  mutation WaiveOrderBalance($input: WaiveOrderBalanceInput!) {
+    waiveOrderBalance(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
 export const PayOrderBalanceMutation = graphql(`
   mutation ConsolePayOrderBalance($input: PayOrderBalanceInput!) {
     payOrderBalance(input: $input) {
