@@ -85,6 +85,8 @@ pub(super) struct Changes {
     /// Pending refunds by line that [`Sale::sync`] did not find in payments.
     pub unknown_refunds: Vec<RefundId>,
     pub refunds: BTreeSet<RefundId>,
+    /// Refunds of plain amounts that have just succeeded, and of which the customer has not heard.
+    pub plain_refunds: Vec<RefundId>,
     pub tracking: Option<Tracking>,
     pub cancels_order: bool,
     pub drafts: Vec<Draft>,

@@ -4,8 +4,10 @@ use std::collections::HashMap;
 
 use database::{Command, Connection, Row, Transaction, outbox};
 use events::{Charges, Money, OrderId, OrderLine, ShippingPart, StockRestocked};
+use mail::Mail;
 use orders_client::{Order, OrderItem};
 use pricing::refunds::Share;
+use serde_json::json;
 use service::Error;
 use tokio_postgres::types::Json;
 
@@ -24,6 +26,7 @@ use crate::record::repository::money;
 use crate::record::units::Units;
 
 database::statements! {
+    HAS_INVOICE = "SELECT FROM invoices WHERE order_id = $1 LIMIT 1";
     SALE = "SELECT s.status, s.ending, s.compensation_log, s.asked, s.payload -> 'language' AS language, o.has_parcels,
                    o.refunds_revision, o.priced_subtotal IS NOT DISTINCT FROM o.subtotal AS is_priced, o.price_details,
                    EXISTS (SELECT FROM timeline WHERE order_id = o.id AND event = 'OrderConfirmed') AS was_confirmed,
@@ -178,10 +181,28 @@ impl Sale {
         if !commands.is_empty() {
             tx.all(&commands).await?;
         }
+        Box::pin(self.email_plain_refunds(tx, config)).await?;
         if !changes.drafts.is_empty() {
             Box::pin(outbox::record(tx, &changes.drafts)).await?;
         }
         Ok(())
+    }
+
+    /// Queues an email for each new refund of a plain amount, unless its credit note brings one.
+    async fn email_plain_refunds(&self, tx: &Transaction, config: &OrdersConfig) -> Result<(), Error> {
+        let (order, new) = (&self.order, &self.changes.plain_refunds);
+        if new.is_empty() || !config.sends_email.get() || tx.query_opt(HAS_INVOICE, &[&order.id]).await?.is_some() {
+            return Ok(());
+        }
+        let language = config.shop.get().language(self.language);
+        let email = |refund: &Refund| {
+            let details = json!({ "amount": refund.amount, "tax": refund.tax, "items": [], "cancelled": [],
+                "shipping": Money::zero(refund.amount.currency()) });
+            let data = json!({ "order_id": order.id, "refund": details });
+            Mail::new("order_refunded", refund.id.uuid(), order.user_id, language, data)
+        };
+        let emails = Vec::from_iter(self.refunds.iter().filter(|refund| new.contains(&refund.id)).map(email));
+        Ok(mail::record(tx, &emails).await?)
     }
 
     fn save_units(&self) -> Command<'_> {

@@ -7,7 +7,7 @@ use database::Database;
 use events::{Money, OrderId, payment_method};
 use orders_client::PaymentMethodKind;
 use payments_client::accounts::{OrderAccount, account_of, refunds_of_sale};
-use payments_client::{PaymentsApi, RefundStatus};
+use payments_client::{PaymentsApi, RefundOrigin, RefundStatus};
 use pricing::refunds::{Balance, Share, split};
 use service::{Caller, Error};
 use uuid::Uuid;
@@ -34,6 +34,11 @@ pub struct PaymentView {
 }
 
 impl PaymentView {
+    /// Returns whether [`PaymentView::for_refund`] found that the order sells gift cards.
+    pub fn sells_gift_cards(&self) -> bool {
+        self.unspent_gift_cards.is_some()
+    }
+
     /// Reads the payments of up to [`payments_client::MAX_ORDERS`] orders. `caller` must be an admin or a service.
     /// Unknown orders are omitted.
     pub async fn fetch(
@@ -227,6 +232,11 @@ impl Sale {
         self.changes.has_settled_refunds |= is_settled;
         self.changes.has_new_amounts |= !is_old && !refund.paid_out().is_zero();
         if refund.kind == RefundKind::Amount {
+            // A part of a refund by line has had its email, and a chargeback is the customer's own doing.
+            let is_emailed = !is_old && actual.part_of.is_none() && actual.origin != RefundOrigin::Dispute;
+            if is_emailed && is_settled && refund.status == RefundStatus::Succeeded && self.state.is_sold() {
+                self.changes.plain_refunds.push(refund.id);
+            }
             return;
         }
         if is_settled {
