@@ -10,6 +10,7 @@ use events::{
     StockReserved, StockRestocked,
 };
 use messaging::{Consumer, Handler, HandlerError};
+use payments_client::hosted::BACK_TO_CART;
 use service::async_methods;
 
 use crate::after_sale::sale;
@@ -118,7 +119,11 @@ impl Batch {
             }
             PaymentFailed::TYPE => {
                 let PaymentFailed { order_id, code, reason, test, .. } = envelope.decode()?;
-                Step { failure: Some(Failure { code, reason }), test, ..step(order_id, Input::PaymentFailed) }
+                if code == BACK_TO_CART {
+                    Step { note: Some(checkout::model::CART_CHANGED.to_owned()), test, ..step(order_id, Input::Cancel) }
+                } else {
+                    Step { failure: Some(Failure { code, reason }), test, ..step(order_id, Input::PaymentFailed) }
+                }
             }
             PaymentDelayed::TYPE => {
                 let PaymentDelayed { order_id, due_at, .. } = envelope.decode()?;

@@ -368,6 +368,7 @@ impl Payment {
         match said {
             Ok(ChargeOutcome::Captured { reference }) => {
                 self.provider_ref = Some(reference.clone());
+                self.failure = None;
                 if let Some(bill) = &mut self.bill {
                     bill.captured = bill.amount;
                 }
@@ -377,7 +378,8 @@ impl Payment {
             }
             Ok(ChargeOutcome::Voided) => {
                 self.failure = Some(match self.request() {
-                    Request::Pay => Failure::too_late(),
+                    // A page that the shopper closes has its failure stored in advance.
+                    Request::Pay => self.failure.take().unwrap_or_else(Failure::too_late),
                     Request::Refund => Failure::called_off(),
                 });
             }

@@ -6,7 +6,8 @@ use testkit::MailServer;
 
 use crate::faults::chaos::mixed::checkout_input;
 use crate::support::drafts::eur;
-use crate::support::{Shop, Transport};
+use crate::support::hosted::Pages;
+use crate::support::{Client, Shop, Transport};
 
 /// Returns the text of the next email that contains `wanted`.
 async fn email_with(mail: &mut MailServer, wanted: &str) -> String {
@@ -50,4 +51,31 @@ async fn a_bought_gift_card_is_emailed_pays_an_order_and_can_be_sent_again() {
 
     guest.mutate("CancelOrder", "", json!({"id": order["order"]["id"]})).await;
     email_with(&mut mail, "goes back to that card").await;
+
+    returning_to_the_cart_frees_the_card_and_the_last_unit(&shop, &guest, code).await;
+    let paid = admin.graphql("query($id: ID!) { order(id: $id) { payments { id } } }", purchase).await;
+    let refund = json!({"paymentId": paid["order"]["payments"][0]["id"], "amount": eur("3.00"), "reason": "Late"});
+    admin.mutate("RefundPayment", "", refund).await;
+    loop {
+        let text = mail.next_email().await.text;
+        assert!(!text.contains("goes back to that card"), "a return to the cart sends no email: {text}");
+        if text.contains("We are refunding €3.00") {
+            break;
+        }
+    }
+}
+
+async fn returning_to_the_cart_frees_the_card_and_the_last_unit(shop: &Shop, guest: &Client, code: &str) {
+    let pot = shop.client().signed_in(Role::Admin).create_product("Teapot", "40.00", 1).await;
+    let cart = json!(guest.cart_with(&pot, 1).await);
+    for expected in ["CANCELLED", "CONFIRMED"] {
+        let placed = guest.mutate("Checkout", "order { id }", checkout_input(&cart, "hosted", &[&json!(code)])).await;
+        let id = placed["order"]["id"].as_str().expect("an id");
+        let visit = Pages::of(shop).open(guest, id).await.expect("a page");
+        if expected == "CONFIRMED" {
+            visit.pay().await;
+        }
+        let returned = guest.mutate("ReturnToCart", "order { status }", json!({"orderId": id})).await;
+        assert_eq!(returned["order"]["status"], expected);
+    }
 }

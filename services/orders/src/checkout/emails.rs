@@ -7,7 +7,7 @@ use mail::Mail;
 use serde_json::json;
 use shop_settings::Shop;
 
-use super::model::{Stored, ships_at_confirmation};
+use super::model::{CART_CHANGED, Stored, ships_at_confirmation};
 use super::saga::{Command, Compensation, State};
 use crate::record::invoice_queue::Reason;
 use crate::record::occasions::{self, Occasion};
@@ -68,6 +68,8 @@ fn to_shopper(saga: &Stored, command: &Command, shop: &Shop, is_transfer: bool) 
             let shipment = Reason::Shipment.occasion(shop).filter(|_| ships_at_confirmation(&saga.snapshot));
             Some(occasions::announcing(email(CONFIRMED), Reason::Confirmation.occasion(shop).or(shipment).as_slice()))
         }
+        // To the shopper, this is still the same purchase.
+        Command::EndCancelled if saga.cancel_reason.as_deref() == Some(CART_CHANGED) => None,
         Command::EndCancelled => {
             let mut cancelled = email(CANCELLED);
             // The last compensation reopens the cart, unless the order was paid.

@@ -222,6 +222,9 @@ pub fn reservation_status(state: &State) -> &'static str {
     }
 }
 
+/// The cancellation reason of an order whose shopper has left the payment page for the cart.
+pub const CART_CHANGED: &str = "The customer went back to the cart";
+
 /// Returns the lines that sell gift cards.
 pub fn gift_cards_sold(checkout: &CartCheckoutInitiated) -> Vec<GiftCardLine> {
     let lines = checkout.lines.iter().zip(checkout.breakdown.iter().flat_map(|breakdown| &breakdown.lines));

@@ -5,8 +5,10 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use database::{Command, Database, Error, Transaction};
-use events::{Language, PaymentId};
+use events::{Address, Language, PaymentId};
+use payments_client::hosted::BACK_TO_CART;
 use shop_settings::Shop;
+use tokio_postgres::types::Json;
 
 use crate::model::Payment;
 use crate::provider::PageRequest;
@@ -15,11 +17,14 @@ use crate::repository::NewPayment;
 database::statements! {
     /// A bank transfer is never due, because no provider is called for it.
     STORE_DETAILS = "UPDATE payments
-         SET order_number = new.order_number, email = new.email, language = new.language,
+         SET order_number = new.order_number, email = new.email, language = new.language, ship_to = new.ship_to,
              next_attempt_at = CASE WHEN provider = 'manual' THEN 'infinity' ELSE next_attempt_at END
-         FROM unnest($1::uuid[], $2::text[], $3::text[], $4::text[]) AS new (id, order_number, email, language)
+         FROM unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::jsonb[])
+             AS new (id, order_number, email, language, ship_to)
          WHERE payments.id = new.id";
-    PAGE_REQUEST = "SELECT order_number, email, language, coalesce(due_at, now()) AS due_at FROM payments WHERE id = $1";
+    PAGE_REQUEST = "SELECT order_number, email, language, coalesce(due_at, now()) AS due_at,
+             coalesce(ship_to, (SELECT ship_to FROM payments checkout WHERE checkout.order_id = payments.added_to)) AS ship_to
+         FROM payments WHERE id = $1";
     /// The next read is in 2 s, 4 s and so on, up to a minute. The last call falls when the page becomes overdue (see
     /// `is_overdue!`), and closes it. A payment cancelled during the read is due at once.
     WAIT = "UPDATE payments
@@ -36,10 +41,13 @@ database::statements! {
          WHERE id = $1 AND status = 'pending' AND payment_method IN ('hosted', 'paypal')";
     /// The reads of a delayed payment slow down to one an hour. A SEPA debit takes up to 14 business days.
     DELAY = "UPDATE payments SET processing = true, email = NULL, attempts = 0, lease = NULL, polls = polls + 1,
-             needs_review = in_account, updated_at = now(),
+             failure_code = NULL, failure_reason = NULL, needs_review = in_account, updated_at = now(),
              due_at = CASE WHEN processing THEN due_at ELSE now() + interval '28 days' END,
              next_attempt_at = now() + least(2 ^ least(polls + 1, 12), 3600) * interval '1 second'
          WHERE id = $1 RETURNING due_at";
+    /// Makes the payment overdue, so that its next call voids it.
+    CLOSE_FOR_CART = "UPDATE payments SET due_at = now() - interval '2 minutes', failure_code = $2, failure_reason = $3
+         WHERE id = $1 AND status = 'pending' AND NOT processing AND failure_code IS NULL";
     NOTE_METHOD = "UPDATE payments SET method_used = $2 WHERE id = $1 AND method_used IS DISTINCT FROM $2";
     SAVE_REFUND_REQUEST = "UPDATE payments SET refund_requested_by = $2, refund_reason = $3 WHERE id = $1";
 }
@@ -53,7 +61,8 @@ pub(crate) async fn store_details(tx: &Transaction, payments: &[&NewPayment]) ->
         .column(payments, |new| new.id)
         .column(payments, |new| new.order_number.as_deref())
         .column(payments, |new| new.email.as_deref())
-        .column(payments, |new| new.language.map(Language::as_str));
+        .column(payments, |new| new.language.map(Language::as_str))
+        .column(payments, |new| new.ship_to.as_deref().map(Json));
     tx.run(&command).await?;
     Ok(())
 }
@@ -71,6 +80,7 @@ pub(super) async fn page_request(
         email: row.get("email"),
         language: row.get("language"),
         due_at: row.get("due_at"),
+        ship_to: row.get::<_, Option<Json<Address>>>("ship_to").map(|Json(address)| Box::new(address)),
         shop_url,
         all_methods: shop.stripe_dashboard_methods,
     })
@@ -88,6 +98,12 @@ pub(crate) async fn wait(tx: &Transaction, urls: &HashMap<PaymentId, &str>) -> R
 /// Brings a payment's next read forward. Returns `false` unless it is an open hosted payment.
 pub(super) async fn make_due(db: &Transaction, id: PaymentId, pause: Duration) -> Result<bool, Error> {
     Ok(db.execute(READ_SOON, &[&id, &pause.as_secs_f64()]).await? > 0)
+}
+
+/// Has an open page closed by its next call. Returns `false` if that was requested before, or the page is not open.
+pub(super) async fn close_for_cart(database: &Database, id: PaymentId) -> Result<bool, Error> {
+    let reason = "The payment page was closed to change the cart.";
+    Ok(database.write_autocommit().await?.execute(CLOSE_FOR_CART, &[&id, &BACK_TO_CART, &reason]).await? > 0)
 }
 
 /// Stores the refund request that [`Payment::receive`] made for late money.

@@ -56,7 +56,10 @@ async fn a_live_shop_refuses_the_test_provider_even_after_a_restart_without_sett
     let shop = Shop::open_with(config, |provider| provider).await;
     let open = Order::new("hosted", "5.00");
     let token = token_of(&shop, &open).await;
-    settings.set(shop_settings::Shop { live: true, ..shop_settings::Shop::default() });
+    for (live, pay_at_pickup, is_problem) in [(false, false, false), (true, true, false), (true, false, true)] {
+        settings.set(shop_settings::Shop { live, pay_at_pickup, ..shop_settings::Shop::default() });
+        assert_eq!(payments::missing_method(&shop.service).is_some(), is_problem, "a live shop needs a payment method");
+    }
     assert_eq!(shop.service.pay_test_page(&admin(), &token).await.unwrap_err().code, "test_page_not_found");
     assert_eq!(shop.wait_for_event(&open, "PaymentFailed", 1).await["code"], "PAYMENT_UNAVAILABLE");
 

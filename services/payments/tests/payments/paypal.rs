@@ -2,12 +2,15 @@
 
 use std::sync::Arc;
 
-use events::{Money, RefundId};
+use events::{Address, Money, RefundId, Tracking};
 use payments::{
-    Charge, ChargeOutcome, PayPal, PayPalConfig, PaymentProvider, Providers, Reversal, ReversalOutcome, UnknownOutcome,
+    Charge, ChargeOutcome, PageRequest, PayPal, PayPalConfig, PaymentProvider, Providers, Reversal, ReversalOutcome,
+    UnknownOutcome,
 };
+use payments_client::hosted::HostedPaymentsApi;
 use payments_client::paypal::PayPalApi;
-use payments_client::{PaymentFlag, PaymentStatus};
+use payments_client::protection::{DeliveryReport, PaymentNotice, ProtectionApi};
+use payments_client::{CreateRefund, DisputeStatus, Payment, PaymentFlag, PaymentStatus, PaymentsApi};
 use serde_json::{Value, json};
 use service::Env;
 use testkit::{PayPalPeer, TestDatabase, eventually};
@@ -68,6 +71,41 @@ impl Fixture {
     async fn net(&self) -> i64 {
         control(&self.peer, "books", &[]).await["net"].as_i64().unwrap()
     }
+}
+
+async fn open_shop() -> (Shop, PayPalPeer) {
+    let Fixture { paypal, peer, test } = Fixture::new().await;
+    (
+        Shop::open_on(test, fast_polling(), |database| Providers::new(test_provider(database)).and(Arc::new(paypal)))
+            .await,
+        peer,
+    )
+}
+
+/// Approves an order's page and returns from it. Returns PayPal's id.
+async fn approve(shop: &Shop, peer: &PayPalPeer, order: &Order, form: &[(&str, &str)]) -> String {
+    let id = shop.open_page(order).await.rsplit('=').next().unwrap().to_owned();
+    control(peer, "approve", &[&[("id", id.as_str())][..], form].concat()).await;
+    shop.service.check_payment(&admin(), order.id).await.unwrap();
+    id
+}
+
+async fn payment_when(shop: &Shop, order: &Order, is_ready: impl Fn(&Payment) -> bool) -> Payment {
+    eventually(SOON, || async {
+        let payment = shop.shown(order).await;
+        if is_ready(&payment) { Ok(payment) } else { Err(format!("{payment:?}")) }
+    })
+    .await
+}
+
+fn recipient(line1: &str, country: &str) -> Address {
+    let fields =
+        json!({"full_name": "Ada", "line1": line1, "city": "Berlin", "postal_code": "10115", "country_code": country});
+    serde_json::from_value(fields).unwrap()
+}
+
+fn page_to(line1: &str, country: &str) -> PageRequest {
+    PageRequest { ship_to: Some(Box::new(recipient(line1, country))), ..page() }
 }
 
 #[tokio::test]
@@ -148,19 +186,16 @@ async fn a_lapsed_order_is_replaced_unless_its_capture_had_begun() {
 #[tokio::test]
 async fn a_refusal_is_final_and_keeps_no_money() {
     let it = Fixture::new().await;
-    let (declined, id) = it.approved("decline").await;
+    let (declined, id) = it.approved("refuse").await;
     assert_eq!(code(it.poll(&declined).await), "PAYMENT_DECLINED");
     control(&it.peer, "approve", &[("id", &id), ("outcome", "pay")]).await;
     let (changed, id) = it.approved("pay").await;
     control(&it.peer, "approve", &[("id", &id), ("outcome", "pay"), ("amount", "1.00")]).await;
     let in_currency =
         |code: &str| Charge { amount: Money::parse("12.50", code.parse().unwrap()).unwrap(), ..charge("paypal") };
-    for (charge, expected) in [
-        (declined, "PAYMENT_DECLINED"),
-        (changed, "AMOUNT_MISMATCH"),
-        (in_currency("HUF"), "AMOUNT_NOT_PAYABLE"),
-        (in_currency("RON"), "PAYMENT_UNAVAILABLE"),
-    ] {
+    for (charge, expected) in
+        [(declined, "PAYMENT_DECLINED"), (changed, "AMOUNT_MISMATCH"), (in_currency("RON"), "PAYMENT_UNAVAILABLE")]
+    {
         assert_eq!([code(it.poll(&charge).await), code(it.poll(&charge).await)], [expected; 2]);
     }
     assert_eq!(it.net().await, 0);
@@ -192,10 +227,7 @@ async fn a_refund_is_paid_once_whether_it_is_late_or_its_request_id_is_forgotten
 
 #[tokio::test]
 async fn webhooks_drive_a_payment_and_its_refunds_and_all_traffic_fits_the_official_sdk() {
-    let (Fixture { paypal, peer, test }, shutdown) = (Fixture::new().await, CancellationToken::new());
-    let shop =
-        Shop::open_on(test, fast_polling(), |database| Providers::new(test_provider(database)).and(Arc::new(paypal)))
-            .await;
+    let ((shop, peer), shutdown) = (open_shop().await, CancellationToken::new());
     shop.stop_polling().await;
     let url = address(&shop, &shutdown).await.replace("stripe", "paypal");
     control(&peer, "settings", &[("webhook", &url)]).await;
@@ -244,4 +276,147 @@ async fn webhooks_drive_a_payment_and_its_refunds_and_all_traffic_fits_the_offic
     assert!(misfits.len() == 2 && misfits.iter().all(|misfit| misfit.contains("typo")), "{misfits:#?}");
     shutdown.cancel();
     shop.close().await;
+}
+
+#[tokio::test]
+async fn paypal_has_the_latest_address_and_one_tracker_for_each_parcel() {
+    let (it, charge) = (Fixture::new().await, charge("paypal"));
+    let id = page_id(it.paypal.hosted_page(&charge, &page_to("Weg 1", "DE")).await);
+    control(&it.peer, "approve", &[("id", &id), ("outcome", "pay")]).await;
+    it.paypal.hosted_page(&charge, &page_to("Weg 2", "DE")).await.unwrap();
+    let report = async |parcels: &[(&str, &str)]| {
+        let parcels =
+            parcels.iter().map(|it| Tracking { carrier: it.0.to_owned(), number: it.1.to_owned(), url: None });
+        let report = DeliveryReport { address: recipient("Weg 2", "DE"), parcels: parcels.collect() };
+        it.paypal.report_delivery(charge.key, &report).await
+    };
+    it.fail("/track", "lose").await;
+    report(&[("DHL", "typo")]).await.unwrap_err();
+    for (parcels, expected) in [
+        (&[("DHL", "0034 1")][..], json!(["DE_DHL 00341"])),
+        (&[("DHL", "0034 1"), ("Bike", "ü/2")], json!(["Bike ü2", "DE_DHL 00341"])),
+        (&[("UPS", "0034 1")], json!(["UPS 00341"])),
+        (&[], json!([])),
+    ] {
+        report(parcels).await.unwrap();
+        report(parcels).await.unwrap();
+        let delivery = control(&it.peer, "delivery", &[("id", &id)]).await;
+        assert_eq!((&delivery["parcels"], &delivery["address"]["address_line_1"]), (&expected, &json!("Weg 2")));
+    }
+    let traffic = control(&it.peer, "traffic", &[]).await.to_string();
+    assert_eq!(traffic.matches("orderTrackerRequest").count(), 4);
+    assert_eq!(PayPalPeer::misfits(&traffic).await, [""; 0]);
+}
+
+#[tokio::test]
+async fn an_address_that_paypal_refuses_does_not_stop_the_payment() {
+    let it = Fixture::new().await;
+    let without_state = page_id(it.paypal.hosted_page(&charge("paypal"), &page_to("Main St", "US")).await);
+    let (charge, page) = (charge("paypal"), page_to("Weg 1", "DE"));
+    let id = page_id(it.paypal.hosted_page(&charge, &page).await);
+    control(&it.peer, "approve", &[("id", &id), ("outcome", "pay")]).await;
+    it.fail("/capture", "SHIPPING_ADDRESS_INVALID").await;
+    for id in [without_state, page_id(it.paypal.hosted_page(&charge, &page).await)] {
+        assert_eq!(control(&it.peer, "delivery", &[("id", &id)]).await["preference"], "NO_SHIPPING");
+    }
+}
+
+#[tokio::test]
+async fn a_shopper_can_approve_again_up_to_four_times_and_pays_once() {
+    let it = Fixture::new().await;
+    for (last, net) in [("decline", 0), ("pay", 1250)] {
+        let (charge, _) = it.approved("decline").await;
+        for outcome in ["challenge", "decline", "challenge", last] {
+            let id = page_id(it.poll(&charge).await);
+            assert_eq!(page_id(it.poll(&charge).await), id);
+            control(&it.peer, "approve", &[("id", &id), ("outcome", outcome)]).await;
+        }
+        let is_declined = matches!(it.poll(&charge).await, Ok(ChargeOutcome::Declined { .. }));
+        assert_eq!((is_declined, it.net().await), (net == 0, net));
+    }
+}
+
+#[tokio::test]
+async fn the_merchant_hears_of_a_refused_account_and_of_a_payment_to_accept() {
+    let (shop, peer) = open_shop().await;
+    let problem = async || payments::action_needed(&shop.database).await.unwrap().unwrap_or_default();
+    let (refused, limit) = (Order::new("paypal", "12.50"), "TRANSACTION_RECEIVING_LIMIT_EXCEEDED");
+    control(&peer, "faults", &[("path", "/capture"), ("how", limit)]).await;
+    approve(&shop, &peer, &refused, &[("outcome", "pay")]).await;
+    assert_eq!(shop.wait_for_event(&refused, "PaymentFailed", 1).await["code"], "PAYMENT_UNAVAILABLE");
+    assert!(problem().await.contains(limit));
+
+    let (held, reason) = (Order::new("paypal", "12.50"), "RECEIVING_PREFERENCE_MANDATES_MANUAL_ACTION");
+    let id = approve(&shop, &peer, &held, &[("outcome", "delay"), ("reason", reason)]).await;
+    shop.wait_for_event(&held, "PaymentDelayed", 1).await;
+    assert_eq!(shop.service.payments_to_review(&admin()).await.unwrap()[0].notices, [PaymentNotice::AcceptAtProvider]);
+    assert!(problem().await.contains(reason));
+    control(&peer, "settle", &[("id", &id), ("outcome", "succeeded")]).await;
+    shop.wait_for_event(&held, "PaymentProcessed", 1).await;
+    assert_eq!((problem().await, shop.shown(&held).await.notices), (String::new(), Vec::new()));
+    shop.close().await;
+}
+
+#[tokio::test]
+async fn a_dispute_is_found_without_a_webhook_and_booked_through_its_appeal() {
+    let ((shop, peer), shutdown) = (open_shop().await, CancellationToken::new());
+    let (order, url) = (Order::new("paypal", "12.50"), address(&shop, &shutdown).await.replace("stripe", "paypal"));
+    let id = approve(&shop, &peer, &order, &[("outcome", "pay")]).await;
+    shop.wait_for_event(&order, "PaymentProcessed", 1).await;
+    control(&peer, "settings", &[("webhook", &url), ("dispute_events", "off")]).await;
+    for (stage, outcome, status, refunded) in [
+        ("INQUIRY", "", DisputeStatus::Inquiry, "0"),
+        ("CHARGEBACK", "", DisputeStatus::Open, "12.50"),
+        ("CHARGEBACK", "RESOLVED_WITH_PAYOUT", DisputeStatus::Won, "0"),
+        ("PRE_ARBITRATION", "", DisputeStatus::Open, "12.50"),
+        ("PRE_ARBITRATION", "RESOLVED_BUYER_FAVOUR", DisputeStatus::Lost, "5.00"),
+    ] {
+        control(&peer, "dispute", &[("id", &id), ("stage", stage), ("outcome", outcome), ("amount", "5.00")]).await;
+        let is_booked =
+            |it: &Payment| it.disputes.iter().any(|it| it.status == status) && it.refunded == euro(refunded);
+        let flags = payment_when(&shop, &order, is_booked).await.flags();
+        assert_eq!(flags, Vec::from_iter((status != DisputeStatus::Won).then_some(PaymentFlag::Disputed)));
+        control(&peer, "settings", &[("dispute_events", "on"), ("disputes", "forbidden")]).await;
+    }
+    shutdown.cancel();
+    shop.close().await;
+}
+
+#[tokio::test]
+async fn forints_are_charged_and_refunded_in_whole_units_and_add_up() {
+    let (shop, peer) = open_shop().await;
+    let forints = |amount| Money::parse(amount, "HUF".parse().unwrap()).unwrap();
+    let order = Order { amount: forints("14241.50"), ..Order::new("paypal", "1.00") };
+    let id = approve(&shop, &peer, &order, &[("outcome", "pay")]).await;
+    let paid = payment_when(&shop, &order, |it| it.captured == order.amount).await;
+    assert_eq!(paid.rounding, Some(forints("0.50")));
+    let refunds = [("4656.67", 958_400), ("4656.67", 492_800), ("0.10", 492_800), ("0.10", 492_700)];
+    for (count, (amount, net)) in (1..).zip(refunds) {
+        let refund =
+            CreateRefund { amount: Some(forints(amount)), reason: "damaged".to_owned(), ..CreateRefund::default() };
+        shop.service.refund(&admin(), paid.id, refund).await.unwrap();
+        shop.wait_for_event(&order, "PaymentRefunded", count).await;
+        let shown = shop.shown(&order).await;
+        assert_eq!(control(&peer, "books", &[]).await["net"], net);
+        assert_eq!(shown.captured.minor() - shown.refunded.minor() - shown.rounding.unwrap().minor(), net);
+    }
+    control(&peer, "refund", &[("id", &id), ("amount", "4927")]).await;
+    shop.owner.batch_execute("UPDATE payments.payment_checks SET due_at = now()").await.unwrap();
+    let shown = payment_when(&shop, &order, |it| it.status == PaymentStatus::Refunded).await;
+    assert_eq!((shown.refunds.len(), shown.rounding), (5, None));
+    shop.close().await;
+}
+
+#[tokio::test]
+async fn a_page_that_was_closed_for_the_cart_takes_no_money() {
+    let ((shop, peer), order) = (open_shop().await, Order::new("paypal", "12.50"));
+    let url = shop.open_page(&order).await;
+    shop.service.close_payment_page(&admin(), order.id).await.unwrap();
+    assert_eq!(shop.wait_for_event(&order, "PaymentFailed", 1).await["code"], "BACK_TO_CART");
+    control(&peer, "approve", &[("id", url.rsplit('=').next().unwrap())]).await;
+    let test = shop.close().await;
+    let paypal = PayPal::new(&config(&peer), test.database("payments", "payments")).unwrap();
+    let late = Charge { key: events::PaymentId(order.id.uuid()), order_id: order.id, ..charge("paypal") };
+    assert_eq!(paypal.hosted_page(&late, &page()).await, Ok(ChargeOutcome::Voided));
+    assert_eq!(control(&peer, "books", &[]).await["net"], 0);
 }

@@ -53,7 +53,7 @@ watch(
     :ui="{ content: 'max-w-lg', body: 'pt-0 sm:pt-0', footer: 'block' }"
   >
     <template #body>
-      <UnpaidOrders v-if="user && count === 0" class="mt-5" @click="isOpen = false" />
+      <UnpaidOrders v-if="user" class="mt-5" @click="isOpen = false" />
       <CartReplaced v-if="wasReplaced" class="mt-5" />
       <CartUnmerged v-if="unmerged" v-bind="unmerged" class="mt-5" />
       <CartLines v-if="cart" :key="cart.id" v-model:settling="isSettling" :cart="cart" />

@@ -13,6 +13,8 @@ const NEW_CART = 'new-cart'
 function shop(own: string | null = null) {
   return {
     own,
+    /** The cart whose order waits on a payment page. */
+    unpaid: null as string | null,
     isUnreadable: false,
     isCartDown: false,
     joinsNothing: false,
@@ -36,6 +38,15 @@ function visiting(state: ReturnType<typeof shop>) {
         if (state.isUnreadable) throw new TypeError('the connection was lost')
         if (state.isCartDown) return new ErrorResponse(variables.isGuest ? { cart: null } : { me: { id: 'ada', cart: null } })
         return variables.isGuest ? { cart: cart(variables.id) } : { me: { id: 'ada', cart: cart(state.own) } }
+      }
+      if (operationName === 'UnpaidOrders') {
+        const node = { id: 'order', awaitingPayment: state.unpaid !== null, paymentMethodKind: 'HOSTED' }
+        return { me: { id: 'ada', orders: { edges: [{ node }] } } }
+      }
+      if (operationName === 'ReturnToCart') {
+        Object.assign(state, { own: state.unpaid, unpaid: null, refuses: {} })
+        if (state.losesResponses) throw new TypeError('the connection was lost')
+        return { returnToCart: { order: { id: 'order', status: 'CANCELLED' }, userErrors: [] } }
       }
       if (operationName === 'MergeCart') {
         state.asked.push(`join ${variables.input.cartId}`)
@@ -121,6 +132,28 @@ describe('adding an item as a customer', () => {
     const added = state.asked.filter((asked) => asked.startsWith('add'))
     expect(added).toEqual(['add to ordered-cart', 'add to next-cart', 'add to next-cart'])
     expect(wasReplaced.value).toBe(true)
+  })
+
+  it.each([null, 'left-cart'])('takes the cart back from its payment page, in a tab that shows %s', async (shown) => {
+    const state = shop(shown)
+    const { addAll, wasReplaced, resolveSession } = visiting(state)
+    resolveSession(grant('ada'))
+    await flushPromises()
+    Object.assign(state, { own: null, unpaid: 'left-cart', refuses: { 'left-cart': 'CART_NOT_ACTIVE' } })
+    expect(await addAll([WINE])).toEqual([])
+    expect([state.asked.at(-1), wasReplaced.value]).toEqual(['add to left-cart', false])
+  })
+
+  it('starts no second cart while it is unknown whether the payment page has closed', async () => {
+    const state = { ...shop(), unpaid: 'left-cart', losesResponses: true }
+    const { addAll, addFault, resolveSession } = visiting(state)
+    resolveSession(grant('ada'))
+    expect(await addAll([WINE])).toEqual([WINE])
+    expect([addFault.value?.message, state.asked]).toEqual([expect.stringContaining('lost'), ['read']])
+
+    Object.assign(state, { unpaid: 'left-cart', losesResponses: false })
+    await addAll([WINE])
+    expect(state.asked.at(-1)).toBe('add to left-cart')
   })
 
   it('uses a cart that a failed order has reopened', async () => {

@@ -1,4 +1,4 @@
-import { useQuery } from '@urql/vue'
+import { useClientHandle, useQuery } from '@urql/vue'
 import type { CombinedError } from '@urql/core'
 import { computed, nextTick, ref, watch } from 'vue'
 import { useSession } from '@/account/useSession'
@@ -64,6 +64,7 @@ function cartOf(owner: string | null, result: ResultOf<typeof CurrentCartQuery> 
 function useCurrentCart() {
   const { user, restored } = useSession()
   const guestId = useCartId()
+  const { client } = useClientHandle()
   const isKnown = ref(false)
   void restored.then(() => (isKnown.value = true))
 
@@ -129,8 +130,14 @@ function useCurrentCart() {
     // An account's cart is queried one tick after the session is known, and again when it changes.
     await nextTick()
     while (fetching.value) await new Promise((resolve) => watch(fetching, resolve, { once: true, flush: 'sync' }))
-    // If none is known, a failed order may have reopened one.
-    if (refused || !cart.value) await refresh()
+    if (refused || !cart.value?.itemCount) {
+      // The cart may be waiting on a payment page, or a failed order may have reopened it.
+      const unpaid = await import('@/checkout/payment/returnToCart').catch(() => null)
+      const left = await unpaid?.returnToCart(client)
+      if (left?.fault) return left
+      if (left?.isReopened) refused = undefined
+      await refresh()
+    }
     const id = unlessRefused(cart.value?.id)
     // A new cart would hide the one that failed to load.
     return id ? { id } : { fault: error.value }
@@ -178,9 +185,11 @@ export function useCart() {
       addingProduct.value = line.productId
       let cartId = await put(line, into)
       if (!cartId && add.userErrors.value.some(isLost)) {
-        // No notice is needed if the old cart was never shown.
-        if (cart.value) wasReplaced.value = true
-        cartId = await put(line, await findTarget(into.id))
+        const shown = cart.value
+        const next = await findTarget(into.id)
+        // No notice is needed if the old cart was never shown, or is open again.
+        if (shown && !next.fault && next.id !== into.id) wasReplaced.value = true
+        cartId = await put(line, next)
       }
       if (!cartId) break
       into = { id: cartId }

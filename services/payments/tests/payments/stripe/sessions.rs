@@ -282,3 +282,17 @@ async fn all_traffic_fits_the_official_types_and_a_typo_does_not() {
     shutdown.cancel();
     stripe.shop.close().await;
 }
+
+#[tokio::test]
+async fn closing_a_page_for_the_cart_keeps_a_payment_that_was_just_made() {
+    let stripe = StripeShop::open().await;
+    stripe.shop.stop_polling().await;
+    let ((left, _), (paid, session)) = (stripe.session().await, stripe.session().await);
+    stripe.pay(&session).await;
+    for order in [&left, &paid] {
+        stripe.shop.service.close_payment_page(&caller(order.user, Role::User), order.id).await.unwrap();
+    }
+    assert_eq!(stripe.shop.wait_for_event(&left, "PaymentFailed", 1).await["code"], "BACK_TO_CART");
+    stripe.shop.wait_for_event(&paid, "PaymentProcessed", 1).await;
+    assert_eq!((stripe.net(&paid).await, stripe.shop.shown(&paid).await.failure_code), (1250, None));
+}

@@ -1,7 +1,7 @@
 // Paying on the test provider's hosted page, and by bank transfer. The shop is private, because it enables transfers.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
-import { beginAsGuest, beginCheckout, enterDetails } from '../../shopper.js'
+import { anyProduct, beginAsGuest, beginCheckout, enterDetails } from '../../shopper.js'
 import { assertAccessible } from '../support/accessible.js'
 import { caller, visitConsole } from '../support/operator.js'
 import { openShop, visitor } from '../support/shop.js'
@@ -76,6 +76,21 @@ test('a guest on a phone goes back from the payment page, resumes from the cart 
   await page.getByRole('link', { name: 'Complete payment' }).click()
   await press(page, 'Pay')
   await heading(page, 'Order confirmed')
+  assert.deepEqual(complaints, [])
+  await leave()
+})
+
+test('a product added in another tab joins the items of the payment page, which closes', async () => {
+  const { page, complaints, leave } = await visitor(shop)
+  await beginAsGuest(page)
+  const tab = await page.context().newPage()
+  await tab.goto(`/products/${(await anyProduct(page)).id}`)
+  await reachPaymentPage(page)
+
+  await tab.getByRole('button', { name: 'Add to cart' }).first().click()
+  await tab.getByRole('dialog').getByText('2 items').waitFor()
+  await page.reload()
+  assert.equal(await page.getByRole('button', { name: 'Pay', exact: true }).count(), 0)
   assert.deepEqual(complaints, [])
   await leave()
 })
