@@ -6,6 +6,7 @@
 //! A hosted payment is checked once when it is paid, because a refund or dispute can overtake that result.
 //! The check of an expired hosted payment instead reads its session, for a day, in case the money came late.
 
+mod disputes;
 mod model;
 mod repository;
 
@@ -15,15 +16,19 @@ use database::{Transaction, outbox};
 use events::{Currency, PaymentId};
 use service::jobs::Jobs;
 
-pub(crate) use repository::{ALL, catch_up, disputes_of, save_disputes, schedule, watch_expired};
+pub(crate) use disputes::{note_change, poll_disputes};
+pub(crate) use repository::{ALL, catch_up, disputes_of, schedule, watch_expired};
 
 use crate::gauges::refunds_failed;
+use crate::gift_cards::cover;
 use crate::hosted;
 use crate::provider::{Activity, PaymentProvider, UnknownOutcome};
 use crate::recorder::begin_refund;
 use crate::repository::{StoreError, insert_refunds, lock_payment, lock_refunds, save_payments, save_refunds};
+use crate::rounding;
 use crate::worker::Worker;
 use model::Books;
+use repository::save_disputes;
 
 /// The rounds of 30 days, the time within which a bank can return a refund.
 const ROUNDS_OF_A_MONTH: i32 = 38;
@@ -76,19 +81,31 @@ pub(crate) async fn check(
         return Ok(Checked::AtRest);
     }
     let Some(activity) = provider.activity(payment_id, currency).await? else { return Ok(Checked::AtRest) };
-    let recorded = worker.database.write(move |tx| Box::pin(async move { record(tx, payment_id, activity).await }));
+    let step = rounding::step(&**provider, currency);
+    let recorded =
+        worker.database.write(move |tx| Box::pin(async move { record(tx, payment_id, activity, step).await }));
     recorded.await.map_err(|error| UnknownOutcome(format!("cannot record the provider's refunds: {error}")))
 }
 
-async fn record(tx: &Transaction, payment_id: PaymentId, activity: Activity) -> Result<Checked, StoreError> {
+async fn record(
+    tx: &Transaction,
+    payment_id: PaymentId,
+    mut activity: Activity,
+    step: i64,
+) -> Result<Checked, StoreError> {
     let Some((_, payment)) = lock_payment(tx, payment_id).await? else { return Ok(Checked::AtRest) };
     save_disputes(tx, payment_id, &activity.disputes).await?;
     if !payment.is_settled() {
         return Ok(Checked::Open);
     }
     let before = lock_refunds(tx, payment_id).await?;
-    let disputes: Vec<_> = disputes_of(tx, &[payment_id]).await?.into_iter().map(|(_, dispute)| dispute).collect();
+    let mut disputes: Vec<_> = disputes_of(tx, &[payment_id]).await?.into_iter().map(|(_, dispute)| dispute).collect();
     let mut books = Books::new(payment, before.clone());
+    books.step = step;
+    if activity.repeats_chargebacks && !disputes.is_empty() {
+        let once_lost = repository::once_lost(tx, payment_id).await?;
+        books.count_chargebacks_once(&mut activity.refunds, &mut disputes, &once_lost)?;
+    }
     books.reconcile(&activity.refunds, &disputes)?;
     if books.owes_the_rest() {
         begin_refund(&mut books.payment, &mut books.refunds, &mut books.events)?;
@@ -112,6 +129,10 @@ async fn record(tx: &Transaction, payment_id: PaymentId, activity: Activity) -> 
         outbox::record(tx, &books.events).await?;
         // The check may have followed a refusal rather than a schedule.
         schedule(tx, &[payment_id]).await?;
+    }
+    if books.payment.in_account {
+        cover::save_excess(tx, payment_id, &books.unrecorded).await?;
+        Box::pin(cover::settle(tx, order_id)).await?;
     }
     let is_open = books.has_pending_refund() || disputes.iter().any(|dispute| dispute.status.is_undecided());
     Ok(if is_open { Checked::Open } else { Checked::AtRest })

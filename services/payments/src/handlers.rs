@@ -87,7 +87,7 @@ impl PaymentsApi for Payments {
                 };
                 repository::save_payments(tx, &[&payment]).await?;
                 if payment.in_account && !refund.overpayment && promised(&payment) != promised_before {
-                    let is_covered = gift_cards::withdraw_unpaid(tx, payment.order_id).await?;
+                    let is_covered = Box::pin(gift_cards::cover::settle(tx, payment.order_id)).await?;
                     // Money that has gone back, or must go back, is recorded even so.
                     if !is_covered && is_optional {
                         let message = "this amount includes gift card value that has been spent; refund less";
@@ -241,6 +241,7 @@ async fn take_back(
         outbox::record(tx, announce::refund_returned(&payment, &refund).as_slice()).await?;
         repository::save_payments(tx, &[&payment]).await?;
         repository::save_refunds(tx, &[refund]).await?;
+        Box::pin(gift_cards::cover::settle(tx, payment.order_id)).await?;
         // The record may have stood for a refund at the provider.
         checks::schedule(tx, &[payment_id]).await?;
         let subject = Subject::of_saga(payment_id.uuid(), payment.correlation_id);

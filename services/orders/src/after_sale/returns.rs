@@ -60,7 +60,11 @@ impl Returns {
         let may_refund = |it: &Return| {
             matches!((step, it.withdrawal_id), (ReturnStep::Refund(_), _) | (ReturnStep::Approve(_), Some(_)))
         };
+        let is_requested = found.as_ref().is_some_and(|it| it.status == ReturnStatus::Requested);
         let Some(order) = found.filter(may_refund).map(|it| it.order_id) else { return Ok(None) };
+        if matches!(step, ReturnStep::Approve(_)) && is_requested && caller.can(Permission::RefundsWrite) {
+            Box::pin(self.orders.block_gift_cards(order)).await?;
+        }
         PaymentView::for_refund(&self.orders, &*self.payments, caller, order).await.map(Some)
     }
 

@@ -59,15 +59,19 @@ pub trait GiftCardsApi: Send + Sync {
     async fn gift_card_report(&self, caller: &Caller, period: GiftCardPeriod) -> Result<Vec<GiftCardTotals>, Error>;
 
     /// Get the balance of the gift card with this code.
-    #[post("/gift-cards/check", public, ignores_key,
+    #[post("/gift-cards/check", public, ignores_key, idempotent,
         errors(404 = "`gift_card_not_found`", 409 = "`gift_card_disabled`", 429 = "`too_many_gift_card_attempts`"))]
     async fn check_gift_card(&self, caller: &Caller, request: CheckGiftCard) -> Result<GiftCardBalance, Error>;
 
     /// Exchange codes for the `gift_cards` of the caller's checkout. Each card appears once, with its balance.
     // An empty card is returned too, so that a checkout can be repeated. The cart refuses it in a new checkout.
-    #[post("/gift-cards/resolve", signed_in, ignores_key,
+    #[post("/gift-cards/resolve", signed_in, ignores_key, idempotent,
         errors(404 = "`gift_card_not_found`", 409 = "`gift_card_disabled`", 429 = "`too_many_gift_card_attempts`"))]
     async fn resolve_gift_cards(&self, caller: &Caller, request: ResolveGiftCards) -> Result<Vec<GiftCardUse>, Error>;
+
+    /// Block the gift cards that an order bought for a minute, while the order is being cancelled ({access}).
+    #[post("/order-payments/{order_id}/block-gift-cards", admin, ignores_key)]
+    async fn block_gift_cards(&self, caller: &Caller, #[param(Uuid)] order_id: OrderId) -> Result<(), Error>;
 
     /// Get a gift card's code, for an email or for its buyer ({access}). Earlier codes stay valid.
     #[post("/gift-cards/{id}/code", admin, ignores_key, errors(409 = "`gift_card_disabled`"))]
@@ -96,7 +100,7 @@ pub struct GiftCard {
     pub amount: Money,
     /// The amount that is left.
     pub balance: Money,
-    /// Whether staff have disabled it, or its order was cancelled.
+    /// Whether staff have disabled it, or its order was cancelled or refunded in full.
     pub disabled: bool,
     /// Whether it is a test card, which a live shop refuses.
     pub test: bool,
@@ -145,7 +149,7 @@ pub enum GiftCardTransactionKind {
     Issued,
     /// It paid for an order.
     Spent,
-    /// An order that it paid for was refunded, was cancelled or failed.
+    /// An order that it paid for was refunded, was cancelled or failed. Or a withdrawal was reversed.
     Refunded,
     /// Its purchase was refunded.
     Withdrawn,
@@ -256,7 +260,7 @@ pub struct GiftCardTotals {
     pub store_credit: Money,
     /// Paid for orders.
     pub spent: Money,
-    /// Returned to the cards that had paid.
+    /// Returned to the cards that had paid, or after a failed refund or a won dispute.
     pub refunded: Money,
     /// Taken off cards whose purchase was refunded.
     pub withdrawn: Money,

@@ -1,5 +1,8 @@
 //! Reconciliation of a payment's refunds with the provider's refunds and disputes. No I/O.
 
+use std::collections::BTreeMap;
+
+use chrono::TimeDelta;
 use events::{Draft, Money, MoneyError, RefundId};
 use payments_client::{Dispute, DisputeStatus, RefundOrigin, RefundStatus};
 
@@ -20,6 +23,10 @@ pub(super) struct Books {
     pub failed: Vec<RefundId>,
     /// References of refunds at the provider that exceed what is left of the payment.
     pub excess: Vec<String>,
+    /// By reference, the parts of those refunds and of chargebacks for which nothing was left.
+    pub unrecorded: BTreeMap<String, Money>,
+    /// The provider's step in minor units. Its amounts can differ from the shop's by less than that.
+    pub step: i64,
     /// Whether an amount became refundable that a new refund could succeed in returning.
     has_released: bool,
 }
@@ -29,20 +36,75 @@ type Entry = (RefundOrigin, ProviderRefund);
 
 impl Books {
     pub fn new(payment: Payment, refunds: Vec<Refund>) -> Books {
-        Books { payment, refunds, events: Vec::new(), failed: Vec::new(), excess: Vec::new(), has_released: false }
+        Books {
+            payment,
+            refunds,
+            events: Vec::new(),
+            failed: Vec::new(),
+            excess: Vec::new(),
+            unrecorded: BTreeMap::new(),
+            step: 1,
+            has_released: false,
+        }
+    }
+
+    /// Removes the overlap of disputes and the refunds that pay them out, which nothing links but their times. Whichever
+    /// of the two was recorded first stays.
+    pub fn count_chargebacks_once(
+        &self,
+        refunds: &mut Vec<ProviderRefund>,
+        disputes: &mut [Dispute],
+        once_lost: &[String],
+    ) -> Result<(), MoneyError> {
+        refunds.sort_by_key(|refund| (refund.refund_id.is_some(), refund.created_at));
+        for dispute in disputes {
+            let decided_at = dispute.updated_at.unwrap_or(dispute.created_at);
+            let (mut unmatched, mut to_book) = (dispute.amount.minor(), dispute.amount.minor());
+            refunds.retain(|refund| {
+                let (amount, is_own) = (refund.amount.minor(), refund.refund_id.is_some());
+                let pays_out = match dispute.status {
+                    DisputeStatus::Inquiry | DisputeStatus::Closed => false,
+                    DisputeStatus::Open => !is_own,
+                    DisputeStatus::Lost if is_own => refund.created_at <= decided_at,
+                    DisputeStatus::Lost => refund.created_at <= decided_at + TimeDelta::days(1),
+                    // The payout stays in the list after a successful appeal.
+                    DisputeStatus::Won => once_lost.contains(&dispute.reference) && refund.created_at <= decided_at,
+                };
+                if !pays_out
+                    || refund.status == RefundStatus::Failed
+                    || refund.created_at.timestamp() < dispute.created_at.timestamp()
+                {
+                    return true;
+                }
+                let stays = is_own || amount > unmatched || self.refunds.iter().any(|known| records(known, refund));
+                let matched = amount.min(unmatched);
+                unmatched -= matched;
+                to_book -= if stays { matched } else { 0 };
+                stays
+            });
+            dispute.amount = Money::from_minor(to_book, dispute.amount.currency())?;
+        }
+        Ok(())
     }
 
     /// Applies the provider's complete list of refunds, and the known disputes. Applying a list again changes
     /// nothing, and an older list moves no recorded refund backwards.
     pub fn reconcile(&mut self, refunds: &[ProviderRefund], disputes: &[Dispute]) -> Result<(), MoneyError> {
         let Some(captured) = self.payment.bill.as_ref().map(|bill| bill.captured) else { return Ok(()) };
-        let refunds = refunds.iter().map(|refund| (RefundOrigin::Provider, refund.clone()));
-        let mut entries: Vec<Entry> = refunds.chain(disputes.iter().filter_map(chargeback)).collect();
+        let refunds = refunds.iter().map(|refund| (RefundOrigin::Provider, self.unrounded(refund)));
+        let mut entries: Vec<Entry> = refunds.chain(disputes.iter().map(chargeback)).collect();
         entries.retain(|(_, entry)| entry.amount.currency() == captured.currency());
         entries.sort_by_key(|(origin, entry)| {
             (*origin == RefundOrigin::Dispute, entry.created_at, entry.reference.clone())
         });
-        for (_, entry) in &entries {
+        for (origin, entry) in &entries {
+            if *origin == RefundOrigin::Dispute
+                && entry.status != RefundStatus::Failed
+                && self.recorded(entry) - entry.amount.minor() >= self.step
+            {
+                let failure_reason = Some("the disputed amount has changed".to_owned());
+                self.follow(&ProviderRefund { status: RefundStatus::Failed, failure_reason, ..entry.clone() })?;
+            }
             self.follow(entry)?;
         }
         self.supersede(&entries, captured)?;
@@ -56,6 +118,19 @@ impl Books {
 
     pub fn has_pending_refund(&self) -> bool {
         self.refunds.iter().any(|refund| refund.status == RefundStatus::Pending)
+    }
+
+    /// Gives one of the shop's refunds the amount that it had before it was rounded.
+    fn unrounded(&self, entry: &ProviderRefund) -> ProviderRefund {
+        let own = self.refunds.iter().find(|refund| self.step > 1 && entry.refund_id == Some(refund.id));
+        ProviderRefund { amount: own.map_or(entry.amount, |refund| refund.amount), ..entry.clone() }
+    }
+
+    /// Returns how much of an entry is recorded, in minor units.
+    fn recorded(&self, entry: &ProviderRefund) -> i64 {
+        let standing =
+            self.refunds.iter().filter(|refund| records(refund, entry) && refund.status != RefundStatus::Failed);
+        standing.map(|refund| refund.amount.minor()).sum()
     }
 
     /// Moves the refunds recorded for an entry to its status. The worker settles the shop's own pending refunds.
@@ -108,9 +183,11 @@ impl Books {
             self.refunds.iter().filter(|refund| is_manual(refund)).map(|it| (it.id, it.amount.minor())).collect();
         for (origin, entry) in entries.iter().filter(|(_, entry)| entry.status != RefundStatus::Failed) {
             let is_own = |refund: &Refund| refund.is_in_progress() && entry.refund_id == Some(refund.id);
-            let has_failed = |refund: &Refund| records(refund, entry) && refund.status == RefundStatus::Failed;
-            let recorded = self.refunds.iter().filter(|refund| records(refund, entry));
-            let missing = entry.amount.minor() - recorded.map(|refund| refund.amount.minor()).sum::<i64>();
+            // A list of refunds can be stale, whereas a dispute can be reopened.
+            let has_failed = |refund: &Refund| {
+                *origin != RefundOrigin::Dispute && records(refund, entry) && refund.status == RefundStatus::Failed
+            };
+            let missing = entry.amount.minor() - self.recorded(entry);
             if missing <= 0 || self.refunds.iter().any(|refund| is_own(refund) || has_failed(refund)) {
                 continue;
             }
@@ -124,13 +201,19 @@ impl Books {
                 if self.refunds.iter().any(|refund| is_unlisted(refund, entries)) {
                     continue;
                 }
+                self.unrecorded
+                    .insert(entry.reference.clone(), Money::from_minor(missing - room, entry.amount.currency())?);
                 // A bank may dispute the whole charge even after a partial refund.
                 if *origin == RefundOrigin::Provider {
                     self.excess.push(entry.reference.clone());
                 }
             }
             if room > 0 {
-                let amount = Money::from_minor(missing.min(room), entry.amount.currency())?;
+                // A remainder below the provider's step was never charged.
+                let amount = Money::from_minor(
+                    if room - missing < self.step { room } else { missing },
+                    entry.amount.currency(),
+                )?;
                 bill.promised = bill.promised.plus(amount)?;
                 let reason = if *origin == RefundOrigin::Dispute { "Chargeback" } else { "Refunded at the provider" };
                 let refund = Refund::new(self.payment.id, amount, reason.to_owned());
@@ -142,16 +225,18 @@ impl Books {
     }
 }
 
-/// Returns the movement of money in a dispute, if there was one.
-fn chargeback(dispute: &Dispute) -> Option<Entry> {
+/// Returns the movement of money in a dispute, which has failed if the shop has the money.
+fn chargeback(dispute: &Dispute) -> Entry {
     let (status, failure_reason) = match dispute.status {
-        DisputeStatus::Inquiry | DisputeStatus::Closed => return None,
+        DisputeStatus::Inquiry | DisputeStatus::Closed => {
+            (RefundStatus::Failed, Some("the dispute took no money".to_owned()))
+        }
         DisputeStatus::Open | DisputeStatus::Lost => (RefundStatus::Succeeded, None),
         DisputeStatus::Won => (RefundStatus::Failed, Some("the dispute was won".to_owned())),
     };
     let Dispute { reference, amount, created_at, .. } = dispute.clone();
     let entry = ProviderRefund { reference, refund_id: None, amount, status, failure_reason, created_at };
-    Some((RefundOrigin::Dispute, entry))
+    (RefundOrigin::Dispute, entry)
 }
 
 fn records(refund: &Refund, entry: &ProviderRefund) -> bool {

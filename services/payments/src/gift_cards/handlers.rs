@@ -157,6 +157,10 @@ impl GiftCardsApi for Payments {
         Ok(self.cards_with_codes(caller, &codes).await?.iter().map(used).collect())
     }
 
+    async fn block_gift_cards(&self, _caller: &Caller, order_id: OrderId) -> Result<(), Error> {
+        Ok(self.database.write(move |tx| Box::pin(repository::block_sold(tx, order_id))).await?)
+    }
+
     async fn gift_card_code(&self, caller: &Caller, id: GiftCardId) -> Result<GiftCardWithCode, Error> {
         let gift_card = self.gift_card(caller, id).await?;
         check_usable(&gift_card, self.counted_cards().await?)?;

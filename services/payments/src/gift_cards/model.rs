@@ -23,7 +23,7 @@ pub(crate) struct Card {
     pub(super) seed: Seed,
     /// The key of the order line that sold it. Its column is `product_id`.
     pub(super) line_key: Option<ProductId>,
-    /// Whether the order that bought it was cancelled or refunded in full. Such a card stays empty and disabled.
+    /// Whether the order that bought it was cancelled or refunded in full. Such a card is empty and disabled.
     pub(super) revoked: bool,
 }
 
@@ -45,6 +45,7 @@ impl Card {
             kind: GiftCardTransactionKind::Withdrawn,
             amount,
             order_amount: None,
+            cause: None,
             order_id,
         }
     }
@@ -78,6 +79,57 @@ pub(super) struct Entry {
     /// The amount in the order's currency, unless that is the card's.
     pub order_amount: Option<Money>,
     pub order_id: Option<OrderId>,
+    /// The [`Cause::key`] of a withdrawal or its reversal.
+    pub cause: Option<String>,
+}
+
+/// The money behind an order's cards.
+pub(super) struct Funds {
+    /// Captures less all refunds. Negative after a chargeback of money that was refunded already.
+    pub kept: Decimal,
+    /// The refunds that became store credit.
+    pub credited: Decimal,
+    /// The balance due.
+    pub due: Decimal,
+    /// Whether the order was cancelled or has failed.
+    pub has_ended: bool,
+    pub is_charged_back: bool,
+}
+
+impl Funds {
+    /// Returns whether nothing is left for the cards that the order bought.
+    pub fn is_lost(&self) -> bool {
+        self.has_ended || self.kept <= Decimal::ZERO
+    }
+
+    /// Returns the most that the order's cards and store credit may be worth, spent or not. A refund falls on unpaid
+    /// goods before it falls on cards, but a customer who took their money back is not expected to pay for those.
+    pub fn cover(&self) -> Decimal {
+        let due = if self.is_charged_back { Decimal::ZERO } else { self.due };
+        let money = if self.is_lost() { self.kept.min(Decimal::ZERO) } else { self.kept + due };
+        (money + self.credited).max(Decimal::ZERO)
+    }
+}
+
+/// A refund or chargeback, over all payments of its order.
+pub(super) struct Cause {
+    /// Its id, or its reference if it began at the provider.
+    pub key: String,
+    /// The part that is pending or has succeeded.
+    pub standing: Decimal,
+    pub failed: Decimal,
+}
+
+impl Cause {
+    /// Returns the share that has failed, from 0 to 1.
+    pub fn failed_share(&self) -> Decimal {
+        if self.standing.is_zero() { Decimal::ONE } else { self.failed / (self.failed + self.standing) }
+    }
+
+    /// Returns whether any part has failed.
+    pub fn has_failed(&self) -> bool {
+        !self.failed_share().is_zero()
+    }
 }
 
 /// Takes `amount` off the cards, the fullest and then the newest first. Returns `None` if they have less.

@@ -7,7 +7,7 @@ use payments_client::gift_cards::GiftCardTransactionKind;
 use service::async_methods;
 
 use super::model::Entry;
-use super::repository;
+use super::{cover, repository};
 use crate::provider::{Charge, ChargeOutcome, PaymentProvider, Reversal, ReversalOutcome, UnknownOutcome};
 use crate::repository::StoreError;
 
@@ -48,10 +48,9 @@ impl PaymentProvider for GiftCardProvider {
 
 async fn credit(tx: &Transaction, reversal: Reversal) -> Result<ReversalOutcome, StoreError> {
     let refused = |reason: &str| Ok(ReversalOutcome::Refused { reason: reason.to_owned() });
-    let purchase = repository::purchase_of_debited(tx, reversal.charge).await?;
-    if let Some(purchase) = purchase {
+    if let Some(order_id) = repository::order_of_debited(tx, reversal.charge).await? {
         // All at once, to keep the lock order.
-        repository::lock_sold(tx, purchase).await?;
+        repository::lock_of_order(tx, order_id).await?;
     }
     let Some(card) = repository::lock_debited(tx, reversal.charge).await? else {
         return refused("no gift card made this payment");
@@ -66,18 +65,20 @@ async fn credit(tx: &Transaction, reversal: Reversal) -> Result<ReversalOutcome,
         }
         let order_amount = Some(amount).filter(|amount| amount.currency() != debit.debited.currency());
         let amount = debit_share(debit.debited, amount, debit.refundable);
-        let kind = GiftCardTransactionKind::Refunded;
-        let mut entries =
-            vec![Entry { id: key.uuid(), card: card.shown.id, kind, amount, order_amount, order_id: debit.order_id }];
-        // The card's buyer has this money back already.
-        entries.extend(card.revoked.then(|| card.withdrawal(amount)));
+        let (kind, order_id) = (GiftCardTransactionKind::Refunded, debit.order_id);
         // Earlier refunds in another currency were rounded up, and may have returned the whole debit.
-        entries.retain(|entry| !entry.amount.is_zero());
-        repository::post(tx, &entries).await?;
-        // A part of the purchase may have been refunded while the card was spent.
-        if let Some(purchase) = purchase {
-            super::withdraw_unpaid(tx, purchase).await?;
+        if !amount.is_zero() {
+            let entry =
+                Entry { id: key.uuid(), card: card.shown.id, kind, amount, order_amount, order_id, cause: None };
+            repository::post(tx, &[entry]).await?;
         }
+        if let Some(order_id) = order_id {
+            cover::settle_funders(tx, order_id).await?;
+        }
+        // A revoked card stays empty even after its purchase has been deleted.
+        let settled = repository::find(tx, card.shown.id).await?;
+        let revoked = settled.filter(|card| card.revoked && !card.shown.balance.is_zero());
+        repository::post(tx, revoked.map(|card| card.withdrawal(card.shown.balance)).as_slice()).await?;
     }
     Ok(ReversalOutcome::Reversed { reference: reversal.key.to_string() })
 }

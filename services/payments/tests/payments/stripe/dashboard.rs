@@ -2,14 +2,15 @@
 
 use std::time::Duration;
 
+use events::{GiftCardUse, Money, RefundDestination};
 use payments_client::{DisputeStatus, PaymentFlag, PaymentStatus, RefundOrigin, RefundStatus};
 use serde_json::{Value, json};
 use tokio_util::sync::CancellationToken;
 
 use super::webhooks::{address, send};
 use super::{StripeShop, WEBHOOK_SECRET, list, post};
-use crate::gift_cards::{balances, card_line, pay};
-use crate::support::{Order, SOON, euro};
+use crate::gift_cards::{card_line, card_of, pay, refund_lines, wait_for_balances};
+use crate::support::{Order, euro};
 
 impl StripeShop {
     /// Creates a refund or dispute of the order's payment at Stripe, and returns it.
@@ -196,14 +197,56 @@ async fn a_thin_event_is_refused_until_its_object_can_be_read() {
 }
 
 #[tokio::test]
-async fn a_partial_dashboard_refund_reduces_a_sold_gift_card() {
+async fn gift_cards_and_store_credit_follow_refunds_at_the_provider_and_their_failures() {
     let (stripe, shutdown) = (StripeShop::open().await, CancellationToken::new());
-    let (url, order) = (address(&stripe.shop, &shutdown).await, Order::new("pm_card_visa", "62.50"));
-    pay(&stripe.shop, &order, &[], &[card_line("50")]).await;
-    deliver(&url, "refund.created", &stripe.refund_in_dashboard(&order, "5000").await).await;
-    testkit::eventually(SOON, || async {
-        let left = balances(&stripe.shop, &order).await;
-        if left == ["12.50"] { Ok(()) } else { Err(format!("{left:?}")) }
-    })
-    .await;
+    let (shop, url) = (&stripe.shop, address(&stripe.shop, &shutdown).await);
+    let (plain, by_line) = (Order::new("pm_card_visa", "62.50"), Order::new("pm_card_visa", "162.50"));
+    let (line, credited) = (card_line("50"), stripe.paid("62.50").await);
+    for order in [&plain, &by_line] {
+        pay(shop, order, &[], std::slice::from_ref(&line)).await;
+    }
+    refund_lines(shop, &credited, store_credit(euro("50"))).await;
+    let lines = json!([{"product_id": line["product_id"], "total": euro("37.50")}]);
+    refund_lines(shop, &by_line, json!({"amount": euro("37.50"), "gift_cards_sold": lines})).await;
+    shop.wait_for_event(&by_line, "PaymentRefunded", 1).await;
+    for order in [&plain, &credited] {
+        deliver(&url, "refund.created", &stripe.refund_in_dashboard(order, "5000").await).await;
+    }
+    for order in [&plain, &by_line, &credited] {
+        wait_for_balances(shop, order, &["12.50"]).await;
+    }
+
+    post(&stripe.peer, "/_config/return_refunds", &[]).await;
+    shop.owner.batch_execute("UPDATE payments.payment_checks SET due_at = now()").await.unwrap();
+    for order in [&plain, &by_line, &credited] {
+        wait_for_balances(shop, order, &["50.00"]).await;
+    }
+}
+
+fn store_credit(amount: Money) -> Value {
+    json!({"amount": amount, "destination": RefundDestination::StoreCredit})
+}
+
+#[tokio::test]
+async fn a_chargeback_takes_all_cards_that_its_money_became_until_the_dispute_is_won() {
+    let (stripe, shutdown) = (StripeShop::open().await, CancellationToken::new());
+    let (shop, url) = (&stripe.shop, address(&stripe.shop, &shutdown).await);
+    let (first, second) = (stripe.paid("50.00").await, Order::new("gift_card", "30"));
+    refund_lines(shop, &first, store_credit(euro("50"))).await;
+    pay(shop, &second, &[card_of(shop, &first, &second).await], &[card_line("30")]).await;
+    let yen = Money::parse("1630", "JPY".parse().unwrap()).unwrap();
+    let third = Order { amount: yen, ..Order::new("gift_card", "0") };
+    let converted = GiftCardUse { amount: yen, debit: Some(euro("10")), ..card_of(shop, &second, &third).await };
+    assert_eq!(pay(shop, &third, &[converted], &[]).await, "PaymentProcessed");
+
+    deliver(&url, "charge.dispute.created", &stripe.dispute(&first, "needs_response").await).await;
+    wait_for_balances(shop, &first, &["0.00"]).await;
+    wait_for_balances(shop, &second, &["0.00"]).await;
+    refund_lines(shop, &third, store_credit(yen)).await;
+    wait_for_balances(shop, &third, &["0"]).await;
+
+    deliver(&url, "charge.dispute.closed", &stripe.dispute(&first, "won").await).await;
+    for (order, left) in [(&first, "20.00"), (&second, "20.00"), (&third, "1630")] {
+        wait_for_balances(shop, order, &[left]).await;
+    }
 }
