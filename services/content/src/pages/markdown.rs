@@ -167,7 +167,7 @@ mod tests {
         let unclosed: String = (0..900).map(|number| ["<b a=", &number.to_string(), ">"].concat()).collect();
         for (source, cause) in [
             (unclosed + &"\n\nx".repeat(2_500), "500 deep"),
-            (format!("x <a href='/{}'>{}", "x".repeat(5_000), "\n\nx".repeat(2_500)), "unclosed"),
+            (format!("<p><a href='/{}'>{}", "x".repeat(5_000), "<p>x".repeat(2_500)), "unclosed"),
             (format!("{}\n{}\n{}", "|a".repeat(500), "|-".repeat(500), "x\n".repeat(500)), "missing cells"),
             (format!("[a]: /{}\n\n{}", "x".repeat(500), "[a] ".repeat(100)), "20 times"),
         ] {
