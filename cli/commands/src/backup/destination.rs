@@ -14,7 +14,7 @@ use crate::error::{Error, Result};
 use crate::wire::Destination;
 
 fn refused(error: storage::Error) -> Error {
-    Error::failed(error.to_string(), "Check the URL, the AWS_* variables and the permissions of their key")
+    Error::failed(error.to_string(), "Check the bucket and its access key, in AWS_* or in the console")
 }
 
 fn as_url(path: &Path) -> Option<&str> {

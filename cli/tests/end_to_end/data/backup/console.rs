@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use testkit::{ObjectStorage, eventually, reserve_ports};
 
 use super::{SOON, TempFolder, succeeded};
-use crate::support::Client;
+use crate::support::{Client, Shop};
 
 const EMAIL: &str = "ada@example.com";
 const PASSWORD: &str = "a long enough password";
@@ -102,6 +102,37 @@ async fn s3_and_a_replaced_recovery_key_restore_a_shop_that_was_set_up_in_the_co
     eventually(SOON, || async {
         let now = admin.graphql(state, json!({})).await;
         if now == off { Ok(()) } else { Err(now.to_string()) }
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn s3_on_a_private_address_gets_daily_backups_under_serve_once_it_is_allowed() {
+    let (s3, mut shop) = tokio::join!(
+        Box::pin(ObjectStorage::start()),
+        Box::pin(Shop::with_settings(&[("CONSOLE_CONNECTIONS", "on")], None))
+    );
+    change(&shop.client(), "registerUser", "", json!({"email": EMAIL, "username": "ada"})).await;
+    shop.run(&["users", "promote", EMAIL]);
+    let access = BTreeMap::from_iter(s3.environment());
+    let mut form = json!({"bucket": {"url": s3.url("backups"),
+        "endpoint": access["AWS_ENDPOINT_URL"].replace("127.0.0.1", "localhost"),
+        "accessKeyId": access["AWS_ACCESS_KEY_ID"], "secretAccessKey": access["AWS_SECRET_ACCESS_KEY"]}});
+    let refusal = send(&log_in(&shop.client()).await, "createRecoveryKey", "", form.clone()).await.to_string();
+    assert!(refusal.contains("BACKUP_ALLOW_PRIVATE=true"), "{refusal}");
+
+    shop.stop_gracefully("all").await;
+    shop.start_with("all", &[("BACKUP_ALLOW_PRIVATE", "true")]);
+    shop.ready().await;
+    let admin = log_in(&shop.client()).await;
+    let key = change(&admin, "createRecoveryKey", "recoveryKey { publicKey }", form.clone()).await;
+    form["publicKey"] = key["recoveryKey"]["publicKey"].clone();
+    change(&admin, "connectBackups", "", form).await;
+    eventually(SOON, || async {
+        let query = "{ backupStatus { continuous recoverableUntil failure } }";
+        let status = admin.graphql(query, json!({})).await["backupStatus"].take();
+        let is_daily = status["continuous"] == false && status["recoverableUntil"].is_string();
+        if is_daily { Ok(()) } else { Err(status.to_string()) }
     })
     .await;
 }
