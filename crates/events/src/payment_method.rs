@@ -27,6 +27,11 @@ pub fn has_page(method: &str) -> bool {
     matches!(method, HOSTED | PAYPAL)
 }
 
+/// Returns whether the method's provider is sent the shipping address and the tracking numbers.
+pub fn protects_sellers(method: &str) -> bool {
+    method == PAYPAL
+}
+
 /// Returns whether the order is confirmed before it is paid.
 pub fn is_pay_later(method: &str) -> bool {
     matches!(method, CASH_ON_DELIVERY | PAY_AT_PICKUP)

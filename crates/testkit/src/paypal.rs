@@ -11,17 +11,21 @@ use crate::shared;
 const SDK: [&str; 1] = ["@paypal/paypal-server-sdk@2.5.0"];
 
 /// A per-test fake PayPal that tracks orders, captures and refunds. Stops when dropped. An order's URL ends with
-/// `=ID`, and is a page whose form posts an `outcome`: `pay`, `delay` for a pending capture, or `decline`.
+/// `=ID`, and is a page whose form posts an `outcome`: `pay`, `delay` for a pending capture, `decline` for a declined
+/// card, `challenge` for a second approval, or `refuse` for a final refusal.
 ///
 /// Its control routes take a form at `POST /_config/NAME`:
 /// - `settings` sets any of these. `webhook` is a URL for events. `hours` puts the clock ahead, so that unpaid orders
 ///   lapse (3), request ids are forgotten (6, or 45 days for refunds) and access tokens expire (9). `refunds=PENDING`
 ///   holds new refunds. `paid_orders=gone` hides captured orders. `stall` withholds responses to changes until it is empty.
+///   `dispute_events=off` sends no events of disputes, and `disputes=forbidden` refuses to list them.
 /// - `faults` (`path`, `how`) breaks the next request whose path ends with `path`. `lose` executes it without responding,
 ///   `late` returns 500 and executes it on `complete`, and any other word is the issue of a 422.
-/// - `approve` (`id`, `outcome`, optionally another `amount`) acts as the page does.
+/// - `approve` (`id`, `outcome`, optionally another `amount`, or the `reason` of a delay) acts as the page does.
 /// - `settle` (`id`, `outcome`: `succeeded` or `failed`) ends an order's pending capture or refunds.
 /// - `refund` (`id`, `amount`) refunds as the merchant does at PayPal.
+/// - `dispute` (`id`, optionally `stage`, an `outcome` code and the `amount` lost) opens or changes an order's dispute.
+/// - `delivery` (`id`) returns an order's shipping `preference`, `name`, `address` and `parcels`.
 /// - `books` (optionally `id`) returns the `net` amount in cents, the `stalled` requests and the `delivered` events.
 /// - `traffic` returns all requests, responses and events so far, for [`PayPalPeer::misfits`].
 pub struct PayPalPeer {

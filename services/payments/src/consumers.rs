@@ -247,6 +247,7 @@ fn new_payment(envelope: &Envelope) -> Result<NewPayment, HandlerError> {
         lease: None,
         order_number: event.order_number,
         email: event.email,
+        ship_to: event.shipping_address,
         language: event.language,
         received: event.received,
         gift_cards: event.gift_cards,

@@ -23,6 +23,7 @@ use crate::recorder::begin_refund;
 use crate::repository::{
     StoreError, find_payment, insert_refunds, lock_payment, lock_payments_of_orders, save_payments,
 };
+use crate::rounding;
 use crate::worker::Worker;
 
 /// Reads a payment's hosted page at its provider, which creates the page on the first call.
@@ -39,7 +40,7 @@ pub(crate) async fn read_page(
     )
     .await;
     let page = page.map_err(|error| UnknownOutcome(format!("cannot read the payment: {error}")))?;
-    provider.hosted_page(charge, &page).await
+    provider.hosted_page(&rounding::charge(&worker.database, &**provider, charge).await?, &page).await
 }
 
 /// Returns the URL of the storefront to which a payment page returns.

@@ -5,6 +5,8 @@
 //! a void. PayPal forgets request ids, so a read precedes every request that moves money.
 
 mod api;
+mod delivery;
+mod disputes;
 mod handlers;
 mod model;
 mod orders;
@@ -14,10 +16,13 @@ pub(crate) mod settings;
 mod webhook;
 
 use api::Api;
+use chrono::{DateTime, Utc};
 use database::Database;
-use events::{Currency, PaymentId};
+use events::{Currency, Money, PaymentId};
+use payments_client::Dispute;
 use payments_client::hosted::ProviderStatus;
 use payments_client::paypal::PayPalStatus;
+use payments_client::protection::DeliveryReport;
 pub(crate) use repository::ALL;
 use service::{ConfigError, Error, async_methods};
 pub use settings::PayPalConfig;
@@ -65,6 +70,10 @@ impl PaymentProvider for PayPal {
         NAME
     }
 
+    fn amount_step(&self, currency: Currency) -> Option<Money> {
+        model::step(currency)
+    }
+
     /// PayPal takes no card tokens.
     async fn charge(&self, _charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
         Ok(ChargeOutcome::unavailable())
@@ -84,6 +93,17 @@ impl PaymentProvider for PayPal {
 
     async fn activity(&self, charge: PaymentId, _currency: Currency) -> Result<Option<Activity>, UnknownOutcome> {
         self.list_activity(charge).await
+    }
+
+    async fn changed_disputes(
+        &self,
+        since: Option<DateTime<Utc>>,
+    ) -> Result<Vec<(PaymentId, Dispute)>, UnknownOutcome> {
+        self.list_disputes(since).await
+    }
+
+    async fn report_delivery(&self, charge: PaymentId, report: &DeliveryReport) -> Result<(), UnknownOutcome> {
+        self.update_delivery(charge, report).await
     }
 
     async fn webhook_subject(&self, event: &[u8]) -> Result<WebhookSubject, UnknownOutcome> {

@@ -5,7 +5,7 @@ use std::time::Duration;
 use service::Error;
 
 use crate::provider::webhooks_not_configured;
-use crate::{Payments, checks, hosted, repository};
+use crate::{Payments, checks, hosted};
 
 database::statements! {
     /// Skips leased payments: the call in progress will get the current status.
@@ -25,17 +25,7 @@ impl Payments {
         verified.await.map_err(Error::unavailable)??;
         let about = self.worker.in_time(provider.webhook_subject(event)).await.map_err(Error::unavailable)?;
         if let Some(payment_id) = about.reversed {
-            let dispute = about.dispute.clone();
-            let scheduled = self.database.write(move |tx| {
-                Box::pin(async move {
-                    if repository::lock_payment(tx, payment_id).await?.is_none() {
-                        return Ok(());
-                    }
-                    checks::save_disputes(tx, payment_id, dispute.as_slice()).await?;
-                    checks::schedule(tx, &[payment_id]).await
-                })
-            });
-            scheduled.await?;
+            checks::note_change(&self.database, payment_id, about.dispute).await?;
         }
         if let Some(payment_id) = about.payment {
             hosted::read_soon(&self.worker, payment_id, Duration::ZERO).await?;

@@ -36,6 +36,28 @@ pub enum PaymentFlag {
     RefundStalled,
 }
 
+/// A fact about a payment at its provider that the shopper or the merchant should know.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "payments_client::protection::PaymentNotice")]
+pub enum PaymentNotice {
+    /// The shopper must return to the payment page, to choose another funding source or to confirm again.
+    ApproveAgain,
+    /// The merchant must accept the payment at the provider.
+    AcceptAtProvider,
+    /// The payment is held until the merchant verifies their account.
+    VerifyAccount,
+    /// The provider is reviewing the payment.
+    UnderReview,
+    /// The payment failed because of the merchant's account or settings.
+    AccountRefused,
+    /// The provider refused the shipping address, so the payment has no seller protection.
+    AddressRefused,
+    /// The shipping address differs from the one that seller protection covers.
+    AddressChanged,
+    /// The provider refused a tracking number.
+    TrackingRefused,
+}
+
 /// Where a refund started.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[graphql(remote = "payments_client::RefundOrigin")]
@@ -207,6 +229,22 @@ impl Payment {
     /// Reasons to review the payment before shipping its order; usually empty. `shipOrder` does not check them.
     async fn flags(&self) -> Vec<PaymentFlag> {
         self.0.flags().into_iter().map(Into::into).collect()
+    }
+
+    /// Notices about the payment's state at its provider; usually empty. Without ORDERS_READ, only APPROVE_AGAIN.
+    async fn notices(&self) -> Vec<PaymentNotice> {
+        self.0.notices.iter().copied().map(Into::into).collect()
+    }
+
+    /// The provider's code for why the payment is held or was refused, e.g. ECHECK; null without ORDERS_READ.
+    async fn provider_reason(&self) -> Option<&str> {
+        self.0.provider_reason.as_deref()
+    }
+
+    /// How much less the provider holds than `captured` minus `refunded`, because it takes only rounded amounts, such as
+    /// whole forints; null if they agree.
+    async fn rounding(&self) -> Option<Money> {
+        self.0.rounding.map(Money)
     }
 
     /// When the payment was requested.

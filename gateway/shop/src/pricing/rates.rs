@@ -18,6 +18,16 @@ pub async fn of_market(scope: &Scope) -> Result<ExchangeRates, Error> {
     Ok(markets(scope).await?.rates(scope.caller.market.country_code.as_deref(), SystemTime::now().into()))
 }
 
+/// Returns the currency of the request's market. It fetches the markets only for a country without a currency.
+pub(crate) async fn currency_of_market(scope: &Scope) -> Result<Currency, Error> {
+    let market = &scope.caller.market;
+    let chosen = match (market.currency, &market.country_code) {
+        (None, Some(country)) => markets(scope).await?.currency_of(country, SystemTime::now().into()),
+        (currency, _) => currency,
+    };
+    Ok(chosen.unwrap_or(scope.shop().currency))
+}
+
 /// Converts an amount to the currency that a request names. It fetches rates only if it needs them.
 pub(crate) async fn converted(
     scope: &Scope,

@@ -158,6 +158,9 @@ impl FakePayments {
         Some(Payment {
             account: None,
             method_used: None,
+            notices: Vec::new(),
+            provider_reason: None,
+            rounding: None,
             processing: false,
             id: PaymentId(order_id.uuid()),
             order_id,

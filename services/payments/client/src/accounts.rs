@@ -1,7 +1,7 @@
 //! The account of an order that has several payments or a balance due. See ADR 59.
 
 use chrono::{DateTime, Utc};
-use events::{Language, Money, OrderId, RefundId};
+use events::{Address, Language, Money, OrderId, RefundId};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use utoipa::ToSchema;
@@ -33,6 +33,9 @@ pub struct PayBalance {
     /// Language of the payment page.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub language: Option<Language>,
+    /// The order's shipping address, for PayPal's seller protection. Defaults to that of a PayPal checkout.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shipping_address: Option<Address>,
 }
 
 /// The balance of an order over all its payments.

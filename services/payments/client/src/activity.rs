@@ -99,6 +99,9 @@ pub struct Dispute {
     pub reason: String,
     /// When the dispute was opened.
     pub created_at: DateTime<Utc>,
+    /// When the dispute last changed, if the provider reports that.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub updated_at: Option<DateTime<Utc>>,
 }
 
 /// A reason for staff to review a payment before its order ships.

@@ -34,12 +34,16 @@ database::statements! {
          SELECT id FROM payments WHERE id = ANY($1) AND provider <> ALL($2) AND status = 'failed' AND payment_url IS NOT NULL
          ON CONFLICT (payment_id) DO UPDATE
          SET rounds = 0, due_at = least(payment_checks.due_at, now() + interval '1 second')";
-    /// Reports arrive in any order, so a status only moves forward in the list `$8`.
-    SAVE_DISPUTE = "INSERT INTO disputes AS known (payment_id, reference, amount, currency, status, reason, created_at)
-         VALUES ($1, $2, $3, $4, $5, $6, $7)
-         ON CONFLICT (payment_id, reference) DO UPDATE SET status = excluded.status, amount = excluded.amount
-         WHERE array_position($8::text[], excluded.status) > array_position($8::text[], known.status)";
-    DISPUTES = "SELECT payment_id, reference, amount, currency, status, reason, created_at
+    /// Reports arrive in any order, so the newer one wins, and otherwise the later status in the list `$8`.
+    SAVE_DISPUTE = "INSERT INTO disputes AS known (payment_id, reference, amount, currency, status, reason, created_at, updated_at)
+         VALUES ($1, $2, $3, $4, $5, $6, $7, $9)
+         ON CONFLICT (payment_id, reference) DO UPDATE
+         SET status = excluded.status, amount = excluded.amount, updated_at = excluded.updated_at,
+             was_lost = known.was_lost OR known.status = 'lost'
+         WHERE (coalesce(excluded.updated_at, 'epoch'), array_position($8::text[], excluded.status))
+             > (coalesce(known.updated_at, 'epoch'), array_position($8::text[], known.status))";
+    ONCE_LOST = "SELECT reference FROM disputes WHERE payment_id = $1 AND was_lost";
+    DISPUTES = "SELECT payment_id, reference, amount, currency, status, reason, created_at, updated_at
          FROM disputes WHERE payment_id = ANY($1) ORDER BY created_at, reference";
 }
 
@@ -101,7 +105,8 @@ pub(crate) async fn save_disputes(
             .with(dispute.status.as_str())
             .with(dispute.reason.as_str())
             .with(dispute.created_at)
-            .with(DisputeStatus::ALL.map(DisputeStatus::as_str).to_vec());
+            .with(DisputeStatus::ALL.map(DisputeStatus::as_str).to_vec())
+            .with(dispute.updated_at);
         tx.run(&command).await?;
     }
     Ok(())
@@ -115,6 +120,11 @@ pub(crate) async fn disputes_of(
     db.query(DISPUTES, &[&payments]).await?.iter().map(|row| Ok((row.get("payment_id"), dispute(row)?))).collect()
 }
 
+/// Returns the references of a payment's disputes that were lost before their latest change.
+pub(super) async fn once_lost(db: &Connection, payment: PaymentId) -> Result<Vec<String>, StoreError> {
+    Ok(db.query(ONCE_LOST, &[&payment]).await?.iter().map(|row| row.get("reference")).collect())
+}
+
 fn dispute(row: &Row) -> Result<Dispute, StoreError> {
     Ok(Dispute {
         reference: row.get("reference"),
@@ -122,5 +132,6 @@ fn dispute(row: &Row) -> Result<Dispute, StoreError> {
         status: row.get::<_, &str>("status").parse()?,
         reason: row.get("reason"),
         created_at: row.get("created_at"),
+        updated_at: row.get("updated_at"),
     })
 }

@@ -2,6 +2,7 @@
 //! replica, instead of failing or going to the test provider.
 
 use events::{Currency, PaymentId};
+use payments_client::protection::DeliveryReport;
 use service::async_methods;
 
 use crate::{Activity, Charge, ChargeOutcome, PageRequest, PaymentProvider, Reversal, ReversalOutcome, UnknownOutcome};
@@ -41,6 +42,10 @@ impl PaymentProvider for Unreadable {
     }
 
     async fn activity(&self, _: PaymentId, _: Currency) -> Result<Option<Activity>, UnknownOutcome> {
+        self.wait()
+    }
+
+    async fn report_delivery(&self, _: PaymentId, _: &DeliveryReport) -> Result<(), UnknownOutcome> {
         self.wait()
     }
 

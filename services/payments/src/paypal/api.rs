@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use reqwest::{Method, RequestBuilder, Response, StatusCode};
-use serde::de::DeserializeOwned;
+use serde::de::{DeserializeOwned, IgnoredAny};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use service::{ConfigError, Token};
@@ -41,11 +41,13 @@ pub(super) struct Fault {
     pub description: String,
     /// Identifies the request to PayPal's support.
     pub debug_id: String,
+    /// The page on which the shopper can resolve the refusal.
+    pub page_url: Option<String>,
 }
 
 impl fmt::Display for Fault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Fault { status, issue, description, debug_id } = self;
+        let Fault { status, issue, description, debug_id, .. } = self;
         write!(f, "PayPal returned {status} {issue} (debug id {debug_id}): {description}")
     }
 }
@@ -84,6 +86,20 @@ impl Api {
             Reply::Refused(fault) if fault.status == 404 && !fault.issue.is_empty() => Ok(None),
             Reply::Refused(fault) => Err(log_misconfiguration(fault.to_string())),
         }
+    }
+
+    /// Sends a GET, and leaves a refusal to the caller.
+    pub async fn query<T: DeserializeOwned>(
+        &self,
+        path: &str,
+        query: &[(&str, String)],
+    ) -> Result<Reply<T>, UnknownOutcome> {
+        self.send(|| self.request(Method::GET, path).query(query)).await
+    }
+
+    /// Sends a JSON patch.
+    pub async fn patch(&self, path: &str, changes: &Value) -> Result<Reply<IgnoredAny>, UnknownOutcome> {
+        self.send(|| self.request(Method::PATCH, path).json(changes)).await
     }
 
     /// Sends a POST. PayPal remembers `request_id` for 6 hours, or for 45 days if it is a refund's.
@@ -148,17 +164,21 @@ async fn read<T: DeserializeOwned>(response: Response) -> Result<Reply<T>, Unkno
     let status = response.status();
     let body = response.bytes().await.map_err(lost)?;
     if status.is_success() {
-        let object = serde_json::from_slice(&body).map(Reply::Object);
+        let json: &[u8] = if status == StatusCode::NO_CONTENT { b"null" } else { &body };
+        let object = serde_json::from_slice(json).map(Reply::Object);
         return object.map_err(|error| UnknownOutcome(format!("cannot parse PayPal's response: {error}")));
     }
     let error: Value = serde_json::from_slice(&body).unwrap_or_default();
     let text =
         |pointers: &[&str]| pointers.iter().find_map(|at| error.pointer(at)?.as_str()).unwrap_or_default().to_owned();
+    let mut links = error["links"].as_array().into_iter().flatten();
+    let page = links.find(|link| link["rel"] == "redirect" || link["rel"] == "payer-action");
     let fault = Fault {
         status: status.as_u16(),
         issue: text(&["/details/0/issue", "/name"]),
         description: text(&["/details/0/description", "/message"]),
         debug_id: text(&["/debug_id"]),
+        page_url: page.and_then(|link| link["href"].as_str()).map(str::to_owned),
     };
     match fault.status {
         400 | 403 | 404 | 422 => Ok(Reply::Refused(fault)),

@@ -1,8 +1,9 @@
 //! PayPal's objects and errors, and their meaning. No I/O.
 
 use chrono::{DateTime, Utc};
-use events::{Money, RefundId};
+use events::{Currency, Money, RefundId};
 use payments_client::RefundStatus;
+use payments_client::protection::PaymentNotice;
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 
@@ -12,6 +13,20 @@ use crate::provider::{ChargeOutcome, ProviderRefund, ReversalOutcome};
 
 /// Currencies in which PayPal accepts no decimals.
 const WHOLE: [&str; 3] = ["HUF", "JPY", "TWD"];
+/// PayPal's other currencies.
+const DECIMAL: [&str; 22] = [
+    "AUD", "BRL", "CAD", "CHF", "CNY", "CZK", "DKK", "EUR", "GBP", "HKD", "ILS", "MXN", "MYR", "NOK", "NZD", "PHP",
+    "PLN", "RUB", "SEK", "SGD", "THB", "USD",
+];
+
+/// Returns the smallest amount that PayPal takes, or `None` if it does not take the currency.
+pub(super) fn step(currency: Currency) -> Option<Money> {
+    match currency.code() {
+        code if WHOLE.contains(&code) => Money::parse("1", currency).ok(),
+        code if DECIMAL.contains(&code) => Money::from_minor(1, currency).ok(),
+        _ => None,
+    }
+}
 
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Amount {
@@ -28,8 +43,10 @@ impl Amount {
         Some(Amount { currency_code: code.to_owned(), value })
     }
 
+    /// Returns the amount without its sign, which a reversal can have.
     pub fn money(&self) -> Option<Money> {
-        Money::from_decimal(self.value.parse::<Decimal>().ok()?.normalize(), self.currency_code.parse().ok()?).ok()
+        Money::from_decimal(self.value.parse::<Decimal>().ok()?.abs().normalize(), self.currency_code.parse().ok()?)
+            .ok()
     }
 }
 
@@ -57,6 +74,8 @@ pub(super) enum OrderStatus {
 struct PurchaseUnit {
     #[serde(default)]
     payments: Transactions,
+    #[serde(default)]
+    shipping: serde_json::Value,
 }
 
 #[derive(Debug, Default, Deserialize)]
@@ -85,6 +104,12 @@ impl Order {
         captures.min_by_key(|capture| capture.status == Status::Failed)
     }
 
+    /// Returns the ids of the trackers that are not cancelled.
+    pub fn trackers(&self) -> Vec<&str> {
+        let all = self.purchase_units.iter().filter_map(|unit| unit.shipping["trackers"].as_array()).flatten();
+        all.filter(|tracker| tracker["status"] != "CANCELLED").filter_map(|tracker| tracker["id"].as_str()).collect()
+    }
+
     pub fn refunds(&self) -> impl Iterator<Item = &Refund> {
         self.purchase_units.iter().flat_map(|unit| &unit.payments.refunds)
     }
@@ -108,6 +133,53 @@ pub(super) struct Capture {
     pub id: String,
     pub status: Status,
     pub amount: Amount,
+    #[serde(default)]
+    status_details: serde_json::Value,
+}
+
+impl Capture {
+    /// Returns PayPal's code for why the capture is pending or has failed.
+    pub fn reason(&self) -> Option<&str> {
+        self.status_details["reason"].as_str().filter(|_| self.status != Status::Completed)
+    }
+
+    /// Returns who must act on a pending capture, unless it only waits for a bank.
+    pub fn notice(&self) -> Option<PaymentNotice> {
+        match self.reason().filter(|_| self.status == Status::Pending)? {
+            "RECEIVING_PREFERENCE_MANDATES_MANUAL_ACTION" | "INTERNATIONAL_WITHDRAWAL" => {
+                Some(PaymentNotice::AcceptAtProvider)
+            }
+            "UNILATERAL" | "VERIFICATION_REQUIRED" => Some(PaymentNotice::VerifyAccount),
+            "ECHECK" | "TRANSACTION_APPROVED_AWAITING_FUNDING" => None,
+            _ => Some(PaymentNotice::UnderReview),
+        }
+    }
+}
+
+impl Fault {
+    /// Returns whether a refused capture can succeed once the shopper has approved the payment again.
+    pub fn is_recoverable(&self) -> bool {
+        let issues = [
+            "INSTRUMENT_DECLINED",
+            "PAYER_ACTION_REQUIRED",
+            "REDIRECT_PAYER_FOR_ALTERNATE_FUNDING",
+            "ORDER_NOT_APPROVED",
+            "CARD_EXPIRED",
+        ];
+        issues.contains(&self.issue.as_str()) || self.is_about_address()
+    }
+
+    pub fn is_about_address(&self) -> bool {
+        ["SHIPPING_ADDRESS", "POSTAL_CODE", "CITY_REQUIRED", "COUNTRY_CODE"]
+            .iter()
+            .any(|part| self.issue.contains(part))
+    }
+
+    /// Returns whether the shop's account or request is at fault. Its fraud filters blocking a shopper is no fault.
+    fn is_about_seller(&self) -> bool {
+        let parts = ["PAYEE", "RECEIV", "MERCHANT", "NOT_ENABLED", "CURRENCY", "SETUP_ERROR"];
+        parts.iter().any(|part| self.issue.contains(part)) && !self.issue.contains("BLOCKED")
+    }
 }
 
 #[derive(Debug, Deserialize)]
@@ -153,7 +225,7 @@ impl Refund {
             ReversalOutcome::Accepted { .. } => (RefundStatus::Pending, None),
             ReversalOutcome::Refused { reason } => (RefundStatus::Failed, Some(reason)),
         };
-        let amount = self.amount.as_ref()?.money().filter(|amount| !amount.is_negative())?;
+        let amount = self.amount.as_ref()?.money()?;
         let (reference, refund_id, created_at) = (self.id.clone(), self.own_id(), self.create_time?);
         Some(ProviderRefund { reference, refund_id, amount, status, failure_reason, created_at })
     }
@@ -181,7 +253,7 @@ impl Ending {
                 | "DUPLICATE_REQUEST_ID",
             ) => None,
             (404, _) | (_, "ORDER_EXPIRED") => Some(Ending::Voided),
-            (422, issue) if !issue.contains("PAYEE") => Some(Ending::Declined),
+            (422, _) if !fault.is_about_seller() => Some(Ending::Declined),
             _ => Some(Ending::Unavailable),
         }
     }
@@ -189,21 +261,17 @@ impl Ending {
     pub fn outcome(self) -> ChargeOutcome {
         match self {
             Ending::Voided => ChargeOutcome::Voided,
-            Ending::Declined => decline(
-                "PAYMENT_DECLINED",
-                "PayPal declined the payment. Please try again with another card or bank account.",
-            ),
+            Ending::Declined => {
+                decline("PAYMENT_DECLINED", "PayPal declined the payment. Please use another payment method.")
+            }
             Ending::Unavailable => ChargeOutcome::unavailable(),
         }
     }
 }
 
-/// Returns the decline for an amount that PayPal cannot represent in its currency.
-pub(super) fn not_payable() -> ChargeOutcome {
-    decline(
-        "AMOUNT_NOT_PAYABLE",
-        "PayPal takes only whole amounts in this currency. Please use another payment method.",
-    )
+/// Returns the decline for an amount that the worker could not round.
+pub(super) fn too_small() -> ChargeOutcome {
+    decline("AMOUNT_TOO_SMALL", "This amount is too small for PayPal. Please use another payment method.")
 }
 
 #[cfg(test)]
@@ -230,6 +298,9 @@ mod tests {
         for (status, issue, expected) in [
             (422, "INSTRUMENT_DECLINED", Some(Ending::Declined)),
             (422, "PAYEE_ACCOUNT_RESTRICTED", Some(Ending::Unavailable)),
+            (422, "TRANSACTION_RECEIVING_LIMIT_EXCEEDED", Some(Ending::Unavailable)),
+            (422, "AUTH_CAPTURE_NOT_ENABLED", Some(Ending::Unavailable)),
+            (422, "PAYEE_BLOCKED_TRANSACTION", Some(Ending::Declined)),
             (422, "ORDER_EXPIRED", Some(Ending::Voided)),
             (422, "ORDER_ALREADY_CAPTURED", None),
             (422, "ORDER_COMPLETION_IN_PROGRESS", None),

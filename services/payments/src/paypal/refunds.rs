@@ -46,17 +46,16 @@ impl PayPal {
         }
     }
 
-    /// Lists a payment's refunds. Returns `None` if it has no capture, or if PayPal cannot find its order.
+    /// Lists a payment's refunds. Returns `None` if it has no capture.
     pub(super) async fn list_activity(&self, payment: PaymentId) -> Result<Option<Activity>, UnknownOutcome> {
         let Some((capture, order)) = self.captured(payment).await? else { return Ok(None) };
-        let Some(order) = order else {
+        if order.is_none() {
             tracing::warn!(capture, "PayPal cannot find a paid order; refunds made at PayPal must be recorded by hand");
-            return Ok(None);
-        };
-        let refunds: Option<_> = order.refunds().map(Refund::listed).collect();
+        }
+        let refunds: Option<_> = order.iter().flat_map(Order::refunds).map(Refund::listed).collect();
         let refunds =
             refunds.ok_or_else(|| UnknownOutcome(format!("a refund of {capture} has no valid amount or time")))?;
-        Ok(Some(Activity { refunds, disputes: Vec::new() }))
+        Ok(Some(Activity { refunds, disputes: Vec::new(), repeats_chargebacks: true }))
     }
 
     /// Refunds a capture of the wrong amount in full. That is safe to repeat: PayPal never refunds more than was paid.

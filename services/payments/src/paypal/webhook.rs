@@ -1,4 +1,4 @@
-//! PayPal's webhooks. PayPal itself verifies an event, which then only triggers a read of the payment that it names.
+//! PayPal's webhooks. PayPal itself verifies an event, which then triggers a read of the payment that it names.
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -72,6 +72,7 @@ impl PayPal {
                         repository::payment_of_capture(&self.database, capture).await.map_err(storage_error)?;
                 }
             }
+            Some("dispute") => (subject.reversed, subject.dispute) = self.disputes_in(resource).await?.pop().unzip(),
             _ => tracing::info!(
                 event_type = event["event_type"].as_str(),
                 "ignored a PayPal event that the shop does not use"

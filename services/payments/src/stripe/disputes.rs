@@ -50,6 +50,7 @@ impl Dispute {
             status,
             reason: self.reason,
             created_at: DateTime::from_timestamp(self.created, 0)?,
+            updated_at: None,
         })
     }
 }

@@ -83,7 +83,11 @@ impl Stripe {
         let unreadable = || UnknownOutcome(format!("a refund or dispute of {intent} has an unreadable amount"));
         let refunds: Option<_> = refunds.iter().map(|refund| responses::listed(refund, currency)).collect();
         let disputes: Option<_> = disputes.into_iter().map(Dispute::read).collect();
-        Ok(Some(Activity { refunds: refunds.ok_or_else(unreadable)?, disputes: disputes.ok_or_else(unreadable)? }))
+        Ok(Some(Activity {
+            refunds: refunds.ok_or_else(unreadable)?,
+            disputes: disputes.ok_or_else(unreadable)?,
+            repeats_chargebacks: false,
+        }))
     }
 
     async fn intent_of(&self, payment: PaymentId) -> Result<String, UnknownOutcome> {

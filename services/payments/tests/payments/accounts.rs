@@ -76,7 +76,7 @@ async fn an_edit_moves_only_the_difference_and_a_refund_is_split() {
 
     refund(&shop, &order, "45.00", "2.00").await;
     let all = reaches(&shop, &order, "3.00", &["captured 20.00 0.00", "failed 5.00 0.00", "pending 3.00 0.00"]).await;
-    let hosted = PayBalance { payment_method: "hosted".to_owned(), language: None };
+    let hosted = PayBalance { payment_method: "hosted".to_owned(), language: None, shipping_address: None };
     assert_eq!(shop.service.pay_balance(&admin(), order.id, hosted.clone()).await.unwrap().id, all[2].id);
     shop.service.pay_test_page(&admin(), &page_token(&shop, &order).await).await.unwrap();
     reaches(&shop, &order, "0.00", &["captured 20.00 0.00", "failed 5.00 0.00", "captured 3.00 0.00"]).await;

@@ -59,6 +59,7 @@ pub fn page() -> PageRequest {
         due_at: Utc::now() + Duration::from_secs(600),
         shop_url: "https://shop.test".to_owned(),
         all_methods: false,
+        ship_to: None,
     }
 }
 
@@ -277,6 +278,7 @@ impl Order {
             email: self.email.clone(),
             language: None,
             received: false,
+            shipping_address: None,
             gift_cards: Vec::new(),
             gift_cards_sold: Vec::new(),
         })

@@ -80,7 +80,7 @@ impl Purchase {
         match step {
             CheckOut => self.order = persist(|| self.check_out()).await,
             Pay => self.at_provider("approve", ("outcome", "pay")).await,
-            Decline => self.at_provider("approve", ("outcome", "decline")).await,
+            Decline => self.at_provider("approve", ("outcome", "refuse")).await,
             Delay if self.script.0 == "paypal" => self.at_provider("approve", ("outcome", "delay")).await,
             Delay => self.at_provider("pay_session", ("method", "sepa_debit")).await,
             Succeed => self.at_provider("settle", ("outcome", "succeeded")).await,

@@ -50,6 +50,7 @@ pub fn drafts(saga: &Stored, step: &Step, to: &State, commands: &[Command], conf
                     due_at: saga.locked_at + timeout,
                     order_number: saga.number.clone(),
                     email: saga.snapshot.email.clone(),
+                    shipping_address: protected_address(&saga.snapshot),
                     language: saga.snapshot.language.filter(|_| events::payment_method::has_page(payment_method)),
                     gift_cards: saga.snapshot.gift_cards.clone(),
                     gift_cards_sold: gift_cards_sold(&saga.snapshot),
@@ -129,4 +130,13 @@ fn refund_reason(to: &State) -> String {
         _ => "order_cancelled",
     }
     .to_owned()
+}
+
+/// Returns the address that the payment's provider needs for its seller protection.
+fn protected_address(checkout: &CartCheckoutInitiated) -> Option<Box<events::Address>> {
+    let is_shipped = checkout.breakdown.as_ref().is_none_or(|breakdown| {
+        breakdown.requires_shipping() && !breakdown.shipping_method.as_ref().is_some_and(|method| method.pickup)
+    });
+    (is_shipped && events::payment_method::protects_sellers(&checkout.payment_method))
+        .then(|| Box::new(checkout.shipping_address.clone()))
 }

@@ -104,13 +104,40 @@ fn a_refund_beyond_the_payment_is_reported() {
 fn a_chargeback_takes_what_is_left_until_the_dispute_is_won() {
     use DisputeStatus::{Inquiry, Lost, Open, Won};
     let mut books = paid();
-    for (status, expected) in [(Inquiry, 500), (Open, 5000), (Lost, 5000), (Won, 500)] {
+    for (status, expected) in [(Inquiry, 500), (Open, 5000), (Lost, 5000), (Won, 500), (Open, 5000), (Won, 500)] {
         let (reference, reason) = ("dp_1".to_owned(), "fraudulent".to_owned());
-        let dispute = Dispute { reference, amount: euro(5000), status, reason, created_at: Utc::now() };
+        let dispute =
+            Dispute { reference, amount: euro(5000), status, reason, created_at: Utc::now(), updated_at: None };
         books.reconcile(&[listed("re_1", 500, Succeeded)], &[dispute]).unwrap();
         assert_eq!(promised_and_refunded(&books), (expected, expected), "{status:?}");
     }
     assert!(books.failed.is_empty() && books.excess.is_empty());
+}
+
+#[test]
+fn a_dispute_and_the_refund_that_pays_it_out_count_once_in_any_order() {
+    use DisputeStatus::{Inquiry, Lost, Open, Won};
+    let payout = listed("re_1", 2000, Succeeded);
+    // Each step has the dispute's status and amount, the number of listed payouts, and the total refunded.
+    for steps in [
+        [(Open, 5000, 0, 5000), (Lost, 2000, 0, 2000), (Lost, 2000, 1, 2000)],
+        [(Open, 2000, 1, 2000), (Lost, 2000, 1, 2000), (Won, 2000, 1, 0)],
+        [(Open, 2000, 0, 2000), (Open, 2000, 1, 2000), (Won, 2000, 1, 2000)],
+        [(Inquiry, 5000, 1, 2000), (Lost, 2000, 1, 2000), (Lost, 3000, 1, 3000)],
+    ] {
+        let mut books = paid();
+        let once_lost = Vec::from_iter((steps[1].0 == Lost).then(|| "dp_1".to_owned()));
+        for (status, minor, payouts, expected) in steps {
+            let (reference, reason, created_at) = ("dp_1".to_owned(), String::new(), payout.created_at);
+            let mut disputes =
+                [Dispute { reference, amount: euro(minor), status, reason, created_at, updated_at: None }];
+            let mut refunds = vec![payout.clone(); payouts];
+            books.count_chargebacks_once(&mut refunds, &mut disputes, &once_lost).unwrap();
+            books.reconcile(&refunds, &disputes).unwrap();
+            assert_eq!(promised_and_refunded(&books), (expected, expected), "{status:?} in {steps:?}");
+        }
+        assert!(books.failed.is_empty() && books.excess.is_empty());
+    }
 }
 
 proptest! {

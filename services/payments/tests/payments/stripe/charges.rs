@@ -48,11 +48,11 @@ async fn a_stripe_decline_fails_with_a_message_and_can_never_be_charged_later() 
         let intents = stripe.intents(&order).await;
         assert_eq!(intents.iter().map(|intent| intent["status"].as_str()).collect::<Vec<_>>(), [Some("canceled")]);
     }
-    let dinars: Currency = "KWD".parse().unwrap();
-    let order = Order { amount: Money::parse("5.124", dinars).unwrap(), ..Order::new("pm_card_visa", "1.00") };
+    let shillings: Currency = "UGX".parse().unwrap();
+    let order = Order { amount: Money::parse("5000", shillings).unwrap(), ..Order::new("pm_card_visa", "1.00") };
     stripe.shop.request(&order).await;
     assert_eq!(stripe.shop.wait_for_event(&order, "PaymentFailed", 1).await["code"], "AMOUNT_NOT_PAYABLE");
-    assert!(stripe.intents(&order).await.is_empty(), "nothing is rounded");
+    assert!(stripe.intents(&order).await.is_empty());
     stripe.shop.close().await;
 }
 

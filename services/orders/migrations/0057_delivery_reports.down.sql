@@ -1,0 +1,2 @@
+DROP FUNCTION queue_delivery_report CASCADE;
+DROP TABLE delivery_reports;

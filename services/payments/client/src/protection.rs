@@ -1,0 +1,63 @@
+//! Seller protection: the delivery details that a provider needs, and the payments that need the merchant's attention.
+
+use events::{Address, OrderId, Tracking};
+use serde::{Deserialize, Serialize};
+use service::{Caller, Error};
+use utoipa::ToSchema;
+
+use crate::{Payment, PaymentsClient};
+
+/// Maximum number of parcels in a [`DeliveryReport`].
+pub const MAX_PARCELS: usize = 100;
+
+/// Operations that protect the merchant's money at a provider.
+#[service::api(client = PaymentsClient)]
+pub trait ProtectionApi: Send + Sync {
+    /// Pass an order's address and parcels to those of its providers that protect sellers ({access}). The orders service
+    /// repeats this call until it succeeds.
+    #[put("/order-payments/{order_id}/delivery", admin, ignores_key,
+        responses((status = 204, description = "The providers are up to date")))]
+    async fn report_delivery(
+        &self,
+        caller: &Caller,
+        #[param(Uuid)] order_id: OrderId,
+        report: DeliveryReport,
+    ) -> Result<(), Error>;
+
+    /// List the oldest 20 payments that have an undecided dispute, or wait for the merchant at the provider ({access}).
+    #[get("/payments-to-review", staff(OrdersRead))]
+    async fn payments_to_review(&self, caller: &Caller) -> Result<Vec<Payment>, Error>;
+}
+
+/// The current delivery details of an order.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct DeliveryReport {
+    /// The shipping address.
+    pub address: Address,
+    /// The tracking details of all parcels that are not cancelled.
+    #[schema(max_items = 100)]
+    pub parcels: Vec<Tracking>,
+}
+
+/// A fact about a payment at its provider that the shopper or the merchant should know.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum PaymentNotice {
+    /// The shopper must return to the payment page, to choose another funding source or to confirm again.
+    ApproveAgain,
+    /// The merchant must accept the payment at the provider.
+    AcceptAtProvider,
+    /// The payment is held until the merchant verifies their account.
+    VerifyAccount,
+    /// The provider is reviewing the payment.
+    UnderReview,
+    /// The payment failed because of the merchant's account or settings.
+    AccountRefused,
+    /// The provider refused the shipping address, so the payment has no seller protection.
+    AddressRefused,
+    /// The shipping address differs from the one that seller protection covers.
+    AddressChanged,
+    /// The provider refused a tracking number.
+    TrackingRefused,
+}

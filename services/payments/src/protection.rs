@@ -1,0 +1,47 @@
+//! Implementation of [`ProtectionApi`].
+
+use database::Transaction;
+use events::{Address, OrderId, PaymentId, payment_method};
+use payments_client::protection::{DeliveryReport, MAX_PARCELS, ProtectionApi};
+use payments_client::{Payment, PaymentStatus};
+use service::{Caller, Error, async_methods};
+use tokio_postgres::types::Json;
+
+use crate::Payments;
+use crate::repository::shown;
+
+database::statements! {
+    /// An address that was erased stays erased.
+    STORE_ADDRESS = "UPDATE payments SET ship_to = $2 WHERE id = $1 AND (ship_to IS NOT NULL OR status = 'pending')";
+}
+
+#[async_methods]
+impl ProtectionApi for Payments {
+    async fn report_delivery(&self, _: &Caller, order_id: OrderId, report: DeliveryReport) -> Result<(), Error> {
+        if report.parcels.len() > MAX_PARCELS {
+            return Err(Error::invalid("parcels", "too_long", "parcels must have at most 100 entries"));
+        }
+        let (payments, providers) = (self.by_order.find(order_id).await?.unwrap_or_default(), self.worker.providers());
+        for payment in payments {
+            if !payment_method::protects_sellers(&payment.payment_method) {
+                continue;
+            }
+            store_address(&self.database.write_autocommit().await?, payment.id, &report.address).await?;
+            let has_ended = matches!(payment.status, PaymentStatus::Declined | PaymentStatus::Failed);
+            if !has_ended && let Some(provider) = providers.named(&payment.provider) {
+                self.worker.in_time(provider.report_delivery(payment.id, &report)).await.map_err(Error::unavailable)?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn payments_to_review(&self, _: &Caller) -> Result<Vec<Payment>, Error> {
+        let db = self.database.read().await?;
+        Ok(shown::to_review(&db).await?)
+    }
+}
+
+/// Stores the address for a payment's page. That of a checkout payment also serves the order's later pages.
+pub(crate) async fn store_address(tx: &Transaction, id: PaymentId, address: &Address) -> Result<(), database::Error> {
+    tx.execute(STORE_ADDRESS, &[&id, &Json(address)]).await.map(drop)
+}
