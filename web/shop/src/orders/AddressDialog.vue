@@ -17,7 +17,7 @@ import FieldForm from '@/ui/FieldForm.vue'
 import { CorrectOrderAddressMutation } from './documents'
 
 /** Changes an unshipped order's address, in the storefront and the console. */
-const props = defineProps<{ orderId: string; address: Address; billingAddress?: Address | null }>()
+const props = defineProps<{ orderId: string; address: Address; billingAddress?: Address | null; warning?: string }>()
 const emit = defineEmits<{ tried: [] }>()
 const open = defineModel<boolean>('open', { required: true })
 const { t } = useI18n()
@@ -52,6 +52,7 @@ async function correct() {
   <UModal v-model:open="open" :title="$t('orders.address.title')" :description="$t('orders.address.text')">
     <template #body>
       <FieldForm :state="{ ...shipping.state, ...billing.state }" domain="checkout" :errors="serverErrors" :rules="rules" @submit="correct">
+        <p v-if="warning" role="alert" class="border-l-2 border-warning py-1 pl-4 text-sm">{{ warning }}</p>
         <AddressInputs
           :address="shipping"
           :reach="reach"

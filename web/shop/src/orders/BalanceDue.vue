@@ -12,12 +12,12 @@ import type { Order } from './useOrder'
 /** What is left to pay for a confirmed order, and how to pay it. `token` is the order link's. */
 const props = defineProps<{
   order: Pick<Order, 'id' | 'number' | 'status' | 'balanceDue' | 'paymentMethod' | 'paymentProcessing'>
-  hasReturned: boolean
+  returnText?: string
   token?: string
 }>()
 const emit = defineEmits<{ refused: [] }>()
 const { money } = useFormat()
-const { offered, options } = usePaymentOptions()
+const { offered, options } = usePaymentOptions(computed(() => props.order.balanceDue.currencyCode))
 const { run, pending, payload, userErrors, fault } = useAction(PayOrderBalanceMutation)
 
 /** The order's own method comes first. */
@@ -42,7 +42,7 @@ async function pay(paymentMethod: string) {
       {{ $t(order.status === 'DELIVERED' ? 'orders.balance.unrecorded' : `checkout.methods.${order.paymentMethod}.text`) }}
     </p>
     <template v-else>
-      <p v-if="hasReturned">{{ $t('orders.hosted.unconfirmed') }}</p>
+      <p v-if="returnText">{{ $t(returnText) }}</p>
       <p v-if="order.paymentMethod === 'bank_transfer'">{{ $t('orders.balance.transfer', { number: order.number }) }}</p>
       <p v-else-if="methods?.length === 0">{{ $t('orders.balance.contact') }}</p>
       <div v-if="methods?.length !== 0" class="flex min-h-9 flex-wrap gap-3">

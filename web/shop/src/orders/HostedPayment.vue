@@ -5,7 +5,7 @@ import { useHostedPayment } from './useHostedPayment'
 import type { Order } from './useOrder'
 
 /** Takes the shopper to an unpaid order's payment page, and lets one who left it resume or cancel. */
-const props = defineProps<{ order: Order; hasReturned: boolean }>()
+const props = defineProps<{ order: Order; returnText?: string }>()
 const emit = defineEmits<{ redirecting: [isRedirecting: boolean]; cancel: [] }>()
 
 const { money, deadline } = useFormat()
@@ -16,7 +16,7 @@ watch(isRedirecting, (now) => emit('redirecting', now), { immediate: true })
 
 <template>
   <div v-if="!isRedirecting" class="max-w-prose space-y-4">
-    <p v-if="hasReturned">{{ $t('orders.hosted.unconfirmed') }}</p>
+    <p v-if="returnText">{{ $t(returnText) }}</p>
     <p v-else-if="isAwaited && !url && !isLoading">{{ $t('orders.hosted.unavailable') }}</p>
     <p v-if="order.paymentDueAt" class="text-muted">{{ $t('orders.hosted.due', { at: deadline(order.paymentDueAt) }) }}</p>
     <div class="flex flex-wrap gap-3">

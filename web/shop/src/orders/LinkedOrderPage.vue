@@ -38,7 +38,7 @@ const query = useQuery({
 const { data, error, executeQuery } = query
 
 const order = computed(() => data.value?.linkedOrder)
-const { isUnconfirmed, isChecking } = usePaymentReturn(order, token)
+const { returnText, isChecking } = usePaymentReturn(order, token)
 const outcome = computed(() => {
   if (!order.value) return null
   if (isChecking.value) return 'checking'
@@ -71,7 +71,7 @@ function pay(url: string) {
     </div>
 
     <div v-if="order && outcome === 'awaitingPayment' && !order.bankTransfer" class="mt-6 max-w-prose space-y-4">
-      <p v-if="isUnconfirmed">{{ $t('orders.hosted.unconfirmed') }}</p>
+      <p v-if="returnText">{{ $t(returnText) }}</p>
       <p v-else-if="!order.paymentUrl">{{ $t('orders.hosted.unavailable') }}</p>
       <p v-if="order.paymentDueAt" class="text-muted">{{ $t('orders.hosted.due', { at: deadline(order.paymentDueAt) }) }}</p>
       <UButton v-if="order.paymentUrl" size="xl" @click="pay(order.paymentUrl)">
@@ -82,7 +82,7 @@ function pay(url: string) {
       v-if="order && hasBalanceDue(order) && !isChecking"
       :order="order"
       :token="token"
-      :has-returned="isUnconfirmed"
+      :return-text="returnText"
       class="mt-8"
       @refused="executeQuery()"
     />

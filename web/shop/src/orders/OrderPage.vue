@@ -40,7 +40,7 @@ const { t } = useI18n()
 const route = useRoute()
 const { shop } = useShop()
 const { dateTime } = useFormat()
-const { order, isInCart, error, fetching, read, isCutOff, cancellation, isUnconfirmed, isChecking } = useOrder(() => String(route.params.id))
+const { order, isInCart, error, fetching, read, isCutOff, cancellation, returnText, isChecking } = useOrder(() => String(route.params.id))
 
 const outcome = computed(() => order.value && outcomeOf(order.value))
 const isHosted = computed(() => order.value?.paymentMethodKind === 'HOSTED' && isForward(order.value.status) && !order.value.paymentProcessing)
@@ -78,12 +78,12 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
         v-if="isHosted && !isChecking"
         :key="order.id"
         :order="order"
-        :has-returned="isUnconfirmed"
+        :return-text="returnText"
         class="mt-6"
         @redirecting="isRedirecting = $event"
         @cancel="isCancelling = true"
       />
-      <BalanceDue v-if="hasBalanceDue(order) && !isChecking" :order="order" :has-returned="isUnconfirmed" class="mt-8" @refused="read" />
+      <BalanceDue v-if="hasBalanceDue(order) && !isChecking" :order="order" :return-text="returnText" class="mt-8" @refused="read" />
       <BankTransfer v-if="order.bankTransfer" :transfer="order.bankTransfer" class="mt-10" />
 
       <OrderStages v-if="shop.demo && !order.awaitingPayment" :order="order" :started-at="order.createdAt" class="mt-10" />

@@ -394,6 +394,7 @@ export const PaymentUrlQuery = graphql(`
 export const CheckPaymentMutation = graphql(`
   mutation CheckPayment($input: CheckPaymentInput!) {
     checkPayment(input: $input) {
+      approveAgain
       userErrors {
         code
         field

@@ -8,7 +8,7 @@ import { usePaymentReturn } from './usePaymentReturn'
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
-async function returnTo(status: OrderStatus) {
+async function returnTo(status: OrderStatus, approveAgain = false) {
   const order = ref({ id: 'an-order', status, paymentProcessing: false, balanceDue: { amount: '5.00', currencyCode: 'EUR' } })
   const router = createRouter({ history: createMemoryHistory(), routes: [{ path: '/', component: { render: () => null } }] })
   await router.push('/?payment=returned&token=paypals#token=secret')
@@ -17,7 +17,7 @@ async function returnTo(status: OrderStatus) {
     () => usePaymentReturn(order, ref('secret')),
     ({ variables }) => {
       checks.push(variables.input.token)
-      return { checkPayment: { userErrors: [] } }
+      return { checkPayment: { approveAgain, userErrors: [] } }
     },
     [router],
   )
@@ -38,4 +38,11 @@ it.each([{ paymentProcessing: true }, { balanceDue: { amount: '0.00' } }])('forg
   Object.assign(order.value, result)
   await vi.advanceTimersByTimeAsync(100)
   expect([isChecking.value, router.currentRoute.value.fullPath]).toEqual([false, '/#token=secret'])
+})
+
+it('sends the shopper back once a second check confirms that the provider wants another approval', async () => {
+  const { isChecking, returnText } = await returnTo('INVENTORY_RESERVED', true)
+  expect(isChecking.value).toBe(true)
+  await vi.advanceTimersByTimeAsync(3_000)
+  expect([isChecking.value, returnText.value]).toEqual([false, 'orders.hosted.approveAgain'])
 })

@@ -1,5 +1,5 @@
 import { useIntervalFn, useTimeout } from '@vueuse/core'
-import { computed, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import type { Ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { useAction } from '@/graphql/useAction'
@@ -23,12 +23,21 @@ export function usePaymentReturn(order: Readonly<Ref<Payable | null | undefined>
     return paid !== null && !paid.paymentProcessing && (isForward(paid.status) || hasBalanceDue(paid))
   })
   const isLate = useTimeout(CHECK_TIMEOUT_MS)
-  const isChecking = computed(() => isUnconfirmed.value && !isLate.value)
+  const isAsking = computed(() => isUnconfirmed.value && !isLate.value)
+  // The first response can still be about the shopper's previous attempt.
+  const refusals = ref(0)
+  const mustApprove = computed(() => refusals.value > 1)
+  const isChecking = computed(() => isAsking.value && !mustApprove.value)
+  /** The key of the text that explains why the order is still unpaid. */
+  const returnText = computed(() => (isUnconfirmed.value ? `orders.hosted.${mustApprove.value ? 'approveAgain' : 'unconfirmed'}` : undefined))
 
   const { run } = useAction(CheckPaymentMutation)
-  const check = () => void (isChecking.value && order.value && run({ orderId: order.value.id, token: token?.value }))
-  useIntervalFn(check, CHECK_MS)
-  watch(isChecking, check, { immediate: true })
+  async function check() {
+    const result = isAsking.value && order.value && (await run({ orderId: order.value.id, token: token?.value }))
+    if (result) refusals.value = result.approveAgain ? refusals.value + 1 : 0
+  }
+  useIntervalFn(() => void check(), CHECK_MS)
+  watch(isAsking, check, { immediate: true })
 
   // Otherwise a later balance would look as if it had just been paid.
   watch(
@@ -36,5 +45,5 @@ export function usePaymentReturn(order: Readonly<Ref<Payable | null | undefined>
     (hasResult) => void (hasResult && router.replace({ query: {}, hash: route.hash })),
     { immediate: true },
   )
-  return { isUnconfirmed, isChecking }
+  return { isUnconfirmed, isChecking, returnText }
 }

@@ -13,7 +13,7 @@ const { t } = useI18n()
 
 const WEBHOOKS = {
   STRIPE: { field: 'webhookSecret', path: '/webhooks/stripe', events: 'checkout.session.*, payment_intent.*, refund.*, charge.refunded, charge.dispute.*' },
-  PAYPAL: { field: 'webhookId', path: '/webhooks/paypal', events: 'CHECKOUT.ORDER.APPROVED, PAYMENT.CAPTURE.*, PAYMENT.REFUND.*' },
+  PAYPAL: { field: 'webhookId', path: '/webhooks/paypal', events: 'CHECKOUT.ORDER.APPROVED, PAYMENT.CAPTURE.*, PAYMENT.REFUND.*, CUSTOMER.DISPUTE.*' },
 } as const
 
 const webhook = computed(() => WEBHOOKS[props.kind])

@@ -1,10 +1,11 @@
 <script setup lang="ts">
-import { defineAsyncComponent, ref } from 'vue'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import { RouterLink } from 'vue-router'
 import { addBundle } from '@/app/i18n'
 import AddressLines from '@/checkout/address/AddressLines.vue'
 import ShippingMethodText from '@/checkout/shipping/ShippingMethodText.vue'
 import { ordersTexts } from '@/orders/texts'
+import { isZero } from '@/ui/money'
 import { useSession } from '@/account/useSession'
 import MetadataSection from '../metadata/MetadataSection.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
@@ -14,7 +15,7 @@ import { isShippable, lacksEmail } from './outcomes'
 import { useFailures } from './useFailures'
 import type { ConsoleOrder, ConsoleSaga } from './useOrders'
 
-defineProps<{ order: ConsoleOrder; saga: ConsoleSaga | null }>()
+const props = defineProps<{ order: ConsoleOrder; saga: ConsoleSaga | null }>()
 const emit = defineEmits<{ tried: [] }>()
 
 /** The storefront's dialog, which needs the storefront's translations. */
@@ -28,6 +29,11 @@ const { full } = useTimes()
 const { nameOf, detailOf } = useFailures()
 
 const isCorrecting = ref(false)
+const isProtected = computed(() => {
+  const { items, shippingMethod, payments } = props.order
+  const isShipped = items.some((item) => item.requiresShipping) && !shippingMethod?.pickup
+  return isShipped && payments?.some((it) => it.method === 'paypal' && (it.processing || !isZero(it.captured.amount)))
+})
 </script>
 
 <template>
@@ -84,6 +90,7 @@ const isCorrecting = ref(false)
           :order-id="order.id"
           :address="order.shippingAddress"
           :billing-address="order.billingAddress"
+          :warning="isProtected ? $t('consoleOrders.flags.addressWarning') : undefined"
           @tried="emit('tried')"
         />
       </template>

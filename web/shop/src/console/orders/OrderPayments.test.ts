@@ -47,6 +47,9 @@ const paid = (refunded: string): ConsolePayment => ({
   manual: false,
   refundDue: null,
   flags: [],
+  notices: [],
+  providerReason: null,
+  rounding: null,
   disputes: [],
   refunds: [],
 })

@@ -19,7 +19,8 @@ const { copy, copied } = useClipboard({ legacy: true })
 const { run, pending, userErrors, fault } = useAction(PayOrderBalanceMutation)
 
 const mayCreate = computed(() => hasBalance(props.order) && can('ORDERS_WRITE'))
-const { data } = useQuery({ query: PaymentOptionsQuery, pause: computed(() => !mayCreate.value) })
+const variables = computed(() => ({ currencyCode: props.order.balanceDue.currencyCode }))
+const { data } = useQuery({ query: PaymentOptionsQuery, variables, pause: computed(() => !mayCreate.value) })
 const method = computed(() => {
   const offered = (['hosted', 'paypal'] as const).filter((name) => mayCreate.value && data.value?.paymentOptions?.[name])
   return offered.find((name) => name === props.order.paymentMethod) ?? offered[0]

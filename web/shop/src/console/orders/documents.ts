@@ -67,6 +67,7 @@ export const OrdersQuery = graphql(
             payments {
               id
               flags
+              notices
             }
             returns {
               id
@@ -195,6 +196,12 @@ export const PaymentFields = graphql(`
       currencyCode
     }
     flags
+    notices
+    providerReason
+    rounding {
+      amount
+      currencyCode
+    }
     disputes {
       reference
       status

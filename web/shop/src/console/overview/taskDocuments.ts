@@ -24,3 +24,13 @@ export const LowStockQuery = graphql(`
     }
   }
 `)
+
+export const PaymentTasksQuery = graphql(`
+  query PaymentTasks {
+    paymentsToReview {
+      id
+      orderId
+      status
+    }
+  }
+`)

@@ -6,9 +6,11 @@ import { useLacks } from '../parts/access/useLacks'
 import { MAX_REFUNDS_DUE, useRefundsDue } from '../orders/useRefundsDue'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { filterOf } from '../products/productFilter'
-import { LowStockQuery, OrderTasksQuery } from './taskDocuments'
+import { LowStockQuery, OrderTasksQuery, PaymentTasksQuery } from './taskDocuments'
 
 const EVERY_MS = 15_000
+/** The server returns only this many, oldest first. */
+const MAX_TO_REVIEW = 20
 const LOW_STOCK = { stock: 'low', status: 'active' }
 
 export interface Task {
@@ -31,6 +33,16 @@ export function useTasks() {
   const refunds = useRefundsDue()
   const filter = computed(() => ({ filter: filterOf({ q: '', category: '', ...LOW_STOCK }, shop.value.lowStockThreshold) }))
   const stock = usePolledQuery({ query: LowStockQuery, variables: filter, pause: useLacks('CATALOGUE_READ') }, EVERY_MS)
+  const review = usePolledQuery({ query: PaymentTasksQuery, variables: {} }, EVERY_MS)
+
+  /** Each task opens the order that has waited longest. */
+  const paymentTasks = computed(() => {
+    const all = review.data.value?.paymentsToReview ?? []
+    return ['accept', 'disputes'].flatMap((name) => {
+      const own = all.filter(({ status }) => (status === 'PENDING' ? 'accept' : 'disputes') === name)
+      return own[0] ? [{ name, count: own.length, hasMore: all.length === MAX_TO_REVIEW, hasFailed: false, to: `/console/orders/${own[0].orderId}` }] : []
+    })
+  })
 
   return computed((): Task[] => {
     const [counts, low] = [orders.data.value, stock.data.value?.products]
@@ -52,6 +64,7 @@ export function useTasks() {
         hasFailed: refunds.error.value !== undefined,
         to: ordersIn({ status: 'REFUND_DUE' }),
       },
+      ...paymentTasks.value,
       { name: 'withdrawals', count: counts?.openWithdrawalCount, hasFailed, to: '/console/withdrawals' },
       {
         name: 'lowStock',

@@ -190,6 +190,7 @@ export const OrdersToShipQuery = graphql(
         payments {
           id
           flags
+          notices
         }
         returns {
           id

@@ -27,7 +27,7 @@ it('unpaid orders, pickups and downloads get no label', () => {
 })
 
 it('disputed orders, and test orders of a live shop, are not shipped in bulk', () => {
-  const orders = [{}, { test: true }, { payments: [{ flags: ['DISPUTED'] }] }].map(order)
+  const orders = [{}, { test: true }, { payments: [{ flags: [], notices: ['ADDRESS_CHANGED'] }] }].map(order)
   expect(orders.map((it) => whyNotShipped(it, { live: true }))).toEqual([null, 'NEEDS_REVIEW', 'NEEDS_REVIEW'])
 })
 
