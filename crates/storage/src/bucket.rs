@@ -142,6 +142,19 @@ impl Bucket {
         Ok(objects.collect())
     }
 
+    /// Lists the folders directly under the prefix.
+    pub async fn folders(&self) -> Result<Vec<String>, Error> {
+        let listed = self.store.list_with_delimiter(Some(&self.prefix)).await.map_err(self.failure("list", ""))?;
+        Ok(listed.common_prefixes.iter().filter_map(Key::filename).map(str::to_owned).collect())
+    }
+
+    /// Returns a folder under the prefix.
+    #[must_use]
+    pub fn within(&self, folder: &str) -> Bucket {
+        let prefix = self.prefix.parts().chain([folder.into()]).collect();
+        Bucket { url: format!("{self}/{folder}"), prefix, ..self.clone() }
+    }
+
     /// Deletes an object, if it exists.
     pub async fn delete(&self, name: &str) -> Result<(), Error> {
         match self.store.delete(&self.key(name)?).await {
