@@ -413,7 +413,7 @@ async fn a_page_that_was_closed_for_the_cart_takes_no_money() {
     let url = shop.open_page(&order).await;
     shop.service.close_payment_page(&admin(), order.id).await.unwrap();
     assert_eq!(shop.wait_for_event(&order, "PaymentFailed", 1).await["code"], "BACK_TO_CART");
-    control(&peer, "approve", &[("id", url.rsplit('=').next().unwrap())]).await;
+    control(&peer, "approve", &[("id", url.rsplit('=').next().unwrap()), ("outcome", "pay")]).await;
     let test = shop.close().await;
     let paypal = PayPal::new(&config(&peer), test.database("payments", "payments")).unwrap();
     let late = Charge { key: events::PaymentId(order.id.uuid()), order_id: order.id, ..charge("paypal") };

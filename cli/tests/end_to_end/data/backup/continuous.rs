@@ -57,7 +57,7 @@ async fn s3_and_an_age_tool_key_recover_a_killed_shop_after_an_outage_of_the_buc
     succeeded(&prost(&["up", "--detach", "--no-seed", "--port", &port], &settings).await);
     let client = Client::new(url.clone());
     let admin = client.signed_in(Role::Admin);
-    status_when(&admin, |status| status["recoverableUntil"].is_string() && status["lastName"].is_string()).await;
+    status_when(&admin, |status| status["recoverableFrom"].is_string() && status["lastName"].is_string()).await;
     super::secrets::store(&admin, &url).await;
     let (product, image) = (admin.create_product("Sencha", "6.00", 9000).await, upload(&admin).await);
 
@@ -106,7 +106,7 @@ async fn s3_and_an_age_tool_key_recover_a_killed_shop_after_an_outage_of_the_buc
     super::secrets::assert_readable(&folder);
 
     // The restored shop could be a copy, so the original's chain stays as it is.
-    status_when(&admin, |status| status["recoverableUntil"].is_string()).await;
+    status_when(&admin, |status| status["recoverableFrom"].is_string()).await;
     assert!(succeeded(&prost(&["restore", &bucket, "--list"], &[]).await).ends_with(&listed));
 }
 
@@ -121,7 +121,7 @@ async fn an_earlier_moment_is_restored_and_a_broken_piece_is_named() {
         Client::new(format!("http://127.0.0.1:{port}")).signed_in(Role::Admin)
     };
     let admin = up(&[]);
-    status_when(&admin, |status| status["recoverableUntil"].is_string() && status["lastName"].is_string()).await;
+    status_when(&admin, |status| status["recoverableFrom"].is_string() && status["lastName"].is_string()).await;
     let product = admin.create_product("Assam", "5.00", 90).await;
     buy(&admin.signed_in(Role::User), &product).await;
     let between = Utc::now().to_rfc3339();
@@ -154,7 +154,7 @@ async fn an_earlier_moment_is_restored_and_a_broken_piece_is_named() {
     assert!(!files(&folder.file("data")).iter().any(|name| name.starts_with(".prost-")));
 
     let admin = up(&[("BACKUP_KEEP", "1"), ("BACKUP_WAL_LIMIT_MB", "32")]);
-    status_when(&admin, |status| status["recoverableUntil"].is_string()).await;
+    status_when(&admin, |status| status["recoverableFrom"].is_string()).await;
     assert_eq!(chains(), first_chains, "a restart continues the chain");
     folder.assert_consistent().await;
 

@@ -16,7 +16,7 @@ use crate::support::{Client, Shop, Transport, oracle};
 pub async fn status_when(admin: &Client, is_met: impl Fn(&Value) -> bool) -> Value {
     eventually(SOON, || async {
         let query =
-            "{ backupStatus { lastName lastSuccessAt nextAt encrypted failure recoverableUntil continuousFailure } }";
+            "{ backupStatus { lastName lastSuccessAt nextAt encrypted failure recoverableFrom recoverableUntil continuousFailure } }";
         let status = admin.graphql(query, json!({})).await["backupStatus"].take();
         if is_met(&status) { Ok(status) } else { Err(status.to_string()) }
     })
