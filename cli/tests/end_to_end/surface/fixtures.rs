@@ -494,11 +494,18 @@ impl<'a> Fixtures<'a> {
         order
     }
 
-    /// Returns an order with a balance due.
+    /// Returns an order with a balance due. It is a transfer, because an open payment page would keep the shop busy.
     async fn owing(&mut self) -> String {
         let add = json!({"add": [{"product_id": self.product().await, "quantity": 1}]});
-        self.post_to_new_order("edits", add).await;
-        self.made["order"].clone()
+        self.order().await;
+        let order = self.made["order"].clone();
+        let sql = format!(
+            "UPDATE payments.payments SET provider = 'manual', payment_method = 'bank_transfer'
+             WHERE order_id = '{order}'"
+        );
+        self.world.database.batch_execute(&sql).await.expect("make a transfer");
+        self.post_to_order("edits", add).await;
+        order
     }
 
     async fn fulfillment(&mut self) -> String {
