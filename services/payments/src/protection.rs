@@ -18,6 +18,7 @@ database::statements! {
 #[async_methods]
 impl ProtectionApi for Payments {
     async fn report_delivery(&self, _: &Caller, order_id: OrderId, report: DeliveryReport) -> Result<(), Error> {
+        service::validate(&report.address)?;
         if report.parcels.len() > MAX_PARCELS {
             return Err(Error::invalid("parcels", "too_long", "parcels must have at most 100 entries"));
         }

@@ -55,6 +55,7 @@ const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("products", Method::POST, "/woocommerce-fetches"),
     // A report states the present, so a repeat changes nothing.
     ("users", Method::POST, "/admin/problem-reports"),
+    ("payments", Method::PUT, "/order-payments/{order_id}/delivery"),
     // These only read a gift card or its code.
     ("payments", Method::POST, "/gift-cards/check"),
     ("payments", Method::POST, "/gift-cards/resolve"),
@@ -72,6 +73,10 @@ const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("users", Method::POST, "/connections/confirm"),
     ("users", Method::PUT, "/connections/email"),
     ("users", Method::POST, "/connections/email/disconnect"),
+    ("users", Method::PUT, "/connections/backups"),
+    ("users", Method::POST, "/connections/backups/disconnect"),
+    ("users", Method::POST, "/connections/backups/key"),
+    ("users", Method::POST, "/connections/backups/test"),
     ("payments", Method::PUT, "/connections/stripe"),
     ("payments", Method::PUT, "/connections/paypal"),
     ("payments", Method::POST, "/connections/disconnect"),
