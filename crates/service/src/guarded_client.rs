@@ -1,5 +1,6 @@
 //! The HTTP client for URLs that staff or files supply, with limits on addresses, redirects, time and response size.
 
+mod input;
 mod public_hosts;
 
 use std::error::Error;
@@ -9,6 +10,7 @@ use std::time::Duration;
 use reqwest::header::LOCATION;
 use reqwest::{Client, Method, RequestBuilder, Response, Url, redirect};
 
+pub use self::input::check_url;
 pub use self::public_hosts::{PrivateHost, PublicOnly};
 
 /// The number of redirects that [`GuardedClient::follow`] follows.

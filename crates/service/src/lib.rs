@@ -36,6 +36,7 @@ mod rate_limit;
 mod revocations;
 pub mod server;
 mod shutdown;
+pub mod signature;
 mod signed_address;
 mod spans;
 pub mod telemetry;

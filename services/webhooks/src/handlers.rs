@@ -6,7 +6,9 @@ use database::{BoxFuture, Connection, Transaction};
 use secrets::Vault;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
+use service::guarded_client::check_url;
 use service::idempotency::{self, Operation};
+use service::signature::new_secret;
 use service::{Caller, Error, Page, PageQuery, Token, async_methods};
 use uuid::Uuid;
 use webhooks_client::{
@@ -59,7 +61,7 @@ impl WebhooksApi for Webhooks {
     }
 
     async fn create(&self, caller: &Caller, mut input: CreateWebhook) -> Result<WebhookWithSecret, Error> {
-        model::check_url(&input.url)?;
+        check_url(&input.url)?;
         input.description.as_deref().map(model::check_description).transpose()?;
         input.events = model::distinct_events(&input.events)?;
         check_readable(caller, &input.events)?;
@@ -71,7 +73,7 @@ impl WebhooksApi for Webhooks {
     }
 
     async fn update(&self, caller: &Caller, id: Uuid, mut input: UpdateWebhook) -> Result<Webhook, Error> {
-        input.url.as_deref().map(model::check_url).transpose()?;
+        input.url.as_deref().map(check_url).transpose()?;
         input.description.as_deref().map(model::check_description).transpose()?;
         input.events = input.events.as_deref().map(model::distinct_events).transpose()?;
         check_readable(caller, input.events.as_deref().unwrap_or_default())?;
@@ -212,7 +214,7 @@ async fn create(
     if endpoints::lock_and_count(tx, shop).await? >= i64::from(limit) {
         return Err(Error::conflict("too_many_webhooks", "the shop has reached WEBHOOKS_MAX; delete a webhook"));
     }
-    let (id, secret) = (Uuid::now_v7(), model::new_secret());
+    let (id, secret) = (Uuid::now_v7(), new_secret());
     let stored = vault.protect_text(tx, &SECRET, &id.to_string(), secret.reveal()).await?;
     let secret_version = endpoints::insert(tx, shop, id, &input, &stored).await?;
     if endpoints::is_foreign(tx, shop, id).await? {
@@ -224,7 +226,7 @@ async fn create(
 
 async fn rotate(tx: &Transaction, vault: Vault, caller: Caller, id: Uuid) -> Result<Issued, Error> {
     begin_change(tx, &caller, id, ROTATE_SECRET).await?;
-    let secret = model::new_secret();
+    let secret = new_secret();
     let stored = vault.protect_text(tx, &SECRET, &id.to_string(), secret.reveal()).await?;
     let secret_version = endpoints::rotate(tx, id, &stored).await?;
     Ok(Issued { webhook: find(tx, id).await?, secret_version, secret: Some(secret) })

@@ -7,6 +7,7 @@ use chrono::{DateTime, Utc};
 use reqwest::header::{CONTENT_TYPE, RETRY_AFTER};
 use reqwest::{Method, Response, Url};
 use service::guarded_client::{ErrorKind, GuardedClient, Policy, RequestError};
+use service::signature::signatures;
 use webhooks_client::WebhookAttempt;
 
 use super::model;
@@ -53,7 +54,7 @@ async fn request(client: &GuardedClient, delivery: &Leased, at: DateTime<Utc>) -
     let url = Url::parse(&delivery.url).map_err(unreachable)?;
     let request = client.request(Method::POST, url).map_err(unreachable)?;
     let id = model::header_id(delivery.message_id);
-    let signatures = model::signatures(&delivery.secrets, &id, at.timestamp(), &delivery.body)
+    let signatures = signatures(&delivery.secrets, &id, at.timestamp(), &delivery.body)
         .ok_or("The stored secret is malformed; rotate it")?;
     let request = request
         .header(CONTENT_TYPE, "application/json")

@@ -1,16 +1,9 @@
-//! Decisions about webhooks: event types, valid input, signatures and the retry schedule.
+//! Decisions about webhooks: event types, valid input and the retry schedule.
 
 use std::time::Duration;
 
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
-use hmac::{Hmac, KeyInit, Mac};
-use reqwest::Url;
-use service::{Error, Permission, Token};
-use sha2::Sha256;
+use service::{Error, Permission};
 use uuid::Uuid;
-
-const SECRET_PREFIX: &str = "whsec_";
 
 /// Seconds before each retry; three days in all. The first ones are close together, so that a receiver that fails at
 /// random has everything within about a minute.
@@ -144,21 +137,6 @@ impl EventType {
     }
 }
 
-/// Checks the form of a URL. Its address is checked at each connection, because a name can resolve differently later.
-pub fn check_url(text: &str) -> Result<(), Error> {
-    if text.chars().count() > 2000 {
-        return Err(Error::invalid("url", "too_long", "url must have at most 2,000 characters"));
-    }
-    let is_plain = !text.contains(|c: char| c.is_whitespace() || c.is_control());
-    let Some(url) = Url::parse(text).ok().filter(|url| is_plain && matches!(url.scheme(), "http" | "https")) else {
-        return Err(Error::invalid("url", "invalid", "url must be an http or https URL without spaces"));
-    };
-    if !url.username().is_empty() || url.password().is_some() {
-        return Err(Error::invalid("url", "invalid", "url must not contain a username or password"));
-    }
-    Ok(())
-}
-
 pub fn check_description(text: &str) -> Result<(), Error> {
     if text.chars().count() > 500 {
         return Err(Error::invalid("description", "too_long", "description must have at most 500 characters"));
@@ -188,25 +166,9 @@ pub fn distinct_events(names: &[String]) -> Result<Vec<String>, Error> {
     Ok(distinct)
 }
 
-/// Generates a signing secret of 256 bits.
-pub fn new_secret() -> Token {
-    Token::new(format!("{SECRET_PREFIX}{}", STANDARD.encode(rand::random::<[u8; 32]>())))
-}
-
 /// Returns the `webhook-id` header of a message.
 pub fn header_id(message: Uuid) -> String {
     format!("msg_{}", message.simple())
-}
-
-/// Returns the `webhook-signature` header, with one signature per secret; `None` if a secret is malformed.
-pub fn signatures(secrets: &[Token], id: &str, timestamp_s: i64, body: &str) -> Option<String> {
-    let sign = |secret: &Token| {
-        let key = STANDARD.decode(secret.reveal().strip_prefix(SECRET_PREFIX)?).ok()?;
-        let mac = Hmac::<Sha256>::new_from_slice(&key).ok()?;
-        let mac = mac.chain_update(format!("{id}.{timestamp_s}.")).chain_update(body);
-        Some(format!("v1,{}", STANDARD.encode(mac.finalize().into_bytes())))
-    };
-    Some(secrets.iter().map(sign).collect::<Option<Vec<String>>>()?.join(" "))
 }
 
 /// Returns the wait after a failed attempt, or `None` if it was the last. `jitter`, from 0 to 1, varies it by 20 % in
@@ -221,15 +183,6 @@ pub fn retry_delay(earlier_failures: i32, retry_after: Option<Duration>, jitter:
 mod tests {
     use super::*;
 
-    /// The expected value was computed with Python's `hmac`.
-    #[test]
-    fn each_secret_signs_the_id_timestamp_and_body() {
-        let secret = Token::new(format!("whsec_{}", STANDARD.encode([7; 32])));
-        let expected = "v1,IJcNlu+8LlBQwHCR0Fw/jTSISCqopAnag2fDb4Z1yw0=";
-        let header = signatures(&[new_secret(), secret], "msg_1", 1_800_000_000, r#"{"name":"Grüntee"}"#).unwrap();
-        assert_eq!(header.split_once(' ').unwrap().1, expected);
-    }
-
     #[test]
     fn retries_begin_within_seconds_and_end_after_three_days() {
         let delays: Vec<Duration> = (0..).map_while(|failures| retry_delay(failures, None, 0.5)).collect();
@@ -241,13 +194,5 @@ mod tests {
     fn retry_after_can_only_lengthen_the_wait_up_to_a_day() {
         let wait_s = |seconds| retry_delay(0, Some(Duration::from_secs(seconds)), 0.6).unwrap().as_secs();
         assert_eq!([0, 90, u64::MAX].map(wait_s), [2, 90, 86_400]);
-    }
-
-    #[test]
-    fn only_plain_http_urls_are_valid() {
-        assert!(check_url("https://warehouse.example:8443/in?shop=1").is_ok());
-        for url in ["", "a.example", "ftp://a.example", "https://", "https://u:p@a.example", "https://a.example/\0"] {
-            assert!(check_url(url).is_err(), "{url}");
-        }
     }
 }
