@@ -1,6 +1,7 @@
 //! A real shop for end-to-end tests: the binary `prost`, in one process or one per service, on real servers.
 
 pub mod after_sale;
+pub mod app;
 pub mod client;
 pub mod discounts;
 pub mod drafts;

@@ -16,7 +16,7 @@ use std::time::Duration;
 use futures_util::{FutureExt, StreamExt, stream};
 use serde_json::{Value, json};
 
-use self::cases::Case;
+use self::cases::{Case, Rules};
 use self::order::Order;
 use self::purchase::Purchase;
 use self::store::Store;
@@ -42,7 +42,16 @@ async fn every_combination_is_priced_one_way() {
         Box::pin(agreement::of_email(&order)).await;
         order
     };
-    let orders = run("sold", cases.iter().map(|case| (*case, sell(*case)))).await;
+    let mut orders = Vec::new();
+    for rules in Rules::ALL {
+        // These apply to the whole shop.
+        if *rules == Rules::TaxAndChecksByApp {
+            store.app.connect(&store.admin, &["TAX", "CHECKOUT_RULES"]).await;
+        }
+        orders.extend(
+            run("sold", cases.iter().filter(|case| case.rules == *rules).map(|case| (*case, sell(*case)))).await,
+        );
+    }
     agreement::of_books(store, &orders).await;
 
     let take_back = async |order: &Order<'_>| {
@@ -51,6 +60,7 @@ async fn every_combination_is_priced_one_way() {
     };
     run("returned", orders.iter().map(|order| (order.case, take_back(order)))).await;
     agreement::of_books(store, &orders).await;
+    assert_eq!(store.app.held(), 0, "the payment app keeps money");
     oracle::holds(&store.shop, 0, SOON).await;
 }
 

@@ -1,4 +1,4 @@
-//! Crash recovery of PayPal payments and SEPA debits, with orders at every step when the kill comes.
+//! Crash recovery of PayPal payments, SEPA debits and an unreliable payment app, with orders at every step when the kill comes.
 //!
 //! By default, the three services of the saga are killed together. `CRASH_EACH_SERVICE=1` kills every service alone, and
 //! also takes every step while that service is down.
@@ -12,6 +12,7 @@ use self::Step::{Cancel, CheckOut, Decline, Delay, Fail, Pay, Succeed};
 use super::RECOVERY;
 use crate::paying::paypal::control;
 use crate::paying::stripe;
+use crate::support::app::App;
 use crate::support::hosted::persist;
 use crate::support::shop::SERVICES;
 use crate::support::{Client, Shop, Transport, oracle};
@@ -33,7 +34,11 @@ enum Step {
 /// A payment method, its steps, and the order's final status.
 type Script = (&'static str, &'static [Step], &'static str);
 
-const SCRIPTS: [Script; 8] = [
+const SCRIPTS: [Script; 12] = [
+    ("app", &[CheckOut, Pay], "CONFIRMED"),
+    ("app", &[CheckOut, Pay, Cancel], "CANCELLED"),
+    ("app", &[CheckOut, Cancel, Pay], "CANCELLED"),
+    ("app", &[CheckOut, Delay, Fail], "COMPENSATED"),
     ("paypal", &[CheckOut, Pay], "CONFIRMED"),
     ("paypal", &[CheckOut, Decline], "COMPENSATED"),
     ("paypal", &[CheckOut, Cancel, Pay], "CANCELLED"),
@@ -46,6 +51,7 @@ const SCRIPTS: [Script; 8] = [
 
 struct Purchase {
     script: Script,
+    method: String,
     steps_done: usize,
     shopper: Client,
     cart: String,
@@ -57,7 +63,15 @@ impl Purchase {
     async fn new(shop: &Shop, product: &str, script: Script) -> Purchase {
         let shopper = shop.client().signed_in(Role::User);
         let cart = shopper.cart_with(product, 1).await;
-        Purchase { script, steps_done: 0, shopper, cart, order: String::new(), page: String::new() }
+        Purchase {
+            script,
+            method: script.0.to_owned(),
+            steps_done: 0,
+            shopper,
+            cart,
+            order: String::new(),
+            page: String::new(),
+        }
     }
 
     /// Takes the steps up to, and not including, the one with the index `end`.
@@ -81,7 +95,7 @@ impl Purchase {
             CheckOut => self.order = persist(|| self.check_out()).await,
             Pay => self.at_provider("approve", ("outcome", "pay")).await,
             Decline => self.at_provider("approve", ("outcome", "refuse")).await,
-            Delay if self.script.0 == "paypal" => self.at_provider("approve", ("outcome", "delay")).await,
+            Delay if self.script.0 != "hosted" => self.at_provider("approve", ("outcome", "delay")).await,
             Delay => self.at_provider("pay_session", ("method", "sepa_debit")).await,
             Succeed => self.at_provider("settle", ("outcome", "succeeded")).await,
             Fail => self.at_provider("settle", ("outcome", "failed")).await,
@@ -103,7 +117,7 @@ impl Purchase {
     }
 
     async fn check_out(&self) -> Result<String, String> {
-        let payload = self.shopper.try_checkout(&self.cart, self.script.0, Some("the only checkout")).await?;
+        let payload = self.shopper.try_checkout(&self.cart, &self.method, Some("the only checkout")).await?;
         payload["order"]["id"].as_str().map(str::to_owned).ok_or_else(|| payload.to_string())
     }
 
@@ -132,11 +146,12 @@ impl Purchase {
 }
 
 /// Returns a purchase before each step of each script.
-async fn at_every_step(shop: &Shop, product: &str) -> Vec<Purchase> {
+async fn at_every_step(shop: &Shop, product: &str, app_method: &str) -> Vec<Purchase> {
     let mut purchases = JoinSet::new();
     for script in SCRIPTS {
         for step in 0..script.1.len() {
-            purchases.spawn(Purchase::new(shop, product, script).await.advance(step));
+            let method = if script.0 == "app" { app_method } else { script.0 }.to_owned();
+            purchases.spawn(Purchase { method, ..Purchase::new(shop, product, script).await }.advance(step));
         }
     }
     purchases.join_all().await
@@ -149,14 +164,19 @@ async fn payments_survive_kills(transport: Transport) {
         ("STRIPE_API_BASE", stripe.url()),
         ("PAYMENTS_CALL_TIMEOUT_S", "2"),
         ("PAYMENTS_LEASE_S", "3"),
+        ("WEBHOOKS_ALLOW_PRIVATE", "true"),
     ];
-    let mut shop = Shop::in_processes_with(transport, &[settings, paypal.settings()].concat()).await;
+    let mut shop = Shop::in_processes_with(transport, &[&settings[..], &paypal.settings()].concat()).await;
     control(paypal.url(), "settings", &[("webhook", &format!("{}/webhooks/paypal", shop.url("gateway")))]).await;
     let admin = shop.client().signed_in(Role::Admin);
     admin
         .graphql("mutation { updateShop(input: {stripeDashboardMethods: true}) { userErrors { code } } }", json!({}))
         .await;
     let product = admin.create_product("Crash test", "3.00", 1_000).await;
+    let app = App::start().await;
+    app.books().unreliable_for = Some(shop.url("gateway"));
+    let method = app.connect(&admin, &["PAYMENT"]).await;
+    let method = method.as_str().expect("a payment method");
     wait_for_dashboard_methods(&shop, &product).await;
 
     let is_complete = std::env::var_os("CRASH_EACH_SERVICE").is_some();
@@ -164,17 +184,21 @@ async fn payments_survive_kills(transport: Transport) {
         if is_complete { SERVICES.chunks(1).collect() } else { vec![&["payments", "orders", "products"]] };
     let mut ended = Vec::new();
     for killed in rounds {
-        let delayed = if is_complete { at_every_step(&shop, &product).await } else { Vec::new() };
-        let interrupted = at_every_step(&shop, &product).await;
+        let delayed = if is_complete { at_every_step(&shop, &product, method).await } else { Vec::new() };
+        let interrupted = at_every_step(&shop, &product, method).await;
         control(paypal.url(), "settings", &[("stall", "yes")]).await;
+        app.books().stalled = Some(Default::default());
         let mut purchases: JoinSet<Script> = interrupted.into_iter().map(Purchase::finish).collect();
-        // PayPal has created an order, taken money and refunded some, and the shop knows of none of it.
+        // The providers have created payments, taken money and refunded some, and the shop knows of none of it.
         eventually(RECOVERY, || async {
             let stalled = control(paypal.url(), "books", &[]).await["stalled"].to_string();
-            if ["orders", "capture", "refund"].iter().all(|call| stalled.contains(call)) {
+            let (at_paypal, at_app) =
+                (["orders", "capture", "refund"], ["payment.create", "payment.void", "payment.refund"]);
+            let of_app = app.books().stalled.clone().unwrap_or_default();
+            if at_app.iter().all(|call| of_app.contains(*call)) && at_paypal.iter().all(|call| stalled.contains(call)) {
                 Ok(())
             } else {
-                Err(stalled)
+                Err(format!("{stalled} {of_app:?}"))
             }
         })
         .await;
@@ -185,6 +209,7 @@ async fn payments_survive_kills(transport: Transport) {
             purchases.spawn(purchase.finish());
         }
         control(paypal.url(), "settings", &[("stall", "")]).await;
+        app.books().stalled = None;
         for service in killed {
             shop.start(service);
         }
@@ -193,10 +218,10 @@ async fn payments_survive_kills(transport: Transport) {
     }
 
     let sold = |method| ended.iter().filter(|script| (script.0, script.2) == (method, "CONFIRMED")).count() as i64;
-    let expected = json!([sold("paypal") * PRICE_CENTS, sold("hosted") * PRICE_CENTS]);
+    let expected = Value::from_iter(["paypal", "hosted", "app"].map(|method| sold(method) * PRICE_CENTS));
     eventually(RECOVERY, || async {
-        let held = json!([control(paypal.url(), "books", &[]).await["net"], stripe::held(&stripe).await]);
-        if held == expected { Ok(()) } else { Err(format!("PayPal and Stripe hold {held}, not {expected}")) }
+        let held = json!([control(paypal.url(), "books", &[]).await["net"], stripe::held(&stripe).await, app.held()]);
+        if held == expected { Ok(()) } else { Err(format!("PayPal, Stripe and the app hold {held}, not {expected}")) }
     })
     .await;
     oracle::holds(&shop, 0, RECOVERY).await;
@@ -214,7 +239,7 @@ async fn wait_for_dashboard_methods(shop: &Shop, product: &str) {
 }
 
 #[tokio::test]
-async fn paypal_and_sepa_payments_survive_kills_at_every_step() {
+async fn paypal_sepa_and_app_payments_survive_kills_at_every_step() {
     Box::pin(payments_survive_kills(Transport::Postgres)).await;
     // Providers do not see the transport, and other tests kill each service on RabbitMQ.
     if testkit::is_exhaustive() {

@@ -41,8 +41,9 @@ dimensions! {
     discount: Discount { None, PercentCode, FixedCode, ByCategoryRule, ThreeForTwo, FreeShipping, Several }
     currency: Currency { Own, AtRateOne, Converted, WithoutDecimals }
     tax: Tax { Included, Added, ReverseCharge, Export }
-    shipping: Shipping { Flat, FreeOver, Pickup }
-    payment: Payment { AtOnce, Transfer, Later, PartlyGiftCard }
+    shipping: Shipping { Flat, FreeOver, Pickup, ByApp }
+    payment: Payment { AtOnce, Transfer, Later, PartlyGiftCard, ByApp }
+    rules: Rules { Own, TaxAndChecksByApp }
     afterwards: Afterwards { Parcels, EvenEdits, UnevenEdit, Exchange, Return, Cancellation }
 }
 

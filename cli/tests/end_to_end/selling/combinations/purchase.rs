@@ -2,10 +2,11 @@
 
 use serde_json::{Value, json};
 
-use super::cases::{Case, Currency, Discount, Payment, Placed, Price, Shipping, Tax};
+use super::cases::{Case, Currency, Discount, Payment, Placed, Price, Rules, Shipping, Tax};
 use super::order::Order;
 use super::store::{Shelf, Store};
 use super::{SOON, amounts, get, list, minor, tax, text, until, with};
+use crate::paying::paypal::control;
 use crate::support::Client;
 use crate::support::drafts::eur;
 
@@ -112,6 +113,7 @@ impl<'a> Purchase<'a> {
         let method = match case.payment {
             Payment::AtOnce | Payment::PartlyGiftCard if case.placed == Placed::AsDraft => "paid",
             Payment::AtOnce | Payment::PartlyGiftCard => "pm_card_visa",
+            Payment::ByApp => text(&self.store.app_method),
             Payment::Transfer => "bank_transfer",
             Payment::Later if case.shipping == Shipping::Pickup => "pay_at_pickup",
             Payment::Later => "cash_on_delivery",
@@ -131,6 +133,16 @@ impl<'a> Purchase<'a> {
         if case.payment == Payment::Transfer {
             until(|| admin.try_mutate("MarkOrderPaid", "", json!({"orderId": id}))).await;
         }
+        if case.payment == Payment::ByApp {
+            let field = format!("order(id: {id}) {{ paymentUrl }}");
+            let page = until(|| async {
+                get(client, &field).await["paymentUrl"].as_str().map(str::to_owned).ok_or("no page".to_owned())
+            })
+            .await;
+            let (app, key) = page.split_once("/pay/").expect("the app's page");
+            control(app, "approve", &[("id", key), ("outcome", "pay")]).await;
+            client.mutate("CheckPayment", "", json!({"orderId": id})).await;
+        }
         let order = admin.order_in(text(&id), &["CONFIRMED", "COMPENSATED"], SOON).await;
         assert_eq!(order["failureCode"], Value::Null);
         (id, gift_card)
@@ -139,7 +151,8 @@ impl<'a> Purchase<'a> {
     /// Without this, the relations would also hold if every way ignored a feature.
     async fn assert_features_apply(&self, id: &Value, price: &Value) {
         let (case, admin) = (self.case, &self.store.admin);
-        let fields = "reverseCharge discounts { target } giftCardTotal { amount currencyCode } items { id }";
+        let fields =
+            "reverseCharge taxLines { name } discounts { target } giftCardTotal { amount currencyCode } items { id }";
         let order = get(admin, &format!("order(id: {id}) {{ {fields} }}")).await;
         assert_eq!(list(&order["items"]).len(), 3);
         assert_eq!(order["giftCardTotal"]["currencyCode"], case.currency.code());
@@ -156,6 +169,12 @@ impl<'a> Purchase<'a> {
         assert_eq!(order["reverseCharge"], mode == Tax::ReverseCharge);
         assert_eq!(minor(&price["taxTotal"]) > 0, mode == Tax::Added, "{price}");
         assert_eq!(tax(price) > 0, matches!(mode, Tax::Included | Tax::Added), "{price}");
+        let by_app = case.rules == Rules::TaxAndChecksByApp;
+        assert_eq!(order["taxLines"].to_string().contains("City"), by_app && tax(price) > 0, "{order}");
+        let is_this =
+            |it: &Value| it["customer"]["email"] == self.email && minor(&it["total"]) == minor(&price["total"]);
+        let was_validated = self.store.app.books().validated.iter().any(is_this);
+        assert_eq!(was_validated, by_app, "the checkout rule saw the total");
 
         let regular = self.draft(&self.store.shelves[&(Price::Regular, Discount::None)][0]).await;
         let saving = minor(&regular["prices"]["itemsTotal"]) - minor(&price["itemsTotal"]);

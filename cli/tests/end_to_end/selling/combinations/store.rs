@@ -13,7 +13,8 @@ use testkit::{MailServer, ReceivedEmail};
 use tokio::net::TcpListener;
 
 use super::cases::{Currency, Discount, Price, Shipping, Tax};
-use super::with;
+use super::{get, list, text, with};
+use crate::support::app::App;
 use crate::support::drafts::eur;
 use crate::support::{Client, Shop};
 
@@ -38,6 +39,8 @@ pub struct Sent {
 pub struct Store {
     pub shop: Shop,
     pub admin: Client,
+    pub app: App,
+    pub app_method: Value,
     pub group: Value,
     /// Several discounts have a second shelf, for which they were created in reverse order.
     pub shelves: HashMap<(Price, Discount), Vec<Shelf>>,
@@ -120,7 +123,11 @@ impl Store {
         admin.mutate("CreateWebhook", "", json!({"url": format!("{outside}/webhook"), "events": events})).await;
         let group = create(&admin, "customerGroup", json!({"name": "Trade"})).await;
 
-        let mut store = Store { shop, admin, group, shelves: HashMap::new(), methods: HashMap::new(), sent };
+        let app = App::start().await;
+        let app_method = app.connect(&admin, &["PAYMENT", "SHIPPING_RATES"]).await;
+
+        let mut store =
+            Store { shop, admin, app, app_method, group, shelves: HashMap::new(), methods: HashMap::new(), sent };
         store.add_price_lists().await;
         store.add_zones().await;
         for discount in Discount::ALL {
@@ -129,7 +136,19 @@ impl Store {
         }
         let reversed = Discount::Several.inputs("Reversed").into_iter().rev().collect();
         store.add_shelves(Discount::Several, "Reversed", reversed).await;
+        store.add_rate_of_app().await;
         store
+    }
+
+    async fn add_rate_of_app(&mut self) {
+        let (shopper, book) = (self.shop.client(), &self.shelves[&(Price::Regular, Discount::None)][0].book);
+        let cart = shopper.cart_with(text(book), 1).await;
+        let cart =
+            get(&shopper, &format!(r#"cart(id: "{cart}") {{ shippingOptions(countryCode: "DE") {{ id name }} }}"#))
+                .await;
+        let rate =
+            list(&cart["shippingOptions"]).iter().find(|option| option["name"] == "Courier").expect("the app's rate");
+        self.methods.extend(Tax::ALL.iter().map(|tax| ((*tax, Shipping::ByApp), rate["id"].clone())));
     }
 
     async fn add_price_lists(&self) {
@@ -165,7 +184,7 @@ impl Store {
                 .await;
             for shipping in Shipping::ALL {
                 let method = match shipping {
-                    Shipping::Flat => continue,
+                    Shipping::Flat | Shipping::ByApp => continue,
                     // Some carts reach this, and the cheaper ones do not.
                     Shipping::FreeOver => json!({"name": "Express", "price": eur("9.95"), "freeFrom": eur("55.00")}),
                     Shipping::Pickup => json!({"name": "Shop", "price": eur("1.00"), "pickup": true}),

@@ -1,0 +1,160 @@
+//! An app with every capability, whose payment provider is in memory. It has the control routes of the PayPal double.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, Mutex, MutexGuard};
+use std::time::Duration;
+
+use axum::extract::State;
+use axum::http::StatusCode;
+use axum::routing::post;
+use axum::{Form, Json, Router};
+use serde_json::{Value, json};
+use tokio::net::TcpListener;
+
+use super::Client;
+use super::client::http;
+
+/// Longer than the fault tests' timeout of a payment call.
+const LATE: Duration = Duration::from_secs(3);
+
+#[derive(Clone)]
+pub struct App {
+    url: String,
+    books: Arc<Mutex<Books>>,
+}
+
+#[derive(Default)]
+pub struct Books {
+    /// The state of each payment, by its key.
+    payments: BTreeMap<String, Value>,
+    /// The shop's URL, if the app is unreliable: it then loses or delays the first response to each request that has
+    /// an effect, and calls back three times.
+    pub unreliable_for: Option<String>,
+    /// While this is set, requests take effect and get no response. It collects their types.
+    pub stalled: Option<BTreeSet<String>>,
+    seen: BTreeSet<String>,
+    /// The requests for checkout rules.
+    pub validated: Vec<Value>,
+}
+
+impl App {
+    pub async fn start() -> App {
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
+        let app = App { url: format!("http://{}", listener.local_addr().expect("an address")), books: Arc::default() };
+        let routes = Router::new().route("/", post(respond)).fallback(act).with_state(app.clone());
+        tokio::spawn(axum::serve(listener, routes).into_future());
+        app
+    }
+
+    /// Connects the app to a shop, and returns its payment method if it has one.
+    pub async fn connect(&self, admin: &Client, capabilities: &[&str]) -> Value {
+        let input = json!({"name": capabilities.join(" "), "url": self.url, "capabilities": capabilities});
+        admin.mutate("CreateApp", "app { paymentMethod }", input).await["app"]["paymentMethod"].take()
+    }
+
+    pub fn books(&self) -> MutexGuard<'_, Books> {
+        self.books.lock().expect("not poisoned")
+    }
+
+    /// Returns the money that the provider has taken and not refunded, in minor units.
+    pub fn held(&self) -> i64 {
+        let minor = |it: &Value| text(&it["amount"]["amount"]).replace('.', "").parse::<i64>().expect("a decimal");
+        let net = |it: &Value| minor(it) - it["refunds"].as_array().expect("a list").iter().map(minor).sum::<i64>();
+        self.books().payments.values().filter(|payment| payment["status"] == "paid").map(net).sum()
+    }
+
+    fn reply(&self, kind: &str, data: &Value) -> Value {
+        let mut books = self.books();
+        match kind {
+            "checkout.validate" => {
+                books.validated.push(data.clone());
+                json!({"errors": []})
+            }
+            "shipping.rates" => {
+                let amount = if data["currencyCode"] == "JPY" { "695" } else { "6.95" };
+                let price = json!({"amount": amount, "currencyCode": data["currencyCode"]});
+                json!({"options": [{"id": "courier", "name": "Courier", "price": price}]})
+            }
+            "tax.rates" => tax_rates(data),
+            "payment.refund" => {
+                let payment = books.payments.get_mut(text(&data["paymentKey"])).expect("a known payment");
+                let refunds = payment["refunds"].as_array_mut().expect("a list");
+                let refund = json!({"status": "succeeded", "key": data["key"], "reference": data["key"], "amount": data["amount"]});
+                if !refunds.contains(&refund) {
+                    refunds.push(refund.clone());
+                }
+                refund
+            }
+            _ => {
+                let key = text(&data["key"]);
+                let payment = books.payments.entry(key.to_owned()).or_insert_with(|| {
+                    json!({"status": "open", "reference": key, "test": true, "url": format!("{}/pay/{key}", self.url),
+                        "amount": data["amount"], "refunds": [], "callback": data["callbackUrl"]})
+                });
+                // Like many providers, it cannot close a page that a shopper may have open.
+                if kind == "payment.void" && data["reference"].is_null() {
+                    payment["status"] = json!("voided");
+                }
+                payment.clone()
+            }
+        }
+    }
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().expect("a string")
+}
+
+/// Two rates, one for books, and none for a delivery to Spain.
+fn tax_rates(data: &Value) -> Value {
+    let is_export = data["shippingAddress"]["countryCode"] == "ES" && data["shipping"]["pickup"] != true;
+    let rates = |line: &Value| match line["taxClass"].as_str() {
+        _ if is_export => json!([]),
+        Some("books") => json!([{"name": "State", "percent": "3"}]),
+        _ => json!([{"name": "State", "percent": "6.25"}, {"name": "City", "percent": "2.5"}]),
+    };
+    let lines =
+        data["lines"].as_array().expect("a list").iter().map(|line| json!({"id": line["id"], "rates": rates(line)}));
+    json!({"lines": Vec::from_iter(lines), "shipping": {"rates": rates(&data["shipping"])}})
+}
+
+async fn respond(State(app): State<App>, Json(request): Json<Value>) -> Result<Json<Value>, StatusCode> {
+    let (kind, data) = (text(&request["type"]), &request["data"]);
+    let reply = app.reply(kind, data);
+    let (is_stalled, is_first, count) = {
+        let mut books = app.books();
+        let is_stalled = books.stalled.as_mut().map(|kinds| kinds.insert(kind.to_owned())).is_some();
+        let is_risky = books.unreliable_for.is_some() && kind != "payment.get";
+        (is_stalled, is_risky && books.seen.insert(format!("{kind} {}", data["key"])), books.seen.len())
+    };
+    if is_stalled || (is_first && count.is_multiple_of(4)) {
+        tokio::time::sleep(LATE).await;
+    } else if is_first {
+        return Err(StatusCode::BAD_GATEWAY);
+    }
+    Ok(Json(reply))
+}
+
+/// The shopper or the bank acts on a payment.
+async fn act(State(app): State<App>, Form(form): Form<BTreeMap<String, String>>) -> Json<Value> {
+    let callback = {
+        let mut books = app.books();
+        let shop = books.unreliable_for.clone();
+        let payment = books.payments.get_mut(&form["id"]).expect("a known payment");
+        payment["status"] = json!(match form["outcome"].as_str() {
+            "pay" | "succeeded" => "paid",
+            "delay" => "processing",
+            _ => "failed",
+        });
+        shop.map(|shop| shop + reqwest::Url::parse(text(&payment["callback"])).expect("a URL").path())
+    };
+    for url in callback.iter().cycle().take(3) {
+        let url = url.clone();
+        tokio::spawn(async move {
+            while !http().post(&url).send().await.is_ok_and(|response| response.status().is_success()) {
+                tokio::time::sleep(Duration::from_millis(500)).await;
+            }
+        });
+    }
+    Json(json!({}))
+}
