@@ -293,13 +293,13 @@ services:
     command: [serve, cart]
     scale: ${CART_REPLICAS:-1}
     environment:
-      <<: *common
+      <<: [*common, *secrets-key]
       CART_DATABASE_URL: *cart-database
       CART_AMQP_URL: *cart-broker
       USERS_URL: *users-url
       PRODUCTS_URL: *products-url
       CART_VIES_URL:
-    # Checks VAT IDs with VIES.
+    # Checks VAT IDs with VIES, and calls apps.
     networks: [inside, outside]
     depends_on:
       <<: *needs

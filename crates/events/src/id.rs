@@ -69,6 +69,8 @@ id!(/// Id of an order that was imported from other shop software.
     ImportedOrderId, now_v7, "01994a02-b7c1-7e48-9a35-4d60c2f8e71b");
 id!(/// Id of a draft order.
     DraftOrderId, now_v7, "01994a02-ae46-7d93-8f20-c75b19e4a6d8");
+id!(/// Id of an app.
+    AppId, now_v7, "01994a03-2c74-7b19-a6e3-58d0f47c92b1");
 id!(/// Id of an API key.
     ApiKeyId, now_v7, "01994a03-6b21-7c4e-8d57-f2a90e3c41b6");
 id!(/// Id of a product in the catalogue.

@@ -1,5 +1,9 @@
 //! Payment methods that Prost defines. Any other value is a card token of the payment provider, e.g. `pm_card_visa`.
 
+use crate::id::AppId;
+
+const APP_PREFIX: &str = "app_";
+
 /// The shopper pays on the payment provider's hosted page.
 pub const HOSTED: &str = "hosted";
 /// The shopper pays by bank transfer, and staff mark the order as paid.
@@ -17,6 +21,16 @@ pub const NONE: &str = "none";
 /// Money that staff have already received. Only an order that staff enter can have it.
 pub const PAID: &str = "paid";
 
+/// Returns the method of a payment app.
+pub fn of_app(id: AppId) -> String {
+    format!("{APP_PREFIX}{}", id.uuid().simple())
+}
+
+/// Returns the app that a method selects. Only the spelling of [`of_app`] counts.
+pub fn app_of(method: &str) -> Option<AppId> {
+    method.strip_prefix(APP_PREFIX)?.parse().ok().filter(|id| of_app(*id) == method)
+}
+
 /// Returns whether the shopper pays after checkout, so that the order waits for them.
 pub fn is_deferred(method: &str) -> bool {
     has_page(method) || method == BANK_TRANSFER
@@ -24,7 +38,7 @@ pub fn is_deferred(method: &str) -> bool {
 
 /// Returns whether the shopper pays on a provider's page.
 pub fn has_page(method: &str) -> bool {
-    matches!(method, HOSTED | PAYPAL)
+    matches!(method, HOSTED | PAYPAL) || app_of(method).is_some()
 }
 
 /// Returns whether the method's provider is sent the shipping address and the tracking numbers.

@@ -82,7 +82,7 @@ networkPolicy:
   monitoringFrom: []
   # Egress rules for PostgreSQL, RabbitMQ, Redis and a trace collector. If empty, egress is not restricted.
   serverEgress: []
-  # Further egress, for email, payment providers, VIES, imports, webhooks, alerts and object storage.
+  # Further egress, for email, payment providers, VIES, imports, webhooks, apps, alerts and object storage.
   internetEgress:
     - to:
         - ipBlock: {cidr: 0.0.0.0/0, except: [10.0.0.0/8, 100.64.0.0/10, 169.254.0.0/16, 172.16.0.0/12, 192.168.0.0/16]}

@@ -33,6 +33,7 @@ pub static SHOP: LazyLock<Shop> = LazyLock::new(|| {
         settings: client.clone().into(),
         orders: client.clone().into(),
         payments: client.clone().into(),
+        apps: client.clone().into(),
         analytics: client.clone().into(),
         webhooks: client.into(),
         operations: Vec::new(),

@@ -1,5 +1,7 @@
 //! Data for other systems.
 
+pub mod app_mutations;
+pub mod apps;
 pub mod sync;
 pub mod webhook_mutations;
 pub mod webhook_types;

@@ -1,6 +1,7 @@
 //! The clients of the services.
 
 use analytics_client::AnalyticsClient;
+use apps::api::AppsClient;
 use cart_client::CartClient;
 use operations::OperationsClient;
 use orders_client::OrdersClient;
@@ -25,6 +26,8 @@ pub struct Clients {
     pub orders: OrdersClient,
     /// Payments.
     pub payments: PaymentsClient,
+    /// The registry of apps.
+    pub apps: AppsClient,
     /// Reports.
     pub analytics: AnalyticsClient,
     /// Webhooks and their delivery log.

@@ -33,6 +33,8 @@ use gateway_admin::drafts::mutations::DraftMutations;
 use gateway_admin::drafts::queries::DraftQueries;
 use gateway_admin::gift_cards::mutations::GiftCardMutations;
 use gateway_admin::gift_cards::queries::GiftCardQueries;
+use gateway_admin::integrations::app_mutations::AppMutations;
+use gateway_admin::integrations::apps::AppQueries;
 use gateway_admin::integrations::sync::{SyncMutations, SyncQueries};
 use gateway_admin::integrations::webhook_mutations::WebhookMutations;
 use gateway_admin::integrations::webhooks::WebhookQueries;
@@ -161,7 +163,7 @@ struct AccessQueries(OwnImportedQueries, StaffQueries, ApiKeyQueries, AddressBoo
 struct MarketQueries(PriceListQueries, CustomerGroupQueries, TranslationQueries);
 
 #[derive(MergedObject, Default)]
-struct IntegrationQueries(RedirectQueries, WebhookQueries, SyncQueries);
+struct IntegrationQueries(RedirectQueries, WebhookQueries, AppQueries, SyncQueries);
 
 #[derive(MergedObject, Default)]
 struct AdminQueries(
@@ -260,6 +262,7 @@ struct IntegrationMutations(
     BackupConnectionMutations,
     RedirectMutations,
     WebhookMutations,
+    AppMutations,
     SecretMutations,
     SyncMutations,
     MetadataMutations,

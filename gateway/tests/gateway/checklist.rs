@@ -96,6 +96,7 @@ fn warnings_name_what_the_caller_did_not_add_to_a_demo() {
         members: named(&[(1, "promoted"), (2, "invited by demo"), (3, "invited by owner"), (4, "unlogged")]),
         api_keys: named(&[(5, "of demo"), (6, "of staff")]),
         webhooks: named(&[(7, "redirected"), (8, "reviewed")]),
+        apps: named(&[(50, "planted"), (51, "own")]),
         menus: vec!["main".to_owned(), "footer".to_owned()],
         layouts: vec![("/".to_owned(), true), ("/pages/about".to_owned(), false)],
         redirects: vec![redirect(20, "/sale"), redirect(21, "/new-slug"), redirect(22, "https://example.com")],
@@ -122,6 +123,8 @@ fn warnings_name_what_the_caller_did_not_add_to_a_demo() {
             entry("owner", "staff.invite", 13, None),
             entry("demo", "api_key.create", 5, None),
             entry("staff", "api_key.create", 6, None),
+            entry("demo", "app.create", 50, None),
+            entry("owner", "app.create", 51, None),
             entry("demo", "webhook.update", 7, None),
             entry("owner", "webhook.create", 7, None),
             entry("owner", "webhook.update", 8, None),
@@ -141,6 +144,7 @@ fn warnings_name_what_the_caller_did_not_add_to_a_demo() {
         "DEMO_STAFF: promoted; invited by demo; unlogged",
         "DEMO_API_KEYS: of staff",
         "DEMO_WEBHOOKS: redirected",
+        "DEMO_APPS: planted",
         "DEMO_BANK_DETAILS: IBAN DE00",
         "DEMO_MENUS: main",
         "DEMO_SECTIONS: /",
@@ -151,5 +155,5 @@ fn warnings_name_what_the_caller_did_not_add_to_a_demo() {
     ];
     assert_eq!(items(&shop), expected);
     shop.notification_emails.clear();
-    assert_eq!(items(&shop)[4], "DEMO_NOTIFICATIONS: eve@example.com");
+    assert_eq!(items(&shop)[5], "DEMO_NOTIFICATIONS: eve@example.com");
 }

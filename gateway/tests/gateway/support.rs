@@ -69,6 +69,7 @@ impl Running {
             settings: fakes.client(),
             orders: fakes.client(),
             payments: fakes.client(),
+            apps: fakes.client(),
             analytics: fakes.client(),
             webhooks: fakes.client(),
             operations: vec![Operated { service: "orders", api: fakes.client() }],

@@ -21,6 +21,7 @@ pub mod pricing;
 use std::sync::Arc;
 use std::time::Duration;
 
+use apps::api::AppReplicaApi;
 use cart_client::CartApi;
 use cart_client::demo_samples::DemoSamplesApi;
 use cart_client::discounts::{CartCodesApi, DiscountsApi};
@@ -63,7 +64,13 @@ pub fn api(carts: Arc<Carts>) -> Api {
         revise: |tx| Box::pin(pricing::revision::revise(tx)),
     };
     let content = Arc::new(Content { database: carts.database.clone(), shop: carts.config.shop.clone(), pricing });
+    let replica = apps::Replica {
+        database: carts.database.clone(),
+        keyring: carts.config.apps.keyring.clone(),
+        revise: |tx| Box::pin(pricing::revision::revise(tx)),
+    };
     Api::default()
+        .with::<dyn AppReplicaApi>(Arc::new(replica))
         .with::<dyn CartApi>(carts.clone())
         .with::<dyn CartMetadataApi>(carts.clone())
         .with::<dyn DemoSamplesApi>(carts.pricing.clone())
@@ -86,6 +93,8 @@ pub fn api(carts: Arc<Carts>) -> Api {
 /// Returns every SQL statement of the service with its name, apart from [`content::statements`].
 pub fn statements() -> Vec<(&'static str, &'static str)> {
     [
+        apps::call_log::ALL,
+        apps::repository::ALL,
         carts::editing::vat_ids::repository::ALL,
         carts::jobs::pruning::ALL,
         carts::repository::carts::ALL,

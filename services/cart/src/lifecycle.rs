@@ -2,7 +2,7 @@
 
 use database::lifecycle::*;
 
-/// The service's tables, excluding those of `content` and those that every schema has.
+/// The service's tables, excluding those of `content` and `apps`, and those that every schema has.
 pub const TABLES: &[Table] = &[
     table("products", Reverted, Impersonal, Unaffected),
     table(

@@ -8,6 +8,7 @@
 #[doc(hidden)]
 pub mod accounts;
 mod announce;
+mod app_registry;
 mod checks;
 mod connections;
 mod consumers;
@@ -37,6 +38,7 @@ mod worker;
 
 use std::sync::Arc;
 
+pub use app_registry::AppRegistry;
 use connections::Connections;
 pub use connections::{Console, SECRETS};
 pub use consumers::consumers;
@@ -99,6 +101,9 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         repository::ALL,
         repository::shown::ALL,
         accounts::ALL,
+        app_registry::ALL,
+        apps::call_log::ALL,
+        apps::repository::ALL,
         checks::ALL,
         connections::ALL,
         problems::ALL,

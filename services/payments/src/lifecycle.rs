@@ -5,7 +5,7 @@ pub(crate) mod live;
 
 use database::lifecycle::*;
 
-/// The service's tables, excluding those that every schema has.
+/// The service's tables, excluding those of `apps` and those that every schema has.
 pub const TABLES: &[Table] = &[
     table("shop_mode", Kept(&[LIVE_MODE]), Impersonal, StoresMode),
     table("payments", Reverted, Personal("email ship_to", Erased, Exported("payments")), ExcludesTests),

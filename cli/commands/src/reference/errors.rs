@@ -14,8 +14,15 @@ use super::source;
 const TEMPLATE: &str = include_str!("errors.md");
 
 /// The code that creates API errors.
-const SOURCES: [&str; 6] =
-    ["crates/service", "crates/operations", "crates/mail", "crates/shop-settings", "gateway", "services"];
+const SOURCES: [&str; 7] = [
+    "crates/service",
+    "crates/operations",
+    "crates/mail",
+    "crates/apps",
+    "crates/shop-settings",
+    "gateway",
+    "services",
+];
 
 /// The constructors of `service::Error` that take a code and a message, with their status.
 const CONSTRUCTORS: [(&str, u16); 5] =
@@ -115,6 +122,7 @@ const NOT_GRAPHQL_ERRORS: [&str; 33] = [
     "CURRENCY_WITHOUT_PRICES",
     "DEMO_ANNOUNCEMENT",
     "DEMO_API_KEYS",
+    "DEMO_APPS",
     "DEMO_BANK_DETAILS",
     "DEMO_GIFT_CARDS",
     "DEMO_PRICE_LISTS",

@@ -37,7 +37,7 @@ const SUBJECTS: [(&str, &str); 16] = [
     ("Shipping and tax", "destination shipping tax countr"),
     ("Content and translations", "page menu section layout terms redirect paths translation contact newsletter"),
     ("Staff and API keys", "staff invitation apikey totp recoverycode admin"),
-    ("Webhooks", "webhook"),
+    ("Webhooks and apps", "webhook app"),
     ("Running a shop", "deadletter outbox saga queues operator search backup recovery problems poison secrets"),
     ("Settings and connections", "shop setup connect demo"),
     ("Customers and accounts", "customer user account guest address email password profile session logout mydata me"),

@@ -21,7 +21,7 @@ const LOOK_BACK: TimeDelta = TimeDelta::days(1);
 
 const UNDONE: &str = "\
 The restore could not read all of this shop's later state, so changes since the backup may be undone. Repeat them: revoked API keys and
-invitations, removed staff and permissions, passwords, two-factor authentication, closed accounts, erased addresses, webhooks and their
+invitations, removed staff and permissions, passwords, two-factor authentication, closed accounts, erased addresses, apps, webhooks and their
 secrets, disabled discounts, bank details, going live, erased customers, withdrawn newsletter consent and removals from customer groups.
 Gift cards and store credit may have the backup's balances, so value that was spent since can be spent again, and later cards do not work.
 Find those in the shop's emails, disable the spent gift cards, and issue new ones for the rest. Later uses of discount codes do not count.
@@ -35,6 +35,7 @@ pub async fn review(settings: &Settings, kept: &Kept) -> Result<String> {
     for (service, query) in [
         (users::SERVICE, users::lifecycle::REVIEW),
         (analytics::SERVICE, webhooks::lifecycle::REVIEW),
+        (payments::SERVICE, apps::lifecycle::REVIEW),
         (cart::SERVICE, content::lifecycle::REVIEW),
     ] {
         let rows = connect(settings, service).await?.query(query, &[]).await?;

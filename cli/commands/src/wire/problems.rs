@@ -32,6 +32,7 @@ pub fn sources(
     let emails = Source::new(Kind::EmailsFailing, (mailer.clone(), db()), |(mailer, db)| async move {
         Ok(mailer.problem(&db).await?)
     });
+    let failing_apps = Source::new(Kind::AppsFailing, db(), apps::call_log::problem);
     let mut sources = Vec::new();
     match service {
         ServiceName::Users => {
@@ -56,6 +57,7 @@ pub fn sources(
             Source::new(Kind::CheckoutsFailing, db(), orders::checkout::monitoring::problems::stalled),
         ]),
         ServiceName::Payments => sources.extend([
+            failing_apps,
             Source::new(Kind::PaymentActionNeeded, db(), |db| async move { Ok(payments::action_needed(&db).await?) }),
             Source::new(Kind::PaymentKeyRefused, db(), |db| async move { Ok(payments::refused_key(&db).await?) }),
             Source::new(Kind::CheckoutsFailing, db(), |db| async move { Ok(payments::stalled_charges(&db).await?) }),
@@ -63,7 +65,8 @@ pub fn sources(
         ServiceName::Products => sources.push(Source::new(Kind::ImagesUnavailable, db(), |db| async move {
             products::image_store::problem(&db).await
         })),
-        ServiceName::Cart | ServiceName::Analytics | ServiceName::Gateway => {}
+        ServiceName::Cart => sources.push(failing_apps),
+        ServiceName::Analytics | ServiceName::Gateway => {}
     }
     if let Some(vault) = vault {
         sources.extend([
@@ -88,6 +91,11 @@ pub fn of_webhooks(webhooks: Arc<Webhooks>) -> Source {
 /// Returns the source of a live shop without a payment method.
 pub fn of_payment_methods(payments: Arc<payments::Payments>) -> Source {
     Source::new(Kind::NoPaymentMethod, payments, |payments| async move { Ok(payments::missing_method(&payments)) })
+}
+
+/// Returns the source of changes to apps that the cart service has missed.
+pub fn of_app_registry(registry: Arc<payments::AppRegistry>) -> Source {
+    Source::new(Kind::AppsFailing, registry, payments::AppRegistry::problem)
 }
 
 /// Returns the source of refused VAT ID checks.

@@ -50,9 +50,9 @@ pub fn tables(service: ServiceName) -> Vec<Table> {
     match service {
         ServiceName::Users => users::lifecycle::TABLES.to_vec(),
         ServiceName::Products => [products::lifecycle::TABLES, shop_import::lifecycle::TABLES].concat(),
-        ServiceName::Cart => [cart::lifecycle::TABLES, content::lifecycle::TABLES].concat(),
+        ServiceName::Cart => [cart::lifecycle::TABLES, content::lifecycle::TABLES, apps::lifecycle::TABLES].concat(),
         ServiceName::Orders => orders::lifecycle::TABLES.to_vec(),
-        ServiceName::Payments => payments::lifecycle::TABLES.to_vec(),
+        ServiceName::Payments => [payments::lifecycle::TABLES, apps::lifecycle::TABLES].concat(),
         ServiceName::Analytics => [analytics::lifecycle::TABLES, webhooks::lifecycle::TABLES].concat(),
         ServiceName::Gateway => Vec::new(),
     }

@@ -38,14 +38,15 @@ pub(super) async fn vault(
             Some(Vault::new(database, keyring, payments::SECRETS).with_unused(unused.collect()))
         }
         ServiceName::Analytics => Some(webhooks::vault(database, keyring, shop_of_process(settings).await?)),
-        ServiceName::Products | ServiceName::Cart | ServiceName::Orders | ServiceName::Gateway => None,
+        ServiceName::Cart => Some(Vault::new(database, keyring, &[apps::SECRET, apps::PREVIOUS_SECRET])),
+        ServiceName::Products | ServiceName::Orders | ServiceName::Gateway => None,
     })
 }
 
 /// Opens the secrets of every service that stores any, each with its database.
 pub async fn vaults(settings: &Settings, keyring: &Keyring) -> Result<Vec<(Vault, Database)>, Error> {
     let mut vaults = Vec::new();
-    for service in [ServiceName::Users, ServiceName::Payments, ServiceName::Analytics] {
+    for service in [ServiceName::Users, ServiceName::Cart, ServiceName::Payments, ServiceName::Analytics] {
         let database = Database::connect(&names::login(settings, service).await?, &few())?;
         schemas::check(&database, service).await?;
         vaults.extend(vault(settings, service, database.clone(), keyring.clone()).await?.zip(Some(database)));

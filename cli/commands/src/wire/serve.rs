@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use apps::api::{AppReplicaClient, AppsApi};
 use axum::Router;
 use cart_client::CartClient;
 use database::maintenance::{self, Retention};
@@ -139,7 +140,7 @@ async fn listen(settings: &Settings, services: &[ServiceName]) -> Result<Vec<(Se
     Ok(listeners)
 }
 
-/// Startup order. Cart calls products; orders calls cart, payments, products and users; analytics calls orders,
+/// Startup order. Cart calls products; payments calls cart and users; orders calls all four; analytics calls orders,
 /// products and users; the gateway calls all.
 const DEPENDENCIES_FIRST: [ServiceName; 7] = [
     ServiceName::Users,
@@ -235,6 +236,7 @@ impl Clients {
             settings: self.get(ServiceName::Cart).into(),
             orders: self.get(ServiceName::Orders).into(),
             payments: self.get(ServiceName::Payments).into(),
+            apps: self.get(ServiceName::Payments).into(),
             analytics: self.get(ServiceName::Analytics).into(),
             webhooks: self.get(ServiceName::Analytics).into(),
             operations: Settings::with_database().map(operated).collect(),
@@ -508,7 +510,11 @@ impl<'a> Process<'a> {
                     Box::pin(payments::Payments::with_console(database, providers, config, console, users)).await?;
                 self.tasks.spawn("payments", payments::background(payments.clone(), jobs.clone()));
                 problem_sources.push(problems::of_payment_methods(payments.clone()));
-                (payments::api(payments.clone()), payments::consumers(&payments))
+                let cart = self.clients.of::<AppReplicaClient>(ServiceName::Cart);
+                let registry = payments::AppRegistry::new(payments.clone(), cart, self.settings.keys()?);
+                self.tasks.spawn("apps", registry.clone().run(jobs.clone()));
+                problem_sources.push(problems::of_app_registry(registry.clone()));
+                (payments::api(payments.clone()).with::<dyn AppsApi>(registry), payments::consumers(&payments))
             }
             ServiceName::Analytics => {
                 let analytics = analytics::Analytics::new(database.clone(), tunables.analytics.clone());

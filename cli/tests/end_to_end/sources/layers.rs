@@ -47,6 +47,8 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("payments payments-client", "users-client");
     allow("secrets", "database service");
     allow("users payments webhooks commands", "secrets");
+    allow("apps", "events database service secrets");
+    allow("cart payments gateway-core gateway-admin commands", "apps");
     allow("catalogue-values", "events tables");
     allow("products catalogue-files shop-import fuzz-checks", "catalogue-values");
     allow("content shop-import", "events database service shop-settings cart-client products-client");

@@ -7,7 +7,7 @@ use service::Permission::{self, *};
 
 use super::access::Outcome::{Done, Hidden, Nothing, Unknown};
 use super::access::*;
-use super::fixtures::{PASSWORD, WEBHOOK_URL, address};
+use super::fixtures::{PASSWORD, WEBHOOK_URL, address, new_app};
 use super::operations::PNG;
 
 /// The service that admin fields are tested on.
@@ -248,6 +248,8 @@ pub const STAFF_TYPES: &[&str] = &[
     "VisitorDay",
     "VisitorReport",
     "VisitorSource",
+    "App",
+    "AppCall",
     "Webhook",
     "WebhookAttempt",
     "WebhookDelivery",
@@ -328,6 +330,7 @@ pub fn rules() -> Vec<FieldRule> {
         api_keys(),
         members(),
         webhooks(),
+        apps(),
         shopping(),
         gift_cards(),
         edits(),
@@ -602,6 +605,17 @@ fn api_keys() -> Vec<FieldRule> {
         field("Query.apiKeys", staff(SystemRead), json!({"first": 5})),
         change("Mutation.createApiKey", manager, new),
         change("Mutation.revokeApiKey", manager, json!({"id": "$api_key"})),
+    ]
+}
+
+fn apps() -> Vec<FieldRule> {
+    vec![
+        field("Query.apps", ADMIN, json!({})),
+        field("Query.app", ADMIN, json!({"id": "$app"})),
+        change("Mutation.createApp", ADMIN, new_app()),
+        change("Mutation.updateApp", ADMIN, json!({"id": "$app", "name": "Carrier", "url": WEBHOOK_URL})),
+        change("Mutation.rotateAppSecret", ADMIN, json!({"id": "$app"})),
+        change("Mutation.deleteApp", ADMIN, json!({"id": "$app"})),
     ]
 }
 

@@ -19,6 +19,11 @@ pub const PASSWORD: &str = "correct horse battery";
 /// A webhook URL that is never requested: the shop refuses loopback addresses before it connects.
 pub const WEBHOOK_URL: &str = "http://127.0.0.1:0/hooks";
 
+/// Returns the input of a disabled app.
+pub fn new_app() -> Value {
+    json!({"name": "Rates", "url": WEBHOOK_URL, "capabilities": ["SHIPPING_RATES"], "enabled": false})
+}
+
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Returns an address whose every line is private data that must not leak.
@@ -162,6 +167,7 @@ impl<'a> Fixtures<'a> {
                 self.create("/draft-orders", json!({"email": self.owner.email, "terms": terms})).await
             }
             "order_note" => self.order_note().await,
+            "app" => return self.app().await,
             "webhook" | "webhook_delivery" => return self.webhook().await,
             "shipped" => return self.shipped().await,
             "stuck" => return self.stuck().await,
@@ -337,6 +343,14 @@ impl<'a> Fixtures<'a> {
         let (_, token) = invited["url"].as_str().and_then(|url| url.split_once('#')).expect("a link");
         self.made.insert("invitation".to_owned(), id_of(&invited["invitation"]));
         self.made.insert("invitation_token".to_owned(), token.to_owned());
+    }
+
+    /// A disabled app.
+    async fn app(&mut self) {
+        let admin = self.world.person(Role::Admin).await;
+        let create = self.world.request("payments", Method::POST, "/apps").bearer_auth(&admin.token).json(&new_app());
+        let id = id_of(&self.world.succeed(create).await.json["app"]);
+        self.made.insert("app".to_owned(), id);
     }
 
     /// A disabled webhook with a pending delivery.

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use service::Permission::*;
 
 use super::access::*;
-use super::fixtures::{PASSWORD, WEBHOOK_URL, address};
+use super::fixtures::{PASSWORD, WEBHOOK_URL, address, new_app};
 use super::openapi::Operation;
 use crate::support::imported;
 
@@ -126,6 +126,7 @@ pub fn rules() -> Vec<Rule> {
         edits(),
         analytics(),
         webhooks(),
+        apps(),
         operators(),
     ]
     .concat()
@@ -743,6 +744,20 @@ fn edits() -> Vec<Rule> {
         post("products", "/order-stock/give-back", ADMIN)
             .body(json!({"order_id": "$order", "edit_id": "$uuid"}))
             .responds(204),
+    ]
+}
+
+fn apps() -> Vec<Rule> {
+    vec![
+        get("payments", "/apps", ADMIN),
+        post("payments", "/apps", ADMIN).body(new_app()).responds(201),
+        patch("payments", "/apps/{id}", ADMIN).at("/apps/$app").body(new_app()),
+        delete("payments", "/apps/{id}", ADMIN).at("/apps/$app"),
+        post("payments", "/apps/{id}/rotate-secret", ADMIN).at("/apps/$app/rotate-secret"),
+        get("payments", "/apps/{id}/activity", ADMIN).at("/apps/$app/activity"),
+        // Only the payments service can encrypt an app.
+        put("cart", "/app-replicas/{id}", ADMIN.absent()).at("/app-replicas/$app").body(json!({"sealed": "forged"})),
+        get("cart", "/app-replicas/{id}/activity", ADMIN).at("/app-replicas/$app/activity"),
     ]
 }
 

@@ -29,9 +29,10 @@ const UNFINISHED: &str = "SELECT
      WHERE failed_at IS NULL)";
 
 /// Tables that may change on their own: the gateway's own short-lived queues, the counts of failed logins and wrong
-/// codes, refund checks, webhook deliveries, and reports, which may be built anew in the background.
+/// codes, refund checks, webhook deliveries, calls of apps, and reports, which may be built anew in the background.
 /// Customer records and group members follow other tables; a change by staff shows in the audit log.
-const VOLATILE: [&str; 19] = [
+const VOLATILE: [&str; 20] = [
+    "cart.app_calls",
     "catalog.customer_group_members",
     "catalog.price_indexes",
     "catalog.indexed_prices",

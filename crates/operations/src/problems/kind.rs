@@ -17,6 +17,8 @@ pub enum Kind {
     PaymentKeyRefused,
     /// A payment provider holds or refuses payments until the merchant acts.
     PaymentActionNeeded,
+    /// An app gives no valid replies, or its last change does not apply yet.
+    AppsFailing,
     /// The key of some stored secrets is missing.
     SecretsUnreadable,
     /// Little disk space is left.
@@ -110,6 +112,11 @@ impl Kind {
                 "Your payment account needs your attention",
                 "Sign in at the payment provider. Accept the payments that wait there, and resolve any limit on \
                  your account.",
+            ),
+            Kind::AppsFailing => (
+                "An app is failing",
+                "Customers may be unable to order or pay. Its recent calls under Settings > Apps show the cause. \
+                 Repair the app, or disable it.",
             ),
             Kind::SecretsUnreadable => (
                 "Saved keys and passwords cannot be read",
@@ -219,6 +226,11 @@ impl Kind {
                 "Ihr Zahlungskonto braucht Ihre Aufmerksamkeit",
                 "Melden Sie sich beim Zahlungsanbieter an. Nehmen Sie dort wartende Zahlungen an und klären Sie \
                  Einschränkungen Ihres Kontos.",
+            ),
+            Kind::AppsFailing => (
+                "Eine App funktioniert nicht",
+                "Kunden können möglicherweise nicht bestellen oder bezahlen. Die letzten Aufrufe unter Einstellungen > \
+                 Apps nennen die Ursache. Reparieren oder deaktivieren Sie die App.",
             ),
             Kind::SecretsUnreadable => (
                 "Gespeicherte Schlüssel und Passwörter sind nicht lesbar",

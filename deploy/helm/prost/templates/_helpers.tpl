@@ -60,7 +60,7 @@ labels:
   {{- $required = append $required "REDIS_URL" }}
 {{- end }}
 {{- $optional := concat (list "JWT_SECRET_PREVIOUS" "OTEL_EXPORTER_OTLP_HEADERS" "OTEL_EXPORTER_OTLP_TRACES_HEADERS") ($service.secrets | default list) }}
-{{- if or $job (has $name (list "users" "orders" "payments" "analytics")) }}
+{{- if or $job (has $name (list "users" "cart" "orders" "payments" "analytics")) }}
   {{- $optional = concat $optional (list "SECRETS_KEY" "SECRETS_KEY_PREVIOUS") }}
 {{- end }}
 {{- $storage := or $job (eq $name "products") }}

@@ -3,6 +3,7 @@
 //! The demo admin can act through the accounts and keys that it adds. So the warnings name everything that the audit log
 //! does not attribute to the caller's own account.
 
+use apps::api::AppsApi;
 use cart_client::pages::PagesApi;
 use cart_client::storefront::{LayoutQuery, MenuHandle, StorefrontApi};
 use gateway_shop::scope::Scope;
@@ -39,6 +40,8 @@ pub struct Grants {
     pub api_keys: Vec<(Uuid, String)>,
     /// The webhooks, with their URLs.
     pub webhooks: Vec<(Uuid, String)>,
+    /// The apps, with their URLs.
+    pub apps: Vec<(Uuid, String)>,
     /// The handles of the menus that have saved items.
     pub menus: Vec<String>,
     /// The paths of the pages with saved sections, and whether their draft differs from what is published.
@@ -60,8 +63,8 @@ pub async fn warnings(scope: &Scope, accounts: Option<SetupStatus>, shop: &Shop)
         Ok(grants) => grants.warnings(shop),
         Err(error) => {
             let message = format!(
-                "this shop was a demo; review its staff, API keys, webhooks, bank details, notification addresses, \
-                 storefront, redirects, price lists and gift cards, which could not be checked: {}",
+                "this shop was a demo; review its staff, API keys, webhooks, apps, bank details, notification \
+                 addresses, storefront, redirects, price lists and gift cards, which could not be checked: {}",
                 error.message
             );
             vec![SetupWarning { code: "DEMO_UNCHECKED".to_owned(), message, items: Vec::new() }]
@@ -118,10 +121,11 @@ async fn gift_cards(scope: &Scope, caller: &Caller) -> Result<Vec<(Uuid, String)
 impl Grants {
     async fn gather(scope: &Scope, accounts: SetupStatus) -> Result<Grants, Error> {
         let (clients, caller) = (&scope.clients, scope.caller.with_idempotency_key(None));
-        let (members, keys, webhooks, access_log, webhook_log, settings_log) = tokio::try_join!(
+        let (members, keys, webhooks, apps, access_log, webhook_log, settings_log) = tokio::try_join!(
             clients.users.staff_members(&caller),
             clients.users.api_keys(&caller, PageQuery::first(PAGE)),
             clients.webhooks.webhooks(&caller),
+            clients.apps.list_apps(&caller),
             audit_log(scope, &caller, UsersClient::SERVICE, None),
             audit_log(scope, &caller, WebhooksClient::SERVICE, None),
             audit_log(scope, &caller, SettingsClient::SERVICE, Some(Uuid::nil())),
@@ -144,6 +148,7 @@ impl Grants {
             members: members.map(|member| (member.id.uuid(), member.email)).collect(),
             api_keys: keys.map(|key| (key.id.uuid(), key.name)).collect(),
             webhooks: webhooks.into_iter().map(|webhook| (webhook.id, webhook.url)).collect(),
+            apps: apps.into_iter().map(|app| (app.id.uuid(), app.url)).collect(),
             menus,
             layouts,
             redirects,
@@ -166,6 +171,7 @@ impl Grants {
         });
         let webhooks =
             names(&self.webhooks, &|id| is_foreign(self.last_actor(id, &["webhook.create", "webhook.update"])));
+        let apps = names(&self.apps, &|id| is_foreign(self.last_actor(id, &["app.create", "app.update"])));
         let mut bank = vec![shop.bank_transfer.instructions.clone()];
         bank.retain(|text| !text.is_empty() && is_foreign(self.last_editor("bank_transfer")));
         let source = if shop.notification_emails.is_empty() { "seller" } else { "notification_emails" };
@@ -191,6 +197,7 @@ impl Grants {
             ("DEMO_STAFF", "admins and staff", staff),
             ("DEMO_API_KEYS", "API keys", keys),
             ("DEMO_WEBHOOKS", "webhooks", webhooks),
+            ("DEMO_APPS", "apps", apps),
             ("DEMO_BANK_DETAILS", "bank details", bank),
             ("DEMO_NOTIFICATIONS", "notification addresses", recipients),
             ("DEMO_MENUS", "menus", menus.cloned().collect()),

@@ -34,7 +34,7 @@ async fn a_migrated_schema_passes_the_startup_check() {
     database::startup::check(
         &shop.database,
         &migrations,
-        &[cart::lifecycle::TABLES, content::lifecycle::TABLES].concat(),
+        &[cart::lifecycle::TABLES, content::lifecycle::TABLES, apps::lifecycle::TABLES].concat(),
     )
     .await
     .expect("complete");

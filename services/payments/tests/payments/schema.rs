@@ -11,7 +11,8 @@ async fn every_statement_fits_the_schema() {
 async fn a_migrated_schema_passes_the_startup_check() {
     let test = TestDatabase::new(&migrations()).await;
     let database = test.database("payments", "payments");
-    database::startup::check(&database, &payments::migrations().unwrap(), payments::lifecycle::TABLES).await.unwrap();
+    let tables = [payments::lifecycle::TABLES, apps::lifecycle::TABLES].concat();
+    database::startup::check(&database, &payments::migrations().unwrap(), &tables).await.unwrap();
 }
 
 #[tokio::test]

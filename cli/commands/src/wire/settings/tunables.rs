@@ -87,17 +87,19 @@ impl Tunables {
         let shop = CurrentShop::with_defaults(shop_defaults.clone());
         let users = UsersConfig::from_env(env)?;
         let sends_email = users.sends_email.clone();
+        let (keyring, webhooks) = (secrets::Keyring::from_env(env)?, webhooks(env)?);
+        let apps = apps::AppsConfig { hosts: webhooks.hosts, keyring: keyring.clone() };
         let tunables = Tunables {
             products: products(env, &shop)?,
             import_hosts: env
                 .choice("PRODUCTS_IMAGE_HOSTS", &[("public", Hosts::Public), ("any", Hosts::Any)])?
                 .unwrap_or_default(),
-            cart: cart(env, &shop)?,
-            users: UsersConfig { keyring: secrets::Keyring::from_env(env)?, shop: shop.clone(), ..users },
+            cart: CartConfig { apps: apps.clone(), ..cart(env, &shop)? },
+            users: UsersConfig { keyring, shop: shop.clone(), ..users },
             orders: orders(env, &shop, sends_email)?,
-            payments: payments(env, &shop)?,
+            payments: PaymentsConfig { apps, ..payments(env, &shop)? },
             analytics: analytics(env, &shop)?,
-            webhooks: webhooks(env)?,
+            webhooks,
             problems: ProblemsConfig::from_env(env)?,
             shop_defaults,
             shop,
@@ -170,6 +172,7 @@ fn cart(env: &Env, shop: &CurrentShop) -> Result<CartConfig, ConfigError> {
         wrong_codes: whole(env, "CART_WRONG_CODES", default.wrong_codes, 1)?,
         wrong_codes_window: seconds(env, "CART_WRONG_CODES_WINDOW_S", default.wrong_codes_window)?,
         vies_url: Some(vies_url.map_or_else(|| VIES_URL.to_owned(), String::from)),
+        ..default
     })
 }
 

@@ -123,7 +123,7 @@ const RESTRICTED: [(&str, &[&str]); 5] = [
     ("AWS_", &["products", "migrate", "backup"]),
     ("IMAGES_TO", &["products", "migrate", "backup"]),
     ("BACKUP_", &["migrate", "backup"]),
-    ("SECRETS_KEY", &["users", "orders", "payments", "analytics", "migrate", "backup"]),
+    ("SECRETS_KEY", &["users", "cart", "orders", "payments", "analytics", "migrate", "backup"]),
     ("PROBLEMS_DISK_PATH", &["users"]),
 ];
 

@@ -1,0 +1,186 @@
+//! The operations that manage apps.
+
+use std::time::Duration;
+
+use chrono::{DateTime, Utc};
+use events::AppId;
+use serde::{Deserialize, Serialize};
+use service::{Caller, Error};
+use utoipa::ToSchema;
+
+use crate::capability::Capability;
+
+/// How long the registry waits for the cart service, well within its own callers' timeout.
+const REPLICA_TIMEOUT: Duration = Duration::from_secs(3);
+
+service::client! {
+    /// Calls the registry of apps, which runs in the payments service.
+    AppsClient, "payments"
+}
+
+service::client! {
+    /// Calls the cart service's replica of the registry.
+    AppReplicaClient, "cart"
+}
+
+/// An HTTP service that extends the shop.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct AppDetails {
+    /// App id.
+    pub id: AppId,
+    /// The name, which shoppers see if it is a payment method.
+    pub name: String,
+    /// The URL that requests are posted to.
+    pub url: String,
+    /// The requests that it handles.
+    pub capabilities: Vec<Capability>,
+    /// Whether new purchases use it.
+    pub enabled: bool,
+    /// Whether its payments are tests.
+    pub test_mode: bool,
+    /// Whether a checkout continues if its checkout rules give no valid reply.
+    pub allow_on_failure: bool,
+    /// The payment method that selects it; null without `PAYMENT`.
+    pub payment_method: Option<String>,
+    /// Whether the last change has yet to reach the cart service.
+    pub pending: bool,
+    /// When it was created.
+    pub created_at: DateTime<Utc>,
+}
+
+/// An app with its new signing secret.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct AppWithSecret {
+    /// The app.
+    pub app: AppDetails,
+    /// The secret, `whsec_…`. Null only if a request is repeated after the app has changed again.
+    pub secret: Option<String>,
+}
+
+/// Request to create an app.
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct CreateApp {
+    /// The name, which shoppers see if it is a payment method.
+    #[schema(min_length = 1, max_length = 60)]
+    pub name: String,
+    /// An HTTP or HTTPS URL without a username or password.
+    #[schema(min_length = 1, max_length = 2000, example = "https://rates.example/prost")]
+    pub url: String,
+    /// The requests that it handles.
+    #[schema(min_items = 1, max_items = 4)]
+    pub capabilities: Vec<Capability>,
+    /// Whether new purchases use it. Default: true.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub enabled: Option<bool>,
+    /// Whether its payments are tests. Default: true unless the shop is live.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub test_mode: Option<bool>,
+    /// Whether a checkout continues if its checkout rules give no valid reply. Default: false.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub allow_on_failure: Option<bool>,
+}
+
+/// Request to change an app. Absent fields keep their value.
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct UpdateApp {
+    /// The new name.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(min_length = 1, max_length = 60)]
+    pub name: Option<String>,
+    /// The new URL, which unfinished payments also use.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(min_length = 1, max_length = 2000)]
+    pub url: Option<String>,
+    /// The requests that it handles. `PAYMENT` cannot be removed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(min_items = 1, max_items = 4)]
+    pub capabilities: Option<Vec<Capability>>,
+    /// Whether new purchases use it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub enabled: Option<bool>,
+    /// Whether its payments are tests.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub test_mode: Option<bool>,
+    /// Whether a checkout continues if its checkout rules give no valid reply.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub allow_on_failure: Option<bool>,
+}
+
+/// An app's recent calls.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct AppActivity {
+    /// Whether calls keep failing since the app's last change.
+    pub failing: bool,
+    /// The last 25 calls of each type, newest first.
+    pub calls: Vec<AppCall>,
+}
+
+/// One request to an app.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct AppCall {
+    /// The request's type, e.g. `shipping.rates`.
+    #[serde(rename = "type")]
+    pub kind: String,
+    /// When it began.
+    pub at: DateTime<Utc>,
+    /// How long it took, in milliseconds.
+    pub duration_ms: i32,
+    /// Why it failed; null on success.
+    pub error: Option<String>,
+}
+
+/// One version of an app, on its way from the payments service to the cart service.
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SealedApp {
+    /// The app, encrypted with the key of stored secrets.
+    #[schema(max_length = 30000)]
+    pub sealed: String,
+}
+
+/// Returns the error for an unknown or deleted app.
+pub fn app_not_found() -> Error {
+    Error::not_found("app_not_found", "app not found")
+}
+
+/// Manages apps.
+#[service::api(client = AppsClient, tag = "apps")]
+pub trait AppsApi: Send + Sync {
+    /// List all apps, oldest first ({access}).
+    #[get("/apps", admin)]
+    async fn list_apps(&self, caller: &Caller) -> Result<Vec<AppDetails>, Error>;
+
+    /// Create an app and return its secret ({access}).
+    #[post("/apps", admin, status = 201, errors(409 = "`too_many_apps`, `tax_app_exists`"))]
+    async fn create_app(&self, caller: &Caller, input: CreateApp) -> Result<AppWithSecret, Error>;
+
+    /// Change an app ({access}).
+    #[patch("/apps/{id}", admin, errors(409 = "`too_many_apps`, `tax_app_exists`, `app_has_open_payments`"))]
+    async fn update_app(&self, caller: &Caller, id: AppId, input: UpdateApp) -> Result<AppDetails, Error>;
+
+    /// Delete an app ({access}).
+    #[delete("/apps/{id}", admin, errors(409 = "`app_has_open_payments`"))]
+    async fn delete_app(&self, caller: &Caller, id: AppId) -> Result<(), Error>;
+
+    /// Replace an app's secret; the previous one also signs for 24 hours ({access}).
+    #[post("/apps/{id}/rotate-secret", admin)]
+    async fn rotate_app_secret(&self, caller: &Caller, id: AppId) -> Result<AppWithSecret, Error>;
+
+    /// Get an app's recent calls; only those about payments while the cart service is down ({access}).
+    #[get("/apps/{id}/activity", admin)]
+    async fn app_activity(&self, caller: &Caller, id: AppId) -> Result<AppActivity, Error>;
+}
+
+/// The registry's operations on its replica.
+#[service::api(client = AppReplicaClient, tag = "apps")]
+pub trait AppReplicaApi: Send + Sync {
+    /// Store a version of an app, unless a later one is known. The payments service calls this ({access}).
+    #[put("/app-replicas/{id}", admin, ignores_key, idempotent, timeout = REPLICA_TIMEOUT)]
+    async fn replicate_app(&self, caller: &Caller, id: AppId, input: SealedApp) -> Result<(), Error>;
+
+    /// Get the cart service's recent calls of an app ({access}).
+    #[get("/app-replicas/{id}/activity", admin, timeout = REPLICA_TIMEOUT)]
+    async fn replica_activity(&self, caller: &Caller, id: AppId) -> Result<AppActivity, Error>;
+}

@@ -1,0 +1,123 @@
+//! A stored app, and its secrets.
+
+use chrono::{DateTime, SubsecRound, TimeDelta, Utc};
+use events::{AppId, payment_method};
+use secrets::{Column, Format, Keyring};
+use serde::{Deserialize, Serialize};
+use service::{Error, Token, signature};
+
+use crate::capability::Capability;
+
+/// The signing secrets.
+pub const SECRET: Column = Column {
+    table: "apps",
+    name: "secret",
+    id: "id",
+    format: Format::Text,
+    may_be_plain: false,
+    label: "format('The secret of the app %s (%s service)', name, current_schema)",
+    remedy: "Rotate it in the console, and give the app the new one. Its calls fail until then.",
+};
+/// The secrets from before a rotation.
+pub const PREVIOUS_SECRET: Column = Column { name: "previous_secret", label: "NULL", ..SECRET };
+
+const ROTATION_OVERLAP: TimeDelta = TimeDelta::hours(24);
+
+/// A row of `apps`. Its secrets are encrypted.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct App {
+    /// App id.
+    pub id: AppId,
+    /// The name, which shoppers see if it is a payment method.
+    pub name: String,
+    /// The URL that requests are posted to; empty once deleted.
+    pub url: String,
+    /// The requests that it handles.
+    pub capabilities: Vec<Capability>,
+    /// Whether new purchases use it; false once deleted.
+    pub enabled: bool,
+    /// Whether this is a tombstone, which only names earlier payments.
+    pub deleted: bool,
+    /// Whether its payments are tests.
+    pub test_mode: bool,
+    /// Whether a checkout continues if `checkout.validate` fails.
+    pub allow_on_failure: bool,
+    /// Rises with each change.
+    pub version: i32,
+    /// When it was created.
+    pub created_at: DateTime<Utc>,
+    pub(crate) secret: Option<String>,
+    pub(crate) previous_secret: Option<String>,
+    pub(crate) previous_secret_expires_at: Option<DateTime<Utc>>,
+}
+
+impl App {
+    /// Returns an enabled app in test mode, and its secret.
+    pub fn new(name: &str, url: &str, capabilities: &[Capability], keyring: &Keyring) -> Result<(App, Token), Error> {
+        let mut app = App {
+            id: AppId::new(),
+            name: name.to_owned(),
+            url: url.to_owned(),
+            capabilities: capabilities.to_vec(),
+            enabled: true,
+            deleted: false,
+            test_mode: true,
+            allow_on_failure: false,
+            version: 1,
+            created_at: Utc::now().trunc_subsecs(6),
+            secret: None,
+            previous_secret: None,
+            previous_secret_expires_at: None,
+        };
+        let secret = app.rotate_secret(keyring)?;
+        Ok((app, secret))
+    }
+
+    /// Returns whether the app is enabled and has this capability.
+    pub fn offers(&self, capability: Capability) -> bool {
+        self.enabled && self.capabilities.contains(&capability)
+    }
+
+    /// Returns the payment method that selects this app, which is also its name as a provider.
+    pub fn payment_method(&self) -> String {
+        payment_method::of_app(self.id)
+    }
+
+    /// Replaces the secret, and returns the new one. The previous one also signs for 24 hours.
+    pub fn rotate_secret(&mut self, keyring: &Keyring) -> Result<Token, Error> {
+        let secret = signature::new_secret();
+        let sealed = keyring.seal(&SECRET, &self.id.to_string(), secret.reveal().as_bytes())?;
+        self.previous_secret = self.secret.replace(sealed);
+        self.previous_secret_expires_at = self.previous_secret.is_some().then(|| Utc::now() + ROTATION_OVERLAP);
+        Ok(secret)
+    }
+
+    /// Turns the app into its tombstone.
+    pub fn delete(&mut self) {
+        (self.enabled, self.deleted) = (false, true);
+        (self.secret, self.previous_secret, self.previous_secret_expires_at) = (None, None, None);
+        self.url.clear();
+    }
+
+    /// Returns the secrets that sign at this time, the newest first; none if that one cannot be decrypted.
+    pub fn secrets(&self, keyring: &Keyring, now: DateTime<Utc>) -> Vec<Token> {
+        let previous = self.previous_secret.iter().filter(|_| self.previous_secret_expires_at > Some(now));
+        let open = |sealed: &String| keyring.open_text(&SECRET, &self.id.to_string(), sealed).ok();
+        self.secret.iter().chain(previous).map_while(open).map(Token::new).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_previous_secret_signs_for_a_day() {
+        let keyring = Keyring::of_jwt_secret("key");
+        let (mut app, first) = App::new("Rates", "https://app.test", &[], &keyring).unwrap();
+        let second = app.rotate_secret(&keyring).unwrap();
+        assert_eq!(app.secrets(&keyring, Utc::now()), [second.clone(), first]);
+        assert_eq!(app.secrets(&keyring, Utc::now() + TimeDelta::hours(25)), [second]);
+        assert!(app.secrets(&Keyring::of_jwt_secret("other"), Utc::now()).is_empty());
+    }
+}

@@ -1,0 +1,53 @@
+//! The things that an app can do.
+
+use std::str::FromStr;
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// A group of requests that an app handles.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "SCREAMING_SNAKE_CASE")]
+pub enum Capability {
+    /// `checkout.validate`.
+    CheckoutRules,
+    /// `shipping.rates`.
+    ShippingRates,
+    /// `tax.rates`.
+    Tax,
+    /// `payment.*`.
+    Payment,
+}
+
+impl Capability {
+    /// Every capability.
+    pub const ALL: [Capability; 4] = [Self::CheckoutRules, Self::ShippingRates, Self::Tax, Self::Payment];
+
+    /// Returns the name in the API and the database.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::CheckoutRules => "CHECKOUT_RULES",
+            Self::ShippingRates => "SHIPPING_RATES",
+            Self::Tax => "TAX",
+            Self::Payment => "PAYMENT",
+        }
+    }
+
+    /// Returns the time that an app has to reply. For payments it is below the worker's own limit.
+    pub const fn timeout(self) -> Duration {
+        match self {
+            Self::CheckoutRules | Self::ShippingRates | Self::Tax => Duration::from_secs(3),
+            Self::Payment => Duration::from_secs(7),
+        }
+    }
+}
+
+impl FromStr for Capability {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Self, String> {
+        let found = Self::ALL.into_iter().find(|it| it.as_str().eq_ignore_ascii_case(text));
+        found.ok_or_else(|| format!("expected one of {}", Self::ALL.map(Self::as_str).join(", ")))
+    }
+}

@@ -1,0 +1,60 @@
+//! `checkout.validate`.
+
+use events::Money;
+use serde::Serialize;
+use serde_json::Value;
+use utoipa::ToSchema;
+
+use super::Request;
+use super::amount::Amount;
+use super::purchase::{Purchase, Shipping};
+use super::reply::{Field, Read};
+use crate::capability::Capability;
+
+/// Asks whether an order may be placed. Without a valid reply it is refused, unless the merchant chose otherwise.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct ValidateCheckout {
+    /// The purchase.
+    #[serde(flatten)]
+    pub purchase: Purchase,
+    /// The shipping method; null if nothing is shipped.
+    pub shipping: Option<Shipping>,
+    /// The payment method, if one is chosen.
+    pub payment_method: Option<String>,
+    /// The total, with shipping and tax.
+    #[serde(serialize_with = "Amount::write")]
+    #[schema(value_type = Amount)]
+    pub total: Money,
+}
+
+/// The reply to `checkout.validate`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct Validation {
+    /// The reasons to refuse the order. An empty list allows it.
+    #[schema(max_items = 20)]
+    pub errors: Vec<RuleError>,
+}
+
+/// A reason to refuse an order.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct RuleError {
+    /// Plain text for the shopper.
+    #[schema(min_length = 1, max_length = 500)]
+    pub message: String,
+}
+
+impl Request for ValidateCheckout {
+    const TYPE: &'static str = "checkout.validate";
+    const CAPABILITY: Capability = Capability::CheckoutRules;
+    type Reply = Validation;
+
+    fn read_reply(&self, reply: &Value) -> Read<Validation> {
+        let errors = Field::root(reply).get("errors");
+        Ok(Validation {
+            errors: errors.list(20, |error, _| Ok(RuleError { message: error.get("message").text(500)? }))?,
+        })
+    }
+}

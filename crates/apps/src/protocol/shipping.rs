@@ -1,0 +1,88 @@
+//! `shipping.rates`.
+
+use events::Money;
+use serde::Serialize;
+use serde_json::Value;
+use utoipa::ToSchema;
+
+use super::Request;
+use super::amount::Amount;
+use super::purchase::Purchase;
+use super::reply::{Field, Read};
+use crate::capability::Capability;
+
+/// In minor units. Far below the range of [`Money`], so that a rate cannot make a total overflow.
+const MAX_PRICE: i64 = 10_000_000_000;
+
+/// Asks for shipping options. Without a valid reply, only the shop's own methods are offered.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct GetShippingRates {
+    /// The purchase.
+    #[serde(flatten)]
+    pub purchase: Purchase,
+}
+
+/// The reply to `shipping.rates`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct ShippingRates {
+    /// The options, which are offered beside the shop's own methods.
+    #[schema(max_items = 50)]
+    pub options: Vec<ShippingOption>,
+}
+
+/// A way to ship a purchase.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct ShippingOption {
+    /// Unique in the reply, and the same each time: checkout looks for it in a new reply.
+    #[schema(min_length = 1, max_length = 100)]
+    pub id: String,
+    /// The name for the shopper.
+    #[schema(min_length = 1, max_length = 100)]
+    pub name: String,
+    /// The price, in the request's currency.
+    #[serde(serialize_with = "Amount::write")]
+    #[schema(value_type = Amount)]
+    pub price: Money,
+    /// Plain text for the shopper.
+    #[schema(max_length = 500)]
+    pub description: Option<String>,
+    /// The shortest delivery time, in business days.
+    #[schema(maximum = 365)]
+    pub min_days: Option<u16>,
+    /// The longest delivery time, in business days.
+    #[schema(maximum = 365)]
+    pub max_days: Option<u16>,
+}
+
+impl Request for GetShippingRates {
+    const TYPE: &'static str = "shipping.rates";
+    const CAPABILITY: Capability = Capability::ShippingRates;
+    type Reply = ShippingRates;
+
+    fn read_reply(&self, reply: &Value) -> Read<ShippingRates> {
+        let options = Field::root(reply).get("options").list(50, |option, earlier: &[ShippingOption]| {
+            let price = option.get("price").money_in(self.purchase.currency_code)?;
+            if price.minor() > MAX_PRICE {
+                return Err(option.get("price").get("amount").invalid("is too large"));
+            }
+            let min_days = days(&option.get("minDays"), 0)?;
+            Ok(ShippingOption {
+                id: option.get("id").unique_text(100, earlier.iter().map(|it| &it.id))?,
+                name: option.get("name").text(100)?,
+                price,
+                description: option.get("description").remark()?,
+                min_days,
+                max_days: days(&option.get("maxDays"), min_days.unwrap_or(0))?,
+            })
+        })?;
+        Ok(ShippingRates { options })
+    }
+}
+
+fn days(field: &Field<'_>, min: u16) -> Read<Option<u16>> {
+    let days = field.value.as_u64().and_then(|days| u16::try_from(days).ok()).filter(|days| (min..=365).contains(days));
+    field.optional(|field| days.ok_or_else(|| field.invalid(&format!("must be a whole number from {min} to 365"))))
+}

@@ -1,0 +1,126 @@
+use std::collections::BTreeMap;
+
+use events::{Currency, Language, Money, PaymentId};
+use serde_json::json;
+
+use super::*;
+
+fn five() -> Money {
+    Money::parse("5", Currency::EUR).unwrap()
+}
+
+fn purchase() -> Purchase {
+    let line = |id: &str| Line {
+        id: id.to_owned(),
+        product_id: None,
+        sku: None,
+        name: "Tea".to_owned(),
+        quantity: 1,
+        unit_price: five(),
+        total: five(),
+        weight_grams: 0,
+        requires_shipping: true,
+        tax_class: None,
+        metadata: BTreeMap::new(),
+    };
+    Purchase {
+        source: Source::Cart,
+        currency_code: Currency::EUR,
+        language: Language::default(),
+        prices_include_tax: false,
+        lines: vec![line("1"), line("2")],
+        subtotal: five(),
+        discount_codes: Vec::new(),
+        shipping_address: Address::default(),
+        billing_address: None,
+        customer: None,
+        metadata: BTreeMap::new(),
+    }
+}
+
+/// Puts each value at its path in a valid reply, and expects an error that names this path.
+fn assert_refuses<R: Request>(request: &R, valid: &Value, cases: &[(&str, Value)]) {
+    assert_eq!(request.read_reply(valid).err(), None);
+    for (field, value) in cases {
+        let mut reply = valid.clone();
+        *reply.pointer_mut(&format!("/{}", field.replace(['.', '['], "/").replace(']', ""))).unwrap() = value.clone();
+        let error = request.read_reply(&reply).err().unwrap_or_else(|| panic!("{field} may be {value}"));
+        assert_eq!(error.field, *field, "{error}");
+        assert!(!error.rule.contains("Ada"), "{error}");
+    }
+}
+
+#[test]
+fn only_an_empty_list_of_errors_allows_a_checkout() {
+    let request = ValidateCheckout { purchase: purchase(), shipping: None, payment_method: None, total: five() };
+    assert_eq!(request.read_reply(&json!({"errors": [], "extra": 1})), Ok(Validation { errors: Vec::new() }));
+    for reply in [json!({}), json!([]), json!(null), json!("ok")] {
+        assert_eq!(request.read_reply(&reply).unwrap_err().to_string(), "errors is required");
+    }
+    let cases = [json!(" "), json!("Ada\0"), json!("Ada".repeat(200))].map(|text| ("errors[0].message", text));
+    assert_refuses(&request, &json!({"errors": [{"message": "No"}]}), &cases);
+}
+
+#[test]
+fn a_rate_needs_its_own_id_and_an_exact_price_in_the_carts_currency() {
+    let price = json!({"amount": "4.9", "currencyCode": "EUR"});
+    let option = |id: &str| json!({"id": id, "name": "Bike", "price": price, "minDays": 2, "maxDays": 3});
+    let amounts = [json!(null), json!(4.9), json!("-1"), json!("4.999"), json!("Ada"), json!("999999999")];
+    let mut cases = amounts.map(|amount| ("options[0].price.amount", amount)).to_vec();
+    cases.extend([
+        ("options[0].price.currencyCode", json!("USD")),
+        ("options[1].id", json!("a")),
+        ("options[1].maxDays", json!(1)),
+        ("options", json!(vec![0; 51])),
+    ]);
+    assert_refuses(&GetShippingRates { purchase: purchase() }, &json!({"options": [option("a"), option("b")]}), &cases);
+}
+
+#[test]
+fn a_missing_tax_rate_is_never_read_as_zero() {
+    let shipping = Some(Shipping { name: None, option_id: None, pickup: false, price: five() });
+    let request = GetTaxRates { purchase: purchase(), shipping };
+    let rate = json!({"name": "VAT", "percent": "60"});
+    let valid = json!({"lines": [{"id": "2", "rates": [rate]}, {"id": "1", "rates": []}], "shipping": {"rates": []}});
+    assert_eq!(request.read_reply(&valid).unwrap().lines[1].rates[0].percent.millionths(), 600_000);
+    let cases = [
+        ("lines", json!([{"id": "1", "rates": []}])),
+        ("lines[1].id", json!("2")),
+        ("lines[1].rates", json!(null)),
+        ("lines[1].rates", json!([rate, rate])),
+        ("lines[0].rates[0].percent", json!("-1")),
+        ("shipping.rates", json!(null)),
+    ];
+    assert_refuses(&request, &valid, &cases);
+}
+
+#[test]
+fn a_payment_must_be_the_requested_one_in_the_requested_mode() {
+    let request = GetPayment { key: PaymentId::new(), test: false, amount: five(), reference: "p1".to_owned() };
+    let amount = json!({"amount": "5.00", "currencyCode": "EUR"});
+    assert_eq!(json!(request)["amount"], amount);
+    let refunds = ["r1", "r2"].map(|id| json!({"reference": id, "amount": amount, "status": "pending"}));
+    let paid = json!({"status": "paid", "reference": "p1", "test": false, "amount": amount, "refunds": refunds});
+    let cases = [
+        ("status", json!("ok")),
+        ("reference", json!("p2")),
+        ("test", json!(true)),
+        ("test", json!(null)),
+        ("amount.amount", json!(null)),
+        ("refunds[1].reference", json!("r1")),
+    ];
+    assert_refuses(&request, &paid, &cases);
+    let open = json!({"status": "open", "reference": "p1", "test": false, "url": "https://pay.test/1"});
+    assert_refuses(&request, &open, &[("url", json!("javascript:void(0)")), ("url", json!("/pay"))]);
+}
+
+/// `./prost generate` runs this test with `UPDATE_SCHEMA` set, which writes the file.
+#[test]
+fn the_committed_document_is_up_to_date() {
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/apps-openapi.json");
+    if std::env::var_os("UPDATE_SCHEMA").is_some() {
+        std::fs::write(path, openapi()).unwrap();
+    }
+    let is_current = std::fs::read_to_string(path).is_ok_and(|committed| committed == openapi());
+    assert!(is_current, "docs/apps-openapi.json is out of date; run ./prost generate");
+}

@@ -1,0 +1,9 @@
+DROP TABLE app_calls, apps;
+DELETE FROM operator_acts WHERE action LIKE 'app.%';
+ALTER TABLE operator_acts
+    DROP CONSTRAINT operator_acts_action_check,
+    ADD CONSTRAINT operator_acts_action_check CHECK (action IN ('dead_letter.replay', 'dead_letter.discard',
+        'outbox.retry', 'outbox.discard', 'saga.retry', 'payment.refund', 'payment.take_back',
+        'payment.resend_refund', 'payment.abandon_refund', 'payment.mark_paid',
+        'gift_card.create', 'gift_card.update', 'gift_card.reveal',
+        'connection.save', 'connection.remove', 'payment.mark_as_test')) NOT VALID;
