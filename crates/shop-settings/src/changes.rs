@@ -74,6 +74,11 @@ pub struct ShopChanges {
     #[garde(range(min = 1, max = 100))]
     #[schema(minimum = 1, maximum = 100)]
     pub max_open_orders: Option<u32>,
+    /// The lowest subtotal that checkout accepts: more than 0, in the shop's currency. Null removes the minimum.
+    #[serde(default, deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    #[schema(value_type = Option<Money>)]
+    pub minimum_order_value: Option<Option<Money>>,
     /// Staff addresses that get an email for each new order and withdrawal.
     #[garde(length(max = 10), inner(inner(custom(rules::filled), custom(rules::email))))]
     #[schema(max_items = 10, max_length = 254)]

@@ -52,6 +52,9 @@ pub struct Shop {
     pub stripe_dashboard_methods: bool,
     /// Maximum number of a shopper's orders that wait for a hosted payment or a bank transfer.
     pub max_open_orders: u32,
+    /// The lowest subtotal, after discounts, that checkout accepts. It is converted for carts in other currencies.
+    #[serde(skip_serializing_if = "is_default")]
+    pub minimum_order_value: Option<Money>,
     /// Staff addresses that get an email for each new order and withdrawal.
     pub notification_emails: Vec<String>,
     /// Stock level at or below which the console lists a variant as low.
@@ -109,6 +112,7 @@ impl Default for Shop {
             pay_at_pickup: false,
             stripe_dashboard_methods: false,
             max_open_orders: 5,
+            minimum_order_value: None,
             notification_emails: Vec::new(),
             low_stock_threshold: 5,
             backorder_days: None,
@@ -287,7 +291,7 @@ pub struct CashOnDelivery {
     pub enabled: bool,
     /// ISO 3166-1 alpha-2 codes of the countries where it is offered; empty for all.
     pub country_codes: Vec<String>,
-    /// The highest order total. If it is set, orders in other currencies cannot use the method.
+    /// The highest order total. It is converted for orders in other currencies.
     pub max_total: Option<Money>,
 }
 

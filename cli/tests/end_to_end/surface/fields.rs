@@ -78,6 +78,7 @@ pub const OWNED_TYPES: &[&str] = &[
     "BankTransferInstructions",
     "Cart",
     "CartDiscountCode",
+    "BelowMinimum",
     "CartItem",
     "ChargedLine",
     "Charges",

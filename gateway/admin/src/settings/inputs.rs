@@ -60,6 +60,8 @@ pub struct UpdateShopInput {
     invoices: Option<InvoiceSettingsInput>,
     /// The maximum number of a shopper's orders that wait for a hosted payment or a bank transfer, 1 to 100.
     max_open_orders: Option<i32>,
+    /// The lowest `Cart.subtotal` that checkout accepts: above 0, in the shop's currency. Null removes the minimum.
+    minimum_order_value: MaybeUndefined<MoneyInput>,
     /// The stock level at or below which the console lists a variant as low, 0 to 1,000,000.
     low_stock_threshold: Option<i32>,
     /// The estimated number of days until a backorder ships, 1 to 360.
@@ -186,6 +188,7 @@ impl UpdateShopInput {
     /// Converts the input. The cart service checks the values.
     pub fn changes(self) -> Result<ShopChanges, Error> {
         let currency = self.currency.map(|code| code.parse::<events::Currency>()).transpose();
+        let minimum = self.minimum_order_value.map_value(|value| value.money("minimum_order_value")).transpose()?;
         Ok(ShopChanges {
             expected_revision: self.expected_revision.map(i64::from),
             name: self.name,
@@ -204,6 +207,7 @@ impl UpdateShopInput {
             pay_at_pickup: self.pay_at_pickup,
             stripe_dashboard_methods: self.stripe_dashboard_methods,
             max_open_orders: count("max_open_orders", self.max_open_orders)?,
+            minimum_order_value: minimum.into(),
             notification_emails: self.notification_emails,
             low_stock_threshold: count("low_stock_threshold", self.low_stock_threshold)?,
             backorder_days: count("backorder_days", self.backorder_days)?,

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use async_graphql::{Context, Enum, ID, InputObject, Object, Result};
+use async_graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
 use cart_client::markets::{MarketChoice, MarketsApi};
 use cart_client::metadata::{CartMetadataApi, CreateCart};
 use cart_client::quotes::CartPrice;
@@ -115,6 +115,13 @@ impl Cart {
         Ok(Money(self.price(ctx).await?.subtotal))
     }
 
+    /// Null unless `subtotal` is below the shop's minimum order value. Checkout then fails with BELOW_MINIMUM_ORDER.
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn below_minimum(&self, ctx: &Context<'_>) -> Result<Option<BelowMinimum>> {
+        let below = self.price(ctx).await?.below_minimum;
+        Ok(below.map(|it| BelowMinimum { minimum: Money(it.minimum), missing: Money(it.missing) }))
+    }
+
     /// The product and order discounts, in the order in which they apply. Shipping discounts are in `charges`.
     #[graphql(complexity = "5 + 2 * child_complexity")]
     async fn discounts(&self, ctx: &Context<'_>) -> Result<Vec<AppliedDiscount>> {
@@ -177,6 +184,15 @@ impl Cart {
         let price = scope.loaders.cart_price(&scope.caller, self.0.id).await.map_err(fault)?;
         price.ok_or_else(|| fault(Error::not_found("cart_not_found", "cart not found")))
     }
+}
+
+/// The gap between a cart's subtotal and the minimum order value.
+#[derive(SimpleObject)]
+struct BelowMinimum {
+    /// The minimum order value in the cart's currency.
+    minimum: Money,
+    /// The amount to add before checkout.
+    missing: Money,
 }
 
 /// A line item, with the id of its cart.

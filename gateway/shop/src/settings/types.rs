@@ -153,6 +153,11 @@ impl ShopType {
         self.0.max_open_orders
     }
 
+    /// The lowest `Cart.subtotal` that checkout accepts; null for no minimum. In other currencies it is converted.
+    async fn minimum_order_value(&self) -> Option<Money> {
+        self.0.minimum_order_value.map(Money)
+    }
+
     /// The stock level at or below which the console lists a variant as low.
     async fn low_stock_threshold(&self) -> u32 {
         self.0.low_stock_threshold

@@ -23,6 +23,18 @@ pub struct CartPrice {
     pub discount_codes: Vec<CodeStatus>,
     /// Whether any line is shipped; true for an empty cart.
     pub requires_shipping: bool,
+    /// Absent unless the subtotal is below the shop's minimum order value.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub below_minimum: Option<BelowMinimum>,
+}
+
+/// The gap between a cart's subtotal and the minimum order value.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct BelowMinimum {
+    /// The minimum order value in the cart's currency.
+    pub minimum: Money,
+    /// The amount to add before checkout.
+    pub missing: Money,
 }
 
 /// The effect of a discount code on its cart.

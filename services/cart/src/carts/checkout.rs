@@ -238,7 +238,9 @@ impl Begun<'_> {
         let discounts = self.ledger.offers(&stored.codes, Some(&request.customer), self.today).all_usable()?;
         let language = request.translation.as_ref().map(|translation| translation.language);
         let sources = Sources { shop: &self.shop, rules: self.rules, prices: request.prices.as_ref(), language };
-        let mut checkout = Pricer::new(stored, sources, &discounts).snapshot(request.user, request.input.clone())?;
+        let pricer = Pricer::new(stored, sources, &discounts);
+        pricer.check_minimum()?;
+        let mut checkout = pricer.snapshot(request.user, request.input.clone())?;
         checkout.network = request.network;
         if let Some(prices) = &request.prices {
             stored.check_offered(prices)?;

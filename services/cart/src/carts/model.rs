@@ -4,6 +4,7 @@ pub(crate) mod codes;
 mod lines;
 mod list_prices;
 pub(crate) mod metadata;
+mod minimum;
 mod payment;
 mod pricer;
 mod quote;

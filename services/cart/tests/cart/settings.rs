@@ -82,3 +82,19 @@ async fn cash_on_delivery_keeps_its_maximum_until_null_clears_it() {
         assert_eq!(save(invalid).await.unwrap_err().code, "validation_failed");
     }
 }
+
+#[tokio::test]
+async fn the_minimum_order_value_is_positive_and_in_the_shops_currency() {
+    let shop = Shop::open().await;
+    let admin = shop.someone(Role::Admin);
+    let settings = ShopSettings::new(shop.database.clone(), defaults("EUR"), CurrentShop::default());
+    let save = async |json: Value| settings.update_shop(&admin, changes(json)).await.map(|it| it.minimum_order_value);
+    let yen = events::Money::parse("3000", "JPY".parse().unwrap()).unwrap();
+    assert_eq!(save(json!({"minimum_order_value": eur("20")})).await.unwrap(), Some(eur("20")));
+    for invalid in
+        [json!({"minimum_order_value": eur("0")}), json!({"minimum_order_value": yen}), json!({"currency": "JPY"})]
+    {
+        assert_eq!(save(invalid).await.unwrap_err().fields[0].field, "minimum_order_value");
+    }
+    assert_eq!(save(json!({"currency": "JPY", "minimum_order_value": yen})).await.unwrap(), Some(yen));
+}

@@ -33,8 +33,11 @@ impl Stored {
             return Err(Error::conflict("settings_changed", "the settings have changed since they were read"));
         }
         let max_total = changes.cash_on_delivery.as_ref().and_then(|cash| cash.max_total);
-        if max_total.flatten().is_some_and(|max| max.minor() <= 0) {
-            return Err(Error::invalid("cash_on_delivery.max_total", "out_of_range", "must be more than 0"));
+        let (minimum, currency) = (changes.minimum_order_value, changes.currency);
+        for (field, amount) in [("cash_on_delivery.max_total", max_total), ("minimum_order_value", minimum)] {
+            if amount.flatten().is_some_and(|amount| amount.minor() <= 0) {
+                return Err(Error::invalid(field, "out_of_range", "must be more than 0"));
+            }
         }
         let of_seller = changes.seller.as_mut().and_then(|seller| seller.country_code.as_mut());
         let of_cash = changes.cash_on_delivery.as_mut().and_then(|cash| cash.country_codes.as_mut());
@@ -50,7 +53,15 @@ impl Stored {
         if max_total == Some(None) {
             next.settings["cash_on_delivery"]["max_total"] = Value::Null;
         }
+        if minimum == Some(None) {
+            next.settings["minimum_order_value"] = Value::Null;
+        }
         let shop = next.shop(defaults)?;
+        let is_foreign = shop.minimum_order_value.is_some_and(|minimum| minimum.currency() != shop.currency);
+        if is_foreign && (minimum.is_some() || currency.is_some()) {
+            let message = format!("the minimum order value must be in the shop's currency, {}", shop.currency);
+            return Err(Error::invalid("minimum_order_value", "invalid", message));
+        }
         // Invoices with reverse charge must state the seller's VAT ID.
         if shop.reverse_charge && VatId::of_seller(&shop).is_none() {
             let message = "reverse charge needs the seller's EU VAT ID, such as DE123456789";

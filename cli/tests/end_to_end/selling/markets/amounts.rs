@@ -18,6 +18,7 @@ async fn discounts_follow_the_catalogue_and_amounts_follow_the_currency() {
     let swiss = admin.signed_in(Role::User).with_header("prost-country", "CH");
     let tea = admin.create_product("Tea", "20.00", 100).await;
     discounts_and_limits_convert(&admin, &swiss, &tea).await;
+    the_minimum_order_value_converts_and_counts_discounts(&admin, &swiss, &tea).await;
     refunds_return_a_gift_cards_debit_at_its_rate(&admin, &swiss, &tea).await;
 
     create_list(&admin, "GBP", json!({})).await;
@@ -105,6 +106,21 @@ async fn discounts_and_limits_convert(admin: &Client, swiss: &Client, tea: &str)
     let input = json!({"cartId": cart["id"], "paymentMethod": "cash_on_delivery", "shippingAddress": address_in("CH")});
     assert!(swiss.try_mutate("Checkout", "", input.clone()).await.expect_err("too high").contains("up to 880.00 CHF"));
     assert_eq!(enter(swiss, &cart, "TEN").await, "880.00 CHF");
+    swiss.mutate("Checkout", "", input).await;
+}
+
+async fn the_minimum_order_value_converts_and_counts_discounts(admin: &Client, swiss: &Client, tea: &str) {
+    admin.mutate("UpdateShop", "", json!({"minimumOrderValue": eur("40")})).await;
+    let cart = add(swiss, &Value::Null, tea, 2).await;
+    let query = format!("cart(id: {}) {{ belowMinimum {{ minimum {MONEY} missing {MONEY} }} }}", cart["id"]);
+    assert_eq!(get(swiss, &query).await["belowMinimum"], Value::Null);
+    assert_eq!(enter(swiss, &cart, "TEN").await, "330.00 CHF");
+    let below = get(swiss, &query).await["belowMinimum"].take();
+    assert_eq!([shown(&below["minimum"]), shown(&below["missing"])], ["440.00 CHF", "110.00 CHF"]);
+    let input = json!({"cartId": cart["id"], "paymentMethod": "cash_on_delivery", "shippingAddress": address_in("CH")});
+    let refusal = swiss.try_mutate("Checkout", "", input.clone()).await.expect_err("too low");
+    assert!(refusal.contains("BELOW_MINIMUM_ORDER") && refusal.contains("110.00 CHF"), "{refusal}");
+    admin.mutate("UpdateShop", "", json!({"minimumOrderValue": null})).await;
     swiss.mutate("Checkout", "", input).await;
 }
 

@@ -62,6 +62,7 @@ pub fn cart_price(pricer: &Pricer<'_>, offers: &Offers<'_>) -> Result<CartPrice,
         discounts: priced.breakdown.discounts,
         discount_codes,
         requires_shipping,
+        below_minimum: pricer.below_minimum()?,
     })
 }
 

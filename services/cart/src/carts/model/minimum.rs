@@ -1,0 +1,28 @@
+//! The minimum order value. It applies to shoppers' carts, and not to drafts and edits.
+
+use cart_client::quotes::BelowMinimum;
+use service::Error;
+
+use super::Pricer;
+
+impl Pricer<'_> {
+    /// Compares the minimum with the subtotal that the cart shows, so that neither added tax nor reverse charge changes
+    /// the result at checkout. A currency without an exchange rate has no minimum.
+    pub fn below_minimum(&self) -> Result<Option<BelowMinimum>, Error> {
+        let tariff = self.tariff();
+        let minimum = tariff.shop.minimum_order_value.and_then(|it| tariff.rates.convert(it, tariff.currency));
+        let Some(minimum) = minimum.filter(|_| self.cart().order_id.is_none()) else { return Ok(None) };
+        let subtotal = self.goods()?.breakdown.subtotal;
+        if subtotal.minor() >= minimum.minor() {
+            return Ok(None);
+        }
+        Ok(Some(BelowMinimum { minimum, missing: minimum.minus(subtotal).map_err(Error::internal)? }))
+    }
+
+    /// Errors: 409 `below_minimum_order`.
+    pub fn check_minimum(&self) -> Result<(), Error> {
+        let Some(BelowMinimum { minimum, missing }) = self.below_minimum()? else { return Ok(()) };
+        let message = format!("the minimum order value is {minimum}; add items worth {missing}");
+        Err(Error::conflict("below_minimum_order", message))
+    }
+}
