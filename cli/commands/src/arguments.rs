@@ -5,9 +5,9 @@ use std::path::PathBuf;
 use clap::{Parser, Subcommand};
 
 use crate::{
-    analytics, backup, bench, broker, completions, customers, dlq, doctor, erase, export, images, import, install,
-    invocation, mail, migrate, numbers, outbox, probe, psql, reset, restore, saga, secrets, serve, status, up, users,
-    webhooks,
+    analytics, apps, backup, bench, broker, completions, customers, dlq, doctor, erase, export, images, import,
+    install, invocation, mail, migrate, numbers, outbox, probe, psql, reset, restore, saga, secrets, serve, status, up,
+    users, webhooks,
 };
 
 /// Help for the commands that the `./prost` script handles without this binary.
@@ -78,6 +78,9 @@ pub enum Command {
     /// Disable all webhooks, e.g. in a restored copy
     #[command(subcommand)]
     Webhooks(webhooks::Action),
+    /// Check an app against the protocol
+    #[command(subcommand)]
+    Apps(apps::Action),
     /// Check the encryption of stored secrets, or rotate their key
     Secrets(secrets::Options),
     /// Inspect, replay or discard dead letters: messages that a service could not handle

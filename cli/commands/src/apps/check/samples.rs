@@ -1,0 +1,145 @@
+//! Sample requests. A sparse one has null in every optional field.
+
+use std::collections::BTreeMap;
+
+use apps::protocol::{
+    Address, CreatePayment, Customer, GetTaxRates, Line, Purchase, Shipping, Source, ValidateCheckout,
+};
+use chrono::{TimeDelta, Utc};
+use events::{Currency, Language, Money, OrderId, PaymentId, ProductId, UserId};
+
+/// The amount of every sample payment, in minor units.
+pub const PAYMENT_MINOR: u16 = 5000;
+const EMAIL: &str = "ada@example.com";
+
+/// Builds the requests.
+pub struct Samples {
+    /// The currency of all amounts.
+    pub currency: Currency,
+    /// The origin of the return and callback URLs.
+    pub shop_url: String,
+}
+
+impl Samples {
+    /// Returns an amount in the samples' currency.
+    pub fn money(&self, minor: u16) -> Money {
+        Money::from_minor(minor.into(), self.currency).expect("every u16 is a valid amount")
+    }
+
+    /// A customer's cart with two lines.
+    pub fn purchase(&self) -> Purchase {
+        let product = |id: &str, sku: &str, name: &str| Line {
+            id: id.to_owned(),
+            product_id: Some(ProductId::new()),
+            sku: Some(sku.to_owned()),
+            name: name.to_owned(),
+            weight_grams: 400,
+            ..self.custom_line()
+        };
+        let tea = Line { tax_class: Some("reduced-rate".to_owned()), ..product("1", "TEA-100", "Sencha 煎茶") };
+        Purchase {
+            source: Source::Cart,
+            lines: vec![tea, product("2", "MUG-1", "Mug")],
+            subtotal: self.money(4000),
+            shipping_address: address(),
+            billing_address: Some(address()),
+            customer: Some(Customer { id: Some(UserId::new()), email: Some(EMAIL.to_owned()), vat_id: None }),
+            ..self.sparse_purchase()
+        }
+    }
+
+    /// A draft with one custom line, of whose address only the country is known.
+    pub fn sparse_purchase(&self) -> Purchase {
+        Purchase {
+            source: Source::Draft,
+            currency_code: self.currency,
+            language: Language::English,
+            prices_include_tax: true,
+            lines: vec![self.custom_line()],
+            subtotal: self.money(2000),
+            discount_codes: Vec::new(),
+            shipping_address: Address { country_code: "DE".to_owned(), ..Address::default() },
+            billing_address: None,
+            customer: None,
+            metadata: BTreeMap::new(),
+        }
+    }
+
+    /// `checkout.validate` for the cart.
+    pub fn validation(&self) -> ValidateCheckout {
+        let (shipping, payment_method) = (Some(self.shipping()), Some("hosted".to_owned()));
+        ValidateCheckout { purchase: self.purchase(), shipping, payment_method, total: self.money(4500) }
+    }
+
+    /// `checkout.validate` for the draft.
+    pub fn sparse_validation(&self) -> ValidateCheckout {
+        ValidateCheckout {
+            purchase: self.sparse_purchase(),
+            shipping: None,
+            payment_method: None,
+            total: self.money(2000),
+        }
+    }
+
+    /// `tax.rates` for the cart.
+    pub fn tax(&self) -> GetTaxRates {
+        GetTaxRates { purchase: self.purchase(), shipping: Some(self.shipping()) }
+    }
+
+    /// `tax.rates` for the draft.
+    pub fn sparse_tax(&self) -> GetTaxRates {
+        GetTaxRates { purchase: self.sparse_purchase(), shipping: None }
+    }
+
+    /// A test payment with a new key.
+    pub fn payment(&self) -> CreatePayment {
+        let key = PaymentId::new();
+        CreatePayment {
+            key,
+            test: true,
+            amount: self.money(PAYMENT_MINOR),
+            order_id: OrderId::new(),
+            order_number: Some("P-100001".to_owned()),
+            description: "prost apps check".to_owned(),
+            email: Some(EMAIL.to_owned()),
+            language: Some("en".to_owned()),
+            shipping_address: Some(address()),
+            return_url: format!("{}/return", self.shop_url),
+            cancel_url: format!("{}/cancel", self.shop_url),
+            callback_url: format!("{}/webhooks/apps/{key}", self.shop_url),
+            expires_at: Utc::now() + TimeDelta::hours(1),
+        }
+    }
+
+    fn custom_line(&self) -> Line {
+        Line {
+            id: "1".to_owned(),
+            product_id: None,
+            sku: None,
+            name: "Gift box".to_owned(),
+            quantity: 2,
+            unit_price: self.money(1000),
+            total: self.money(2000),
+            weight_grams: 0,
+            requires_shipping: true,
+            tax_class: None,
+            metadata: BTreeMap::new(),
+        }
+    }
+
+    fn shipping(&self) -> Shipping {
+        Shipping { name: Some("Standard".to_owned()), option_id: None, pickup: false, price: self.money(500) }
+    }
+}
+
+/// The city is not ASCII, which catches an app that verifies the signature of re-encoded JSON.
+fn address() -> Address {
+    Address {
+        country_code: "DE".to_owned(),
+        full_name: Some("Ada Ohm".to_owned()),
+        line1: Some("Am Hof 1".to_owned()),
+        city: Some("Köln".to_owned()),
+        postal_code: Some("50667".to_owned()),
+        ..Address::default()
+    }
+}

@@ -1,0 +1,205 @@
+//! The check against a payment and tax app with one defect at a time.
+
+use std::sync::{Arc, Mutex};
+
+use axum::http::{HeaderMap, StatusCode};
+use serde_json::{Value, json};
+
+use super::*;
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+enum Quirk {
+    AcceptsAnySignature,
+    AcceptsOldSignatures,
+    ReadsOneSignature,
+    HasAnotherSecret,
+    NeedsPostalCode,
+    OmitsShippingTax,
+    IsLive,
+    CreatesTwice,
+    KeysByOrder,
+    FailsUnknownVoid,
+    ForgetsVoid,
+    VoidsPaid,
+    RefundsTwice,
+    EchoesRefundKey,
+    ListsNoKeys,
+    IsNeverPaid,
+}
+use Quirk::*;
+
+struct App {
+    quirks: &'static [Quirk],
+    secret: Token,
+    /// Each payment's key and status. Its reference is its index.
+    payments: Vec<(Value, &'static str)>,
+    refunds: Vec<Value>,
+}
+
+impl App {
+    fn has(&self, quirk: Quirk) -> bool {
+        self.quirks.contains(&quirk)
+    }
+
+    fn verifies(&self, headers: &HeaderMap, body: &str) -> bool {
+        let header = |name: &str| headers.get(name).map_or("", |value| value.to_str().unwrap());
+        let at: i64 = header("webhook-timestamp").parse().unwrap();
+        let secret = if self.has(HasAnotherSecret) { signature::new_secret() } else { self.secret.clone() };
+        let expected = signature::signatures(&[secret], header("webhook-id"), at, body).unwrap();
+        let mut given = header("webhook-signature").split(' ').take(if self.has(ReadsOneSignature) { 1 } else { 2 });
+        let is_recent = chrono::Utc::now().timestamp() - at < 300 || self.has(AcceptsOldSignatures);
+        self.has(AcceptsAnySignature) || (is_recent && given.any(|it| it == expected))
+    }
+
+    fn reply(&mut self, headers: &HeaderMap, body: &str) -> Result<Value, StatusCode> {
+        if !self.verifies(headers, body) {
+            return Err(StatusCode::UNAUTHORIZED);
+        }
+        let request: Value = serde_json::from_str(body).unwrap();
+        let data = &request["data"];
+        let index = data["reference"].as_str().map(|it| it.parse::<usize>().unwrap());
+        Ok(match (request["type"].as_str().unwrap(), index) {
+            ("tax.rates", _) if self.has(NeedsPostalCode) && data["shippingAddress"]["postalCode"].is_null() => {
+                return Err(StatusCode::INTERNAL_SERVER_ERROR);
+            }
+            ("tax.rates", _) => {
+                let lines = data["lines"].as_array().unwrap().iter().map(|line| json!({"id": line["id"], "rates": []}));
+                let shipping = (!self.has(OmitsShippingTax)).then(|| json!({"rates": []}));
+                json!({"lines": lines.collect::<Vec<_>>(), "shipping": shipping})
+            }
+            ("payment.create", _) => self.create(data),
+            ("payment.get", Some(index)) => self.end(index, if self.has(IsNeverPaid) { "open" } else { "paid" }, data),
+            ("payment.void", None) if self.has(FailsUnknownVoid) => return Err(StatusCode::NOT_FOUND),
+            ("payment.void", None) => json!({"status": "voided"}),
+            ("payment.void", Some(index)) => {
+                let state = self.end(index, if self.has(ForgetsVoid) { "open" } else { "voided" }, data);
+                if self.has(ForgetsVoid) || self.has(VoidsPaid) { json!({"status": "voided"}) } else { state }
+            }
+            ("payment.refund", _) => self.refund(data),
+            _ => return Err(StatusCode::BAD_REQUEST),
+        })
+    }
+
+    fn create(&mut self, data: &Value) -> Value {
+        let key = &data[if self.has(KeysByOrder) { "orderId" } else { "key" }];
+        let known = self.payments.iter().position(|(it, _)| it == key).filter(|_| !self.has(CreatesTwice));
+        let index = known.unwrap_or_else(|| {
+            self.payments.push((key.clone(), "open"));
+            self.payments.len() - 1
+        });
+        json!({"status": "open", "reference": index.to_string(), "test": !self.has(IsLive), "url": data["returnUrl"]})
+    }
+
+    /// Gives an open payment this status, and returns its state.
+    fn end(&mut self, index: usize, status: &'static str, data: &Value) -> Value {
+        if self.payments[index].1 == "open" {
+            self.payments[index].1 = status;
+        }
+        let mut refunds = self.refunds.clone();
+        if self.has(ListsNoKeys) {
+            refunds.iter_mut().for_each(|refund| refund["key"] = Value::Null);
+        }
+        let (status, reference) = (self.payments[index].1, index.to_string());
+        json!({"status": status, "reference": reference, "test": true, "amount": data["amount"], "refunds": refunds})
+    }
+
+    fn refund(&mut self, data: &Value) -> Value {
+        if let Some(known) = self.refunds.iter().find(|it| it["key"] == data["key"] && !self.has(RefundsTwice)) {
+            return known.clone();
+        }
+        let minor = |it: &Value| it["amount"]["amount"].as_str().unwrap().replace('.', "").parse::<u16>().unwrap();
+        if self.refunds.iter().chain([data]).map(minor).sum::<u16>() > samples::PAYMENT_MINOR {
+            return json!({"status": "failed"});
+        }
+        let reference =
+            if self.has(EchoesRefundKey) { data["key"].clone() } else { self.refunds.len().to_string().into() };
+        let refund =
+            json!({"status": "succeeded", "reference": reference, "key": data["key"], "amount": data["amount"]});
+        self.refunds.push(refund.clone());
+        refund
+    }
+}
+
+/// Starts an app, and returns the options that check it.
+async fn start(quirks: &'static [Quirk]) -> Options {
+    // An error means that another test has installed it.
+    drop(rustls::crypto::ring::default_provider().install_default());
+    let secret = signature::new_secret();
+    let app = Arc::new(Mutex::new(App { quirks, secret: secret.clone(), payments: Vec::new(), refunds: Vec::new() }));
+    let router = axum::Router::new().fallback(move |headers: HeaderMap, body: String| {
+        std::future::ready(app.lock().unwrap().reply(&headers, &body).map(axum::Json))
+    });
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let url = format!("http://{}/", listener.local_addr().unwrap());
+    tokio::spawn(axum::serve(listener, router).into_future());
+    Options {
+        url,
+        secret: Some(secret.reveal().to_owned()),
+        capabilities: Vec::new(),
+        currency: Currency::EUR,
+        wait_s: 0,
+    }
+}
+
+/// Returns the output, as an error if the command fails.
+async fn output(options: Options) -> Result<String, String> {
+    let report = check(&options).await.map_err(|error| error.to_string())?;
+    let text = report.render(Paint::none());
+    report.verdict().map_err(|error| format!("{text}{error}"))?;
+    Ok(text)
+}
+
+#[tokio::test]
+async fn a_correct_app_passes_in_any_currency() {
+    for code in ["EUR", "JPY", "KWD"] {
+        let text = output(Options { currency: code.parse().unwrap(), ..start(&[]).await }).await.unwrap();
+        assert!(
+            text.contains("SHIPPING_RATES: skipped") && text.ends_with("15 passed, 0 failed, 0 not checked\n"),
+            "{text}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn each_defect_fails_with_its_cause() {
+    let cases: [(&[Quirk], &str); 16] = [
+        (&[AcceptsAnySignature], "with no signature must get a 4xx status"),
+        (&[AcceptsOldSignatures], "an hour old must get a 4xx status"),
+        (&[ReadsOneSignature], "with two signatures"),
+        (&[HasAnotherSecret], "the app refused every request"),
+        (&[NeedsPostalCode], "FAILED  Replies if the optional fields are null"),
+        (&[OmitsShippingTax], "invalid reply: shipping"),
+        (&[IsLive], "test must be true"),
+        (&[CreatesTwice], "one key created two payments"),
+        (&[KeysByOrder], "two keys share the payment"),
+        (&[FailsUnknownVoid], "payment.void: the app replied with status 404"),
+        (&[ForgetsVoid], "then voided, and payment.get replied paid"),
+        (&[VoidsPaid], "a paid payment must stay paid"),
+        (&[RefundsTwice], "one key was refunded twice"),
+        (&[RefundsTwice, IsNeverPaid], "one key was refunded twice"),
+        (&[RefundsTwice, EchoesRefundKey], "a part may have been refunded twice"),
+        (&[ListsNoKeys], "payment.get does not list"),
+    ];
+    for (quirks, cause) in cases {
+        let result = output(start(quirks).await).await;
+        assert!(result.as_ref().is_err_and(|text| text.contains(cause)), "{quirks:?}: {result:?}");
+    }
+}
+
+#[tokio::test]
+async fn refunds_of_an_unpaid_payment_do_not_count_as_passed() {
+    let text = output(start(&[IsNeverPaid]).await).await.unwrap();
+    assert!(text.contains("NOT CHECKED  Refunds once per key"), "{text}");
+}
+
+#[tokio::test]
+async fn a_named_capability_is_required_and_the_others_are_left_out() {
+    let text = output(Options { capabilities: vec![Capability::ShippingRates], ..start(&[]).await }).await.unwrap_err();
+    assert!(text.contains("FAILED  Replies to shipping.rates") && !text.contains("PAYMENT"), "{text}");
+}
+
+#[tokio::test]
+async fn a_malformed_secret_is_refused_without_being_printed() {
+    let text = output(Options { secret: Some("hunter2".to_owned()), ..start(&[]).await }).await.unwrap_err();
+    assert_eq!(text, "the secret must be whsec_ followed by Base64");
+}
