@@ -78,7 +78,7 @@ pub enum Command {
     /// Disable all webhooks, e.g. in a restored copy
     #[command(subcommand)]
     Webhooks(webhooks::Action),
-    /// Check an app against the protocol
+    /// Check an app against the protocol, or disconnect the apps of a restored copy
     #[command(subcommand)]
     Apps(apps::Action),
     /// Check the encryption of stored secrets, or rotate their key

@@ -99,7 +99,7 @@ async fn run(mut folder: DataFolder, arguments: Arguments, web: WebFiles) -> Res
         Command::Erase(options) => Box::pin(erase::run(folder, options)).await,
         Command::Numbers(options) => Box::pin(numbers::run(folder, options)).await,
         Command::Webhooks(action) => Box::pin(webhooks::run(folder, action)).await,
-        Command::Apps(action) => Box::pin(apps::run(action)).await,
+        Command::Apps(action) => Box::pin(apps::run(folder, action)).await,
         Command::Dlq(options) => dlq::run(folder, options).await,
         Command::Saga(options) => saga::run(folder, options).await,
         Command::Outbox(options) => outbox::run(folder, options).await,

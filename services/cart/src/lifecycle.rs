@@ -50,5 +50,8 @@ const ERASED_USES: Keep = Keep {
         SELECT format('Discount uses that stay erased: %s', count(*)) FROM erased HAVING count(*) > 0",
 };
 
+/// Makes running processes reload the pricing rules and apps.
+pub const REVISE_RULES: &str = "UPDATE destination_revisions SET revision = gen_random_uuid()";
+
 /// Erases the hash of the email address from the redemptions of the user `$1`.
 pub const ERASE_REDEMPTIONS: &str = "UPDATE redemptions SET email_hash = '' WHERE user_id = $1";

@@ -273,12 +273,15 @@ async fn recovery_commands_work(shop: &Shop) {
 
     let (owner, analytics) = (shop.database.owner().await, connect(shop.analytics_url()).await);
     analytics.batch_execute("UPDATE webhooks SET enabled = true").await.expect("enable the webhook");
+    let app = serde_json::json!({"name": "Rates", "url": "http://127.0.0.1:0", "capabilities": ["SHIPPING_RATES"]});
+    shop.client().signed_in(Role::Admin).mutate("CreateApp", "", app).await;
     let spoil = "UPDATE orders.customers SET order_count = 999 WHERE account_id IS NOT NULL RETURNING id";
     eventually(SOON, || async { owner.query(spoil, &[]).await.expect("update").pop().ok_or("no customer".to_owned()) })
         .await;
     for (command, database, rows) in [
         (&["customers", "rebuild"][..], &owner, "orders.customers WHERE order_count = 999"),
         (&["webhooks", "disable", "--yes"], &analytics, "webhooks WHERE enabled"),
+        (&["apps", "disconnect", "--yes"], &owner, "cart.apps WHERE NOT deleted"),
         (&["users", "end-sessions", "--yes"], &owner, "users.refresh_tokens WHERE revoked_at IS NULL"),
     ] {
         let count = format!("SELECT count(*) FROM {rows}");
