@@ -299,6 +299,7 @@ impl Gateway {
             current_shop: self.config.shop.clone(),
             live: self.live.clone(),
             visitors: self.visitors.clone(),
+            payment_offer: self.payment_offer.clone(),
             health: self.config.health.clone(),
             loaders: Loaders::new(self.clients.clone(), meter.clone()),
             field_scopes: Mutex::default(),

@@ -31,6 +31,7 @@ pub use gateway_core::live::{TapSource, tap_source};
 pub use gateway_core::meter::{MAX_COMPLEXITY, ResponseLimits};
 use gateway_core::visitors::Visitors;
 pub use gateway_schema::sdl;
+use gateway_shop::payment_offer::OfferCache;
 pub use gateway_shop::settings::demo::{Demo, DemoLogin, SendPoison};
 use gateway_site::PageCache;
 pub use gateway_site::{WebFile, WebFiles};
@@ -117,6 +118,7 @@ pub struct Gateway {
     live: LiveOrders,
     gate: Gate,
     visitors: Arc<Visitors>,
+    payment_offer: Arc<OfferCache>,
     pages: Arc<PageCache>,
     book_downloads: Arc<Semaphore>,
     places: ConcurrencyLimiter,
@@ -131,6 +133,7 @@ impl Gateway {
             key_exchange: KeyExchange::new(clients.users.clone(), config.keys.clone()),
             gate: Gate { shop: config.shop.clone(), settings: clients.settings.clone(), keys: config.keys.clone() },
             visitors: Visitors::start(clients.analytics.clone(), config.keys.clone(), &shutdown),
+            payment_offer: Arc::default(),
             pages: Arc::new(PageCache::new(config.response_cache_max_age)),
             clients: Arc::new(clients),
             executor: Executor::new(&config),

@@ -29,6 +29,7 @@ pub fn router() -> Router<Arc<Gateway>> {
         .route("/imports/{id}/chunks/{number}", put(uploads::upload_chunk))
         .route("/tax-rate-imports", post(uploads::import_file))
         .route("/test-payments/{token}", get(test_payments::show).post(test_payments::submit))
+        .route("/webhooks/apps/{id}", post(payment_webhooks::app))
         .route("/webhooks/paypal", post(payment_webhooks::paypal))
         .route("/webhooks/stripe", post(payment_webhooks::stripe))
 }

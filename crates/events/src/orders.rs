@@ -67,7 +67,8 @@ pub struct PaymentRequested {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(examples("ada@example.com"))]
     pub email: Option<String>,
-    /// The shipping address, for the provider's seller protection. Only set for a PayPal order that is shipped.
+    /// The shipping address, for the provider's seller protection. Only set for a shipped order that is paid with PayPal
+    /// or an app.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shipping_address: Option<Box<Address>>,
     /// Language of the payment page. Only set for a hosted payment.

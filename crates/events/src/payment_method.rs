@@ -41,9 +41,19 @@ pub fn has_page(method: &str) -> bool {
     matches!(method, HOSTED | PAYPAL) || app_of(method).is_some()
 }
 
-/// Returns whether the method's provider is sent the shipping address and the tracking numbers.
+/// Returns whether the method selects a provider of its own, instead of the provider of card payments.
+pub fn names_provider(method: &str) -> bool {
+    has_page(method) && method != HOSTED
+}
+
+/// Returns the brand under which shoppers know a built-in method, if it has one.
+pub fn brand(method: &str) -> Option<&'static str> {
+    (method == PAYPAL).then_some("PayPal")
+}
+
+/// Returns whether the method's provider may offer seller protection, for which it is sent the shipping address.
 pub fn protects_sellers(method: &str) -> bool {
-    method == PAYPAL
+    names_provider(method)
 }
 
 /// Returns whether the order is confirmed before it is paid.

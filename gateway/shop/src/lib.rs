@@ -11,6 +11,7 @@ pub mod gift_cards;
 pub mod integrations;
 pub mod loaders;
 pub mod orders;
+pub mod payment_offer;
 pub mod pricing;
 pub mod scope;
 pub mod settings;

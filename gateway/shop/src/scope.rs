@@ -15,6 +15,7 @@ use service::{Caller, Endpoint, Error, IdempotencyKey, TokenKeys};
 use shop_settings::{CurrentShop, Shop};
 
 use crate::loaders::Loaders;
+use crate::payment_offer::OfferCache;
 use crate::settings::demo::Demo;
 
 /// The context of one request. A trait object hides its fields from the compiler, which would otherwise prove all their
@@ -53,6 +54,8 @@ pub struct ScopeFields {
     pub live: LiveOrders,
     /// The visit counter.
     pub visitors: Arc<Visitors>,
+    /// The payment methods on offer.
+    pub payment_offer: Arc<OfferCache>,
     /// The shop's problems.
     pub health: ShopHealth,
     /// Batches and caches the loads of nested fields.
@@ -93,6 +96,7 @@ impl Scope {
             current_shop: scope.current_shop.clone(),
             live: scope.live.clone(),
             visitors: scope.visitors.clone(),
+            payment_offer: scope.payment_offer.clone(),
             health: scope.health.clone(),
             loaders: scope.loaders.fresh(),
             field_scopes: Mutex::default(),
@@ -104,6 +108,11 @@ impl Scope {
     /// Returns the shop settings.
     pub fn shop(&self) -> Arc<Shop> {
         self.current_shop.get()
+    }
+
+    /// Makes this gateway read the payment methods again, after a change.
+    pub fn forget_payment_offer(&self) {
+        self.payment_offer.clear();
     }
 
     /// Returns the caller without a login, for fields that show staff no more than shoppers.

@@ -4,11 +4,24 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
+use events::PaymentId;
+use payments_client::hosted::HostedPaymentsApi;
 use payments_client::paypal::{PayPalApi, signature};
 use payments_client::{PaymentsApi, STRIPE_SIGNATURE};
-use service::{Binary, Caller, Error};
+use service::{Binary, Caller, Error, Path};
 
 use crate::Gateway;
+
+/// `POST /webhooks/apps/{id}`. The body is read, so that the sender can finish, and ignored.
+pub async fn app(
+    State(gateway): State<Arc<Gateway>>,
+    caller: Caller,
+    Path(id): Path<PaymentId>,
+    _: Binary,
+) -> Result<StatusCode, Error> {
+    gateway.clients.payments.app_payment_callback(&caller, id).await?;
+    Ok(StatusCode::OK)
+}
 
 /// `POST /webhooks/stripe`
 pub async fn stripe(

@@ -3,7 +3,7 @@
 use gateway_admin::settings::checklist::Facts;
 use gateway_admin::settings::demo_changes::Grants;
 use operations::Act;
-use payments_client::hosted::{ProviderStatus, StripeStatus};
+use payments_client::hosted::{PaymentApp, ProviderStatus, StripeStatus};
 use payments_client::paypal::PayPalStatus;
 use products_client::redirects::{Redirect, RedirectId};
 use shop_settings::{Seller, Shop};
@@ -32,7 +32,7 @@ fn warnings_name_the_unfinished_steps() {
         remote_images: Some(0),
         has_zones: Some(false),
         lacks_tax_reason: false,
-        provider: Some(ProviderStatus { stripe: None, paypal: None, return_url_set: false }),
+        provider: Some(ProviderStatus::default()),
         has_legal_pages: Some(false),
         has_open_test_orders: Some(true),
         is_demo_process: true,
@@ -54,6 +54,7 @@ fn warnings_name_the_unfinished_steps() {
             stripe: Some(StripeStatus { live_key, webhook_secret: true }),
             paypal: None,
             return_url_set: true,
+            apps: Vec::new(),
         }),
         has_legal_pages: Some(true),
         has_open_test_orders: Some(false),
@@ -67,11 +68,20 @@ fn warnings_name_the_unfinished_steps() {
 
     let paypal = |live| {
         let paypal = Some(PayPalStatus { live, webhook_id: true });
-        Facts { provider: Some(ProviderStatus { stripe: None, paypal, return_url_set: live }), ..ready(true) }
+        Facts {
+            provider: Some(ProviderStatus { stripe: None, paypal, return_url_set: live, apps: Vec::new() }),
+            ..ready(true)
+        }
     };
     assert_eq!(codes(&paypal(true), &shop), Vec::<String>::new());
     assert_eq!(codes(&paypal(false), &shop), ["PAYPAL_SANDBOX", "NO_SHOP_URL"]);
-    let offline = Facts { provider: demo.provider, ..ready(true) };
+    let app = |test| {
+        let apps = vec![PaymentApp { payment_method: "app_1".to_owned(), name: "Wallet".to_owned(), test }];
+        Facts { provider: Some(ProviderStatus { apps, return_url_set: true, ..Default::default() }), ..ready(true) }
+    };
+    assert_eq!(codes(&app(false), &shop), Vec::<String>::new());
+    assert_eq!(codes(&app(true), &shop), ["PAYMENTS", "APP_TEST_MODE"]);
+    let offline = Facts { provider: demo.provider.clone(), ..ready(true) };
     assert_eq!(codes(&offline, &Shop { pay_at_pickup: true, ..shop }), Vec::<String>::new());
 }
 

@@ -47,6 +47,7 @@ impl Shop {
             method_used: None,
             notices: Vec::new(),
             provider_reason: None,
+            app_name: None,
             rounding: None,
             processing: false,
             account: None,

@@ -171,7 +171,7 @@ async fn credit(
 fn plan(worker: &Worker, locked: &Locked, request: &ItemRefundRequested) -> Result<Split, String> {
     let split = locked.account.split(request.amount, request.destination).map_err(|refusal| refusal.to_string())?;
     let mut providers = split.parts.iter().map(|(position, _)| locked.providers[*position].as_str());
-    match providers.find(|name| *name != MANUAL_PROVIDER && worker.providers().named(name).is_none()) {
+    match providers.find(|name| *name != MANUAL_PROVIDER && worker.providers().for_refund(name).is_none()) {
         Some(name) if request.destination != Some(RefundDestination::StoreCredit) => {
             Err(provider_missing(name).message.to_string())
         }

@@ -4,7 +4,8 @@
 //! idempotent and never moves a status backwards, so checks need no lease and may overlap. See ADR 36.
 //!
 //! A hosted payment is checked once when it is paid, because a refund or dispute can overtake that result.
-//! The check of an expired hosted payment instead reads its session, for a day, in case the money came late.
+//! The check of an expired hosted payment instead reads its page, for a day or while that stays open, in case the
+//! money came late.
 
 mod disputes;
 mod model;
@@ -17,7 +18,7 @@ use events::{Currency, PaymentId};
 use service::jobs::Jobs;
 
 pub(crate) use disputes::{note_change, poll_disputes};
-pub(crate) use repository::{ALL, catch_up, disputes_of, schedule, watch_expired};
+pub(crate) use repository::{ALL, catch_up, disputes_of, schedule, schedule_soon, watch_expired};
 
 use crate::gauges::refunds_failed;
 use crate::gift_cards::cover;

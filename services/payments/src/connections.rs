@@ -1,4 +1,5 @@
-//! The providers of this process: those of the environment, and those that admins connect in the console (ADR 69).
+//! The providers of this process: those of the environment, those that admins connect in the console (ADR 69), and
+//! payment apps.
 
 mod console;
 mod handlers;
@@ -17,6 +18,7 @@ use users_client::connections::{ConnectionSource, ConnectionStatus, ConsoleConne
 pub use console::{Console, SECRETS};
 pub(crate) use repository::ALL;
 
+use crate::app_payments::PaymentApps;
 use crate::worker::Worker;
 use crate::{PaymentProvider, Providers, paypal, stripe};
 use repository::Saved;
@@ -40,20 +42,28 @@ struct Loaded {
     usable: Option<(Arc<dyn PaymentProvider>, String)>,
 }
 
+/// The result of the last read.
+#[derive(Default)]
+struct Known {
+    connections: Vec<Loaded>,
+    apps_version: i64,
+}
+
 pub(crate) struct Connections {
     database: Database,
     console: Console,
     /// The built-in providers and those of the environment.
     fixed: Providers,
+    apps: PaymentApps,
     /// Locked during a read, so that an older result cannot replace a newer one.
-    loaded: Mutex<Vec<Loaded>>,
+    loaded: Mutex<Known>,
     providers: RwLock<Arc<Providers>>,
 }
 
 impl Connections {
-    pub fn new(database: Database, fixed: Providers, console: Console) -> Connections {
+    pub fn new(database: Database, fixed: Providers, console: Console, apps: PaymentApps) -> Connections {
         let providers = RwLock::new(Arc::new(fixed.clone()));
-        Connections { database, console, fixed, loaded: Mutex::default(), providers }
+        Connections { database, console, fixed, apps, loaded: Mutex::default(), providers }
     }
 
     pub fn providers(&self) -> Arc<Providers> {
@@ -74,16 +84,18 @@ impl Connections {
             && KINDS.into_iter().all(|kind| self.can_change(name_of(kind)))
     }
 
-    /// Reads the saved connections, and replaces the providers if they have changed.
+    /// Reads the saved connections and the apps, and replaces the providers if they have changed.
     pub async fn refresh(&self, db: &Connection) -> Result<(), Error> {
+        let mut known = self.loaded.lock().await;
+        let (mut saved, apps_version) = repository::all(db).await?;
         if self.console.allowed == ConsoleConnections::Off {
-            return Ok(());
+            saved.clear();
         }
-        let mut loaded = self.loaded.lock().await;
-        let saved = repository::all(db).await?;
-        if !saved.iter().eq(loaded.iter().map(|it| &it.saved)) {
-            *loaded = saved.into_iter().map(|saved| self.load(saved, &loaded)).collect();
-            *self.providers.write().unwrap_or_else(PoisonError::into_inner) = Arc::new(self.assemble(&loaded));
+        if apps_version != known.apps_version || !saved.iter().eq(known.connections.iter().map(|it| &it.saved)) {
+            let connections: Vec<_> = saved.into_iter().map(|saved| self.load(saved, &known.connections)).collect();
+            let providers = self.apps.add_to(self.assemble(&connections), db).await?;
+            *known = Known { connections, apps_version };
+            *self.providers.write().unwrap_or_else(PoisonError::into_inner) = Arc::new(providers);
         }
         Ok(())
     }
@@ -138,7 +150,7 @@ impl Connections {
     /// Reads the current state of a saved connection.
     async fn find(&self, kind: ProviderKind) -> Result<Option<Loaded>, Error> {
         self.refresh(&self.database.read().await?).await?;
-        Ok(self.loaded.lock().await.iter().find(|it| it.saved.kind == kind).cloned())
+        Ok(self.loaded.lock().await.connections.iter().find(|it| it.saved.kind == kind).cloned())
     }
 
     async fn status(&self, kind: ProviderKind) -> Result<ConnectionStatus, Error> {
@@ -155,7 +167,7 @@ impl Connections {
 
     async fn poll(&self) -> Result<(), Error> {
         let db = self.database.write_autocommit().await?;
-        let has_retired = self.loaded.lock().await.iter().any(|it| it.saved.is_retired);
+        let has_retired = self.loaded.lock().await.connections.iter().any(|it| it.saved.is_retired);
         if has_retired {
             repository::delete_finished(&db).await?;
         }
@@ -169,7 +181,5 @@ fn offers_sandbox(providers: &Providers) -> bool {
 
 /// Follows the changes of other replicas, and deletes disconnected keys, until shutdown.
 pub(crate) async fn run(worker: &Worker, jobs: &Jobs) {
-    if worker.connections.console.allowed != ConsoleConnections::Off {
-        jobs.every(POLL_INTERVAL, "read connections").delayed().interruptible().run(|| worker.connections.poll()).await;
-    }
+    jobs.every(POLL_INTERVAL, "read connections").delayed().interruptible().run(|| worker.connections.poll()).await;
 }

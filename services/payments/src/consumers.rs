@@ -153,10 +153,7 @@ impl OrdersHandler {
             return false;
         }
         let may_be_live = || self.worker.config.shop.loaded().is_none_or(|shop| shop.live);
-        self.worker
-            .providers()
-            .for_method(&new.method)
-            .is_none_or(|it| it.name() == crate::test_provider::NAME && may_be_live())
+        self.worker.providers().for_method(&new.method).is_none_or(|it| !it.works_live() && may_be_live())
     }
 
     async fn refund_items(&self, tx: &Transaction, mut wanted: Vec<ItemRefundRequested>) -> Result<(), HandlerError> {

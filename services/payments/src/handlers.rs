@@ -76,7 +76,8 @@ impl PaymentsApi for Payments {
                 let promised = |payment: &model::Payment| payment.bill.as_ref().map(|bill| bill.promised);
                 let promised_before = promised(&payment);
                 let is_optional = !request.returned_elsewhere && payment.refund_request.is_none();
-                let refund = match (request.returned_elsewhere || name == MANUAL_PROVIDER, providers.named(&name)) {
+                let refund = match (request.returned_elsewhere || name == MANUAL_PROVIDER, providers.for_refund(&name))
+                {
                     _ if request.record_later && name != MANUAL_PROVIDER => {
                         return Err(Error::invalid("record_later", "invalid", "is only for a bank transfer"));
                     }
@@ -138,7 +139,10 @@ pub(crate) fn not_found() -> Error {
 }
 
 pub(crate) fn provider_missing(name: &str) -> Error {
-    let message = format!("this payment was made with the provider `{name}`, which is not configured");
+    let message = match events::payment_method::app_of(name) {
+        Some(_) => "this payment's app was deleted; refund it at the provider, and record that here".to_owned(),
+        None => format!("this payment was made with the provider `{name}`, which is not configured"),
+    };
     Error::conflict("payment_provider_missing", message)
 }
 
@@ -204,11 +208,8 @@ async fn record_manual_refund(
         }
         None => !payment.is_all_promised(),
     };
-    if let (Some(provider), false) = (provider, refunds.is_empty()) {
-        let name = provider.name();
-        let message = format!(
-            "a refund is pending at the provider `{name}` and may still complete; wait for its result, or resolve it if it is stalled"
-        );
+    if provider.is_some() && !refunds.is_empty() {
+        let message = "a refund is pending at the provider and may still complete; wait for its result, or resolve it if it is stalled";
         return Err(Error::conflict("refund_pending", message));
     }
     for refund in &mut refunds {

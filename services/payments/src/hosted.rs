@@ -10,7 +10,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use database::{Transaction, outbox};
-use events::{OrderId, PaymentId};
+use events::{OrderId, PaymentId, payment_method};
 pub(crate) use handlers::not_manual;
 use payments_client::PaymentStatus;
 pub(crate) use repository::{ALL, delay, note_method, store_details, wait};
@@ -46,7 +46,10 @@ pub(crate) async fn read_page(
 /// Returns the URL of the storefront to which a payment page returns.
 fn shop_url(worker: &Worker, provider: &str) -> String {
     let config = &worker.config;
-    let url = config.shop_url.clone().or_else(|| worker.providers().shop_urls.get(provider).cloned());
+    let providers = worker.providers();
+    // An app is saved without a URL, so it uses that of any connection.
+    let of_other = payment_method::app_of(provider).and(providers.shop_urls.values().next());
+    let url = config.shop_url.as_ref().or(providers.shop_urls.get(provider)).or(of_other).cloned();
     url.unwrap_or_else(|| format!("http://127.0.0.1:{}", config.gateway_port))
 }
 
@@ -87,8 +90,10 @@ pub(crate) async fn refund_if_paid(
     provider: &Arc<dyn PaymentProvider>,
     charge: &Charge,
 ) -> Result<Checked, UnknownOutcome> {
-    let ChargeOutcome::Captured { reference } = read_page(worker, provider, charge).await? else {
-        return Ok(Checked::AtRest);
+    let reference = match read_page(worker, provider, charge).await? {
+        ChargeOutcome::Captured { reference } => reference,
+        ChargeOutcome::Open { .. } | ChargeOutcome::Processing => return Ok(Checked::Open),
+        ChargeOutcome::Declined { .. } | ChargeOutcome::Voided => return Ok(Checked::AtRest),
     };
     let id = charge.key;
     let recorded = worker.database.write(move |tx| Box::pin(async move { record_late(tx, id, reference).await }));

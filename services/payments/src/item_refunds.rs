@@ -36,7 +36,7 @@ pub(crate) async fn store(tx: &Transaction, worker: &Worker, request: ItemRefund
         Refund { id: refund_id, asked_by: Some(asked_by), ..Refund::new(payment.id, amount, request.reason) };
     repository::insert_refunds(tx, slice::from_ref(&refund)).await?;
     let is_manual = provider == MANUAL_PROVIDER;
-    let refusal = if is_manual || worker.providers().named(&provider).is_some() {
+    let refusal = if is_manual || worker.providers().for_refund(&provider).is_some() {
         payment.refund_some(Some(amount)).err().map(|refusal| refusal.to_string())
     } else {
         Some(provider_missing(&provider).message.to_string())

@@ -8,6 +8,7 @@
 #[doc(hidden)]
 pub mod accounts;
 mod announce;
+mod app_payments;
 mod app_registry;
 mod checks;
 mod connections;
@@ -101,6 +102,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         repository::ALL,
         repository::shown::ALL,
         accounts::ALL,
+        app_payments::ALL,
         app_registry::ALL,
         apps::call_log::ALL,
         apps::repository::ALL,
@@ -162,7 +164,8 @@ impl Payments {
     ) -> Arc<Payments> {
         let (sender, responses) = mpsc::channel(config.concurrency.max(1));
         let providers = providers.and(Arc::new(gift_cards::GiftCardProvider::new(database.clone())));
-        let connections = Connections::new(database.clone(), providers, console);
+        let apps = app_payments::PaymentApps::new(database.clone(), config.apps.clone(), config.backend_url.clone());
+        let connections = Connections::new(database.clone(), providers, console, apps);
         let worker = Arc::new(Worker::new(database.clone(), connections, config, sender));
         let by_order = Lookup::new(database.clone(), |db, ids| {
             Box::pin(async { Ok(repository::shown::payments_of_orders(db, ids).await?) })
@@ -180,8 +183,9 @@ pub fn background(service: Arc<Payments>, jobs: Jobs) -> BoxFuture<'static, ()> 
             service.worker.run(&jobs).await;
             finished.cancel();
         };
-        let providers = service.worker.providers().names();
-        let count = gauges::run(&service.database, &providers, &jobs);
+        let providers = service.worker.providers();
+        let names = providers.names();
+        let count = gauges::run(&service.database, &names, &jobs);
         tokio::join!(
             work,
             recorder::run(&service.worker, &mut responses, &finished),

@@ -43,7 +43,7 @@ pub(crate) fn decline(code: &str, reason: &str) -> ChargeOutcome {
 
 /// Returns a storefront URL with its host in Punycode and its path percent-encoded, because providers accept only ASCII.
 /// An invalid URL is sent as it is, so that the provider's error names it.
-fn ascii_url(shop_url: &str, path: &str) -> String {
+pub(crate) fn ascii_url(shop_url: &str, path: &str) -> String {
     let url = format!("{shop_url}{path}");
     Url::parse(&url).map_or(url, String::from)
 }

@@ -8,7 +8,7 @@ use service::jobs::Jobs;
 use tokio::time::Instant;
 
 use crate::worker::Worker;
-use crate::{Payments, Providers, test_provider};
+use crate::{Payments, Providers};
 
 /// Sweeps between two checks of a refused key.
 const RECHECK_SWEEPS: u32 = 10;
@@ -18,14 +18,14 @@ database::statements! {
     NOTE_REFUSAL = "INSERT INTO refused_keys (provider) VALUES ($1) ON CONFLICT DO NOTHING";
     CLEAR_REFUSAL = "DELETE FROM refused_keys WHERE provider = $1";
     /// Leaves out the payments that only wait for a shopper or a bank.
-    STALLED_CHARGES = "SELECT count(*), string_agg(DISTINCT provider, ', ') FROM payments
+    STALLED_CHARGES = "SELECT count(*), string_agg(DISTINCT coalesce(app_name(provider), provider), ', ') FROM payments
          WHERE status IN ('pending', 'authorized') AND provider <> 'manual' AND created_at < now() - interval '5 minutes'
              AND (attempts > 2 OR NOT processing AND payment_url IS NULL)";
     /// Providers that refused each of their last three pages within an hour. A shopper's card token cannot cause that.
-    REFUSED_PAGES = "SELECT string_agg(provider, ', ') FROM (
+    REFUSED_PAGES = "SELECT string_agg(coalesce(app_name(provider), provider), ', ') FROM (
              SELECT provider FROM (SELECT id, provider, payment_method, failure_code, status, amount, created_at
                  FROM payments ORDER BY id DESC LIMIT 300) AS newest
-             WHERE (provider, payment_method) IN (('stripe', 'hosted'), ('paypal', 'paypal')) AND amount > 0
+             WHERE payment_method IN ('hosted', provider) AND provider <> 'test' AND amount > 0
                  AND status NOT IN ('pending', 'failed') AND created_at > now() - interval '1 hour'
              GROUP BY provider
              HAVING (array_agg(failure_code ORDER BY id DESC))[1:3] = array_fill('PAYMENT_UNAVAILABLE'::text, '{3}')
@@ -46,7 +46,7 @@ database::statements! {
 pub fn missing_method(payments: &Payments) -> Option<String> {
     let shop = payments.worker.config.shop.loaded()?;
     let providers = payments.worker.providers();
-    let has_provider = providers.offered().any(|provider| ![test_provider::NAME, GIFT_CARD].contains(&provider.name()));
+    let has_provider = providers.offered().any(|provider| provider.works_live() && provider.name() != GIFT_CARD);
     let has_manual = shop.bank_transfer.enabled || shop.cash_on_delivery.enabled || shop.pay_at_pickup;
     (shop.live && !has_provider && !has_manual).then(|| "the shop is live, and every payment method is off".to_owned())
 }

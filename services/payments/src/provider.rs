@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use chrono::{DateTime, Utc};
-use events::payment_method::{self, HOSTED};
+use events::payment_method;
 use events::{Address, Currency, Money, OrderId, PaymentId, RefundId};
 use payments_client::hosted::{MANUAL_PROVIDER, ProviderStatus};
 use payments_client::protection::DeliveryReport;
@@ -174,7 +174,7 @@ pub(crate) fn webhooks_not_configured(provider: &str) -> Error {
 #[async_methods]
 pub trait PaymentProvider: Send + Sync {
     /// Returns the name stored in the `provider` column.
-    fn name(&self) -> &'static str;
+    fn name(&self) -> &str;
 
     /// Returns the amount of which charges and refunds must be multiples, or `None` if the provider does not take this
     /// currency. The worker rounds them.
@@ -238,6 +238,16 @@ pub trait PaymentProvider: Send + Sync {
     /// Returns whether this provider's charges are real. If not, their orders are test orders.
     fn moves_real_money(&self) -> bool {
         false
+    }
+
+    /// Returns whether a live shop may charge with this provider.
+    fn works_live(&self) -> bool {
+        true
+    }
+
+    /// Returns whether staff can start refunds of this provider's payments.
+    fn takes_refunds(&self) -> bool {
+        true
     }
 
     /// Checks that the provider would open a payment page in `currency` that returns to `shop_url`. Moves no money.
@@ -304,7 +314,7 @@ impl Providers {
 
     /// Returns the provider that charges `method`, if it is configured.
     pub(crate) fn for_method(&self, method: &str) -> Option<&Arc<dyn PaymentProvider>> {
-        if payment_method::has_page(method) && method != HOSTED {
+        if payment_method::names_provider(method) {
             self.offered().find(|provider| provider.name() == method)
         } else {
             Some(&self.current)
@@ -312,7 +322,7 @@ impl Providers {
     }
 
     /// Returns the provider name of a new payment. The worker declines a method whose own provider is missing.
-    pub(crate) fn name_for(&self, method: &str, amount: Money) -> &'static str {
+    pub(crate) fn name_for(&self, method: &str, amount: Money) -> &str {
         if payment_method::is_manual(method) && !amount.is_zero() {
             return MANUAL_PROVIDER;
         }
@@ -324,8 +334,13 @@ impl Providers {
         self.all().find(|provider| provider.name() == name)
     }
 
+    /// Returns the provider with this name, if it takes refunds.
+    pub(crate) fn for_refund(&self, name: &str) -> Option<&Arc<dyn PaymentProvider>> {
+        self.named(name).filter(|provider| provider.takes_refunds())
+    }
+
     /// Returns the names of all configured providers.
-    pub(crate) fn names(&self) -> Vec<&'static str> {
+    pub(crate) fn names(&self) -> Vec<&str> {
         self.all().map(|provider| provider.name()).collect()
     }
 

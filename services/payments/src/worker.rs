@@ -8,6 +8,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use apps::AppsConfig;
 use database::Database;
 use events::payment_method::{self, HOSTED};
 use events::{PaymentId, RefundId};
@@ -23,7 +24,7 @@ use crate::lifecycle::live;
 use crate::model::{Payment, Refund, Request};
 use crate::provider::{Charge, ChargeOutcome, PaymentProvider, Providers, Reversal, ReversalOutcome, UnknownOutcome};
 use crate::repository::{self, StoreError};
-use crate::{checks, hosted, rounding, test_provider};
+use crate::{checks, hosted, rounding};
 
 /// Settings of the payments service.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -44,6 +45,8 @@ pub struct PaymentsConfig {
     pub sweep: Duration,
     /// The secret from which gift card codes are derived.
     pub gift_card_secret: Token,
+    /// The settings for calls of payment apps.
+    pub apps: AppsConfig,
 }
 
 impl Default for PaymentsConfig {
@@ -57,6 +60,7 @@ impl Default for PaymentsConfig {
             lease: Duration::from_secs(15),
             sweep: Duration::from_secs(1),
             gift_card_secret: Token::new(Uuid::new_v4().to_string()),
+            apps: AppsConfig::default(),
         }
     }
 }
@@ -176,15 +180,15 @@ impl Worker {
         response
     }
 
-    /// Charges a card, or reads a hosted page. A live shop voids a charge of the test provider instead.
+    /// Charges a card, or reads a hosted page. A live shop voids a charge of the test provider or a test app instead.
     async fn charge(
         &self,
         provider: &Arc<dyn PaymentProvider>,
         charge: &Charge,
     ) -> Result<ChargeOutcome, UnknownOutcome> {
         let unreadable = |error: database::Error| UnknownOutcome(format!("cannot read the live setting: {error}"));
-        if provider.name() == test_provider::NAME && live::is_live(self).await.map_err(unreadable)? {
-            tracing::warn!(order_id = %charge.order_id, "a live shop refuses the test provider; connect Stripe");
+        if !provider.works_live() && live::is_live(self).await.map_err(unreadable)? {
+            tracing::warn!(order_id = %charge.order_id, provider = provider.name(), "a live shop refuses this test provider");
             let outcome = provider.void(charge).await?;
             return Ok(if outcome == ChargeOutcome::Voided { ChargeOutcome::unavailable() } else { outcome });
         }
@@ -275,7 +279,8 @@ impl Worker {
     /// Leases up to `limit` due calls, each with its provider.
     async fn claim(&self, limit: usize, lease: Uuid) -> Result<Vec<(Arc<dyn PaymentProvider>, Call)>, StoreError> {
         let db = self.database.write_autocommit().await?;
-        let names = self.providers().names();
+        let known = self.providers();
+        let names = known.names();
         let rows = i64::try_from(limit).unwrap_or(i64::MAX);
         let payments = repository::claim_payments(&db, rows, lease, self.config.lease, &names).await?;
         let mut is_test = HashMap::new();

@@ -144,6 +144,7 @@ const NOT_GRAPHQL_ERRORS: [&str; 33] = [
     "NOTHING_DUE",
     "PAYMENTS",
     "PAYPAL_SANDBOX",
+    "APP_TEST_MODE",
     "PRODUCTS",
     "REMOTE_IMAGES",
     "SHIPPING",

@@ -135,6 +135,11 @@ const CORRUPTIONS: &[(&str, &str)] = &[
          VALUES (gen_random_uuid(), 'left open', gen_random_uuid(), 1, 'EUR')",
     ),
     (
+        "an app's payment has only the stored page, in its mode, and is open only for money that is due",
+        "UPDATE payments.payments SET provider = 'app_' || repeat('0', 32), payment_url = 'https://pay.test/second'
+         WHERE status = 'declined'",
+    ),
+    (
         "a payment's totals are those of its refunds",
         "INSERT INTO payments.refunds (id, payment_id, amount, currency, reason, status)
          SELECT gen_random_uuid(), id, 1, currency, 'not counted', 'succeeded'

@@ -138,6 +138,18 @@ const RULES: &[(&str, &str)] = &[
            AND NOT EXISTS (SELECT FROM payments.accounts a WHERE a.order_id = page.order_id AND a.balance_due = page.amount)",
     ),
     (
+        "an app's payment has only the stored page, in its mode, and is open only for money that is due",
+        // Tests compare the amounts with the app's own books.
+        "SELECT p.id::text FROM payments.payments p LEFT JOIN payments.app_payments page ON page.payment_id = p.id
+         WHERE starts_with(p.provider, 'app_') AND (
+             p.payment_url IS NOT NULL AND p.payment_url IS DISTINCT FROM page.url
+             OR p.captured > 0 AND (p.provider_ref, p.test, false) IS DISTINCT FROM (page.reference, page.test, page.ended)
+             OR p.status = 'pending' AND NOT p.processing AND NOT EXISTS (
+                 SELECT FROM payments.accounts a WHERE a.order_id = p.added_to AND a.balance_due = p.amount)
+             OR p.status = 'failed' AND p.payment_url IS NOT NULL AND NOT page.ended
+                 AND NOT EXISTS (SELECT FROM payments.payment_checks WHERE payment_id = p.id))",
+    ),
+    (
         "a payment's totals are those of its refunds",
         "SELECT p.id::text FROM payments.payments p
          LEFT JOIN (SELECT payment_id, sum(amount) FILTER (WHERE status <> 'failed') AS promised,

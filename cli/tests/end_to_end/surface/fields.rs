@@ -47,6 +47,7 @@ pub const PUBLIC_TYPES: &[&str] = &[
     "PageSummary",
     "PasswordPage",
     "PaymentOptions",
+    "PaymentPage",
     "PickupPlace",
     "Product",
     "ProductConnection",

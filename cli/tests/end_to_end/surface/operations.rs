@@ -679,6 +679,7 @@ fn payments() -> Vec<Rule> {
             .at("/order-payments/$order/pay-balance")
             .body(json!({"payment_method": "hosted"}))
             .responds(409),
+        post("payments", "/app-payments/{id}/callback", PUBLIC).at("/app-payments/$order/callback").responds(204),
         // This shop has no PayPal account.
         get("payments", "/payment-provider/paypal/connection", staff(SettingsWrite).absent()),
         post("payments", "/webhooks/paypal", ABSENT).upload("application/json", b"{}"),

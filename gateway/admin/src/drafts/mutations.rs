@@ -64,8 +64,8 @@ pub struct DeleteDraftOrderInput {
 pub struct CompleteDraftOrderInput {
     /// The draft's id.
     id: ID,
-    /// "paid" for money already received, "hosted", which emails a link to pay within 23 hours, "bank_transfer",
-    /// "cash_on_delivery", "pay_at_pickup", or "none" if nothing is left to pay.
+    /// "paid" for money already received, "hosted" or another of `PaymentOptions.pages`, which emails a link to pay
+    /// within 23 hours, "bank_transfer", "cash_on_delivery", "pay_at_pickup", or "none" if nothing is left to pay.
     payment_method: String,
     /// Codes of up to 5 gift cards, which pay first and in this order.
     gift_card_codes: Option<Vec<String>>,

@@ -27,7 +27,7 @@ pub enum SetupStepKind {
     Products,
     /// At least one shipping and tax zone exists.
     Shipping,
-    /// Stripe, PayPal, bank transfer, cash on delivery or payment at pickup is enabled.
+    /// Stripe, PayPal, a live payment app, bank transfer, cash on delivery or payment at pickup is enabled.
     Payments,
     /// A mail server is configured.
     Email,
@@ -49,7 +49,7 @@ pub struct SetupStep {
 /// A reason not to go live yet.
 #[derive(Debug, Clone, PartialEq, Eq, SimpleObject)]
 pub struct SetupWarning {
-    /// The kind of an open step, or BACKUPS, STRIPE_TEST_KEY, PAYPAL_SANDBOX, NO_SHOP_URL, NO_TAX_REASON,
+    /// The kind of an open step, or BACKUPS, STRIPE_TEST_KEY, PAYPAL_SANDBOX, APP_TEST_MODE, NO_SHOP_URL, NO_TAX_REASON,
     /// DEMO_PRODUCTS, REMOTE_IMAGES, TEST_ORDERS, NO_OWN_ADMIN or INCOMPLETE.
     /// In a shop that was a demo also DEMO_STAFF, DEMO_API_KEYS, DEMO_WEBHOOKS, DEMO_APPS, DEMO_BANK_DETAILS,
     /// DEMO_NOTIFICATIONS,
@@ -108,7 +108,7 @@ pub struct Setup {
 }
 
 /// The services' part of the checklist. A field is `None` if its service did not respond.
-#[derive(Debug, Clone, Copy, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct Facts {
     /// Admins, demo logins and email.
     pub accounts: Option<SetupStatus>,
@@ -168,11 +168,11 @@ impl Facts {
     /// Returns the checklist of a shop with these settings.
     pub fn setup(&self, shop: &Shop) -> Setup {
         let steps = self.steps(shop);
-        let stripe = self.provider.and_then(|provider| {
+        let stripe = self.provider.as_ref().and_then(|provider| {
             let shop_url = provider.return_url_set;
             provider.stripe.map(|it| StripeSetup { live_key: it.live_key, webhook_secret: it.webhook_secret, shop_url })
         });
-        let paypal = self.provider.and_then(|provider| {
+        let paypal = self.provider.as_ref().and_then(|provider| {
             let shop_url = provider.return_url_set;
             provider.paypal.map(|it| PayPalSetup { live: it.live, webhook_id: it.webhook_id, shop_url })
         });
@@ -184,7 +184,8 @@ impl Facts {
             (backups == Some(false), BACKUPS),
             (stripe.is_some_and(|stripe| !stripe.live_key), STRIPE_TEST_KEY),
             (paypal.is_some_and(|paypal| !paypal.live), PAYPAL_SANDBOX),
-            (self.provider.is_some_and(|it| has_provider(it) && !it.return_url_set), NO_SHOP_URL),
+            (self.provider.iter().flat_map(|it| &it.apps).any(|app| app.test), APP_TEST_MODE),
+            (self.provider.as_ref().is_some_and(|it| has_provider(it) && !it.return_url_set), NO_SHOP_URL),
             (self.lacks_tax_reason, NO_TAX_REASON),
             (has_demo_products, DEMO_PRODUCTS),
             (self.remote_images.is_some_and(|count| count > 0), REMOTE_IMAGES),
@@ -219,7 +220,8 @@ impl Facts {
         let seller = &shop.seller;
         let has_details = shop.name != Shop::default().name
             && [&seller.line1, &seller.country_code, &seller.email].iter().all(|part| part.is_some());
-        let takes_money = if shop.takes_manual_payments() { Some(true) } else { self.provider.map(has_provider) };
+        let takes_money =
+            if shop.takes_manual_payments() { Some(true) } else { self.provider.as_ref().map(has_provider) };
         let steps = [
             (SetupStepKind::ShopDetails, Some(has_details)),
             (SetupStepKind::Products, self.active_variants.zip(self.demo_variants).map(|(all, demo)| all > demo)),
@@ -233,8 +235,8 @@ impl Facts {
     }
 }
 
-fn has_provider(status: ProviderStatus) -> bool {
-    status.stripe.is_some() || status.paypal.is_some()
+fn has_provider(status: &ProviderStatus) -> bool {
+    status.pages().iter().any(|page| page.works_live)
 }
 
 async fn has_open_test_orders(scope: &Scope, caller: &Caller) -> Result<bool, Error> {
@@ -254,6 +256,7 @@ const STRIPE_TEST_KEY: Warning =
     ("STRIPE_TEST_KEY", "Stripe has a test key, so test cards are accepted and no money is collected");
 
 const PAYPAL_SANDBOX: Warning = ("PAYPAL_SANDBOX", "PayPal uses its sandbox, so it collects no money");
+const APP_TEST_MODE: Warning = ("APP_TEST_MODE", "a payment app is in test mode, so a live shop does not offer it");
 const NO_SHOP_URL: Warning =
     ("NO_SHOP_URL", "the shop has no public URL, so shoppers cannot return from the payment page");
 const NO_TAX_REASON: Warning =
@@ -277,7 +280,7 @@ impl SetupStepKind {
             Self::Products => ("PRODUCTS", "the shop has no active product of its own"),
             Self::Shipping => ("SHIPPING", "there is no shipping zone, so orders ship worldwide, free and untaxed"),
             Self::Payments => {
-                ("PAYMENTS", "shoppers cannot pay: set up Stripe or PayPal, or enable bank transfer or paying later")
+                ("PAYMENTS", "shoppers cannot pay: connect a payment provider, or enable bank transfer or paying later")
             }
             Self::Email => ("EMAIL", "no mail server is connected, so the shop sends no email"),
             Self::LegalPages => ("LEGAL_PAGES", "the terms, privacy policy or returns policy is not published"),

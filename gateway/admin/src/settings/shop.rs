@@ -47,7 +47,8 @@ impl ShopMutations {
                 .await?;
             // Before the change, which revokes a demo admin's token.
             let facts = if changes.live == Some(true) { Some(Facts::gather(scope).await) } else { None };
-            let of_demo = demo_changes::warnings(scope, facts.and_then(|facts| facts.accounts), &scope.shop()).await;
+            let of_demo =
+                demo_changes::warnings(scope, facts.as_ref().and_then(|facts| facts.accounts), &scope.shop()).await;
             let shop = scope.clients.settings.update_shop(&caller, changes).await?;
             scope.current_shop.set(shop.clone());
             let warnings = facts.map(|facts| facts.setup(&shop).warnings).unwrap_or_default();

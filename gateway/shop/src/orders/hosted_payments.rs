@@ -1,6 +1,5 @@
 //! Hosted payments, and the payment methods that the shop offers.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
@@ -10,11 +9,9 @@ use gateway_core::errors::{UserError, fault, settle};
 use gateway_core::payload;
 use gateway_core::poll::poll;
 use gateway_core::scalars::id_of;
-use moka::future::Cache;
 use orders_client::{OpenLink, OrderLinksApi, OrdersApi, PaymentMethodKind};
 use payments_client::accounts::{AccountsApi, PayBalance};
-use payments_client::gift_cards::GiftCardsApi;
-use payments_client::hosted::{HostedPaymentsApi, MinimumCharges, ProviderStatus};
+use payments_client::hosted::{HostedPaymentsApi, ProviderStatus};
 use payments_client::protection::PaymentNotice;
 use payments_client::{PaymentStatus, PaymentsApi};
 use service::{Caller, Error, Found, Permission};
@@ -25,14 +22,14 @@ use crate::orders::order::Order;
 use crate::pricing::rates;
 use crate::scope::Scope;
 
-/// How long the provider's status, or the failure to get it, is cached.
-const MAX_AGE: Duration = Duration::from_secs(3);
 /// How long a mutation waits for the provider to create or close its page.
 const PAGE_TIMEOUT: Duration = Duration::from_secs(8);
 
 /// The payment methods that the shop offers at checkout.
 #[derive(Debug, PartialEq, Eq, SimpleObject)]
 pub struct PaymentOptions {
+    /// The methods that are paid on the page at `Order.paymentUrl`: cards, PayPal and payment apps.
+    pub pages: Vec<PaymentPage>,
     /// Whether the payment method `hosted` works: the shopper pays on the page at `Order.paymentUrl`.
     pub hosted: bool,
     /// Whether the payment method `bank_transfer` is enabled.
@@ -54,12 +51,30 @@ pub struct PaymentOptions {
     pub test_mode: bool,
 }
 
+/// A payment method that is paid on a provider's page.
+#[derive(Debug, PartialEq, Eq, SimpleObject)]
+pub struct PaymentPage {
+    /// The `paymentMethod` to pass to `checkout` or `payOrderBalance`.
+    pub payment_method: String,
+    /// The name to show, as plain text; null for `hosted`, which the storefront words itself.
+    pub name: Option<String>,
+    /// Whether its payments are tests.
+    pub test: bool,
+}
+
 impl PaymentOptions {
     /// Derives the options from the provider and the shop settings.
-    pub fn new(provider: ProviderStatus, shop: &Shop) -> PaymentOptions {
+    pub fn new(provider: &ProviderStatus, shop: &Shop) -> PaymentOptions {
         let test_cards = provider.stripe.is_none() && !shop.live;
         let is_sandbox = provider.paypal.is_some_and(|paypal| !paypal.live);
+        let offered = provider.pages().into_iter().filter(|page| page.works_live || !shop.live);
+        let pages = offered.map(|page| PaymentPage {
+            payment_method: page.method.to_owned(),
+            name: page.name.map(str::to_owned),
+            test: page.test,
+        });
         PaymentOptions {
+            pages: pages.collect(),
             hosted: provider.stripe.is_some() || test_cards,
             bank_transfer: shop.bank_transfer.enabled,
             other_methods: provider.stripe.is_some() && shop.stripe_dashboard_methods,
@@ -119,7 +134,7 @@ payload! {
 pub struct PayOrderBalanceInput {
     /// The order's id.
     order_id: ID,
-    /// The payment method: hosted or paypal.
+    /// A payment method from `PaymentOptions.pages`, e.g. hosted.
     payment_method: String,
     /// Language of the payment page, e.g. de or de-AT. Defaults to the request's Accept-Language header.
     language: Option<String>,
@@ -139,22 +154,8 @@ payload! {
 }
 
 /// Queries about payment methods.
-pub struct HostedPaymentQueries {
-    provider: Cache<(), Option<Arc<Offer>>>,
-}
-
-/// The facts of the payments service behind [`PaymentOptions`].
-struct Offer {
-    provider: ProviderStatus,
-    gift_cards: bool,
-    rules: Vec<MinimumCharges>,
-}
-
-impl Default for HostedPaymentQueries {
-    fn default() -> Self {
-        Self { provider: Cache::builder().time_to_live(MAX_AGE).build() }
-    }
-}
+#[derive(Default)]
+pub struct HostedPaymentQueries;
 
 #[Object]
 impl HostedPaymentQueries {
@@ -170,22 +171,13 @@ impl HostedPaymentQueries {
     ) -> Result<Option<PaymentOptions>> {
         let scope = Scope::of(ctx);
         let named = choice(None, currency_code.as_deref()).map_err(fault)?.currency_code;
-        let load = async {
-            let status = scope.clients.payments.provider_status(&scope.caller).await;
-            let status = status
-                .inspect_err(|error| tracing::debug!(?error, "the payment provider's status is unavailable"))
-                .ok()?;
-            // The payments service of 0.2.0 has no gift cards.
-            let cards = scope.clients.payments.gift_card_status(&scope.caller).await;
-            // Without the rules, as in 0.3.0, the checkout decides.
-            let rules = scope.clients.payments.minimum_charges(&scope.caller).await.unwrap_or_default();
-            Some(Arc::new(Offer { provider: status, gift_cards: cards.is_ok_and(|cards| cards.issued), rules }))
+        let Some(offer) = scope.payment_offer.get(&scope.clients.payments, &scope.caller).await else {
+            return Ok(None);
         };
-        let Some(offer) = self.provider.get_with((), load).await else { return Ok(None) };
         let mut options =
-            PaymentOptions { gift_cards: offer.gift_cards, ..PaymentOptions::new(offer.provider, &scope.shop()) };
+            PaymentOptions { gift_cards: offer.gift_cards, ..PaymentOptions::new(&offer.provider, &scope.shop()) };
         let asked = ctx.look_ahead();
-        if !offer.rules.is_empty() && (asked.field("hosted").exists() || asked.field("paypal").exists()) {
+        if !offer.rules.is_empty() && ["pages", "hosted", "paypal"].iter().any(|name| asked.field(name).exists()) {
             let currency: Currency = match named {
                 Some(currency) => currency,
                 None => rates::currency_of_market(scope).await.map_err(fault)?,
@@ -193,6 +185,7 @@ impl HostedPaymentQueries {
             let takes = |method: &str| {
                 !offer.rules.iter().any(|it| it.payment_method == method && it.refused_currencies.contains(&currency))
             };
+            options.pages.retain(|page| takes(&page.payment_method));
             options.hosted &= takes(payment_method::HOSTED);
             options.paypal &= takes(payment_method::PAYPAL);
         }

@@ -21,7 +21,7 @@ use crate::integrations::metadata;
 use crate::integrations::metadata::MetadataItem;
 use crate::orders::current::CurrentOrder;
 use crate::orders::order::{OrderItem, OrderStatus, Tracking, or_zero};
-use crate::orders::payments::{Payment, open_page};
+use crate::orders::payments::{Payment, name_of_method, open_page};
 use crate::orders::waiting::BankTransferInstructions;
 use crate::pricing::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
 use crate::scope::Scope;
@@ -234,9 +234,17 @@ impl LinkedOrder {
     }
 
     /// The payment method chosen at checkout: card, hosted, paypal, bank_transfer, cash_on_delivery, pay_at_pickup,
-    /// gift_card (if gift cards cover the total), paid (as entered by staff) or none. Later releases may add methods.
+    /// gift_card (if gift cards cover the total), paid (as entered by staff), none, or a payment app's app_….
+    /// Later releases may add methods.
     async fn payment_method(&self) -> &str {
         &self.0.payment_method
+    }
+
+    /// The name of `paymentMethod` for people, if it is PayPal or a payment app. An app's is null while the payments
+    /// service is unavailable.
+    async fn payment_method_name(&self, ctx: &Context<'_>) -> Option<String> {
+        let scope = Scope::of(ctx);
+        name_of_method(scope, &self.0.payment_method, Box::pin(self.read_payments(scope))).await
     }
 
     /// Whether a delayed payment, such as a SEPA debit, is under way for the checkout or the balance.

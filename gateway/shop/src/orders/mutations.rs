@@ -17,7 +17,8 @@ use crate::scope::Scope;
 pub struct CheckoutInput {
     /// The id of the cart to check out.
     cart_id: ID,
-    /// The payment method: hosted, paypal, bank_transfer, cash_on_delivery, pay_at_pickup, none (if nothing is left to
+    /// The payment method: one of `PaymentOptions.pages`, such as hosted or paypal,
+    /// bank_transfer, cash_on_delivery, pay_at_pickup, none (if nothing is left to
     /// pay), or a card token such as pm_card_visa. If the shop does not accept it, the userError is
     /// PAYMENT_METHOD_UNAVAILABLE. A shopper who already has `Shop.maxOpenOrders` orders that await payment gets
     /// TOO_MANY_OPEN_ORDERS for another.

@@ -23,7 +23,7 @@ use crate::integrations::metadata::MetadataItem;
 use crate::orders::by_address;
 use crate::orders::current::CurrentOrder;
 use crate::orders::notes::OrderNote;
-use crate::orders::payments::{Payment, open_page};
+use crate::orders::payments::{Payment, name_of_method, open_page};
 use crate::orders::summaries::{CustomerSummary, OrderPaymentStatus, OrderView};
 use crate::orders::waiting::{BankTransferInstructions, PaymentMethodKind};
 use crate::pricing::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
@@ -286,9 +286,22 @@ impl Order {
     }
 
     /// The payment method chosen at checkout: card, hosted, paypal, bank_transfer, cash_on_delivery, pay_at_pickup,
-    /// gift_card (if gift cards cover the total), paid (as entered by staff) or none. Later releases may add methods.
+    /// gift_card (if gift cards cover the total), paid (as entered by staff), none, or a payment app's app_….
+    /// Later releases may add methods.
     async fn payment_method(&self) -> &str {
         self.order.payment_method_name()
+    }
+
+    /// The name of `paymentMethod` for people, if it is PayPal or a payment app. An app's is null while the payments
+    /// service is unavailable.
+    async fn payment_method_name(&self, ctx: &Context<'_>) -> Option<String> {
+        let scope = Scope::of(ctx);
+        name_of_method(
+            scope,
+            self.order.payment_method_name(),
+            Box::pin(scope.loaders.payments(&self.caller, self.order.id)),
+        )
+        .await
     }
 
     /// Whether a delayed payment, such as a SEPA debit, is under way for the checkout or the balance.

@@ -3,6 +3,9 @@
 use async_graphql::{Enum, ID, Object, SimpleObject};
 use events::payment_method;
 use gateway_core::scalars::{DateTime, Money};
+use service::Error;
+
+use crate::scope::Scope;
 
 /// The status of a payment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
@@ -129,6 +132,23 @@ pub(crate) fn open_page(payments: &[payments_client::Payment]) -> Option<String>
     payments.iter().rev().filter(|payment| !payment.processing).find_map(|payment| payment.payment_url.clone())
 }
 
+/// Returns the name of an order's payment method. Its `payments` are read only for an app that is no longer offered.
+pub(crate) async fn name_of_method(
+    scope: &Scope,
+    method: &str,
+    payments: impl Future<Output = Result<Vec<payments_client::Payment>, Error>>,
+) -> Option<String> {
+    if payment_method::app_of(method).is_none() {
+        return payment_method::brand(method).map(str::to_owned);
+    }
+    let offer = scope.payment_offer.get(&scope.clients.payments, &scope.caller).await?;
+    if let Some(page) = offer.provider.page(method) {
+        return page.name.map(str::to_owned);
+    }
+    let payments = payments.await.inspect_err(|error| tracing::debug!(?error, "a payment app's name is unavailable"));
+    payments.ok()?.into_iter().next()?.app_name
+}
+
 /// A payment of an order.
 #[Object]
 impl Payment {
@@ -172,7 +192,12 @@ impl Payment {
         &self.0.payment_method
     }
 
-    /// The provider's name, e.g. stripe, paypal, gift_card or manual.
+    /// The method's name for people, if it is PayPal or a payment app.
+    async fn method_name(&self) -> Option<&str> {
+        self.0.method_name()
+    }
+
+    /// The provider's name, e.g. stripe, paypal, gift_card or manual. For a payment app it equals `method`.
     async fn provider(&self) -> &str {
         &self.0.provider
     }

@@ -1,6 +1,6 @@
 //! The payment methods and gift cards that an order may use, at checkout and when staff enter it. No I/O.
 
-use events::payment_method::{BANK_TRANSFER, CASH_ON_DELIVERY, GIFT_CARD, HOSTED, NONE, PAID, PAY_AT_PICKUP, PAYPAL};
+use events::payment_method::{BANK_TRANSFER, CASH_ON_DELIVERY, GIFT_CARD, NONE, PAID, PAY_AT_PICKUP, has_page};
 use events::{CartCheckoutInitiated, ExchangeRates, GIFT_CARD_TAX_CLASS, GiftCardUse};
 use service::Error;
 use shop_settings::{CashOnDelivery, Shop};
@@ -39,7 +39,7 @@ pub fn with_payment_terms(
         BANK_TRANSFER | CASH_ON_DELIVERY | PAY_AT_PICKUP | GIFT_CARD | NONE | PAID => {
             return Err(crate::payment_method_unavailable());
         }
-        HOSTED | PAYPAL => checkout.email = email.map(str::to_owned),
+        method if has_page(method) => checkout.email = email.map(str::to_owned),
         _ => {}
     }
     Ok(checkout)

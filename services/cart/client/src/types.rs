@@ -179,7 +179,7 @@ pub struct UpdateItem {
 #[serde(deny_unknown_fields)]
 pub struct CheckoutCart {
     /// Payment method: `hosted`, `paypal`, `bank_transfer`, `cash_on_delivery`, `pay_at_pickup`, `none` (if nothing is
-    /// left to pay), or a card token such as `pm_card_visa`.
+    /// left to pay), a payment app's `app_…`, or a card token such as `pm_card_visa`.
     #[schema(min_length = 1, max_length = 100)]
     #[garde(custom(names_a_method), length(chars, max = 100))]
     pub payment_method: String,

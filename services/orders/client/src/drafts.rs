@@ -51,8 +51,8 @@ pub struct DraftOrder {
 #[serde(deny_unknown_fields)]
 pub struct CompleteDraft {
     /// `paid` for money already received, `hosted`, which emails a payment link, `bank_transfer`, `cash_on_delivery`,
-    /// `pay_at_pickup`, or `none` if nothing is left to pay.
-    #[schema(example = "paid", max_length = 16)]
+    /// `pay_at_pickup`, or `none` if nothing is left to pay. `paypal` and a payment app's `app_…` also email a link.
+    #[schema(example = "paid", max_length = 36)]
     pub payment_method: String,
     /// The total that staff saw. If the draft has another, the request fails with 409 `draft_order_changed`.
     pub expected_total: Option<Money>,

@@ -24,7 +24,7 @@ impl PaymentMethodKind {
     /// Returns the kind of a checkout's `payment_method`.
     pub fn of(method: &str) -> PaymentMethodKind {
         match method {
-            payment_method::HOSTED | payment_method::PAYPAL => PaymentMethodKind::Hosted,
+            _ if payment_method::has_page(method) => PaymentMethodKind::Hosted,
             payment_method::BANK_TRANSFER
             | payment_method::PAID
             | payment_method::CASH_ON_DELIVERY

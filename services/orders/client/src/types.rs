@@ -23,7 +23,7 @@ pub struct PlaceOrder {
     /// The cart to check out.
     pub cart_id: CartId,
     /// Payment method: `hosted`, `paypal`, `bank_transfer`, `cash_on_delivery`, `pay_at_pickup`, `none` (if nothing is
-    /// left to pay), or a card token such as `pm_card_visa`.
+    /// left to pay), a payment app's `app_…`, or a card token such as `pm_card_visa`.
     #[schema(example = "pm_card_visa", min_length = 1, max_length = 100)]
     pub payment_method: String,
     /// Shipping address.
@@ -223,7 +223,8 @@ pub struct Order {
     /// True if staff entered the order as already paid; otherwise absent. Its kind of payment is `BANK_TRANSFER`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub paid_to_staff: bool,
-    /// `paypal`, `cash_on_delivery`, `pay_at_pickup` or `gift_card`; absent if `payment_method_kind` names the method.
+    /// `paypal`, a payment app's `app_…`, `cash_on_delivery`, `pay_at_pickup` or `gift_card`; absent if
+    /// `payment_method_kind` names the method.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub payment_method: Option<String>,
     /// True while the result of a delayed checkout payment, such as a SEPA debit, is awaited; otherwise absent.

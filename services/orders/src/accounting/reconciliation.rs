@@ -259,6 +259,7 @@ mod tests {
             method_used: None,
             notices: Vec::new(),
             provider_reason: None,
+            app_name: None,
             rounding: None,
             processing: false,
             account: None,

@@ -28,8 +28,8 @@ database::statements! {
     /// transaction that waited for the lock would read a stale version.
     LOCK = concat!("SELECT s.order_id, s.correlation_id, s.status, s.ending, s.compensation_log, s.asked, o.version,
                    o.cancel_reason, o.has_parcels, s.payload, now() AS locked_at, ", written_off!(), ",
-                   CASE WHEN o.payment_method IN ('hosted', 'paypal', 'bank_transfer', 'paid', 'cash_on_delivery',
-                                                'pay_at_pickup', 'gift_card')
+                   CASE WHEN has_payment_page(o.payment_method)
+                          OR o.payment_method IN ('bank_transfer', 'paid', 'cash_on_delivery', 'pay_at_pickup', 'gift_card')
                         THEN (SELECT number FROM order_keys WHERE order_id = o.id) END AS number
         FROM saga_states s JOIN orders o ON o.id = s.order_id
         WHERE s.order_id = ANY ($1) ORDER BY s.order_id FOR NO KEY UPDATE OF s, o");

@@ -10,7 +10,6 @@ use std::sync::Arc;
 use cart_client::staff_orders::{PriceDraft, PricedOrder, StaffOrdersApi};
 use database::audit::{self, Action, Operator, Outcome, Subject};
 use database::{Database, Transaction};
-use events::payment_method::HOSTED;
 use events::{CartCheckoutInitiated, DraftOrderId, OrderId};
 use orders_client::drafts::{CompleteDraft, DraftContent, DraftOrder, DraftOrdersApi};
 use orders_client::{Order, OrdersClient};
@@ -192,9 +191,8 @@ impl Drafts {
             ..checkout
         };
         let checkout = model::with_payment(checkout, &draft.content.email, &shop, &rates)?;
-        if checkout.payment_method == HOSTED && checkout.waits_for_shopper() && self.orders.refuses_cards(&caller).await
-        {
-            return Err(cart_client::payment_method_unavailable());
+        if checkout.waits_for_shopper() {
+            self.orders.check_provider(&caller, &checkout.payment_method, checkout.total.currency()).await?;
         }
         let modes = self.orders.gift_card_modes(&checkout.gift_cards).await?;
         if let Some(conflict) = self.orders.mode_conflict(&caller, &checkout.payment_method, &modes).await {

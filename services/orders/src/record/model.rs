@@ -39,8 +39,8 @@ pub fn add_shop_texts(order: &mut Order, shop: &Shop) {
 
 /// Returns [`Order::payment_method`].
 pub fn method_beyond_kind(method: &str) -> Option<String> {
-    use events::payment_method::{GIFT_CARD, PAYPAL, is_pay_later};
-    (is_pay_later(method) || matches!(method, PAYPAL | GIFT_CARD)).then(|| method.to_owned())
+    use events::payment_method::{GIFT_CARD, is_pay_later, names_provider};
+    (is_pay_later(method) || names_provider(method) || method == GIFT_CARD).then(|| method.to_owned())
 }
 
 /// Rejects a change that needs the order's address, or would store personal data after its erasure.

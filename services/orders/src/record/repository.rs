@@ -3,7 +3,7 @@
 /// The condition on a row of `orders` that it waits for the shopper to pay.
 macro_rules! awaiting_payment {
     () => {
-        "(status = 'INVENTORY_RESERVED' AND payment_method IN ('hosted', 'paypal', 'bank_transfer') AND total > 0)"
+        "(status = 'INVENTORY_RESERVED' AND (has_payment_page(payment_method) OR payment_method = 'bank_transfer') AND total > 0)"
     };
 }
 

@@ -160,6 +160,7 @@ impl FakePayments {
             method_used: None,
             notices: Vec::new(),
             provider_reason: None,
+            app_name: None,
             rounding: None,
             processing: false,
             id: PaymentId(order_id.uuid()),

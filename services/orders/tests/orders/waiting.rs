@@ -4,7 +4,7 @@ use chrono::{DateTime, Utc};
 use events::{CartCheckoutInitiated, OrderStatus};
 use orders::OrdersConfig;
 use orders_client::{OrderFilter, OrdersApi, PaymentMethodKind, PlaceOrder};
-use payments_client::hosted::{ProviderStatus, StripeStatus};
+use payments_client::hosted::{PaymentApp, ProviderStatus, StripeStatus};
 use service::PageQuery;
 use shop_settings::BankTransfer;
 use testkit::eventually;
@@ -72,20 +72,27 @@ async fn staff_list_and_count_the_waiting_orders_until_they_are_cancelled() {
 }
 
 #[tokio::test]
-async fn a_live_shop_refuses_cards_before_checkout_only_if_it_is_known_to_lack_stripe() {
+async fn a_live_shop_refuses_a_method_before_checkout_only_if_it_is_known_to_lack_the_provider() {
     let config = OrdersConfig::default();
     config.shop.set(shop_settings::Shop { live: true, ..Default::default() });
     let shop = Shop::closed(config).await;
-    let without = ProviderStatus { stripe: None, paypal: None, return_url_set: true };
-    let with = ProviderStatus { stripe: Some(StripeStatus { live_key: true, webhook_secret: true }), ..without };
+    let [live_app, test_app, unknown_app] = [(); 3].map(|()| events::payment_method::of_app(events::AppId::new()));
+    let app = |method: &str, test| PaymentApp { payment_method: method.to_owned(), name: "Wallet".to_owned(), test };
+    let without =
+        ProviderStatus { apps: vec![app(&live_app, false), app(&test_app, true)], ..ProviderStatus::default() };
+    let with =
+        ProviderStatus { stripe: Some(StripeStatus { live_key: true, webhook_secret: true }), ..without.clone() };
     for (status, method, is_refused) in [
-        (Some(without), "pm_card_visa", true),
-        (Some(without), "hosted", true),
-        (Some(without), "bank_transfer", false),
-        (Some(with), "hosted", false),
+        (Some(&without), "pm_card_visa", true),
+        (Some(&without), "hosted", true),
+        (Some(&without), "bank_transfer", false),
+        (Some(&with), "hosted", false),
+        (Some(&without), live_app.as_str(), false),
+        (Some(&with), test_app.as_str(), true),
+        (Some(&with), unknown_app.as_str(), true),
         (None, "hosted", false),
     ] {
-        let (orders, it) = (shop.replica_with_provider(status).await, shop.cart());
+        let (orders, it) = (shop.replica_with_provider(status.cloned()).await, shop.cart());
         let input = PlaceOrder { payment_method: method.to_owned(), ..it.input() };
         let refusal = orders.place(&shop.user(it.0.user_id), input).await.err().map(|error| error.code.to_string());
         let expected = is_refused.then_some("payment_method_unavailable");

@@ -27,13 +27,13 @@ pub trait AccountsApi: Send + Sync {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PayBalance {
-    /// `hosted` or `paypal`.
-    #[schema(example = "hosted", pattern = "^(hosted|paypal)$", max_length = 6)]
+    /// `hosted`, `paypal`, or a payment app's `app_…`.
+    #[schema(example = "hosted", max_length = 36)]
     pub payment_method: String,
     /// Language of the payment page.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub language: Option<Language>,
-    /// The order's shipping address, for PayPal's seller protection. Defaults to that of a PayPal checkout.
+    /// The order's shipping address, for PayPal or an app. Defaults to the one that the checkout's provider got.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shipping_address: Option<Address>,
 }

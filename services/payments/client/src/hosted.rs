@@ -1,6 +1,7 @@
 //! Payments that wait for the shopper: hosted payment pages and bank transfers. Also the provider's status.
 
-use events::{Currency, Money, OrderId};
+use events::payment_method::{self, HOSTED, PAYPAL};
+use events::{Currency, Money, OrderId, PaymentId};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use utoipa::ToSchema;
@@ -40,6 +41,11 @@ pub trait HostedPaymentsApi: Send + Sync {
     // Returns the payment as it is now; the result follows as an event. Has no effect on other payments.
     #[post("/order-payments/{order_id}/check", signed_in, ignores_key)]
     async fn check_payment(&self, caller: &Caller, #[param(Uuid)] order_id: OrderId) -> Result<Payment, Error>;
+
+    /// Make the shop ask a payment's app about the payment and its refunds, at most once a second. Has no effect on any
+    /// other id.
+    #[post("/app-payments/{id}/callback", public, ignores_key)]
+    async fn app_payment_callback(&self, caller: &Caller, #[param(Uuid)] id: PaymentId) -> Result<(), Error>;
 
     /// Close the page of an order's checkout payment, if it is open. The order is then cancelled, unless the provider
     /// reports the page as paid. Another customer's order needs REFUNDS_WRITE.
@@ -94,8 +100,8 @@ pub trait HostedPaymentsApi: Send + Sync {
     ) -> Result<TestPage, Error>;
 }
 
-/// The provider of card payments.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The providers that take new payments.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ProviderStatus {
     /// Stripe's settings; absent if the built-in test provider is used.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -105,6 +111,55 @@ pub struct ProviderStatus {
     pub paypal: Option<crate::paypal::PayPalStatus>,
     /// Whether the shop's URL is known. Otherwise Stripe sends shoppers back to a loopback address.
     pub return_url_set: bool,
+    /// The enabled payment apps, oldest first; absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub apps: Vec<PaymentApp>,
+}
+
+/// An enabled payment app.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct PaymentApp {
+    /// The payment method that selects it.
+    pub payment_method: String,
+    /// The name that shoppers see.
+    pub name: String,
+    /// Whether it is in test mode. A live shop does not offer it then.
+    pub test: bool,
+}
+
+/// A payment method that is paid on a provider's page.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct PageMethod<'a> {
+    /// The payment method.
+    pub method: &'a str,
+    /// The name that shoppers see; `None` for the provider of card payments.
+    pub name: Option<&'a str>,
+    /// Whether its payments are tests.
+    pub test: bool,
+    /// Whether a live shop offers it.
+    pub works_live: bool,
+}
+
+impl ProviderStatus {
+    /// Lists the methods with a page, starting with `hosted`.
+    pub fn pages(&self) -> Vec<PageMethod<'_>> {
+        let test = self.stripe.is_none_or(|stripe| !stripe.live_key);
+        let hosted = PageMethod { method: HOSTED, name: None, test, works_live: self.stripe.is_some() };
+        let name = payment_method::brand(PAYPAL);
+        let paypal = self.paypal.map(|it| PageMethod { method: PAYPAL, name, test: !it.live, works_live: true });
+        let apps = self.apps.iter().map(|app| PageMethod {
+            method: &app.payment_method,
+            name: Some(&app.name),
+            test: app.test,
+            works_live: !app.test,
+        });
+        std::iter::once(hosted).chain(paypal).chain(apps).collect()
+    }
+
+    /// Returns the entry of [`ProviderStatus::pages`] for a method.
+    pub fn page(&self, method: &str) -> Option<PageMethod<'_>> {
+        self.pages().into_iter().find(|page| page.method == method)
+    }
 }
 
 /// The smallest amounts that a payment method's provider charges.
@@ -206,6 +261,11 @@ pub fn test_page_not_found() -> Error {
 }
 
 impl Payment {
+    /// Returns the brand or app under which the shopper knows the payment method, if it has one.
+    pub fn method_name(&self) -> Option<&str> {
+        self.app_name.as_deref().or(payment_method::brand(&self.payment_method))
+    }
+
     /// Returns whether this is a bank transfer, whose refunds staff make by hand.
     pub fn is_manual(&self) -> bool {
         self.provider == MANUAL_PROVIDER

@@ -230,6 +230,9 @@ pub struct Payment {
     /// The provider's code for why the payment is held or was refused, e.g. `ECHECK`. Only for staff.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub provider_reason: Option<String>,
+    /// The name of the payment app that `payment_method` selects, also after its deletion.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub app_name: Option<String>,
     /// How much less the provider holds than `captured` minus `refunded`, because it takes only rounded amounts. Absent
     /// if they agree.
     #[serde(default, skip_serializing_if = "Option::is_none")]

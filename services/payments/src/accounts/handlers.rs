@@ -28,11 +28,17 @@ impl AccountsApi for Payments {
     async fn pay_balance(&self, caller: &Caller, order_id: OrderId, request: PayBalance) -> Result<Payment, Error> {
         let owner = caller.owner_filter(Permission::OrdersWrite)?;
         if !payment_method::has_page(&request.payment_method) {
-            return Err(Error::invalid("payment_method", "invalid", "payment_method must be `hosted` or `paypal`"));
+            return Err(Error::invalid(
+                "payment_method",
+                "invalid",
+                "payment_method must be one with a payment page, such as `hosted`",
+            ));
         }
         request.shipping_address.iter().try_for_each(service::validate)?;
         let operation = idempotency::Operation::new(PaymentsClient::PAY_BALANCE, caller, None, &(order_id, &request))?;
         let worker = Arc::clone(&self.worker);
+        // Another replica may just have added or changed the provider.
+        worker.connections.refresh(&self.database.read().await?).await?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let locked = Locked::load(tx, order_id).await?;

@@ -14,6 +14,9 @@ database::statements! {
     SCHEDULE = "INSERT INTO payment_checks (payment_id)
          SELECT id FROM payments WHERE id = ANY($1) AND provider <> ALL($2) AND amount > 0
          ON CONFLICT (payment_id) DO UPDATE SET rounds = 0, due_at = now()";
+    /// Anybody can trigger this, so it waits a second, and starts in the daily rounds.
+    SCHEDULE_SOON = "INSERT INTO payment_checks AS known (payment_id, rounds, due_at) VALUES ($1, $2, now() + interval '1 second')
+         ON CONFLICT (payment_id) DO UPDATE SET rounds = least(known.rounds, $2), due_at = least(known.due_at, excluded.due_at)";
     /// The high round makes this a single check, unless it finds something.
     SCHEDULE_ONCE = "INSERT INTO payment_checks (payment_id, rounds)
          SELECT id, 100 FROM payments WHERE id = ANY($1) AND provider <> ALL($2) AND amount > 0
@@ -52,6 +55,12 @@ pub(crate) async fn schedule(tx: &Transaction, payments: &[PaymentId]) -> Result
     if !payments.is_empty() {
         tx.execute(SCHEDULE, &[&payments, &BUILT_IN]).await?;
     }
+    Ok(())
+}
+
+/// Schedules a check for an unsigned callback. A check in progress cannot end it, because one more round is left.
+pub(crate) async fn schedule_soon(tx: &Transaction, payment: PaymentId) -> Result<(), StoreError> {
+    tx.execute(SCHEDULE_SOON, &[&payment, &(super::ROUNDS_OF_A_MONTH - 1)]).await?;
     Ok(())
 }
 

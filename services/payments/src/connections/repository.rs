@@ -15,8 +15,9 @@ macro_rules! open {
 }
 
 database::statements! {
-    CONNECTIONS = "SELECT name, sealed, live, account, saved_at, retired_at IS NOT NULL AS is_retired
-         FROM connections ORDER BY name";
+    /// Returns a row even without connections. Every change of an app raises `apps_version`.
+    CONNECTIONS = "SELECT name, sealed, live, account, saved_at, retired_at IS NOT NULL AS is_retired, apps_version
+         FROM (SELECT coalesce(sum(version), 0) AS apps_version FROM apps) AS apps LEFT JOIN connections ON true ORDER BY name";
     SAVE_CONNECTION = "INSERT INTO connections AS known (name, sealed, live, account) VALUES ($1, $2, $3, $4)
          ON CONFLICT (name) DO UPDATE SET sealed = $2, live = $3, account = $4, saved_at = DEFAULT, retired_at = NULL
          WHERE known.saved_at = $5";
@@ -49,10 +50,11 @@ pub(super) struct Tested {
     pub replaces: Option<DateTime<Utc>>,
 }
 
-pub(super) async fn all(db: &Connection) -> Result<Vec<Saved>, Error> {
+/// Returns the saved connections, and a number that changes with the apps.
+pub(super) async fn all(db: &Connection) -> Result<(Vec<Saved>, i64), Error> {
     let saved = |row: &Row| {
         Some(Saved {
-            kind: KINDS.into_iter().find(|kind| name_of(*kind) == row.get::<_, &str>("name"))?,
+            kind: KINDS.into_iter().find(|kind| Some(name_of(*kind)) == row.get::<_, Option<&str>>("name"))?,
             sealed: row.get("sealed"),
             live: row.get("live"),
             account: row.get("account"),
@@ -60,7 +62,8 @@ pub(super) async fn all(db: &Connection) -> Result<Vec<Saved>, Error> {
             is_retired: row.get("is_retired"),
         })
     };
-    Ok(db.query(CONNECTIONS, &[]).await?.iter().filter_map(saved).collect())
+    let rows = db.query(CONNECTIONS, &[]).await?;
+    Ok((rows.iter().filter_map(saved).collect(), rows.first().map_or(0, |row| row.get("apps_version"))))
 }
 
 /// Saves settings. Returns `false` if others were saved meanwhile.

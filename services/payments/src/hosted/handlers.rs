@@ -17,8 +17,8 @@ use crate::handlers::{MAX_REASON_CHARS, not_found};
 use crate::lifecycle::live;
 use crate::model::{self, MARKED_PAID, Verdict};
 use crate::provider::UnknownOutcome;
-use crate::repository::{lock_payments_of_orders, save_payments, shown};
-use crate::{Payments, accounts, announce, test_provider};
+use crate::repository::{find_payment, lock_payments_of_orders, save_payments, shown};
+use crate::{Payments, accounts, announce, app_payments, checks, test_provider};
 
 const MARK_PAID: Action = Action::named("payment.mark_paid");
 const MARK_AS_TEST: Action = Action::named("payment.mark_as_test");
@@ -30,7 +30,7 @@ impl HostedPaymentsApi for Payments {
     async fn provider_status(&self, _: &Caller) -> Result<ProviderStatus, Error> {
         let providers = self.worker.providers();
         let return_url_set = self.worker.config.shop_url.is_some() || self.worker.connections.all_have_shop_url();
-        let mut status = ProviderStatus { stripe: None, paypal: None, return_url_set };
+        let mut status = ProviderStatus { return_url_set, ..ProviderStatus::default() };
         providers.offered().for_each(|provider| provider.describe(&mut status));
         Ok(status)
     }
@@ -65,6 +65,18 @@ impl HostedPaymentsApi for Payments {
             read_soon(&self.worker, latest.id, CHECK_PAUSE).await?;
         }
         payments.into_iter().next().ok_or_else(not_found)
+    }
+
+    async fn app_payment_callback(&self, _: &Caller, id: PaymentId) -> Result<(), Error> {
+        let payment = find_payment(&self.database.read().await?, id).await?;
+        let Some(payment) = payment.filter(|it| payment_method::app_of(it.method()).is_some()) else { return Ok(()) };
+        read_soon(&self.worker, id, CHECK_PAUSE).await?;
+        if payment.is_settled() {
+            let db = self.database.write_autocommit().await?;
+            app_payments::make_refunds_due(&db, id).await?;
+            checks::schedule_soon(&db, id).await?;
+        }
+        Ok(())
     }
 
     async fn close_payment_page(&self, caller: &Caller, order_id: OrderId) -> Result<(), Error> {

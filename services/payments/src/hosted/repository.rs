@@ -38,7 +38,7 @@ database::statements! {
     READ_SOON = "UPDATE payments
          SET polls = 0, next_attempt_at = CASE WHEN lease IS NOT NULL THEN next_attempt_at
              ELSE least(next_attempt_at, updated_at + $2::float8 * interval '1 second') END
-         WHERE id = $1 AND status = 'pending' AND payment_method IN ('hosted', 'paypal')";
+         WHERE id = $1 AND status = 'pending' AND payment_method IN ('hosted', provider)";
     /// The reads of a delayed payment slow down to one an hour. A SEPA debit takes up to 14 business days.
     DELAY = "UPDATE payments SET processing = true, email = NULL, attempts = 0, lease = NULL, polls = polls + 1,
              failure_code = NULL, failure_reason = NULL, needs_review = in_account, updated_at = now(),

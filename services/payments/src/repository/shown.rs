@@ -31,6 +31,7 @@ macro_rules! select_payments {
             "SELECT ",
             payment_columns!(),
             ", provider, order_number, payment_url, method_used, created_at, updated_at, notices, provider_reason,
+                CASE WHEN starts_with(payment_method, 'app_') THEN app_name(payment_method) END AS app_name,
                 CASE WHEN refunded = 0 THEN rounding ELSE coalesce(rounding, 0) + (SELECT coalesce(sum(rounding), 0)
                     FROM refunds WHERE payment_id = payments.id AND status = 'succeeded') END AS rounding,
                 EXISTS (SELECT FROM refunds WHERE payment_id = payments.id OFFSET 0)
@@ -178,6 +179,7 @@ fn one(
         processing,
         notices: notices::of(row),
         provider_reason: row.get("provider_reason"),
+        app_name: row.get("app_name"),
         rounding,
         account: None,
         created_at: row.get("created_at"),

@@ -159,6 +159,10 @@ impl PaymentProvider for TestProvider {
         NAME
     }
 
+    fn works_live(&self) -> bool {
+        false
+    }
+
     async fn charge(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
         if Method::of(&charge.method) == Method::Slow {
             tokio::time::sleep(self.slow_delay).await;

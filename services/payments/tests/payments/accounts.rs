@@ -19,7 +19,7 @@ async fn place(shop: &Shop, method: &str) -> Order {
 }
 
 /// Requests a refund twice, for an order whose edits have brought it to `total`.
-async fn refund(shop: &Shop, order: &Order, total: &str, amount: &str) {
+pub async fn refund(shop: &Shop, order: &Order, total: &str, amount: &str) {
     let event = ItemRefundRequested {
         order_id: order.id,
         refund_id: RefundId::new(),
@@ -40,7 +40,7 @@ async fn payments(shop: &Shop, order: &Order) -> Vec<Payment> {
 }
 
 /// Waits for a balance, and for each payment's status, amount and refunded amount.
-async fn reaches(shop: &Shop, order: &Order, due: &str, expected: &[&str]) -> Vec<Payment> {
+pub async fn reaches(shop: &Shop, order: &Order, due: &str, expected: &[&str]) -> Vec<Payment> {
     eventually(SOON, || async {
         let payments = payments(shop, order).await;
         let describe = |it: &Payment| format!("{} {} {}", it.status.as_str(), it.amount.amount(), it.refunded.amount());

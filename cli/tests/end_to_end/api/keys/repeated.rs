@@ -44,6 +44,7 @@ const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("payments", Method::POST, "/webhooks/stripe"),
     // A check only triggers a read, and a test page is paid at most once.
     ("payments", Method::POST, "/order-payments/{order_id}/check"),
+    ("payments", Method::POST, "/app-payments/{id}/callback"),
     ("payments", Method::POST, "/test-payments/{token}"),
     // A page closes once, and a repeated block must last its full time.
     ("payments", Method::POST, "/order-payments/{order_id}/close-page"),

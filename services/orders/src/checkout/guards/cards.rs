@@ -1,4 +1,4 @@
-//! Early refusal of card payments in a live shop without Stripe, so that no stock is reserved for an order that the
+//! Early refusal of payment methods whose provider is missing, so that no stock is reserved for an order that the
 //! payments service would fail.
 
 use std::sync::{Arc, Mutex, PoisonError};
@@ -6,8 +6,8 @@ use std::time::{Duration, Instant};
 
 use cart_client::SendTo;
 use cart_client::taxes::Place;
-use events::payment_method::PAYPAL;
-use events::{Currency, GiftCardUse};
+use events::payment_method::{HOSTED, names_provider};
+use events::{Currency, GiftCardUse, Money};
 use moka::future::Cache;
 use orders_client::{PaymentMethodKind, PlaceOrder};
 use payments_client::hosted::{HostedPaymentsApi, MinimumCharges, ProviderStatus};
@@ -34,9 +34,9 @@ impl CardProvider {
 
     /// Returns whether a provider is missing; false while the payments service does not respond. A refusal never
     /// comes from the cache, because an admin may just have connected the provider.
-    async fn lacks(&self, caller: &Caller, is_missing: fn(ProviderStatus) -> bool) -> bool {
-        let cached = *self.cached.lock().unwrap_or_else(PoisonError::into_inner);
-        if cached.is_some_and(|(at, status)| at.elapsed() < CACHED_FOR && !status.is_some_and(is_missing)) {
+    async fn lacks(&self, caller: &Caller, is_missing: impl Fn(&ProviderStatus) -> bool) -> bool {
+        let cached = self.cached.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        if cached.is_some_and(|(at, status)| at.elapsed() < CACHED_FOR && !status.as_ref().is_some_and(&is_missing)) {
             return false;
         }
         let status = match tokio::time::timeout(TIMEOUT, self.payments.provider_status(caller)).await {
@@ -46,8 +46,8 @@ impl CardProvider {
                 None
             }
         };
-        *self.cached.lock().unwrap_or_else(PoisonError::into_inner) = Some((Instant::now(), status));
-        status.is_some_and(is_missing)
+        *self.cached.lock().unwrap_or_else(PoisonError::into_inner) = Some((Instant::now(), status.clone()));
+        status.as_ref().is_some_and(is_missing)
     }
 
     /// Returns the currencies that a method does not take; none while the payments service does not respond.
@@ -66,13 +66,47 @@ impl CardProvider {
     }
 }
 
+/// Returns the method with a page whose provider also charges `method`; `None` if no provider is called.
+fn page_method(method: &str) -> Option<&str> {
+    match PaymentMethodKind::of(method) {
+        PaymentMethodKind::Card => Some(HOSTED),
+        PaymentMethodKind::Hosted => Some(method),
+        PaymentMethodKind::BankTransfer | PaymentMethodKind::None => None,
+    }
+}
+
+fn currency_refused(currency: Currency) -> Error {
+    let message = format!("this payment method is not available in {currency}; choose another one");
+    Error::conflict("payment_method_unavailable", message)
+}
+
 impl Orders {
-    /// Returns whether the shop is live without a real card provider.
-    pub(crate) async fn refuses_cards(&self, caller: &Caller) -> bool {
+    /// Returns whether a method's provider is not configured, or is one that a live shop refuses.
+    async fn lacks_provider(&self, caller: &Caller, method: &str) -> bool {
+        let (Some(provider), Some(page)) = (&self.card_provider, page_method(method)) else { return false };
+        let is_live = self.config.shop.get().live;
+        let is_missing = |status: &ProviderStatus| status.page(page).is_none_or(|it| is_live && !it.works_live);
+        (is_live || names_provider(method)) && provider.lacks(caller, is_missing).await
+    }
+
+    async fn refused_currencies(&self, caller: &Caller, method: &str) -> Vec<Currency> {
         match &self.card_provider {
-            Some(provider) if self.config.shop.get().live => provider.lacks(caller, |it| it.stripe.is_none()).await,
-            _ => false,
+            Some(provider) if names_provider(method) => provider.refused_currencies(caller, method).await,
+            _ => Vec::new(),
         }
+    }
+
+    /// Checks that a method's provider, if it needs one, takes payments in a currency.
+    ///
+    /// Errors: 409 `payment_method_unavailable`.
+    pub(crate) async fn check_provider(&self, caller: &Caller, method: &str, currency: Currency) -> Result<(), Error> {
+        if self.lacks_provider(caller, method).await {
+            return Err(cart_client::payment_method_unavailable());
+        }
+        if self.refused_currencies(caller, method).await.contains(&currency) {
+            return Err(currency_refused(currency));
+        }
+        Ok(())
     }
 
     /// Returns the refusal for paying a rest with `method`, if that would mix test and real money. `modes` says for each
@@ -81,17 +115,13 @@ impl Orders {
         let provider = self.card_provider.as_ref().filter(|_| !modes.is_empty())?;
         // If the status is unknown, the payments service decides.
         let status = provider.payments.provider_status(caller).await.ok()?;
-        let is_live = match PaymentMethodKind::of(method) {
-            _ if method == PAYPAL => status.paypal?.live,
-            PaymentMethodKind::Card | PaymentMethodKind::Hosted => status.stripe.is_some_and(|it| it.live_key),
-            PaymentMethodKind::BankTransfer | PaymentMethodKind::None => return None,
-        };
+        let is_live = !status.page(page_method(method)?)?.test;
         let message = "this payment method cannot be combined with this gift card: only one of them is a test";
         modes.contains(&is_live).then(|| Error::conflict("payment_method_unavailable", message))
     }
 
-    /// Refuses a card or hosted payment above 0.00 in a live shop without Stripe. Likewise PayPal, if it is not configured
-    /// or does not take the cart's currency, and a provider in another mode than the gift cards.
+    /// Refuses a payment above 0.00 whose provider is missing, does not take the cart's currency, or is in another mode
+    /// than the gift cards.
     ///
     /// Errors: 409 `payment_method_unavailable`.
     pub(crate) async fn check_card_provider(
@@ -101,18 +131,10 @@ impl Orders {
         gift_cards: &[GiftCardUse],
         modes: &[bool],
     ) -> Result<(), Error> {
-        let kind = PaymentMethodKind::of(input.payment_method.trim());
-        let mut refused_currencies = Vec::new();
-        let is_refused = match &self.card_provider {
-            Some(provider) if input.payment_method.trim() == PAYPAL => {
-                refused_currencies = provider.refused_currencies(caller, PAYPAL).await;
-                provider.lacks(caller, |it| it.paypal.is_none()).await
-            }
-            _ => {
-                matches!(kind, PaymentMethodKind::Card | PaymentMethodKind::Hosted) && self.refuses_cards(caller).await
-            }
-        };
-        let conflict = self.mode_conflict(caller, input.payment_method.trim(), modes).await;
+        let method = input.payment_method.trim();
+        let refused_currencies = self.refused_currencies(caller, method).await;
+        let is_refused = self.lacks_provider(caller, method).await;
+        let conflict = self.mode_conflict(caller, method, modes).await;
         if !is_refused && conflict.is_none() && refused_currencies.is_empty() {
             return Ok(());
         }
@@ -126,16 +148,15 @@ impl Orders {
         let quotes = self.cart.quotes(caller, &to, &[input.cart_id]).await?;
         let covered: i64 = gift_cards.iter().map(|card| card.amount.minor()).sum();
         let mut totals = quotes.into_iter().filter_map(|cart| cart.quote).map(|quote| quote.total);
-        match totals.find(|total| total.minor() > covered).map(|total| total.currency()) {
+        // Only the checkout knows the value of a card in another currency. The payments service then decides.
+        let leaves_rest = |total: &Money| {
+            gift_cards.iter().all(|card| card.amount.currency() == total.currency()) && total.minor() > covered
+        };
+        match totals.find(leaves_rest).map(|total| total.currency()) {
             Some(_) if is_refused => Err(cart_client::payment_method_unavailable()),
-            Some(currency) if refused_currencies.contains(&currency) => Err(Error::conflict(
-                "payment_method_unavailable",
-                format!("this payment method is not available in {currency}; choose another one"),
-            )),
-            Some(currency) if gift_cards.iter().all(|card| card.amount.currency() == currency) => {
-                conflict.map_or(Ok(()), Err)
-            }
-            _ => Ok(()),
+            Some(currency) if refused_currencies.contains(&currency) => Err(currency_refused(currency)),
+            Some(_) => conflict.map_or(Ok(()), Err),
+            None => Ok(()),
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use cart_client::payment_terms::with_payment_terms;
 use cart_client::staff_orders::{ManualDiscount, OrderTerms, PricedOrder};
-use events::payment_method::{BANK_TRANSFER, CASH_ON_DELIVERY, GIFT_CARD, HOSTED, NONE, PAID, PAY_AT_PICKUP};
+use events::payment_method::{BANK_TRANSFER, CASH_ON_DELIVERY, GIFT_CARD, NONE, PAID, PAY_AT_PICKUP, has_page};
 use events::{CartCheckoutInitiated, ExchangeRates, Money, OrderStatus, PriceBreakdown, PricedLine};
 use orders_client::drafts::DraftOrder;
 use service::{Error, email_address};
@@ -12,10 +12,10 @@ use crate::checkout::model::gift_cards_sold;
 
 /// Checks that staff can choose this payment method.
 pub fn check_method(method: &str) -> Result<(), Error> {
-    if [PAID, BANK_TRANSFER, HOSTED, CASH_ON_DELIVERY, PAY_AT_PICKUP, GIFT_CARD, NONE].contains(&method) {
+    if has_page(method) || [PAID, BANK_TRANSFER, CASH_ON_DELIVERY, PAY_AT_PICKUP, GIFT_CARD, NONE].contains(&method) {
         return Ok(());
     }
-    let message = "the payment method must be paid, bank_transfer, hosted, cash_on_delivery, pay_at_pickup or none";
+    let message = "the payment method must be paid, bank_transfer, cash_on_delivery, pay_at_pickup, none, or one with a payment page";
     Err(Error::invalid("payment_method", "invalid", message))
 }
 
@@ -86,7 +86,7 @@ pub fn with_payment(
     rates: &ExchangeRates,
 ) -> Result<CartCheckoutInitiated, Error> {
     let checkout = with_payment_terms(checkout, shop, Some(email), rates)?;
-    let has_link = checkout.payment_method == HOSTED && checkout.waits_for_shopper();
+    let has_link = has_page(&checkout.payment_method) && checkout.waits_for_shopper();
     if email.is_empty() && (has_link || !gift_cards_sold(&checkout).is_empty()) {
         let subject = if has_link { "a payment link" } else { "a gift card" };
         let message = format!("{subject} is sent by email, and this draft has no email address");

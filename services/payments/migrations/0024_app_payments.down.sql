@@ -1,0 +1,2 @@
+DROP FUNCTION app_name;
+DROP TABLE app_payments;
