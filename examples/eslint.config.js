@@ -3,4 +3,4 @@ import { createRequire } from 'node:module'
 
 const typescript = createRequire(new URL('../web/shop/package.json', import.meta.url))('typescript-eslint')
 
-export default [{ ignores: ['graphql-env.d.ts'] }, ...typescript.configs.strict]
+export default [{ ignores: ['**/graphql-env.d.ts'] }, ...typescript.configs.strict]

@@ -1,4 +1,4 @@
-// A GraphQL client for both examples. `npm run types` generates the schema's types from gateway/schema.graphql.
+// A GraphQL client for the whole API. `npm run types` generates the schema's types from gateway/schema.graphql.
 import { print } from '@0no-co/graphql.web'
 import { initGraphQLTada } from 'gql.tada'
 import type { TadaDocumentNode } from 'gql.tada'

@@ -10,6 +10,7 @@ import { env, execPath } from 'node:process'
 import { text } from 'node:stream/consumers'
 import { after, before, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
+import { openMailbox } from '../support/mailbox.js'
 import { caller, placeOrder, until } from '../support/operator.js'
 import { openShop, reservePorts, visitor } from '../support/shop.js'
 
@@ -17,12 +18,16 @@ const examples = fileURLToPath(new URL('../../../../../examples/', import.meta.u
 const { Webhook, WebhookVerificationError } = createRequire(examples)('standardwebhooks')
 
 const children = []
-let shop, admin, checkoutPort, warehousePort
+let shop, admin, mailbox, starter, warehousePort
 
 before(async () => {
-  checkoutPort = await reservePorts()
-  warehousePort = checkoutPort + 1
-  shop = await openShop({ settings: { CORS_ALLOWED_ORIGINS: `http://127.0.0.1:${checkoutPort}` } })
+  const starterPort = await reservePorts()
+  warehousePort = starterPort + 1
+  starter = `http://127.0.0.1:${starterPort}`
+  mailbox = await openMailbox()
+  const settings = { SHOP_URL: starter, CORS_ALLOWED_ORIGINS: starter, SMTP_URL: mailbox.url, MAIL_FROM: 'orders@shop.test' }
+  shop = await openShop({ settings: ({ origin }) => ({ ...settings, BACKEND_URL: origin }) })
+  await start('checkout/serve.ts', { PORT: starterPort })
   admin = await caller(shop, 'admin@prost.example', 'admin-password')
 })
 after(() => {
@@ -31,6 +36,7 @@ after(() => {
     // tsx starts esbuild, which inherits this pipe and can outlive the example.
     child.stderr.destroy()
   }
+  mailbox?.close()
   return shop?.close()
 })
 
@@ -60,31 +66,103 @@ async function mutate(name, input, selection) {
 const subscribe = (port) =>
   mutate('createWebhook', { url: `http://127.0.0.1:${port}/`, events: ['order.confirmed'] }, 'webhook { id } secret')
 
-/** Buys a product on the example's page, and returns the order's number. */
-async function buy(origin) {
-  const { page, context, complaints, leave } = await visitor({ browser: shop.browser, origin }, { fresh: true })
-  await page.goto('/')
-  await page.locator('option').first().waitFor({ state: 'attached' })
-  const entries = { Email: 'ada@example.com', 'Full name': 'Ada Ohm', Street: 'Am Hof 1', 'Postal code': '50667', City: 'Cologne' }
+const press = (page, name) => page.getByRole('button', { name }).click()
+const heading = (page, name) => page.getByRole('heading', { name }).textContent()
+
+async function submit(page, entries) {
   for (const [label, value] of Object.entries(entries)) await page.getByLabel(label, { exact: true }).fill(value)
-  await page.getByRole('button', { name: 'Review order' }).click()
-  await page.getByRole('button', { name: /^Pay \d+\.\d\d EUR$/ }).click()
-  const message = await page.getByRole('status').filter({ hasText: /./ }).textContent()
-  assert.match(message, /^Order \S+ is confirmed\.$/)
-  assert.deepEqual(await context.cookies(), [])
-  await leave()
-  assert.deepEqual([...new Set(complaints)], [`asked for ${shop.origin}/graphql`])
-  return message.split(' ')[1]
+  await press(page, 'Continue')
 }
 
-test('an order from the checkout on another origin is shipped by the warehouse, once', async () => {
+/** Opens the starter's link to `path` in an email to `address`, in a browser without a session. */
+async function followEmail(page, address, path) {
+  const find = () => mailbox.emails.filter((email) => email.includes(address)).join('\n').match(`${starter}${path}[^\\s"]*`)?.[0]
+  await until(find)
+  await page.context().clearCookies()
+  await page.goto(find())
+}
+
+/** Buys in the starter, after a refusal by a rule, a lost response and a visit to the payment page. Returns the order's number. */
+async function buy(t) {
+  const errors = [{ message: 'No <b>parcel lockers</b>, please.' }]
+  const rule = createServer(async (request, response) => {
+    const { line1 } = JSON.parse(await text(request)).data.shippingAddress
+    response.end(JSON.stringify({ errors: line1 === 'Locker 1' ? errors : [] }))
+  }).listen(0, '127.0.0.1')
+  t.after(() => rule.close().closeAllConnections())
+  await once(rule, 'listening')
+  const { app } = await mutate('createApp', { name: 'Rule', url: `http://127.0.0.1:${rule.address().port}/`, capabilities: ['CHECKOUT_RULES'] }, 'app { id }')
+  t.after(() => mutate('deleteApp', { id: app.id }, ''))
+  await mutate('savePage', { slug: 'terms', title: 'Terms', kind: 'TERMS', markdown: 'Be kind.', published: true }, '')
+
+  const { page, complaints, leave } = await visitor({ browser: shop.browser, origin: starter }, { fresh: true })
+  const order = async (entries) => {
+    await submit(page, entries)
+    await page.getByLabel('I accept').check()
+    await press(page, /^Order and pay €\d/)
+  }
+  await page.goto('/')
+  await page.locator('.products a', { hasNotText: /Out of stock|gift card/i }).first().click()
+  await press(page, 'Add to cart')
+  await page.getByRole('link', { name: 'Check out' }).click()
+  await page.getByLabel('Country').selectOption('DE')
+  await order({ Email: 'typo@example.com', 'Full name': 'Ada Ohm', Street: 'Locker 1', 'Postal code': '50667', City: 'Cologne' })
+  assert.equal(await page.getByRole('alert').textContent(), errors[0].message)
+
+  await page.route('/graphql', async (route) => {
+    if (!route.request().postData().includes('mutation Checkout')) return route.continue()
+    await route.fetch()
+    await route.fulfill({ json: { errors: [{ message: 'Timed out' }] } })
+  })
+  await order({ Email: 'ada@example.com', Street: 'Am Hof 1' })
+  await page.getByText('Timed out').waitFor()
+  await page.unrouteAll()
+  await press(page, 'Order and pay')
+  await page.getByRole('link', { name: 'Back to the shop' }).click()
+  await page.getByRole('link', { name: /^Pay €/ }).click()
+  await press(page, /^Pay$/)
+  await heading(page, /^Order (confirmed|shipped)$/)
+  assert.equal(new URL(page.url()).origin, starter)
+
+  await followEmail(page, 'ada@example.com', '/orders/')
+  const number = (await heading(page, /^Order P-/)).split(' ')[1]
+  await leave()
+  assert.deepEqual(complaints.filter((complaint) => !complaint.startsWith(`asked for ${shop.origin}/`)), [])
+  return number
+}
+
+test('the starter serves the links in account and newsletter emails', async () => {
+  const { page, leave } = await visitor({ browser: shop.browser, origin: starter }, { fresh: true })
+  const email = 'grace@example.com'
+  await mutate('registerUser', { email, username: 'grace', password: 'first-long-password' }, '')
+  const grace = await caller(shop, email, 'first-long-password')
+  await grace('mutation { requestEmailVerification(input: {}) { userErrors { code } } }')
+  await followEmail(page, email, '/verify-email')
+  await submit(page, { Email: email, Password: 'first-long-password' })
+  await heading(page, 'Email address confirmed')
+
+  await page.goto('/forgotten-password')
+  await submit(page, { Email: email })
+  await followEmail(page, email, '/reset-password')
+  await submit(page, { 'New password': 'second-long-password' })
+  await heading(page, 'Password changed')
+
+  // An allowed origin can also call the shop without a proxy.
+  const body = JSON.stringify({ query: `mutation { subscribeToNewsletter(input: { email: "${email}" }) { accepted } }` })
+  const options = { method: 'POST', headers: { 'Content-Type': 'application/json' }, body }
+  const reply = await page.evaluate(async (call) => (await fetch(...call)).json(), [`${shop.origin}/graphql`, options])
+  assert.deepEqual(reply.data, { subscribeToNewsletter: { accepted: true } })
+  await followEmail(page, email, '/newsletter')
+  await submit(page, {})
+  await heading(page, 'Subscription confirmed')
+  await leave()
+})
+
+test('an order from the starter is shipped by the warehouse, once', async (t) => {
   const key = await mutate('createApiKey', { name: 'Warehouse', permissions: ['ORDERS_WRITE'] }, 'secret')
   const { webhook, secret } = await subscribe(warehousePort)
-  const [log] = await Promise.all([
-    start('warehouse/main.ts', { PORT: warehousePort, API_KEY: key.secret, WEBHOOK_SECRET: secret }),
-    start('checkout/serve.ts', { PORT: checkoutPort }),
-  ])
-  const number = await buy(`http://127.0.0.1:${checkoutPort}`)
+  const log = await start('warehouse/main.ts', { PORT: warehousePort, API_KEY: key.secret, WEBHOOK_SECRET: secret })
+  const number = await buy(t)
   await until(() => log().includes(`shipped ${number}`)).catch(() => assert.fail(log()))
 
   const { orders } = await admin('{ orders(first: 20) { edges { node { id number } } } }')
@@ -102,8 +180,9 @@ test('an order from the checkout on another origin is shipped by the warehouse, 
   assert.deepEqual([await deliver(body), await deliver(`${body} `)], [204, 401])
   await until(() => log().includes(`skipped ${number}: it is SHIPPED`))
 
-  const { order } = await admin('query ($id: ID!) { order(id: $id) { status fulfillments { id } } }', { id })
+  const { order } = await admin('query ($id: ID!) { order(id: $id) { status termsVersion fulfillments { id } } }', { id })
   assert.deepEqual([order.status, order.fulfillments.length], ['SHIPPED', 1])
+  assert.ok(order.termsVersion)
   const { operatorActs } = await admin('query ($id: ID!) { operatorActs(about: $id) { apiKey { name } } }', { id })
   assert.deepEqual(operatorActs, [{ apiKey: { name: 'Warehouse' } }])
   await mutate('deleteWebhook', { id: webhook.id }, '')
