@@ -223,6 +223,7 @@ services:
       <<: [*administrator, *common, *secrets-key, *storage]
       GATEWAY_URL: http://gateway:8080 # for the problems that `doctor` lists
       SHOP_URL:
+      BACKEND_URL:
       BACKUP_TO: ${BACKUP_TO:-}
       BACKUP_EVERY_S:
       BACKUP_KEEP:
@@ -259,6 +260,7 @@ services:
       # Set this to send emails. This service and orders must be able to reach the mail server.
       SMTP_URL:
       SHOP_URL:
+      BACKEND_URL:
     networks: [inside, outside]
     depends_on: *needs
     healthcheck: {<<: *healthcheck, test: [CMD, /usr/local/bin/prost, probe, users]}
@@ -321,6 +323,7 @@ services:
       USERS_URL: *users-url
       SMTP_URL:
       SHOP_URL:
+      BACKEND_URL:
     networks: [inside, outside]
     depends_on:
       <<: *needs
@@ -349,6 +352,7 @@ services:
       PAYPAL_API_BASE:
       # Payment pages return shoppers to this URL.
       SHOP_URL:
+      BACKEND_URL:
     networks: [inside, outside]
     depends_on: *needs
     healthcheck: {<<: *healthcheck, test: [CMD, /usr/local/bin/prost, probe, payments]}
@@ -385,6 +389,7 @@ services:
       ALERT_URL:
       # The start of canonical URLs, and of the links in the sitemap and the product feed.
       SHOP_URL:
+      BACKEND_URL:
     networks: [inside, outside]
     ports: ["${PUBLISH:-127.0.0.1:8080}:8080"]
     depends_on:

@@ -14,6 +14,7 @@ mod response_cache;
 mod routes;
 mod spans;
 mod storefront;
+mod storefront_schema;
 mod websocket;
 
 use std::sync::Arc;
@@ -38,6 +39,7 @@ pub use gateway_site::{WebFile, WebFiles};
 use operations::problems::ShopHealth;
 use service::{ConcurrencyLimiter, Shutdown, TokenKeys};
 use shop_settings::{CurrentShop, Shop};
+pub use storefront_schema::storefront_sdl;
 use tokio::sync::Semaphore;
 
 pub use crate::document::{DocumentLimits, Documents};
@@ -77,6 +79,8 @@ pub struct GatewayConfig {
     pub tap_linger: Duration,
     /// The storefront's public URL (`SHOP_URL`). Without it, absolute URLs use the request's `Host`.
     pub shop_url: Option<String>,
+    /// The gateway's public URL (`BACKEND_URL`), if it is not the storefront's.
+    pub backend_url: Option<String>,
     /// The built web app; none by default.
     pub web: WebFiles,
     /// The shop's problems, which a `Monitor` keeps up to date.
@@ -100,6 +104,7 @@ impl GatewayConfig {
             response_cache_max_age: response_cache::MAX_AGE,
             tap_linger: Duration::from_secs(30),
             shop_url: None,
+            backend_url: None,
             web: WebFiles(|_| None),
             health: ShopHealth::default(),
         }
@@ -152,12 +157,14 @@ impl Gateway {
 /// Returns the gateway's routes. The caller must wrap them in [`service::server::app`] and add the routes that all
 /// services share.
 pub fn router(gateway: Arc<Gateway>) -> Router {
-    let sdl: axum::body::Bytes = sdl().into();
-    let schema = async move || ([(CONTENT_TYPE, "text/plain; charset=utf-8")], sdl);
+    let sdl = sdl();
+    let [storefront_schema, schema] = [storefront_sdl(&sdl), sdl]
+        .map(|text| ([(CONTENT_TYPE, "text/plain; charset=utf-8")], axum::body::Bytes::from(text)));
     let events = async || ([(CONTENT_TYPE, "application/json")], asyncapi::DOCUMENT);
     Router::new()
         .route("/graphql", get(http::get).post(http::post))
         .route("/schema.graphql", get(schema))
+        .route("/storefront.graphql", get(storefront_schema))
         .route("/asyncapi.json", get(events))
         .merge(routes::router())
         .with_state(gateway.clone())

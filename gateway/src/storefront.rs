@@ -23,6 +23,7 @@ pub fn site(gateway: Arc<Gateway>) -> Site {
         visitors: gateway.visitors.clone(),
         pages: gateway.pages.clone(),
         shop_url: gateway.config.shop_url.clone(),
+        backend_url: gateway.config.backend_url.clone(),
         offers_demo: gateway.config.demo.is_some(),
         web: gateway.config.web,
         query: Box::new(move |request, caller| Box::pin(query(gateway.clone(), request, caller))),

@@ -74,6 +74,9 @@ pub struct Shop {
     /// Its `SHOP_URL`, for commands that run without the shop's environment.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub public_url: Option<String>,
+    /// Its `BACKEND_URL`, likewise.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub backend_url: Option<String>,
 }
 
 impl Shop {
@@ -400,6 +403,7 @@ mod tests {
             cache: Cache::Process,
             started_at: Utc::now(),
             public_url: None,
+            backend_url: None,
         };
         folder.remember_shop(&shop).expect("remember");
         assert_eq!(folder.running_shop().expect("read"), None);

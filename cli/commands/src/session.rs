@@ -123,8 +123,10 @@ pub fn private_environment(folder: &DataFolder, shop: Option<&Shop>) -> Result<V
     if let Some(shop) = shop {
         decide("HOST", shop.host.to_string());
         decide("PORT", shop.port.to_string());
-        if let Some(url) = shop.public_url.clone().filter(|_| Env::process().get("SHOP_URL").is_none()) {
-            decide("SHOP_URL", url);
+        for (name, url) in [("SHOP_URL", &shop.public_url), ("BACKEND_URL", &shop.backend_url)] {
+            if let Some(url) = url.clone().filter(|_| Env::process().get(name).is_none()) {
+                decide(name, url);
+            }
         }
         if shop.transport == Transport::Rabbitmq {
             decide("AMQP_URL", folder.rabbit().url()?);

@@ -50,8 +50,8 @@ pub(crate) fn name(shop: &Shop) -> Option<String> {
 }
 
 /// Returns the template variable `shop`.
-pub(crate) fn variable(shop: &Shop, shop_url: &str, language: Language) -> Value {
-    let absolute = |url: &str| if url.starts_with('/') { format!("{shop_url}{url}") } else { url.to_owned() };
+pub(crate) fn variable(shop: &Shop, backend_url: &str, language: Language) -> Value {
+    let absolute = |url: &str| if url.starts_with('/') { format!("{backend_url}{url}") } else { url.to_owned() };
     let accent = shop.accent_color.as_deref().and_then(parse_color);
     json!({
         "name": shop.name,

@@ -30,8 +30,8 @@ pub struct MailConfig {
 }
 
 impl MailConfig {
-    /// Reads `SMTP_URL`, `MAIL_FROM`, `SHOP_URL` and `MAIL_TEMPLATES`; `None` if `SMTP_URL` is unset. `built_in` lists
-    /// the template directories of all services that send email.
+    /// Reads `SMTP_URL`, `MAIL_FROM`, `SHOP_URL`, `BACKEND_URL` and `MAIL_TEMPLATES`; `None` if `SMTP_URL` is unset.
+    /// `built_in` lists the template directories of all services that send email.
     ///
     /// Errors: a variable is missing or invalid, or a template fails to render with its example data.
     pub fn from_env(env: &Env, built_in: &[&Dir<'static>]) -> Result<Option<MailConfig>, ConfigError> {
@@ -47,7 +47,8 @@ impl MailConfig {
             server.hello = host_name(&shop_url, &from);
         }
         let folder = templates.as_ref().map(PathBuf::from);
-        let texts = Templates::load(built_in, folder.as_deref(), &shop_url).map_err(|wrong| {
+        let backend_url = backend_url(env)?.unwrap_or_else(|| shop_url.clone());
+        let texts = Templates::load(built_in, folder.as_deref(), &shop_url, &backend_url).map_err(|wrong| {
             let expected = format!("a directory of valid email templates; {wrong}");
             ConfigError::invalid("MAIL_TEMPLATES", templates.unwrap_or_default(), expected)
         })?;
@@ -172,11 +173,34 @@ pub fn shop_url(env: &Env) -> Result<String, ConfigError> {
     }
 }
 
+/// Reads `BACKEND_URL`, the gateway's public origin in a shop whose `SHOP_URL` is a storefront of its own.
+///
+/// Errors: it is not an `http` or `https` URL, or has more than a host and a port.
+pub fn backend_url(env: &Env) -> Result<Option<String>, ConfigError> {
+    let Some(text) = env.get("BACKEND_URL") else { return Ok(None) };
+    let url = Url::parse(&text).ok().filter(|url| matches!(url.scheme(), "http" | "https"));
+    match url.map(|url| (url.origin().ascii_serialization(), url)) {
+        Some((origin, url)) if url.as_str().trim_end_matches('/') == origin => Ok(Some(origin)),
+        _ => Err(ConfigError::secret("BACKEND_URL", "Prost's public URL without a path, e.g. https://api.example.org")),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use lettre::Message;
 
     use super::*;
+
+    #[test]
+    fn the_backend_url_is_an_origin() {
+        let read = |url: &str| backend_url(&Env::map([("BACKEND_URL", url)]));
+        assert_eq!(read("https://API.test:8443/").unwrap().unwrap(), "https://api.test:8443");
+        for url in
+            ["api.test", "ftp://api.test", "https://api.test/graphql", "https://a:b@api.test", "https://api.test?a"]
+        {
+            assert!(read(url).is_err(), "{url}");
+        }
+    }
 
     #[test]
     fn only_a_server_on_another_machine_has_a_default_rate() {

@@ -30,7 +30,7 @@ use serde_json::Value;
 use service::{Error, async_methods};
 use uuid::Uuid;
 
-pub use config::{MailConfig, shop_url};
+pub use config::{MailConfig, backend_url, shop_url};
 pub use delivery::deliver;
 pub use enabled::Enabled;
 pub use enclosures::{Dispatch, ENCLOSED, MUST_MENTION};

@@ -126,6 +126,11 @@ impl Mailer {
         self.config().map(|config| config.texts.shop_url.clone()).unwrap_or_default()
     }
 
+    /// Returns the gateway's URL, in the form of [`Self::shop_url`].
+    pub fn backend_url(&self) -> String {
+        self.config().map(|config| config.texts.backend_url.clone()).unwrap_or_default()
+    }
+
     /// Describes why the emails in `database` cannot be sent, unless only single recipients are affected.
     pub async fn problem(&self, database: &Database) -> Result<Option<String>, database::Error> {
         if !self.is_enabled() {

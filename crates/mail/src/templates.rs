@@ -34,6 +34,7 @@ pub(crate) struct Templates {
     names: BTreeSet<String>,
     overridden: BTreeSet<String>,
     pub shop_url: String,
+    pub backend_url: String,
 }
 
 impl Templates {
@@ -42,7 +43,12 @@ impl Templates {
     /// are compiled on first use.
     ///
     /// Errors: the invalid template, with line and reason.
-    pub fn load(built_in: &[&Dir<'static>], own: Option<&Path>, shop_url: &str) -> Result<Templates, String> {
+    pub fn load(
+        built_in: &[&Dir<'static>],
+        own: Option<&Path>,
+        shop_url: &str,
+        backend_url: &str,
+    ) -> Result<Templates, String> {
         let mut sources = BTreeMap::from([(LAYOUT.to_owned(), include_str!("../texts/letter.html").to_owned())]);
         let mut examples = BTreeMap::new();
         for folder in built_in {
@@ -60,10 +66,11 @@ impl Templates {
         }
         let names = sources.keys().cloned().collect();
         let mut texts = Templates {
-            environment: environment(shop_url),
+            environment: environment(shop_url, backend_url),
             names,
             overridden: BTreeSet::new(),
             shop_url: shop_url.to_owned(),
+            backend_url: backend_url.to_owned(),
         };
         texts.environment.set_loader(move |name| Ok(sources.get(name).cloned()));
         let mut languages = BTreeSet::from([Language::English]);
@@ -108,9 +115,12 @@ impl Templates {
         let language = [language].iter().chain(&shop.languages).copied().find(exists).unwrap_or_default();
         let footer = branding::footer(shop, language);
         let test_notice = (data["test"] == true).then_some(language.text("This is a test order. No money has moved."));
-        let shop = Value::from(Serde(&branding::variable(shop, &self.shop_url, language)));
+        let shop = Value::from(Serde(&branding::variable(shop, &self.backend_url, language)));
         let (name, language) = (format!("{template}.{}.txt", language.as_str()), language.as_str());
-        let context = context! { recipient, language, shop => shop.clone(), ..Value::from(Serde(data)) };
+        // An own storefront has no pages for staff.
+        let is_for_staff = template.starts_with("staff_") || data["to_staff"] == true;
+        let shop_url = if is_for_staff { self.backend_url.as_str() } else { self.shop_url.as_str() };
+        let context = context! { recipient, language, shop_url, shop => shop.clone(), ..Value::from(Serde(data)) };
         let whole = self.environment.get_template(&name)?.render(context)?;
         if whole.trim().is_empty() {
             return Ok(None);
@@ -181,7 +191,7 @@ fn read_overrides(own: &Path, known: &BTreeSet<String>) -> Result<BTreeMap<Strin
     Ok(sources)
 }
 
-fn environment(shop_url: &str) -> Environment<'static> {
+fn environment(shop_url: &str, backend_url: &str) -> Environment<'static> {
     let mut environment = Environment::new();
     let syntax = SyntaxConfig::builder().trim_blocks(true).lstrip_blocks(true).build();
     environment.set_syntax(syntax.expect("the usual delimiters"));
@@ -196,6 +206,7 @@ fn environment(shop_url: &str) -> Environment<'static> {
     environment.add_test("portable_image", is_portable_image);
     body::add_functions(&mut environment);
     environment.add_global("shop_url", shop_url);
+    environment.add_global("backend_url", backend_url);
     environment
 }
 
@@ -240,9 +251,9 @@ fn address(state: &State<'_, '_>, Serde(address): Serde<Address>) -> Value {
 
 /// Returns an image's absolute URL. An upload is scaled down to `size` pixels, which also turns WebP into JPEG or PNG.
 fn image(state: &State<'_, '_>, url: &str, size: u32) -> String {
-    let shop_url = state.lookup("shop_url").unwrap_or_default().to_string();
-    let url = if url.starts_with('/') { format!("{shop_url}{url}") } else { url.to_owned() };
-    let is_upload = url.strip_prefix(&shop_url).is_some_and(|path| path.starts_with("/pictures/"));
+    let backend_url = state.lookup("backend_url").unwrap_or_default().to_string();
+    let url = if url.starts_with('/') { format!("{backend_url}{url}") } else { url.to_owned() };
+    let is_upload = url.strip_prefix(&backend_url).is_some_and(|path| path.starts_with("/pictures/"));
     if is_upload && !url.contains('?') { format!("{url}?size={size}") } else { url }
 }
 
@@ -276,8 +287,34 @@ mod tests {
     static USERS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../../services/users/templates");
 
     #[test]
+    fn staff_and_images_use_the_backend_and_shoppers_only_documented_paths() {
+        let manual =
+            std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/developers/storefront.md"))
+                .unwrap();
+        let templates = Templates::load(&[&ORDERS, &USERS], None, "https://shop.test", "https://api.test").unwrap();
+        let shop = Shop { logo_url: Some("/pictures/logo.png".to_owned()), ..Shop::default() };
+        for folder in [&ORDERS, &USERS] {
+            let names =
+                folder.get_dir("en").unwrap().files().filter_map(|file| parse_name(file.path().file_name()?.to_str()?));
+            for (template, _) in names.filter(|(name, _)| !name.starts_with('_')) {
+                for data in examples_of(folder, template).unwrap() {
+                    let email = templates.write(&shop, template, Language::English, "Ada", &data).unwrap().unwrap();
+                    let html = email.html.replace("&#x2f;", "/");
+                    assert!(html.contains("api.test/pictures/logo.png?size="), "{html}");
+                    let foreign = if template.starts_with("staff_") { "//shop.test/" } else { "//api.test" };
+                    assert!(!email.text.contains(foreign), "{}", email.text);
+                    for link in email.text.split("//shop.test/").skip(1) {
+                        let page = link.split(['/', '#', '?', ' ', '\n']).next().unwrap();
+                        assert!(manual.contains(&format!("| `/{page}")), "storefront.md lacks /{page}");
+                    }
+                }
+            }
+        }
+    }
+
+    #[test]
     fn every_built_in_template_renders_in_every_language_with_the_same_data() {
-        let templates = Templates::load(&[&ORDERS, &USERS], None, "https://shop.test").unwrap();
+        let templates = Templates::load(&[&ORDERS, &USERS], None, "https://shop.test", "https://api.test").unwrap();
         let shop = Shop { languages: Language::ALL.into_iter().rev().collect(), ..Shop::default() };
         for folder in [&ORDERS, &USERS] {
             for file in folder.get_dir("en").unwrap().files() {

@@ -84,7 +84,7 @@ class Chart(unittest.TestCase):
         self.assertNotIn("backup", of_kind(render(DEFAULT), "Deployment"))
 
         def wiring(names):
-            return {name for name in names if re.search("SECRET|_(URL|HEADERS|TO|TOKEN)$", name)} - {"SHOP_URL", "CART_VIES_URL"}
+            return {name for name in names if re.search("SECRET|_(URL|HEADERS|TO|TOKEN)$", name)} - {"SHOP_URL", "BACKEND_URL", "CART_VIES_URL"}
 
         for name, workload in workloads.items():
             self.assertEqual(wiring(variables(workload)), wiring(compose[name]["environment"]), name)

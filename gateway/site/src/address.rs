@@ -14,23 +14,34 @@ pub const APP_PATHS: &str = include_str!("app_paths.txt");
 
 /// The start of absolute URLs, without a trailing slash: `https://shop.example.org`.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Origin(String);
+pub struct Origin {
+    shop: String,
+    backend: Option<String>,
+}
 
 impl Origin {
     /// Returns `shop_url`, or else the origin that the request names. A malformed `Host` counts as `localhost`.
     pub fn of(shop_url: Option<&str>, headers: &HeaderMap) -> Origin {
         if let Some(url) = shop_url {
-            return Origin(url.trim_end_matches('/').to_owned());
+            return Origin { shop: url.trim_end_matches('/').to_owned(), backend: None };
         }
         let host = headers.get(HOST).and_then(|host| host.to_str().ok()).filter(|host| is_host(host));
         let is_https = headers.get("x-forwarded-proto").is_some_and(|scheme| scheme == "https");
         let scheme = if is_https { "https" } else { "http" };
-        Origin(format!("{scheme}://{}", host.unwrap_or("localhost").to_ascii_lowercase()))
+        Origin { shop: format!("{scheme}://{}", host.unwrap_or("localhost").to_ascii_lowercase()), backend: None }
+    }
+
+    /// Gives images another origin.
+    #[must_use]
+    pub fn with_backend(self, backend: Option<String>) -> Origin {
+        Origin { backend, ..self }
     }
 
     /// Makes a path absolute. An absolute URL, as an image may have, is returned unchanged.
     pub fn url(&self, path: &str) -> String {
-        if path.starts_with('/') { format!("{}{path}", self.0) } else { path.to_owned() }
+        let is_image = path.starts_with("/pictures/") || path.starts_with("/images/");
+        let origin = self.backend.as_ref().filter(|_| is_image).unwrap_or(&self.shop);
+        if path.starts_with('/') { format!("{origin}{path}") } else { path.to_owned() }
     }
 }
 

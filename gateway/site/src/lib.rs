@@ -82,6 +82,8 @@ pub struct Site {
     pub pages: Arc<PageCache>,
     /// The origin of absolute URLs. Without it, they use the request's `Host`.
     pub shop_url: Option<String>,
+    /// The origin of images, if it is another one.
+    pub backend_url: Option<String>,
     /// Whether the gateway was started with the demo's features.
     pub offers_demo: bool,
     /// The built web app.
@@ -114,7 +116,7 @@ impl Default for SiteState {
 
 impl Site {
     fn origin(&self, headers: &HeaderMap) -> Origin {
-        Origin::of(self.shop_url.as_deref(), headers)
+        Origin::of(self.shop_url.as_deref(), headers).with_backend(self.backend_url.clone())
     }
 }
 

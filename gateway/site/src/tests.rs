@@ -246,3 +246,10 @@ fn only_links_to_pages_get_the_language() {
     }
     assert_eq!(edition("/fresh").prefix, None);
 }
+
+#[test]
+fn images_are_at_the_backend_and_pages_at_the_storefront() {
+    let origin = origin().with_backend(Some("https://api.test".to_owned()));
+    assert_eq!(origin.url("/pictures/a.png"), "https://api.test/pictures/a.png");
+    assert_eq!(origin.url("/products/a"), "https://shop.test/products/a");
+}

@@ -17,9 +17,9 @@ use shop_settings::Shop;
 
 use crate::Gateway;
 
-/// The only inline content is this module's stylesheet.
-const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; img-src 'self' https:; base-uri 'none'; \
-                      form-action 'self'; frame-ancestors 'none'";
+/// The only inline content is this module's stylesheet. A `form-action` would block the storefront's redirects.
+const POLICY: &str =
+    "default-src 'none'; style-src 'unsafe-inline'; img-src 'self' https:; base-uri 'none'; frame-ancestors 'none'";
 
 const STYLE: &str = "\
     :root{color-scheme:light dark;font:1rem/1.5 system-ui,sans-serif}\
@@ -56,12 +56,12 @@ pub async fn show(
     let shop = gateway.config.shop.get();
     let page = match gateway.clients.payments.test_page(&caller, &token).await {
         Ok(page) => page,
-        Err(error) => return failure(&shop, &error),
+        Err(error) => return failure(&gateway, &error),
     };
     let language = shop.language(page.language.as_deref().and_then(Language::spoken));
 
     let alert = (uri.query() == Some("declined")).then_some(language.text("The card was declined. You can try again."));
-    document(StatusCode::OK, &shop, language, &content(&page, language, alert))
+    document(StatusCode::OK, &shop, language, &content(&page, storefront(&gateway), language, alert))
 }
 
 /// `POST /test-payments/{token}`
@@ -80,15 +80,22 @@ pub async fn submit(
         Outcome::Decline => payments.test_page(&caller, &token).await,
     };
     let target = match page {
-        Ok(page) if page.status == TestPageStatus::Paid => return_path(page.order_id),
+        Ok(page) if page.status == TestPageStatus::Paid => {
+            format!("{}{}", storefront(&gateway), return_path(page.order_id))
+        }
         Ok(page) if page.status == TestPageStatus::Open => format!("{}?declined", test_page_path(&token)),
         Ok(_) => test_page_path(&token),
-        Err(error) => return failure(&gateway.config.shop.get(), &error),
+        Err(error) => return failure(&gateway, &error),
     };
     Redirect::to(&target).into_response()
 }
 
-fn content(page: &TestPage, language: Language, alert: Option<&str>) -> String {
+/// Returns the start of the storefront's URLs, which are relative without `SHOP_URL`.
+fn storefront(gateway: &Gateway) -> &str {
+    gateway.config.shop_url.as_deref().unwrap_or_default()
+}
+
+fn content(page: &TestPage, storefront: &str, language: Language, alert: Option<&str>) -> String {
     let (notice, back) = (language.text("This is a test. No money is charged."), language.text("Back to the shop"));
     let (state, link) = match page.status {
         TestPageStatus::Open => {
@@ -107,6 +114,7 @@ fn content(page: &TestPage, language: Language, alert: Option<&str>) -> String {
             back_path(page.order_id),
         ),
     };
+    let link = escape(storefront) + &link;
     let number = escape(page.order_number.as_deref().unwrap_or_default());
     let order = language.fill("Order {number}", &[("number", &number)]);
     let amount = page.amount.amount().replace('.', language.decimal_separator());
@@ -116,7 +124,8 @@ fn content(page: &TestPage, language: Language, alert: Option<&str>) -> String {
     )
 }
 
-fn failure(shop: &Shop, error: &Error) -> Response {
+fn failure(gateway: &Gateway, error: &Error) -> Response {
+    let (shop, home) = (gateway.config.shop.get(), escape(storefront(gateway)));
     let language = shop.language(None);
     let back = language.text("Back to the shop");
     let (status, text) = if error.status == StatusCode::NOT_FOUND {
@@ -128,7 +137,7 @@ fn failure(shop: &Shop, error: &Error) -> Response {
             language.text("Payments are unavailable at the moment. Reload this page to try again."),
         )
     };
-    document(status, shop, language, &format!(r#"<p>{text}</p><a href="/">{back}</a>"#))
+    document(status, &shop, language, &format!(r#"<p>{text}</p><a href="{home}/">{back}</a>"#))
 }
 
 fn document(status: StatusCode, shop: &Shop, language: Language, content: &str) -> Response {
@@ -150,9 +159,9 @@ fn document(status: StatusCode, shop: &Shop, language: Language, content: &str) 
     (status, [(CONTENT_SECURITY_POLICY, POLICY)], Html(html)).into_response()
 }
 
-/// Escapes text for an element's content.
+/// Escapes text for an element's content, or for an attribute in double quotes.
 fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
 #[cfg(test)]
@@ -168,7 +177,8 @@ mod tests {
             let amount = Money::parse("12.50", Currency::EUR).unwrap();
             let order_number = Some("<b>1".to_owned());
             let page = TestPage { order_id: OrderId::new(), order_number, language: None, amount, status };
-            let response = document(StatusCode::OK, &shop, Language::German, &content(&page, Language::German, None));
+            let response =
+                document(StatusCode::OK, &shop, Language::German, &content(&page, "", Language::German, None));
             let html = axum::body::to_bytes(response.into_body(), usize::MAX).await.unwrap();
             let html = String::from_utf8_lossy(&html);
             assert!(html.contains("Tea &lt;b&gt;&amp; Co") && !html.contains("<b>"), "{html}");

@@ -40,7 +40,14 @@ pub(crate) async fn read_page(
     )
     .await;
     let page = page.map_err(|error| UnknownOutcome(format!("cannot read the payment: {error}")))?;
-    provider.hosted_page(&rounding::charge(&worker.database, &**provider, charge).await?, &page).await
+    let outcome = provider.hosted_page(&rounding::charge(&worker.database, &**provider, charge).await?, &page).await?;
+    Ok(match (outcome, &worker.config.backend_url) {
+        // The test provider's page is a path at the gateway.
+        (ChargeOutcome::Open { url }, Some(backend)) if url.starts_with('/') => {
+            ChargeOutcome::Open { url: format!("{backend}{url}") }
+        }
+        (outcome, _) => outcome,
+    })
 }
 
 /// Returns the URL of the storefront to which a payment page returns.

@@ -31,6 +31,8 @@ use crate::{checks, hosted, rounding};
 pub struct PaymentsConfig {
     /// The storefront's public URL, without a trailing slash. Stripe's payment page returns shoppers there.
     pub shop_url: Option<String>,
+    /// The gateway's public URL (`BACKEND_URL`), if it is not the storefront's.
+    pub backend_url: Option<String>,
     /// The gateway's port, for a loopback URL in place of a missing `shop_url`.
     pub gateway_port: u16,
     /// The shop settings.
@@ -54,6 +56,7 @@ impl Default for PaymentsConfig {
         PaymentsConfig {
             shop: CurrentShop::default(),
             shop_url: None,
+            backend_url: None,
             gateway_port: 8080,
             concurrency: 128,
             call_timeout: Duration::from_secs(8),

@@ -46,8 +46,8 @@ pub struct UsersConfig {
     pub new_guests: Quota,
     /// Whether the shop sends email.
     pub sends_email: mail::Enabled,
-    /// The storefront's public URL, if it is known, for invitation links that are not emailed.
-    pub shop_url: Option<String>,
+    /// The gateway's public URL, if it is known, for invitation links that are not emailed.
+    pub backend_url: Option<String>,
     /// Grace period in which a used refresh token returns its next unused successor instead of ending the session.
     pub refresh_grace: Duration,
     /// Who may log in as the demo admin while its password is public.
@@ -70,7 +70,7 @@ impl Default for UsersConfig {
             guests_kept: Duration::from_secs(180 * 24 * 60 * 60),
             new_guests: Quota { limit: 5000, window: Duration::from_secs(60 * 60) },
             sends_email: false.into(),
-            shop_url: None,
+            backend_url: None,
             refresh_grace: Duration::from_secs(30),
             demo_admin: DemoAdmin::Loopback,
         }
@@ -79,7 +79,7 @@ impl Default for UsersConfig {
 
 impl UsersConfig {
     /// Reads `BCRYPT_COST`, `BCRYPT_THREADS`, `BCRYPT_QUEUE`, `BCRYPT_WAIT_S`, `LOGIN_FAILURES`, `LOGIN_WINDOW_S`,
-    /// `REFRESH_TOKEN_DAYS`, the `GUESTS_…` settings, `SHOP_URL`, and whether there is a `SMTP_URL`.
+    /// `REFRESH_TOKEN_DAYS`, the `GUESTS_…` settings, the public URLs, and whether there is a `SMTP_URL`.
     pub fn from_env(env: &Env) -> Result<UsersConfig, ConfigError> {
         let default = UsersConfig::default();
         let wait_s = within(env, "BCRYPT_WAIT_S", default.hashing_wait.as_secs(), 1..=MAX_WAIT_S)?;
@@ -103,7 +103,7 @@ impl UsersConfig {
             },
             sends_email: env.get("SMTP_URL").is_some().into(),
             // Optional here. With email, `MailConfig` rejects a missing or invalid value.
-            shop_url: mail::shop_url(env).ok(),
+            backend_url: mail::backend_url(env)?.or(mail::shop_url(env).ok()),
             ..default
         })
     }

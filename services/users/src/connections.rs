@@ -55,7 +55,7 @@ pub struct Console {
     pub allowed: ConsoleConnections,
     /// The keys of stored secrets.
     pub keyring: Keyring,
-    /// `SMTP_URL`, `SHOP_URL` and `MAIL_TEMPLATES`, as far as they are set.
+    /// `SMTP_URL`, `SHOP_URL`, `BACKEND_URL` and `MAIL_TEMPLATES`, as far as they are set.
     pub environment: Variables,
     /// The built-in templates of all services.
     pub templates: Vec<&'static Dir<'static>>,

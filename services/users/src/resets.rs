@@ -158,17 +158,21 @@ impl Recipients for Users {
         if email.template == verification::TEMPLATE {
             return Ok(verification::email_data(&self.keys, email));
         }
-        if email.template != RESET {
+        if email.template != RESET && email.template != CHANGED {
             return Ok(Some(email.data.clone()));
         }
         let db = self.database.read().await?;
         let Some(account) = repository::credentials_of(&db, email.user_id).await? else { return Ok(None) };
+        let to_staff = account.user.role == service::Role::Admin || !account.user.permissions.is_empty();
+        if email.template == CHANGED {
+            return Ok(Some(json!({"to_staff": to_staff})));
+        }
         // Drop the email if the address or password changed since the request: nobody asked for that link.
         if email.data["account"] != state_of(&self.keys, &account) {
             return Ok(None);
         }
         let link = Link::new(&self.keys, &account, (Utc::now() + LINK_LIFETIME).timestamp());
-        Ok(Some(json!({"token": link.text.reveal()})))
+        Ok(Some(json!({"token": link.text.reveal(), "to_staff": to_staff})))
     }
 }
 

@@ -81,6 +81,7 @@ impl Options {
             cache: if self.redis { Cache::Redis } else { cache_before },
             started_at: Utc::now(),
             public_url: ::mail::shop_url(&service::Env::process()).ok(),
+            backend_url: ::mail::backend_url(&service::Env::process()).ok().flatten(),
         };
         if self.no_seed {
             folder.stay_without_demo()?;

@@ -22,7 +22,7 @@ use service::{ConfigError, Env, Revocations, TokenKeys};
 pub use self::backups::{BackupConfig, Destination, Recipients};
 use users::backups::Recovery;
 use users::connections::bucket::{Current, Installation};
-use users_client::connections::{ConsoleConnections, SHOP_URL, Variables};
+use users_client::connections::{BACKEND_URL, ConsoleConnections, SHOP_URL, Variables};
 
 use self::collector::Collector;
 pub use self::connections::QUEUE_POOL;
@@ -337,7 +337,7 @@ impl Settings {
     fn with_shop_url(&self, names: [&str; 2]) -> Variables {
         let mut variables = Variables::default();
         variables.set(SHOP_URL, mail::shop_url(&self.env).ok().as_deref());
-        for name in names {
+        for name in names.into_iter().chain([BACKEND_URL]) {
             variables.set(name, self.env.get(name).as_deref());
         }
         variables
@@ -353,9 +353,9 @@ impl Settings {
         Ok(self.env.parse_or("DEMO", self.is_demo_by_default, "true or false")?)
     }
 
-    /// Returns the origin of setup links: `SHOP_URL`, or else the gateway on this machine.
+    /// Returns the origin of setup links: `BACKEND_URL`, `SHOP_URL`, or else the gateway on this machine.
     pub fn setup_origin(&self) -> Result<String, Error> {
-        if let Ok(url) = mail::shop_url(&self.env) {
+        if let Some(url) = self.tunables.users.backend_url.clone() {
             return Ok(url);
         }
         let host = self.host().trim_matches(['[', ']']).parse().unwrap_or(IpAddr::from([127, 0, 0, 1]));
@@ -397,6 +397,7 @@ impl Settings {
             response: limits.response,
             websocket: limits.websocket.clone(),
             shop_url: mail::shop_url(&self.env).ok(),
+            backend_url: mail::backend_url(&self.env)?,
             ..gateway::GatewayConfig::new(self.keys()?)
         })
     }

@@ -4,11 +4,20 @@ use std::time::Duration;
 
 use serde_json::json;
 use service::Role;
-use testkit::eventually;
+use testkit::{MailServer, eventually};
 
-use crate::support::Shop;
+use crate::support::client::http_without_redirects;
+use crate::support::{Client, Shop};
 
 const SOON: Duration = Duration::from_secs(60);
+
+async fn payment_url(shopper: &Client, order: &str) -> String {
+    eventually(SOON, || async {
+        let found = shopper.graphql("query($id: ID!) { order(id: $id) { paymentUrl } }", json!({"id": order})).await;
+        found["order"]["paymentUrl"].as_str().map(str::to_owned).ok_or_else(|| "no page yet".to_owned())
+    })
+    .await
+}
 
 #[tokio::test]
 async fn a_shopper_is_declined_and_then_pays_on_the_test_page() {
@@ -19,11 +28,7 @@ async fn a_shopper_is_declined_and_then_pays_on_the_test_page() {
     assert_eq!(options["paymentOptions"], json!({"hosted": true, "testCards": true, "testMode": true}));
     let cart = shopper.cart_with(&product, 2).await;
     let order = shopper.checkout(&cart, "hosted").await;
-    let path = eventually(SOON, || async {
-        let found = shopper.graphql("query($id: ID!) { order(id: $id) { paymentUrl } }", json!({"id": order})).await;
-        found["order"]["paymentUrl"].as_str().map(str::to_owned).ok_or_else(|| "no page yet".to_owned())
-    })
-    .await;
+    let path = payment_url(&shopper, &order).await;
 
     let gateway = shop.url("gateway");
     // This client follows no redirects.
@@ -52,4 +57,35 @@ async fn a_shopper_is_declined_and_then_pays_on_the_test_page() {
     }
     shopper.order_in(&order, &["CONFIRMED"], SOON).await;
     assert!(get(&path).await.1.contains("has been paid"));
+}
+
+#[tokio::test]
+async fn with_an_own_storefront_shoppers_return_to_it_and_staff_go_to_the_backend() {
+    let mut mail = MailServer::start().await;
+    let settings = [
+        ("SMTP_URL", mail.url()),
+        ("MAIL_FROM", "tea@shop.test"),
+        ("SHOP_URL", "https://shop.test"),
+        ("BACKEND_URL", "https://api.test"),
+    ];
+    let shop = Shop::with_settings(&settings, None).await;
+    let accounts = "INSERT INTO users.users (id, email, username, password_hash, role)
+        SELECT gen_random_uuid(), role || '@shop.test', role, '', role FROM unnest(ARRAY['admin', 'user']) AS role";
+    shop.database.owner().await.batch_execute(accounts).await.expect("two accounts");
+    for (email, origin) in [("admin@shop.test", "https://api.test"), ("user@shop.test", "https://shop.test")] {
+        shop.client().mutate("RequestPasswordReset", "", json!({"email": email})).await;
+        let text = mail.next_email().await.text;
+        assert!(text.contains(&format!("{origin}/reset-password#token=")), "{text}");
+    }
+
+    let product = shop.client().signed_in(Role::Admin).create_product("Assam", "8.00", 1).await;
+    let shopper = shop.client().signed_in(Role::User);
+    let order = shopper.checkout(&shopper.cart_with(&product, 1).await, "hosted").await;
+    let url = payment_url(&shopper, &order).await;
+    let url = shop.url("gateway") + url.strip_prefix("https://api.test").expect("a page at the backend");
+    let (http, back) = (http_without_redirects(), format!("https://shop.test/orders/{order}?payment="));
+    let page = http.get(&url).send().await.expect("a response").text().await.expect("a page");
+    assert!(page.contains(&format!("{back}left")), "{page}");
+    let paid = http.post(&url).form(&[("outcome", "pay")]).send().await.expect("a response");
+    assert_eq!(paid.headers()["location"], format!("{back}returned"));
 }

@@ -7,7 +7,7 @@ use service::Role;
 use testkit::{MailServer, eventually};
 
 use crate::support::after_sale::one_unit;
-use crate::support::client::http;
+use crate::support::client::http_without_redirects;
 use crate::support::{Shop, Transport};
 use crate::surface::World;
 use crate::surface::fixtures::Fixtures;
@@ -102,7 +102,7 @@ async fn a_link_pays_a_balance_and_reveals_store_credit_but_hides_staff_texts() 
     assert!(refusal.contains("ORDER_NOT_FOUND"), "{refusal}");
     let page = anonymous.mutate("PayOrderBalance", "paymentUrl", pay(token)).await;
     let url = format!("{}{}", world.shop.url("gateway"), page["paymentUrl"].as_str().expect("a page"));
-    http().post(url).form(&[("outcome", "pay")]).send().await.expect("pay");
+    http_without_redirects().post(url).form(&[("outcome", "pay")]).send().await.expect("pay");
     let checked = anonymous.mutate("CheckPayment", "order { id }", json!({"orderId": order, "token": token})).await;
     assert_eq!(checked["order"], Value::Null);
     view_when(|view| view["balanceDue"]["amount"] == "0.00").await;

@@ -17,10 +17,19 @@ use super::shop::JWT_SECRET;
 
 /// Returns an HTTP client. Installs the process's TLS provider first, which reqwest needs even for plain HTTP.
 pub fn http() -> reqwest::Client {
+    builder().build().expect("an HTTP client")
+}
+
+/// Returns an HTTP client for a payment page, whose redirect to `SHOP_URL` must not be followed.
+pub fn http_without_redirects() -> reqwest::Client {
+    builder().redirect(reqwest::redirect::Policy::none()).build().expect("an HTTP client")
+}
+
+fn builder() -> reqwest::ClientBuilder {
     static TLS: Once = Once::new();
     TLS.call_once(|| rustls::crypto::ring::default_provider().install_default().expect("installed once"));
     // Test shops speak plain HTTP, and reading the system's root certificates is slow.
-    reqwest::Client::builder().tls_certs_only([]).build().expect("an HTTP client")
+    reqwest::Client::builder().tls_certs_only([])
 }
 
 /// A GraphQL client with an optional token.

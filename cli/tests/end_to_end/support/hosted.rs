@@ -8,7 +8,7 @@ use tokio::time::{sleep, timeout};
 use tokio_postgres::NoTls;
 use uuid::Uuid;
 
-use super::client::http;
+use super::client::http_without_redirects;
 use super::{Client, Shop};
 
 /// Longer than any outage of a chaos run.
@@ -42,7 +42,11 @@ pub struct Visit {
 
 impl Pages {
     pub fn of(shop: &Shop) -> Pages {
-        Pages { gateway: shop.url("gateway"), database: shop.database.owner_url().to_owned(), http: http() }
+        Pages {
+            gateway: shop.url("gateway"),
+            database: shop.database.owner_url().to_owned(),
+            http: http_without_redirects(),
+        }
     }
 
     /// Waits for the order's payment page and opens it. Returns `None` if the order fails first.
@@ -74,7 +78,7 @@ impl Visit {
         persist(|| async {
             let request = self.pages.http.post(&self.url).form(&[("outcome", "pay")]);
             let response = request.send().await.map_err(|error| error.to_string())?;
-            let is_done = response.url().path().starts_with("/orders/") || response.status().is_success();
+            let is_done = response.status().is_redirection();
             if is_done { Ok(()) } else { Err(format!("the payment page responded with {}", response.status())) }
         })
         .await;

@@ -284,8 +284,8 @@ payload! {
 pub struct InviteStaffPayload {
     /// The new invitation; null if there are userErrors.
     invitation: Option<StaffInvitation>,
-    /// The link to pass on to the invited person; null if the shop emails it. Without `SHOP_URL` it is relative to the
-    /// storefront.
+    /// The link to pass on to the invited person; null if the shop emails it. Without `BACKEND_URL` or `SHOP_URL` it
+    /// is relative to the gateway.
     url: Option<String>,
     /// Why the mutation failed; empty on success.
     user_errors: Vec<UserError>,

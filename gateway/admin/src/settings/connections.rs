@@ -79,6 +79,8 @@ pub struct Connections {
     email: ConnectionStatus,
     /// The server's SHOP_URL. If it is null, a new connection needs `shopUrl`.
     shop_url: Option<String>,
+    /// The server's BACKEND_URL, to which providers send their webhooks. If it is null, that is the shop's URL.
+    backend_url: Option<String>,
     /// Whether connections can be changed; false if the server's CONSOLE_CONNECTIONS is off.
     editable: bool,
 }
@@ -102,6 +104,7 @@ impl ConnectionQueries {
             paypal: providers.paypal.into(),
             email: email.status.into(),
             shop_url: email.shop_url,
+            backend_url: email.backend_url,
             editable: email.editable,
         })
     }

@@ -31,12 +31,14 @@ pub struct PaymentOptions {
     /// The methods that are paid on the page at `Order.paymentUrl`: cards, PayPal and payment apps.
     pub pages: Vec<PaymentPage>,
     /// Whether the payment method `hosted` works: the shopper pays on the page at `Order.paymentUrl`.
+    #[graphql(deprecation = "Use `pages`, which also lists payment apps.")]
     pub hosted: bool,
     /// Whether the payment method `bank_transfer` is enabled.
     bank_transfer: bool,
     /// Whether the hosted page offers more than cards.
     other_methods: bool,
     /// Whether the payment method `paypal` works: the shopper pays on the page at `Order.paymentUrl`.
+    #[graphql(deprecation = "Use `pages`, which also lists payment apps.")]
     paypal: bool,
     /// Whether the payment method `cash_on_delivery` is enabled. `Shop.cashOnDelivery` has its limits.
     cash_on_delivery: bool,
@@ -148,7 +150,7 @@ pub struct PayOrderBalanceInput {
 payload! {
     /// The result of `payOrderBalance`.
     PayOrderBalancePayload {
-        /// The page's URL, which for the test provider is relative to the gateway; null if there are userErrors.
+        /// The page's URL, in the form of `Order.paymentUrl`; null if there are userErrors.
         payment_url: String
     }
 }

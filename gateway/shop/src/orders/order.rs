@@ -272,6 +272,7 @@ impl Order {
     }
 
     /// The total less the pending and succeeded refunds, which include the units that edits removed.
+    #[graphql(deprecation = "Use `current.total`.")]
     async fn current_total(&self, ctx: &Context<'_>) -> Result<Money> {
         if self.is_in_checkout() {
             return Ok(Money(self.order.total));
@@ -444,7 +445,7 @@ impl Order {
     }
 
     /// The URL of the open page on which the shopper pays the order or its balance. It appears shortly after the stock
-    /// is reserved, without a change of status. The test provider's URL is relative to the gateway.
+    /// is reserved, without a change of status. Without BACKEND_URL, the test provider's is relative to the gateway.
     #[graphql(complexity = 5)]
     async fn payment_url(&self, ctx: &Context<'_>) -> Option<String> {
         if self.order.status != events::OrderStatus::InventoryReserved && !self.has_balance() {
@@ -470,6 +471,7 @@ impl Order {
     }
 
     /// The tracking details of the newest parcel, if any were given.
+    #[graphql(deprecation = "Use `fulfillments.tracking`, which covers every parcel.")]
     async fn tracking(&self) -> Option<Tracking> {
         self.order.tracking.clone().map(Tracking::from)
     }

@@ -17,6 +17,8 @@ use crate::{Secret, UsersClient};
 pub const CONNECT_TIMEOUT: Duration = Duration::from_secs(28);
 /// The variable with the storefront's URL.
 pub const SHOP_URL: &str = "SHOP_URL";
+/// The variable with the gateway's public URL, if that is not the storefront's.
+pub const BACKEND_URL: &str = "BACKEND_URL";
 
 const MAX_CHARS: usize = 500;
 
@@ -88,6 +90,9 @@ pub struct EmailConnection {
     pub editable: bool,
     /// `SHOP_URL`, if it is set.
     pub shop_url: Option<String>,
+    /// `BACKEND_URL`, if it is set.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub backend_url: Option<String>,
     /// The encrypted settings. Only the shop's own services get them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sealed: Option<String>,

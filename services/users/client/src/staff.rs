@@ -111,7 +111,7 @@ pub struct InviteStaff {
 pub struct Invited {
     /// The new invitation.
     pub invitation: StaffInvitation,
-    /// The invitation's link, only if the shop sends no email. Without `SHOP_URL` it is relative to the storefront.
+    /// The invitation's link, only if the shop sends no email. Relative without `BACKEND_URL` or `SHOP_URL`.
     pub url: Option<Secret>,
 }
 

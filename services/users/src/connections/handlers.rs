@@ -6,7 +6,7 @@ use database::Transaction;
 use database::audit::{self, Action, Operator, Outcome, Subject};
 use service::{Caller, Error, Role, async_methods};
 use users_client::connections::{
-    Confirmation, ConfirmationApi, ConnectEmail, ConnectionSource, ConnectionStatus, EmailConnection,
+    BACKEND_URL, Confirmation, ConfirmationApi, ConnectEmail, ConnectionSource, ConnectionStatus, EmailConnection,
     EmailConnectionApi, SHOP_URL, set_in_environment,
 };
 use users_client::{Secret, User};
@@ -80,6 +80,7 @@ impl EmailConnectionApi for Connections {
             },
             editable: console.allowed.check_editable().is_ok(),
             shop_url: console.environment.get(SHOP_URL).map(str::to_owned),
+            backend_url: console.environment.get(BACKEND_URL).map(str::to_owned),
             sealed: saved.filter(|_| is_service).map(|saved| saved.sealed),
         })
     }

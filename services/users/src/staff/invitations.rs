@@ -124,7 +124,7 @@ impl Users {
         })
         .await?;
         let url = (!self.config.sends_email.get()).then(|| {
-            let origin = self.config.shop_url.as_deref().unwrap_or_default();
+            let origin = self.config.backend_url.as_deref().unwrap_or_default();
             Secret::new(format!("{origin}/invitation#{}", self.invitation_token(invitation.id).reveal()))
         });
         Ok(Invited { invitation, url })

@@ -31,7 +31,7 @@ impl Channel for Email {
     }
 
     async fn send(&self, recipient: &str, alert: &Alert) -> Result<(), String> {
-        let text = format!("{}\n\n{}/console\n", text(&self.shop.get(), alert), self.mailer.shop_url());
+        let text = format!("{}\n\n{}/console\n", text(&self.shop.get(), alert), self.mailer.backend_url());
         Box::pin(self.mailer.send_now(recipient, text.lines().next().unwrap_or_default(), &text)).await
     }
 }

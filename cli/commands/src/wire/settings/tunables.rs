@@ -229,6 +229,7 @@ fn payments(env: &Env, shop: &CurrentShop) -> Result<PaymentsConfig, ConfigError
         lease: seconds(env, "PAYMENTS_LEASE_S", default.lease)?,
         sweep: seconds(env, "PAYMENTS_SWEEP_S", default.sweep)?,
         shop_url: mail::shop_url(env).ok(),
+        backend_url: mail::backend_url(env)?,
         ..default
     })
 }

@@ -20,7 +20,7 @@ const { source, unreadable, disconnecting } = props.connections[props.kind]
 const keepsSaved = props.kind !== 'EMAIL' && source === 'CONSOLE' && !unreadable && !disconnecting
 const context = { kind: props.kind, keepsSaved, asksForShopUrl: !props.connections.shopUrl }
 const form = ref({ ...EMPTY_FORM, mode: provider?.isLive ? 'live' : 'sandbox', shopUrl: context.asksForShopUrl && !keepsSaved ? location.origin : '' })
-const shopUrl = computed(() => props.connections.shopUrl ?? (form.value.shopUrl || location.origin))
+const backendUrl = computed(() => props.connections.backendUrl ?? props.connections.shopUrl ?? (form.value.shopUrl || location.origin))
 
 async function submit() {
   if (await save(form.value)) emit('done')
@@ -49,7 +49,7 @@ async function submit() {
           :help="$t(isLoopback(form.shopUrl) ? 'consoleConnections.help.loopback' : `consoleConnections.${kind}.shopUrl`)"
         />
         <EmailFields v-if="kind === 'EMAIL'" v-model:form="form" />
-        <ProviderFields v-else v-model:form="form" :kind="kind" :shop-url="shopUrl" :keeps-saved="keepsSaved" :has-webhook="provider?.hasWebhook ?? false" />
+        <ProviderFields v-else v-model:form="form" :kind="kind" :backend-url="backendUrl" :keeps-saved="keepsSaved" :has-webhook="provider?.hasWebhook ?? false" />
         <OwnPasswordField v-model="form.password" class="border-t border-default pt-5" />
       </ConnectionFormFrame>
     </template>

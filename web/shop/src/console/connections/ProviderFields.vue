@@ -7,7 +7,7 @@ import ConnectionField from './ConnectionField.vue'
 import type { ConnectionForm } from './connectionForm'
 
 /** A payment provider's credentials, and what to enter in its dashboard for the webhook. */
-const props = defineProps<{ kind: 'STRIPE' | 'PAYPAL'; shopUrl: string; keepsSaved: boolean; hasWebhook: boolean }>()
+const props = defineProps<{ kind: 'STRIPE' | 'PAYPAL'; backendUrl: string; keepsSaved: boolean; hasWebhook: boolean }>()
 const form = defineModel<ConnectionForm>('form', { required: true })
 const { t } = useI18n()
 
@@ -17,7 +17,7 @@ const WEBHOOKS = {
 } as const
 
 const webhook = computed(() => WEBHOOKS[props.kind])
-const webhookUrl = computed(() => props.shopUrl.trim().replace(/\/+$/, '') + webhook.value.path)
+const webhookUrl = computed(() => props.backendUrl.trim().replace(/\/+$/, '') + webhook.value.path)
 const modes = computed(() => ['sandbox', 'live'].map((value) => ({ value, text: t(`consoleConnections.modes.${value}`) })))
 const placeholder = computed(() => (props.keepsSaved ? t('consoleConnections.keep') : undefined))
 // New credentials may be another account's, to which the saved webhook does not belong.

@@ -24,6 +24,7 @@ export const ConnectionsQuery = graphql(
           ...ConnectionFields
         }
         shopUrl
+        backendUrl
         editable
       }
       backupConnection {

@@ -14,7 +14,7 @@ const INSTRUCTIONS = 'Send it to <Dock 4>, Hafenweg 2, Hamburg.'
 let shop, mailbox, operator, merchant, shopper, guest, product, orderId
 before(async () => {
   mailbox = await openMailbox()
-  shop = await openShop({ settings: { SMTP_URL: mailbox.url, MAIL_FROM: 'orders@shop.test', SHOP_URL: 'http://127.0.0.1' } })
+  shop = await openShop({ settings: ({ origin }) => ({ SMTP_URL: mailbox.url, MAIL_FROM: 'orders@shop.test', SHOP_URL: origin }) })
   operator = await caller(shop, 'admin@prost.example', 'admin-password')
   const euros = (amount) => ({ amount, currencyCode: 'EUR' })
   const mug = { name: 'Test Mug', sku: 'TEST-MUG', price: euros('9.99'), stockQuantity: 10 }

@@ -10,7 +10,7 @@ import { openShop, visitor } from '../support/shop.js'
 let shop, mailbox, operator
 before(async () => {
   mailbox = await openMailbox()
-  shop = await openShop({ settings: { SMTP_URL: mailbox.url, MAIL_FROM: 'orders@shop.test', SHOP_URL: 'http://127.0.0.1' } })
+  shop = await openShop({ settings: ({ origin }) => ({ SMTP_URL: mailbox.url, MAIL_FROM: 'orders@shop.test', SHOP_URL: origin }) })
   operator = await caller(shop, 'admin@prost.example', 'admin-password')
 })
 after(async () => {
@@ -78,7 +78,7 @@ test('without JavaScript, a published page shows its content, and a draft does n
 
   const get = (path) => fetch(shop.origin + path)
   const html = await (await get('/pages/about')).text()
-  for (const part of ['<h1>Tea &amp; &lt;Co&gt;</h1>', '<strong>1990</strong>', 'rel="canonical" href="http://127.0.0.1/pages/about"']) {
+  for (const part of ['<h1>Tea &amp; &lt;Co&gt;</h1>', '<strong>1990</strong>', `rel="canonical" href="${shop.origin}/pages/about"`]) {
     assert.ok(html.includes(part), part)
   }
   for (const path of ['/pages/plans', '/products/next-season', `/products/${createProduct.product.id}`]) {

@@ -13,7 +13,7 @@ const TEAPOT = { name: 'Teapot', sku: 'POT', price: { amount: '50.00', currencyC
 let shop, mailbox, merchant, page, dialog
 before(async () => {
   mailbox = await openMailbox()
-  shop = await openShop({ empty: true, settings: { SMTP_URL: mailbox.url, MAIL_FROM: 'orders@shop.test', SHOP_URL: 'http://127.0.0.1' } })
+  shop = await openShop({ empty: true, settings: ({ origin }) => ({ SMTP_URL: mailbox.url, MAIL_FROM: 'orders@shop.test', SHOP_URL: origin }) })
   merchant = await visitor(shop)
   page = merchant.page
   dialog = page.getByRole('dialog')
