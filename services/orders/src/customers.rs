@@ -1,6 +1,7 @@
 //! Customer records, and the task that keeps them in step with users and orders. See ADR 56.
 
 pub mod drafts;
+pub(crate) mod feed;
 pub(crate) mod forms;
 mod handlers;
 pub mod imported;
@@ -15,7 +16,7 @@ use database::{BoxFuture, Connection, Database};
 use events::UserId;
 use payments_client::erasure::PaymentErasureApi;
 use service::changes::ChangeQuery;
-use service::jobs::{Jobs, Next};
+use service::jobs::{HOUR, Jobs, Next};
 use service::{Caller, Error, Found};
 use tokio::sync::Mutex;
 use users_client::changes::UserChangesApi;
@@ -132,6 +133,7 @@ pub fn follow_changes(customers: Arc<Customers>, jobs: Jobs) -> BoxFuture<'stati
         };
         tokio::join!(
             jobs.every(MIN_PAUSE, "update customers").delayed().retry_after(MAX_PAUSE).interruptible().run(apply),
+            jobs.every(HOUR, "prune customer events").interruptible().run(|| feed::prune(customers.database())),
             jobs.every(ERASURE_INTERVAL, "erase the texts of payments")
                 .interruptible()
                 .run(|| customers.forward_erasures())

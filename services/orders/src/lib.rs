@@ -93,6 +93,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         checkout::guards::declines::repository::ALL,
         customers::repository::ALL,
         customers::projection::ALL,
+        customers::feed::ALL,
         customers::drafts::repository::ALL,
         after_sale::edits::repository::ALL,
         after_sale::delivery_reports::repository::ALL,
@@ -181,6 +182,7 @@ pub struct Orders {
     taxes: Arc<dyn TaxesApi>,
     card_provider: Option<CardProvider>,
     gift_cards: Option<after_sale::gift_cards::Ledger>,
+    apps: Option<after_sale::apps::Apps>,
     addresses: OldRows,
     placements: Placements,
     buyers: Buyers,
@@ -200,7 +202,7 @@ impl Orders {
         taxes: Arc<dyn TaxesApi>,
         config: OrdersConfig,
     ) -> Arc<Orders> {
-        Orders::with_payments(database, cart, taxes, None, None, config)
+        Orders::with_payments(database, cart, taxes, None, None, None, config)
     }
 
     /// Like [`Orders::new`]. In a live shop, `payments` is asked whether cards can be charged before an order is placed.
@@ -210,6 +212,7 @@ impl Orders {
         taxes: Arc<dyn TaxesApi>,
         payments: Option<Arc<dyn HostedPaymentsApi>>,
         gift_cards: Option<after_sale::gift_cards::Ledger>,
+        apps: Option<after_sale::apps::Apps>,
         config: OrdersConfig,
     ) -> Arc<Orders> {
         let card_provider = payments.map(CardProvider::new);
@@ -238,6 +241,7 @@ impl Orders {
             taxes,
             card_provider,
             gift_cards,
+            apps,
             placements,
             stored_responses,
             by_id,

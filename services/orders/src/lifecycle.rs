@@ -86,6 +86,7 @@ pub const TABLES: &[Table] = &[
     ),
     table("customer_users", Kept(&[CUSTOMERS, ERASED_IMPORTS]), Personal("username name", Erased, Omitted), Unaffected),
     table("customer_changes", Kept(&[ERASED_IMPORTS]), Impersonal, Unaffected),
+    table("customer_events", Reverted, Impersonal, Unaffected),
     table("customer_merges", Kept(&[CUSTOMERS]), Impersonal, Unaffected),
     table("user_feed", Reverted, Impersonal, Unaffected),
     table("imported_buyers", Kept(&[ERASED_IMPORTS]), Personal("record consent_at", Erased, Omitted), Unaffected),
@@ -111,8 +112,7 @@ pub const ORDERS: &str = "orders";
 /// Erasure removes the name from `vat_id_check`, and that of a manual discount from `price_details`. The VAT ID and
 /// private metadata stay.
 const ORDER_COLUMNS: &str = "shipping_address billing_address cancel_reason customer_note metadata private_metadata network vat_id_check price_details";
-const CUSTOMER_COLUMNS: &str =
-    "email name entered_name words phone addresses note tags tag_keys consent consent_at spent";
+const CUSTOMER_COLUMNS: &str = "email name entered_name words phone addresses note tags tag_keys consent consent_at spent metadata private_metadata";
 
 /// Queues the users `$1`, so that their customer records are computed again.
 pub const REBUILD_CUSTOMERS: &str = "INSERT INTO customer_changes (user_id) SELECT unnest($1::uuid[])";

@@ -4,6 +4,7 @@
 //! Its event consumer stores messages and their deliveries. The worker then loads each message's data from the service
 //! that owns it, and sends the deliveries of each endpoint in a task of their own.
 
+mod customers;
 mod handlers;
 mod http;
 pub mod lifecycle;
@@ -53,7 +54,7 @@ impl Default for WebhooksConfig {
 pub struct Sources {
     /// Name of the shop's own database, if it is known. Tells apart the shops that share an analytics database.
     pub shop: Option<String>,
-    /// Orders.
+    /// Orders and customers.
     pub orders: Arc<dyn OrderBatchApi>,
     /// Products and their stock.
     pub products: Arc<dyn ProductsApi>,

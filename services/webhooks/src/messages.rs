@@ -17,7 +17,8 @@ use super::payloads::{self, Deleted, Refund, Test};
 pub struct Subscriber {
     pub id: Uuid,
     pub events: Vec<EventType>,
-    pub created_at: DateTime<Utc>,
+    /// It gets no earlier events.
+    pub since: DateTime<Utc>,
 }
 
 /// A public event.
@@ -148,7 +149,7 @@ pub fn fan_out(
     subscribers: &[Subscriber],
 ) -> Result<(Vec<Message>, Vec<NewDelivery>), DecodeError> {
     let recipients = |kind: EventType, at: DateTime<Utc>| {
-        subscribers.iter().filter(move |webhook| webhook.created_at <= at && webhook.events.contains(&kind))
+        subscribers.iter().filter(move |webhook| webhook.since <= at && webhook.events.contains(&kind))
     };
     let mut in_time_order: Vec<&Envelope> = batch.iter().collect();
     in_time_order.sort_by_key(|envelope| envelope.timestamp);
@@ -186,8 +187,8 @@ mod tests {
         Draft::new(event, 1, CorrelationId::new(), "test").envelope
     }
 
-    fn sent(batch: &[Envelope], created_at: DateTime<Utc>) -> Vec<&'static str> {
-        let subscriber = Subscriber { id: Uuid::nil(), events: EventType::OFFERED.to_vec(), created_at };
+    fn sent(batch: &[Envelope], since: DateTime<Utc>) -> Vec<&'static str> {
+        let subscriber = Subscriber { id: Uuid::nil(), events: EventType::OFFERED.to_vec(), since };
         let (messages, deliveries) = fan_out(batch, &[subscriber]).unwrap();
         assert_eq!(messages.len(), deliveries.len());
         let mut names: Vec<&str> = messages.iter().map(|message| message.kind.as_str()).collect();

@@ -45,12 +45,16 @@ pub enum EventType {
     ProductUpdated,
     ProductDeleted,
     InventoryChanged,
+    CustomerCreated,
+    CustomerUpdated,
+    CustomerConsentUpdated,
+    CustomerDeleted,
     Test,
 }
 
 impl EventType {
     /// The types that a webhook can subscribe to.
-    pub const OFFERED: [EventType; 11] = [
+    pub const OFFERED: [EventType; 15] = [
         Self::OrderConfirmed,
         Self::OrderUpdated,
         Self::OrderEdited,
@@ -62,6 +66,10 @@ impl EventType {
         Self::ProductUpdated,
         Self::ProductDeleted,
         Self::InventoryChanged,
+        Self::CustomerCreated,
+        Self::CustomerUpdated,
+        Self::CustomerConsentUpdated,
+        Self::CustomerDeleted,
     ];
 
     pub fn named(name: &str) -> Option<EventType> {
@@ -81,6 +89,10 @@ impl EventType {
             Self::ProductUpdated => "product.updated",
             Self::ProductDeleted => "product.deleted",
             Self::InventoryChanged => "inventory.changed",
+            Self::CustomerCreated => "customer.created",
+            Self::CustomerUpdated => "customer.updated",
+            Self::CustomerConsentUpdated => "customer.consent_updated",
+            Self::CustomerDeleted => "customer.deleted",
             Self::Test => "webhook.test",
         }
     }
@@ -100,6 +112,10 @@ impl EventType {
             Self::ProductUpdated => "A product changed in more than its stock.",
             Self::ProductDeleted => "A product was removed from the catalogue.",
             Self::InventoryChanged => "The available stock of a product changed.",
+            Self::CustomerCreated => "A customer was added.",
+            Self::CustomerUpdated => "A customer's contact details, tags, account or consent changed.",
+            Self::CustomerConsentUpdated => "A consent to the newsletter was given or withdrawn.",
+            Self::CustomerDeleted => "A customer was erased, or merged into another.",
             Self::Test => "Staff requested a test.",
         }
     }
@@ -117,11 +133,14 @@ impl EventType {
             Self::ProductCreated | Self::ProductUpdated | Self::ProductDeleted | Self::InventoryChanged => {
                 Permission::CatalogueRead
             }
+            Self::CustomerCreated | Self::CustomerUpdated | Self::CustomerConsentUpdated | Self::CustomerDeleted => {
+                Permission::CustomersRead
+            }
             Self::Test => Permission::SystemRead,
         }
     }
 
-    /// Returns `None` if the payload needs nothing from another service.
+    /// Returns `None` if a message is stored with its payload.
     pub fn source(self) -> Option<Source> {
         match self {
             Self::OrderConfirmed
@@ -132,7 +151,12 @@ impl EventType {
             | Self::OrderCancelled
             | Self::OrderRefunded => Some(Source::Orders),
             Self::ProductCreated | Self::ProductUpdated | Self::InventoryChanged => Some(Source::Products),
-            Self::ProductDeleted | Self::Test => None,
+            Self::ProductDeleted
+            | Self::CustomerCreated
+            | Self::CustomerUpdated
+            | Self::CustomerConsentUpdated
+            | Self::CustomerDeleted
+            | Self::Test => None,
         }
     }
 }

@@ -4,7 +4,7 @@
 
 use chrono::{DateTime, Utc};
 use events::{
-    CategoryId, Metadata, Money, OrderEditId, OrderId, OrderItemId, OrderStatus, ProductGroupId, ProductId,
+    CategoryId, CustomerId, Metadata, Money, OrderEditId, OrderId, OrderItemId, OrderStatus, ProductGroupId, ProductId,
     ShippingMethodId, UserId,
 };
 use orders_client::fulfillments::FulfillmentStatus;
@@ -140,6 +140,8 @@ struct ShippingMethod<'a> {
     id: ShippingMethodId,
     name: Option<&'a str>,
     pickup: bool,
+    #[serde(rename = "appOptionId", skip_serializing_if = "Option::is_none")]
+    app_option_id: Option<&'a str>,
 }
 
 #[derive(Serialize)]
@@ -187,6 +189,7 @@ impl<'a> Order<'a> {
                 id: method.id,
                 name: method.name.as_deref(),
                 pickup: method.pickup,
+                app_option_id: method.app_option_id.as_deref(),
             }),
             items: order.items.iter().map(|it| item(it, order.status)).collect(),
             discount_total: order.discount_total,
@@ -247,6 +250,36 @@ fn current(order: &orders_client::Order) -> Current<'_> {
         due: current.due,
         amount_to_collect: current.amount_to_collect,
         exchanged: current.exchanged,
+    }
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct CustomerRecord<'a> {
+    id: CustomerId,
+    account_id: Option<UserId>,
+    email: &'a str,
+    name: Option<&'a str>,
+    phone: Option<&'a str>,
+    tags: &'a [String],
+    saved_addresses: Vec<Address<'a>>,
+    newsletter_consent_at: Option<DateTime<Utc>>,
+    created_at: DateTime<Utc>,
+}
+
+impl<'a> CustomerRecord<'a> {
+    pub fn new(customer: &'a orders_client::customers::Customer) -> Self {
+        CustomerRecord {
+            id: customer.id,
+            account_id: customer.account_id,
+            email: &customer.email,
+            name: customer.name.as_deref(),
+            phone: customer.phone.as_deref(),
+            tags: &customer.tags,
+            saved_addresses: customer.saved_addresses.iter().map(address).collect(),
+            newsletter_consent_at: customer.newsletter_consent_at,
+            created_at: customer.created_at,
+        }
     }
 }
 

@@ -1,6 +1,7 @@
 //! Customers, draft orders, the order list and the storefront, through the gateway.
 
 mod current_order;
+mod customer_sync;
 mod customers;
 mod drafts;
 mod imported;

@@ -479,6 +479,10 @@ fn metadata() -> Vec<Rule> {
         get("cart", "/carts/private-metadata", staff(OrdersRead)).at("/carts/private-metadata?ids=$cart"),
         patch("orders", "/orders/{id}/metadata", staff(OrdersWrite)).at("/orders/$order/metadata").body(change.clone()),
         get("orders", "/order-private-metadata", staff(OrdersRead)).at("/order-private-metadata?ids=$order"),
+        patch("orders", "/customers/{id}/metadata", staff(CustomersWrite))
+            .at("/customers/$customer/metadata")
+            .body(change.clone())
+            .responds(204),
         get("users", "/users/metadata", listed(CustomersRead)).at("/users/metadata?ids=$user"),
         patch("users", "/profile/{id}/metadata", own_or(CustomersWrite)).at("/profile/$user/metadata").body(change),
     ]
@@ -863,6 +867,7 @@ fn daily_work() -> Vec<Rule> {
             .responds(204),
         post("orders", "/tracking-file-previews", staff(OrdersWrite)).upload("text/csv", b"P-100001,1Z9,UPS"),
         get("orders", "/customers", staff(CustomersRead)),
+        get("orders", "/customers/events", staff(CustomersRead)),
         post("orders", "/customers", staff(CustomersWrite)).body(customer).responds(201),
         get("orders", "/customers/{id}", staff(CustomersRead)).at("/customers/$customer"),
         patch("orders", "/customers/{id}", staff(CustomersWrite))
@@ -870,6 +875,11 @@ fn daily_work() -> Vec<Rule> {
             .body(json!({"phone": "030 1"})),
         delete("orders", "/customers/{id}", staff(CustomersWrite)).at("/customers/$customer"),
         get("orders", "/customers/{id}/data", staff(CustomersRead).and(OrdersRead)).at("/customers/$customer/data"),
+        get("cart", "/active-apps", ADMIN),
+        post("cart", "/order-checks", ADMIN)
+            .body(json!({"order": {"user_id": "$user", "lines": [], "shipping_address": {"country_code": "GB"},
+                "shipping": {"price": price}, "tax_included": true, "total": price}}))
+            .responds(204),
         post("cart", "/edit-prices", ADMIN)
             .body(json!({"context": {}, "variants": [{"product_id": "$product", "ordered": 1, "quantity": 2}]})),
         post("cart", "/draft-prices", staff(OrdersWrite)).body(draft.clone()),

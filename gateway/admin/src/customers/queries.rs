@@ -1,13 +1,14 @@
 //! The type and the queries of customer records.
 
-use async_graphql::{Context, ID, Object, Result, SimpleObject};
+use async_graphql::{ComplexObject, Context, ID, Object, Result, SimpleObject};
 use cart_client::CartApi;
-use events::{CustomerId, OrderId};
+use events::{CustomerId, Metadata, OrderId};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
 use gateway_core::scalars::{DateTime, Money};
 use gateway_shop::accounts::export::purchases;
 use gateway_shop::checkout::address::Address;
+use gateway_shop::integrations::metadata::{MetadataItem, items};
 use gateway_shop::scope::Scope;
 use orders_client::customers::{self, CustomerFilter, CustomersApi};
 use orders_client::notes::OrderNotesApi;
@@ -17,9 +18,11 @@ use products_client::customer_groups::CustomerGroupsApi;
 use serde_json::json;
 use service::{Error, Found};
 use users_client::UsersApi;
+use users_client::metadata::CustomerMetadata;
 
 /// The account and the guests who share an email address. `orders(customerId:)` lists their orders.
 #[derive(SimpleObject)]
+#[graphql(complex)]
 pub struct Customer {
     /// The id of the record.
     id: ID,
@@ -53,6 +56,39 @@ pub struct Customer {
     last_imported_order: Option<LastOrder>,
     /// When the address was first used.
     created_at: DateTime,
+    #[graphql(skip)]
+    public_list: Metadata,
+    #[graphql(skip)]
+    private_list: Metadata,
+}
+
+#[ComplexObject]
+impl Customer {
+    /// Public metadata, including that of the account, sorted by key.
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn metadata(&self, ctx: &Context<'_>) -> Result<Vec<MetadataItem>> {
+        Ok(overlaid(&self.public_list, self.account_lists(ctx).await?.map(|lists| lists.metadata)))
+    }
+
+    /// Private metadata, including that of the account, sorted by key.
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn private_metadata(&self, ctx: &Context<'_>) -> Result<Vec<MetadataItem>> {
+        Ok(overlaid(&self.private_list, self.account_lists(ctx).await?.and_then(|lists| lists.private_metadata)))
+    }
+}
+
+impl Customer {
+    async fn account_lists(&self, ctx: &Context<'_>) -> Result<Option<CustomerMetadata>> {
+        let Some(account) = self.account_id.as_ref().and_then(|id| id.parse().ok()) else { return Ok(None) };
+        let scope = Scope::of(ctx);
+        scope.loaders.customer_metadata(&scope.caller, account).await.map_err(fault)
+    }
+}
+
+/// Merges two lists. The account's values win, because a record gets entries only while it has no account.
+fn overlaid(record: &Metadata, account: Option<Metadata>) -> Vec<MetadataItem> {
+    let account = account.unwrap_or_default();
+    items(&record.items().iter().chain(account.items()).map(|item| (&item.key, &item.value)).collect())
 }
 
 /// A customer's newest order.
@@ -93,6 +129,8 @@ impl From<customers::Customer> for Customer {
                 created_at: DateTime(history.last_placed_at),
             }),
             created_at: DateTime(customer.created_at),
+            public_list: customer.metadata,
+            private_list: customer.private_metadata,
         }
     }
 }

@@ -6,6 +6,7 @@ use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
+use gateway_shop::integrations::metadata_mutations::customer_record;
 use gateway_shop::scope::Scope;
 use products_client::ProductsClient;
 use products_client::customer_groups::{self, CustomerGroupFields, CustomerGroupsApi, SetMembership};
@@ -86,7 +87,7 @@ pub struct DeleteCustomerGroupInput {
 /// Input for `setCustomerGroup`.
 #[derive(Debug, InputObject)]
 pub struct SetCustomerGroupInput {
-    /// The account's id, as in `Customer.accountId`.
+    /// The id of the account, or of its customer record.
     account_id: ID,
     /// The account's new group; null for none.
     group_id: Option<ID>,
@@ -250,12 +251,13 @@ impl CustomerGroupMutations {
             let caller = scope.caller_for(ProductsClient::SET_MEMBERSHIP, input.idempotency_key.as_deref())?;
             let account: UserId = id_of(&input.account_id, "account_id")?;
             let group_id = input.group_id.as_ref().map(|id| id_of(id, "group_id")).transpose()?;
+            let account = customer_record(scope, account).await?.and_then(|it| it.account_id).unwrap_or(account);
             // A closed account can still leave its group.
             if group_id.is_some() && scope.clients.users.users_by_ids(&caller, &[account]).await?.is_empty() {
                 return Err(Error::invalid("account_id", "not_found", "account not found"));
             }
-            scope.clients.products.set_membership(&caller, account, SetMembership { group_id }).await
+            scope.clients.products.set_membership(&caller, account, SetMembership { group_id }).await.map(|_| account)
         };
-        SetCustomerGroupPayload::new(set.await.map(|_| input.account_id))
+        SetCustomerGroupPayload::new(set.await.map(ID::from))
     }
 }

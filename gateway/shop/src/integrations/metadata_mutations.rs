@@ -1,12 +1,15 @@
 //! GraphQL mutations for the metadata of carts, orders and customers.
 
-use async_graphql::{Context, ID, InputObject, Object, Result};
+use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use cart_client::metadata::{CartMetadataApi, UpdateCartMetadata};
-use events::UserId;
+use events::{CustomerId, Metadata, MetadataChange, UpdateMetadata, UserId};
+use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use orders_client::OrdersClient;
+use orders_client::customers::{Customer, CustomersApi};
 use orders_client::metadata::{OrderMetadataApi, UpdateOrderMetadata};
+use service::{Error, Found, Permission};
 use users_client::UsersApi;
 use users_client::metadata::CustomerMetadataApi;
 
@@ -52,7 +55,7 @@ pub struct UpdateOrderMetadataInput {
 /// Input for `updateCustomerMetadata`.
 #[derive(Debug, InputObject)]
 pub struct UpdateCustomerMetadataInput {
-    /// The user's id.
+    /// The id of a user, or of a customer record.
     id: ID,
     /// Changes to the public list. Keys that are not named keep their values.
     metadata: Option<Vec<MetadataInput>>,
@@ -78,12 +81,13 @@ payload! {
     }
 }
 
-payload! {
-    /// The result of `updateCustomerMetadata`.
-    UpdateCustomerMetadataPayload {
-        /// The updated account; null if there are userErrors.
-        user: User
-    }
+/// The result of `updateCustomerMetadata`.
+#[derive(SimpleObject)]
+pub struct UpdateCustomerMetadataPayload {
+    /// The updated account; null for a customer without one, or if there are userErrors.
+    user: Option<User>,
+    /// Why the mutation failed; empty on success.
+    user_errors: Vec<UserError>,
 }
 
 /// Metadata mutations.
@@ -134,7 +138,7 @@ impl MetadataMutations {
         UpdateOrderMetadataPayload::new(change.await.map(|order| Order::new(order, scope.caller.clone())))
     }
 
-    /// Changes the metadata of an account. The private list, and another customer's account, need CUSTOMERS_WRITE.
+    /// Changes the metadata of a user or a customer. The private list, and any id but the caller's, need CUSTOMERS_WRITE.
     async fn update_customer_metadata(
         &self,
         ctx: &Context<'_>,
@@ -144,11 +148,48 @@ impl MetadataMutations {
         let change = async {
             scope.caller.authenticated()?;
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
-            let id: UserId = id_of(&input.id, "id")?;
+            let mut id: UserId = id_of(&input.id, "id")?;
             let wanted = update(input.metadata, input.private_metadata);
+            let mut superseded = None;
+            if let Some(record) = customer_record(scope, id).await? {
+                let Some(account) = record.account_id else {
+                    return scope
+                        .clients
+                        .orders
+                        .update_record_metadata(&caller, record.id, wanted)
+                        .await
+                        .map(|()| None);
+                };
+                id = account;
+                let removals = UpdateMetadata {
+                    metadata: removals(&record.metadata, &wanted.metadata),
+                    private_metadata: removals(&record.private_metadata, &wanted.private_metadata),
+                };
+                superseded = (removals != UpdateMetadata::default()).then_some((record.id, removals));
+            }
             scope.clients.users.update_metadata(&caller, id, wanted).await?;
-            scope.clients.users.profile(&scope.caller, id).await
+            if let Some((record, removals)) = superseded {
+                scope.clients.orders.update_record_metadata(&caller, record, removals).await?;
+            }
+            scope.clients.users.profile(&scope.caller, id).await.map(Some)
         };
-        UpdateCustomerMetadataPayload::new(change.await.map(|user| User::new(user, scope.caller.clone())))
+        let (user, user_errors) = settle(Box::pin(change).await)?;
+        let user = user.flatten().map(|user| User::new(user, scope.caller.clone()));
+        Ok(UpdateCustomerMetadataPayload { user, user_errors })
     }
+}
+
+/// Returns the customer record, if staff gave its id in place of a user's.
+pub async fn customer_record(scope: &Scope, id: UserId) -> Result<Option<Customer>, Error> {
+    let (clients, caller) = (&scope.clients, &scope.caller);
+    if !caller.can(Permission::CustomersWrite) || !clients.users.users_by_ids(caller, &[id]).await?.is_empty() {
+        return Ok(None);
+    }
+    let id = CustomerId(id.uuid());
+    Ok(clients.orders.customer(caller, id).await.found()?.filter(|record| record.id == id))
+}
+
+/// Returns the changes that remove from `stored` the keys that `changes` names.
+fn removals(stored: &Metadata, changes: &[MetadataChange]) -> Vec<MetadataChange> {
+    changes.iter().filter(|it| stored.get(&it.key).is_some()).map(|it| MetadataChange::remove(&it.key)).collect()
 }

@@ -1,11 +1,12 @@
-//! Batch lookup of orders, for webhooks and other systems that hold order ids.
+//! Batch reads of orders and customers, for webhooks and other systems.
 
 use events::OrderId;
 use service::{Caller, Error};
 
+use crate::customers::{CustomerEvent, CustomerEventQuery};
 use crate::{ListTimelines, Order, OrdersClient};
 
-/// Reads several orders at once.
+/// Reads several orders or customers at once.
 #[service::api(client = OrdersClient)]
 pub trait OrderBatchApi: Send + Sync {
     /// Get several orders by id ({access}). Omits those that do not exist.
@@ -16,4 +17,8 @@ pub trait OrderBatchApi: Send + Sync {
         caller: &Caller,
         #[query(ListTimelines.ids)] ids: &[OrderId],
     ) -> Result<Vec<Order>, Error>;
+
+    /// List up to 100 changes to customers, oldest first ({access}). They are kept for 30 days.
+    #[get("/customers/events", staff(CustomersRead))]
+    async fn customer_events(&self, caller: &Caller, query: CustomerEventQuery) -> Result<Vec<CustomerEvent>, Error>;
 }

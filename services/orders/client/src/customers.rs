@@ -1,7 +1,7 @@
 //! Customer records: one per email address, for staff. See ADR 56.
 
 use chrono::{DateTime, Utc};
-use events::{Address, CustomerId, ImportedOrderId, Money, OrderId, OrderStatus, UserId};
+use events::{Address, CustomerId, ImportedOrderId, Metadata, Money, OrderId, OrderStatus, UpdateMetadata, UserId};
 use garde::Validate;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
@@ -44,8 +44,50 @@ pub struct Customer {
     /// The orders from the shop's previous software; absent if there are none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub imported: Option<ImportedHistory>,
+    /// The record's public metadata, without that of its account; absent if empty.
+    #[serde(default, skip_serializing_if = "Metadata::is_empty")]
+    pub metadata: Metadata,
+    /// The record's private metadata, likewise.
+    #[serde(default, skip_serializing_if = "Metadata::is_empty")]
+    pub private_metadata: Metadata,
     /// When the address was first used.
     pub created_at: DateTime<Utc>,
+}
+
+/// A change to a customer record.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct CustomerEvent {
+    /// When it happened. Each event's time is later than that of the one before.
+    pub at: DateTime<Utc>,
+    /// Id of the record.
+    pub customer_id: CustomerId,
+    /// The kind of change.
+    pub kind: CustomerEventKind,
+    /// Whether the newsletter consent, or the address that it applies to, changed.
+    pub changes_consent: bool,
+    /// The record as it is now; null once it is deleted.
+    pub customer: Option<Customer>,
+}
+
+/// The kind of a change to a customer record.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum CustomerEventKind {
+    /// The record is new.
+    Created,
+    /// Its email address, name, phone number, tags, saved addresses, account or consent changed.
+    Updated,
+    /// It was erased, or merged into another.
+    Deleted,
+}
+
+/// Query for customer events.
+#[derive(Debug, Clone, Default, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct CustomerEventQuery {
+    /// Only events after this time, such as the `at` of the last one read.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub since: Option<DateTime<Utc>>,
 }
 
 /// A customer's newest paid order.
@@ -214,6 +256,11 @@ pub trait CustomersApi: Send + Sync {
     /// has it, the two are merged and that one is returned.
     #[patch("/customers/{id}", staff(CustomersWrite), errors(409 = "`email_already_exists`: both have an account", 429))]
     async fn update_customer(&self, caller: &Caller, id: CustomerId, input: CustomerFields) -> Result<Customer, Error>;
+
+    /// Change the metadata of a customer record ({access}). That of an account is in the users service.
+    #[patch("/customers/{id}/metadata", staff(CustomersWrite))]
+    async fn update_record_metadata(&self, caller: &Caller, id: CustomerId, input: UpdateMetadata)
+    -> Result<(), Error>;
 
     /// Erase a customer: delete the record, close the account and guests, and erase the orders' addresses ({access}).
     #[delete("/customers/{id}", staff(CustomersWrite), errors(409 = "`customer_has_open_orders`, `customer_is_staff`"))]

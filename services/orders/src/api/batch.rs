@@ -1,11 +1,13 @@
-//! Batch lookup of orders.
+//! Batch reads of orders and customers.
 
 use events::OrderId;
 use orders_client::Order;
 use orders_client::batch::OrderBatchApi;
+use orders_client::customers::{CustomerEvent, CustomerEventQuery};
 use service::{Caller, Error, async_methods};
 
 use crate::Orders;
+use crate::customers::feed;
 use crate::record::model::check_batch;
 use crate::record::repository;
 
@@ -17,5 +19,9 @@ impl OrderBatchApi for Orders {
         let mut orders: Vec<Order> = repository::by_id(&db, ids).await?.into_values().collect();
         orders.sort_by_key(|order| order.id);
         Ok(orders)
+    }
+
+    async fn customer_events(&self, _: &Caller, query: CustomerEventQuery) -> Result<Vec<CustomerEvent>, Error> {
+        Ok(feed::since(&self.database.read().await?, query.since).await?)
     }
 }

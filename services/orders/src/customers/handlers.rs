@@ -6,7 +6,7 @@
 use chrono::Utc;
 use database::Transaction;
 use database::audit::{self, Action, Operator, Outcome, Subject};
-use events::{CustomerId, UserId};
+use events::{CustomerId, Metadata, UpdateMetadata, UserId};
 use orders_client::customers::{Customer, CustomerData, CustomerFields, CustomerFilter, CustomersApi, GuestOrder};
 use orders_client::{Order, OrdersClient};
 use service::idempotency::{self, Operation};
@@ -95,6 +95,26 @@ impl CustomersApi for Customers {
         .await
     }
 
+    async fn update_record_metadata(
+        &self,
+        caller: &Caller,
+        id: CustomerId,
+        input: UpdateMetadata,
+    ) -> Result<(), Error> {
+        let operation = Operation::new(OrdersClient::UPDATE_RECORD_METADATA, caller, None, &(id, &input))?;
+        let actor = caller.actor()?;
+        idempotency::write(self.database(), operation, move |tx| {
+            Box::pin(async move {
+                projection::lock(tx).await?;
+                let stored = repository::find(tx, id).await?.ok_or_else(not_found)?;
+                let (public, private) = input.apply(&stored.metadata, &stored.private_metadata, Metadata::MAX_BYTES)?;
+                repository::set_metadata(tx, stored.id, &public, &private).await?;
+                record(tx, stored.id, actor, UPDATE).await
+            })
+        })
+        .await
+    }
+
     async fn erase_customer(&self, caller: &Caller, id: CustomerId) -> Result<(), Error> {
         let operation = Operation::new(OrdersClient::ERASE_CUSTOMER, caller, None, &id)?;
         if let Some(response) = self.links.orders.stored_responses.to(&operation).await? {
@@ -134,6 +154,7 @@ impl CustomersApi for Customers {
         let withdrawals = withdrawals::repository::of_customer(&db, &customer.email, &user_ids).await?;
         let draft_orders = drafts::repository::of_customer(&db, &customer.email, &user_ids).await?;
         let form_submissions = forms::repository::of_sender(&db, &customer.email).await?;
+        let customer = Customer { private_metadata: Metadata::default(), ..customer };
         Ok(CustomerData { customer, user_ids, withdrawals, draft_orders, form_submissions })
     }
 

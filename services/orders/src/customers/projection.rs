@@ -92,6 +92,8 @@ database::statements! {
             created_by_staff = c.created_by_staff OR gone.created_by_staff,
             entered_name = coalesce(c.entered_name, gone.entered_name), phone = coalesce(c.phone, gone.phone),
             note = nullif(concat_ws(E'\\n\\n', c.note, gone.note), ''), tags = changed_tags(c.tags || gone.tags, '{}'),
+            metadata = merged_metadata(c.metadata, gone.metadata),
+            private_metadata = merged_metadata(c.private_metadata, gone.private_metadata),
             addresses = c.addresses || gone.addresses, consent_set_at = greatest(c.consent_set_at, gone.consent_set_at),
             consent = CASE WHEN gone.consent_set_at > coalesce(c.consent_set_at, '-infinity') THEN gone.consent ELSE c.consent END
         FROM gone WHERE c.id = $2";

@@ -1,7 +1,7 @@
 //! SQL that reads customer records, and stores what staff enter.
 
 use database::{Connection, Error, Row, Transaction};
-use events::{Address, CustomerId, Money, OrderId, UserId};
+use events::{Address, CustomerId, Metadata, Money, OrderId, UserId};
 use orders_client::customers::{Customer, CustomerFields, CustomerFilter};
 use service::email_address;
 use tokio_postgres::types::Json;
@@ -15,7 +15,7 @@ const WORDS: Words = Words { table: "customers", key: "id", column: "words" };
 
 database::statements! {
     CUSTOMERS = "SELECT id, CASE WHEN email LIKE '%@%' THEN email ELSE '' END AS email,
-            name, phone, note, tags, addresses, consent_at, account_id, order_count, created_at,
+            name, phone, note, tags, addresses, consent_at, account_id, order_count, created_at, metadata, private_metadata,
             ARRAY(SELECT key FROM jsonb_each_text(spent) ORDER BY key) AS currencies,
             ARRAY(SELECT value::numeric FROM jsonb_each_text(spent) ORDER BY key) AS amounts,
             ARRAY(SELECT (SELECT shipping_address FROM orders WHERE id = recent) FROM unnest(recent_orders) AS recent) AS shipped_to,
@@ -46,6 +46,7 @@ database::statements! {
             consent = CASE WHEN $7 AND consent_at IS NOT NULL THEN consent ELSE coalesce($7, consent) END,
             consent_set_at = CASE WHEN NOT $7 OR $7 AND consent_at IS NULL THEN now() ELSE consent_set_at END
         WHERE id = $1";
+    SET_CUSTOMER_METADATA = "UPDATE customers SET metadata = $2, private_metadata = $3 WHERE id = $1";
     OPEN_CLAIMS = concat!("SELECT id FROM orders WHERE user_id = ANY ($1) AND (", payment_status!(), " = 'REFUND_PENDING' OR balance_due IS NOT NULL
         OR (SELECT bool_or(status NOT IN ('DECLINED', 'CLOSED')) FROM returns WHERE order_id = orders.id))");
     DELETE_CUSTOMER = "DELETE FROM customers WHERE id = $1";
@@ -80,7 +81,7 @@ pub async fn find(db: &Connection, id: CustomerId) -> Result<Option<Customer>, E
     Ok(by_ids(db, &[of_user.map_or(id.uuid(), |row| row.get(0))]).await?.pop())
 }
 
-async fn by_ids(db: &Connection, ids: &[Uuid]) -> Result<Vec<Customer>, Error> {
+pub(super) async fn by_ids(db: &Connection, ids: &[Uuid]) -> Result<Vec<Customer>, Error> {
     db.query_by_keys(CUSTOMERS, ids).await?.iter().map(customer).collect()
 }
 
@@ -112,6 +113,8 @@ fn customer(row: &Row) -> Result<Customer, Error> {
         total_spent: row.get::<_, Vec<&str>>("currencies").into_iter().zip(amounts).map(money).collect(),
         last_order: row.try_get::<_, Option<Json<_>>>("last_order")?.map(|Json(order)| order),
         imported: row.try_get::<_, Option<Json<_>>>("imported")?.map(|Json(history)| history),
+        metadata: row.get("metadata"),
+        private_metadata: row.get("private_metadata"),
         created_at: row.get("created_at"),
     })
 }
@@ -155,6 +158,16 @@ pub async fn edit(tx: &Transaction, id: CustomerId, fields: CustomerFields) -> R
     tx.execute(EDIT_CUSTOMER, &[&id, &name, &phone, &note, &tags, &addresses, &fields.newsletter_consent])
         .await
         .map(drop)
+}
+
+/// Replaces both metadata lists of a record.
+pub async fn set_metadata(
+    tx: &Transaction,
+    id: CustomerId,
+    public: &Metadata,
+    private: &Metadata,
+) -> Result<(), Error> {
+    tx.execute(SET_CUSTOMER_METADATA, &[&id, &public.non_empty(), &private.non_empty()]).await.map(drop)
 }
 
 /// Returns whether any of these users has a balance due, or an unfinished return or refund.

@@ -16,7 +16,10 @@ use crate::messages::{Message, NewDelivery, Subscriber};
 use crate::model::{EventType, Source};
 
 database::statements! {
-    SUBSCRIBERS = concat!("SELECT id, events, created_at FROM webhooks WHERE enabled AND ", of_shop!("$1"));
+    SUBSCRIBERS = concat!("SELECT id, events, created_at AS since FROM webhooks WHERE enabled AND ", of_shop!("$1"));
+    CUSTOMER_SUBSCRIBERS = concat!("SELECT id, events, coalesce(customers_read_at, created_at) AS since FROM webhooks
+        WHERE enabled AND array_to_string(events, ' ') LIKE '%customer.%' AND ", of_shop!("$1"));
+    ADVANCE_CUSTOMERS = "UPDATE webhooks SET customers_read_at = greatest(customers_read_at, created_at, $2) WHERE id = ANY ($1)";
     /// A message that already exists gets no further deliveries.
     ENQUEUE = "WITH stored AS (
             INSERT INTO webhook_messages (id, event_type, object_id, occurred_at, refund, source, body, load_at, shop)
@@ -111,13 +114,26 @@ fn json(value: &impl Serialize) -> String {
     serde_json::to_string(value).expect("refunds and attempts serialise to JSON")
 }
 
-pub async fn subscribers(db: &Connection, shop: Option<&str>) -> Result<Vec<Subscriber>, Error> {
-    let subscriber = |row: &Row| Subscriber {
+fn subscriber(row: &Row) -> Subscriber {
+    Subscriber {
         id: row.get("id"),
         events: row.get::<_, Vec<&str>>("events").into_iter().filter_map(EventType::named).collect(),
-        created_at: row.get("created_at"),
-    };
+        since: row.get("since"),
+    }
+}
+
+pub async fn subscribers(db: &Connection, shop: Option<&str>) -> Result<Vec<Subscriber>, Error> {
     Ok(db.query(SUBSCRIBERS, &[&shop]).await?.iter().map(subscriber).collect())
+}
+
+/// Returns the webhooks that have customer events, each with its cursor in their feed.
+pub async fn customer_subscribers(db: &Connection, shop: Option<&str>) -> Result<Vec<Subscriber>, Error> {
+    Ok(db.query(CUSTOMER_SUBSCRIBERS, &[&shop]).await?.iter().map(subscriber).collect())
+}
+
+pub async fn advance_customers(tx: &Transaction, webhooks: &[Subscriber], to: DateTime<Utc>) -> Result<(), Error> {
+    let ids: Vec<Uuid> = webhooks.iter().map(|webhook| webhook.id).collect();
+    tx.execute(ADVANCE_CUSTOMERS, &[&ids, &to]).await.map(drop)
 }
 
 pub async fn insert(

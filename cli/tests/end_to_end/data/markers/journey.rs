@@ -76,6 +76,7 @@ pub async fn run(shop: &Shop, admin: &Client, markers: &Markers) -> (Value, Valu
     let (admin, email) = (Marking { client: admin.clone(), markers }, format!("{}@example.com", markers.of("email")));
     let customer =
         admin.get("CreateCustomer", "customer { id }", json!({"email": email, "addresses": [address()]})).await;
+    admin.send("UpdateCustomerMetadata", json!({"id": customer})).await;
     let account = json!({"email": email, "password": "correct horse"});
     let token = Marking { client: shop.client(), markers }.get("RegisterUser", "token", account).await;
     let shopper = Marking { client: shop.client().with_token(token.as_str().expect("a token")), markers };
