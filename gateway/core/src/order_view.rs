@@ -2,12 +2,16 @@
 
 use std::collections::VecDeque;
 
-use events::OrderStatus;
+use events::{Event, OrderPlaced, OrderStatus, PaymentRequested};
 use orders_client::current::is_void;
 use orders_client::fulfillments::ItemUnits;
-use orders_client::{PaymentMethodKind, is_cancellable};
+use orders_client::{PaymentMethodKind, TimelineEntry, is_cancellable};
 
 use crate::live::Moved;
+
+/// The statuses that every order passes before it is confirmed.
+const CHECKOUT: [OrderStatus; 4] =
+    [OrderStatus::Pending, OrderStatus::CartValidated, OrderStatus::InventoryReserved, OrderStatus::PaymentProcessed];
 
 /// A subscriber's copy of an order, and the updates not yet sent. Never returns to an older version.
 pub struct View {
@@ -32,7 +36,8 @@ impl View {
         let pays_later =
             matches!(self.order.payment_method_kind, PaymentMethodKind::Hosted | PaymentMethodKind::BankTransfer);
         let is_refunding = self.order.current.as_ref().is_some_and(|current| !current.refund_pending.is_zero());
-        if is_refunding || pays_later && moved.statuses.contains(&OrderStatus::InventoryReserved) {
+        let has_gap = moved.statuses.iter().any(|status| self.needs_timeline(moved.version, *status));
+        if has_gap || is_refunding || pays_later && moved.statuses.contains(&OrderStatus::InventoryReserved) {
             return false;
         }
         self.order.failure_code.is_some() || !moved.statuses.contains(&OrderStatus::Compensated)
@@ -55,30 +60,61 @@ impl View {
             self.order.failure_code = Some(code.clone());
             self.order.failure_reason = Some(reason.clone());
         }
-        for status in &moved.statuses {
-            if *status != self.order.status {
-                // An order in checkout has no refunds, so its own amounts are current.
-                if !is_void(self.order.status) {
-                    self.order.current = None;
-                }
-                self.order.status = *status;
-                self.order.cancellable = is_cancellable(*status);
-                self.order.awaiting_payment = false;
-                self.order.payment_due_at = None;
-                self.order.bank_transfer = None;
-                self.order.payment_processing = false;
-                if matches!(status, OrderStatus::Failed | OrderStatus::Cancelling | OrderStatus::Cancelled) {
-                    self.order.balance_due = None;
-                }
-                if *status == OrderStatus::Confirmed {
-                    for item in &mut self.order.items {
-                        let all = item.quantity;
-                        item.units = Some(ItemUnits { unshipped: all, refundable: all, ..ItemUnits::default() });
-                    }
-                }
-                self.show();
+        for &status in &moved.statuses {
+            if status != self.order.status {
+                self.lead_up_to(status);
+                self.enter(status);
             }
         }
+    }
+
+    /// Whether the order may have passed statuses unseen that `status` does not imply. Only its timeline has those.
+    pub fn needs_timeline(&self, version: i64, status: OrderStatus) -> bool {
+        is_void(status) && version > self.order.version + 1 && CHECKOUT[..2].contains(&self.order.status)
+    }
+
+    /// Queues an update for each missed status that the order reached before it failed or was cancelled.
+    pub fn replay(&mut self, timeline: &[TimelineEntry]) {
+        let has = |event: &str| timeline.iter().any(|entry| entry.event == event);
+        if has(PaymentRequested::TYPE) {
+            self.lead_up_to(OrderStatus::PaymentProcessed);
+        } else if has(OrderPlaced::TYPE) {
+            self.lead_up_to(OrderStatus::InventoryReserved);
+        }
+    }
+
+    /// Queues an update for each missed status that must precede `next`. Events can be lost, late or out of order.
+    fn lead_up_to(&mut self, next: OrderStatus) {
+        let Some(reached) = CHECKOUT.iter().position(|status| *status == self.order.status) else { return };
+        match next {
+            OrderStatus::Failed | OrderStatus::Cancelling => {}
+            OrderStatus::Compensated => self.enter(OrderStatus::Failed),
+            OrderStatus::Cancelled => self.enter(OrderStatus::Cancelling),
+            _ => CHECKOUT.into_iter().take_while(|it| *it != next).skip(reached + 1).for_each(|it| self.enter(it)),
+        }
+    }
+
+    fn enter(&mut self, status: OrderStatus) {
+        // An order in checkout has no refunds, so its own amounts are current.
+        if !is_void(self.order.status) {
+            self.order.current = None;
+        }
+        self.order.status = status;
+        self.order.cancellable = is_cancellable(status);
+        self.order.awaiting_payment = false;
+        self.order.payment_due_at = None;
+        self.order.bank_transfer = None;
+        self.order.payment_processing = false;
+        if matches!(status, OrderStatus::Failed | OrderStatus::Cancelling | OrderStatus::Cancelled) {
+            self.order.balance_due = None;
+        }
+        if status == OrderStatus::Confirmed {
+            for item in &mut self.order.items {
+                let all = item.quantity;
+                item.units = Some(ItemUnits { unshipped: all, refundable: all, ..ItemUnits::default() });
+            }
+        }
+        self.show();
     }
 
     /// Applies an order that was read after missed events, and queues an update if it is newer.
@@ -86,6 +122,9 @@ impl View {
         if order.version <= self.order.version || self.has_ended {
             return;
         }
+        self.order.failure_code.clone_from(&order.failure_code);
+        self.order.failure_reason.clone_from(&order.failure_reason);
+        self.lead_up_to(order.status);
         self.order = order;
         self.show();
     }
@@ -215,7 +254,34 @@ mod tests {
         view.read(order(3, InventoryReserved));
         view.moved(&moved(2, &[CartValidated]));
         view.moved(&moved(4, &[PaymentProcessed, Confirmed]));
-        assert_eq!(shown(&mut view), [Pending, InventoryReserved, PaymentProcessed, Confirmed]);
+        assert_eq!(shown(&mut view), [Pending, CartValidated, InventoryReserved, PaymentProcessed, Confirmed]);
+    }
+
+    #[test]
+    fn an_event_that_overtakes_others_skips_no_status() {
+        let mut view = View::new(order(1, Pending));
+        view.moved(&moved(4, &[PaymentProcessed, Confirmed]));
+        assert_eq!(shown(&mut view), [Pending, CartValidated, InventoryReserved, PaymentProcessed, Confirmed]);
+    }
+
+    #[test]
+    fn the_timeline_shows_how_far_an_order_came_before_it_was_undone() {
+        for (last_event, expected) in [
+            ("CartCheckoutInitiated", &[Pending, Cancelling, Cancelled][..]),
+            ("OrderPlaced", &[Pending, CartValidated, Failed, Compensated]),
+            ("PaymentRequested", &[Pending, CartValidated, InventoryReserved, Failed, Compensated]),
+        ] {
+            let (mut view, end) = (View::new(order(1, Pending)), *expected.last().unwrap());
+            assert!(view.needs_timeline(6, end) && !view.needs_timeline(2, Failed));
+            view.replay(&[TimelineEntry {
+                event: last_event.to_owned(),
+                at: Utc::now(),
+                service: String::new(),
+                detail: None,
+            }]);
+            view.read(order(6, end));
+            assert_eq!(shown(&mut view), expected);
+        }
     }
 
     #[test]

@@ -54,6 +54,8 @@ pub struct Shop {
     pub order: Mutex<Order>,
     pub cart_id: CartId,
     pub payment_id: PaymentId,
+    /// The URL of the payment's open page.
+    pub payment_url: Mutex<Option<String>>,
     /// The last refund that was requested or reversed.
     pub refunded: Mutex<Option<CreateRefund>>,
     /// The filter of the last order listing.
@@ -114,6 +116,7 @@ impl Shop {
             order,
             cart_id: CartId::new(),
             payment_id: PaymentId::new(),
+            payment_url: Mutex::default(),
             refunded: Mutex::default(),
             order_filter: Mutex::default(),
             reset_language: Mutex::default(),

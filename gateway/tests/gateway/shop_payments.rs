@@ -42,7 +42,7 @@ impl Shop {
             disputes: Vec::new(),
             test: false,
             order_number: None,
-            payment_url: None,
+            payment_url: self.payment_url.lock().unwrap().clone(),
             refund_due: None,
             method_used: None,
             notices: Vec::new(),

@@ -140,6 +140,25 @@ async fn every_state_of_an_order_arrives_and_the_stream_ends() {
 }
 
 #[tokio::test]
+async fn a_payment_page_that_opens_late_is_sent_without_a_change_of_status() {
+    let running = Running::new();
+    running.shop.order.lock().unwrap().payment_method_kind = orders_client::PaymentMethodKind::Hosted;
+    running.shop.move_order(&[CartValidated, InventoryReserved]);
+    let id = running.shop.order.lock().unwrap().id;
+    let mut client = Client::ready(&running, &running.shop.token(Role::User)).await;
+    let query =
+        format!("subscription {{ orderStatus(orderId: \"{id}\") {{ status ... on Order {{ url: paymentUrl }} }} }}");
+    client.subscribe("1", &query).await;
+    for url in [None, Some("/page".to_owned())] {
+        running.shop.payment_url.lock().unwrap().clone_from(&url);
+        let update = client.receive().await;
+        assert_eq!(update["payload"]["data"]["orderStatus"], json!({"status": "INVENTORY_RESERVED", "url": url}));
+    }
+    publish(&running, &[PaymentProcessed, Confirmed]);
+    assert_eq!(client.status().await, "PAYMENT_PROCESSED");
+}
+
+#[tokio::test]
 async fn a_close_frame_is_acknowledged() {
     use tokio_tungstenite::tungstenite::protocol::CloseFrame;
 
@@ -161,12 +180,12 @@ async fn each_event_is_metered_and_has_its_nulls_propagated() {
     assert_eq!(client.status().await, "PENDING");
     assert_eq!(tap(&mut running).await, TapIs::Open);
     // Together, these events cost more than the limit.
-    for (status, name) in [(InventoryReserved, "INVENTORY_RESERVED"), (CartValidated, "CART_VALIDATED")].repeat(5) {
+    for (status, name) in [(CartValidated, "CART_VALIDATED"), (InventoryReserved, "INVENTORY_RESERVED")].repeat(5) {
         publish(&running, &[status]);
         assert_eq!(client.status().await, name);
     }
     running.shop.refuse("timelines", service::Error::unavailable("it restarts"));
-    publish(&running, &[InventoryReserved]);
+    publish(&running, &[PaymentProcessed]);
     let failed = client.receive().await;
     assert_eq!((&failed["type"], failed["payload"].get("data")), (&json!("next"), Some(&Value::Null)), "{failed}");
 
@@ -185,6 +204,7 @@ async fn a_missed_event_causes_the_order_to_be_reloaded() {
     running.shop.move_order(&[CartValidated]);
     running.shop.move_order(&[InventoryReserved]);
     running.events.send(Tapped::Gap).unwrap();
+    assert_eq!(client.status().await, "CART_VALIDATED");
     assert_eq!(client.status().await, "INVENTORY_RESERVED");
     publish(&running, &[Failed]);
     publish(&running, &[Compensated]);
