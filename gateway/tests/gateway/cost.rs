@@ -99,3 +99,19 @@ async fn the_deepest_query_names_each_type_while_it_is_metered() {
     let names = [connection, edge, &edge["node"]["price"], deepest].map(|object| &object["__typename"]);
     assert_eq!(names, ["ProductConnection", "ProductEdge", "Money", "Product"], "{response}");
 }
+
+#[tokio::test]
+async fn product_grids_with_their_variants_pass_the_estimate() {
+    let running = Running::new();
+    let card = "fragment card on Product { id imageUrl group { name slug minPrice { amount currencyCode } variants {
+        id sku name inStock imageUrl options { name value } price { amount currencyCode } compareAtPrice { amount currencyCode } } } }";
+    for grid in [
+        "products(first: 100, filter: {grouped: true}) { edges { node { ...card } } }",
+        "products { edges { node { ...card related { ...card } } } }",
+        "categories { products { edges { node { ...card } } } }",
+        "sections { products { ...card } }",
+    ] {
+        let response = running.post(&format!("{{ {grid} }} {card}"), None).await;
+        assert!(response.get("data").is_some() && !response.to_string().contains("COMPLEXITY"), "{grid}: {response}");
+    }
+}
