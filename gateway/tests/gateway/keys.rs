@@ -249,7 +249,7 @@ async fn every_mutation_forwards_its_idempotency_key() {
 #[tokio::test]
 async fn the_test_list_covers_every_mutation_with_an_idempotency_key() {
     let running = Running::new();
-    let query = "{__schema{mutationType{fields{name args{type{inputFields{name} ofType{inputFields{name}}}}}}}}";
+    let query = "{__schema{mutationType{fields(includeDeprecated:true){name args{type{inputFields{name} ofType{inputFields{name}}}}}}}}";
     let response = running.post(query, None).await;
     let takes_key = |mutation: &&Value| {
         let kind = &mutation["args"][0]["type"];

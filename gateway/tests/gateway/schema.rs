@@ -4,21 +4,36 @@ use serde_json::Value;
 
 use crate::support::Running;
 
-/// `./prost generate` runs this test with `UPDATE_SCHEMA` set, which writes the file.
+/// `./prost generate` runs this test with `UPDATE_SCHEMA` set, which writes the files.
 #[test]
 fn the_committed_schema_matches_the_code() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/schema.graphql");
-    if std::env::var_os("UPDATE_SCHEMA").is_some() {
-        std::fs::write(path, gateway::sdl()).unwrap();
+    let sdl = gateway::sdl();
+    for (file, text) in [("storefront.graphql", gateway::storefront_sdl(&sdl)), ("schema.graphql", sdl)] {
+        let path = format!("{}/{file}", env!("CARGO_MANIFEST_DIR"));
+        if std::env::var_os("UPDATE_SCHEMA").is_some() {
+            std::fs::write(&path, &text).unwrap();
+        }
+        assert!(std::fs::read_to_string(path).unwrap() == text, "{file} is out of date; run ./prost generate");
     }
-    let committed = std::fs::read_to_string(path).unwrap();
-    assert!(committed == gateway::sdl(), "schema.graphql is out of date; run ./prost generate");
+}
+
+#[tokio::test]
+async fn the_storefront_schema_is_served_without_fields_for_staff() {
+    let (_, _, sdl) = Running::new().get("/storefront.graphql").await;
+    async_graphql::parser::parse_schema(&sdl).unwrap();
+    for kept in ["\tcheckout(", "\torderStatus(", "input CheckoutInput ", "enum OrderStatus ", "scalar DateTime"] {
+        assert!(sdl.contains(kept), "{kept}");
+    }
+    for dropped in ["\tcreateApp(", "\tcreateFirstAdmin(", "\tprivateMetadata:", "\tincludeDrafts:", "type OrderNote "]
+    {
+        assert!(!sdl.contains(dropped), "{dropped}");
+    }
 }
 
 #[tokio::test]
 async fn every_schema_element_has_a_description() {
     let query = "{__schema{types{name kind description
-        fields{name description args{name description}}
+        fields(includeDeprecated:true){name description args{name description}}
         inputFields{name description}
         enumValues{name description}}}}";
     let response = Running::new().post(query, None).await;
@@ -68,7 +83,8 @@ async fn event_schemas_are_served() {
 #[tokio::test]
 async fn mutations_follow_the_input_and_payload_convention() {
     const WITHOUT_KEY: [&str; 4] = ["fetchWooCommerce", "testConnection", "loginUser", "refreshSession"];
-    let query = "{__schema{mutationType{fields{name type{kind ofType{name fields{name type{kind}}}}
+    let query =
+        "{__schema{mutationType{fields(includeDeprecated:true){name type{kind ofType{name fields{name type{kind}}}}
         args{name type{kind name inputFields{...F} ofType{name inputFields{...F}}}}}}}}
         fragment F on __InputValue{name type{kind name}}";
     let response = Running::new().post(query, None).await;

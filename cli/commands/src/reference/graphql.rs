@@ -15,7 +15,8 @@ const INTRODUCTION: &str = "# GraphQL API
 <!-- Generated from the GraphQL schema by ./prost generate. Do not edit. -->
 
 Send operations to `POST /graphql`; the [tutorial](../developers/tutorial.md) has examples. A shop serves this schema at
-`/schema.graphql`. A type that ends in `!` is never null. [Error codes](errors.md) lists the errors.
+`/schema.graphql`, and [the shoppers' part](../developers/storefront.md) at `/storefront.graphql`.
+A type that ends in `!` is never null. [Error codes](errors.md) lists the errors.
 
 Choose an operation from the table, or see the [types](#types). A mutation's input and payload follow it.
 
@@ -78,7 +79,7 @@ pub fn page() -> String {
 
 /// Describes an operation, and takes its own input and payload out of `types`.
 fn operation(root: &str, field: &FieldDefinition, types: &mut BTreeMap<String, TypeDefinition>) -> String {
-    let (name, description) = (field.name.node.as_str(), text(&field.description));
+    let (name, description) = (field.name.node.as_str(), field_text(field));
     let mut section = format!("\n### {root}.{name}\n\n{description}\n\nReturns {}.\n", link(&field.ty.node));
     section += &table("Argument | Type", field.arguments.iter().map(input_row).collect());
     for suffix in ["Input", "Payload"] {
@@ -109,7 +110,7 @@ fn table(headings: &str, rows: String) -> String {
 
 /// Returns a field's row, and one for each of its arguments.
 fn field_rows(Positioned { node: field, .. }: &Positioned<FieldDefinition>) -> String {
-    let mut rows = format!("| `{}` | {} | {} |\n", field.name, link(&field.ty.node), text(&field.description));
+    let mut rows = format!("| `{}` | {} | {} |\n", field.name, link(&field.ty.node), field_text(field));
     rows.extend(field.arguments.iter().map(|argument| input_row(argument).replacen('|', "| ↳ argument", 1)));
     rows
 }
@@ -124,6 +125,13 @@ fn link(of: &Type) -> String {
         "Boolean" | "Float" | "ID" | "Int" | "String" => format!("`{of}`"),
         name => format!("[`{of}`](#{})", name.to_lowercase()),
     }
+}
+
+/// Returns a field's description, after the reason for its deprecation.
+fn field_text(field: &FieldDefinition) -> String {
+    let reason = field.directives.iter().find_map(|directive| directive.node.get_argument("reason"));
+    let notice = reason.map(|reason| format!("**Deprecated.** {} ", reason.node.to_string().trim_matches('"')));
+    notice.unwrap_or_default() + &text(&field.description)
 }
 
 fn text(description: &Option<Positioned<String>>) -> String {

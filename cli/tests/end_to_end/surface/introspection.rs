@@ -7,8 +7,8 @@ use serde_json::{Value, json};
 
 use super::World;
 
-const QUERY: &str =
-    "{ __schema { types { kind name fields { name description args { name type { ...T } defaultValue } type { ...T } }
+const QUERY: &str = "{ __schema { types { kind name fields(includeDeprecated: true) {
+    name description args { name type { ...T } defaultValue } type { ...T } }
     inputFields { name type { ...T } defaultValue } enumValues { name } } } }
     fragment T on __Type { kind name ofType { kind name ofType { kind name ofType { kind name } } } }";
 

@@ -113,6 +113,7 @@ pub struct StaffOrderMutations;
 impl StaffOrderMutations {
     /// Ships all unshipped units of a confirmed order as one parcel (ORDERS_WRITE), after which the order cannot be
     /// cancelled. Call it again to correct the tracking details of the newest parcel.
+    #[graphql(deprecation = "Use `createFulfillment`, and `updateFulfillmentTracking` to correct a parcel.")]
     async fn ship_order(
         &self,
         ctx: &Context<'_>,

@@ -116,6 +116,7 @@ impl DiscountMutations {
     }
 
     /// Disables a discount and all its codes (DISCOUNTS_WRITE). `updateDiscount` can enable it again.
+    #[graphql(deprecation = "Use `updateDiscount` with `disabled: true`.")]
     async fn disable_discount(
         &self,
         ctx: &Context<'_>,

@@ -224,6 +224,7 @@ impl LinkedOrder {
     }
 
     /// The total less the pending and succeeded refunds, which include the units that edits removed.
+    #[graphql(deprecation = "Use `current.total`.")]
     async fn current_total(&self) -> Result<Money> {
         current_total(self.0.total, &self.0.refunds)
     }
@@ -303,6 +304,7 @@ impl LinkedOrder {
     }
 
     /// The newest parcel's tracking details; null if none were given, and once they are erased.
+    #[graphql(deprecation = "Use `fulfillments.tracking`, which covers every parcel.")]
     async fn tracking(&self) -> Option<Tracking> {
         self.0.tracking.clone().map(Tracking::from)
     }
