@@ -186,6 +186,10 @@ pub struct PricedLine {
 pub struct ChosenShipping {
     /// Id of the method.
     pub id: ShippingMethodId,
+    /// The id that a shipping app gave this rate; absent for a stored method.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(examples("dhl-express"))]
+    pub app_option_id: Option<String>,
     /// Name of the method; absent for a zone's default method that has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(examples("Express"))]

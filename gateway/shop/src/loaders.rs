@@ -17,7 +17,7 @@ use std::task::{Poll, Wake, Waker};
 use cart_client::markets::TaxedProduct;
 use cart_client::metadata::CartMetadataApi;
 use cart_client::quotes::{CartPrice, QuotesApi, ShippingOption};
-use cart_client::{CartApi, Quote, Region, SendTo};
+use cart_client::{CartApi, Quote, SendTo};
 use events::{ApiKeyId, CartId, CategoryId, MetadataWithLines, OrderId, Percent, ProductGroupId, ProductId, UserId};
 use futures_util::FutureExt;
 use futures_util::future::{BoxFuture, Shared, try_join_all};
@@ -198,7 +198,7 @@ struct Batches {
     private_order_metadata: Batch<OrderId, Arc<MetadataWithLines>>,
     customer_metadata: Batch<UserId, CustomerMetadata>,
     cart_prices: Batch<CartId, Arc<CartPrice>>,
-    shipping_options: Batch<(CartId, Region), Vec<ShippingOption>>,
+    shipping_options: Batch<(CartId, SendTo), Vec<ShippingOption>>,
     user_orders: Batch<(UserId, PageArguments), Connection<Order>>,
 }
 
@@ -608,22 +608,22 @@ impl Loaders {
         self.batches().cart_prices.load(id, fetch).await
     }
 
-    /// Loads a cart's shipping options for a region.
+    /// Loads a cart's shipping options for an address.
     pub async fn shipping_options(
         &self,
         caller: &Caller,
         id: CartId,
-        region: Region,
+        to: SendTo,
     ) -> Result<Vec<ShippingOption>, Error> {
         let (quotes, caller) = (self.clients.cart.clone(), caller.clone());
         let fetch = async move |keys| {
-            let ask = async |region: Region, ids: Vec<CartId>| {
-                let found = quotes.shipping_options(&caller, region, &ids).await?;
+            let ask = async |to: SendTo, ids: Vec<CartId>| {
+                let found = quotes.shipping_options(&caller, &to, &ids).await?;
                 Ok(found.into_iter().map(|of_cart| (of_cart.cart_id, of_cart.options)).collect())
             };
             grouped(keys, ask).await
         };
-        Ok(self.batches().shipping_options.load((id, region), fetch).await?.unwrap_or_default())
+        Ok(self.batches().shipping_options.load((id, to), fetch).await?.unwrap_or_default())
     }
 
     /// Loads a page of a user's orders.

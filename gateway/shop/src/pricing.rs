@@ -3,6 +3,7 @@
 pub mod destinations;
 pub mod discount_mutations;
 pub mod prices;
+pub mod quote_address;
 pub mod quotes;
 pub mod rates;
 pub mod shipping;

@@ -28,6 +28,7 @@ use cart_client::discounts::{CartCodesApi, DiscountsApi};
 use cart_client::imports::DiscountImportsApi;
 use cart_client::markets::MarketsApi;
 use cart_client::metadata::CartMetadataApi;
+use cart_client::order_checks::OrderChecksApi;
 use cart_client::order_edits::EditPricesApi;
 use cart_client::pages::PagesApi;
 use cart_client::quotes::QuotesApi;
@@ -82,6 +83,7 @@ pub fn api(carts: Arc<Carts>) -> Api {
         .with::<dyn QuotesApi>(carts.clone())
         .with::<dyn ShippingApi>(carts.pricing.clone())
         .with::<dyn EditPricesApi>(carts.clone())
+        .with::<dyn OrderChecksApi>(carts.clone())
         .with::<dyn StaffOrdersApi>(carts.clone())
         .with::<dyn MarketsApi>(carts.clone())
         .with::<dyn ContentTranslationsApi>(content)
@@ -139,6 +141,8 @@ pub struct CartConfig {
     pub wrong_codes_window: Duration,
     /// URL of the VIES service, which checks VAT IDs. Without it, no VAT ID is confirmed.
     pub vies_url: Option<String>,
+    /// The hosts that apps may have, and the keys of their secrets.
+    pub apps: apps::AppsConfig,
 }
 
 impl Default for CartConfig {
@@ -152,6 +156,7 @@ impl Default for CartConfig {
             wrong_codes: 10,
             wrong_codes_window: Duration::from_secs(60),
             vies_url: None,
+            apps: apps::AppsConfig::default(),
         }
     }
 }

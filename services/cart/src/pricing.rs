@@ -1,6 +1,7 @@
 //! The inputs of a price: discounts, tax rates, shipping, markets and VAT IDs. Nothing here depends on carts. The
 //! arithmetic is in the `pricing` crate.
 
+pub(crate) mod apps;
 pub(crate) mod delivery;
 pub mod discounts;
 mod handlers;
@@ -21,6 +22,7 @@ use events::Market;
 use service::Error;
 use shop_settings::{CurrentShop, VatId};
 
+use self::apps::AppCalls;
 use self::discounts::Discounts;
 use self::markets::{Markets, PriceLists};
 use self::rules::{Rules, RulesCache};
@@ -37,13 +39,15 @@ pub struct Pricing {
     pub(crate) rules: Arc<RulesCache>,
     pub(crate) price_lists: PriceLists,
     pub(crate) vies: Vies,
+    pub(crate) apps: AppCalls,
 }
 
 impl Pricing {
     pub(crate) fn new(database: Database, catalogue: Catalogue, price_lists: PriceLists, config: &CartConfig) -> Self {
         let (shop, vies) = (config.shop.clone(), Vies::new(config.vies_url.clone()));
         let discounts = Arc::new(Discounts { database: database.clone(), catalogue, shop: shop.clone() });
-        Pricing { database, shop, discounts, rules: Arc::default(), price_lists, vies }
+        let apps = AppCalls::new(::apps::Apps::new(database.clone(), config.apps.clone()));
+        Pricing { database, shop, discounts, rules: Arc::default(), price_lists, vies, apps }
     }
 
     /// Returns the problem's detail while VIES refuses this shop's checks of VAT IDs.

@@ -33,6 +33,7 @@ const API: &[(&str, u16, &str)] = &[
     ("backup_connection_failed", 409, "the bucket is unreachable, has a private address, or rejects the access key"),
     ("bad_request", 400, "the request is malformed"),
     ("below_minimum_order", 409, "the cart's subtotal is below the shop's minimum order value"),
+    ("checkout_refused", 409, "an app's checkout rule refuses the order; show the message to the shopper as text"),
     ("edit_amount_changed", 409, "the edit's difference is not the expected one"),
     ("forbidden", 403, "the caller lacks the required role"),
     ("fulfillment_not_cancellable", 409, "the order is delivered, or units of the parcel are in a return or refunded"),

@@ -878,7 +878,7 @@ fn daily_work() -> Vec<Rule> {
         get("cart", "/active-apps", ADMIN),
         post("cart", "/order-checks", ADMIN)
             .body(json!({"order": {"user_id": "$user", "lines": [], "shipping_address": {"country_code": "GB"},
-                "shipping": {"price": price}, "tax_included": true, "total": price}}))
+                "shipping": {"price": price}, "tax_included": true, "total": price}, "source": "edit"}))
             .responds(204),
         post("cart", "/edit-prices", ADMIN)
             .body(json!({"context": {}, "variants": [{"product_id": "$product", "ordered": 1, "quantity": 2}]})),

@@ -266,8 +266,12 @@ impl DraftQueries {
             if draft.customer_id.is_some() {
                 return Err(Error::invalid("customer_id", "invalid", "give either customerId or accountId"));
             }
-            let request =
-                PriceDraft { user_id: Some(id_of(&account, "account_id")?), email: draft.email, terms: draft.terms };
+            let request = PriceDraft {
+                user_id: Some(id_of(&account, "account_id")?),
+                email: draft.email,
+                terms: draft.terms,
+                saved: None,
+            };
             scope.clients.cart.price_draft(&caller, request).await
         };
         DraftOrderPreview::new(price.await.map(Into::into))

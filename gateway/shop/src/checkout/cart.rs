@@ -6,7 +6,7 @@ use async_graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject
 use cart_client::markets::{MarketChoice, MarketsApi};
 use cart_client::metadata::{CartMetadataApi, CreateCart};
 use cart_client::quotes::CartPrice;
-use cart_client::{AddItem, CartApi, Region, SendTo, UpdateItem};
+use cart_client::{AddItem, CartApi, SendTo, UpdateItem};
 use events::{CartId, CartItemId, ProductId};
 use gateway_core::errors::{fault, found, or_null};
 use gateway_core::payload;
@@ -18,8 +18,8 @@ use super::markets::{self, Market};
 use crate::catalogue::types::Product;
 use crate::integrations::metadata;
 use crate::integrations::metadata::{MetadataInput, MetadataItem};
-use crate::pricing::destinations::region;
 use crate::pricing::prices::AppliedDiscount;
+use crate::pricing::quote_address::{QuoteAddressInput, send_to};
 use crate::pricing::quotes::{CartDiscountCode, Charges, ShippingOption};
 use crate::pricing::vat_ids::VatIdCheck;
 use crate::scope::Scope;
@@ -141,39 +141,50 @@ impl Cart {
     }
 
     /// Discounts, shipping, tax and total for delivering this cart to an address. Null if the shop does not ship to the
-    /// country, or if the shipping method is unavailable. Tax rates may depend on each part of the address.
+    /// country, or if the shipping method is unavailable. Null with the error TAX_UNAVAILABLE if the tax app fails. Tax
+    /// rates may depend on each part of the address.
     #[graphql(complexity = "5 + child_complexity")]
+    #[allow(clippy::too_many_arguments, reason = "they are the arguments of the GraphQL field")]
     async fn charges(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "ISO 3166-1 alpha-2 country code, e.g. DE.")] country_code: String,
+        #[graphql(desc = "ISO 3166-1 alpha-2 country code, e.g. DE. Required without `address`.")] country_code: Option<
+            String,
+        >,
         #[graphql(desc = "The state or province, up to 100 characters.")] region_code: Option<String>,
         #[graphql(desc = "The postal code, up to 20 characters.")] postal_code: Option<String>,
         #[graphql(desc = "The city, up to 100 characters.")] city: Option<String>,
+        #[graphql(desc = "The whole address, instead of its parts.")] address: Option<QuoteAddressInput>,
         #[graphql(desc = "The shipping method; by default the zone's default method.")] shipping_method_id: Option<ID>,
     ) -> Result<Option<Charges>> {
         let scope = Scope::of(ctx);
-        let country_code = region(Some(&country_code)).and_then(Region::checked).map_err(fault)?;
         let shipping_method_id =
             shipping_method_id.map(|id| id_of(&id, "shipping_method_id")).transpose().map_err(fault)?;
-        let to = SendTo { country_code, region_code, postal_code, city, shipping_method_id };
-        // Checked here, so that one invalid address does not fail the other quotes of its batch.
-        to.place().map_err(fault)?;
+        let to = SendTo {
+            shipping_method_id,
+            ..send_to(country_code, region_code, postal_code, city, address).map_err(fault)?
+        };
         let quote = scope.loaders.quote(&scope.caller, self.0.id, to).await;
         Ok(or_null(ctx, quote).flatten().map(|quote| Charges { quote, cart_total: self.0.total }))
     }
 
-    /// The shipping methods of a country with their prices for this cart, the default first. A country without a zone
-    /// has only pickup methods. Empty if nothing is shipped.
+    /// The shipping methods for an address with their prices for this cart: the default first, and the rates of apps
+    /// last. A country without a zone has only pickup methods. Empty if nothing is shipped.
     #[graphql(complexity = "50 + 5 * child_complexity")]
     async fn shipping_options(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "ISO 3166-1 alpha-2 country code, e.g. DE.")] country_code: String,
+        #[graphql(desc = "ISO 3166-1 alpha-2 country code, e.g. DE. Required without `address`.")] country_code: Option<
+            String,
+        >,
+        #[graphql(desc = "The state or province, up to 100 characters.")] region_code: Option<String>,
+        #[graphql(desc = "The postal code, up to 20 characters.")] postal_code: Option<String>,
+        #[graphql(desc = "The city, up to 100 characters.")] city: Option<String>,
+        #[graphql(desc = "The whole address, instead of its parts.")] address: Option<QuoteAddressInput>,
     ) -> Result<Vec<ShippingOption>> {
         let scope = Scope::of(ctx);
-        let region = region(Some(&country_code)).and_then(Region::checked).map_err(fault)?;
-        let options = scope.loaders.shipping_options(&scope.caller, self.0.id, region).await.map_err(fault)?;
+        let to = send_to(country_code, region_code, postal_code, city, address).map_err(fault)?;
+        let options = scope.loaders.shipping_options(&scope.caller, self.0.id, to).await.map_err(fault)?;
         Ok(options.into_iter().map(ShippingOption::from).collect())
     }
 }

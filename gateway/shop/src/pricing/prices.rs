@@ -123,6 +123,8 @@ impl From<events::TaxLine> for TaxLine {
 pub struct ChosenShippingMethod {
     /// The method's id.
     method_id: ID,
+    /// The id that a shipping app gave this rate; null for a stored method.
+    app_option_id: Option<String>,
     /// The method's name; null for a zone's default method that has none.
     name: Option<String>,
     /// Whether the shopper collects the order.
@@ -139,6 +141,7 @@ impl From<events::ChosenShipping> for ChosenShippingMethod {
     fn from(method: events::ChosenShipping) -> Self {
         ChosenShippingMethod {
             method_id: method.id.to_string().into(),
+            app_option_id: method.app_option_id,
             name: method.name,
             pickup: method.pickup,
             description: method.description,

@@ -4,7 +4,9 @@ use std::fmt;
 use std::str::FromStr;
 
 use chrono::{DateTime, Utc};
-use events::{CartId, CartItemId, Charges, Currency, Money, Percent, PriceBreakdown, ShippingMethodId, TaxCategory};
+use events::{
+    Address, CartId, CartItemId, Charges, Currency, Money, Percent, PriceBreakdown, ShippingMethodId, TaxCategory,
+};
 use garde::Validate;
 use serde::{Deserialize, Serialize};
 use service::Error;
@@ -164,7 +166,7 @@ pub struct Destination {
     pub country_code: Region,
     /// The zone's shipping and tax rates.
     pub rate: Rate,
-    /// True if `tax_percent` is 0 and a tax rate above 0 applies somewhere in the zone. Absent if false.
+    /// True if `tax_percent` is 0, and a tax app or a rate above 0 applies somewhere in the zone. Absent if false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub taxed_by_rates: bool,
     /// Id of the zone of many countries that this country belongs to, and of its default method; absent if there is none.
@@ -194,25 +196,63 @@ pub struct InCurrency {
     pub currency: Currency,
 }
 
-/// Query for the address and shipping method of a quote. Tax rates may depend on each part of the address.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, IntoParams)]
+/// An address, as far as it is known, and a shipping method. Only apps read the recipient, street and phone number.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, IntoParams, ToSchema, Validate)]
 #[into_params(parameter_in = Query)]
+#[garde(allow_unvalidated)]
 pub struct SendTo {
     /// ISO 3166-1 alpha-2 code of the country to ship to, e.g. `DE`.
     #[param(value_type = String, pattern = "^([A-Za-z]{2}|[*])$")]
+    #[schema(value_type = String, pattern = "^([A-Za-z]{2}|[*])$")]
     pub country_code: Region,
     /// State or province: its code or name.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(length(chars, max = 100))]
     #[param(max_length = 100)]
+    #[schema(max_length = 100)]
     pub region_code: Option<String>,
     /// Postal code.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(length(chars, max = 20))]
     #[param(max_length = 20)]
+    #[schema(max_length = 20)]
     pub postal_code: Option<String>,
     /// City or town.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(length(chars, max = 100))]
     #[param(max_length = 100)]
+    #[schema(max_length = 100)]
     pub city: Option<String>,
+    /// Full name of the recipient.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(length(chars, max = 200))]
+    #[param(max_length = 200)]
+    #[schema(max_length = 200)]
+    pub full_name: Option<String>,
+    /// Company of the recipient.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(length(chars, max = 200))]
+    #[param(max_length = 200)]
+    #[schema(max_length = 200)]
+    pub company: Option<String>,
+    /// Street and house number.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(length(chars, max = 200))]
+    #[param(max_length = 200)]
+    #[schema(max_length = 200)]
+    pub line1: Option<String>,
+    /// Second address line.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(length(chars, max = 200))]
+    #[param(max_length = 200)]
+    #[schema(max_length = 200)]
+    pub line2: Option<String>,
+    /// Phone number of the recipient.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(length(chars, max = 40))]
+    #[param(max_length = 40)]
+    #[schema(max_length = 40)]
+    pub phone: Option<String>,
     /// The shipping method. Defaults to the zone's default method.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shipping_method_id: Option<ShippingMethodId>,
@@ -221,21 +261,53 @@ pub struct SendTo {
 impl SendTo {
     /// Selects a country and its default shipping method.
     pub fn country(country_code: Region) -> SendTo {
-        SendTo { country_code, region_code: None, postal_code: None, city: None, shipping_method_id: None }
+        SendTo {
+            country_code,
+            region_code: None,
+            postal_code: None,
+            city: None,
+            full_name: None,
+            company: None,
+            line1: None,
+            line2: None,
+            phone: None,
+            shipping_method_id: None,
+        }
     }
 
-    /// Returns the place that decides the zone and the tax. Errors: 422 for an unknown country or a text that is too long.
+    /// Selects a whole address and its default shipping method. A malformed country counts as the rest of the world.
+    pub fn address(address: &Address) -> SendTo {
+        let Address { full_name, company, line1, line2, city, region_code, postal_code, country_code, phone } =
+            address.clone().tidy();
+        SendTo {
+            country_code: country_code.parse().unwrap_or(Region::Elsewhere),
+            region_code,
+            postal_code: Some(postal_code),
+            city: Some(city),
+            full_name: Some(full_name),
+            company,
+            line1: Some(line1),
+            line2,
+            phone,
+            shipping_method_id: None,
+        }
+    }
+
+    /// Trims the texts, and drops the blank ones. Errors: 422 for an unknown country or a text that is too long.
+    pub fn checked(&self) -> Result<SendTo, Error> {
+        let mut to = SendTo { country_code: self.country_code.checked()?, ..self.clone() };
+        let SendTo { region_code, postal_code, city, full_name, company, line1, line2, phone, .. } = &mut to;
+        for text in [region_code, postal_code, city, full_name, company, line1, line2, phone] {
+            *text = text.as_deref().map(str::trim).filter(|text| !text.is_empty()).map(str::to_owned);
+        }
+        service::validate(&to)?;
+        Ok(to)
+    }
+
+    /// Returns the place that decides the zone and the tax. Errors: as [`SendTo::checked`].
     pub fn place(&self) -> Result<Place, Error> {
-        let filled =
-            |text: &Option<String>| text.as_deref().map(str::trim).filter(|text| !text.is_empty()).map(str::to_owned);
-        let place = Place {
-            country_code: self.country_code.checked()?,
-            region_code: filled(&self.region_code),
-            postal_code: filled(&self.postal_code),
-            city: filled(&self.city),
-        };
-        service::validate(&place)?;
-        Ok(place)
+        let SendTo { country_code, region_code, postal_code, city, .. } = self.checked()?;
+        Ok(Place { country_code, region_code, postal_code, city })
     }
 }
 

@@ -6,6 +6,7 @@ pub mod discounts;
 pub mod imports;
 pub mod markets;
 pub mod metadata;
+pub mod order_checks;
 pub mod order_edits;
 pub mod pages;
 pub mod payment_terms;
@@ -129,13 +130,13 @@ pub trait CartApi: Send + Sync {
     // anonymous cart is assigned to the caller. Errors: 401 if not signed in, `cart_empty` (409), `cart_changed` (409),
     // `destination_not_served` (409), `shipping_method_unavailable` (409), `terms_changed` (409), `cart_not_found`
     // (404), `cart_already_ordered` (409), `validation_failed` (422); a 409 such as `discount_expired` if a code on the
-    // cart cannot be used.
+    // cart cannot be used; the 409 errors of `order_checks`.
     #[post("/cart/{id}/checkout", signed_in, id = "checkout_cart", idempotent, errors(409))]
     async fn checkout(&self, caller: &Caller, id: CartId, input: CheckoutCart) -> Result<CartCheckoutInitiated, Error>;
 
     /// Quotes several carts for an address, omitting carts that the caller may not see.
     // Omits carts that the caller may not see. Errors: more than `MAX_CARTS` ids.
-    #[get("/carts/charges", public, id = "list_quotes", list = QuoteList)]
+    #[get("/carts/charges", public, id = "list_quotes", list = QuoteList, errors(409 = "`tax_unavailable`"))]
     async fn quotes(
         &self,
         caller: &Caller,

@@ -10,6 +10,7 @@ use service::{Caller, Error};
 use utoipa::ToSchema;
 
 use crate::CartClient;
+use crate::order_checks::OrderSummary;
 use crate::taxes::Place;
 
 /// An order and the units that an edit changes.
@@ -32,6 +33,12 @@ pub struct EditTerms {
     #[garde(length(max = 100), dive)]
     #[schema(max_items = 100)]
     pub variants: Vec<EditedVariant>,
+    /// The order before and after the edit, which a shop with a tax app requires. A variant gets the app's rate for its
+    /// last line, and the zone's rate as an estimate if it has no line.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(length(max = 2), dive)]
+    #[schema(max_items = 2)]
+    pub versions: Option<Vec<OrderSummary>>,
 }
 
 /// The facts that decided an order's tax.

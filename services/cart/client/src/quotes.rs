@@ -3,10 +3,10 @@
 use events::{AppliedDiscount, CartId, Money, OrderId};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::{IntoParams, ToSchema};
+use utoipa::ToSchema;
 
 use crate::shipping::ShippingMethod;
-use crate::{CartClient, ListCarts, Quote, Region, SendTo};
+use crate::{CartClient, ListCarts, Quote, SendTo};
 
 /// The price of a cart's goods, without shipping and added tax.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -153,21 +153,12 @@ pub struct ShippingOptionList {
     pub items: Vec<CartShippingOptions>,
 }
 
-/// Query that selects the country to ship to.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[into_params(parameter_in = Query)]
-pub struct ToCountry {
-    /// ISO 3166-1 alpha-2 code of the country to ship to, e.g. `DE`.
-    #[param(value_type = String, pattern = "^([A-Za-z]{2}|[*])$")]
-    pub country_code: Region,
-}
-
 /// Prices carts. Carts that the caller may not see are omitted. Errors: more than [`crate::MAX_CARTS`] ids.
 #[service::api(client = CartClient, tag = "cart")]
 pub trait QuotesApi: Send + Sync {
     /// Quotes discounts, shipping, tax and total of a cart for an address.
     #[get("/cart/{id}/charges", public, id = "quote_cart",
-        errors(409 = "`destination_not_served`, `shipping_method_unavailable`"))]
+        errors(409 = "`destination_not_served`, `shipping_method_unavailable`, `tax_unavailable`"))]
     async fn quote(&self, caller: &Caller, id: CartId, to: &SendTo) -> Result<Quote, Error>;
 
     /// Returns the discounts and subtotal of several carts, omitting carts that the caller may not see.
@@ -178,12 +169,13 @@ pub trait QuotesApi: Send + Sync {
         #[query(ListCarts.ids)] cart_ids: &[CartId],
     ) -> Result<Vec<CartPrice>, Error>;
 
-    /// Returns the shipping options of several carts for a country, omitting carts that the caller may not see.
+    /// Returns the shipping options of several carts for an address, omitting carts that the caller may not see. With
+    /// `shipping_method_id`, it returns only that option.
     #[get("/carts/shipping-options", public, id = "list_shipping_options", list = ShippingOptionList)]
     async fn shipping_options(
         &self,
         caller: &Caller,
-        #[query(ToCountry.country_code)] region: Region,
+        to: &SendTo,
         #[query(ListCarts.ids)] cart_ids: &[CartId],
     ) -> Result<Vec<CartShippingOptions>, Error>;
 }

@@ -165,6 +165,24 @@ pub struct PriceDraft {
     pub email: String,
     /// Items, addresses and prices.
     pub terms: OrderTerms,
+    /// Set when a saved draft is completed in a shop with apps. The response then lists only stored shipping methods.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(dive)]
+    pub saved: Option<SavedDiscounts>,
+}
+
+/// The discounts of a saved draft, so that apps get the same request as when it was saved.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct SavedDiscounts {
+    /// The discount codes.
+    #[garde(length(max = 5), inner(length(chars, max = 500)))]
+    #[schema(max_items = 5, max_length = 500)]
+    pub codes: Vec<String>,
+    /// Each line's share of the discounts.
+    #[garde(length(max = 100))]
+    #[schema(max_items = 100)]
+    pub lines: Vec<Money>,
 }
 
 /// Request to count an order that staff enter against the limits of its discounts.

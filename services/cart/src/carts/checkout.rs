@@ -4,9 +4,12 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use cart_client::CheckoutCart;
+use apps::Capability;
+use apps::protocol::Source;
+use cart_client::order_checks::OrderSummary;
 use cart_client::payment_terms::with_payment_terms;
 use cart_client::staff_orders::DiscountUse;
+use cart_client::{CheckoutCart, SendTo};
 use chrono::{NaiveDate, Utc};
 use database::{Attempt, BatchResults, Database, Transaction, outbox};
 use events::{
@@ -19,12 +22,14 @@ use shop_settings::{CurrentShop, Shop};
 
 use super::Carts;
 use super::model::{
-    Checkout, Pricer, Shopper, Sources, StoredCart, at_lower_prices, cart_not_found, check_method_known, check_repeat,
+    Checkout, Pricer, Shopper, Sources, StaleDetails, StoredCart, at_lower_prices, cart_not_found, check_method_known,
+    check_repeat,
 };
 use super::repository::carts;
 use super::repository::checkouts::{self, NewCheckout};
 use crate::SERVICE;
 use crate::catalogue::repository as products;
+use crate::pricing::apps::{Inquiry, Pending, Replies, check_rules, purchase, unstored};
 use crate::pricing::discounts::{Customer, Ledger};
 use crate::pricing::markets::ListPrices;
 use crate::pricing::rules::{Rules, RulesCache};
@@ -37,8 +42,8 @@ pub type Checkouts = Requests<Request, CartCheckoutInitiated>;
 pub struct Request {
     /// The user who checks out.
     pub user: UserId,
-    /// The user's email address. Only set if the payment method makes the order wait for the shopper.
-    pub email: Option<String>,
+    /// The user's email address.
+    pub email: String,
     /// The user, as counted by discounts with a limit per customer.
     pub customer: Customer,
     /// The user's network.
@@ -51,6 +56,8 @@ pub struct Request {
     pub prices: Option<ListPrices>,
     /// The shopper's language, unless it is the shop's first.
     pub translation: Option<Translation>,
+    /// The replies of apps so far.
+    pub replies: Replies,
     /// The trace that the request belongs to.
     pub trace: Option<TraceParent>,
 }
@@ -85,8 +92,13 @@ impl Carts {
 }
 
 impl Request {
+    /// Returns the email address if the payment method makes the order wait for the shopper.
+    fn waiting_email(&self) -> Option<&str> {
+        events::payment_method::is_deferred(self.input.payment_method.trim()).then_some(self.email.as_str())
+    }
+
     fn waiting_shopper(&self) -> Option<Shopper> {
-        self.email.as_deref().map(|email| Shopper::new(self.user, email))
+        self.waiting_email().map(|email| Shopper::new(self.user, email))
     }
 }
 
@@ -121,7 +133,9 @@ async fn check_out(
     let mut responses = Vec::with_capacity(requests.len());
     for request in requests {
         responses.push(match (carts.get_mut(&request.cart_id), attempt) {
-            (Some(stored), _) => Some(begun.decide(tx, stored, request).await),
+            (Some(stored), _) => {
+                Some(begun.decide(tx, stored, request).await.map_err(|error| unstored(error, &request.replies)))
+            }
             // The cart is missing or locked. Retry it alone, where waiting for the lock does not delay the batch.
             (None, Attempt::Together) => None,
             (None, Attempt::Alone) => Some(Err(cart_not_found())),
@@ -187,8 +201,9 @@ impl Begun<'_> {
                 let rates = request.prices.as_ref().map(|prices| prices.rates.clone()).unwrap_or_default();
                 checkout.minimum_charge =
                     rates.minimum_charge(&request.input.minimum_charges, self.shop.currency, checkout.total.currency());
-                let checkout = with_payment_terms(checkout, &self.shop, request.email.as_deref(), &rates)?;
-                check_method_known(&checkout)?;
+                let checkout = with_payment_terms(checkout, &self.shop, request.waiting_email(), &rates)?;
+                check_method_known(&checkout, &self.rules.app_payment_methods(&self.shop))?;
+                self.check_with_apps(stored, &checkout, request)?;
                 let waiting = request.waiting_shopper().filter(|_| checkout.waits_for_shopper());
                 if let Some(shopper) = waiting {
                     shopper.check_limit(&self.waiting, &self.shop)?;
@@ -221,11 +236,12 @@ impl Begun<'_> {
         let Some(current) = stored.repriced_for_checkout(request.prices.as_ref())? else {
             return Ok((self.snapshot(stored, request)?, None));
         };
-        if let Some(expected) = request.input.expected_total
-            && let Ok(checkout) = self.snapshot(&current, request)
-            && checkout.total == expected
-        {
-            return Ok((checkout, Some(current)));
+        if let Some(expected) = request.input.expected_total {
+            match self.snapshot(&current, request) {
+                Ok(checkout) if checkout.total == expected => return Ok((checkout, Some(current))),
+                Err(error) if Pending::of(&error).is_some() => return Err(error),
+                _ => {}
+            }
         }
         // After a rejection, the cart must show the prices of the shipping country.
         let mut moved = stored.clone();
@@ -237,7 +253,11 @@ impl Begun<'_> {
     fn snapshot(&self, stored: &StoredCart, request: &Request) -> Result<CartCheckoutInitiated, Error> {
         let discounts = self.ledger.offers(&stored.codes, Some(&request.customer), self.today).all_usable()?;
         let language = request.translation.as_ref().map(|translation| translation.language);
-        let sources = Sources { shop: &self.shop, rules: self.rules, prices: request.prices.as_ref(), language };
+        let address = &SendTo::address(&request.input.shipping_address);
+        let (user_id, email, replies) = (Some(request.user), Some(request.email.as_str()), &request.replies);
+        let inquiry = Some(Inquiry { source: Source::Cart, address, user_id, email, saved: None, replies });
+        let sources =
+            Sources { shop: &self.shop, rules: self.rules, prices: request.prices.as_ref(), language, inquiry };
         let pricer = Pricer::new(stored, sources, &discounts);
         pricer.check_minimum()?;
         let mut checkout = pricer.snapshot(request.user, request.input.clone())?;
@@ -253,6 +273,25 @@ impl Begun<'_> {
             }
         }
         Ok(checkout)
+    }
+
+    /// Runs the apps' checkout rules on the order exactly as it will be placed.
+    fn check_with_apps(
+        &self,
+        stored: &StoredCart,
+        checkout: &CartCheckoutInitiated,
+        request: &Request,
+    ) -> Result<(), Error> {
+        if !self.rules.has_app(Capability::CheckoutRules) {
+            return Ok(());
+        }
+        if stored.lacks_details() {
+            return Err(Error::unavailable(StaleDetails));
+        }
+        let order =
+            OrderSummary::of(checkout, &pricing::breakdown_of(checkout).map_err(Error::internal)?, &request.email)?;
+        let purchase = purchase::of_order(Source::Cart, &order, &stored.details, &self.shop)?;
+        check_rules(self.rules, &request.replies, purchase, &order)
     }
 
     /// Finds a checkout started earlier in this batch, for a duplicate request.

@@ -18,6 +18,7 @@ use super::model::{StoredCart, cart_not_found, item_not_found, product_not_found
 use super::repository::{carts, checkouts};
 use crate::SERVICE;
 use crate::catalogue::{CatalogueProduct, repository as products};
+use crate::pricing::apps::Replies;
 use crate::pricing::discounts::Customer;
 use crate::pricing::markets::ListPrices;
 
@@ -188,15 +189,22 @@ impl CartApi for Carts {
             let asked =
                 CheckoutCart { language: None, gift_cards: Vec::new(), minimum_charges: Vec::new(), ..input.clone() };
             let operation = Operation::new(CartClient::CHECKOUT, caller, held, &(cart_id, &asked))?;
-            let is_deferred = events::payment_method::is_deferred(input.payment_method.trim());
-            let email = if is_deferred { Some(caller.user()?.email.clone()) } else { None };
-            let customer = Customer::new(user, &caller.user()?.email);
+            let email = caller.user()?.email.clone();
+            let customer = Customer::new(user, &email);
             Box::pin(self.prepare_vat_id(caller, cart_id, &input)).await?;
             let translation = Box::pin(self.translation_for(caller, cart_id, &input)).await?;
-            let (network, trace) = (caller.network(), traces::current());
-            let request = Request { user, email, customer, network, cart_id, input, prices: None, translation, trace };
+            let (network, trace, replies) = (caller.network(), traces::current(), Replies::default());
+            let request =
+                Request { user, email, customer, network, cart_id, input, prices: None, translation, replies, trace };
             let fetch = || self.prices_for(caller, &request);
-            let attempt = |prices| self.checkouts.submit((operation.clone(), Request { prices, ..request.clone() }));
+            let (apps, operation, request) = (&self.pricing.apps, &operation, &request);
+            let attempt = |prices: Option<ListPrices>| {
+                Box::pin(apps.resolve(None, move |replies| {
+                    apps.note_checkout(cart_id, &replies);
+                    self.checkouts
+                        .submit((operation.clone(), Request { prices: prices.clone(), replies, ..request.clone() }))
+                }))
+            };
             let submit = || self.with_prices(fetch, attempt);
             Box::pin(self.with_fresh_details(caller, &[cart_id], submit)).await
         })

@@ -23,6 +23,7 @@ use pricing::{Discount, with_lower_prices};
 use service::{Caller, Error, Permission};
 
 use crate::catalogue::ProductDetails;
+use crate::pricing::apps::tax::has_local_taxes;
 use crate::pricing::delivery::Delivery;
 use crate::pricing::shipping::tariff::Tariff;
 use crate::pricing::shipping::zones::Zone;
@@ -196,7 +197,8 @@ impl StoredCart {
                 return Err(Error::invalid("shipping_address.region_code", "required", message));
             }
             // The tax report needs the region that was taxed.
-            if tariff.taxes.has_regions(&shipping_address.country_code) {
+            let is_local = !tariff.apps.rates.is_empty() && has_local_taxes(&place);
+            if is_local || tariff.taxes.has_regions(&shipping_address.country_code) {
                 shipping_address = shipping_address.with_derived_region();
             }
         }

@@ -2,22 +2,27 @@
 
 pub(crate) mod inputs;
 mod model;
+mod order_checks;
 mod order_edits;
 pub(super) mod staff_orders;
 
 use std::borrow::Cow;
-use std::future::Future;
+use std::future::{Future, ready};
 
+use apps::protocol::Source;
 use axum::http::StatusCode;
+use cart_client::order_checks::is_from_app;
 use cart_client::quotes::{CartPrice, CartShippingOptions, QuotesApi};
 use cart_client::{MAX_CARTS, Quote, Region, SendTo};
 use chrono::Utc;
 use events::{CartId, ProductId};
+use futures_util::future::try_join_all;
 use service::{Caller, Error, async_methods};
 
 use self::inputs::Inputs;
 use super::Carts;
 use super::model::{Pricer, Sources, StaleDetails, StoredCart, cart_not_found};
+use crate::pricing::apps::{Inquiry, Pending, Replies};
 use crate::pricing::discounts::redemptions::Wanted;
 use crate::pricing::discounts::{Customer, Ledger, Offers};
 use crate::pricing::markets::ListPrices;
@@ -36,12 +41,14 @@ impl QuotesApi for Carts {
     async fn shipping_options(
         &self,
         caller: &Caller,
-        region: Region,
+        to: &SendTo,
         cart_ids: &[CartId],
     ) -> Result<Vec<CartShippingOptions>, Error> {
-        let place = SendTo::country(region).place()?;
-        self.price_each(caller, cart_ids, Some(place.country_code), |pricer, _| model::shipping_options(pricer, &place))
-            .await
+        let place = to.place()?;
+        self.price_each(caller, cart_ids, Some(to), |pricer, _| {
+            model::shipping_options(pricer, &place, to.shipping_method_id)
+        })
+        .await
     }
 }
 
@@ -54,9 +61,9 @@ impl Carts {
         cart_ids: &[CartId],
     ) -> Result<Vec<(CartId, Result<Quote, Error>)>, Error> {
         let place = to.place()?;
-        self.price_each(caller, cart_ids, Some(place.country_code), |pricer, _| {
+        self.price_each(caller, cart_ids, Some(to), |pricer, _| {
             match model::quote(pricer, &place, to.shipping_method_id) {
-                Err(error) if error.status != StatusCode::CONFLICT => Err(error),
+                Err(error) if error.status != StatusCode::CONFLICT || is_from_app(&error) => Err(error),
                 quote => Ok((pricer.cart().cart.id, quote)),
             }
         })
@@ -69,7 +76,7 @@ impl Carts {
         &self,
         caller: &Caller,
         cart_ids: &[CartId],
-        to: Option<Region>,
+        to: Option<&SendTo>,
         price: P,
     ) -> Result<Vec<T>, Error>
     where
@@ -86,7 +93,7 @@ impl Carts {
         &self,
         caller: &Caller,
         cart_ids: &[CartId],
-        to: Option<Region>,
+        to: Option<&SendTo>,
         price: &P,
     ) -> Result<Vec<T>, Error>
     where
@@ -101,10 +108,11 @@ impl Carts {
         let db = self.database.read().await?;
         let ledger = Ledger::with_customers(&db, &rules.automatic, counts, customer.as_slice()).await?;
         drop(db);
-        let shop = self.config.shop.get();
+        let shop = &*self.config.shop.get();
         let (today, language) =
             (Utc::now().with_timezone(&shop.time_zone).date_naive(), shop.foreign_language(caller.language));
-        let mut prices = Vec::with_capacity(found.len());
+        let country = to.map(|to| to.country_code.checked()).transpose()?;
+        let (mut prices, mut waiting) = (Vec::with_capacity(found.len()), Vec::new());
         for inputs in &found {
             let Inputs { stored, agreed, .. } = inputs.as_ref();
             // A staff member who reads someone else's cart is not its customer.
@@ -113,14 +121,28 @@ impl Carts {
                 Some(_) => Offers { discounts: agreed.iter().collect(), refused: Vec::new() },
                 None => ledger.offers(&stored.codes, customer, today),
             };
-            let (stored, listed) = self.as_at_checkout(caller, stored, to, &offers).await?;
-            let sources = Sources { shop: &shop, rules, prices: listed.as_ref(), language };
-            prices.push(price(&Pricer::new(&stored, sources, &offers.discounts), &offers)?);
+            let user = customer.and_then(|_| caller.user().ok());
+            let (user_id, email) =
+                (user.map(|it| it.user_id).or(stored.cart.user_id), user.map(|it| it.email.as_str()));
+            let (stored, listed) = self.as_at_checkout(caller, stored, country, &offers).await?;
+            let attempt = move |replies: Replies| {
+                let (source, replies) = (Source::Cart, &replies);
+                let inquiry = to.map(|address| Inquiry { source, address, user_id, email, saved: None, replies });
+                let sources = Sources { shop, rules, prices: listed.as_ref(), language, inquiry };
+                ready(price(&Pricer::new(&stored, sources, &offers.discounts), &offers))
+            };
+            match attempt(Replies::default()).into_inner() {
+                Err(error) if Pending::of(&error).is_some() => {
+                    waiting.push(self.pricing.apps.resolve(Some(inputs.stored.cart.id), attempt));
+                }
+                priced => prices.push(priced?),
+            }
             if prices.len() < found.len() {
                 // Many full carts with many discounts must not block the other tasks of this thread.
                 tokio::task::yield_now().await;
             }
         }
+        prices.extend(try_join_all(waiting).await?);
         Ok(prices)
     }
 

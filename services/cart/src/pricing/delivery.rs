@@ -6,7 +6,7 @@ use cart_client::shipping::ShippingMethod;
 use cart_client::taxes::Place;
 use events::{ReverseCharge, ShippingMethodId};
 
-use super::shipping::tariff::Tariff;
+use super::shipping::tariff::{AppTerms, Tariff};
 use super::shipping::zones::Zone;
 use super::taxation::Taxation;
 
@@ -32,6 +32,7 @@ pub struct Route<'a> {
     pub goods: Taxation<'a>,
     /// The tax on all other products.
     pub services: Taxation<'a>,
+    pub apps: &'a AppTerms,
 }
 
 impl Route<'_> {

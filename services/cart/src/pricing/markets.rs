@@ -97,7 +97,7 @@ impl<'a> Markets<'a> {
         let mut converted = Vec::new();
         for CountryMarket { country_code, currencies, .. } in self.all(rules, shop) {
             let (country, rates) = (region(country_code.as_deref()), self.rates(country_code.as_deref()));
-            let taxed_by_rates = rules.taxes.taxes_any(|taxed| taxed == country);
+            let taxed_by_rates = rules.taxes_any(|taxed| taxed == country);
             let found =
                 currencies.into_iter().filter_map(|it| rules.tariff(shop, &rates, it).converted_destination(country));
             converted.extend(found.map(|it| Destination {

@@ -1,9 +1,10 @@
-//! In-memory cache of the pricing rules: shipping zones and methods, tax rates and automatic discounts. Every quote and
-//! checkout needs them, and they rarely change.
+//! In-memory cache of the pricing rules: shipping zones and methods, tax rates, automatic discounts and apps. Every
+//! quote and checkout needs them, and they rarely change.
 
 use std::sync::{Arc, PoisonError, RwLock};
 
-use cart_client::{Destination, Percent};
+use apps::{App, Capability};
+use cart_client::{Destination, Percent, Region};
 use content::MethodTexts;
 use database::Connection;
 use events::{Currency, ExchangeRates, Language, PriceBreakdown};
@@ -11,7 +12,7 @@ use service::Error;
 use shop_settings::Shop;
 use uuid::Uuid;
 
-use super::shipping::tariff::Tariff;
+use super::shipping::tariff::{AppTerms, Tariff};
 use super::shipping::zones::{Zone, repository as destinations};
 use super::{discounts, revision, taxes};
 
@@ -28,12 +29,39 @@ pub struct Rules {
     pub automatic: Vec<discounts::Rule>,
     /// The translations of the shipping methods.
     pub method_texts: MethodTexts,
+    apps: Vec<App>,
+    /// Stands in for `taxes` while they do not apply.
+    no_taxes: taxes::TaxTable,
 }
 
 impl Rules {
     /// Returns the shipping and tax rules for carts in a currency.
     pub fn tariff<'a>(&'a self, shop: &'a Shop, rates: &'a ExchangeRates, currency: Currency) -> Tariff<'a> {
-        Tariff { zones: &self.zones, taxes: &self.taxes, shop, rates, currency }
+        let taxes = if self.zones.is_empty() || self.has_app(Capability::Tax) { &self.no_taxes } else { &*self.taxes };
+        Tariff { zones: &self.zones, taxes, shop, rates, currency, apps: AppTerms::NONE }
+    }
+
+    /// Returns the enabled apps with a capability, oldest first.
+    pub fn apps_with(&self, capability: Capability) -> impl Iterator<Item = &App> {
+        self.apps.iter().filter(move |app| app.offers(capability))
+    }
+
+    /// Returns whether an enabled app has a capability.
+    pub fn has_app(&self, capability: Capability) -> bool {
+        self.apps_with(capability).next().is_some()
+    }
+
+    /// Returns the apps' payment methods that a new order can have.
+    pub fn app_payment_methods(&self, shop: &Shop) -> Vec<String> {
+        self.apps_with(Capability::Payment)
+            .filter(|app| !(shop.live && app.test_mode))
+            .map(App::payment_method)
+            .collect()
+    }
+
+    /// Returns whether the tax app or a tax rate can charge tax in a country that `includes` accepts.
+    pub fn taxes_any(&self, includes: impl Fn(Region) -> bool) -> bool {
+        self.has_app(Capability::Tax) || self.taxes.taxes_any(includes)
     }
 
     /// Completes one of the stored `zones` with [`Destination::taxed_by_rates`].
@@ -42,7 +70,7 @@ impl Rules {
             let serving = Zone::serving(zones, country, zone.rate.shipping.currency());
             serving.is_some_and(|it| it.destination.country_code == zone.country_code)
         };
-        let taxed_by_rates = zone.rate.tax_percent == Percent::ZERO && self.taxes.taxes_any(serves);
+        let taxed_by_rates = zone.rate.tax_percent == Percent::ZERO && self.taxes_any(serves);
         Destination { taxed_by_rates, ..zone }
     }
 
@@ -86,7 +114,8 @@ impl RulesCache {
         let zones = destinations::read(db).await?;
         let automatic = discounts::load_automatic(db).await?;
         let method_texts = MethodTexts::load(db).await?;
-        let rules = Arc::new(Rules { revision, tax_revision, zones, taxes, automatic, method_texts });
+        let (apps, no_taxes) = (apps::repository::all(db).await?, taxes::TaxTable::default());
+        let rules = Arc::new(Rules { revision, tax_revision, zones, taxes, automatic, method_texts, apps, no_taxes });
         *self.rules.write().unwrap_or_else(PoisonError::into_inner) = Arc::clone(&rules);
         Ok(rules)
     }

@@ -116,11 +116,22 @@ impl<'a> Taxation<'a> {
         Taxation { reverse_charge: business.and(Some(ReverseCharge::Services)), ..self }
     }
 
+    /// Returns the seller's place, if its rates apply instead of the buyer's.
+    pub fn home(self) -> Option<Place> {
+        (self.rule == Rule::Home).then_some(self.place)
+    }
+
     /// Returns the rates of a tax class.
     pub fn rates(&self, class: Option<&str>) -> LineRates {
+        self.rates_with(class, None)
+    }
+
+    /// Like [`Taxation::rates`], with the tax app's rates in place of the table's.
+    pub fn rates_with(&self, class: Option<&str>, of_app: Option<LineRates>) -> LineRates {
         let explicit = self.explicit.iter().find_map(|(place, extent)| self.taxes.rates_within(place, class, *extent));
         let is_export = self.rule == Rule::Export && explicit.is_none();
-        let (goods, shipping) = explicit.unwrap_or_else(|| self.taxes.rates(&self.place, class, self.percent));
+        let (goods, shipping) =
+            explicit.or(of_app).unwrap_or_else(|| self.taxes.rates(&self.place, class, self.percent));
         let stated = |rate| AppliedRate { home_vat: self.rule == Rule::Home, ..self.zone.explain(rate) };
         let goods = stated(goods);
         match goods.category {

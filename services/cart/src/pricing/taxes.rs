@@ -13,7 +13,7 @@ use database::Connection;
 use service::Error;
 
 pub use places::{region_key, region_of};
-pub use table::{Extent, LineRates, TaxTable};
+pub use table::{Extent, LineRates, TaxTable, components};
 
 /// Reads and indexes all tax rates.
 pub async fn load(db: &Connection) -> Result<TaxTable, Error> {

@@ -1,5 +1,6 @@
 //! Integration tests of the cart service, with a real database and real messages.
 
+mod app_prices;
 mod checkout;
 mod consumers;
 mod destinations;

@@ -63,7 +63,8 @@ async fn quote(api: &impl CartApi, caller: &Caller, cart: CartId, method: Option
 
 /// Returns the price and the violated limit of each option.
 async fn options(api: &impl QuotesApi, caller: &Caller, cart: CartId) -> Vec<(events::Money, Option<ShippingLimit>)> {
-    let options = api.shipping_options(caller, Region::GB, &[cart]).await.expect("quoted").remove(0).options;
+    let options =
+        api.shipping_options(caller, &SendTo::country(Region::GB), &[cart]).await.expect("quoted").remove(0).options;
     options.into_iter().map(|option| (option.price, option.unavailable_reason)).collect()
 }
 

@@ -89,7 +89,7 @@ async fn add(
     let ledger = Ledger::read(tx, &rules.automatic, &codes, &customers).await?;
 
     let today = Utc::now().with_timezone(&shop.time_zone).date_naive();
-    let sources = Sources { shop, rules: &rules, prices: None, language: None };
+    let sources = Sources { shop, rules: &rules, prices: None, language: None, inquiry: None };
     let mut batch = Batch { tx, sources, products, ledger, today, items: Vec::new(), drafts: Vec::new() };
     let mut results = Vec::with_capacity(requests.len());
     for request in requests {

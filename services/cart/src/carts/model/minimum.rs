@@ -4,12 +4,13 @@ use cart_client::quotes::BelowMinimum;
 use service::Error;
 
 use super::Pricer;
+use crate::pricing::shipping::tariff::AppTerms;
 
 impl Pricer<'_> {
     /// Compares the minimum with the subtotal that the cart shows, so that neither added tax nor reverse charge changes
     /// the result at checkout. A currency without an exchange rate has no minimum.
     pub fn below_minimum(&self) -> Result<Option<BelowMinimum>, Error> {
-        let tariff = self.tariff();
+        let tariff = self.tariff(AppTerms::NONE);
         let minimum = tariff.shop.minimum_order_value.and_then(|it| tariff.rates.convert(it, tariff.currency));
         let Some(minimum) = minimum.filter(|_| self.cart().order_id.is_none()) else { return Ok(None) };
         let subtotal = self.goods()?.breakdown.subtotal;

@@ -1,6 +1,6 @@
 //! The payment methods that checkout knows, and the limit on a shopper's unpaid orders.
 
-use events::payment_method::{has_page, is_manual};
+use events::payment_method::{app_of, has_page, is_manual};
 use events::{CartCheckoutInitiated, UserId};
 use service::{Error, email_address};
 use shop_settings::Shop;
@@ -9,13 +9,14 @@ use uuid::Uuid;
 /// Prefixes of the ids that Stripe and the test provider can charge.
 const CARD_TOKEN_PREFIXES: [&str; 3] = ["pm_", "card_", "src_"];
 
-/// Refuses a payment method that is neither one of Prost's nor a card token, unless nothing is left to pay.
+/// Refuses a payment method that is none of Prost's, none of `of_apps` and no card token, unless nothing is left to pay.
 ///
 /// Errors: 409 `payment_method_unavailable`.
-pub fn check_method_known(checkout: &CartCheckoutInitiated) -> Result<(), Error> {
+pub fn check_method_known(checkout: &CartCheckoutInitiated, of_apps: &[String]) -> Result<(), Error> {
     let method = checkout.payment_method.as_str();
     let is_token = CARD_TOKEN_PREFIXES.iter().any(|prefix| method.starts_with(prefix));
-    if is_token || has_page(method) || is_manual(method) || checkout.left_to_pay().is_zero() {
+    let is_page = has_page(method) && (app_of(method).is_none() || of_apps.contains(&checkout.payment_method));
+    if is_token || is_page || is_manual(method) || checkout.left_to_pay().is_zero() {
         return Ok(());
     }
     Err(cart_client::payment_method_unavailable())

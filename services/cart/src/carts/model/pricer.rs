@@ -1,8 +1,11 @@
 //! The one way from a cart to its price. Quotes, checkouts, drafts and edits all take it, so a new pricing rule is added
 //! here. See ADR 73.
 
+mod app_terms;
+
 use std::borrow::Cow;
 
+use apps::Capability;
 use cart_client::CheckoutCart;
 use cart_client::taxes::Place;
 use events::{
@@ -13,11 +16,13 @@ use service::Error;
 use shop_settings::Shop;
 
 use super::{StalePrices, StoredCart};
+use crate::pricing::apps::Inquiry;
 use crate::pricing::delivery::Delivery;
 use crate::pricing::discounts::in_currency;
 use crate::pricing::markets::ListPrices;
 use crate::pricing::rules::Rules;
-use crate::pricing::shipping::tariff::Tariff;
+use crate::pricing::shipping::tariff::{AppTerms, Tariff};
+use crate::pricing::shipping::zones::Zone;
 
 /// The shop's data that a price depends on.
 #[derive(Clone, Copy)]
@@ -30,6 +35,8 @@ pub struct Sources<'a> {
     pub prices: Option<&'a ListPrices>,
     /// The buyer's language, unless it is the shop's first.
     pub language: Option<Language>,
+    /// The facts for apps. A price with shipping or tax needs them.
+    pub inquiry: Option<Inquiry<'a>>,
 }
 
 /// A cart with everything that decides its price.
@@ -38,6 +45,7 @@ pub struct Pricer<'a> {
     sources: Sources<'a>,
     discounts: Vec<Cow<'a, Discount>>,
     rates: ExchangeRates,
+    implicit_zone: Option<Zone>,
 }
 
 impl<'a> Pricer<'a> {
@@ -52,7 +60,9 @@ impl<'a> Pricer<'a> {
             }
         }
         let discounts = in_currency(discounts, currency, sources.shop.currency, &rates);
-        Pricer { cart, sources, discounts, rates }
+        let has_apps = sources.rules.has_app(Capability::Tax) || sources.rules.has_app(Capability::ShippingRates);
+        let implicit_zone = (has_apps && sources.rules.zones.is_empty()).then(|| Zone::implicit(currency));
+        Pricer { cart, sources, discounts, rates, implicit_zone }
     }
 
     /// Returns the cart.
@@ -65,9 +75,10 @@ impl<'a> Pricer<'a> {
         self.sources
     }
 
-    /// Returns the shipping and tax rules in the cart's currency.
-    pub fn tariff(&self) -> Tariff<'_> {
-        self.sources.rules.tariff(self.sources.shop, &self.rates, self.cart.cart.total.currency())
+    /// Returns the shipping and tax rules in the cart's currency, with the apps' terms.
+    pub fn tariff<'b>(&'b self, apps: &'b AppTerms) -> Tariff<'b> {
+        let stored = self.sources.rules.tariff(self.sources.shop, &self.rates, self.cart.cart.total.currency());
+        Tariff { zones: self.implicit_zone.as_ref().map_or(stored.zones, std::slice::from_ref), apps, ..stored }
     }
 
     /// Prices the goods, without shipping and tax.
@@ -75,23 +86,29 @@ impl<'a> Pricer<'a> {
         self.cart.price(&self.discounts()?, None)
     }
 
-    /// Prices the cart for a place. Errors: as [`StoredCart::price`].
-    pub fn price(&self, place: &Place, method_id: Option<ShippingMethodId>) -> Result<Priced, Error> {
-        self.cart.price(&self.discounts()?, Some(Delivery { tariff: self.tariff(), place, method_id }))
+    /// Prices the cart for a place, without asking further apps. Errors: as [`StoredCart::price`].
+    pub fn price(&self, apps: &AppTerms, place: &Place, method_id: Option<ShippingMethodId>) -> Result<Priced, Error> {
+        self.cart.price(&self.discounts()?, Some(Delivery { tariff: self.tariff(apps), place, method_id }))
     }
 
-    /// Returns the price of a checkout to a place. Errors: as [`StoredCart::price_for_checkout`].
+    /// Returns the price of a checkout to a place. Errors: as [`StoredCart::price_for_checkout`] and
+    /// [`Pricer::app_terms`].
     pub fn quote(&self, place: &Place, method_id: Option<ShippingMethodId>) -> Result<PriceBreakdown, Error> {
-        let mut breakdown =
-            self.cart.price_for_checkout(&self.discounts()?, Delivery { tariff: self.tariff(), place, method_id })?;
+        let apps = self.app_terms(place, method_id)?;
+        let mut breakdown = self
+            .cart
+            .price_for_checkout(&self.discounts()?, Delivery { tariff: self.tariff(&apps), place, method_id })?;
         self.sources.rules.translate(self.sources.language, &mut breakdown);
         Ok(breakdown)
     }
 
     /// Builds the snapshot of an order, with its pricing context. Errors: as [`StoredCart::snapshot`].
     pub fn snapshot(&self, user: UserId, input: CheckoutCart) -> Result<CartCheckoutInitiated, Error> {
-        let (Sources { shop, rules, prices, language }, offered) = (self.sources, self.discounts()?);
-        let mut checkout = self.cart.snapshot(user, input, self.tariff(), &offered)?;
+        let (Sources { shop, rules, prices, language, .. }, offered) = (self.sources, self.discounts()?);
+        let place =
+            Place::of(&input.shipping_address).ok_or_else(|| Error::internal("a valid address has no country"))?;
+        let apps = self.app_terms(&place, input.shipping_method_id)?;
+        let mut checkout = self.cart.snapshot(user, input, self.tariff(&apps), &offered)?;
         let mut context = PricingContext::default();
         if let Some(prices) = prices {
             prices.record_in(&mut checkout, shop.currency);

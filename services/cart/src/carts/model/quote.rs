@@ -10,6 +10,7 @@ use service::Error;
 use super::{StoredCart, too_expensive};
 use crate::catalogue::ProductDetails;
 use crate::pricing::delivery::{Delivery, Route};
+use crate::pricing::shipping::tariff::AppTerms;
 use crate::pricing::shipping::zones::{
     destination_not_served, destination_not_taxed, for_pricing, shipping_method_unavailable,
 };
@@ -34,6 +35,11 @@ impl StoredCart {
         self.cart.items.is_empty() || self.cart.items.iter().any(is_shipped)
     }
 
+    /// Returns whether the details of a line's product are stale.
+    pub fn lacks_details(&self) -> bool {
+        self.cart.items.iter().any(|item| !self.details.contains_key(&item.product_id))
+    }
+
     /// Returns the lines that sell gift cards.
     pub fn gift_card_items(&self) -> impl Iterator<Item = &CartItem> {
         self.cart
@@ -50,7 +56,7 @@ impl StoredCart {
     pub fn price(&self, discounts: &[&Discount], delivery: Option<Delivery<'_>>) -> Result<Priced, Error> {
         let currency = self.cart.total.currency();
         let route = delivery.map(|to| self.route(to)).transpose()?.flatten();
-        let route = route.as_ref();
+        let (route, apps) = (route.as_ref(), delivery.map_or(AppTerms::NONE, |to| to.tariff.apps));
         let method = route.and_then(|route| route.method.as_deref());
         // Stale details were written by a process that knows no tax classes, so only these rules can miss them.
         let needs_details = || {
@@ -58,20 +64,21 @@ impl StoredCart {
                 || method.is_some_and(|it| it.terms.min_weight_grams.or(it.terms.max_weight_grams).is_some())
                 || route.and(delivery).is_some_and(|to| !to.tariff.taxes.is_empty())
         };
-        if self.cart.items.iter().any(|item| !self.details.contains_key(&item.product_id)) && needs_details() {
+        if self.lacks_details() && needs_details() {
             return Err(Error::unavailable(StaleDetails));
         }
         let line = |item: &CartItem| Line {
             priced_by_staff: self.priced_by_staff.contains(&item.id),
-            ..self.line(item.product_id, item.unit_price, item.quantity.unsigned_abs(), route)
+            ..self.line(item.product_id, item.line_key, item.unit_price, item.quantity.unsigned_abs(), route)
         };
         let mut lines: Vec<Line> = self.cart.items.iter().map(line).collect();
         if lines.is_empty() && route.is_some() {
             // Shipping takes its tax rate from the lines, so an empty cart gets a free one of the standard class.
-            lines.push(self.line(ProductId::new(), Money::zero(currency), 1, route));
+            lines.push(self.line(ProductId::new(), None, Money::zero(currency), 1, route));
         }
         let rate = route.map(|route| &route.zone.destination.rate);
-        let mut shipping = route.and_then(|route| Some(for_pricing(method?, route.pickup_place.as_ref())));
+        let mut shipping =
+            route.and_then(|route| Some(for_pricing(method?, route.pickup_place.as_ref(), apps.option_id(method?.id))));
         if let Some(price) = self.shipping_price {
             shipping = Some(pricing::ShippingMethod {
                 details: shipping.and_then(|method| method.details),
@@ -89,7 +96,7 @@ impl StoredCart {
             discounts,
             shipping: shipping.as_ref(),
             tax_included: rate.is_some_and(|rate| rate.tax_included),
-            shipping_tax: match rate.and_then(|rate| rate.shipping_tax) {
+            shipping_tax: match rate.and_then(|rate| rate.shipping_tax).filter(|_| apps.rates.is_empty()) {
                 None | Some(ShippingTax::Proportional) => pricing::ShippingTax::Proportional,
                 Some(ShippingTax::HighestRate) => pricing::ShippingTax::HighestRate,
                 Some(ShippingTax::Untaxed) => pricing::ShippingTax::Untaxed,
@@ -135,7 +142,7 @@ impl StoredCart {
         } else {
             (Taxation::shipped(tariff, zone, place, buyer), Taxation::unshipped(tariff, zone, place, buyer))
         };
-        Ok(Some(Route { zone, method, pickup_place, goods, services }))
+        Ok(Some(Route { zone, method, pickup_place, goods, services, apps: tariff.apps }))
     }
 
     /// Like [`StoredCart::price`], but also refuses a shipping method whose limits the cart violates.
@@ -156,7 +163,7 @@ impl StoredCart {
         }
         for line in &mut checkout.lines {
             let OrderLine { product_id, line_key, unit_price, quantity, .. } = *line;
-            let taxed = self.line(product_id, unit_price, quantity, Some(route));
+            let taxed = self.line(product_id, line_key, unit_price, quantity, Some(route));
             let taxation = if taxed.requires_shipping { &route.goods } else { &route.services };
             if let Some(rate) = taxation.reverse_charge.and(taxed.rate) {
                 checkout.vat.gross_prices.push(GrossPrice { product_id, line_key, unit_price, percent: rate.percent });
@@ -165,13 +172,21 @@ impl StoredCart {
         }
     }
 
-    fn line(&self, product_id: ProductId, unit_price: Money, quantity: u32, route: Option<&Route<'_>>) -> Line {
+    fn line(
+        &self,
+        product_id: ProductId,
+        line_key: Option<ProductId>,
+        unit_price: Money,
+        quantity: u32,
+        route: Option<&Route<'_>>,
+    ) -> Line {
         let details: ProductDetails = self.details.get(&product_id).cloned().unwrap_or_default();
         let tax_class = details.tax_class.as_deref().map(tax_class_key).filter(|class| class != STANDARD_TAX_CLASS);
         let requires_shipping = details.is_shipped();
         let taxation = route.map(|route| if requires_shipping { &route.goods } else { &route.services });
+        let of_app = route.and_then(|route| route.apps.rates_of(line_key.unwrap_or(product_id)));
         let (rate, shipping_rate) =
-            taxation.filter(|_| !details.is_gift_card()).map(|it| it.rates(tax_class.as_deref())).unzip();
+            taxation.filter(|_| !details.is_gift_card()).map(|it| it.rates_with(tax_class.as_deref(), of_app)).unzip();
         Line {
             product_id,
             group_id: details.group_id,

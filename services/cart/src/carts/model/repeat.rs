@@ -59,7 +59,7 @@ fn has_method(open: &CartCheckoutInitiated, wanted: Option<ShippingMethodId>, zo
     let breakdown = open.breakdown.as_deref();
     match (wanted, breakdown.and_then(|it| it.shipping_method.as_ref()).map(|method| method.id)) {
         _ if breakdown.is_some_and(|it| !it.requires_shipping()) => true,
-        (Some(id), None) | (None, Some(id)) => is_default(id),
+        (Some(id), None) | (None, Some(id)) => is_default(id) || (zones.is_empty() && id.uuid().is_nil()),
         (wanted, ordered) => wanted == ordered,
     }
 }

@@ -13,6 +13,7 @@ use uuid::Uuid;
 
 use super::*;
 use crate::catalogue::CatalogueProduct;
+use crate::pricing::shipping::tariff::AppTerms;
 use crate::pricing::taxes::TaxTable;
 
 fn product(number: u8, minor: i64) -> CatalogueProduct {
@@ -75,7 +76,12 @@ fn zone(country_code: Region, tax_percent: Percent, tax_included: bool) -> Zone 
 fn snapshot(cart: &StoredCart, zones: &[Zone]) -> Result<CartCheckoutInitiated, Error> {
     let (taxes, shop, rates) =
         (&TaxTable::default(), &shop_settings::Shop::default(), &events::ExchangeRates::default());
-    cart.snapshot(UserId::new(), to_london(), Tariff { zones, taxes, shop, rates, currency: Currency::EUR }, &[])
+    cart.snapshot(
+        UserId::new(),
+        to_london(),
+        Tariff { zones, taxes, shop, rates, apps: AppTerms::NONE, currency: Currency::EUR },
+        &[],
+    )
 }
 
 /// Returns shipping, added tax, included tax and total of a cart with one unit, shipped to London.

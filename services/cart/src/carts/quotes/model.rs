@@ -1,5 +1,6 @@
 //! The responses to quote requests, built from a [`Pricer`]. No I/O.
 
+use apps::Capability;
 use cart_client::Quote;
 use cart_client::quotes::{CartPrice, CartShippingOptions, CodeStatus, ShippingLimit, ShippingOption, unpaid_order};
 use cart_client::shipping::ShippingMethod;
@@ -9,6 +10,7 @@ use pricing::{Discount, Skipped, Unavailable};
 use service::Error;
 
 use crate::carts::model::{Pricer, Sources};
+use crate::pricing::apps::Pending;
 use crate::pricing::discounts::{Offers, code_key, skipped_error};
 
 /// Quotes a cart for an address. Errors: as [`Pricer::quote`].
@@ -66,13 +68,28 @@ pub fn cart_price(pricer: &Pricer<'_>, offers: &Offers<'_>) -> Result<CartPrice,
     })
 }
 
-/// Prices a cart with each method on offer.
-pub fn shipping_options(pricer: &Pricer<'_>, place: &Place) -> Result<CartShippingOptions, Error> {
-    let (stored, tariff) = (pricer.cart(), pricer.tariff());
+/// Prices a cart with each method on offer, or `only` with one.
+pub fn shipping_options(
+    pricer: &Pricer<'_>,
+    place: &Place,
+    only: Option<ShippingMethodId>,
+) -> Result<CartShippingOptions, Error> {
+    let apps = pricer.app_shipping(place)?;
+    let (stored, tariff) = (pricer.cart(), pricer.tariff(&apps));
     let Sources { rules, language, .. } = pricer.sources();
     let own = tariff.zone(place.country_code);
     let option = |method: &ShippingMethod| -> Result<ShippingOption, Error> {
-        let priced = pricer.price(place, Some(method.id))?;
+        let mut priced = pricer.price(&apps, place, Some(method.id))?;
+        // The price depends on the tax only if reverse charge removes included tax.
+        let is_net = own.is_some_and(|zone| zone.destination.rate.tax_included)
+            && priced.breakdown.tax_lines.iter().any(|line| line.rate.reverse_charge.is_some());
+        if is_net && priced.unavailable.is_none() && rules.has_app(Capability::Tax) {
+            match pricer.quote(place, Some(method.id)) {
+                // The options stay readable, and the quote reports the failure.
+                Err(error) if error.code == "tax_unavailable" => {}
+                taxed => priced.breakdown = taxed?,
+            }
+        }
         let mut method = method.clone();
         rules.method_texts.translate(language, &mut method.terms);
         let unavailable_reason = priced.unavailable.map(|limit| match limit {
@@ -88,9 +105,7 @@ pub fn shipping_options(pricer: &Pricer<'_>, place: &Place) -> Result<CartShippi
             unavailable_reason,
         })
     };
-    let methods = tariff.methods(place.country_code).into_iter().filter(|_| stored.requires_shipping());
-    Ok(CartShippingOptions {
-        cart_id: stored.cart.id,
-        options: methods.map(|it| option(&it)).collect::<Result<_, _>>()?,
-    })
+    let mut methods = tariff.methods(place.country_code);
+    methods.retain(|method| stored.requires_shipping() && only.is_none_or(|id| id == method.id));
+    Ok(CartShippingOptions { cart_id: stored.cart.id, options: Pending::join(methods.iter().map(|it| option(it)))? })
 }

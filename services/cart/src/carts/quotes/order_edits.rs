@@ -2,6 +2,9 @@
 
 mod model;
 
+use std::collections::HashMap;
+use std::future::ready;
+
 use cart_client::order_edits::{EditPrices, EditPricesApi, EditTerms, EditedVariant};
 use chrono::Utc;
 use products_client::prices::{LineToPrice, PriceLookup, RegularPriceLookup};
@@ -33,16 +36,18 @@ impl EditPricesApi for Carts {
         let rules = self.pricing.current_rules().await?;
         let discount_ids = Vec::from_iter(terms.context.discounts.iter().map(|discount| discount.id));
         let stored_discounts = discounts::rules(&self.database.read().await?, &discount_ids).await?;
-        let pricer = EditPricer {
+        let mut pricer = EditPricer {
             terms: &terms,
-            sources: Sources { shop: &shop, rules: &rules, prices: Some(&prices), language: None },
+            sources: Sources { shop: &shop, rules: &rules, prices: Some(&prices), language: None, inquiry: None },
             prices: &prices,
             products,
             regular,
             at_checkout,
             stored_discounts,
+            app_rates: HashMap::new(),
             now: Utc::now(),
         };
+        pricer.app_rates = self.pricing.apps.resolve(None, |replies| ready(pricer.rates_of_app(&replies))).await?;
         pricer.price()
     }
 }

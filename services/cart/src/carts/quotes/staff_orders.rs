@@ -2,8 +2,11 @@
 
 mod model;
 
+use std::future::ready;
 use std::time::Duration;
 
+use apps::protocol::Source;
+use cart_client::SendTo;
 use cart_client::markets::MarketChoice;
 use cart_client::staff_orders::{OrderTerms, PriceDraft, PricedOrder, RedeemDiscounts, StaffOrdersApi};
 use chrono::Utc;
@@ -13,6 +16,7 @@ use service::{Caller, Error, async_methods, validate};
 
 use crate::carts::Carts;
 use crate::carts::model::Sources;
+use crate::pricing::apps::{Inquiry, Replies};
 use crate::pricing::discounts::{Customer, Ledger, checked_code, staff_orders, wrong_codes};
 
 /// The latest check of each VAT ID that staff entered, so that not every preview of a draft asks VIES.
@@ -32,12 +36,12 @@ impl StaffOrdersApi for Carts {
         terms: OrderTerms,
     ) -> Result<PricedOrder, Error> {
         let terms = OrderTerms { without_automatic_discounts: true, ..terms };
-        self.price_draft(caller, PriceDraft { user_id: buyer, email: String::new(), terms }).await
+        self.price_draft(caller, PriceDraft { user_id: buyer, email: String::new(), terms, saved: None }).await
     }
 
     async fn price_draft(&self, caller: &Caller, input: PriceDraft) -> Result<PricedOrder, Error> {
         validate(&input)?;
-        let PriceDraft { user_id, email, terms } = input;
+        let PriceDraft { user_id, email, terms, saved } = input;
         validate(&terms)?;
         let (shop, rules) = (self.config.shop.get(), self.pricing.current_rules().await?);
         let automatic: &[_] = if terms.without_automatic_discounts { &[] } else { &rules.automatic };
@@ -61,12 +65,19 @@ impl StaffOrdersApi for Carts {
             false => None,
         };
         let language = shop.foreign_language(caller.language);
-        let sources = Sources { shop: &shop, rules: &rules, prices: prices.as_ref(), language };
+        let sources = Sources { shop: &shop, rules: &rules, prices: prices.as_ref(), language, inquiry: None };
         let mut cart = model::cart_of(&terms, &products, sources)?;
         if let Some(vat_id) = &terms.vat_id {
             cart.cart.vat_id_check = Box::pin(self.entered_vat_check(caller, vat_id)).await?;
         }
-        model::price(&cart, terms, sources, &offered)
+        let (address, email) =
+            (&SendTo::address(&terms.shipping_address), (!email.is_empty()).then_some(email.as_str()));
+        let attempt = |replies: Replies| {
+            let inquiry =
+                Inquiry { source: Source::Draft, address, user_id, email, saved: saved.as_ref(), replies: &replies };
+            ready(model::price(&cart, terms.clone(), Sources { inquiry: Some(inquiry), ..sources }, &offered))
+        };
+        Box::pin(self.pricing.apps.resolve(None, attempt)).await
     }
 
     async fn redeem_discounts(&self, _: &Caller, input: RedeemDiscounts) -> Result<(), Error> {

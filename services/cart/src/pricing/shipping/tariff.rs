@@ -5,11 +5,11 @@ use std::borrow::Cow;
 use cart_client::shipping::ShippingMethod;
 use cart_client::taxes::Place;
 use cart_client::{Destination, Region};
-use events::{Currency, ExchangeRates, Money};
+use events::{Currency, ExchangeRates, Money, ProductId, ShippingMethodId};
 use shop_settings::Shop;
 
 use super::zones::Zone;
-use crate::pricing::taxes::TaxTable;
+use crate::pricing::taxes::{LineRates, TaxTable};
 
 /// The shop's shipping and tax rules, for carts in one currency.
 #[derive(Clone, Copy)]
@@ -24,6 +24,39 @@ pub struct Tariff<'a> {
     pub rates: &'a ExchangeRates,
     /// The cart's currency.
     pub currency: Currency,
+    /// The apps' terms for this cart.
+    pub apps: &'a AppTerms,
+}
+
+/// The shipping and tax rates that apps gave for one cart and address.
+#[derive(Default)]
+pub struct AppTerms {
+    /// The methods that follow those of the zone.
+    pub methods: Vec<AppMethod>,
+    /// The tax rates, by line key.
+    pub rates: Vec<(ProductId, LineRates)>,
+}
+
+/// An app's shipping rate.
+pub struct AppMethod {
+    pub method: ShippingMethod,
+    /// The app's own id for it.
+    pub option_id: String,
+}
+
+impl AppTerms {
+    /// The terms of a shop without apps.
+    pub const NONE: &'static AppTerms = &AppTerms { methods: Vec::new(), rates: Vec::new() };
+
+    /// Returns the app's own id for a method.
+    pub fn option_id(&self, id: ShippingMethodId) -> Option<String> {
+        self.methods.iter().find(|it| it.method.id == id).map(|it| it.option_id.clone())
+    }
+
+    /// Returns the tax app's rates for a line.
+    pub fn rates_of(&self, line_key: ProductId) -> Option<LineRates> {
+        self.rates.iter().find(|(key, _)| *key == line_key).map(|(_, rates)| rates.clone())
+    }
 }
 
 impl<'a> Tariff<'a> {
@@ -45,7 +78,7 @@ impl<'a> Tariff<'a> {
     }
 
     /// Returns the methods of a country's zone. Unless one of them is a pickup, the pickup methods follow whose place
-    /// lies in their own zone, because a shopper from any country can come there.
+    /// lies in their own zone, because a shopper from any country can come there. The apps' rates come last.
     pub fn methods(self, country: Region) -> Vec<Cow<'a, ShippingMethod>> {
         let mut methods: Vec<_> = self.zone(country).into_iter().flat_map(|zone| self.methods_of(zone)).collect();
         if methods.iter().all(|method| !method.terms.pickup) {
@@ -55,6 +88,7 @@ impl<'a> Tariff<'a> {
                 methods.extend(pickups.filter_map(|method| self.converted(zone, method)));
             }
         }
+        methods.extend(self.apps.methods.iter().map(|it| Cow::Borrowed(&it.method)));
         methods
     }
 

@@ -7,7 +7,10 @@ use std::collections::BTreeSet;
 use cart_client::shipping::{ShippingMethod, ShippingTerms};
 use cart_client::taxes::{self, Place};
 use cart_client::{Destination, Rate, Region};
-use events::{AppliedRate, ChosenShipping, Currency, Percent, TaxCategory, TaxRate, TaxRegion};
+use chrono::DateTime;
+use events::{
+    AppliedRate, ChosenShipping, Currency, Money, Percent, ShippingMethodId, TaxCategory, TaxRate, TaxRegion,
+};
 use service::Error;
 use uuid::Uuid;
 
@@ -29,6 +32,37 @@ pub struct Zone {
 }
 
 impl Zone {
+    /// Returns the zone that apps need in a shop without any: it ships everywhere for free, and adds tax.
+    pub fn implicit(currency: Currency) -> Zone {
+        let (id, country_code, shipping) = (Uuid::nil(), Region::Elsewhere, Money::zero(currency));
+        let rate = Rate {
+            shipping,
+            free_from: None,
+            tax_percent: Percent::ZERO,
+            tax_included: false,
+            shipping_tax: None,
+            tax_category: None,
+            exemption_reason: None,
+        };
+        let updated_at = DateTime::UNIX_EPOCH;
+        Zone {
+            id,
+            destination: Destination {
+                country_code,
+                rate,
+                taxed_by_rates: false,
+                zone_id: None,
+                zone_name: None,
+                updated_at,
+            },
+            methods: vec![ShippingMethod {
+                is_default: true,
+                ..plain_method(ShippingMethodId(id), country_code, shipping)
+            }],
+            left_zone_id: None,
+        }
+    }
+
     /// Finds the zone for a country and currency, falling back to the rest-of-world zone.
     pub fn serving(zones: &[Zone], region: Region, currency: Currency) -> Option<&Zone> {
         Zone::serving_in(zones, region, &[currency])
@@ -78,14 +112,38 @@ pub fn with_checked_exemption(rate: Rate) -> Result<Rate, Error> {
     Ok(Rate { tax_category, exemption_reason, ..rate })
 }
 
+/// Returns a method that has only a price.
+pub fn plain_method(id: ShippingMethodId, country_code: Region, price: Money) -> ShippingMethod {
+    let terms = ShippingTerms {
+        name: None,
+        pickup: false,
+        pickup_place: None,
+        description: None,
+        price,
+        free_from: None,
+        min_weight_grams: None,
+        max_weight_grams: None,
+        min_subtotal: None,
+        max_subtotal: None,
+        min_days: None,
+        max_days: None,
+    };
+    ShippingMethod { id, country_code, is_default: false, terms }
+}
+
 /// Converts a method to the input of the pricing function.
-pub fn for_pricing(method: &ShippingMethod, pickup_place: Option<&Place>) -> pricing::ShippingMethod {
+pub fn for_pricing(
+    method: &ShippingMethod,
+    pickup_place: Option<&Place>,
+    app_option_id: Option<String>,
+) -> pricing::ShippingMethod {
     let ShippingTerms { name, pickup, description, min_days, max_days, .. } = &method.terms;
     let days = |days: &Option<i32>| days.and_then(|days| u16::try_from(days).ok());
     let has_details = name.is_some() || *pickup || description.is_some() || min_days.is_some() || max_days.is_some();
     pricing::ShippingMethod {
         details: has_details.then(|| ChosenShipping {
             id: method.id,
+            app_option_id,
             name: name.clone(),
             pickup: *pickup,
             taxed_at: pickup_place

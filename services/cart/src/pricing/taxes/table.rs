@@ -209,8 +209,9 @@ impl TaxTable {
         }
         // Where some places have several taxes, a single one is itemised too, so that reports can add up each tax.
         let is_itemised = found.len() > 1 || self.stacked.contains(&location.country.map(|country| country.code));
+        let component = |rate: &&TaxRate| TaxComponent { name: rate.name.clone(), percent: rate.percent };
         let applied = |rates: &[&TaxRate]| AppliedRate {
-            components: if is_itemised { components(rates) } else { Vec::new() },
+            components: if is_itemised { components(rates.iter().map(component)) } else { Vec::new() },
             ..sum(rates)
         };
         let goods = applied(&found);
@@ -280,10 +281,9 @@ fn sum(rates: &[&TaxRate]) -> AppliedRate {
 }
 
 /// Lists the rates above 0 as separate taxes. Two with the same name and percentage cannot be told apart, and are one.
-fn components(rates: &[&TaxRate]) -> Vec<TaxComponent> {
+pub fn components(rates: impl Iterator<Item = TaxComponent>) -> Vec<TaxComponent> {
     let mut taxes: Vec<TaxComponent> = Vec::new();
-    for rate in rates.iter().filter(|rate| rate.percent != Percent::ZERO) {
-        let mut tax = TaxComponent { name: rate.name.clone(), percent: rate.percent };
+    for mut tax in rates.filter(|rate| rate.percent != Percent::ZERO) {
         while let Some(twin) = taxes.iter().position(|other| *other == tax) {
             taxes.remove(twin);
             tax.percent = Percent::from_millionths(2 * tax.percent.millionths()).unwrap_or(Percent::HUNDRED);

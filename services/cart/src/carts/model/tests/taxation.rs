@@ -50,7 +50,7 @@ impl Sale {
 
     fn tariff(&self) -> Tariff<'_> {
         let Sale { shop, zones, taxes, rates, cart } = self;
-        Tariff { zones, taxes, shop, rates, currency: cart.cart.total.currency() }
+        Tariff { zones, taxes, shop, rates, apps: AppTerms::NONE, currency: cart.cart.total.currency() }
     }
 
     /// Describes the checkout to a country and postal code: its total, its rates, and the country of the tax report.

@@ -2,6 +2,8 @@
 
 use std::collections::HashMap;
 
+use apps::Capability;
+use apps::protocol::Source;
 use cart_client::MAX_QUANTITY;
 use cart_client::order_edits::{EditPrices, EditTerms, EditedVariant, OrderTax, VariantOffer, VariantPrice};
 use cart_client::taxes::Place;
@@ -16,10 +18,14 @@ use service::Error;
 
 use crate::carts::model::{Pricer, Sources, StoredCart};
 use crate::catalogue::{CatalogueProduct, ProductDetails};
+use crate::pricing::apps::tax::{TaxApp, tax_unavailable};
+use crate::pricing::apps::{Pending, Replies, purchase};
 use crate::pricing::discounts::Rule;
 use crate::pricing::discounts::model::Uses;
 use crate::pricing::markets::ListPrices;
-use crate::pricing::shipping::tariff::seller_place;
+use crate::pricing::shipping::tariff::{AppMethod, AppTerms, seller_place};
+use crate::pricing::shipping::zones::plain_method;
+use crate::pricing::taxes::LineRates;
 
 /// An edit, with the data that its prices depend on.
 pub struct EditPricer<'a> {
@@ -34,10 +40,30 @@ pub struct EditPricer<'a> {
     pub at_checkout: Vec<RegularPrice>,
     /// Today's terms of the order's discounts.
     pub stored_discounts: Vec<Rule>,
+    /// The result of [`EditPricer::rates_of_app`].
+    pub app_rates: HashMap<ProductId, LineRates>,
     pub now: DateTime<Utc>,
 }
 
 impl EditPricer<'_> {
+    /// Returns the tax app's rate for each variant's last line. Errors: 409 `tax_unavailable`; [`Pending`].
+    pub fn rates_of_app(&self, replies: &Replies) -> Result<HashMap<ProductId, LineRates>, Error> {
+        let Sources { shop, rules, .. } = self.sources;
+        let Some((app, tax)) = rules.apps_with(Capability::Tax).next().zip(self.terms.tax.as_ref()) else {
+            return Ok(HashMap::new());
+        };
+        let versions = self.terms.versions.as_ref().ok_or_else(tax_unavailable)?;
+        let app = TaxApp { app, replies, tariff: rules.tariff(shop, &self.prices.rates, self.prices.found.currency) };
+        let details = self.products.iter().map(|(id, (_, details))| (*id, details.clone())).collect();
+        let place = self.place(tax);
+        let rates = Pending::join(versions.iter().map(|order| {
+            let purchase = purchase::of_order(Source::Edit, order, &details, shop)?;
+            app.rates(&purchase, &order.shipping, &place, tax.pickup.then_some(&place))
+        }))?;
+        let lines = versions.iter().flat_map(|order| &order.lines).zip(rates.into_iter().flatten());
+        Ok(lines.filter_map(|(line, rates)| line.product_id.zip(rates)).collect())
+    }
+
     /// Prices all variants. Without a zone it leaves out the tax, because a swap can keep the order's.
     pub fn price(&self) -> Result<EditPrices, Error> {
         let choices = self.discount_choices()?;
@@ -178,8 +204,13 @@ impl EditPricer<'_> {
             consultation_number: None,
         });
         let (pricer, place) = (Pricer::new(&cart, self.sources, &[]), self.place(tax));
-        let mut priced = match pricer.price(&place, tax.shipping_method_id) {
-            Err(error) if error.code == "shipping_method_unavailable" => pricer.price(&place, None)?,
+        // An app's rate is not stored. Without a stand-in the zone's default would apply, which may be a pickup.
+        let shipped = tax.shipping_method_id.filter(|_| !tax.pickup);
+        let stand_in = |id| AppMethod { method: plain_method(id, place.country_code, price), option_id: String::new() };
+        let rates = Vec::from_iter(self.app_rates.get(&id).map(|rates| (id, rates.clone())));
+        let apps = AppTerms { methods: Vec::from_iter(shipped.map(stand_in)), rates };
+        let mut priced = match pricer.price(&apps, &place, tax.shipping_method_id) {
+            Err(error) if error.code == "shipping_method_unavailable" => pricer.price(&apps, &place, None)?,
             priced => priced?,
         };
         priced.breakdown.lines.pop().ok_or_else(|| Error::internal("a priced cart has lost its line"))

@@ -17,6 +17,7 @@ use uuid::Uuid;
 use crate::carts::model::{Pricer, Sources, StoredCart};
 use crate::catalogue::{CatalogueProduct, ProductDetails};
 use crate::pricing::discounts::skipped_error;
+use crate::pricing::shipping::tariff::AppTerms;
 
 type Product = (CatalogueProduct, ProductDetails);
 
@@ -70,7 +71,11 @@ pub fn price(
     let is_overridden =
         |it: &Discount| cart.shipping_price.is_some() && it.target == DiscountTarget::Shipping && it.code.is_none();
     let offered = &Vec::from_iter(offered.iter().copied().filter(|it| !is_overridden(it)));
-    let as_cart = Pricer::new(&consumer, sources, offered).price(&place, shipping_method_id)?;
+    let pricer = Pricer::new(&consumer, sources, offered);
+    let as_cart = match offered.is_empty() {
+        true => pricer.goods()?,
+        false => pricer.price(&pricer.app_shipping_for(&place, shipping_method_id)?, &place, shipping_method_id)?,
+    };
     let mut granted = granted(offered, &as_cart)?;
     granted.extend(terms.discount.map(|entered| manual(entered, cart, as_cart.breakdown.subtotal)).transpose()?);
     let discounts = Vec::from_iter(&granted);
@@ -88,10 +93,12 @@ pub fn price(
         line.by_staff = Some(item.product_id.map_or(StaffLine::Custom, |_| StaffLine::Product));
         line.sku.take_if(|sku| sku.is_empty());
     }
+    let is_completion = sources.inquiry.is_some_and(|inquiry| inquiry.saved.is_some());
+    let apps = if is_completion { AppTerms::default() } else { pricer.app_shipping(&place)? };
     Ok(PricedOrder {
         rates: sources.prices.map(|prices| prices.rates.clone()).unwrap_or_default(),
         group_ids: snapshot.lines.iter().map(|line| cart.details.get(&line.product_id)?.group_id).collect(),
-        shipping_methods: pricer.tariff().methods(place.country_code).into_iter().map(Cow::into_owned).collect(),
+        shipping_methods: pricer.tariff(&apps).methods(place.country_code).into_iter().map(Cow::into_owned).collect(),
         breakdown: pricing::breakdown_of(&snapshot).map_err(Error::internal)?,
         consumer_amounts,
         snapshot,

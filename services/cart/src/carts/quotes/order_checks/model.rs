@@ -1,0 +1,61 @@
+//! The apps' checks of an order and of its new address. No I/O.
+
+use apps::Capability;
+use apps::protocol::Purchase;
+use cart_client::SendTo;
+use cart_client::order_checks::{OrderCheck, order_tax_fixed};
+use service::Error;
+
+use crate::pricing::apps::tax::TaxApp;
+use crate::pricing::apps::{Pending, Replies, app_methods, check_rules, purchase};
+use crate::pricing::rules::Rules;
+use crate::pricing::shipping::tariff::Tariff;
+use crate::pricing::taxes::LineRates;
+
+/// A check, with the data that it depends on.
+pub struct Checker<'a> {
+    pub check: &'a OrderCheck,
+    pub purchase: Purchase,
+    pub rules: &'a Rules,
+    pub tariff: Tariff<'a>,
+}
+
+impl Checker<'_> {
+    /// Runs all checks, in one round of calls.
+    pub fn run(&self, replies: &Replies) -> Result<(), Error> {
+        let rules = check_rules(self.rules, replies, self.purchase.clone(), &self.check.order);
+        Pending::join([rules, self.check_tax(replies), self.check_shipping(replies)]).map(drop)
+    }
+
+    fn check_tax(&self, replies: &Replies) -> Result<(), Error> {
+        let OrderCheck { order, same_tax_as, .. } = self.check;
+        let Some((from, app)) = same_tax_as.as_ref().zip(self.rules.apps_with(Capability::Tax).next()) else {
+            return Ok(());
+        };
+        let app = TaxApp { app, replies, tariff: self.tariff };
+        let percents = |(goods, shipping): LineRates| (goods.percent, shipping.unwrap_or(goods).percent);
+        let taxes = Pending::join([from, &order.shipping_address].map(|to| {
+            let rates = app.rates(&self.sent_to(to)?, &order.shipping, &to.place()?, None)?;
+            Ok(Vec::from_iter(rates.into_iter().flatten().map(percents)))
+        }))?;
+        if taxes[0] == taxes[1] { Ok(()) } else { Err(order_tax_fixed()) }
+    }
+
+    fn check_shipping(&self, replies: &Replies) -> Result<(), Error> {
+        let OrderCheck { order, same_shipping_as: Some(from), .. } = self.check else { return Ok(()) };
+        let prices = Pending::join([from, &order.shipping_address].map(|to| {
+            let offered = app_methods(self.rules, replies, self.sent_to(to)?, to.country_code)?;
+            Ok(offered.iter().find(|it| Some(it.method.id) == from.shipping_method_id).map(|it| it.method.terms.price))
+        }))?;
+        if prices[1].is_some_and(|new| new.minor() <= prices[0].unwrap_or(order.shipping.price).minor()) {
+            return Ok(());
+        }
+        let message =
+            "the order's shipping method is not available at this price for the new address; contact the shop";
+        Err(Error::conflict("shipping_method_unavailable", message))
+    }
+
+    fn sent_to(&self, to: &SendTo) -> Result<Purchase, Error> {
+        Ok(Purchase { shipping_address: purchase::address(to)?, ..self.purchase.clone() })
+    }
+}

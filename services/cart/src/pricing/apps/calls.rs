@@ -1,0 +1,100 @@
+//! Makes the calls that a price waits for, and caches the replies for quotes.
+
+use std::future::Future;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use apps::Apps;
+use cart_client::order_checks::is_from_app;
+use database::BoxFuture;
+use events::CartId;
+use futures_util::future::join_all;
+use moka::future::Cache;
+use service::Error;
+use uuid::Uuid;
+
+use super::replies::{Call, Pending, Replies, Reply};
+
+/// How long a quote may reuse a reply.
+const CACHED_FOR: Duration = Duration::from_secs(30);
+/// A checkout needs three rounds: rates, tax and rules. Changed prices or a changed cart need more.
+const MAX_ROUNDS: usize = 8;
+/// A round that starts later could outlast the 12 seconds for which other services wait.
+const LAST_ROUND_AFTER: Duration = Duration::from_secs(8);
+
+/// The cart service's calls to apps. Never use it in a transaction or while holding a connection.
+pub struct AppCalls {
+    apps: Arc<Apps>,
+    quoted: Cache<Uuid, Reply>,
+    /// The carts whose checkout has seen newer replies than the cache may have.
+    checked_out: moka::sync::Cache<CartId, ()>,
+}
+
+impl AppCalls {
+    pub fn new(apps: Arc<Apps>) -> AppCalls {
+        AppCalls {
+            apps,
+            quoted: Cache::builder().max_capacity(2000).time_to_live(CACHED_FOR).build(),
+            checked_out: moka::sync::Cache::builder().max_capacity(10_000).time_to_live(CACHED_FOR).build(),
+        }
+    }
+
+    /// Repeats `attempt` until it has all its replies. They are fresh, unless this is the quote of the cart `quoted`.
+    ///
+    /// Errors: those of `attempt`; 409 `cart_changed` if its requests keep changing.
+    pub async fn resolve<T, F>(&self, quoted: Option<CartId>, attempt: impl Fn(Replies) -> F) -> Result<T, Error>
+    where
+        F: Future<Output = Result<T, Error>>,
+    {
+        let (mut replies, mut rounds, mut first_call) = (Replies::default(), 0, None);
+        loop {
+            let error = match attempt(replies.clone()).await {
+                Err(error) => error,
+                done => return done,
+            };
+            let Some(pending) = Pending::of(&error) else {
+                let inner = std::error::Error::source(&error).and_then(|source| source.downcast_ref::<Unstored>());
+                return Err(inner.map_or(&error, |refusal| &refusal.0).clone());
+            };
+            if rounds == MAX_ROUNDS || first_call.get_or_insert_with(Instant::now).elapsed() > LAST_ROUND_AFTER {
+                return Err(Error::conflict(
+                    "cart_changed",
+                    "the cart changed while it was priced; review it and try again",
+                ));
+            }
+            rounds += 1;
+            let calls = Vec::from_iter(pending.0.iter().map(|(key, call)| self.call(quoted, *key, call)));
+            replies.0.extend(join_all(calls).await);
+        }
+    }
+
+    /// Makes a cart's next quotes ask afresh, if its checkout got any replies.
+    pub fn note_checkout(&self, cart: CartId, replies: &Replies) {
+        if !replies.0.is_empty() {
+            self.checked_out.insert(cart, ());
+        }
+    }
+
+    /// [`Apps::call`] logs the reason for a failure.
+    fn call(&self, quoted: Option<CartId>, key: Uuid, call: &Call) -> BoxFuture<'_, (Uuid, Option<Reply>)> {
+        let call = call(Arc::clone(&self.apps));
+        Box::pin(async move {
+            if quoted.is_some_and(|cart| !self.checked_out.contains_key(&cart)) {
+                return (key, self.quoted.try_get_with(key, call).await.ok());
+            }
+            self.quoted.invalidate(&key).await;
+            (key, call.await.ok())
+        })
+    }
+}
+
+/// The cause of a 503 error that stands for a refusal.
+#[derive(Debug, thiserror::Error)]
+#[error("a refusal that depends on an app")]
+struct Unstored(Error);
+
+/// Hides a refusal that depends on an app from the idempotency records. [`AppCalls::resolve`] restores it.
+pub fn unstored(error: Error, replies: &Replies) -> Error {
+    let is_lost_rate = error.code == "shipping_method_unavailable" && !replies.0.is_empty();
+    if is_lost_rate || is_from_app(&error) { Error::unavailable(Unstored(error)) } else { error }
+}

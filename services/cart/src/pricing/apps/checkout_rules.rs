@@ -1,0 +1,40 @@
+//! The apps' checkout rules. No I/O.
+
+use apps::Capability;
+use apps::protocol::{Purchase, ValidateCheckout};
+use cart_client::order_checks::OrderSummary;
+use service::Error;
+
+use super::{Pending, Replies, purchase};
+use crate::pricing::rules::Rules;
+
+/// Checks that every app allows an order, of which `purchase` is the description.
+///
+/// Errors: 409 `checkout_refused` with the apps' messages; 409 `checkout_rules_unavailable`; [`Pending`].
+pub fn check_rules(
+    rules: &Rules,
+    replies: &Replies,
+    mut purchase: Purchase,
+    order: &OrderSummary,
+) -> Result<(), Error> {
+    purchase.billing_address = order.billing_address.as_ref().map(purchase::address).transpose()?;
+    if let Some(customer) = &mut purchase.customer {
+        customer.vat_id.clone_from(&order.vat_id);
+    }
+    let shipping = purchase::shipping(&purchase, &order.shipping);
+    let request =
+        ValidateCheckout { purchase, shipping, payment_method: order.payment_method.clone(), total: order.total };
+    let apps = || rules.apps_with(Capability::CheckoutRules);
+    let replies = Pending::join(apps().map(|app| replies.to(app, &request)))?;
+    let messages = Vec::from_iter(replies.iter().flatten().flat_map(|it| &it.errors).map(|it| it.message.as_str()));
+    if !messages.is_empty() {
+        return Err(Error::conflict("checkout_refused", messages.join("\n")));
+    }
+    if apps().zip(replies).any(|(app, reply)| reply.is_none() && !app.allow_on_failure) {
+        return Err(Error::conflict(
+            "checkout_rules_unavailable",
+            "the order cannot be checked now; try again in a moment",
+        ));
+    }
+    Ok(())
+}
