@@ -1,6 +1,7 @@
 //! Changes to a placed order: shipping, refunds, returns and edits.
 
 pub(crate) mod addresses;
+pub mod apps;
 pub mod delivery_reports;
 pub mod edits;
 pub mod fulfillments;

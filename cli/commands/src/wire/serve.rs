@@ -448,6 +448,11 @@ impl<'a> Process<'a> {
                     cart.clone(),
                     Some(payments.clone()),
                     Some(gift_cards),
+                    Some(orders::after_sale::apps::Apps {
+                        cart: cart.clone(),
+                        users: users.clone(),
+                        keys: keys.clone(),
+                    }),
                     config,
                 );
                 self.tasks

@@ -3,6 +3,8 @@
 mod model;
 pub mod repository;
 
+use cart_client::SendTo;
+use cart_client::order_checks::{OrderCheck, OrderSource, order_tax_fixed};
 use cart_client::taxes::TaxComparison;
 use database::Transaction;
 use database::audit::Action;
@@ -10,6 +12,8 @@ use events::{Address, OrderId};
 use orders_client::Order;
 use service::{Caller, Error, Permission};
 
+use super::apps;
+use super::sale::Sale;
 use crate::record::model::{is_owner, own_or};
 use crate::record::updates::{publish_update, record_audit_entry};
 use crate::{Orders, checkout, record};
@@ -35,10 +39,7 @@ pub async fn correct(
         model::check_country(&saga.snapshot, address)?;
     }
     if !taxes.same {
-        return Err(Error::conflict(
-            "order_tax_fixed",
-            "the new address has other tax rates than those paid; cancel this order and place a new one",
-        ));
+        return Err(order_tax_fixed());
     }
     // The checkout may have derived the region, which the tax report must not lose.
     let has_region = order.shipping_address.as_ref().is_some_and(|it| it.region_code.is_some());
@@ -86,4 +87,39 @@ pub async fn compare_taxes(
         Err(error) if error.is_not_found() => Ok(TaxComparison { same: true }),
         result => result,
     }
+}
+
+/// Checks that the apps allow new addresses and tax them alike. Only staff may raise the cost of an app's shipping rate.
+/// Call it outside the transaction, which reports all other refusals.
+pub async fn check_with_apps(
+    orders: &Orders,
+    caller: &Caller,
+    id: OrderId,
+    to: &Address,
+    billing: Option<&Address>,
+) -> Result<(), Error> {
+    let active = orders.active_apps().await?;
+    if !(active.checkout_rules || active.tax || active.shipping_rates) {
+        return Ok(());
+    }
+    let db = orders.database.read().await?;
+    let Some(checkout) = repository::snapshot(&db, id).await? else { return Ok(()) };
+    let sale = Sale::read(&db, id).await?;
+    drop(db);
+    own_or(caller, sale.order.user_id, Permission::OrdersWrite)?;
+    let is_moved = checkout.shipping_address != *to;
+    let is_changed = is_moved || billing.is_some_and(|new| checkout.billing_address.as_ref() != Some(new));
+    if !is_changed || model::check_redirectable(sale.order.status).and(model::check_country(&checkout, to)).is_err() {
+        return Ok(());
+    }
+    let mut order = apps::summary(&sale, &checkout, orders.email_for_apps(sale.order.user_id).await?.as_deref())?;
+    let from = std::mem::replace(&mut order.shipping_address, SendTo::address(to));
+    order.billing_address = billing.map(SendTo::address).or(order.billing_address);
+    let is_taxed_by_address = checkout.charges.is_some() && checkout.pickup_region().is_none();
+    let source = if caller.can(Permission::OrdersWrite) { OrderSource::Edit } else { OrderSource::Customer };
+    let keeps_rate = is_moved && active.shipping_rates && source == OrderSource::Customer;
+    let rate = sale.order.shipping_method.as_ref().filter(|method| keeps_rate && method.app_option_id.is_some());
+    let same_shipping_as = rate.map(|method| SendTo { shipping_method_id: Some(method.id), ..from.clone() });
+    let same_tax_as = (is_moved && is_taxed_by_address).then_some(from);
+    orders.check_with_apps(OrderCheck { source, order, same_tax_as, same_shipping_as }).await
 }

@@ -9,7 +9,8 @@ mod terms;
 
 use std::sync::Arc;
 
-use cart_client::order_edits::{EditPrices, EditPricesApi};
+use cart_client::order_checks::{OrderCheck, OrderSource, is_from_app};
+use cart_client::order_edits::{EditPrices, EditPricesApi, EditTerms};
 use database::audit::Action;
 use database::{Connection, Transaction};
 use events::{Market, OrderEditId, OrderId};
@@ -23,7 +24,7 @@ use service::{Caller, Error, Permission, TokenKeys, async_methods};
 pub use stock::release_abandoned;
 
 use super::sale::{PaymentView, Removal, Sale};
-use super::{addresses, fulfillments, returns};
+use super::{addresses, apps, fulfillments, returns};
 use crate::record;
 use crate::record::invoice_queue::{self, Reason};
 use crate::record::updates::record_audit_entry;
@@ -51,7 +52,7 @@ impl OrderEditsApi for Edits {
 
     async fn preview_edit(&self, caller: &Caller, id: OrderId, input: EditOrder) -> Result<OrderEditPreview, Error> {
         model::check(&input)?;
-        let (_, preview) = Box::pin(self.plan(caller, id, OrderEditId::new(), input)).await?;
+        let (_, preview, _) = Box::pin(self.plan(caller, id, OrderEditId::new(), input)).await?;
         Ok(preview)
     }
 
@@ -65,9 +66,9 @@ impl OrderEditsApi for Edits {
             return response;
         }
         let edit_id = OrderEditId::new();
-        let plan = match Box::pin(self.plan(caller, id, edit_id, input)).await {
-            Ok((plan, _)) => self.take_stock(&plan).await.map(|()| plan),
-            Err(error) => Err(error),
+        let plan = match Box::pin(self.prepare(caller, id, edit_id, input)).await {
+            Err(error) if is_from_app(&error) => return Err(error),
+            plan => plan,
         };
         let (caller, config) = (caller.clone(), self.orders.config.clone());
         // A refusal goes through the transaction too, so that all requests with one key get the same response.
@@ -94,14 +95,29 @@ impl Edits {
         Arc::new(Edits { orders, pricing, stock, payments, keys })
     }
 
-    /// Asks the other services, and tries the edit in memory.
+    /// Plans an edit, runs the apps' rules on it, and takes its stock.
+    async fn prepare(
+        &self,
+        caller: &Caller,
+        order_id: OrderId,
+        id: OrderEditId,
+        input: EditOrder,
+    ) -> Result<Plan, Error> {
+        let (plan, _, check) = Box::pin(self.plan(caller, order_id, id, input)).await?;
+        if let Some(check) = check {
+            self.orders.check_with_apps(check).await?;
+        }
+        self.take_stock(&plan).await.map(|()| plan)
+    }
+
+    /// Asks the other services, and tries the edit in memory. Also returns the check that the apps' rules need.
     async fn plan(
         &self,
         caller: &Caller,
         order_id: OrderId,
         id: OrderEditId,
         input: EditOrder,
-    ) -> Result<(Plan, OrderEditPreview), Error> {
+    ) -> Result<(Plan, OrderEditPreview, Option<OrderCheck>), Error> {
         let (admin, service) = (caller.authenticated()?.user_id, Caller::of_service(SERVICE, &self.keys)?);
         let view = PaymentView::for_refund(&self.orders, &*self.payments, &service, order_id).await?;
         let db = self.orders.database.read().await?;
@@ -111,20 +127,35 @@ impl Edits {
         let stored = repository::stored(&db, &sale).await?;
         let checkout = addresses::repository::snapshot(&db, order_id).await?.ok_or_else(record::model::not_found)?;
         drop(db);
-        let prices = if input.add.is_empty() {
-            EditPrices::default()
-        } else {
-            sale.require_room(input.add.len())?;
-            let terms = terms::of(&sale, &checkout, &stored.details, &input.add, &credit)?;
+        let active = self.orders.active_apps().await?;
+        let email = match active.tax || active.checkout_rules {
+            true => self.orders.email_for_apps(sale.order.user_id).await?,
+            false => None,
+        };
+        let summary = |sale: &Sale| apps::summary(sale, &checkout, email.as_deref());
+        let (units, prices) = (model::added_units(&sale.order, &input.add), EditPrices::default());
+        let mut plan = Plan { id, order_id, admin, input, view, prices, taxed_by_app: active.tax, units };
+        if !plan.input.add.is_empty() {
+            sale.require_room(plan.input.add.len())?;
+            let mut terms = terms::of(&sale, &checkout, &stored.details, &plan.input.add, &credit)?;
             let mut in_language = service.in_market(Market::default(), sale.language);
             in_language.correlation_id = caller.correlation_id;
-            self.pricing.edit_prices(&in_language, terms).await?
-        };
-        let units = model::added_units(&sale.order, &input.add);
-        let plan = Plan { id, order_id, admin, input, view, prices, units };
+            if active.tax {
+                // The app's rates can depend on the prices of the added lines, so those are found first.
+                let estimate = EditTerms { versions: Some(Vec::new()), ..terms.clone() };
+                plan.prices = self.pricing.edit_prices(&in_language, estimate).await?;
+                let (mut edited, addition) = (sale.clone(), plan.addition(&sale.order, &stored, &credit)?);
+                edited.edit(id, addition.as_ref(), &removal, plan.refund_options())?;
+                let before = (!credit.is_empty()).then_some(&sale);
+                terms.versions = Some(before.into_iter().chain([&edited]).map(summary).collect::<Result<_, _>>()?);
+            }
+            plan.prices = self.pricing.edit_prices(&in_language, terms).await?;
+        }
         let addition = plan.addition(&sale.order, &stored, &credit)?;
         let preview = plan.apply(&mut sale, addition.as_ref(), &removal)?;
-        Ok((plan, preview))
+        let order = active.checkout_rules.then(|| summary(&sale)).transpose()?;
+        let check = |order| OrderCheck { source: OrderSource::Edit, order, same_tax_as: None, same_shipping_as: None };
+        Ok((plan, preview, order.map(check)))
     }
 }
 

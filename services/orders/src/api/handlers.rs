@@ -164,6 +164,7 @@ impl OrdersApi for Orders {
         let operation = Operation::new(OrdersClient::CORRECT_ADDRESS, caller, None, &(id, &input))?;
         let (caller, address) = (caller.clone(), input.shipping_address.tidy());
         let billing = input.billing_address.map(Address::tidy);
+        Box::pin(addresses::check_with_apps(self, &caller, id, &address, billing.as_ref())).await?;
         let taxes = addresses::compare_taxes(self, &caller, id, &address).await?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move { addresses::correct(tx, &caller, id, &address, billing.as_ref(), taxes).await })

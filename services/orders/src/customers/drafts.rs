@@ -7,6 +7,7 @@ pub(crate) mod repository;
 
 use std::sync::Arc;
 
+use cart_client::order_checks::{OrderCheck, OrderSource, OrderSummary};
 use cart_client::staff_orders::{PriceDraft, PricedOrder, StaffOrdersApi};
 use database::audit::{self, Action, Operator, Outcome, Subject};
 use database::{Database, Transaction};
@@ -152,7 +153,7 @@ impl Drafts {
 
     async fn price(&self, caller: &Caller, buyer: Buyer, content: &DraftContent) -> Result<PricedOrder, Error> {
         let (caller, user_id) = (caller.with_idempotency_key(None), buyer.user());
-        let request = PriceDraft { user_id, email: content.email.clone(), terms: content.terms.clone() };
+        let request = PriceDraft { user_id, email: content.email.clone(), terms: content.terms.clone(), saved: None };
         match self.pricing.price_draft(&caller, request).await.found()? {
             Some(priced) => Ok(priced),
             // A cart service of the previous release lacks the route.
@@ -171,7 +172,11 @@ impl Drafts {
         let language = Some(shop.language(draft.content.language));
         let caller = Caller { language, ..caller.with_idempotency_key(None) };
         let buyer = Box::pin(self.customers.buyer(draft.id, &mut draft.content)).await?;
-        let current = self.pricing.price_order(&caller, buyer.user(), model::agreed_terms(&draft)?).await?;
+        let apps = self.orders.active_apps().await?;
+        let current = match apps.tax || apps.shipping_rates {
+            true => self.pricing.price_draft(&caller, model::as_saved(&draft, buyer.user())?).await?,
+            false => self.pricing.price_order(&caller, buyer.user(), model::agreed_terms(&draft)?).await?,
+        };
         let rates = current.rates.clone();
         let checkout = model::at_saved_price(&draft.priced, current, input.expected_total)?;
         // Otherwise a paid draft would create gift cards without the permission for that.
@@ -197,6 +202,11 @@ impl Drafts {
         let modes = self.orders.gift_card_modes(&checkout.gift_cards).await?;
         if let Some(conflict) = self.orders.mode_conflict(&caller, &checkout.payment_method, &modes).await {
             return Err(conflict);
+        }
+        if apps.checkout_rules {
+            let order = OrderSummary::of(&checkout, &draft.priced.breakdown, &draft.content.email)?;
+            let check = OrderCheck { source: OrderSource::Draft, order, same_tax_as: None, same_shipping_as: None };
+            self.orders.check_with_apps(check).await?;
         }
         let order_id = Box::pin(self.redeem(&draft, &checkout)).await?;
         Ok(CartCheckoutInitiated { order_id, ..checkout })

@@ -62,6 +62,7 @@ pub fn discounted_at(shop: &Shop, percent_off: &str, shipping: &str, [goods, boo
         name: Some("Express".to_owned()),
         pickup: false,
         taxed_at: None,
+        app_option_id: None,
         description: None,
         min_days: Some(1),
         max_days: Some(2),

@@ -181,6 +181,7 @@ impl Shop {
             cart,
             Some(payments),
             None,
+            None,
             self.config.clone(),
         )
     }

@@ -1,12 +1,14 @@
 //! The prices of swapped and added units.
 
+mod with_app;
+
 use serde_json::{Value, json};
 use service::Role;
 use uuid::Uuid;
 
 use super::{SOON, add, buy, change, create_group, create_list, get, text};
 use crate::support::drafts::eur;
-use crate::support::{Client, Shop, Transport, oracle};
+use crate::support::{Client, Shop, oracle};
 
 struct Desk {
     admin: Client,
@@ -15,7 +17,7 @@ struct Desk {
 
 #[tokio::test]
 async fn edits_are_priced_in_the_context_of_their_order() {
-    let shop = Shop::in_one_process(Transport::Postgres).await;
+    let shop = Shop::with_settings(&[("WEBHOOKS_ALLOW_PRIVATE", "true")], None).await;
     let desk = Desk { admin: shop.client().signed_in(Role::Admin), shopper: shop.client().signed_in(Role::User) };
     for (country, included) in [("DE", true), ("AT", false)] {
         let zone = json!({"countryCode": country, "shipping": eur("0"), "taxPercent": "19", "taxIncluded": included});
@@ -29,6 +31,7 @@ async fn edits_are_priced_in_the_context_of_their_order() {
     engravings_follow_their_units(&desk).await;
     a_later_sale_leaves_a_swap_even_and_tiers_count_the_order(&desk).await;
     the_percentage_of_a_deleted_list_reduces_each_difference(&desk).await;
+    Box::pin(with_app::cases(&desk)).await;
     oracle::holds(&shop, 0, SOON).await;
 }
 

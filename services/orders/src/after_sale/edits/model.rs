@@ -26,6 +26,8 @@ pub struct Plan {
     pub input: EditOrder,
     pub view: PaymentView,
     pub prices: EditPrices,
+    /// Whether the tax rates in `prices` are an app's.
+    pub taxed_by_app: bool,
     /// The stock to take.
     pub units: Vec<AddedUnits>,
 }
@@ -72,7 +74,7 @@ pub fn credit(sale: &mut Sale, view: &PaymentView, removal: &Removal, admin: Use
 impl Plan {
     /// Prices the added units, if there are any.
     pub fn addition(&self, order: &Order, stored: &Stored, credit: &[RefundPart]) -> Result<Option<Addition>, Error> {
-        let pricing = Pricing { order, stored, prices: &self.prices };
+        let pricing = Pricing { order, stored, prices: &self.prices, taxed_by_app: self.taxed_by_app };
         (!self.input.add.is_empty()).then(|| pricing.addition(&self.input.add, credit)).transpose()
     }
 
@@ -86,6 +88,13 @@ impl Plan {
         (!set.is_empty()).then(|| format!("Prices set by staff: {}", set.join(", ")))
     }
 
+    /// Returns the options of the refund for the removed units.
+    pub fn refund_options(&self) -> RefundOptions {
+        let EditOrder { return_id, destination, record_later, .. } = self.input;
+        let reason = Some(if return_id.is_some() { "Exchange" } else { "Order edit" }.to_owned());
+        RefundOptions { reason, return_id, destination, record_later, ..RefundOptions::by(self.admin) }
+    }
+
     /// Edits a sale in memory.
     pub fn apply(
         &self,
@@ -93,16 +102,13 @@ impl Plan {
         addition: Option<&Addition>,
         removal: &Removal,
     ) -> Result<OrderEditPreview, Error> {
-        let EditOrder { return_id, destination, record_later, expected_difference, .. } = self.input;
         let before = sale.order.total;
         let (earlier, zero) = (sale.lines.len(), Money::zero(sale.order.total.currency()));
-        let reason = Some(if return_id.is_some() { "Exchange" } else { "Order edit" }.to_owned());
-        let options = RefundOptions { reason, return_id, destination, record_later, ..RefundOptions::by(self.admin) };
-        let refund = sale.edit(self.id, addition, removal, options)?;
+        let refund = sale.edit(self.id, addition, removal, self.refund_options())?;
 
         let added = sale.order.total.minus(before).map_err(Error::internal)?;
         let difference = added.minus(refund.as_ref().map_or(zero, |refund| refund.amount)).map_err(Error::internal)?;
-        if expected_difference.is_some_and(|expected| expected != difference) {
+        if self.input.expected_difference.is_some_and(|expected| expected != difference) {
             let message = format!("the difference is now {difference}; check it and try again");
             return Err(Error::conflict("edit_amount_changed", message));
         }

@@ -27,6 +27,8 @@ pub struct Pricing<'a> {
     pub order: &'a Order,
     pub stored: &'a Stored,
     pub prices: &'a EditPrices,
+    /// An app can tax two variants of one class differently.
+    pub taxed_by_app: bool,
 }
 
 /// The units of one entry of `add` that replace one line, or none.
@@ -161,8 +163,9 @@ impl Pricing<'_> {
         let paid = old.credit.gross.minor() - if included { 0 } else { credited_tax };
         old.pass_on(self.order, paid, step, added)?;
         let (amount, price) = (amount(added), &mut added.price);
-        let is_alike =
-            price.tax_class == old.variant.tax_class && price.needs_no_shipping != old.item.requires_shipping;
+        let is_alike = price.tax_class == old.variant.tax_class
+            && price.needs_no_shipping != old.item.requires_shipping
+            && (!self.taxed_by_app || price.rate == old.variant.rate);
         if !is_alike && price.rate != old.item.tax_rate {
             return Ok(None);
         }

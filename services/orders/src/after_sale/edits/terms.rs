@@ -43,6 +43,7 @@ pub fn of(
         placed_at: Some(order.created_at),
         tax: is_taxed.then(|| tax(order, details)).transpose()?,
         variants: variants.into_values().collect(),
+        versions: None,
     })
 }
 

@@ -5,7 +5,6 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use cart_client::SendTo;
-use cart_client::taxes::Place;
 use events::payment_method::{HOSTED, names_provider};
 use events::{Currency, GiftCardUse, Money};
 use moka::future::Cache;
@@ -139,12 +138,10 @@ impl Orders {
             return Ok(());
         }
         // Without a quote the checkout itself fails, with a more specific error.
-        let Some(Place { country_code, region_code, postal_code, city }) =
-            Place::of(&input.shipping_address.clone().tidy())
-        else {
+        if service::validate(&input.shipping_address).is_err() {
             return Ok(());
-        };
-        let to = SendTo { country_code, region_code, postal_code, city, shipping_method_id: input.shipping_method_id };
+        }
+        let to = SendTo { shipping_method_id: input.shipping_method_id, ..SendTo::address(&input.shipping_address) };
         let quotes = self.cart.quotes(caller, &to, &[input.cart_id]).await?;
         let covered: i64 = gift_cards.iter().map(|card| card.amount.minor()).sum();
         let mut totals = quotes.into_iter().filter_map(|cart| cart.quote).map(|quote| quote.total);

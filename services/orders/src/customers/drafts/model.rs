@@ -1,9 +1,9 @@
 //! Rules for draft orders. No I/O.
 
 use cart_client::payment_terms::with_payment_terms;
-use cart_client::staff_orders::{ManualDiscount, OrderTerms, PricedOrder};
+use cart_client::staff_orders::{ManualDiscount, OrderTerms, PriceDraft, PricedOrder, SavedDiscounts};
 use events::payment_method::{BANK_TRANSFER, CASH_ON_DELIVERY, GIFT_CARD, NONE, PAID, PAY_AT_PICKUP, has_page};
-use events::{CartCheckoutInitiated, ExchangeRates, Money, OrderStatus, PriceBreakdown, PricedLine};
+use events::{CartCheckoutInitiated, ExchangeRates, Money, OrderStatus, PriceBreakdown, PricedLine, UserId};
 use orders_client::drafts::DraftOrder;
 use service::{Error, email_address};
 use shop_settings::Shop;
@@ -47,6 +47,19 @@ pub fn agreed_terms(draft: &DraftOrder) -> Result<OrderTerms, Error> {
         item.unit_price = Some(line.unit_price);
     }
     Ok(terms)
+}
+
+/// Returns the request for the price of a draft's [`agreed_terms`], in which apps see its customer and its own discounts.
+pub fn as_saved(draft: &DraftOrder, user_id: Option<UserId>) -> Result<PriceDraft, Error> {
+    let PricedOrder { breakdown, snapshot, .. } = &draft.priced;
+    // Apps see a consumer's amounts, which the breakdown lacks once included tax is removed.
+    let lines = breakdown.lines.iter().filter(|_| snapshot.vat.gross_prices.is_empty());
+    let saved = SavedDiscounts {
+        codes: breakdown.discounts.iter().filter_map(|discount| discount.code.clone()).collect(),
+        lines: lines.map(|line| line.discount).collect(),
+    };
+    let terms = OrderTerms { without_automatic_discounts: true, ..agreed_terms(draft)? };
+    Ok(PriceDraft { user_id, email: draft.content.email.clone(), terms, saved: Some(saved) })
 }
 
 /// Gives the `current` price of a draft's [`agreed_terms`] the saved discounts, struck-out prices and pricing context.

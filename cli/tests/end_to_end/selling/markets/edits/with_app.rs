@@ -1,0 +1,104 @@
+//! Edits, address corrections and drafts with an app whose replies depend on prices, addresses and codes.
+
+use axum::routing::post;
+use axum::{Json, Router};
+use serde_json::{Value, json};
+use tokio::net::TcpListener;
+
+use super::{Desk, SOON, text, units};
+use crate::support::Client;
+use crate::support::drafts::{draft_input, eur};
+
+/// Taxes a unit with 10 %, from 100.00 with 20 %, and nothing at the postal code 6691. Ships for 5.00, to 9900 for 9.00,
+/// and with a code for 1.00. Refuses a PO box and more than 3 units.
+async fn app(Json(request): Json<Value>) -> Json<Value> {
+    let (data, to) = (&request["data"], &request["data"]["shippingAddress"]);
+    let lines = data["lines"].as_array().expect("lines").iter();
+    let tax = |line: &Value| {
+        let percent = match text(&line["unitPrice"]["amount"]).len() {
+            _ if to["postalCode"] == "6691" => "0",
+            ..6 => "10",
+            _ => "20",
+        };
+        json!({"id": line["id"], "rates": [{"name": "VAT", "percent": percent}]})
+    };
+    let rate = |price| json!({"options": [{"id": "bike", "name": "Bike", "price": eur(price)}]});
+    let count: u64 = lines.clone().filter_map(|line| line["quantity"].as_u64()).sum();
+    Json(match text(&request["type"]) {
+        "tax.rates" => json!({"lines": Vec::from_iter(lines.map(tax)), "shipping": {"rates": []}}),
+        "shipping.rates" if data["discountCodes"][0] == "CLUB" && data["customer"]["email"].is_string() => rate("1"),
+        "shipping.rates" => rate(if to["postalCode"] == "9900" { "9" } else { "5" }),
+        _ if to["line1"] == "PO box" || count > 3 => {
+            json!({"errors": [{"message": format!("No {}.", text(&data["source"]))}]})
+        }
+        _ => json!({"errors": []}),
+    })
+}
+
+pub async fn cases(desk: &Desk) {
+    let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
+    let url = format!("http://{}", listener.local_addr().expect("an address"));
+    tokio::spawn(axum::serve(listener, Router::new().route("/", post(app))).into_future());
+    let input = json!({"name": "All", "url": url, "capabilities": ["TAX", "SHIPPING_RATES", "CHECKOUT_RULES"]});
+    desk.admin.mutate("CreateApp", "", input).await;
+    added_units_are_taxed_at_their_own_price(desk).await;
+    a_new_address_keeps_the_rules_the_tax_and_the_rate(desk).await;
+    a_draft_is_completed_on_its_saved_terms(desk).await;
+}
+
+fn address(line1: &str, postal_code: &str) -> Value {
+    json!({"fullName": "Ada", "line1": line1, "city": "Wien", "postalCode": postal_code, "countryCode": "AT"})
+}
+
+async fn assert_refused(client: &Client, mutation: &str, input: Value, reason: &str) {
+    let error = client.try_mutate(mutation, "", input).await.expect_err("refused");
+    assert!(error.contains(reason), "{error}");
+}
+
+async fn added_units_are_taxed_at_their_own_price(desk: &Desk) {
+    let [small, medium, large] = desk.variants(["50.00", "50.00", "100.00"]).await;
+    let order = desk.order(&small, 1, None, "AT").await;
+    assert_eq!(desk.edit(&order, &[(0, 1)], &[units(&medium, 1)]).await, "0.00");
+    assert_eq!(desk.edit(&order, &[(1, 1)], &[units(&large, 1)]).await, "65.00");
+    let reduced = json!({"productId": large, "quantity": 1, "unitPrice": eur("80")});
+    assert_eq!(desk.edit(&order, &[], &[reduced]).await, "88.00");
+
+    let more = json!({"orderId": order["id"], "add": [units(&small, 2)], "idempotencyKey": "two more"});
+    assert_refused(&desk.admin, "EditOrder", more.clone(), "No edit.").await;
+    assert_eq!(desk.edit(&order, &[(2, 1)], &[]).await, "-120.00");
+    desk.admin.mutate("EditOrder", "", more).await;
+}
+
+async fn a_new_address_keeps_the_rules_the_tax_and_the_rate(desk: &Desk) {
+    let (Desk { admin, shopper }, [product]) = (desk, desk.variants(["50.00"]).await);
+    let (cart, home) = (shopper.cart_with(&product, 1).await, address("Ring 1", "1010"));
+    let query = "query($id: ID!, $to: QuoteAddressInput) { cart(id: $id) { shippingOptions(address: $to) { id } } }";
+    let bike = shopper.graphql(query, json!({"id": cart, "to": home})).await["cart"]["shippingOptions"][1]["id"].take();
+    let input =
+        json!({"cartId": cart, "paymentMethod": "pm_card_visa", "shippingAddress": home, "shippingMethodId": bike});
+    let order = shopper.mutate("Checkout", "order { id shippingMethod { appOptionId } }", input).await["order"].take();
+    assert_eq!(order["shippingMethod"]["appOptionId"], "bike");
+    shopper.order_in(text(&order["id"]), &["CONFIRMED"], SOON).await;
+
+    let to = |line1, postal_code| json!({"id": order["id"], "shippingAddress": address(line1, postal_code)});
+    assert_refused(shopper, "CorrectOrderAddress", to("PO box", "1010"), "No cart.").await;
+    assert_refused(admin, "CorrectOrderAddress", to("Dorf 1", "6691"), "ORDER_TAX_FIXED").await;
+    assert_refused(shopper, "CorrectOrderAddress", to("Berg 1", "9900"), "SHIPPING_METHOD_UNAVAILABLE").await;
+    shopper.mutate("CorrectOrderAddress", "", to("Ring 2", "1020")).await;
+    admin.mutate("CorrectOrderAddress", "", to("Berg 1", "9900")).await;
+}
+
+async fn a_draft_is_completed_on_its_saved_terms(desk: &Desk) {
+    let (admin, email, [product]) = (&desk.admin, "ines@example.com", desk.variants(["50.00"]).await);
+    desk.discount(&[&product], json!({"code": "CLUB", "amount": eur("10")})).await;
+    let mut terms =
+        json!({"items": [units(&product, 1)], "discountCodes": ["CLUB"], "shippingAddress": address("PO box", "1010")});
+    let fields = "draftOrder { id price { shippingMethods { id } } }";
+    let draft = admin.mutate("CreateDraftOrder", fields, draft_input(email, terms.clone())).await["draftOrder"].take();
+    assert_refused(admin, "CompleteDraftOrder", json!({"id": draft["id"], "paymentMethod": "paid"}), "No draft.").await;
+
+    terms["shippingAddress"] = address("Ring 1", "1010");
+    terms["shippingMethodId"] = draft["price"]["shippingMethods"][1]["id"].clone();
+    let order = admin.complete(&admin.draft(email, terms).await, "paid").await;
+    assert_eq!(admin.order_in(&order, &["CONFIRMED"], SOON).await["total"]["amount"], "45.00");
+}
