@@ -9,7 +9,7 @@ import RoleDialog from './RoleDialog.vue'
 import type { Account } from './useCustomers'
 
 /** The login of a customer or a staff member, and its metadata. */
-const props = defineProps<{ account: Account }>()
+const props = defineProps<{ account: Account; recordId?: string }>()
 defineEmits<{ emailChanged: [] }>()
 const { can, isAdmin } = useSession()
 /** A guest who creates an account may keep a generated username. */
@@ -40,5 +40,6 @@ const dialog = ref<'email' | 'role' | null>(null)
     <EmailDialog v-if="dialog === 'email'" :account="account" @saved="$emit('emailChanged')" @close="dialog = null" />
     <RoleDialog v-if="dialog === 'role'" :account="account" @close="dialog = null" />
   </section>
-  <MetadataSection :id="account.id" owner="customer" :readonly="!canEdit" />
+  <MetadataSection v-if="recordId && !account.isGuest" :id="recordId" owner="record" :readonly="!canEdit" />
+  <MetadataSection v-else :id="account.id" owner="customer" :readonly="!canEdit" />
 </template>

@@ -6,6 +6,7 @@ import { usePageTitle } from '@/app/usePageTitle'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import AccountGroup from '../customerGroups/AccountGroup.vue'
+import MetadataSection from '../metadata/MetadataSection.vue'
 import DetailList from '../parts/layout/DetailList.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
@@ -95,7 +96,8 @@ const show = (id: string) => (id === props.id ? retry() : router.replace({ name:
         </section>
         <AccountGroup :account-id="account?.isGuest ? undefined : account?.id" />
         <CustomerAddresses :customer="customer" />
-        <CustomerAccount v-if="account" :account="account" @email-changed="show(account.id)" />
+        <CustomerAccount v-if="account" :account="account" :record-id="customer.id" @email-changed="show(account.id)" />
+        <MetadataSection v-else :id="customer.id" owner="record" />
         <CustomerPrivacy :customer="customer" />
       </div>
     </div>

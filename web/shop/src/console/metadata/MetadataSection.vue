@@ -14,12 +14,18 @@ import type { Owner } from './useMetadata'
 const props = defineProps<{ id: string; owner: Owner; readonly?: boolean }>()
 const emit = defineEmits<{ saved: [] }>()
 
-const WRITE_PERMISSIONS = { product: 'CATALOGUE_WRITE', order: 'ORDERS_WRITE', customer: 'CUSTOMERS_WRITE' } as const
+const WRITE_PERMISSIONS = { product: 'CATALOGUE_WRITE', order: 'ORDERS_WRITE', customer: 'CUSTOMERS_WRITE', record: 'CUSTOMERS_WRITE' } as const
 
 const { can } = useSession()
 const { lists, error, fetching, retry } = useMetadata(props.owner, () => props.id)
 const filled = computed(() => LISTS.filter((list) => lists.value?.[list].length))
 const isEditing = ref(false)
+
+function onSaved() {
+  // The mutation returns the account, not the record.
+  if (props.owner === 'record') retry()
+  emit('saved')
+}
 </script>
 
 <template>
@@ -38,6 +44,6 @@ const isEditing = ref(false)
     </div>
     <FaultNotice v-else-if="error" :fault="error" @retry="retry" />
     <LoadingLines v-else-if="fetching" :count="1" />
-    <MetadataDialog v-if="isEditing && lists" :id="id" :owner="owner" :lists="lists" @saved="emit('saved')" @close="isEditing = false" />
+    <MetadataDialog v-if="isEditing && lists" :id="id" :owner="owner" :lists="lists" @saved="onSaved" @close="isEditing = false" />
   </section>
 </template>

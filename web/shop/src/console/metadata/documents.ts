@@ -44,12 +44,23 @@ const CustomerMetadataFields = graphql(`
 
 export const MetadataQuery = graphql(
   `
-    query ConsoleMetadata($id: ID!, $isProduct: Boolean!, $isOrder: Boolean!, $isCustomer: Boolean!) {
+    query ConsoleMetadata($id: ID!, $isProduct: Boolean!, $isOrder: Boolean!, $isCustomer: Boolean!, $isRecord: Boolean!) {
       product(id: $id) @include(if: $isProduct) {
         ...ProductMetadataFields
       }
       order(id: $id) @include(if: $isOrder) {
         ...OrderMetadataFields
+      }
+      customer(id: $id) @include(if: $isRecord) {
+        id
+        metadata {
+          key
+          value
+        }
+        privateMetadata {
+          key
+          value
+        }
       }
       user(id: $id) @include(if: $isCustomer) {
         ...CustomerMetadataFields

@@ -4,7 +4,8 @@ import { useAction } from '@/graphql/useAction'
 import { MetadataQuery, UpdateCustomerMetadataMutation, UpdateOrderMetadataMutation, UpdateProductMetadataMutation } from './documents'
 import type { ListName, MetadataChange } from './metadataForm'
 
-export type Owner = 'product' | 'order' | 'customer'
+/** `customer` is one user. `record` is a customer record, whose lists include those of its account. */
+export type Owner = 'product' | 'order' | 'customer' | 'record'
 
 type Changes = Record<ListName, MetadataChange[]>
 
@@ -12,11 +13,17 @@ type Changes = Record<ListName, MetadataChange[]>
 export function useMetadata(owner: Owner, id: () => string) {
   const { data, error, fetching, executeQuery } = useQuery({
     query: MetadataQuery,
-    variables: computed(() => ({ id: id(), isProduct: owner === 'product', isOrder: owner === 'order', isCustomer: owner === 'customer' })),
+    variables: computed(() => ({
+      id: id(),
+      isProduct: owner === 'product',
+      isOrder: owner === 'order',
+      isCustomer: owner === 'customer',
+      isRecord: owner === 'record',
+    })),
     requestPolicy: 'cache-and-network',
   })
   const lists = computed(() => {
-    const found = data.value?.product ?? data.value?.order ?? data.value?.user
+    const found = data.value?.product ?? data.value?.order ?? data.value?.user ?? data.value?.customer
     return found?.id === id() && found.privateMetadata ? { metadata: found.metadata, privateMetadata: found.privateMetadata } : null
   })
   return { lists, error, fetching, retry: () => executeQuery({ requestPolicy: 'network-only' }) }
