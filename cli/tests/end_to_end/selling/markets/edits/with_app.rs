@@ -93,12 +93,12 @@ async fn a_draft_is_completed_on_its_saved_terms(desk: &Desk) {
     desk.discount(&[&product], json!({"code": "CLUB", "amount": eur("10")})).await;
     let mut terms =
         json!({"items": [units(&product, 1)], "discountCodes": ["CLUB"], "shippingAddress": address("PO box", "1010")});
-    let fields = "draftOrder { id price { shippingMethods { id } } }";
+    let fields = "draftOrder { id prices { shippingMethods { id } } }";
     let draft = admin.mutate("CreateDraftOrder", fields, draft_input(email, terms.clone())).await["draftOrder"].take();
     assert_refused(admin, "CompleteDraftOrder", json!({"id": draft["id"], "paymentMethod": "paid"}), "No draft.").await;
 
     terms["shippingAddress"] = address("Ring 1", "1010");
-    terms["shippingMethodId"] = draft["price"]["shippingMethods"][1]["id"].clone();
+    terms["shippingMethodId"] = draft["prices"]["shippingMethods"][1]["id"].clone();
     let order = admin.complete(&admin.draft(email, terms).await, "paid").await;
     assert_eq!(admin.order_in(&order, &["CONFIRMED"], SOON).await["total"]["amount"], "45.00");
 }
