@@ -61,7 +61,7 @@ pub struct UpdateShopInput {
     /// The maximum number of a shopper's orders that wait for a hosted payment or a bank transfer, 1 to 100.
     max_open_orders: Option<i32>,
     /// The lowest `Cart.subtotal` that checkout accepts: above 0, in the shop's currency. Null removes the minimum.
-    minimum_order_value: MaybeUndefined<MoneyInput>,
+    pub minimum_order_value: MaybeUndefined<MoneyInput>,
     /// The stock level at or below which the console lists a variant as low, 0 to 1,000,000.
     low_stock_threshold: Option<i32>,
     /// The estimated number of days until a backorder ships, 1 to 360.

@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use async_graphql::{Context, Object, Result, SimpleObject};
-use gateway_core::errors::{UserError, settle};
+use gateway_core::errors::{UserError, or_null, settle};
+use gateway_shop::pricing::rates;
 use gateway_shop::scope::Scope;
 use gateway_shop::settings::types::ShopType;
 use products_client::{PictureQuery, ProductsApi, UPLOADS, is_upload_name};
@@ -20,7 +21,7 @@ pub struct UpdateShopPayload {
     /// The saved settings; null if there are userErrors.
     shop: Option<ShopType>,
     /// With `live: true`, the parts of the setup that are incomplete, and what others added while the shop was a demo.
-    /// The shop is live nevertheless.
+    /// The shop is live nevertheless. With a new `minimumOrderValue`, the currencies in which it does not apply.
     warnings: Vec<String>,
     /// Why the mutation failed; empty on success.
     user_errors: Vec<UserError>,
@@ -39,6 +40,7 @@ impl ShopMutations {
         #[graphql(desc = "The settings to change.")] input: UpdateShopInput,
     ) -> Result<UpdateShopPayload> {
         let scope = Scope::of_mutation(ctx);
+        let sets_minimum = input.minimum_order_value.is_value();
         let update = async {
             let caller = scope.caller_for(SettingsClient::UPDATE_SHOP, input.idempotency_key.as_deref())?;
             let changes = input.changes()?;
@@ -56,7 +58,12 @@ impl ShopMutations {
         };
         let (saved, user_errors) = settle(Box::pin(update).await)?;
         let (shop, warnings) = saved.unzip();
-        let warnings = warnings.into_iter().flatten().map(|warning| warning.message).collect();
+        let mut warnings = Vec::from_iter(warnings.into_iter().flatten().map(|warning| warning.message));
+        if let Some(ShopType(shop)) = shop.as_ref().filter(|_| sets_minimum) {
+            let missing = or_null(ctx, Box::pin(rates::missing(scope, shop.currency)).await).unwrap_or_default();
+            let warning = |other| format!("orders in {other} have no minimum, because no price list has a rate for it");
+            warnings.extend(missing.into_iter().map(warning));
+        }
         Ok(UpdateShopPayload { shop, warnings, user_errors })
     }
 }

@@ -27,6 +27,8 @@ async fn discounts_follow_the_catalogue_and_amounts_follow_the_currency() {
     assert_eq!(get(&admin, "shop { it: currenciesWithoutRate }").await["it"], json!(["GBP"]));
     let input = json!({"name": "Sale", "currencyCode": "EUR", "percentOff": "5"});
     assert!(text(&admin.mutate("CreatePriceList", "warnings", input).await["warnings"][0]).contains("CHF"));
+    let input = json!({"minimumOrderValue": eur("5")});
+    assert!(text(&admin.mutate("UpdateShop", "warnings", input).await["warnings"][0]).contains("GBP"));
     oracle::holds(&shop, 0, SOON).await;
 }
 

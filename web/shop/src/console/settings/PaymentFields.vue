@@ -38,5 +38,9 @@ const { setup, error, refresh } = useSetup()
     <MissingRateNotice v-if="form['cashOnDelivery.maxTotal']" />
   </div>
   <CheckField v-model="form.payAtPickup" name="payAtPickup" :label="$t('consoleSettings.fields.payAtPickup')" :help="$t('consoleSettings.help.payAtPickup')" />
+
+  <h3 class="border-t border-default pt-5 text-sm font-semibold text-highlighted">{{ $t('consoleSettings.payments.limits') }}</h3>
+  <TextField v-model="form.minimumOrderValue" name="minimumOrderValue" :label="$t('consoleSettings.fields.minimumOrderValue', { currency: form.currency })" :help="$t('consoleSettings.help.minimumOrderValue')" inputmode="decimal" class="max-w-32" />
+  <MissingRateNotice v-if="form.minimumOrderValue" message="consoleSettings.payments.minimumWithoutRate" />
   <TextField v-model="form.maxOpenOrders" name="maxOpenOrders" :label="$t('consoleSettings.fields.maxOpenOrders')" :help="$t('consoleSettings.help.maxOpenOrders')" inputmode="numeric" class="max-w-32" />
 </template>

@@ -14,6 +14,9 @@ export const SettingsFields = graphql(`
     withdrawalForm
     reverseCharge
     maxOpenOrders
+    minimumOrderValue {
+      amount
+    }
     lowStockThreshold
     backorderDays
     notificationEmails

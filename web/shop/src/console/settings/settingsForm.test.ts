@@ -12,6 +12,7 @@ const saved = formOf({
   maxOpenOrders: 5,
   lowStockThreshold: 5,
   backorderDays: 14,
+  minimumOrderValue: null,
   seller: {},
   home: {},
   theme: { fonts: 'MODERN', corners: 'SOFT' },

@@ -45,6 +45,7 @@ export function formOf({ seller, home, theme, passwordPage, bankTransfer, cashOn
     'cashOnDelivery.maxTotal': cashOnDelivery.maxTotal?.amount ?? '',
     payAtPickup: shop.payAtPickup,
     stripeDashboardMethods: shop.stripeDashboardMethods,
+    minimumOrderValue: shop.minimumOrderValue?.amount ?? '',
     maxOpenOrders: String(shop.maxOpenOrders),
     'invoices.timing': invoices.timing as string,
     'invoices.invoicePrefix': invoices.invoicePrefix,
@@ -63,7 +64,7 @@ export function formOf({ seller, home, theme, passwordPage, bankTransfer, cashOn
 export type SettingsForm = ReturnType<typeof formOf>
 type Field = keyof SettingsForm
 
-const MAX_TOTAL = 'cashOnDelivery.maxTotal'
+const AMOUNTS: readonly Field[] = ['cashOnDelivery.maxTotal', 'minimumOrderValue']
 const NUMBERS: readonly Field[] = ['bankTransfer.days', 'returns.days', 'maxOpenOrders', 'lowStockThreshold', 'backorderDays']
 const LISTS: readonly Field[] = ['languages', 'notificationEmails', 'cashOnDelivery.countryCodes']
 
@@ -79,7 +80,7 @@ export const rebase = (form: SettingsForm, before: SettingsForm, newer: Settings
 function valueOf(form: SettingsForm, field: Field) {
   const value = form[field]
   if (typeof value !== 'string') return value
-  if (field === MAX_TOTAL) return readPositiveMoney(value, form.currency)
+  if (AMOUNTS.includes(field)) return readPositiveMoney(value, form.currency)
   if (NUMBERS.includes(field)) return Number(value)
   return LISTS.includes(field) ? value.split(/[\s,;]+/).filter(Boolean) : value.trim()
 }
@@ -87,8 +88,8 @@ function valueOf(form: SettingsForm, field: Field) {
 /** Only the changed fields, so that the others keep following their defaults. */
 export function inputOf(form: SettingsForm, saved: SettingsForm): SettingsInput {
   const input: Record<string, unknown> = {}
-  // The maximum is in the shop's currency, and follows a change of it.
-  const following: Field[] = form.currency !== saved.currency && form[MAX_TOTAL] ? [MAX_TOTAL] : []
+  // Amounts are in the shop's currency, and follow a change of it.
+  const following = AMOUNTS.filter((field) => form.currency !== saved.currency && form[field])
   for (const field of [...changedFields(form, saved), ...following]) {
     const [outer = '', inner] = field.split('.')
     const value = valueOf(form, field)
@@ -105,7 +106,7 @@ export function problemsOf(form: SettingsForm): { name: Field; problem: string }
     ['name', 'name', form.name.trim() === ''],
     ['accentColor', 'color', form.accentColor.trim() !== '' && !isColor(form.accentColor)],
     ['bankTransfer.instructions', 'instructions', form['bankTransfer.enabled'] && form['bankTransfer.instructions'].trim() === ''],
-    [MAX_TOTAL, 'maxTotal', form[MAX_TOTAL].trim() !== '' && !valueOf(form, MAX_TOTAL)],
+    ...AMOUNTS.map((field): [Field, string, boolean] => [field, 'amount', String(form[field]).trim() !== '' && !valueOf(form, field)]),
     // The server's error for a field named `days` would be shown with the limits of a bank transfer.
     ['returns.days', 'returnDays', Number(form['returns.days']) > MAX_RETURN_DAYS],
     ...NUMBERS.map((field): [Field, string, boolean] => [field, 'number', !/^\d{1,9}$/.test(String(form[field]).trim())]),
