@@ -231,6 +231,7 @@ export const consoleRoutes = [
   { name: 'console-customer-new', ...asks({ path: '/console/customers' }, 'Add customer') },
   { name: 'console-drafts', path: '/console/drafts' },
   { name: 'console-api-key-new', ...asks({ path: '/console/api-keys' }, 'Create API key') },
+  { name: 'console-app-new', ...asks({ path: '/console/apps' }, 'Add app') },
   { name: 'console-webhook-new', ...asks({ path: '/console/webhooks' }, 'Create webhook') },
   { name: 'console-staff', path: '/console/staff' },
   { name: 'console-staff-role', ...asks({ path: '/console/staff' }, 'New role') },

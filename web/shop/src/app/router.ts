@@ -29,6 +29,8 @@ declare module 'vue-router' {
     requires?: 'session' | 'login' | 'staff'
     /** The permission that a console page needs. The navigation lists a page only for those who have it. */
     permission?: Permission
+    /** Only admins get links to this console page. */
+    adminOnly?: boolean
     /** A console page's place in the manual: a path in `docs` without `.md`, and an optional `#anchor`. */
     help?: string
   }

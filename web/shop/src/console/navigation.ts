@@ -66,6 +66,7 @@ const SECTIONS: (NavPage & { icon: string; pages?: NavPage[] })[] = [
       { name: 'console-staff', text: 'consoleStaff.title' },
       { name: 'console-api-keys', text: 'consoleApiKeys.title' },
       { name: 'console-webhooks', text: 'consoleWebhooks.title' },
+      { name: 'console-apps', text: 'consoleApps.title' },
       { name: 'console-setup', text: 'consoleSetup.title' },
       { name: 'console-move', text: 'consoleMove.title' },
       { name: 'console-messages', text: 'console.system', firstTab: 'console-status' },

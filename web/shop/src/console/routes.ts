@@ -396,6 +396,19 @@ export const consoleRoutes: RouteRecordRaw[] = [
         meta: { title: 'consoleApiKeys.title', permission: 'SYSTEM_READ', help: 'developers/integrating#api-keys' },
       },
       {
+        path: 'apps',
+        name: 'console-apps',
+        component: () => import('./apps/AppsPage.vue'),
+        meta: { title: 'consoleApps.title', permission: 'SYSTEM_WRITE', adminOnly: true, help: 'merchants/apps' },
+      },
+      {
+        path: 'apps/:id',
+        name: 'console-app',
+        component: () => import('./apps/AppPage.vue'),
+        props: true,
+        meta: { title: 'consoleApps.app', permission: 'SYSTEM_WRITE', adminOnly: true, help: 'merchants/apps' },
+      },
+      {
         path: 'webhooks',
         name: 'console-webhooks',
         component: () => import('./webhooks/WebhooksPage.vue'),

@@ -1,5 +1,6 @@
 import afterSale from '../afterSale/i18n/de.json'
 import apiKeys from '../apiKeys/i18n/de.json'
+import apps from '../apps/i18n/de.json'
 import books from '../books/i18n/de.json'
 import connections from '../connections/i18n/de.json'
 import customerGroups from '../customerGroups/i18n/de.json'
@@ -34,4 +35,4 @@ import webhooks from '../webhooks/i18n/de.json'
 import withdrawals from '../withdrawals/i18n/de.json'
 import shell from './de.json'
 
-export default { ...shell, ...settings, ...setup, ...connections, ...status, ...overview, ...orders, ...afterSale, ...returns, ...edits, ...giftCards, ...priceLists, ...products, ...imports, ...importedOrders, ...move, ...invoices, ...messages, ...customerGroups, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...pages, ...storefront, ...redirects, ...withdrawals, ...staff, ...security, ...apiKeys, ...translations, ...webhooks, ...metadata }
+export default { ...shell, ...settings, ...setup, ...connections, ...status, ...overview, ...orders, ...afterSale, ...returns, ...edits, ...giftCards, ...priceLists, ...products, ...imports, ...importedOrders, ...move, ...invoices, ...messages, ...customerGroups, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...pages, ...storefront, ...redirects, ...withdrawals, ...staff, ...security, ...apiKeys, ...translations, ...webhooks, ...apps, ...metadata }

@@ -24,6 +24,7 @@ const LINKS: Record<string, { text: string; to: RouteLocationRaw }> = {
   vat_threshold_near: TAXES,
   vat_threshold_passed: TAXES,
   vat_checks_refused: { text: 'consoleStatus.links.review', to: { name: 'console-settings' } },
+  apps_failing: { text: 'consoleApps.open', to: { name: 'console-apps' } },
   webhooks_failing: { text: 'consoleStatus.links.webhooks', to: { name: 'console-webhooks' } },
   orders_stuck: { text: 'consoleStatus.links.orders', to: { name: 'console-sagas' } },
   dead_letters: { text: 'consoleStatus.links.review', to: { name: 'console-dead' } },

@@ -2,13 +2,13 @@ import { useRouter } from 'vue-router'
 import type { RouteLocationRaw } from 'vue-router'
 import { useSession } from '@/account/useSession'
 
-/** Checks a link against the `permission` in its route's meta. */
+/** Checks a link against `permission` and `adminOnly` in its route's meta. */
 export function useMayOpen() {
   const router = useRouter()
-  const { can } = useSession()
+  const { can, isAdmin } = useSession()
 
   return (to: RouteLocationRaw): boolean => {
-    const { permission } = router.resolve(to).meta
-    return !permission || can(permission)
+    const { permission, adminOnly } = router.resolve(to).meta
+    return adminOnly ? isAdmin.value : !permission || can(permission)
   }
 }

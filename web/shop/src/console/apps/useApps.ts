@@ -1,0 +1,23 @@
+import { computed } from 'vue'
+import type { ResultOf } from '@/graphql/tada'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
+import { AppQuery, AppsQuery } from './documents'
+import type { AppFields } from './documents'
+
+export type App = ResultOf<typeof AppFields>
+export type AppSettings = Omit<App, 'id' | 'pending' | 'failing'>
+export type AppCall = NonNullable<ResultOf<typeof AppQuery>['app']>['calls'][number]
+
+const EVERY_MS = 5_000
+
+export function useApps() {
+  const { data, error, fetching, refresh } = usePolledQuery({ query: AppsQuery, variables: {}, requestPolicy: 'network-only' }, EVERY_MS)
+  return { apps: computed(() => data.value?.apps ?? []), error, fetching, refresh }
+}
+
+/** `app` is undefined while it loads, and null if there is none. */
+export function useApp(id: () => string) {
+  const variables = computed(() => ({ id: id() }))
+  const { data, error, isCurrent, refresh } = usePolledQuery({ query: AppQuery, variables, requestPolicy: 'network-only' }, EVERY_MS)
+  return { app: computed(() => (isCurrent.value ? data.value?.app : undefined)), error, refresh }
+}
