@@ -100,7 +100,7 @@ export async function enterDetails(page, method = 'Visa ending in 4242') {
 
 /** Enters the details, and waits for the quote that follows the typing. */
 export async function enterAndQuote(page) {
-  const isQuote = (request) => request.postDataJSON()?.variables?.city === ADDRESS.city
+  const isQuote = (request) => request.postDataJSON()?.variables?.address?.city === ADDRESS.city
   await Promise.all([page.waitForEvent('requestfinished', isQuote), enterDetails(page)])
 }
 

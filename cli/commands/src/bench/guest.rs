@@ -43,7 +43,8 @@ impl Storefront {
 
         let mut input = checkout_input(text(&cart)?);
         let address = &input["shippingAddress"];
-        let place = json!({"cartId": cart, "countryCode": address["countryCode"], "regionCode": null,
+        // The document of 0.2.0 takes the address in parts.
+        let place = json!({"cartId": cart, "address": address, "countryCode": address["countryCode"], "regionCode": null,
             "postalCode": address["postalCode"], "city": address["city"], "shippingMethodId": choices.shipping_method});
         let total = connection.ask(&self.charges, &place).await?["cart"]["charges"]["total"].take();
         input["expectedTotal"] = json!({"amount": total["amount"], "currencyCode": total["currencyCode"]});

@@ -27,6 +27,7 @@ const { user } = useSession()
 const { isOpen, isFresh } = useCartDrawer()
 const { cart, count, error, fetching, refresh, wasReplaced, unmerged } = useCart()
 const isSettling = ref(false)
+const isBelowMinimum = ref(false)
 
 watch(
   isOpen,
@@ -64,13 +65,13 @@ watch(
       <CartEmpty v-if="count === 0 && !fetching && (cart || !error)" class="py-8" @leave="isOpen = false" />
     </template>
     <template v-if="cart && count > 0" #footer>
-      <div class="min-h-8"><DrawerTotal :cart="cart" :settling="isSettling" /></div>
+      <div class="min-h-8"><DrawerTotal :cart="cart" :settling="isSettling" @below-minimum="isBelowMinimum = $event" /></div>
       <PriceNote v-if="cart.items.some(({ product }) => !product?.giftCard)" :currency-code="cart.total.currencyCode" class="text-right" />
       <div class="mt-4 grid grid-cols-2 gap-3">
         <UButton :to="{ name: 'cart' }" color="neutral" variant="outline" size="lg" block @click="isOpen = false">
           {{ $t('cart.show') }}
         </UButton>
-        <UButton :to="{ name: 'checkout' }" size="lg" block :disabled="isSettling" @click="isOpen = false">
+        <UButton :to="{ name: 'checkout' }" size="lg" block :disabled="isSettling || isBelowMinimum" @click="isOpen = false">
           {{ $t('cart.checkout') }}
         </UButton>
       </div>

@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import PriceNote from '@/catalog/PriceNote.vue'
 import { outlookOf } from '@/checkout/shipping/destinations'
 import DiscountCodes from '@/checkout/codes/DiscountCodes.vue'
+import MinimumNotice from '@/checkout/prices/MinimumNotice.vue'
 import PriceBreakdown from '@/checkout/prices/PriceBreakdown.vue'
 import UnpaidOrders from '@/checkout/payment/UnpaidOrders.vue'
 import { useCartPrices } from '@/checkout/prices/useCartPrices'
@@ -29,7 +30,7 @@ const { money } = useFormat()
 const { destinations } = useDestinations()
 const entered = useEntered()
 const giftCards = useGiftCards(cart)
-const { priced, prices, isBusy, error: pricesFault } = useCartPrices(cart)
+const { priced, prices, belowMinimum, isBusy, error: pricesFault } = useCartPrices(cart)
 const codes = computed(() => priced.value?.discountCodes ?? [])
 /** An applied code that lowers no item's price is for shipping, which only the checkout can price. */
 const hasShippingCode = computed(() =>
@@ -85,7 +86,8 @@ onMounted(refresh)
           />
           <PriceNote v-if="cart.items.some(({ product }) => !product?.giftCard)" :currency-code="cart.total.currencyCode" tax-only class="-mt-3 mb-4 text-right" />
           <p v-if="needsALook" class="mb-4 text-sm text-warning">{{ $t('cart.needsALook') }}</p>
-          <UButton :to="{ name: 'checkout' }" size="xl" block :disabled="isSettling">{{ $t('cart.checkout') }}</UButton>
+          <MinimumNotice :below="belowMinimum" class="mb-4" />
+          <UButton :to="{ name: 'checkout' }" size="xl" block :disabled="isSettling || Boolean(belowMinimum)">{{ $t('cart.checkout') }}</UButton>
           <p class="mt-4 text-sm text-muted">{{ $t('cart.notHeld') }}</p>
         </div>
       </aside>

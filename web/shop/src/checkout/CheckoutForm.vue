@@ -94,6 +94,7 @@ const preventSubmit = (event: KeyboardEvent) => void (event.target instanceof HT
         :options="options"
         :error="unavailableText ?? errorAt('shippingMethodId')"
         @update:model-value="methodId = $event"
+        @reload="checkout.refreshQuote"
       />
       <PaymentChoice v-model="paymentMethod" :payment="payment" :error="errorAt('paymentMethod')" />
       <UFormField name="note" :label="$t('checkout.note')" :hint="$t('ui.optional')">

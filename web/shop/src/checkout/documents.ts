@@ -110,6 +110,19 @@ export const CartCodeFields = graphql(`
   }
 `)
 
+export const BelowMinimumFields = graphql(`
+  fragment BelowMinimumFields on BelowMinimum @_unmask {
+    minimum {
+      amount
+      currencyCode
+    }
+    missing {
+      amount
+      currencyCode
+    }
+  }
+`)
+
 export const DestinationFields = graphql(`
   fragment DestinationFields on Destination @_unmask {
     countryCode
@@ -154,14 +167,17 @@ export const PickupQuery = graphql(`
 /** The quote for an address and a shipping method. It includes the cart, so that both are of the same moment. */
 export const ChargesQuery = graphql(
   `
-    query Charges($cartId: ID!, $countryCode: String!, $regionCode: String, $postalCode: String, $city: String, $shippingMethodId: ID, $withNetItems: Boolean = false) {
+    query Charges($cartId: ID!, $address: QuoteAddressInput!, $shippingMethodId: ID, $withNetItems: Boolean = false) {
       cart(id: $cartId) {
         ...CartFields
         requiresShipping
         discountCodes {
           ...CartCodeFields
         }
-        shippingOptions(countryCode: $countryCode) {
+        belowMinimum {
+          ...BelowMinimumFields
+        }
+        shippingOptions(address: $address) {
           id
           isDefault
           name
@@ -180,7 +196,7 @@ export const ChargesQuery = graphql(
           available
           unavailableReason
         }
-        charges(countryCode: $countryCode, regionCode: $regionCode, postalCode: $postalCode, city: $city, shippingMethodId: $shippingMethodId) {
+        charges(address: $address, shippingMethodId: $shippingMethodId) {
           itemsTotal @include(if: $withNetItems) {
             amount
             currencyCode
@@ -225,7 +241,7 @@ export const ChargesQuery = graphql(
       }
     }
   `,
-  [CartFields, CartCodeFields, AppliedDiscountFields, TaxLineFields, ChosenShippingFields],
+  [CartFields, CartCodeFields, BelowMinimumFields, AppliedDiscountFields, TaxLineFields, ChosenShippingFields],
 )
 
 /** Separate from `CartFields`, which every page loads. */
@@ -235,6 +251,9 @@ export const CartDiscountsQuery = graphql(
       cart(id: $cartId) {
         id
         requiresShipping
+        belowMinimum {
+          ...BelowMinimumFields
+        }
         subtotal {
           amount
           currencyCode
@@ -248,7 +267,7 @@ export const CartDiscountsQuery = graphql(
       }
     }
   `,
-  [AppliedDiscountFields, CartCodeFields],
+  [AppliedDiscountFields, BelowMinimumFields, CartCodeFields],
 )
 
 export const ApplyDiscountCodeMutation = graphql(`
@@ -327,9 +346,12 @@ export const CheckoutMutation = graphql(`
 export const PaymentOptionsQuery = graphql(`
   query PaymentOptions($currencyCode: String) {
     paymentOptions(currencyCode: $currencyCode) {
-      hosted
+      pages {
+        paymentMethod
+        name
+        test
+      }
       otherMethods
-      paypal
       bankTransfer
       cashOnDelivery
       payAtPickup

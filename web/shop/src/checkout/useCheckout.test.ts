@@ -36,21 +36,21 @@ function respondTo(operationName: string, cart: object | string | null) {
   if (operationName === 'Country') return { country: null }
   if (operationName === 'MyAddresses') return { myAddresses: [] }
   if (operationName === 'PageLinks') return { pages: [] }
-  if (operationName === 'PaymentOptions') return { paymentOptions: { testCards: true } }
+  if (operationName === 'PaymentOptions') return { paymentOptions: { pages: [], testCards: true } }
 }
 
 /** Mounts the checkout of a customer with a filled cart. The mock shop can lose or delay responses. */
 async function checkingOut(shop: { losesResponses: boolean; takesMs?: number; cartId?: string | null; cardBalance?: string }) {
   const inputs: object[] = []
   const keys: string[] = []
-  const quoted: string[] = []
+  const quoted: object[] = []
   const router = createRouter({ history: createMemoryHistory(), routes })
   await router.push('/checkout')
   const { plugin } = onSession(() => Promise.resolve(grant('ada')))
   const { used, page: opened } = onTestPage(
     useCheckout,
     async ({ operationName, variables }) => {
-      if (operationName === 'Charges') quoted.push(variables.city)
+      if (operationName === 'Charges') quoted.push(variables.address)
       await new Promise((resolve) => setTimeout(resolve, shop.takesMs ?? 0))
       const result = respondTo(operationName, cartOf(shop.cartId))
       if (result) return result
@@ -146,7 +146,18 @@ describe('the form', () => {
       await vi.advanceTimersByTimeAsync(100)
     }
     await vi.advanceTimersByTimeAsync(500)
-    expect([quoted, total.value]).toEqual([['Berlin', 'Bonn'], WITH_SHIPPING])
+    expect([quoted, total.value]).toMatchObject([[{ city: 'Berlin' }, { city: 'Bonn' }], WITH_SHIPPING])
+  })
+
+  it('is quoted with name and street only once it is complete', async () => {
+    sessionStorage.setItem('prost.checkout', JSON.stringify({ address: { ...ADA, fullName: '', line1: '' } }))
+    const { form, quoted } = await checkingOut({ losesResponses: false })
+    for (const typed of [{ fullName: 'A' }, { fullName: 'Ada' }, { line1: ADA.line1 }]) {
+      Object.assign(form.shipping.values, typed)
+      await vi.advanceTimersByTimeAsync(1_000)
+    }
+    const place = { countryCode: ADA.countryCode, postalCode: '10115', city: 'Berlin' }
+    expect(quoted).toEqual([place, { ...place, fullName: 'Ada', line1: ADA.line1 }])
   })
 
   it.each([
@@ -182,7 +193,7 @@ describe('an order', () => {
     )
     await vi.waitFor(() => expect(used.charges.value).toBeTruthy())
     await used.placeOrder()
-    expect(asked.Charges).toMatchObject({ postalCode: '10115', city: 'Berlin', shippingMethodId: 'express' })
+    expect(asked.Charges).toMatchObject({ address: { line1: ADA.line1, postalCode: '10115', city: 'Berlin' }, shippingMethodId: 'express' })
     expect(asked.Checkout).toMatchObject({ input: { shippingMethodId: 'express', expectedTotal: WITH_SHIPPING } })
   })
 

@@ -26,7 +26,7 @@ function located(error: UserError): UserError {
   return ofAddress([error])[0] ?? { ...error, field: name ? [name] : null }
 }
 
-const outdatesQuote = (error: UserError) => ['CART_CHANGED', NOT_SERVED, 'SHIPPING_METHOD_UNAVAILABLE'].includes(error.code) || isDiscountError(error)
+const outdatesQuote = (error: UserError) => ['CART_CHANGED', 'BELOW_MINIMUM_ORDER', NOT_SERVED, 'SHIPPING_METHOD_UNAVAILABLE'].includes(error.code) || isDiscountError(error)
 
 function purchaseOf(cart: Cart | null, prices: Prices | undefined, countryCode: string): Purchase | undefined {
   if (!cart || !prices) return undefined

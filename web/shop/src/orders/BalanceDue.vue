@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { hasPage, isPayLater } from '@/checkout/payment/paymentMethods'
+import { isPayLater, opensPage } from '@/checkout/payment/paymentMethods'
 import { usePaymentOptions } from '@/checkout/payment/usePaymentMethods'
 import { useAction } from '@/graphql/useAction'
 import ActionErrors from '@/ui/ActionErrors.vue'
@@ -17,12 +17,12 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ refused: [] }>()
 const { money } = useFormat()
-const { offered, options } = usePaymentOptions(computed(() => props.order.balanceDue.currencyCode))
+const { offered, options, pageOf } = usePaymentOptions(computed(() => props.order.balanceDue.currencyCode))
 const { run, pending, payload, userErrors, fault } = useAction(PayOrderBalanceMutation)
 
 /** The order's own method comes first. */
-const methods = computed(() => offered.value?.filter(hasPage).sort((a, b) => Number(b === props.order.paymentMethod) - Number(a === props.order.paymentMethod)))
-const labelOf = (method: string) => `orders.balance.pay.${method === 'hosted' && options.value?.otherMethods ? 'online' : method}`
+const methods = computed(() => offered.value?.filter(opensPage).sort((a, b) => Number(b === props.order.paymentMethod) - Number(a === props.order.paymentMethod)))
+const labelOf = (method: string) => `orders.balance.pay.${pageOf(method)?.name ? 'named' : options.value?.otherMethods ? 'online' : 'hosted'}`
 
 async function pay(paymentMethod: string) {
   const { order, token } = props
@@ -56,7 +56,7 @@ async function pay(paymentMethod: string) {
           loading-auto
           @click="pay(method)"
         >
-          {{ $t(labelOf(method)) }}
+          {{ $t(labelOf(method), { name: pageOf(method)?.name }) }}
         </UButton>
       </div>
       <p v-if="payload && !payload.paymentUrl && userErrors.length === 0" role="alert">{{ $t('orders.balance.notReady') }}</p>

@@ -13,6 +13,7 @@ import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import { hasAfterSale, separateParcels } from './afterSale'
 import BankTransfer from './BankTransfer.vue'
+import { declineMessageOf } from './declineMessage'
 import HostedPayment from './HostedPayment.vue'
 import OrderAgain from './OrderAgain.vue'
 import OrderItems from './OrderItems.vue'
@@ -70,6 +71,7 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
         {{ headline ? $t(`orders.outcome.${headline}.title`) : $t('orders.one') }}
       </h1>
       <p v-if="headline" class="mt-3 max-w-prose text-lg text-muted">{{ $t(`orders.outcome.${headline}.text`) }}</p>
+      <p v-if="order && declineMessageOf(order)" class="mt-3 max-w-prose wrap-anywhere whitespace-pre-line">{{ declineMessageOf(order) }}</p>
     </div>
 
     <template v-if="order && outcome">

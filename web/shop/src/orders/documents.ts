@@ -16,6 +16,7 @@ const OrderPaymentsFields = graphql(`
     id
     status
     method
+    methodName
     methodUsed
     processing
     amount {
@@ -187,6 +188,7 @@ export const LinkedOrderQuery = graphql(
         paymentDueAt
         paymentUrl
         paymentMethod
+        paymentMethodName
         paymentProcessing
         balanceDue {
           amount

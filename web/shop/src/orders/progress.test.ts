@@ -123,7 +123,8 @@ it.each([
   ['confirmedDue', { status: 'CONFIRMED', paymentMethod: 'cash_on_delivery', balanceDue: FIVE }],
   ['confirmed', { status: 'CONFIRMED', paymentMethod: 'gift_card' }],
   ['cancelledUnpaid', { status: 'CANCELLED', paymentMethod: 'cash_on_delivery', payments: [{ captured: { amount: '0.00' } }] }],
-  ['cancelled', { status: 'CANCELLED', paymentMethod: 'paypal', payments: [{ captured: { amount: '0.00' } }, { captured: FIVE }] }],
+  ['cancelledUnpaid', { status: 'CANCELLED', paymentMethodName: 'Mollie', payments: [{ captured: { amount: '0.00' } }] }],
+  ['cancelled', { status: 'CANCELLED', paymentMethodKind: 'HOSTED', payments: [{ captured: { amount: '0.00' } }, { captured: FIVE }] }],
   ['confirmedGiftCards', { status: 'DELIVERED', items: [{ giftCard: true }] }],
   ['giftCardUnavailable', { status: 'COMPENSATED', failureCode: 'GIFT_CARD_UNAVAILABLE' }],
 ])('the outcome is %s for %j', (outcome, order) => {

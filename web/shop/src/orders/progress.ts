@@ -1,5 +1,5 @@
 import type { Cart } from '@/cart/useCart'
-import { hasPage, isManual } from '@/checkout/payment/paymentMethods'
+import { isManual } from '@/checkout/payment/paymentMethods'
 import type { ResultOf } from '@/graphql/tada'
 import { isZero } from '@/ui/money'
 import type { OrderProgressFields } from './documents'
@@ -188,9 +188,12 @@ export const buysOnlyGiftCards = ({ items = [] }: Bought) => items.length > 0 &&
 
 /** An order link's page knows only part of this. */
 type Concluded = Pick<OrderProgress, 'status' | 'failureCode'> &
-  Partial<Pick<OrderProgress, 'awaitingPayment' | 'paymentMethod' | 'paymentProcessing' | 'balanceDue' | 'payments'>> &
+  Partial<Pick<OrderProgress, 'awaitingPayment' | 'paymentMethod' | 'paymentMethodKind' | 'paymentProcessing' | 'balanceDue' | 'payments'>> &
+  { paymentMethodName?: string | null } &
   Shippable &
   Bought
+
+const hasPage = (order: Concluded) => order.paymentMethodKind === 'HOSTED' || order.paymentMethod === 'hosted' || Boolean(order.paymentMethodName)
 
 function confirmationOf(order: Concluded): Outcome {
   if (hasBalanceDue(order)) return 'confirmedDue'
@@ -204,7 +207,7 @@ export function outcomeOf(order: Concluded): Outcome {
   if (awaitingPayment) return paymentMethod === 'bank_transfer' ? 'awaitingTransfer' : 'awaitingPayment'
   const afterSale = afterSaleState(order)
   if (afterSale) return afterSale
-  const isDeferred = hasPage(paymentMethod) || isManual(paymentMethod)
+  const isDeferred = hasPage(order) || isManual(paymentMethod)
   const isUnpaid = (isDeferred || paymentMethod === 'none') && payments?.every(({ captured, processing }) => isZero(captured.amount) && !processing)
   switch (status) {
     case 'PENDING':

@@ -1,5 +1,5 @@
 import { useI18n } from 'vue-i18n'
-import { isPaymentMethod } from '@/checkout/payment/paymentMethods'
+import { isBuiltIn } from '@/checkout/payment/paymentMethods'
 
 /** Stripe's methods whose name is not just their capitalised type. */
 const BRANDS: Record<string, string> = {
@@ -17,9 +17,10 @@ const BRANDS: Record<string, string> = {
 export function usePaymentName() {
   const { t, te } = useI18n()
 
-  return ({ method, methodUsed }: { method: string; methodUsed?: string | null }): string => {
+  return ({ method, methodName, methodUsed }: { method: string; methodName?: string | null; methodUsed?: string | null }): string => {
+    if (methodName) return methodName
     if (methodUsed && method === 'gift_card') return t('checkout.giftCards.one', { lastCharacters: methodUsed })
-    if (method !== 'hosted') return isPaymentMethod(method) ? t(`checkout.methods.${method}.name`) : method
+    if (method !== 'hosted') return isBuiltIn(method) ? t(`checkout.methods.${method}.name`) : method
     if (!methodUsed) return t('checkout.methods.hosted.name')
     if (te(`checkout.used.${methodUsed}`)) return t(`checkout.used.${methodUsed}`)
     return BRANDS[methodUsed] ?? methodUsed.replaceAll('_', ' ').replace(/\b\w/g, (letter) => letter.toUpperCase())

@@ -6,6 +6,7 @@ const ROOT = join(import.meta.dirname, '../../../../..')
 
 /** The services whose error codes a page can receive, and the domains whose `errors` may translate them. */
 const SOURCES: Record<string, string[]> = {
+  'crates/apps/src': ['console'],
   'crates/service/src': ['ui'],
   'crates/shop-settings/src': ['cart', 'checkout', 'console', 'sections'],
   'services/cart/src': ['cart', 'checkout', 'console', 'sections'],
@@ -32,10 +33,14 @@ const UNMET = [
   'PAYLOAD_TOO_LARGE',
   'PRECONDITION_REQUIRED',
   'PRECONDITION_UNSUPPORTED',
+  'SECRETS_KEY_NOT_FOUND',
   'TIMED_OUT',
   'UNSUPPORTED_MEDIA_TYPE',
   'WEBHOOKS_NOT_CONFIGURED',
 ]
+
+/** Its message is an app's text for the shopper. */
+const VERBATIM = 'CHECKOUT_REFUSED'
 
 const CONSTRUCTORS = /\b(?:bad_request|not_found|conflict|unprocessable|Error::new)\(\s*(?:StatusCode::\w+,\s*)?"([a-z]+(?:_[a-z]+)+)"/g
 
@@ -48,7 +53,7 @@ function codesIn(folder: string): string[] {
     const [source = ''] = readFileSync(join(ROOT, folder, path), 'utf8').split('#[cfg(test)]')
     return [...source.matchAll(CONSTRUCTORS)].map(([, code = '']) => code.toUpperCase())
   })
-  return [...new Set(codes)].filter((code) => !UNMET.includes(code)).sort()
+  return [...new Set(codes)].filter((code) => !UNMET.includes(code) && code !== VERBATIM).sort()
 }
 
 function errorsOf(domain: string, locale: string): object {

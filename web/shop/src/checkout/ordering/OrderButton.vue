@@ -3,19 +3,20 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { loweredPrice, warningsOf } from '@/cart/lineWarnings'
-import { generalErrors } from '@/graphql/errors'
+import { generalErrors, hasCode } from '@/graphql/errors'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import { useFormat } from '@/ui/useFormat'
 import BlockingCodes from '../codes/BlockingCodes.vue'
 import { limitOf, waitText } from './limits'
-import { isManual } from '../payment/paymentMethods'
+import { isManual, opensPage } from '../payment/paymentMethods'
+import MinimumNotice from '../prices/MinimumNotice.vue'
 import TermsNotice from './TermsNotice.vue'
 import type { Checkout } from '../useCheckout'
 import { isDiscountError } from '../codes/useDiscountCodes'
 
 /** The button that submits the checkout's form, with the terms and the errors that belong to no field. */
 const props = defineProps<{ checkout: Checkout; formId: string }>()
-const { cart, total, pages, methods, paymentMethod, giftCards, split, blocking, errors, fault, isUnconfirmed, isUnderWay } = props.checkout
+const { cart, total, pages, methods, paymentMethod, giftCards, split, blocking, belowMinimum, errors, fault, isUnconfirmed, isUnderWay } = props.checkout
 const { t, locale } = useI18n()
 const { money } = useFormat()
 
@@ -23,7 +24,11 @@ const BUTTONS: Record<string, string> = { gift_card: 'byGiftCard', none: 'free' 
 
 const needsALook = computed(() => cart.value?.items.some((line) => warningsOf(line, cart.value).length > 0))
 const isQuoting = computed(() => total.value === undefined && !fault.value)
-const shownErrors = computed(() => generalErrors(errors.value).filter((error) => !(blocking.value.length > 0 && isDiscountError(error))))
+/** Errors that have a notice of their own are left out. */
+const shownErrors = computed(() =>
+  generalErrors(errors.value).filter((error) => !(blocking.value.length > 0 && isDiscountError(error)) && !(belowMinimum.value && error.code === 'BELOW_MINIMUM_ORDER')),
+)
+const nextStep = computed(() => `checkout.methods.${opensPage(paymentMethod.value) ? 'hosted' : paymentMethod.value}.next`)
 const limit = computed(() => limitOf(fault.value))
 
 const label = computed(() => {
@@ -31,7 +36,7 @@ const label = computed(() => {
   if (isUnderWay.value) return t('checkout.order.sending')
   const button = isManual(paymentMethod.value) ? 'payLater' : (BUTTONS[paymentMethod.value ?? ''] ?? 'pay')
   if (total.value) return t(`checkout.order.${button}`, { total: money(split.value?.left ?? total.value) })
-  if (total.value === null) return t('checkout.order.undeliverable')
+  if (total.value === null && !fault.value) return t('checkout.order.undeliverable')
   return t(isQuoting.value ? 'checkout.order.calculating' : 'ui.retry')
 })
 </script>
@@ -40,6 +45,9 @@ const label = computed(() => {
   <div>
     <TermsNotice v-if="pages" :pages="pages" />
     <BlockingCodes v-if="cart && blocking.length > 0" :cart-id="cart.id" :codes="blocking" class="mt-6" />
+    <MinimumNotice :below="belowMinimum" class="mt-6">
+      <RouterLink :to="{ name: 'cart' }" class="font-medium underline underline-offset-4">{{ $t('checkout.order.toCart') }}</RouterLink>
+    </MinimumNotice>
     <p v-if="cart?.items.some((line) => loweredPrice(line, cart))" class="mt-6 text-sm text-muted">{{ $t('checkout.order.lowered') }}</p>
     <p v-if="giftCards.hasChanged.value" role="alert" class="mt-6 text-sm text-warning">{{ $t('checkout.giftCards.changed') }}</p>
     <p v-if="needsALook && !isUnderWay" class="mt-6 text-sm text-warning">
@@ -54,6 +62,9 @@ const label = computed(() => {
     <p v-else-if="limit" role="alert" class="mt-6 border-l-2 border-error py-1 pl-4 text-sm text-error">
       {{ $t(`checkout.errors.${limit.code}`, { when: waitText(limit.seconds, locale) }) }}
     </p>
+    <p v-else-if="fault && hasCode(fault, 'TAX_UNAVAILABLE')" role="alert" class="mt-6 border-l-2 border-error py-1 pl-4 text-sm text-error">
+      {{ $t('checkout.errors.TAX_UNAVAILABLE') }}
+    </p>
     <ActionErrors v-else :errors="shownErrors" :fault="fault" domain="checkout" class="mt-6" />
 
     <!-- The page also resends by itself. A button that is busy every few seconds would lose the focus. -->
@@ -64,13 +75,11 @@ const label = computed(() => {
       block
       class="mt-5 min-h-12"
       :loading="!isUnconfirmed && (isUnderWay || isQuoting)"
-      :disabled="!isUnconfirmed && (blocking.length > 0 || methods?.length === 0)"
+      :disabled="!isUnconfirmed && (blocking.length > 0 || Boolean(belowMinimum) || methods?.length === 0)"
     >
       {{ label }}
     </UButton>
-    <p v-if="$te(`checkout.methods.${paymentMethod}.next`)" class="mt-3 text-sm text-muted">
-      {{ $t(`checkout.methods.${paymentMethod}.next`) }}
-    </p>
+    <p v-if="$te(nextStep)" class="mt-3 text-sm text-muted">{{ $t(nextStep) }}</p>
     <p class="mt-3 text-sm text-muted">{{ $t('checkout.order.note') }}</p>
   </div>
 </template>

@@ -11,7 +11,7 @@ import type { Attempt } from '@/graphql/useAction'
 import { CheckoutMutation } from '../documents'
 import { limitOf } from './limits'
 import { intendToPay } from '../payment/paymentIntent'
-import { hasPage } from '../payment/paymentMethods'
+import { opensPage } from '../payment/paymentMethods'
 import { useAttempt } from './useAttempt'
 import { useGuest } from './useGuest'
 import { contentOf } from '../prices/useQuote'
@@ -66,7 +66,7 @@ export function useOrdering(hooks: Hooks) {
     if (anonymousCartId.value === input.cartId) anonymousCartId.value = null
     else void refresh()
     await hooks.placed(input)
-    if (hasPage(input.paymentMethod)) intendToPay(order.id)
+    if (opensPage(input.paymentMethod)) intendToPay(order.id)
     await router.replace({ name: 'order', params: { id: order.id } })
   }
 

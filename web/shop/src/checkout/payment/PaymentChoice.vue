@@ -3,19 +3,23 @@ import { computed } from 'vue'
 import { useShop } from '@/shop/useShop'
 import { useFormat } from '@/ui/useFormat'
 import ChoiceGroup from '../ChoiceGroup.vue'
-import type { PaymentMethod } from './paymentMethods'
+import { isBuiltIn } from './paymentMethods'
 import type { Checkout } from '../useCheckout'
 
 /** The payment methods, and why this order cannot use the shop's other ones. */
 const props = defineProps<{ payment: Checkout['payment']; error?: string }>()
-const chosen = defineModel<PaymentMethod>()
-const { methods, unavailable, options, cashLimits } = props.payment
+const chosen = defineModel<string>()
+const { methods, unavailable, options, pageOf, cashLimits } = props.payment
 const { shop, testMode } = useShop()
 const { money } = useFormat()
 
 const takesCards = computed(() => methods.value?.some((method) => method === 'hosted' || method.startsWith('pm_')))
 const maxTotal = computed(() => cashLimits.value.maxTotal && money(cashLimits.value.maxTotal))
-const keyOf = (method: PaymentMethod) => `checkout.methods.${method === 'hosted' && options.value?.otherMethods ? 'online' : method}`
+
+function keyOf(method: string) {
+  if (!isBuiltIn(method)) return `checkout.methods.${pageOf(method)?.test ? 'testPage' : 'hosted'}`
+  return `checkout.methods.${method === 'hosted' && options.value?.otherMethods ? 'online' : method}`
+}
 </script>
 
 <template>
@@ -36,7 +40,7 @@ const keyOf = (method: PaymentMethod) => `checkout.methods.${method === 'hosted'
         <label v-for="method in methods" :key="method" class="cursor-pointer">
           <input v-model="chosen" type="radio" name="paymentMethod" :value="method" class="mt-0.5 size-5 shrink-0 accent-primary outline-none" />
           <span class="min-w-0">
-            <span class="block font-medium text-highlighted">{{ $t(`${keyOf(method)}.name`) }}</span>
+            <span class="block font-medium wrap-anywhere text-highlighted">{{ pageOf(method)?.name ?? $t(`${keyOf(method)}.name`) }}</span>
             <span class="block text-sm text-muted">{{ $t(`${keyOf(method)}.text`, { n: shop.bankTransfer.days }, shop.bankTransfer.days) }}</span>
           </span>
         </label>

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { obstacleTo, offeredMethods } from './paymentMethods'
-import type { PaymentMethod, Purchase } from './paymentMethods'
+import { obstacleTo, offeredMethods, opensPage } from './paymentMethods'
+import type { Purchase } from './paymentMethods'
 
-const ALL = { hosted: true, bankTransfer: true, testCards: true }
+const ALL = { pages: [{ paymentMethod: 'hosted' }], bankTransfer: true, testCards: true }
 
 it('the demo defaults to a test card, and any other shop to the hosted page', () => {
   expect(offeredMethods(ALL, true)[0]).toBe('pm_card_visa')
@@ -12,10 +12,14 @@ it('the demo defaults to a test card, and any other shop to the hosted page', ()
 
 it('only what the shop accepts is offered', () => {
   expect(offeredMethods({ ...ALL, testCards: false }, true)).toEqual(['hosted', 'bank_transfer'])
-  expect(offeredMethods({ hosted: false, bankTransfer: false, testCards: false }, false)).toEqual([])
+  expect(offeredMethods({ pages: [], bankTransfer: false, testCards: false }, false)).toEqual([])
 })
 
-it.each<[PaymentMethod, Partial<Purchase>, string | null]>([
+it('any page that the server lists is offered and opened', () => {
+  expect(offeredMethods({ ...ALL, pages: [...ALL.pages, { paymentMethod: 'app_1' }] }, true).filter(opensPage)).toEqual(['hosted', 'app_1'])
+})
+
+it.each<[string, Partial<Purchase>, string | null]>([
   ['cash_on_delivery', {}, null],
   ['cash_on_delivery', { total: { amount: '100.01', currencyCode: 'EUR' } }, 'total'],
   ['cash_on_delivery', { total: { amount: '1.00', currencyCode: 'USD' } }, 'currency'],

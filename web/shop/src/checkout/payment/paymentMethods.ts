@@ -11,15 +11,12 @@ const TEST_CARDS = ['pm_card_visa', 'pm_card_chargeDeclined', 'pm_test_slow', 'p
  * `none` is the only method of a total of 0.00, and `gift_card` of a total that gift cards cover. The names that shoppers
  * see are in `checkout.methods`.
  */
-export const PAYMENT_METHODS = ['hosted', 'paypal', 'bank_transfer', 'cash_on_delivery', 'pay_at_pickup', 'gift_card', 'none', ...TEST_CARDS] as const
+const BUILT_IN = ['hosted', 'bank_transfer', 'cash_on_delivery', 'pay_at_pickup', 'gift_card', 'none', ...TEST_CARDS]
 
-export type PaymentMethod = (typeof PAYMENT_METHODS)[number]
+export const isBuiltIn = (method: string) => BUILT_IN.includes(method)
 
-export const isPaymentMethod = (text: string): text is PaymentMethod =>
-  (PAYMENT_METHODS as readonly string[]).includes(text)
-
-/** Whether the shopper pays on a provider's page. */
-export const hasPage = (method?: string | null) => method === 'hosted' || method === 'paypal'
+/** Whether an offered method is paid on a provider's page. All but the built-in ones come from `PaymentOptions.pages`. */
+export const opensPage = (method?: string | null) => !!method && (method === 'hosted' || !isBuiltIn(method))
 
 /** Whether the order is confirmed before it is paid. */
 export const isPayLater = (method?: string) => method === 'cash_on_delivery' || method === 'pay_at_pickup'
@@ -28,18 +25,17 @@ export const isPayLater = (method?: string) => method === 'cash_on_delivery' || 
 export const isManual = (method?: string) => method === 'bank_transfer' || isPayLater(method)
 
 const OPTIONS = [
-  ['hosted', 'hosted'],
-  ['paypal', 'paypal'],
   ['bankTransfer', 'bank_transfer'],
   ['cashOnDelivery', 'cash_on_delivery'],
   ['payAtPickup', 'pay_at_pickup'],
 ] as const
 
-export type PaymentOptions = Partial<Record<(typeof OPTIONS)[number][0] | 'testCards', boolean>>
+export type PaymentOptions = Partial<Record<(typeof OPTIONS)[number][0] | 'testCards', boolean>> & { pages: readonly { paymentMethod: string }[] }
 
 /** The methods that the shop offers for an amount above zero. The first is the default. */
-export function offeredMethods(options: PaymentOptions, isDemo: boolean): PaymentMethod[] {
-  const real = OPTIONS.filter(([option]) => options[option]).map(([, method]) => method)
+export function offeredMethods(options: PaymentOptions, isDemo: boolean): string[] {
+  const manual = OPTIONS.filter(([option]) => options[option]).map(([, method]) => method)
+  const real = [...options.pages.map(({ paymentMethod }) => paymentMethod), ...manual]
   if (!options.testCards) return real
   return isDemo ? [...TEST_CARDS, ...real] : [...real, ...TEST_CARDS.slice(0, 2)]
 }
@@ -59,7 +55,7 @@ interface CashLimits {
 }
 
 /** Why an offered method cannot pay for a purchase, as a key below `checkout.payment.obstacles`; null if it can. */
-export function obstacleTo(method: PaymentMethod, { total, countryCode, handover, buysGiftCards }: Purchase, { countryCodes, maxTotal }: CashLimits) {
+export function obstacleTo(method: string, { total, countryCode, handover, buysGiftCards }: Purchase, { countryCodes, maxTotal }: CashLimits) {
   if (!isPayLater(method)) return null
   if (buysGiftCards) return 'giftCards'
   if (method === 'pay_at_pickup') return handover === 'pickup' ? null : 'pickup'

@@ -21,5 +21,6 @@ export function useCartPrices(cart: Ref<Cart | null>) {
     const usable = error.value ? undefined : priced.value
     return { itemsTotal: cart.value.total, discounts: usable?.discounts, requiresShipping: false, total: usable?.subtotal ?? cart.value.total }
   })
-  return { priced, prices, isBusy, error, refresh }
+  const belowMinimum = computed(() => (error.value ? null : priced.value?.belowMinimum))
+  return { priced, prices, belowMinimum, isBusy, error, refresh }
 }

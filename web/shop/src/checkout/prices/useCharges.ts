@@ -1,7 +1,7 @@
 import { computed, shallowRef, watch } from 'vue'
 import type { Ref } from 'vue'
 import type { Cart } from '@/cart/useCart'
-import type { ResultOf } from '@/graphql/tada'
+import type { ResultOf, VariablesOf } from '@/graphql/tada'
 import { useShop } from '@/shop/useShop'
 import { isReverseCharge } from './breakdown'
 import type { Prices } from './breakdown'
@@ -12,24 +12,21 @@ type Quoted = NonNullable<ResultOf<typeof ChargesQuery>['cart']>
 export type Charges = NonNullable<Quoted['charges']>
 export type ShippingOption = Quoted['shippingOptions'][number]
 
-/** The address fields and the shipping method that decide a quote. */
+/** The address and the shipping method that decide a quote. */
 export interface Delivery {
-  countryCode: string
-  regionCode: string | null
-  postalCode: string | null
-  city: string | null
+  address: VariablesOf<typeof ChargesQuery>['address']
   shippingMethodId: string | null
 }
 
 /** Quotes a cart for a delivery. `charges` is undefined while it loads, and null if that delivery is not possible. */
 export function useCharges(cart: Ref<Cart | null>, delivery: Readonly<Ref<Delivery>>) {
   const variables = computed(() => ({ cartId: cart.value?.id ?? '', ...delivery.value, withNetItems: useShop().shop.value.reverseCharge }))
-  const { current, latest, error, refresh } = useQuote(ChargesQuery, cart, variables, () => delivery.value.countryCode !== '')
+  const { current, latest, error, refresh } = useQuote(ChargesQuery, cart, variables, () => delivery.value.address.countryCode !== '')
 
-  // A typed city or postal code rarely changes the total, so the quote stays while the next one loads. If it is ordered
+  // Typing in the address rarely changes the total, so the quote stays while the next one loads. If it is ordered
   // meanwhile and the total does differ, the server refuses.
   const kept = shallowRef(current.value)
-  const basis = () => [cart.value && contentOf(cart.value), codeChanges.value, delivery.value.countryCode, delivery.value.shippingMethodId].join()
+  const basis = () => [cart.value && contentOf(cart.value), codeChanges.value, delivery.value.address.countryCode, delivery.value.shippingMethodId].join()
   watch([basis, () => error.value], () => (kept.value = undefined), { flush: 'sync' })
   watch(current, (quote) => void (quote && (kept.value = quote)), { flush: 'post' })
 
@@ -44,6 +41,7 @@ export function useCharges(cart: Ref<Cart | null>, delivery: Readonly<Ref<Delive
     /** For the breakdown. The amounts are outdated while `charges` is undefined. */
     prices,
     codes: computed(() => latest.value?.cart?.discountCodes ?? []),
+    belowMinimum: computed(() => latest.value?.cart?.belowMinimum),
     /** Undefined while it loads. */
     currentOptions: computed(() => current.value?.cart?.shippingOptions),
     /** Another tab has merged this cart into a newer one. */

@@ -9,6 +9,7 @@ import { useShippingText } from './useShippingText'
 
 /** The shipping methods of a zone. */
 defineProps<{ options: readonly ShippingOption[]; error?: string }>()
+defineEmits<{ reload: [] }>()
 const methodId = defineModel<string | null>({ required: true })
 
 const { t } = useI18n()
@@ -46,5 +47,9 @@ function noteOf(option: ShippingOption) {
         </span>
       </label>
     </ChoiceGroup>
+    <!-- A carrier's rate can be missing for just a moment. -->
+    <UButton v-if="error && !methodId" color="neutral" variant="outline" icon="i-lucide-rotate-cw" class="mt-3" @click="$emit('reload')">
+      {{ $t('checkout.delivery.reload') }}
+    </UButton>
   </section>
 </template>

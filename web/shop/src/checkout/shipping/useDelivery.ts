@@ -2,6 +2,7 @@ import { refDebounced } from '@vueuse/core'
 import { computed, watch, watchEffect } from 'vue'
 import type { Ref } from 'vue'
 import type { Cart } from '@/cart/useCart'
+import { hasCode } from '@/graphql/errors'
 import { isCartMoving } from '@/markets/useCartMarket'
 import { market } from '@/shop/market'
 import { emptyAddress, toInput } from '../address/address'
@@ -17,12 +18,17 @@ import { useShippingMarket } from './useShippingMarket'
 /** The pause in typing after which an address is quoted. */
 const TYPING_PAUSE_MS = 400
 
-/** The valid parts of an address that tax can depend on, exactly as the order will send them. */
-function placeOf(address: AddressFormState) {
-  const input = toInput(address.result())
+const PLACE = ['regionCode', 'postalCode', 'city']
+
+/**
+ * The valid parts of an address, exactly as the order will send them. Name and street wait until it is complete, because
+ * each quote can call a carrier or a tax service.
+ */
+function quotedParts(address: AddressFormState) {
   const invalid = address.faults().map(({ name }) => name)
-  const part = (name: 'regionCode' | 'postalCode' | 'city') => (invalid.includes(name) ? null : input[name] || null)
-  return { regionCode: part('regionCode'), postalCode: part('postalCode'), city: part('city') }
+  const isQuoted = (name: string) => invalid.length === 0 || (PLACE.includes(name) && !invalid.includes(name))
+  // A pasted control character would fail the quote. The order reports it at its field.
+  return Object.fromEntries(Object.entries(toInput(address.result())).filter(([name, text]) => isQuoted(name) && text && !/\p{Cc}/u.test(text)))
 }
 
 /** The countries that the cart can ship to, and the shipping methods and charges for the address being entered. */
@@ -43,17 +49,19 @@ export function useDelivery(cart: Ref<Cart | null>, address: AddressFormState, e
   const { followCountry, newCurrency } = useShippingMarket(cart, destinations, countryCode)
 
   // As text, so that typing in other fields is no change.
-  const typedPlace = computed(() => JSON.stringify(placeOf(address)))
-  const place = refDebounced(typedPlace, TYPING_PAUSE_MS)
+  const typed = computed(() => JSON.stringify(quotedParts(address)))
+  const settled = refDebounced(typed, TYPING_PAUSE_MS)
   const shippingMethodId = computed(() => entered.value.shippingMethods?.[countryCode.value] ?? null)
   const delivery = computed(() => ({
-    countryCode: countryCode.value,
-    ...(JSON.parse(place.value) as ReturnType<typeof placeOf>),
+    address: { ...(JSON.parse(settled.value) as object), countryCode: countryCode.value },
     shippingMethodId: shippingMethodId.value,
   }))
   const { currentOptions, error: chargesError, refresh: refreshCharges, ...quote } = useCharges(cart, delivery)
   // A country without a quote means that the zones are outdated.
   watch(quote.charges, (charges) => void (charges === null && refreshDestinations()))
+  // A tax service may need more of the address than has been entered.
+  const awaitsAddress = computed(() => chargesError.value && hasCode(chargesError.value, 'TAX_UNAVAILABLE') && address.faults().length > 0)
+  const chargesFault = computed(() => (awaitsAddress.value ? undefined : chargesError.value))
 
   return {
     ...quote,
@@ -63,7 +71,7 @@ export function useDelivery(cart: Ref<Cart | null>, address: AddressFormState, e
     isReachKnown,
     shipping: useShippingChoice(entered, countryCode, currentOptions, isUnderWay),
     taxKind: computed(() => taxKindOf(destinationOf(usable.value, currencyCode.value, countryCode.value))),
-    quoteFault: computed(() => (destinations.value ? chargesError.value : destinationsError.value)),
+    quoteFault: computed(() => (destinations.value ? chargesFault.value : destinationsError.value)),
     refreshQuote: () => Promise.all([refreshDestinations(), refreshCharges()]).then(followCountry),
   }
 }

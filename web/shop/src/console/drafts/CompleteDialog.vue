@@ -22,6 +22,7 @@ const typedCode = ref('')
 const chosen = ref('')
 const split = computed(() => splitTotal(props.draft.total, cards.value, chosen.value))
 const method = computed(() => (isZero(split.value.left.amount) ? 'none' : chosen.value))
+const isLink = computed(() => methods.value.some(({ value, kind }) => value === method.value && kind === 'hosted'))
 const short = computed(() => [...shortProducts(props.draft.items).values()])
 </script>
 
@@ -30,7 +31,7 @@ const short = computed(() => [...shortProducts(props.draft.items).values()])
     open
     :title="$t('consoleDrafts.complete.title', { total: money(draft.total) })"
     :text="$t('consoleDrafts.complete.text', { customer: [draft.shippingAddress.fullName, draft.email].filter(Boolean).join(', ') })"
-    :confirm="$t(method === 'hosted' && sendsEmail ? 'consoleDrafts.complete.send' : 'consoleDrafts.create')"
+    :confirm="$t(isLink && sendsEmail ? 'consoleDrafts.complete.send' : 'consoleDrafts.create')"
     :disabled="!method || typedCode !== '' || short.length > 0"
     :pending="pending"
     :errors="[]"
@@ -43,15 +44,15 @@ const short = computed(() => [...shortProducts(props.draft.items).values()])
     </div>
     <fieldset v-else-if="method !== 'none'" class="space-y-2 text-sm">
       <legend class="sr-only">{{ $t('consoleDrafts.complete.payment') }}</legend>
-      <label v-for="value in methods" :key="value" class="flex cursor-pointer gap-3 rounded-md border border-accented p-3 has-checked:border-primary">
+      <label v-for="{ value, kind, name } in methods" :key="value" class="flex cursor-pointer gap-3 rounded-md border border-accented p-3 has-checked:border-primary">
         <input v-model="chosen" type="radio" name="paymentMethod" :value="value" class="mt-0.5 size-4 shrink-0 accent-primary" />
         <span>
-          <span class="block font-medium text-highlighted">{{ $t(`consoleDrafts.complete.${value}.name`) }}</span>
-          <span class="block text-muted">{{ $t(`consoleDrafts.complete.${value}.text`) }}</span>
+          <span class="block font-medium text-highlighted">{{ name ? $t('consoleDrafts.complete.namedLink', { name }) : $t(`consoleDrafts.complete.${kind}.name`) }}</span>
+          <span class="block text-muted">{{ $t(`consoleDrafts.complete.${kind}.text`) }}</span>
         </span>
       </label>
       <p v-if="!draft.email && method === 'bank_transfer'" class="text-warning">{{ $t('consoleDrafts.complete.noAddress') }}</p>
-      <p v-else-if="!sendsEmail && ['hosted', 'bank_transfer'].includes(method)" class="text-warning">{{ $t('consoleDrafts.complete.noEmail') }}</p>
+      <p v-else-if="!sendsEmail && (isLink || method === 'bank_transfer')" class="text-warning">{{ $t('consoleDrafts.complete.noEmail') }}</p>
     </fieldset>
     <slot />
   </ActionDialog>

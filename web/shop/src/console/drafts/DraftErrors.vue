@@ -22,7 +22,7 @@ function textOf(error: UserError) {
 
 <template>
   <div v-if="fault || errors.length > 0" role="alert" class="space-y-1 border-l-2 border-error py-1 pl-4 text-sm text-error">
-    <p v-for="(error, at) in errors" :key="at">{{ textOf(error) }}</p>
+    <p v-for="(error, at) in errors" :key="at" class="wrap-anywhere whitespace-pre-line">{{ textOf(error) }}</p>
     <p v-if="fault">{{ faultText(fault) }}</p>
   </div>
 </template>

@@ -43,18 +43,22 @@ export function useProductSearch(text: Ref<string>) {
 
 /** The methods that can pay a draft. A payment page is assumed until known, because the server checks it too. */
 export function usePaymentMethods(draft: () => Draft) {
-  const { data } = useQuery({ query: PaymentOptionsQuery, variables: {}, requestPolicy: 'cache-and-network' })
+  const variables = computed(() => ({ currencyCode: draft().total.currencyCode }))
+  const { data } = useQuery({ query: PaymentOptionsQuery, variables, requestPolicy: 'cache-and-network' })
   return computed(() => {
     const options = data.value?.paymentOptions
     const { email, prices: { requiresShipping, shippingMethod } } = draft()
-    const offered = {
-      hosted: email !== '' && (options?.hosted ?? true),
+    const pages = email === '' ? [] : (options?.pages ?? [{ paymentMethod: 'hosted', name: null }])
+    const manual = {
       bank_transfer: true,
       cash_on_delivery: options?.cashOnDelivery && requiresShipping && !shippingMethod?.pickup,
       pay_at_pickup: options?.payAtPickup && shippingMethod?.pickup,
       paid: true,
     }
-    return Object.entries(offered).flatMap(([method, isOffered]) => (isOffered ? [method] : []))
+    return [
+      ...pages.map(({ paymentMethod, name }) => ({ value: paymentMethod, kind: 'hosted', name })),
+      ...Object.entries(manual).flatMap(([value, isOffered]) => (isOffered ? [{ value, kind: value, name: null }] : [])),
+    ]
   })
 }
 

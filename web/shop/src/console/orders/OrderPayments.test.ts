@@ -36,6 +36,7 @@ const paid = (refunded: string): ConsolePayment => ({
   id: 'a-payment',
   status: 'CAPTURED',
   method: 'pm_card_visa',
+  methodName: null,
   methodUsed: null,
   processing: false,
   createdAt: '2026-03-01T09:30:00Z',

@@ -22,7 +22,7 @@ const mayCreate = computed(() => hasBalance(props.order) && can('ORDERS_WRITE'))
 const variables = computed(() => ({ currencyCode: props.order.balanceDue.currencyCode }))
 const { data } = useQuery({ query: PaymentOptionsQuery, variables, pause: computed(() => !mayCreate.value) })
 const method = computed(() => {
-  const offered = (['hosted', 'paypal'] as const).filter((name) => mayCreate.value && data.value?.paymentOptions?.[name])
+  const offered = (mayCreate.value && data.value?.paymentOptions?.pages.map(({ paymentMethod }) => paymentMethod)) || []
   return offered.find((name) => name === props.order.paymentMethod) ?? offered[0]
 })
 

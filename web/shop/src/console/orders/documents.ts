@@ -173,6 +173,7 @@ export const PaymentFields = graphql(`
     id
     status
     method
+    methodName
     methodUsed
     processing
     createdAt

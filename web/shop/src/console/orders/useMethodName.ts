@@ -6,10 +6,10 @@ import type { ConsolePayment } from './useOrders'
 export function useMethodName() {
   const { t } = useI18n()
   const paymentName = usePaymentName()
-  return ({ method, methodUsed, manual }: ConsolePayment, orderMethod?: string) => {
+  return ({ method, methodName, methodUsed, manual }: ConsolePayment, orderMethod?: string) => {
     // Money that staff record for another kind of order is stored as a transfer, however they received it.
     if (manual && method !== orderMethod) return t('consoleOrders.payments.staff')
-    // Any other method is the provider's id of a card.
-    return paymentName({ method: manual || ['gift_card', 'paypal', 'none'].includes(method) ? method : 'hosted', methodUsed })
+    // Any other method without a name is the provider's id of a card.
+    return paymentName({ method: manual || ['gift_card', 'none'].includes(method) ? method : 'hosted', methodName, methodUsed })
   }
 }

@@ -1,5 +1,8 @@
 // Shipping zones and tax: set in the console, shown before payment, and stored with the order.
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import { json } from 'node:stream/consumers'
 import { after, before, test } from 'node:test'
 import { ADDRESS, beginCheckout, becomeCustomer, enterAndQuote, enterDetails, fillCart } from '../../shopper.js'
 import { assertAccessible } from '../support/accessible.js'
@@ -201,4 +204,60 @@ test('a shop that ships everywhere asks for each country’s fields, keeps autof
     for (const line of ['Engines Inc.', 'Portland, OR 97201', 'United States']) await slip.getByText(line).waitFor()
   })
   await remove(null)
+})
+
+/** Starts an app on loopback. `replies` has a function of the request's data for each type. */
+async function startApp(t, replies) {
+  const server = createServer(async (request, response) => {
+    const { type, data } = await json(request)
+    response.end(JSON.stringify(replies[type](data)))
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  t.after(() => server.close().closeAllConnections())
+  return `http://127.0.0.1:${server.address().port}`
+}
+
+test('an app that is added in the console gives an order its rate, tax, rule and payment', async (t) => {
+  const rates = [{ name: 'City tax', percent: '5' }]
+  const replies = {
+    'shipping.rates': ({ shippingAddress }) => ({ options: shippingAddress.line1 ? [{ id: 'bike', name: 'Cargo bike', price: euros('7.00') }] : [] }),
+    'tax.rates': () => ({}),
+    'checkout.validate': ({ shippingAddress }) => ({ errors: shippingAddress.phone ? [] : [{ message: 'Enter a <b>phone</b> number.' }] }),
+    'payment.create': ({ amount }) => ({ status: 'paid', reference: 'p1', test: true, amount }),
+    'payment.get': (data) => replies['payment.create'](data),
+  }
+  const url = await startApp(t, replies)
+  await set(GERMANY)
+  await visitConsole(shop, '/console/apps', async (admin) => {
+    const dialog = admin.getByRole('dialog')
+    await admin.getByRole('button', { name: 'Add app' }).click()
+    await dialog.getByRole('textbox', { name: 'Name' }).fill('Velo')
+    await dialog.getByLabel('URL').fill(url)
+    for (const box of await dialog.getByRole('group', { name: 'Capabilities' }).getByRole('checkbox').all()) await box.check()
+    await dialog.getByRole('button', { name: 'Add app' }).click()
+    await dialog.getByText(/^whsec_/).waitFor()
+    await dialog.getByRole('button', { name: 'Done' }).click()
+
+    const { page, complaints, leave } = await visitor(shop)
+    await beginCheckout(page)
+    await enterDetails(page, 'Velo')
+    await page.getByRole('radio', { name: 'Cargo bike' }).waitFor()
+    await page.getByText('We couldn’t calculate the tax.').waitFor()
+    replies['tax.rates'] = ({ lines }) => ({ lines: lines.map(({ id }) => ({ id, rates })), shipping: { rates } })
+    await page.getByRole('radio', { name: 'Cargo bike' }).check()
+    await page.getByRole('button', { name: /^Pay now/ }).click()
+    await page.getByText('Enter a <b>phone</b> number.').waitFor()
+    await page.getByLabel('Phone').fill('030 123456')
+    await page.getByRole('button', { name: /^Pay now/ }).click()
+    await heading(page, 'Order confirmed')
+    for (const text of ['Cargo bike', 'Included City tax', 'Velo']) await page.getByText(text, { exact: true }).first().waitFor()
+    assert.deepEqual(complaints, [])
+    await leave()
+
+    await admin.getByRole('row', { name: /tax\.rates.+lines is required/ }).first().waitFor()
+    await assertAccessible(admin)
+    for (const scope of [admin.getByRole('main'), dialog]) await scope.getByRole('button', { name: 'Delete' }).click()
+    await admin.getByText('No apps').waitFor()
+  })
+  await remove('DE')
 })
