@@ -19,8 +19,8 @@ const OrderQuery = graphql(`
 `)
 
 const ShipMutation = graphql(`
-  mutation WarehouseShip($input: ShipOrderInput!) {
-    shipOrder(input: $input) { userErrors { message } }
+  mutation WarehouseShip($input: CreateFulfillmentInput!) {
+    createFulfillment(input: $input) { userErrors { message } }
   }
 `)
 
@@ -31,8 +31,8 @@ async function ship(id: string): Promise<string> {
   if (!order) return `skipped ${id}: it no longer exists`
   if (order.status !== 'CONFIRMED') return `skipped ${order.number}: it is ${order.status}`
   // The key covers two deliveries that arrive at once. A real warehouse would also send `tracking`.
-  const { shipOrder } = await request(ShipMutation, { input: { id, idempotencyKey: `ship-${id}` } })
-  const [refusal] = shipOrder.userErrors
+  const { createFulfillment } = await request(ShipMutation, { input: { orderId: id, idempotencyKey: `ship-${id}` } })
+  const [refusal] = createFulfillment.userErrors
   return refusal ? `skipped ${order.number}: ${refusal.message}` : `shipped ${order.number}`
 }
 
