@@ -28,5 +28,9 @@ const APPS: Keep = Keep {
 pub const DELETE_ALL: &str = "UPDATE apps SET deleted = true, enabled = false, url = '', secret = NULL,
     previous_secret = NULL, previous_secret_expires_at = NULL, version = version + 1 WHERE NOT deleted";
 
+/// Lists the names of the apps that move real money.
+pub const LIVE_PAYMENT_APPS: &str =
+    "SELECT name FROM apps WHERE 'PAYMENT' = ANY (capabilities) AND NOT test_mode AND NOT deleted ORDER BY id";
+
 /// Lists the enabled apps, for the review after a restore.
 pub const REVIEW: &str = "SELECT format('App: %s at %s', name, url) FROM apps WHERE enabled ORDER BY id";

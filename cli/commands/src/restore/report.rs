@@ -62,6 +62,10 @@ fn review_text(kept: &Kept, access: &[String], last_numbers: &str) -> String {
 /// Compares the shop's payments with those of its providers, as far as they can be listed.
 pub async fn payments(settings: &Settings, taken_at: DateTime<Utc>) -> Result<String> {
     let mut text = at_stripe(settings, taken_at).await?;
+    for app in connect(settings, payments::SERVICE).await?.query(apps::lifecycle::LIVE_PAYMENT_APPS, &[]).await? {
+        let (name, since) = (app.get::<_, &str>(0), operator::time(taken_at));
+        text.push_str(&format!("Compare the payments and refunds of the app {name} since {since} (UTC) by hand.\n"));
+    }
     // A saved key that is unreadable still means that the shop used PayPal.
     if !matches!(wire::connections::paypal(settings).await, Ok(None)) {
         let since = operator::time(taken_at);

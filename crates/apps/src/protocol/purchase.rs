@@ -29,9 +29,9 @@ pub struct Purchase {
     pub subtotal: Money,
     /// The discount codes that were entered.
     pub discount_codes: Vec<String>,
-    /// The shipping address.
+    /// The shipping address. In `tax.rates` it is the place where the sale is taxed, such as the pickup place.
     pub shipping_address: Address,
-    /// The billing address, if one was entered.
+    /// The billing address, if one was entered. Only in `checkout.validate`.
     pub billing_address: Option<Address>,
     /// The buyer, if known.
     pub customer: Option<Customer>,
@@ -47,7 +47,7 @@ pub enum Source {
     Cart,
     /// An order that staff enter.
     Draft,
-    /// An order that staff edit.
+    /// An order that staff edit, exchange items of, or give another address.
     Edit,
 }
 
@@ -132,7 +132,7 @@ pub struct Customer {
     pub id: Option<UserId>,
     /// The email address, which may be unverified.
     pub email: Option<String>,
-    /// The VAT ID.
+    /// The verified VAT ID. Only in `checkout.validate`.
     pub vat_id: Option<String>,
 }
 
