@@ -4,11 +4,13 @@ import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
+import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { createRequire } from 'node:module'
 import { env, execPath } from 'node:process'
+import { createInterface } from 'node:readline'
 import { text } from 'node:stream/consumers'
-import { after, before, test } from 'node:test'
+import { after, before, describe, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { openMailbox } from '../support/mailbox.js'
 import { caller, placeOrder, until } from '../support/operator.js'
@@ -41,9 +43,9 @@ after(() => {
 })
 
 /** Starts an example, waits until it listens, and returns a function that reads its output so far. */
-async function start(file, settings) {
+async function launch([program, ...args], settings) {
   const options = { cwd: examples, env: { ...env, SHOP: shop.origin, ...settings }, stdio: ['ignore', 'pipe', 'pipe'] }
-  const child = spawn(execPath, ['--import', 'tsx', file], options)
+  const child = spawn(program, args, options)
   children.push(child)
   let output = ''
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (output += chunk))
@@ -53,6 +55,8 @@ async function start(file, settings) {
   })
   return () => output
 }
+
+const start = (file, settings) => launch([execPath, '--import', 'tsx', file], settings)
 
 /** Runs a mutation as the admin, and returns the selected fields of its payload. */
 async function mutate(name, input, selection) {
@@ -216,4 +220,74 @@ test('the official library verifies deliveries with the old and the new secret d
     assert.equal(verify(secret, later), 'order.confirmed')
     assert.throws(() => verify(secret, changed), WebhookVerificationError)
   }
+})
+
+describe('the example apps', () => {
+  let manual, bike, rates, mollie
+
+  /** Registers an app, and starts it with its secret. `check` runs `prost apps check` on it. */
+  async function connect(name, capabilities, command, port) {
+    const url = `http://127.0.0.1:${port}/`
+    const { app, secret } = await mutate('createApp', { name, url, capabilities }, 'app { id } secret')
+    await launch(command, { PORT: port, APP_SECRET: secret })
+    return { id: app.id, check: (...flags) => shop.prost('apps', 'check', url, '--secret', secret, ...flags) }
+  }
+
+  before(async () => {
+    const port = await reservePorts()
+    manual = await readFile(`${examples}../docs/developers/apps.md`, 'utf8')
+    bike = await connect('Bike', ['SHIPPING_RATES'], [execPath, '--input-type=module', '--eval', manual.match(/```js\n(.*?)```/s)[1]], port)
+    rates = await connect('Rates', ['SHIPPING_RATES', 'CHECKOUT_RULES'], ['python3', 'apps/rates/app.py'], port + 1)
+    mollie = await connect('Mollie', ['PAYMENT'], [execPath, '--import', 'tsx', 'apps/mollie/double.ts'], port + 2)
+  })
+  after(() => Promise.all([bike, rates, mollie].map(({ id }) => mutate('updateApp', { id, enabled: false }, ''))))
+
+  test("pass the check, as does the manual's app", async () => {
+    const documented = manual.match(/```console\n.*?\n(.*?)```/s)[1].replace(/^ {3}/gm, '')
+    assert.equal((await bike.check('--capability', 'SHIPPING_RATES')).stdout, documented)
+    await assert.rejects(bike.check('--capability', 'TAX'), { code: 1 })
+    assert.match((await rates.check()).stdout, /^8 passed, 0 failed, 0 not checked$/m)
+
+    const checking = mollie.check()
+    const [prompt] = await once(createInterface(checking.child.stderr), 'line')
+    await fetch(prompt.split(' ').at(-1), { method: 'POST', body: 'status=paid' })
+    assert.match((await checking).stdout, /^11 passed, 0 failed, 0 not checked$/m)
+  })
+
+  test('give an order in the starter its rate, rule, payment and refund', async () => {
+    await until(async () => (await admin('{ paymentOptions { pages { name } } }')).paymentOptions.pages.some(({ name }) => name === 'Mollie'))
+    const { page, leave } = await visitor({ browser: shop.browser, origin: starter }, { fresh: true })
+    const order = async (entries) => {
+      await submit(page, entries)
+      await page.getByLabel('Bike courier').waitFor()
+      await page.getByRole('radio', { name: /^Courier/ }).click()
+      // The review is rendered again with the new total, which sets the attribute.
+      await page.getByRole('radio', { name: /^Courier/ }).and(page.locator('[checked]')).waitFor()
+      await page.getByLabel('Mollie').check()
+      for (const terms of await page.getByLabel('I accept').all()) await terms.check()
+      await press(page, 'Order and pay')
+    }
+    await page.goto('/')
+    await page.locator('.products a', { hasNotText: /Out of stock|gift card/i }).first().click()
+    await press(page, 'Add to cart')
+    await page.getByRole('link', { name: 'Check out' }).click()
+    await page.getByLabel('Country').selectOption('DE')
+    await order({ Email: 'ida@example.com', 'Full name': 'Ida Ohm', Street: 'PO Box 12', 'Postal code': '50667', City: 'Köln' })
+    assert.equal(await page.getByRole('alert').textContent(), 'We cannot deliver to a PO box.')
+    await order({ Street: 'Am Hof 1' })
+    const charged = await heading(page, 'Test payment of')
+    await press(page, /^Pay$/)
+    await heading(page, 'Order confirmed')
+    const id = new URL(page.url()).pathname.split('/').at(-1)
+    await leave()
+
+    const fields = 'paymentMethodName total { amount } shippingTotal { amount } shippingMethod { appOptionId } payments { id refunds { status } }'
+    const read = async () => (await admin(`query ($id: ID!) { order(id: $id) { ${fields} } }`, { id })).order
+    const { paymentMethodName, total, shippingTotal, shippingMethod, payments } = await read()
+    assert.deepEqual([paymentMethodName, shippingMethod.appOptionId, shippingTotal.amount], ['Mollie', 'courier', '8.10'])
+    assert.equal(charged, `Test payment of ${total.amount} EUR`)
+
+    await mutate('refundPayment', { paymentId: payments[0].id, amount: { amount: '2.00', currencyCode: 'EUR' }, reason: 'Late' }, '')
+    await until(async () => (await read()).payments[0].refunds.map(({ status }) => status).join() === 'SUCCEEDED')
+  })
 })
