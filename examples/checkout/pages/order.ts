@@ -16,7 +16,7 @@ const Own = graphql(`
   query Own($id: ID!) {
     order(id: $id) {
       id number status failureReason paymentUrl paymentProcessing bankTransfer { instructions reference } current { ...Current }
-      shippingAddress { formatted } shippingMethod { name } tracking { carrier number } invoices { number pdfUrl }
+      shippingAddress { formatted } shippingMethod { name } fulfillments { cancelledAt tracking { carrier number } } invoices { number pdfUrl }
     }
   }
 `, [Current])
@@ -24,7 +24,7 @@ const Linked = graphql(`
   query Linked($id: ID!, $token: String!) {
     order: linkedOrder(id: $id, token: $token) {
       id number status paymentUrl paymentProcessing bankTransfer { instructions reference } current { ...Current }
-      shippingAddress { formatted } shippingMethod { name } tracking { carrier number } invoices { number pdfUrl }
+      shippingAddress { formatted } shippingMethod { name } fulfillments { cancelledAt tracking { carrier number } } invoices { number pdfUrl }
     }
   }
 `, [Current])
@@ -77,7 +77,7 @@ function titleOf({ status, paymentProcessing, paymentUrl, bankTransfer }: Order)
 }
 
 async function showOrder(title: string, order: Order, token: string | null) {
-  const { id: orderId, status, current, bankTransfer, tracking } = order
+  const { id: orderId, status, current, bankTransfer } = order
   const isDue = !isZero(current.due) && !order.paymentProcessing
   const balanceMethods = isDue && SUCCEEDED[status] ? (await paymentMethods(current.due.currencyCode)).pages : []
   render('main', html`<div class="columns">
@@ -92,7 +92,7 @@ async function showOrder(title: string, order: Order, token: string | null) {
       ${bankTransfer && html`<p class="lines">Transfer ${money(current.due)} with the reference ${bankTransfer.reference}:\n${bankTransfer.instructions}</p>`}
       ${order.shippingAddress && html`<div><h2>Address</h2><p class="lines">${order.shippingAddress.formatted.join('\n')}</p></div>`}
       ${order.shippingMethod?.name && html`<div><h2>Shipping</h2>${order.shippingMethod.name}</div>`}
-      ${tracking && html`<div><h2>Tracking</h2>${tracking.carrier} ${tracking.number}</div>`}
+      ${order.fulfillments.map(({ cancelledAt, tracking }) => !cancelledAt && tracking && html`<p>Parcel: ${tracking.carrier} ${tracking.number}</p>`)}
       ${order.invoices.map(({ number, pdfUrl }) => html`
         <form class="invoice row"><input type="hidden" name="url" value="${pdfUrl}" /><button class="plain">Download ${number}</button></form>`)}
     </section>
