@@ -17,7 +17,7 @@ use service::jobs::{HOUR, Jobs};
 use service::{Caller, Error, TokenKeys};
 use tokio::sync::Notify;
 
-use crate::{Payments, SERVICE};
+use crate::{Payments, SERVICE, problems};
 
 const RETRY_DELAY: Duration = Duration::from_secs(1);
 
@@ -43,7 +43,8 @@ impl AppRegistry {
         })
     }
 
-    /// Names the apps whose changes are overdue, for the list of problems. Also takes them over from a crashed replica.
+    /// Names the apps whose changes are overdue, or a missing return URL, for the list of problems. Also takes those
+    /// changes over from a crashed replica.
     pub async fn problem(self: Arc<Self>) -> Result<Option<String>, Error> {
         let pending = repository::pending(&self.payments.database.read().await?).await?;
         if !pending.is_empty() {
@@ -52,7 +53,8 @@ impl AppRegistry {
         let names: Vec<String> = pending.into_iter().filter(|it| it.is_overdue).take(3).map(|it| it.name).collect();
         let cause =
             "the last change has not reached the cart service, which is down, outdated or has another SECRETS_KEY";
-        Ok((!names.is_empty()).then(|| format!("{}: {cause}", names.join(", "))))
+        let overdue = (!names.is_empty()).then(|| format!("{}: {cause}", names.join(", ")));
+        Ok(overdue.or_else(|| problems::missing_return_url(&self.payments.worker)))
     }
 
     async fn replicate_pending(&self) -> Result<(), Error> {

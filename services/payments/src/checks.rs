@@ -14,7 +14,7 @@ mod repository;
 use std::sync::Arc;
 
 use database::{Transaction, outbox};
-use events::{Currency, PaymentId};
+use events::{Currency, PaymentId, payment_method};
 use service::jobs::Jobs;
 
 pub(crate) use disputes::{note_change, poll_disputes};
@@ -43,16 +43,32 @@ pub(crate) enum Checked {
     AtRest,
 }
 
-/// Runs due checks until shutdown, one at a time to stay far below the provider's rate limit.
-pub(crate) async fn run(worker: &Worker, jobs: &Jobs) {
-    jobs.every(worker.config.sweep, "check payments").interruptible().run(|| run_due(worker)).await;
+/// Apps have their own queue of checks, so that a slow one does not delay those of the built-in providers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Queue {
+    Providers,
+    Apps,
 }
 
-async fn run_due(worker: &Worker) -> Result<(), StoreError> {
-    if worker.providers().names().iter().all(|name| repository::BUILT_IN.contains(name)) {
+impl Queue {
+    fn of(provider: &str) -> Queue {
+        if payment_method::app_of(provider).is_some() { Queue::Apps } else { Queue::Providers }
+    }
+}
+
+/// Runs due checks until shutdown, one at a time per queue to stay far below the provider's rate limit.
+pub(crate) async fn run(worker: &Worker, jobs: &Jobs) {
+    tokio::join!(
+        jobs.every(worker.config.sweep, "check payments").interruptible().run(|| run_due(worker, Queue::Providers)),
+        jobs.every(worker.config.sweep, "check app payments").interruptible().run(|| run_due(worker, Queue::Apps))
+    );
+}
+
+async fn run_due(worker: &Worker, queue: Queue) -> Result<(), StoreError> {
+    if worker.providers().names().iter().all(|name| repository::BUILT_IN.contains(name) || Queue::of(name) != queue) {
         return Ok(());
     }
-    while let Some((payment_id, currency, name)) = repository::claim(&worker.database).await? {
+    while let Some((payment_id, currency, name)) = repository::claim(&worker.database, queue).await? {
         let providers = worker.providers();
         let Some(provider) = providers.named(&name) else { continue };
         let (checked, rounds) = match hosted::expired_charge(worker, payment_id).await? {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use database::{Database, Error};
-use events::payment_method::GIFT_CARD;
+use events::payment_method::{GIFT_CARD, app_of};
 use service::jobs::Jobs;
 use tokio::time::Instant;
 
@@ -49,6 +49,15 @@ pub fn missing_method(payments: &Payments) -> Option<String> {
     let has_provider = providers.offered().any(|provider| provider.works_live() && provider.name() != GIFT_CARD);
     let has_manual = shop.bank_transfer.enabled || shop.cash_on_delivery.enabled || shop.pay_at_pickup;
     (shop.live && !has_provider && !has_manual).then(|| "the shop is live, and every payment method is off".to_owned())
+}
+
+/// Describes a live shop whose payment apps would send customers back to a loopback address.
+pub(crate) fn missing_return_url(worker: &Worker) -> Option<String> {
+    let providers = worker.providers();
+    let has_app = providers.offered().any(|provider| app_of(provider.name()).is_some() && provider.works_live());
+    let has_url = worker.config.shop_url.is_some() || !providers.shop_urls.is_empty();
+    let is_missing = worker.config.shop.loaded()?.live && has_app && !has_url;
+    is_missing.then(|| "customers cannot return from a payment app's page; set SHOP_URL on the server".to_owned())
 }
 
 /// Names the providers that refuse the shop's key, if any do.

@@ -44,7 +44,12 @@ impl AppPayment<'_> {
             tracing::debug!(payment_id = %key, confirmed = matches!(reply, Ok(Ok(_))), "voided a page that nobody saw");
             return Ok(ChargeOutcome::Voided);
         }
-        match self.call(&request).await? {
+        let reply = self.call(&request).await;
+        // Disabling a dead app releases its orders. Their pages are watched like those that cannot be cancelled.
+        if reply.is_err() && (self.entry.is_old || !self.app.enabled && !self.entry.is_processing) {
+            return Ok(ChargeOutcome::Voided);
+        }
+        match reply? {
             PaymentState::Open { .. } => Ok(ChargeOutcome::Voided),
             PaymentState::Failed { .. } => self.outcome(PaymentState::Voided).await,
             state => self.outcome(state).await,
@@ -56,7 +61,13 @@ impl AppPayment<'_> {
             return Ok(PaymentState::Voided);
         }
         let Entry { key, test, amount, .. } = self.entry;
-        self.call(&GetPayment { key, test, amount, reference }).await
+        match self.call(&GetPayment { key, test, amount, reference }).await {
+            Err(error) if self.entry.is_old && self.entry.has_failed() => {
+                tracing::warn!(payment_id = %key, %error, "a closed page is no longer watched; check it at the provider");
+                Ok(PaymentState::Voided)
+            }
+            reply => reply,
+        }
     }
 
     async fn create(&mut self, order_id: OrderId, page: &PageRequest) -> Result<PaymentState, UnknownOutcome> {

@@ -6,7 +6,8 @@ use events::{Money, RefundId};
 use payments_client::{PaymentStatus, RefundStatus};
 use uuid::Uuid;
 
-use super::AppPayment;
+use super::repository::{self, SentRefund};
+use super::{AppPayment, storage_error};
 use crate::provider::{Activity, ProviderRefund, ReversalOutcome, UnknownOutcome};
 
 const REFUSED: &str = "the payment app reports that the refund failed";
@@ -48,7 +49,9 @@ impl AppPayment<'_> {
                 self.save_ending().await.map(|()| None)
             }
             (PaymentState::Paid { refunds: Some(refunds), .. }, _) => {
-                let refunds = refunds.into_iter().map(listed).collect();
+                let sent =
+                    repository::sent_refunds(&self.shared.database, self.entry.key).await.map_err(storage_error)?;
+                let refunds = refunds.into_iter().filter_map(|refund| identified(refund, &sent)).map(listed).collect();
                 Ok(Some(Activity { refunds, disputes: Vec::new(), repeats_chargebacks: false }))
             }
             _ => Ok(None),
@@ -68,6 +71,15 @@ impl AppPayment<'_> {
             ReversalOutcome::Refused { reason } => Err(UnknownOutcome(format!("cannot return {paid}: {reason}"))),
         }
     }
+}
+
+/// Adds the key if an app lists one of the shop's refunds without it. Returns `None` while that cannot be told: the
+/// result of the shop's refund schedules another check.
+fn identified(refund: ListedRefund, sent: &[SentRefund]) -> Option<ListedRefund> {
+    let own = sent.iter().find(|it| it.reference.as_ref() == Some(&refund.reference));
+    let key = refund.key.or(own.map(|it| it.key));
+    let may_be_own = sent.iter().any(|it| it.reference.is_none() && it.amount == refund.amount.decimal());
+    (key.is_some() || !may_be_own).then_some(ListedRefund { key, ..refund })
 }
 
 fn listed(refund: ListedRefund) -> ProviderRefund {

@@ -2,15 +2,16 @@
 
 use apps::App;
 use database::{Connection, Database, Error, Transaction};
-use events::{AppId, Money, PaymentId, payment_method};
+use events::{AppId, Money, PaymentId, RefundId, payment_method};
 use payments_client::PaymentStatus;
+use rust_decimal::Decimal;
 
 use crate::repository::StoreError;
 
 database::statements! {
     ADD_ENTRY = "INSERT INTO app_payments (payment_id, app_id, test) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING";
     FIND_ENTRY = "SELECT page.test, reference, url, ended, page.created_at < now() - interval '30 days' AS is_old,
-             amount, currency, status
+             amount, currency, status, processing
          FROM app_payments page JOIN payments ON id = payment_id WHERE payment_id = $1";
     SAVE_PAGE = "UPDATE app_payments SET reference = $2, url = $3 WHERE payment_id = $1 AND reference IS NULL AND NOT ended";
     END_ENTRY = "UPDATE app_payments SET ended = true WHERE payment_id = $1 AND reference IS NOT DISTINCT FROM $2";
@@ -23,6 +24,7 @@ database::statements! {
          OR EXISTS (SELECT FROM payment_checks checked WHERE (
              SELECT app_id = $2 AND NOT ended AND reference IS NOT NULL AND captured = 0
              FROM app_payments JOIN payments ON id = payment_id WHERE payment_id = checked.payment_id))";
+    SENT_REFUNDS = "SELECT id, amount, provider_ref FROM refunds WHERE payment_id = $1 AND status = 'pending' AND origin = 'shop'";
     REFUNDS_ARE_DUE = "UPDATE refunds SET next_attempt_at = least(next_attempt_at, updated_at + interval '1 second')
          WHERE id = ANY (ARRAY(SELECT id FROM refunds
              WHERE payment_id = $1 AND status = 'pending' AND origin = 'shop' AND lease IS NULL FOR UPDATE SKIP LOCKED))";
@@ -37,11 +39,16 @@ pub(super) struct Entry {
     pub reference: Option<String>,
     pub url: Option<String>,
     pub has_ended: bool,
+    pub is_processing: bool,
     /// Whether the shop has stopped waiting for an open page to end.
     pub is_old: bool,
 }
 
 impl Entry {
+    pub fn has_failed(&self) -> bool {
+        matches!(self.status, PaymentStatus::Declined | PaymentStatus::Failed)
+    }
+
     pub fn is_pending(&self) -> bool {
         self.status == PaymentStatus::Pending
     }
@@ -59,6 +66,7 @@ pub(super) async fn find_or_add(db: &Transaction, key: PaymentId, app: &App) -> 
         reference: row.get("reference"),
         url: row.get("url"),
         has_ended: row.get("ended"),
+        is_processing: row.get("processing"),
         is_old: row.get("is_old"),
     })
 }
@@ -75,6 +83,21 @@ pub(super) async fn end(database: &Database, entry: &Entry) -> Result<bool, Erro
 
 pub(super) async fn reopen(database: &Database, key: PaymentId) -> Result<(), Error> {
     database.write_autocommit().await?.execute(REOPEN_ENTRY, &[&key]).await.map(drop)
+}
+
+/// One of the shop's refunds that has no result yet.
+pub(super) struct SentRefund {
+    pub key: RefundId,
+    pub amount: Decimal,
+    pub reference: Option<String>,
+}
+
+pub(super) async fn sent_refunds(database: &Database, payment: PaymentId) -> Result<Vec<SentRefund>, Error> {
+    let rows = database.read().await?.query(SENT_REFUNDS, &[&payment]).await?;
+    Ok(rows
+        .iter()
+        .map(|row| SentRefund { key: row.get("id"), amount: row.get("amount"), reference: row.get("provider_ref") })
+        .collect())
 }
 
 /// Returns whether an app has an open payment or refund, or a closed page that can still hold money.

@@ -4,6 +4,7 @@ use database::{Command, Connection, Database, Row, Transaction};
 use events::{Currency, Money, PaymentId};
 use payments_client::{Dispute, DisputeStatus};
 
+use super::Queue;
 use crate::repository::StoreError;
 
 /// The providers at which nothing happens that the shop did not start.
@@ -26,6 +27,7 @@ database::statements! {
     CLAIM = "UPDATE payment_checks
          SET rounds = rounds + 1, due_at = now() + least(4 ^ least(rounds + 1, 9), 86400) * interval '1 second'
          WHERE payment_id = (SELECT payment_id FROM payment_checks WHERE due_at <= now()
+                                 AND (SELECT starts_with(provider, 'app_') FROM payments WHERE id = payment_id) = $1
                              ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED)
          RETURNING payment_id, (SELECT currency FROM payments WHERE id = payment_id) AS currency,
              (SELECT provider FROM payments WHERE id = payment_id) AS provider";
@@ -82,8 +84,12 @@ pub(crate) async fn watch_expired(tx: &Transaction, payments: &[PaymentId]) -> R
 }
 
 /// Takes the check that has been due longest.
-pub(super) async fn claim(database: &Database) -> Result<Option<(PaymentId, Currency, String)>, StoreError> {
-    let Some(row) = database.write_autocommit().await?.query_opt(CLAIM, &[]).await? else { return Ok(None) };
+pub(super) async fn claim(
+    database: &Database,
+    queue: Queue,
+) -> Result<Option<(PaymentId, Currency, String)>, StoreError> {
+    let is_of_app = queue == Queue::Apps;
+    let Some(row) = database.write_autocommit().await?.query_opt(CLAIM, &[&is_of_app]).await? else { return Ok(None) };
     Ok(Some((row.get("payment_id"), row.get::<_, &str>("currency").parse()?, row.get("provider"))))
 }
 

@@ -221,6 +221,39 @@ async fn money_after_a_void_is_refunded_before_the_app_can_be_deleted() {
 }
 
 #[tokio::test]
+async fn disabling_a_dead_app_releases_its_orders_and_it_can_be_deleted_after_a_month() {
+    let it = Fixture::new().await;
+    let (order, page) = it.open().await;
+    it.app.books().lose = ["payment.void", "payment.get"].repeat(1000);
+    it.shop.request_refund(&order).await;
+    it.wait_for_requests("payment.void", 2).await;
+    it.update(UpdateApp { enabled: Some(false), ..UpdateApp::default() }).await.unwrap();
+    it.shop.wait_for_event(&order, "PaymentRefunded", 1).await;
+    assert_eq!(it.delete().await.unwrap_err(), "app_has_open_payments");
+
+    let age = "UPDATE payments.app_payments SET created_at = now() - interval '31 days'";
+    it.shop.owner.batch_execute(age).await.unwrap();
+    it.set(page, "/status", json!("open")).await;
+    eventually(SOON, || it.delete()).await;
+}
+
+#[tokio::test]
+async fn the_shops_refund_is_recorded_once_if_the_app_lists_it_without_its_key() {
+    let it = Fixture::new().await;
+    let (order, page) = it.paid().await;
+    it.app.books().lose = vec!["payment.refund"; 1000];
+    let own = it.shop.service.refund(&admin(), PaymentId(order.id.uuid()), refund_of("5.00")).await.unwrap();
+    let listed =
+        |reference: String, amount| json!({"reference": reference, "status": "succeeded", "amount": eur(amount)});
+    it.set(page, "/refunds", json!([listed(own.id.to_string(), "5.00"), listed("dashboard".to_owned(), "1.00")])).await;
+    it.shop.wait_for_event(&order, "PaymentRefunded", 1).await;
+    assert_eq!(it.shop.shown(&order).await.refunded, euro("1.00"));
+    it.app.books().lose.clear();
+    it.shop.wait_for_event(&order, "PaymentRefunded", 2).await;
+    assert_eq!(it.shop.shown(&order).await.refunded, euro("6.00"));
+}
+
+#[tokio::test]
 async fn money_after_a_decline_is_refunded() {
     let it = Fixture::new().await;
     let (order, page) = it.open().await;
@@ -307,6 +340,7 @@ async fn a_live_shop_takes_an_app_only_after_it_has_left_test_mode() {
     it.app.books().has_live_key = true;
     assert!(!it.shop.shown(&it.paid().await.0).await.test);
     assert_eq!(payments::missing_method(&it.shop.service), None);
+    assert!(it.registry.clone().problem().await.unwrap().unwrap().contains("set SHOP_URL"));
     it.cancel(&old).await;
     assert!(it.app.requests("payment.refund").is_empty());
 }

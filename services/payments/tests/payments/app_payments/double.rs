@@ -67,7 +67,7 @@ impl Books {
         let page = &mut self.pages[reference.parse::<usize>().unwrap()];
         if kind == "payment.refund" {
             let refunds = page["refunds"].as_array_mut().unwrap();
-            if let Some(known) = refunds.iter().find(|it| it["key"] == data["key"]) {
+            if let Some(known) = refunds.iter().find(|it| it["reference"] == data["key"]) {
                 return known.clone();
             }
             let status = if self.delays_refunds { "pending" } else { "succeeded" };
