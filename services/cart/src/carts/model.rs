@@ -191,7 +191,9 @@ impl StoredCart {
         if let Some(route) = route.as_ref().filter(|route| route.pickup_place.is_none()) {
             let taxed = breakdown.lines.iter().filter(|line| line.rate.is_some());
             let classes: Vec<Option<&str>> = taxed.map(|line| line.tax_class.as_deref()).collect();
-            if tariff.taxes.lacks_region(&place, &classes, route.zone.destination.rate.tax_percent) {
+            if tariff.apps.rates.is_empty()
+                && tariff.taxes.lacks_region(&place, &classes, route.zone.destination.rate.tax_percent)
+            {
                 let message =
                     "the tax depends on the state or province, which the postal code does not settle; give it";
                 return Err(Error::invalid("shipping_address.region_code", "required", message));

@@ -30,14 +30,14 @@ pub struct Rules {
     /// The translations of the shipping methods.
     pub method_texts: MethodTexts,
     apps: Vec<App>,
-    /// Stands in for `taxes` while they do not apply.
-    no_taxes: taxes::TaxTable,
+    /// Stands in for `taxes` where they do not apply.
+    pub no_taxes: taxes::TaxTable,
 }
 
 impl Rules {
     /// Returns the shipping and tax rules for carts in a currency.
     pub fn tariff<'a>(&'a self, shop: &'a Shop, rates: &'a ExchangeRates, currency: Currency) -> Tariff<'a> {
-        let taxes = if self.zones.is_empty() || self.has_app(Capability::Tax) { &self.no_taxes } else { &*self.taxes };
+        let taxes = if self.zones.is_empty() { &self.no_taxes } else { &*self.taxes };
         Tariff { zones: &self.zones, taxes, shop, rates, currency, apps: AppTerms::NONE }
     }
 

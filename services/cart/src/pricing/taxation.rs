@@ -131,7 +131,7 @@ impl<'a> Taxation<'a> {
         let explicit = self.explicit.iter().find_map(|(place, extent)| self.taxes.rates_within(place, class, *extent));
         let is_export = self.rule == Rule::Export && explicit.is_none();
         let (goods, shipping) =
-            explicit.or(of_app).unwrap_or_else(|| self.taxes.rates(&self.place, class, self.percent));
+            of_app.or(explicit).unwrap_or_else(|| self.taxes.rates(&self.place, class, self.percent));
         let stated = |rate| AppliedRate { home_vat: self.rule == Rule::Home, ..self.zone.explain(rate) };
         let goods = stated(goods);
         match goods.category {

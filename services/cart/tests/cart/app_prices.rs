@@ -22,7 +22,7 @@ use service::{Caller, Error, Role};
 use shop_settings::CurrentShop;
 use tokio::sync::{Notify, RwLock};
 
-use crate::support::{Shop, checkout, created, eur, listen, refusal, set, with_key};
+use crate::support::{SOON, Shop, checkout, created, eur, listen, refusal, set, with_key};
 
 const RATES: &str = "shipping.rates";
 const TAX: &str = "tax.rates";
@@ -289,6 +289,28 @@ async fn a_slow_app_delays_no_request_that_does_not_need_it() {
     // Had the others waited for these calls, the calls would have timed out.
     let orders = tokio::join!(waiting, others).0.unwrap();
     assert!(orders.iter().all(|order| *order == orders[0]));
+}
+
+#[tokio::test]
+async fn many_quotes_leave_room_for_a_checkout() {
+    let it = Fixture::open(&[Tax]).await;
+    let places = Vec::from_iter((0..40).map(|n| SendTo { line1: Some(format!("{n} High Street")), ..london(None) }));
+    let paused = it.double.pause.write().await;
+    let quotes = futures_util::future::join_all(places.iter().map(|to| it.quote(to)));
+    let buy = async {
+        it.wait_for_calls(24).await;
+        it.check_out(None).await.unwrap();
+    };
+    let resume = async {
+        testkit::eventually(SOON, async || {
+            let requests = it.double.requests.lock().unwrap();
+            let is_checkout = |request: &Value| request["data"]["shippingAddress"]["line1"] == "St James's Square 12";
+            requests.iter().any(is_checkout).then_some(()).ok_or("the checkout has not called")
+        })
+        .await;
+        drop(paused);
+    };
+    tokio::join!(quotes, buy, resume);
 }
 
 #[tokio::test]

@@ -98,18 +98,18 @@ pub async fn check_with_apps(
     to: &Address,
     billing: Option<&Address>,
 ) -> Result<(), Error> {
-    let active = orders.active_apps().await?;
-    if !(active.checkout_rules || active.tax || active.shipping_rates) {
-        return Ok(());
-    }
     let db = orders.database.read().await?;
     let Some(checkout) = repository::snapshot(&db, id).await? else { return Ok(()) };
     let sale = Sale::read(&db, id).await?;
     drop(db);
     own_or(caller, sale.order.user_id, Permission::OrdersWrite)?;
-    let is_moved = checkout.shipping_address != *to;
+    let is_moved = checkout.shipping_address.clone().with_derived_region() != to.clone().with_derived_region();
     let is_changed = is_moved || billing.is_some_and(|new| checkout.billing_address.as_ref() != Some(new));
     if !is_changed || model::check_redirectable(sale.order.status).and(model::check_country(&checkout, to)).is_err() {
+        return Ok(());
+    }
+    let active = orders.active_apps().await?;
+    if !(active.checkout_rules || active.tax || active.shipping_rates) {
         return Ok(());
     }
     let mut order = apps::summary(&sale, &checkout, orders.email_for_apps(sale.order.user_id).await?.as_deref())?;

@@ -9,7 +9,7 @@ mod terms;
 
 use std::sync::Arc;
 
-use cart_client::order_checks::{OrderCheck, OrderSource, is_from_app};
+use cart_client::order_checks::{ActiveApps, OrderCheck, OrderSource, is_from_app};
 use cart_client::order_edits::{EditPrices, EditPricesApi, EditTerms};
 use database::audit::Action;
 use database::{Connection, Transaction};
@@ -52,7 +52,8 @@ impl OrderEditsApi for Edits {
 
     async fn preview_edit(&self, caller: &Caller, id: OrderId, input: EditOrder) -> Result<OrderEditPreview, Error> {
         model::check(&input)?;
-        let (_, preview, _) = Box::pin(self.plan(caller, id, OrderEditId::new(), input)).await?;
+        let active = if input.add.is_empty() { ActiveApps::default() } else { self.orders.active_apps().await? };
+        let (_, preview, _) = Box::pin(self.plan(caller, id, OrderEditId::new(), input, active)).await?;
         Ok(preview)
     }
 
@@ -103,7 +104,8 @@ impl Edits {
         id: OrderEditId,
         input: EditOrder,
     ) -> Result<Plan, Error> {
-        let (plan, _, check) = Box::pin(self.plan(caller, order_id, id, input)).await?;
+        let active = self.orders.active_apps().await?;
+        let (plan, _, check) = Box::pin(self.plan(caller, order_id, id, input, active)).await?;
         if let Some(check) = check {
             self.orders.check_with_apps(check).await?;
         }
@@ -117,6 +119,7 @@ impl Edits {
         order_id: OrderId,
         id: OrderEditId,
         input: EditOrder,
+        active: ActiveApps,
     ) -> Result<(Plan, OrderEditPreview, Option<OrderCheck>), Error> {
         let (admin, service) = (caller.authenticated()?.user_id, Caller::of_service(SERVICE, &self.keys)?);
         let view = PaymentView::for_refund(&self.orders, &*self.payments, &service, order_id).await?;
@@ -127,7 +130,6 @@ impl Edits {
         let stored = repository::stored(&db, &sale).await?;
         let checkout = addresses::repository::snapshot(&db, order_id).await?.ok_or_else(record::model::not_found)?;
         drop(db);
-        let active = self.orders.active_apps().await?;
         let email = match active.tax || active.checkout_rules {
             true => self.orders.email_for_apps(sale.order.user_id).await?,
             false => None,

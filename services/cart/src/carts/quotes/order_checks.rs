@@ -26,6 +26,9 @@ impl OrderChecksApi for Carts {
 
     async fn check_order(&self, caller: &Caller, check: OrderCheck) -> Result<(), Error> {
         validate(&check)?;
+        if check.order.total.is_negative() || check.order.shipping.price.is_negative() {
+            return Err(Error::invalid("order", "invalid", "the total and the shipping price must not be negative"));
+        }
         let (shop, rules) = (self.config.shop.get(), self.pricing.current_rules().await?);
         let ids = Vec::from_iter(check.order.lines.iter().filter_map(|line| line.product_id));
         let products = self.catalogue.on_sale(caller, &ids).await?;

@@ -4,19 +4,24 @@ use std::future::Future;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use apps::Apps;
+use apps::{Apps, CallError, Capability};
 use cart_client::order_checks::is_from_app;
 use database::BoxFuture;
-use events::CartId;
+use events::{AppId, CartId};
 use futures_util::future::join_all;
 use moka::future::Cache;
 use service::Error;
+use tokio::sync::Semaphore;
 use uuid::Uuid;
 
 use super::replies::{Call, Pending, Replies, Reply};
 
 /// How long a quote may reuse a reply.
 const CACHED_FOR: Duration = Duration::from_secs(30);
+/// The calls that quotes may have open per app and capability. The rest of the app's 32 stay free for checkouts.
+const QUOTE_PERMITS: usize = 24;
+/// How long a quote waits for a permit.
+const PERMIT_TIMEOUT: Duration = Duration::from_secs(1);
 /// A checkout needs three rounds: rates, tax and rules. Changed prices or a changed cart need more.
 const MAX_ROUNDS: usize = 8;
 /// A round that starts later could outlast the 12 seconds for which other services wait.
@@ -26,6 +31,7 @@ const LAST_ROUND_AFTER: Duration = Duration::from_secs(8);
 pub struct AppCalls {
     apps: Arc<Apps>,
     quoted: Cache<Uuid, Reply>,
+    quote_permits: moka::sync::Cache<(AppId, Capability), Arc<Semaphore>>,
     /// The carts whose checkout has seen newer replies than the cache may have.
     checked_out: moka::sync::Cache<CartId, ()>,
 }
@@ -35,6 +41,7 @@ impl AppCalls {
         AppCalls {
             apps,
             quoted: Cache::builder().max_capacity(2000).time_to_live(CACHED_FOR).build(),
+            quote_permits: moka::sync::Cache::builder().time_to_idle(CACHED_FOR).build(),
             checked_out: moka::sync::Cache::builder().max_capacity(10_000).time_to_live(CACHED_FOR).build(),
         }
     }
@@ -77,7 +84,15 @@ impl AppCalls {
 
     /// [`Apps::call`] logs the reason for a failure.
     fn call(&self, quoted: Option<CartId>, key: Uuid, call: &Call) -> BoxFuture<'_, (Uuid, Option<Reply>)> {
-        let call = call(Arc::clone(&self.apps));
+        let permits =
+            quoted.map(|_| self.quote_permits.get_with(call.target, || Arc::new(Semaphore::new(QUOTE_PERMITS))));
+        let reply = (call.start)(Arc::clone(&self.apps));
+        let call = async move {
+            let Some(permits) = permits else { return reply.await };
+            let _permit =
+                tokio::time::timeout(PERMIT_TIMEOUT, permits.acquire_owned()).await.map_err(|_| CallError::Busy)?;
+            reply.await
+        };
         Box::pin(async move {
             if quoted.is_some_and(|cart| !self.checked_out.contains_key(&cart)) {
                 return (key, self.quoted.try_get_with(key, call).await.ok());

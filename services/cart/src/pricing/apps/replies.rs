@@ -6,8 +6,9 @@ use std::fmt;
 use std::sync::Arc;
 
 use apps::protocol::Request;
-use apps::{App, Apps, CallError};
+use apps::{App, Apps, CallError, Capability};
 use database::BoxFuture;
+use events::AppId;
 use service::Error;
 use uuid::Uuid;
 
@@ -15,7 +16,13 @@ use uuid::Uuid;
 pub type Reply = Arc<dyn Any + Send + Sync>;
 
 /// A call that has not been made yet.
-pub type Call = Arc<dyn Fn(Arc<Apps>) -> BoxFuture<'static, Result<Reply, CallError>> + Send + Sync>;
+#[derive(Clone)]
+pub struct Call {
+    pub target: (AppId, Capability),
+    pub start: Start,
+}
+
+type Start = Arc<dyn Fn(Arc<Apps>) -> BoxFuture<'static, Result<Reply, CallError>> + Send + Sync>;
 
 /// The results of the calls for one request to the cart service. `None` is a failed call.
 #[derive(Debug, Clone, Default)]
@@ -33,12 +40,12 @@ impl Replies {
         if let Some(reply) = self.0.get(&key) {
             return Ok(reply.as_deref().and_then(|reply| reply.downcast_ref()));
         }
-        let (app, request) = (app.clone(), request.clone());
-        let call: Call = Arc::new(move |apps| {
+        let (target, app, request) = ((app.id, R::CAPABILITY), app.clone(), request.clone());
+        let start: Start = Arc::new(move |apps| {
             let (app, request) = (app.clone(), request.clone());
             Box::pin(async move { Ok(Arc::new(apps.call(&app, &request).await?) as Reply) })
         });
-        Err(Error::unavailable(Pending(HashMap::from([(key, call)]))))
+        Err(Error::unavailable(Pending(HashMap::from([(key, Call { target, start })]))))
     }
 }
 

@@ -9,6 +9,7 @@ use service::Error;
 
 use super::{Pending, Replies, purchase};
 use crate::pricing::shipping::tariff::Tariff;
+use crate::pricing::shipping::zones::Zone;
 use crate::pricing::taxation::Taxation;
 use crate::pricing::taxes::{LineRates, components, region_of};
 
@@ -31,11 +32,14 @@ impl TaxApp<'_> {
         to: &Place,
         pickup: Option<&Place>,
     ) -> Result<Vec<Option<LineRates>>, Error> {
-        let zone = self.tariff.zone(to.country_code).filter(|_| !shipping.pickup);
+        let implicit = [Zone::implicit(self.tariff.currency)];
+        let tariff =
+            if self.tariff.zones.is_empty() { Tariff { zones: &implicit, ..self.tariff } } else { self.tariff };
+        let zone = tariff.zone(to.country_code).filter(|_| !shipping.pickup);
         // Goods and services can be taxed in different places. Otherwise their requests are equal, and one call.
         let kinds = [
-            (false, zone.and_then(|zone| Taxation::unshipped(self.tariff, zone, to, None).home())),
-            (true, zone.and_then(|zone| Taxation::shipped(self.tariff, zone, to, None).home())),
+            (false, zone.and_then(|zone| Taxation::unshipped(tariff, zone, to, None).home())),
+            (true, zone.and_then(|zone| Taxation::shipped(tariff, zone, to, None).home())),
         ];
         let mut rates = vec![None; purchase.lines.len()];
         Pending::join(kinds.map(|(is_shipped, home)| {

@@ -114,7 +114,11 @@ impl TaxesApi for Pricing {
         }
         let country = input.to.country_code.to_string();
         let (shop, rates) = (self.shop.get(), self.price_lists.rates(Some(&country)).await);
-        let tariff = rules.tariff(&shop, &rates, input.currency);
+        let mut tariff = rules.tariff(&shop, &rates, input.currency);
+        if rules.has_app(apps::Capability::Tax) {
+            // An order check compares the app's rates, which leaves only the EU's rules here.
+            tariff.taxes = &rules.no_taxes;
+        }
         let taxes = |place: &Place, class: Option<&str>| taxes_at(tariff, place, class);
         Ok(TaxComparison {
             same: classes.into_iter().all(|class| taxes(&input.from, class) == taxes(&input.to, class)),
