@@ -28,6 +28,9 @@ pub async fn follow(webhooks: &Webhooks) -> Result<(), Error> {
                 let subscribers = queue::customer_subscribers(tx, shop.as_deref()).await?;
                 let (messages, deliveries) = fan_out(&events, &subscribers);
                 queue::advance_customers(tx, &subscribers, last).await?;
+                let deleted = events.iter().filter(|event| event.kind == CustomerEventKind::Deleted);
+                let deleted: Vec<Uuid> = deleted.map(|event| event.customer_id.uuid()).collect();
+                queue::erase_customers(tx, &deleted).await?;
                 queue::insert(tx, shop.as_deref(), &messages, &deliveries).await
             })
         });

@@ -31,7 +31,7 @@ const UNFINISHED: &str = "SELECT
 /// Tables that may change on their own: the gateway's own short-lived queues, the counts of failed logins and wrong
 /// codes, refund checks, webhook deliveries, calls of apps, and reports, which may be built anew in the background.
 /// Customer records and group members follow other tables; a change by staff shows in the audit log.
-const VOLATILE: [&str; 20] = [
+const VOLATILE: [&str; 21] = [
     "cart.app_calls",
     "catalog.customer_group_members",
     "catalog.price_indexes",
@@ -41,6 +41,7 @@ const VOLATILE: [&str; 20] = [
     "orders.customers",
     "orders.customer_users",
     "orders.customer_changes",
+    "orders.customer_events",
     "messaging.queues",
     "messaging.bindings",
     "users.login_failures",

@@ -20,6 +20,9 @@ database::statements! {
     CUSTOMER_SUBSCRIBERS = concat!("SELECT id, events, coalesce(customers_read_at, created_at) AS since FROM webhooks
         WHERE enabled AND array_to_string(events, ' ') LIKE '%customer.%' AND ", of_shop!("$1"));
     ADVANCE_CUSTOMERS = "UPDATE webhooks SET customers_read_at = greatest(customers_read_at, created_at, $2) WHERE id = ANY ($1)";
+    ERASE_CUSTOMERS = "UPDATE webhook_messages
+        SET body = jsonb_set(body::jsonb, '{data}', jsonb_build_object('id', object_id, 'deleted', true))::text
+        WHERE object_id = ANY ($1) AND event_type LIKE 'customer.%'";
     /// A message that already exists gets no further deliveries.
     ENQUEUE = "WITH stored AS (
             INSERT INTO webhook_messages (id, event_type, object_id, occurred_at, refund, source, body, load_at, shop)
@@ -134,6 +137,11 @@ pub async fn customer_subscribers(db: &Connection, shop: Option<&str>) -> Result
 pub async fn advance_customers(tx: &Transaction, webhooks: &[Subscriber], to: DateTime<Utc>) -> Result<(), Error> {
     let ids: Vec<Uuid> = webhooks.iter().map(|webhook| webhook.id).collect();
     tx.execute(ADVANCE_CUSTOMERS, &[&ids, &to]).await.map(drop)
+}
+
+/// Takes deleted customers' data out of earlier messages, so that no retry or replay brings it back to a receiver.
+pub async fn erase_customers(tx: &Transaction, ids: &[Uuid]) -> Result<(), Error> {
+    tx.execute(ERASE_CUSTOMERS, &[&ids]).await.map(drop)
 }
 
 pub async fn insert(

@@ -56,6 +56,8 @@ async fn each_change_of_consent_reaches_a_webhook(desk: &mut Desk) {
     assert_eq!(withdrawn["newsletterConsentAt"], Value::Null);
     admin.mutate("EraseCustomer", "", json!({"id": id})).await;
     assert_eq!(next_events(desk, &webhook, seen, &["deleted"]).await, json!({"id": id, "deleted": true}));
+    let log = json!(desk.list(&format!("webhookDeliveries(webhookId: {webhook})"), "payload").await);
+    assert!(!log.to_string().contains(EMAIL), "{log}");
 }
 
 async fn metadata_is_set_by_the_id_of_the_record_with_or_without_an_account(desk: &Desk) {
