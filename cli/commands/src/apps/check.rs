@@ -97,6 +97,9 @@ impl Run<'_> {
         if self.begin(&payment).await? {
             payments::check(&self.app, samples, &payment, &mut self.report).await;
             refunds::check(&self.app, samples, wait, &mut self.report).await;
+            if self.named.contains(&Capability::Payment) && !wait.is_zero() {
+                self.report.require(refunds::ONCE);
+            }
         }
         Ok(())
     }

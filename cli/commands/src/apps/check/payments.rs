@@ -49,9 +49,9 @@ pub fn status(state: &PaymentState) -> &'static str {
 pub async fn check(app: &Target, samples: &Samples, payment: &CreatePayment, report: &mut Report) {
     report.record("Voids a payment that it never received", void_unknown(app, &samples.payment()).await);
     if let Some(page) = report.record("Opens one page per key", open_twice(app, payment).await) {
-        // A balance payment has the order of an earlier payment.
-        let balance = CreatePayment { order_id: payment.order_id, ..samples.payment() };
-        report.record("Opens a new page for an order's second payment", open_another(app, &balance, &page).await);
+        let balance = samples.sparse_payment(payment.order_id);
+        let opened = open_another(app, &balance, &page).await;
+        report.record("Opens a new page for an order's second payment, whose optional fields are null", opened);
         report.record("Reports one state after a repeated void", void_twice(app, &page).await);
     }
 }

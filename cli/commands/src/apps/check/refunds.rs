@@ -16,7 +16,8 @@ use crate::terminal;
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 /// The first two leave room for a duplicate. All differ, because some providers refuse two refunds of one amount.
 const PARTS_MINOR: [u16; 3] = [500, 700, PAYMENT_MINOR - 1200];
-const ONCE: &str = "Refunds once per key";
+/// The name of the check that needs a paid payment.
+pub const ONCE: &str = "Refunds once per key";
 const LISTED: &str = "Lists each refund once, with its key and amount";
 
 /// Opens a page, waits for the user to pay, and runs the checks.

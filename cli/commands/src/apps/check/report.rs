@@ -39,6 +39,17 @@ impl Report {
         self.0.push(Entry::NotChecked { name: name.to_owned(), reason });
     }
 
+    /// Counts this check as failed if it could not run.
+    pub fn require(&mut self, check: &str) {
+        for entry in &mut self.0 {
+            if let Entry::NotChecked { name, reason } = entry
+                && name.as_str() == check
+            {
+                *entry = Entry::Failed { name: check.to_owned(), reason: (*reason).to_owned() };
+            }
+        }
+    }
+
     /// Whether nothing has been reported yet.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()

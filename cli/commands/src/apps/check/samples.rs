@@ -42,7 +42,6 @@ impl Samples {
             lines: vec![tea, product("2", "MUG-1", "Mug")],
             subtotal: self.money(4000),
             shipping_address: address(),
-            billing_address: Some(address()),
             customer: Some(Customer { id: Some(UserId::new()), email: Some(EMAIL.to_owned()), vat_id: None }),
             ..self.sparse_purchase()
         }
@@ -68,7 +67,8 @@ impl Samples {
     /// `checkout.validate` for the cart.
     pub fn validation(&self) -> ValidateCheckout {
         let (shipping, payment_method) = (Some(self.shipping()), Some("hosted".to_owned()));
-        ValidateCheckout { purchase: self.purchase(), shipping, payment_method, total: self.money(4500) }
+        let purchase = Purchase { billing_address: Some(address()), ..self.purchase() };
+        ValidateCheckout { purchase, shipping, payment_method, total: self.money(4500) }
     }
 
     /// `checkout.validate` for the draft.
@@ -108,6 +108,18 @@ impl Samples {
             cancel_url: format!("{}/cancel", self.shop_url),
             callback_url: format!("{}/webhooks/apps/{key}", self.shop_url),
             expires_at: Utc::now() + TimeDelta::hours(1),
+        }
+    }
+
+    /// Another payment of an order, such as its balance.
+    pub fn sparse_payment(&self, order_id: OrderId) -> CreatePayment {
+        CreatePayment {
+            order_id,
+            order_number: None,
+            email: None,
+            language: None,
+            shipping_address: None,
+            ..self.payment()
         }
     }
 

@@ -190,6 +190,9 @@ async fn each_defect_fails_with_its_cause() {
 async fn refunds_of_an_unpaid_payment_do_not_count_as_passed() {
     let text = output(start(&[IsNeverPaid]).await).await.unwrap();
     assert!(text.contains("NOT CHECKED  Refunds once per key"), "{text}");
+
+    let required = Options { capabilities: vec![Capability::Payment], wait_s: 1, ..start(&[IsNeverPaid]).await };
+    assert!(output(required).await.unwrap_err().contains("FAILED  Refunds once per key"));
 }
 
 #[tokio::test]
