@@ -121,7 +121,7 @@ impl Run<'_> {
             Err(error @ CallError::Unreachable(_)) if self.report.is_empty() => {
                 return Err(Error::failed(error.to_string(), "Start the app, and check its URL and its log"));
             }
-            Err(CallError::Status(status @ (400..500 | 501))) if self.named.is_empty() => {
+            Err(CallError::Status(status @ (400..=499 | 501))) if self.named.is_empty() => {
                 self.report.heading(format!("{}: skipped, as {} got status {status}", R::CAPABILITY.as_str(), R::TYPE));
                 return Ok(false);
             }

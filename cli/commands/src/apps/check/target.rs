@@ -44,7 +44,7 @@ impl Target {
         ];
         for (flaw, message) in forgeries {
             let outcome = match self.sender.post(&self.url, message, R::CAPABILITY.timeout()).await {
-                Err(CallError::Status(400..500)) => continue,
+                Err(CallError::Status(400..=499)) => continue,
                 Ok(_) | Err(CallError::Invalid(_)) => "the app accepted it".to_owned(),
                 Err(error) => error.to_string(),
             };
