@@ -1,6 +1,4 @@
 <script setup lang="ts">
-import { computed } from 'vue'
-import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import DetailList from '../parts/layout/DetailList.vue'
 import PageHead from '../parts/layout/PageHead.vue'
@@ -8,19 +6,12 @@ import { useTimes } from '../parts/time/useTimes'
 import AppActions from './AppActions.vue'
 import AppCalls from './AppCalls.vue'
 import AppHealth from './AppHealth.vue'
+import AppNotices from './AppNotices.vue'
 import { useApp } from './useApps'
 
 const props = defineProps<{ id: string }>()
-const { shop } = useShop()
 const { full } = useTimes()
 const { app, error, refresh } = useApp(() => props.id)
-
-const notices = computed(() => {
-  if (!app.value) return []
-  const { pending, failing, enabled, testMode, paymentMethod } = app.value
-  const states = { pending, failing, disabled: !enabled, testMode: shop.value.live && testMode && paymentMethod }
-  return Object.entries(states).flatMap(([name, applies]) => (applies ? [name] : []))
-})
 </script>
 
 <template>
@@ -29,7 +20,7 @@ const notices = computed(() => {
     <AppActions v-if="app" :app="app" />
   </PageHead>
   <div v-if="app" class="space-y-8">
-    <p v-for="name in notices" :key="name" class="border-l-2 border-warning py-1 pl-4 text-sm text-toned">{{ $t(`consoleApps.notices.${name}`) }}</p>
+    <AppNotices :app="app" />
     <DetailList class="max-w-3xl">
       <dt>{{ $t('consoleApps.url') }}</dt>
       <dd class="wrap-anywhere">{{ app.url }}</dd>
