@@ -53,7 +53,10 @@ impl Apps {
             let _permit = gate.enter(begun).await?;
             let time_left = R::CAPABILITY.timeout().saturating_sub(begun.elapsed());
             let reply = self.sender.post(&app.url, message, time_left).await;
-            gate.record(reply.as_ref().err(), Instant::now());
+            // A call that lost time in the queue says nothing against the app.
+            if reply.is_ok() || time_left > R::CAPABILITY.timeout() * 9 / 10 {
+                gate.record(reply.as_ref().err(), Instant::now());
+            }
             reply
         };
         let reply = attempt.await.and_then(|reply| request.read_reply(&reply).map_err(CallError::Invalid));

@@ -68,9 +68,17 @@ impl<'a> Field<'a> {
         }
     }
 
-    /// Reads an optional text of up to 500 characters. An empty one counts as absent.
+    /// Reads a text for people, cut to one line of 500 characters. It may quote a shopper or a provider, whose words must
+    /// not invalidate a refusal.
+    pub fn message(&self) -> Read<String> {
+        let text = self.value.as_str().map(str::trim).filter(|text| !text.is_empty());
+        let text = text.ok_or_else(|| self.invalid("must be a string that is not empty"))?;
+        Ok(text.chars().take(500).map(|c| if c.is_control() { ' ' } else { c }).collect())
+    }
+
+    /// Reads an optional message. An empty one counts as absent.
     pub fn remark(&self) -> Read<Option<String>> {
-        if self.value == "" { Ok(None) } else { self.optional(|field| field.text(500)) }
+        if self.value == "" { Ok(None) } else { self.optional(Self::message) }
     }
 
     pub fn unique_text<'b>(&self, max_chars: usize, mut earlier: impl Iterator<Item = &'b String>) -> Read<String> {

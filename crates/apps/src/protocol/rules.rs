@@ -32,8 +32,7 @@ pub struct ValidateCheckout {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct Validation {
-    /// The reasons to refuse the order. An empty list allows it.
-    #[schema(max_items = 20)]
+    /// The reasons to refuse the order, of which the first 20 are shown. An empty list allows it.
     pub errors: Vec<RuleError>,
 }
 
@@ -41,8 +40,8 @@ pub struct Validation {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct RuleError {
-    /// Plain text for the shopper.
-    #[schema(min_length = 1, max_length = 500)]
+    /// Plain text for the shopper. The first 500 characters are shown.
+    #[schema(min_length = 1)]
     pub message: String,
 }
 
@@ -52,9 +51,9 @@ impl Request for ValidateCheckout {
     type Reply = Validation;
 
     fn read_reply(&self, reply: &Value) -> Read<Validation> {
-        let errors = Field::root(reply).get("errors");
-        Ok(Validation {
-            errors: errors.list(20, |error, _| Ok(RuleError { message: error.get("message").text(500)? }))?,
-        })
+        let field = Field::root(reply).get("errors");
+        let mut errors = field.list(10_000, |error, _| Ok(RuleError { message: error.get("message").message()? }))?;
+        errors.truncate(20);
+        Ok(Validation { errors })
     }
 }

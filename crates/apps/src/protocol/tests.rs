@@ -57,8 +57,10 @@ fn only_an_empty_list_of_errors_allows_a_checkout() {
     for reply in [json!({}), json!([]), json!(null), json!("ok")] {
         assert_eq!(request.read_reply(&reply).unwrap_err().to_string(), "errors is required");
     }
-    let cases = [json!(" "), json!("Ada\0"), json!("Ada".repeat(200))].map(|text| ("errors[0].message", text));
+    let cases = [json!(" "), json!(7)].map(|text| ("errors[0].message", text));
     assert_refuses(&request, &json!({"errors": [{"message": "No"}]}), &cases);
+    let long = json!({"errors": vec![json!({"message": "Ada\0".repeat(200)}); 100]});
+    assert_eq!(request.read_reply(&long).unwrap().errors, vec![RuleError { message: "Ada ".repeat(125) }; 20]);
 }
 
 #[test]

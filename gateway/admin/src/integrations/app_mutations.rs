@@ -41,7 +41,7 @@ pub struct UpdateAppInput {
     capabilities: Option<Vec<AppCapability>>,
     /// Whether new purchases use the app.
     enabled: Option<bool>,
-    /// Whether the app's payments are tests. It cannot change while a payment or refund is unfinished.
+    /// Whether the app's payments are tests. It cannot be turned on while a payment or refund is unfinished.
     test_mode: Option<bool>,
     /// Whether a checkout continues if the app's checkout rules give no valid reply.
     allow_on_failure: Option<bool>,

@@ -122,7 +122,8 @@ fn changed(tx: &Transaction, id: AppId, change: Change) -> BoxFuture<'_, Result<
     Box::pin(async move {
         let old = apps::repository::lock(tx, id).await?.ok_or_else(app_not_found)?;
         let new = change.apply(&old)?;
-        if (new.deleted || new.test_mode != old.test_mode) && has_unfinished(tx, id).await? {
+        // Test payments do not keep an app from going live: with a live key, they may never finish.
+        if (new.deleted || new.test_mode && !old.test_mode) && has_unfinished(tx, id).await? {
             let message = "this app has unfinished payments or refunds; disable it, and try again when they have ended";
             return Err(Error::conflict("app_has_open_payments", message));
         }
