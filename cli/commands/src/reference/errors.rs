@@ -116,7 +116,7 @@ const FAILURE_SOURCES: [&str; 8] = [
 const SAGA_NAMES: [&str; 3] = ["CANCELLATION", "FAILURE", "STUCK"];
 
 /// The gateway's other capitalised literals: the setup checklist's warnings, and a payment's failure code.
-const NOT_GRAPHQL_ERRORS: [&str; 33] = [
+const NOT_GRAPHQL_ERRORS: [&str; 35] = [
     "AMOUNT_TOO_SMALL",
     "BACKUPS",
     "COUNTRY_KEPT_APART",

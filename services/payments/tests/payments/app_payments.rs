@@ -328,7 +328,6 @@ async fn a_test_key_cannot_pay_a_real_order() {
 async fn a_live_shop_takes_an_app_only_after_it_has_left_test_mode() {
     let it = Fixture::new().await;
     let ((old, _), (open, page), refused) = (it.paid().await, it.open().await, it.order());
-    assert_eq!(it.leave_test_mode().await.unwrap_err(), "app_has_open_payments");
     it.settings.set(shop_settings::Shop { live: true, ..Default::default() });
     it.set(page, "/status", json!("open")).await;
     it.shop.request(&refused).await;

@@ -57,6 +57,7 @@ const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("products", Method::POST, "/woocommerce-fetches"),
     // A report states the present, so a repeat changes nothing.
     ("users", Method::POST, "/admin/problem-reports"),
+    ("cart", Method::PUT, "/app-replicas/{id}"),
     ("payments", Method::PUT, "/order-payments/{order_id}/delivery"),
     // These only read a gift card or its code.
     ("payments", Method::POST, "/gift-cards/check"),
