@@ -196,7 +196,7 @@ impl Locked {
         Ok(())
     }
 
-    fn commands(&self, providers: &Providers) -> Result<Vec<Command<'_>>, MoneyError> {
+    fn commands<'a>(&'a self, providers: &'a Providers) -> Result<Vec<Command<'a>>, MoneyError> {
         let account = &self.account;
         let (order_id, currency) = (account.checkout().order_id, account.billed.currency().code());
         let stage = match account.stage {

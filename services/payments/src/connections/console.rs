@@ -59,7 +59,7 @@ impl Console {
     }
 
     async fn read(&self, database: &Database, kind: ProviderKind) -> Result<Option<Variables>, Error> {
-        let all = repository::all(&database.read().await?).await?;
+        let (all, _) = repository::all(&database.read().await?).await?;
         all.iter().find(|saved| saved.kind == kind).map(|saved| self.open(saved)).transpose()
     }
 
