@@ -280,7 +280,7 @@ fn names_a_method(text: &str, (): &()) -> garde::Result {
     let text = text.trim();
     let is_name = text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-".contains(&byte));
     let is_card = text.replace('-', "").split(|c: char| !c.is_ascii_digit()).any(|run| run.len() >= CARD_DIGITS);
-    if !text.is_empty() && is_name && !is_card {
+    if !text.is_empty() && is_name && (!is_card || events::payment_method::app_of(text).is_some()) {
         return Ok(());
     }
     Err(garde::Error::new("must be a payment method id such as pm_card_visa, never a card number"))

@@ -302,10 +302,10 @@ async fn many_quotes_leave_room_for_a_checkout() {
         it.check_out(None).await.unwrap();
     };
     let resume = async {
-        testkit::eventually(SOON, async || {
+        testkit::eventually(SOON, || async {
             let requests = it.double.requests.lock().unwrap();
             let is_checkout = |request: &Value| request["data"]["shippingAddress"]["line1"] == "St James's Square 12";
-            requests.iter().any(is_checkout).then_some(()).ok_or("the checkout has not called")
+            requests.iter().any(is_checkout).then_some(()).ok_or_else(|| "the checkout has not called".to_owned())
         })
         .await;
         drop(paused);
@@ -357,6 +357,8 @@ async fn the_shop_decides_the_place_of_supply_and_the_exemptions() {
 #[tokio::test]
 async fn a_live_shop_takes_only_an_enabled_live_payment_app() {
     let mut it = Fixture::open(&[Payment]).await;
+    // Its method must not be taken for a card number.
+    it.app.id = events::AppId(uuid::Uuid::from_u128(1));
     it.settings.set(shop_settings::Shop { live: true, ..Default::default() });
     for (enabled, test_mode) in [(true, true), (false, false), (true, false)] {
         (it.app.enabled, it.app.test_mode) = (enabled, test_mode);
