@@ -221,7 +221,7 @@ struct Hanging(Arc<dyn PaymentProvider>);
 
 #[async_methods]
 impl PaymentProvider for Hanging {
-    fn name(&self) -> &'static str {
+    fn name(&self) -> &str {
         self.0.name()
     }
     async fn charge(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {

@@ -23,7 +23,7 @@ struct Silent {
 
 #[async_methods]
 impl PaymentProvider for Silent {
-    fn name(&self) -> &'static str {
+    fn name(&self) -> &str {
         self.inner.name()
     }
     async fn charge(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
@@ -83,7 +83,7 @@ struct Hanging {
 
 #[async_methods]
 impl PaymentProvider for Hanging {
-    fn name(&self) -> &'static str {
+    fn name(&self) -> &str {
         self.inner.name()
     }
     async fn charge(&self, charge: &Charge) -> Result<ChargeOutcome, UnknownOutcome> {
