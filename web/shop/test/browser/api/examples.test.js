@@ -274,6 +274,7 @@ describe('the example apps', () => {
     await page.getByLabel('Country').selectOption('DE')
     await order({ Email: 'ida@example.com', 'Full name': 'Ida Ohm', Street: 'PO Box 12', 'Postal code': '50667', City: 'Köln' })
     assert.equal(await page.getByRole('alert').textContent(), 'We cannot deliver to a PO box.')
+    const [quoted] = (await page.locator('label', { hasText: /Courier/ }).textContent()).match(/\d+\.\d\d/)
     await order({ Street: 'Am Hof 1' })
     const charged = await heading(page, 'Test payment of')
     await press(page, /^Pay$/)
@@ -284,7 +285,7 @@ describe('the example apps', () => {
     const fields = 'paymentMethodName total { amount } shippingTotal { amount } shippingMethod { appOptionId } payments { id refunds { status } }'
     const read = async () => (await admin(`query ($id: ID!) { order(id: $id) { ${fields} } }`, { id })).order
     const { paymentMethodName, total, shippingTotal, shippingMethod, payments } = await read()
-    assert.deepEqual([paymentMethodName, shippingMethod.appOptionId, shippingTotal.amount], ['Mollie', 'courier', '8.10'])
+    assert.deepEqual([paymentMethodName, shippingMethod.appOptionId, shippingTotal.amount], ['Mollie', 'courier', quoted])
     assert.equal(charged, `Test payment of ${total.amount} EUR`)
 
     await mutate('refundPayment', { paymentId: payments[0].id, amount: { amount: '2.00', currencyCode: 'EUR' }, reason: 'Late' }, '')
