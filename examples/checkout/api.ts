@@ -22,7 +22,7 @@ export async function request<Result, Variables>(document: TadaDocumentNode<Resu
   return data
 }
 
-type Payload = { userErrors: { message: string }[] }
+type Payload = { userErrors: { field: string[] | null; message: string }[] }
 
 /** The shop refused a mutation. After any other error, the mutation may have succeeded. */
 export class Refusal extends Error {}
@@ -30,6 +30,7 @@ export class Refusal extends Error {}
 /** Runs a mutation whose field has the alias `result`. Returns its payload, or throws its `userErrors`. */
 export async function mutate<Result extends Payload, Input>(document: TadaDocumentNode<{ result: Result }, { input: Input }>, input: NoInfer<Input>) {
   const { result } = await request(document, { input })
-  if (result.userErrors.length > 0) throw new Refusal(result.userErrors.map(({ message }) => message).join('\n'))
+  const messages = result.userErrors.map(({ field, message }) => (field ? `${field.at(-1)}: ${message}` : message))
+  if (messages.length > 0) throw new Refusal(messages.join('\n'))
   return result
 }

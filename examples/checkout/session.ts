@@ -5,10 +5,10 @@ const Refresh = graphql(`
   mutation Refresh($cartId: ID) { refreshSession(input: { cartId: $cartId }) { token user { email isGuest } } }
 `)
 const Guest = graphql(`
-  mutation Guest($input: ContinueAsGuestInput!) { result: continueAsGuest(input: $input) { userErrors { message } } }
+  mutation Guest($input: ContinueAsGuestInput!) { result: continueAsGuest(input: $input) { userErrors { field message } } }
 `)
 const ChangeEmail = graphql(`
-  mutation ChangeEmail($input: UpdateProfileInput!) { result: updateProfile(input: $input) { userErrors { message } } }
+  mutation ChangeEmail($input: UpdateProfileInput!) { result: updateProfile(input: $input) { userErrors { field message } } }
 `)
 const CartFields = graphql(`
   fragment CartFields on Cart {

@@ -3,8 +3,8 @@ import { html, on } from '../dom'
 import { loadCart } from '../session'
 import { image, isZero, money, simplePage } from '../views'
 
-const Update = graphql(`mutation Update($input: UpdateCartItemInput!) { result: updateCartItem(input: $input) { userErrors { message } } }`)
-const Remove = graphql(`mutation Remove($input: RemoveFromCartInput!) { result: removeFromCart(input: $input) { userErrors { message } } }`)
+const Update = graphql(`mutation Update($input: UpdateCartItemInput!) { result: updateCartItem(input: $input) { userErrors { field message } } }`)
+const Remove = graphql(`mutation Remove($input: RemoveFromCartInput!) { result: removeFromCart(input: $input) { userErrors { field message } } }`)
 const LastOrder = graphql(`query LastOrder { me { orders(first: 1) { edges { node { id number } } } } }`)
 
 export async function cartPage(): Promise<void> {

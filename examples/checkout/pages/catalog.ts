@@ -39,7 +39,7 @@ const Product = graphql(`
     }
   }
 `)
-const Add = graphql(`mutation Add($input: AddToCartInput!) { result: addToCart(input: $input) { cart { id } userErrors { message } } }`)
+const Add = graphql(`mutation Add($input: AddToCartInput!) { result: addToCart(input: $input) { cart { id } userErrors { field message } } }`)
 
 export async function productPage(slug: string) {
   const { productGroup: group } = await request(Product, { slug })

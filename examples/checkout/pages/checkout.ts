@@ -24,7 +24,7 @@ const Charges = graphql(`
     }
   }
 `)
-const Checkout = graphql(`mutation Checkout($input: CheckoutInput!) { result: checkout(input: $input) { order { id } userErrors { message } } }`)
+const Checkout = graphql(`mutation Checkout($input: CheckoutInput!) { result: checkout(input: $input) { order { id } userErrors { field message } } }`)
 
 /** Counts the shopper's changes, so that a slow quote for an earlier address or choice is not shown. */
 let revision = 0
@@ -86,7 +86,10 @@ async function review(address: ReturnType<typeof readAddress>, chosen?: Values):
 
   // Submitting again after a lost response returns the same order.
   const idempotencyKey = crypto.randomUUID()
-  on('change', '[name=shipping]', (value) => review(address, value))
+  on('change', '[name=shipping]', (value) => {
+    document.querySelector('#order button')?.setAttribute('disabled', '')
+    return review(address, value)
+  })
   on('submit', '#order', async (value) => {
     try {
       const { order } = await mutate(Checkout, {
@@ -102,7 +105,8 @@ async function review(address: ReturnType<typeof readAddress>, chosen?: Values):
       location.assign(`/orders/${order?.id}?payment=start`)
     } catch (error) {
       // A refusal, such as a checkout rule's message, is shown below the present prices.
-      if (error instanceof Refusal) await review(address, value)
+      if (!(error instanceof Refusal)) throw error
+      await review(address, value).catch(() => render('#review', lines(cart.items)))
       showError(error, document.querySelector<HTMLElement>('#review'))
     }
   })

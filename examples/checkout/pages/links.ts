@@ -5,11 +5,11 @@ import type { Markup, Values } from '../dom'
 import { resumeSession, shopper } from '../session'
 import { field, simplePage } from '../views'
 
-const Forgot = graphql(`mutation Forgot($input: RequestPasswordResetInput!) { result: requestPasswordReset(input: $input) { userErrors { message } } }`)
-const Reset = graphql(`mutation Reset($input: ResetPasswordInput!) { result: resetPassword(input: $input) { userErrors { message } } }`)
-const Login = graphql(`mutation Login($input: LoginUserInput!) { result: loginUser(input: $input) { userErrors { message } } }`)
-const Verify = graphql(`mutation Verify($input: VerifyEmailInput!) { result: verifyEmail(input: $input) { userErrors { message } } }`)
-const Confirm = graphql(`mutation Confirm($input: ConfirmNewsletterInput!) { result: confirmNewsletter(input: $input) { userErrors { message } } }`)
+const Forgot = graphql(`mutation Forgot($input: RequestPasswordResetInput!) { result: requestPasswordReset(input: $input) { userErrors { field message } } }`)
+const Reset = graphql(`mutation Reset($input: ResetPasswordInput!) { result: resetPassword(input: $input) { userErrors { field message } } }`)
+const Login = graphql(`mutation Login($input: LoginUserInput!) { result: loginUser(input: $input) { userErrors { field message } } }`)
+const Verify = graphql(`mutation Verify($input: VerifyEmailInput!) { result: verifyEmail(input: $input) { userErrors { field message } } }`)
+const Confirm = graphql(`mutation Confirm($input: ConfirmNewsletterInput!) { result: confirmNewsletter(input: $input) { userErrors { field message } } }`)
 
 const token = () => new URLSearchParams(location.hash.slice(1)).get('token') ?? ''
 const email = field('Email', 'email', html`type="email" autocomplete="email" required`)

@@ -28,10 +28,10 @@ const Linked = graphql(`
     }
   }
 `, [Current])
-const Check = graphql(`mutation Check($input: CheckPaymentInput!) { result: checkPayment(input: $input) { userErrors { message } } }`)
-const Reopen = graphql(`mutation Reopen($input: ReturnToCartInput!) { result: returnToCart(input: $input) { userErrors { message } } }`)
+const Check = graphql(`mutation Check($input: CheckPaymentInput!) { result: checkPayment(input: $input) { userErrors { field message } } }`)
+const Reopen = graphql(`mutation Reopen($input: ReturnToCartInput!) { result: returnToCart(input: $input) { userErrors { field message } } }`)
 const PayBalance = graphql(`
-  mutation PayBalance($input: PayOrderBalanceInput!) { result: payOrderBalance(input: $input) { paymentUrl userErrors { message } } }
+  mutation PayBalance($input: PayOrderBalanceInput!) { result: payOrderBalance(input: $input) { paymentUrl userErrors { field message } } }
 `)
 
 type Order = NonNullable<Awaited<ReturnType<typeof loadOrder>>>
@@ -60,7 +60,7 @@ export async function orderPage(id: string) {
     const order = await loadOrder(id, token)
     if (!order) return simplePage('View your order', html`<p>Open the link in the latest email about your order.</p>`)
     if (payment === 'start' && order.paymentUrl) return location.assign(order.paymentUrl)
-    const isConfirming = payment === 'returned' && order.paymentUrl && !order.paymentProcessing && performance.now() < CONFIRMATION_MS
+    const isConfirming = payment === 'returned' && isPayable(order) && performance.now() < CONFIRMATION_MS
     const title = titleOf(order)
     if (title && !isConfirming) return showOrder(title, order, token)
     simplePage('Processing your order', html`<p role="status">This page updates automatically.</p>`)
@@ -68,6 +68,8 @@ export async function orderPage(id: string) {
     await new Promise((resolve) => setTimeout(resolve, Math.min(200 * 1.5 ** attempt, 5_000)))
   }
 }
+
+const isPayable = (order: Order) => !isZero(order.current.due) && !order.paymentProcessing
 
 /** Returns nothing while the shop is still processing the order. */
 function titleOf({ status, paymentProcessing, paymentUrl, bankTransfer }: Order) {
@@ -78,13 +80,12 @@ function titleOf({ status, paymentProcessing, paymentUrl, bankTransfer }: Order)
 
 async function showOrder(title: string, order: Order, token: string | null) {
   const { id: orderId, status, current, bankTransfer } = order
-  const isDue = !isZero(current.due) && !order.paymentProcessing
-  const balanceMethods = isDue && SUCCEEDED[status] ? (await paymentMethods(current.due.currencyCode)).pages : []
+  const balanceMethods = isPayable(order) && SUCCEEDED[status] ? (await paymentMethods(current.due.currencyCode)).pages : []
   render('main', html`<div class="columns">
     <section>
       <h1>${title}</h1>
       ${ENDED[status] && html`<p>${order.failureReason}</p> <a class="button" href="/cart">Return to cart</a>`}
-      ${isDue && status === 'INVENTORY_RESERVED' && order.paymentUrl && html`
+      ${isPayable(order) && status === 'INVENTORY_RESERVED' && order.paymentUrl && html`
         <a class="button" href="${order.paymentUrl}">Pay ${money(current.due)}</a>
         ${!token && html`<form id="reopen"><button class="plain">Cancel and return to cart</button></form>`}`}
       ${balanceMethods.map(({ id, name }) => html`
@@ -96,7 +97,10 @@ async function showOrder(title: string, order: Order, token: string | null) {
       ${order.invoices.map(({ number, pdfUrl }) => html`
         <form class="invoice row"><input type="hidden" name="url" value="${pdfUrl}" /><button class="plain">Download ${number}</button></form>`)}
     </section>
-    <aside><h2>Order ${order.number}</h2> ${lines(current.items.map((line) => ({ ...line, ...line.item })))} ${totals(current)}</aside>
+    <aside>
+      <h2>Order ${order.number}</h2>
+      ${!ENDED[status] && [lines(current.items.map((line) => ({ ...line, ...line.item }))), totals(current)]}
+    </aside>
   </div>`)
 
   on('submit', '#reopen', () => mutate(Reopen, { orderId }).then(() => location.assign('/cart')))
