@@ -79,8 +79,9 @@ export function useCheckout() {
   /** The total to confirm. Undefined until all that the order needs has loaded, and null if it cannot be delivered. */
   const total = computed(() => pages.value && methods.value && delivery.charges.value && delivery.charges.value.total)
 
-  // Editing clears earlier errors.
+  // Editing clears earlier errors, and so does the return of a missing shipping rate.
   watch([entered, codeChanges, giftCards.cards], () => void (isUnderWay.value || (userErrors.value = [])), { deep: true })
+  watch(delivery.shipping.isUnavailable, (isMissing) => void (isMissing || isUnderWay.value || (userErrors.value = [])))
   watch([() => cart.value?.id, () => cart.value?.total.currencyCode], ([id]) => void (id && !isUnderWay.value && giftCards.refresh()), { immediate: true })
   watch(delivery.isGone, (gone) => void (gone && ordering.refreshCart()))
 
