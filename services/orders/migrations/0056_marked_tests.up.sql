@@ -1,6 +1,6 @@
 ALTER TABLE invoices_due
     DROP CONSTRAINT invoices_due_reasons_check,
-    ADD CONSTRAINT invoices_due_reasons_check CHECK (reasons <@ ARRAY['invoice', 'confirmation', 'shipment', 'refund', 'test']);
+    ADD CONSTRAINT invoices_due_reasons_check CHECK (reasons <@ ARRAY['invoice', 'confirmation', 'shipment', 'refund', 'test']) NOT VALID;
 
 ALTER TABLE operator_acts
     DROP CONSTRAINT operator_acts_action_check,
