@@ -55,6 +55,7 @@ const API: &[(&str, u16, &str)] = &[
     ("order_not_refundable", 409, "only the items of a confirmed, shipped or delivered order can be refunded"),
     ("payload_too_large", 413, "the request body is larger than `REQUEST_BODY_BYTES`; the message states the limit"),
     ("payment_not_captured", 409, "the payment was not captured, so it cannot be refunded"),
+    ("payment_provider_missing", 409, "the payment's provider is not configured, or its app was deleted"),
     ("quantity_unavailable", 409, "a line item has too few units for this step; the message says how many"),
     ("refund_amount_changed", 409, "the refund's amount is not the expected one"),
     ("refund_exceeds_captured", 409, "the amount is more than is left to refund"),
@@ -115,8 +116,11 @@ const FAILURE_SOURCES: [&str; 8] = [
 ];
 const SAGA_NAMES: [&str; 3] = ["CANCELLATION", "FAILURE", "STUCK"];
 
-/// The gateway's other capitalised literals: the setup checklist's warnings, and a payment's failure code.
-const NOT_GRAPHQL_ERRORS: [&str; 35] = [
+/// The gateway's other capitalised literals: parts of permissions, the setup checklist's warnings, and a payment's failure code.
+const NOT_GRAPHQL_ERRORS: [&str; 38] = [
+    "ADMIN",
+    "_READ",
+    "_WRITE",
     "AMOUNT_TOO_SMALL",
     "BACKUPS",
     "COUNTRY_KEPT_APART",
