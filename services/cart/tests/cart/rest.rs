@@ -51,6 +51,9 @@ async fn the_openapi_document_is_complete() {
     let api = cart::api(std::sync::Arc::clone(&shop.carts)).into_parts().1;
     let described: Vec<&str> = api.paths.paths.keys().map(String::as_str).collect();
     let wanted = [
+        "/active-apps",
+        "/app-replicas/{id}",
+        "/app-replicas/{id}/activity",
         "/cart",
         "/cart/items",
         "/cart/items/{id}",
@@ -86,6 +89,7 @@ async fn the_openapi_document_is_complete() {
         "/markets/destinations",
         "/markets/included-tax",
         "/menus/{handle}",
+        "/order-checks",
         "/order-prices",
         "/page-previews",
         "/pages",

@@ -104,7 +104,7 @@ pub async fn of_books(store: &Store, orders: &[Order<'_>]) {
         }
         let summary = get(admin, &format!("salesSummary({period}) {{ gross: total {figures} }}")).await;
         same("the sales summary", &Sums::of_report(&summary), &by_currency)?;
-        let report = get(admin, &format!("taxReport({period}) {{ rows {{ gross {figures} }} }}")).await;
+        let report = get(admin, &format!("taxReport({period}) {{ rows {{ name gross {figures} }} }}")).await;
         same("the tax report", &Sums::of_report(&report["rows"]), &by_currency)
     })
     .await;
@@ -132,7 +132,9 @@ impl Sums {
     fn of_report(rows: &Value) -> Sums {
         let mut sums = Sums::default();
         for row in list(rows) {
-            sums.add(text(&row["gross"]["currencyCode"]), [minor(&row["gross"]), minor(&row["tax"])]);
+            // Each part of a rate has a row with the whole net amount.
+            let gross = if row["name"] == "City" { &row["tax"] } else { &row["gross"] };
+            sums.add(text(&row["gross"]["currencyCode"]), [minor(gross), minor(&row["tax"])]);
         }
         sums
     }
