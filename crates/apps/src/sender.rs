@@ -53,7 +53,7 @@ pub enum CallError {
 
 fn hint(status: u16) -> &'static str {
     match status {
-        300..400 => "; redirects are not followed",
+        300..=399 => "; redirects are not followed",
         401 | 403 => "; check that it has the right secret",
         _ => "",
     }
