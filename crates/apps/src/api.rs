@@ -178,9 +178,9 @@ pub trait AppsApi: Send + Sync {
 pub trait AppReplicaApi: Send + Sync {
     /// Store a version of an app, unless a later one is known. The payments service calls this ({access}).
     #[put("/app-replicas/{id}", admin, ignores_key, idempotent, timeout = REPLICA_TIMEOUT)]
-    async fn replicate_app(&self, caller: &Caller, id: AppId, input: SealedApp) -> Result<(), Error>;
+    async fn replicate_app(&self, caller: &Caller, #[param(Uuid)] id: AppId, input: SealedApp) -> Result<(), Error>;
 
     /// Get the cart service's recent calls of an app ({access}).
     #[get("/app-replicas/{id}/activity", admin, timeout = REPLICA_TIMEOUT)]
-    async fn replica_activity(&self, caller: &Caller, id: AppId) -> Result<AppActivity, Error>;
+    async fn replica_activity(&self, caller: &Caller, #[param(Uuid)] id: AppId) -> Result<AppActivity, Error>;
 }

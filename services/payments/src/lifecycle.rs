@@ -20,7 +20,7 @@ pub const TABLES: &[Table] = &[
     table("connections", Kept(&[CONNECTIONS]), Impersonal, Unaffected),
     table("refused_keys", Reverted, Impersonal, Unaffected),
     table("paypal_orders", Reverted, Personal("address_stamp trackers", Erased, Omitted), Unaffected),
-    table("app_payments", Reverted, Impersonal, Unaffected),
+    table("app_payments", Reverted, Impersonal, ExcludesTests),
     table("payment_checks", Reverted, Impersonal, Unaffected),
     table("stripe_intents", Reverted, Impersonal, Unaffected),
     table("stripe_refund_keys", Reverted, Impersonal, Unaffected),
