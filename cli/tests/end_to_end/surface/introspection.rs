@@ -101,8 +101,10 @@ impl Schema {
 
     fn select_field(&self, field: &Value, above: &mut Vec<String>) -> String {
         let arguments = field["args"].as_array().expect("arguments");
-        if arguments.iter().any(|argument| argument["type"]["kind"] == "NON_NULL" && argument["defaultValue"].is_null())
-        {
+        let is_required =
+            |argument: &Value| argument["type"]["kind"] == "NON_NULL" && argument["defaultValue"].is_null();
+        // A quote needs its `address` or its `countryCode`.
+        if arguments.iter().any(|argument| is_required(argument) || argument["name"] == "address") {
             return String::new();
         }
         let is_list = arguments.iter().any(|argument| argument["name"] == "first");

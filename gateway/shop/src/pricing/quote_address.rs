@@ -60,20 +60,3 @@ pub fn send_to(
     };
     to.checked()
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_quote_needs_exactly_one_country() {
-        let country = |part: Option<&str>, whole: Option<&str>| {
-            let address = whole.map(|code| QuoteAddressInput { country_code: code.to_owned(), ..Default::default() });
-            send_to(part.map(str::to_owned), None, None, None, address).ok().map(|to| to.country_code.to_string())
-        };
-        for (part, whole) in [(Some("de"), None), (None, Some("DE")), (Some("de"), Some("DE"))] {
-            assert_eq!(country(part, whole).as_deref(), Some("DE"));
-        }
-        assert_eq!([country(None, None), country(Some("AT"), Some("DE"))], [None, None]);
-    }
-}

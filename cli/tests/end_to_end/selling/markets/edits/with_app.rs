@@ -44,6 +44,25 @@ pub async fn cases(desk: &Desk) {
     added_units_are_taxed_at_their_own_price(desk).await;
     a_new_address_keeps_the_rules_the_tax_and_the_rate(desk).await;
     a_draft_is_completed_on_its_saved_terms(desk).await;
+    a_quote_needs_exactly_one_country(desk).await;
+}
+
+async fn a_quote_needs_exactly_one_country(desk: &Desk) {
+    let shopper = desk.admin.signed_in(service::Role::User);
+    let cart = shopper.cart_with(&desk.admin.create_product("Bell", "5.00", 1).await, 1).await;
+    let query = "query($id: ID!, $part: String, $whole: QuoteAddressInput) {
+        cart(id: $id) { shippingOptions(countryCode: $part, address: $whole) { name } } }";
+    for (part, whole, expected) in [
+        (Some("at"), None, "Bike"),
+        (None, Some("AT"), "Bike"),
+        (Some("at"), Some("AT"), "Bike"),
+        (None, None, "give `countryCode` or `address`"),
+        (Some("DE"), Some("AT"), "differs from `address`"),
+    ] {
+        let variables = json!({"id": cart, "part": part, "whole": whole.map(|code| json!({"countryCode": code}))});
+        let response = format!("{:?}", shopper.try_graphql(query, variables).await);
+        assert!(response.contains(expected), "{response}");
+    }
 }
 
 fn address(line1: &str, postal_code: &str) -> Value {
