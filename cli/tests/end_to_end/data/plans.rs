@@ -91,6 +91,11 @@ const LISTS: &[&str] = &[
     // The list of problems reads a partial index, which holds only the sagas in progress.
     "orders STALLED_SAGAS",
     "orders STUCK_SAGAS",
+    // The number of apps is limited, and so are their logged calls.
+    "cart APPS",
+    "cart FAILING",
+    "payments APPS",
+    "payments FAILING",
 ];
 /// Statements that PostgreSQL plans per call, because the generic plan costs more, with typical parameters.
 const PER_CALL: &[(&str, &[&str])] = &[(
