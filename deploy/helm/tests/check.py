@@ -83,8 +83,11 @@ class Chart(unittest.TestCase):
         self.assertEqual(len(workloads), 9)
         self.assertNotIn("backup", of_kind(render(DEFAULT), "Deployment"))
 
+        # These are plain settings in the chart. Only `doctor` reads GATEWAY_URL, and asks for it.
+        settings = {"SHOP_URL", "BACKEND_URL", "CART_VIES_URL", "GATEWAY_URL"}
+
         def wiring(names):
-            return {name for name in names if re.search("SECRET|_(URL|HEADERS|TO|TOKEN)$", name)} - {"SHOP_URL", "BACKEND_URL", "CART_VIES_URL"}
+            return {name for name in names if re.search("SECRET|_(URL|HEADERS|TO|TOKEN)$", name)} - settings
 
         for name, workload in workloads.items():
             self.assertEqual(wiring(variables(workload)), wiring(compose[name]["environment"]), name)
