@@ -38,9 +38,9 @@ pub struct CreatePayment {
     pub language: Option<String>,
     /// The shipping address.
     pub shipping_address: Option<Address>,
-    /// Where the shopper goes after paying.
+    /// The URL to which the shopper returns after paying.
     pub return_url: String,
-    /// Where the shopper goes without paying.
+    /// The URL to which the shopper returns without paying.
     pub cancel_url: String,
     /// Any POST to this URL makes the shop ask about the payment and its refunds. The body is ignored.
     pub callback_url: String,

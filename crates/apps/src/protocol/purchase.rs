@@ -12,7 +12,7 @@ use super::amount::Amount;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct Purchase {
-    /// Where the purchase comes from.
+    /// The origin of the purchase.
     pub source: Source,
     /// The currency of all amounts.
     #[schema(value_type = String, example = "EUR")]

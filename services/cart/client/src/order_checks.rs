@@ -192,7 +192,7 @@ pub enum OrderSource {
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct OrderCheck {
-    /// Who makes or changes the order.
+    /// The origin of the order or change.
     pub source: OrderSource,
     /// The order as it will be.
     #[garde(dive)]

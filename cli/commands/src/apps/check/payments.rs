@@ -12,7 +12,7 @@ use super::{
 pub struct Page {
     /// The request that reads its state.
     pub get: GetPayment,
-    /// Where to pay.
+    /// The URL of the payment page.
     pub url: String,
 }
 

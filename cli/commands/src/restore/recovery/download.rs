@@ -30,7 +30,7 @@ const CONCURRENT_DOWNLOADS: usize = 8;
 
 /// The files are in place.
 pub struct Downloaded {
-    /// Where PostgreSQL is to stop.
+    /// PostgreSQL's recovery target.
     pub target: RecoveryTarget,
     /// The time that this is.
     pub moment: DateTime<Utc>,
