@@ -35,6 +35,7 @@ use orders_client::summaries::{OrderSummariesApi, OrderSummary};
 use orders_client::{OrdersApi, TimelineEntry};
 use payments_client::gift_cards::{GiftCard, GiftCardsApi};
 use payments_client::{Payment, PaymentsApi};
+use products_client::costs::{CostKey, CostLookup, CostsApi};
 use products_client::sync::{ProductSyncApi, SkuLookup};
 use products_client::{AttributeFacets, GroupsApi, PastPrice, ProductFacets, ProductFilter, ProductsApi, RelatedQuery};
 use service::{Caller, Error, Permission};
@@ -170,6 +171,7 @@ struct Batches {
     groups: Batch<ProductGroupId, ProductGroup>,
     variants: Batch<ProductGroupId, Vec<Product>>,
     private_product_metadata: Batch<ProductId, events::Metadata>,
+    costs: Batch<ProductId, events::Money>,
     past_prices: Batch<ProductId, Vec<PastPrice>>,
     included_taxes: Batch<TaxedProduct, Percent>,
     attribute_facets: Batch<ProductFilter, Arc<AttributeFacets>>,
@@ -290,6 +292,17 @@ impl Loaders {
             Ok(found)
         };
         Ok(self.batches().variants.load(id, fetch).await?.unwrap_or_default())
+    }
+
+    /// Loads the present cost of a product.
+    pub async fn cost(&self, caller: &Caller, id: ProductId) -> Result<Option<events::Money>, Error> {
+        let (products, caller) = (self.clients.products.clone(), caller.clone());
+        let fetch = async move |ids: Vec<ProductId>| {
+            let items = ids.into_iter().map(|product_id| CostKey { product_id, at: None }).collect();
+            let found = products.product_costs(&caller, CostLookup { items }).await?;
+            Ok(found.into_iter().filter_map(|one| Some((one.product_id, one.cost?))).collect())
+        };
+        self.batches().costs.load(id, fetch).await
     }
 
     /// Loads the past prices of a product, newest first.

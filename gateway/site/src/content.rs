@@ -49,6 +49,8 @@ pub struct Content {
     pub price: Option<(String, &'static str)>,
     /// Links to categories, products, variants and pages.
     pub links: Vec<Link>,
+    /// Whether search engines should leave the page out.
+    pub noindex: bool,
     /// The schema.org description.
     #[serde(skip)]
     pub json_ld: Option<Value>,
@@ -209,6 +211,7 @@ impl Describer<'_> {
             image_alt: group.image_alts.iter().find(|alt| Some(&alt.url) == image).map(|alt| alt.alt.clone()),
             image: image.map(|url| self.edition.origin.url(url)),
             image_src: image.cloned(),
+            noindex: shown.unlisted,
             price: Some((shown.price.amount(), shown.price.currency().code())),
             links: described.iter().map(|variant| self.variant_link(group, variant)).collect(),
             json_ld: Some(with_context(self.structured_product(group, shown, &described))),

@@ -182,7 +182,7 @@ pub fn fill(shell: &str, describer: &Describer<'_>, outcome: Outcome, first: &Fi
         "url": canonical,
         "alternates": alternates,
         "home": edition.path("/"),
-        "noindex": noindex,
+        "noindex": noindex || content.noindex,
         "description": content.seo_description.clone().unwrap_or_else(|| shortened(description, DESCRIPTION_CHARS)),
         "paragraphs": paragraphs,
         "products": describer.products_title(),

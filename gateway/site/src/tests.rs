@@ -112,6 +112,15 @@ fn only_missing_and_private_pages_are_noindex() {
 }
 
 #[test]
+fn an_unlisted_product_is_noindex() {
+    let (shop, edition, (group, mut variants)) = (Shop::default(), edition("/"), shirt());
+    variants.iter_mut().for_each(|variant| variant.unlisted = true);
+    let describer = Describer { shop: &shop, edition: &edition, translated: &[] };
+    let (_, page) = parsed(&describer, Outcome::Found(Box::new(describer.product(&group, &variants, None).unwrap())));
+    assert_eq!(select(&page, "meta[name=robots]", "content"), ["noindex"]);
+}
+
+#[test]
 fn urls_have_routes() {
     let (category, variant) = (CategoryId::new(), ProductId::new());
     for (url, route) in [

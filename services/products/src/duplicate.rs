@@ -11,7 +11,7 @@ use crate::editor::{Editor, use_categories};
 use crate::model::entry::{EventVersion, distinct};
 use crate::model::presentation::Presentation;
 use crate::model::variants::{Group, Visibility, no_group};
-use crate::repository::{batch, groups, metadata};
+use crate::repository::{batch, costs, groups, metadata};
 
 /// Creates the duplicate, and returns its first variant.
 pub async fn create(
@@ -35,8 +35,12 @@ pub async fn create(
     let id = ProductGroupId(ids.first().ok_or_else(no_group)?.0);
     let group = groups::create(tx, id, &name).await?;
     // Two pages should not have the same texts for search engines.
-    let presentation =
-        Presentation { image_alts: source.image_alts, swatches: source.swatches, ..Presentation::default() };
+    let presentation = Presentation {
+        image_alts: source.image_alts,
+        swatches: source.swatches,
+        related_ids: source.related_ids,
+        ..Presentation::default()
+    };
     let group = Group { description_html: source.description_html, images: source.images, presentation, ..group };
     let mut variants: Vec<Product> =
         originals.iter().zip(ids).map(|(original, id)| model::variant(original, id, &group)).collect();
@@ -57,6 +61,13 @@ pub async fn create(
             metadata::set(tx, variant.id, public, &Metadata::default()).await?;
         }
     }
+    for (original, variant) in originals.iter().zip(&variants).filter(|(original, _)| original.rules.download) {
+        crate::files::duplicate(tx, original.id, variant.id).await?;
+    }
+    let original_ids = Vec::from_iter(originals.iter().map(|original| original.id));
+    let stored = costs::current(tx, &original_ids).await?;
+    let copied = Vec::from_iter(variants.iter().zip(&original_ids).map(|(new, id)| (new.id, stored.get(id).copied())));
+    costs::set(tx, &copied).await?;
     let created = groups::variants(tx, id).await?;
     editor.record_created(tx, &created, version).await?;
     created.into_iter().next().ok_or_else(no_group)

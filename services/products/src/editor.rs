@@ -16,7 +16,7 @@ use crate::model::entry::{self, EventVersion, StockChange};
 use crate::model::picture::{no_upload, uploads};
 use crate::model::variants::{Description, Group, Visibility, check_same_options, no_group};
 use crate::repository::{batch, catalogue, categories, groups, metadata, pictures, stock};
-use crate::{Products, SERVICE};
+use crate::{Products, SERVICE, costs};
 
 /// Writes on behalf of one request, with its events and cache invalidation.
 pub struct Editor {
@@ -52,7 +52,7 @@ impl Editor {
         mut new: CreateProduct,
         version: EventVersion,
     ) -> Result<Product, Error> {
-        let id = ProductId::new();
+        let (id, cost) = (ProductId::new(), new.cost);
         use_categories(tx, "category_id", new.category_id.as_slice()).await?;
         use_categories(tx, "category_ids", new.category_ids.as_deref().unwrap_or_default()).await?;
         let (group, sibling) = match new.group_id {
@@ -84,6 +84,7 @@ impl Editor {
         }
         batch::insert(tx, std::slice::from_ref(&product)).await?;
         write_metadata(tx, &product, &entries).await?;
+        costs::write(tx, &product, cost.map(Some)).await?;
         if product.stock_quantity > 0 {
             stock::open(tx, id, product.stock_quantity, "initial stock", &self.actor).await?;
         }
@@ -137,7 +138,9 @@ impl Editor {
             metadata: take(&mut change.metadata),
             private_metadata: take(&mut change.private_metadata),
         };
+        let cost = change.cost;
         let mut changed = entry::changed(&product, group.title(&product), change)?;
+        let changes_cost = costs::write(tx, &changed, cost).await?;
         changed.metadata = write_metadata(tx, &product, &entries).await?;
         match &sibling {
             Some(sibling) => check_same_options(&changed, sibling)?,
@@ -155,7 +158,7 @@ impl Editor {
             groups::update(tx, std::slice::from_ref(&changed_group)).await?;
         }
         let restocked = if stock.is_some() { std::slice::from_ref(&product) } else { &[][..] };
-        if changed != product || changed_group != group {
+        if changed != product || changed_group != group || changes_cost {
             replace_images(tx, &product.images, &changed.images).await?;
             self.write_with_stock(tx, &[changed], restocked).await?;
         } else {

@@ -15,7 +15,7 @@ use crate::editor::{Editor, replace_images, use_categories};
 use crate::handlers::{check_count, check_may_list};
 use crate::model::entry::distinct;
 use crate::model::list::Search;
-use crate::model::variants::{self, Repricing, Visibility, no_group};
+use crate::model::variants::{self, Group, Repricing, Visibility, no_group};
 use crate::repository::{attributes, groups};
 
 /// Maximum number of variants in one bulk edit. Orders for them wait until it commits.
@@ -138,6 +138,7 @@ async fn update(
     let group = groups::lock(tx, &[id]).await?.pop().ok_or_else(no_group)?;
     let before = groups::lock_variants(tx, &[id]).await?;
     let (changed, after) = variants::changed_group(&group, &before, change.clone())?;
+    check_related(tx, &group, &changed).await?;
     let changes_safety = groups::set_safety(tx, id, &change).await?;
     let old_gallery = before.first().map(|first| group.gallery(first)).unwrap_or_default();
     // Exports carry the versions of variants only, so these must also reflect the fields that only the group has.
@@ -152,6 +153,19 @@ async fn update(
     }
     replace_images(tx, old_gallery, &changed.images).await?;
     groups::summaries(tx, &[id], Visibility::All).await?.pop().ok_or_else(no_group)
+}
+
+/// Errors: 422 unless each newly picked product is another one that exists.
+async fn check_related(tx: &Transaction, old: &Group, new: &Group) -> Result<(), Error> {
+    let mut added = new.presentation.related_ids.clone();
+    added.retain(|id| !old.presentation.related_ids.contains(id));
+    if added.contains(&new.id) {
+        return Err(Error::invalid("related_ids", "invalid", "must not name the product itself"));
+    }
+    if !added.is_empty() && groups::summaries(tx, &added, Visibility::All).await?.len() < added.len() {
+        return Err(Error::invalid("related_ids", "unknown", "product group not found"));
+    }
+    Ok(())
 }
 
 async fn update_in_bulk(tx: &Transaction, editor: Editor, change: BulkUpdate) -> Result<AffectedVariants, Error> {

@@ -110,7 +110,7 @@ impl ProductsApi for Products {
         let view = self.view(caller).await?;
         let list = || async {
             let db = self.database.read().await?;
-            let matching = choose_matching(&db, &words, view.language, Visibility::Published).await?;
+            let matching = choose_matching(&db, &words, view.language, Visibility::Listed).await?;
             let found =
                 list::suggest(&db, &words, view.language, matching, Unit::of(query.grouped), page.limit()?.into())
                     .await?;
@@ -127,14 +127,14 @@ impl ProductsApi for Products {
         let limit = query.limit()?;
         let list = || async {
             let db = self.database.read().await?;
-            catalogue::neighbours(&db, &query.ids, i64::from(limit) * NEIGHBOURS).await
+            catalogue::related(&db, &query.ids, i64::from(limit) * NEIGHBOURS).await
         };
         let pages = self.cached.list(ListKey::Neighbours(query.clone()), list, |ids| self.find_many(ids)).await?;
-        let of_product = |(product_id, neighbours): (&ProductId, Page<Product>)| RelatedProducts {
+        let of_product = |(product_id, [picked, neighbours]): (&ProductId, &[Page<Product>; 2])| RelatedProducts {
             product_id: *product_id,
-            products: related(neighbours.items, limit),
+            products: related(picked.items.clone(), neighbours.items.clone(), limit),
         };
-        let mut found: Vec<RelatedProducts> = query.ids.iter().zip(pages).map(of_product).collect();
+        let mut found: Vec<RelatedProducts> = query.ids.iter().zip(pages.as_chunks::<2>().0).map(of_product).collect();
         let view = self.view(caller).await?;
         self.show(&view, found.iter_mut().flat_map(|one| &mut one.products).collect()).await?;
         Ok(found)
@@ -413,9 +413,9 @@ impl Products {
     }
 }
 
-/// Errors: 401 or 403 if the filter asks for drafts and the caller is no admin.
+/// Errors: 401 or 403 if the filter asks for drafts or unlisted products and the caller is no admin.
 pub(crate) fn check_may_list(caller: &Caller, filter: &ProductFilter) -> Result<(), Error> {
-    if visibility(filter) != Visibility::Published {
+    if visibility(filter) != Visibility::Listed {
         caller.require(Permission::CatalogueRead)?;
     }
     Ok(())

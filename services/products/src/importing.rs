@@ -21,6 +21,7 @@ pub use crate::redirects::repository::lock as lock_redirects;
 pub use crate::repository::batch::{insert as insert_variants, update as update_variants};
 pub use crate::repository::catalogue::find_many as find_variants;
 pub use crate::repository::categories::lock_tree as lock_category_tree;
+pub use crate::repository::costs;
 pub use crate::repository::groups::{
     group as group_from_row, insert as insert_groups, lock as lock_groups, lock_variants, update as update_groups,
 };

@@ -14,10 +14,12 @@
 mod cached;
 mod categories;
 pub mod consumers;
+mod costs;
 mod customer_groups;
 mod demo_data;
 mod duplicate;
 mod editor;
+mod files;
 mod groups;
 mod handlers;
 pub mod image_store;
@@ -52,8 +54,10 @@ use include_dir::{Dir, include_dir};
 pub use model::entry::EventVersion;
 use presence::Presence;
 use price_lists::Prices;
+use products_client::costs::CostsApi;
 use products_client::customer_groups::CustomerGroupsApi;
 use products_client::demo_data::DemoDataApi;
+use products_client::files::FilesApi;
 use products_client::order_stock::OrderStockApi;
 use products_client::price_lists::PriceListsApi;
 use products_client::prices::PricesApi;
@@ -80,6 +84,8 @@ pub fn api(products: Arc<Products>) -> Api {
     Api::default()
         .with::<dyn ProductsApi>(products.clone())
         .with::<dyn GroupsApi>(products.clone())
+        .with::<dyn FilesApi>(products.clone())
+        .with::<dyn CostsApi>(products.clone())
         .with::<dyn RedirectsApi>(products.clone())
         .with::<dyn PriceListsApi>(products.clone())
         .with::<dyn PricesApi>(products.clone())
@@ -110,7 +116,7 @@ pub struct ProductsConfig {
     pub overdue_grace: Duration,
     /// Interval between checks for overdue reservations, and of the image bucket.
     pub sweep_interval: Duration,
-    /// How long an uploaded image is kept while no product uses it.
+    /// How long an uploaded image or file is kept while no product uses it.
     pub picture_grace: Duration,
     /// The bucket for new images. Without one, they are stored in PostgreSQL.
     pub image_bucket: Option<storage::Bucket>,
@@ -215,6 +221,7 @@ pub fn background(service: Arc<Products>, jobs: Jobs) -> BoxFuture<'static, ()> 
             jobs.every(prune_interval, "prune images").run(|| service.prune_pictures()),
             jobs.every(prune_interval, "prune the price history").run(|| service.prune_price_history()),
             jobs.every(sweep_interval, "prune price indexes").run(|| service.prune_price_indexes()),
+            jobs.every(prune_interval, "prune file uploads").interruptible().run(|| service.prune_file_uploads()),
             // These stop at once, since the bucket may not respond.
             jobs.every(sweep_interval, "check the image bucket").interruptible().run(|| service.image_store.check()),
             jobs.every(prune_interval, "prune the image bucket").interruptible().run(|| service.image_store.prune()),

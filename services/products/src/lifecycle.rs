@@ -7,11 +7,14 @@ pub const TABLES: &[Table] = &[
     table("categories", Reverted, Impersonal, Unaffected),
     table("products", Reverted, Impersonal, Unaffected),
     table("product_groups", Reverted, Impersonal, Unaffected),
+    table("product_costs", Reverted, Impersonal, Unaffected),
     table("price_history", Reverted, Impersonal, Unaffected),
     table(IMAGES, Reverted, Impersonal, Unaffected),
     table("picture_sizes", Reverted, Impersonal, Unaffected),
     table("picture_bucket", Reverted, Impersonal, Unaffected),
     table("unused_objects", Reverted, Impersonal, Unaffected),
+    table("file_uploads", Reverted, Impersonal, Unaffected),
+    table("product_files", Reverted, Impersonal, Unaffected),
     table("inventory_history", Reverted, Personal("reason", Retained, Omitted), Unaffected),
     table("order_holds", Reverted, Impersonal, Unaffected),
     table("edit_holds", Reverted, Impersonal, Unaffected),
@@ -51,7 +54,7 @@ const GROUP_MEMBERS: Keep = Keep {
     merge: include_str!("lifecycle/members.sql"),
 };
 
-/// The table of images. A backup fills its column `bytes` from the bucket's `object`.
+/// The table of images and of files' parts. A backup fills its column `bytes` from the bucket's `object`.
 pub const IMAGES: &str = "pictures";
 /// Deletes the image with the file name `$1`, if it belongs in the bucket.
 pub const DELETE_IMAGE: &str = "DELETE FROM pictures WHERE file = $1 AND object IS NOT NULL";

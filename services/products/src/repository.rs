@@ -7,6 +7,7 @@ pub mod attributes;
 pub mod batch;
 pub mod catalogue;
 pub mod categories;
+pub mod costs;
 pub mod facets;
 mod filter;
 pub mod groups;
@@ -37,6 +38,8 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         batch::ALL,
         catalogue::ALL,
         categories::ALL,
+        costs::ALL,
+        crate::files::repository::ALL,
         groups::ALL,
         metadata::ALL,
         objects::ALL,
@@ -66,7 +69,7 @@ macro_rules! product_columns {
         "p.id, p.name, p.description, p.sku, p.price, p.currency, p.stock_quantity, p.category_id, p.image_url, \
          p.images, p.supplier_id, p.version, p.created_at, p.updated_at, p.group_id, p.options, p.is_draft, \
          p.compare_at_price, p.stock_policy, p.weight_grams, p.barcode, p.net_content, p.brand, p.tags, \
-         p.other_category_ids, p.tax_class, p.requires_shipping, p.metadata, \
+         p.other_category_ids, p.is_unlisted, p.tax_class, p.requires_shipping, p.metadata, p.rules, \
          CASE WHEN p.compare_at_price > p.price THEN lowest_prior_price(p.id, p.price, p.currency) END \
              AS lowest_prior_price"
     };
@@ -101,6 +104,7 @@ pub(crate) fn product(row: &Row) -> Result<Product, Error> {
         group_id: row.get("group_id"),
         options: row.get::<_, Json<_>>("options").0,
         draft: row.get("is_draft"),
+        unlisted: row.get("is_unlisted"),
         compare_at_price: amount("compare_at_price").filter(|compare_at| compare_at.minor() > price.minor()),
         lowest_prior_price: amount("lowest_prior_price"),
         stock_policy,
@@ -114,6 +118,7 @@ pub(crate) fn product(row: &Row) -> Result<Product, Error> {
         tags: row.get("tags"),
         category_ids,
         metadata: row.get("metadata"),
+        rules: row.get("rules"),
         base: None,
         price_tiers: Vec::new(),
         option_labels: BTreeMap::new(),

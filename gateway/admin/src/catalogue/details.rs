@@ -16,6 +16,8 @@ pub struct DetailsInput {
     draft: Option<bool>,
     /// The struck-out price: higher than the price, in the same currency.
     compare_at_price: MaybeUndefined<MoneyInput>,
+    /// The cost of one unit without tax, in the currency of the price. Only staff can read it. Earlier sales keep their cost.
+    cost: MaybeUndefined<MoneyInput>,
     /// Whether stock limits sales; TRACKED for a new product by default.
     stock_policy: Option<StockPolicy>,
     /// Shipping weight in grams.
@@ -50,6 +52,7 @@ impl DetailsInput {
             options: self.options.as_deref().map(service_options),
             draft: self.draft,
             compare_at_price: converted(&self.compare_at_price, |price| price.money("compare_at_price"))?,
+            cost: converted(&self.cost, |cost| cost.money("cost"))?,
             stock_policy: self.stock_policy.map(Into::into),
             weight_grams: self.weight_grams.into(),
             tax_class: self.tax_class.clone().into(),

@@ -47,12 +47,37 @@ pub struct UpdateProductGroupInput {
     images: Option<Vec<String>>,
     /// true unpublishes all variants; false publishes them.
     draft: Option<bool>,
+    /// An unlisted product sells by its link, and is in no list, search, sitemap or feed.
+    unlisted: Option<bool>,
+    /// The quantities of each variant that a shopper can order. Drafts and order edits are exempt.
+    quantity_rule: MaybeUndefined<QuantityRuleInput>,
+    /// The complete new list of up to 24 hand-picked related product groups.
+    related_ids: MaybeUndefined<Vec<ID>>,
     /// The complete new list of up to 3 options: adds, renames, reorders and removes them.
     options: Option<Vec<GroupOptionInput>>,
     /// The version that was read. If it has changed since, nothing is written and the userError is PRODUCT_CHANGED.
     expected_version: Option<i32>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
+}
+
+/// The quantities that a shopper can order. Each number is from 1 to 999, and a multiple of the step.
+#[derive(Debug, InputObject)]
+pub struct QuantityRuleInput {
+    /// The smallest quantity. Default: the step.
+    min: Option<i32>,
+    /// The largest quantity in one order. Default: none.
+    max: Option<i32>,
+    /// Quantities must be multiples of this. Default: 1.
+    step: Option<i32>,
+}
+
+impl QuantityRuleInput {
+    /// A negative number becomes too large, which the service refuses.
+    fn rule(self) -> events::QuantityRule {
+        let [min, max, step] = [self.min, self.max, self.step].map(|number| number.map(i32::cast_unsigned));
+        events::QuantityRule { min: min.or(step).unwrap_or(1), max, step: step.unwrap_or(1) }
+    }
 }
 
 /// An option that a product group keeps, renames or gains.
@@ -86,7 +111,13 @@ impl UpdateProductGroupInput {
             tags: self.tags,
             category_ids: category_ids(self.category_ids.as_deref())?,
             images: self.images,
+            inputs: None,
             draft: self.draft,
+            unlisted: self.unlisted,
+            quantity_rule: self.quantity_rule.map_value(QuantityRuleInput::rule).into(),
+            related_ids: replaced_list(self.related_ids)
+                .map(|ids| ids.iter().map(|id| id_of(id, "related_ids")).collect())
+                .transpose()?,
             options: self.options.map(|options| options.into_iter().map(option).collect()),
             expected_version: self.expected_version.map(i64::from),
         })

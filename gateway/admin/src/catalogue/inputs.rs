@@ -103,6 +103,7 @@ impl CreateProductInput {
             group_id: self.group_id.map(|id| id_of(&id, "group_id")).transpose()?,
             options: details.options,
             draft: details.draft,
+            cost: details.cost.flatten(),
             compare_at_price: details.compare_at_price.flatten(),
             stock_policy: details.stock_policy,
             weight_grams: details.weight_grams.flatten(),

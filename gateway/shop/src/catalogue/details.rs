@@ -6,6 +6,17 @@ use async_graphql::{Enum, InputObject, SimpleObject};
 use gateway_core::scalars::{DateTime, Decimal, Money};
 use service::Error;
 
+/// The quantities of a variant that a shopper can order, counted over all its lines in a cart.
+#[derive(Debug, SimpleObject)]
+pub struct QuantityRule {
+    /// The smallest quantity.
+    pub min: u32,
+    /// The largest quantity in one order, if there is one.
+    pub max: Option<u32>,
+    /// Quantities must be multiples of this.
+    pub step: u32,
+}
+
 /// Whether stock limits the sales of a variant.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[graphql(remote = "products_client::StockPolicy")]

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use futures_util::future::try_join_all;
 use gateway_core::errors::{fault, found, or_null};
 use gateway_core::scalars::Money;
 use products_client::GroupsApi;
@@ -75,6 +76,14 @@ impl ProductGroup {
     /// The colours of those option values that were given one.
     async fn swatches(&self) -> Vec<Swatch> {
         self.0.swatches.iter().cloned().map(|swatch| Swatch { value: swatch.value, color: swatch.color }).collect()
+    }
+
+    /// The hand-picked related products, in order. Empty for shoppers, who read Product.related.
+    #[graphql(complexity = "child_complexity.saturating_mul(24).saturating_add(1)")]
+    async fn related_groups(&self, ctx: &Context<'_>) -> Result<Vec<ProductGroup>> {
+        let scope = Scope::of_catalogue(ctx);
+        let loads = self.0.related_ids.iter().map(|id| scope.loaders.group(&scope.caller, *id));
+        Ok(try_join_all(loads).await.map_err(fault)?.into_iter().flatten().collect())
     }
 
     /// The gallery: paths on this server, or https URLs.

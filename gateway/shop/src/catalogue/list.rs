@@ -42,6 +42,8 @@ pub struct ProductFilter {
     include_drafts: Option<bool>,
     /// true: only drafts (CATALOGUE_READ); false: only published products.
     draft: Option<bool>,
+    /// true: unlisted products too (CATALOGUE_READ). A list with drafts always has them.
+    include_unlisted: Option<bool>,
     /// Only products of any of these brands; 100 at most.
     brands: Option<Vec<String>>,
     /// Only products with any of these tags; 100 at most.
@@ -104,6 +106,7 @@ impl ProductFilter {
             grouped: self.grouped,
             include_drafts: self.include_drafts,
             draft: self.draft,
+            include_unlisted: self.include_unlisted,
             brands: self.brands,
             tags: self.tags,
             options: self.options.as_deref().map(service_options),

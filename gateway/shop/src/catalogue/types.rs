@@ -10,7 +10,9 @@ use gateway_core::scalars::{DateTime, Decimal, Money};
 use service::Permission;
 
 use crate::catalogue::category_rules::{CategoryRules, CategorySort};
-use crate::catalogue::details::{NetContent, PastPrice, PriceTier, ProductOption, StockPolicy, UnitPrice, label};
+use crate::catalogue::details::{
+    NetContent, PastPrice, PriceTier, ProductOption, QuantityRule, StockPolicy, UnitPrice, label,
+};
 use crate::catalogue::groups::ProductGroup;
 use crate::catalogue::list::{ListSource, ProductConnection};
 use crate::catalogue::stock::StockChange;
@@ -145,6 +147,26 @@ impl Product {
         self.0.draft
     }
 
+    /// Whether the product sells only by its link, and is in no list, search, sitemap or feed.
+    async fn unlisted(&self) -> bool {
+        self.0.unlisted
+    }
+
+    /// The quantities that a shopper can order; null if there is no rule.
+    async fn quantity_rule(&self) -> Option<QuantityRule> {
+        self.0.rules.quantity.map(|rule| QuantityRule { min: rule.min, max: rule.max, step: rule.step })
+    }
+
+    /// The cost of one unit without tax; null if none was entered (CATALOGUE_READ).
+    async fn cost(&self, ctx: &Context<'_>) -> Option<Money> {
+        let scope = Scope::of_catalogue(ctx);
+        let load = async {
+            scope.caller.require(Permission::CatalogueRead)?;
+            scope.loaders.cost(&scope.caller, self.0.id).await
+        };
+        or_null(ctx, load.await).flatten().map(Money)
+    }
+
     /// The struck-out price; always higher than the price.
     async fn compare_at_price(&self) -> Option<Money> {
         self.0.compare_at_price.map(Money)
@@ -206,6 +228,11 @@ impl Product {
         self.0.tax_class.as_deref() == Some(events::GIFT_CARD_TAX_CLASS)
     }
 
+    /// Whether the variant has files, which its buyers can download.
+    async fn download(&self) -> bool {
+        self.0.rules.download
+    }
+
     /// False for a product that is not shipped, such as a download.
     async fn requires_shipping(&self) -> bool {
         self.0.requires_shipping
@@ -261,7 +288,7 @@ impl Product {
         Ok(or_null(ctx, scope.loaders.category(&scope.caller, id).await).flatten())
     }
 
-    /// Other products of its main category, one variant of each, in stock first.
+    /// The hand-picked related products, then others of its main category, in stock first. One variant of each.
     #[graphql(complexity = "cost(first, child_complexity)")]
     async fn related(
         &self,

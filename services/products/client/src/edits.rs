@@ -75,6 +75,10 @@ pub struct CreateProduct {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(is_price)))]
     pub compare_at_price: Option<Money>,
+    /// The cost of one unit without tax, in the currency of `price`. Only staff can read it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(custom(is_price)))]
+    pub cost: Option<Money>,
     /// Whether stock limits sales.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
@@ -156,6 +160,7 @@ impl CreateProduct {
             options: None,
             draft: None,
             compare_at_price: None,
+            cost: None,
             stock_policy: None,
             weight_grams: None,
             tax_class: None,
@@ -240,6 +245,11 @@ pub struct UpdateProduct {
     #[garde(inner(inner(custom(is_price))))]
     #[schema(value_type = Option<Money>)]
     pub compare_at_price: Option<Option<Money>>,
+    /// The cost of one unit without tax, in the currency of `price`. Only staff can read it.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(inner(inner(custom(is_price))))]
+    #[schema(value_type = Option<Money>)]
+    pub cost: Option<Option<Money>>,
     /// Whether stock limits sales.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use events::{CategoryId, Money, ProductGroupId, ProductId};
+use events::{CategoryId, Money, ProductGroupId, ProductId, ProductInput, QuantityRule};
 use garde::Validate;
 use serde::{Deserialize, Serialize};
 use service::ids::UpTo100;
@@ -117,6 +117,9 @@ pub struct ProductGroup {
     /// The colours of those option values that have one.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub swatches: Vec<Swatch>,
+    /// The hand-picked related groups. Absent if there are none, and without CATALOGUE_READ.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub related_ids: Vec<ProductGroupId>,
     /// The gallery.
     pub images: Vec<String>,
     /// The options with their values; empty for a simple product.
@@ -138,6 +141,9 @@ pub struct ProductGroup {
     pub stock_quantity: Option<i32>,
     /// Increases with every change to the group as a whole.
     pub version: i64,
+    /// The inputs that shoppers fill in, in the caller's language and currency. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub inputs: Vec<ProductInput>,
 }
 
 /// The alt text of an image.
@@ -255,6 +261,20 @@ pub struct UpdateGroup {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub draft: Option<bool>,
+    /// An unlisted product sells by its link, and is in no list or search.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub unlisted: Option<bool>,
+    /// The quantities of each variant that a shopper can order.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(skip)]
+    #[schema(value_type = Option<QuantityRule>)]
+    pub quantity_rule: Option<Option<QuantityRule>>,
+    /// The complete new list of hand-picked related groups.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(max = 24)))]
+    #[schema(max_items = 24)]
+    pub related_ids: Option<Vec<ProductGroupId>>,
     /// The complete new list of options.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(are_option_changes)))]
@@ -264,6 +284,10 @@ pub struct UpdateGroup {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub expected_version: Option<i64>,
+    /// The complete new list of up to 20 inputs that shoppers fill in.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub inputs: Option<Vec<ProductInput>>,
 }
 
 /// An option that a group keeps, renames or gains.

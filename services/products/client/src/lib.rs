@@ -1,9 +1,11 @@
 //! Interface of the products service: its operations, their types, and [`ProductsClient`].
 
 mod categories;
+pub mod costs;
 pub mod customer_groups;
 pub mod demo_data;
 mod edits;
+pub mod files;
 mod groups;
 pub mod imports;
 pub mod order_stock;
@@ -95,7 +97,7 @@ pub trait ProductsApi: Send + Sync {
     #[get("/products/suggestions", public)]
     async fn suggestions(&self, caller: &Caller, query: &SuggestionQuery) -> Result<Vec<Product>, Error>;
 
-    /// Returns related products for each given product: others of its category, those in stock first.
+    /// Returns related products for each given product: the hand-picked ones, then others of its category.
     // Omits products that do not exist. Errors: 422 if the limit is invalid.
     #[get("/products/related", public,
         params(("ids" = inline(UpTo100), Query, description = "Comma-separated ids, at most 100"),

@@ -58,6 +58,9 @@ pub struct ProductFilter {
     /// `true`: only drafts (CATALOGUE_READ); `false`: only published products.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub draft: Option<bool>,
+    /// `true`: unlisted products too (CATALOGUE_READ). A list with drafts always has them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub include_unlisted: Option<bool>,
     /// Only products of any of these brands, as a JSON array of up to 100: `["Acme"]`.
     #[serde(default, skip_serializing_if = "Option::is_none", with = "json_text")]
     #[param(value_type = Option<String>)]
@@ -226,7 +229,7 @@ pub struct CategoryFacets {
 pub struct RelatedProducts {
     /// Id of the requested product.
     pub product_id: ProductId,
-    /// Other products of its category, those in stock first.
+    /// The hand-picked products, then others of its category, those in stock first.
     pub products: Vec<Product>,
 }
 

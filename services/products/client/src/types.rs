@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use chrono::{DateTime, Utc};
-use events::{CategoryId, Metadata, Money, ProductGroupId, ProductId};
+use events::{CategoryId, Metadata, Money, ProductGroupId, ProductId, PurchaseRules};
 use garde::Validate;
 use serde::{Deserialize, Serialize};
 use service::Page;
@@ -59,6 +59,9 @@ pub struct Product {
     /// Shoppers cannot list, find or buy a draft.
     #[serde(default)]
     pub draft: bool,
+    /// True if it sells by its link, and is in no list or search. Absent if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unlisted: bool,
     /// The struck-out price; always higher than `price`.
     #[serde(default)]
     pub compare_at_price: Option<Money>,
@@ -107,6 +110,9 @@ pub struct Product {
     /// Translations of the option names, option values and tags, by their stored text. Absent if there are none.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub option_labels: BTreeMap<String, String>,
+    /// Inputs, quantity rule and downloads. Absent if the product has none.
+    #[serde(default, skip_serializing_if = "PurchaseRules::is_empty")]
+    pub rules: PurchaseRules,
 }
 
 /// A product's prices without price lists.
@@ -151,6 +157,7 @@ impl Product {
             group_id: ProductGroupId(id.0),
             options: Vec::new(),
             draft: false,
+            unlisted: false,
             compare_at_price: None,
             lowest_prior_price: None,
             stock_policy: StockPolicy::Tracked,
@@ -164,6 +171,7 @@ impl Product {
             tags: Vec::new(),
             category_ids: Vec::new(),
             metadata: Metadata::default(),
+            rules: PurchaseRules::default(),
             base: None,
             price_tiers: Vec::new(),
             option_labels: BTreeMap::new(),

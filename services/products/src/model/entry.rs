@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use events::{
     CategoryId, CorrelationId, Draft, GIFT_CARD_TAX_CLASS, Money, ProductCreated, ProductCreatedV1, ProductId,
-    ProductUpdated, StockChanged, tax_class_key,
+    ProductUpdated, PurchaseRules, StockChanged, tax_class_key,
 };
 use products_client::{CreateProduct, Precondition, Product, StockAdjustment, UpdateProduct, product_changed};
 use service::Error;
@@ -151,6 +151,17 @@ pub fn normalize_gift_card(product: &mut Product) {
     }
 }
 
+/// Errors: 422 for a gift card with a surcharge, which would raise its value and escape tax.
+pub fn check_surcharges(product: &Product) -> Result<(), Error> {
+    let mut surcharges = product.rules.inputs.iter().filter_map(|input| input.surcharge);
+    if product.tax_class.as_deref() == Some(GIFT_CARD_TAX_CLASS) && surcharges.any(|amount| !amount.is_zero()) {
+        let message =
+            format!("{} is a gift card and worth its price, so its inputs cannot have a surcharge", product.name);
+        return Err(Error::invalid("inputs", "invalid", message));
+    }
+    Ok(())
+}
+
 /// A new product. A further variant of a group inherits from `sibling` the shared fields that it does not give.
 ///
 /// Errors: as [`changed`].
@@ -159,11 +170,13 @@ pub fn created(id: ProductId, new: CreateProduct, sibling: Option<&Product>) -> 
     let mut base = Product { stock_quantity: new.stock_quantity, ..Product::new(id, title, new.sku, new.price) };
     if let Some(sibling) = sibling {
         base.group_id = sibling.group_id;
+        base.unlisted = sibling.unlisted;
         base.description.clone_from(&sibling.description);
         base.brand.clone_from(&sibling.brand);
         base.tags.clone_from(&sibling.tags);
         base.tax_class.clone_from(&sibling.tax_class);
         base.requires_shipping = sibling.requires_shipping;
+        base.rules = PurchaseRules { download: false, ..sibling.rules.clone() };
         base.image_url.clone_from(&sibling.image_url);
         base.images.clone_from(&sibling.images);
         set_categories(&mut base, sibling.category_ids.clone());
@@ -266,6 +279,7 @@ pub fn created_event(product: &Product, version: EventVersion, correlation_id: C
         tax_class: product.tax_class.clone(),
         weight_grams: product.weight_grams.map(i32::unsigned_abs),
         needs_no_shipping: !product.requires_shipping,
+        rules: product.rules.clone(),
     };
     match version {
         EventVersion::V1 => Draft::new(&ProductCreatedV1::from(event), product.version, correlation_id, SERVICE),
@@ -289,6 +303,7 @@ pub fn updated_event(product: &Product) -> ProductUpdated {
         tax_class: product.tax_class.clone(),
         weight_grams: product.weight_grams.map(i32::unsigned_abs),
         needs_no_shipping: !product.requires_shipping,
+        rules: product.rules.clone(),
         stock_change: None,
     }
 }

@@ -227,12 +227,13 @@ pub fn wrong_cursor() -> Error {
     Error::bad_request("invalid_cursor", "the cursor belongs to a different sort order")
 }
 
-/// Returns the visibility that a filter requests; all but [`Visibility::Published`] need an admin.
+/// Returns the visibility that a filter requests; all but [`Visibility::Listed`] need an admin.
 pub fn visibility(filter: &ProductFilter) -> Visibility {
     match (filter.draft, filter.include_drafts) {
         (Some(true), _) => Visibility::Drafts,
         (None, Some(true)) => Visibility::All,
-        (Some(false), _) | (None, Some(false) | None) => Visibility::Published,
+        _ if filter.include_unlisted == Some(true) => Visibility::Published,
+        (Some(false), _) | (None, Some(false) | None) => Visibility::Listed,
     }
 }
 
@@ -288,11 +289,11 @@ impl Position {
     }
 }
 
-/// Picks `count` related products from the neighbours: those in stock first, then the nearest by name.
-pub fn related(mut neighbours: Vec<Product>, count: u16) -> Vec<Product> {
+/// Picks `count` related products in this order: hand-picked ones, neighbours in stock, and other neighbours.
+pub fn related(picked: Vec<Product>, mut neighbours: Vec<Product>, count: u16) -> Vec<Product> {
     neighbours.sort_by_key(|product| !product.in_stock);
-    neighbours.truncate(count.into());
-    neighbours
+    neighbours.retain(|neighbour| picked.iter().all(|product| product.group_id != neighbour.group_id));
+    picked.into_iter().chain(neighbours).take(count.into()).collect()
 }
 
 #[cfg(test)]

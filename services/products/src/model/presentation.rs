@@ -1,12 +1,13 @@
-//! A product page's texts for search engines, alt texts and swatches.
+//! A product page's texts for search engines, alt texts, swatches and related products.
 
 use std::collections::HashSet;
 
+use events::ProductGroupId;
 use products_client::{ImageAlt, Swatch, UpdateGroup};
 use serde::Serialize;
 use service::Error;
 
-use super::entry::replace;
+use super::entry::{distinct, replace};
 
 /// The fields have the names of their columns in `product_groups`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
@@ -19,6 +20,8 @@ pub struct Presentation {
     pub image_alts: Vec<ImageAlt>,
     /// At most one per option value.
     pub swatches: Vec<Swatch>,
+    /// The hand-picked related groups, in order.
+    pub related_ids: Vec<ProductGroupId>,
 }
 
 impl Presentation {
@@ -37,6 +40,7 @@ impl Presentation {
             self.swatches.clone_from(swatches);
             self.swatches.iter_mut().for_each(|swatch| swatch.color.make_ascii_lowercase());
         }
+        replace(&mut self.related_ids, change.related_ids.clone().map(distinct));
         Ok(self)
     }
 }

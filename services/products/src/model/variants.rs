@@ -1,6 +1,6 @@
 //! Product groups: variant names, option rules, and edits that apply to all variants.
 
-use events::{Money, ProductGroupId};
+use events::{Money, ProductGroupId, ProductInput};
 use products_client::{
     BulkUpdate, MAX_CATEGORIES, MAX_HTML_CHARS, MAX_PRICE_MINOR, OptionChange, Product, ProductOption, UpdateGroup,
     product_changed,
@@ -49,14 +49,16 @@ impl Group {
     }
 }
 
-/// Whether drafts are shown.
+/// Whether drafts and unlisted products are shown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize)]
 pub enum Visibility {
+    /// Published variants that are not unlisted.
+    Listed,
     /// Published variants only.
     Published,
     /// Drafts only.
     Drafts,
-    /// Both.
+    /// All variants.
     All,
 }
 
@@ -69,6 +71,7 @@ impl Visibility {
     /// Whether the product is shown.
     pub fn shows(self, product: &Product) -> bool {
         match self {
+            Visibility::Listed => !product.draft && !product.unlisted,
             Visibility::Published => !product.draft,
             Visibility::Drafts => product.draft,
             Visibility::All => true,
@@ -148,6 +151,10 @@ pub fn changed_group(group: &Group, variants: &[Product], change: UpdateGroup) -
     if change.expected_version.is_some_and(|version| version != group.version) {
         return Err(product_changed());
     }
+    if let Some(Some(rule)) = change.quantity_rule {
+        rule.check().map_err(|cause| Error::invalid("quantity_rule", "invalid", cause))?;
+    }
+    ProductInput::check_all(change.inputs.as_deref().unwrap_or_default(), first.price.currency())?;
     let presentation = group.presentation.clone().edited(&change)?;
     let is_described = change.description.is_some() || change.description_html.is_some();
     let description = Description { text: first.description.clone(), html: group.description_html.clone() }
@@ -175,9 +182,12 @@ pub fn changed_group(group: &Group, variants: &[Product], change: UpdateGroup) -
             set_categories(variant, categories.clone());
         }
         replace(&mut variant.description, is_described.then(|| description.text.clone()));
+        replace(&mut variant.rules.inputs, change.inputs.clone());
         replace(&mut variant.brand, change.brand.clone());
         replace(&mut variant.tags, change.tags.clone().map(distinct));
         replace(&mut variant.draft, change.draft);
+        replace(&mut variant.unlisted, change.unlisted);
+        replace(&mut variant.rules.quantity, change.quantity_rule);
     }
     if changed.images != old_gallery {
         changed

@@ -1,7 +1,7 @@
 //! Inserts and updates of products: any number in one statement.
 
 use database::{Row, Transaction};
-use events::{CategoryId, ProductGroupId, ProductId};
+use events::{CategoryId, ProductGroupId, ProductId, PurchaseRules};
 use products_client::{NetContent, Product, ProductOption, StockPolicy};
 use serde::Serialize;
 use service::{Error, OnConstraint};
@@ -16,20 +16,20 @@ database::statements! {
     INSERT = "INSERT INTO products
             (id, group_id, stock_quantity, name, sku, price, currency, description, category_id, other_category_ids,
              image_url, images, supplier_id, options, is_draft, compare_at_price, stock_policy, weight_grams, barcode,
-             net_content, brand, tags, tax_class, requires_shipping, category_name)
+             net_content, brand, tags, is_unlisted, tax_class, rules, requires_shipping, category_name)
         SELECT id, group_id, stock_quantity, name, sku, price, currency, description, category_id, other_category_ids,
              image_url, images, supplier_id, options, is_draft, compare_at_price, stock_policy, weight_grams, barcode,
-             net_content, brand, tags, tax_class, requires_shipping,
+             net_content, brand, tags, is_unlisted, tax_class, rules, requires_shipping,
              (SELECT c.name FROM categories c WHERE c.id = r.category_id)
         FROM jsonb_populate_recordset(NULL::products, $1) r";
     /// Changed products; stock is not touched.
     UPDATE = concat!("UPDATE products p
         SET (name, sku, price, currency, description, category_id, other_category_ids, image_url, images, supplier_id,
              options, is_draft, compare_at_price, stock_policy, weight_grams, barcode, net_content, brand, tags,
-             tax_class, requires_shipping)
+             is_unlisted, tax_class, rules, requires_shipping)
           = (r.name, r.sku, r.price, r.currency, r.description, r.category_id, r.other_category_ids, r.image_url,
              r.images, r.supplier_id, r.options, r.is_draft, r.compare_at_price, r.stock_policy, r.weight_grams,
-             r.barcode, r.net_content, r.brand, r.tags, r.tax_class, r.requires_shipping),
+             r.barcode, r.net_content, r.brand, r.tags, r.is_unlisted, r.tax_class, r.rules, r.requires_shipping),
             category_name = (SELECT c.name FROM categories c WHERE c.id = r.category_id),
             version = p.version + 1, updated_at = now(), change_position = NULL
         FROM jsonb_populate_recordset(NULL::products, $1) r
@@ -55,10 +55,12 @@ struct Columns<'a> {
     supplier_id: Option<Uuid>,
     options: &'a [ProductOption],
     is_draft: bool,
+    is_unlisted: bool,
     compare_at_price: Option<String>,
     stock_policy: StockPolicy,
     weight_grams: Option<i32>,
     tax_class: Option<&'a str>,
+    rules: Option<&'a PurchaseRules>,
     requires_shipping: bool,
     barcode: Option<&'a str>,
     net_content: Option<NetContent>,
@@ -83,10 +85,12 @@ fn columns(product: &Product) -> Columns<'_> {
         supplier_id: product.supplier_id,
         options: &product.options,
         is_draft: product.draft,
+        is_unlisted: product.unlisted,
         compare_at_price: product.compare_at_price.map(|price| price.amount()),
         stock_policy: product.stock_policy,
         weight_grams: product.weight_grams,
         tax_class: product.tax_class.as_deref(),
+        rules: Some(&product.rules).filter(|rules| !rules.is_empty()),
         requires_shipping: product.requires_shipping,
         barcode: product.barcode.as_deref(),
         net_content: product.net_content,
@@ -99,6 +103,7 @@ fn columns(product: &Product) -> Columns<'_> {
 ///
 /// Errors: 409 `sku_already_exists` or `variant_already_exists`.
 pub async fn insert(tx: &Transaction, products: &[Product]) -> Result<(), Error> {
+    products.iter().try_for_each(entry::check_surcharges)?;
     let rows = Json(products.iter().map(columns).collect::<Vec<_>>());
     conflicts(tx.query(INSERT, &[&rows]).await).map(drop)
 }
@@ -107,6 +112,7 @@ pub async fn insert(tx: &Transaction, products: &[Product]) -> Result<(), Error>
 ///
 /// Errors: as [`insert`], and 409 `insufficient_stock` if a product with backordered units becomes tracked.
 pub async fn update(tx: &Transaction, products: &[Product]) -> Result<Vec<Product>, Error> {
+    products.iter().try_for_each(entry::check_surcharges)?;
     let rows = Json(products.iter().map(columns).collect::<Vec<_>>());
     let ids: Vec<ProductId> = products.iter().map(|product| product.id).collect();
     conflicts(tx.query(UPDATE, &[&rows, &ids]).await)?.iter().map(product).collect()

@@ -15,7 +15,7 @@ use crate::model::list::Position;
 macro_rules! is_neighbour {
     () => {
         "p.category_id = one.category_id AND p.group_id <> one.group_id AND p.deleted_at IS NULL AND NOT p.is_draft
-         AND (p.options = '[]' OR p.id = (SELECT id FROM products
+         AND NOT p.is_unlisted AND (p.options = '[]' OR p.id = (SELECT id FROM products
              WHERE group_id = p.group_id AND deleted_at IS NULL AND NOT is_draft ORDER BY price, id LIMIT 1))"
     };
 }
@@ -36,32 +36,37 @@ database::statements! {
           CROSS JOIN LATERAL (
               SELECT own.* FROM unnest(wanted.family) AS member (id) CROSS JOIN LATERAL (
                   SELECT id, fold_text(name) COLLATE "C" AS key FROM products
-                  WHERE category_id = member.id AND deleted_at IS NULL AND NOT is_draft
+                  WHERE category_id = member.id AND deleted_at IS NULL AND NOT is_draft AND NOT is_unlisted
                     AND (fold_text(name) COLLATE "C", id) > (fold_text($2), $3)
                   ORDER BY key, id LIMIT $4) own
               UNION
               SELECT * FROM (
                   SELECT id, fold_text(name) COLLATE "C" AS key FROM products
                   WHERE other_category_ids && wanted.family AND other_category_ids <> '{}'
-                    AND deleted_at IS NULL AND NOT is_draft OFFSET 0) further
+                    AND deleted_at IS NULL AND NOT is_draft AND NOT is_unlisted OFFSET 0) further
               WHERE (key, id) > (fold_text($2), $3)
               ORDER BY key, id LIMIT $4) page
           CROSS JOIN LATERAL (SELECT * FROM products WHERE id = page.id OFFSET 0) p
           ORDER BY wanted.id, page.key, page.id"#);
-    /// The neighbours of each product in its category, by name: those after it, then those from the start. Each other
-    /// group appears once, with its cheapest variant.
-    NEIGHBOURS = concat!("SELECT one.id AS to_product, ", product_columns!(),
+    /// The hand-picked groups of each product, and its neighbours in its category by name: those after it, then those
+    /// from the start. A group appears with its cheapest variant.
+    NEIGHBOURS = concat!("SELECT one.id AS to_product, p.pick IS NOT NULL AS is_picked, ", product_columns!(),
         r#" FROM products one
           CROSS JOIN LATERAL (
-              (SELECT false AS is_before, fold_text(p.name) COLLATE "C" AS key, p.* FROM products p
+              (SELECT pick, false AS is_before, '' COLLATE "C" AS key, p.*
+               FROM unnest((SELECT related_ids FROM product_groups WHERE id = one.group_id)) WITH ORDINALITY AS picked (id, pick),
+                   LATERAL (SELECT * FROM products WHERE group_id = picked.id AND num_nulls(deleted_at) = 1
+                       AND NOT is_draft AND NOT is_unlisted ORDER BY price, id LIMIT 1) p)
+              UNION ALL
+              (SELECT NULL::bigint, false, fold_text(p.name) COLLATE "C" AS key, p.* FROM products p
                WHERE (fold_text(p.name) COLLATE "C", p.id) > (fold_text(one.name), one.id) AND "#, is_neighbour!(),
             r#" ORDER BY key, p.id LIMIT $2)
               UNION ALL
-              (SELECT true, fold_text(p.name) COLLATE "C" AS key, p.* FROM products p
+              (SELECT NULL::bigint, true, fold_text(p.name) COLLATE "C" AS key, p.* FROM products p
                WHERE (fold_text(p.name) COLLATE "C", p.id) < (fold_text(one.name), one.id) AND "#, is_neighbour!(),
             " ORDER BY key, p.id LIMIT $2)) p
           WHERE one.id = ANY($1) AND num_nulls(one.deleted_at) = 1
-          ORDER BY one.id, p.is_before, p.key, p.id");
+          ORDER BY one.id, p.pick, p.is_before, p.key, p.id");
     /// Deletes locked products.
     DELETE = concat!("UPDATE products p
          SET deleted_at = now(), updated_at = now(), version = version + 1
@@ -100,15 +105,19 @@ pub async fn of_categories(
     ids.iter().map(|id| Page::new(query, of_category.get(id).cloned().unwrap_or_default(), Position::by_name)).collect()
 }
 
-/// Reads each product's neighbours in its category: the next `rows` by name, then up to `rows` from the start.
-pub async fn neighbours(db: &Connection, ids: &[ProductId], rows: i64) -> Result<Vec<Page<Product>>, Error> {
-    let mut of_product: HashMap<ProductId, Vec<Product>> = HashMap::new();
+/// Reads two pages for each product: the hand-picked products, and its neighbours in its category. Those are the next
+/// `rows` by name, then up to `rows` from the start.
+pub async fn related(db: &Connection, ids: &[ProductId], rows: i64) -> Result<Vec<Page<Product>>, Error> {
+    let mut of_product: HashMap<(ProductId, bool), Vec<Product>> = HashMap::new();
     for row in db.query(NEIGHBOURS, &[&ids, &rows]).await? {
-        of_product.entry(row.get("to_product")).or_default().push(product(&row)?);
+        of_product.entry((row.get("to_product"), row.get("is_picked"))).or_default().push(product(&row)?);
     }
-    let page =
-        |id| Page { items: of_product.get(id).cloned().unwrap_or_default(), next_cursor: None, cursors: Vec::new() };
-    Ok(ids.iter().map(page).collect())
+    let page = |key: (ProductId, bool)| Page {
+        items: of_product.get(&key).cloned().unwrap_or_default(),
+        next_cursor: None,
+        cursors: Vec::new(),
+    };
+    Ok(ids.iter().flat_map(|id| [(*id, true), (*id, false)]).map(page).collect())
 }
 
 /// Deletes those of the products that exist, and returns them.

@@ -161,9 +161,10 @@ pub fn query(sql: &mut Statement, words: &Words) {
     }
 }
 
-/// `AND …`: `p` is a draft or published, as asked.
+/// `AND …`: `p` is a draft, published or listed, as asked.
 pub fn is_visible(sql: &mut Statement, visibility: Visibility) {
     sql.add(match visibility {
+        Visibility::Listed => " AND NOT p.is_draft AND NOT p.is_unlisted",
         Visibility::Published => " AND NOT p.is_draft",
         Visibility::Drafts => " AND p.is_draft",
         Visibility::All => "",

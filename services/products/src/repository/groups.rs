@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashMap};
 
 use database::{Connection, Row, Transaction};
-use events::{Currency, Money, ProductGroupId, ProductId};
+use events::{Currency, Money, ProductGroupId, ProductId, PurchaseRules};
 use products_client::{GroupOption, PastPrice, Product, ProductGroup, ProductOption, UpdateGroup};
 use service::{Error, OnConstraint};
 use tokio_postgres::types::Json;
@@ -17,10 +17,11 @@ database::statements! {
     /// Groups with the figures of their variants; `$2` includes drafts. Prices are those in the first variant's currency.
     SUMMARIES = "SELECT g.id, g.name, g.slug, g.description_html, g.images, g.version, first.name AS first_name,
             first.image_url AS first_image_url, first.images AS first_images, first.currency, g.manufacturer,
-            g.safety_information, g.seo_title, g.seo_description, g.image_alts, g.swatches, figures.*
+            g.safety_information, g.seo_title, g.seo_description, g.image_alts, g.swatches,
+            CASE WHEN $2 THEN g.related_ids ELSE '{}' END AS related_ids, figures.*
         FROM product_groups g
         CROSS JOIN LATERAL (
-            SELECT name, image_url, images, currency FROM products
+            SELECT name, image_url, images, currency, rules FROM products
             WHERE id = (SELECT (array_agg(id ORDER BY id))[1] FROM products
                         WHERE group_id = g.id AND deleted_at IS NULL AND ($2 OR NOT is_draft))) first
         CROSS JOIN LATERAL (
@@ -37,7 +38,8 @@ database::statements! {
     /// The group of a product, which never changes.
     OF_PRODUCT = "SELECT group_id FROM products WHERE id = $1 AND num_nulls(deleted_at) = 1";
     /// Locks groups in the order of their ids.
-    LOCK = "SELECT id, name, slug, description_html, images, version, seo_title, seo_description, image_alts, swatches
+    LOCK = "SELECT id, name, slug, description_html, images, version, seo_title, seo_description, image_alts, swatches,
+            related_ids
         FROM product_groups WHERE id = ANY($1) AND num_nulls(deleted_at) = 1 ORDER BY id FOR NO KEY UPDATE";
     /// The variants of a group, oldest first.
     VARIANTS = concat!("SELECT ", product_columns!(),
@@ -57,14 +59,15 @@ database::statements! {
     /// A group with a slug derived from its name.
     CREATE: WriteSql = "SELECT create_product_group($1, $2)";
     /// New groups.
-    INSERT = "INSERT INTO product_groups (id, name, slug, description_html, images, seo_title, seo_description, image_alts, swatches)
-        SELECT id, name, slug, description_html, images, seo_title, seo_description, image_alts, swatches
+    INSERT = "INSERT INTO product_groups (id, name, slug, description_html, images, seo_title, seo_description, image_alts, swatches,
+            related_ids)
+        SELECT id, name, slug, description_html, images, seo_title, seo_description, image_alts, swatches, related_ids
         FROM jsonb_populate_recordset(NULL::product_groups, $1)";
     /// Changed groups.
     UPDATE = "UPDATE product_groups g
         SET (name, slug, description_html, images) = (r.name, r.slug, r.description_html, r.images),
             (seo_title, seo_description, image_alts, swatches) = (r.seo_title, r.seo_description, r.image_alts, r.swatches),
-            version = g.version + 1
+            related_ids = r.related_ids, version = g.version + 1
         FROM jsonb_populate_recordset(NULL::product_groups, $1) r WHERE g.id = r.id AND g.id = ANY($2)";
     /// A null parameter keeps its column, and an empty one clears it. Matches no row if nothing would change.
     SET_SAFETY = "UPDATE product_groups
@@ -101,7 +104,7 @@ fn summary(row: &Row) -> Result<ProductGroup, Error> {
         (row.get("name"), row.get("images"))
     };
     let stock_quantity: Option<i64> = row.get("stock_quantity");
-    let Presentation { seo_title, seo_description, image_alts, swatches } = presentation(row);
+    let Presentation { seo_title, seo_description, image_alts, swatches, related_ids } = presentation(row);
     Ok(ProductGroup {
         id: row.get("id"),
         name,
@@ -113,8 +116,10 @@ fn summary(row: &Row) -> Result<ProductGroup, Error> {
         seo_description,
         image_alts,
         swatches,
+        related_ids,
         images,
         options,
+        inputs: row.get::<_, PurchaseRules>("rules").inputs,
         option_labels: BTreeMap::new(),
         variant_count: row.get("variant_count"),
         draft_count: row.get("draft_count"),
@@ -145,6 +150,7 @@ fn presentation(row: &Row) -> Presentation {
         seo_description: row.get("seo_description"),
         image_alts: row.get::<_, Json<_>>("image_alts").0,
         swatches: row.get::<_, Json<_>>("swatches").0,
+        related_ids: row.get("related_ids"),
     }
 }
 

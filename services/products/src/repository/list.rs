@@ -230,7 +230,7 @@ fn suggest_statement(
         Unit::Variant => "p.id",
         Unit::Group => "p.group_id",
     };
-    with_matching(&mut sql, words, language, Visibility::Published);
+    with_matching(&mut sql, words, language, Visibility::Listed);
     sql.add(&format!("SELECT * FROM (SELECT DISTINCT ON ({key}) "));
     columns(&mut sql, "p", None);
     sql.add(", ");
@@ -245,7 +245,7 @@ fn suggest_statement(
     }
     sql.add(ALIKE);
     sql.add(" WHERE p.deleted_at IS NULL");
-    is_visible(&mut sql, Visibility::Published);
+    is_visible(&mut sql, Visibility::Listed);
     sql.add(&format!(" ORDER BY {key}, score, p.price, p.id) p"));
     sql.bind(" ORDER BY score, p.id LIMIT ?", rows);
     sql
@@ -264,7 +264,7 @@ pub fn examples() -> &'static [String] {
             }
         }
         for (words, matching) in readings() {
-            sql.push(count_statement(&words, None, Visibility::Published).into_sql());
+            sql.push(count_statement(&words, None, Visibility::Listed).into_sql());
             sql.extend(
                 [Unit::Variant, Unit::Group].map(|unit| suggest_statement(&words, None, matching, unit, 1).into_sql()),
             );
@@ -316,7 +316,7 @@ pub(super) fn searches(order: ProductSort) -> Vec<Search> {
             searches.push(Search {
                 categories: sets.into_iter().flatten().collect(),
                 pinned: Vec::new(),
-                visibility: Visibility::Published,
+                visibility: Visibility::Listed,
                 unit: if given(6) { Unit::Group } else { Unit::Variant },
                 brands: given(7).then(Vec::new),
                 tags: given(7).then(Vec::new),

@@ -12,7 +12,7 @@ use crate::model::snapshot::{Safety, ShopProduct};
 
 database::statements! {
     READ_GROUPS = "SELECT id, name, slug, description_html, images, version, manufacturer, safety_information,
-            seo_title, seo_description, image_alts, swatches
+            seo_title, seo_description, image_alts, swatches, related_ids
         FROM product_groups WHERE id = ANY($1) AND num_nulls(deleted_at) = 1";
     VARIANT_IDS = "SELECT id FROM products WHERE group_id = ANY($1) AND deleted_at IS NULL";
     READ_ANCESTORS = "WITH RECURSIVE family AS (
