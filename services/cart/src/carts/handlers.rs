@@ -5,7 +5,7 @@ use cart_client::{
     WhoseCart,
 };
 use database::{Transaction, outbox};
-use events::{CartCheckoutInitiated, CartCleared, CartId, CartItemId, Draft, ProductId, UserId};
+use events::{CartCheckoutInitiated, CartCleared, CartId, CartItemId, Draft, ExchangeRates, ProductId, UserId};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, async_methods, validate};
 
@@ -261,7 +261,12 @@ async fn update_item(
         true => Some(offered(tx, stored.item(item_id)?.product_id).await?.price),
         false => None,
     };
+    if price.is_some() {
+        stored.apply_surcharges(item_id, &ExchangeRates::default())?;
+    }
+    let before = stored.item(item_id)?.quantity;
     let item = stored.set_quantity(item_id, input.quantity, price)?;
+    stored.check_changed_quantity(&item, before)?;
     let items = reprice_after_change(&mut stored, item.product_id, prices)?;
     let changed = changed(&stored, caller);
     store(tx, &mut stored, &items, &[changed]).await?;
@@ -291,6 +296,7 @@ async fn adopt(
     given.reopen_for_change()?;
     // Between finding and locking it, the latest cart may have been checked out.
     let own = others.into_iter().find(|own| own.cart.user_id == Some(user) && own.cart.status == CartStatus::Active);
+    let units = given.cart.item_count + own.as_ref().map_or(0, |own| own.cart.item_count);
     let Some(mut merged) = own.map(|own| own.merged_at(&given, prices)).transpose()? else {
         if !is_in_use {
             given.cart.user_id = Some(user);
@@ -308,12 +314,14 @@ async fn adopt(
     let mut moved = cleared(&given, caller);
     for line in &given.cart.items {
         merged.version += 1;
-        let converted = merged.cart.items.iter().find(|item| prices.is_some() && item.product_id == line.product_id);
+        let converted = merged.cart.items.iter().find(|item| {
+            prices.is_some() && item.product_id == line.product_id && item.metadata.is_equivalent(&line.metadata)
+        });
         let added = merged.item_added(converted.unwrap_or(line), line.quantity);
         moved.push(Draft::new(&added, merged.version, caller.correlation_id, SERVICE));
     }
-    if prices.is_some() && !merged.cart.items.is_empty() {
-        // The user's own lines may have changed their price or currency.
+    if (prices.is_some() || merged.cart.item_count < units) && !merged.cart.items.is_empty() {
+        // The user's own lines may have changed their price or currency, or stopped at their maximum.
         merged.version += 1;
         moved.push(changed(&merged, caller));
     }

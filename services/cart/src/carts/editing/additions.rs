@@ -128,6 +128,7 @@ impl Batch<'_> {
                 let product = self.products.get(&input.product_id).filter(|product| !product.deleted);
                 let before: Vec<Money> = stored.cart.items.iter().map(|line| line.unit_price).collect();
                 let item = stored.add_at(product.ok_or_else(product_not_found)?, input, prices.as_ref())?;
+                stored.check_changed_quantity(&item, item.quantity - input.quantity)?;
                 for (line, price) in stored.cart.items.iter().zip(before) {
                     if line.id != item.id && line.unit_price != price {
                         self.items.push((stored.cart.id, line.clone()));
