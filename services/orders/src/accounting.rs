@@ -3,6 +3,7 @@
 pub(crate) mod books;
 pub mod distance_sales;
 pub mod invoices;
+pub mod margins;
 pub(crate) mod pruning;
 pub(crate) mod reconciliation;
 pub(crate) mod tax_report;

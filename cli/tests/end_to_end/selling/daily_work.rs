@@ -4,8 +4,10 @@ mod current_order;
 mod customer_sync;
 mod customers;
 mod drafts;
+mod fields;
 mod imported;
 mod orders;
+mod product_rules;
 mod storefront;
 mod translations;
 

@@ -15,6 +15,7 @@ async fn orders_books_and_parcels_follow_the_current_order() {
     Box::pin(even_swaps_change_only_the_items(&desk)).await;
     Box::pin(exchanges_count_by_their_difference(&desk)).await;
     Box::pin(parcels_collect_the_balance_once_and_only_paid_money_is_spent(&desk)).await;
+    Box::pin(super::product_rules::check(&desk)).await;
 }
 
 async fn even_swaps_change_only_the_items(desk: &Desk) {

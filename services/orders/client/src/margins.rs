@@ -1,0 +1,50 @@
+//! The margin report: net sales less the cost of the goods.
+
+use events::{Money, ProductId};
+use serde::{Deserialize, Serialize};
+use service::{Caller, Error};
+use utoipa::ToSchema;
+
+use crate::OrdersClient;
+use crate::tax_report::TaxPeriod;
+
+/// The margin of a period's orders in one currency.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct MarginReport {
+    /// The sum of all variants.
+    pub total: Margin,
+    /// The 100 variants with the highest net sales, highest first.
+    pub products: Vec<ProductMargin>,
+}
+
+/// The margin of one variant.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct ProductMargin {
+    /// The variant.
+    pub product_id: ProductId,
+    /// Its name in its latest order.
+    pub name: String,
+    /// Its figures.
+    pub margin: Margin,
+}
+
+/// Sales after discounts and refunds, without tax and shipping, and their cost.
+#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct Margin {
+    /// Sales of variants that had a cost when they were sold.
+    pub net_sales: Money,
+    /// The cost of those units, except restocked and cancelled ones.
+    pub cost: Money,
+    /// `net_sales` minus `cost`.
+    pub profit: Money,
+    /// The other sales, which count in none of these figures.
+    pub sales_without_cost: Money,
+}
+
+/// Reports margins.
+#[service::api(client = OrdersClient)]
+pub trait MarginsApi: Send + Sync {
+    /// Get the margin of the orders that were confirmed in a period ({access}). Also needs CATALOGUE_READ.
+    #[get("/margin-report", staff(OrdersRead))]
+    async fn margin_report(&self, caller: &Caller, period: TaxPeriod) -> Result<Vec<MarginReport>, Error>;
+}
