@@ -81,6 +81,9 @@ pub struct AppliedRate {
     /// True if this is the seller's home rate, charged to a consumer in another EU state. Absent if false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub home_vat: bool,
+    /// The place to which this tax is owed, for a product that is not shipped. Absent if it is that of the whole order.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub owed_to: Option<Box<TaxRegion>>,
 }
 
 /// One of the taxes that add up to a rate.
@@ -106,6 +109,7 @@ impl AppliedRate {
             components: Vec::new(),
             reverse_charge: None,
             home_vat: false,
+            owed_to: None,
         }
     }
 
@@ -133,9 +137,16 @@ impl TaxLine {
     pub fn per_tax(lines: &[TaxLine]) -> Vec<TaxLine> {
         let money = |minor: i64, like: Money| Money::from_minor(minor, like.currency()).expect("at most the total");
         let mut taxes: Vec<TaxLine> = Vec::new();
+        let mut add = |rate: AppliedRate, net: Money, amount: i64| match taxes.iter_mut().find(|tax| tax.rate == rate) {
+            Some(tax) => {
+                tax.net = money(tax.net.minor() + net.minor(), net);
+                tax.amount = money(tax.amount.minor() + amount, net);
+            }
+            None => taxes.push(TaxLine { rate, net, amount: money(amount, net) }),
+        };
         for TaxLine { rate, net, amount } in lines {
             if rate.components.is_empty() {
-                taxes.push(TaxLine { rate: rate.clone(), net: *net, amount: *amount });
+                add(AppliedRate { owed_to: None, ..rate.clone() }, *net, amount.minor());
             }
             let mut left = amount.minor();
             for (at, TaxComponent { name, percent }) in rate.components.iter().enumerate() {
@@ -143,14 +154,7 @@ impl TaxLine {
                 let is_last = at + 1 == rate.components.len();
                 let own = i64::try_from(rounded).ok().filter(|own| !is_last && *own < left).unwrap_or(left);
                 left -= own;
-                let rate = AppliedRate { name: name.clone(), ..AppliedRate::plain(*percent) };
-                match taxes.iter_mut().find(|tax| tax.rate == rate) {
-                    Some(tax) => {
-                        tax.net = money(tax.net.minor() + net.minor(), *net);
-                        tax.amount = money(tax.amount.minor() + own, *net);
-                    }
-                    None => taxes.push(TaxLine { rate, net: *net, amount: money(own, *net) }),
-                }
+                add(AppliedRate { name: name.clone(), ..AppliedRate::plain(*percent) }, *net, own);
             }
         }
         taxes
@@ -215,7 +219,7 @@ pub struct ChosenShipping {
 }
 
 /// The country and region to which tax is owed.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
 pub struct TaxRegion {
     /// Two-letter country code.
     #[schema(examples("US"))]

@@ -56,7 +56,7 @@ pub struct Line {
     pub requires_shipping: bool,
     /// The product's tax class; `None` for the standard class.
     pub tax_class: Option<String>,
-    /// The tax rate at the shipping address; `None` if the shop has no zones or the address is not known yet.
+    /// The tax rate at the place of supply; `None` if the shop has no zones or the address is not known yet.
     pub rate: Option<AppliedRate>,
     /// The tax rate of the line's share of shipping, if it is not `rate`.
     pub shipping_rate: Option<AppliedRate>,

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use events::{
     AppliedRate, Charges, DiscountTarget, Money, MoneyError, Percent, PriceBreakdown, PricedLine, ReverseCharge,
-    ShippingPart, TaxCategory, TaxComponent, TaxLine,
+    ShippingPart, TaxCategory, TaxComponent, TaxLine, TaxRegion,
 };
 
 use crate::Line;
@@ -13,10 +13,20 @@ use crate::arithmetic::{HUNDRED_PERCENT, allocate, share};
 use crate::reductions::Reductions;
 
 /// Identifies a tax group, and sorts groups by falling rate.
-pub(crate) type Key<'a> = Option<(Reverse<Percent>, TaxCategory, Option<ReverseCharge>, &'a [TaxComponent])>;
+pub(crate) type Key<'a> =
+    Option<(Reverse<Percent>, TaxCategory, Option<ReverseCharge>, &'a [TaxComponent], Option<&'a TaxRegion>, bool)>;
 
 pub(crate) fn key(rate: Option<&AppliedRate>) -> Key<'_> {
-    rate.map(|rate| (Reverse(rate.percent), rate.category, rate.reverse_charge, rate.components.as_slice()))
+    rate.map(|rate| {
+        (
+            Reverse(rate.percent),
+            rate.category,
+            rate.reverse_charge,
+            rate.components.as_slice(),
+            rate.owed_to.as_deref(),
+            rate.home_vat,
+        )
+    })
 }
 
 /// The lines and the share of shipping that have one category and rate.

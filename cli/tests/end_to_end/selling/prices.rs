@@ -122,7 +122,7 @@ async fn buy(shopper: &Client, purchase: &Purchase<'_>) -> Value {
         "shippingMethodId": purchase.shipping_method});
     let placed = shopper.mutate("Checkout", "order { id }", input).await;
     let id = placed["order"]["id"].as_str().expect("an id");
-    shopper.order_in(id, &["CONFIRMED"], SOON).await;
+    shopper.order_in(id, &["CONFIRMED", "DELIVERED"], SOON).await;
     let query = format!(
         "query($id: ID!) {{ order(id: $id) {{ {TOTALS} lines: items {{ {LINE} }} payments {{ captured {{ ...M }} }} }} }}
         {MONEY}"

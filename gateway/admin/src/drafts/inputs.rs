@@ -20,9 +20,9 @@ pub struct OrderTermsInput {
     customer_id: Option<ID>,
     /// 1 to 100 lines.
     items: Vec<DraftOrderItemInput>,
-    /// The shipping address.
-    shipping_address: Address,
-    /// The billing address, if it differs.
+    /// The shipping address; by default the billing address.
+    shipping_address: Option<Address>,
+    /// The billing address, if it differs. It decides the tax on items that are not shipped.
     billing_address: Option<Address>,
     /// A discount on all items, after the shop's automatic discounts and the codes.
     discount: Option<ManualDiscountInput>,
@@ -93,10 +93,13 @@ impl OrderTermsInput {
             let percent = percent.map_err(|error: String| Error::invalid("discount.percent", "invalid", error))?;
             Ok::<_, Error>(ManualDiscount { percent, amount: money(amount, "discount.amount")?, name })
         };
+        let billing_address = self.billing_address.map(events::Address::from);
+        let address = self.shipping_address.map(Into::into).or_else(|| billing_address.clone());
+        let missing = || Error::invalid("shipping_address", "required", "give a shipping or a billing address");
         let terms = OrderTerms {
             items: self.items.into_iter().enumerate().map(item).collect::<Result<_, Error>>()?,
-            shipping_address: self.shipping_address.into(),
-            billing_address: self.billing_address.map(Into::into),
+            shipping_address: address.ok_or_else(missing)?,
+            billing_address,
             discount: self.discount.map(discount).transpose()?,
             shipping_method_id: self.shipping_method_id.map(|id| id_of(&id, "shipping_method_id")).transpose()?,
             shipping_price: money(self.shipping_price, "shipping_price")?,

@@ -156,13 +156,18 @@ impl Cart {
         #[graphql(desc = "The city, up to 100 characters.")] city: Option<String>,
         #[graphql(desc = "The whole address, instead of its parts.")] address: Option<QuoteAddressInput>,
         #[graphql(desc = "The shipping method; by default the zone's default method.")] shipping_method_id: Option<ID>,
+        #[graphql(desc = "The billing address, if it differs. It decides the tax on products that are not shipped.")]
+        billing_address: Option<QuoteAddressInput>,
     ) -> Result<Option<Charges>> {
         let scope = Scope::of(ctx);
         let shipping_method_id =
             shipping_method_id.map(|id| id_of(&id, "shipping_method_id")).transpose().map_err(fault)?;
+        let billing = billing_address.clone().map(|it| send_to(None, None, None, None, Some(it))?.place());
+        let billing = billing.transpose().map_err(fault)?;
+        let address = address.or(billing_address.filter(|_| country_code.is_none()));
         let to = SendTo {
             shipping_method_id,
-            ..send_to(country_code, region_code, postal_code, city, address).map_err(fault)?
+            ..send_to(country_code, region_code, postal_code, city, address).map_err(fault)?.billed_to(billing)
         };
         let quote = scope.loaders.quote(&scope.caller, self.0.id, to).await;
         Ok(or_null(ctx, quote).flatten().map(|quote| Charges { quote, cart_total: self.0.total }))

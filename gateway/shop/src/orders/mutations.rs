@@ -1,12 +1,14 @@
 //! Mutations for checkout, cancellation and address corrections.
 
 use async_graphql::{Context, ID, InputObject, Object, Result};
+use cart_client::quotes::QuotesApi;
 use events::OrderId;
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of};
 use operations::problems::CheckoutStep;
+use orders_client::downloads::{DownloadsApi, SetDownloadConsent};
 use orders_client::{CancelOrder, CorrectAddress, OrdersApi, PlaceOrder};
-use service::Permission;
+use service::{Error, Permission};
 
 use crate::checkout::address::Address;
 use crate::orders::order::Order;
@@ -26,9 +28,9 @@ pub struct CheckoutInput {
     /// The codes of up to 5 gift cards, which pay first. If they cover the total, `paymentMethod` is not used.
     #[graphql(secret)]
     gift_card_codes: Option<Vec<String>>,
-    /// The shipping address.
-    shipping_address: Address,
-    /// The billing address, if it differs from the shipping address.
+    /// The shipping address. If `Cart.requiresShipping` is false, `billingAddress` is enough, and the order has it as both.
+    shipping_address: Option<Address>,
+    /// The billing address, if it differs from the shipping address. It decides the tax on products that are not shipped.
     billing_address: Option<Address>,
     /// The id of a `ShippingOption`; by default the zone's default method. If the method does not apply to this cart and
     /// address, no order is placed and the userError is SHIPPING_METHOD_UNAVAILABLE. Ignored if nothing is shipped.
@@ -44,6 +46,9 @@ pub struct CheckoutInput {
     note: Option<String>,
     /// Whether the shopper agrees to receive the newsletter. The order stores the time of the consent.
     newsletter_consent: Option<bool>,
+    /// Whether the shopper asks for the downloads at once, and accepts that this ends the right of withdrawal for them.
+    /// Without it, the downloads are delivered all the same, and the right remains.
+    download_consent: Option<bool>,
     /// The buyer's EU VAT ID, checked as in `setCartVatId`; by default the cart's. A blank removes it.
     vat_id: Option<String>,
     /// Language of the emails about this order, e.g. de or de-AT. An unsupported language falls back to English.
@@ -75,6 +80,28 @@ pub struct CorrectOrderAddressInput {
     billing_address: Option<Address>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
+}
+
+/// Input for `setDownloadConsent`.
+#[derive(InputObject)]
+pub struct SetDownloadConsentInput {
+    /// The order's id.
+    order_id: ID,
+    /// Whether the shopper asks for the downloads at once, and accepts that this ends the right of withdrawal for them.
+    consent: bool,
+    /// The token of the link in the order's emails, instead of a login.
+    #[graphql(secret)]
+    token: Option<String>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+payload! {
+    /// The result of `setDownloadConsent`.
+    SetDownloadConsentPayload {
+        /// The stored decision; null if there are userErrors.
+        consent: bool
+    }
 }
 
 payload! {
@@ -120,11 +147,27 @@ impl OrderMutations {
         let place = async {
             scope.caller.user()?;
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
+            let cart_id = id_of(&input.cart_id, "cart_id")?;
+            let billing_address = input.billing_address.map(events::Address::from);
+            let shipping_address = match input.shipping_address {
+                Some(address) => address.into(),
+                None => {
+                    let prices = scope.clients.cart.cart_prices(&scope.caller, &[cart_id]).await?;
+                    if prices.iter().any(|cart| cart.requires_shipping) {
+                        return Err(Error::invalid(
+                            "shipping_address",
+                            "required",
+                            "this cart needs a shipping address",
+                        ));
+                    }
+                    only_address(billing_address.clone())?
+                }
+            };
             let order = PlaceOrder {
-                cart_id: id_of(&input.cart_id, "cart_id")?,
+                cart_id,
                 payment_method: input.payment_method,
-                shipping_address: input.shipping_address.into(),
-                billing_address: input.billing_address.map(Into::into),
+                shipping_address,
+                billing_address,
                 expected_total: input.expected_total.map(|total| total.money("expected_total")).transpose()?,
                 language: scope.language(input.language.or(scope.caller.language.map(|it| it.to_string())))?,
                 terms_version: input.terms_version.map(|id| id_of(&id, "terms_version")).transpose()?,
@@ -132,6 +175,7 @@ impl OrderMutations {
                 vat_id: input.vat_id,
                 gift_card_codes: input.gift_card_codes.unwrap_or_default(),
                 newsletter_consent: input.newsletter_consent.unwrap_or_default(),
+                download_consent: input.download_consent.unwrap_or_default(),
                 shipping_method_id: input.shipping_method_id.map(|id| id_of(&id, "shipping_method_id")).transpose()?,
             };
             let order =
@@ -140,6 +184,22 @@ impl OrderMutations {
             Ok(order)
         };
         CheckoutPayload::new(place.await.map(|order| Order::new(order, scope.caller.clone())))
+    }
+
+    /// Sets `CheckoutInput.downloadConsent` for an order that awaits payment, such as one that staff entered. The caller
+    /// is the order's customer, or has the token of its link.
+    async fn set_download_consent(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The order and the shopper's decision.")] input: SetDownloadConsentInput,
+    ) -> Result<SetDownloadConsentPayload> {
+        let (scope, consent) = (Scope::of_mutation(ctx), input.consent);
+        let set = async {
+            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
+            let request = SetDownloadConsent { consent, token: input.token };
+            scope.clients.orders.set_download_consent(&caller, id_of(&input.order_id, "order_id")?, request).await
+        };
+        SetDownloadConsentPayload::new(set.await.map(|()| consent))
     }
 
     /// Cancels an order that has no parcel. The order is CANCELLING until all completed steps are reversed, then
@@ -178,4 +238,14 @@ impl OrderMutations {
         };
         CorrectOrderAddressPayload::new(correct.await.map(|order| Order::new(order, scope.caller.clone())))
     }
+}
+
+/// Checks the billing address of an order that ships nothing, so that errors name the field that was sent.
+fn only_address(billing: Option<events::Address>) -> Result<events::Address, Error> {
+    let address = billing.ok_or_else(|| Error::invalid("billing_address", "required", "give a billing address"))?;
+    service::validate(&address).map_err(|mut error| {
+        error.fields.iter_mut().for_each(|it| it.field.insert_str(0, "billing_address."));
+        error
+    })?;
+    Ok(address)
 }

@@ -7,7 +7,7 @@ use service::Error;
 use super::destinations::region;
 
 /// An address, as far as the shopper has entered it. The rates and taxes of apps may depend on each part.
-#[derive(Debug, Default, InputObject)]
+#[derive(Debug, Clone, Default, InputObject)]
 pub struct QuoteAddressInput {
     /// ISO 3166-1 alpha-2 country code, e.g. DE.
     country_code: String,
@@ -47,7 +47,6 @@ pub fn send_to(
         .ok_or_else(|| Error::invalid("country_code", "required", "give `countryCode` or `address`"))?;
     let address = address.unwrap_or_default();
     let to = SendTo {
-        country_code: region(Some(&country))?,
         region_code: either("region_code", region_code, address.region_code)?,
         postal_code: either("postal_code", postal_code, address.postal_code)?,
         city: either("city", city, address.city)?,
@@ -56,7 +55,7 @@ pub fn send_to(
         line1: address.line1,
         line2: address.line2,
         phone: address.phone,
-        shipping_method_id: None,
+        ..SendTo::country(region(Some(&country))?)
     };
     to.checked()
 }

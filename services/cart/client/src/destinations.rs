@@ -256,6 +256,29 @@ pub struct SendTo {
     /// The shipping method. Defaults to the zone's default method.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shipping_method_id: Option<ShippingMethodId>,
+    /// Country of the billing address, if that differs. It decides the tax on products that are not shipped.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(value_type = Option<String>, pattern = "^([A-Za-z]{2}|[*])$")]
+    #[schema(value_type = Option<String>, pattern = "^([A-Za-z]{2}|[*])$")]
+    pub billing_country_code: Option<Region>,
+    /// State or province of the billing address.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(length(chars, max = 100))]
+    #[param(max_length = 100)]
+    #[schema(max_length = 100)]
+    pub billing_region_code: Option<String>,
+    /// Postal code of the billing address.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(length(chars, max = 20))]
+    #[param(max_length = 20)]
+    #[schema(max_length = 20)]
+    pub billing_postal_code: Option<String>,
+    /// City of the billing address.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(length(chars, max = 100))]
+    #[param(max_length = 100)]
+    #[schema(max_length = 100)]
+    pub billing_city: Option<String>,
 }
 
 impl SendTo {
@@ -272,6 +295,10 @@ impl SendTo {
             line2: None,
             phone: None,
             shipping_method_id: None,
+            billing_country_code: None,
+            billing_region_code: None,
+            billing_postal_code: None,
+            billing_city: None,
         }
     }
 
@@ -280,7 +307,6 @@ impl SendTo {
         let Address { full_name, company, line1, line2, city, region_code, postal_code, country_code, phone } =
             address.clone().tidy();
         SendTo {
-            country_code: country_code.parse().unwrap_or(Region::Elsewhere),
             region_code,
             postal_code: Some(postal_code),
             city: Some(city),
@@ -289,8 +315,31 @@ impl SendTo {
             line1: Some(line1),
             line2,
             phone,
-            shipping_method_id: None,
+            ..SendTo::country(country_code.parse().unwrap_or(Region::Elsewhere))
         }
+    }
+
+    /// Adds the place of a billing address.
+    #[must_use]
+    pub fn billed_to(self, billing: Option<Place>) -> SendTo {
+        let Some(place) = billing else { return self };
+        SendTo {
+            billing_country_code: Some(place.country_code),
+            billing_region_code: place.region_code,
+            billing_postal_code: place.postal_code,
+            billing_city: place.city,
+            ..self
+        }
+    }
+
+    /// Returns the place of the billing address, if one is given.
+    pub fn billing_place(&self) -> Option<Place> {
+        Some(Place {
+            country_code: self.billing_country_code?,
+            region_code: self.billing_region_code.clone(),
+            postal_code: self.billing_postal_code.clone(),
+            city: self.billing_city.clone(),
+        })
     }
 
     /// Trims the texts, and drops the blank ones. Errors: 422 for an unknown country or a text that is too long.
@@ -301,6 +350,11 @@ impl SendTo {
             *text = text.as_deref().map(str::trim).filter(|text| !text.is_empty()).map(str::to_owned);
         }
         service::validate(&to)?;
+        to.billing_country_code = to.billing_country_code.map(Region::checked).transpose()?;
+        let billing = [&to.billing_region_code, &to.billing_postal_code, &to.billing_city];
+        if to.billing_country_code.is_none() && billing.iter().any(|part| part.is_some()) {
+            return Err(Error::invalid("billing_country_code", "required", "a billing address needs a country"));
+        }
         Ok(to)
     }
 

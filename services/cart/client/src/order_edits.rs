@@ -2,7 +2,8 @@
 
 use chrono::{DateTime, Utc};
 use events::{
-    AppliedDiscount, AppliedRate, Money, Percent, PricingContext, ProductGroupId, ProductId, ShippingMethodId,
+    AppliedDiscount, AppliedRate, Money, Percent, PricingContext, ProductGroupId, ProductId, ProductInput,
+    ShippingMethodId,
 };
 use garde::Validate;
 use serde::{Deserialize, Serialize};
@@ -49,6 +50,10 @@ pub struct OrderTax {
     /// The shipping address, or the region of the pickup.
     #[garde(dive)]
     pub place: Place,
+    /// The buyer's address, unless it is `place`. It decides the tax on products that are not shipped.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(dive)]
+    pub billing: Option<Place>,
     /// True if `place` is the region of a pickup.
     #[serde(default)]
     pub pickup: bool,
@@ -56,7 +61,7 @@ pub struct OrderTax {
     pub shipping_method_id: Option<ShippingMethodId>,
     /// Whether the order's prices include tax.
     pub included: bool,
-    /// The buyer's verified VAT ID, if the order is reverse charged.
+    /// The buyer's verified VAT ID, if the order is reverse charged or has `billing`.
     #[garde(inner(length(chars, max = 50)))]
     #[schema(max_length = 50)]
     pub vat_id: Option<String>,
@@ -116,6 +121,9 @@ pub struct VariantOffer {
     pub name: String,
     /// Stock keeping unit.
     pub sku: String,
+    /// Whether the variant has files.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub download: bool,
     /// Whether the variant is shipped.
     pub requires_shipping: bool,
     /// Price of one unit before discounts. In another currency if it has none in the order's.
@@ -126,6 +134,9 @@ pub struct VariantOffer {
     pub percent_off: Percent,
     /// The percentage discounts, in the order in which they apply. Their amounts are for all units after the edit.
     pub discounts: Vec<AppliedDiscount>,
+    /// The product's inputs, with their surcharges in the terms of `unit_price`. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub inputs: Vec<ProductInput>,
 }
 
 /// Prices the variants of order edits.

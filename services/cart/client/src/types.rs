@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 use chrono::{DateTime, Utc};
 use events::{
-    Address, CartId, CartItemId, GiftCardUse, Language, Market, Metadata, MetadataChange, Money, ProductId,
+    Address, CartId, CartItemId, GiftCardUse, Language, LineInput, Market, Metadata, MetadataChange, Money, ProductId,
     ShippingMethodId, UserId, VatIdCheck,
 };
 use garde::Validate;
@@ -125,9 +125,17 @@ pub struct CartItem {
     /// Public metadata; absent if empty.
     #[serde(default, skip_serializing_if = "Metadata::is_empty")]
     pub metadata: Metadata,
+    /// The inputs that the metadata fills in. `unit_price` includes their surcharges. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub inputs: Vec<LineInput>,
 }
 
 impl CartItem {
+    /// Returns the unit price without surcharges, which all lines of a product share.
+    pub fn product_price(&self) -> Money {
+        LineInput::taken_from(&self.inputs, self.unit_price)
+    }
+
     /// Returns the key that identifies the line in its cart.
     pub fn line_key(&self) -> ProductId {
         self.line_key.unwrap_or(self.product_id)
@@ -183,10 +191,10 @@ pub struct CheckoutCart {
     #[schema(min_length = 1, max_length = 100)]
     #[garde(custom(names_a_method), length(chars, max = 100))]
     pub payment_method: String,
-    /// Shipping address.
+    /// Shipping address. If nothing is shipped, give the billing address here.
     #[garde(dive)]
     pub shipping_address: Address,
-    /// Billing address, if it differs from the shipping address.
+    /// Billing address, if it differs from the shipping address. It decides the tax on products that are not shipped.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]
     pub billing_address: Option<Address>,
@@ -213,6 +221,9 @@ pub struct CheckoutCart {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[garde(skip)]
     pub newsletter_consent: bool,
+    /// Whether the shopper asks for the downloads at once, and accepts that this ends the right of withdrawal for them.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub download_consent: bool,
     /// The shipping method; by default the zone's default method. The request fails with 409
     /// `shipping_method_unavailable` if the method does not apply to this cart and address. Ignored if nothing is shipped.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -249,6 +260,7 @@ impl CheckoutCart {
             terms_version: None,
             note: None,
             newsletter_consent: false,
+            download_consent: false,
             shipping_method_id: None,
             gift_cards: Vec::new(),
             minimum_charges: Vec::new(),

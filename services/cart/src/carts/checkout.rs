@@ -9,12 +9,13 @@ use apps::protocol::Source;
 use cart_client::order_checks::OrderSummary;
 use cart_client::payment_terms::with_payment_terms;
 use cart_client::staff_orders::DiscountUse;
+use cart_client::taxes::Place;
 use cart_client::{CheckoutCart, SendTo};
 use chrono::{NaiveDate, Utc};
 use database::{Attempt, BatchResults, Database, Transaction, outbox};
 use events::{
-    CartCheckoutInitiated, CartId, Draft, Language, NetworkId, OrderId, OrderLine, ProductId, ProductPrice,
-    TraceParent, UserId,
+    CartCheckoutInitiated, CartId, Draft, Language, LineInput, NetworkId, OrderId, OrderLine, ProductId, ProductPrice,
+    Surcharge, TraceParent, UserId,
 };
 use service::idempotency::{self, Requests};
 use service::{Caller, Error, OnConstraint};
@@ -28,7 +29,7 @@ use super::model::{
 use super::repository::carts;
 use super::repository::checkouts::{self, NewCheckout};
 use crate::SERVICE;
-use crate::catalogue::repository as products;
+use crate::catalogue::{CatalogueProduct, repository as products};
 use crate::pricing::apps::{Inquiry, Pending, Replies, check_rules, purchase, unstored};
 use crate::pricing::discounts::{Customer, Ledger};
 use crate::pricing::markets::ListPrices;
@@ -62,11 +63,11 @@ pub struct Request {
     pub trace: Option<TraceParent>,
 }
 
-/// A language with the names of a cart's products in it.
+/// A language with a cart's products in it.
 #[derive(Debug, Clone)]
 pub struct Translation {
     language: Language,
-    names: HashMap<ProductId, String>,
+    products: HashMap<ProductId, CatalogueProduct>,
 }
 
 impl Carts {
@@ -87,7 +88,10 @@ impl Carts {
             return Ok(None);
         };
         let Some(stored) = self.usable_cart(caller, id).await? else { return Ok(None) };
-        Ok(Some(Translation { language, names: self.catalogue.names(caller, language, &stored.product_ids()).await }))
+        Ok(Some(Translation {
+            language,
+            products: self.catalogue.translated(caller, language, &stored.product_ids()).await,
+        }))
     }
 }
 
@@ -189,15 +193,16 @@ impl Begun<'_> {
                     None => checkouts::payload(tx, order_id).await?,
                 };
                 check_repeat(&checkout, &request.input, &self.rules.zones)?;
-                as_expected(tx, checkout.clone(), request).await?;
+                as_expected(tx, stored, checkout.clone(), request).await?;
                 Ok(checkout)
             }
             Checkout::Begin => {
                 if let Some(version) = request.input.terms_version {
                     content::check_terms(tx, version).await?;
                 }
+                self.shop.check_checkout_fields(&stored.cart.metadata)?;
                 let (checkout, repriced) = self.price(stored, request)?;
-                let mut checkout = as_expected(tx, checkout, request).await?;
+                let mut checkout = as_expected(tx, stored, checkout, request).await?;
                 let rates = request.prices.as_ref().map(|prices| prices.rates.clone()).unwrap_or_default();
                 checkout.minimum_charge =
                     rates.minimum_charge(&request.input.minimum_charges, self.shop.currency, checkout.total.currency());
@@ -245,7 +250,7 @@ impl Begun<'_> {
         }
         // After a rejection, the cart must show the prices of the shipping country.
         let mut moved = stored.clone();
-        moved.cart.market = current.cart.market;
+        (moved.cart.market, moved.cart.has_list_prices) = (current.cart.market, current.cart.has_list_prices);
         Ok((self.snapshot(stored, request)?, Some(moved)))
     }
 
@@ -253,22 +258,25 @@ impl Begun<'_> {
     fn snapshot(&self, stored: &StoredCart, request: &Request) -> Result<CartCheckoutInitiated, Error> {
         let discounts = self.ledger.offers(&stored.codes, Some(&request.customer), self.today).all_usable()?;
         let language = request.translation.as_ref().map(|translation| translation.language);
-        let address = &SendTo::address(&request.input.shipping_address);
+        let billing = request.input.billing_address.as_ref().and_then(Place::of);
+        let address = &SendTo::address(&request.input.shipping_address).billed_to(billing);
         let (user_id, email, replies) = (Some(request.user), Some(request.email.as_str()), &request.replies);
         let inquiry = Some(Inquiry { source: Source::Cart, address, user_id, email, saved: None, replies });
         let sources =
             Sources { shop: &self.shop, rules: self.rules, prices: request.prices.as_ref(), language, inquiry };
         let pricer = Pricer::new(stored, sources, &discounts);
+        stored.check_quantities()?;
         pricer.check_minimum()?;
         let mut checkout = pricer.snapshot(request.user, request.input.clone())?;
         checkout.network = request.network;
         if let Some(prices) = &request.prices {
             stored.check_offered(prices)?;
         }
-        if let Some(Translation { names, .. }) = &request.translation {
+        if let Some(Translation { products, .. }) = &request.translation {
             for line in &mut checkout.lines {
-                if let Some(name) = names.get(&line.product_id) {
-                    line.name.clone_from(name);
+                if let Some(product) = products.get(&line.product_id) {
+                    line.name.clone_from(&product.name);
+                    LineInput::translate(&mut line.inputs, &product.rules.inputs);
                 }
             }
         }
@@ -306,24 +314,27 @@ impl Begun<'_> {
 /// stock reservation decides whether a price has fallen.
 async fn as_expected(
     tx: &Transaction,
+    stored: &StoredCart,
     checkout: CartCheckoutInitiated,
     request: &Request,
 ) -> Result<CartCheckoutInitiated, Error> {
     let Some(expected) = request.input.expected_total.filter(|expected| *expected != checkout.total) else {
         return Ok(checkout);
     };
+    let rates = request.prices.as_ref().map(|prices| prices.rates.clone()).unwrap_or_default();
+    let price = |product_id, unit_price| ProductPrice {
+        product_id,
+        unit_price,
+        surcharges: Surcharge::of(stored.inputs_of(product_id), &rates, checkout.total.currency()),
+    };
     if let Some(prices) = &request.prices {
         let current = |line: &OrderLine| {
-            Some(ProductPrice {
-                product_id: line.product_id,
-                unit_price: prices.at(line.product_id, checkout.units_of(line.product_id))?,
-            })
+            Some(price(line.product_id, prices.at(line.product_id, checkout.units_of(line.product_id))?))
         };
         return at_lower_prices(&checkout, expected, &checkout.lines.iter().filter_map(current).collect::<Vec<_>>());
     }
     let ids: Vec<ProductId> = checkout.lines.iter().map(|line| line.product_id).collect();
     let found = products::find_each(tx, &ids).await?.into_values();
-    let current: Vec<ProductPrice> =
-        found.map(|product| ProductPrice { product_id: product.id, unit_price: product.price }).collect();
+    let current: Vec<ProductPrice> = found.map(|product| price(product.id, product.price)).collect();
     at_lower_prices(&checkout, expected, &current)
 }

@@ -1,12 +1,14 @@
 //! Business rules for carts. No I/O.
 
 pub(crate) mod codes;
+mod inputs;
 mod lines;
 mod list_prices;
 pub(crate) mod metadata;
 mod minimum;
 mod payment;
 mod pricer;
+mod quantities;
 mod quote;
 mod repeat;
 
@@ -185,19 +187,29 @@ impl StoredCart {
         let customer_note = input.trimmed_note().map(str::to_owned);
         let mut shipping_address = input.shipping_address.tidy();
         let place = Place::of(&shipping_address).ok_or_else(|| Error::internal("a valid address has no country"))?;
-        let delivery = Delivery { tariff, place: &place, method_id: input.shipping_method_id };
+        let billing = input.billing_address.as_ref().and_then(Place::of);
+        let delivery =
+            Delivery { tariff, place: &place, billing: billing.as_ref(), method_id: input.shipping_method_id };
         let breakdown = self.price_for_checkout(discounts, delivery)?;
         let route = self.route(delivery)?;
-        if let Some(route) = route.as_ref().filter(|route| route.pickup_place.is_none()) {
-            let taxed = breakdown.lines.iter().filter(|line| line.rate.is_some());
+        let is_taxed_by_address = route.as_ref().is_some_and(|route| route.pickup_place.is_none());
+        let shipped_to = ("shipping_address.region_code", &place);
+        let billed_to = billing.as_ref().map_or(shipped_to, |place| ("billing_address.region_code", place));
+        for (is_service, (field, place)) in [(false, shipped_to), (true, billed_to)] {
+            let taxed =
+                breakdown.lines.iter().filter(|line| line.rate.is_some() && line.needs_no_shipping == is_service);
             let classes: Vec<Option<&str>> = taxed.map(|line| line.tax_class.as_deref()).collect();
-            if tariff.apps.rates.is_empty()
-                && tariff.taxes.lacks_region(&place, &classes, route.zone.destination.rate.tax_percent)
-            {
+            let percent =
+                || tariff.zone(place.country_code).map_or(events::Percent::ZERO, |it| it.destination.rate.tax_percent);
+            let needs_rates =
+                !classes.is_empty() && tariff.apps.rates.is_empty() && (is_service || is_taxed_by_address);
+            if needs_rates && tariff.taxes.lacks_region(place, &classes, percent()) {
                 let message =
                     "the tax depends on the state or province, which the postal code does not settle; give it";
-                return Err(Error::invalid("shipping_address.region_code", "required", message));
+                return Err(Error::invalid(field, "required", message));
             }
+        }
+        if is_taxed_by_address {
             // The tax report needs the region that was taxed.
             let is_local = !tariff.apps.rates.is_empty() && has_local_taxes(&place);
             if is_local || tariff.taxes.has_regions(&shipping_address.country_code) {
@@ -227,6 +239,7 @@ impl StoredCart {
             customer_note,
             // PostgreSQL stores microseconds.
             newsletter_consent_at: input.newsletter_consent.then(|| Utc::now().trunc_subsecs(6)),
+            download_consent_at: input.download_consent.then(|| Utc::now().trunc_subsecs(6)),
             network: None,
             market: Market::default(),
             pricing: None,
@@ -234,6 +247,10 @@ impl StoredCart {
             metadata: metadata::public(&self.cart),
             private_metadata: MetadataWithLines::default(),
         };
+        for line in &mut checkout.lines {
+            line.download = self.details.get(&line.product_id).is_some_and(|details| details.rules.download);
+        }
+        self.complete_inputs(&mut checkout.lines)?;
         self.state_vat(&mut checkout, route.as_ref());
         pricing::attach(&mut checkout, breakdown).map_err(too_expensive)?;
         Ok(checkout)

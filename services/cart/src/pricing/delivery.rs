@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use cart_client::shipping::ShippingMethod;
 use cart_client::taxes::Place;
-use events::{ReverseCharge, ShippingMethodId};
+use events::{ReverseCharge, ShippingMethodId, TaxRegion};
 
 use super::shipping::tariff::{AppTerms, Tariff};
 use super::shipping::zones::Zone;
@@ -17,6 +17,8 @@ pub struct Delivery<'a> {
     pub tariff: Tariff<'a>,
     /// The parts of the shipping address that decide the zone and the tax.
     pub place: &'a Place,
+    /// Those of the billing address, which decide the tax on products that are not shipped; by default `place`.
+    pub billing: Option<&'a Place>,
     /// The chosen shipping method; `None` for the zone's default.
     pub method_id: Option<ShippingMethodId>,
 }
@@ -32,6 +34,10 @@ pub struct Route<'a> {
     pub goods: Taxation<'a>,
     /// The tax on all other products.
     pub services: Taxation<'a>,
+    /// The place to which the order's tax is owed, unless it is the place of the sale.
+    pub owed_to: Option<TaxRegion>,
+    /// The place to which the tax on `services` is owed, unless it is the order's.
+    pub services_owed_to: Option<TaxRegion>,
     pub apps: &'a AppTerms,
 }
 

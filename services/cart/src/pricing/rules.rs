@@ -38,7 +38,15 @@ impl Rules {
     /// Returns the shipping and tax rules for carts in a currency.
     pub fn tariff<'a>(&'a self, shop: &'a Shop, rates: &'a ExchangeRates, currency: Currency) -> Tariff<'a> {
         let taxes = if self.zones.is_empty() { &self.no_taxes } else { &*self.taxes };
-        Tariff { zones: &self.zones, taxes, shop, rates, currency, apps: AppTerms::NONE }
+        Tariff {
+            zones: &self.zones,
+            taxes,
+            shop,
+            rates,
+            currency,
+            apps: AppTerms::NONE,
+            has_tax_app: self.has_app(Capability::Tax),
+        }
     }
 
     /// Returns the enabled apps with a capability, oldest first.

@@ -10,7 +10,7 @@ use shop_settings::{Shop, VatId};
 
 use super::shipping::tariff::{Tariff, seller_place};
 use super::shipping::zones::Zone;
-use super::taxes::{Extent, LineRates, TaxTable};
+use super::taxes::{Extent, LineRates, TaxTable, region_of};
 
 /// The United Kingdom's standard VAT rate, in thousandths of a percent.
 const UK_VAT_THOUSANDTHS: u32 = 20_000;
@@ -67,6 +67,42 @@ impl<'a> Taxation<'a> {
             (VatArea::State(from), VatArea::State(to)) if from != to => taxation.across_border(tariff),
             _ => taxation,
         }
+    }
+
+    /// Like [`Taxation::unshipped`], also in a country without a zone. `None` if tax is due there at an unknown rate.
+    pub fn billed(tariff: Tariff<'a>, to: &Place, buyer: Option<&VatIdCheck>) -> Option<Taxation<'a>> {
+        let country = to.country_code;
+        if let Some(zone) = tariff.zone(country) {
+            return Some(Taxation::unshipped(tariff, zone, to, buyer));
+        }
+        // A zone in another currency shows that the merchant has terms for the country.
+        let mut served = tariff.zones.iter().map(|zone| zone.destination.country_code);
+        if country == Region::Elsewhere || served.any(|it| it == country || it == Region::Elsewhere) {
+            return None;
+        }
+        let mut taxation = Taxation::unshipped(tariff, tariff.main_zone()?, to, buyer);
+        if tariff.has_tax_app || taxation.rule != Rule::Destination || taxation.reverse_charge.is_some() {
+            return Some(taxation);
+        }
+        taxation.percent = Percent::ZERO;
+        if tariff.taxes.rates_within(to, None, Extent::Country).is_some() {
+            return Some(taxation);
+        }
+        // The EU and the United Kingdom tax a foreign seller's digital services from the first sale.
+        let is_due = to.vat_area().state_for_goods().is_some()
+            || country == Region::GB
+            || seller_place(tariff.shop).is_some_and(|seller| seller.country_code == country);
+        taxation.explicit.push((to.clone(), Extent::Country));
+        (!is_due).then_some(Taxation { rule: Rule::Export, ..taxation })
+    }
+
+    /// Returns the country to which the tax on a sale at `place` is owed, with the region if it can have its own taxes.
+    pub fn region(&self, place: &Place) -> TaxRegion {
+        self.owed_to.clone().unwrap_or_else(|| {
+            let country_code = place.country_code.to_string();
+            let is_local = place.vat_area().state_for_goods().is_none() || self.taxes.has_regions(&country_code);
+            TaxRegion { country_code, region_code: region_of(place).filter(|_| is_local) }
+        })
     }
 
     /// Returns the tax on a sale that happens at a place of this zone.

@@ -2,8 +2,9 @@
 
 use chrono::{DateTime, Utc};
 use events::{
-    Address, AppliedDiscount, AppliedRate, CartId, ChosenShipping, CorrelationId, CustomerId, Language, Metadata,
-    Money, OrderEditId, OrderId, OrderItemId, OrderStatus, ProductId, TaxLine, Tracking, UserId, payment_method,
+    Address, AppliedDiscount, AppliedRate, CartId, ChosenShipping, CorrelationId, CustomerId, Language, LineInput,
+    Metadata, Money, OrderEditId, OrderId, OrderItemId, OrderStatus, ProductId, TaxLine, Tracking, UserId,
+    payment_method,
 };
 use garde::Validate;
 use serde::{Deserialize, Serialize};
@@ -26,9 +27,9 @@ pub struct PlaceOrder {
     /// left to pay), a payment app's `app_…`, or a card token such as `pm_card_visa`.
     #[schema(example = "pm_card_visa", min_length = 1, max_length = 100)]
     pub payment_method: String,
-    /// Shipping address.
+    /// Shipping address. If nothing is shipped, give the billing address here.
     pub shipping_address: Address,
-    /// Billing address, if it differs from the shipping address.
+    /// Billing address, if it differs from the shipping address. It decides the tax on products that are not shipped.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub billing_address: Option<Address>,
     /// Total shown to the shopper, including shipping and tax. If the actual total differs, the request fails with 409
@@ -49,6 +50,9 @@ pub struct PlaceOrder {
     /// Whether the shopper agrees to receive the newsletter. The order stores the time of the consent.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub newsletter_consent: bool,
+    /// Whether the shopper asks for the downloads at once, and accepts that this ends the right of withdrawal for them.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub download_consent: bool,
     /// The buyer's EU VAT ID; by default the cart's. A blank removes it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 30)]
@@ -318,6 +322,9 @@ pub struct Order {
     /// When the shopper agreed at checkout to receive the newsletter; absent without consent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub newsletter_consent_at: Option<DateTime<Utc>>,
+    /// When the shopper gave up the right of withdrawal for the downloads; absent without that consent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub download_consent_at: Option<DateTime<Utc>>,
     /// The buyer's VAT ID and its check; absent if there is none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub vat_id_check: Option<Box<events::VatIdCheck>>,
@@ -444,6 +451,9 @@ pub struct OrderItem {
     /// True if the line sells gift cards; otherwise absent.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub gift_card: bool,
+    /// True if the variant had files when it was ordered; otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub download: bool,
     /// The edit that added the line; absent for a line of the checkout.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub edit_id: Option<OrderEditId>,
@@ -456,6 +466,9 @@ pub struct OrderItem {
     /// Public metadata, copied from the cart line at checkout; absent if empty, and once the address is erased.
     #[serde(default, skip_serializing_if = "Metadata::is_empty")]
     pub metadata: Metadata,
+    /// The inputs that the metadata fills in. `unit_price` includes their surcharges. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub inputs: Vec<LineInput>,
 }
 
 impl OrderItem {

@@ -5,7 +5,7 @@ pub mod repository;
 
 use cart_client::SendTo;
 use cart_client::order_checks::{OrderCheck, OrderSource, order_tax_fixed};
-use cart_client::taxes::TaxComparison;
+use cart_client::taxes::{CompareTaxes, Place, TaxComparison};
 use database::Transaction;
 use database::audit::Action;
 use events::{Address, OrderId};
@@ -34,6 +34,9 @@ pub async fn correct(
     let locked = checkout::repository::lock(tx, &[id]).await?;
     let order = record::repository::order(tx, id).await?;
     own_or(caller, order.user_id, Permission::OrdersWrite)?;
+    if !order.requires_shipping && order.delivered_at.is_some() {
+        return Err(Error::conflict("order_already_shipped", "this order is complete, so its address cannot change"));
+    }
     model::check_redirectable(order.status)?;
     if let Some(Ok(saga)) = locked.get(&id) {
         model::check_country(&saga.snapshot, address)?;
@@ -66,7 +69,21 @@ pub async fn compare_taxes(
     caller: &Caller,
     id: OrderId,
     to: &Address,
+    billing: Option<&Address>,
 ) -> Result<TaxComparison, Error> {
+    let order = orders.by_id.find(id).await?.filter(|it| own_or(caller, it.user_id, Permission::OrdersWrite).is_ok());
+    if let Some(order) = order
+        && let Some((from, to)) = model::moved_buyer(&order, to, billing)
+    {
+        let db = orders.database.read().await?;
+        let tax_classes = repository::service_tax_classes(&db, id).await?;
+        drop(db);
+        let is_abroad = from.country_code != to.country_code;
+        let places = CompareTaxes { from, to, tax_classes, currency: order.total.currency() };
+        if is_abroad || !orders.taxes.compare_taxes(&caller.with_idempotency_key(None), places).await?.same {
+            return Ok(TaxComparison { same: false });
+        }
+    }
     let db = orders.database.read().await?;
     let snapshot =
         repository::snapshot(&db, id).await?.filter(|it| own_or(caller, it.user_id, Permission::OrdersWrite).is_ok());
@@ -120,6 +137,9 @@ pub async fn check_with_apps(
     let keeps_rate = is_moved && active.shipping_rates && source == OrderSource::Customer;
     let rate = sale.order.shipping_method.as_ref().filter(|method| keeps_rate && method.app_option_id.is_some());
     let same_shipping_as = rate.map(|method| SendTo { shipping_method_id: Some(method.id), ..from.clone() });
-    let same_tax_as = (is_moved && is_taxed_by_address).then_some(from);
+    let may_differ = is_moved && is_taxed_by_address || model::moved_buyer(&sale.order, to, billing).is_some();
+    let buyer = Place::of(checkout.billing_address.as_ref().unwrap_or(&checkout.shipping_address));
+    let taxed_at = if is_taxed_by_address { from } else { SendTo::address(to) };
+    let same_tax_as = may_differ.then(|| taxed_at.billed_to(buyer));
     orders.check_with_apps(OrderCheck { source, order, same_tax_as, same_shipping_as }).await
 }

@@ -10,7 +10,7 @@ mod terms;
 use std::sync::Arc;
 
 use cart_client::order_checks::{ActiveApps, OrderCheck, OrderSource, is_from_app};
-use cart_client::order_edits::{EditPrices, EditPricesApi, EditTerms};
+use cart_client::order_edits::{EditPrices, EditPricesApi, EditTerms, OrderTax};
 use database::audit::Action;
 use database::{Connection, Transaction};
 use events::{Market, OrderEditId, OrderId};
@@ -142,6 +142,13 @@ impl Edits {
             let mut terms = terms::of(&sale, &checkout, &stored.details, &plan.input.add, &credit)?;
             let mut in_language = service.in_market(Market::default(), sale.language);
             in_language.correlation_id = caller.correlation_id;
+            // The previous release refuses a billing address, so it is sent only if it decides a rate.
+            if let Some(billing) = terms.tax.as_mut().and_then(|tax| tax.billing.take()) {
+                let estimate = EditTerms { versions: active.tax.then(Vec::new), ..terms.clone() };
+                let variants = self.pricing.edit_prices(&in_language, estimate).await?.variants;
+                let has_services = variants.iter().flat_map(|it| &it.offer).any(|offer| !offer.requires_shipping);
+                terms.tax = terms.tax.map(|tax| OrderTax { billing: has_services.then_some(billing), ..tax });
+            }
             if active.tax {
                 // The app's rates can depend on the prices of the added lines, so those are found first.
                 let estimate = EditTerms { versions: Some(Vec::new()), ..terms.clone() };
@@ -198,7 +205,7 @@ async fn carry_out(tx: &Transaction, config: &OrdersConfig, caller: &Caller, pla
     if let Some(return_id) = return_id {
         returns::close_exchanged(tx, &mut sale, return_id).await?;
     }
-    Box::pin(sale.save(tx, config)).await?;
+    Box::pin(fulfillments::save_and_complete(tx, config, sale)).await?;
     let order = record::repository::order(tx, order_id).await?;
     record_audit_entry(tx, caller, EDIT, &order, plan.overrides()).await?;
     Ok(EditedOrder { order, edit })

@@ -13,8 +13,8 @@ use database::audit::Action;
 use events::{FulfillmentId, OrderId, OrderStatus, Tracking};
 use mail::Due;
 use orders_client::fulfillments::{
-    CreateFulfillment, CreatedFulfillment, Fulfillment, FulfillmentsApi, OrderToShip, ShipOrders, ShipResult,
-    ShippedOrders, UpdateFulfillment,
+    CreateFulfillment, CreatedFulfillment, Fulfillment, FulfillmentsApi, MAX_FULFILLMENTS, OrderToShip, ShipOrders,
+    ShipResult, ShippedOrders, UpdateFulfillment,
 };
 use orders_client::{Order, OrdersClient, ShipOrder};
 use serde_json::Value;
@@ -22,6 +22,8 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, async_methods, validate};
 
 use super::sale::Sale;
+use crate::checkout::model::Step;
+use crate::checkout::saga::{Input, State};
 use crate::record::model::{check_address_kept, check_batch, not_found};
 use crate::record::updates::{publish_update, record_audit_entry};
 use crate::{Orders, OrdersConfig, checkout, record};
@@ -152,6 +154,31 @@ async fn create(
         mail::record(tx, &[email]).await?;
     }
     Ok(CreatedFulfillment { order: finish(tx, caller, SHIP_ORDER, id).await?, fulfillment })
+}
+
+/// Saves a sale. If no goods are left to ship, it also fulfils the units that need no shipping, without an email.
+pub(crate) async fn save_and_complete(tx: &Transaction, config: &OrdersConfig, sale: Sale) -> Result<(), Error> {
+    let (id, is_due) = (sale.order.id, model::has_only_services_left(&sale));
+    let has_parcel_under_way = matches!(sale.state, State::PartlyShipped | State::Shipped);
+    Box::pin(sale.save(tx, config)).await?;
+    if !is_due {
+        return Ok(());
+    }
+    let mut sale = Sale::read(tx, id).await?;
+    let (earlier, tracking) = (repository::of_orders(tx, &[id], None).await?.len(), sale.order.tracking.clone());
+    // The change may have cancelled the whole order.
+    if !sale.state.is_sold() || earlier >= MAX_FULFILLMENTS {
+        return Ok(());
+    }
+    let rest = CreateFulfillment { items: None, tracking: None, expected_address_stamp: None };
+    let fulfillment = model::ship(&mut sale, earlier, rest)?;
+    sale.order.tracking = tracking;
+    repository::insert(tx, &sale.order, &fulfillment).await?;
+    Box::pin(sale.save(tx, config)).await?;
+    if !has_parcel_under_way {
+        Box::pin(checkout::runner::advance(tx, config, &[Step::of(id, Input::Deliver)])).await?;
+    }
+    Ok(())
 }
 
 async fn ship_each(

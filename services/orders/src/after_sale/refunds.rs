@@ -205,7 +205,7 @@ async fn carry_out(
     let applied = model::apply(&mut sale, request.selection, request.options)?;
     let email = config.sends_email.get().then(|| model::email(&sale, &applied, &config.shop.get())).flatten();
     let subject = Subject::of_saga(request.order_id.uuid(), sale.order.correlation_id);
-    Box::pin(sale.save(tx, config)).await?;
+    Box::pin(super::fulfillments::save_and_complete(tx, config, sale)).await?;
     mail::record(tx, email.as_slice()).await?;
     audit::record(tx, operator, request.action, &[subject], audit::Outcome::Done).await?;
     let order = record::repository::order(tx, request.order_id).await?;

@@ -200,6 +200,11 @@ async fn request(
             "gift_card_not_returnable",
             "a gift card cannot be returned online; contact the shop",
         ));
+    } else if sale.withdrawable(input.items.clone()).len() < input.items.len() {
+        return Err(Error::conflict(
+            "download_not_returnable",
+            "the right of withdrawal for this download has ended; contact the shop",
+        ));
     } else if earlier.returnable_until.is_none() {
         return Err(Error::conflict("return_period_over", "the return period of this order is over"));
     } else if config.sends_email.get() && !shop.staff_emails().is_empty() {
@@ -229,7 +234,7 @@ pub(crate) async fn open_for_withdrawal(
     if earlier.len() >= model::MAX_RETURNS || !model::can_withdraw(&sale) {
         return Ok(None);
     }
-    let items = sale.returnable();
+    let items = sale.withdrawable(sale.returnable());
     let mut opened = model::open(&mut sale, earlier.len(), &items, ReturnReason::Withdrawal)?;
     opened.withdrawal_id = Some(withdrawal);
     save(tx, config, sale, &opened, Some("return_requested"), &Effects::default()).await?;
@@ -259,7 +264,11 @@ async fn advance(
     }
     let (_, action, template) = names(step);
     record_audit_entry(tx, caller, action, &sale).await?;
-    save(tx, config, sale, &changed, step.notifies_customer().then_some(template), &effects).await?;
+    // A download does not arrive.
+    let mut goods = sale.order.items.iter().filter(|line| line.requires_shipping);
+    let has_goods = goods.any(|line| changed.items.iter().any(|item| line.id == Some(item.item_id)));
+    let notifies = step.notifies_customer() && (has_goods || !matches!(step, ReturnStep::Receive(_)));
+    save(tx, config, sale, &changed, notifies.then_some(template), &effects).await?;
     if effects.cancels_order {
         Box::pin(runner::advance(tx, config, &[Step::of(order, Input::Cancel)])).await?;
     }
@@ -286,7 +295,7 @@ async fn save(
         Some(_) => {}
         None => occasions::mute(tx, sale.order.id, effects.occasion().as_slice()).await?,
     }
-    Box::pin(sale.save(tx, config)).await
+    Box::pin(super::fulfillments::save_and_complete(tx, config, sale)).await
 }
 
 async fn record_audit_entry(tx: &Transaction, caller: &Caller, action: &'static str, sale: &Sale) -> Result<(), Error> {

@@ -16,6 +16,7 @@ use service::{Caller, Endpoint, Error, Page, PageQuery, Permission, async_method
 use uuid::Uuid;
 
 use crate::after_sale::gift_cards::has_issued_gift_cards;
+use crate::after_sale::sale::Sale;
 use crate::after_sale::{addresses, fulfillments};
 use crate::checkout::model::Step;
 use crate::checkout::runner::{self, Outcome};
@@ -62,6 +63,7 @@ impl OrdersApi for Orders {
                 terms_version: input.terms_version,
                 note: input.note,
                 newsletter_consent: input.newsletter_consent,
+                download_consent: input.download_consent,
                 vat_id: input.vat_id,
                 shipping_method_id: input.shipping_method_id,
                 language,
@@ -165,7 +167,7 @@ impl OrdersApi for Orders {
         let (caller, address) = (caller.clone(), input.shipping_address.tidy());
         let billing = input.billing_address.map(Address::tidy);
         Box::pin(addresses::check_with_apps(self, &caller, id, &address, billing.as_ref())).await?;
-        let taxes = addresses::compare_taxes(self, &caller, id, &address).await?;
+        let taxes = Box::pin(addresses::compare_taxes(self, &caller, id, &address, billing.as_ref())).await?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move { addresses::correct(tx, &caller, id, &address, billing.as_ref(), taxes).await })
         })
@@ -312,6 +314,13 @@ async fn take_step(
         return Err(Error::conflict(
             "order_not_cancellable",
             "this order bought a gift card; ask the shop to cancel it",
+        ));
+    }
+    let may_be_final = step.input == Input::Cancel && order.download_consent_at.is_some() && !caller.can(permission);
+    if may_be_final && !Box::pin(Sale::lock(tx, id)).await?.final_downloads().is_empty() {
+        return Err(Error::conflict(
+            "order_not_cancellable",
+            "this order has delivered a download; ask the shop to cancel it",
         ));
     }
     match runner::advance(tx, config, slice::from_ref(step)).await?.as_slice() {

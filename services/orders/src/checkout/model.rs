@@ -239,9 +239,9 @@ pub fn gift_cards_sold(checkout: &CartCheckoutInitiated) -> Vec<GiftCardLine> {
         .collect()
 }
 
-/// Returns whether an order has only gift cards. They go out by email, so staff have nothing to ship.
+/// Returns whether an order has nothing to ship, such as one of downloads and gift cards.
 pub fn ships_at_confirmation(checkout: &CartCheckoutInitiated) -> bool {
-    gift_cards_sold(checkout).len() == checkout.lines.len()
+    checkout.breakdown.as_ref().is_some_and(|breakdown| !breakdown.requires_shipping())
 }
 
 /// Returns the failure of a step that fails an order. Defaults to `EXPIRED`.

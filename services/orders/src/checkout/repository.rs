@@ -68,7 +68,7 @@ database::statements! {
             delivered_at = CASE WHEN m.status = 'DELIVERED' THEN coalesce(o.delivered_at, now()) ELSE o.delivered_at END,
             cancelled_at = CASE WHEN m.status = 'CANCELLED' THEN coalesce(o.cancelled_at, now()) ELSE o.cancelled_at END
         FROM moved m WHERE o.id = m.order_id";
-    SET_BALANCE = "UPDATE orders SET balance_due = $2 WHERE id = $1 AND status = 'CONFIRMED'";
+    SET_BALANCE = "UPDATE orders SET balance_due = $2 WHERE id = $1 AND status IN ('CONFIRMED', 'DELIVERED')";
     /// The payment's result may have arrived in the same batch.
     DELAY = "WITH saga AS (
              UPDATE saga_states SET expires_at = greatest(expires_at, $2) WHERE order_id = $1 AND status = 'INVENTORY_RESERVED')

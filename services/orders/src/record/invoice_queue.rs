@@ -22,7 +22,7 @@ pub enum Reason {
     Invoice,
     /// It was confirmed.
     Confirmation,
-    /// Its first parcel was shipped, or it has only gift cards.
+    /// Its first parcel was shipped, or it has nothing to ship.
     Shipment,
     /// A refund succeeded or was reversed, or an edit added lines. Only an invoiced order gets a document for it.
     Refund,

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use events::{
     AppliedDiscount, AppliedRate, CartCheckoutInitiated, Charges, ChosenShipping, DiscountSaving, DiscountTarget,
-    GIFT_CARD_TAX_CLASS, Money, MoneyError, OrderEditId, OrderId, OrderItemId, OrderLine, Percent, PriceBreakdown,
-    PricedLine, ProductId, ReverseCharge, ShippingPart, TaxComponent, TaxLine,
+    GIFT_CARD_TAX_CLASS, LineInput, Money, MoneyError, OrderEditId, OrderId, OrderItemId, OrderLine, Percent,
+    PriceBreakdown, PricedLine, ProductId, ReverseCharge, ShippingPart, TaxComponent, TaxLine, TaxRegion,
 };
 use orders_client::fulfillments::ItemUnits;
 use orders_client::{Order, OrderItem};
@@ -83,6 +83,9 @@ pub struct LineDetails {
     /// True if the line has the seller's home rate in another EU state.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub home_vat: bool,
+    /// The place to which the line's tax is owed, if it is not the order's.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub owed_to: Option<Box<TaxRegion>>,
     /// The tax rate of the line's share of shipping, if it is not the line's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub shipping_rate: Option<AppliedRate>,
@@ -92,11 +95,14 @@ pub struct LineDetails {
     /// True if the product is not shipped.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub needs_no_shipping: bool,
+    /// The inputs that the line fills in.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub inputs: Vec<LineInput>,
 }
 
 impl LineDetails {
     /// Extracts the details of a line.
-    pub fn of(line: &PricedLine) -> LineDetails {
+    pub fn of(ordered: &OrderLine, line: &PricedLine) -> LineDetails {
         LineDetails {
             tax_name: line.rate.as_ref().and_then(|rate| rate.name.clone()),
             exact_percent: line.rate.as_ref().map(|rate| rate.percent).filter(|percent| percent.has_four_decimals()),
@@ -104,9 +110,11 @@ impl LineDetails {
             exemption_reason: line.rate.as_ref().and_then(|rate| rate.exemption_reason.clone()),
             reverse_charge: line.rate.as_ref().and_then(|rate| rate.reverse_charge),
             home_vat: line.rate.as_ref().is_some_and(|rate| rate.home_vat),
+            owed_to: line.rate.as_ref().and_then(|rate| rate.owed_to.clone()),
             shipping_rate: line.shipping_rate.clone(),
             tax_class: line.tax_class.clone(),
             needs_no_shipping: line.needs_no_shipping,
+            inputs: ordered.inputs.clone(),
         }
     }
 }
@@ -177,6 +185,7 @@ pub fn item(order_id: OrderId, line: OrderLine) -> OrderItem {
         line_key: line.line_key,
         name: line.name,
         sku: line.sku,
+        inputs: line.inputs,
         quantity: line.quantity,
         unit_price: line.unit_price,
         compare_at_price: line.compare_at_price,
@@ -186,6 +195,7 @@ pub fn item(order_id: OrderId, line: OrderLine) -> OrderItem {
         total: None,
         tax_rate: None,
         gift_card: false,
+        download: line.download,
         edit_id: None,
         units: Some(ItemUnits::default()),
         metadata: events::Metadata::default(),

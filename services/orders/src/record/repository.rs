@@ -42,7 +42,7 @@ macro_rules! order_columns {
          billing_address, terms_version, (SELECT number FROM order_keys WHERE order_id = orders.id) AS number, \
          priced_subtotal IS NOT DISTINCT FROM subtotal AS is_priced, price_details, metadata, customer_note, \
          (SELECT payload ->> 'language' FROM saga_states WHERE order_id = orders.id) AS language, \
-         newsletter_consent_at, balance_due, gift_card_total, payment_processing, edited, has_store_credit, vat_id_check")
+         download_consent_at, newsletter_consent_at, balance_due, gift_card_total, payment_processing, edited, has_store_credit, vat_id_check")
     };
 }
 
@@ -50,7 +50,7 @@ macro_rules! order_columns {
 macro_rules! item_columns {
     () => {
         "order_id, product_id, name, quantity, price, currency, sku, discount, gross, tax, tax_percent, tax_category, \
-         price_details, shipped, cancelled, in_return, returned, credited, refunded, refund_failed, restocked, \
+         price_details, shipped, cancelled, in_return, returned, credited, refunded, refund_failed, restocked, download, \
          metadata, edit_id, line_key, compare_at_price"
     };
 }
@@ -253,6 +253,7 @@ fn order_from(row: &Row, items: &[&Row]) -> Result<Order, Error> {
         terms_version: row.try_get("terms_version")?,
         customer_note: row.try_get("customer_note")?,
         newsletter_consent_at: row.try_get("newsletter_consent_at")?,
+        download_consent_at: row.try_get("download_consent_at")?,
         vat_id_check: row.try_get::<_, Option<Json<_>>>("vat_id_check")?.map(|Json(check)| check),
         created_at: row.try_get("created_at")?,
         updated_at: row.try_get("updated_at")?,
@@ -284,6 +285,7 @@ fn order_from(row: &Row, items: &[&Row]) -> Result<Order, Error> {
 
 fn line_from(item: &Row) -> Result<OrderLine, Error> {
     let compare_at_price: Option<rust_decimal::Decimal> = item.try_get("compare_at_price")?;
+    let details: Option<Json<LineDetails>> = item.try_get("price_details")?;
     Ok(OrderLine {
         product_id: item.try_get("product_id")?,
         line_key: item.try_get("line_key")?,
@@ -293,7 +295,9 @@ fn line_from(item: &Row) -> Result<OrderLine, Error> {
         unit_price: money(item, "price")?,
         compare_at_price: compare_at_price.map(|_| money(item, "compare_at_price")).transpose()?,
         discount: None,
+        download: item.try_get("download")?,
         by_staff: None,
+        inputs: details.map(|Json(details)| details.inputs).unwrap_or_default(),
     })
 }
 
@@ -316,9 +320,11 @@ fn priced_line_from(item: &Row) -> Result<PricedLine, Error> {
         exemption_reason,
         reverse_charge,
         home_vat,
+        owed_to,
         shipping_rate,
         tax_class,
         needs_no_shipping,
+        ..
     } = details.unwrap_or_default();
     let percent = item.try_get::<_, Option<rust_decimal::Decimal>>("tax_percent")?.and_then(Percent::from_decimal);
     let category = item.try_get::<_, Option<&str>>("tax_category")?.and_then(TaxCategory::from_code);
@@ -329,6 +335,7 @@ fn priced_line_from(item: &Row) -> Result<PricedLine, Error> {
         exemption_reason,
         components: tax_components,
         home_vat,
+        owed_to,
         reverse_charge,
     };
     Ok(PricedLine {

@@ -572,7 +572,8 @@ async fn the_invoice_of_an_unpaid_order_states_what_is_due() {
 #[tokio::test]
 async fn reverse_charge_reaches_the_invoices_and_the_books_also_after_an_edit() {
     let f = Fixture::open(InvoiceTiming::Confirmation).await;
-    let (mut it, payments) = (discounted(&f.shop, "10", "4.90"), FakePayments::of(&f.shop));
+    let (mut it, payments) =
+        (crate::prices::with_ebook(&f.shop, discounted(&f.shop, "10", "4.90")), FakePayments::of(&f.shop));
     let net = pricing::reverse_charge::apply(
         &it.0.lines,
         pricing::breakdown_of(&it.0).unwrap(),

@@ -10,6 +10,7 @@ mod changes;
 mod charges;
 mod commands;
 mod declines;
+mod digital;
 mod disconnects;
 mod edits;
 mod emails;

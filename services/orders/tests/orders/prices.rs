@@ -77,11 +77,15 @@ pub fn discounted_at(shop: &Shop, percent_off: &str, shipping: &str, [goods, boo
         shipping_tax: ShippingTax::Proportional,
     };
     checkout.charges = Some(Charges::none(Currency::EUR));
-    let mut breakdown = pricing::price(&basket).unwrap().breakdown;
-    // As release 0.2.0 priced it: the book needs no shipping, but has a share of it.
-    breakdown.lines[1].needs_no_shipping = true;
+    let breakdown = pricing::price(&basket).unwrap().breakdown;
     pricing::attach(&mut checkout, breakdown).unwrap();
     shop.cart_of(Checkout(checkout))
+}
+
+/// Marks the book as needing no shipping. As in release 0.2.0, it keeps its share of the shipping cost.
+pub fn with_ebook(shop: &Shop, mut it: Checkout) -> Checkout {
+    it.0.breakdown.as_mut().unwrap().lines[1].needs_no_shipping = true;
+    shop.cart_of(it)
 }
 
 /// Returns each line's discount, tax and total.
@@ -115,7 +119,7 @@ pub fn plain(shop: &Shop) -> Checkout {
 #[tokio::test]
 async fn an_order_keeps_the_breakdown_of_its_checkout() {
     let shop = Shop::open().await;
-    let it = discounted(&shop, "10", "4.90");
+    let it = with_ebook(&shop, discounted(&shop, "10", "4.90"));
     let order = shop.place(&it).await;
     assert_eq!(shop.order(&it).await, order, "stored as it was returned");
     assert_eq!(lines(&order), [["3.00", "4.31", "26.97"], ["1.25", "0.74", "11.25"]]);
@@ -132,8 +136,9 @@ async fn an_order_keeps_the_breakdown_of_its_checkout() {
 #[tokio::test]
 async fn a_discount_follows_a_price_that_falls() {
     let shop = Shop::open().await;
-    let it = discounted(&shop, "10", "4.90");
-    let lowered = vec![ProductPrice { product_id: it.0.lines[0].product_id, unit_price: eur("5.00") }];
+    let it = with_ebook(&shop, discounted(&shop, "10", "4.90"));
+    let lowered =
+        vec![ProductPrice { product_id: it.0.lines[0].product_id, unit_price: eur("5.00"), surcharges: Vec::new() }];
     for event in [it.initiated(), it.reserved_at(lowered), it.processed()] {
         shop.deliver_events(vec![event]).await;
     }

@@ -46,6 +46,7 @@ pub struct Pricer<'a> {
     discounts: Vec<Cow<'a, Discount>>,
     rates: ExchangeRates,
     implicit_zone: Option<Zone>,
+    billing: Option<Place>,
 }
 
 impl<'a> Pricer<'a> {
@@ -62,7 +63,13 @@ impl<'a> Pricer<'a> {
         let discounts = in_currency(discounts, currency, sources.shop.currency, &rates);
         let has_apps = sources.rules.has_app(Capability::Tax) || sources.rules.has_app(Capability::ShippingRates);
         let implicit_zone = (has_apps && sources.rules.zones.is_empty()).then(|| Zone::implicit(currency));
-        Pricer { cart, sources, discounts, rates, implicit_zone }
+        let billing = sources.inquiry.and_then(|inquiry| inquiry.address.billing_place());
+        Pricer { cart, sources, discounts, rates, implicit_zone, billing }
+    }
+
+    /// Sets the billing address, which is otherwise that of the inquiry.
+    pub fn billed_to(self, billing: Option<Place>) -> Pricer<'a> {
+        Pricer { billing, ..self }
     }
 
     /// Returns the cart.
@@ -88,16 +95,14 @@ impl<'a> Pricer<'a> {
 
     /// Prices the cart for a place, without asking further apps. Errors: as [`StoredCart::price`].
     pub fn price(&self, apps: &AppTerms, place: &Place, method_id: Option<ShippingMethodId>) -> Result<Priced, Error> {
-        self.cart.price(&self.discounts()?, Some(Delivery { tariff: self.tariff(apps), place, method_id }))
+        self.cart.price(&self.discounts()?, Some(self.delivery(apps, place, method_id)))
     }
 
     /// Returns the price of a checkout to a place. Errors: as [`StoredCart::price_for_checkout`] and
     /// [`Pricer::app_terms`].
     pub fn quote(&self, place: &Place, method_id: Option<ShippingMethodId>) -> Result<PriceBreakdown, Error> {
         let apps = self.app_terms(place, method_id)?;
-        let mut breakdown = self
-            .cart
-            .price_for_checkout(&self.discounts()?, Delivery { tariff: self.tariff(&apps), place, method_id })?;
+        let mut breakdown = self.cart.price_for_checkout(&self.discounts()?, self.delivery(&apps, place, method_id))?;
         self.sources.rules.translate(self.sources.language, &mut breakdown);
         Ok(breakdown)
     }
@@ -121,6 +126,15 @@ impl<'a> Pricer<'a> {
         }
         checkout.pricing = (context != PricingContext::default()).then(|| Box::new(context));
         Ok(checkout)
+    }
+
+    fn delivery<'b>(
+        &'b self,
+        apps: &'b AppTerms,
+        place: &'b Place,
+        method_id: Option<ShippingMethodId>,
+    ) -> Delivery<'b> {
+        Delivery { tariff: self.tariff(apps), place, billing: self.billing.as_ref(), method_id }
     }
 
     /// Errors: 503 caused by [`StalePrices`] if a discount depends on prices that were not fetched.

@@ -2,7 +2,8 @@
 
 use cart_client::{CartItem, ShippingTax};
 use events::{
-    CartCheckoutInitiated, GrossPrice, Money, OrderLine, PriceBreakdown, ProductId, STANDARD_TAX_CLASS, tax_class_key,
+    AppliedRate, CartCheckoutInitiated, GrossPrice, Money, OrderLine, PriceBreakdown, ProductId, STANDARD_TAX_CLASS,
+    tax_class_key,
 };
 use pricing::{Basket, Discount, Line, Priced, reverse_charge};
 use service::Error;
@@ -116,7 +117,7 @@ impl StoredCart {
     ///
     /// Errors: 409 `destination_not_served`, 409 `shipping_method_unavailable`.
     pub(super) fn route<'a>(&self, to: Delivery<'a>) -> Result<Option<Route<'a>>, Error> {
-        let (Delivery { tariff, place, method_id }, is_shipped) = (to, self.requires_shipping());
+        let (Delivery { tariff, place, billing, method_id }, is_shipped) = (to, self.requires_shipping());
         let (own, chosen) = (tariff.zone(place.country_code), method_id.filter(|_| is_shipped));
         let method = match chosen {
             Some(id) => tariff.methods(place.country_code).into_iter().find(|method| method.id == id),
@@ -124,25 +125,40 @@ impl StoredCart {
         };
         let pickup = method.as_deref().filter(|method| is_shipped && method.terms.pickup);
         let pickup_place = pickup.and_then(|method| tariff.pickup_place(method));
+        let buyer = self.cart.vat_id_check.as_ref().filter(|_| !self.cart.items.is_empty());
+        let has_services = self.details.values().any(|it| it.needs_no_shipping && !it.is_gift_card());
+        let billed = billing.filter(|_| has_services).unwrap_or(place);
+        let as_billed = has_services.then(|| Taxation::billed(tariff, billed, buyer)).flatten();
         let zone = match pickup_place.as_ref().and_then(|at| tariff.zone(at.country_code)).or(own) {
             None if tariff.zones.is_empty() => return chosen.map_or(Ok(None), |_| Err(shipping_method_unavailable())),
             None if is_shipped => return Err(destination_not_served(place.country_code)),
             None if self.gift_card_items().count() == self.cart.items.len() => return Ok(None),
-            None => return Err(destination_not_taxed(place.country_code)),
+            None => as_billed
+                .as_ref()
+                .and_then(|_| tariff.zone(billed.country_code).or_else(|| tariff.main_zone()))
+                .ok_or_else(|| destination_not_taxed(billed.country_code))?,
             Some(_) if is_shipped && method.is_none() => return Err(shipping_method_unavailable()),
             Some(zone) => zone,
         };
-        let buyer = self.cart.vat_id_check.as_ref().filter(|_| !self.cart.items.is_empty());
-        let (goods, services) = if pickup.is_some() {
+        let goods = match (pickup, &pickup_place) {
+            (None, _) => Taxation::shipped(tariff, zone, place, buyer),
             // Nothing proves that collected goods leave the country, so they are taxed.
-            let goods = pickup_place
-                .as_ref()
-                .map_or_else(|| Taxation::of_zone(tariff, zone, place), |at| Taxation::at(tariff, zone, at));
-            (goods.clone(), goods.for_services(tariff.shop, place, buyer))
-        } else {
-            (Taxation::shipped(tariff, zone, place, buyer), Taxation::unshipped(tariff, zone, place, buyer))
+            (Some(_), Some(at)) => Taxation::at(tariff, zone, at),
+            (Some(_), None) => Taxation::of_zone(tariff, zone, place),
         };
-        Ok(Some(Route { zone, method, pickup_place, goods, services, apps: tariff.apps }))
+        let has_two_places = is_shipped || billed != place;
+        let services_owed_to = as_billed
+            .as_ref()
+            .filter(|_| has_two_places)
+            .map(|it| it.region(billed))
+            .filter(|region| *region != goods.region(pickup_place.as_ref().unwrap_or(place)));
+        // Without a rate for the billing address, the place of the goods is the best evidence of where the buyer is.
+        let services = as_billed.unwrap_or_else(|| match pickup {
+            Some(_) => goods.clone().for_services(tariff.shop, place, buyer),
+            None => Taxation::unshipped(tariff, zone, place, buyer),
+        });
+        let owed_to = if has_two_places { &goods } else { &services }.owed_to.clone();
+        Ok(Some(Route { zone, method, pickup_place, goods, services, owed_to, services_owed_to, apps: tariff.apps }))
     }
 
     /// Like [`StoredCart::price`], but also refuses a shipping method whose limits the cart violates.
@@ -156,8 +172,7 @@ impl StoredCart {
     pub(super) fn state_vat(&self, checkout: &mut CartCheckoutInitiated, route: Option<&Route<'_>>) {
         checkout.vat.buyer.clone_from(&self.cart.vat_id_check);
         let Some(route) = route else { return };
-        let main = if self.requires_shipping() { &route.goods } else { &route.services };
-        checkout.vat.owed_to.clone_from(&main.owed_to);
+        checkout.vat.owed_to.clone_from(&route.owed_to);
         if !route.zone.destination.rate.tax_included || route.reverse_charged().is_empty() {
             return;
         }
@@ -167,7 +182,7 @@ impl StoredCart {
             let taxation = if taxed.requires_shipping { &route.goods } else { &route.services };
             if let Some(rate) = taxation.reverse_charge.and(taxed.rate) {
                 checkout.vat.gross_prices.push(GrossPrice { product_id, line_key, unit_price, percent: rate.percent });
-                line.unit_price = reverse_charge::net_price(unit_price, rate.percent);
+                reverse_charge::remove_tax(line, rate.percent);
             }
         }
     }
@@ -187,6 +202,7 @@ impl StoredCart {
         let of_app = route.and_then(|route| route.apps.rates_of(line_key.unwrap_or(product_id)));
         let (rate, shipping_rate) =
             taxation.filter(|_| !details.is_gift_card()).map(|it| it.rates_with(tax_class.as_deref(), of_app)).unzip();
+        let owed_to = route.filter(|_| !requires_shipping).and_then(|it| it.services_owed_to.clone()).map(Box::new);
         Line {
             product_id,
             group_id: details.group_id,
@@ -198,7 +214,7 @@ impl StoredCart {
             weight_grams: details.weight_grams.unwrap_or(0),
             requires_shipping,
             tax_class,
-            rate,
+            rate: rate.map(|rate| AppliedRate { owed_to, ..rate }),
             shipping_rate: shipping_rate.flatten(),
         }
     }
@@ -215,6 +231,8 @@ pub(super) fn order_line(item: &CartItem) -> OrderLine {
         unit_price: item.unit_price,
         compare_at_price: None,
         discount: None,
+        download: false,
         by_staff: None,
+        inputs: item.inputs.clone(),
     }
 }

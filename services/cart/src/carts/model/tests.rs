@@ -25,6 +25,7 @@ fn product(number: u8, minor: i64) -> CatalogueProduct {
         image_url: None,
         version: 1,
         deleted: false,
+        rules: Default::default(),
     }
 }
 
@@ -79,7 +80,7 @@ fn snapshot(cart: &StoredCart, zones: &[Zone]) -> Result<CartCheckoutInitiated, 
     cart.snapshot(
         UserId::new(),
         to_london(),
-        Tariff { zones, taxes, shop, rates, apps: AppTerms::NONE, currency: Currency::EUR },
+        Tariff { zones, taxes, shop, rates, apps: AppTerms::NONE, has_tax_app: false, currency: Currency::EUR },
         &[],
     )
 }
@@ -184,7 +185,7 @@ proptest! {
         let rate = agreed.tax_rate.unwrap();
         agreed.tax_rate = has_rate.then_some(rate);
         let price = |(number, line): (&u8, &(i64, i64, i32))| {
-            ProductPrice { product_id: product(*number, 0).id, unit_price: euros(line.1) }
+            ProductPrice { product_id: product(*number, 0).id, unit_price: euros(line.1), surcharges: Vec::new()}
         };
 
         let lowered = with_lower_prices(&agreed, &Vec::from_iter(lines.iter().map(price))).unwrap();
@@ -387,7 +388,11 @@ fn gift_cards_leave_nothing_or_the_minimum_charge_also_after_a_price_falls() {
     assert_eq!(shares(pay([9_000, 1_200])), [9_000, 1_000]);
     assert_eq!(shares(pay([9_000, 970])), [9_000, 950]);
     assert_eq!(shares(pay([9_980, 10])), [9_950, 0]);
-    let lower = events::ProductPrice { product_id: unpaid.lines[0].product_id, unit_price: cents(9_510) };
+    let lower = events::ProductPrice {
+        product_id: unpaid.lines[0].product_id,
+        unit_price: cents(9_510),
+        surcharges: Vec::new(),
+    };
     let lowered = ::pricing::with_lower_prices(&pay([9_000, 500]), &[lower]).unwrap();
     assert_eq!(shares(lowered), [9_000, 460]);
 }

@@ -20,11 +20,15 @@ use crate::pricing::discounts::repository as discounts;
 impl EditPricesApi for Carts {
     async fn edit_prices(&self, caller: &Caller, terms: EditTerms) -> Result<EditPrices, Error> {
         validate(&terms)?;
-        // All of an order's tax is reported in one country, so the order keeps its scheme.
+        // An order keeps its scheme, which only a sale to another member state shows.
         // Under reverse charge, the scheme only decides which rate comes off today's prices.
         let mut shop = Shop::clone(&self.config.shop.get());
-        let is_reverse_charged = terms.tax.as_ref().is_some_and(|tax| tax.vat_id.is_some());
-        shop.home_vat = terms.context.home_vat || (is_reverse_charged && shop.home_vat);
+        let home = shop.seller.vat_area().state_for_goods();
+        let is_open = terms
+            .tax
+            .as_ref()
+            .is_some_and(|tax| tax.vat_id.is_some() || [None, home].contains(&tax.place.vat_area().state_for_goods()));
+        shop.home_vat = terms.context.home_vat || (is_open && shop.home_vat);
         let lists = &self.pricing.price_lists;
         let ids = Vec::from_iter(terms.variants.iter().map(|variant| variant.product_id));
         let products = self.catalogue.on_sale(caller, &ids).await?;

@@ -9,6 +9,7 @@ use apps::protocol::Source;
 use cart_client::SendTo;
 use cart_client::markets::MarketChoice;
 use cart_client::staff_orders::{OrderTerms, PriceDraft, PricedOrder, RedeemDiscounts, StaffOrdersApi};
+use cart_client::taxes::Place;
 use chrono::Utc;
 use events::{Market, ProductId, UserId, VatIdCheck};
 use moka::sync::Cache;
@@ -70,8 +71,11 @@ impl StaffOrdersApi for Carts {
         if let Some(vat_id) = &terms.vat_id {
             cart.cart.vat_id_check = Box::pin(self.entered_vat_check(caller, vat_id)).await?;
         }
-        let (address, email) =
-            (&SendTo::address(&terms.shipping_address), (!email.is_empty()).then_some(email.as_str()));
+        let billing = terms.billing_address.as_ref().and_then(Place::of);
+        let (address, email) = (
+            &SendTo::address(&terms.shipping_address).billed_to(billing),
+            (!email.is_empty()).then_some(email.as_str()),
+        );
         let attempt = |replies: Replies| {
             let inquiry =
                 Inquiry { source: Source::Draft, address, user_id, email, saved: saved.as_ref(), replies: &replies };

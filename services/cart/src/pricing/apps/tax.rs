@@ -22,7 +22,8 @@ pub struct TaxApp<'a> {
 }
 
 impl TaxApp<'_> {
-    /// Returns the rates of each line of a purchase to `to`; `None` for a gift card. A `pickup` is taxed at that place.
+    /// Returns the rates of each line of a purchase to `to`; `None` for a gift card. A `pickup` is taxed at that place,
+    /// and products that are not shipped at `billing`.
     ///
     /// Errors: 409 `tax_unavailable`; [`Pending`].
     pub fn rates(
@@ -31,22 +32,25 @@ impl TaxApp<'_> {
         shipping: &ShippingSummary,
         to: &Place,
         pickup: Option<&Place>,
+        billing: Option<&Place>,
     ) -> Result<Vec<Option<LineRates>>, Error> {
         let implicit = [Zone::implicit(self.tariff.currency)];
         let tariff =
             if self.tariff.zones.is_empty() { Tariff { zones: &implicit, ..self.tariff } } else { self.tariff };
         let zone = tariff.zone(to.country_code).filter(|_| !shipping.pickup);
+        let billed = Taxation::billed(tariff, billing.unwrap_or(to), None);
+        let billing = billing.filter(|place| billed.is_some() && *place != to);
         // Goods and services can be taxed in different places. Otherwise their requests are equal, and one call.
         let kinds = [
-            (false, zone.and_then(|zone| Taxation::unshipped(tariff, zone, to, None).home())),
-            (true, zone.and_then(|zone| Taxation::shipped(tariff, zone, to, None).home())),
+            (false, billed.and_then(Taxation::home).or_else(|| billing.cloned())),
+            (true, pickup.cloned().or_else(|| Taxation::shipped(tariff, zone?, to, None).home())),
         ];
         let mut rates = vec![None; purchase.lines.len()];
-        Pending::join(kinds.map(|(is_shipped, home)| {
+        Pending::join(kinds.map(|(is_shipped, elsewhere)| {
             if !purchase.lines.iter().any(|line| is_taxed(line) && line.requires_shipping == is_shipped) {
                 return Ok(());
             }
-            let elsewhere = pickup.or(home.as_ref());
+            let elsewhere = elsewhere.as_ref();
             let reply = self
                 .replies
                 .to(self.app, &self.request(purchase, shipping, elsewhere)?)?

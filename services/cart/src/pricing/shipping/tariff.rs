@@ -26,6 +26,8 @@ pub struct Tariff<'a> {
     pub currency: Currency,
     /// The apps' terms for this cart.
     pub apps: &'a AppTerms,
+    /// Whether an app gives the tax rates.
+    pub has_tax_app: bool,
 }
 
 /// The shipping and tax rates that apps gave for one cart and address.
@@ -66,6 +68,12 @@ impl<'a> Tariff<'a> {
             Some(_) => Zone::serving_in(self.zones, country, &[self.currency, self.shop.currency]),
             None => Zone::serving(self.zones, country, self.currency),
         }
+    }
+
+    /// Finds the seller's zone, or else the first that serves the cart's currency.
+    pub fn main_zone(self) -> Option<&'a Zone> {
+        let others = self.zones.iter().map(|zone| zone.destination.country_code);
+        seller_place(self.shop).map(|it| it.country_code).into_iter().chain(others).find_map(|it| self.zone(it))
     }
 
     /// Returns a country's converted terms; `None` unless its zone is in another currency.

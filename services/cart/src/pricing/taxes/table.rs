@@ -277,6 +277,7 @@ fn sum(rates: &[&TaxRate]) -> AppliedRate {
         components: Vec::new(),
         reverse_charge: None,
         home_vat: false,
+        owed_to: None,
     }
 }
 

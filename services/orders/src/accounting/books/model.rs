@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use chrono::{DateTime, Utc};
-use events::{Currency, Money, MoneyError, Percent, TaxLine};
+use events::{Currency, Money, MoneyError, Percent, TaxLine, TaxRegion};
 use orders_client::books::{DecimalSeparator, SalesSummary};
 use orders_client::tax_report::TaxPeriod;
 use rust_decimal::{Decimal, RoundingStrategy};
@@ -88,17 +88,39 @@ pub struct Entry {
     pub test: bool,
 }
 
+/// Gives each amount an entry of its own, with the country and region to which its tax is owed.
+pub fn per_place(entries: Vec<Entry>, columns: &[&str]) -> Vec<Entry> {
+    let at = columns.iter().position(|name| *name == "country").expect("the file has a country and then a region");
+    let split = |Entry { cells, amounts, test }: Entry| {
+        amounts.into_iter().map(move |mut amount| {
+            let mut cells = cells.clone();
+            if let Some(place) = amount.owed_to.take() {
+                (cells[at], cells[at + 1]) = (place.country_code, place.region_code.unwrap_or_default());
+            }
+            Entry { cells, amounts: vec![amount], test }
+        })
+    };
+    entries.into_iter().flat_map(split).collect()
+}
+
 /// An amount at one tax rate. It is negative if it reduces sales.
 pub struct Taxed {
     /// The percentage and the VAT category code; `None` if no rate was recorded.
     pub rate: Option<(Percent, &'static str)>,
     pub net: Money,
     pub tax: Money,
+    /// The place to which the tax is owed, if it is not the order's.
+    pub owed_to: Option<Box<TaxRegion>>,
 }
 
 impl From<&TaxLine> for Taxed {
     fn from(line: &TaxLine) -> Taxed {
-        Taxed { rate: Some((line.rate.percent, line.rate.code())), net: line.net, tax: line.amount }
+        Taxed {
+            rate: Some((line.rate.percent, line.rate.code())),
+            net: line.net,
+            tax: line.amount,
+            owed_to: line.rate.owed_to.clone(),
+        }
     }
 }
 
@@ -106,7 +128,7 @@ impl Taxed {
     /// Reverses the sign.
     pub fn negated(self) -> Result<Taxed, MoneyError> {
         let zero = Money::zero(self.net.currency());
-        Ok(Taxed { rate: self.rate, net: zero.minus(self.net)?, tax: zero.minus(self.tax)? })
+        Ok(Taxed { net: zero.minus(self.net)?, tax: zero.minus(self.tax)?, ..self })
     }
 }
 
@@ -132,8 +154,8 @@ pub fn split_exchange(
                 (own - tax_left.minor()).abs() <= 1 && (0..=whole.tax.minor()).contains(&tax_left.minor());
             let tax = if is_same_rate { tax_left } else { Money::from_minor(own, left.currency())? };
             let (rate, net) = (whole.rate, left.minus(tax)?);
-            exchanged.push(Taxed { rate, net, tax });
-            refunded.push(Taxed { rate, net: whole.net.minus(net)?, tax: whole.tax.minus(tax)? });
+            exchanged.push(Taxed { rate, net, tax, owed_to: whole.owed_to.clone() });
+            refunded.push(Taxed { rate, net: whole.net.minus(net)?, tax: whole.tax.minus(tax)?, ..whole });
             left = Money::zero(left.currency());
         }
     }
@@ -151,7 +173,7 @@ pub fn to_csv(heading: Option<&[&str]>, entries: &[Entry], decimal: DecimalSepar
         file.texts(heading).texts(LAST_COLUMNS).end_row();
     }
     for entry in entries {
-        for Taxed { rate, net, tax } in &entry.amounts {
+        for Taxed { rate, net, tax, .. } in &entry.amounts {
             let gross = net.plus(*tax).map_err(Error::internal)?;
             file.shopper_texts(&entry.cells)
                 .texts([net.currency().code()])
@@ -172,7 +194,7 @@ mod tests {
     fn refund(customer: &str) -> [Entry; 1] {
         let eur = |amount| Money::parse(amount, Currency::EUR).unwrap();
         let rate = Some(("5.5".parse().unwrap(), "S"));
-        let amount = Taxed { rate, net: eur("10.00"), tax: eur("0.55") }.negated().unwrap();
+        let amount = Taxed { rate, net: eur("10.00"), tax: eur("0.55"), owed_to: None }.negated().unwrap();
         [Entry { cells: vec![customer.to_owned()], amounts: vec![amount], test: false }]
     }
 

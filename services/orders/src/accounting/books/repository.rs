@@ -10,7 +10,7 @@ use service::Error;
 use tokio_postgres::types::Json;
 use uuid::Uuid;
 
-use super::model::{Entry, Period, Sums, Taxed, split_exchange};
+use super::model::{Entry, Period, Sums, Taxed, per_place, split_exchange};
 use crate::record::repository::money;
 
 /// Maximum number of orders or refunds in a page.
@@ -159,10 +159,10 @@ database::statements! {
             FROM sales WHERE order_id = refund.order_id LIMIT 1) AS sale
         LEFT JOIN LATERAL (
             SELECT coalesce((tax_rate ->> 'percent')::numeric, tax_percent) AS tax_percent, tax_category,
-                   sum(gross - tax) AS net, sum(tax) AS tax
-            FROM order_refund_parts WHERE refund_id = refund.id AND ", is_revenue!(), " GROUP BY 1, 2) AS part ON true",
+                   tax_rate -> 'owed_to' AS owed_to, sum(gross - tax) AS net, sum(tax) AS tax
+            FROM order_refund_parts WHERE refund_id = refund.id AND ", is_revenue!(), " GROUP BY 1, 2, 3) AS part ON true",
         exchanged_for!("refund.id"), "
-        ORDER BY succeeded_at, refund.id, sign, tax_percent DESC NULLS LAST, tax_category");
+        ORDER BY succeeded_at, refund.id, sign, tax_percent DESC NULLS LAST, tax_category, owed_to");
     /// `$2` is the last day. A test order's document from a real series is always listed, so that the series has no gap.
     BOOK_INVOICES = concat!("SELECT id, order_id, CASE WHEN kind <> 'supplement' THEN nullif(refund_id, order_id) END AS refund_id, document,
                test OR (SELECT test FROM sales WHERE order_id = invoices.order_id) IS TRUE AS test
@@ -227,7 +227,7 @@ pub async fn orders(db: &Connection, period: &Period, after: Option<Uuid>) -> Re
         entries.push(Entry { cells, amounts, test: row.get("test") });
     }
     let next = rows.get(usize::from(PAGE_ENTRIES) - 1).map(|row| row.get("id"));
-    Ok(Page { columns: COLUMNS, entries, next })
+    Ok(Page { columns: COLUMNS, entries: per_place(entries, COLUMNS), next })
 }
 
 /// Reads a page of the refunds that succeeded or were reversed in a period.
@@ -256,7 +256,11 @@ pub async fn refunds(db: &Connection, period: &Period, after: Option<Uuid>) -> R
         ids.push(rates[0].get::<_, Uuid>("id"));
     }
     ids.dedup();
-    Ok(Page { columns: COLUMNS, entries, next: ids.get(usize::from(PAGE_ENTRIES) - 1).copied() })
+    Ok(Page {
+        columns: COLUMNS,
+        entries: per_place(entries, COLUMNS),
+        next: ids.get(usize::from(PAGE_ENTRIES) - 1).copied(),
+    })
 }
 
 /// Returns the exchanged and the refunded part of one movement, given one row per rate.
@@ -268,7 +272,8 @@ fn refund_entries(rates: &[Row], period: &Period) -> Result<Vec<Entry>, Error> {
                 .map(TaxCategory::code)
                 .or(ReverseCharge::from_code(code).map(ReverseCharge::code))
         });
-        taxed(row, percent.zip(category))
+        let owed_to = row.get::<_, Option<Json<_>>>("owed_to").map(|Json(place)| place);
+        taxed(row, percent.zip(category)).map(|amount| Taxed { owed_to, ..amount })
     };
     let (row, credited) = (&rates[0], rates.iter().map(credited).collect::<Result<Vec<_>, _>>()?);
     let (exchanged, refunded) = match row.get::<_, Option<Decimal>>("added_total") {
@@ -320,7 +325,7 @@ fn invoice_entry(row: &Row) -> Result<Entry, Error> {
     // Gift cards get a row without a rate, so that they are not taken for tax-free revenue.
     let cards = document.lines.extract_if(.., |line| line.gift_card).map(|line| line.gross);
     let net = Money::sum(document.currency, cards).map_err(Error::internal)?;
-    let cards = (!net.is_zero()).then(|| Taxed { rate: None, net, tax: Money::zero(document.currency) });
+    let cards = (!net.is_zero()).then(|| Taxed { rate: None, net, tax: Money::zero(document.currency), owed_to: None });
     let tax_lines = document.totals().map_err(Error::internal)?.tax_lines;
     let stated = tax_lines.iter().map(Taxed::from).chain(cards);
     let (kind, amounts): (&str, Vec<Taxed>) = match document.kind {
@@ -380,5 +385,5 @@ fn taxed(row: &Row, rate: Option<(Percent, &'static str)>) -> Result<Taxed, Erro
         Money::from_decimal(row.get::<_, Option<Decimal>>(column).unwrap_or_default(), currency)
             .map_err(Error::internal)
     };
-    Ok(Taxed { rate, net: money("net")?, tax: money("tax")? })
+    Ok(Taxed { rate, net: money("net")?, tax: money("tax")?, owed_to: None })
 }

@@ -12,22 +12,34 @@ use crate::accounting::books::repository::{is_counted, is_revenue};
 
 database::statements! {
     /// Edits and refunds count in the year of their sale. The two years begin at `$1` and `$4`, and `$2` has the other states.
+    /// An amount whose rate names no place of its own counts like the rest of its sale.
     DISTANCE_SALES = concat!("SELECT sold_at < $4 AS is_last_year,
                coalesce(exchange ->> 'currency', currency::text) AS currency,
-               round(sum((total - tax - gift_cards + added - refunded) / coalesce((exchange ->> 'rate')::numeric, 1)), 2) AS net
+               round(sum(net / coalesce((exchange ->> 'rate')::numeric, 1)), 2) AS net
         FROM sales, LATERAL (
             SELECT (SELECT payload #> '{vat,exchange_rate}' FROM saga_states
                     WHERE order_id = sales.order_id AND sales.currency <> 'EUR') AS exchange,
-                   (SELECT coalesce(sum(total - tax), 0) FROM sale_additions WHERE order_id = sales.order_id) AS added,
-                   (SELECT coalesce(sum((SELECT sum(gross - tax) FROM order_refund_parts
-                                         WHERE refund_id = refund.id AND ", is_revenue!(), ")), 0)
-                    FROM order_refunds AS refund
-                    WHERE order_id = sales.order_id AND succeeded_at IS NOT NULL AND failed_at IS NULL) AS refunded
-            OFFSET 0) AS later
+                   jsonb_path_query_array(tax_lines, '$[*].rate ? (!exists(@.owed_to))') AS own_rates
+            OFFSET 0) AS sale, LATERAL (
+            SELECT line -> 'rate' AS rate, coalesce((line #>> '{net,amount}')::numeric, net) AS net
+            FROM (SELECT tax_lines, total - tax - gift_cards AS net
+                  UNION ALL SELECT tax_lines, total - tax FROM sale_additions WHERE order_id = sales.order_id) AS sold
+                LEFT JOIN LATERAL jsonb_array_elements(sold.tax_lines) AS lines (line) ON true
+            UNION ALL
+            SELECT part.* FROM order_refunds AS refund, LATERAL (
+                SELECT tax_rate, tax - gross FROM order_refund_parts
+                WHERE refund_id = refund.id AND ", is_revenue!(), " OFFSET 0) AS part
+            WHERE order_id = sales.order_id AND succeeded_at IS NOT NULL AND failed_at IS NULL
+            OFFSET 0) AS entry, LATERAL (
+            SELECT CASE WHEN rate ? 'owed_to' THEN rate ELSE own_rates END AS rates,
+                   country_code = ANY ($2) OR country_code || '-' || region_code = ANY ($2) AS is_abroad) AS supply
         WHERE sold_at >= $1 AND sold_at <= now() AND ", is_counted!(), "
-          AND (tax_lines @? '$[*].rate.home_vat'
-               OR (country_code = ANY ($2) OR country_code || '-' || region_code = ANY ($2))
-                  AND (tax_lines @? '$[*].rate ? (exists(@.reverse_charge) || @.category == \"export\")') IS NOT TRUE)
+          AND (is_abroad OR tax_lines @? '$[*].rate ? (exists(@.home_vat) || exists(@.owed_to))'
+               OR order_id IN (SELECT order_id FROM sale_additions WHERE sold_at >= $1 AND sold_at <= now()))
+          AND (rate ? 'home_vat'
+               OR rate IS NULL AND rates @? '$[*].home_vat' AND NOT rates @? '$[*] ? (!exists(@.home_vat))'
+               OR coalesce(rate #>> '{owed_to,country_code}' = ANY ($2), is_abroad)
+                  AND (rates @? '$[*] ? (exists(@.reverse_charge) || @.category == \"export\")') IS NOT TRUE)
         GROUP BY 1, 2");
 }
 

@@ -12,7 +12,8 @@ use crate::accounting::books::repository::{is_counted, is_revenue, refund_moveme
 database::statements! {
     /// An order without valid tax lines counts as one line without a rate. A rate with components gives a row for each,
     /// split per sale or refund as in `TaxLine::per_tax`, so that the report agrees with the documents.
-    TAX_REPORT = concat!("SELECT currency::text AS currency, country_code, region_code,
+    TAX_REPORT = concat!("SELECT currency::text AS currency, coalesce(owed_to ->> 'country_code', country_code) AS country_code,
+               CASE WHEN owed_to IS NULL THEN region_code ELSE owed_to ->> 'region_code' END AS region_code,
                coalesce(component.percent, entry.percent) AS percent, category, component.name,
                sum(sign * net) AS net, sum(sign * coalesce(component.tax, entry.tax)) AS tax, sum(orders) AS orders
         FROM (
@@ -21,22 +22,23 @@ database::statements! {
                        WHEN 'goods' THEN 'K' WHEN 'services' THEN 'AE'
                        WHEN 'standard' THEN 'S' WHEN 'zero' THEN 'Z' WHEN 'exempt' THEN 'E' WHEN 'export' THEN 'G' END
                        AS category,
-                   tax_line #> '{rate,components}' AS components,
+                   tax_line #> '{rate,components}' AS components, tax_line #> '{rate,owed_to}' AS owed_to,
                    scale((tax_line #>> '{net,amount}')::numeric) AS digits,
                    coalesce((tax_line #>> '{net,amount}')::numeric, total - tax) AS net,
                    coalesce((tax_line #>> '{amount,amount}')::numeric, tax) AS tax, 1 AS sign, orders
             FROM ", sold!(), " LEFT JOIN LATERAL jsonb_array_elements(tax_lines) AS lines (tax_line) ON true
             WHERE total > 0 OR gift_cards = 0
             UNION ALL
-            SELECT currency, country_code, region_code, percent, tax_category, components,
+            SELECT currency, country_code, region_code, percent, tax_category, components, owed_to,
                    CASE WHEN components IS NOT NULL THEN (SELECT scale((tax_lines #>> '{0,net,amount}')::numeric)
                                                           FROM sales WHERE order_id = movement.order_id) END,
                    net, tax, sign, 0
             FROM ", refund_movements!(), "
             CROSS JOIN LATERAL (
                 SELECT currency, coalesce((tax_rate ->> 'percent')::numeric, tax_percent) AS percent, tax_category,
-                       tax_rate -> 'components' AS components, sum(gross - tax) AS net, sum(tax) AS tax
-                FROM order_refund_parts WHERE refund_id = movement.id AND gross > 0 AND ", is_revenue!(), " GROUP BY 1, 2, 3, 4) AS part) AS entry
+                       tax_rate -> 'components' AS components, tax_rate -> 'owed_to' AS owed_to,
+                       sum(gross - tax) AS net, sum(tax) AS tax
+                FROM order_refund_parts WHERE refund_id = movement.id AND gross > 0 AND ", is_revenue!(), " GROUP BY 1, 2, 3, 4, 5) AS part) AS entry
         LEFT JOIN LATERAL (
             SELECT name, percent,
                    CASE WHEN nth = jsonb_array_length(components) THEN entry.tax ELSE least(entry.tax, sum(own) OVER upto) END

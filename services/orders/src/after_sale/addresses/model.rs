@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use cart_client::taxes::{CompareTaxes, Place};
 use events::{Address, CartCheckoutInitiated, OrderStatus, STANDARD_TAX_CLASS};
-use orders_client::is_cancellable;
+use orders_client::{Order, is_cancellable};
 use service::Error;
 
 /// Checks that the shipping address can still be changed. The 409 error suggests an alternative.
@@ -37,6 +37,14 @@ pub fn check_country(checkout: &CartCheckoutInitiated, to: &Address) -> Result<(
         to.country_code
     );
     Err(Error::conflict("order_country_fixed", message))
+}
+
+/// Returns the old and the new place of the buyer, if they differ and decide the tax on a line.
+pub fn moved_buyer(order: &Order, to: &Address, billing: Option<&Address>) -> Option<(Place, Place)> {
+    let old = order.billing_address.as_ref();
+    let (from, to) = (Place::of(old.or(order.shipping_address.as_ref())?)?, Place::of(billing.or(old).unwrap_or(to))?);
+    let has_services = order.items.iter().any(|item| !item.requires_shipping && item.tax_rate.is_some());
+    (has_services && from != to).then_some((from, to))
 }
 
 /// Returns the comparison that a new address must pass. `None` if it cannot change the tax, or if [`check_country`]

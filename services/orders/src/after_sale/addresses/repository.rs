@@ -20,6 +20,8 @@ database::statements! {
             version = version + 1, updated_at = now()
         WHERE id = $1";
     SNAPSHOT = "SELECT payload FROM saga_states WHERE order_id = $1";
+    SERVICE_TAX_CLASSES = "SELECT DISTINCT price_details ->> 'tax_class' AS class FROM order_items
+         WHERE order_id = $1 AND price_details ? 'needs_no_shipping' AND tax_percent IS NOT NULL";
     ADDED_TAX_CLASSES = "SELECT DISTINCT price_details ->> 'tax_class' AS class FROM order_items
          WHERE order_id = $1 AND edit_id IS NOT NULL";
 }
@@ -32,8 +34,16 @@ pub async fn snapshot(db: &Connection, id: OrderId) -> Result<Option<CartCheckou
 
 /// Returns the tax classes of the lines that edits added, which the snapshot lacks.
 pub async fn added_tax_classes(db: &Connection, id: OrderId) -> Result<Vec<String>, Error> {
-    let class = |row: &Row| row.get::<_, Option<&str>>("class").unwrap_or(events::STANDARD_TAX_CLASS).to_owned();
     Ok(db.query(ADDED_TAX_CLASSES, &[&id]).await?.iter().map(class).collect())
+}
+
+/// Returns the tax classes of the taxed lines that need no shipping.
+pub async fn service_tax_classes(db: &Connection, id: OrderId) -> Result<Vec<String>, Error> {
+    Ok(db.query(SERVICE_TAX_CLASSES, &[&id]).await?.iter().map(class).collect())
+}
+
+fn class(row: &Row) -> String {
+    row.get::<_, Option<&str>>("class").unwrap_or(events::STANDARD_TAX_CLASS).to_owned()
 }
 
 /// Changes an order's shipping address, and its billing address if one is given.

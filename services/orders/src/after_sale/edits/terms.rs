@@ -64,11 +64,16 @@ fn tax(order: &Order, details: &OrderDetails) -> Result<OrderTax, Error> {
         }),
         None => order.shipping_address.as_ref().and_then(Place::of),
     };
+    let buyer = order.billing_address.as_ref().or(order.shipping_address.as_ref());
+    let billing = buyer.and_then(Place::of).filter(|billed| Some(billed) != place.as_ref());
+    let check =
+        order.vat_id_check.as_ref().filter(|check| order.is_reverse_charged() || check.verified && billing.is_some());
     Ok(OrderTax {
+        billing,
         place: place.ok_or_else(|| Error::internal("an editable order has no country"))?,
         pickup: pickup.is_some(),
         shipping_method_id: method.map(|method| method.id),
         included: details.tax_included,
-        vat_id: order.vat_id_check.as_ref().filter(|_| order.is_reverse_charged()).map(|check| check.vat_id.clone()),
+        vat_id: check.map(|check| check.vat_id.clone()),
     })
 }

@@ -15,11 +15,18 @@ use crate::record::invoice_queue::Reason;
 use crate::record::model::check_address_kept;
 use crate::record::occasions;
 
-/// Ships units of a sale that has `earlier` fulfilments, and returns the new one.
+/// Ships units of a sale that has `earlier` fulfilments, and returns the new one. The last goods take along the units
+/// that need no shipping.
 pub fn ship(sale: &mut Sale, earlier: usize, input: CreateFulfillment) -> Result<Fulfillment, Error> {
     let CreateFulfillment { items, tracking, expected_address_stamp } = input;
-    let items = items.unwrap_or_else(|| sale.unshipped());
+    let mut items = items.unwrap_or_else(|| sale.unshipped());
     sale.ship(&items, tracking.clone())?;
+    let has_goods = sale.positions(&items)?.iter().any(|(at, _)| sale.order.items[*at].requires_shipping);
+    if has_goods && has_only_services_left(sale) {
+        let rest = sale.unshipped();
+        sale.ship(&rest, tracking.clone())?;
+        items.extend(rest);
+    }
     check_label(&sale.order, expected_address_stamp.as_deref())?;
     if earlier >= MAX_FULFILLMENTS {
         return Err(Error::conflict("too_many_fulfillments", "an order can have at most 100 fulfilments"));
@@ -27,8 +34,9 @@ pub fn ship(sale: &mut Sale, earlier: usize, input: CreateFulfillment) -> Result
     // Otherwise `OrderShipped` would carry an earlier parcel's tracking if this one has none.
     sale.order.tracking.clone_from(&tracking);
     let packed = |line: &OrderItem| {
-        let &ItemQuantity { item_id, quantity } = items.iter().find(|item| line.id == Some(item.item_id))?;
-        Some(FulfillmentItem { item_id, name: line.name.clone(), sku: line.sku.clone(), quantity })
+        let item_id = line.id?;
+        let quantity: u32 = items.iter().filter(|item| item.item_id == item_id).map(|item| item.quantity).sum();
+        (quantity > 0).then(|| FulfillmentItem { item_id, name: line.name.clone(), sku: line.sku.clone(), quantity })
     };
     let parcel = Fulfillment {
         id: FulfillmentId::new(),
@@ -41,10 +49,16 @@ pub fn ship(sale: &mut Sale, earlier: usize, input: CreateFulfillment) -> Result
         cancelled_at: None,
     };
     // `OrderShipped` alone describes an order that ships whole.
-    if !is_whole_order(&sale.order, &parcel) {
+    if has_goods && !is_whole_order(&sale.order, &parcel) {
         sale.note("ParcelShipped", None);
     }
     Ok(parcel)
+}
+
+/// Returns whether units are left to fulfil, and none of them needs shipping.
+pub fn has_only_services_left(sale: &Sale) -> bool {
+    let mut open = sale.order.items.iter().zip(&sale.lines).filter(|(_, line)| line.units.unshipped() > 0);
+    !sale.unshipped().is_empty() && open.all(|(item, _)| !item.requires_shipping)
 }
 
 /// Returns the amount that no earlier parcel collects, less the value of the units that stay behind. So cancelling those
@@ -105,9 +119,16 @@ pub fn with_parcel(order: &Order, parcels: &[Fulfillment], id: FulfillmentId, mu
         let so_far = active().filter(|other| other.number <= parcel.number).flat_map(|other| &other.items);
         let sent: u32 = so_far.filter(|item| line.id == Some(item.item_id)).map(|item| item.quantity).sum();
         let quantity = line.quantity.saturating_sub(sent + line.units.unwrap_or_default().cancelled);
-        (quantity > 0).then(|| json!({ "item_id": line.id, "name": line.name, "quantity": quantity }))
+        (quantity > 0 && line.requires_shipping)
+            .then(|| json!({ "item_id": line.id, "name": line.name, "quantity": quantity }))
     };
     data["to_come"] = order.items.iter().filter_map(to_come).collect();
+    let is_packed =
+        |item: &FulfillmentItem| order.items.iter().any(|line| line.id == Some(item.item_id) && line.requires_shipping);
+    let mut parcel = parcel.clone();
+    if parcel.items.iter().any(is_packed) {
+        parcel.items.retain(is_packed);
+    }
     data["parcel"] = json!(parcel);
     Some(data)
 }

@@ -182,6 +182,10 @@ impl Sale {
             tx.all(&commands).await?;
         }
         Box::pin(self.email_plain_refunds(tx, config)).await?;
+        let downloads = self.downloads_email(&config.shop.get());
+        if let Some(email) = downloads.filter(|_| config.sends_email.get()) {
+            mail::record(tx, &[email]).await?;
+        }
         if !changes.drafts.is_empty() {
             Box::pin(outbox::record(tx, &changes.drafts)).await?;
         }
@@ -253,7 +257,13 @@ impl Sale {
             .with(refund.record_later)
             .column(&refund.parts, |part| {
                 let rate = self.rate_at(part.position);
-                rate.filter(|rate| !rate.components.is_empty() || rate.percent.has_four_decimals()).map(Json)
+                rate.filter(|rate| {
+                    !rate.components.is_empty()
+                        || rate.percent.has_four_decimals()
+                        || rate.home_vat
+                        || rate.owed_to.is_some()
+                })
+                .map(Json)
             })
             .with(refund.offset.decimal())
             .with(refund.destination.map(Json))
@@ -277,7 +287,9 @@ pub fn shipping_parts(row: &Row, order: &Order) -> Vec<ShippingPart> {
         unit_price: item.unit_price,
         compare_at_price: None,
         discount: None,
+        download: false,
         by_staff: None,
+        inputs: Vec::new(),
     };
     let included_tax = order.included_tax.unwrap_or(Money::zero(order.total.currency()));
     let charges = Charges { shipping_total: order.shipping_total, tax_total: order.tax_total, included_tax };

@@ -5,6 +5,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use cart_client::SendTo;
+use cart_client::taxes::Place;
 use events::payment_method::{HOSTED, names_provider};
 use events::{Currency, GiftCardUse, Money};
 use moka::future::Cache;
@@ -142,6 +143,8 @@ impl Orders {
             return Ok(());
         }
         let to = SendTo { shipping_method_id: input.shipping_method_id, ..SendTo::address(&input.shipping_address) };
+        let billing = input.billing_address.as_ref().filter(|address| service::validate(*address).is_ok());
+        let to = to.billed_to(billing.and_then(Place::of));
         let quotes = self.cart.quotes(caller, &to, &[input.cart_id]).await?;
         let covered: i64 = gift_cards.iter().map(|card| card.amount.minor()).sum();
         let mut totals = quotes.into_iter().filter_map(|cart| cart.quote).map(|quote| quote.total);

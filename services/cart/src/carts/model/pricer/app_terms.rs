@@ -12,7 +12,6 @@ use super::Pricer;
 use crate::carts::model::StaleDetails;
 use crate::pricing::apps::tax::{TaxApp, tax_unavailable};
 use crate::pricing::apps::{Inquiry, app_methods, purchase};
-use crate::pricing::delivery::Delivery;
 use crate::pricing::shipping::tariff::AppTerms;
 
 impl<'a> Pricer<'a> {
@@ -49,13 +48,13 @@ impl<'a> Pricer<'a> {
         if place.country_code == Region::Elsewhere {
             return Err(tax_unavailable());
         }
-        let (delivery, mut consumer) = (Delivery { tariff: self.tariff(&terms), place, method_id }, self.cart.clone());
+        let (delivery, mut consumer) = (self.delivery(&terms, place, method_id), self.cart.clone());
         consumer.cart.vat_id_check = None;
         let price = consumer.price_for_checkout(&self.discounts()?, delivery)?;
         let shipping = ShippingSummary::of(price.shipping_method.as_ref(), price.charges.shipping_total);
         let pickup = consumer.route(delivery)?.and_then(|route| route.pickup_place);
         let tax = TaxApp { app, replies: self.inquiry()?.replies, tariff: delivery.tariff };
-        let rates = tax.rates(&self.purchase(&price)?, &shipping, place, pickup.as_ref())?;
+        let rates = tax.rates(&self.purchase(&price)?, &shipping, place, pickup.as_ref(), delivery.billing)?;
         let rates = items.iter().zip(rates).filter_map(|(item, rates)| Some((item.line_key(), rates?))).collect();
         Ok(AppTerms { rates, ..terms })
     }

@@ -50,22 +50,46 @@ impl Sale {
 
     fn tariff(&self) -> Tariff<'_> {
         let Sale { shop, zones, taxes, rates, cart } = self;
-        Tariff { zones, taxes, shop, rates, apps: AppTerms::NONE, currency: cart.cart.total.currency() }
+        Tariff {
+            zones,
+            taxes,
+            shop,
+            rates,
+            apps: AppTerms::NONE,
+            has_tax_app: false,
+            currency: cart.cart.total.currency(),
+        }
     }
 
     /// Describes the checkout to a country and postal code: its total, its rates, and the country of the tax report.
     fn to(&self, address: &str) -> String {
+        self.billed(address, None)
+    }
+
+    /// Like [`Sale::to`], with a billing address. A rate that is owed elsewhere names its country.
+    fn billed(&self, address: &str, billing: Option<&str>) -> String {
         let ((country, postal_code), mut input) = (address.split_once(' ').unwrap(), to_london());
         (input.shipping_address.country_code, input.shipping_address.postal_code) =
             (country.into(), postal_code.into());
+        input.billing_address = billing.map(|it| events::Address {
+            country_code: it[..2].into(),
+            postal_code: it[3..].into(),
+            ..input.shipping_address.clone()
+        });
         let checkout = match self.cart.snapshot(UserId::new(), input, self.tariff(), &[]) {
             Ok(checkout) => checkout,
             Err(error) => return error.code.to_string(),
         };
         let price = pricing::breakdown_of(&checkout).unwrap();
         assert_eq!(checkout.lines.iter().map(|line| line.unit_price.minor()).sum::<i64>(), price.items_total.minor());
-        let rates =
-            Vec::from_iter(price.tax_lines.iter().map(|line| format!("{}{} ", line.rate.code(), line.rate.percent)));
+        let rates = Vec::from_iter(price.tax_lines.iter().map(|line| {
+            format!(
+                "{}{}{} ",
+                line.rate.code(),
+                line.rate.percent,
+                line.rate.owed_to.as_ref().map_or("", |at| &at.country_code)
+            )
+        }));
         format!(
             "{} {}{}",
             checkout.total.amount(),
@@ -103,7 +127,7 @@ fn services_are_reverse_charged_beside_a_pickup_but_not_for_northern_ireland() {
     sale.set_buyer("FR40303265045");
     assert_eq!(sale.to("FR 75001"), "199.17 K0 AE0 FR");
     sale.zones[2].methods[0].terms.pickup = true;
-    assert_eq!(sale.to("FR 75001"), "220.00 S19 AE0 DE");
+    assert_eq!(sale.to("FR 75001"), "219.17 S19 AE0FR DE");
 }
 
 #[test]
@@ -160,14 +184,37 @@ fn home_rates_apply_to_consumers_in_other_member_states_and_are_owed_at_home() {
 }
 
 #[test]
-fn only_gift_cards_sell_to_a_country_without_a_zone() {
+fn a_country_without_a_zone_gets_unshipped_products_if_their_tax_is_known() {
     let mut sale = Sale::new();
     sale.zones.remove(0);
     sale.product(1).tax_class = Some(GIFT_CARD_TAX_CLASS.to_owned());
     assert_eq!(sale.to("CH 8001"), "120.00 CH");
     sale.cart.add(&product(2, 500), 1, &[]).unwrap();
     sale.product(2).needs_no_shipping = true;
-    assert_eq!(sale.to("CH 8001"), "destination_not_served");
+    assert_eq!(sale.to("CH 8001"), "125.00 G0 CH");
+    assert_eq!([sale.to("AT 1010"), sale.to("GB SW1Y 4JH")], ["destination_not_served"; 2]);
+    sale.set_taxes("GB,,,,20,,1,0,1,");
+    sale.shop.home_vat = true;
+    assert_eq!([sale.to("AT 1010"), sale.to("GB SW1Y 4JH")], ["125.00 S19 DE", "125.00 S20 GB"]);
+}
+
+#[test]
+fn products_that_are_not_shipped_are_taxed_at_the_billing_address() {
+    let mut sale = Sale::new();
+    assert_eq!(sale.billed("DE 10115", Some("FR 75001")), "120.00 S19 DE");
+    sale.cart.add(&product(2, 1_200), 1, &[]).unwrap();
+    sale.product(2).needs_no_shipping = true;
+    for (shipping, billing, expected) in [
+        ("DE 10115", "DE 80331", "132.00 S19 DE"),
+        ("DE 10115", "FR 75001", "132.00 S20FR S19 DE"),
+        ("BE 1000", "ES 28001", "132.00 S21 S21ES BE"),
+        ("CH 8001", "DE 10115", "132.00 S19DE G0 CH"),
+        ("DE 10115", "CH 8001", "132.00 S19 G0CH DE"),
+    ] {
+        assert_eq!(sale.billed(shipping, Some(billing)), expected);
+    }
+    sale.set_buyer("FR40303265045");
+    assert_eq!(sale.billed("DE 10115", Some("FR 75001")), "130.00 S19 AE0FR DE");
 }
 
 #[test]

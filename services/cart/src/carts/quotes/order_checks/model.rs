@@ -34,10 +34,12 @@ impl Checker<'_> {
         };
         let app = TaxApp { app, replies, tariff: self.tariff };
         let percents = |(goods, shipping): LineRates| (goods.percent, shipping.unwrap_or(goods).percent);
-        let taxes = Pending::join([from, &order.shipping_address].map(|to| {
-            let rates = app.rates(&self.sent_to(to)?, &order.shipping, &to.place()?, None)?;
-            Ok(Vec::from_iter(rates.into_iter().flatten().map(percents)))
-        }))?;
+        let billing = order.billing_address.as_ref().map(SendTo::place).transpose()?;
+        let taxes =
+            Pending::join([(from, from.billing_place()), (&order.shipping_address, billing)].map(|(to, billing)| {
+                let rates = app.rates(&self.sent_to(to)?, &order.shipping, &to.place()?, None, billing.as_ref())?;
+                Ok(Vec::from_iter(rates.into_iter().flatten().map(percents)))
+            }))?;
         if taxes[0] == taxes[1] { Ok(()) } else { Err(order_tax_fixed()) }
     }
 

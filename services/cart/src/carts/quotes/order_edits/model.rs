@@ -58,7 +58,7 @@ impl EditPricer<'_> {
         let place = self.place(tax);
         let rates = Pending::join(versions.iter().map(|order| {
             let purchase = purchase::of_order(Source::Edit, order, &details, shop)?;
-            app.rates(&purchase, &order.shipping, &place, tax.pickup.then_some(&place))
+            app.rates(&purchase, &order.shipping, &place, tax.pickup.then_some(&place), tax.billing.as_ref())
         }))?;
         let lines = versions.iter().flat_map(|order| &order.lines).zip(rates.into_iter().flatten());
         Ok(lines.filter_map(|(line, rates)| line.product_id.zip(rates)).collect())
@@ -99,7 +99,14 @@ impl EditPricer<'_> {
         };
         let offer = |(product, details): &(CatalogueProduct, ProductDetails)| -> Result<VariantOffer, Error> {
             let struck_out = self.prices.line(product_id).and_then(|line| line.compare_at_price);
+            let mut inputs =
+                Vec::from_iter(product.rules.inputs.iter().map(|it| it.converted(&self.prices.rates, currency)));
+            for surcharge in inputs.iter_mut().filter_map(|input| input.surcharge.as_mut()) {
+                *surcharge = in_order_terms(*surcharge)?;
+            }
             Ok(VariantOffer {
+                download: details.rules.download,
+                inputs,
                 name: product.name.clone(),
                 sku: product.sku.clone(),
                 requires_shipping: details.is_shipped(),
@@ -191,7 +198,16 @@ impl EditPricer<'_> {
         );
         let (name, sku) = (String::new(), String::new());
         cart.add_line(
-            &CatalogueProduct { id, name, sku, price, image_url: None, version: 1, deleted: false },
+            &CatalogueProduct {
+                id,
+                name,
+                sku,
+                price,
+                image_url: None,
+                version: 1,
+                deleted: false,
+                rules: Default::default(),
+            },
             1,
             Metadata::default(),
         )?;
@@ -203,7 +219,7 @@ impl EditPricer<'_> {
             name: None,
             consultation_number: None,
         });
-        let (pricer, place) = (Pricer::new(&cart, self.sources, &[]), self.place(tax));
+        let (pricer, place) = (Pricer::new(&cart, self.sources, &[]).billed_to(tax.billing.clone()), self.place(tax));
         // An app's rate is not stored. Without a stand-in the zone's default would apply, which may be a pickup.
         let shipped = tax.shipping_method_id.filter(|_| !tax.pickup);
         let stand_in = |id| AppMethod { method: plain_method(id, place.country_code, price), option_id: String::new() };
