@@ -6,7 +6,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::ToSchema;
 
 use crate::storefront::{PasswordPageChanges, ThemeChanges};
-use crate::{InvoiceTiming, rules};
+use crate::{FieldDefinition, FieldKey, InvoiceTiming, rules};
 
 /// Changes to the shop settings. An absent field keeps its value, and an empty text clears it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
@@ -119,6 +119,16 @@ pub struct ShopChanges {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]
     pub password_page: Option<PasswordPageChanges>,
+    /// Custom fields to add, or to replace by owner and key.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[garde(length(max = 150))]
+    #[schema(max_items = 150)]
+    pub define_fields: Vec<FieldDefinition>,
+    /// Custom fields to remove. Their values stay as metadata.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[garde(length(max = 150))]
+    #[schema(max_items = 150)]
+    pub remove_fields: Vec<FieldKey>,
 }
 
 /// Changes to the seller's details.

@@ -1,6 +1,8 @@
 //! The operations on the settings.
 
-use service::{Caller, Error};
+use std::time::Duration;
+
+use service::{Caller, Client, Error};
 
 use crate::{Shop, ShopChanges};
 
@@ -12,12 +14,23 @@ pub trait SettingsApi: Send + Sync {
     async fn shop(&self, caller: &Caller) -> Result<Shop, Error>;
 
     /// Changes the given shop settings ({access}).
-    // Errors: 422 for an invalid setting, 409 `settings_changed` if `expected_revision` is outdated.
-    #[patch("/shop", staff(SettingsWrite), errors(409))]
+    // Errors: 422 for an invalid setting, 409 `settings_changed` if `expected_revision` is outdated,
+    // 404 for the removal of an unknown custom field.
+    #[patch("/shop", staff(SettingsWrite), errors(404, 409))]
     async fn update_shop(&self, caller: &Caller, changes: ShopChanges) -> Result<Shop, Error>;
 }
 
 service::client! {
     /// Calls the cart service, which stores the settings.
     SettingsClient, "cart"
+}
+
+impl SettingsClient {
+    /// How often each process reads the settings.
+    pub const POLL_INTERVAL: Duration = Duration::from_secs(1);
+
+    /// Returns the time until all services normally have a change: none if they share this process.
+    pub fn propagation_delay(&self) -> Duration {
+        if matches!(self.0, Client::Http(_)) { Self::POLL_INTERVAL * 3 / 2 } else { Duration::ZERO }
+    }
 }

@@ -5,6 +5,7 @@
 mod changes;
 mod client;
 mod current;
+mod fields;
 pub mod rules;
 mod shop;
 mod storefront;
@@ -15,6 +16,7 @@ pub use changes::{
 };
 pub use client::{SettingsApi, SettingsClient};
 pub use current::CurrentShop;
+pub use fields::{FieldDefinition, FieldKey, FieldOwner, OrderField};
 pub use shop::{BankTransfer, CashOnDelivery, Home, InvoiceSettings, InvoiceTiming, ReturnSettings, Seller, Shop};
 pub use storefront::{CornerStyle, FontPair, PasswordPage, PasswordPageChanges, Theme, ThemeChanges};
 pub use vat_id::VatId;

@@ -7,7 +7,7 @@ use events::{AppliedRate, CategoryId, Currency, Language, Money, ProductId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::{PasswordPage, Theme};
+use crate::{FieldDefinition, PasswordPage, Theme};
 
 /// The settings of a shop. A setting that the merchant has not set has its default.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -80,6 +80,9 @@ pub struct Shop {
     /// The page that hides the storefront from the public.
     #[serde(skip_serializing_if = "is_default")]
     pub password_page: PasswordPage,
+    /// The custom fields, in the order of their definition.
+    #[serde(skip_serializing_if = "is_default")]
+    pub fields: Vec<FieldDefinition>,
     /// URLs of the uploads that sections show. They change without a new revision.
     #[serde(skip_serializing_if = "is_default")]
     pub section_images: Vec<String>,
@@ -123,6 +126,7 @@ impl Default for Shop {
             home_vat: false,
             theme: Theme::default(),
             password_page: PasswordPage::default(),
+            fields: Vec::new(),
             section_images: Vec::new(),
             translations: BTreeMap::new(),
         }

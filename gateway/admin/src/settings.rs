@@ -5,6 +5,7 @@ pub mod checklist;
 pub mod connections;
 pub mod demo;
 pub mod demo_changes;
+pub mod fields;
 pub mod inputs;
 pub mod pages;
 pub mod setup;

@@ -5,6 +5,7 @@ extern crate gateway_graphql as async_graphql;
 pub mod clients;
 pub mod connections;
 pub mod errors;
+pub mod field_type;
 pub mod gate;
 pub mod live;
 pub mod meter;

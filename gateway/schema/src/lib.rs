@@ -18,9 +18,11 @@ use gateway_admin::after_sale::return_mutations::ReturnMutations;
 use gateway_admin::after_sale::returns::ReturnQueries;
 use gateway_admin::after_sale::withdrawals::{WithdrawalMutations, WithdrawalQueries};
 use gateway_admin::books::invoices::{InvoiceMutations, InvoiceQueries};
+use gateway_admin::books::margins::MarginQueries;
 use gateway_admin::books::reports::ReportQueries;
 use gateway_admin::books::summary::BookQueries;
 use gateway_admin::books::tax_report::TaxReportQueries;
+use gateway_admin::catalogue::files::{FileMutations, FileQueries};
 use gateway_admin::catalogue::group_mutations::GroupMutations;
 use gateway_admin::catalogue::import_mutations::ImportMutations;
 use gateway_admin::catalogue::imports::ImportQueries;
@@ -57,6 +59,7 @@ use gateway_admin::secrets::SecretMutations;
 use gateway_admin::settings::backups::{BackupConnectionMutations, BackupConnectionQueries};
 use gateway_admin::settings::connections::{ConnectionMutations, ConnectionQueries};
 use gateway_admin::settings::demo::DemoMutations;
+use gateway_admin::settings::fields::{FieldMutations, FieldQueries};
 use gateway_admin::settings::pages::{PageMutations, PagePreviewQueries};
 use gateway_admin::settings::setup::{SetupMutations, SetupQueries};
 use gateway_admin::settings::shop::ShopMutations;
@@ -119,6 +122,7 @@ pub struct Query(
 struct CatalogueQueries(
     ProductQueries,
     GroupQueries,
+    FileQueries,
     ImportQueries,
     PageQueries,
     PagePreviewQueries,
@@ -154,7 +158,7 @@ struct PricingQueries(
 struct SalesQueries(CartQueries, OrderQueries, OrderLinkQueries, HostedPaymentQueries, TransferQueries);
 
 #[derive(MergedObject, Default)]
-struct AfterSaleQueries(BookQueries, InvoiceQueries, RefundQueries, ReturnQueries, WithdrawalQueries);
+struct AfterSaleQueries(BookQueries, MarginQueries, InvoiceQueries, RefundQueries, ReturnQueries, WithdrawalQueries);
 
 #[derive(MergedObject, Default)]
 struct AccessQueries(OwnImportedQueries, StaffQueries, ApiKeyQueries, AddressBookQueries);
@@ -163,7 +167,7 @@ struct AccessQueries(OwnImportedQueries, StaffQueries, ApiKeyQueries, AddressBoo
 struct MarketQueries(PriceListQueries, CustomerGroupQueries, TranslationQueries);
 
 #[derive(MergedObject, Default)]
-struct IntegrationQueries(RedirectQueries, WebhookQueries, AppQueries, SyncQueries);
+struct IntegrationQueries(FieldQueries, RedirectQueries, WebhookQueries, AppQueries, SyncQueries);
 
 #[derive(MergedObject, Default)]
 struct AdminQueries(
@@ -198,6 +202,7 @@ pub struct Mutation(
 struct CatalogueMutations(
     ProductMutations,
     GroupMutations,
+    FileMutations,
     ImportMutations,
     WooCommerceMutations,
     PageMutations,
@@ -205,7 +210,7 @@ struct CatalogueMutations(
 );
 
 #[derive(MergedObject, Default)]
-struct StorefrontMutations(EditorMutations, FormMutations, GiftCardCodeMutations);
+struct StorefrontMutations(FieldMutations, EditorMutations, FormMutations, GiftCardCodeMutations);
 
 #[derive(MergedObject, Default)]
 struct DailyWorkMutations(

@@ -1,6 +1,7 @@
 //! The shop's settings and pages.
 
 pub mod demo;
+pub mod fields;
 pub mod pages;
 pub mod shop;
 pub mod types;

@@ -9,28 +9,31 @@ pub(crate) mod repository;
 use std::sync::Arc;
 
 use cart_client::pages::PagesApi;
-use chrono::Utc;
+use chrono::{NaiveDate, Utc};
 use database::{Batcher, Lookup};
-use events::{Money, OrderId, UserId, payment_method};
+use events::{FieldType, GIFT_RECIPIENT_EMAIL, Money, OrderId, UserId, payment_method};
 use mail::{Attachment, Dispatch, Due, Mailer, Recipient, Recipients};
 use orders_client::{Order, PaymentMethodKind};
 use payments_client::PaymentsApi;
 use payments_client::accounts::account_of;
 use payments_client::hosted::MANUAL_PROVIDER;
 use products_client::ProductsApi;
+use products_client::files::FilesApi;
 use serde_json::{Value, json};
 use service::jobs::Jobs;
-use service::{Caller, Error, TokenKeys, async_methods};
+use service::{Caller, Error, TokenKeys, async_methods, email_address};
+use shop_settings::Shop;
 use users_client::User;
 
 use self::dispatch::Correspondence;
 use self::images::Images;
 use self::legal::LegalTexts;
 use crate::accounting::invoices;
+use crate::after_sale::downloads::Downloads;
 use crate::after_sale::links::{self, Links};
 use crate::after_sale::{fulfillments, refunds, returns};
 use crate::checkout::emails::{
-    CANCELLED, CONFIRMED, EXPIRED, FAILED, GIFT_CARD, INSTRUCTIONS, PAYMENT_LINK, PROCESSING, STAFF,
+    CANCELLED, CONFIRMED, DOWNLOADS, EXPIRED, FAILED, GIFT, GIFT_CARD, INSTRUCTIONS, PAYMENT_LINK, PROCESSING, STAFF,
 };
 use crate::record::occasions::ANNOUNCES;
 use crate::{Orders, SERVICE};
@@ -40,6 +43,7 @@ struct Sources {
     keys: TokenKeys,
     customers: Batcher<UserId, Option<Recipient>, Error>,
     correspondence: Lookup<OrderId, Correspondence, Error>,
+    downloads: Arc<Downloads>,
     images: Images,
     legal: LegalTexts,
     payments: Arc<dyn PaymentsApi>,
@@ -70,6 +74,13 @@ impl Sources {
             json!({ "number": order.number_or_short(), "order_path": path, "was_paid": was_paid, "order": order });
         if [CANCELLED, EXPIRED, FAILED].contains(&email.template.as_str()) {
             self.add_repayment(order, &mut data).await?;
+        }
+        if email.template == DOWNLOADS {
+            let downloads = Box::pin(self.downloads.of(order)).await?;
+            if downloads.is_empty() {
+                return Ok(None);
+            }
+            data["downloads"] = json!(downloads);
         }
         if order.balance_due.is_some() {
             let shop = self.orders.config.shop.get();
@@ -124,6 +135,11 @@ impl Recipients for Sources {
         self.customers.submit(user).await
     }
 
+    async fn address(&self, email: &Due) -> Result<Option<String>, Error> {
+        let inputs = self.orders.gift_inputs(email).await?;
+        Ok(inputs.get(GIFT_RECIPIENT_EMAIL).and_then(|address| email_address::parse(address).ok()))
+    }
+
     async fn dispatch(&self, email: &Due) -> Result<Dispatch, Error> {
         let order = email.data["order_id"].as_str().and_then(|id| id.parse::<OrderId>().ok());
         let stands_alone =
@@ -137,7 +153,7 @@ impl Recipients for Sources {
         if email.data["withdrawal"].is_object() || email.data["form"].is_object() {
             return Ok(Some(email.data.clone()));
         }
-        if email.template == GIFT_CARD {
+        if email.template == GIFT_CARD || email.template == GIFT {
             return self.orders.gift_card_email(email).await;
         }
         let id: OrderId = serde_json::from_value(email.data["order_id"].clone()).map_err(Error::internal)?;
@@ -145,6 +161,7 @@ impl Recipients for Sources {
         let Some(mut data) = self.order_data(email, &order).await? else { return Ok(None) };
         self.images.add(&order, &mut data).await;
         add_tracking_urls(&mut data);
+        data["fields"] = custom_fields(&self.orders.config.shop.get(), email, &order);
         Ok(Some(data))
     }
 
@@ -155,6 +172,18 @@ impl Recipients for Sources {
         }
         invoices::emails::attachment(&self.orders, email).await.map(Vec::from_iter)
     }
+}
+
+/// Returns an order's custom fields. A date also gets `time`, its noon in the shop's time zone, for the `date` filter.
+fn custom_fields(shop: &Shop, email: &Due, order: &Order) -> Value {
+    let noon =
+        |day: &str| day.parse::<NaiveDate>().ok()?.and_hms_opt(12, 0, 0)?.and_local_timezone(shop.time_zone).earliest();
+    let entries = shop.order_fields(Some(email.language), &order.metadata).into_iter().map(|field| {
+        let mut entry = json!(field);
+        entry["time"] = json!(noon(field.value).filter(|_| field.kind == FieldType::Date).map(|at| at.to_utc()));
+        entry
+    });
+    entries.collect()
 }
 
 /// Adds the carrier's page to tracking details that have no URL.
@@ -187,6 +216,7 @@ pub async fn deliver_emails(
     links: Arc<Links>,
     payments: Arc<dyn PaymentsApi>,
     products: Arc<dyn ProductsApi>,
+    files: Arc<dyn FilesApi>,
     pages: Arc<dyn PagesApi>,
     mailer: Arc<Mailer>,
     jobs: Jobs,
@@ -196,6 +226,7 @@ pub async fn deliver_emails(
         orders: Arc::clone(&links.orders),
         keys: links.keys.clone(),
         correspondence: Lookup::new(database.clone(), |db, ids| Box::pin(repository::correspondence(db, ids))),
+        downloads: Downloads::new(Arc::clone(&links), files),
         images: Images::new(products),
         legal: LegalTexts::new(Arc::clone(&links.orders), pages, Arc::clone(&mailer)),
         customers: customers(links),

@@ -6,6 +6,7 @@ use database::Transaction;
 use events::{Metadata, UpdateMetadata, UserId};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, async_methods};
+use shop_settings::{FieldOwner, Shop};
 use users_client::metadata::{CustomerMetadata, CustomerMetadataApi};
 use users_client::{MAX_IDS, UsersClient};
 
@@ -40,9 +41,9 @@ impl CustomerMetadataApi for Users {
             caller.require(Permission::CustomersWrite)?;
         }
         let operation = Operation::new(UsersClient::UPDATE_METADATA, caller, None, &(id, &input))?;
-        let caller = caller.clone();
+        let (caller, shop) = (caller.clone(), self.config.shop.get());
         idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move { update(tx, &caller, id, &input).await })
+            Box::pin(async move { update(tx, &shop, &caller, id, &input).await })
         })
         .await
     }
@@ -50,6 +51,7 @@ impl CustomerMetadataApi for Users {
 
 async fn update(
     tx: &Transaction,
+    shop: &Shop,
     caller: &Caller,
     id: UserId,
     input: &UpdateMetadata,
@@ -57,6 +59,7 @@ async fn update(
     let stored = repository::lock(tx, id).await?.ok_or_else(not_found)?;
     check_may_change(tx, caller, id).await?;
     let (public, private) = input.apply(&stored.public, &stored.private, Metadata::MAX_BYTES)?;
+    shop.check_update(FieldOwner::Customer, &stored.public, &stored.private, input)?;
     if public != stored.public || private != stored.private {
         repository::save(tx, id, &public, &private).await?;
         audit_admin_change(tx, caller, id, UPDATE).await?;

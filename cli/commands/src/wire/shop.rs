@@ -5,12 +5,11 @@ use std::time::Duration;
 
 use service::jobs::Jobs;
 use service::{Caller, Found, Shutdown, TokenKeys};
-use shop_settings::{CurrentShop, SettingsApi, Shop};
+use shop_settings::{CurrentShop, SettingsApi, SettingsClient, Shop};
 
 use super::error::Error;
 use super::settings::Settings;
 
-const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const POLL_TIMEOUT: Duration = Duration::from_secs(3);
 /// Number of failed polls in a row that makes the settings outdated. Fewer are normal while the cart service starts.
 const FAILURES_TO_WARN: u32 = 30;
@@ -42,7 +41,7 @@ pub async fn follow(
 ) -> Result<(), Error> {
     let (defaults, current) = (settings.tunables.shop_defaults.clone(), settings.tunables.shop.clone());
     let follower = Follower { source, keys: settings.keys()?, defaults, current };
-    let mut job = jobs.every(POLL_INTERVAL, "read shop settings").interruptible();
+    let mut job = jobs.every(SettingsClient::POLL_INTERVAL, "read shop settings").interruptible();
     job.attempt(follower.poll()).await;
     tasks.spawn("shop settings", async move {
         while job.is_due().await {

@@ -194,6 +194,8 @@ impl UpdateShopInput {
             name: self.name,
             live: self.live,
             demo_removed: None,
+            define_fields: Vec::new(),
+            remove_fields: Vec::new(),
             logo_url: text(self.logo_url),
             accent_color: text(self.accent_color),
             seller: self.seller.map(SellerInput::changes),
@@ -301,7 +303,7 @@ fn text(value: MaybeUndefined<String>) -> Option<String> {
     Option::<Option<String>>::from(value).map(Option::unwrap_or_default)
 }
 
-fn count(field: &str, value: Option<i32>) -> Result<Option<u32>, Error> {
+pub(crate) fn count(field: &str, value: Option<i32>) -> Result<Option<u32>, Error> {
     value.map(u32::try_from).transpose().map_err(|_| Error::invalid(field, "invalid", "must not be negative"))
 }
 

@@ -20,11 +20,13 @@ use crate::gift_cards::types::GiftCard;
 use crate::integrations::metadata;
 use crate::integrations::metadata::MetadataItem;
 use crate::orders::current::CurrentOrder;
+use crate::orders::downloads::{self, Download};
 use crate::orders::order::{OrderItem, OrderStatus, Tracking, or_zero};
 use crate::orders::payments::{Payment, name_of_method, open_page};
 use crate::orders::waiting::BankTransferInstructions;
 use crate::pricing::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
 use crate::scope::Scope;
+use crate::settings::fields::OrderField;
 
 /// Order link queries.
 #[derive(Default)]
@@ -44,12 +46,14 @@ impl OrderLinkQueries {
     ) -> Option<LinkedOrder> {
         let Ok(id) = id.parse::<OrderId>() else { return None };
         let scope = Scope::of(ctx);
-        found(ctx, scope.clients.orders.open(&scope.caller, id, OpenLink { token }).await).map(LinkedOrder)
+        let link = OpenLink { token };
+        found(ctx, scope.clients.orders.open(&scope.caller, id, link.clone()).await)
+            .map(|order| LinkedOrder(order, link))
     }
 }
 
 /// The part of an order that the link in its emails shows.
-pub struct LinkedOrder(orders_client::LinkedOrder);
+pub struct LinkedOrder(orders_client::LinkedOrder, OpenLink);
 
 impl LinkedOrder {
     fn has_balance(&self) -> bool {
@@ -138,6 +142,11 @@ impl LinkedOrder {
     #[graphql(complexity = "5 + child_complexity")]
     async fn payments(&self, ctx: &Context<'_>) -> Option<Vec<Payment>> {
         or_null(ctx, self.read_payments(Scope::of(ctx)).await).map(Payment::list)
+    }
+
+    /// The visible custom fields that have a public value, except rich text and pages.
+    async fn fields(&self, ctx: &Context<'_>) -> Vec<OrderField> {
+        OrderField::list(Scope::of(ctx), &self.0.metadata)
     }
 
     /// Public metadata, sorted by key; at first that of the cart. Erased with the address.
@@ -259,6 +268,18 @@ impl LinkedOrder {
     /// The order's edits and exchanges, oldest first.
     async fn edits(&self) -> Vec<OrderEdit> {
         self.0.edits.iter().cloned().map(Into::into).collect()
+    }
+
+    /// The files that the customer can download. Empty until the order is paid in full, after a refund, and for a test
+    /// order in a live shop. Null if a service is unavailable.
+    #[graphql(complexity = "10 + child_complexity")]
+    async fn downloads(&self, ctx: &Context<'_>) -> Option<Vec<Download>> {
+        downloads::of_order(ctx, &Scope::of(ctx).caller, self.0.id, &self.0.items, Some(self.1.token.clone())).await
+    }
+
+    /// When the shopper gave up the right of withdrawal for the checkout's downloads; null without that consent.
+    async fn download_consent_at(&self) -> Option<DateTime> {
+        self.0.download_consent_at.map(DateTime)
     }
 
     /// The gift cards that the order bought or got as store credit; null if the payments service is unavailable.

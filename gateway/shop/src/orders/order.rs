@@ -22,6 +22,7 @@ use crate::integrations::metadata;
 use crate::integrations::metadata::MetadataItem;
 use crate::orders::by_address;
 use crate::orders::current::CurrentOrder;
+use crate::orders::downloads::{self, Download};
 use crate::orders::notes::OrderNote;
 use crate::orders::payments::{Payment, name_of_method, open_page};
 use crate::orders::summaries::{CustomerSummary, OrderPaymentStatus, OrderView};
@@ -29,6 +30,7 @@ use crate::orders::waiting::{BankTransferInstructions, PaymentMethodKind};
 use crate::pricing::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
 use crate::pricing::vat_ids::VatIdCheck;
 use crate::scope::Scope;
+use crate::settings::fields::OrderField;
 
 /// The status of an order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
@@ -180,6 +182,11 @@ impl Order {
         self.order.paid_to_staff
     }
 
+    /// The visible custom fields that have a public value, except rich text and pages.
+    async fn fields(&self, ctx: &Context<'_>) -> Vec<OrderField> {
+        OrderField::list(Scope::of(ctx), &self.order.metadata)
+    }
+
     /// Public metadata, sorted by key; at first that of the cart. Erased with the address.
     async fn metadata(&self) -> Vec<MetadataItem> {
         metadata::items(&self.order.metadata)
@@ -321,6 +328,18 @@ impl Order {
         }
         let edits = Scope::of(ctx).loaders.edits(&self.caller, self.order.id).await.map_err(fault)?;
         Ok(edits.into_iter().map(Into::into).collect())
+    }
+
+    /// The files that the customer can download. Empty until the order is paid in full, after a refund, and for a test
+    /// order in a live shop. Null if a service is unavailable.
+    #[graphql(complexity = "10 + child_complexity")]
+    async fn downloads(&self, ctx: &Context<'_>) -> Option<Vec<Download>> {
+        downloads::of_order(ctx, &self.caller, self.order.id, &self.order.items, None).await
+    }
+
+    /// When the shopper gave up the right of withdrawal for the checkout's downloads; null without that consent.
+    async fn download_consent_at(&self) -> Option<DateTime> {
+        self.order.download_consent_at.map(DateTime)
     }
 
     /// The gift cards that the order bought or got as store credit; null if the payments service is unavailable.
@@ -534,6 +553,11 @@ impl OrderItem<'_> {
     /// The product's SKU when it was ordered; null in older orders.
     async fn sku(&self) -> Option<&str> {
         self.0.sku.as_deref()
+    }
+
+    /// Whether the variant had files when it was ordered.
+    async fn download(&self) -> bool {
+        self.0.download
     }
 
     /// Whether each unit is a gift card.

@@ -6,6 +6,7 @@ use async_graphql::{Context, Object};
 use shop_settings::Shop;
 
 use crate::scope::Scope;
+use crate::settings::fields::FieldDefinition;
 use crate::settings::types::ShopType;
 
 /// Shop settings queries.
@@ -17,6 +18,13 @@ impl ShopQueries {
     /// The shop's settings. With several gateways, a change can take a second to appear.
     async fn shop(&self, ctx: &Context<'_>) -> ShopType {
         ShopType(translated_shop(Scope::of(ctx)))
+    }
+
+    /// The custom fields that checkout asks for, translated. Set their values with `updateCartMetadata`.
+    async fn checkout_fields(&self, ctx: &Context<'_>) -> Vec<FieldDefinition> {
+        let (shop, language) = (Scope::of(ctx).shop(), Scope::of(ctx).caller.language);
+        let asked = shop.fields.iter().filter(|field| field.ask_at_checkout);
+        asked.map(|field| FieldDefinition::new(&shop, language, field)).collect()
     }
 }
 

@@ -1,6 +1,7 @@
 //! Rules for applying changes to the stored settings, and the stored settings to the defaults.
 
 use std::collections::BTreeSet;
+use std::mem::take;
 
 use serde_json::{Value, json};
 use service::Error;
@@ -49,6 +50,11 @@ impl Stored {
         let mut seen = BTreeSet::new();
         changes.languages.iter_mut().for_each(|languages| languages.retain(|language| seen.insert(language.clone())));
         let mut next = Stored { revision: self.revision + 1, ..self.clone() };
+        if !(changes.remove_fields.is_empty() && changes.define_fields.is_empty()) {
+            let mut shop = self.shop(defaults)?;
+            shop.change_fields(&take(&mut changes.remove_fields), take(&mut changes.define_fields))?;
+            next.settings["fields"] = json!(shop.fields);
+        }
         merge(&mut next.settings, &serde_json::to_value(changes).map_err(Error::internal)?);
         if max_total == Some(None) {
             next.settings["cash_on_delivery"]["max_total"] = Value::Null;

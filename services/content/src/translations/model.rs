@@ -6,7 +6,7 @@ use cart_client::pages::{MAX_MARKDOWN_CHARS, MAX_TITLE_CHARS, Page, PageKind};
 use cart_client::storefront::{Menu, MenuHandle, RenderedSection, Section, SectionKind};
 use cart_client::translations::ShopTexts;
 use service::Error;
-use shop_settings::Shop;
+use shop_settings::{FieldOwner, Shop};
 use translation::TextFormat::{self, Line, Markdown, Text};
 use translation::{Markup, TextChange, Texts, TranslatableKind, Translation, wording_key};
 
@@ -152,6 +152,10 @@ pub fn shop(shop: &Shop) -> Translation {
     let mut described = Translation::new(TranslatableKind::Shop, SHOP_ID.to_owned(), &shop.name);
     for (label, format, max_length, text) in settings_texts(shop) {
         described.wording(label, format, max_length, text.unwrap_or_default());
+    }
+    for field in shop.fields.iter().filter(|field| field.owner != FieldOwner::Customer) {
+        described.wording("fieldLabel", Line, 100, &field.label);
+        field.limits.choices.iter().for_each(|choice| described.wording("fieldChoice", Line, 100, choice));
     }
     described
 }

@@ -12,6 +12,7 @@ use orders_client::metadata::{OrderMetadataApi, PrivateOrderMetadata, UpdateOrde
 use orders_client::{Order, OrdersClient};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods};
+use shop_settings::{FieldOwner, Shop};
 
 use crate::record::model::{check_address_kept, check_batch};
 use crate::record::updates::{publish_update, record_audit_entry};
@@ -23,9 +24,9 @@ const UPDATE_METADATA: Action = Action::named("order.update_metadata");
 impl OrderMetadataApi for Orders {
     async fn update_metadata(&self, caller: &Caller, id: OrderId, input: UpdateOrderMetadata) -> Result<Order, Error> {
         let operation = Operation::new(OrdersClient::UPDATE_METADATA, caller, None, &(id, &input))?;
-        let caller = caller.clone();
+        let (caller, shop) = (caller.clone(), self.config.shop.get());
         idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move { update(tx, &caller, id, input).await })
+            Box::pin(async move { update(tx, &shop, &caller, id, input).await })
         })
         .await
         .map(|order| self.with_instructions(order))
@@ -39,7 +40,13 @@ impl OrderMetadataApi for Orders {
     }
 }
 
-async fn update(tx: &Transaction, caller: &Caller, id: OrderId, input: UpdateOrderMetadata) -> Result<Order, Error> {
+async fn update(
+    tx: &Transaction,
+    shop: &Shop,
+    caller: &Caller,
+    id: OrderId,
+    input: UpdateOrderMetadata,
+) -> Result<Order, Error> {
     checkout::repository::lock(tx, &[id]).await?;
     let order = record::repository::order(tx, id).await?;
     if !input.metadata.is_empty() {
@@ -57,6 +64,9 @@ async fn update(tx: &Transaction, caller: &Caller, id: OrderId, input: UpdateOrd
     };
     let changes = UpdateMetadata { metadata: input.metadata, private_metadata: input.private_metadata };
     let after = changes.apply(&before.0, &before.1, max_bytes)?;
+    if product_id.is_none() {
+        shop.check_update(FieldOwner::Order, &before.0, &before.1, &changes)?;
+    }
     if after == before {
         return Ok(order);
     }

@@ -13,6 +13,7 @@ use service::idempotency::{self, Operation};
 use service::{
     Caller, Error, Found, OnConstraint, Page, PageQuery, Permission, async_methods, email_address, validate,
 };
+use shop_settings::FieldOwner;
 use users_client::{UpdateProfile, User, UserFilter};
 
 use super::{Customers, drafts, forms, imported, projection, repository};
@@ -102,12 +103,13 @@ impl CustomersApi for Customers {
         input: UpdateMetadata,
     ) -> Result<(), Error> {
         let operation = Operation::new(OrdersClient::UPDATE_RECORD_METADATA, caller, None, &(id, &input))?;
-        let actor = caller.actor()?;
+        let (actor, shop) = (caller.actor()?, self.links.orders.config.shop.get());
         idempotency::write(self.database(), operation, move |tx| {
             Box::pin(async move {
                 projection::lock(tx).await?;
                 let stored = repository::find(tx, id).await?.ok_or_else(not_found)?;
                 let (public, private) = input.apply(&stored.metadata, &stored.private_metadata, Metadata::MAX_BYTES)?;
+                shop.check_update(FieldOwner::Customer, &stored.metadata, &stored.private_metadata, &input)?;
                 repository::set_metadata(tx, stored.id, &public, &private).await?;
                 record(tx, stored.id, actor, UPDATE).await
             })

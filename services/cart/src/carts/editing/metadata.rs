@@ -1,12 +1,14 @@
 //! Metadata of carts and their lines: the implementation of [`CartMetadataApi`].
 
-use cart_client::metadata::{CartMetadataApi, CreateCart, PrivateCartMetadata, UpdateCartMetadata};
+use cart_client::metadata::{CartMetadataApi, CreateCart, PrivateCartMetadata, RefreshProducts, UpdateCartMetadata};
 use cart_client::{Cart, CartClient, MAX_CARTS};
+use chrono::Utc;
 use events::{CartId, Metadata};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Permission, async_methods};
+use service::{Caller, Error, Permission, async_methods, validate};
+use shop_settings::FieldOwner;
 
-use super::store;
+use super::{changed, store};
 use crate::carts::Carts;
 use crate::carts::model::{cart_not_found, metadata};
 use crate::carts::repository::carts;
@@ -16,6 +18,7 @@ impl CartMetadataApi for Carts {
     async fn create_with_metadata(&self, caller: &Caller, input: CreateCart) -> Result<Cart, Error> {
         let mut stored = self.new_cart(caller, input.market.clone()).await?;
         stored.cart.metadata = Metadata::default().apply("metadata", &input.metadata)?;
+        self.config.shop.get().check_fields(FieldOwner::Order, "metadata", &Metadata::default(), &input.metadata)?;
         let operation = Operation::new(CartClient::CREATE_WITH_METADATA, caller, None, &input)?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -37,7 +40,8 @@ impl CartMetadataApi for Carts {
         }
         let held = Some(cart_id.uuid());
         let operation = Operation::new(CartClient::UPDATE_METADATA, caller, held, &(cart_id, &input))?;
-        let caller = caller.clone();
+        let (caller, shop) = (caller.clone(), self.config.shop.get());
+        let markets = self.pricing.price_lists.known().await;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let mut stored = carts::lock(tx, &[cart_id]).await?.pop().ok_or_else(cart_not_found)?;
@@ -50,22 +54,32 @@ impl CartMetadataApi for Carts {
                     stored.check_usable(caller.user_id())?;
                     stored.reopen_for_change()?;
                 }
-                let line_count = stored.cart.items.len();
-                let lines = metadata::update(&mut stored, input)?;
+                let (line_count, total) = (stored.cart.items.len(), stored.cart.total);
+                let rates = markets.rates(stored.cart.market.country_code.as_deref(), Utc::now());
+                let lines = metadata::update(&mut stored, &shop, input)?;
                 if stored.cart.items.len() < line_count {
                     carts::drop_other_items(tx, &stored.cart).await?;
                 }
                 if !is_by_staff {
-                    store(tx, &mut stored, &lines, &[]).await?;
+                    let events = Vec::from_iter((stored.cart.total != total).then(|| changed(&stored, &caller)));
+                    store(tx, &mut stored, &lines, &events).await?;
                 } else if lines.is_empty() {
                     carts::save_metadata(tx, &stored).await?;
                 } else {
                     carts::put_items(tx, &stored, &lines).await?;
+                    if stored.cart.total != total {
+                        carts::save_prices(tx, &stored).await?;
+                    }
                 }
                 Ok(stored.cart)
             })
         })
         .await
+    }
+
+    async fn refresh_purchase_rules(&self, caller: &Caller, input: RefreshProducts) -> Result<(), Error> {
+        validate(&input)?;
+        self.catalogue.refresh(caller, &input.product_ids).await
     }
 
     async fn private_metadata(&self, _caller: &Caller, cart_ids: &[CartId]) -> Result<Vec<PrivateCartMetadata>, Error> {

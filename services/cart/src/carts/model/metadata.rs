@@ -2,26 +2,37 @@
 
 use cart_client::metadata::UpdateCartMetadata;
 use cart_client::{Cart, CartItem};
-use events::{CartItemId, Metadata, MetadataChange, MetadataWithLines, UpdateMetadata};
+use events::{CartItemId, ExchangeRates, Metadata, MetadataChange, MetadataWithLines, ProductInput, UpdateMetadata};
 use service::Error;
+use shop_settings::{FieldOwner, Shop};
 
 use super::lines::are_equivalent;
 use super::{StoredCart, item_not_found};
 
 /// Applies an update to the cart, or to one line. A line absorbs another one that now has the same lists. Returns the
 /// lines of the changed line's product.
-pub fn update(stored: &mut StoredCart, input: UpdateCartMetadata) -> Result<Vec<CartItem>, Error> {
+pub fn update(
+    stored: &mut StoredCart,
+    shop: &Shop,
+    input: UpdateCartMetadata,
+    rates: &ExchangeRates,
+) -> Result<Vec<CartItem>, Error> {
     let named = named_line(&stored.cart, &input)?;
     let changes = UpdateMetadata { metadata: input.metadata, private_metadata: input.private_metadata };
+    let inputs = named.as_ref().map(|line| stored.inputs_of(line.product_id).to_vec()).unwrap_or_default();
     let (cart, private) = (&mut stored.cart, &mut stored.private_metadata);
     let Some(mut line) = named else {
+        shop.check_update(FieldOwner::Order, &cart.metadata, &private.entries, &changes)?;
         (cart.metadata, private.entries) = changes.apply(&cart.metadata, &private.entries, Metadata::MAX_BYTES)?;
         return Ok(Vec::new());
     };
     let (id, key, product_id) = (line.id, line.line_key(), line.product_id);
     let before = private.line(key).cloned().unwrap_or_default();
     let (public, after) = changes.apply(&line.metadata, &before, Metadata::MAX_LINE_BYTES)?;
-    line.metadata = public;
+    let is_changed = public != line.metadata;
+    if is_changed {
+        line.metadata = ProductInput::accept(&inputs, "metadata", &public)?;
+    }
     private.set_line(key, after);
     let is_duplicate = |item: &&CartItem| {
         item.id != id && are_equivalent(item, &line) && private.line(item.line_key()) == private.line(key)
@@ -31,6 +42,9 @@ pub fn update(stored: &mut StoredCart, input: UpdateCartMetadata) -> Result<Vec<
     if let Some(duplicate) = duplicate {
         stored.item_mut(id)?.quantity += duplicate.quantity;
         stored.remove(duplicate.id)?;
+    }
+    if is_changed {
+        stored.apply_surcharges(id, rates)?;
     }
     Ok(stored.items_of(product_id))
 }

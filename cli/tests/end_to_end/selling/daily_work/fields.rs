@@ -1,0 +1,48 @@
+//! Custom fields of orders and customers.
+
+use serde_json::{Value, json};
+
+use super::{Desk, assert_refused, get};
+use crate::support::drafts::address_of;
+
+pub(super) async fn values_are_checked_and_shown_by_label(desk: &mut Desk) {
+    let (admin, guest) = (desk.admin.clone(), desk.shop.client().as_guest("fields@example.com").await);
+    let day = |value: &str| json!([{"key": "day", "value": value}]);
+    let cart = guest.cart_with(&desk.product, 1).await;
+    let of_cart = |value: &str| json!({"cartId": cart, "metadata": day(value)});
+    guest.mutate("UpdateCartMetadata", "", of_cart("soon")).await;
+    let asked = json!({"owner": "ORDER", "key": "day", "type": "DATE", "label": "Delivery day", "askAtCheckout": true, "required": true});
+    let birthday = json!({"owner": "CUSTOMER", "key": "day", "type": "DATE", "label": "Birthday"});
+    tokio::join!(admin.mutate("DefineField", "", asked), admin.mutate("DefineField", "", birthday));
+    assert_eq!(get(&guest, "checkoutFields { label }").await, json!([{"label": "Delivery day"}]));
+
+    let wrong = "(day) must be a date";
+    let checkout = json!({"cartId": cart, "paymentMethod": "pm_card_visa", "shippingAddress": address_of("Ada")});
+    assert_refused(&guest, "Checkout", checkout.clone(), wrong).await;
+    assert_refused(&guest, "UpdateCartMetadata", of_cart("later"), wrong).await;
+    guest.mutate("UpdateCartMetadata", "", of_cart("")).await;
+    assert_refused(&guest, "Checkout", checkout.clone(), "(day) is required").await;
+    guest.mutate("UpdateCartMetadata", "", of_cart("2031-12-24")).await;
+    let order: Value = guest.mutate("Checkout", "order { id fields { label text } }", checkout).await["order"].take();
+    assert_eq!(order["fields"], json!([{"label": "Delivery day", "text": "2031-12-24"}]));
+    let text = loop {
+        let text = desk.mail.next_email().await.text;
+        if text.contains("Assam") {
+            break text.to_lowercase();
+        }
+    };
+    assert!(text.contains("delivery day") && text.contains("2031") && !text.contains("2031-12"), "{text}");
+
+    let record = admin.mutate("CreateCustomer", "customer { id }", json!({"email": "record@example.com"})).await;
+    let user = get(&guest, "me { id }").await;
+    for list in ["metadata", "privateMetadata"] {
+        assert_refused(&admin, "UpdateOrderMetadata", json!({"orderId": order["id"], list: day("x")}), wrong).await;
+        for id in [&record["customer"]["id"], &user["id"]] {
+            assert_refused(&admin, "UpdateCustomerMetadata", json!({"id": id, list: day("x")}), wrong).await;
+        }
+    }
+
+    admin.mutate("RemoveField", "", json!({"owner": "ORDER", "key": "day"})).await;
+    let read = format!("order(id: {}) {{ fields {{ key }} metadata {{ key value }} }}", order["id"]);
+    assert_eq!(desk.get(&read).await, json!({"fields": [], "metadata": day("2031-12-24")}));
+}

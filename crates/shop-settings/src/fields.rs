@@ -1,0 +1,262 @@
+//! Custom fields: definitions that give metadata keys a type and a label. See ADR 78 in `docs/adr`.
+
+use events::{FieldLimits, FieldType, Language, Metadata, MetadataChange, MetadataError, UpdateMetadata};
+use serde::{Deserialize, Serialize};
+use service::Error;
+use utoipa::ToSchema;
+
+use crate::Shop;
+
+/// The kind of object that has a custom field.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum FieldOwner {
+    /// Products.
+    Product,
+    /// Customers and their accounts.
+    Customer,
+    /// Orders and carts.
+    Order,
+}
+
+/// Identifies a custom field.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct FieldKey {
+    /// The kind of object that has the field.
+    pub owner: FieldOwner,
+    /// The metadata key.
+    #[schema(max_length = 100)]
+    pub key: String,
+}
+
+/// A custom field.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct FieldDefinition {
+    /// The kind of object that has the field.
+    pub owner: FieldOwner,
+    /// The metadata key that holds the values.
+    #[schema(max_length = 100)]
+    pub key: String,
+    /// The type of the values.
+    #[serde(rename = "type")]
+    pub kind: FieldType,
+    /// The name that people see, in the shop's first language.
+    #[schema(max_length = 100)]
+    pub label: String,
+    /// Limits of the values.
+    #[serde(default)]
+    pub limits: FieldLimits,
+    /// Whether the product page shows the public value; for an order, its page, emails and packing slip.
+    pub visible: bool,
+    /// Whether the storefront offers a filter. For products.
+    #[serde(default)]
+    pub filterable: bool,
+    /// Whether checkout asks for the value. For orders.
+    #[serde(default)]
+    pub ask_at_checkout: bool,
+    /// Whether checkout needs a value, or a ticked box.
+    #[serde(default)]
+    pub required: bool,
+}
+
+impl FieldDefinition {
+    /// Returns a visible field without limits.
+    pub fn new(owner: FieldOwner, key: &str, kind: FieldType, label: &str) -> Self {
+        let (key, label, limits) = (key.to_owned(), label.to_owned(), FieldLimits::default());
+        Self {
+            owner,
+            key,
+            kind,
+            label,
+            limits,
+            visible: true,
+            filterable: false,
+            ask_at_checkout: false,
+            required: false,
+        }
+    }
+
+    /// Checks the definition itself. Returns the name of the invalid part, and the broken rule.
+    pub fn check(&self) -> Result<(), (&'static str, &'static str)> {
+        for (name, text) in [("key", &self.key), ("label", &self.label)] {
+            if text.trim().is_empty() || text.chars().count() > 100 || text.contains(char::is_control) {
+                return Err((name, "must be one line of 1 to 100 characters"));
+            }
+        }
+        if self.filterable && !(self.owner == FieldOwner::Product && self.is_plain()) {
+            Err(("filterable", "is only for product fields other than rich text and pages"))
+        } else if self.ask_at_checkout && !(self.owner == FieldOwner::Order && self.is_plain()) {
+            Err(("ask_at_checkout", "is only for order fields other than rich text and pages"))
+        } else if self.required && !self.ask_at_checkout {
+            Err(("required", "is only for fields that checkout asks for"))
+        } else {
+            self.limits.check(self.kind)
+        }
+    }
+
+    fn is_plain(&self) -> bool {
+        !matches!(self.kind, FieldType::RichText | FieldType::Page)
+    }
+
+    fn error(&self, field: String, rule: &str) -> MetadataError {
+        MetadataError { field, message: format!("{} ({}) {rule}", self.label, self.key) }
+    }
+}
+
+/// An order's value of a custom field, translated for display.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+pub struct OrderField<'a> {
+    /// The metadata key.
+    pub key: &'a str,
+    /// The field's label.
+    pub label: &'a str,
+    /// The field's type; text if the value does not fit the definition.
+    #[serde(rename = "type")]
+    pub kind: FieldType,
+    /// The stored value.
+    pub value: &'a str,
+    /// The value, translated if it is a choice.
+    pub text: &'a str,
+}
+
+impl Shop {
+    /// Returns the custom fields of one kind of object.
+    pub fn fields_of(&self, owner: FieldOwner) -> impl Iterator<Item = &FieldDefinition> {
+        self.fields.iter().filter(move |field| field.owner == owner)
+    }
+
+    /// Returns the definition of a metadata key.
+    pub fn field(&self, owner: FieldOwner, key: &str) -> Option<&FieldDefinition> {
+        self.fields_of(owner).find(|field| field.key == key)
+    }
+
+    /// Removes definitions, then adds or replaces others. Errors: 404, 422.
+    pub fn change_fields(&mut self, remove: &[FieldKey], define: Vec<FieldDefinition>) -> Result<(), Error> {
+        for FieldKey { owner, key } in remove {
+            let index = self.fields.iter().position(|field| field.owner == *owner && field.key == *key);
+            self.fields
+                .remove(index.ok_or_else(|| Error::not_found("field_not_found", "no custom field has this key"))?);
+        }
+        for new in define {
+            new.check().map_err(|(part, rule)| Error::invalid(part, "invalid", rule))?;
+            if let Some(old) = self.fields.iter_mut().find(|old| old.owner == new.owner && old.key == new.key) {
+                *old = new;
+            } else if self.fields_of(new.owner).count() < Metadata::MAX_ENTRIES {
+                self.fields.push(new);
+            } else {
+                let message = format!("can have at most {} fields", Metadata::MAX_ENTRIES);
+                return Err(Error::invalid("owner", "too_many", message));
+            }
+        }
+        Ok(())
+    }
+
+    /// Checks the values that differ from `before`. Errors name `field`, the request field that holds the changes.
+    pub fn check_fields(
+        &self,
+        owner: FieldOwner,
+        field: &str,
+        before: &Metadata,
+        changes: &[MetadataChange],
+    ) -> Result<(), MetadataError> {
+        for (index, MetadataChange { key, value }) in changes.iter().enumerate() {
+            if let Some(value) = value.as_deref().filter(|value| before.get(key) != Some(*value))
+                && let Some(definition) = self.field(owner, key)
+                && let Err(rule) = definition.kind.check(&definition.limits, value)
+            {
+                return Err(definition.error(format!("{field}[{index}].value"), &rule));
+            }
+        }
+        Ok(())
+    }
+
+    /// Like [`Self::check_fields`], for both lists of an object.
+    pub fn check_update(
+        &self,
+        owner: FieldOwner,
+        public: &Metadata,
+        private: &Metadata,
+        update: &UpdateMetadata,
+    ) -> Result<(), MetadataError> {
+        self.check_fields(owner, "metadata", public, &update.metadata)?;
+        self.check_fields(owner, "private_metadata", private, &update.private_metadata)
+    }
+
+    /// Checks a cart's public list against the fields that checkout asks for.
+    pub fn check_checkout_fields(&self, metadata: &Metadata) -> Result<(), MetadataError> {
+        for field in self.fields.iter().filter(|field| field.ask_at_checkout) {
+            let value = metadata.get(&field.key).unwrap_or_default();
+            if field.required && !field.kind.is_filled(value) {
+                return Err(field.error("metadata".to_owned(), "is required"));
+            }
+            field.kind.check(&field.limits, value).map_err(|rule| field.error("metadata".to_owned(), &rule))?;
+        }
+        Ok(())
+    }
+
+    /// Returns the visible fields that are filled in an order's public list.
+    pub fn order_fields<'a>(&'a self, language: Option<Language>, metadata: &'a Metadata) -> Vec<OrderField<'a>> {
+        let shown = |FieldDefinition { key, kind, label, limits, .. }: &'a FieldDefinition| {
+            let value = metadata.get(key).filter(|value| kind.is_filled(value))?;
+            let is_open = *kind == FieldType::Choice && limits.choices.is_empty();
+            let kind = if is_open || kind.check(limits, value).is_err() { FieldType::Text } else { *kind };
+            let text = if kind == FieldType::Choice { self.translate(language, value) } else { value };
+            Some(OrderField { key, label: self.translate(language, label), kind, value, text })
+        };
+        self.fields_of(FieldOwner::Order).filter(|field| field.visible && field.is_plain()).filter_map(shown).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::FieldOwner::{Customer, Order};
+    use super::*;
+
+    fn day() -> FieldDefinition {
+        FieldDefinition::new(Order, "day", FieldType::Date, "Delivery day")
+    }
+
+    #[test]
+    fn an_older_wrong_value_blocks_no_change_and_is_shown_as_text() {
+        let shop = Shop { fields: vec![day()], ..Shop::default() };
+        let before = Metadata::from_iter([("day", "soon")]);
+        let set = |owner, value: &str| {
+            shop.check_fields(
+                owner,
+                "metadata",
+                &before,
+                &[MetadataChange::set("a", "b"), MetadataChange::set("day", value)],
+            )
+        };
+        assert!(set(Order, "soon").is_ok() && set(Order, "2027-01-04").is_ok() && set(Customer, "later").is_ok());
+        assert_eq!(set(Order, "later").unwrap_err().field, "metadata[1].value");
+        assert_eq!(shop.order_fields(None, &before)[0].kind, FieldType::Text);
+    }
+
+    #[test]
+    fn a_required_box_must_be_ticked() {
+        let field = FieldDefinition { kind: FieldType::Boolean, ask_at_checkout: true, required: true, ..day() };
+        let shop = Shop { fields: vec![field], ..Shop::default() };
+        let passes = |value: &str| shop.check_checkout_fields(&Metadata::from_iter([("day", value)])).is_ok();
+        assert_eq!(["true", "false", " ", "yes"].map(passes), [true, false, false, false]);
+    }
+
+    #[test]
+    fn a_definition_is_replaced_in_place_and_an_invalid_one_is_refused() {
+        let mut shop = Shop::default();
+        let numbered = |n: usize| FieldDefinition { key: n.to_string(), ..day() };
+        shop.change_fields(&[], (0..50).map(numbered).collect()).unwrap();
+        shop.change_fields(&[], vec![FieldDefinition { visible: false, ..numbered(3) }]).unwrap();
+        assert!(!shop.fields[3].visible);
+        for (field, part) in [
+            (day(), "owner"),
+            (FieldDefinition { label: " ".to_owned(), ..day() }, "label"),
+            (FieldDefinition { filterable: true, ..day() }, "filterable"),
+            (FieldDefinition { required: true, ..day() }, "required"),
+            (FieldDefinition { ask_at_checkout: true, kind: FieldType::RichText, ..day() }, "ask_at_checkout"),
+        ] {
+            assert_eq!(shop.change_fields(&[], vec![field]).unwrap_err().fields[0].field, part);
+        }
+    }
+}
