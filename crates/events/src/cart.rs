@@ -7,8 +7,8 @@ use utoipa::ToSchema;
 
 use crate::envelope::event;
 use crate::{
-    CartId, CorrelationId, Currency, GiftCardUse, Language, Market, MetadataWithLines, Money, NetworkId, OrderId,
-    OrderVat, PriceBreakdown, PricingContext, ProductId, UserId,
+    CartId, CorrelationId, Currency, GiftCardUse, Language, LineInput, Market, MetadataWithLines, Money, NetworkId,
+    OrderId, OrderVat, PriceBreakdown, PricingContext, ProductId, UserId,
 };
 
 /// A product was added to a cart, or more units of it were added.
@@ -52,9 +52,15 @@ pub struct OrderLine {
     /// The line's share of all discounts; absent if it has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub discount: Option<Money>,
+    /// True if the variant had files when it was ordered; otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub download: bool,
     /// Set on each line of an order that staff entered. Its price holds whatever the catalogue says.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub by_staff: Option<StaffLine>,
+    /// The inputs that the metadata fills in. `unit_price` includes their surcharges. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub inputs: Vec<LineInput>,
 }
 
 impl OrderLine {
@@ -297,6 +303,9 @@ pub struct CartCheckoutInitiated {
     /// When the shopper agreed to receive the newsletter; absent without consent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub newsletter_consent_at: Option<DateTime<Utc>>,
+    /// When the shopper gave up the right of withdrawal for the downloads; absent without that consent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub download_consent_at: Option<DateTime<Utc>>,
     /// The market of the prices; absent for the base market.
     #[serde(default, skip_serializing_if = "Market::is_default")]
     pub market: Market,

@@ -6,7 +6,10 @@ use utoipa::ToSchema;
 use uuid::Uuid;
 
 use crate::envelope::event;
-use crate::{CartId, CategoryId, Money, OrderId, ProductGroupId, ProductId, ReservationId};
+use crate::{
+    CartId, CategoryId, LineInput, Money, OrderId, OrderLine, ProductGroupId, ProductId, PurchaseRules, ReservationId,
+    Surcharge,
+};
 
 /// A product was added to the catalogue. Published instead of version 1 if `PRODUCTS_EVENT_VERSION` is 2.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
@@ -49,6 +52,9 @@ pub struct ProductCreated {
     /// True if the product is not shipped, such as a download. Absent if false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub needs_no_shipping: bool,
+    /// Inputs, quantity rule and downloads. Absent if the product has none.
+    #[serde(default, skip_serializing_if = "PurchaseRules::is_empty")]
+    pub rules: PurchaseRules,
 }
 event!(ProductCreated as ProductCreated, "2", Products, "product.created", "product", product_id);
 
@@ -95,6 +101,9 @@ pub struct ProductUpdated {
     /// Present if the stock was set by hand, in bulk or by an import. Orders publish their own stock events.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub stock_change: Option<StockChanged>,
+    /// Inputs, quantity rule and downloads. Absent if the product has none.
+    #[serde(default, skip_serializing_if = "PurchaseRules::is_empty")]
+    pub rules: PurchaseRules,
 }
 event!(ProductUpdated, Products, "product.updated", "product", product_id);
 
@@ -118,12 +127,27 @@ pub struct StockLine {
 }
 
 /// The catalogue price of a product.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ProductPrice {
     /// Id of the product.
     pub product_id: ProductId,
     /// Price of one unit.
     pub unit_price: Money,
+    /// The surcharges of the product's inputs, which `unit_price` does not include. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub surcharges: Vec<Surcharge>,
+}
+
+impl ProductPrice {
+    /// Returns the unit price and the inputs of a line at these prices. `None` if one is not in the line's currency.
+    pub fn of_line(&self, line: &OrderLine) -> Option<(Money, Vec<LineInput>)> {
+        let mut inputs = line.inputs.clone();
+        for input in &mut inputs {
+            input.surcharge = self.surcharges.iter().find(|it| it.key == input.key).map(|it| it.amount);
+        }
+        let price = LineInput::added_to(&inputs, self.unit_price).ok()?;
+        (price.currency() == line.unit_price.currency()).then_some((price, inputs))
+    }
 }
 
 /// Stock was reserved for all line items of an order. The event's aggregate is the order, not the product.

@@ -8,7 +8,7 @@ use utoipa::ToSchema;
 
 use crate::envelope::event;
 use crate::topology::{EventKind, EventVisitor, kind};
-use crate::{CategoryId, Event, Money, ProductCreated, ProductGroupId, ProductId};
+use crate::{CategoryId, Event, Money, ProductCreated, ProductGroupId, ProductId, PurchaseRules};
 
 /// Registers older versions as `Old => Newest`, where `Newest: From<Old>`.
 macro_rules! upgrades {
@@ -75,6 +75,9 @@ pub struct ProductCreatedV1 {
     /// True if the product is not shipped, such as a download. Absent if false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub needs_no_shipping: bool,
+    /// Inputs, quantity rule and downloads. Absent if the product has none.
+    #[serde(default, skip_serializing_if = "PurchaseRules::is_empty")]
+    pub rules: PurchaseRules,
 }
 event!(ProductCreatedV1 as ProductCreated, "1", Products, "product.created", "product", product_id);
 
@@ -93,6 +96,7 @@ impl From<ProductCreatedV1> for ProductCreated {
             tax_class: old.tax_class,
             weight_grams: old.weight_grams,
             needs_no_shipping: old.needs_no_shipping,
+            rules: old.rules,
             supplier_id: None,
         }
     }
@@ -113,6 +117,7 @@ impl From<ProductCreated> for ProductCreatedV1 {
             tax_class: newest.tax_class,
             weight_grams: newest.weight_grams,
             needs_no_shipping: newest.needs_no_shipping,
+            rules: newest.rules,
         }
     }
 }
@@ -137,6 +142,7 @@ mod tests {
             tax_class: Some("reduced-rate".to_owned()),
             weight_grams: Some(100),
             needs_no_shipping: true,
+            rules: Default::default(),
         }
     }
 

@@ -7,7 +7,7 @@ use events::{
 
 use crate::arithmetic::share;
 use crate::reductions::{Discounting, Reductions};
-use crate::reverse_charge::net_price;
+use crate::reverse_charge::remove_tax;
 use crate::variants::variants;
 use crate::{BuyXGetY, Discount, Line, Selection, tax};
 
@@ -103,17 +103,14 @@ pub fn with_lower_prices(
 ) -> Result<CartCheckoutInitiated, MoneyError> {
     let mut lowered = agreed.clone();
     for line in &mut lowered.lines {
-        let current = prices.iter().find(|price| price.product_id == line.product_id).map(|price| price.unit_price);
+        let current = prices.iter().find(|price| price.product_id == line.product_id).and_then(|it| it.of_line(line));
         let gross = lowered.vat.gross_prices.iter_mut().find(|gross| gross.line_key() == line.line_key());
         let listed = gross.as_ref().map_or(line.unit_price, |gross| gross.unit_price);
-        let is_lower =
-            |price: &Money| price.currency() == agreed.total.currency() && (0..listed.minor()).contains(&price.minor());
-        match (current.filter(is_lower), gross) {
-            (Some(price), Some(gross)) => {
-                (gross.unit_price, line.unit_price) = (price, net_price(price, gross.percent))
-            }
-            (Some(price), None) => line.unit_price = price,
-            (None, _) => {}
+        let Some(lower) = current.filter(|(price, _)| (0..listed.minor()).contains(&price.minor())) else { continue };
+        (line.unit_price, line.inputs) = lower;
+        if let Some(gross) = gross {
+            gross.unit_price = line.unit_price;
+            remove_tax(line, gross.percent);
         }
     }
     if lowered.lines == agreed.lines {

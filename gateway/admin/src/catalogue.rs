@@ -1,11 +1,13 @@
 //! Products, variants, categories and stock.
 
 pub mod details;
+pub mod files;
 pub mod group_mutations;
 pub mod import_mutations;
 pub mod import_types;
 pub mod imports;
 pub mod inputs;
 pub mod mutations;
+pub mod product_inputs;
 pub mod redirects;
 pub mod woocommerce;

@@ -27,6 +27,7 @@ use gateway_admin::catalogue::group_mutations::GroupMutations;
 use gateway_admin::catalogue::import_mutations::ImportMutations;
 use gateway_admin::catalogue::imports::ImportQueries;
 use gateway_admin::catalogue::mutations::ProductMutations;
+use gateway_admin::catalogue::product_inputs::InputMutations;
 use gateway_admin::catalogue::redirects::{RedirectMutations, RedirectQueries};
 use gateway_admin::catalogue::woocommerce::WooCommerceMutations;
 use gateway_admin::customers::mutations::CustomerMutations;
@@ -202,6 +203,7 @@ pub struct Mutation(
 struct CatalogueMutations(
     ProductMutations,
     GroupMutations,
+    InputMutations,
     FileMutations,
     ImportMutations,
     WooCommerceMutations,

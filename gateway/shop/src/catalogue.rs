@@ -2,9 +2,11 @@
 
 pub mod category_rules;
 pub mod details;
+pub mod fields;
 pub mod groups;
 pub mod list;
 pub mod offers;
+pub mod product_inputs;
 pub mod queries;
 pub mod stock;
 pub mod types;

@@ -92,6 +92,7 @@ const OF_REAL_SERVICES: &[&str] = &[
     "updateProductMetadata",
     "deleteProductGroup",
     "duplicateProductGroup",
+    "setProductInputs",
     "resolveRefund",
     "refundOrderItems",
     "cancelOrderItems",

@@ -255,10 +255,11 @@ async fn each_market_and_language_has_its_own_entry() {
 
 /// Lists all types that are reachable from the cached fields. Before adding one, make sure that its content cannot
 /// change without the catalogue's version changing, and that it is the same for all anonymous callers.
-const TYPES: [&str; 24] = [
+const TYPES: [&str; 27] = [
     "Category",
     "CategoryFacet",
     "CategoryRules",
+    "FieldFacet",
     "GroupOption",
     "ImageAlt",
     "MetadataItem",
@@ -272,8 +273,10 @@ const TYPES: [&str; 24] = [
     "ProductConnection",
     "ProductEdge",
     "ProductFacets",
+    "ProductField",
     "ProductGroup",
     "ProductOption",
+    "ShopperInput",
     "StockChange",
     "StockChangeConnection",
     "StockChangeEdge",

@@ -206,6 +206,7 @@ impl Shop {
             unit_price: product.price,
             line_total: euros("25.00"),
             metadata: Default::default(),
+            inputs: Vec::new(),
         };
         Cart {
             id: self.cart_id,
@@ -236,6 +237,7 @@ fn order(buyer: &User, products: &[Product]) -> Order {
         total: None,
         tax_rate: None,
         gift_card: false,
+        download: false,
         edit_id: None,
         requires_shipping: true,
         units: None,
@@ -248,6 +250,7 @@ fn order(buyer: &User, products: &[Product]) -> Order {
         compare_at_price: None,
         line_total: product.price,
         metadata: Default::default(),
+        inputs: Vec::new(),
     };
     Order {
         terms_version: None,
@@ -262,6 +265,7 @@ fn order(buyer: &User, products: &[Product]) -> Order {
         current: None,
         language: None,
         newsletter_consent_at: None,
+        download_consent_at: None,
         vat_id_check: None,
         metadata: Default::default(),
         id: OrderId::new(),

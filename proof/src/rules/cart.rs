@@ -71,6 +71,7 @@ fn stored(number: u8, row: CartRow) -> StoredCart {
         unit_price: Money::zero(EUR),
         line_total: Money::zero(EUR),
         metadata: events::Metadata::default(),
+        inputs: Vec::new(),
     });
     stored
 }

@@ -83,7 +83,9 @@ fn order_lines(setup: &Setup, order: u8) -> Vec<OrderLine> {
         // Odd orders were placed before the price fell, which must not change what happens to their stock.
         unit_price: Money::from_minor(i64::from(order % 2), EUR).expect("in range"),
         discount: None,
+        download: false,
         by_staff: None,
+        inputs: Vec::new(),
     };
     setup.orders[usize::from(order)].lines.iter().map(line).collect()
 }

@@ -88,14 +88,19 @@ impl Catalogue {
         Ok(found.into_iter().filter(|product| !product.draft).map(|product| (product.id, copy_of(product))).collect())
     }
 
-    /// Fetches the names of products in a language. A failure returns none, because it must not stop a checkout.
-    pub async fn names(&self, caller: &Caller, language: Language, ids: &[ProductId]) -> HashMap<ProductId, String> {
+    /// Fetches products in a language. A failure returns none, because it must not stop a checkout.
+    pub async fn translated(
+        &self,
+        caller: &Caller,
+        language: Language,
+        ids: &[ProductId],
+    ) -> HashMap<ProductId, CatalogueProduct> {
         let visitor = Caller::anonymous(caller.correlation_id).in_market(Market::default(), Some(language));
         let found = promptly(self.on_sale(&visitor, ids)).await.unwrap_or_else(|error| {
             tracing::warn!(%error, "could not fetch translated names; the order keeps the stored ones");
             HashMap::new()
         });
-        found.into_iter().map(|(id, (product, _))| (id, product.name)).collect()
+        found.into_iter().map(|(id, (product, _))| (id, product)).collect()
     }
 
     /// Evicts these products from the in-memory cache.
@@ -186,6 +191,7 @@ fn copy_of(product: Product) -> (CatalogueProduct, ProductDetails) {
         weight_grams: product.weight_grams.map(i32::unsigned_abs),
         needs_no_shipping: !product.requires_shipping,
         on_sale: false,
+        rules: product.rules.clone(),
     };
     let copy = CatalogueProduct {
         id: product.id,
@@ -195,6 +201,7 @@ fn copy_of(product: Product) -> (CatalogueProduct, ProductDetails) {
         image_url: product.image_url,
         version: product.version,
         deleted: product.draft,
+        rules: product.rules,
     };
     (copy, details)
 }

@@ -9,18 +9,21 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use cache::Backend;
-use chrono::TimeDelta;
+use chrono::{DateTime, TimeDelta, Utc};
 use database::{Transaction, outbox};
 use events::topology::QUEUES;
 use events::{
-    DecodeError, Draft, Envelope, Event, OrderConfirmed, OrderDeleted, OrderId, OrderPlaced, ProductId,
-    ReleaseRequested, ReservationExtensionRequested, ReservationId, RestockRequested,
+    DecodeError, Draft, Envelope, Event, OrderConfirmed, OrderDeleted, OrderId, OrderPlaced, ProductId, PurchaseRules,
+    ReleaseRequested, ReservationExtensionRequested, ReservationId, RestockRequested, Surcharge,
 };
 use messaging::{Consumer, Handler, HandlerError};
 use service::async_methods;
+use shop_settings::CurrentShop;
 
 use crate::cached::{AVAILABILITY, STOCK, stock_tags};
-use crate::model::stock::{Ledger, ListPrices, OrderStock, Placement, Request, ReservationState, Shelf, StockReply};
+use crate::model::stock::{
+    Ledger, ListPrices, OrderStock, Placement, Request, ReservationState, Shelf, StockReply, Surcharges,
+};
 use crate::price_lists::Prices;
 use crate::repository::stock::{self, Locked};
 use crate::{Products, SERVICE};
@@ -38,6 +41,7 @@ pub fn consumers(service: &Arc<Products>) -> Vec<Consumer> {
             hold_for: service.config.hold_for,
             cache: service.cached.backend.clone(),
             prices: service.prices.clone(),
+            shop: service.config.shop.clone(),
         }),
     };
     QUEUES.iter().filter(|queue| queue.service == SERVICE).map(consumer).collect()
@@ -47,6 +51,33 @@ struct OrderEvents {
     hold_for: Duration,
     cache: Backend,
     prices: Arc<Prices>,
+    shop: CurrentShop,
+}
+
+impl OrderEvents {
+    /// Returns the current surcharges for the lines that have inputs, in their orders' currencies.
+    fn surcharges(
+        &self,
+        batch: &[&Envelope],
+        rules: &BTreeMap<ProductId, PurchaseRules>,
+        now: DateTime<Utc>,
+    ) -> Result<Surcharges, DecodeError> {
+        let mut found = Surcharges::new();
+        if rules.values().all(|rules| rules.inputs.is_empty()) {
+            return Ok(found);
+        }
+        for order in placed_orders(batch)? {
+            let rates = self.prices.rates(order.market.country_code.as_deref(), self.shop.get().currency, now);
+            for line in order.lines.iter().filter(|line| !line.inputs.is_empty() && line.by_staff.is_none()) {
+                let Some(rules) = rules.get(&line.product_id) else { continue };
+                found.insert(
+                    (order.order_id, line.product_id),
+                    Surcharge::of(&rules.inputs, &rates, line.unit_price.currency()),
+                );
+            }
+        }
+        Ok(found)
+    }
 }
 
 #[async_methods]
@@ -73,7 +104,7 @@ impl Handler for OrderEvents {
         refuse_revivals(&requests, &orders)?;
         refuse_lost_releases(&deleted, &orders)?;
         let product_ids = products_of(&requests, &orders);
-        let Locked { shelf, groups, now, price_revision } = match product_ids.as_slice() {
+        let Locked { shelf, groups, rules, now, price_revision } = match product_ids.as_slice() {
             [] => Locked::default(),
             ids => stock::lock_products(tx, ids, self.hold_for).await?,
         };
@@ -83,9 +114,10 @@ impl Handler for OrderEvents {
         } else {
             self.prices.of_orders(tx, &placed_orders(&batch)?, price_revision, now).await?
         };
+        let surcharges = self.surcharges(&batch, &rules, now)?;
         let later_units = stock::later_units(tx, backordered_write_offs(&requests, &shelf), &order_ids).await?;
 
-        let mut ledger = Ledger::new(shelf, orders).with_later_units(later_units).with_list_prices(list_prices);
+        let mut ledger = Ledger::new(shelf, orders).with_later_units(later_units).with_prices(list_prices, surcharges);
         let mut replies = Vec::with_capacity(batch.len());
         for (cause, request) in batch.iter().zip(requests) {
             let reply = ledger.apply(request).map_err(|illegal| HandlerError::Reject(illegal.to_string()))?;

@@ -122,6 +122,7 @@ pub(crate) fn product(row: &Row) -> Result<Product, Error> {
         base: None,
         price_tiers: Vec::new(),
         option_labels: BTreeMap::new(),
+        field_texts: BTreeMap::new(),
     })
 }
 

@@ -24,23 +24,30 @@ pub struct View {
     pub prices: Selection,
     /// `None` for the stored texts.
     pub language: Option<Language>,
+    /// The revision of the settings, which define the custom fields.
+    revision: i64,
 }
 
 /// The part of a cache key that separates views. Callers with the same lists and language share entries.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize)]
-pub struct ViewKey(Option<String>, &'static str, Option<Language>);
+pub struct ViewKey(Option<String>, &'static str, Option<Language>, i64);
 
 impl View {
     /// Returns the view's part of a cache key.
     pub fn key(&self) -> ViewKey {
-        ViewKey(self.prices.key(), self.prices.currency.code(), self.language)
+        ViewKey(self.prices.key(), self.prices.currency.code(), self.language, self.revision)
     }
 }
 
 // These methods take connections, so their callers must hold none.
 impl Products {
     pub(crate) async fn view(&self, caller: &Caller) -> Result<View, Error> {
-        Ok(View { prices: self.price_selection(caller).await?, language: self.if_in_use(caller.language).await? })
+        let revision = self.config.shop.get().revision;
+        Ok(View {
+            revision,
+            prices: self.price_selection(caller).await?,
+            language: self.if_in_use(caller.language).await?,
+        })
     }
 
     /// Completes a search for a view. It gets a price index only if its rows depend on prices.
@@ -90,7 +97,10 @@ impl Products {
                 Ok::<_, Error>(ranges.into_iter().map(|(id, range)| (key(id), range)).collect())
             };
             let ranges = self.cached.price_ranges.get_many(&keys, |_| CATALOGUE, load).await?;
+            let rates =
+                self.prices.rates(view.prices.country.as_deref(), self.config.shop.get().currency, view.prices.now);
             for (group, key) in groups.iter_mut().zip(&keys) {
+                group.inputs.iter_mut().for_each(|input| *input = input.converted(&rates, view.prices.currency));
                 if let Some(range) = ranges.get(key) {
                     (group.min_price, group.max_price) = **range;
                 }

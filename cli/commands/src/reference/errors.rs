@@ -45,6 +45,7 @@ const API: &[(&str, u16, &str)] = &[
     ("invalid_query", 400, "a query parameter is invalid"),
     ("invalid_signature", 400, "the payment webhook's signature is missing, wrong or too old"),
     ("invalid_tracking_file", 422, "the tracking file is unreadable, lacks a column, or has no rows or too many"),
+    ("item_inputs_changed", 409, "a line's metadata no longer satisfies the inputs of its product"),
     ("mail_connection_failed", 409, "the mail server is unreachable, or rejects the login or the sender"),
     ("method_not_allowed", 405, "this HTTP method is not allowed for this path"),
     (
@@ -57,6 +58,7 @@ const API: &[(&str, u16, &str)] = &[
     ("payment_not_captured", 409, "the payment was not captured, so it cannot be refunded"),
     ("payment_provider_missing", 409, "the payment's provider is not configured, or its app was deleted"),
     ("quantity_unavailable", 409, "a line item has too few units for this step; the message says how many"),
+    ("quantity_not_allowed", 409, "a product's quantity in the cart breaks its minimum, maximum or step"),
     ("refund_amount_changed", 409, "the refund's amount is not the expected one"),
     ("refund_exceeds_captured", 409, "the amount is more than is left to refund"),
     ("refund_not_booked", 409, "only a refund that was recorded as made elsewhere can be reversed"),

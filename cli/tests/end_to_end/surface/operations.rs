@@ -127,6 +127,7 @@ pub fn rules() -> Vec<Rule> {
         analytics(),
         webhooks(),
         apps(),
+        product_files(),
         operators(),
     ]
     .concat()
@@ -143,6 +144,15 @@ pub fn file_rules() -> Vec<Rule> {
             .upload("application/octet-stream", PRODUCT_FILE)
             .responds(204),
         post("gateway", "/tax-rate-imports", staff(SettingsWrite)).upload("text/csv", b"IS,,,,11,VSK,1,0,1,books"),
+        get("gateway", "/file-uploads/{id}", staff(CatalogueWrite)).at("/file-uploads/$file_upload"),
+        put("gateway", "/file-uploads/{id}", staff(CatalogueWrite))
+            .at("/file-uploads/$file_upload")
+            .upload("application/octet-stream", b"book"),
+        get("gateway", "/downloads/product-files/{id}", staff(CatalogueRead))
+            .at("/downloads/product-files/$product_file"),
+        get("gateway", "/downloads/files/{id}", PUBLIC)
+            .at("/downloads/files/$product_file?order=$order&token=forged")
+            .responds(404),
         get("gateway", "/downloads/invoices/{file}", held_or(OrdersRead)).at("/downloads/invoices/$invoice.pdf"),
         get("gateway", "/downloads/books/{file}", staff(OrdersRead))
             .at("/downloads/books/orders.csv?from=2026-01-01&to=2026-01-31"),
@@ -289,6 +299,7 @@ fn products() -> Vec<Rule> {
         get("products", "/products/changes", staff(CatalogueRead)).at("/products/changes?limit=5"),
         get("products", "/products/private-metadata", staff(CatalogueRead))
             .at("/products/private-metadata?ids=$product"),
+        post("products", "/products/costs", staff(CatalogueRead)).body(json!({"items": [{"product_id": "$product"}]})),
         post("products", "/products/sku-lookup", PUBLIC).body(json!({"skus": ["$product_sku"]})),
         post("products", "/products/sku-updates", staff(CatalogueWrite))
             .body(json!({"items": [{"sku": "$product_sku", "stock_quantity": 7}], "reason": "Counted"})),
@@ -350,6 +361,23 @@ get("products", "/redirects", staff(CatalogueRead)).at("/redirects?q=old&limit=5
         get("products", "/images/{file}", PUBLIC).at("/images/$picture"),
         post("products", "/pictures", staff(CatalogueWrite).or(SettingsWrite)).upload("image/png", PNG).responds(201),
         get("products", "/pictures/{file}", PUBLIC).at("/pictures/$upload"),
+    ]
+}
+
+fn product_files() -> Vec<Rule> {
+    let (part, first_part) = ("/file-uploads/{id}/parts/{number}", "/file-uploads/$file_upload/parts/0");
+    vec![
+        get("products", "/product-files", staff(CatalogueRead)).at("/product-files?ids=$product"),
+        get("products", "/product-files/{id}", staff(CatalogueRead)).at("/product-files/$product_file"),
+        delete("products", "/product-files/{id}", staff(CatalogueWrite))
+            .at("/product-files/$product_file")
+            .responds(200),
+        post("products", "/file-uploads", staff(CatalogueWrite))
+            .body(json!({"product_id": "$product", "name": "Book.pdf", "size_bytes": 4}))
+            .responds(201),
+        get("products", "/file-uploads/{id}", staff(CatalogueWrite)).at("/file-uploads/$file_upload"),
+        put("products", part, staff(CatalogueWrite)).at(first_part).upload("application/octet-stream", b"book"),
+        get("products", part, staff(CatalogueRead)).at(first_part),
     ]
 }
 
@@ -476,6 +504,9 @@ fn metadata() -> Vec<Rule> {
     vec![
         post("cart", "/carts", PUBLIC).body(change.clone()).responds(201),
         patch("cart", "/cart/{id}/metadata", held_or(OrdersWrite)).at("/cart/$cart/metadata").body(change.clone()),
+        post("cart", "/purchase-rules/refresh", staff(CatalogueWrite))
+            .body(json!({"product_ids": ["$product"]}))
+            .responds(204),
         get("cart", "/carts/private-metadata", staff(OrdersRead)).at("/carts/private-metadata?ids=$cart"),
         patch("orders", "/orders/{id}/metadata", staff(OrdersWrite)).at("/orders/$order/metadata").body(change.clone()),
         get("orders", "/order-private-metadata", staff(OrdersRead)).at("/order-private-metadata?ids=$order"),
@@ -532,6 +563,7 @@ fn pages() -> Vec<Rule> {
         post("orders", "/withdrawals", PUBLIC).body(withdrawal).responds(409),
         get("orders", "/withdrawals", staff(OrdersRead)).at("/withdrawals?status=open&limit=5"),
         get("orders", "/withdrawals/open-count", staff(OrdersRead)),
+        get("orders", "/margin-report", staff(OrdersRead)).at("/margin-report?from=2020-01-01&to=2020-12-31"),
         get("orders", "/sales-summary", staff(OrdersRead)).at("/sales-summary?from=2026-01-01&to=2026-12-31"),
         get("orders", "/books/orders", staff(OrdersRead)).at("/books/orders?from=2026-01-01&to=2026-12-31"),
         get("orders", "/books/refunds", staff(OrdersRead)).at("/books/refunds?from=2026-01-01&to=2026-12-31"),
@@ -592,6 +624,14 @@ fn orders() -> Vec<Rule> {
             .at("/orders/$order/ship")
             .body(json!({"tracking": {"carrier": "DHL", "number": "1"}})),
         post("orders", "/orders/{id}/deliver", staff(OrdersWrite)).at("/orders/$shipped/deliver"),
+        post("orders", "/orders/{id}/downloads", held_or(OrdersRead)).at("/orders/$order/downloads").body(json!({})),
+        post("orders", "/orders/{id}/download-check", ABSENT)
+            .at("/orders/$order/download-check")
+            .body(json!({"file_id": "$uuid", "token": "$link"})),
+        post("orders", "/orders/{id}/download-consent", HELD)
+            .at("/orders/$transfer/download-consent")
+            .body(json!({"consent": true}))
+            .responds(204),
         post("orders", "/orders/{id}/view", PUBLIC).at("/orders/$order/view").body(json!({"token": "$link"})),
         get("orders", "/orders/{id}/timeline", own_or(OrdersRead)).at("/orders/$order/timeline"),
         get("orders", "/orders/awaiting-payment-count", staff(OrdersRead)),

@@ -36,7 +36,7 @@ fn a_unit_that_is_needed_to_qualify_is_not_discounted() {
 #[test]
 fn the_saving_falls_with_the_price_of_the_free_unit() {
     let case = cart(&[(2, "100")], offer(1, 1));
-    let half = ProductPrice { product_id: case.lines[0].product_id, unit_price: euros("50") };
+    let half = ProductPrice { product_id: case.lines[0].product_id, unit_price: euros("50"), surcharges: Vec::new() };
     assert_eq!(with_lower_prices(&case.checkout(), &[half]).unwrap().total, euros("50"));
 }
 
@@ -55,7 +55,8 @@ fn a_free_unit_does_not_lower_a_percentage_off_the_qualifying_product() {
         let fifth = discount(target, DiscountValue::Percent("20".parse().unwrap()));
         case.discounts.push(Discount { selection: only(&case.lines[..1]), priority, ..fifth });
         assert_eq!(case.price().breakdown.total, euros("32"), "{target:?} {priority}");
-        let fallen = ProductPrice { product_id: case.lines[0].product_id, unit_price: euros("30") };
+        let fallen =
+            ProductPrice { product_id: case.lines[0].product_id, unit_price: euros("30"), surcharges: Vec::new() };
         assert_eq!(with_lower_prices(&case.checkout(), &[fallen]).unwrap().total, euros("24"));
     }
 }

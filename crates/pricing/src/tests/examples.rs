@@ -221,7 +221,7 @@ fn a_fallen_price_keeps_the_agreed_discounts() {
     let lines = vec![line(1, euros("60"), None), line(1, euros("40"), None)];
     let second = Discount { selection: only(&lines[1..]), ..percent(Product, "10") };
     let discounts = vec![second, Discount { min_subtotal: Some(euros("90")), ..fixed(Order, "5") }];
-    let fallen = [ProductPrice { product_id: lines[1].product_id, unit_price: euros("20") }];
+    let fallen = [ProductPrice { product_id: lines[1].product_id, unit_price: euros("20"), surcharges: Vec::new() }];
     let lowered = with_lower_prices(&Case { discounts, ..Case::of(lines) }.checkout(), &fallen).unwrap();
     assert_eq!(amounts(&breakdown_of(&lowered).unwrap().discounts, |discount| discount.amount), ["2.00", "5.00"]);
     assert_eq!(lowered.total, euros("73"));
@@ -230,7 +230,7 @@ fn a_fallen_price_keeps_the_agreed_discounts() {
 #[test]
 fn a_fallen_price_is_ignored_if_tax_on_shipping_would_raise_the_total() {
     let lines = vec![line(1, euros("0.10"), rate("0")), line(1, euros("0.10"), rate("20"))];
-    let fallen = [ProductPrice { product_id: lines[0].product_id, unit_price: euros("0") }];
+    let fallen = [ProductPrice { product_id: lines[0].product_id, unit_price: euros("0"), surcharges: Vec::new() }];
     let agreed = Case { shipping: flat("10"), ..Case::of(lines) }.checkout();
     assert_eq!(with_lower_prices(&agreed, &fallen).unwrap(), agreed);
 }
@@ -238,7 +238,7 @@ fn a_fallen_price_is_ignored_if_tax_on_shipping_would_raise_the_total() {
 #[test]
 fn the_tax_of_a_checkout_without_a_rate_is_allocated_and_falls_in_proportion() {
     let lines = vec![line(1, euros("30"), rate("10")), line(1, euros("10"), rate("10"))];
-    let fallen = [ProductPrice { product_id: lines[0].product_id, unit_price: euros("10") }];
+    let fallen = [ProductPrice { product_id: lines[0].product_id, unit_price: euros("10"), surcharges: Vec::new() }];
     let old = CartCheckoutInitiated { tax_rate: None, ..Case { shipping: flat("5"), ..Case::of(lines) }.checkout() };
     let price = breakdown_of(&old).unwrap();
     assert_eq!(amounts(&price.lines, |line| line.tax), ["3.00", "1.00"]);
@@ -355,7 +355,7 @@ fn a_gift_card_gets_no_discount_and_reaches_no_threshold() {
     let tax_class = Some(GIFT_CARD_TAX_CLASS.to_owned());
     let card = Line { tax_class, requires_shipping: false, ..line(2, euros("50"), None) };
     let lines = vec![line(1, euros("20"), rate("10")), card];
-    let fallen = [ProductPrice { product_id: lines[0].product_id, unit_price: euros("10") }];
+    let fallen = [ProductPrice { product_id: lines[0].product_id, unit_price: euros("10"), surcharges: Vec::new() }];
     let discounts = vec![percent(Order, "50"), Discount { min_subtotal: Some(euros("50")), ..fixed(Order, "5") }];
     let method =
         ShippingMethod { max_subtotal: Some(euros("10")), ..ShippingMethod::flat(euros("5"), Some(euros("50"))) };

@@ -118,6 +118,7 @@ fn totals(case: &Case) -> [(Money, Money, Charges, Vec<TaxLine>); 3] {
     let halved = |line: &Line| ProductPrice {
         product_id: line.product_id,
         unit_price: Money::from_minor(line.unit_price.minor() / 2, line.unit_price.currency()).unwrap(),
+        surcharges: Vec::new(),
     };
     let lowered = with_lower_prices(&checkout, &Vec::from_iter(case.lines.iter().map(halved))).unwrap();
     let net = reverse_charge::apply(&checkout.lines, price.clone(), reverse_charge::ALL).unwrap();
@@ -212,7 +213,7 @@ proptest! {
         let agreed = case.checkout();
         let current = |(line, tenths): (&Line, &i64)| {
             let unit_price = Money::from_minor(line.unit_price.minor() * tenths / 10, line.unit_price.currency());
-            ProductPrice { product_id: line.product_id, unit_price: unit_price.unwrap() }
+            ProductPrice { product_id: line.product_id, unit_price: unit_price.unwrap(), surcharges: Vec::new()}
         };
         let lowered = with_lower_prices(&agreed, &Vec::from_iter(case.lines.iter().zip(&tenths).map(current))).unwrap();
         assert_adds_up(&lowered);

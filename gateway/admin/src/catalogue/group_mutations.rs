@@ -5,6 +5,7 @@ use gateway_core::payload;
 use gateway_core::scalars::{Decimal, MoneyInput, id_of};
 use gateway_shop::catalogue::groups::{ImageAlt, ProductGroup, Swatch};
 use gateway_shop::catalogue::types::Product;
+use gateway_shop::integrations::metadata::{MetadataInput, changes};
 use gateway_shop::scope::Scope;
 use products_client::{BulkUpdate, DuplicateGroup, GroupsApi, OptionChange, ProductsClient, UpdateGroup};
 use service::Error;
@@ -53,6 +54,8 @@ pub struct UpdateProductGroupInput {
     quantity_rule: MaybeUndefined<QuantityRuleInput>,
     /// The complete new list of up to 24 hand-picked related product groups.
     related_ids: MaybeUndefined<Vec<ID>>,
+    /// Changes to the public metadata of every variant, such as custom fields. Other keys keep their values.
+    metadata: Option<Vec<MetadataInput>>,
     /// The complete new list of up to 3 options: adds, renames, reorders and removes them.
     options: Option<Vec<GroupOptionInput>>,
     /// The version that was read. If it has changed since, nothing is written and the userError is PRODUCT_CHANGED.
@@ -109,6 +112,7 @@ impl UpdateProductGroupInput {
             image_alts: replaced_list(self.image_alts).map(|alts| alts.into_iter().map(alt).collect()),
             swatches: replaced_list(self.swatches).map(|swatches| swatches.into_iter().map(swatch).collect()),
             tags: self.tags,
+            metadata: changes(self.metadata),
             category_ids: category_ids(self.category_ids.as_deref())?,
             images: self.images,
             inputs: None,

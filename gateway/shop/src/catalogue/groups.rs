@@ -11,6 +11,7 @@ use service::Error;
 
 use crate::catalogue::details::label;
 use crate::catalogue::offers::{self, ProductOffer};
+use crate::catalogue::product_inputs::ShopperInput;
 use crate::catalogue::types::Product;
 use crate::scope::Scope;
 
@@ -103,6 +104,11 @@ impl ProductGroup {
                 values: option.values,
             })
             .collect()
+    }
+
+    /// The inputs that shoppers fill in, such as an engraving.
+    async fn inputs(&self) -> Vec<ShopperInput> {
+        self.0.inputs.iter().cloned().map(ShopperInput::from).collect()
     }
 
     /// Number of variants.

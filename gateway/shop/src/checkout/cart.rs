@@ -15,6 +15,7 @@ use operations::problems::CheckoutStep;
 use service::{Error, Found};
 
 use super::markets::{self, Market};
+use crate::catalogue::product_inputs::{self, LineDetail};
 use crate::catalogue::types::Product;
 use crate::integrations::metadata;
 use crate::integrations::metadata::{MetadataInput, MetadataItem};
@@ -257,7 +258,26 @@ impl CartItem<'_> {
         Some(lists.line(self.0.line_key()).map(metadata::items).unwrap_or_default())
     }
 
-    /// The price per unit that the shopper was shown and will pay.
+    /// The public metadata for display: first the product's inputs, with translated labels, and then the other entries.
+    async fn details(&self, ctx: &Context<'_>) -> Vec<LineDetail> {
+        let (scope, mut inputs) = (Scope::of(ctx), self.0.inputs.clone());
+        if !inputs.is_empty()
+            && let Ok(Some(product)) = scope.loaders.product(&scope.caller, self.0.product_id).await
+        {
+            events::LineInput::translate(&mut inputs, &product.0.rules.inputs);
+        }
+        product_inputs::details(&inputs, &self.0.metadata, scope.shop().language(scope.caller.language))
+    }
+
+    /// False if the product's inputs have changed and refuse the metadata. Checkout then fails with ITEM_INPUTS_CHANGED.
+    async fn inputs_valid(&self, ctx: &Context<'_>) -> bool {
+        let scope = Scope::of(ctx);
+        let product = scope.loaders.product(&scope.caller, self.0.product_id).await.ok().flatten();
+        product
+            .is_none_or(|product| events::ProductInput::accept(&product.0.rules.inputs, "", &self.0.metadata).is_ok())
+    }
+
+    /// The price per unit that the shopper was shown and will pay, including the surcharges of inputs.
     async fn unit_price(&self) -> Money {
         Money(self.0.unit_price)
     }
@@ -331,7 +351,8 @@ pub struct AddToCartInput {
     #[graphql(default = 1)]
     quantity: i32,
     /// Public metadata of the line, such as an engraving. If the cart already has the product with other metadata, the
-    /// units get a line of their own. The order of the entries and empty values make no difference.
+    /// units get a line of their own. The order of the entries and empty values make no difference. It must satisfy
+    /// `ProductGroup.inputs`, whose surcharges are added to the unit price.
     metadata: Option<Vec<MetadataInput>>,
     /// Idempotency key: repeating the mutation with the same key has no further effect. Must be a random UUID if the
     /// caller is anonymous and gives no cartId.

@@ -15,6 +15,7 @@ use crate::after_sale::fulfillments::{Fulfillment, FulfillmentStatus};
 use crate::after_sale::refunds::{OrderRefund, current_total};
 use crate::after_sale::returns::Return;
 use crate::books::invoices::Invoice;
+use crate::catalogue::product_inputs::{self, LineDetail};
 use crate::catalogue::types::Product;
 use crate::checkout::address::Address;
 use crate::gift_cards::types::GiftCard;
@@ -573,6 +574,12 @@ impl OrderItem<'_> {
     /// The number of units.
     async fn quantity(&self) -> u32 {
         self.0.quantity
+    }
+
+    /// The public metadata for display: first the inputs, with the labels that the buyer saw, and then the other entries.
+    async fn details(&self, ctx: &Context<'_>) -> Vec<LineDetail> {
+        let scope = Scope::of(ctx);
+        product_inputs::details(&self.0.inputs, &self.0.metadata, scope.shop().language(scope.caller.language))
     }
 
     /// Public metadata, sorted by key; at first that of the cart line. Erased with the address.

@@ -22,7 +22,9 @@ fn sale(minor: i64) -> Sale {
         unit_price: eur(minor / 2),
         compare_at_price: None,
         discount: None,
+        download: false,
         by_staff: None,
+        inputs: Vec::new(),
     };
     Sale { at: at(3), total: eur(minor), lines: vec![line] }
 }

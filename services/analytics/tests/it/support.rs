@@ -148,7 +148,9 @@ impl Story {
             unit_price: eur("12.90"),
             compare_at_price: None,
             discount: None,
+            download: false,
             by_staff: None,
+            inputs: Vec::new(),
         };
         Story {
             order_id: OrderId::new(),
@@ -211,6 +213,7 @@ impl Story {
             terms_version: None,
             customer_note: None,
             newsletter_consent_at: None,
+            download_consent_at: None,
             market: events::Market::default(),
             vat: Box::default(),
             network: None,
@@ -330,7 +333,13 @@ impl Story {
             self.draft(&PaymentDelayed { order_id, payment_id: PaymentId::new(), due_at }, 1, 2),
             self.draft(&ReservationExtensionRequested { order_id, due_at }, 3, 2),
             self.draft(
-                &GiftCardIssued { order_id, gift_card_id: GiftCardId::new(), amount: added, refund_id: None },
+                &GiftCardIssued {
+                    order_id,
+                    gift_card_id: GiftCardId::new(),
+                    amount: added,
+                    refund_id: None,
+                    line_key: None,
+                },
                 2,
                 4,
             ),

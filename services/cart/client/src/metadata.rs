@@ -41,6 +41,16 @@ pub struct UpdateCartMetadata {
     pub private_metadata: Vec<MetadataChange>,
 }
 
+/// Request to reread products.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, garde::Validate)]
+#[serde(deny_unknown_fields)]
+pub struct RefreshProducts {
+    /// The variants.
+    #[garde(length(max = 2048))]
+    #[schema(max_items = 2048)]
+    pub product_ids: Vec<ProductId>,
+}
+
 /// The private metadata of a cart.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct PrivateCartMetadata {
@@ -62,6 +72,10 @@ pub trait CartMetadataApi: Send + Sync {
     #[patch("/cart/{id}/metadata", public, id = "update_cart_metadata",
         errors(403 = "`private_metadata` was sent without ORDERS_WRITE", 409 = "`cart_not_active`"))]
     async fn update_metadata(&self, caller: &Caller, id: CartId, input: UpdateCartMetadata) -> Result<Cart, Error>;
+
+    /// Applies the current inputs and other purchase rules of products to carts, ahead of their events ({access}).
+    #[post("/purchase-rules/refresh", staff(CatalogueWrite), ignores_key, idempotent)]
+    async fn refresh_purchase_rules(&self, caller: &Caller, input: RefreshProducts) -> Result<(), Error>;
 
     /// Returns the private metadata of several carts, omitting those that have none.
     // Errors: 422 for more than 100 ids.

@@ -163,8 +163,9 @@ fn created(event: ProductCreated, version: i64) -> ProductCopy {
         weight_grams: event.weight_grams,
         needs_no_shipping: event.needs_no_shipping,
         on_sale: false,
+        rules: event.rules.clone(),
     };
-    (CatalogueProduct { id, name, sku, price, image_url, version, deleted: draft }, details)
+    (CatalogueProduct { id, name, sku, price, image_url, version, deleted: draft, rules: event.rules }, details)
 }
 
 fn updated(event: ProductUpdated, version: i64) -> ProductCopy {
@@ -176,8 +177,12 @@ fn updated(event: ProductUpdated, version: i64) -> ProductCopy {
         weight_grams: event.weight_grams,
         needs_no_shipping: event.needs_no_shipping,
         on_sale: false,
+        rules: event.rules.clone(),
     };
-    (CatalogueProduct { id, name, sku, price, image_url, version, deleted: deleted || draft }, details)
+    (
+        CatalogueProduct { id, name, sku, price, image_url, version, deleted: deleted || draft, rules: event.rules },
+        details,
+    )
 }
 
 async fn apply_product_updates(tx: &Transaction, copies: ProductUpdates) -> Result<(), database::Error> {

@@ -3,7 +3,7 @@
 use std::future::Future;
 
 use cart_client::Cart;
-use events::{CartId, CartItemId, ProductId, UserId};
+use events::{CartId, CartItemId, ExchangeRates, ProductId, UserId};
 use service::{Caller, Error};
 
 use super::Carts;
@@ -132,17 +132,23 @@ impl Carts {
         Ok(carts)
     }
 
-    /// Returns a cart at the current list prices, and stores them as the prices that its shopper has seen. Staff get
+    /// Returns a cart at the current list prices and surcharges, and stores them as seen by its shopper. Staff get
     /// the stored prices, and so does the shopper while the products service is unavailable.
     pub(crate) async fn shown(&self, caller: &Caller, stored: StoredCart) -> Result<Cart, Error> {
         let is_shopper = stored.check_usable(caller.user_id()).is_ok();
-        if !is_shopper || stored.cart.items.is_empty() || !self.uses_lists(&stored).await {
+        let is_open = is_shopper && !stored.cart.items.is_empty() && stored.check_changeable().is_ok();
+        let uses_lists = is_open && self.uses_lists(&stored).await;
+        if !(uses_lists || (is_open && stored.has_inputs())) {
             return Ok(stored.cart);
         }
         let mut current = stored.clone();
-        match promptly(Box::pin(self.prices_of(caller, &stored, None))).await {
-            Ok(prices) => current.follow(&prices)?,
-            Err(error) => tracing::warn!(%error, "could not fetch the prices of a cart; showing the stored ones"),
+        if uses_lists {
+            match promptly(Box::pin(self.prices_of(caller, &stored, None))).await {
+                Ok(prices) => current.follow(&prices)?,
+                Err(error) => tracing::warn!(%error, "could not fetch the prices of a cart; showing the stored ones"),
+            }
+        } else {
+            current.follow_inputs(&ExchangeRates::default())?;
         }
         if current.cart == stored.cart {
             return Ok(stored.cart);

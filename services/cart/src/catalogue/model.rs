@@ -1,6 +1,6 @@
 //! Products in the cart's read model of the catalogue.
 
-use events::{CategoryId, GIFT_CARD_TAX_CLASS, Money, ProductGroupId, ProductId, tax_class_key};
+use events::{CategoryId, GIFT_CARD_TAX_CLASS, Money, ProductGroupId, ProductId, PurchaseRules, tax_class_key};
 use serde::{Deserialize, Serialize};
 
 /// A product in the cart's read model of the catalogue.
@@ -20,6 +20,8 @@ pub struct CatalogueProduct {
     pub version: i64,
     /// Whether the product is deleted or a draft.
     pub deleted: bool,
+    /// The part of the details that adding to a cart needs.
+    pub rules: PurchaseRules,
 }
 
 /// The facts about a product that discounts, tax rates and shipping methods depend on.
@@ -39,6 +41,9 @@ pub struct ProductDetails {
     /// Whether the shopper sees a struck-out price. Pricing sets it.
     #[serde(skip)]
     pub on_sale: bool,
+    /// Inputs, quantity rule and downloads.
+    #[serde(skip_serializing_if = "PurchaseRules::is_empty")]
+    pub rules: PurchaseRules,
 }
 
 impl ProductDetails {

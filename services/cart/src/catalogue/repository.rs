@@ -10,9 +10,10 @@ use tokio_postgres::types::Json;
 use super::{CatalogueProduct, ProductDetails};
 
 database::statements! {
-    FIND = "SELECT product_id, name, sku, price, currency, image_url, version, deleted FROM products WHERE product_id = $1";
-    FIND_EACH = "SELECT product_id, name, sku, price, currency, image_url, version, deleted FROM products
-         WHERE product_id = ANY($1)";
+    FIND = "SELECT product_id, name, sku, price, currency, image_url, version, deleted, details -> 'rules' AS rules
+         FROM products WHERE product_id = $1";
+    FIND_EACH = "SELECT product_id, name, sku, price, currency, image_url, version, deleted, details -> 'rules' AS rules
+         FROM products WHERE product_id = ANY($1)";
     /// Only newer versions are written, because events come in any order. The same version may complete the details.
     PUT = "INSERT INTO products
              (product_id, name, sku, price, currency, image_url, version, deleted, details, details_version)
@@ -58,6 +59,7 @@ fn copy_from(row: &Row) -> Result<CatalogueProduct, Error> {
         image_url: row.get("image_url"),
         version: row.get("version"),
         deleted: row.get("deleted"),
+        rules: row.get("rules"),
     })
 }
 

@@ -206,7 +206,7 @@ async fn an_order_has_the_quoted_rate_and_taxes_and_keeps_them_at_a_lower_price(
     let repeat = CheckoutCart { shipping_method_id: bike, ..checkout() };
     assert_eq!(it.shop.carts.checkout(&it.without_key(), it.cart.id, repeat).await.unwrap(), order);
     assert!(it.requests().is_empty());
-    let lower = ProductPrice { product_id: order.lines[0].product_id, unit_price: eur("10") };
+    let lower = ProductPrice { product_id: order.lines[0].product_id, unit_price: eur("10"), surcharges: Vec::new() };
     assert_eq!(pricing::with_lower_prices(&order, &[lower]).unwrap().total, eur("28.36"));
 }
 

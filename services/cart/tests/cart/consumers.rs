@@ -69,6 +69,7 @@ fn repriced(product_id: ProductId, price: &str) -> ProductUpdated {
         weight_grams: None,
         needs_no_shipping: false,
         stock_change: None,
+        rules: Default::default(),
     }
 }
 

@@ -140,6 +140,7 @@ async fn only_newer_versions_of_a_product_are_written_and_a_deleted_one_cannot_b
         weight_grams: None,
         needs_no_shipping: false,
         stock_change: None,
+        rules: Default::default(),
     };
     shop.deliver_event(&update("5.00", false), 3).await;
     shop.deliver_event(&update("4.00", false), 2).await;

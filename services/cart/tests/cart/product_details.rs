@@ -36,6 +36,7 @@ async fn details_come_from_events_and_are_backfilled_after_an_older_release() {
         weight_grams: Some(250),
         needs_no_shipping: true,
         on_sale: false,
+        rules: Default::default(),
     };
     let event = ProductCreated {
         group_id: Some(group_id),

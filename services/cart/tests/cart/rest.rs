@@ -94,6 +94,7 @@ async fn the_openapi_document_is_complete() {
         "/page-previews",
         "/pages",
         "/pages/{slug}",
+        "/purchase-rules/refresh",
         "/redemptions",
         "/section-previews",
         "/sections",

@@ -210,6 +210,7 @@ pub fn created(product_id: ProductId, price: &str) -> ProductCreated {
         tax_class: None,
         weight_grams: None,
         needs_no_shipping: false,
+        rules: Default::default(),
     }
 }
 
@@ -236,6 +237,7 @@ pub fn checkout() -> CheckoutCart {
         terms_version: None,
         note: None,
         newsletter_consent: false,
+        download_consent: false,
         shipping_method_id: None,
     }
 }

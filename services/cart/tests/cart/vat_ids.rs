@@ -117,7 +117,8 @@ async fn a_checkout_is_net_also_when_it_is_repeated_or_a_price_falls() {
     assert_eq!(f.total("FR").await, "34.00");
     assert_eq!(f.shop.carts.checkout(&f.ada, f.cart, to_paris(Some(FRENCH))).await.unwrap(), order);
     assert_eq!(refusal(f.shop.carts.checkout(&f.ada, f.cart, to_paris(Some(""))).await), "cart_has_open_order");
-    let lower = ProductPrice { product_id: order.lines[0].product_id, unit_price: eur("10.80") };
+    let lower =
+        ProductPrice { product_id: order.lines[0].product_id, unit_price: eur("10.80"), surcharges: Vec::new() };
     assert_eq!(pricing::with_lower_prices(&order, &[lower]).unwrap().total, eur("31"));
 }
 

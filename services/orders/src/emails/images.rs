@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use database::Batcher;
-use events::{CorrelationId, ProductId};
+use events::{CorrelationId, LineInput, ProductId};
 use orders_client::Order;
 use products_client::{MAX_IDS, ProductsApi};
 use serde_json::{Value, json};
@@ -51,7 +51,7 @@ impl Images {
         }))
     }
 
-    /// Adds `image_url` and `metadata` to the items in an email's data. An email does not wait for images.
+    /// Adds `image_url`, `metadata` and `details` to the items in an email's data. An email does not wait for images.
     pub async fn add(&self, order: &Order, data: &mut Value) {
         let read = timeout(TIMEOUT, self.0.submit(order.items.iter().map(|item| item.product_id).collect())).await;
         let urls = read.unwrap_or_else(|elapsed| Err(Error::unavailable(elapsed))).unwrap_or_else(|error| {
@@ -63,8 +63,11 @@ impl Images {
                 let id = entry["item_id"].as_str().or(entry["id"].as_str()).and_then(|id| id.parse().ok());
                 let item = order.items.iter().find(|item| id.is_some() && item.id == id);
                 entry["image_url"] = json!(item.and_then(|item| urls.get(&item.product_id)));
-                if let Some(metadata) = item.and_then(|item| item.metadata.non_empty()) {
-                    entry["metadata"] = json!(metadata);
+                entry["needs_no_shipping"] = json!(item.is_some_and(|item| !item.requires_shipping));
+                if let Some(item) = item.filter(|item| !item.metadata.is_empty()) {
+                    let details = LineInput::details(&item.inputs, &item.metadata, order.language.unwrap_or_default());
+                    entry["details"] = details.iter().map(|it| json!({"key": it.label, "value": it.text})).collect();
+                    entry["metadata"] = json!(item.metadata);
                 }
             }
         }

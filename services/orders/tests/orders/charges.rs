@@ -68,7 +68,9 @@ async fn lower_prices_are_stored_charged_and_confirmed_once() {
     let tax_rate = Some(TaxRate { thousandths: 8_875, included: false });
     let agreed = CartCheckoutInitiated { total: eur("31.99"), charges: Some(charges), tax_rate, ..Checkout::new().0 };
     let it = shop.cart_of(Checkout(agreed));
-    let coffee_at = |price| vec![ProductPrice { product_id: it.0.lines[0].product_id, unit_price: eur(price) }];
+    let coffee_at = |price| {
+        vec![ProductPrice { product_id: it.0.lines[0].product_id, unit_price: eur(price), surcharges: Vec::new() }]
+    };
     shop.deliver_events(vec![it.initiated()]).await;
     shop.deliver_events(vec![it.reserved_at(coffee_at("5.00"))]).await;
     let (event, envelope) = shop.events_of(&it).await.pop().expect("an event");

@@ -57,6 +57,7 @@ impl EditPricesApi for Catalogue {
             None => AppliedRate::plain("10".parse().unwrap()),
         };
         let offer = VariantOffer {
+            download: false,
             name: "Tea".to_owned(),
             sku: "TEA".to_owned(),
             requires_shipping: true,
@@ -64,6 +65,7 @@ impl EditPricesApi for Catalogue {
             compare_at_price: None,
             percent_off: Percent::ZERO,
             discounts: Vec::new(),
+            inputs: Vec::new(),
         };
         let regular = |units: &EditedVariant| if units.product_id == DOUBLE { price.times(2).unwrap() } else { price };
         let variant = |units: &EditedVariant| VariantPrice {

@@ -485,7 +485,9 @@ impl Checkout {
             unit_price: eur(price),
             compare_at_price: None,
             discount: None,
+            download: false,
             by_staff: None,
+            inputs: Vec::new(),
         };
         Checkout(CartCheckoutInitiated {
             gift_cards: Vec::new(),
@@ -521,6 +523,7 @@ impl Checkout {
             terms_version: None,
             customer_note: None,
             newsletter_consent_at: None,
+            download_consent_at: None,
             market: events::Market::default(),
             vat: Box::default(),
             network: None,
@@ -541,6 +544,7 @@ impl Checkout {
             expected_total: None,
             note: None,
             newsletter_consent: false,
+            download_consent: false,
             vat_id: None,
             language: None,
             terms_version: None,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use events::{CategoryId, Money, ProductGroupId, ProductId, ProductInput, QuantityRule};
+use events::{CategoryId, MetadataChange, Money, ProductGroupId, ProductId, ProductInput, QuantityRule};
 use garde::Validate;
 use serde::{Deserialize, Serialize};
 use service::ids::UpTo100;
@@ -275,6 +275,11 @@ pub struct UpdateGroup {
     #[garde(inner(length(max = 24)))]
     #[schema(max_items = 24)]
     pub related_ids: Option<Vec<ProductGroupId>>,
+    /// Changes to the public metadata of every variant. Other keys keep their values.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[garde(skip)]
+    #[schema(max_items = 100)]
+    pub metadata: Vec<MetadataChange>,
     /// The complete new list of options.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(are_option_changes)))]

@@ -110,6 +110,9 @@ pub struct Product {
     /// Translations of the option names, option values and tags, by their stored text. Absent if there are none.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub option_labels: BTreeMap<String, String>,
+    /// Translations of the values in `metadata`, by key. Absent if there are none.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub field_texts: BTreeMap<String, String>,
     /// Inputs, quantity rule and downloads. Absent if the product has none.
     #[serde(default, skip_serializing_if = "PurchaseRules::is_empty")]
     pub rules: PurchaseRules,
@@ -175,6 +178,7 @@ impl Product {
             base: None,
             price_tiers: Vec::new(),
             option_labels: BTreeMap::new(),
+            field_texts: BTreeMap::new(),
         }
     }
 

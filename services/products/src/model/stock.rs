@@ -15,6 +15,7 @@ use chrono::{DateTime, TimeDelta, Utc};
 use events::{
     CartId, Money, OrderId, OrderLine, ProductId, ProductPrice, RefusedLine, ReservationId, RestockRequested,
     StaffLine, StockLine, StockRefusal, StockReleased, StockReservationFailed, StockReserved, StockRestocked,
+    Surcharge,
 };
 use products_client::StockPolicy;
 
@@ -101,6 +102,9 @@ impl OnShelf {
 
 /// The unit price of each product in the orders to which a price list applies.
 pub type ListPrices = BTreeMap<(OrderId, ProductId), Money>;
+
+/// The surcharges of each product in the orders that fill in its inputs.
+pub type Surcharges = BTreeMap<(OrderId, ProductId), Vec<Surcharge>>;
 
 /// The locked products of a batch. The default is empty, so nothing can be reserved from it.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -193,6 +197,7 @@ pub struct Ledger {
     corrections: Vec<Correction>,
     later_units: LaterUnits,
     list_prices: ListPrices,
+    surcharges: Surcharges,
     touched_orders: BTreeSet<OrderId>,
 }
 
@@ -208,17 +213,23 @@ impl Ledger {
             corrections: Vec::new(),
             later_units: LaterUnits::new(),
             list_prices: ListPrices::new(),
+            surcharges: Surcharges::new(),
             touched_orders: BTreeSet::new(),
         }
     }
 
-    /// Sets the prices that replace the base prices.
-    pub fn with_list_prices(self, list_prices: ListPrices) -> Ledger {
-        Ledger { list_prices, ..self }
+    /// Sets the prices that replace the base prices, and the surcharges.
+    pub fn with_prices(self, list_prices: ListPrices, surcharges: Surcharges) -> Ledger {
+        Ledger { list_prices, surcharges, ..self }
     }
 
-    fn price(&self, placement: &Placement, line: &OrderLine, product: &OnShelf) -> Money {
-        self.list_prices.get(&(placement.order_id, line.product_id)).copied().unwrap_or(product.price)
+    fn price(&self, placement: &Placement, line: &OrderLine, product: &OnShelf) -> ProductPrice {
+        let key = (placement.order_id, line.product_id);
+        ProductPrice {
+            product_id: line.product_id,
+            unit_price: self.list_prices.get(&key).copied().unwrap_or(product.price),
+            surcharges: self.surcharges.get(&key).cloned().unwrap_or_default(),
+        }
     }
 
     /// Applies one request and returns its reply event, if it has one.
@@ -321,14 +332,13 @@ impl Ledger {
         let mut refused: Vec<RefusedLine> = Vec::new();
         for line in placement.lines.iter().filter(|line| wanted.contains_key(&line.product_id)) {
             let product = self.shelf.products.get(&line.product_id).filter(|product| !product.is_deleted);
-            let price = |product: &OnShelf| self.price(placement, line, product);
+            let price =
+                |product: &OnShelf| self.price(placement, line, product).of_line(line).map(|(price, _)| price.minor());
             let refusal = match product {
                 None => StockRefusal::ProductUnavailable,
                 // A cart cannot mix currencies, so it cannot show the new price. The line has to be removed.
-                Some(product) if price(product).currency() != line.unit_price.currency() => {
-                    StockRefusal::ProductUnavailable
-                }
-                Some(product) if line.by_staff.is_none() && price(product).minor() > line.unit_price.minor() => {
+                Some(product) if price(product).is_none() => StockRefusal::ProductUnavailable,
+                Some(product) if line.by_staff.is_none() && price(product) > Some(line.unit_price.minor()) => {
                     StockRefusal::PriceChanged
                 }
                 Some(product) if product.sellable() < wanted[&line.product_id].cast_signed() => {
@@ -348,10 +358,9 @@ impl Ledger {
     fn lowered_prices(&self, request: &Request) -> Vec<ProductPrice> {
         let Request::Place(placement) = request else { return Vec::new() };
         let lowered = |line: &OrderLine| {
-            let unit_price = self.price(placement, line, self.shelf.products.get(&line.product_id)?);
-            let is_lower =
-                unit_price.currency() == line.unit_price.currency() && unit_price.minor() < line.unit_price.minor();
-            is_lower.then_some(ProductPrice { product_id: line.product_id, unit_price })
+            let current = self.price(placement, line, self.shelf.products.get(&line.product_id)?);
+            let (unit_price, _) = current.of_line(line)?;
+            (unit_price.minor() < line.unit_price.minor()).then_some(current)
         };
         placement.lines.iter().filter(|line| line.by_staff.is_none()).filter_map(lowered).collect()
     }

@@ -44,7 +44,9 @@ fn line(n: u8, quantity: u32, cents: i64) -> OrderLine {
         unit_price: euros(cents),
         compare_at_price: None,
         discount: None,
+        download: false,
         by_staff: None,
+        inputs: Vec::new(),
     }
 }
 
@@ -124,7 +126,10 @@ fn a_lower_price_is_reported_and_only_a_higher_one_refuses() {
     let lowered = place(2, vec![line(0, 1, 501), line(1, 1, 500)]);
     let reply = ledger.apply(lowered.clone()).unwrap();
     let Some(StockReply::Reserved(reserved)) = &reply else { panic!("{reply:?}") };
-    assert_eq!(reserved.lowered_prices, [ProductPrice { product_id: product(0), unit_price: euros(500) }]);
+    assert_eq!(
+        reserved.lowered_prices,
+        [ProductPrice { product_id: product(0), unit_price: euros(500), surcharges: Vec::new() }]
+    );
     assert_eq!(ledger.apply(lowered).unwrap(), reply);
 }
 

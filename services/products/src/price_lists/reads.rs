@@ -8,7 +8,7 @@ use std::time::Duration;
 use cache::{Backend, Cache, Limits};
 use chrono::{DateTime, Utc};
 use database::Connection;
-use events::{Market, Money, OrderPlaced, ProductId, UserId};
+use events::{Currency, ExchangeRates, Market, Money, OrderPlaced, ProductId, UserId};
 use products_client::customer_groups::Membership;
 use products_client::prices::{
     LinePrice, PriceLookup, PriceMarkets, PriceTier, PricesApi, RegularPrice, RegularPriceLookup, UnitPrices,
@@ -76,6 +76,11 @@ impl Prices {
     /// Returns a number that changes whenever a list starts or ends.
     pub fn epoch(&self) -> u64 {
         self.known().epoch(Utc::now())
+    }
+
+    /// Returns the exchange rates that a cart in this country uses, from the lists that were last read.
+    pub fn rates(&self, country: Option<&str>, shop: Currency, now: DateTime<Utc>) -> ExchangeRates {
+        self.known().markets(shop, now).rates(country, now)
     }
 
     async fn reload(&self, db: &Connection) -> Result<Arc<Book>, database::Error> {

@@ -18,7 +18,7 @@ database::statements! {
     SUMMARIES = "SELECT g.id, g.name, g.slug, g.description_html, g.images, g.version, first.name AS first_name,
             first.image_url AS first_image_url, first.images AS first_images, first.currency, g.manufacturer,
             g.safety_information, g.seo_title, g.seo_description, g.image_alts, g.swatches,
-            CASE WHEN $2 THEN g.related_ids ELSE '{}' END AS related_ids, figures.*
+            CASE WHEN $2 THEN g.related_ids ELSE '{}' END AS related_ids, first.rules, figures.*
         FROM product_groups g
         CROSS JOIN LATERAL (
             SELECT name, image_url, images, currency, rules FROM products

@@ -5,7 +5,10 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use database::{Command, Connection, Row, Transaction};
-use events::{OrderDeleted, OrderId, ProductGroupId, ProductId, RefusedLine, ReservationExtensionRequested, StockLine};
+use events::{
+    OrderDeleted, OrderId, ProductGroupId, ProductId, PurchaseRules, RefusedLine, ReservationExtensionRequested,
+    StockLine,
+};
 use messaging::HandlerError;
 use products_client::{StockEntry, StockHistory};
 use service::{Error, OnConstraint, Page, PageQuery};
@@ -35,7 +38,7 @@ database::statements! {
             coalesce((SELECT revision FROM price_book WHERE id), 0) AS price_revision
         FROM (VALUES (1)) AS clock (tick)
         LEFT JOIN (
-            SELECT id, group_id, name, price, currency, stock_quantity, stock_policy,
+            SELECT id, group_id, name, price, currency, stock_quantity, stock_policy, rules,
                 deleted_at IS NOT NULL OR is_draft AS is_deleted
             FROM products WHERE id = ANY($1) ORDER BY id FOR NO KEY UPDATE) p ON true";
     /// Writes all changes of a batch. Fails if another replica has inserted one of the new orders meanwhile.
@@ -202,6 +205,7 @@ pub async fn lock_products(tx: &Transaction, ids: &[ProductId], hold_for: Durati
             is_deleted: row.get("is_deleted"),
         };
         locked.shelf.products.insert(id, product);
+        locked.rules.insert(id, row.get("rules"));
         locked.groups.insert(id, row.get("group_id"));
     }
     Ok(locked)
@@ -214,6 +218,8 @@ pub struct Locked {
     pub shelf: Shelf,
     /// The group of each product.
     pub groups: BTreeMap<ProductId, ProductGroupId>,
+    /// The purchase rules of each product.
+    pub rules: BTreeMap<ProductId, PurchaseRules>,
     /// The database's time.
     pub now: DateTime<Utc>,
     /// The revision of the price lists; 0 if the shop never had one.

@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
+use events::{ChoiceLabel, ProductInput};
 use products_client::{Category, Product, ProductGroup, ProductOption};
 use service::Error;
-use translation::{Markup, Texts, TranslatableKind};
+use translation::{Markup, Texts, TranslatableKind, wording_key};
 
 use crate::model::variants::{Description, variant_name};
 
@@ -37,6 +38,17 @@ pub fn group_options(group: &ProductGroup) -> impl Iterator<Item = &str> {
     group.options.iter().flat_map(|option| option.values.iter().chain([&option.name])).map(String::as_str)
 }
 
+fn translate_inputs(texts: &Texts, inputs: &mut [ProductInput]) {
+    for input in inputs {
+        texts.reword("input", &mut input.label);
+        for value in &input.limits.choices {
+            let mut label = value.clone();
+            texts.reword("input", &mut label);
+            input.choice_labels.extend((label != *value).then(|| ChoiceLabel { value: value.clone(), label }));
+        }
+    }
+}
+
 /// The texts of some objects in one language, by id.
 pub struct Dictionary(pub HashMap<String, Arc<Texts>>);
 
@@ -52,6 +64,7 @@ impl Dictionary {
     pub fn product(&self, product: &mut Product) {
         product.option_labels = self.labels(variant_options(product));
         let Some(texts) = self.0.get(&product.group_id.to_string()) else { return };
+        translate_inputs(texts, &mut product.rules.inputs);
         let original = || product.name.strip_suffix(&variant_name("", &product.options));
         if let Some(title) = texts.get("name").map(|name| name.text.as_str()).or_else(original) {
             let translated = |option: &ProductOption| ProductOption {
@@ -62,6 +75,17 @@ impl Dictionary {
         }
         if let Some(description) = texts.get("description") {
             product.description = Some(description.plain());
+        }
+    }
+
+    /// Translates a variant's field values, with the shared texts or else its product's.
+    pub fn fields(&self, product: &mut Product, shared_keys: &[String]) {
+        let own = self.0.get(&product.group_id.to_string());
+        for item in product.metadata.items() {
+            let shared =
+                || self.0.get(&option_id(&item.value)).filter(|_| shared_keys.contains(&item.key))?.get("name");
+            let entry = shared().or_else(|| own?.get(&wording_key("field", &item.value)));
+            product.field_texts.extend(entry.map(|entry| (item.key.clone(), entry.text.clone())));
         }
     }
 
@@ -79,6 +103,7 @@ impl Dictionary {
         texts.replace("seoTitle", &mut group.seo_title);
         texts.replace("seoDescription", &mut group.seo_description);
         texts.replace("safetyInformation", &mut group.safety_information);
+        translate_inputs(texts, &mut group.inputs);
         group.image_alts.iter_mut().for_each(|image| texts.reword("imageAlt", &mut image.alt));
     }
 

@@ -245,7 +245,9 @@ impl Order {
             unit_price: product.price,
             compare_at_price: None,
             discount: None,
+            download: false,
             by_staff: None,
+            inputs: Vec::new(),
         };
         self.draft(&OrderPlaced {
             order_id: self.id,

@@ -16,6 +16,7 @@ use crate::surface::{Response, World};
 /// and tax comparisons change nothing. Removing the demo and sending a test email can simply be repeated.
 const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("cart", Method::POST, "/edit-prices"),
+    ("cart", Method::POST, "/purchase-rules/refresh"),
     ("cart", Method::POST, "/order-checks"),
     ("cart", Method::POST, "/order-prices"),
     ("cart", Method::POST, "/draft-prices"),
@@ -31,6 +32,7 @@ const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("users", Method::DELETE, "/setup/demo-logins"),
     ("users", Method::POST, "/setup/test-email"),
     ("products", Method::DELETE, "/demo-data"),
+    ("products", Method::POST, "/products/costs"),
     ("products", Method::POST, "/products/sku-lookup"),
     ("products", Method::POST, "/redirects/lookup"),
     ("products", Method::POST, "/prices/lookup"),
@@ -64,11 +66,16 @@ const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("payments", Method::POST, "/gift-cards/resolve"),
     ("payments", Method::POST, "/gift-cards/{id}/code"),
     ("orders", Method::POST, "/orders/{id}/gift-card-code"),
+    // These only read an order's downloads.
+    ("orders", Method::POST, "/orders/{id}/downloads"),
+    ("orders", Method::POST, "/orders/{id}/download-check"),
     // Each imported record has a key of its own.
     ("users", Method::POST, "/imported-people"),
     ("users", Method::POST, "/imported-passwords"),
     ("cart", Method::POST, "/imported-discounts"),
     ("cart", Method::POST, "/imported-code-uses"),
+    // The part's number is the key.
+    ("products", Method::PUT, "/file-uploads/{id}/parts/{number}"),
     // The edit's id is the key.
     ("products", Method::POST, "/order-stock/take"),
     ("products", Method::POST, "/order-stock/give-back"),

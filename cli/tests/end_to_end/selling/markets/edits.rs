@@ -1,5 +1,6 @@
 //! The prices of swapped and added units.
 
+mod surcharges;
 mod with_app;
 
 use serde_json::{Value, json};
@@ -29,6 +30,7 @@ async fn edits_are_priced_in_the_context_of_their_order() {
     a_clearance_or_a_recommended_price_does_not_raise_the_difference(&desk).await;
     added_units_get_the_best_percentages(&desk).await;
     engravings_follow_their_units(&desk).await;
+    Box::pin(surcharges::cases(&desk)).await;
     a_later_sale_leaves_a_swap_even_and_tiers_count_the_order(&desk).await;
     the_percentage_of_a_deleted_list_reduces_each_difference(&desk).await;
     Box::pin(with_app::cases(&desk)).await;

@@ -56,7 +56,7 @@ impl CartMetadataApi for Carts {
                 }
                 let (line_count, total) = (stored.cart.items.len(), stored.cart.total);
                 let rates = markets.rates(stored.cart.market.country_code.as_deref(), Utc::now());
-                let lines = metadata::update(&mut stored, &shop, input)?;
+                let lines = metadata::update(&mut stored, &shop, input, &rates)?;
                 if stored.cart.items.len() < line_count {
                     carts::drop_other_items(tx, &stored.cart).await?;
                 }

@@ -44,7 +44,16 @@ pub fn batcher(database: Database, catalogue: Catalogue) -> NewCarts {
         let catalogue = catalogue.clone();
         Box::pin(async move {
             match attempt {
-                Attempt::Together => create(db, &requests).await,
+                Attempt::Together => {
+                    let mut responses = create(db, &requests).await?;
+                    // Cached rules may be outdated, so a request that they refuse is retried alone.
+                    for (response, request) in responses.iter_mut().zip(&requests) {
+                        response.take_if(|it| {
+                            it.is_err() && request.product.as_ref().is_some_and(|it| !it.rules.is_empty())
+                        });
+                    }
+                    Ok(responses)
+                }
                 Attempt::Alone => {
                     let mut responses = Vec::with_capacity(requests.len());
                     for request in requests {
@@ -88,6 +97,7 @@ impl NewCartRequest {
         let product = self.product.as_ref().filter(|copy| !copy.deleted).ok_or_else(product_not_found)?;
         let mut stored = self.cart.clone();
         let item = stored.add_at(product, &self.input, self.prices.as_ref())?;
+        stored.check_changed_quantity(&item, 0)?;
         let added = stored.item_added(&item, self.input.quantity);
         let draft = Draft::new(&added, stored.version, self.correlation_id, SERVICE);
         Ok(NewCart { cart: stored.cart, item, product_version: product.version, draft, trace: self.trace })

@@ -2,10 +2,11 @@
 //! key, and each further line has a key of its own.
 
 use cart_client::{AddItem, CartItem, MAX_QUANTITY};
-use events::{CartItemId, Currency, Metadata, MetadataChange, Money, ProductId};
+use events::{CartItemId, Currency, ExchangeRates, Metadata, MetadataChange, Money, ProductId, ProductInput};
 use service::Error;
 use uuid::Uuid;
 
+use super::inputs::set_product_price;
 use super::{MAX_CODES, MAX_LINES, StoredCart, item_not_found, metadata, too_expensive};
 use crate::catalogue::CatalogueProduct;
 use crate::pricing::discounts::code_key;
@@ -34,8 +35,23 @@ impl StoredCart {
         quantity: i32,
         changes: &[MetadataChange],
     ) -> Result<CartItem, Error> {
+        self.add_converted(product, quantity, changes, &ExchangeRates::default())
+    }
+
+    fn add_converted(
+        &mut self,
+        product: &CatalogueProduct,
+        quantity: i32,
+        changes: &[MetadataChange],
+        rates: &ExchangeRates,
+    ) -> Result<CartItem, Error> {
+        if !product.rules.is_empty() {
+            self.details.entry(product.id).or_default().rules.clone_from(&product.rules);
+        }
         let entries = Metadata::default().apply_within("metadata", changes, Metadata::MAX_LINE_BYTES)?;
+        let entries = ProductInput::accept(&product.rules.inputs, "metadata", &entries)?;
         let id = self.join(new_item(product, quantity, entries))?;
+        self.apply_surcharges(id, rates)?;
         self.item(id).cloned()
     }
 
@@ -48,7 +64,8 @@ impl StoredCart {
     ) -> Result<CartItem, Error> {
         self.check_prices(prices)?;
         let Some(prices) = prices else { return self.add(product, input.quantity, &input.metadata) };
-        let added = self.add(&prices.offer(product, input.quantity), input.quantity, &input.metadata)?;
+        let added =
+            self.add_converted(&prices.offer(product, input.quantity), input.quantity, &input.metadata, &prices.rates)?;
         self.follow(prices)?;
         self.item(added.id).cloned()
     }
@@ -110,8 +127,12 @@ impl StoredCart {
         for line in &other.cart.items {
             merged.check_currency(line.unit_price.currency())?;
             let own = self.cart.items.iter().find(|item| item.product_id == line.product_id);
-            let unit_price = own.filter(|_| other.cart.user_id.is_some()).unwrap_or(line).unit_price;
-            let id = merged.join(CartItem { id: CartItemId::new(), unit_price, ..line.clone() })?;
+            let mut moved = CartItem { id: CartItemId::new(), quantity: merged.units_to_merge(line), ..line.clone() };
+            set_product_price(
+                &mut moved,
+                own.filter(|_| other.cart.user_id.is_some()).unwrap_or(line).product_price(),
+            )?;
+            let id = merged.join(moved)?;
             if let Some(entries) = other.private_metadata.line(line.line_key()) {
                 metadata::merge_private(&mut merged, id, entries)?;
             }
@@ -128,7 +149,7 @@ impl StoredCart {
 
     /// Adds a line's units to an equivalent line or appends it, and gives its price to all lines of its product.
     fn join(&mut self, line: CartItem) -> Result<CartItemId, Error> {
-        self.set_price(line.product_id, line.unit_price)?;
+        self.set_price(line.product_id, line.product_price())?;
         let id = match self.cart.items.iter_mut().find(|item| are_equivalent(item, &line)) {
             Some(item) => {
                 item.quantity = item.quantity.saturating_add(line.quantity);
@@ -156,7 +177,7 @@ impl StoredCart {
     fn set_price(&mut self, product_id: ProductId, price: Money) -> Result<(), Error> {
         self.check_currency(price.currency())?;
         for item in self.cart.items.iter_mut().filter(|item| item.product_id == product_id) {
-            item.unit_price = price;
+            set_product_price(item, price)?;
         }
         Ok(())
     }
@@ -207,5 +228,6 @@ fn new_item(product: &CatalogueProduct, quantity: i32, metadata: Metadata) -> Ca
         unit_price: product.price,
         line_total: product.price,
         metadata,
+        inputs: Vec::new(),
     }
 }

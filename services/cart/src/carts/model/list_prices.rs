@@ -7,6 +7,7 @@ use events::{Market, Money, ProductId};
 use service::Error;
 
 use super::StoredCart;
+use super::inputs::set_product_price;
 use crate::pricing::markets::ListPrices;
 
 impl ListPrices {
@@ -68,8 +69,9 @@ impl StoredCart {
         if prices.map_or(!self.cart.has_list_prices, fit) { Ok(()) } else { Err(Error::unavailable(StalePrices)) }
     }
 
-    /// Gives every line its current price, unless no list has ever priced one of them.
+    /// Gives every line its current surcharges and, if a list has ever priced one of them, its current price.
     pub fn follow(&mut self, prices: &ListPrices) -> Result<(), Error> {
+        self.follow_inputs(&prices.rates)?;
         self.reprice(prices, |_, current| current)
     }
 
@@ -85,7 +87,8 @@ impl StoredCart {
         self.cart.has_list_prices |= self.cart.items.iter().any(|item| prices.is_listed(&self.cart, item));
         if self.cart.has_list_prices {
             for (price, item) in prices.of_each(&self.cart).into_iter().zip(&mut self.cart.items) {
-                item.unit_price = choose(item.unit_price, price.unwrap_or(item.unit_price));
+                let seen = item.product_price();
+                set_product_price(item, choose(seen, price.unwrap_or(seen)))?;
             }
         }
         self.recount()
@@ -104,9 +107,10 @@ impl StoredCart {
         if self.cart.total.currency() == prices.found.currency {
             return Ok(());
         }
-        for (price, item) in prices.of_each(&self.cart).into_iter().zip(&mut self.cart.items) {
-            item.unit_price = price.ok_or_else(|| prices.missing(item))?;
-        }
+        let converted = |item: &CartItem| {
+            self.surcharged(item, prices.of(&self.cart, item).ok_or_else(|| prices.missing(item))?, &prices.rates)
+        };
+        self.cart.items = self.cart.items.iter().map(converted).collect::<Result<_, _>>()?;
         self.cart.total = Money::zero(prices.found.currency);
         self.cart.has_list_prices = true;
         self.recount()

@@ -7,7 +7,9 @@ use cart_client::{Cart, CartItem};
 use chrono::{DateTime, Utc};
 use database::outbox::Recorded;
 use database::{Attempt, Command, Connection, Row, Transaction};
-use events::{CartId, CartItemId, Currency, Draft, Market, MetadataWithLines, Money, ProductId, TraceParent, UserId};
+use events::{
+    CartId, CartItemId, Currency, Draft, LineInput, Market, MetadataWithLines, Money, ProductId, TraceParent, UserId,
+};
 use futures_util::try_join;
 use service::Error;
 use tokio_postgres::types::Json;
@@ -26,7 +28,7 @@ macro_rules! select_carts {
                     c.discount_codes, i.id AS item_id, i.quantity, i.price, coalesce(p.name, '') AS name,
                     coalesce(i.variant_id, i.product_id) AS product_id,
                     CASE WHEN i.variant_id IS NOT NULL THEN i.product_id END AS line_key,
-                    c.metadata, c.private_metadata, i.metadata AS item_metadata,
+                    c.metadata, c.private_metadata, i.metadata AS item_metadata, i.inputs,
                     i.private_metadata AS item_private_metadata, c.market, c.has_list_prices, c.vat_id_check,
                     p.sku, CASE WHEN p.details_version = p.version THEN p.details END AS details",
             $columns,
@@ -50,18 +52,18 @@ macro_rules! create_with_items {
              SELECT * FROM unnest($1::uuid[], $2::uuid[], $3::numeric[], $4::text[], $5::uuid[], $6::uuid[], $7::bigint[],
                                   $8::int[], $9::numeric[], $10::uuid[], $11::text[], $12::text[], $13::uuid[],
                                   $14::text[], $15::text[], $16::text[], $17::text[], $18::jsonb[], $19::jsonb[],
-                                  $20::bool[])
+                                  $20::bool[], $21::jsonb[])
                  AS wanted (id, user_id, total, currency, item_id, product_id, product_version, quantity, price, event_id,
                             event_type, aggregate_type, correlation_id, exchange, routing_key, envelope, traceparent,
-                            metadata, market, has_list_prices)
+                            metadata, market, has_list_prices, inputs)
              WHERE product_version = (
                  SELECT version FROM products WHERE product_id = wanted.product_id AND NOT deleted)),
          cart AS (
              INSERT INTO carts (id, user_id, total, currency, market, has_list_prices)
              SELECT id, user_id, total, currency, market, has_list_prices FROM wanted RETURNING id, created_at),
          item AS (
-             INSERT INTO cart_items (id, cart_id, product_id, quantity, price, currency, metadata)
-             SELECT item_id, id, product_id, quantity, price, currency, metadata FROM wanted),
+             INSERT INTO cart_items (id, cart_id, product_id, quantity, price, currency, metadata, inputs)
+             SELECT item_id, id, product_id, quantity, price, currency, metadata, inputs FROM wanted),
          recorded AS (
              INSERT INTO events (event_id, event_type, aggregate_type, aggregate_id, correlation_id, exchange, routing_key,
                                  envelope, traceparent)
@@ -96,7 +98,7 @@ database::statements! {
     CREATE_WITH_ITEMS = create_with_items!(
         "unsent AS (
              INSERT INTO outbox (event_id, recorded_at, lease, next_attempt_at)
-             SELECT event_id, recorded_at, $21::uuid, coalesce(clock_timestamp() + $22::float8 * interval '1 second', now())
+             SELECT event_id, recorded_at, $22::uuid, coalesce(clock_timestamp() + $23::float8 * interval '1 second', now())
              FROM recorded)
          SELECT id, created_at, '{}'::text[] AS queues FROM cart");
     /// Like `CREATE_WITH_ITEMS`, with direct enqueue for queues in the same database.
@@ -118,27 +120,29 @@ database::statements! {
          WHERE id = $1 RETURNING updated_at";
     /// Leaves `updated_at` alone, which decides a user's latest cart. The lines are updated under the cart's lock.
     SAVE_PRICES = "WITH cart AS (
-             UPDATE carts SET total = $3, market = $4, has_list_prices = true, version = version + 1
+             UPDATE carts SET total = $3, market = $4, has_list_prices = $7, version = version + 1
              WHERE id = $1 AND version = $2 RETURNING id)
-         UPDATE cart_items SET price = ($6::numeric[])[array_position($5::uuid[], id)], updated_at = now()
+         UPDATE cart_items SET price = ($6::numeric[])[array_position($5::uuid[], id)],
+             inputs = ($8::jsonb[])[array_position($5::uuid[], id)], updated_at = now()
          WHERE cart_id = (SELECT id FROM cart)";
     SAVE_METADATA = "UPDATE carts SET metadata = $2, private_metadata = $3 WHERE id = $1";
     PUT_ITEMS = "INSERT INTO cart_items
-             (id, cart_id, product_id, quantity, price, currency, metadata, private_metadata, variant_id)
-         SELECT id, $2, line_key, quantity, price, $6, metadata, private_metadata, variant_id
-         FROM unnest($1::uuid[], $3::uuid[], $4::int[], $5::numeric[], $7::jsonb[], $8::jsonb[], $9::uuid[])
-             AS item (id, line_key, quantity, price, metadata, private_metadata, variant_id)
+             (id, cart_id, product_id, quantity, price, currency, metadata, private_metadata, variant_id, inputs)
+         SELECT id, $2, line_key, quantity, price, $6, metadata, private_metadata, variant_id, inputs
+         FROM unnest($1::uuid[], $3::uuid[], $4::int[], $5::numeric[], $7::jsonb[], $8::jsonb[], $9::uuid[], $10::jsonb[])
+             AS item (id, line_key, quantity, price, metadata, private_metadata, variant_id, inputs)
          ON CONFLICT (id) DO UPDATE
          SET quantity = excluded.quantity, price = excluded.price, currency = excluded.currency,
-             product_id = excluded.product_id, variant_id = excluded.variant_id,
+             product_id = excluded.product_id, variant_id = excluded.variant_id, inputs = excluded.inputs,
              metadata = excluded.metadata, private_metadata = excluded.private_metadata, updated_at = now()";
     /// Saves carts that gained a line or a code. A cart's codes are given as a JSON array, because their number varies.
     SAVE_ADDITIONS = "WITH items AS (
-             INSERT INTO cart_items (id, cart_id, product_id, quantity, price, currency, metadata, variant_id)
+             INSERT INTO cart_items (id, cart_id, product_id, quantity, price, currency, metadata, variant_id, inputs)
              SELECT * FROM unnest($6::uuid[], $7::uuid[], $8::uuid[], $9::int[], $10::numeric[], $11::text[], $12::jsonb[],
-                                  $14::uuid[])
+                                  $14::uuid[], $15::jsonb[])
              ON CONFLICT (cart_id, product_id) DO UPDATE
-             SET quantity = excluded.quantity, price = excluded.price, currency = excluded.currency, updated_at = now())
+             SET quantity = excluded.quantity, price = excluded.price, currency = excluded.currency,
+                 inputs = excluded.inputs, updated_at = now())
          UPDATE carts SET status = 'active', total = changed.total, currency = changed.currency, version = changed.version,
              discount_codes = nullif(ARRAY(SELECT json_array_elements_text(changed.codes::json)), '{}'),
              has_list_prices = changed.has_list_prices, updated_at = now(), abandoned_at = NULL
@@ -273,7 +277,8 @@ pub async fn create_with_items(tx: &Transaction, new: &[&NewCart]) -> Result<Has
         .with(&traces)
         .column(new, |new| new.item.metadata.non_empty())
         .column(new, |new| market(&new.cart))
-        .column(new, |new| new.cart.has_list_prices);
+        .column(new, |new| new.cart.has_list_prices)
+        .column(new, |new| inputs(&new.item));
     let (lease, seconds) = tx.pre_lease().unzip();
     let command = if is_sent { command } else { command.with(lease).with(seconds) };
     let rows = tx.run(&command).await?;
@@ -317,12 +322,22 @@ pub async fn save(tx: &Transaction, stored: &StoredCart) -> Result<DateTime<Utc>
     saved.map(|row| row.get("updated_at")).ok_or_else(|| Error::internal("a locked cart no longer exists"))
 }
 
-/// Saves the market and list prices of a cart that has lines. Returns false if the cart has changed since it was read.
+/// Saves the market and prices of a cart that has lines. Returns false if the cart has changed since it was read.
 pub async fn save_prices(tx: &Transaction, stored: &StoredCart) -> Result<bool, Error> {
     let cart = &stored.cart;
     let (ids, prices): (Vec<_>, Vec<_>) = cart.items.iter().map(|item| (item.id, item.unit_price.decimal())).unzip();
-    let (total, market) = (cart.total.decimal(), market(cart));
-    Ok(tx.execute(SAVE_PRICES, &[&cart.id, &stored.version, &total, &market, &ids, &prices]).await? > 0)
+    let (total, market, inputs) = (cart.total.decimal(), market(cart), Vec::from_iter(cart.items.iter().map(inputs)));
+    Ok(tx
+        .execute(
+            SAVE_PRICES,
+            &[&cart.id, &stored.version, &total, &market, &ids, &prices, &cart.has_list_prices, &inputs],
+        )
+        .await?
+        > 0)
+}
+
+fn inputs(item: &CartItem) -> Option<Json<&Vec<LineInput>>> {
+    (!item.inputs.is_empty()).then_some(Json(&item.inputs))
 }
 
 fn market(cart: &Cart) -> Option<Json<&Market>> {
@@ -348,7 +363,8 @@ pub async fn put_items(tx: &Transaction, stored: &StoredCart, items: &[CartItem]
         .with(cart.total.currency().code())
         .column(items, |item| item.metadata.non_empty())
         .column(items, |item| stored.private_metadata.line(item.line_key()))
-        .column(items, variant_id);
+        .column(items, variant_id)
+        .column(items, inputs);
     tx.run(&command).await?;
     Ok(())
 }
@@ -441,6 +457,7 @@ fn item(row: &Row, id: CartItemId, currency: Currency) -> Result<CartItem, Error
         unit_price,
         line_total: unit_price.times(quantity.unsigned_abs()).map_err(Error::internal)?,
         metadata: row.get("item_metadata"),
+        inputs: row.get::<_, Option<Json<_>>>("inputs").map(|Json(inputs)| inputs).unwrap_or_default(),
     })
 }
 
@@ -469,7 +486,8 @@ pub async fn save_additions(
             .column(items, |(_, item)| item.unit_price.currency().code())
             .column(items, |(_, item)| item.metadata.non_empty())
             .column(carts, |stored| stored.cart.has_list_prices)
-            .column(items, |(_, item)| variant_id(item));
+            .column(items, |(_, item)| variant_id(item))
+            .column(items, |(_, item)| inputs(item));
         tx.run(&command).await?
     };
     let saved = rows.first().ok_or_else(|| Error::internal("a locked cart no longer exists"))?;

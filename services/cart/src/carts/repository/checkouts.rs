@@ -51,10 +51,10 @@ database::statements! {
          ORDER BY product_id FOR SHARE";
     LOCK_CARTS = "SELECT id, status, order_id, version FROM carts WHERE id = ANY($1) ORDER BY id FOR NO KEY UPDATE";
     /// The read model has no list prices. A cart with those is repriced when its shopper reads it.
-    REPRICE = "UPDATE cart_items SET price = p.price, updated_at = now()
+    REPRICE = "UPDATE cart_items SET price = p.price + surcharge_of(inputs), updated_at = now()
          FROM products p
          WHERE cart_items.cart_id = ANY($1) AND p.product_id = coalesce(cart_items.variant_id, cart_items.product_id)
-           AND NOT p.deleted AND p.currency = cart_items.currency AND p.price <> cart_items.price
+           AND NOT p.deleted AND p.currency = cart_items.currency AND p.price + surcharge_of(inputs) <> cart_items.price
            AND NOT (SELECT has_list_prices FROM carts WHERE id = cart_items.cart_id)";
     /// Runs after `REPRICE`, whose changes only a later statement can see. A user's current cart is the one updated
     /// last. If they filled another while this one's order waited for payment, that one stays current.
@@ -78,7 +78,7 @@ database::statements! {
          WHERE status = 'active' AND reopened_at > now() - interval '10 minutes' AND NOT has_list_prices
            AND EXISTS (SELECT 1 FROM cart_items i JOIN products p USING (product_id)
                        JOIN unnest($1::uuid[], $2::timestamptz[]) AS change (product_id, changed_at) USING (product_id)
-                       WHERE i.cart_id = carts.id AND i.price <> p.price
+                       WHERE i.cart_id = carts.id AND i.price <> p.price + surcharge_of(i.inputs)
                          AND change.changed_at < carts.reopened_at + interval '1 minute')
          ORDER BY id FOR NO KEY UPDATE";
     /// Applies order confirmations: completes the checkouts, commits their reservations and marks the carts as ordered.

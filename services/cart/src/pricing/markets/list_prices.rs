@@ -1,6 +1,6 @@
 //! The prices that price lists give some products. No I/O.
 
-use events::{CartCheckoutInitiated, Currency, ExchangeRates, Market, Money, ProductId, SellerRate, UserId};
+use events::{CartCheckoutInitiated, Currency, ExchangeRates, LineInput, Market, Money, ProductId, SellerRate, UserId};
 use products_client::prices::{LinePrice, UnitPrices};
 
 use crate::catalogue::{CatalogueProduct, ProductDetails};
@@ -58,6 +58,7 @@ impl ListPrices {
                 .line(line.product_id)
                 .and_then(|listed| listed.compare_at_price)
                 .map(|price| gross.map_or(price, |gross| pricing::reverse_charge::net_price(price, gross.percent)))
+                .and_then(|price| LineInput::added_to(&line.inputs, price).ok())
                 .filter(|price| price.currency() == paid.currency() && price.decimal() > paid.decimal());
         }
     }

@@ -1,7 +1,9 @@
 //! The content of invoices and credit notes.
 
 use chrono::{DateTime, NaiveDate, Utc};
-use events::{AppliedRate, Language, Money, Percent, RefundDestination, ShippingPart, TaxCategory, payment_method};
+use events::{
+    AppliedRate, Language, LineInput, Money, Percent, RefundDestination, ShippingPart, TaxCategory, payment_method,
+};
 use invoice::{Invoice, Kind, Line, Party, PaymentMeans, Settlement, Shipping};
 use orders_client::{Order, OrderItem, PaymentMethodKind};
 use pricing::refunds::Share;
@@ -10,7 +12,7 @@ use shop_settings::{Seller, Shop};
 use super::model::Books;
 use crate::after_sale::sale::{Refund, RefundKind, RefundPart};
 
-/// Maximum number of metadata entries on a line.
+/// Maximum number of metadata entries on a line, besides its inputs.
 const MAX_DETAILS: usize = 5;
 const MAX_DETAIL_CHARS: usize = 200;
 
@@ -118,16 +120,18 @@ pub fn translate(document: &mut Invoice, shop: &Shop) {
     shop.translate_each(language, &mut document.footer);
 }
 
-/// Returns the metadata that tells a line apart from the other lines of its variant. It may be personal and a document is
-/// never erased, so the rest is left out.
-fn details(order: &Order, item: &OrderItem) -> Vec<String> {
+/// Returns a line's inputs, and the metadata that tells it apart from the other lines of its variant. A document is never
+/// erased, so the rest is left out, as is a gift card's recipient.
+fn details(order: &Order, item: &OrderItem, language: Language) -> Vec<String> {
     let others = || order.items.iter().filter(|other| other.product_id == item.product_id);
-    let entries = item.metadata.items().iter().filter(|entry| !entry.value.is_empty() && !entry.value.contains("://"));
-    let distinct =
-        entries.filter(|entry| others().any(|other| other.metadata.get(&entry.key) != Some(entry.value.as_str())));
-    distinct
-        .take(MAX_DETAILS)
-        .map(|entry| format!("{}: {}", entry.key, entry.value).chars().take(MAX_DETAIL_CHARS).collect())
+    LineInput::details(&item.inputs, &item.metadata, language)
+        .iter()
+        .filter(|entry| !item.gift_card && !entry.value.is_empty() && !entry.value.contains("://"))
+        .filter(|entry| {
+            entry.input.is_some() || others().any(|other| other.metadata.get(entry.key) != Some(entry.value))
+        })
+        .take(item.inputs.len() + MAX_DETAILS)
+        .map(|entry| format!("{}: {}", entry.label, entry.text).chars().take(MAX_DETAIL_CHARS).collect())
         .collect()
 }
 
@@ -135,7 +139,7 @@ fn line(order: &Order, item: &OrderItem, language: Language) -> Option<Line> {
     Some(Line {
         name: item.name.clone(),
         sku: item.sku.clone(),
-        details: details(order, item),
+        details: details(order, item, language),
         quantity: item.quantity,
         gross: item.total?,
         tax: item.tax?,

@@ -2,11 +2,11 @@
 
 use cart_client::order_edits::{EditPrices, VariantOffer};
 use events::{
-    AppliedDiscount, GIFT_CARD_TAX_CLASS, Metadata, MetadataWithLines, Money, MoneyError, OrderLine, Percent,
-    PricedLine, ProductId, StaffLine,
+    AppliedDiscount, GIFT_CARD_TAX_CLASS, LineInput, Metadata, MetadataWithLines, Money, MoneyError, OrderLine,
+    Percent, PricedLine, ProductId, ProductInput, StaffLine,
 };
-use orders_client::Order;
 use orders_client::edits::AddedItem;
+use orders_client::{Order, OrderItem};
 use pricing::{HUNDRED_PERCENT, allocate, share, tax_on};
 use products_client::MAX_PRICE_MINOR;
 use service::Error;
@@ -133,8 +133,15 @@ impl Pricing<'_> {
             added.metadata = new.metadata.as_ref().unwrap_or(&item.metadata).clone();
             added.private_metadata = self.stored.private_metadata.line(item.line_key()).cloned().unwrap_or_default();
         }
+        fill_inputs(&mut added, offer, old.map(|old| old.item), &format!("add[{entry}].metadata"))?;
         match (new.input.unit_price, old) {
-            (Some(price), _) => added.line.unit_price = price,
+            (Some(price), _) => {
+                added.line.unit_price = price;
+                added.line.inputs.iter_mut().for_each(|input| input.surcharge = None);
+            }
+            (None, _) if LineInput::added_to(&added.line.inputs, Money::zero(currency)).is_err() => {
+                return Err(no_price());
+            }
             (None, Some(old)) => {
                 let step = old.price_step(new.variant).ok_or_else(no_price)?;
                 tax = self.swap(old, step, &mut added).map_err(Error::internal)?;
@@ -146,8 +153,13 @@ impl Pricing<'_> {
     }
 
     fn at_offer(&self, offer: &VariantOffer, added: &mut AddedLine) -> Result<(), MoneyError> {
-        (added.line.unit_price, added.percent_off) = (offer.unit_price, offer.percent_off);
-        added.line.compare_at_price = offer.compare_at_price.filter(|price| price.minor() > offer.unit_price.minor());
+        let surcharged = |price| LineInput::added_to(&added.line.inputs, price);
+        (added.line.unit_price, added.percent_off) = (surcharged(offer.unit_price)?, offer.percent_off);
+        added.line.compare_at_price = offer
+            .compare_at_price
+            .filter(|price| price.minor() > offer.unit_price.minor())
+            .map(surcharged)
+            .transpose()?;
         for discount in &offer.discounts {
             let saved = self.money(discount.percent.map_or(0, |percent| percent_of(amount(added), percent)))?;
             added.price.discount = added.price.discount.plus(saved)?;
@@ -214,6 +226,24 @@ impl Pricing<'_> {
     }
 }
 
+/// Checks new values, and records the line's inputs. An input that the `old` line had filled in costs the same as there.
+fn fill_inputs(added: &mut AddedLine, offer: &VariantOffer, old: Option<&OrderItem>, field: &str) -> Result<(), Error> {
+    if let Some(old) = old.filter(|old| old.metadata.is_equivalent(&added.metadata)) {
+        added.line.inputs.clone_from(&old.inputs);
+        return Ok(());
+    }
+    added.metadata = ProductInput::accept(&offer.inputs, field, &added.metadata)?;
+    added.line.inputs = LineInput::filled(offer.inputs.clone(), &added.metadata);
+    for bought in old.iter().flat_map(|old| &old.inputs) {
+        let is_filled = added.metadata.get(&bought.key).is_some_and(|value| bought.kind.is_filled(value));
+        match added.line.inputs.iter_mut().find(|input| input.key == bought.key) {
+            Some(input) => input.surcharge = bought.surcharge,
+            None => added.line.inputs.extend(is_filled.then(|| bought.clone())),
+        }
+    }
+    Ok(())
+}
+
 fn unpriced(new: &Added<'_>, offer: &VariantOffer, quantity: u32, zero: Money) -> AddedLine {
     let line = OrderLine {
         product_id: new.input.product_id,
@@ -224,7 +254,9 @@ fn unpriced(new: &Added<'_>, offer: &VariantOffer, quantity: u32, zero: Money) -
         unit_price: zero,
         compare_at_price: None,
         discount: None,
+        download: offer.download,
         by_staff: Some(StaffLine::Product),
+        inputs: Vec::new(),
     };
     let price = PricedLine {
         discount: zero,

@@ -108,10 +108,11 @@ pub(super) async fn add_lines(
         .column(items, |item| item.sku.as_deref())
         .column(items, |item| item.quantity.cast_signed())
         .column(items, |item| item.unit_price.decimal());
-    let add = with_priced_lines(add, &Vec::from_iter(addition.lines.iter().map(|line| Some(&line.price))))
-        .column(items, |item| item.compare_at_price.map(Money::decimal))
-        .column(&addition.lines, |line| line.metadata.non_empty())
-        .column(&addition.lines, |line| line.private_metadata.non_empty());
+    let add =
+        with_priced_lines(add, &Vec::from_iter(addition.lines.iter().map(|line| (&line.line, Some(&line.price)))))
+            .column(items, |item| item.compare_at_price.map(Money::decimal))
+            .column(&addition.lines, |line| line.metadata.non_empty())
+            .column(&addition.lines, |line| line.private_metadata.non_empty());
     let count = i32::try_from(items.len()).map_err(service::Error::internal)?;
     let [away, back] = [DETOUR, count - DETOUR].map(|by| Command::new(MOVE_SHIPPING_PARTS).with(order.id).with(by));
     tx.all(&[allocated, add, away, back]).await?;

@@ -1,7 +1,7 @@
 //! Swaps: added units that replace removed units of the same product. No I/O.
 
 use cart_client::order_edits::VariantPrice;
-use events::{AppliedDiscount, DiscountId, DiscountTarget, Metadata, Money, MoneyError, Percent};
+use events::{AppliedDiscount, DiscountId, DiscountTarget, LineInput, Metadata, Money, MoneyError, Percent};
 use orders_client::edits::AddedItem;
 use orders_client::{Order, OrderItem};
 use pricing::refunds::{Balance, Share};
@@ -102,22 +102,20 @@ impl Removed<'_> {
     /// Returns the new variant's regular price less the old one's. `None` if the new one has none in the order's currency.
     pub fn price_step(&self, new: &VariantPrice) -> Option<i64> {
         let (old, item) = (self.variant, self.item);
-        let when_bought = item.compare_at_price.or((self.percent_off == Percent::ZERO).then_some(item.unit_price));
+        let plain = |price| LineInput::taken_from(&item.inputs, price);
+        let paid = plain(item.unit_price);
+        let when_bought = item.compare_at_price.map(plain).or((self.percent_off == Percent::ZERO).then_some(paid));
         if new.base_price == old.base_price || [Some(old.regular_price), when_bought].contains(&Some(new.regular_price))
         {
             return Some(0);
         }
         let step = |to: Money, from: Money| {
-            let from = if from.currency() == item.unit_price.currency() {
-                from
-            } else {
-                when_bought.unwrap_or(item.unit_price)
-            };
+            let from = if from.currency() == paid.currency() { from } else { when_bought.unwrap_or(paid) };
             to.minus(from).ok().map(Money::minor)
         };
         let (regular, selling) = (step(new.regular_price, old.regular_price)?, step(new.base_price, old.base_price)?);
         // Unless a sale has begun since, a compare-at price may be one that the shop never charges.
-        let is_marked_down = old.base_price.minor() < item.unit_price.minor();
+        let is_marked_down = old.base_price.minor() < paid.minor();
         Some(if is_marked_down { regular } else { regular.clamp(selling.min(0), selling.max(0)) })
     }
 
@@ -127,7 +125,9 @@ impl Removed<'_> {
         let money = |minor| Money::from_minor(minor, order.total.currency());
         let (item, units) = (self.item, i64::from(self.credit.quantity));
         let of_units = |amount| share(amount, units, item.quantity.into());
-        let unit_step = step - percent_of(step, self.percent_off);
+        let surcharge_step =
+            LineInput::taken_from(&item.inputs, LineInput::added_to(&new.line.inputs, money(0)?)?).minor();
+        let unit_step = step - percent_of(step, self.percent_off) + surcharge_step;
         let (mut extra, mut weights) = (unit_step * units, Vec::new());
         for (discount, shares) in prices::savings_by_line(order) {
             if prices::covers(discount, self.position) {
@@ -151,7 +151,10 @@ impl Removed<'_> {
         }
         // A percentage stays even if it saves nothing, for the next swap.
         new.discounts.retain(|applied| applied.percent.is_some() || !applied.amount.is_zero());
-        let struck_out = item.compare_at_price.map(|price| price.minor() + step).filter(|price| *price > unit_price);
+        let struck_out = item
+            .compare_at_price
+            .map(|price| price.minor() + step + surcharge_step)
+            .filter(|price| *price > unit_price);
         new.line.compare_at_price = struck_out.map(money).transpose()?;
         (new.line.unit_price, new.price.discount, new.percent_off) =
             (money(unit_price)?, money(discount)?, self.percent_off);

@@ -92,7 +92,7 @@ pub async fn insert(
     let lines = || checkouts.values().flat_map(|it| it.lines.iter().map(|line| (it.order_id, line)));
     let charges = || checkouts.values().map(|it| it.due());
     let breakdowns: Vec<Option<Prices>> = checkouts.values().copied().map(Prices::of).collect();
-    let priced: Vec<Option<&PricedLine>> =
+    let priced: Vec<_> =
         checkouts.values().zip(&breakdowns).flat_map(|(it, prices)| priced_lines(it, prices.as_ref())).collect();
     let insert = Command::new(INSERT)
         .column(checkouts.keys(), |id| *id)
@@ -172,19 +172,22 @@ fn json_unless_default<T: serde::Serialize + Default + PartialEq>(value: &T) -> 
     (*value != T::default()).then(|| json(value))
 }
 
-/// Returns one entry for each line of the checkout.
-fn priced_lines<'a>(checkout: &CartCheckoutInitiated, prices: Option<&'a Prices>) -> Vec<Option<&'a PricedLine>> {
-    (0..checkout.lines.len()).map(|at| prices?.lines.get(at)).collect()
+/// Returns each line of the checkout with its price.
+fn priced_lines<'a>(
+    checkout: &'a CartCheckoutInitiated,
+    prices: Option<&'a Prices>,
+) -> Vec<(&'a OrderLine, Option<&'a PricedLine>)> {
+    checkout.lines.iter().zip((0_usize..).map(|at| prices?.lines.get(at))).collect()
 }
 
 /// Adds the array parameters `discount`, `gross`, `tax`, `tax_percent`, `tax_category` and `price_details`.
-pub fn with_priced_lines<'a>(command: Command<'a>, lines: &[Option<&PricedLine>]) -> Command<'a> {
-    let lines = || lines.iter().copied();
+pub fn with_priced_lines<'a>(command: Command<'a>, pairs: &[(&OrderLine, Option<&PricedLine>)]) -> Command<'a> {
+    let lines = || pairs.iter().map(|(_, line)| *line);
     command
         .column(lines(), |line| line.map(|line| line.discount.decimal()))
         .column(lines(), |line| line.map(|line| line.gross.decimal()))
         .column(lines(), |line| line.map(|line| line.tax.decimal()))
         .column(lines(), |line| Some(line?.rate.as_ref()?.percent.decimal()))
         .column(lines(), |line| Some(line?.rate.as_ref()?.category.code()))
-        .column(lines(), |line| json_unless_default(&LineDetails::of(line?)))
+        .column(pairs, |(ordered, line)| json_unless_default(&LineDetails::of(ordered, (*line)?)))
 }

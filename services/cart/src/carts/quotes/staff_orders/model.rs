@@ -7,7 +7,8 @@ use cart_client::CheckoutCart;
 use cart_client::staff_orders::{ConsumerAmounts, EnteredItem, ManualDiscount, OrderTerms, PricedOrder};
 use cart_client::taxes::Place;
 use events::{
-    CartId, Currency, DiscountId, DiscountTarget, DiscountValue, Metadata, Money, Percent, ProductId, StaffLine, UserId,
+    CartId, Currency, DiscountId, DiscountTarget, DiscountValue, Metadata, Money, Percent, ProductId, ProductInput,
+    StaffLine, UserId,
 };
 use pricing::{Discount, Priced, Skipped};
 use products_client::MAX_PRICE_MINOR;
@@ -29,6 +30,7 @@ pub fn cart_of(
 ) -> Result<StoredCart, Error> {
     let mut cart = StoredCart::new(CartId::new(), None, terms.currency_code.unwrap_or(sources.shop.currency));
     cart.cart.market.currency = terms.currency_code;
+    let rates = sources.prices.map(|prices| prices.rates.clone()).unwrap_or_default();
     for (at, item) in terms.items.iter().enumerate() {
         let field = format!("items[{at}]");
         let (mut product, details) = match item.product_id {
@@ -45,8 +47,12 @@ pub fn cart_of(
         }
         let metadata =
             Metadata::default().apply_within(&format!("{field}.metadata"), &item.metadata, Metadata::MAX_LINE_BYTES)?;
+        let metadata = ProductInput::accept(&product.rules.inputs, &format!("{field}.metadata"), &metadata)?;
         let line = cart.add_line(&product, item.quantity, metadata)?;
-        cart.priced_by_staff.extend(item.unit_price.map(|_| line.id));
+        match item.unit_price {
+            Some(_) => cart.priced_by_staff.push(line.id),
+            None => cart.apply_surcharges(line.id, &rates)?,
+        }
     }
     if let Some(price) = terms.shipping_price {
         if !price.is_zero() && !cart.requires_shipping() {
@@ -145,6 +151,7 @@ fn custom_product(item: &EnteredItem, field: &str) -> Result<Product, Error> {
         image_url: None,
         version: 1,
         deleted: false,
+        rules: Default::default(),
     };
     let (tax_class, needs_no_shipping) = (filled(item.tax_class.as_deref()), item.requires_shipping == Some(false));
     Ok((product, ProductDetails { tax_class, needs_no_shipping, ..ProductDetails::default() }))

@@ -271,7 +271,9 @@ impl World {
             unit_price: cents(price),
             compare_at_price: None,
             discount: None,
+            download: false,
             by_staff: None,
+            inputs: Vec::new(),
         };
         let basket = pricing::Basket {
             currency: Currency::EUR,

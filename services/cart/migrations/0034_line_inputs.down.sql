@@ -1,0 +1,2 @@
+DROP FUNCTION surcharge_of;
+ALTER TABLE cart_items DROP COLUMN inputs;
