@@ -126,6 +126,7 @@ pub struct Gateway {
     payment_offer: Arc<OfferCache>,
     pages: Arc<PageCache>,
     book_downloads: Arc<Semaphore>,
+    file_downloads: ConcurrencyLimiter,
     places: ConcurrencyLimiter,
     shutdown: Shutdown,
 }
@@ -147,6 +148,7 @@ impl Gateway {
             response_cache: ResponseCache::new(config.response_cache_max_age),
             live: LiveOrders::new(tap, config.tap_linger, shutdown.clone()),
             book_downloads: Arc::new(Semaphore::new(routes::books::MAX_DOWNLOADS)),
+            file_downloads: ConcurrencyLimiter::new(routes::files::MAX_DOWNLOADS),
             places: ConcurrencyLimiter::new(config.websocket.max_connections),
             config,
             shutdown,

@@ -3,6 +3,8 @@
 mod archive;
 pub mod books;
 mod callers;
+mod file_uploads;
+pub mod files;
 mod health;
 mod invoices;
 mod payment_webhooks;
@@ -22,6 +24,9 @@ pub fn router() -> Router<Arc<Gateway>> {
     Router::new()
         .route("/downloads/books/{file}", get(books::file))
         .route("/downloads/invoices/{file}", get(invoices::download))
+        .route("/downloads/files/{id}", get(files::download))
+        .route("/downloads/product-files/{id}", get(files::for_staff))
+        .route("/file-uploads/{id}", get(file_uploads::progress).put(file_uploads::receive))
         .route("/health/shop", get(health::shop))
         .route("/images/{file}", get(pictures::of_demo))
         .route("/pictures", post(pictures::upload))

@@ -23,7 +23,7 @@ pub struct Options {
 
 #[derive(Debug, Clone, clap::Subcommand)]
 enum Action {
-    /// Count the images in PostgreSQL and in the bucket
+    /// Count the images in PostgreSQL and in the bucket; each MiB of a product's file counts as one
     Status,
     /// Move the images while the shop runs; repeat the command to resume
     Move {

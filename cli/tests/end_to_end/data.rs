@@ -1,6 +1,7 @@
 //! A shop's data: schema, query plans, import, backup, retention and erasure.
 
 mod backup;
+mod files;
 mod images;
 mod import;
 mod lifecycles;

@@ -111,6 +111,10 @@ id!(/// Id of a return.
     ReturnId, now_v7, "01994b6d-e3a8-7410-9c57-f06b1d84a2e9");
 id!(/// Id of an invoice or credit note.
     InvoiceId, now_v7, "01994b5e-a1c6-7f2b-8e09-3d74c5b1e6a8");
+id!(/// Id of a file that the buyers of a product can download.
+    ProductFileId, now_v7, "01994b71-2f5d-7a36-b8c1-5e9d04a7f312");
+id!(/// Id of the upload of such a file.
+    FileUploadId, now_v7, "01994b71-2f5d-7c80-91ae-c36b7d25e048");
 id!(/// Id of an order's line item.
     OrderItemId, new_v4, "5b0e7c43-91da-5f26-8a47-d3c1906e2f58");
 

@@ -22,6 +22,7 @@ pub fn compressed(router: Router) -> Router {
     let worthwhile = SizeAbove::new(WORTHWHILE_BYTES)
         .and(NotForContentType::IMAGES) // all but SVG are compressed already
         .and(NotForContentType::const_new("font/"))
+        .and(NotForContentType::const_new("application/octet-stream")) // a download needs its length and ranges
         .and(NotForContentType::SSE)
         .and(holds_no_token);
     router.layer(CompressionLayer::new().compress_when(worthwhile))

@@ -100,7 +100,8 @@ pub(crate) async fn observe(State(config): State<Arc<AppConfig>>, mut request: R
 /// Innermost layer: enforces the timeout and body limit, and turns a panic into a 500.
 pub(crate) async fn guard(State(config): State<Arc<AppConfig>>, request: Request, next: Next) -> Response {
     let (mut limit, mut timeout) = (config.body_limit_bytes, config.request_timeout);
-    if let Some(upload) = config.upload_routes.iter().find(|upload| upload.path == request.uri().path()) {
+    let route = request.extensions().get::<MatchedPath>().map(MatchedPath::as_str);
+    if let Some(upload) = config.upload_routes.iter().find(|upload| Some(upload.path) == route) {
         (limit, timeout) = (limit.max(upload.limit_bytes), timeout.max(upload.timeout));
     }
     let mut request = request

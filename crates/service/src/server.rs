@@ -85,7 +85,7 @@ pub enum Compression {
 /// Limits of a route that receives files. They apply where they exceed the general ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct UploadRoute {
-    /// The route's path. Its handler must authorise the caller before it reads the body.
+    /// The route's path template. Its handler must authorise the caller before it reads the body.
     pub path: &'static str,
     /// Maximum size of the body.
     pub limit_bytes: usize,

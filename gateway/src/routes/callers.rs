@@ -34,6 +34,11 @@ extractor! {
 }
 
 extractor! {
+    /// A caller who may upload a product's file.
+    FileUploader: products_client::ProductsClient::STORE_FILE_PART
+}
+
+extractor! {
     /// A caller who may upload tax rates.
     SettingsWriter: cart_client::CartClient::IMPORT_TAX_RATES
 }

@@ -1,4 +1,4 @@
-//! Uploads of product files and tax rates.
+//! Uploads of import files and tax rates.
 
 use std::sync::Arc;
 

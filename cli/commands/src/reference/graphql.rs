@@ -30,7 +30,7 @@ const SUBJECTS: [(&str, &str); 16] = [
     ("Imports and exports", "productimport productexport imported movereport woocommerce"),
     ("Prices and discounts", "price discount customergroup markets currencies"),
     ("Gift cards", "giftcard"),
-    ("Products and categories", "product categor stock picture suggestions"),
+    ("Products and categories", "product categor stock picture fileupload suggestions"),
     ("Draft orders", "draft"),
     ("Payments, refunds and returns", "payment paid balance refund return withdrawal"),
     ("Orders and fulfilment", "order fulfillment tracking"),

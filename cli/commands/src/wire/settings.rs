@@ -410,8 +410,12 @@ impl Settings {
             request_timeout: limits.timeout,
             body_limit_bytes: limits.body_bytes,
             upload_routes: match service {
-                ServiceName::Gateway => &[products_client::PICTURE_UPLOAD, cart_client::taxes::TAX_RATE_UPLOAD],
-                ServiceName::Products => &[products_client::PICTURE_UPLOAD],
+                ServiceName::Gateway => &[
+                    products_client::PICTURE_UPLOAD,
+                    products_client::files::FILE_UPLOAD,
+                    cart_client::taxes::TAX_RATE_UPLOAD,
+                ],
+                ServiceName::Products => &[products_client::PICTURE_UPLOAD, products_client::files::PART_UPLOAD],
                 ServiceName::Cart => &[cart_client::taxes::TAX_RATE_UPLOAD],
                 _ => &[],
             },

@@ -1,10 +1,11 @@
-//! Images in a bucket, through the commands: move, backup, and restore without the bucket.
+//! Images and files in a bucket, through the commands: move, backup, and restore without the bucket.
 
 use nix::sys::signal::Signal;
 use serde_json::json;
 use service::Role;
 use testkit::ObjectStorage;
 
+use super::files;
 use crate::support::{Client, Shop, Transport};
 
 /// A PNG's signature and one byte, which the shop stores unchanged.
@@ -27,9 +28,11 @@ async fn s3_images_are_in_a_backup_that_restores_without_the_bucket() {
     }
     shop.start("all");
     shop.ready().await;
-    let url = &upload(&shop.client().signed_in(Role::Admin)).await;
+    let admin = shop.client().signed_in(Role::Admin);
+    let (url, book) = (&upload(&admin).await, files::an_interrupted_upload_continues(&admin).await);
+    files::a_download_resumes_only_the_same_content(&admin, &book).await;
     for place in ["database", "bucket"] {
-        assert!(shop.run(&["images", "move", "--to", place]).contains("Images moved: 1\n"));
+        assert!(shop.run(&["images", "move", "--to", place]).contains("Images moved: 4\n"));
     }
     let file = std::env::temp_dir().join(format!("prost-{}.zip", uuid::Uuid::new_v4())).display().to_string();
     shop.run(&["images", "compact"]);
@@ -47,7 +50,7 @@ async fn s3_images_are_in_a_backup_that_restores_without_the_bucket() {
     shop.assert_fails(&["backup", &format!("{file}.2")], "IMAGES_TO is not set");
     shop.assert_fails(&["serve", "products"], "images are in s3://shop/images");
     shop.assert_fails(&["images", "delete", url], "needs confirmation");
-    assert!(shop.run(&["images", "delete", url, "--yes"]).contains("Images in the bucket: 0\n"));
+    assert!(shop.run(&["images", "delete", url, "--yes"]).contains("Images in the bucket: 3\n"), "the file's parts");
     shop.assert_fails(&["images", "delete", url, "--yes"], "no image in the bucket is named");
     assert!(shop.run(&["restore", &file, "--yes"]).contains("uploaded again: lost.png"));
     std::fs::remove_file(file).unwrap();
@@ -56,4 +59,5 @@ async fn s3_images_are_in_a_backup_that_restores_without_the_bucket() {
     shop.start("all");
     shop.ready().await;
     assert_eq!(shop.client().download(url).await.bytes().await.unwrap(), IMAGE);
+    assert!(shop.client().signed_in(Role::Admin).download(&book).await.bytes().await.unwrap() == files::content());
 }

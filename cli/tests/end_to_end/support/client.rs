@@ -87,11 +87,32 @@ impl Client {
 
     /// Requests a path of the gateway.
     pub async fn download(&self, path: &str) -> reqwest::Response {
-        let mut request = self.http.get(format!("{}{path}", self.gateway));
-        if let Some(token) = &self.token {
-            request = request.bearer_auth(token);
+        self.request_to(reqwest::Method::GET, path).send().await.expect("a response")
+    }
+
+    /// Starts a request for a path of the gateway.
+    pub fn request_to(&self, method: reqwest::Method, path: &str) -> reqwest::RequestBuilder {
+        let request = self.http.request(method, format!("{}{path}", self.gateway));
+        match &self.token {
+            Some(token) => request.bearer_auth(token),
+            None => request,
         }
-        request.send().await.expect("a response")
+    }
+
+    /// Starts the upload of a variant's file, and returns its path.
+    pub async fn create_file_upload(&self, variant: &str, name: &str, size_bytes: usize) -> String {
+        let create = "mutation($input: CreateFileUploadInput!) { createFileUpload(input: $input) { upload { url } userErrors { message } } }";
+        let data =
+            self.graphql(create, json!({"input": {"productId": variant, "name": name, "sizeBytes": size_bytes}})).await;
+        data["createFileUpload"]["upload"]["url"].as_str().unwrap_or_else(|| panic!("{data}")).to_owned()
+    }
+
+    /// Gives a variant a file, and returns the file's id.
+    pub async fn attach_file(&self, variant: &str, name: &str, bytes: &[u8]) -> String {
+        let path = self.create_file_upload(variant, name, bytes.len()).await;
+        let response = self.request_to(reqwest::Method::PUT, &path).body(bytes.to_vec()).send().await;
+        let upload: Value = response.expect("a response").json().await.expect("JSON");
+        upload["file_id"].as_str().unwrap_or_else(|| panic!("{upload}")).to_owned()
     }
 
     /// Sends a document; `Err` for transport failures and top-level errors.

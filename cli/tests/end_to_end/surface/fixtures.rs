@@ -125,6 +125,7 @@ impl<'a> Fixtures<'a> {
             "trade_customer" => self.trade_customer().await,
             "picture" => self.picture().await,
             "upload" => self.upload().await,
+            "product_file" | "file_upload" => return self.product_file().await,
             "import" => self.import().await,
             "previewed" => self.previewed_import().await,
             "api_key" | "api_secret" => return self.api_key().await,
@@ -274,6 +275,15 @@ impl<'a> Fixtures<'a> {
         let request = self.world.request("products", Method::POST, "/pictures").bearer_auth(&admin.token);
         let response = self.world.succeed(request.header("content-type", "image/png").body(PNG)).await.json;
         response["url"].as_str().and_then(|url| url.rsplit('/').next()).expect("a file").to_owned()
+    }
+
+    async fn product_file(&mut self) {
+        let new = json!({"product_id": self.product().await, "name": "Book.pdf", "size_bytes": 4});
+        let (upload, admin) = (self.in_catalogue("/file-uploads", new).await, self.world.person(Role::Admin).await);
+        let request = self.world.request("products", Method::PUT, &format!("/file-uploads/{upload}/parts/0"));
+        let stored = self.world.succeed(request.bearer_auth(&admin.token).body("book")).await.json;
+        self.made.insert("product_file".to_owned(), stored["file_id"].as_str().expect("a file").to_owned());
+        self.made.insert("file_upload".to_owned(), upload);
     }
 
     /// An import whose file is uploaded.

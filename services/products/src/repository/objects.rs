@@ -10,16 +10,17 @@ database::statements! {
     SET_IMAGE_BUCKET = "INSERT INTO picture_bucket (url) VALUES ($1)
         ON CONFLICT (only_row) DO UPDATE SET url = excluded.url, failure = NULL";
     SET_BUCKET_FAILURE = "UPDATE picture_bucket SET failure = $2 WHERE url = $1 AND failure IS DISTINCT FROM $2";
-    NEWEST_OBJECT = "SELECT object FROM pictures WHERE uploaded_by IS NOT NULL AND object IS NOT NULL
-        ORDER BY used_at DESC LIMIT 1";
+    NEWEST_OBJECT = "SELECT object FROM pictures WHERE object IS NOT NULL ORDER BY used_at DESC LIMIT 1";
     ANNOUNCE_OBJECT = "INSERT INTO unused_objects (name) SELECT $2 FROM picture_bucket WHERE url = $1";
     EXPIRED_OBJECTS = "SELECT name FROM unused_objects
         WHERE since < now() - make_interval(days => $2) AND EXISTS (SELECT FROM picture_bucket WHERE url = $1)
         ORDER BY since LIMIT $3";
     FORGET_OBJECT = "DELETE FROM unused_objects WHERE name = $1";
-    IMAGE_USAGE = "SELECT count(bytes) AS in_database, count(object) AS in_bucket FROM pictures WHERE uploaded_by IS NOT NULL";
+    IMAGE_USAGE = "SELECT count(bytes) AS in_database, count(object) AS in_bucket FROM pictures
+        WHERE uploaded_by IS NOT NULL OR file LIKE 'part:%'";
     IMAGE_FILES = "WITH page AS (
-            SELECT file, object FROM pictures WHERE file > $1 AND uploaded_by IS NOT NULL ORDER BY file LIMIT $2)
+            SELECT file, object FROM pictures WHERE file > $1 AND (uploaded_by IS NOT NULL OR file LIKE 'part:%')
+            ORDER BY file LIMIT $2)
         SELECT file, NULL::integer AS size, object FROM page
         UNION ALL
         SELECT file, s.size, s.object FROM page JOIN picture_sizes s USING (file) WHERE s.content_type IS NOT NULL
@@ -29,7 +30,7 @@ database::statements! {
     DELETE_SIZE = "DELETE FROM picture_sizes WHERE file = $1 AND size = $2";
 }
 
-/// The numbers of uploaded and downloaded images in each place.
+/// The numbers of uploaded and downloaded images in each place. Each part of a file counts as one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Usage {
     /// Images in PostgreSQL.

@@ -8,6 +8,8 @@ mod category_pages;
 mod category_tree;
 mod demo;
 mod duplicate;
+mod fields;
+mod files;
 mod http;
 mod imports;
 mod lists;
