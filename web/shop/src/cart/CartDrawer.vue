@@ -66,7 +66,12 @@ watch(
     </template>
     <template v-if="cart && count > 0" #footer>
       <div class="min-h-8"><DrawerTotal :cart="cart" :settling="isSettling" @below-minimum="isBelowMinimum = $event" /></div>
-      <PriceNote v-if="cart.items.some(({ product }) => !product?.giftCard)" :currency-code="cart.total.currencyCode" class="text-right" />
+      <PriceNote
+        v-if="cart.items.some(({ product }) => !product?.giftCard)"
+        :currency-code="cart.total.currencyCode"
+        :tax-only="!cart.items.some(({ product }) => product?.requiresShipping)"
+        class="text-right"
+      />
       <div class="mt-4 grid grid-cols-2 gap-3">
         <UButton :to="{ name: 'cart' }" color="neutral" variant="outline" size="lg" block @click="isOpen = false">
           {{ $t('cart.show') }}

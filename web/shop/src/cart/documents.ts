@@ -31,7 +31,14 @@ export const CartFields = graphql(`
         id
         imageUrl
         draft
+        quantityRule {
+          min
+          max
+          step
+        }
         giftCard
+        requiresShipping
+        download
         stockQuantity
         stockPolicy
         inStock

@@ -5,7 +5,7 @@ import type { CartLine } from './useCart'
 const euros = (amount: string) => ({ amount, currencyCode: 'EUR' })
 
 type Product = NonNullable<CartLine['product']>
-type Given = Partial<Pick<Product, 'draft' | 'stockPolicy'>> & { stockQuantity: number; price?: string }
+type Given = Partial<Pick<Product, 'draft' | 'quantityRule' | 'stockPolicy'>> & { stockQuantity: number; price?: string }
 
 function line(quantity: number, product: Given | null): CartLine {
   return {
@@ -19,6 +19,9 @@ function line(quantity: number, product: Given | null): CartLine {
       id: 'assam',
       imageUrl: null, compareAtPrice: null,
       giftCard: false,
+      requiresShipping: true,
+      quantityRule: product.quantityRule ?? null,
+      download: false,
       draft: product.draft ?? false,
       stockPolicy: product.stockPolicy ?? 'TRACKED',
       stockQuantity: product.stockQuantity,
@@ -63,4 +66,12 @@ describe('a cart line', () => {
     expect(warningsOf(line(2, { stockQuantity: 1, price: '13.00' })).map(({ kind }) => kind)).toEqual(['short', 'price'])
     expect(warningsOf(line(2, null))).toEqual([{ kind: 'gone' }])
   })
+})
+
+it('warns of a broken quantity rule, and offers only stock that meets it', () => {
+  const rule = { min: 6, max: null, step: 6 }
+  const warnings = (quantity: number, stockQuantity: number) => warningsOf(line(quantity, { stockQuantity, quantityRule: rule }))
+  expect(warnings(7, 50)).toEqual([{ kind: 'quantity', rule }])
+  expect(warnings(12, 8)).toEqual([{ kind: 'short', available: 6 }])
+  expect(warnings(6, 5)).toEqual([{ kind: 'soldOut' }])
 })

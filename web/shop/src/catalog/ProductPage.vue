@@ -29,6 +29,7 @@ import { useProduct } from './useProduct'
 
 const props = defineProps<{ slug: string }>()
 
+const FieldList = defineAsyncComponent(() => import('./details/FieldList.vue'))
 const PriceTiers = defineAsyncComponent(() => import('@/markets/PriceTiers.vue'))
 
 const { t } = useI18n()
@@ -92,7 +93,7 @@ useStructuredData(() => product.value && structuredProduct(product.value, detail
               <UnitPrice v-if="variant.unitPrice" :value="variant.unitPrice" />
             </p>
             <p v-if="variant.giftCard" class="mt-1 text-sm text-muted">{{ $t('catalog.price.giftCard') }}</p>
-            <PriceNote v-else :currency-code="variant.price.currencyCode" class="mt-1" />
+            <PriceNote v-else :tax-only="!variant.requiresShipping" :currency-code="variant.price.currencyCode" class="mt-1" />
             <p v-if="offer?.priceWithAddedTax" class="mt-1 text-lg font-semibold text-highlighted">
               {{ $t('catalog.price.gross', { price: money(offer.priceWithAddedTax) }) }}
             </p>
@@ -123,6 +124,7 @@ useStructuredData(() => product.value && structuredProduct(product.value, detail
             </template>
           </div>
           <template v-if="details">
+            <FieldList v-if="details.fields.length > 0" :fields="details.fields" :lang="catalogLanguage" />
             <section v-for="field in SAFETY_FIELDS.filter((name) => details?.group?.[name])" :key="field" class="mt-7 text-sm">
               <h2 class="font-semibold text-highlighted">{{ $t(`catalog.product.${field}`) }}</h2>
               <p :lang="catalogLanguage" class="mt-1 max-w-prose whitespace-pre-line wrap-anywhere text-toned">{{ details.group?.[field] }}</p>

@@ -132,6 +132,16 @@ export const ProductsQuery = graphql(
             label
             count
           }
+          fields {
+            name: key
+            type
+            label
+            values {
+              value
+              label
+              count
+            }
+          }
           options {
             name
             label
@@ -178,7 +188,13 @@ export const ProductQuery = graphql(`
         name
         sku
         draft
+        quantityRule {
+          min
+          max
+          step
+        }
         giftCard
+        requiresShipping
         brand
         imageUrl
         stockQuantity
@@ -220,37 +236,6 @@ export const ProductQuery = graphql(`
     }
   }
 `)
-
-/** The fields that are too large to load for every variant. */
-export const VariantDetailsQuery = graphql(
-  `
-    query VariantDetails($id: ID!) {
-      product(id: $id) {
-        id
-        groupId
-        description
-        tags
-        tagLabels
-        priceTiers {
-          minQuantity
-          price {
-            amount
-            currencyCode
-          }
-        }
-        group {
-          id
-          manufacturer
-          safetyInformation
-        }
-        related(first: 4) {
-          ...ProductCardFields
-        }
-      }
-    }
-  `,
-  [ProductCardFields],
-)
 
 /** Finds the page of a link that names a variant by its id. */
 export const ProductSlugQuery = graphql(`

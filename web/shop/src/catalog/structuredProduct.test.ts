@@ -10,6 +10,7 @@ const variant: Variant = {
   barcode: '12345678',
   draft: false,
   giftCard: false,
+  requiresShipping: true,
   brand: null,
   options: [],
   price: { amount: '12.90', currencyCode: 'EUR' },

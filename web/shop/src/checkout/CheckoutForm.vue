@@ -71,7 +71,7 @@ const preventSubmit = (event: KeyboardEvent) => void (event.target instanceof HT
       </section>
 
       <section class="space-y-4">
-        <h2 class="text-xl font-semibold text-highlighted">{{ $t('checkout.address.title') }}</h2>
+        <h2 class="text-xl font-semibold text-highlighted">{{ $t(form.isDigital ? 'checkout.address.billing' : 'checkout.address.title') }}</h2>
         <SavedAddressSelect v-if="saved.length > 0" :address="form.shipping" :saved="saved" />
         <DemoAddress v-else-if="shop.demo" @choose="Object.assign(form.shipping.values, $event)" />
         <AddressInputs
@@ -79,9 +79,11 @@ const preventSubmit = (event: KeyboardEvent) => void (event.target instanceof HT
           :address="form.shipping"
           :reach="reach"
           :country-help="countryHelp"
+          :country-error="form.isDigital && charges === null ? $t('checkout.address.notSold') : undefined"
+          :billed="form.isDigital"
         />
         <UCheckbox v-if="canSave" v-model="entered.saveAddress" :label="$t('checkout.address.save')" />
-        <UCheckbox v-model="form.hasBilling" :label="$t('checkout.address.otherBilling')" />
+        <UCheckbox v-if="!form.isDigital" v-model="form.hasBilling" :label="$t('checkout.address.otherBilling')" />
         <BillingInputs v-if="form.hasBilling" :address="form.billing">
           <SavedAddressSelect v-if="saved.length > 0" :address="form.billing" :saved="saved" />
         </BillingInputs>
@@ -96,10 +98,11 @@ const preventSubmit = (event: KeyboardEvent) => void (event.target instanceof HT
         @update:model-value="methodId = $event"
         @reload="checkout.refreshQuote"
       />
-      <PaymentChoice v-model="paymentMethod" :payment="payment" :error="errorAt('paymentMethod')" />
+      <PaymentChoice v-model="paymentMethod" :digital="form.isDigital" :payment="payment" :error="errorAt('paymentMethod')" />
       <UFormField name="note" :label="$t('checkout.note')" :hint="$t('ui.optional')">
         <UTextarea v-model="entered.note" :rows="2" :maxrows="8" autoresize size="lg" autocomplete="off" class="w-full" />
       </UFormField>
+      <UCheckbox v-if="form.hasDownloads" v-model="entered.downloadConsent" :label="$t('checkout.downloadConsent')" />
     </fieldset>
   </FieldForm>
 </template>

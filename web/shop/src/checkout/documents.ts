@@ -167,7 +167,7 @@ export const PickupQuery = graphql(`
 /** The quote for an address and a shipping method. It includes the cart, so that both are of the same moment. */
 export const ChargesQuery = graphql(
   `
-    query Charges($cartId: ID!, $address: QuoteAddressInput!, $shippingMethodId: ID, $withNetItems: Boolean = false) {
+    query Charges($cartId: ID!, $address: QuoteAddressInput!, $billingAddress: QuoteAddressInput, $shippingMethodId: ID, $withNetItems: Boolean = false) {
       cart(id: $cartId) {
         ...CartFields
         requiresShipping
@@ -196,7 +196,7 @@ export const ChargesQuery = graphql(
           available
           unavailableReason
         }
-        charges(address: $address, shippingMethodId: $shippingMethodId) {
+        charges(address: $address, billingAddress: $billingAddress, shippingMethodId: $shippingMethodId) {
           itemsTotal @include(if: $withNetItems) {
             amount
             currencyCode

@@ -64,7 +64,7 @@ export function useCheckout() {
   const { cart, isUnconfirmed, isUnderWay, userErrors } = ordering
   const form = useCheckoutForm(entered, cart)
   const addresses = useKnownAddresses(form.shipping)
-  const delivery = useDelivery(cart, form.shipping, entered, isUnderWay)
+  const delivery = useDelivery(cart, form, entered, isUnderWay)
   const { pages, error: pagesFault, refresh: refreshPages } = usePageLinks()
   const giftCards = useGiftCards(cart)
   const purchase = computed(() => purchaseOf(cart.value, delivery.prices.value, form.shipping.values.countryCode))

@@ -6,6 +6,7 @@ import { useSession } from '@/account/useSession'
 import type { Cart } from '@/cart/useCart'
 import { market } from '@/shop/market'
 import { emptyAddress, toInput } from './address/address'
+import { shipsNothing } from './shipping/destinations'
 import type { Reach } from './shipping/destinations'
 import { useAddressForm } from './address/useAddressForm'
 import type { Entered } from './useEntered'
@@ -18,6 +19,7 @@ export function useCheckoutForm(entered: Ref<Entered>, cart: Ref<Cart | null>) {
   const { user } = useSession()
   const hasAccount = computed(() => user.value?.isGuest === false)
   const email = computed({ get: () => entered.value.email ?? user.value?.email ?? '', set: (text) => (entered.value.email = text) })
+  const hasDownloads = computed(() => cart.value?.items.some(({ product }) => product?.download && !product.requiresShipping))
   const note = computed(() => entered.value.note?.trim() ?? '')
 
   // The default country depends on the shipping zones, which load later.
@@ -26,10 +28,13 @@ export function useCheckoutForm(entered: Ref<Entered>, cart: Ref<Cart | null>) {
   // A country that was chosen since the last visit replaces that of a blank address.
   if (market.value.countryCode && !shipping.values.line1) shipping.setCountry('')
   const billing = useAddressForm('billing', { ...blank, ...entered.value.billing })
-  const hasBilling = ref(Boolean(entered.value.billing))
+  /** If nothing ships, the first address is the only one, and is billed. */
+  const isDigital = computed(() => shipsNothing(cart.value))
+  const wantsBilling = ref(Boolean(entered.value.billing))
+  const hasBilling = computed({ get: () => wantsBilling.value && !isDigital.value, set: (wants) => (wantsBilling.value = wants) })
   watch(hasBilling, () => void (billing.values.line1 || billing.setCountry(shipping.values.countryCode)))
   watch(
-    () => ({ address: { ...shipping.values }, billing: hasBilling.value ? { ...billing.values } : null }),
+    () => ({ address: { ...shipping.values }, billing: wantsBilling.value ? { ...billing.values } : null }),
     (addresses) => Object.assign(entered.value, addresses),
   )
 
@@ -38,7 +43,7 @@ export function useCheckoutForm(entered: Ref<Entered>, cart: Ref<Cart | null>) {
     () => cart.value?.id,
     (id) => {
       const { sentCartId } = entered.value
-      if (id && sentCartId && id !== sentCartId) Object.assign(entered.value, { note: '', newsletter: false, sentCartId: undefined })
+      if (id && sentCartId && id !== sentCartId) Object.assign(entered.value, { note: '', newsletter: false, downloadConsent: false, sentCartId: undefined })
     },
     { immediate: true },
   )
@@ -47,10 +52,12 @@ export function useCheckoutForm(entered: Ref<Entered>, cart: Ref<Cart | null>) {
 
   return reactive({
     hasAccount,
+    hasDownloads,
     email,
     shipping,
     billing,
     hasBilling,
+    isDigital,
     state: computed(() => ({ email: email.value, note: note.value, ...shipping.state, ...billing.state })),
     faults: (isServed: Reach['isServed']) => [
       ...faultIf(!hasAccount.value && faultsOf({ email: email.value }).length > 0, 'email'),
@@ -63,6 +70,7 @@ export function useCheckoutForm(entered: Ref<Entered>, cart: Ref<Cart | null>) {
       billingAddress: hasBilling.value ? toInput(billing.result()) : undefined,
       note: note.value || undefined,
       newsletterConsent: entered.value.newsletter || undefined,
+      downloadConsent: (hasDownloads.value && entered.value.downloadConsent) || undefined,
     }),
   })
 }

@@ -17,7 +17,7 @@ import FieldForm from '@/ui/FieldForm.vue'
 import { CorrectOrderAddressMutation } from './documents'
 
 /** Changes an unshipped order's address, in the storefront and the console. */
-const props = defineProps<{ orderId: string; address: Address; billingAddress?: Address | null; warning?: string }>()
+const props = defineProps<{ orderId: string; address: Address; billingAddress?: Address | null; warning?: string; digital?: boolean }>()
 const emit = defineEmits<{ tried: [] }>()
 const open = defineModel<boolean>('open', { required: true })
 const { t } = useI18n()
@@ -49,16 +49,17 @@ async function correct() {
 </script>
 
 <template>
-  <UModal v-model:open="open" :title="$t('orders.address.title')" :description="$t('orders.address.text')">
+  <UModal v-model:open="open" :title="$t(digital ? 'checkout.address.billing' : 'orders.address.title')" :description="digital ? undefined : $t('orders.address.text')">
     <template #body>
       <FieldForm :state="{ ...shipping.state, ...billing.state }" domain="checkout" :errors="serverErrors" :rules="rules" @submit="correct">
         <p v-if="warning" role="alert" class="border-l-2 border-warning py-1 pl-4 text-sm">{{ warning }}</p>
         <AddressInputs
           :address="shipping"
           :reach="reach"
-          :country-help="destinations && isFixed ? $t('checkout.fields.countryFixed') : undefined"
+          :billed="digital"
+          :country-help="destinations && isFixed && !digital ? $t('checkout.fields.countryFixed') : undefined"
         />
-        <UCheckbox v-if="!billingAddress" v-model="hasBilling" :label="$t('checkout.address.otherBilling')" />
+        <UCheckbox v-if="!billingAddress && !digital" v-model="hasBilling" :label="$t('checkout.address.otherBilling')" />
         <BillingInputs v-if="hasBilling" :address="billing" />
         <ActionErrors :errors="generalErrors(userErrors)" :fault="fault" domain="orders" />
         <div class="flex flex-wrap justify-end gap-3">

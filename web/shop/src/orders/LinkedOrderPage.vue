@@ -2,7 +2,6 @@
 import { useQuery } from '@urql/vue'
 import { computed, defineAsyncComponent } from 'vue'
 import { useRoute } from 'vue-router'
-import AddressLines from '@/checkout/address/AddressLines.vue'
 import ShippingMethodText from '@/checkout/shipping/ShippingMethodText.vue'
 import { usePolling } from '@/graphql/usePolling'
 import FaultNotice from '@/ui/FaultNotice.vue'
@@ -10,17 +9,20 @@ import { useFormat } from '@/ui/useFormat'
 import { hasAfterSale, separateParcels } from './afterSale'
 import BankTransfer from './BankTransfer.vue'
 import { LinkedOrderQuery } from './documents'
+import { hasDownloads } from './downloads'
+import OrderAddresses from './OrderAddresses.vue'
 import OrderItems from './OrderItems.vue'
 import OrderLegalLinks from './OrderLegalLinks.vue'
 import OrderPayments from './OrderPayments.vue'
 import ParcelLink from './ParcelLink.vue'
 import { keepLinkToken } from './paymentReturn'
 import PaymentReturnText from './PaymentReturnText.vue'
-import { hasBalanceDue, isMoving, outcomeOf } from './progress'
+import { hasBalanceDue, isMoving, outcomeOf, outcomeText } from './progress'
 import { usePaymentReturn } from './usePaymentReturn'
 
 const BalanceDue = defineAsyncComponent(() => import('./BalanceDue.vue'))
 const OrderAfterSale = defineAsyncComponent(() => import('./OrderAfterSale.vue'))
+const OrderDownloads = defineAsyncComponent(() => import('./OrderDownloads.vue'))
 
 /** The page behind the link in an order's emails. The token is in the fragment, which browsers never send. */
 const POLL_MS = 15_000
@@ -66,10 +68,11 @@ function pay(url: string) {
         {{ outcome ? $t(`orders.outcome.${outcome}.title`) : $t('orders.one') }}
       </h1>
       <p v-if="outcome === 'checking' || outcome === 'expired' || outcome === 'processing'" class="mt-3 max-w-prose text-lg text-muted">
-        {{ $t(`orders.outcome.${outcome}.text`) }}
+        {{ $t(outcomeText(outcome, order)) }}
       </p>
     </div>
 
+    <OrderDownloads v-if="order && hasDownloads(order)" :order="order" :token="token" class="mt-8" @changed="executeQuery()" />
     <div v-if="order && outcome === 'awaitingPayment' && !order.bankTransfer" class="mt-6 max-w-prose space-y-4">
       <p v-if="returnText">{{ $t(returnText) }}</p>
       <p v-else-if="!order.paymentUrl">{{ $t('orders.hosted.unavailable') }}</p>
@@ -98,12 +101,7 @@ function pay(url: string) {
           <ShippingMethodText :method="order.shippingMethod" class="mt-1" />
         </section>
         <section v-if="order.shippingAddress">
-          <h2 class="text-sm text-muted">{{ $t('checkout.address.title') }}</h2>
-          <AddressLines :address="order.shippingAddress" class="mt-1" />
-          <template v-if="order.billingAddress">
-            <h2 class="mt-4 text-sm text-muted">{{ $t('checkout.address.billing') }}</h2>
-            <AddressLines :address="order.billingAddress" class="mt-1" />
-          </template>
+          <OrderAddresses :shipping="order.shippingAddress" :billing="order.billingAddress" :ships="order.requiresShipping" />
         </section>
         <section v-if="order.tracking && separateParcels(order).length === 0">
           <h2 class="text-sm text-muted">{{ $t('orders.parcel') }}</h2>
@@ -114,9 +112,9 @@ function pay(url: string) {
           <h2 class="text-sm text-muted">{{ $t('orders.paymentTitle') }}</h2>
           <OrderPayments :payments="order.payments" :order-refunds="order.refunds" class="mt-1" />
         </section>
-        <p v-if="route.query.from === 'guest-orders'" class="text-sm text-muted">{{ $t('orders.guest.change') }}</p>
+        <p v-if="route.query.from === 'guest-orders'" v-show="order.requiresShipping" class="text-sm text-muted">{{ $t('orders.guest.change') }}</p>
         <section v-else>
-          <p class="text-sm text-muted">{{ $t('orders.link.readOnly') }}</p>
+          <p v-if="order.requiresShipping" class="text-sm text-muted">{{ $t('orders.link.readOnly') }}</p>
           <UButton :to="{ name: 'order', params: { id } }" color="neutral" variant="outline" class="mt-3">
             {{ $t('orders.link.manage') }}
           </UButton>

@@ -46,7 +46,7 @@ const lines = computed(() => shownLines(props.order))
             </s>
           </p>
           <p v-if="item.isRemoved && order.current.items.length > 0" class="text-sm text-toned">{{ $t('orders.units.removed') }}</p>
-          <p v-else-if="partialState(order) && item.unshippedQuantity > 0" class="text-sm text-toned">
+          <p v-else-if="partialState(order) && item.requiresShipping && item.unshippedQuantity > 0" class="text-sm text-toned">
             {{ $t('orders.units.unshipped', { n: item.unshippedQuantity }) }}
           </p>
         </div>

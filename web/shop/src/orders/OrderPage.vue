@@ -6,7 +6,6 @@ import { accountTexts } from '@/account/texts'
 import { useSession } from '@/account/useSession'
 import { addBundle } from '@/app/i18n'
 import { usePageTitle } from '@/app/usePageTitle'
-import AddressLines from '@/checkout/address/AddressLines.vue'
 import ShippingMethodText from '@/checkout/shipping/ShippingMethodText.vue'
 import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
@@ -14,8 +13,10 @@ import { useFormat } from '@/ui/useFormat'
 import { hasAfterSale, separateParcels } from './afterSale'
 import BankTransfer from './BankTransfer.vue'
 import { declineMessageOf } from './declineMessage'
+import { hasDownloads, isFinal } from './downloads'
 import HostedPayment from './HostedPayment.vue'
 import OrderAgain from './OrderAgain.vue'
+import OrderAddresses from './OrderAddresses.vue'
 import OrderItems from './OrderItems.vue'
 import OrderLegalLinks from './OrderLegalLinks.vue'
 import OrderNextStep from './OrderNextStep.vue'
@@ -25,13 +26,14 @@ import OrderSteps from './OrderSteps.vue'
 import OrderTimeline from './OrderTimeline.vue'
 import ParcelLink from './ParcelLink.vue'
 import PaymentReturnText from './PaymentReturnText.vue'
-import { hasBalanceDue, isForward, isMoving, outcomeOf, partialState } from './progress'
+import { hasBalanceDue, isForward, isMoving, outcomeOf, outcomeText, partialState } from './progress'
 import { useOrder } from './useOrder'
 
 const AddressDialog = defineAsyncComponent(() => import('./AddressDialog.vue'))
 const BalanceDue = defineAsyncComponent(() => import('./BalanceDue.vue'))
 const CancelDialog = defineAsyncComponent(() => import('./CancelDialog.vue'))
 const OrderAfterSale = defineAsyncComponent(() => import('./OrderAfterSale.vue'))
+const OrderDownloads = defineAsyncComponent(() => import('./OrderDownloads.vue'))
 const KeepAccountOffer = defineAsyncComponent(async () => {
   await addBundle(accountTexts)
   return import('@/account/KeepAccountOffer.vue')
@@ -50,8 +52,11 @@ const headline = computed(() => {
   if (isChecking.value) return 'checking'
   return isHosted.value && isRedirecting.value ? 'redirecting' : outcome.value
 })
-// Bought gift cards can be spent at once, so only staff can take them back.
-const isCancellable = computed(() => order.value?.cancellable && (isForward(order.value.status) || !order.value.items.some(({ giftCard }) => giftCard)))
+// Gift cards and downloads can be used at once, so only staff can take them back.
+const isCancellable = computed(() => {
+  const now = order.value
+  return now?.cancellable && (isForward(now.status) || !now.items.some((item) => item.giftCard || isFinal(now, item)))
+})
 /** Fixed on load, so that the offer stays in place to show its confirmation. */
 const isGuest = useSession().user.value?.isGuest
 const isCancelling = ref(false)
@@ -70,12 +75,13 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
       <h1 class="mt-2 text-title font-semibold text-highlighted">
         {{ headline ? $t(`orders.outcome.${headline}.title`) : $t('orders.one') }}
       </h1>
-      <p v-if="headline" class="mt-3 max-w-prose text-lg text-muted">{{ $t(`orders.outcome.${headline}.text`) }}</p>
+      <p v-if="headline" class="mt-3 max-w-prose text-lg text-muted">{{ $t(outcomeText(headline, order)) }}</p>
       <p v-if="order && declineMessageOf(order)" class="mt-3 max-w-prose wrap-anywhere whitespace-pre-line">{{ declineMessageOf(order) }}</p>
     </div>
 
     <template v-if="order && outcome">
       <OrderNextStep v-if="isInCart" :outcome="outcome" :payments="order.payments" class="mt-6" />
+      <OrderDownloads v-if="hasDownloads(order) && headline !== 'redirecting'" :order="order" class="mt-8" @changed="read" />
       <HostedPayment
         v-if="isHosted && !isChecking"
         :key="order.id"
@@ -106,12 +112,7 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
             <ShippingMethodText :method="order.shippingMethod" class="mt-1" />
           </section>
           <section v-if="order.shippingAddress">
-            <h2 class="text-sm text-muted">{{ $t('checkout.address.title') }}</h2>
-            <AddressLines :address="order.shippingAddress" class="mt-1" />
-            <template v-if="order.billingAddress">
-              <h2 class="mt-4 text-sm text-muted">{{ $t('checkout.address.billing') }}</h2>
-              <AddressLines :address="order.billingAddress" class="mt-1" />
-            </template>
+            <OrderAddresses :shipping="order.shippingAddress" :billing="order.billingAddress" :ships="order.requiresShipping" />
             <UButton v-if="order.cancellable || partialState(order)" color="neutral" variant="outline" class="mt-3" @click="isCorrecting = true">
               {{ $t('orders.address.open') }}
             </UButton>
@@ -120,6 +121,7 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
               v-model:open="isCorrecting"
               :order-id="order.id"
               :address="order.shippingAddress"
+              :digital="!order.requiresShipping && !order.billingAddress"
               :billing-address="order.billingAddress"
               @tried="read"
             />

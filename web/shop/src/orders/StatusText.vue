@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { afterSaleState, isForward, isMoving, partialState } from './progress'
+import { afterSaleState, isDigital, isForward, isMoving, partialState } from './progress'
 import type { Bought, OrderStatus, Shippable } from './progress'
 
 /** An order's status as a word, with a decorative dot. */
@@ -12,6 +12,7 @@ const key = computed(() => {
   if (awaitingPayment) return 'orders.outcome.awaitingPayment.title'
   const afterSale = afterSaleState(props.order)
   if (afterSale) return `orders.outcome.${afterSale}.title`
+  if (isDigital(props.order) && status === 'DELIVERED') return 'orders.status.complete'
   const partial = partialState(props.order)
   if (partial) return `orders.step.${partial}`
   if (shippingMethod?.pickup && status === 'SHIPPED') return 'orders.step.readyForPickup'

@@ -5,13 +5,13 @@ import type { OrderQuery } from './documents'
 /** The gift cards, edits, parcels, returns, refunds and invoices of an order, as its owner and an order link both read them. */
 export type AfterSale = Pick<
   NonNullable<ResultOf<typeof OrderQuery>['order']>,
-  'id' | 'items' | 'fulfillments' | 'refunds' | 'returns' | 'returnableUntil' | 'invoices' | 'edits' | 'giftCards' | 'balanceDue'
+  'id' | 'items' | 'fulfillments' | 'refunds' | 'returns' | 'returnableUntil' | 'invoices' | 'edits' | 'giftCards' | 'balanceDue' | 'downloads' | 'downloadConsentAt'
 >
 type Item = AfterSale['items'][number]
 
 /** The parcels that were not cancelled. Empty if one parcel holds the whole order, whose tracking says it all. */
 export function separateParcels({ fulfillments, items }: Pick<AfterSale, 'fulfillments' | 'items'>) {
-  const parcels = fulfillments.filter(({ cancelledAt }) => !cancelledAt)
+  const parcels = withGoods(fulfillments, items).filter(({ cancelledAt }) => !cancelledAt)
   return parcels.length === 1 && items.every((item) => item.unshippedQuantity === 0) ? [] : parcels
 }
 
@@ -34,4 +34,11 @@ export function returnRequest(items: readonly Pick<Item, 'id' | 'returnableQuant
     items: items.map(({ id }) => ({ itemId: id, quantity: quantityOf(id) })).filter(({ quantity }) => quantity > 0),
     invalid: items.filter(({ id, returnableQuantity }) => !isValid(quantityOf(id), returnableQuantity)),
   }
+}
+
+/** The fulfilments that are parcels, each without its units that need no shipping. */
+export function withGoods<Parcel extends { items: readonly { itemId: string }[] }>(all: readonly Parcel[], lines: readonly { id: string; requiresShipping: boolean }[]): Parcel[] {
+  const unshipped = lines.filter(({ requiresShipping }) => requiresShipping === false).map(({ id }) => id)
+  if (unshipped.length === 0) return [...all]
+  return all.map((parcel) => ({ ...parcel, items: parcel.items.filter(({ itemId }) => !unshipped.includes(itemId)) })).filter(({ items }) => items.length > 0)
 }

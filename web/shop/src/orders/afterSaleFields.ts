@@ -7,6 +7,9 @@ export const OrderUnitFields = graphql(`
     returnableQuantity
     refundFailedQuantity
     giftCard
+    requiresShipping
+    download
+    requiresShipping
   }
 `)
 

@@ -102,6 +102,11 @@ export const OrderItemFields = graphql(`
     product {
       id
       imageUrl
+      quantityRule {
+        min
+        max
+        step
+      }
     }
   }
 `)
@@ -133,6 +138,14 @@ export const OrderQuery = graphql(
           ...OrderReturnsFields
         }
         returnableUntil
+        downloadConsentAt
+        downloads {
+          fileId
+          itemId
+          name
+          sizeBytes
+          url
+        }
         edits {
           ...OrderEditsFields
         }
@@ -226,6 +239,14 @@ export const LinkedOrderQuery = graphql(
           ...OrderReturnsFields
         }
         returnableUntil
+        downloadConsentAt
+        downloads {
+          fileId
+          itemId
+          name
+          sizeBytes
+          url
+        }
         edits {
           ...OrderEditsFields
         }
@@ -313,6 +334,7 @@ export const OrdersQuery = graphql(
               }
             }
             createdAt
+            requiresShipping
             shippingMethod {
               pickup
             }
@@ -423,6 +445,19 @@ export const RevealGiftCardMutation = graphql(`
   mutation RevealGiftCard($input: RevealGiftCardInput!) {
     revealGiftCard(input: $input) {
       code
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const SetDownloadConsentMutation = graphql(`
+  mutation SetDownloadConsent($input: SetDownloadConsentInput!) {
+    setDownloadConsent(input: $input) {
+      consent
       userErrors {
         code
         field

@@ -125,7 +125,8 @@ it.each([
   ['cancelledUnpaid', { status: 'CANCELLED', paymentMethod: 'cash_on_delivery', payments: [{ captured: { amount: '0.00' } }] }],
   ['cancelledUnpaid', { status: 'CANCELLED', paymentMethodName: 'Mollie', payments: [{ captured: { amount: '0.00' } }] }],
   ['cancelled', { status: 'CANCELLED', paymentMethodKind: 'HOSTED', payments: [{ captured: { amount: '0.00' } }, { captured: FIVE }] }],
-  ['confirmedGiftCards', { status: 'DELIVERED', items: [{ giftCard: true }] }],
+  ['confirmedGiftCards', { status: 'DELIVERED', requiresShipping: false, items: [{ giftCard: true }] }],
+  ['confirmedDue', { status: 'DELIVERED', requiresShipping: false }],
   ['giftCardUnavailable', { status: 'COMPENSATED', failureCode: 'GIFT_CARD_UNAVAILABLE' }],
 ])('the outcome is %s for %j', (outcome, order) => {
   expect(outcomeOf(order as Parameters<typeof outcomeOf>[0])).toBe(outcome)

@@ -170,6 +170,7 @@ export function partialState({ status, fulfillmentStatus, shippingMethod }: Ship
 }
 
 export interface Bought {
+  requiresShipping?: boolean
   items?: readonly { giftCard?: boolean; editId?: string | null; unshippedQuantity?: number }[]
   edits?: readonly { id: string; returnId: string | null }[]
   current?: { items: readonly unknown[] }
@@ -183,8 +184,12 @@ export function afterSaleState({ status, current, items = [], edits = [] }: Boug
   return open.length > 0 && open.every(({ editId }) => edits.some(({ id, returnId }) => id === editId && returnId)) ? 'exchanged' : null
 }
 
-/** Such an order is `DELIVERED` as soon as it is paid. */
-export const buysOnlyGiftCards = ({ items = [] }: Bought) => items.length > 0 && items.every(({ giftCard }) => giftCard)
+/** An order that ships nothing is `DELIVERED` as soon as it is paid. */
+export const isDigital = ({ requiresShipping }: Pick<Bought, 'requiresShipping'>) => requiresShipping === false
+
+/** The key of the text below the order page's heading. */
+export const outcomeText = (outcome: Outcome, order?: Bought | null) =>
+  `orders.outcome.${outcome}.${order && isDigital(order) && ['awaitingTransfer', 'processing'].includes(outcome) ? 'digital' : 'text'}`
 
 /** An order link's page knows only part of this. */
 type Concluded = Pick<OrderProgress, 'status' | 'failureCode'> &
@@ -198,6 +203,7 @@ const hasPage = (order: Concluded) => order.paymentMethodKind === 'HOSTED' || or
 function confirmationOf(order: Concluded): Outcome {
   if (hasBalanceDue(order)) return 'confirmedDue'
   if (order.items?.some(({ giftCard }) => giftCard)) return 'confirmedGiftCards'
+  if (isDigital(order)) return 'confirmedDue'
   return order.paymentMethod === 'none' ? 'confirmedFree' : 'confirmed'
 }
 
@@ -220,7 +226,7 @@ export function outcomeOf(order: Concluded): Outcome {
     case 'SHIPPED':
       return shippingMethod?.pickup ? 'readyForPickup' : 'shipped'
     case 'DELIVERED':
-      if (buysOnlyGiftCards(order)) return 'confirmedGiftCards'
+      if (isDigital(order)) return confirmationOf(order)
       return shippingMethod?.pickup ? 'pickedUp' : 'delivered'
     case 'FAILED':
       return 'compensating'

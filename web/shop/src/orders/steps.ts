@@ -1,5 +1,5 @@
 import { isPayLater } from '@/checkout/payment/paymentMethods'
-import { afterSaleState, buysOnlyGiftCards, hasBalanceDue, isForward, partialState } from './progress'
+import { afterSaleState, hasBalanceDue, isDigital, isForward, partialState } from './progress'
 import type { Bought, OrderProgress, Shippable } from './progress'
 
 export type SteppedOrder = Pick<OrderProgress, 'status' | 'timeline' | 'shippedAt' | 'deliveredAt'> &
@@ -15,7 +15,7 @@ export function stepsOf(order: SteppedOrder) {
   const afterSale = afterSaleState(order)
   const partial = afterSale ? null : partialState(order)
   const doneCount = partial ? 3 : (STEPS_DONE[status] ?? (isForward(status) ? 1 : 0))
-  if (doneCount === 0 || afterSale === 'closed' || buysOnlyGiftCards(order)) return []
+  if (doneCount === 0 || afterSale === 'closed' || isDigital(order)) return []
   const acceptedAt = timeline.find(({ event }) => event === 'PaymentProcessed')?.at
   const [sent, arrived] = shippingMethod?.pickup ? (['readyForPickup', 'pickedUp'] as const) : (['shipped', 'delivered'] as const)
   const accepted = isPayLater(order.paymentMethod) || hasBalanceDue(order) ? 'confirmed' : 'paid'

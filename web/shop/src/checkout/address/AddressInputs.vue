@@ -9,7 +9,7 @@ import type { Reach } from '../shipping/destinations'
 import type { AddressFormState } from './useAddressForm'
 
 /** The fields of an address in its country's order, for a form around them. */
-const props = defineProps<{ address: AddressFormState; reach: Reach; countryHelp?: string }>()
+const props = defineProps<{ address: AddressFormState; reach: Reach; countryHelp?: string; countryError?: string; billed?: boolean }>()
 
 const TOKENS = { city: 'address-level2', regionCode: 'address-level1', postalCode: 'postal-code' }
 
@@ -24,7 +24,7 @@ const token = (name: string) => `${props.address.section} ${name}`
     :name="address.nameOf('countryCode')"
     :label="$t('checkout.fields.countryCode')"
     :help="countryHelp"
-    :error="reach.isServed(form.countryCode) ? undefined : $t(`checkout.errors.${NOT_SERVED}`)"
+    :error="reach.isServed(form.countryCode) ? countryError : $t(`checkout.errors.${NOT_SERVED}`)"
   >
     <CountrySelect
       :model-value="form.countryCode"
@@ -95,7 +95,7 @@ const token = (name: string) => `${props.address.section} ${name}`
     v-model="form.phone"
     name="phone"
     :label="$t('checkout.fields.phone')"
-    :help="$t('checkout.fields.phoneHelp')"
+    :help="billed ? undefined : $t('checkout.fields.phoneHelp')"
     optional
     type="tel"
     autocomplete="shipping tel"

@@ -36,7 +36,7 @@ const label = computed(() => {
   if (isUnderWay.value) return t('checkout.order.sending')
   const button = isManual(paymentMethod.value) ? 'payLater' : (BUTTONS[paymentMethod.value ?? ''] ?? 'pay')
   if (total.value) return t(`checkout.order.${button}`, { total: money(split.value?.left ?? total.value) })
-  if (total.value === null && !fault.value) return t('checkout.order.undeliverable')
+  if (total.value === null && !fault.value) return t(props.checkout.form.isDigital ? 'checkout.order.notSold' : 'checkout.order.undeliverable')
   return t(isQuoting.value ? 'checkout.order.calculating' : 'ui.retry')
 })
 </script>

@@ -7,7 +7,7 @@ import { isBuiltIn } from './paymentMethods'
 import type { Checkout } from '../useCheckout'
 
 /** The payment methods, and why this order cannot use the shop's other ones. */
-const props = defineProps<{ payment: Checkout['payment']; error?: string }>()
+const props = defineProps<{ payment: Checkout['payment']; error?: string; digital?: boolean }>()
 const chosen = defineModel<string>()
 const { methods, unavailable, options, pageOf, cashLimits } = props.payment
 const { shop, testMode } = useShop()
@@ -20,6 +20,8 @@ function keyOf(method: string) {
   if (!isBuiltIn(method)) return `checkout.methods.${pageOf(method)?.test ? 'testPage' : 'hosted'}`
   return `checkout.methods.${method === 'hosted' && options.value?.otherMethods ? 'online' : method}`
 }
+
+const textKeyOf = (method: string) => `${keyOf(method)}.${props.digital && method === 'bank_transfer' ? 'digital' : 'text'}`
 </script>
 
 <template>
@@ -41,7 +43,7 @@ function keyOf(method: string) {
           <input v-model="chosen" type="radio" name="paymentMethod" :value="method" class="mt-0.5 size-5 shrink-0 accent-primary outline-none" />
           <span class="min-w-0">
             <span class="block font-medium wrap-anywhere text-highlighted">{{ pageOf(method)?.name ?? $t(`${keyOf(method)}.name`) }}</span>
-            <span class="block text-sm text-muted">{{ $t(`${keyOf(method)}.text`, { n: shop.bankTransfer.days }, shop.bankTransfer.days) }}</span>
+            <span class="block text-sm text-muted">{{ $t(textKeyOf(method), { n: shop.bankTransfer.days }, shop.bankTransfer.days) }}</span>
           </span>
         </label>
         <label v-for="{ method, obstacle } in unavailable" :key="method" class="text-muted">

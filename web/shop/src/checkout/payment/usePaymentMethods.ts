@@ -43,6 +43,8 @@ export function usePaymentMethods(purchase: Ref<Purchase | undefined>, left: Ref
   })
   const obstacleOf = (method: string) => purchase.value && obstacleTo(method, purchase.value, cashLimits.value)
   const methods = computed(() => candidates.value?.filter((method) => !obstacleOf(method)))
-  const unavailable = computed(() => candidates.value?.filter(obstacleOf).map((method) => ({ method, obstacle: obstacleOf(method) })) ?? [])
+  // Paying on delivery or at pickup needs no explanation if nothing is handed over.
+  const isExplained = (method: string) => purchase.value?.handover && obstacleOf(method)
+  const unavailable = computed(() => candidates.value?.filter(isExplained).map((method) => ({ method, obstacle: obstacleOf(method) })) ?? [])
   return { methods, unavailable, options, pageOf, cashLimits, refresh }
 }

@@ -6,6 +6,7 @@ import { useShop } from '@/shop/useShop'
 import { isReverseCharge } from './breakdown'
 import type { Prices } from './breakdown'
 import { ChargesQuery } from '../documents'
+import { shipsNothing } from '../shipping/destinations'
 import { codeChanges, contentOf, useQuote } from './useQuote'
 
 type Quoted = NonNullable<ResultOf<typeof ChargesQuery>['cart']>
@@ -15,6 +16,7 @@ export type ShippingOption = Quoted['shippingOptions'][number]
 /** The address and the shipping method that decide a quote. */
 export interface Delivery {
   address: VariablesOf<typeof ChargesQuery>['address']
+  billingAddress?: Delivery['address']
   shippingMethodId: string | null
 }
 
@@ -26,7 +28,8 @@ export function useCharges(cart: Ref<Cart | null>, delivery: Readonly<Ref<Delive
   // Typing in the address rarely changes the total, so the quote stays while the next one loads. If it is ordered
   // meanwhile and the total does differ, the server refuses.
   const kept = shallowRef(current.value)
-  const basis = () => [cart.value && contentOf(cart.value), codeChanges.value, delivery.value.address.countryCode, delivery.value.shippingMethodId].join()
+  const basis = () =>
+    [cart.value && contentOf(cart.value), codeChanges.value, delivery.value.address.countryCode, delivery.value.billingAddress?.countryCode, delivery.value.shippingMethodId].join()
   watch([basis, () => error.value], () => (kept.value = undefined), { flush: 'sync' })
   watch(current, (quote) => void (quote && (kept.value = quote)), { flush: 'post' })
 
@@ -34,7 +37,7 @@ export function useCharges(cart: Ref<Cart | null>, delivery: Readonly<Ref<Delive
     if (!cart.value) return undefined
     const quoted = latest.value?.cart
     const net = quoted?.charges && isReverseCharge(quoted.charges) ? quoted.charges : undefined
-    return { ...quoted?.charges, itemsTotal: net?.itemsTotal ?? cart.value.total, netLines: net?.lines, requiresShipping: quoted?.requiresShipping ?? true }
+    return { ...quoted?.charges, itemsTotal: net?.itemsTotal ?? cart.value.total, netLines: net?.lines, requiresShipping: quoted?.requiresShipping ?? !shipsNothing(cart.value) }
   })
   return {
     charges: computed(() => (current.value ?? kept.value)?.cart?.charges),

@@ -36,6 +36,10 @@ export function reachOf(destinations: readonly Destination[], currencyCode: stri
   return { countries: WORLD.filter(isServed), isServed }
 }
 
+/** Whether a cart has items, and none of them is shipped. */
+export const shipsNothing = (cart: { items: readonly { product: { requiresShipping: boolean } | null }[] } | null) =>
+  !!cart?.items.length && cart.items.every(({ product }) => product?.requiresShipping === false)
+
 /** Extends a reach to all countries, because a pickup needs no zone for the shopper's. */
 export const withPickup = ({ isServed }: Reach): Reach => ({
   countries: WORLD,

@@ -10,6 +10,7 @@ import { destinationOf, taxKindOf } from './destinations'
 import type { AddressFormState } from '../address/useAddressForm'
 import { useCharges } from '../prices/useCharges'
 import { useDestinations } from './useDestinations'
+import type { useCheckoutForm } from '../useCheckoutForm'
 import type { Entered } from '../useEntered'
 import { useReach } from './useReach'
 import { useShippingChoice } from './useShippingChoice'
@@ -25,14 +26,15 @@ const PLACE = ['regionCode', 'postalCode', 'city']
  * each quote can call a carrier or a tax service.
  */
 function quotedParts(address: AddressFormState) {
-  const invalid = address.faults().map(({ name }) => name)
+  const invalid = address.faults().map(({ name }) => name.split('.').pop())
   const isQuoted = (name: string) => invalid.length === 0 || (PLACE.includes(name) && !invalid.includes(name))
   // A pasted control character would fail the quote. The order reports it at its field.
   return Object.fromEntries(Object.entries(toInput(address.result())).filter(([name, text]) => isQuoted(name) && text && !/\p{Cc}/u.test(text)))
 }
 
 /** The countries that the cart can ship to, and the shipping methods and charges for the address being entered. */
-export function useDelivery(cart: Ref<Cart | null>, address: AddressFormState, entered: Ref<Entered>, isUnderWay: Ref<boolean>) {
+export function useDelivery(cart: Ref<Cart | null>, form: ReturnType<typeof useCheckoutForm>, entered: Ref<Entered>, isUnderWay: Ref<boolean>) {
+  const address = form.shipping
   const { destinations, error: destinationsError, refresh: refreshDestinations } = useDestinations()
   const currencyCode = computed(() => cart.value?.total.currencyCode ?? '')
   /** Served countries depend on the cart's currency, so they are not checked before the cart has loaded. */
@@ -51,9 +53,12 @@ export function useDelivery(cart: Ref<Cart | null>, address: AddressFormState, e
   // As text, so that typing in other fields is no change.
   const typed = computed(() => JSON.stringify(quotedParts(address)))
   const settled = refDebounced(typed, TYPING_PAUSE_MS)
+  const billed = refDebounced(computed(() => JSON.stringify(quotedParts(form.billing), PLACE)), TYPING_PAUSE_MS)
+  const isTaxedAsBilled = computed(() => form.hasBilling && form.billing.values.countryCode && cart.value?.items.some(({ product }) => product?.requiresShipping === false))
   const shippingMethodId = computed(() => entered.value.shippingMethods?.[countryCode.value] ?? null)
   const delivery = computed(() => ({
     address: { ...(JSON.parse(settled.value) as object), countryCode: countryCode.value },
+    billingAddress: isTaxedAsBilled.value ? { ...(JSON.parse(billed.value) as object), countryCode: form.billing.values.countryCode } : undefined,
     shippingMethodId: shippingMethodId.value,
   }))
   const { currentOptions, error: chargesError, refresh: refreshCharges, ...quote } = useCharges(cart, delivery)

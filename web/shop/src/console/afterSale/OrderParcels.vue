@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, shallowRef } from 'vue'
+import { withGoods } from '@/orders/afterSale'
 import ParcelLink from '@/orders/ParcelLink.vue'
 import UnitList from '@/orders/UnitList.vue'
 import { useFormat } from '@/ui/useFormat'
@@ -20,6 +21,7 @@ const { can } = useSession()
 const { money, region } = useFormat()
 
 const asked = shallowRef<{ parcel: ConsoleParcel; mode: 'track' | 'cancel' } | null>(null)
+const parcels = computed(() => withGoods(props.order.fulfillments, props.order.items))
 const isChangeable = computed(() => props.order.status !== 'DELIVERED' && can('ORDERS_WRITE'))
 
 function exportLabel(parcel: ConsoleParcel) {
@@ -29,10 +31,10 @@ function exportLabel(parcel: ConsoleParcel) {
 </script>
 
 <template>
-  <section v-if="order.fulfillments.length > 0">
+  <section v-if="parcels.length > 0">
     <SectionHead :title="$t('consoleAfterSale.parcels.title')" />
     <ul class="divide-y divide-(--ui-border-muted) border-y border-default text-sm">
-      <li v-for="parcel in order.fulfillments" :key="parcel.id" class="space-y-1.5 py-3">
+      <li v-for="parcel in parcels" :key="parcel.id" class="space-y-1.5 py-3">
         <div class="flex flex-wrap items-baseline gap-x-5">
           <h3 class="font-medium text-highlighted">{{ $t('consoleAfterSale.parcels.name', { n: parcel.number }) }}</h3>
           <OutcomeTag v-if="parcel.cancelledAt" :text="$t('consoleAfterSale.parcels.cancelled')" icon="i-lucide-ban" tone="quiet" />

@@ -8,7 +8,9 @@ const props = defineProps<{ item: ConsoleItem & { isRemoved: boolean }; fulfillm
 const counts = computed(() => {
   const { isRemoved, quantity, shippedQuantity, unshippedQuantity, refundFailedQuantity } = props.item
   const shipped = Math.min(shippedQuantity, quantity - unshippedQuantity)
-  const states = isRemoved ? { removed: quantity } : { shipped, unshipped: props.fulfillmentStatus === 'PARTIALLY_FULFILLED' ? unshippedQuantity : 0 }
+  const unshipped = props.fulfillmentStatus === 'PARTIALLY_FULFILLED' ? unshippedQuantity : 0
+  const ofParcels: Record<string, number> = props.item.requiresShipping ? { shipped, unshipped } : {}
+  const states = isRemoved ? { removed: quantity } : ofParcels
   return Object.entries({ ...states, refundFailed: refundFailedQuantity }).filter(([, n]) => n > 0)
 })
 </script>

@@ -55,8 +55,9 @@ const methods = computed(() => [
         :placeholder="$t('consoleDrafts.discountHint')"
         maxlength="100"
       />
-      <SelectField v-model="form.shippingMethodId" :label="$t('consoleDrafts.method')" :options="methods" large />
+      <SelectField v-if="preview.prices?.requiresShipping !== false" v-model="form.shippingMethodId" :label="$t('consoleDrafts.method')" :options="methods" large />
       <TextField
+        v-if="preview.prices?.requiresShipping !== false || form.shippingPrice"
         v-model="form.shippingPrice"
         name="shippingPrice"
         :label="$t('consoleDrafts.shippingPrice')"

@@ -26,6 +26,7 @@ const search = ref('')
 const { customers, error, fetching } = useCustomers(() => ({ first: 10, q: search.value }), () => !search.value)
 const everywhere = reachOf([], '')
 
+const isOnlyBilled = computed(() => props.preview.prices?.requiresShipping === false && !hasBilling.value)
 const knownAt = computed(() => knownAddresses.value.findIndex((address) => isSameAddress(toForm(address), shipping.value.values)))
 const known = computed(() => knownAddresses.value[knownAt.value])
 const addressOptions = computed(() => knownAddresses.value.map(({ formatted }, at) => ({ value: String(at), text: formatted.join(', ') })))
@@ -72,7 +73,7 @@ function pick(customer: Customer) {
     />
     <EmailLanguage v-model="form.language" />
     <fieldset class="min-w-0 space-y-3">
-      <legend class="pt-2 text-sm font-semibold text-highlighted">{{ $t('checkout.address.title') }}</legend>
+      <legend class="pt-2 text-sm font-semibold text-highlighted">{{ $t(isOnlyBilled ? 'checkout.address.billing' : 'checkout.address.title') }}</legend>
       <SelectField
         v-if="addressOptions.length > 1"
         :model-value="String(knownAt)"
@@ -85,9 +86,9 @@ function pick(customer: Customer) {
         <AddressLines :address="known" />
         <UButton color="neutral" variant="outline" size="sm" @click="isEditing = true">{{ $t('consoleCustomers.address.edit') }}</UButton>
       </div>
-      <AddressInputs v-else :address="shipping" :reach="everywhere" />
+      <AddressInputs v-else :billed="isOnlyBilled" :address="shipping" :reach="everywhere" />
     </fieldset>
-    <UCheckbox v-model="hasBilling" :label="$t('consoleDrafts.otherBilling')" />
+    <UCheckbox v-if="!isOnlyBilled" v-model="hasBilling" :label="$t('consoleDrafts.otherBilling')" />
     <fieldset v-if="hasBilling" class="min-w-0 space-y-3">
       <legend class="text-sm font-semibold text-highlighted">{{ $t('checkout.address.billing') }}</legend>
       <AddressInputs :address="billing" :reach="everywhere" />

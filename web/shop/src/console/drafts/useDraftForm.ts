@@ -43,7 +43,8 @@ export function useDraftForm(draft: Draft | null, customer: Customer | null) {
     const kept = hadAmounts && draft?.shippingAddress.countryCode === shipping.values.countryCode ? draft.total : undefined
     return kept?.currencyCode ?? ofMarket
   })
-  const terms = computed(() => ({ ...termsOf(form, currency.value), shippingAddress: toInput(shipping.result()) }))
+  const billingAddress = computed(() => (hasBilling.value && billing.faults().length === 0 ? toInput(billing.result()) : null))
+  const terms = computed(() => ({ ...termsOf(form, currency.value), shippingAddress: toInput(shipping.result()), billingAddress: billingAddress.value }))
   const termErrors = () => [...shipping.faults(), ...textsOf(problemsOf(form, currency.value))]
 
   return reactive({

@@ -12,6 +12,7 @@ import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import PaymentFlags from './PaymentFlags.vue'
 import TrackingInputs from './TrackingInputs.vue'
 import { isPaidDirectly, isShippable, isToCollect, shippingFlagsOf } from './outcomes'
+import { isToPack } from './bulk/packing'
 import { parseTracking } from './tracking'
 import { useOrderActions } from './useOrderActions'
 import type { Act } from './useOrderActions'
@@ -77,7 +78,9 @@ function textOf(act: Act) {
 
 function ask(act: Act) {
   typed.value = { carrier: '', number: '', url: '' }
-  lines.value = linesOf<ConsoleItem>(props.order.items, (item) => item.unshippedQuantity)
+  // The last goods take along the units that need no shipping.
+  const goods = props.order.items.filter(isToPack)
+  lines.value = linesOf<ConsoleItem>(goods.length > 0 ? goods : props.order.items, (item) => item.unshippedQuantity)
   quantities.value = {}
   clearErrors()
   shipsAnyway.value = false

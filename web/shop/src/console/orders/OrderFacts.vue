@@ -52,6 +52,16 @@ const isProtected = computed(() => {
       <SectionHead :title="$t('consoleOrders.customerNote')" />
       <p class="text-sm wrap-anywhere whitespace-pre-line text-toned">{{ order.customerNote }}</p>
     </section>
+    <section v-if="order.downloads?.length || order.items.some(({ download }) => download)" class="rounded-lg border border-default p-4 text-sm">
+      <SectionHead :title="$t('consoleOrders.downloads.title')" />
+      <a v-for="file in order.downloads" :key="file.fileId" :href="file.url" class="block py-1 font-medium wrap-anywhere text-primary hover:underline">
+        {{ file.name }}
+      </a>
+      <p v-if="order.downloads?.length === 0">{{ $t('consoleOrders.downloads.none') }}</p>
+      <p class="mt-1 text-muted">
+        {{ order.downloadConsentAt ? $t('consoleOrders.downloads.consent', { at: full(order.downloadConsentAt) }) : $t('consoleOrders.downloads.noConsent') }}
+      </p>
+    </section>
     <section class="rounded-lg border border-default p-4">
       <SectionHead :title="$t('consoleOrders.customer')" />
       <div v-if="order.customerRecord" class="text-sm wrap-anywhere">
@@ -67,10 +77,10 @@ const isProtected = computed(() => {
         {{ $t('consoleOrders.newsletterConsent', { at: full(order.newsletterConsentAt) }) }}
       </p>
       <template v-if="order.shippingAddress">
-        <h3 class="mt-3 text-sm text-muted">{{ $t('consoleOrders.shippingAddress') }}</h3>
-        <AddressLines :address="order.shippingAddress" class="text-sm text-toned" />
+        <h3 class="mt-3 text-sm text-muted">{{ $t(order.requiresShipping ? 'consoleOrders.shippingAddress' : 'consoleOrders.billingAddress') }}</h3>
+        <AddressLines :address="(!order.requiresShipping && order.billingAddress) || order.shippingAddress" class="text-sm text-toned" />
         <p v-if="order.shippingAddress.phone" class="text-sm text-toned">{{ order.shippingAddress.phone }}</p>
-        <template v-if="order.billingAddress">
+        <template v-if="order.billingAddress && order.requiresShipping">
           <h3 class="mt-3 text-sm text-muted">{{ $t('consoleOrders.billingAddress') }}</h3>
           <AddressLines :address="order.billingAddress" class="text-sm text-toned" />
         </template>
@@ -89,6 +99,7 @@ const isProtected = computed(() => {
           v-model:open="isCorrecting"
           :order-id="order.id"
           :address="order.shippingAddress"
+          :digital="!order.requiresShipping && !order.billingAddress"
           :billing-address="order.billingAddress"
           :warning="isProtected ? $t('consoleOrders.flags.addressWarning') : undefined"
           @tried="emit('tried')"

@@ -25,7 +25,7 @@ const { can } = useSession()
 const addition = useAction(AddOrderNoteMutation)
 const deletion = useAction(DeleteOrderNoteMutation)
 const resend = useAction(ResendOrderEmailMutation)
-const textsOf = useHistoryTexts(() => props.order.shippingMethod?.pickup === true)
+const textsOf = useHistoryTexts(() => (props.order.shippingMethod?.pickup ? 'pickup' : props.order.requiresShipping ? 'kinds' : 'digital'))
 
 const noteOf = (entry: HistoryEntry) => props.order.notes?.find((note) => note.createdAt === entry.at && note.text === entry.text)
 const editOf = ({ kind, at }: HistoryEntry) => props.order.edits.find(({ createdAt }) => kind === 'order.edit' && createdAt === at)

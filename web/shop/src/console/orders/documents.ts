@@ -16,6 +16,7 @@ export const OrderRowFields = graphql(`
     updatedAt
     addressStamp
     failureCode
+    requiresShipping
     shippingMethod {
       pickup
     }
@@ -309,6 +310,7 @@ export const OrderQuery = graphql(
           refundFailedQuantity
           editId
           giftCard
+          download
           requiresShipping
           metadata {
             key
@@ -328,6 +330,12 @@ export const OrderQuery = graphql(
         }
         customerNote
         newsletterConsentAt
+        downloadConsentAt
+        downloads {
+          fileId
+          name
+          url
+        }
         billingAddress {
           ...AddressFields
         }

@@ -17,6 +17,7 @@ const STATUS_LOOKS: Record<string, Look> = {
   REPLACEMENT: { icon: 'i-lucide-package', tone: 'warning' },
   NOTHING_TO_SHIP: { icon: 'i-lucide-minus', tone: 'quiet' },
   CONFIRMED: { icon: 'i-lucide-circle-check', tone: 'good' },
+  COMPLETE: { icon: 'i-lucide-circle-check', tone: 'good' },
   SHIPPED: { icon: 'i-lucide-truck', tone: 'good' },
   DELIVERED: { icon: 'i-lucide-package-check', tone: 'good' },
   FAILED: { icon: 'i-lucide-undo-2', tone: 'warning' },
@@ -133,7 +134,9 @@ const UNDECIDED = new Set(['PENDING', 'AUTHORIZED'])
 export const isDecided = ({ status }: { status: string }) => !UNDECIDED.has(status)
 
 /** The fulfilment status, or the order's own once that says more. */
-export function shownStatus({ status, fulfillmentStatus, items, edits }: Progress & Pick<Bought, 'items' | 'edits'>) {
+export function shownStatus({ status, fulfillmentStatus, items, edits, requiresShipping }: Progress & Omit<Bought, 'current'>) {
+  if (requiresShipping === false && status === 'DELIVERED') return 'COMPLETE'
+  if (requiresShipping === false && fulfillmentStatus === 'UNFULFILLED') return 'NOTHING_TO_SHIP'
   if (afterSaleState({ status, items, edits }) === 'exchanged') return 'REPLACEMENT'
   if (status === 'FAILED') return 'COMPENSATED'
   return ['SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLING', 'CANCELLED'].includes(status) ? status : fulfillmentStatus

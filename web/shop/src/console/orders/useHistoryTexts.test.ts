@@ -13,7 +13,7 @@ it.each([
   [{ kind: 'order.split', byStaff: true }, 'The order was updated by staff.', null],
 ])('%j reads “%s”', (entry, sentence, detail) => {
   const i18n = createI18n({ legacy: false, locale: 'en', messages: { en } })
-  const { used } = onTestPage(() => useHistoryTexts(() => false), () => ({}), [i18n])
+  const { used } = onTestPage(() => useHistoryTexts(() => 'kinds'), () => ({}), [i18n])
   expect(used({ at: '', byStaff: false, actor: null, text: null, amount: null, emailId: null, ...entry })).toEqual({ sentence, detail })
 })
 

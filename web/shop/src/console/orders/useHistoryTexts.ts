@@ -4,7 +4,7 @@ import { useFailures } from './useFailures'
 import type { HistoryEntry } from './useOrders'
 
 /** Words an entry of an order's history. Unknown kinds and emails get a general text. */
-export function useHistoryTexts(isPickup: () => boolean) {
+export function useHistoryTexts(wording: () => 'kinds' | 'pickup' | 'digital') {
   const { t, te } = useI18n()
   const { money } = useFormat()
   const { nameOf, refundReasonOf } = useFailures()
@@ -12,7 +12,7 @@ export function useHistoryTexts(isPickup: () => boolean) {
 
   return ({ kind, byStaff, actor, text, amount }: HistoryEntry) => {
     const [name, isEmail] = [kind.replaceAll('.', '_'), kind.startsWith('email.')]
-    const sentence = t(firstKnown(`${isPickup() ? 'pickup' : 'kinds'}.${name}`, `kinds.${name}`, 'kinds.other'), {
+    const sentence = t(firstKnown(`${wording()}.${name}`, `kinds.${name}`, 'kinds.other'), {
       by: byStaff ? ` ${actor ? t('consoleOrders.history.by', { name: actor }) : t('consoleOrders.history.byStaff')}` : '',
       amount: amount ? money(amount) : '',
       email: isEmail ? t(firstKnown(`emails.${text}`, 'emails.other')) : '',
