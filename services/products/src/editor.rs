@@ -4,15 +4,21 @@
 //! also by id.
 
 use std::mem::take;
+use std::sync::Arc;
 
 use cache::{Backend, Tag};
 use database::{Transaction, outbox};
-use events::{CategoryId, CorrelationId, Draft, Metadata, ProductGroupId, ProductId, ProductUpdated, UpdateMetadata};
+use events::{
+    CategoryId, CorrelationId, Draft, Metadata, MetadataChange, ProductGroupId, ProductId, ProductUpdated,
+    UpdateMetadata,
+};
 use products_client::{CreateProduct, MAX_VARIANTS, Precondition, Product, UpdateProduct};
 use service::{Caller, Error};
+use shop_settings::{FieldOwner, Shop};
 
 use crate::cached::{AVAILABILITY, CATALOGUE, STOCK, product_tag, stock_tags};
 use crate::model::entry::{self, EventVersion, StockChange};
+use crate::model::fields;
 use crate::model::picture::{no_upload, uploads};
 use crate::model::variants::{Description, Group, Visibility, check_same_options, no_group};
 use crate::repository::{batch, catalogue, categories, groups, metadata, pictures, stock};
@@ -23,6 +29,7 @@ pub struct Editor {
     actor: String,
     correlation_id: CorrelationId,
     cache: Backend,
+    shop: Arc<Shop>,
 }
 
 impl Editor {
@@ -32,12 +39,13 @@ impl Editor {
             actor: writing_actor(caller)?,
             correlation_id: caller.correlation_id,
             cache: service.cached.backend.clone(),
+            shop: service.config.shop.get(),
         })
     }
 
     /// An editor for changes that the service makes by itself.
     pub fn of_service(cache: Backend) -> Editor {
-        Editor { actor: SERVICE.to_owned(), correlation_id: CorrelationId::new(), cache }
+        Editor { actor: SERVICE.to_owned(), correlation_id: CorrelationId::new(), shop: Arc::default(), cache }
     }
 
     /// Returns the actor for the stock history.
@@ -73,7 +81,10 @@ impl Editor {
         }
         let entries =
             UpdateMetadata { metadata: take(&mut new.metadata), private_metadata: take(&mut new.private_metadata) };
-        let product = entry::created(id, new, sibling.as_ref())?;
+        let mut product = entry::created(id, new, sibling.as_ref())?;
+        if sibling.is_some() && self.shop.fields_of(FieldOwner::Product).next().is_some() {
+            product.metadata = fields::inherited(&self.shop, &groups::variants(tx, group.id).await?);
+        }
         match &sibling {
             Some(sibling) => check_same_options(&product, sibling)?,
             None if product.options.is_empty() => {}
@@ -83,7 +94,10 @@ impl Editor {
             groups::update(tx, &[changed_group]).await?;
         }
         batch::insert(tx, std::slice::from_ref(&product)).await?;
-        write_metadata(tx, &product, &entries).await?;
+        if !product.metadata.is_empty() {
+            metadata::set_public(tx, std::slice::from_ref(&product)).await?;
+        }
+        write_metadata(tx, &self.shop, &product, &entries).await?;
         costs::write(tx, &product, cost.map(Some)).await?;
         if product.stock_quantity > 0 {
             stock::open(tx, id, product.stock_quantity, "initial stock", &self.actor).await?;
@@ -141,7 +155,7 @@ impl Editor {
         let cost = change.cost;
         let mut changed = entry::changed(&product, group.title(&product), change)?;
         let changes_cost = costs::write(tx, &changed, cost).await?;
-        changed.metadata = write_metadata(tx, &product, &entries).await?;
+        changed.metadata = write_metadata(tx, &self.shop, &product, &entries).await?;
         match &sibling {
             Some(sibling) => check_same_options(&changed, sibling)?,
             None if product.options.is_empty() && !changed.options.is_empty() => {
@@ -165,6 +179,23 @@ impl Editor {
             self.write_with_stock(tx, &[], restocked).await?;
         }
         find(tx, id).await
+    }
+
+    /// Merges changes into the public metadata of locked variants. The caller then writes those that differ.
+    pub async fn change_metadata(
+        &self,
+        tx: &Transaction,
+        variants: &mut [Product],
+        changes: &[MetadataChange],
+    ) -> Result<(), Error> {
+        if changes.is_empty() {
+            return Ok(());
+        }
+        for variant in variants.iter_mut() {
+            self.shop.check_fields(FieldOwner::Product, "metadata", &variant.metadata, changes)?;
+            variant.metadata = variant.metadata.apply("metadata", changes)?;
+        }
+        metadata::set_public(tx, variants).await
     }
 
     /// Deletes one variant if it is still as it was `seen`, and its group with the last one.
@@ -238,12 +269,18 @@ async fn find(tx: &Transaction, id: ProductId) -> Result<Product, Error> {
 }
 
 /// Merges changes into both metadata lists of a locked product, and returns the public one.
-async fn write_metadata(tx: &Transaction, product: &Product, changes: &UpdateMetadata) -> Result<Metadata, Error> {
+async fn write_metadata(
+    tx: &Transaction,
+    shop: &Shop,
+    product: &Product,
+    changes: &UpdateMetadata,
+) -> Result<Metadata, Error> {
     if *changes == UpdateMetadata::default() {
         return Ok(product.metadata.clone());
     }
     let (_, stored) = metadata::private(tx, &[product.id]).await?.pop().ok_or_else(no_product)?;
     let (public, private) = changes.apply(&product.metadata, &stored, Metadata::MAX_BYTES)?;
+    shop.check_update(FieldOwner::Product, &product.metadata, &stored, changes)?;
     if public != product.metadata || private != stored {
         metadata::set(tx, product.id, &public, &private).await?;
     }

@@ -14,6 +14,7 @@ use crate::cached::{CATALOGUE, FacetsKey, GroupsKey, ListKey};
 use crate::editor::{Editor, replace_images, use_categories};
 use crate::handlers::{check_count, check_may_list};
 use crate::model::entry::distinct;
+use crate::model::fields;
 use crate::model::list::Search;
 use crate::model::variants::{self, Group, Repricing, Visibility, no_group};
 use crate::repository::{attributes, groups};
@@ -64,7 +65,8 @@ impl GroupsApi for Products {
         let search = Search::of_facets(&filter, view.prices.currency)?;
         let count = || async {
             let search = self.search_in(&view, search).await?;
-            attributes::facets(&self.database.read().await?, &search).await
+            let keys = fields::keys(&self.config.shop.get(), |field| field.filterable);
+            attributes::facets(&self.database.read().await?, &search, &keys).await
         };
         let tags = crate::cached::filter_tags(&filter);
         let found = self.cached.attributes.get_or_load(FacetsKey::Filter(filter, view.key()), &tags, count).await?;
@@ -137,8 +139,9 @@ async fn update(
     use_categories(tx, "category_ids", change.category_ids.as_deref().unwrap_or_default()).await?;
     let group = groups::lock(tx, &[id]).await?.pop().ok_or_else(no_group)?;
     let before = groups::lock_variants(tx, &[id]).await?;
-    let (changed, after) = variants::changed_group(&group, &before, change.clone())?;
+    let (changed, mut after) = variants::changed_group(&group, &before, change.clone())?;
     check_related(tx, &group, &changed).await?;
+    editor.change_metadata(tx, &mut after, &change.metadata).await?;
     let changes_safety = groups::set_safety(tx, id, &change).await?;
     let old_gallery = before.first().map(|first| group.gallery(first)).unwrap_or_default();
     // Exports carry the versions of variants only, so these must also reflect the fields that only the group has.

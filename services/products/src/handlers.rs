@@ -33,7 +33,9 @@ const NEIGHBOURS: i64 = 3;
 impl ProductsApi for Products {
     fn version(&self) -> Option<CatalogueVersion> {
         let version = self.cached.backend.local_version(&[CATALOGUE, CATEGORIES])?;
-        Some(CatalogueVersion(u128::from(version).wrapping_add(u128::from(self.prices.epoch()) << 64)))
+        // The settings define the custom fields.
+        let settings = u128::from(self.config.shop.get().revision.unsigned_abs()) << 104;
+        Some(CatalogueVersion(u128::from(version).wrapping_add(u128::from(self.prices.epoch()) << 64) ^ settings))
     }
 
     async fn products(

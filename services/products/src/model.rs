@@ -3,6 +3,7 @@
 
 pub mod category;
 pub mod entry;
+pub mod fields;
 pub mod list;
 pub mod picture;
 pub mod presentation;

@@ -9,6 +9,7 @@ use products_client::ProductsClient;
 use products_client::translations::TranslationsApi;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, async_methods, validate};
+use shop_settings::Shop;
 use translation::{
     SaveTranslations, SavedTranslations, TranslatableKind, TranslatedLanguages, Translation, TranslationFilter,
     target_language,
@@ -32,7 +33,7 @@ impl TranslationsApi for Products {
         let (mut after, mut found) = (page.after::<String>()?, Vec::new());
         let db = self.database.read().await?;
         while found.len() <= usize::from(page.limit()?) {
-            let batch = originals_after(&db, filter, after.as_deref()).await?;
+            let batch = originals_after(&db, &self.config.shop.get(), filter, after.as_deref()).await?;
             let Some(last) = batch.last() else { break };
             after = Some(last.id.clone());
             found.extend(translation::matching(&db, language, filter, batch).await?);
@@ -44,10 +45,10 @@ impl TranslationsApi for Products {
         validate(&input)?;
         let language = target_language(&input.language, self.config.shop.get().language(None))?;
         let operation = Operation::new(ProductsClient::SAVE_TRANSLATIONS, caller, None, &input)?;
-        let cache = self.cached.backend.clone();
+        let (cache, shop) = (self.cached.backend.clone(), self.config.shop.get());
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
-                let originals = repository::by_ids(tx, &input.ids()).await?;
+                let originals = repository::by_ids(tx, &shop, &input.ids()).await?;
                 let saved = translation::save(tx, language, originals, input, model::render).await?;
                 tx.keep_until_end(cache.changing(vec![CATEGORIES, CATALOGUE]).await);
                 Ok(saved)
@@ -64,6 +65,7 @@ impl TranslationsApi for Products {
 /// Reads the next batch of objects, in the order of their ids.
 async fn originals_after(
     db: &Connection,
+    shop: &Shop,
     filter: &TranslationFilter,
     after: Option<&str>,
 ) -> Result<Vec<Translation>, Error> {
@@ -73,13 +75,17 @@ async fn originals_after(
     match filter.kind {
         TranslatableKind::Product if wanted.is_some() => {
             let ids: Vec<String> = wanted.filter(|_| after.is_none()).iter().map(Uuid::to_string).collect();
-            Ok(repository::by_ids(db, &ids).await?.into_iter().filter(|found| found.kind == filter.kind).collect())
+            Ok(repository::by_ids(db, shop, &ids)
+                .await?
+                .into_iter()
+                .filter(|found| found.kind == filter.kind)
+                .collect())
         }
-        TranslatableKind::Product => repository::products_after(db, id()?).await,
+        TranslatableKind::Product => repository::products_after(db, shop, id()?).await,
         TranslatableKind::Category => repository::categories_after(db, id()?).await,
         TranslatableKind::Option => {
             let text = after.map_or(Some(""), model::option_text).filter(|text| !text.contains('\0'));
-            repository::options(db, text.ok_or_else(invalid)?, None).await
+            repository::options(db, shop, text.ok_or_else(invalid)?, None).await
         }
         _ => Err(Error::invalid("kind", "invalid", "must be product, category or option")),
     }

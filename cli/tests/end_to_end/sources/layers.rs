@@ -26,7 +26,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("catalogue-values content", "html-limits");
     allow("users products commands", "storage");
     allow("orders-client", "cart-client");
-    allow("catalogue-files", "users-client orders-client cart-client");
+    allow("catalogue-files", "shop-settings users-client orders-client cart-client");
     allow("translation", "events database service");
     allow("products products-client content cart-client gateway-admin", "translation");
     allow("pricing traces demo-catalogue catalogue-files invoice", "events");
@@ -50,7 +50,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("apps", "events database service secrets");
     allow("cart payments gateway-core gateway-admin commands", "apps");
     allow("catalogue-values", "events tables");
-    allow("products catalogue-files shop-import fuzz-checks", "catalogue-values");
+    allow("products catalogue-files shop-import gateway-shop fuzz-checks", "catalogue-values");
     allow("content shop-import", "events database service shop-settings cart-client products-client");
     allow("shop-import", "products users-client orders-client tables catalogue-files");
     allow("products", "users-client demo-catalogue product-images cache");

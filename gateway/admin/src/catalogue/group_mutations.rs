@@ -227,7 +227,12 @@ impl GroupMutations {
         let scope = Scope::of_mutation(ctx);
         let update = async {
             let caller = scope.caller_for(ProductsClient::UPDATE_GROUP, input.idempotency_key.as_deref())?;
-            scope.clients.products.update_group(&caller, id_of(&input.id, "id")?, input.change()?).await
+            let changes_rule = !input.quantity_rule.is_undefined();
+            let group = scope.clients.products.update_group(&caller, id_of(&input.id, "id")?, input.change()?).await?;
+            if changes_rule {
+                super::product_inputs::apply_to_carts(scope, group.id).await;
+            }
+            Ok::<_, Error>(group)
         };
         UpdateProductGroupPayload::new(update.await.map(ProductGroup::from))
     }

@@ -4,12 +4,14 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use async_graphql::{Context, Enum, ID, InputObject, Object, Result};
-use events::{CategoryId, Currency, Language, Market};
+use events::{CategoryId, Currency, Language, Market, MetadataItem};
 use gateway_core::connections::{Connection, Edge, PageInfo};
 use gateway_core::errors::fault;
+use gateway_core::field_type::FieldType;
 use gateway_core::scalars::{Decimal, Money};
 use products_client::{AttributeFacets, CategoryCount};
 use service::{Caller, Error};
+use shop_settings::FieldOwner;
 
 use crate::catalogue::details::{ProductOption, label, service_options};
 use crate::catalogue::types::{Category, Product};
@@ -50,6 +52,9 @@ pub struct ProductFilter {
     tags: Option<Vec<String>>,
     /// Only variants that have, for each option named here, one of the values given for it; 100 values at most.
     options: Option<Vec<ProductOption>>,
+    /// Only variants that have, for each custom field or public metadata key named here, one of the values given for
+    /// it; 100 values and 10 keys at most.
+    fields: Option<Vec<FieldFilter>>,
     /// Only variants whose stock is counted and at most this.
     max_stock: Option<i32>,
     /// The language in which products are searched, sorted and returned, such as fr. Texts without a translation are in
@@ -57,6 +62,15 @@ pub struct ProductFilter {
     language: Option<String>,
     /// Two-letter code of the country whose prices apply, such as CH. Defaults to the header Prost-Country.
     country_code: Option<String>,
+}
+
+/// A value of a custom field to filter by.
+#[derive(Debug, InputObject)]
+pub struct FieldFilter {
+    /// The field's key.
+    key: String,
+    /// The value exactly as it is stored.
+    value: String,
 }
 
 impl ProductFilter {
@@ -93,6 +107,7 @@ impl ProductFilter {
             Some(Ok(id)) => (Some(id), self.category_ids.map(known)),
             Some(Err(_)) => (None, Some(Vec::new())),
         };
+        let field = |FieldFilter { key, value }| MetadataItem { key, value };
         Ok(products_client::ProductFilter {
             category,
             category_slug: self.category_slug,
@@ -110,6 +125,7 @@ impl ProductFilter {
             brands: self.brands,
             tags: self.tags,
             options: self.options.as_deref().map(service_options),
+            fields: self.fields.map(|fields| fields.into_iter().map(field).collect()),
             max_stock: self.max_stock,
         })
     }
@@ -233,6 +249,23 @@ impl ProductFacets {
             .collect())
     }
 
+    /// The filterable custom fields that have values, each with its 50 most frequent ones.
+    async fn fields(&self, ctx: &Context<'_>) -> Result<Vec<FieldFacet>> {
+        let (attributes, scope) = (self.attributes(ctx).await?, Scope::of_catalogue(ctx));
+        let (shop, language) = (scope.shop(), scope.caller.language);
+        let facet = |facet: &products_client::OptionFacet| {
+            let field = shop.field(FieldOwner::Product, &facet.name)?;
+            let (kind, mut values) =
+                (FieldType::from(field.kind), value_counts(&facet.values, &attributes.option_labels));
+            for counted in values.iter_mut().filter(|_| kind == FieldType::Choice) {
+                counted.label = String::from(shop.translate(language, &counted.value));
+            }
+            let label = shop.translate(language, &field.label).to_owned();
+            Some(FieldFacet { key: field.key.clone(), label, kind, values })
+        };
+        Ok(attributes.fields.iter().filter_map(facet).collect())
+    }
+
     /// Categories with matching products, highest count first. A product counts in all its categories and their
     /// ancestors.
     #[graphql(complexity = "1 + 20 * child_complexity")]
@@ -312,6 +345,20 @@ fn value_counts(values: &[products_client::ValueCount], labels: &BTreeMap<String
             count: counted.count,
         })
         .collect()
+}
+
+/// The values of one custom field among the products of a list.
+#[derive(async_graphql::SimpleObject)]
+pub struct FieldFacet {
+    /// The field's key.
+    key: String,
+    /// The field's name in the request's language.
+    label: String,
+    /// The field's type.
+    #[graphql(name = "type")]
+    kind: FieldType,
+    /// Its values, most frequent first.
+    values: Vec<ValueCount>,
 }
 
 /// The values of one option among the products of a list.

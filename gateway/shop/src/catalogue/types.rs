@@ -13,6 +13,7 @@ use crate::catalogue::category_rules::{CategoryRules, CategorySort};
 use crate::catalogue::details::{
     NetContent, PastPrice, PriceTier, ProductOption, QuantityRule, StockPolicy, UnitPrice, label,
 };
+use crate::catalogue::fields::ProductField;
 use crate::catalogue::groups::ProductGroup;
 use crate::catalogue::list::{ListSource, ProductConnection};
 use crate::catalogue::stock::StockChange;
@@ -256,6 +257,11 @@ impl Product {
     /// The `tags` for display, in the same order, and in the request's language if they are translated.
     async fn tag_labels(&self) -> Vec<String> {
         self.0.tags.iter().map(|tag| label(&self.0.option_labels, tag)).collect()
+    }
+
+    /// The visible custom fields that have a value in `metadata`, in the order of their definitions.
+    async fn fields(&self, ctx: &Context<'_>) -> Vec<ProductField> {
+        ProductField::all(&Scope::of_catalogue(ctx), &self.0)
     }
 
     /// Public metadata, sorted by key.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use events::{CategoryId, Currency, Money, ProductId};
+use events::{CategoryId, Currency, MetadataItem, Money, ProductId};
 use serde::{Deserialize, Serialize};
 use service::Error;
 use utoipa::{IntoParams, ToSchema};
@@ -74,6 +74,11 @@ pub struct ProductFilter {
     #[serde(default, skip_serializing_if = "Option::is_none", with = "json_text")]
     #[param(value_type = Option<String>)]
     pub options: Option<Vec<ProductOption>>,
+    /// Only variants whose public metadata has, for each key named here, one of its values, as a JSON array of up to 100
+    /// values and 10 keys: `[{"key":"material","value":"Oak"}]`.
+    #[serde(default, skip_serializing_if = "Option::is_none", with = "json_text")]
+    #[param(value_type = Option<String>)]
+    pub fields: Option<Vec<MetadataItem>>,
     /// Only variants whose stock is counted and at most this.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_stock: Option<i32>,
@@ -103,7 +108,10 @@ pub struct AttributeFacets {
     pub tags: Vec<ValueCount>,
     /// The 10 most frequent options.
     pub options: Vec<OptionFacet>,
-    /// Translations of the option names, option values and tags, by their stored text. Absent if there are none.
+    /// The filterable custom fields, named by their keys. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub fields: Vec<OptionFacet>,
+    /// Translations of the option names, option values, tags and field values, by their stored text. Absent if there are none.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub option_labels: BTreeMap<String, String>,
 }

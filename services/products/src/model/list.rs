@@ -1,6 +1,6 @@
 //! Validated product list queries: filters, sort order and cursor.
 
-use events::{CategoryId, Currency, Language, Money, ProductGroupId, ProductId};
+use events::{CategoryId, Currency, Language, MetadataItem, Money, ProductGroupId, ProductId};
 use products_client::{Category, CategoryRules, CategorySort, Product, ProductFilter, ProductOption, ProductSort};
 use serde::{Deserialize, Serialize};
 use service::{Error, Page, PageQuery};
@@ -12,8 +12,8 @@ use super::words::{Matching, Words};
 
 /// Maximum number of categories, brands, tags or option values in a filter.
 const MAX_CHOICES: usize = 100;
-/// Maximum number of option names in a filter.
-const MAX_OPTION_NAMES: usize = 10;
+/// Maximum number of option names, or of field keys, in a filter.
+const MAX_NAMES: usize = 10;
 
 /// A validated search.
 #[derive(Debug, Clone, PartialEq)]
@@ -30,6 +30,8 @@ pub struct Search {
     pub tags: Option<Vec<String>>,
     /// One list per option name; a variant must have one value of each list.
     pub options: Vec<Vec<ProductOption>>,
+    /// Like `options`, per metadata key.
+    pub fields: Vec<Vec<MetadataItem>>,
     /// Only with counted stock of at most this.
     pub max_stock: Option<i32>,
     /// The search text.
@@ -176,7 +178,8 @@ impl Search {
             unit: Unit::of(filter.grouped),
             brands: choices("brands", &filter.brands)?,
             tags: choices("tags", &filter.tags)?,
-            options: options(filter)?,
+            options: by_name("options", &filter.options, |option| &option.name)?,
+            fields: by_name("fields", &filter.fields, |field| &field.key)?,
             max_stock: filter.max_stock,
             words,
             matching: after.as_ref().map(|cursor| cursor.matching).unwrap_or_default(),
@@ -244,14 +247,18 @@ fn choices<T: Clone>(field: &'static str, choices: &Option<Vec<T>>) -> Result<Op
     Ok(choices.clone())
 }
 
-fn options(filter: &ProductFilter) -> Result<Vec<Vec<ProductOption>>, Error> {
-    let options = choices("options", &filter.options)?.unwrap_or_default();
-    let names = distinct(options.iter().map(|option| &option.name));
-    if names.len() > MAX_OPTION_NAMES {
-        return Err(Error::invalid("options", "too_many", format!("at most {MAX_OPTION_NAMES} option names")));
+/// Splits the chosen values into one list per option name or field key.
+fn by_name<T: Clone>(
+    field: &'static str,
+    chosen: &Option<Vec<T>>,
+    name: fn(&T) -> &String,
+) -> Result<Vec<Vec<T>>, Error> {
+    let chosen = choices(field, chosen)?.unwrap_or_default();
+    let names = distinct(chosen.iter().map(name));
+    if names.len() > MAX_NAMES {
+        return Err(Error::invalid(field, "too_many", format!("at most {MAX_NAMES} different {field}")));
     }
-    let named = |name: &String| options.iter().filter(|option| option.name == *name).cloned().collect();
-    Ok(names.into_iter().map(named).collect())
+    Ok(names.into_iter().map(|wanted| chosen.iter().filter(|one| name(one) == wanted).cloned().collect()).collect())
 }
 
 fn price(field: &'static str, text: Option<&str>, currency: Currency) -> Result<Option<Money>, Error> {

@@ -228,6 +228,10 @@ fn filter(sql: &mut Statement, search: &Search) {
     if let Some(tags) = &search.tags {
         sql.bind(" AND p.tags && ? AND p.tags <> '{}'", tags.clone());
     }
+    for values in &search.fields {
+        let any: Vec<_> = values.iter().map(|field| Json([field.clone()])).collect();
+        sql.bind(" AND p.metadata @> ANY(?::jsonb[])", any);
+    }
     for values in &search.options {
         let any: Vec<_> = values.iter().map(|option| Json([option.clone()])).collect();
         sql.bind(" AND p.options @> ANY(?::jsonb[]) AND p.options <> '[]'", any);

@@ -321,6 +321,7 @@ pub(super) fn searches(order: ProductSort) -> Vec<Search> {
                 brands: given(7).then(Vec::new),
                 tags: given(7).then(Vec::new),
                 options: Vec::from_iter(given(7).then(|| vec![ProductOption::new("", "")])),
+                fields: Vec::from_iter(given(7).then(Vec::new)),
                 max_stock: given(5).then_some(0),
                 words: (given(2) || order == ProductSort::Relevance).then(|| words.clone()),
                 matching,

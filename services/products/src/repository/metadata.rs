@@ -1,6 +1,6 @@
 //! SQL for product metadata. Imports have their own statement; other edits leave it as it is.
 
-use database::{Connection, Transaction};
+use database::{Command, Connection, Transaction};
 use events::{Metadata, ProductId};
 use products_client::Product;
 use service::Error;
@@ -12,6 +12,8 @@ database::statements! {
     PRIVATE_METADATA = "SELECT id, private_metadata FROM products WHERE id = ANY($1)";
     READ_VARIANTS = concat!("SELECT ", product_columns!(),
         ", p.private_metadata FROM products p WHERE p.id = ANY($1) AND num_nulls(p.deleted_at) = 1 ORDER BY p.id");
+    SET_PUBLIC_METADATA = "UPDATE products p SET metadata = wanted.entries
+        FROM unnest($1::uuid[], $2::jsonb[]) AS wanted (id, entries) WHERE p.id = wanted.id AND p.id = ANY($1)";
     SET_METADATA = "UPDATE products SET metadata = $2, private_metadata = $3, change_position = NULL WHERE id = $1";
 }
 
@@ -27,6 +29,13 @@ pub async fn variants_with_private_metadata(
     ids: &[ProductId],
 ) -> Result<Vec<(Product, Metadata)>, Error> {
     db.query(READ_VARIANTS, &[&ids]).await?.iter().map(|row| Ok((product(row)?, row.get("private_metadata")))).collect()
+}
+
+/// Stores the public lists of locked products.
+pub async fn set_public(tx: &Transaction, products: &[Product]) -> Result<(), Error> {
+    let command = Command::new(SET_PUBLIC_METADATA).column(products, |product| product.id);
+    tx.run(&command.column(products, |product| product.metadata.non_empty())).await?;
+    Ok(())
 }
 
 /// Replaces both lists of a locked product.

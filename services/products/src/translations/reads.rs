@@ -13,6 +13,7 @@ use translation::{Texts, repository};
 use super::model::{Dictionary, group_options, option_id, variant_options};
 use crate::Products;
 use crate::cached::CATALOGUE;
+use crate::model::fields;
 
 const LIMITS: Limits = Limits { values: 10_000, age: Duration::from_secs(5) };
 
@@ -55,12 +56,19 @@ impl Products {
         products: Vec<&mut Product>,
     ) -> Result<(), Error> {
         let Some(language) = self.if_in_use(language).await? else { return Ok(()) };
-        let ids = products
+        let mut ids: Vec<String> = products
             .iter()
             .flat_map(|one| variant_options(one).map(option_id).chain([one.group_id.to_string()]))
             .collect();
+        let keys = fields::keys(&self.config.shop.get(), fields::has_shared_texts);
+        for key in &keys {
+            ids.extend(products.iter().filter_map(|one| one.metadata.get(key)).map(option_id));
+        }
         let dictionary = self.dictionary(language, ids).await?;
-        products.into_iter().for_each(|product| dictionary.product(product));
+        for product in products {
+            dictionary.product(product);
+            dictionary.fields(product, &keys);
+        }
         Ok(())
     }
 
@@ -91,7 +99,7 @@ impl Products {
         Ok(())
     }
 
-    /// Labels the options and tags of facets.
+    /// Labels the options, tags and field values of facets.
     pub(crate) async fn translate_attributes(
         &self,
         language: Option<Language>,
@@ -99,7 +107,7 @@ impl Products {
     ) -> Result<(), Error> {
         let Some(language) = self.if_in_use(language).await? else { return Ok(()) };
         let mut texts: Vec<&str> = facets.tags.iter().map(|tag| tag.value.as_str()).collect();
-        for option in &facets.options {
+        for option in facets.options.iter().chain(&facets.fields) {
             texts.extend(option.values.iter().map(|counted| counted.value.as_str()).chain([option.name.as_str()]));
         }
         let ids = texts.iter().copied().map(option_id).collect();
