@@ -4,13 +4,15 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use catalogue_files::{self as file, Catalogue};
 use database::{Transaction, outbox};
-use events::{CorrelationId, Draft, ProductId};
+use events::{CorrelationId, Draft, Metadata, ProductId};
 use products::importing::{self, Change};
 use products::model::entry;
 use service::Error;
+use shop_settings::Shop;
 
 use super::Imports;
 use super::batch::{Context, Progress, Stop, is_transient};
+use super::model::fields;
 use super::model::plan::{self, Carried, Plan, Rules};
 use super::model::report::Report;
 use super::repository::leases::Job;
@@ -28,13 +30,21 @@ struct Run {
 }
 
 /// Previews or imports the products, from the job's position to the end.
-pub async fn run(imports: &Imports, job: &Job, catalogue: Catalogue) -> Result<(), Stop> {
+pub async fn run(imports: &Imports, job: &Job, mut catalogue: Catalogue) -> Result<(), Stop> {
+    let shop = imports.shop.get();
+    // Without the other services, no field can be defined.
+    let limit = imports.owners.get().map_or(0, |_| Metadata::MAX_ENTRIES);
+    let new_fields = fields::missing(&mut catalogue, &shop, limit);
+    let shop = Shop { fields: shop.fields.iter().chain(&new_fields).cloned().collect(), ..Shop::clone(&shop) };
     let run = Arc::new(Run {
         context: Context::new(imports, job),
-        rules: Rules::new(&catalogue, &job.import.options),
+        rules: Rules::new(&catalogue, &job.import, shop),
         carried: Mutex::default(),
     });
     let mut progress = run.context.begin(job, Report::of_file(&catalogue), catalogue.issues).await?;
+    if run.context.pass == Pass::Import && !new_fields.is_empty() {
+        imports.define_fields(new_fields).await?;
+    }
     let mut products = catalogue.products.into_iter().skip(progress.position);
     while let Some(batch) = next_batch(&mut products) {
         progress = match run.process(&progress, Arc::clone(&batch)).await {

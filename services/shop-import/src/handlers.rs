@@ -138,9 +138,10 @@ impl ImportsApi for Imports {
         drop(db);
 
         let separator = export::decimal_separator(query.decimal_separator.unwrap_or(DecimalSeparator::Point));
-        let mut csv = if after.is_none() { write_headings(separator) } else { String::new() };
+        let fields = self.product_fields();
+        let mut csv = if after.is_none() { write_headings(&fields, separator) } else { String::new() };
         for product in products.values().filter_map(|shop| export::product(shop, &categories)) {
-            csv += &write_product(&product, separator);
+            csv += &write_product(&product, &fields, separator);
         }
         let variants: usize = products.values().map(|shop| shop.variants.len()).sum();
         Ok(ExportPart {

@@ -32,7 +32,7 @@ use products_client::woocommerce::WooCommerceApi;
 pub use repository::statements;
 use service::Api;
 use service::guarded_client::{GuardedClient, Hosts, Policy};
-use shop_settings::CurrentShop;
+use shop_settings::{CurrentShop, FieldDefinition, FieldOwner};
 use tokio::sync::Notify;
 pub use worker::work;
 
@@ -80,6 +80,10 @@ impl Imports {
     /// Adds the importer's operations to an API.
     pub fn add_to(self: &Arc<Self>, api: Api) -> Api {
         api.with::<dyn ImportsApi>(self.clone()).with::<dyn WooCommerceApi>(self.clone())
+    }
+
+    fn product_fields(&self) -> Vec<FieldDefinition> {
+        self.shop.get().fields_of(FieldOwner::Product).cloned().collect()
     }
 
     /// A job keeps the hosts of the process that started it, so every worker needs both clients.

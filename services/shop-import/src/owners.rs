@@ -8,6 +8,7 @@ use orders_client::OrdersClient;
 use orders_client::imported::{ImportCustomers, ImportOrders, ImportedFulfillment, ImportedPayment, OrderImportApi};
 use service::imports::{Batch, Effect, MAX_RECORDS, Outcome};
 use service::{Caller, Error, TokenKeys};
+use shop_settings::{FieldDefinition, SettingsApi, SettingsClient, ShopChanges};
 use users_client::UsersClient;
 use users_client::imports::{ImportPasswords, UserImportsApi};
 
@@ -24,6 +25,8 @@ pub struct Owners {
     pub orders: OrdersClient,
     /// Owns discounts, and the pages that old URLs can lead to.
     pub cart: CartClient,
+    /// Owns the definitions of custom fields.
+    pub settings: SettingsClient,
     /// Signs the importer's token.
     pub keys: TokenKeys,
 }
@@ -69,6 +72,13 @@ impl Imports {
             }
         }
         Ok(outcomes)
+    }
+
+    pub(super) async fn define_fields(&self, define_fields: Vec<FieldDefinition>) -> Result<(), Stop> {
+        let (owners, caller) = self.call(SettingsClient::SERVICE)?;
+        let changes = ShopChanges { define_fields, ..ShopChanges::default() };
+        self.shop.set(owners.settings.update_shop(&caller, changes).await.map_err(stop(SettingsClient::SERVICE))?);
+        Ok(())
     }
 
     fn call(&self, service: &'static str) -> Result<(&Owners, Caller), Stop> {

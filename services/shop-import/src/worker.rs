@@ -94,6 +94,7 @@ impl Imports {
             decimal_separator: chosen.decimal_separator.map(export::decimal_separator),
             category_names: shop::top_category_names(&db).await?,
             accepts_http_images: chosen.download_images,
+            fields: self.product_fields(),
             time_zone: self.shop.get().time_zone,
             ..ReadOptions::new(chosen.currency.unwrap_or(self.shop.get().currency), job.today)
         };

@@ -56,9 +56,14 @@ async fn owners(settings: &Settings, keys: TokenKeys) -> Result<Owners, Error> {
     let orders = client(settings, ServiceName::Orders, orders).await?.into();
     // Required by the constructor, but never called here.
     let products = Arc::new(Api::default().client::<ProductsClient>());
-    let cart = |database| cart::api(cart::Carts::new(database, products, keys.clone(), settings.tunables.cart.clone()));
-    let cart = client(settings, ServiceName::Cart, cart).await?.into();
-    Ok(Owners { users, orders, cart, keys })
+    let tunables = &settings.tunables;
+    let cart = |database: Database| {
+        let shop = content::ShopSettings::new(database.clone(), tunables.shop_defaults.clone(), tunables.shop.clone());
+        cart::api(cart::Carts::new(database, products, keys.clone(), tunables.cart.clone()))
+            .with::<dyn SettingsApi>(shop)
+    };
+    let cart = client(settings, ServiceName::Cart, cart).await?;
+    Ok(Owners { users, orders, cart: cart.clone().into(), settings: cart.into(), keys })
 }
 
 /// Builds a service on its database. One that has a URL, or no login, is called over HTTP instead.
@@ -77,6 +82,7 @@ async fn client(
 
 /// The exporter, which only reads.
 pub async fn exporter(settings: &Settings) -> Result<Arc<dyn ImportsApi>, Error> {
+    Box::pin(load_shop_settings(settings)).await?;
     let database = open_database(settings, ServiceName::Products).await?;
     let products = products::Products::new(database, settings.tunables.products.clone());
     Ok(Imports::new(products, settings.tunables.import_hosts))

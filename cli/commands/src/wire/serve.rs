@@ -18,6 +18,7 @@ use orders::accounting::invoices;
 use orders::after_sale::fulfillments::tracking_files::TrackingFiles;
 use orders::after_sale::{delivery_reports, edits, gift_cards, links, refunds, returns, withdrawals};
 use orders_client::customers::CustomersApi;
+use orders_client::downloads::DownloadsApi;
 use orders_client::drafts::DraftOrdersApi;
 use orders_client::edits::OrderEditsApi;
 use orders_client::forms::FormsApi;
@@ -25,6 +26,7 @@ use orders_client::gift_cards::OrderGiftCardsApi;
 use orders_client::history::OrderHistoryApi;
 use orders_client::imported::{ImportedApi, OrderImportApi};
 use orders_client::invoices::InvoicesApi;
+use orders_client::margins::MarginsApi;
 use orders_client::refunds::RefundsApi;
 use orders_client::returns::ReturnsApi;
 use orders_client::summaries::OrderSummariesApi;
@@ -358,6 +360,7 @@ impl<'a> Process<'a> {
                 users: self.clients.get(ServiceName::Users).into(),
                 orders: self.clients.get(ServiceName::Orders).into(),
                 cart: self.clients.get(ServiceName::Cart).into(),
+                settings: self.clients.get(ServiceName::Cart).into(),
                 keys: self.settings.keys()?,
             });
             self.tasks.spawn("imports", shop_import::work(imports, jobs));
@@ -460,6 +463,7 @@ impl<'a> Process<'a> {
                 let links = links::Links::new(orders.clone(), users.clone(), keys.clone());
                 let customers = orders::customers::Customers::new(links.clone(), users, payments.clone());
                 let stock = self.clients.of::<ProductsClient>(ServiceName::Products);
+                let margins = orders::accounting::margins::Margins { orders: orders.clone(), costs: stock.clone() };
                 let edits = edits::Edits::new(orders.clone(), cart.clone(), stock, payments.clone(), keys.clone());
                 self.tasks.spawn("edits", edits::release_abandoned(edits.clone(), jobs.clone()));
                 let drafts = orders::customers::drafts::Drafts::new(customers.clone(), cart);
@@ -468,6 +472,8 @@ impl<'a> Process<'a> {
                 let reports = delivery_reports::send(orders.clone(), payments.clone(), keys.clone(), jobs.clone());
                 self.tasks.spawn("delivery reports", reports);
                 let refunds = refunds::Refunds::new(orders.clone(), payments.clone(), keys.clone());
+                let files = self.clients.of::<ProductsClient>(ServiceName::Products);
+                let downloads = orders::after_sale::downloads::Downloads::new(links.clone(), files);
                 let api = orders::api(orders.clone())
                     .with::<dyn CustomersApi>(customers.clone())
                     .with::<dyn ImportedApi>(customers.clone())
@@ -475,9 +481,11 @@ impl<'a> Process<'a> {
                     .with::<dyn OrderSummariesApi>(customers)
                     .with::<dyn DraftOrdersApi>(drafts)
                     .with::<dyn OrderEditsApi>(edits)
+                    .with::<dyn MarginsApi>(Arc::new(margins))
                     .with::<dyn OrderHistoryApi>(links.clone())
                     .with::<dyn TrackingFilesApi>(tracking_files)
                     .with::<dyn OrderLinksApi>(links.clone())
+                    .with::<dyn DownloadsApi>(downloads)
                     .with::<dyn OrderGiftCardsApi>(links.clone())
                     .with::<dyn InvoicesApi>(invoices::Invoices::new(links.clone()))
                     .with::<dyn RefundsApi>(refunds.clone())
@@ -492,6 +500,7 @@ impl<'a> Process<'a> {
                 let delivery = orders::deliver_emails(
                     links.clone(),
                     payments.clone(),
+                    products.clone(),
                     products,
                     pages,
                     self.mailer.clone(),

@@ -2,6 +2,7 @@
 
 mod blanks;
 mod downloads;
+mod fields;
 mod kinds;
 mod old_urls;
 mod repeated;

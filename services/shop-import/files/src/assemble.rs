@@ -10,7 +10,7 @@ pub(crate) use self::unique::make_unique;
 use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::Row;
-use crate::values::{self, description, metadata, presentation, price, text};
+use crate::values::{self, description, fields, metadata, presentation, price, selling, text};
 use crate::{Assumed, Field, IssueCode, Product, Variant};
 
 /// Builds a product. A product that cannot be read rejects all its rows, and a variant only its own.
@@ -41,6 +41,15 @@ pub(crate) fn product<'a, T>(
         first_row.reject(Rejection::skipped(IssueCode::NoVariants, message));
     }
 
+    // Any format can have these columns through a mapping. Empty cells clear only in the product's own row.
+    let source = |column| {
+        let filled = std::iter::once(&first_row).chain(variant_rows).find(|row| row.peek(column).is_some());
+        filled.copied().or(Some(first_row).filter(|row| row.field(Column::Name) != Field::Empty))
+    };
+    let columns = || first_row.sheet.layout.fields.iter();
+    let shared_fields: Vec<_> = (columns().filter(|column| column.is_shared))
+        .filter_map(|column| Some(fields::read(source(Column::Custom(column.position))?, column)))
+        .collect();
     let mut variants = Vec::with_capacity(variant_rows.len().min(limits::VARIANTS));
     for &row in variant_rows {
         if variants.len() == limits::VARIANTS {
@@ -51,9 +60,12 @@ pub(crate) fn product<'a, T>(
         match row.check_width().and_then(|()| variant(row, &shared)) {
             Ok(variant) => {
                 let assumed = Assumed { regular_price: price::has_only_sale_prices(row.sheet), ..variant.assumed };
+                let own_fields = columns().filter(|column| !column.is_shared).map(|column| fields::read(row, column));
                 variants.push(Variant {
                     line: row.line(),
                     assumed,
+                    cost: price::cost(row, variant.currency.unwrap_or(row.sheet.options.currency)),
+                    fields: own_fields.chain(shared_fields.iter().cloned()).collect(),
                     metadata: metadata::read(row, Column::Metadata),
                     private_metadata: metadata::read(row, Column::PrivateMetadata),
                     ..variant
@@ -62,11 +74,6 @@ pub(crate) fn product<'a, T>(
             Err(rejection) => row.reject(rejection),
         }
     }
-    // Any format can have these columns through a mapping. Empty cells clear only in the product's own row.
-    let source = |column| {
-        let filled = std::iter::once(&first_row).chain(variant_rows).find(|row| row.peek(column).is_some());
-        filled.copied().or(Some(first_row).filter(|row| row.field(Column::Name) != Field::Empty))
-    };
     let block = |column, max_chars| source(column).map_or(Field::Absent, |row| text::block(row, column, max_chars));
     let seo = |column, max| source(column).map_or(Field::Absent, |row| presentation::seo_text(row, column, max));
     let mut product = Product {
@@ -84,6 +91,7 @@ pub(crate) fn product<'a, T>(
     if product.variants.is_empty() {
         return None;
     }
+    selling::read(&mut product, source);
     withhold(&mut product, first_row);
     if first_row.get(Column::GiftCard).and_then(values::parse_flag) == Some(true) {
         for variant in &mut product.variants {
@@ -96,11 +104,10 @@ pub(crate) fn product<'a, T>(
 
 /// Makes a draft of a product that must not be offered to everybody.
 fn withhold(product: &mut Product, row: Row<'_>) {
-    if !row.get(Column::Visibility).is_some_and(|word| values::is_any(word, &["hidden"])) {
+    if !row.get(Column::Visibility).is_some_and(|word| values::is_any(word, &["password"])) {
         return;
     }
-    let reason = "The product is hidden from the catalogue, and Prost lists every published product";
-    row.notice(IssueCode::Withheld, format!("{reason}, so it is imported as a draft."));
+    row.notice(IssueCode::Withheld, "The product is protected by a password, so it is imported as a draft.");
     for variant in &mut product.variants {
         (variant.draft, variant.assumed.draft) = (Some(true), false);
     }

@@ -1,5 +1,6 @@
 //! Column meanings, and the lookup from headings to them.
 
+pub(crate) mod fields;
 mod headings;
 mod kinds;
 mod layout;
@@ -90,6 +91,15 @@ pub(crate) enum Column {
     /// The alt texts of all images.
     ImageAlts,
     Swatches,
+    Cost,
+    MinQuantity,
+    MaxQuantity,
+    QuantityStep,
+    SoldIndividually,
+    Related,
+    Inputs,
+    /// The custom field whose heading is at this position.
+    Custom(usize),
 
     // Inventory.
     Location,
@@ -224,7 +234,8 @@ impl Column {
                 | Column::ImageAlt
                 | Column::ImageAlts
                 | Column::Swatches
-        )
+        ) || matches!(self, Column::MinQuantity | Column::MaxQuantity | Column::QuantityStep | Column::SoldIndividually)
+            || matches!(self, Column::Cost | Column::Related | Column::Inputs)
     }
 
     fn marks_products(self) -> bool {
@@ -233,6 +244,7 @@ impl Column {
 
     pub fn holds_numbers(self) -> bool {
         self.holds_prices()
+            || matches!(self, Column::Cost | Column::Custom(_))
             || matches!(
                 self,
                 Column::Stock

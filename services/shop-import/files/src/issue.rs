@@ -66,7 +66,7 @@ pub enum IssueCode {
     Truncated,
     /// An optional value is invalid or does not apply, and is left out.
     ValueIgnored,
-    /// A hidden product became a draft.
+    /// A product with a password became a draft.
     Withheld,
     /// A grouped or external product, or another type that cannot be bought in the shop.
     UnsupportedType,

@@ -72,6 +72,7 @@ fn catalogue(sheet: sheet::Sheet) -> Result<Catalogue, ReadError> {
         rows: sheet.row_count,
         unused_columns,
         headings: sheet.layout.headings,
+        fields: sheet.layout.fields.into_iter().map(|column| column.field).collect(),
         products,
         categories: Vec::new(),
         issues: sheet.report.take(),

@@ -7,9 +7,10 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::str::FromStr;
 
-use events::{Currency, MetadataChange, Money};
+use events::{Currency, MetadataChange, Money, ProductInput};
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
+use shop_settings::FieldDefinition;
 
 use crate::Issue;
 
@@ -26,6 +27,8 @@ pub struct Catalogue {
     pub headings: Vec<String>,
     /// Headings of the columns that have data and are not imported.
     pub unused_columns: Vec<String>,
+    /// The custom fields that have a column.
+    pub fields: Vec<FieldDefinition>,
     /// Products in file order, without skipped and refused rows.
     pub products: Vec<Product>,
     /// WooCommerce's API only: all categories, including empty ones.
@@ -178,6 +181,14 @@ pub struct Product {
     pub images: Option<Vec<String>>,
     /// Whether the file has no column for further categories, so that an existing product keeps its own.
     pub keeps_more_categories: bool,
+    /// Whether the product sells only by its link.
+    pub unlisted: Option<bool>,
+    /// The minimum, maximum and step of the quantity in an order.
+    pub quantity: [Field<u32>; 3],
+    /// Slugs of the hand-picked related products.
+    pub related: Option<Vec<String>>,
+    /// Shoppers' inputs, not yet validated.
+    pub inputs: Option<Vec<ProductInput>>,
     /// At least one.
     pub variants: Vec<Variant>,
 }
@@ -241,6 +252,10 @@ pub struct Variant {
     pub net_content: Field<NetContent>,
     /// The supplier's id, as written.
     pub supplier_id: Field<String>,
+    /// The cost per unit, in the currency of `price`.
+    pub cost: Field<Money>,
+    /// Changes from the columns of custom fields. `metadata` overrides them.
+    pub fields: Vec<MetadataChange>,
     /// Changes to the public metadata, sorted by key.
     pub metadata: Vec<MetadataChange>,
     /// Changes to the private metadata, sorted by key.

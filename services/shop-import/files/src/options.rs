@@ -5,6 +5,7 @@ use chrono::NaiveDate;
 use chrono_tz::Tz;
 use events::Currency;
 use serde::{Deserialize, Serialize};
+use shop_settings::FieldDefinition;
 
 /// Settings that cannot be read from the file.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -27,6 +28,8 @@ pub struct ReadOptions {
     pub category_names: Vec<String>,
     /// Accepts images at http URLs. A page cannot show them, but the shop can download them.
     pub accepts_http_images: bool,
+    /// The shop's product fields.
+    pub fields: Vec<FieldDefinition>,
 }
 
 impl ReadOptions {
@@ -41,6 +44,7 @@ impl ReadOptions {
             decimal_separator: None,
             category_names: Vec::new(),
             accepts_http_images: false,
+            fields: Vec::new(),
         }
     }
 }

@@ -4,6 +4,7 @@
 
 pub(crate) mod date;
 pub(crate) mod description;
+pub(crate) mod fields;
 pub(crate) mod images;
 pub(crate) mod list;
 pub(crate) mod metadata;
@@ -11,6 +12,7 @@ pub(crate) mod number;
 pub(crate) mod presentation;
 pub(crate) mod price;
 pub(crate) mod quantity;
+pub(crate) mod selling;
 pub(crate) mod tax;
 pub(crate) mod text;
 pub(crate) mod time;

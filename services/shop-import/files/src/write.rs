@@ -1,14 +1,17 @@
 //! CSV writer for Prost's own format.
 
 use catalogue_values::number::DecimalSeparator;
-use events::Money;
+use events::{FieldType, MetadataChange, Money};
 use rust_decimal::Decimal;
+use shop_settings::FieldDefinition;
 use tables::{BYTE_ORDER_MARK, CsvWriter};
 
+use crate::columns::fields::heading;
+use crate::values::selling::UNLISTED_DRAFT;
 use crate::values::{images, list, metadata, presentation, text};
 use crate::{CategoryPath, Field, Product, Variant};
 
-const COLUMNS: usize = 40;
+const COLUMNS: usize = 46;
 
 /// The first ten are the columns of files from before variants, in their order.
 const HEADINGS: [&str; COLUMNS] = [
@@ -52,25 +55,51 @@ const HEADINGS: [&str; COLUMNS] = [
     "seo_description",
     "image_alts",
     "swatches",
+    "cost",
+    "min_order_quantity",
+    "max_order_quantity",
+    "quantity_step",
+    "related",
+    "inputs",
 ];
 
 /// Writes the start of a file: the byte order mark and the headings.
-pub fn write_headings(separator: DecimalSeparator) -> String {
+pub fn write_headings(fields: &[FieldDefinition], separator: DecimalSeparator) -> String {
     let mut file = writer(separator);
-    file.texts(HEADINGS).end_row();
+    file.texts(HEADINGS).texts(fields.iter().map(heading)).end_row();
     format!("{BYTE_ORDER_MARK}{}", file.finish())
 }
 
 /// Writes one row per variant. Only the first has the product's own cells, apart from the slug.
 ///
 /// The file has every column, so a value that is not stated is written as an empty cell. Give each product its slug.
-pub fn write_product(product: &Product, separator: DecimalSeparator) -> String {
-    let slug_only = Product { handle: product.handle.clone(), ..Product::default() };
+pub fn write_product(product: &Product, fields: &[FieldDefinition], separator: DecimalSeparator) -> String {
+    let slug_only = Product { handle: product.handle.clone(), unlisted: product.unlisted, ..Product::default() };
     let mut file = writer(separator);
     for (product, variant) in std::iter::once(product).chain(std::iter::repeat(&slug_only)).zip(&product.variants) {
-        file.texts(row(product, variant, separator)).end_row();
+        let mut variant = variant.clone();
+        let values: Vec<_> =
+            fields.iter().map(|field| cell(take_value(&mut variant.metadata, field, separator))).collect();
+        file.texts(row(product, &variant, separator)).texts(values).end_row();
     }
     file.finish()
+}
+
+/// Moves a field's value out of the metadata, unless it would be read back differently from a column of its own.
+fn take_value(
+    metadata: &mut Vec<MetadataChange>,
+    field: &FieldDefinition,
+    separator: DecimalSeparator,
+) -> Option<String> {
+    let is_plain = |value: &str| !value.is_empty() && value.trim() == value && !value.contains('\r');
+    let fits = |value: &str| is_plain(value) && field.kind.check(&field.limits, value).is_ok();
+    let index = metadata.iter().position(|entry| entry.key == field.key && entry.value.as_deref().is_some_and(fits))?;
+    let value = metadata.remove(index).value?;
+    Some(if field.kind == FieldType::Number {
+        value.replace('.', &separator.as_char().to_string())
+    } else {
+        code(&value)
+    })
 }
 
 fn writer(separator: DecimalSeparator) -> CsvWriter {
@@ -87,6 +116,7 @@ fn row(product: &Product, variant: &Variant, separator: DecimalSeparator) -> [St
     let option_name = |index| cell(option(index).map(|option| &option.name));
     let option_value = |index| cell(option(index).map(|option| &option.value));
     let mut categories = product.categories.iter().flatten();
+    let statuses = if product.unlisted == Some(true) { ["unlisted", UNLISTED_DRAFT] } else { ["active", "draft"] };
     let net_content = variant.net_content.value();
     [
         code(&variant.sku),
@@ -106,7 +136,7 @@ fn row(product: &Product, variant: &Variant, separator: DecimalSeparator) -> [St
         option_value(1),
         option_name(2),
         option_value(2),
-        cell(variant.draft.map(|draft| if draft { "draft" } else { "active" })),
+        cell(variant.draft.map(|draft| statuses[usize::from(draft)])),
         amount(variant.compare_at_price.value()),
         cell(variant.stock_policy.map(|policy| policy.as_str())),
         join(categories.map(|more| path(more, &['>', ','])), ", "),
@@ -129,6 +159,12 @@ fn row(product: &Product, variant: &Variant, separator: DecimalSeparator) -> [St
         field(&product.seo_description),
         presentation::write(product.image_alts.as_ref()),
         presentation::write(product.swatches.as_ref()),
+        amount(variant.cost.value()),
+        field(&product.quantity[0]),
+        field(&product.quantity[1]),
+        field(&product.quantity[2]),
+        cell(product.related.as_ref().map(|slugs| slugs.join(", "))),
+        cell(product.inputs.as_ref().filter(|inputs| !inputs.is_empty()).map(|inputs| serde_json::json!(inputs))),
     ]
 }
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use catalogue_files as file;
-use events::Metadata;
+use events::{Metadata, Money};
 use products::model::variants::Group;
 use products_client::Product;
 use serde::{Deserialize, Serialize};
@@ -39,6 +39,11 @@ pub enum Part {
     NetContent,
     Supplier,
     Metadata,
+    Cost,
+    Unlisted,
+    Quantity,
+    Inputs,
+    Related,
 }
 
 /// A variant's row in its last product file, and the values that imports gave it.
@@ -77,11 +82,23 @@ pub fn option_values(row: &file::Variant) -> Vec<String> {
 impl Values {
     /// The values of a variant in the shop.
     pub fn current(shop: &ShopProduct, variant: &Product) -> Values {
-        Values::of(&shop.group, &shop.safety, variant, shop.private_metadata.get(&variant.id))
+        Values::of(
+            &shop.group,
+            &shop.safety,
+            variant,
+            shop.private_metadata.get(&variant.id),
+            shop.costs.get(&variant.id).copied(),
+        )
     }
 
-    /// The values of a variant with its product and its private metadata.
-    pub fn of(group: &Group, safety: &Safety, variant: &Product, private: Option<&Metadata>) -> Values {
+    /// The values of a variant with its product, private metadata and cost.
+    pub fn of(
+        group: &Group,
+        safety: &Safety,
+        variant: &Product,
+        private: Option<&Metadata>,
+        cost: Option<Money>,
+    ) -> Values {
         let shown = &group.presentation;
         let fields = [
             (Part::Handle, json!(group.slug)),
@@ -107,8 +124,20 @@ impl Values {
             (Part::Supplier, json!(variant.supplier_id)),
             (Part::Metadata, json!([variant.metadata, private.filter(|entries| !entries.is_empty())])),
         ];
-        let fingerprints = fields.map(|(part, value)| (part, hex::encode(&Sha256::digest(value.to_string())[..4])));
-        Values { fingerprints: fingerprints.into(), images: Some(variant.images.clone()) }
+        // These are stored only if they are set, because earlier releases can neither write nor read them.
+        let optional = [
+            (Part::Cost, json!(cost)),
+            (Part::Unlisted, json!(variant.unlisted.then_some(true))),
+            (Part::Quantity, json!(variant.rules.quantity)),
+            (Part::Inputs, json!(variant.rules.inputs)),
+            (Part::Related, json!(shown.related_ids)),
+        ];
+        let set = optional.into_iter().filter(|(_, value)| !value.is_null() && *value != json!([]));
+        let fingerprints = fields
+            .into_iter()
+            .chain(set)
+            .map(|(part, value)| (part, hex::encode(&Sha256::digest(value.to_string())[..4])));
+        Values { fingerprints: fingerprints.collect(), images: Some(variant.images.clone()) }
     }
 
     /// The values that imports gave a variant. Without a baseline, they are known only if it has never changed.
@@ -124,6 +153,8 @@ impl Values {
 
     /// Takes over the values that an import changed. An edit that it did not overwrite stays an edit.
     pub fn with_changes(mut self, before: &Values, after: Values) -> Values {
+        self.fingerprints
+            .retain(|part, _| after.fingerprints.contains_key(part) || !before.fingerprints.contains_key(part));
         let changed = after.fingerprints.into_iter().filter(|(part, now)| before.fingerprints.get(part) != Some(now));
         self.fingerprints.extend(changed);
         if before.images != after.images {
@@ -137,6 +168,7 @@ impl Values {
 pub fn edited(shop: &ShopProduct, variant: &Product, snapshot: &Snapshot) -> BTreeSet<Part> {
     let (imported, current) = (Values::imported(shop, variant, snapshot), Values::current(shop, variant));
     let shown = |values: &Values| values.images.as_deref().map(|images| snapshot.stored_images.gallery(images));
-    let changed = current.fingerprints.iter().filter(|(part, now)| imported.fingerprints.get(*part) != Some(*now));
-    changed.map(|(part, _)| *part).chain((shown(&imported) != shown(&current)).then_some(Part::Images)).collect()
+    let parts = current.fingerprints.keys().chain(imported.fingerprints.keys()).copied();
+    let changed = parts.filter(|part| imported.fingerprints.get(part) != current.fingerprints.get(part));
+    changed.chain((shown(&imported) != shown(&current)).then_some(Part::Images)).collect()
 }

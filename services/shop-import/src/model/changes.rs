@@ -42,6 +42,12 @@ impl Changes {
         self.compare("barcode", &from.barcode, &to.barcode, |one| list(one, String::clone));
         self.compare("net_content", &from.net_content, &to.net_content, |one| list(one, content));
         self.compare("supplier_id", &from.supplier_id, &to.supplier_id, |one| list(one, ToString::to_string));
+        self.compare("unlisted", &from.unlisted, &to.unlisted, bool::to_string);
+        self.compare("inputs", &from.rules.inputs, &to.rules.inputs, |all| list(all, |input| input.label.clone()));
+        let [old, new] = [from, to].map(|variant| export::quantity(variant.rules.quantity));
+        for (index, field) in ["min_order_quantity", "max_order_quantity", "quantity_step"].into_iter().enumerate() {
+            self.compare(field, &old[index], &new[index], |one| list(one, u32::to_string));
+        }
         self.compare_metadata("metadata", &from.metadata, &to.metadata);
     }
 
@@ -57,6 +63,7 @@ impl Changes {
         self.compare("seo_title", &from.seo_title, &to.seo_title, |one| list(one, String::clone));
         self.compare("seo_description", &from.seo_description, &to.seo_description, |one| list(one, String::clone));
         self.compare("image_alts", &from.image_alts, &to.image_alts, |all| list(all, |image| image.alt.clone()));
+        self.compare("related", &from.related_ids, &to.related_ids, |all| all.len().to_string());
         self.compare("swatches", &from.swatches, &to.swatches, |all| {
             list(all, |one| format!("{}: {}", one.value, one.color))
         });
@@ -68,9 +75,12 @@ impl Changes {
         self.compare("safety_information", &from.information, &to.information, |one| list(one, String::clone));
     }
 
-    /// Adds a list of metadata.
+    /// Adds the entries in which two lists of metadata differ.
     pub fn compare_metadata(&mut self, field: &str, from: &Metadata, to: &Metadata) {
-        self.compare(field, from, to, |all| list(all.items(), |item| format!("{}: {}", item.key, item.value)));
+        self.compare(field, from, to, |all| {
+            let changed = all.items().iter().filter(|item| from.get(&item.key) != to.get(&item.key));
+            list(changed, |item| format!("{}: {}", item.key, item.value))
+        });
     }
 
     /// Adds a field if its values differ and it is not listed yet.

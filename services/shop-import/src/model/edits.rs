@@ -148,7 +148,14 @@ fn take_out(part: Part, product: &mut file::Product, row: &mut file::Variant, ol
         Part::Barcode => ("barcode", clear(&mut row.barcode)),
         Part::NetContent => ("net content", clear(&mut row.net_content)),
         Part::Supplier => ("supplier", clear(&mut row.supplier_id)),
-        Part::Metadata => ("metadata", clear(&mut row.metadata) | clear(&mut row.private_metadata)),
+        Part::Metadata => {
+            ("metadata", clear(&mut row.metadata) | clear(&mut row.private_metadata) | clear(&mut row.fields))
+        }
+        Part::Cost => ("cost", clear(&mut row.cost)),
+        Part::Unlisted => ("listing", clear(&mut product.unlisted)),
+        Part::Quantity => ("order quantity", clear(&mut product.quantity)),
+        Part::Inputs => ("inputs", clear(&mut product.inputs)),
+        Part::Related => ("related products", clear(&mut product.related)),
     };
     is_stated.then_some(name)
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use catalogue_files as file;
 use catalogue_values::number;
-use events::{Metadata, MetadataChange, ProductGroupId};
+use events::{Metadata, MetadataChange, ProductGroupId, QuantityRule};
 use products::model::presentation::Presentation;
 use products_client::imports::DecimalSeparator;
 use products_client::{ContentUnit, NetContent, Product, StockPolicy};
@@ -35,6 +35,10 @@ pub fn product(shop: &ShopProduct, categories: &Tree) -> Option<file::Product> {
         categories: Some(first.category_ids.iter().map(|id| categories.path(*id)).collect()),
         images: Some(shop.gallery().to_vec()),
         keeps_more_categories: false,
+        unlisted: Some(first.unlisted),
+        quantity: quantity(first.rules.quantity).map(file::Field::from),
+        related: Some(shop.related.clone()),
+        inputs: Some(first.rules.inputs.clone()),
         variants: shop.variants.iter().map(|one| variant(shop, one)).collect(),
     })
 }
@@ -63,12 +67,19 @@ fn variant(shop: &ShopProduct, variant: &Product) -> file::Variant {
         image: shop.own_image(variant).cloned().into(),
         net_content: variant.net_content.map(net_content).into(),
         supplier_id: variant.supplier_id.map(|id| id.to_string()).into(),
+        cost: shop.costs.get(&variant.id).copied().filter(|cost| cost.currency() == variant.price.currency()).into(),
+        fields: Vec::new(),
         metadata: entries(&variant.metadata),
         private_metadata: shop.private_metadata.get(&variant.id).map(entries).unwrap_or_default(),
         source_id: None,
         id: Some(variant.id.to_string()),
         version: Some(variant.version),
     }
+}
+
+/// The minimum, maximum and step.
+pub fn quantity(rule: Option<QuantityRule>) -> [Option<u32>; 3] {
+    rule.map_or([None; 3], |rule| [Some(rule.min), rule.max, Some(rule.step)])
 }
 
 /// The alt texts by image.

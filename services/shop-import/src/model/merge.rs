@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 
 use catalogue_files::{self as file, Field};
-use events::{CategoryId, Currency, Money, ZERO_TAX_CLASS, tax_class_key};
+use events::{CategoryId, Currency, Money, QuantityRule, ZERO_TAX_CLASS, tax_class_key};
 use products::model::entry::{distinct, normalize_gift_card};
 use products::model::presentation::Presentation;
 use products_client::{ContentUnit, ImageAlt, NetContent, Product, ProductOption, StockPolicy, Swatch};
@@ -16,6 +16,14 @@ use super::snapshot::LastImport;
 pub fn shared_fields(variant: &mut Product, product: &file::Product, category_ids: Option<&[CategoryId]>) {
     apply(&product.description, &mut variant.description);
     apply(&product.brand, &mut variant.brand);
+    variant.unlisted = product.unlisted.unwrap_or(variant.unlisted);
+    if let Some(inputs) = &product.inputs {
+        variant.rules.inputs.clone_from(inputs);
+    }
+    let old = export::quantity(variant.rules.quantity);
+    let [min, max, step] = [0, 1, 2].map(|index| product.quantity[index].apply(old[index]));
+    variant.rules.quantity =
+        min.or(max).or(step).map(|_| QuantityRule { min: min.or(step).unwrap_or(1), max, step: step.unwrap_or(1) });
     if let Some(tags) = &product.tags {
         variant.tags.clone_from(tags);
     }

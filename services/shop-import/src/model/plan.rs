@@ -1,21 +1,22 @@
 //! The planner: turns a batch of a file and a snapshot of the shop into writes and report entries.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 use catalogue_files::{self as file, Catalogue, Format};
-use events::{Currency, Metadata, ProductGroupId, ProductId};
+use events::{Currency, Metadata, Money, ProductGroupId, ProductId};
 use products::model::variants::Group;
 use products_client::Product;
-use products_client::imports::ImportOptions;
+use products_client::imports::Import;
+use shop_settings::Shop;
 
 use super::baseline::Baseline;
 use super::categories::Node;
 use super::images::Wanted;
-use super::links;
 use super::matching::Claims;
 use super::report::Report;
 use super::snapshot::{LastImport, Safety, Snapshot};
 use super::stock::StockMode;
+use super::{links, related};
 
 mod history;
 mod product;
@@ -41,11 +42,15 @@ pub struct Rules {
     pub sources: HashSet<file::Source>,
     /// All SKUs that were generated for the file.
     pub generated_skus: HashSet<String>,
+    /// The ids for new products, by handle.
+    pub reserved_ids: HashMap<String, ProductGroupId>,
+    /// The settings, with the fields that the file defines.
+    pub settings: Shop,
 }
 
 impl Rules {
     /// The rules for a file.
-    pub fn new(catalogue: &Catalogue, options: &ImportOptions) -> Rules {
+    pub fn new(catalogue: &Catalogue, Import { id, options, .. }: &Import, settings: Shop) -> Rules {
         let handles = catalogue.products.iter().filter_map(|product| product.handle.clone()).collect();
         let rows = catalogue.products.iter().flat_map(|product| &product.variants);
         Rules {
@@ -56,6 +61,8 @@ impl Rules {
             downloads_images: options.download_images,
             old_hosts: links::old_hosts(&catalogue.products, &handles),
             handles,
+            reserved_ids: related::reserve_ids(&catalogue.products, id.0),
+            settings,
             sources: catalogue.products.iter().filter_map(|product| product.source.clone()).collect(),
             generated_skus: rows.filter(|row| row.sku_generated).map(|row| row.sku.clone()).collect(),
         }
@@ -88,6 +95,8 @@ pub struct Plan {
     pub safety: Vec<(ProductGroupId, Safety)>,
     /// New or changed metadata of variants: the public list, then the private one.
     pub metadata: Vec<(ProductId, Metadata, Metadata)>,
+    /// New, changed or removed costs.
+    pub costs: Vec<(ProductId, Option<Money>)>,
     pub new_variants: Vec<Product>,
     pub changed_variants: Vec<Product>,
     /// Changed variants whose options change.
@@ -167,7 +176,8 @@ pub fn plan(
 
 impl Plan {
     fn add_row(&mut self, row: &file::Variant, planned: PlannedRow, report: &mut Report) {
-        let PlannedRow { variant, update, last_import, private_metadata, notices } = planned;
+        let PlannedRow { variant, update, last_import, private_metadata, cost, notices } = planned;
+        self.costs.extend((!cost.is_absent()).then_some((variant.id, cost.apply(None))));
         self.metadata.extend(private_metadata.map(|private| (variant.id, variant.metadata.clone(), private)));
         notices.into_iter().for_each(|notice| report.notice(row.line, &variant, notice));
         self.last_imports.extend(last_import.map(|last| (variant.id, last)));

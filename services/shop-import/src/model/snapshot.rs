@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use catalogue_files::{Source, StockLevel};
-use events::{Metadata, ProductGroupId, ProductId};
+use events::{Metadata, Money, ProductGroupId, ProductId};
 use products::model::variants::Group;
 use products_client::Product;
 
@@ -20,6 +20,8 @@ pub struct Snapshot {
     pub products: HashMap<ProductGroupId, ShopProduct>,
     /// Products by the batch's handles.
     pub slugs: HashMap<String, ProductGroupId>,
+    /// The related products that the batch names, by slug.
+    pub related: HashMap<String, ProductGroupId>,
     /// Products by the batch's source ids, each with the source that it was last imported from.
     pub sources: HashMap<String, Vec<(Source, ProductGroupId)>>,
     /// Variants by the batch's SKUs.
@@ -69,6 +71,9 @@ pub struct ShopProduct {
     pub safety: Safety,
     /// The private metadata of those `variants` that have any.
     pub private_metadata: HashMap<ProductId, Metadata>,
+    pub costs: HashMap<ProductId, Money>,
+    /// The slugs of its related products.
+    pub related: Vec<String>,
     /// All its variants in creation order, or only those that [single rows](super::matching::is_single_row) name.
     pub variants: Vec<Product>,
 }

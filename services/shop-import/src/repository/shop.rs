@@ -12,8 +12,10 @@ use crate::model::snapshot::{Safety, ShopProduct};
 
 database::statements! {
     READ_GROUPS = "SELECT id, name, slug, description_html, images, version, manufacturer, safety_information,
-            seo_title, seo_description, image_alts, swatches, related_ids
-        FROM product_groups WHERE id = ANY($1) AND num_nulls(deleted_at) = 1";
+            seo_title, seo_description, image_alts, swatches, related_ids,
+            array_remove(ARRAY(SELECT (SELECT slug FROM product_groups WHERE id = picked AND num_nulls(deleted_at) = 1)
+                FROM unnest(g.related_ids) AS picked), NULL) AS related
+        FROM product_groups g WHERE id = ANY($1) AND num_nulls(deleted_at) = 1";
     VARIANT_IDS = "SELECT id FROM products WHERE group_id = ANY($1) AND deleted_at IS NULL";
     READ_ANCESTORS = "WITH RECURSIVE family AS (
             SELECT id, parent_id, name FROM categories WHERE id = ANY($1)
@@ -46,12 +48,23 @@ pub async fn products(
     for row in db.query(READ_GROUPS, &[&group_ids]).await? {
         let group = importing::group_from_row(&row);
         let safety = Safety { manufacturer: row.get("manufacturer"), information: row.get("safety_information") };
-        products
-            .insert(group.id, ShopProduct { group, safety, private_metadata: HashMap::new(), variants: Vec::new() });
+        products.insert(
+            group.id,
+            ShopProduct {
+                group,
+                safety,
+                private_metadata: HashMap::new(),
+                costs: HashMap::new(),
+                related: row.get("related"),
+                variants: Vec::new(),
+            },
+        );
     }
+    let mut costs = importing::costs::current(db, variant_ids).await?;
     for (variant, private) in importing::variants_with_private_metadata(db, variant_ids).await? {
         if let Some(shop) = products.get_mut(&variant.group_id) {
             shop.private_metadata.extend((!private.is_empty()).then_some((variant.id, private)));
+            shop.costs.extend(costs.remove_entry(&variant.id));
             shop.variants.push(variant);
         }
     }

@@ -103,6 +103,11 @@ async fn load_keys(tx: &Transaction, products: &[file::Product], snapshot: &mut 
     for row in tx.query(GROUPS_BY_SLUG, &[&handles]).await? {
         snapshot.slugs.insert(row.get("slug"), row.get("id"));
     }
+    let related: Vec<&String> = products.iter().flat_map(|product| &product.related).flatten().collect();
+    if !related.is_empty() {
+        let rows = tx.query(GROUPS_BY_SLUG, &[&related]).await?;
+        snapshot.related = rows.iter().map(|row| (row.get("slug"), row.get("id"))).collect();
+    }
     for row in tx.query(SIMILAR_SKUS, &[&keys]).await?.iter().filter(|row| row.get("is_living")) {
         let sku: String = row.get("sku");
         snapshot.similar_skus.insert(similarity_key(&sku), sku.clone());

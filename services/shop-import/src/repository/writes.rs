@@ -69,6 +69,9 @@ pub async fn write(tx: &Transaction, plan: &Plan, author: &Author) -> Result<Vec
             .column(&plan.metadata, |(.., private)| private.non_empty());
         tx.run(&command).await?;
     }
+    if !plan.costs.is_empty() {
+        importing::costs::set(tx, &plan.costs).await?;
+    }
     // A new handle or formatting changes only the group.
     if !plan.changed_groups.is_empty() {
         let ids: Vec<_> = plan.changed_groups.iter().map(|group| group.id).collect();

@@ -80,7 +80,7 @@ impl List {
             List::GeneralSettings | List::ProductSettings | List::TaxSettings => "id,value",
             List::Categories => "id,name,slug,parent,description",
             List::Records(WooCommerceKind::Products) | List::Variations(_) => {
-                "id,name,slug,permalink,type,status,catalog_visibility,post_password,description,short_description,sku,\
+                "id,name,slug,permalink,type,status,catalog_visibility,post_password,sold_individually,description,short_description,sku,\
                  global_unique_id,regular_price,sale_price,date_on_sale_from,date_on_sale_to,virtual,downloadable,\
                  tax_status,tax_class,manage_stock,stock_quantity,stock_status,backorders,weight,categories,tags,brands,\
                  images,image,attributes,menu_order,meta_data"

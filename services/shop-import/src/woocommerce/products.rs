@@ -61,6 +61,7 @@ pub fn read(file: File, options: &ReadOptions, notices: &mut Vec<String>) -> Res
         rows: origins.len() as u32,
         headings: Vec::new(),
         unused_columns: Vec::new(),
+        fields: Vec::new(),
         products,
         categories: categories.into_values().collect(),
         issues,
@@ -177,7 +178,11 @@ fn product_cells(record: &Value, categories: &Categories) -> Vec<(&'static str, 
         list(&record["images"]).filter_map(|image| Some((raw(&image["src"]), json::text(&image["alt"])?))).collect();
     let has_password = json::text(&record["post_password"]).is_some();
     vec![
-        ("Visibility in catalog", if has_password { "hidden".to_owned() } else { raw(&record["catalog_visibility"]) }),
+        (
+            "Visibility in catalog",
+            if has_password { "password".to_owned() } else { raw(&record["catalog_visibility"]) },
+        ),
+        ("Sold individually?", flag(&record["sold_individually"]).to_string()),
         ("Short description", lines("short_description")),
         ("Description", lines("description")),
         ("Categories", list(&record["categories"]).map(path).collect::<Vec<_>>().join(", ")),

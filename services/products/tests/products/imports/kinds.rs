@@ -55,6 +55,7 @@ pub(super) async fn connected() -> (Importer, Arc<Orders>) {
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port");
     importer.imports.connect(Owners {
         users: Api::default().client(),
+        settings: Api::default().client(),
         orders: Api::default().with::<dyn OrderImportApi>(orders.clone()).client(),
         cart: CartClient::http(&format!("http://{}", listener.local_addr().expect("an address"))).expect("a URL"),
         keys: importer.shop.keys.clone(),

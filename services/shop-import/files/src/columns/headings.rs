@@ -56,6 +56,8 @@ pub(super) const SHOPIFY: &[(&str, Column)] = &[
     ("Image Alt Text", ImageAlt),
     ("SEO Title", SeoTitle),
     ("SEO Description", SeoDescription),
+    ("Cost per item", Cost),
+    ("Related products (product.metafields.shopify--discovery--product_recommendation.related_products)", Related),
 ];
 
 pub(super) const WOOCOMMERCE: &[(&str, Column)] = &[
@@ -75,6 +77,7 @@ pub(super) const WOOCOMMERCE: &[(&str, Column)] = &[
     ("In stock?", InStock),
     ("Stock", Stock),
     ("Backorders allowed?", Backorders),
+    ("Sold individually?", SoldIndividually),
     ("Weight (kg)", Weight(Kilogram)),
     ("Weight (g)", Weight(Gram)),
     ("Weight (lbs)", Weight(Pound)),
@@ -193,6 +196,12 @@ pub(super) const PROST: &[(&str, Column)] = &[
     ("seo_description", SeoDescription),
     ("image_alts", ImageAlts),
     ("swatches", Swatches),
+    ("cost", Cost),
+    ("min_order_quantity", MinQuantity),
+    ("max_order_quantity", MaxQuantity),
+    ("quantity_step", QuantityStep),
+    ("related", Related),
+    ("inputs", Inputs),
     ("stock_counted", StockCounted),
 ];
 
@@ -202,6 +211,7 @@ pub(super) const PROST_ALIASES: &[(&str, Column)] = &[
     ("title", Name),
     ("regular price", Price),
     ("sale price", SalePrice),
+    ("cost per item", Cost),
     ("quantity", Stock),
     ("qty", Stock),
     ("stock quantity", Stock),

@@ -6,6 +6,7 @@ use std::collections::hash_map::Entry;
 use tables::Record;
 use unicode_normalization::UnicodeNormalization;
 
+use super::fields::{self, FieldColumn};
 use super::{Column, Key, Vocabulary, kinds};
 use crate::formats::{medusa, woocommerce};
 use crate::issue::quoted;
@@ -22,6 +23,7 @@ pub(crate) struct Layout {
     /// Up to the last one that is not empty.
     pub headings: Vec<String>,
     pub positions: HashMap<Column, usize>,
+    pub fields: Vec<FieldColumn>,
 }
 
 /// A heading after the heading map is applied.
@@ -90,7 +92,17 @@ impl Layout {
         let is_unknown = |&position: &usize| {
             meanings[position].is_none() && headings[position].key().is_some() && !written[position].is_empty()
         };
-        let unknown_headings: Vec<String> = (0..width).filter(is_unknown).map(|at| written[at].clone()).collect();
+        let mut fields: Vec<FieldColumn> = Vec::new();
+        for at in (0..width).filter(|at| kind.is_none() && is_unknown(at)) {
+            if let Some(new) = fields::column(&written[at], at, rows, &options.fields)
+                && fields.iter().all(|other| other.field.key != new.field.key)
+            {
+                positions.insert(Column::Custom(at), at);
+                fields.push(new);
+            }
+        }
+        let unknown = (0..width).filter(|at| is_unknown(at) && !positions.contains_key(&Column::Custom(*at)));
+        let unknown_headings: Vec<String> = unknown.map(|at| written[at].clone()).collect();
         if kind == Some(Kind::Inventory) {
             inventory::add_locations(&mut positions, (0..width).filter(is_unknown), rows);
         }
@@ -102,7 +114,7 @@ impl Layout {
         if let Some(message) = problem {
             return Err(ReadError { unknown_headings, ..error(ErrorCode::UnknownFormat, message) });
         }
-        Ok(Layout { kind, format, headings: written, positions })
+        Ok(Layout { kind, format, headings: written, positions, fields })
     }
 
     /// The heading at a position, or "Column 7" if there is none.

@@ -113,6 +113,10 @@ const TRANSLATIONS: &[(Column, &[&str])] = &[
         Column::Price,
         &["Regulärer Preis", "Tarif régulier", "Prezzo di listino", "Precio normal", "Reguliere prijs", "Preço"],
     ),
+    (
+        Column::SoldIndividually,
+        &["Nur einzeln verkaufen?", "Vendre individuellement ?", "Venduto singolarmente?", "¿Vendido individualmente?"],
+    ),
     (Column::Categories, &["Kategorien", "Categorie", "Categorías", "Categorieën"]),
     (Column::Tags, &["Schlagwörter", "Étiquettes", "Tag", "Etichette", "Etiquetas"]),
     (Column::Brand, &["Marken", "Marques", "Marchi", "Merken", "Marcas"]),

@@ -10,6 +10,7 @@ use crate::columns::Column;
 use crate::issue::{Rejection, quoted};
 use crate::sheet::{Row, Sheet};
 use crate::values::description::{self, Descriptions};
+use crate::values::selling::UNLISTED_DRAFT;
 use crate::values::tax::Tax;
 use crate::values::{self, images, list, price, quantity, text};
 use crate::{CategoryPath, Field, IssueCode, Product, StockPolicy, Variant, assemble};
@@ -173,15 +174,16 @@ fn stock_policy(row: Row<'_>) -> Result<Option<StockPolicy>, Rejection> {
 fn draft(row: Row<'_>) -> Option<bool> {
     let column = if row.sheet.has(Column::Status) { Column::Status } else { Column::Published };
     let word = row.get(column)?;
-    let draft = if values::is_any(word, &["draft", "archived", "inactive", "private", "unpublished", "-1"]) {
-        Some(true)
-    } else if values::is_any(word, &["active", "published", "publish"]) {
-        Some(false)
-    } else {
-        values::parse_flag(word).map(|is_published| !is_published)
-    };
+    let draft =
+        if values::is_any(word, &["draft", "archived", "inactive", "private", "unpublished", "-1", UNLISTED_DRAFT]) {
+            Some(true)
+        } else if values::is_any(word, &["active", "published", "publish", "unlisted"]) {
+            Some(false)
+        } else {
+            values::parse_flag(word).map(|is_published| !is_published)
+        };
     if draft.is_none() {
-        values::ignore(row, column, "is not a status. Write active or draft.");
+        values::ignore(row, column, "is not a status. Write active, unlisted or draft.");
     }
     draft
 }

@@ -54,7 +54,8 @@ fn product(group: &Group<'_>) -> Result<(Product, Shared), Rejection> {
         ..Product::default()
     };
     let is_published = values::flag(group.source(Column::Published), Column::Published, &[])?;
-    let is_active = group.source(Column::Status).get(Column::Status).map(|status| values::is_any(status, &["active"]));
+    let is_active =
+        group.source(Column::Status).get(Column::Status).map(|status| values::is_any(status, &["active", "unlisted"]));
     let draft = is_published.or(is_active).map(|_| is_published == Some(false) || is_active == Some(false));
     let product = if product.name.is_some() { product } else { group::without_clearing(product) };
     Ok((product, Shared { draft, option_names: group.option_names() }))

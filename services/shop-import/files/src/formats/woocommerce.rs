@@ -234,7 +234,7 @@ fn variant(row: Row<'_>, parent: Option<&Parent>) -> Result<Variant, Rejection> 
     let stock = stock::read(row, parent.map(|parent| &parent.stock))?;
     let tax = Tax::read_with_parent(row, parent.map(|parent| &parent.tax));
     if has_type(row, "downloadable") == Some(true) {
-        row.notice(IssueCode::ValueIgnored, "Downloads are not imported. Send buyers their files yourself.");
+        row.notice(IssueCode::ValueIgnored, "Files are not imported. Attach them in the product editor.");
     }
     Ok(Variant {
         sku: text::sku(row)?,

@@ -53,6 +53,14 @@ pub(crate) fn read(row: Row<'_>, currency: Currency) -> Result<Prices, Rejection
     Ok((regular, compare_at))
 }
 
+/// The cost per unit. An invalid one is only a notice.
+pub(crate) fn cost(row: Row<'_>, currency: Currency) -> Field<Money> {
+    let cost = amount(row, Column::Cost, currency).inspect_err(|rejection| {
+        row.notice(IssueCode::ValueIgnored, format!("{} The value is not imported.", rejection.message));
+    });
+    cost.ok().filter(|_| row.sheet.has(Column::Cost)).map_or(Field::Absent, Field::from)
+}
+
 fn decimal(row: Row<'_>, column: Column, currency: Currency) -> Result<Option<Decimal>, Rejection> {
     let digits = currency.digits();
     let fallback = |written| match digits {

@@ -20,7 +20,10 @@ pub fn seeded() -> ProptestConfig {
 }
 
 fn write(products: &[Product], separator: DecimalSeparator) -> Vec<u8> {
-    products.iter().fold(write_headings(separator), |file, product| file + &write_product(product, separator)).into()
+    products
+        .iter()
+        .fold(write_headings(&[], separator), |file, product| file + &write_product(product, &[], separator))
+        .into()
 }
 
 /// Trimmed text of the characters that CSV, lists, spreadsheets and HTML give a meaning.
@@ -72,7 +75,7 @@ prop_compose! {
             sku,
             price: Some(money(price)),
             compare_at_price: reduction.map(|reduction| money(price + reduction)).into(),
-            currency: Some(currency),
+            currency: Some(currency), cost: reduction.map(money).into(),
             stock: Some(stock),
             stock_policy: Some(policy),
             draft: Some(draft),
@@ -122,6 +125,9 @@ prop_compose! {
             tags: Some(distinct(tags)),
             categories: Some(distinct(categories)),
             images: Some(distinct(images)),
+unlisted: Some(true),
+quantity: [Field::Value(2), Field::Empty, Field::Value(2)],
+related: list(&["mug", "käse"]), inputs: Some(Vec::new()),
             variants,
             ..Product::default()
         }

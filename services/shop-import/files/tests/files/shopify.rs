@@ -86,3 +86,18 @@ fn every_variant_of_a_gift_card_gets_the_reserved_tax_class() {
     assert_eq!(classes, [Some("prost-gift-card"), Some("prost-gift-card"), None]);
     assert_eq!(issues(&catalogue, Notice), []);
 }
+
+#[test]
+fn metafields_define_fields_and_apply_to_every_variant() {
+    let catalogue = read(
+        "Handle,Title,Option1 Name,Option1 Value,Variant Price,Status,Size (cm) (product.metafields.custom.size),\
+         product.metafields.app.synced,Empty (product.metafields.custom.empty)\n\
+         book,Book,Cover,Soft,9,unlisted,21,TRUE,\nbook,,,Hard,12,,,,\n",
+    );
+    let fields: Vec<_> =
+        catalogue.fields.iter().map(|one| format!("{} {:?} {}", one.label, one.kind, one.visible)).collect();
+    assert_eq!(fields, ["Size (cm) Text true", "app.synced Boolean false"]);
+    let values = [events::MetadataChange::set("custom.size", "21"), events::MetadataChange::set("app.synced", "true")];
+    assert_eq!(variants(&catalogue)[1].fields, values);
+    assert_eq!((catalogue.products[0].unlisted, variants(&catalogue)[1].draft), (Some(true), Some(false)));
+}

@@ -141,14 +141,15 @@ fn a_choice_that_no_variation_has_is_reported() {
 }
 
 #[test]
-fn hidden_products_become_drafts_and_downloads_are_reported() {
+fn hidden_products_are_unlisted_and_those_with_a_password_are_drafts() {
     let catalogue = read(
         "Type,SKU,Name,Published,Visibility in catalog,Regular price,Stock,Parent\n\
          simple,A,Mug,1,hidden,5,,\n\"simple, downloadable\",B,Song,1,search,5,,\n\
-         variable,P,Cap,1,hidden,,,\nvariation,S,,1,visible,5,,P\n",
+         variable,P,Cap,1,password,,,\nvariation,S,,1,visible,5,,P\n",
     );
-    assert_eq!(summary(&catalogue), ["Mug A 5.00 draft", "Song B 5.00", "Cap S 5.00 draft"]);
-    let notices = [(2, IssueCode::Withheld), (3, IssueCode::ValueIgnored), (4, IssueCode::Withheld)];
+    assert_eq!(summary(&catalogue), ["Mug A 5.00", "Song B 5.00", "Cap S 5.00 draft"]);
+    assert_eq!(catalogue.products[0].unlisted, Some(true));
+    let notices = [(3, IssueCode::ValueIgnored), (4, IssueCode::Withheld)];
     assert_eq!(issues(&catalogue, Notice), notices);
 }
 
@@ -208,4 +209,11 @@ simple,C,Cap,5,%%title%% %%sep%%,80% wool &amp; 20% silk,"{""Colour"":{""terms""
     assert!(cap.seo_title.is_absent());
     assert_eq!(cap.seo_description, text("80% wool & 20% silk"));
     assert_eq!(cap.swatches, Some([("Navy".to_owned(), "#0000aa".to_owned())].into()));
+}
+
+#[test]
+fn sold_individually_is_a_maximum_of_one() {
+    let catalogue = read("Type,SKU,Name,Regular price,Sold individually?\nsimple,A,Mug,5,1\nsimple,B,Cup,5,0\n");
+    let maxima: Vec<_> = catalogue.products.iter().map(|product| product.quantity[1].apply(None)).collect();
+    assert_eq!(maxima, [Some(1), None]);
 }

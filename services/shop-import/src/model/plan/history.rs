@@ -110,7 +110,9 @@ fn add_baselines(
         let Ok(planned) = planned else { continue };
         let id = planned.variant.id;
         let private = planned.private_metadata.as_ref().or_else(|| shop?.private_metadata.get(&id));
-        let (last, mut values) = (snapshot.baselines.get(&id), Values::of(group, &safety, &planned.variant, private));
+        let cost = planned.cost.apply(shop.and_then(|shop| shop.costs.get(&id)).copied());
+        let (last, mut values) =
+            (snapshot.baselines.get(&id), Values::of(group, &safety, &planned.variant, private, cost));
         if let Some(shop) = shop.filter(|_| rules.keeps_edits || last.is_some())
             && let Some(old) = shop.variants.iter().find(|old| old.id == id)
         {

@@ -14,8 +14,8 @@ use super::row::{self, PlannedRow};
 use crate::model::categories::Node;
 use crate::model::changes::Changes;
 use crate::model::matching::{self, Target};
-use crate::model::merge;
 use crate::model::snapshot::{Safety, ShopProduct, Snapshot};
+use crate::model::{merge, related};
 
 /// The result for one product.
 #[derive(Debug, Default)]
@@ -42,6 +42,7 @@ pub struct Context<'a> {
     pub safety: Safety,
     category_ids: Option<Vec<CategoryId>>,
     new_categories: Vec<Node>,
+    lost_related: Option<String>,
 }
 
 /// Errors: why all rows of the product are refused.
@@ -85,7 +86,9 @@ fn whole(context: Context<'_>) -> Result<PlannedProduct, String> {
         siblings.push(changed);
     }
     if let Some(first) = rows.iter_mut().flatten().next() {
-        first.notices.extend(context.doubtful_id().into_iter().chain(context.missing_upload()));
+        first.notices.extend(
+            context.doubtful_id().into_iter().chain(context.missing_upload()).chain(context.lost_related.clone()),
+        );
     }
     let is_changed = |shop: &ShopProduct| {
         let has_options = rows.iter().flatten().any(|row| !row.variant.options.is_empty());
@@ -174,14 +177,27 @@ impl<'a> Context<'a> {
     ) -> Result<Context<'a>, String> {
         let name = product.name.as_deref().or(shop.map(ShopProduct::title));
         let name = name.ok_or("This SKU is not in the shop, and a new product needs a name.")?.to_owned();
-        let id = shop.map_or_else(ProductGroupId::new, |shop| shop.group.id);
+        let new_id = || {
+            product
+                .handle
+                .as_ref()
+                .and_then(|handle| rules.reserved_ids.get(handle))
+                .map_or_else(ProductGroupId::new, |id| *id)
+        };
+        let id = shop.map_or_else(new_id, |shop| shop.group.id);
         let slug = product.handle.clone().or_else(|| shop.map(|shop| shop.group.slug.clone()));
         let mut description_html = shop.and_then(|shop| shop.group.description_html.clone());
         let old_text = shop.and_then(|shop| shop.variants.first()).and_then(|first| first.description.as_ref());
         // The product page would show the outdated HTML instead of a new text.
         description_html.take_if(|_| product.description.value().is_some_and(|text| Some(text) != old_text));
         merge::apply(&product.description_html, &mut description_html);
-        let presentation = shop.map(|shop| shop.group.presentation.clone()).unwrap_or_default();
+        let mut presentation = shop.map(|shop| shop.group.presentation.clone()).unwrap_or_default();
+        let mut lost_related = None;
+        if let Some(slugs) = product.related.as_ref().filter(|slugs| shop.is_none_or(|shop| shop.related != **slugs)) {
+            (presentation.related_ids, lost_related) = related::resolve(slugs, |slug| {
+                snapshot.related.get(slug).or(rules.reserved_ids.get(slug)).copied().filter(|other| *other != id)
+            });
+        }
         let group = Group {
             id,
             slug: slug.unwrap_or_else(|| free_slug(id, &name, snapshot, rules)),
@@ -204,6 +220,7 @@ impl<'a> Context<'a> {
             group,
             safety,
             category_ids,
+            lost_related,
             new_categories: new_categories.unwrap_or_default(),
         })
     }

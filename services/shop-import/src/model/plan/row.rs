@@ -1,18 +1,20 @@
 //! Plans one variant row of a file.
 
-use catalogue_files as file;
+use catalogue_files::{self as file, Field};
 use catalogue_values::limits;
-use events::{Metadata, MetadataError, ProductId};
+use events::{Metadata, MetadataError, Money, ProductId, ProductInput};
+use products::model::fields::inherited;
 use products::model::variants::MAX_NAME_CHARS;
 use products_client::{Product, StockPolicy};
 use sha2::{Digest, Sha256};
+use shop_settings::FieldOwner;
 
 use super::product::Context;
 use crate::model::changes::Changes;
 use crate::model::matching::{self, Origin};
-use crate::model::merge;
 use crate::model::snapshot::{LastImport, similarity_key};
 use crate::model::stock::{self, Figures, StockMode};
+use crate::model::{fields, merge};
 
 /// An accepted row.
 #[derive(Debug)]
@@ -25,6 +27,8 @@ pub struct PlannedRow {
     pub last_import: Option<LastImport>,
     /// The private metadata after the import, if it or the public one changes.
     pub private_metadata: Option<Metadata>,
+    /// Absent unless the cost changes.
+    pub cost: Field<Money>,
     pub notices: Vec<String>,
 }
 
@@ -67,11 +71,24 @@ pub fn plan(context: &Context<'_>, row: &file::Variant, old: Option<&Product>) -
     let invalid = |error: MetadataError| format!("{} {}.", error.field, error.message);
     let old_private = context.shop.and_then(|shop| shop.private_metadata.get(&variant.id)).cloned().unwrap_or_default();
     let private = old_private.apply("private_metadata", &row.private_metadata).map_err(invalid)?;
-    let public = variant.metadata.apply("metadata", &row.metadata).map_err(invalid)?;
-    let changes_metadata = public != variant.metadata || private != old_private;
+    let settings = &context.rules.settings;
+    settings
+        .check_fields(FieldOwner::Product, "private_metadata", &old_private, &row.private_metadata)
+        .map_err(invalid)?;
+    if old.is_none_or(|old| old.rules != variant.rules) {
+        ProductInput::check_all(&variant.rules.inputs, variant.price.currency()).map_err(invalid)?;
+        variant
+            .rules
+            .quantity
+            .map_or(Ok(()), |rule| rule.check())
+            .map_err(|rule| format!("Order quantity: {rule}."))?;
+    }
+    let public = fields::apply(&variant.metadata, row, settings, &mut notices).map_err(invalid)?;
+    let changes_metadata = old.map_or(!public.is_empty(), |old| public != old.metadata) || private != old_private;
     variant.metadata = public;
     let mut changes = Changes::default();
     changes.compare_metadata("private_metadata", &old_private, &private);
+    let cost = cost(context, row, &variant, &mut changes)?;
 
     let update = old.map(|old| update(context, row, origin, &last, old, &variant, changes)).transpose()?;
     let now = LastImport {
@@ -91,8 +108,25 @@ pub fn plan(context: &Context<'_>, row: &file::Variant, old: Option<&Product>) -
         update,
         last_import: (now != last).then_some(now),
         private_metadata: changes_metadata.then_some(private),
+        cost,
         notices,
     })
+}
+
+/// The cost in the variant's currency, if the row changes it.
+fn cost(
+    context: &Context<'_>,
+    row: &file::Variant,
+    variant: &Product,
+    changes: &mut Changes,
+) -> Result<Field<Money>, String> {
+    let currency = variant.price.currency();
+    let old =
+        context.shop.and_then(|shop| shop.costs.get(&variant.id)).copied().filter(|old| old.currency() == currency);
+    let new = row.cost.apply(old).map(|cost| Money::from_decimal(cost.decimal(), currency));
+    let new = new.transpose().map_err(|error| format!("Cost: {error}."))?;
+    changes.compare("cost", &old, &new, |cost| cost.map(|cost| cost.to_string()).unwrap_or_default());
+    Ok(if new == old { Field::Absent } else { new.into() })
 }
 
 /// A new variant inherits the shared fields of its siblings.
@@ -109,6 +143,9 @@ fn new_variant(context: &Context<'_>, row: &file::Variant) -> Result<Product, St
         variant.requires_shipping = first.requires_shipping;
         variant.category_ids.clone_from(&first.category_ids);
         variant.category_id = first.category_id;
+        variant.metadata = inherited(&context.rules.settings, siblings);
+        variant.rules.inputs.clone_from(&first.rules.inputs);
+        (variant.unlisted, variant.rules.quantity) = (first.unlisted, first.rules.quantity);
         variant.draft = siblings.iter().all(|sibling| sibling.draft);
     }
     Ok(variant)

@@ -1,0 +1,74 @@
+//! Columns of custom fields: Prost's `Label (field.TYPE.KEY)` and Shopify's `Label (product.metafields.KEY)`.
+
+use std::collections::BTreeSet;
+
+use catalogue_values::html::has_markup;
+use events::{FieldLimits, FieldType};
+use serde_json::{from_value, json};
+use shop_settings::{FieldDefinition, FieldOwner};
+use tables::Record;
+
+use crate::values::is_any;
+
+/// Shopify's namespaces that describe a product. The others hold the data of apps.
+const VISIBLE: [&str; 5] = ["custom.", "my_fields.", "descriptors.", "facts.", "shopify."];
+
+pub(crate) struct FieldColumn {
+    pub position: usize,
+    /// The shop's definition, or else a new one.
+    pub field: FieldDefinition,
+    /// Whether one row has the value for all variants.
+    pub is_shared: bool,
+}
+
+/// The heading in an export.
+pub(crate) fn heading(field: &FieldDefinition) -> String {
+    let prefix = if field.visible { "field" } else { "hidden_field" };
+    format!("{} ({prefix}.{}.{})", field.label, json!(field.kind).as_str().unwrap_or_default(), field.key)
+}
+
+/// Recognises a heading, which can also be the key or label of a `known` field. An empty column defines no field.
+pub(super) fn column(
+    heading: &str,
+    position: usize,
+    rows: &[Record<'_>],
+    known: &[FieldDefinition],
+) -> Option<FieldColumn> {
+    let is_named =
+        |field: &&FieldDefinition| field.key == heading || field.label.to_lowercase() == heading.to_lowercase();
+    if let Some(field) = known.iter().find(is_named) {
+        return Some(FieldColumn { position, field: field.clone(), is_shared: false });
+    }
+    let prefixes = ["product.metafields.", "variant.metafields.", "field.", "hidden_field."];
+    let (prefix, (label, path)) = prefixes.into_iter().find_map(|prefix| {
+        let bare = heading.strip_prefix(prefix).map(|path| ("", path));
+        Some((prefix, bare.or_else(|| heading.strip_suffix(')')?.split_once(&format!("({prefix}")))?))
+    })?;
+    let values: BTreeSet<&str> = rows.iter().filter_map(|row| Some(row.cell(position)?.text)).collect();
+    let (kind, key, visible) = if prefix.ends_with("metafields.") {
+        (guess_type(&values), path, VISIBLE.iter().any(|namespace| path.starts_with(namespace)))
+    } else {
+        let (kind, key) = path.split_once('.')?;
+        (from_value(json!(kind)).ok()?, key, prefix == "field.")
+    };
+    let field = known.iter().find(|field| field.key == key).cloned().or_else(|| {
+        let label = Some(label.trim()).filter(|label| !label.is_empty()).unwrap_or(key);
+        let mut new = FieldDefinition { visible, ..FieldDefinition::new(FieldOwner::Product, key, kind, label) };
+        new.limits.choices.extend(values.iter().filter(|_| kind == FieldType::Choice).map(|&value| value.to_owned()));
+        (!values.is_empty() && new.check().is_ok()).then_some(new)
+    })?;
+    Some(FieldColumn { position, field, is_shared: prefix.starts_with("product.") })
+}
+
+/// Digits stay text, because they can be a year or a code.
+fn guess_type(values: &BTreeSet<&str>) -> FieldType {
+    if values.iter().all(|value| is_any(value, &["true", "false"])) {
+        FieldType::Boolean
+    } else if values.iter().all(|value| FieldType::Date.check(&FieldLimits::default(), value).is_ok()) {
+        FieldType::Date
+    } else if values.iter().any(|value| has_markup(value)) {
+        FieldType::RichText
+    } else {
+        FieldType::Text
+    }
+}

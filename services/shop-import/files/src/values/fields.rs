@@ -1,0 +1,24 @@
+//! Values of custom fields.
+
+use catalogue_values::number::DecimalSeparator;
+use events::{FieldType, MetadataChange};
+
+use super::{parse_flag, text};
+use crate::columns::Column;
+use crate::columns::fields::FieldColumn;
+use crate::sheet::Row;
+
+/// The change in a cell, with spreadsheets' flags and decimal commas converted. An empty cell removes the value.
+pub(crate) fn read(row: Row<'_>, FieldColumn { position, field, .. }: &FieldColumn) -> MetadataChange {
+    let column = Column::Custom(*position);
+    let has_comma = row
+        .sheet
+        .decimal_separator(column)
+        .map_or(row.sheet.table.separator == Some(b';'), |shown| shown == DecimalSeparator::Comma);
+    let value = row.get(column).map(|cell| match field.kind {
+        FieldType::Boolean => parse_flag(cell).map_or_else(|| cell.to_owned(), |flag| flag.to_string()),
+        FieldType::Number if has_comma => cell.replace(',', "."),
+        _ => cell.strip_prefix('\'').filter(|code| text::is_number_like(code)).unwrap_or(cell).to_owned(),
+    });
+    MetadataChange { key: field.key.clone(), value }
+}

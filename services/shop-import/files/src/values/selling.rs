@@ -1,0 +1,37 @@
+//! Rules for selling a product: whether it is listed, its quantities, inputs and related products.
+
+use super::{ignore, is_any, parse_flag};
+use crate::columns::Column;
+use crate::sheet::Row;
+use crate::{Field, Product};
+
+/// The status of a draft that is unlisted once it is published.
+pub(crate) const UNLISTED_DRAFT: &str = "unlisted draft";
+
+/// Adds the rules to a product. `source` finds the row that has the product's cell of a column.
+pub(crate) fn read<'a>(product: &mut Product, source: impl Fn(Column) -> Option<Row<'a>>) {
+    let cell = |column| source(column)?.get(column);
+    let source = |column| source(column).filter(|row| row.sheet.has(column));
+    product.unlisted = cell(Column::Visibility).or_else(|| cell(Column::Status)).and_then(|word| {
+        let is_unlisted = is_any(word, &["hidden", "unlisted", UNLISTED_DRAFT]);
+        (is_unlisted || is_any(word, &["visible", "active", "published"])).then_some(is_unlisted)
+    });
+    product.quantity = [Column::MinQuantity, Column::MaxQuantity, Column::QuantityStep]
+        .map(|column| source(column).map_or(Field::Absent, |row| units(row, column)));
+    if cell(Column::SoldIndividually).and_then(parse_flag) == Some(true) {
+        product.quantity = [Field::Empty, Field::Value(1), Field::Empty];
+    }
+    product.related = source(Column::Related).map(|row| {
+        let slugs = row.get(Column::Related).unwrap_or_default().split([',', ';']).map(str::trim);
+        slugs.filter(|slug| !slug.is_empty()).map(str::to_lowercase).collect()
+    });
+    product.inputs = source(Column::Inputs).and_then(|row| {
+        let inputs = serde_json::from_str(row.get(Column::Inputs).unwrap_or("[]"));
+        inputs.inspect_err(|error| ignore(row, Column::Inputs, &format!("is not a list of inputs: {error}."))).ok()
+    });
+}
+
+fn units(row: Row<'_>, column: Column) -> Field<u32> {
+    let units = row.get(column).map(|text| text.trim_end_matches(".0").parse::<u32>()).transpose();
+    units.inspect_err(|_| ignore(row, column, "is not a whole number.")).map_or(Field::Absent, Field::from)
+}

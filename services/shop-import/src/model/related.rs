@@ -1,0 +1,35 @@
+//! Hand-picked related products, which a file names by their slugs.
+
+use std::collections::HashMap;
+
+use catalogue_files as file;
+use events::ProductGroupId;
+use products::model::entry::distinct;
+use uuid::Uuid;
+
+const MAX_RELATED: usize = 24;
+
+/// Returns the ids for a file's new products, if any product has related ones: it can name one of a later batch.
+/// The ids count up from the job's, so they are the same when the job resumes.
+pub fn reserve_ids(products: &[file::Product], job: Uuid) -> HashMap<String, ProductGroupId> {
+    if products.iter().flat_map(|product| &product.related).all(Vec::is_empty) {
+        return HashMap::new();
+    }
+    let ids = (job.as_u128() + 1..).map(|id| ProductGroupId(Uuid::from_u128(id)));
+    products.iter().filter_map(|product| product.handle.clone()).zip(ids).collect()
+}
+
+/// Returns the ids of the slugs, and a notice about those that are left out.
+pub fn resolve(
+    slugs: &[String],
+    find: impl Fn(&String) -> Option<ProductGroupId>,
+) -> (Vec<ProductGroupId>, Option<String>) {
+    let ids = distinct(slugs.iter().filter_map(&find).take(MAX_RELATED));
+    let lost: Vec<_> =
+        slugs.iter().filter(|slug| find(slug).is_none_or(|id| !ids.contains(&id))).take(MAX_RELATED).cloned().collect();
+    let notice = format!(
+        "Left out of the related products: {}. Name up to {MAX_RELATED} other products by their slugs.",
+        lost.join(", ")
+    );
+    (ids, (!lost.is_empty()).then_some(notice))
+}
