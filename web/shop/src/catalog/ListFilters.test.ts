@@ -23,6 +23,7 @@ function shown(isExact: boolean) {
     brands: [],
     tags: [],
     options: [],
+    fields: [],
   }
   const props = { state: readListState({}), facets }
   const global = { plugins: [i18n], stubs: { RouterLink: RouterLinkStub } }

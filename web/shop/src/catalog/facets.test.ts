@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { compareValues, facetsOf } from './facets'
-import { readListState, writeListState } from './listState'
+import { readListState, toVariables, writeListState } from './listState'
 
 const state = readListState({ 'option.Size': 'M', 'option.Colour': 'Red' })
-const counts = { brands: [], tags: [{ value: 'new', label: 'new', count: 2 }], options: [{ name: 'Size', label: 'Taille', values: [{ value: 'L', label: 'Grand', count: 3 }] }] }
+const counts = { brands: [], fields: [], tags: [{ value: 'new', label: 'new', count: 2 }], options: [{ name: 'Size', label: 'Taille', values: [{ value: 'L', label: 'Grand', count: 3 }] }] }
 
 it('lists chosen values that the server did not count, and no empty facet', () => {
   expect(facetsOf(state, counts).map(({ key, values }) => [key, values.map(({ value }) => value)])).toEqual([
@@ -18,6 +18,13 @@ it('checks and clears one value and keeps the other options', () => {
   const after = (value: string) => writeListState({ ...state, ...size?.toggle(value) })
   expect(after('L')).toEqual({ 'option.Size': ['M', 'L'], 'option.Colour': ['Red'] })
   expect(after('M')).toEqual({ 'option.Colour': ['Red'] })
+})
+
+it('keeps a custom field apart from an option of the same name', () => {
+  const field = facetsOf(state, { ...counts, fields: counts.options.map((one) => ({ ...one, type: 'TEXT' })) }).find(({ key }) => key === 'field.Size')
+  const { filter } = toVariables({ ...state, ...field?.toggle('L') })
+  expect(filter).toMatchObject({ options: state.options, fields: [{ key: 'Size', value: 'L' }] })
+  expect(writeListState(readListState({ 'field.custom.size': 'L' }))).toEqual({ 'field.custom.size': ['L'] })
 })
 
 it('sorts sizes and numbers as people do', () => {

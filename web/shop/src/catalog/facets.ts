@@ -1,10 +1,11 @@
+import { shallowRef } from 'vue'
 import type { ListState } from './listState'
 import type { Facets } from './useCatalog'
 
-/** A filter with several values, any of which may match: an option, the brand or the tags. */
+/** A filter with several values, any of which may match: an option, a custom field, the brand or the tags. */
 export interface Facet {
   key: string
-  /** An option is labelled with its name, the others with a text of the shop. */
+  /** An option or a field is labelled with its name, the others with a text of the shop. */
   label: { option: string } | { message: string }
   chosen: readonly string[]
   /** Most frequent first. Includes every chosen value, so that it can be cleared. */
@@ -14,21 +15,36 @@ export interface Facet {
 }
 
 /** The facets that have something to choose or to clear. */
-export function facetsOf(state: ListState, counts?: Pick<Facets, 'options' | 'brands' | 'tags'>): Facet[] {
-  const counted = new Map(counts?.options.map((option) => [option.name, option]))
-  const names = new Set([...counted.keys(), ...state.options.map(({ name }) => name)])
-  const options = [...names].map((name) => {
-    const others = state.options.filter((option) => option.name !== name)
-    const chosen = state.options.filter((option) => option.name === name).map(({ value }) => value)
-    return facet(`option.${name}`, { option: counted.get(name)?.label ?? name }, chosen, counted.get(name)?.values, (values) => ({
-      options: [...others, ...values.map((value) => ({ name, value }))],
-    }))
-  })
+export function facetsOf(state: ListState, counts?: Pick<Facets, 'options' | 'fields' | 'brands' | 'tags'>): Facet[] {
+  const fields = counts?.fields.map((field) => ({ ...field, values: field.values.map((one) => ({ ...one, label: formatted(field.type, one.label) })) }))
   return [
     facet('brand', { message: 'catalog.list.brand' }, state.brands, counts?.brands, (brands) => ({ brands })),
-    ...options,
+    ...namedFacets(state, 'option', counts?.options),
+    ...namedFacets(state, 'field', fields),
     facet('tag', { message: 'catalog.list.tag' }, state.tags, counts?.tags, (tags) => ({ tags })),
   ].filter(({ values }) => values.length > 0)
+}
+
+const fieldText = shallowRef<(type: string, value: string) => string>()
+
+/** Only a list with such a filter loads the code and texts for flags, numbers and dates. Until then, it shows the stored value. */
+function formatted(type: string, value: string) {
+  if (type === 'TEXT' || type === 'CHOICE') return value
+  if (!fieldText.value) void import('@/fields/fieldValue').then((loaded) => (fieldText.value = loaded.fieldText))
+  return fieldText.value?.(type, value) ?? value
+}
+
+function namedFacets(state: ListState, kind: 'option' | 'field', counts: Facets['options'] = []): Facet[] {
+  const list = `${kind}s` as const
+  const counted = new Map(counts.map((one) => [one.name, one]))
+  const names = new Set([...counted.keys(), ...state[list].map(({ name }) => name)])
+  return [...names].map((name) => {
+    const others = state[list].filter((pair) => pair.name !== name)
+    const chosen = state[list].filter((pair) => pair.name === name).map(({ value }) => value)
+    return facet(`${kind}.${name}`, { option: counted.get(name)?.label ?? name }, chosen, counted.get(name)?.values, (values) => ({
+      [list]: [...others, ...values.map((value) => ({ name, value }))],
+    }))
+  })
 }
 
 function facet(
@@ -53,5 +69,5 @@ const SIZES = ['xxs', 'xs', 'x-small', 's', 'small', 'm', 'medium', 'l', 'large'
 /** Clothing sizes from small to large, then everything else alphabetically, with "9 cm" before "10 cm". */
 export function compareValues(a: string, b: string): number {
   const rank = (value: string) => SIZES.indexOf(value.toLowerCase()) + 1 || SIZES.length + 1
-  return rank(a) - rank(b) || a.localeCompare(b, undefined, { numeric: true })
+  return rank(a) - rank(b) || Number(a) - Number(b) || a.localeCompare(b, undefined, { numeric: true })
 }

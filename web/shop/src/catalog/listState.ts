@@ -17,6 +17,8 @@ export interface ListState {
   brands: string[]
   tags: string[]
   options: { name: string; value: string }[]
+  /** Custom fields, named by their keys. */
+  fields: ListState['options']
   sort: Sort
   after: string
 }
@@ -25,6 +27,7 @@ const PER_PAGE = 24
 const PRICE = /^\d{1,9}(\.\d{1,2})?$/
 /** An option's values are in the URL as `option.Size=M&option.Size=L`. */
 const OPTION = 'option.'
+const FIELD = 'field.'
 /** The server's limit for a brand, a tag, an option's name and its value, in characters. */
 const LONGEST_VALUE = 255
 
@@ -34,7 +37,8 @@ export function readListState(query: LocationQuery, category = ''): ListState {
   const text = (key: string) => (typeof query[key] === 'string' ? query[key].trim() : '')
   const price = (key: string) => (PRICE.test(text(key)) ? text(key) : '')
   const values = (key: string) => [...new Set([query[key]].flat().filter(isValue))]
-  const optionNames = Object.keys(query).flatMap((key) => (key.startsWith(OPTION) ? key.slice(OPTION.length) : []))
+  const names = (prefix: string) => Object.keys(query).flatMap((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : []))
+  const pairs = (prefix: string) => names(prefix).filter(isValue).flatMap((name) => values(prefix + name).map((value) => ({ name, value })))
   const q = text('q')
   const sort = SORTS.find((candidate) => candidate === text('sort').toUpperCase())
   return {
@@ -45,7 +49,8 @@ export function readListState(query: LocationQuery, category = ''): ListState {
     inStock: text('stock') === 'in',
     brands: values('brand'),
     tags: values('tag'),
-    options: optionNames.filter(isValue).flatMap((name) => values(OPTION + name).map((value) => ({ name, value }))),
+    options: pairs(OPTION),
+    fields: pairs(FIELD),
     sort: sort ?? defaultSort({ q, category }),
     after: text('after'),
   }
@@ -53,8 +58,9 @@ export function readListState(query: LocationQuery, category = ''): ListState {
 
 /** The URL query for a state, without default values. */
 export function writeListState(state: ListState): LocationQueryRaw {
-  const { q, min, max, inStock, brands, tags, options, sort, after } = state
-  const valuesOf = (name: string) => options.filter((option) => option.name === name).map(({ value }) => value)
+  const { q, min, max, inStock, brands, tags, options, fields, sort, after } = state
+  const byName = (prefix: string, pairs: typeof options) =>
+    Object.fromEntries(pairs.map(({ name }) => [prefix + name, pairs.filter((pair) => pair.name === name).map(({ value }) => value)]))
   const query = {
     q,
     min,
@@ -62,7 +68,8 @@ export function writeListState(state: ListState): LocationQueryRaw {
     stock: inStock ? 'in' : '',
     brand: brands,
     tag: tags,
-    ...Object.fromEntries(options.map(({ name }) => [OPTION + name, valuesOf(name)])),
+    ...byName(OPTION, options),
+    ...byName(FIELD, fields),
     sort: sort === defaultSort(state) ? '' : sort.toLowerCase(),
     after,
   }
@@ -95,6 +102,7 @@ export function toVariables(state: ListState): VariablesOf<typeof ProductsQuery>
       brands: unlessEmpty(state.brands),
       tags: unlessEmpty(state.tags),
       options: unlessEmpty(state.options),
+      fields: unlessEmpty(state.fields.map(({ name, value }) => ({ key: name, value }))),
       grouped: true,
     },
   }

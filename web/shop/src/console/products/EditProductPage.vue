@@ -10,9 +10,11 @@ import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
 import MetadataSection from '../metadata/MetadataSection.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import ListPriceNote from '../priceLists/ListPriceNote.vue'
+import CustomFieldsSection from './CustomFieldsSection.vue'
 import DeleteDialog from './DeleteDialog.vue'
 import DuplicateDialog from './DuplicateDialog.vue'
 import EditProductForm from './EditProductForm.vue'
+import FilesSection from './files/FilesSection.vue'
 import PriceHistory from './PriceHistory.vue'
 import { statusOf } from './productForm'
 import SafetySection from './SafetySection.vue'
@@ -44,7 +46,7 @@ const isDirty = ref(false)
     :lang="product ? catalogLanguage : undefined"
     :up="{ to: { name: 'console-products' }, text: $t('console.products') }"
   >
-    <template #beside><StatusTag v-if="product" :status="statusOf(product.group)" class="text-sm" /></template>
+    <template #beside><StatusTag v-if="product" :status="statusOf(product.group)" :unlisted="product.unlisted" class="text-sm" /></template>
     <template v-if="product" #default>
       <UButton :to="`/products/${product.id}`" color="neutral" variant="ghost" icon="i-lucide-store">
         {{ $t('consoleProducts.inShop') }}
@@ -74,12 +76,14 @@ const isDirty = ref(false)
       <StockPanel v-if="product.stockPolicy !== 'UNTRACKED'" :id="product.id" :quantity="product.stockQuantity" :backordered="product.backorderedQuantity" />
       <PriceHistory :product="product" />
     </div>
+    <FilesSection v-if="scope === 'simple'" :id="product.id" :requires-shipping="product.requiresShipping" class="border-t border-default pt-5" @changed="retry" />
     <VariantsSection
       :product="product"
       :has-unsaved-changes="isDirty"
       @changed="retry"
       @replace="router.replace({ name: 'console-product', params: { id: $event } })"
     />
+    <CustomFieldsSection :group-id="product.group.id" @saved="retry" />
     <SafetySection :group="product.group" />
     <MetadataSection v-if="scope === 'simple'" :id="product.id" owner="product" class="border-t border-default pt-5" @saved="retry" />
     <DuplicateDialog v-if="isDuplicating" :group="product.group" @close="isDuplicating = false" />

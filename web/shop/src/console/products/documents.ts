@@ -7,6 +7,7 @@ export const ProductRowFields = graphql(`
     sku
     imageUrl
     brand
+    unlisted
     category {
       id
       name
@@ -64,6 +65,15 @@ export const ProductFormFields = graphql(
       weightGrams
       requiresShipping
       taxClass
+      unlisted
+      quantityRule {
+        min
+        max
+        step
+      }
+      cost {
+        amount
+      }
       categories {
         id
       }
@@ -93,6 +103,10 @@ export const ProductFormFields = graphql(
         descriptionHtml
         manufacturer
         safetyInformation
+        relatedGroups {
+          id
+          name
+        }
         seoTitle
         seoDescription
         imageAlts {
@@ -244,6 +258,21 @@ export const UpdateProductGroupMutation = graphql(`
         code
         field
         message
+      }
+    }
+  }
+`)
+
+export const VariantMetadataQuery = graphql(`
+  query VariantMetadata($id: ID!) {
+    productGroup(id: $id) {
+      id
+      variants {
+        id
+        metadata {
+          key
+          value
+        }
       }
     }
   }
