@@ -9,6 +9,8 @@ import MoneyText from '@/ui/MoneyText.vue'
 import ProductImage from '@/ui/ProductImage.vue'
 import QuantityStepper from '@/ui/QuantityStepper.vue'
 import { loweredPrice, variantUnits, warningsOf } from './lineWarnings'
+import QuantityRuleText from './QuantityRuleText.vue'
+import { withSurcharges } from './surcharges'
 import type { Cart, CartLine } from './useCart'
 
 /** A cart line: product, quantity, price, and changes since it was added. */
@@ -19,13 +21,19 @@ const warnings = computed(() => warningsOf(props.line, props.cart))
 const lowered = computed(() => loweredPrice(props.line, props.cart))
 const regular = computed(() => {
   const price = props.line.product?.compareAtPrice
-  return props.cart.hasListPrices && price?.currencyCode === props.line.unitPrice.currencyCode ? price : null
+  return props.cart.hasListPrices && price?.currencyCode === props.line.unitPrice.currencyCode ? withSurcharges(price, props.line.metadata) : null
 })
 /** Distinguishes the controls of one variant's lines. */
 const label = computed(() => {
   const { line, cart } = props
-  const details = variantUnits(line, cart.items) > line.quantity ? line.metadata.map(({ value }) => value) : []
+  const details = variantUnits(line, cart.items) > line.quantity ? line.metadata.map(({ text }) => text) : []
   return [line.name, ...details].join(', ')
+})
+/** Several lines of a variant meet its minimum and step together. */
+const rule = computed(() => {
+  const own = props.line.product?.quantityRule
+  const others = variantUnits(props.line, props.cart.items) - props.line.quantity
+  return others > 0 ? { max: own?.max && own.max - others } : own
 })
 const isSettled = computed(() => props.quantity === props.line.quantity)
 const catalogLanguage = useCatalogLanguage()
@@ -68,7 +76,9 @@ const catalogLanguage = useCatalogLanguage()
       <ul v-if="warnings.length > 0" class="mt-2 space-y-1 text-sm text-warning">
         <li v-for="warning in warnings" :key="warning.kind" class="flex flex-wrap items-center gap-x-3">
           <template v-if="warning.kind === 'gone'">{{ $t('cart.warning.gone') }}</template>
+          <template v-else-if="warning.kind === 'inputs'">{{ $t('cart.warning.inputs') }}</template>
           <template v-else-if="warning.kind === 'soldOut'">{{ $t('cart.warning.soldOut') }}</template>
+          <QuantityRuleText v-else-if="warning.kind === 'quantity'" :rule="warning.rule" />
           <template v-else-if="warning.kind === 'shared'">{{ $t('cart.warning.shared', { n: warning.available }) }}</template>
           <template v-else-if="warning.kind === 'short'">
             {{ $t('cart.warning.short', { n: warning.available }) }}
@@ -90,6 +100,7 @@ const catalogLanguage = useCatalogLanguage()
           v-if="line.product"
           :label="$t('cart.quantityOf', { name: label })"
           :model-value="quantity"
+          :rule="rule"
           size="md"
           @update:model-value="$emit('choose', $event)"
         />

@@ -15,10 +15,17 @@ export const CartFields = graphql(`
       id
       name
       quantity
-      metadata {
+      metadata: details {
         key
         value
+        label
+        text
+        surcharge {
+          amount
+          currencyCode
+        }
       }
+      inputsValid
       unitPrice {
         amount
         currencyCode

@@ -13,6 +13,7 @@ function line(quantity: number, product: Given | null): CartLine {
     name: 'Assam',
     quantity,
     metadata: [],
+    inputsValid: true,
     unitPrice: euros('12.00'),
     lineTotal: euros('12.00'),
     product: product && {
@@ -50,6 +51,13 @@ describe('a cart line', () => {
 
   it('has no limit if stock is untracked or can be backordered', () => {
     for (const stockPolicy of ['UNTRACKED', 'BACKORDER'] as const) expect(warningsOf(line(3, { stockQuantity: 0, stockPolicy }))).toEqual([])
+  })
+
+  it('does not take a surcharge for a changed price', () => {
+    const metadata = [{ key: 'name', value: 'Ada', label: 'Engraving', text: 'Ada', surcharge: euros('2.20') }]
+    const engraved = (price: string) => ({ ...line(1, { stockQuantity: 9, price }), metadata })
+    expect([warningsOf(engraved('9.80')), loweredPrice(engraved('9.80'))]).toEqual([[], null])
+    expect(warningsOf(engraved('10.10'))).toEqual([{ kind: 'price', now: euros('12.30') }])
   })
 
   it('treats a draft as gone', () => {

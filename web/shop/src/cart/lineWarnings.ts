@@ -1,10 +1,15 @@
+import { allowedQuantity } from '@/ui/quantities'
+import type { QuantityRule } from '@/ui/quantities'
 import type { Money } from '@/ui/useFormat'
+import { withSurcharges } from './surcharges'
 import type { Cart, CartLine } from './useCart'
 
 /** Changes since a line was added. These are warnings: only the checkout decides. */
 export type LineWarning =
   | { kind: 'gone' }
   | { kind: 'soldOut' }
+  | { kind: 'inputs' }
+  | { kind: 'quantity'; rule: QuantityRule }
   | { kind: 'short'; available: number }
   | { kind: 'shared'; available: number }
   | { kind: 'price'; now: Money }
@@ -22,20 +27,23 @@ export function warningsOf(line: CartLine, cart?: Pick<Cart, 'hasListPrices' | '
   // An admin receives drafts, but cannot buy them either.
   if (!product || product.draft) return [{ kind: 'gone' }]
 
-  const warnings: LineWarning[] = []
-  const available = product.stockPolicy === 'TRACKED' ? product.stockQuantity : Infinity
+  const warnings: LineWarning[] = line.inputsValid ? [] : [{ kind: 'inputs' }]
+  const rule = product.quantityRule
+  const available = product.stockPolicy === 'TRACKED' ? product.stockQuantity - (product.stockQuantity % (rule?.step ?? 1)) : Infinity
   const wanted = variantUnits(line, cart?.items)
-  if (available <= 0) warnings.push({ kind: 'soldOut' })
+  if (rule && allowedQuantity(wanted, rule) !== wanted) warnings.push({ kind: 'quantity', rule })
+  if (available < (rule?.min ?? 1)) warnings.push({ kind: 'soldOut' })
   else if (available < wanted) warnings.push({ kind: wanted > quantity ? 'shared' : 'short', available })
 
-  const { price } = product
+  const price = withSurcharges(product.price, line.metadata)
   const isSamePrice = price.amount === unitPrice.amount && price.currencyCode === unitPrice.currencyCode
   if (!cart?.hasListPrices && !isSamePrice && !loweredPrice(line)) warnings.push({ kind: 'price', now: price })
   return warnings
 }
 
 /** The product's price if it has fallen. The order is charged this price, so it needs no consent. */
-export function loweredPrice({ product, unitPrice }: CartLine, cart?: Pricing): Money | null {
+export function loweredPrice({ product, unitPrice, metadata }: CartLine, cart?: Pricing): Money | null {
   if (cart?.hasListPrices || !product || product.draft || product.price.currencyCode !== unitPrice.currencyCode) return null
-  return Number(product.price.amount) < Number(unitPrice.amount) ? product.price : null
+  const price = withSurcharges(product.price, metadata)
+  return Number(price.amount) < Number(unitPrice.amount) ? price : null
 }

@@ -207,9 +207,6 @@ export function useCart() {
     return lines.slice(added)
   }
 
-  /** Adds a product and opens the drawer. `addErrors` or `addFault` explain a failure. */
-  const addToCart = async (productId: string, quantity = 1) => (await addAll([{ productId, quantity }])).length === 0
-
   return {
     cart,
     /** The number of units in the cart. */
@@ -220,7 +217,6 @@ export function useCart() {
     wasReplaced,
     unmerged,
     joinHidden,
-    addToCart,
     addAll,
     /** The product that is being added at this moment. */
     addingProduct,

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { useElementVisibility } from '@vueuse/core'
-import { computed, ref, useTemplateRef, watch } from 'vue'
+import { computed, defineAsyncComponent, ref, useTemplateRef, watch } from 'vue'
 import { useCart } from '@/cart/useCart'
 import { market } from '@/shop/market'
 import ActionErrors from '@/ui/ActionErrors.vue'
@@ -13,9 +13,12 @@ import type { Product, Variant } from './useProduct'
 import { optionLabel } from './variants'
 
 /** The quantity and the add-to-cart button, which is sticky on a phone. */
-const props = defineProps<{ variant: Variant; options: Product['options'] }>()
+const props = defineProps<{ variant: Variant; options: Product['options']; inputs: Product['inputs'] }>()
 
-const { addToCart, addingProduct, addErrors, addFault } = useCart()
+const ProductInputs = defineAsyncComponent(() => import('./ProductInputs.vue'))
+const personal = useTemplateRef('personal')
+
+const { addAll, addingProduct, addErrors, addFault } = useCart()
 const catalogLanguage = useCatalogLanguage()
 const quantity = ref(1)
 /** The quantity that was just added, for the status message. */
@@ -35,12 +38,16 @@ const isInView = useElementVisibility(place, { initialValue: true })
 async function add() {
   const { id } = props.variant
   added.value = 0
-  if ((await addToCart(id, quantity.value)) && id === props.variant.id) added.value = quantity.value
+  const metadata = await personal.value?.validate()
+  if (props.inputs.length > 0 && !metadata) return
+  const left = await addAll([{ productId: id, quantity: quantity.value, metadata }])
+  if (left.length === 0 && id === props.variant.id) added.value = quantity.value
 }
 </script>
 
 <template>
   <form :aria-label="$t('catalog.product.add')" @submit.prevent="add">
+    <ProductInputs v-if="inputs.length > 0" ref="personal" :inputs="inputs" :price="variant.price" />
     <div ref="place" class="flex items-stretch gap-3">
       <QuantityStepper v-model="quantity" :label="$t('catalog.product.quantity')" size="xl" />
       <PlainButton
@@ -72,7 +79,7 @@ async function add() {
         <span :lang="catalogLanguage" class="block truncate text-sm text-muted">
           {{ variant.options.map(({ name, value }) => optionLabel(options, name, value)).join(' / ') || variant.name }}
         </span>
-        <MoneyText :value="variant.price" class="font-semibold text-highlighted" />
+        <MoneyText :value="personal?.unitPrice ?? variant.price" class="font-semibold text-highlighted" />
       </p>
       <PlainButton type="submit" size="lg" class="shrink-0" :loading="isAdding">{{ $t('catalog.product.add') }}</PlainButton>
     </div>

@@ -115,7 +115,7 @@ useStructuredData(() => product.value && structuredProduct(product.value, detail
             class="mt-6"
             @choose="choose"
           />
-          <BuyBox :variant="variant" :options="product.options" class="mt-7" />
+          <BuyBox :variant="variant" :inputs="product.inputs" :options="product.options" class="mt-7" />
           <PriceTiers v-if="details?.id === variant.id && details.priceTiers.length > 0" :variant="variant" :tiers="details.priceTiers" />
           <div :lang="catalogLanguage" class="mt-4 max-w-prose space-y-4 text-toned [overflow-wrap:anywhere]">
             <RichText v-if="product.descriptionHtml" :html="product.descriptionHtml" />

@@ -173,6 +173,21 @@ export const ProductQuery = graphql(`
         url
         alt
       }
+      inputs {
+        key
+        label
+        type
+        required
+        maxLength
+        min
+        max
+        choices
+        choiceLabels
+        surcharge {
+          amount
+          currencyCode
+        }
+      }
       swatches {
         value
         color

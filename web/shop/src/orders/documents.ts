@@ -119,12 +119,20 @@ export const OrderQuery = graphql(
         number
         createdAt
         customerNote
+        fields {
+          key
+          label
+          type
+          text
+        }
         items {
           ...OrderItemFields
           ...OrderUnitFields
-          metadata {
+          metadata: details {
             key
             value
+            label
+            text
           }
         }
         fulfillmentStatus
@@ -195,6 +203,12 @@ export const LinkedOrderQuery = graphql(
       linkedOrder(id: $id, token: $token) {
         id
         number
+        fields {
+          key
+          label
+          type
+          text
+        }
         status
         failureCode
         awaitingPayment
@@ -223,9 +237,11 @@ export const LinkedOrderQuery = graphql(
         items {
           ...OrderItemFields
           ...OrderUnitFields
-          metadata {
+          metadata: details {
             key
             value
+            label
+            text
           }
         }
         fulfillmentStatus

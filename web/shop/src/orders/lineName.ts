@@ -5,7 +5,7 @@ export interface Named {
   metadata?: readonly MetadataItem[]
 }
 
-const described = ({ name, metadata = [] }: Named) => [name, ...metadata.map(({ key, value }) => `${key}: ${value}`)].join(' · ')
+const described = ({ name, metadata = [] }: Named) => [name, ...metadata.map(({ key, value, label = key, text = value }) => `${label}: ${text}`)].join(' · ')
 
 /**
  * Tells a line from the order's other `items` of that name by its metadata: "Mug · Engraving: Anna". Equal lines among the

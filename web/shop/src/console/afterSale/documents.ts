@@ -103,6 +103,12 @@ export const PackingSlipFields = graphql(
       createdAt
       addressStamp
       customerNote
+      fields {
+        key
+        label
+        type
+        text
+      }
       paymentMethod
       balanceDue {
         amount
@@ -121,9 +127,11 @@ export const PackingSlipFields = graphql(
         sku
         unshippedQuantity
         requiresShipping
-        metadata {
+        metadata: details {
           key
           value
+          label
+          text
         }
         unitPrice {
           amount

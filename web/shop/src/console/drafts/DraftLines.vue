@@ -8,6 +8,7 @@ import type { Money } from '@/ui/useFormat'
 import MetadataRows from '../metadata/MetadataRows.vue'
 import { typedIn } from '../parts/forms/numbers'
 import SectionHead from '../parts/layout/SectionHead.vue'
+import LineInputs from '../products/inputs/LineInputs.vue'
 import { useTaxClasses } from '../products/useProducts'
 import { lineTotal, shortProducts, withLine } from './draftForm'
 import type { Line } from './draftForm'
@@ -99,12 +100,14 @@ async function addCustom() {
           <UCheckbox v-model="line.requiresShipping" :label="$t('consoleDrafts.requiresShipping')" />
           <SelectField v-if="taxClasses.length > 1" v-model="line.taxClass" :label="$t('consoleTaxes.taxClass')" :options="taxClasses" label-hidden />
         </div>
-        <MetadataRows v-if="line.metadata.length > 0" v-model="line.metadata" :title="$t('consoleDrafts.details')" :help="$t('consoleDrafts.detailsHint')" class="w-full" />
-        <div v-else class="w-full">
-          <UButton color="neutral" variant="link" size="sm" icon="i-lucide-plus" class="px-0" @click="line.metadata = [{ key: '', value: '' }]">
-            {{ $t('consoleDrafts.addDetails') }}
-          </UButton>
-        </div>
+        <LineInputs v-slot="{ others, setOthers }" v-model="line.metadata" :product-id="line.productId">
+          <MetadataRows v-if="others.length > 0" :model-value="others" :title="$t('consoleDrafts.details')" :help="$t('consoleDrafts.detailsHint')" class="w-full" @update:model-value="setOthers" />
+          <div v-else class="w-full">
+            <UButton color="neutral" variant="link" size="sm" icon="i-lucide-plus" class="px-0" @click="setOthers([{ key: '', value: '' }])">
+              {{ $t('consoleDrafts.addDetails') }}
+            </UButton>
+          </div>
+        </LineInputs>
         <p v-if="short.has(line.productId ?? '')" role="alert" class="w-full text-sm text-warning">
           {{ $t('consoleDrafts.short', { n: line.product?.stockQuantity }) }}
         </p>

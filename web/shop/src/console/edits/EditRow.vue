@@ -9,6 +9,7 @@ import type { DraftProduct } from '../drafts/draftForm'
 import ProductSummary from '../drafts/ProductSummary.vue'
 import MetadataRows from '../metadata/MetadataRows.vue'
 import IconButton from '../parts/lists/IconButton.vue'
+import LineInputs from '../products/inputs/LineInputs.vue'
 import { priceOf, quantityOf } from './editForm'
 import type { Row } from './editForm'
 import VariantChoice from './VariantChoice.vue'
@@ -81,18 +82,20 @@ function keepOpen(event: KeyboardEvent) {
     <p v-else-if="row.product && isShort({ product: row.product, quantity })" role="alert" class="w-full text-warning">
       {{ $t('consoleEdits.short', { n: row.product.stockQuantity }) }}
     </p>
-    <div v-if="isDetailed" class="w-full space-y-3 rounded border border-default p-3">
-      <UFormField :label="$t('consoleEdits.price', { currency })" :description="$t('consoleEdits.priceHelp')">
-        <UInput :model-value="row.price" inputmode="decimal" autocomplete="off" class="w-32" @update:model-value="emit('update', { price: String($event ?? '') })" />
-      </UFormField>
-      <MetadataRows
-        :model-value="row.metadata"
-        :title="$t('consoleEdits.metadata')"
-        :help="$t('consoleEdits.metadataHelp')"
-        @update:model-value="emit('update', { metadata: $event })"
-      />
-    </div>
-    <MetadataList v-else-if="row.product" :entries="row.metadata.filter(({ key }) => key)" class="w-full pl-14" />
+    <LineInputs v-if="row.product" v-slot="{ others, setOthers }" :model-value="row.metadata" :product-id="row.product.id" @update:model-value="emit('update', { metadata: $event })">
+      <div v-if="isDetailed" class="w-full space-y-3 rounded border border-default p-3">
+        <UFormField :label="$t('consoleEdits.price', { currency })" :description="$t('consoleEdits.priceHelp')">
+          <UInput :model-value="row.price" inputmode="decimal" autocomplete="off" class="w-32" @update:model-value="emit('update', { price: String($event ?? '') })" />
+        </UFormField>
+        <MetadataRows
+          :model-value="others"
+          :title="$t('consoleEdits.metadata')"
+          :help="$t('consoleEdits.metadataHelp')"
+          @update:model-value="setOthers"
+        />
+      </div>
+      <MetadataList v-else :entries="others.filter(({ key }) => key)" class="w-full pl-14" />
+    </LineInputs>
     <p v-if="priceOf(row, currency) === null" role="alert" class="w-full text-error">{{ $t('consoleEdits.invalidPrice') }}</p>
     <VariantChoice v-if="swappable && isSwapping" :product-id="swappable.id" :with-same="withSame" @pick="swap" />
   </div>

@@ -33,7 +33,7 @@ it.each(['', '-1', '0.5', '2'])('sends nothing while a custom line of one unit h
 
 it('swaps an engraved line for one with its metadata, until the old line is put back', () => {
   const metadata = [{ key: 'Engraving', value: 'Anna' }]
-  const rows = rowsOf(items.slice(0, 1).map((item) => ({ ...item, metadata })))
+  const rows = rowsOf(items.slice(0, 1).map((item) => ({ ...item, metadata: metadata.map((entry) => ({ ...entry, label: entry.key, text: entry.value })) })))
   const blue = newRow({ ...mug, id: 'blue' }, 2, rows[0])
   const added = { productId: 'blue', quantity: 2, metadata }
   expect(changesOf([...rows.map((row) => ({ ...row, typed: '0' })), blue], 'EUR')?.add).toEqual([{ ...added, replacesItemId: 'first' }])

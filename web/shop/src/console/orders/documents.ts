@@ -312,9 +312,11 @@ export const OrderQuery = graphql(
           giftCard
           download
           requiresShipping
-          metadata {
+          metadata: details {
             key
             value
+            label
+            text
           }
           privateMetadata {
             key

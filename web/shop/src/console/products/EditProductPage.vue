@@ -15,6 +15,7 @@ import DeleteDialog from './DeleteDialog.vue'
 import DuplicateDialog from './DuplicateDialog.vue'
 import EditProductForm from './EditProductForm.vue'
 import FilesSection from './files/FilesSection.vue'
+import InputsSection from './inputs/InputsSection.vue'
 import PriceHistory from './PriceHistory.vue'
 import { statusOf } from './productForm'
 import SafetySection from './SafetySection.vue'
@@ -84,6 +85,7 @@ const isDirty = ref(false)
       @replace="router.replace({ name: 'console-product', params: { id: $event } })"
     />
     <CustomFieldsSection :group-id="product.group.id" @saved="retry" />
+    <InputsSection :id="product.id" :currency="product.price.currencyCode" @saved="retry" />
     <SafetySection :group="product.group" />
     <MetadataSection v-if="scope === 'simple'" :id="product.id" owner="product" class="border-t border-default pt-5" @saved="retry" />
     <DuplicateDialog v-if="isDuplicating" :group="product.group" @close="isDuplicating = false" />

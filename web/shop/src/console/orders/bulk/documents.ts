@@ -118,9 +118,11 @@ export const OrderExportQuery = graphql(
               sku
               quantity
               cancelledQuantity
-              metadata {
+              metadata: details {
                 key
                 value
+                label
+                text
               }
               unitPrice {
                 amount

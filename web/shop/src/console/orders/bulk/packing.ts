@@ -60,7 +60,7 @@ export function pickLines(orders: readonly PickedOrder[]) {
   for (const { number, items } of orders) {
     for (const item of items.filter(isToPack)) {
       const sku = item.sku ?? item.product?.sku ?? ''
-      const key = JSON.stringify([sku ? [sku, item.product?.id] : item.name, item.metadata])
+      const key = JSON.stringify([sku ? [sku, item.product?.id] : item.name, item.metadata.map((entry) => [entry.key, entry.value])])
       const line = lines.get(key) ?? { sku, name: item.name, metadata: item.metadata, quantity: 0, orders: new Set<string>() }
       line.quantity += item.unshippedQuantity
       line.orders.add(number)
