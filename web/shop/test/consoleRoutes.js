@@ -220,6 +220,7 @@ export const consoleRoutes = [
   { name: 'console-destinations', path: '/console/destinations', prepare: showDestinations },
   { name: 'console-shipping-method', ...asks({ path: '/console/destinations', prepare: showDestinations }, 'Add shipping method') },
   { name: 'console-destination', ...asks({ path: '/console/destinations' }, 'Add shipping zone') },
+  { name: 'console-fields', path: '/console/fields' },
   { name: 'console-taxes', path: '/console/taxes' },
   { name: 'console-tax-rate', ...asks({ path: '/console/taxes' }, 'Add tax rate') },
   { name: 'console-tax-import', ...asks({ path: '/console/taxes' }, 'Import CSV') },

@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
 import DemoAddress from '@/demo/DemoAddress.vue'
+import FieldControl from '@/fields/FieldControl.vue'
 import { useShop } from '@/shop/useShop'
 import FieldForm from '@/ui/FieldForm.vue'
 import TextField from '@/ui/TextField.vue'
@@ -22,7 +23,7 @@ const { t } = useI18n()
 const { user } = useSession()
 const { shop } = useShop()
 const errorText = useErrorText('checkout')
-const { cart, charges, newCurrency, form, entered, reach, payment, paymentMethod, errors, isUnderWay, placeOrder } = props.checkout
+const { cart, charges, newCurrency, form, fields, entered, reach, payment, paymentMethod, errors, isUnderWay, placeOrder } = props.checkout
 const { methodId, options, chosen, isUnavailable } = props.checkout.shipping
 const { saved, canSave } = props.checkout.addresses
 
@@ -38,13 +39,13 @@ const countryHelp = computed(() => {
 })
 const isVatIdUnchecked = ref(false)
 /** A change of a field's state clears its error. */
-const state = computed(() => ({ ...form.state, vatId: String(isVatIdUnchecked.value) }))
+const state = computed(() => ({ ...form.state, ...entered.value.fields, vatId: String(isVatIdUnchecked.value) }))
 
 function rules() {
   if (isUnderWay.value) return []
   const ofShipping = unavailableText.value ? [{ name: 'shippingMethodId', message: unavailableText.value }] : []
   const ofVatId = isVatIdUnchecked.value ? [{ name: 'vatId', message: t('checkout.vatId.unchecked') }] : []
-  return [...form.faults(reach.value.isServed), ...ofVatId, ...ofShipping]
+  return [...form.faults(reach.value.isServed), ...ofVatId, ...ofShipping, ...fields.faults()]
 }
 
 /** Only the order button may place a binding order, not Enter in a field. */
@@ -99,6 +100,16 @@ const preventSubmit = (event: KeyboardEvent) => void (event.target instanceof HT
         @reload="checkout.refreshQuote"
       />
       <PaymentChoice v-model="paymentMethod" :digital="form.isDigital" :payment="payment" :error="errorAt('paymentMethod')" />
+      <div v-if="fields.rows.length > 0" class="space-y-4">
+        <FieldControl
+          v-for="{ field, name, value } in fields.rows"
+          :key="name"
+          :field="field"
+          :model-value="value"
+          :hint="field.required || field.type === 'BOOLEAN' ? undefined : $t('ui.optional')"
+          @update:model-value="fields.set(name, $event)"
+        />
+      </div>
       <UFormField name="note" :label="$t('checkout.note')" :hint="$t('ui.optional')">
         <UTextarea v-model="entered.note" :rows="2" :maxrows="8" autoresize size="lg" autocomplete="off" class="w-full" />
       </UFormField>

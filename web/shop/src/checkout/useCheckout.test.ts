@@ -33,6 +33,7 @@ function respondTo(operationName: string, cart: object | string | null) {
   if (operationName === 'Charges') return { cart: { ...(cart as object), discountCodes: [], shippingOptions: [], charges: { total: WITH_SHIPPING } } }
   if (operationName === 'PickupOptions') return { cart: { ...(cart as object), shippingOptions: [] } }
   if (operationName === 'Destinations') return { destinations: [inGermany] }
+  if (operationName === 'CheckoutFields') return { checkoutFields: [] }
   if (operationName === 'Country') return { country: null }
   if (operationName === 'MyAddresses') return { myAddresses: [] }
   if (operationName === 'PageLinks') return { pages: [] }

@@ -7,6 +7,7 @@ import { NOT_SERVED, ofAddress } from './address/address'
 import type { Prices } from './prices/breakdown'
 import { splitTotal } from './codes/giftCards'
 import type { Purchase } from './payment/paymentMethods'
+import { useCheckoutFields } from './useCheckoutFields'
 import { useCheckoutForm } from './useCheckoutForm'
 import { useDelivery } from './shipping/useDelivery'
 import { blockingCodes, isDiscountError } from './codes/useDiscountCodes'
@@ -38,11 +39,12 @@ function purchaseOf(cart: Cart | null, prices: Prices | undefined, countryCode: 
 /** The checkout page: its form, its quote, and the order that confirms both. */
 export function useCheckout() {
   const entered = useEntered()
+  const fields = useCheckoutFields(entered)
   const ordering = useOrdering({
     // If a gift card was spent elsewhere, the other payment would be higher than the button says.
     isCurrent: async (): Promise<boolean> => {
       await giftCards.refresh()
-      return !giftCards.hasChanged.value
+      return !giftCards.hasChanged.value && (await fields.save(cart.value?.id))
     },
     sending: ({ cartId }): void => {
       Object.assign(entered.value, { email: undefined, sentCartId: cartId })
@@ -55,6 +57,7 @@ export function useCheckout() {
       entered.value.saveAddress = false
     },
     refused: async (errors): Promise<void> => {
+      if (errors.some(({ field }) => field?.[0] === 'metadata')) await fields.refresh()
       if (errors.some(outdatesQuote)) await delivery.refreshQuote()
       if (errors.some(({ code }) => code === 'TERMS_CHANGED')) await refreshPages()
       if (errors.some(({ code }) => code === 'PAYMENT_METHOD_UNAVAILABLE')) await payment.refresh()
@@ -104,11 +107,11 @@ export function useCheckout() {
   }
 
   /** Withheld while the fields are locked, because those cannot take the focus. */
-  const errors = computed(() => (isUnderWay.value ? [] : userErrors.value.map(located)))
+  const errors = computed(() => (isUnderWay.value ? [] : [...fields.userErrors, ...userErrors.value].map(located)))
   const blocking = computed(() => (isUnderWay.value ? [] : blockingCodes(delivery.codes.value, userErrors.value)))
-  const fault = computed(() => ordering.fault.value ?? delivery.quoteFault.value ?? (pages.value ? undefined : pagesFault.value))
+  const fault = computed(() => ordering.fault.value ?? fields.fault ?? delivery.quoteFault.value ?? (pages.value ? undefined : pagesFault.value))
   const status = { isUnconfirmed, isUnderWay, errors, blocking, fault }
-  return { ...delivery, ...status, cart, entered, form, addresses, pages, methods, payment, paymentMethod, giftCards, split, total, placeOrder }
+  return { ...delivery, ...status, cart, entered, form, fields, addresses, pages, methods, payment, paymentMethod, giftCards, split, total, placeOrder }
 }
 
 export type Checkout = ReturnType<typeof useCheckout>

@@ -6,6 +6,7 @@ export interface Entered {
   /** Kept only until the guest has it, so that it never undoes a later correction. */
   email?: string
   newsletter?: boolean
+  downloadConsent?: boolean
   address: AddressForm | null
   saveAddress?: boolean
   /** The billing address, if it differs from the shipping address. */
@@ -14,6 +15,8 @@ export interface Entered {
   shippingMethods?: Record<string, string | null>
   paymentMethod: string | null
   note?: string
+  /** The values of custom fields, by their names in the form. */
+  fields?: Record<string, string>
   /** The cart that was last sent with this note and consent. */
   sentCartId?: string
 }

@@ -63,6 +63,7 @@ const SECTIONS: (NavPage & { icon: string; pages?: NavPage[] })[] = [
       { name: 'console-connections', text: 'consoleConnections.title' },
       { name: 'console-destinations', text: 'console.destinations' },
       { name: 'console-taxes', text: 'consoleTaxes.title' },
+      { name: 'console-fields', text: 'consoleFields.title' },
       { name: 'console-staff', text: 'consoleStaff.title' },
       { name: 'console-api-keys', text: 'consoleApiKeys.title' },
       { name: 'console-webhooks', text: 'consoleWebhooks.title' },

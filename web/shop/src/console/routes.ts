@@ -251,6 +251,12 @@ export const consoleRoutes: RouteRecordRaw[] = [
         meta: { title: 'consoleTranslations.title', permission: 'CATALOGUE_READ', help: 'merchants/translations' },
       },
       {
+        path: 'fields',
+        name: 'console-fields',
+        component: () => import('./fields/FieldsPage.vue'),
+        meta: { title: 'consoleFields.title', permission: 'SETTINGS_READ', help: 'merchants/fields' },
+      },
+      {
         path: 'redirects',
         name: 'console-redirects',
         component: () => import('./redirects/RedirectsPage.vue'),

@@ -4,6 +4,7 @@ import { computed, defineAsyncComponent } from 'vue'
 import { useRoute } from 'vue-router'
 import ShippingMethodText from '@/checkout/shipping/ShippingMethodText.vue'
 import { usePolling } from '@/graphql/usePolling'
+import OrderFields from '@/fields/OrderFields.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import { hasAfterSale, separateParcels } from './afterSale'
@@ -103,6 +104,7 @@ function pay(url: string) {
         <section v-if="order.shippingAddress">
           <OrderAddresses :shipping="order.shippingAddress" :billing="order.billingAddress" :ships="order.requiresShipping" />
         </section>
+        <OrderFields :fields="order.fields" />
         <section v-if="order.tracking && separateParcels(order).length === 0">
           <h2 class="text-sm text-muted">{{ $t('orders.parcel') }}</h2>
           <ParcelLink :tracking="order.tracking" class="mt-1" />

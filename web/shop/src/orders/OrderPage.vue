@@ -8,6 +8,7 @@ import { addBundle } from '@/app/i18n'
 import { usePageTitle } from '@/app/usePageTitle'
 import ShippingMethodText from '@/checkout/shipping/ShippingMethodText.vue'
 import { useShop } from '@/shop/useShop'
+import OrderFields from '@/fields/OrderFields.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import { hasAfterSale, separateParcels } from './afterSale'
@@ -130,6 +131,7 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
             <h2 class="text-sm text-muted">{{ $t('checkout.note') }}</h2>
             <p class="mt-1 wrap-anywhere whitespace-pre-line">{{ order.customerNote }}</p>
           </section>
+          <OrderFields :fields="order.fields" />
           <section v-if="order.tracking && separateParcels(order).length === 0">
             <h2 class="text-sm text-muted">{{ $t('orders.parcel') }}</h2>
             <ParcelLink :tracking="order.tracking" class="mt-1" />

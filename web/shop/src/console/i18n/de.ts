@@ -9,6 +9,7 @@ import destinations from '../destinations/i18n/de.json'
 import discounts from '../discounts/i18n/de.json'
 import drafts from '../drafts/i18n/de.json'
 import edits from '../edits/i18n/de.json'
+import fields from '../fields/i18n/de.json'
 import giftCards from '../giftCards/i18n/de.json'
 import importedOrders from '../importedOrders/i18n/de.json'
 import imports from '../imports/i18n/de.json'
@@ -35,4 +36,4 @@ import webhooks from '../webhooks/i18n/de.json'
 import withdrawals from '../withdrawals/i18n/de.json'
 import shell from './de.json'
 
-export default { ...shell, ...settings, ...setup, ...connections, ...status, ...overview, ...orders, ...afterSale, ...returns, ...edits, ...giftCards, ...priceLists, ...products, ...imports, ...importedOrders, ...move, ...invoices, ...messages, ...customerGroups, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...pages, ...storefront, ...redirects, ...withdrawals, ...staff, ...security, ...apiKeys, ...translations, ...webhooks, ...apps, ...metadata }
+export default { ...shell, ...settings, ...setup, ...connections, ...status, ...overview, ...orders, ...afterSale, ...returns, ...edits, ...fields, ...giftCards, ...priceLists, ...products, ...imports, ...importedOrders, ...move, ...invoices, ...messages, ...customerGroups, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...pages, ...storefront, ...redirects, ...withdrawals, ...staff, ...security, ...apiKeys, ...translations, ...webhooks, ...apps, ...metadata }

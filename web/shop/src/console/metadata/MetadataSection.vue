@@ -1,8 +1,12 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { useI18n } from 'vue-i18n'
 import { useSession } from '@/account/useSession'
+import { fieldProblem, fieldText } from '@/fields/fieldValue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import MetadataList from '@/ui/MetadataList.vue'
+import type { MetadataItem } from '@/ui/metadata'
+import { useFieldDefinitions } from '../fields/useFieldDefinitions'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import MetadataDialog from './MetadataDialog.vue'
@@ -15,11 +19,20 @@ const props = defineProps<{ id: string; owner: Owner; readonly?: boolean }>()
 const emit = defineEmits<{ saved: [] }>()
 
 const WRITE_PERMISSIONS = { product: 'CATALOGUE_WRITE', order: 'ORDERS_WRITE', customer: 'CUSTOMERS_WRITE', record: 'CUSTOMERS_WRITE' } as const
+const FIELD_OWNERS = { product: 'PRODUCT', order: 'ORDER', customer: 'CUSTOMER', record: 'CUSTOMER' } as const
 
+const { t } = useI18n()
+const { definitions } = useFieldDefinitions(FIELD_OWNERS[props.owner])
 const { can } = useSession()
 const { lists, error, fetching, retry } = useMetadata(props.owner, () => props.id)
 const filled = computed(() => LISTS.filter((list) => lists.value?.[list].length))
 const isEditing = ref(false)
+
+function labelled({ key, value }: MetadataItem) {
+  const field = definitions.value.find((definition) => definition.key === key)
+  if (!field) return { key, value }
+  return { key: field.label, value: fieldProblem({ ...field, required: false }, value) ? t('consoleFields.invalid', { value }) : fieldText(field.type, value) }
+}
 
 function onSaved() {
   // The mutation returns the account, not the record.
@@ -30,7 +43,7 @@ function onSaved() {
 
 <template>
   <section class="min-w-0">
-    <SectionHead :title="$t('consoleMetadata.title')">
+    <SectionHead :title="$t(definitions.length > 0 ? 'consoleFields.section' : 'consoleMetadata.title')">
       <UButton v-if="lists && !readonly && can(WRITE_PERMISSIONS[owner])" color="neutral" variant="outline" size="sm" @click="isEditing = true">
         {{ $t('consoleMetadata.edit') }}
       </UButton>
@@ -38,12 +51,12 @@ function onSaved() {
     <div v-if="lists" class="space-y-3 text-sm">
       <div v-for="list in filled" :key="list">
         <h3 class="font-medium text-highlighted">{{ $t(`consoleMetadata.lists.${list}`) }}</h3>
-        <MetadataList :entries="lists[list]" />
+        <MetadataList :entries="lists[list].map(labelled)" />
       </div>
       <p v-if="filled.length === 0" class="text-muted">{{ $t('consoleMetadata.none') }}</p>
     </div>
     <FaultNotice v-else-if="error" :fault="error" @retry="retry" />
     <LoadingLines v-else-if="fetching" :count="1" />
-    <MetadataDialog v-if="isEditing && lists" :id="id" :owner="owner" :lists="lists" @saved="onSaved" @close="isEditing = false" />
+    <MetadataDialog v-if="isEditing && lists" :id="id" :owner="owner" :lists="lists" :definitions="definitions" @saved="onSaved" @close="isEditing = false" />
   </section>
 </template>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { LIMITS, changesOf, problemOf } from './metadataForm'
+import { LIMITS, changesOf, formOf, problemOf, rowsOf } from './metadataForm'
 
 const entry = (key: string, value = 'x') => ({ key, value })
 const entries = (count: number, value = 'x') => Array.from({ length: count }, (_, index) => entry(String(index), value))
@@ -30,4 +30,11 @@ it.each([
   ['tooLarge', entries(3, 'ü'.repeat(LIMITS.valueLength))],
 ])('reports %s', (name, rows) => {
   expect(problemOf(rows)?.name).toBe(name)
+})
+
+it('keeps the value of a custom field in its list', () => {
+  const saved = { metadata: [{ key: 'both', value: '1' }], privateMetadata: [{ key: 'both', value: '2' }, { key: 'risk', value: 'high' }] }
+  const form = formOf(saved, ['both', 'risk', 'unset'].map((key) => ({ key, type: 'TEXT', label: key })))
+  expect(form.fields.map(({ value }) => value)).toEqual(['1', 'high', ''])
+  expect({ metadata: rowsOf(form, 'metadata'), privateMetadata: rowsOf(form, 'privateMetadata') }).toEqual(saved)
 })

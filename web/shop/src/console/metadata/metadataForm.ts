@@ -1,3 +1,5 @@
+import type { Field } from '@/fields/fieldValue'
+import { plainEntries } from '@/ui/metadata'
 import type { MetadataItem } from '@/ui/metadata'
 
 /** The server's limits for one list. */
@@ -13,6 +15,23 @@ export interface MetadataChange {
 
 const isFilled = ({ key, value }: MetadataItem) => key !== '' || value !== ''
 const lengthOf = (text: string) => [...text].length
+
+/** Takes the values of custom fields out of both lists. Of a key that is in both, the private entry stays a plain row. */
+export function formOf(saved: Record<ListName, readonly MetadataItem[]>, definitions: readonly Field[]) {
+  const fields = definitions.map((field) => {
+    const [shown, hidden] = LISTS.map((list) => saved[list].find(({ key, value }) => key === field.key && value))
+    return { field, value: (shown ?? hidden)?.value ?? '', isPrivate: Boolean(hidden && !shown), isInBoth: Boolean(hidden && shown) }
+  })
+  const others = (list: ListName) => plainEntries(saved[list]).filter(({ key }) => !fields.some((row) => row.field.key === key && listOf(row) === list))
+  return { fields, metadata: others('metadata'), privateMetadata: others('privateMetadata') }
+}
+
+const listOf = ({ isPrivate }: { isPrivate: boolean }): ListName => (isPrivate ? 'privateMetadata' : 'metadata')
+
+/** One list of a form, including its custom fields. */
+export function rowsOf(form: ReturnType<typeof formOf>, list: ListName): MetadataItem[] {
+  return [...form[list], ...form.fields.filter((row) => row.value && listOf(row) === list).map(({ field, value }) => ({ key: field.key, value }))]
+}
 
 /** The changes that turn `saved` into `rows`. They name no other key, so they keep what an integration set meanwhile. */
 export function changesOf(saved: readonly MetadataItem[], rows: readonly MetadataItem[]): MetadataChange[] {

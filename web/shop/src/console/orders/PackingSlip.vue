@@ -4,11 +4,13 @@ import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import AddressLines from '@/checkout/address/AddressLines.vue'
 import PriceBreakdown from '@/checkout/prices/PriceBreakdown.vue'
 import ShippingMethodText from '@/checkout/shipping/ShippingMethodText.vue'
+import OrderFields from '@/fields/OrderFields.vue'
 import { pricesOf } from '@/orders/current'
 import MetadataList from '@/ui/MetadataList.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import { useFormat } from '@/ui/useFormat'
 import { slipLines } from '../afterSale/progress'
+import { useFieldDefinitions } from '../fields/useFieldDefinitions'
 import { isShippable, isToCollect } from './outcomes'
 import SlipSender from './SlipSender.vue'
 import type { ConsoleParcel, SlipOrder } from './useOrders'
@@ -17,7 +19,9 @@ import type { ConsoleParcel, SlipOrder } from './useOrders'
 const props = defineProps<{ order: SlipOrder; parcel?: ConsoleParcel; isPriced: boolean }>()
 const { date, money } = useFormat()
 const catalogLanguage = useCatalogLanguage()
+const { definitions } = useFieldDefinitions('ORDER')
 
+const otherEntries = computed(() => props.order.metadata.filter(({ key }) => [...props.order.fields, ...definitions.value].every((field) => field.key !== key)))
 const lines = computed(() => slipLines<SlipOrder['items'][number]>(props.order, props.parcel))
 const currentOf = (id: string) => props.order.current.items.find(({ item }) => item.id === id)
 /** The order's totals belong only on a slip that lists all of it. */
@@ -55,7 +59,8 @@ const toCollect = computed(() => {
       <h3 class="text-sm text-muted">{{ $t('consoleOrders.customerNote') }}</h3>
       <p class="wrap-anywhere whitespace-pre-line">{{ order.customerNote }}</p>
     </div>
-    <MetadataList :entries="order.metadata" class="mt-6" />
+    <OrderFields :fields="order.fields" class="mt-6" />
+    <MetadataList :entries="otherEntries" class="mt-6" />
     <table class="mt-8 w-full text-left text-sm">
       <thead class="border-b border-inverted">
         <tr>

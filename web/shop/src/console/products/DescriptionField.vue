@@ -8,10 +8,10 @@ import type { Description } from './productForm'
 /**
  * Edits a plain or formatted description. The formatted editor is its own preview.
  *
- * It renders only `saved`, which the server has sanitised, and from there takes only typed or pasted plain text. HTML that
+ * It renders only `saved`, which must be sanitised, and from there takes only typed or pasted plain text. HTML that
  * is entered in the source view is therefore not shown until it has been saved. Nothing is rewritten until the first edit.
  */
-const props = defineProps<{ saved?: Description; alwaysFormatted?: boolean }>()
+const props = defineProps<{ saved?: Description; alwaysFormatted?: boolean; label?: string }>()
 const description = defineModel<Description>({ required: true })
 const { can } = useSession()
 const { t } = useI18n()
@@ -98,7 +98,7 @@ const paste = (event: ClipboardEvent) => document.execCommand('insertText', fals
 </script>
 
 <template>
-  <UFormField name="description" :label="$t('consoleProducts.fields.description')">
+  <UFormField name="description" :label="label ?? $t('consoleProducts.fields.description')">
     <template #hint>
       <UButton v-if="description.format === 'plain'" variant="link" size="sm" class="p-0" @click="addFormatting">
         {{ $t('consoleProducts.editor.addFormatting') }}
@@ -134,7 +134,7 @@ const paste = (event: ClipboardEvent) => document.execCommand('insertText', fals
         :contenteditable="can('CATALOGUE_WRITE')"
         role="textbox"
         aria-multiline="true"
-        :aria-label="$t('consoleProducts.fields.description')"
+        :aria-label="label ?? $t('consoleProducts.fields.description')"
         class="max-h-80 min-h-32 overflow-auto rounded-b-md px-3 py-2 text-sm"
         @focus="useParagraphs"
         @input="read"
@@ -143,6 +143,6 @@ const paste = (event: ClipboardEvent) => document.execCommand('insertText', fals
       />
       <UTextarea v-if="showsSource" v-model="text" :rows="12" spellcheck="false" class="w-full p-1 font-mono" />
     </div>
-    <p v-if="description.format === 'html' && !canPreview" class="mt-2 text-sm text-muted">{{ $t('consoleProducts.editor.saveToPreview') }}</p>
+    <p v-if="description.format === 'html' && !canPreview && !label" class="mt-2 text-sm text-muted">{{ $t('consoleProducts.editor.saveToPreview') }}</p>
   </UFormField>
 </template>

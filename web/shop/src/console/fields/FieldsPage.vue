@@ -1,0 +1,75 @@
+<script setup lang="ts">
+import { computed, shallowRef, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useSession } from '@/account/useSession'
+import { useAction } from '@/graphql/useAction'
+import FaultNotice from '@/ui/FaultNotice.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import PageHead from '../parts/layout/PageHead.vue'
+import DataTable from '../parts/lists/DataTable.vue'
+import IconButton from '../parts/lists/IconButton.vue'
+import { RemoveFieldMutation } from './documents'
+import FieldDialog from './FieldDialog.vue'
+import { useFieldDefinitions } from './useFieldDefinitions'
+import type { FieldDefinition } from './useFieldDefinitions'
+
+const { can } = useSession()
+const { t } = useI18n()
+const { definitions, error, fetching, refresh } = useFieldDefinitions()
+const { run, pending, userErrors, fault } = useAction(RemoveFieldMutation)
+
+const columns = computed(() => [
+  { id: 'label', header: t('consoleFields.label'), class: 'w-full whitespace-normal' },
+  { id: 'owner', header: t('consoleFields.owner') },
+  { id: 'actions', header: t('consoleCustomerGroups.actions'), hideHeader: true },
+])
+/** Null for a new field. */
+const editing = shallowRef<FieldDefinition | null>()
+const removing = shallowRef<FieldDefinition>()
+watch(removing, () => ([userErrors.value, fault.value] = [[], undefined]))
+
+async function remove({ owner, key }: FieldDefinition) {
+  if (await run({ owner, key })) removing.value = undefined
+  refresh()
+}
+</script>
+
+<template>
+  <PageHead :title="$t('consoleFields.title')" :text="$t('consoleFields.lead')">
+    <UButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" @click="editing = null">{{ $t('consoleFields.add') }}</UButton>
+  </PageHead>
+  <FaultNotice v-if="error" :fault="error" @retry="refresh" />
+  <DataTable
+    v-else
+    :rows="definitions"
+    :columns="columns"
+    :label="$t('consoleFields.title')"
+    :row-key="(field: FieldDefinition) => field.owner + field.key"
+    :fetching="fetching"
+    :empty="{ title: $t('consoleFields.empty'), text: $t('consoleFields.examples') }"
+  >
+    <template #label="{ row }">
+      <p class="font-medium wrap-anywhere text-highlighted">{{ row.label }}</p>
+      <p class="wrap-anywhere text-muted">{{ $t(`consoleFields.types.${row.type}`) }} · {{ row.key }}</p>
+    </template>
+    <template #owner="{ row }">{{ $t(`consoleFields.owners.${row.owner}`) }}</template>
+    <template #actions="{ row }">
+      <div v-if="can('SETTINGS_WRITE')" class="flex">
+        <IconButton icon="i-lucide-pencil" :label="$t('consoleFields.edit', { name: row.label })" @click="editing = row" />
+        <IconButton icon="i-lucide-trash-2" :label="$t('consoleFields.remove', { name: row.label })" @click="removing = row" />
+      </div>
+    </template>
+  </DataTable>
+  <FieldDialog v-if="editing !== undefined" :field="editing" :all="definitions" @saved="refresh" @close="editing = undefined" />
+  <ActionDialog
+    v-if="removing"
+    v-bind="{ pending, fault, errors: userErrors }"
+    open
+    :title="$t('consoleFields.remove', { name: removing.label })"
+    :text="$t('consoleFields.removeText')"
+    :confirm="$t('consolePriceLists.delete.action')"
+    destructive
+    @update:open="removing = undefined"
+    @confirm="remove(removing)"
+  />
+</template>

@@ -1,0 +1,44 @@
+import { graphql } from '@/graphql/tada'
+
+export const FieldDefinitionsQuery = graphql(`
+  query FieldDefinitions {
+    fieldDefinitions {
+      owner
+      key
+      type
+      label
+      maxLength
+      min
+      max
+      choices
+      visible
+      filterable
+      askAtCheckout
+      required
+    }
+  }
+`)
+
+export const DefineFieldMutation = graphql(`
+  mutation DefineField($input: DefineFieldInput!) {
+    defineField(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const RemoveFieldMutation = graphql(`
+  mutation RemoveField($input: RemoveFieldInput!) {
+    removeField(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)

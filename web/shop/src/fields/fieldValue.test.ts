@@ -1,0 +1,22 @@
+import { beforeAll, expect, it } from 'vitest'
+import { addBundle } from '@/app/i18n'
+import { checkoutTexts } from '@/checkout/texts'
+import { fieldProblem, fieldText } from './fieldValue'
+
+beforeAll(() => addBundle(checkoutTexts))
+
+it.each([
+  [{ type: 'TEXT', maxLength: 2 }, '😀😀', 'abc', 'Enter at most 2 characters.'],
+  [{ type: 'NUMBER', min: '0' }, '0.5', '-1', 'Enter 0 or more.'],
+  [{ type: 'NUMBER' }, '', '1e3', 'Enter a number.'],
+  [{ type: 'DATE' }, '2028-02-29', '2027-02-29', 'Enter a valid date.'],
+  [{ type: 'CHOICE', choices: ['Oak'] }, 'Oak', 'Elm', 'Choose one of the options.'],
+  [{ type: 'BOOLEAN', required: true }, 'true', 'false', 'This field is required.'],
+])('%j accepts %j and refuses %j', (rules, valid, invalid, message) => {
+  const field = { key: 'a', label: 'A', ...rules }
+  expect([fieldProblem(field, valid), fieldProblem(field, invalid)]).toEqual([undefined, message])
+})
+
+it('formats a value, unless it has another type', () => {
+  expect([fieldText('BOOLEAN', 'false'), fieldText('NUMBER', '2019'), fieldText('DATE', 'soon')]).toEqual(['No', '2019', 'soon'])
+})

@@ -1,0 +1,48 @@
+import { addBundle, i18n } from '@/app/i18n'
+import { checkoutTexts } from '@/checkout/texts'
+import { numberFormat, regionOf } from '@/ui/numberFormat'
+
+/** A custom field or a shopper's input. */
+export interface Field {
+  key: string
+  type: string
+  label: string
+  required?: boolean
+  maxLength?: number | null
+  min?: string | null
+  max?: string | null
+  choices?: readonly string[]
+  choiceLabels?: readonly string[]
+}
+
+// The product page does not load these texts with its route.
+if (!i18n.global.te('checkout.customFields.true')) void addBundle(checkoutTexts)
+
+const text = (name: string, limit?: string | number) => i18n.global.t(`checkout.customFields.${name}`, { limit })
+
+const FORMATS: Record<string, (value: string) => boolean> = {
+  NUMBER: (value) => /^-?\d+(\.\d+)?$/.test(value),
+  BOOLEAN: (value) => value === 'true' || value === 'false',
+  DATE: (value) => new Date(value).toJSON() === `${value}T00:00:00.000Z` && value.length === 10,
+  PAGE: (value) => /^[a-z\d-]+$/.test(value),
+}
+
+/** The message for a value that the server would refuse. */
+export function fieldProblem({ type, required, maxLength, min, max, choices }: Field, value: string): string | undefined {
+  const limit = maxLength ?? 2_000
+  if (required && (type === 'BOOLEAN' ? value !== 'true' : !value.trim())) return text('required')
+  if (value === '') return undefined
+  if ([...value].length > limit) return text('maxLength', limit)
+  if (FORMATS[type]?.(value) === false || (choices?.length && !choices.includes(value))) return text(['NUMBER', 'DATE'].includes(type) ? type : 'CHOICE')
+  if (min && Number(value) < Number(min)) return text('min', min)
+  return max && Number(value) > Number(max) ? text('max', max) : undefined
+}
+
+/** A value in the page's language. Numbers are not grouped, because they may be years. */
+export function fieldText(type: string, value: string): string {
+  const region = regionOf(i18n.global.locale.value)
+  if (!FORMATS[type]?.(value)) return value
+  if (type === 'DATE') return new Date(value).toLocaleDateString(region, { dateStyle: 'long', timeZone: 'UTC' })
+  if (type === 'NUMBER') return numberFormat(region, { maximumFractionDigits: 20, useGrouping: false }).format(value as `${number}`)
+  return type === 'BOOLEAN' ? text(value) : value
+}
