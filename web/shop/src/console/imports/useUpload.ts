@@ -1,41 +1,23 @@
-import { inject, onScopeDispose, ref } from 'vue'
+import { ref } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { sessionKey } from '@/graphql/session'
 import { useAction } from '@/graphql/useAction'
 import { useErrorText, useFaultText } from '@/ui/useErrorText'
+import { useChunks } from '../parts/files/useChunks'
 import { CancelImportMutation, CreateImportMutation, PreviewImportMutation } from './documents'
 import type { Settings } from './documents'
-
-const ATTEMPTS = 4
-const RETRY_MS = 2000
 
 /** Uploads files in chunks and requests their previews. Leaving the page stops the upload. */
 export function useUpload(settings: Partial<Settings>) {
   const { t } = useI18n()
   const errorText = useErrorText('consoleImports')
   const faultText = useFaultText()
-  const session = inject(sessionKey)
+  const { request, isLeft } = useChunks()
   const create = useAction(CreateImportMutation)
   const preview = useAction(PreviewImportMutation)
   const cancel = useAction(CancelImportMutation)
   /** The uploaded share of the current file; null while nothing is being uploaded. */
   const progress = ref<number | null>(null)
   const failures = ref<{ fileName: string; reason: string }[]>([])
-  let isLeft = false
-  onScopeDispose(() => (isLeft = true))
-
-  async function sendChunk(path: string, body: Blob): Promise<boolean> {
-    for (let attempt = 1; attempt <= ATTEMPTS && !isLeft; attempt++) {
-      const headers = { Authorization: `Bearer ${session?.token()}`, 'Content-Type': 'application/octet-stream' }
-      const response = await fetch(path, { method: 'PUT', headers, body }).catch(() => null)
-      if (response?.ok) return true
-      // The session renews its token by itself, so a 401 may pass too.
-      if (response && response.status < 500 && ![401, 429].includes(response.status)) return false
-      const retryAfterMs = Number(response?.headers.get('Retry-After')) * 1000
-      await new Promise((resolve) => setTimeout(resolve, retryAfterMs || RETRY_MS))
-    }
-    return false
-  }
 
   const reasonOf = ({ fault, userErrors }: typeof create | typeof preview) =>
     fault.value ? faultText(fault.value) : userErrors.value.map(errorText).join(' ')
@@ -46,7 +28,7 @@ export function useUpload(settings: Partial<Settings>) {
     const { id, chunkBytes } = created
     for (let start = 0; start < file.size; start += chunkBytes) {
       progress.value = start / file.size
-      if (await sendChunk(`/imports/${id}/chunks/${start / chunkBytes}`, file.slice(start, start + chunkBytes))) continue
+      if ((await request(`/imports/${id}/chunks/${start / chunkBytes}`, file.slice(start, start + chunkBytes)))?.ok) continue
       await cancel.run({ id })
       return { reason: t('consoleImports.upload.failed') }
     }
@@ -57,7 +39,7 @@ export function useUpload(settings: Partial<Settings>) {
   async function upload(files: readonly File[], onUploaded: (id: string) => void) {
     failures.value = []
     for (const file of files) {
-      if (isLeft) return
+      if (isLeft()) return
       progress.value = 0
       const result = await send(file).finally(() => (progress.value = null))
       if ('id' in result) onUploaded(result.id)

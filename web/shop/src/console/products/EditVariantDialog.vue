@@ -6,6 +6,7 @@ import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
 import MetadataSection from '../metadata/MetadataSection.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import EditProductForm from './EditProductForm.vue'
+import FilesSection from './files/FilesSection.vue'
 import PriceHistory from './PriceHistory.vue'
 import StockPanel from './StockPanel.vue'
 import { useProduct } from './useProducts'
@@ -15,9 +16,10 @@ const emit = defineEmits<{ done: []; close: [] }>()
 const { t } = useI18n()
 const { product, error, fetching, retry } = useProduct(() => props.id)
 const isDirty = ref(false)
+const isUploading = ref(false)
 
 function close() {
-  if (!isDirty.value || window.confirm(t('consoleProducts.leave'))) emit('close')
+  if (!(isDirty.value || isUploading.value) || window.confirm(t('consoleProducts.leave'))) emit('close')
 }
 </script>
 
@@ -26,10 +28,11 @@ function close() {
     <template #body>
       <div v-if="product" class="grid gap-x-10 gap-y-8 lg:grid-cols-[minmax(0,1fr)_22rem]">
         <ReadOnlyUnless permission="CATALOGUE_WRITE">
-          <EditProductForm :product="product" scope="variant" @dirty="isDirty = $event" @saved="emit('done')" />
+          <EditProductForm :product="product" scope="variant" @dirty="isDirty = $event" @saved="isUploading || emit('done')" />
         </ReadOnlyUnless>
         <div class="min-w-0 space-y-8">
           <StockPanel v-if="product.stockPolicy !== 'UNTRACKED'" :id="id" :quantity="product.stockQuantity" :backordered="product.backorderedQuantity" />
+          <FilesSection :id="id" :requires-shipping="product.requiresShipping" @changed="retry" @uploading="isUploading = $event" />
           <PriceHistory :product="product" />
           <MetadataSection :id="id" owner="product" @saved="retry" />
         </div>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import FaultNotice from '@/ui/FaultNotice.vue'
+import { fileSize } from '@/ui/fileSize'
 import { useFormat } from '@/ui/useFormat'
 import DetailList from '../parts/layout/DetailList.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
@@ -17,11 +18,6 @@ const LOOKS = {
   waiting: { icon: 'i-lucide-clock', tone: 'busy' },
   current: { icon: 'i-lucide-check', tone: 'good' },
 } as const
-
-function sizeOf(bytes: number) {
-  const [unit, value] = bytes < 1e9 ? (['megabyte', bytes / 1e6] as const) : (['gigabyte', bytes / 1e9] as const)
-  return new Intl.NumberFormat(textRegion.value, { style: 'unit', unit, maximumSignificantDigits: 2 }).format(value)
-}
 </script>
 
 <template>
@@ -45,7 +41,7 @@ function sizeOf(bytes: number) {
       <dd>{{ backup.lastSuccessAt ? dateTime(backup.lastSuccessAt) : $t('console.none') }}</dd>
       <template v-if="backup.lastName">
         <dt>{{ $t('consoleStatus.backups.file') }}</dt>
-        <dd>{{ backup.lastName }} <span v-if="backup.lastSizeBytes" class="ml-1 whitespace-nowrap text-muted">{{ sizeOf(backup.lastSizeBytes) }}</span></dd>
+        <dd>{{ backup.lastName }} <span v-if="backup.lastSizeBytes" class="ml-1 whitespace-nowrap text-muted">{{ fileSize(backup.lastSizeBytes, textRegion) }}</span></dd>
       </template>
       <template v-if="backup.failure">
         <dt>{{ $t('consoleStatus.backups.failure') }}</dt>

@@ -1,0 +1,33 @@
+import { afterEach, expect, it, vi } from 'vitest'
+import { onTestPage } from '@/graphql/onTestPage'
+import { sessionKey } from '@/graphql/session'
+import { useFileUpload } from './useFileUpload'
+
+afterEach(() => vi.unstubAllGlobals())
+
+it.each([
+  { status: 200, rest: ['/1', '/1?offset=2', '/1?offset=4'] },
+  { status: 404, rest: ['/1', '/2?offset=0', '/2?offset=2', '/2?offset=4'] },
+])('a stopped upload continues on a new page unless it has expired ($status)', async ({ status, rest }) => {
+  const attached = vi.fn()
+  const requests: string[] = []
+  let uploads = 0
+  const open = () =>
+    onTestPage(
+      () => useFileUpload('book', attached),
+      () => ({ createFileUpload: { upload: { url: `/${++uploads}`, partBytes: 2 }, userErrors: [] } }),
+      [(app) => app.provide(sessionKey, { token: () => 'token' } as never)],
+    ).used
+  const first = open()
+  vi.stubGlobal('fetch', async (path: string, { method }: RequestInit) => {
+    requests.push(path)
+    first.stop()
+    return Response.json({ received_bytes: 2 }, { status: method === 'GET' ? status : 200 })
+  })
+  const file = new File(['12345'], 'Book.pdf')
+  await first.upload([new File([], 'Empty.pdf'), file])
+  expect(first.failures.value.map(({ reason }) => reason)).toEqual(['size', 'interrupted'])
+  await open().upload([file])
+  expect(requests).toEqual(['/1?offset=0', ...rest])
+  expect(attached).toHaveBeenCalledOnce()
+})
