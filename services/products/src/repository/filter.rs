@@ -1,6 +1,7 @@
 //! The `FROM` and `WHERE` clauses of product lists and facets.
 
-use events::Language;
+use events::{Language, MetadataItem};
+use sha2::{Digest, Sha256};
 use tokio_postgres::types::Json;
 
 use super::statement::Statement;
@@ -201,6 +202,12 @@ fn is_in_categories(sql: &mut Statement, set: &CategorySet, priced: &str) {
     sql.add(")");
 }
 
+/// Hashes an entry as `hash_fields` does in SQL.
+fn field_hash(MetadataItem { key, value }: &MetadataItem) -> i64 {
+    let digest = Sha256::digest(format!("{key}\0{value}"));
+    i64::from_be_bytes(std::array::from_fn(|index| digest[index]))
+}
+
 fn filter(sql: &mut Statement, search: &Search) {
     is_visible(sql, search.visibility);
     let priced = priced(search);
@@ -229,8 +236,7 @@ fn filter(sql: &mut Statement, search: &Search) {
         sql.bind(" AND p.tags && ? AND p.tags <> '{}'", tags.clone());
     }
     for values in &search.fields {
-        let any: Vec<_> = values.iter().map(|field| Json([field.clone()])).collect();
-        sql.bind(" AND p.metadata @> ANY(?::jsonb[])", any);
+        sql.bind(" AND p.field_hashes && ?", values.iter().map(field_hash).collect::<Vec<_>>());
     }
     for values in &search.options {
         let any: Vec<_> = values.iter().map(|option| Json([option.clone()])).collect();

@@ -12,7 +12,7 @@ database::statements! {
     PRIVATE_METADATA = "SELECT id, private_metadata FROM products WHERE id = ANY($1)";
     READ_VARIANTS = concat!("SELECT ", product_columns!(),
         ", p.private_metadata FROM products p WHERE p.id = ANY($1) AND num_nulls(p.deleted_at) = 1 ORDER BY p.id");
-    SET_PUBLIC_METADATA = "UPDATE products p SET metadata = wanted.entries
+    SET_PUBLIC_METADATA = "UPDATE products p SET metadata = wanted.entries, field_hashes = hash_fields(wanted.entries)
         FROM unnest($1::uuid[], $2::jsonb[]) AS wanted (id, entries) WHERE p.id = wanted.id AND p.id = ANY($1)";
     SET_METADATA = "UPDATE products SET metadata = $2, private_metadata = $3, change_position = NULL WHERE id = $1";
 }

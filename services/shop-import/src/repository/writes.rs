@@ -24,7 +24,8 @@ database::statements! {
     VACATE_OPTIONS = "UPDATE products SET options = jsonb_build_array(id) WHERE id = ANY($1)";
     SET_IMPORTED_SAFETY = "UPDATE product_groups g SET manufacturer = wanted.manufacturer, safety_information = wanted.information
         FROM unnest($1::uuid[], $2::text[], $3::text[]) AS wanted (id, manufacturer, information) WHERE g.id = wanted.id";
-    SET_IMPORTED_METADATA = "UPDATE products p SET metadata = wanted.shown, private_metadata = wanted.hidden, change_position = NULL
+    SET_IMPORTED_METADATA = "UPDATE products p SET metadata = wanted.shown, private_metadata = wanted.hidden,
+            field_hashes = hash_fields(wanted.shown), change_position = NULL
         FROM unnest($1::uuid[], $2::jsonb[], $3::jsonb[]) AS wanted (id, shown, hidden) WHERE p.id = wanted.id";
     STORE_LAST_IMPORTS = "INSERT INTO imported_variants
             (product_id, stock, handle, source_id, source_product_id, source_product_sku, source_variant_id, marked_out_of_stock)
