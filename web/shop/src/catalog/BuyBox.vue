@@ -6,6 +6,7 @@ import { market } from '@/shop/market'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import PlainButton from '@/ui/PlainButton.vue'
+import { allowedQuantity } from '@/ui/quantities'
 import QuantityStepper from '@/ui/QuantityStepper.vue'
 import NamedText from './NamedText.vue'
 import { useCatalogLanguage } from './useCatalogLanguage'
@@ -16,11 +17,15 @@ import { optionLabel } from './variants'
 const props = defineProps<{ variant: Variant; options: Product['options']; inputs: Product['inputs'] }>()
 
 const ProductInputs = defineAsyncComponent(() => import('./ProductInputs.vue'))
+const QuantityRuleText = defineAsyncComponent(() => import('@/cart/QuantityRuleText.vue'))
 const personal = useTemplateRef('personal')
 
 const { addAll, addingProduct, addErrors, addFault } = useCart()
 const catalogLanguage = useCatalogLanguage()
 const quantity = ref(1)
+/** Personalised items are added one by one, and meet the minimum and step together. */
+const rule = computed(() => (props.inputs.length > 0 ? { max: props.variant.quantityRule?.max } : props.variant.quantityRule))
+watch(rule, () => (quantity.value = allowedQuantity(quantity.value, rule.value)), { immediate: true })
 /** The quantity that was just added, for the status message. */
 const added = ref(0)
 const isAdding = computed(() => addingProduct.value === props.variant.id)
@@ -49,7 +54,7 @@ async function add() {
   <form :aria-label="$t('catalog.product.add')" @submit.prevent="add">
     <ProductInputs v-if="inputs.length > 0" ref="personal" :inputs="inputs" :price="variant.price" />
     <div ref="place" class="flex items-stretch gap-3">
-      <QuantityStepper v-model="quantity" :label="$t('catalog.product.quantity')" size="xl" />
+      <QuantityStepper v-model="quantity" :rule="rule" :label="$t('catalog.product.quantity')" size="xl" />
       <PlainButton
         type="submit"
         size="xl"
@@ -61,6 +66,7 @@ async function add() {
         {{ variant.inStock ? $t('catalog.product.add') : $t('catalog.product.soldOut') }}
       </PlainButton>
     </div>
+    <QuantityRuleText v-if="variant.quantityRule" :rule="variant.quantityRule" class="mt-2 text-muted" />
 
     <p role="status" class="mt-3 min-h-6 text-toned [overflow-wrap:anywhere]">
       <template v-if="added > 0">

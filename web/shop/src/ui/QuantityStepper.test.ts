@@ -5,7 +5,7 @@ import QuantityStepper from './QuantityStepper.vue'
 /** A stepper bound to a parent's model. */
 function stepper(modelValue: number) {
   const wrapper = mount(QuantityStepper, {
-    props: { modelValue, label: 'Quantity', max: 5, 'onUpdate:modelValue': (value: number) => wrapper.setProps({ modelValue: value }) },
+    props: { modelValue, label: 'Quantity', rule: { max: 5 }, 'onUpdate:modelValue': (value: number) => wrapper.setProps({ modelValue: value }) },
     global: { mocks: { $t: (key: string) => key } },
   })
   return wrapper

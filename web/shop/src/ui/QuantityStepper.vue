@@ -1,11 +1,17 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import PlainButton from './PlainButton.vue'
+import { allowedQuantity } from './quantities'
+import type { QuantityRule } from './quantities'
 
-/** A quantity field with plus and minus buttons. Its maximum is the server's limit for a cart line. */
-const props = withDefaults(defineProps<{ label: string; max?: number; size?: 'md' | 'xl' }>(), { max: 999, size: 'md' })
+/** A quantity field with plus and minus buttons. */
+const props = withDefaults(defineProps<{ label: string; rule?: Partial<QuantityRule> | null; size?: 'md' | 'xl' }>(), { rule: null, size: 'md' })
 const quantity = defineModel<number>({ required: true })
 
-const choose = (wanted: number) => (quantity.value = Math.min(Math.max(Math.trunc(wanted), 1), props.max))
+const min = computed(() => allowedQuantity(0, props.rule))
+const max = computed(() => allowedQuantity(Infinity, props.rule))
+const step = computed(() => props.rule?.step ?? 1)
+const choose = (wanted: number) => (quantity.value = allowedQuantity(wanted, props.rule))
 
 /** An empty field is not a quantity yet. Otherwise the field always shows the model's value. */
 function typed(event: Event) {
@@ -25,13 +31,14 @@ function typed(event: Event) {
       icon="i-lucide-minus"
       :size="size"
       :aria-label="$t('ui.fewer')"
-      :disabled="quantity <= 1"
-      @click="choose(quantity - 1)"
+      :disabled="quantity <= min"
+      @click="choose(quantity - step)"
     />
     <input
       type="number"
       inputmode="numeric"
-      min="1"
+      :min="min"
+      :step="step"
       :max="max"
       :value="quantity"
       :aria-label="label"

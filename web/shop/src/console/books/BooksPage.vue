@@ -9,6 +9,7 @@ import { useFilters } from '../parts/lists/useFilters'
 import { usePeriod } from '../parts/time/usePeriod'
 import BookDownloads from './BookDownloads.vue'
 import GiftCardReport from './GiftCardReport.vue'
+import MarginReport from './MarginReport.vue'
 import SalesSummary from './SalesSummary.vue'
 
 const { can } = useSession()
@@ -39,6 +40,7 @@ const { orders: imported } = useImportedOrders(() => ({ first: 1 }))
       <SectionHead :title="$t('consoleBooks.downloads.title')" />
       <BookDownloads :from="period.from" :to="period.to" />
     </section>
+    <MarginReport v-if="can('CATALOGUE_READ')" :from="period.from" :to="period.to" />
     <GiftCardReport v-if="can('REFUNDS_READ')" :from="period.from" :to="period.to" />
   </div>
 </template>

@@ -78,3 +78,44 @@ export const GiftCardReportQuery = graphql(`
     }
   }
 `)
+
+const MarginFields = graphql(`
+  fragment MarginFields on Margin @_unmask {
+    netSales {
+      amount
+      currencyCode
+    }
+    cost {
+      amount
+      currencyCode
+    }
+    profit {
+      amount
+      currencyCode
+    }
+    salesWithoutCost {
+      amount
+      currencyCode
+    }
+  }
+`)
+
+export const MarginReportQuery = graphql(
+  `
+    query MarginReport($from: Date!, $to: Date!) {
+      marginReport(from: $from, to: $to) {
+        total {
+          ...MarginFields
+        }
+        products {
+          productId
+          name
+          margin {
+            ...MarginFields
+          }
+        }
+      }
+    }
+  `,
+  [MarginFields],
+)

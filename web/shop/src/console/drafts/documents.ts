@@ -126,8 +126,8 @@ export const DraftQuery = graphql(
 
 export const DraftProductsQuery = graphql(
   `
-    query DraftProducts($q: String!) {
-      products(first: 30, filter: { q: $q }) {
+    query DraftProducts($q: String!, $includeUnlisted: Boolean!) {
+      products(first: 30, filter: { q: $q, includeUnlisted: $includeUnlisted }) {
         edges {
           node {
             ...DraftProductFields

@@ -2,6 +2,7 @@ import { useQuery } from '@urql/vue'
 import { refDebounced } from '@vueuse/core'
 import { computed, reactive } from 'vue'
 import type { Ref } from 'vue'
+import { useSession } from '@/account/useSession'
 import { PaymentOptionsQuery } from '@/checkout/documents'
 import type { VariablesOf } from '@/graphql/tada'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
@@ -32,9 +33,10 @@ export function useDraft(id: () => string) {
 }
 
 export function useProductSearch(text: Ref<string>) {
+  const { can } = useSession()
   const { data, error, fetching } = useQuery({
     query: DraftProductsQuery,
-    variables: computed(() => ({ q: text.value })),
+    variables: computed(() => ({ q: text.value, includeUnlisted: can('CATALOGUE_READ') })),
     pause: computed(() => !text.value),
     requestPolicy: 'network-only',
   })

@@ -62,7 +62,7 @@ export const ListPricesQuery = graphql(`
 
 export const VariantsToPriceQuery = graphql(`
   query VariantsToPrice($q: String!) {
-    products(first: 20, filter: { q: $q }) {
+    products(first: 20, filter: { q: $q, includeUnlisted: true }) {
       edges {
         node {
           id

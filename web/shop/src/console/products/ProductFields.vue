@@ -5,6 +5,7 @@ import DescriptionField from './DescriptionField.vue'
 import FormSection from './FormSection.vue'
 import ImagesField from './ImagesField.vue'
 import type { ProductForm } from './productForm'
+import SellingFields from './SellingFields.vue'
 import StatusSelect from './StatusSelect.vue'
 
 /** The fields that all variants of a product share. The slot continues the main column. */
@@ -27,6 +28,7 @@ const form = defineModel<ProductForm>('form', { required: true })
     </div>
     <div class="min-w-0 space-y-5">
       <StatusSelect v-model="form.status" :saved="saved?.status" />
+      <UCheckbox v-if="saved" v-model="form.unlisted" :label="$t('consoleProducts.fields.unlisted')" :description="$t('consoleProducts.help.unlisted')" />
       <FormSection :title="$t('consoleProducts.sections.organization')">
         <UFormField name="categoryIds"><CategoryPicker v-model="form.categoryIds" /></UFormField>
         <UFormField name="brand" :label="$t('consoleProducts.fields.brand')">
@@ -39,6 +41,7 @@ const form = defineModel<ProductForm>('form', { required: true })
           <UInput v-model="form.slug" class="w-full" autocomplete="off" autocapitalize="off" spellcheck="false" />
         </UFormField>
       </FormSection>
+      <SellingFields v-if="saved" v-model:form="form" />
     </div>
   </div>
 </template>

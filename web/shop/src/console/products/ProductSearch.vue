@@ -1,7 +1,9 @@
 <script setup lang="ts">
+import { useQuery } from '@urql/vue'
+import { refDebounced } from '@vueuse/core'
 import { computed, ref } from 'vue'
-import { useSuggestions } from '@/catalog/useCatalog'
-import type { ProductSummary } from '@/catalog/useCatalog'
+import { useSession } from '@/account/useSession'
+import { ProductTableQuery } from './documents'
 
 /** Chosen products, and a search that adds more. The ids are those of products with all their variants. */
 const props = defineProps<{
@@ -10,14 +12,20 @@ const props = defineProps<{
   chosen: readonly { id: string; name: string }[]
   max: number
 }>()
-const emit = defineEmits<{ add: [id: string]; remove: [id: string] }>()
+const emit = defineEmits<{ add: [id: string, name: string]; remove: [id: string] }>()
 
+const SEARCH_DELAY_MS = 200
+
+const { can } = useSession()
 const search = ref('')
-const { suggestions, fetching } = useSuggestions(search)
+const q = refDebounced(search, SEARCH_DELAY_MS)
+const pause = computed(() => q.value.trim().length < 2)
+const variables = computed(() => ({ first: 8, filter: { q: q.value, grouped: true, includeUnlisted: can('CATALOGUE_READ') } }))
+const { data, fetching } = useQuery({ query: ProductTableQuery, variables, pause })
 
-const idOf = (product: ProductSummary) => product.group?.id ?? product.id
-const matches = computed(() => suggestions.value.filter((product) => !props.chosen.some(({ id }) => id === idOf(product))))
-const hasNoMatch = computed(() => search.value.trim().length > 1 && !fetching.value && matches.value.length === 0)
+const found = computed(() => (pause.value ? [] : (data.value?.products.edges.flatMap(({ node }) => node.group ?? []) ?? [])))
+const matches = computed(() => found.value.filter((product) => !props.chosen.some(({ id }) => id === product.id)))
+const hasNoMatch = computed(() => !pause.value && !fetching.value && matches.value.length === 0)
 </script>
 
 <template>
@@ -50,9 +58,9 @@ const hasNoMatch = computed(() => search.value.trim().length > 1 && !fetching.va
         :key="product.id"
         type="button"
         class="block w-full border-t border-default px-2.5 py-2 text-left wrap-anywhere hover:bg-muted"
-        @click="emit('add', idOf(product))"
+        @click="emit('add', product.id, product.name)"
       >
-        {{ $t('consoleSettings.products.add', { name: product.group?.name }) }}
+        {{ $t('consoleSettings.products.add', { name: product.name }) }}
       </button>
       <p v-if="hasNoMatch" class="border-t border-default px-2.5 py-2 text-muted">{{ $t('consoleSettings.products.noMatch') }}</p>
     </div>

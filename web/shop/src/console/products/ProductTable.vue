@@ -79,9 +79,9 @@ function toggle(id: string) {
       <p class="mt-0.5 text-xs whitespace-normal text-muted [overflow-wrap:anywhere]">
         {{ row.group.variantCount > 1 ? $t('consoleProducts.variants.count', row.group.variantCount) : row.sku }}
       </p>
-      <StatusTag v-if="row.group.draftCount > 0" :status="statusOf(row.group)" class="text-xs md:hidden" />
+      <StatusTag v-if="row.group.draftCount > 0 || row.unlisted" :status="statusOf(row.group)" :unlisted="row.unlisted" class="text-xs md:hidden" />
     </template>
-    <template #status="{ row }"><StatusTag :status="statusOf(row.group)" /></template>
+    <template #status="{ row }"><StatusTag :status="statusOf(row.group)" :unlisted="row.unlisted" /></template>
     <template #stock="{ row }"><StockFigure :quantity="row.group.stockQuantity" :in-stock="row.group.inStock" /></template>
     <template #category="{ row }">
       <span :lang="catalogLanguage" class="block max-w-36 truncate text-toned">{{ row.category?.name }}</span>

@@ -67,6 +67,9 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
           <option v-for="taxClass in taxClasses" :key="taxClass" :value="taxClass" />
         </datalist>
       </UFormField>
+      <UFormField v-if="!isGiftCard" name="cost" :label="$t('consoleProducts.fields.cost')" :help="$t('consoleProducts.help.cost')">
+        <UInput v-model="form.cost" inputmode="decimal" class="w-full" autocomplete="off" />
+      </UFormField>
       <UCheckbox
         :model-value="isGiftCard"
         :label="$t('consoleProducts.fields.giftCard')"

@@ -2,6 +2,7 @@
 export const filterOf = ({ q, category, stock, status }: Record<'q' | 'category' | 'stock' | 'status', string>, lowStock: number) => ({
   grouped: true,
   includeDrafts: true,
+  includeUnlisted: true,
   q: q || null,
   categoryId: category || null,
   draft: ['active', 'draft'].includes(status) ? status === 'draft' : null,

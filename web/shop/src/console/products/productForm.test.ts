@@ -42,6 +42,9 @@ describe('validation', () => {
     ['price', { price: '-1' }],
     ['price', { price: 'cheap' }],
     ['compareAtPrice', { compareAtPrice: '12,5' }],
+    ['cost', { cost: '-1' }],
+    ['quantityRule', { quantityRule: { min: '4', max: '', step: '6' } }],
+    ['quantityRule', { quantityRule: { min: '', max: 'two', step: '' } }],
     ['sku', { sku: 'A\tB' }],
     ['name', { name: 'x'.repeat(201) }],
     ['slug', { slug: 'Riesling Kabinett' }],
@@ -108,6 +111,7 @@ describe('inputs', () => {
       ...sent,
       price: { amount: '12.5', currencyCode: 'CHF' },
       compareAtPrice: { amount: '15', currencyCode: 'CHF' },
+      cost: null,
     })
   })
 

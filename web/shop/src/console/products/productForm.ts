@@ -38,6 +38,9 @@ export interface ProductForm {
   seoDescription: string
   imageAlts: { url: string; alt: string }[]
   swatches: { value: string; color: string }[]
+  unlisted: boolean
+  quantityRule: { min: string; max: string; step: string }
+  related: { id: string; name: string }[]
   options: { name: string; value: string }[]
   /** The image of one variant. */
   imageUrl: string
@@ -45,6 +48,7 @@ export interface ProductForm {
   barcode: string
   price: string
   compareAtPrice: string
+  cost: string
   currencyCode: string
   stockPolicy: (typeof STOCK_POLICIES)[number]
   weightGrams: string
@@ -86,12 +90,16 @@ export function emptyForm(currencyCode: string): ProductForm {
     seoDescription: '',
     imageAlts: [],
     swatches: [],
+    unlisted: false,
+    quantityRule: { min: '', max: '', step: '' },
+    related: [],
     options: [],
     imageUrl: '',
     sku: '',
     barcode: '',
     price: '',
     compareAtPrice: '',
+    cost: '',
     currencyCode,
     stockPolicy: 'TRACKED',
     weightGrams: '',
@@ -110,7 +118,7 @@ export const versionOf = (product: Product, scope: Scope) => (scope === 'group' 
 
 /** Fields outside the scope stay empty, so that they never count as changed or conflicting. */
 export function formOf(product: Product, scope: Scope): ProductForm {
-  const { group } = product
+  const { group, quantityRule: rule } = product
   const shared = {
     slug: group.slug,
     description: group.descriptionHtml
@@ -123,6 +131,9 @@ export function formOf(product: Product, scope: Scope): ProductForm {
     seoDescription: group.seoDescription ?? '',
     imageAlts: group.imageAlts.map(({ url, alt }) => ({ url, alt })),
     swatches: group.swatches.map(({ value, color }) => ({ value, color })),
+    unlisted: product.unlisted,
+    quantityRule: { min: String(rule?.min ?? ''), max: String(rule?.max ?? ''), step: String(rule?.step ?? '') },
+    related: group.relatedGroups.map(({ id, name }) => ({ id, name })),
   }
   if (scope === 'group') return { ...emptyForm(''), ...shared, name: group.name, images: [...group.images], status: statusOf(group) }
 
@@ -133,6 +144,7 @@ export function formOf(product: Product, scope: Scope): ProductForm {
     barcode: product.barcode ?? '',
     price: product.price.amount,
     compareAtPrice: product.compareAtPrice?.amount ?? '',
+    cost: product.cost?.amount ?? '',
     stockPolicy: product.stockPolicy,
     weightGrams: String(product.weightGrams ?? ''),
     requiresShipping: product.requiresShipping,
@@ -176,6 +188,18 @@ function compareAtProblem({ price, compareAtPrice, currencyCode }: ProductForm):
   return priceProblem('compareAtPrice', compareAtPrice, currencyCode) || (!isHigher && { name: 'compareAtPrice', problem: 'notHigher' })
 }
 
+/** Text that is no whole number becomes 0, which no rule allows. */
+function ruleOf({ min, max, step }: ProductForm['quantityRule']) {
+  const number = (text: string) => (text.trim() ? Number(/^\d{1,3}$/.test(text.trim()) && text) : null)
+  return (min + max + step).trim() ? { min: number(min) ?? number(step) ?? 1, max: number(max), step: number(step) ?? 1 } : null
+}
+
+function ruleProblem(form: ProductForm): Problem | false {
+  const { min, max, step } = ruleOf(form.quantityRule) ?? { min: 1, max: null, step: 1 }
+  const isValid = min > 0 && [min, max ?? min].every((limit) => limit >= min && limit % step === 0)
+  return !isValid && { name: 'quantityRule', problem: 'quantityRule' }
+}
+
 /** Checks a form; the server has the last word. With `original`, only the changed fields are checked. */
 export function problemsOf(form: ProductForm, original?: ProductForm): Problem[] {
   const slug = form.slug.trim()
@@ -187,6 +211,8 @@ export function problemsOf(form: ProductForm, original?: ProductForm): Problem[]
     form.options.some(({ value }) => value.trim() === '') && { name: 'options', problem: 'valuesRequired' },
     priceProblem('price', form.price, form.currencyCode),
     compareAtProblem(form),
+    form.cost.trim() !== '' && priceProblem('cost', form.cost, form.currencyCode),
+    ruleProblem(form),
     skuProblem('sku', form.sku),
     tooLong('barcode', form.barcode),
     tooLong('taxClass', form.taxClass, MAX_TAX_CLASS_LENGTH),
@@ -238,6 +264,10 @@ function inputsOf(form: ProductForm) {
     barcode: { barcode: form.barcode.trim() || null },
     price: { price: moneyOf(form.price, form.currencyCode) },
     compareAtPrice: { compareAtPrice: form.compareAtPrice.trim() ? moneyOf(form.compareAtPrice, form.currencyCode) : null },
+    cost: { cost: form.cost.trim() ? moneyOf(form.cost, form.currencyCode) : null },
+    unlisted: { unlisted: form.unlisted },
+    quantityRule: { quantityRule: ruleOf(form.quantityRule) },
+    related: { relatedIds: form.related.map(({ id }) => id) },
     currencyCode: { price: moneyOf(form.price, form.currencyCode) },
     stockPolicy: { stockPolicy: form.stockPolicy },
     weightGrams: { weightGrams: form.weightGrams.trim() ? Number(form.weightGrams) : null },
@@ -269,6 +299,7 @@ const VARIANT_FIELDS: Field[] = [
   'barcode',
   'price',
   'compareAtPrice',
+  'cost',
   'taxClass',
   'stockPolicy',
   'weightGrams',
@@ -293,7 +324,7 @@ export function toVariantInput(groupId: string, form: ProductForm, stockQuantity
 /** Sends only the changed fields, with the version that was read. */
 export function toUpdateInput(id: string, form: ProductForm, original: ProductForm, version: number): UpdateInput {
   const changed = changedFields(form, original)
-  if (changed.includes('currencyCode')) changed.push('compareAtPrice')
+  if (changed.includes('currencyCode')) changed.push('compareAtPrice', 'cost')
   return { id, expectedVersion: version, ...inputOf(form, changed) }
 }
 
@@ -308,12 +339,15 @@ export function toGroupInput(id: string, form: ProductForm, original: ProductFor
 }
 
 /** `form` without its changes to the fields that only `updateProductGroup` takes. */
-export const withoutGroupChanges = (form: ProductForm, { seoTitle, seoDescription, imageAlts, swatches }: ProductForm): ProductForm => ({
+export const withoutGroupChanges = (form: ProductForm, { seoTitle, seoDescription, imageAlts, swatches, unlisted, quantityRule, related }: ProductForm): ProductForm => ({
   ...form,
   seoTitle,
   seoDescription,
   imageAlts,
   swatches,
+  unlisted,
+  quantityRule,
+  related,
 })
 
 /** The fields that someone else changed, and those among them that this form changes to another value. */

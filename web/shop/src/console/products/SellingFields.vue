@@ -1,0 +1,35 @@
+<script setup lang="ts">
+import FormSection from './FormSection.vue'
+import type { ProductForm } from './productForm'
+import ProductSearch from './ProductSearch.vue'
+
+/** A saved product's quantity rule and related products. */
+const form = defineModel<ProductForm>('form', { required: true })
+
+const LIMITS = ['min', 'max', 'step'] as const
+const MAX_RELATED = 24
+</script>
+
+<template>
+  <FormSection :title="$t('consoleProducts.fields.quantityRule')">
+    <UFormField name="quantityRule" :help="$t('consoleProducts.help.quantityRule')">
+      <div class="grid grid-cols-3 gap-2">
+        <UFormField v-for="limit in LIMITS" :key="limit" :label="$t(`consoleProducts.selling.${limit}`)">
+          <UInput v-model="form.quantityRule[limit]" inputmode="numeric" class="w-full" autocomplete="off" />
+        </UFormField>
+      </div>
+    </UFormField>
+  </FormSection>
+  <FormSection :title="$t('consoleProducts.fields.related')">
+    <ProductSearch
+      class="text-sm"
+      :label="$t('consoleProducts.selling.picked')"
+      :search-label="$t('consoleProducts.selling.search')"
+      :chosen="form.related"
+      :max="MAX_RELATED"
+      @add="(id, name) => form.related.push({ id, name })"
+      @remove="form.related = form.related.filter(({ id }) => id !== $event)"
+    />
+    <p class="text-sm text-muted">{{ $t('consoleProducts.help.related') }}</p>
+  </FormSection>
+</template>
