@@ -10,6 +10,11 @@ use crate::{GiftCardId, Money, OrderId, ProductId, RefundId};
 /// The reserved tax class that makes a product a gift card. Its sale is neither taxed nor revenue.
 pub const GIFT_CARD_TAX_CLASS: &str = "prost-gift-card";
 
+/// Key of the input with the address that a gift card is sent to.
+pub const GIFT_RECIPIENT_EMAIL: &str = "recipient_email";
+/// Keys of the inputs that a gift card's email quotes.
+pub const GIFT_TEXTS: [&str; 3] = ["recipient_name", "sender_name", "gift_message"];
+
 /// A gift card's share of an order's total.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct GiftCardUse {
@@ -99,5 +104,8 @@ pub struct GiftCardIssued {
     /// The refund that it pays as store credit; absent if it was bought.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub refund_id: Option<RefundId>,
+    /// Key of the line that bought it; absent for store credit.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub line_key: Option<ProductId>,
 }
 event!(GiftCardIssued, Payments, "payment.gift_card_issued", "order", order_id);

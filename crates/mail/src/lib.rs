@@ -125,9 +125,14 @@ pub trait Recipients: Send + Sync {
     /// Returns the user's current address and name. `None` means that the account is closed, and nothing is sent.
     async fn recipient(&self, user: UserId) -> Result<Option<Recipient>, Error>;
 
-    /// Returns the recipient of an email: the address given to [`Mail::to_address`], or else [`Self::recipient`].
+    /// Returns the address that an email goes to instead of its user's. Override it for one that must not be stored.
+    async fn address(&self, _email: &Due) -> Result<Option<String>, Error> {
+        Ok(None)
+    }
+
+    /// Returns an email's recipient: [`Self::address`], that of [`Mail::to_address`], or else [`Self::recipient`].
     async fn addressee(&self, email: &Due) -> Result<Option<Recipient>, Error> {
-        match email.data[TO].as_str() {
+        match self.address(email).await?.as_deref().or(email.data[TO].as_str()) {
             Some(address) => Ok(Some(Recipient { email: address.to_owned(), name: String::new() })),
             None => self.recipient(email.user_id).await,
         }

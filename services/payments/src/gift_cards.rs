@@ -97,7 +97,13 @@ pub(crate) async fn issue_sold(
         for unit in 0..line.quantity {
             let key = Uuid::new_v5(&owner.order_id.uuid(), format!("{} {unit}", line.line_key()).as_bytes());
             let gift_card_id = repository::issue(tx, &card, key).await?;
-            issued.push(GiftCardIssued { order_id: owner.order_id, gift_card_id, amount: line.value, refund_id: None });
+            issued.push(GiftCardIssued {
+                order_id: owner.order_id,
+                gift_card_id,
+                amount: line.value,
+                refund_id: None,
+                line_key: card.line_key,
+            });
         }
     }
     Ok(issued)
@@ -115,6 +121,7 @@ pub(crate) async fn issue_credit(
         gift_card_id,
         amount,
         refund_id: Some(refund_id),
+        line_key: None,
     };
     let amount = match repository::kept_credit(tx, owner.order_id, amount).await? {
         Some((card, kept)) if kept.minor() >= amount.minor() => return Ok(issued(card, amount)),

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use database::audit::{self, Action, Operator, Subject};
-use events::{GiftCardId, GiftCardUse, Money, OrderId, OrderStatus, UserId, payment_method};
+use events::{GIFT_TEXTS, GiftCardId, GiftCardUse, Metadata, Money, OrderId, OrderStatus, UserId, payment_method};
 use mail::{Due, MUST_MENTION, Mail};
 use orders_client::gift_cards::{OrderGiftCardsApi, RevealGiftCard, RevealedGiftCard, SendGiftCard};
 use orders_client::{Order, OrdersClient, PaymentMethodKind};
@@ -19,7 +19,6 @@ use super::links::Links;
 use super::sale::Sale;
 use crate::checkout::emails::GIFT_CARD;
 use crate::checkout::saga::State;
-use crate::record::model::not_found;
 use crate::{Orders, SERVICE};
 
 const SEND: Action = Action::named("gift_card.send");
@@ -140,8 +139,19 @@ impl Orders {
             result => result?,
         };
         let is_credit = card.source == GiftCardSource::StoreCredit;
+        let inputs = self.gift_inputs(email).await?;
+        let [to, from, text] = GIFT_TEXTS.map(|key| inputs.get(key).unwrap_or_default().trim());
         Ok(Some(json!({ "code": code, MUST_MENTION: code, "balance": card.balance, "store_credit": is_credit,
-            "test": card.test })))
+            "test": card.test, "gift": { "recipient": to, "sender": from, "lines": Vec::from_iter(text.lines()) } })))
+    }
+
+    /// Returns the buyer's inputs for a gift's email; none for any other email. They are read from the order, so that
+    /// its erasure leaves no copy.
+    pub(crate) async fn gift_inputs(&self, email: &Due) -> Result<Metadata, Error> {
+        let Some(key) = email.data["line_key"].as_str() else { return Ok(Metadata::default()) };
+        let id = serde_json::from_value(email.data["order_id"].clone()).map_err(Error::internal)?;
+        let mut items = self.by_id.find(id).await?.into_iter().flat_map(|order| order.items);
+        Ok(items.find(|item| item.line_key().to_string() == key).map(|item| item.metadata).unwrap_or_default())
     }
 
     /// Returns a card's code. A bought card is issued with the payment, but its order can still fail after that.
@@ -200,16 +210,7 @@ impl OrderGiftCardsApi for Links {
         id: OrderId,
         input: RevealGiftCard,
     ) -> Result<RevealedGiftCard, Error> {
-        if let Some(token) = &input.token {
-            self.order_of(id, token).await?;
-        } else {
-            self.orders
-                .by_id
-                .find(id)
-                .await?
-                .filter(|order| caller.user_id() == Some(order.user_id))
-                .ok_or_else(not_found)?;
-        }
+        self.held_order(caller, id, input.token.as_deref()).await?;
         if self.orders.ledger()?.of_order(id).await?.iter().all(|card| card.id != input.gift_card_id) {
             return Err(Error::not_found("gift_card_not_found", "gift card not found"));
         }
