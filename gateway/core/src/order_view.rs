@@ -162,6 +162,7 @@ mod tests {
             current: None,
             language: None,
             newsletter_consent_at: None,
+            download_consent_at: None,
             vat_id_check: None,
             fulfillment_status: None,
             id: OrderId::new(),

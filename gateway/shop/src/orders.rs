@@ -2,6 +2,7 @@
 
 mod by_address;
 pub mod current;
+mod downloads;
 pub mod hosted_payments;
 pub mod imported;
 pub mod links;

@@ -1,5 +1,7 @@
 //! The signed links in order emails.
 
+mod digital_goods;
+
 use std::time::Duration;
 
 use serde_json::{Value, json};
@@ -67,6 +69,11 @@ async fn the_link_in_an_email_shows_a_guest_that_order_and_no_other() {
     assert_eq!(view(&order, &token).await["status"], "CONFIRMED");
     guest.graphql("mutation { deleteAccount(input: {}) { userErrors { code } } }", json!({})).await;
     assert_eq!(view(&order, &token).await, Value::Null);
+
+    let mut buyer = digital_goods::Buyer::of(&shop, mail).await;
+    Box::pin(buyer.sends_each_recipient_a_gift()).await;
+    Box::pin(buyer.downloads_from_payment_to_refund()).await;
+    Box::pin(buyer.loses_test_downloads_in_a_live_shop()).await;
 }
 
 #[tokio::test]

@@ -126,6 +126,7 @@ async fn a_second_checkout_with_other_input_is_refused_and_names_the_open_order(
         ("billing address", CheckoutCart { billing_address: Some(elsewhere), ..checkout() }),
         ("note", CheckoutCart { note: Some("Ring twice".to_owned()), ..checkout() }),
         ("newsletter choice", CheckoutCart { newsletter_consent: true, ..checkout() }),
+        ("download consent", CheckoutCart { download_consent: true, ..checkout() }),
         ("shipping method", CheckoutCart { shipping_method_id: Some(events::ShippingMethodId::new()), ..checkout() }),
     ] {
         let error = shop.carts.checkout(&ada, cart.id, other).await.expect_err(difference);

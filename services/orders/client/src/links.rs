@@ -127,6 +127,9 @@ pub struct LinkedOrder {
     /// Version of the terms that the shopper accepted, if any. The cart service returns them at `/terms/{version}`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub terms_version: Option<uuid::Uuid>,
+    /// When the shopper gave up the right of withdrawal for the downloads; absent without that consent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub download_consent_at: Option<DateTime<Utc>>,
     /// When the order was placed.
     pub created_at: DateTime<Utc>,
     /// Public metadata; absent if empty.

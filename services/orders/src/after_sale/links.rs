@@ -1,5 +1,6 @@
 //! Order links: the signed links in order emails, which show one order without a login. Emails get forwarded, so a
-//! link changes nothing except to pay a balance and to request a return. It also reveals the order's gift cards.
+//! link changes nothing except to pay, with the download consent, and to request a return. It also reveals the order's
+//! gift cards and downloads.
 
 mod token;
 
@@ -9,10 +10,10 @@ use chrono::Utc;
 use events::{OrderId, UserId};
 use orders_client::Order;
 use service::{Caller, Error, TokenKeys};
-pub use token::sign;
+pub use token::{is_valid, sign};
 use users_client::{User, UsersApi};
 
-use crate::record::model::not_found;
+use crate::record::model::{is_owner, not_found};
 use crate::{Orders, SERVICE};
 
 /// Opens order links, and signs them for emails.
@@ -32,7 +33,15 @@ impl Links {
     pub(crate) async fn order_of(&self, id: OrderId, token: &str) -> Result<Order, Error> {
         let order = self.orders.by_id.find(id).await?.ok_or_else(not_found)?;
         let customer = self.customer(order.user_id).await?.ok_or_else(not_found)?;
-        if token::is_valid(&self.keys, token, id, &customer.email, Utc::now()) { Ok(order) } else { Err(not_found()) }
+        if is_valid(&self.keys, token, id, &customer.email, Utc::now()) { Ok(order) } else { Err(not_found()) }
+    }
+
+    /// Returns the order of a valid link or, without a token, the caller's own order. Errors: 404.
+    pub(crate) async fn held_order(&self, caller: &Caller, id: OrderId, token: Option<&str>) -> Result<Order, Error> {
+        if let Some(token) = token {
+            return self.order_of(id, token).await;
+        }
+        self.orders.by_id.find(id).await?.filter(|order| is_owner(caller, order.user_id)).ok_or_else(not_found)
     }
 
     /// Returns a customer's account; `None` if it is closed.

@@ -3,6 +3,7 @@
 //! A feature locks the order with [`Sale::lock`], changes the [`Sale`] in memory, and writes it with [`Sale::save`]. After
 //! an error the `Sale` may be half changed, and must be dropped.
 
+mod downloads;
 mod edit;
 mod ledger;
 mod model;

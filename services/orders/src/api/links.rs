@@ -68,6 +68,7 @@ fn linked(order: Order) -> LinkedOrder {
         tracking: order.tracking,
         invoices: Vec::new(),
         terms_version: order.terms_version,
+        download_consent_at: order.download_consent_at,
         created_at: order.created_at,
     }
 }

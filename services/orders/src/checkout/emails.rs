@@ -1,8 +1,8 @@
 //! Order notification emails. An email is rendered from the order's state at send time, so the queued row stores
 //! little more than the order id.
 
-use events::GiftCardIssued;
 use events::payment_method::BANK_TRANSFER;
+use events::{GIFT_RECIPIENT_EMAIL, GIFT_TEXTS, GiftCardIssued, Language, OrderEditId, OrderId, UserId};
 use mail::Mail;
 use serde_json::json;
 use shop_settings::Shop;
@@ -22,6 +22,9 @@ pub const FAILED: &str = "order_failed";
 pub const STAFF: &str = "staff_new_order";
 /// Template of the email with a gift card's code.
 pub const GIFT_CARD: &str = "gift_card";
+/// Template of the email that presents a gift card to its recipient.
+pub const GIFT: &str = "gift_card_gift";
+pub const DOWNLOADS: &str = "order_downloads";
 
 /// Returns the emails for a saga command, to the shopper and to staff. `saga` is still in the state before the command.
 pub fn for_command(saga: &Stored, command: &Command, shop: &Shop) -> Vec<Mail> {
@@ -38,17 +41,33 @@ pub fn for_command(saga: &Stored, command: &Command, shop: &Shop) -> Vec<Mail> {
     emails
 }
 
-/// Returns the email with a gift card that an order bought or got as store credit.
-pub fn for_gift_card(saga: &Stored, issued: &GiftCardIssued, shop: &Shop) -> Mail {
-    let data = json!({ "order_id": saga.order_id, "gift_card_id": issued.gift_card_id });
-    let email = Mail::new(
-        GIFT_CARD,
-        issued.gift_card_id.uuid(),
-        saga.snapshot.user_id,
-        shop.language(saga.snapshot.language),
-        data,
-    );
-    occasions::following(email, issued.refund_id.map(Occasion::Refund).as_slice())
+/// Returns the emails with a gift card that an order bought or got as store credit. A gift without an address goes to
+/// the buyer, who forwards it.
+pub fn for_gift_card(saga: &Stored, issued: &GiftCardIssued, shop: &Shop) -> Vec<Mail> {
+    let (checkout, card) = (&saga.snapshot, issued.gift_card_id);
+    let email =
+        |template, data| Mail::new(template, card.uuid(), checkout.user_id, shop.language(checkout.language), data);
+    let line = checkout.lines.iter().find(|line| Some(line.line_key()) == issued.line_key);
+    let has = |key: &str| line.is_some_and(|line| line.inputs.iter().any(|input| input.key == key));
+    let (mut emails, mut data) = (Vec::new(), json!({ "order_id": saga.order_id, "gift_card_id": card }));
+    let (has_address, has_text) = (has(GIFT_RECIPIENT_EMAIL), GIFT_TEXTS.into_iter().any(has));
+    if has_address || !has_text {
+        emails.push(occasions::following(
+            email(GIFT_CARD, data.clone()),
+            issued.refund_id.map(Occasion::Refund).as_slice(),
+        ));
+    }
+    if has_address || has_text {
+        data["line_key"] = json!(issued.line_key);
+        emails.push(email(GIFT, data));
+    }
+    emails
+}
+
+/// Returns the email with an order's downloads: one for its checkout, and one for each edit that adds some.
+pub fn downloads(order_id: OrderId, edit: Option<OrderEditId>, user: UserId, language: Language) -> Mail {
+    let occasion = edit.map_or(order_id.uuid(), |edit| edit.0);
+    Mail::new(DOWNLOADS, occasion, user, language, json!({ "order_id": order_id }))
 }
 
 fn about(template: &'static str, saga: &Stored, shop: &Shop) -> Mail {

@@ -210,6 +210,16 @@ impl Changes {
         if config.sends_email.get() {
             let shop = config.shop.get();
             self.emails.extend(commands.iter().flat_map(|command| emails::for_command(saga, command, &shop)));
+            let (checkout, has_balance) =
+                (&saga.snapshot, matches!(step.payment, Some(PaymentUpdate::Accepted { .. })));
+            if commands.contains(&Command::Confirm) && !has_balance && checkout.lines.iter().any(|line| line.download) {
+                self.emails.push(emails::downloads(
+                    saga.order_id,
+                    None,
+                    checkout.user_id,
+                    shop.language(checkout.language),
+                ));
+            }
         }
         self.log_completion(saga, &to);
         if matches!(to, State::Stuck(..)) {
@@ -247,11 +257,13 @@ impl Changes {
             PaymentUpdate::Delayed(due_at) if is_waiting => {
                 self.delayed.push((order_id, due_at));
             }
-            PaymentUpdate::GiftCard(ref issued) => {
-                self.emails
-                    .extend(config.sends_email.get().then(|| emails::for_gift_card(saga, issued, &config.shop.get())));
+            PaymentUpdate::GiftCard(ref issued) if config.sends_email.get() => {
+                self.emails.extend(emails::for_gift_card(saga, issued, &config.shop.get()));
             }
-            PaymentUpdate::Accepted { .. } | PaymentUpdate::Delayed(_) | PaymentUpdate::Received(_) => {}
+            PaymentUpdate::Accepted { .. }
+            | PaymentUpdate::Delayed(_)
+            | PaymentUpdate::Received(_)
+            | PaymentUpdate::GiftCard(_) => {}
         }
     }
 

@@ -126,6 +126,7 @@ pub async fn deliver(links: Arc<Links>, payments: Arc<FakePayments>, settings: C
     tokio::spawn(orders::deliver_emails(
         links,
         payments,
+        products.clone(),
         products,
         pages,
         mailer,

@@ -29,6 +29,8 @@ pub fn check_repeat(open: &CartCheckoutInitiated, input: &CheckoutCart, zones: &
         "note"
     } else if input.newsletter_consent != open.newsletter_consent_at.is_some() {
         "newsletter choice"
+    } else if input.download_consent != open.download_consent_at.is_some() {
+        "download consent"
     } else if !has_same_vat_id(open, input) {
         "VAT ID"
     } else {

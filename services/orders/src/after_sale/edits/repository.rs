@@ -29,14 +29,14 @@ database::statements! {
                 price_details = $7
             WHERE id = $1 RETURNING id, currency)
         INSERT INTO order_items (order_id, currency, edit_id, line_key, product_id, name, sku, quantity, price,
-            discount, gross, tax, tax_percent, tax_category, price_details, compare_at_price, metadata, private_metadata)
+            discount, gross, tax, tax_percent, tax_category, price_details, compare_at_price, metadata, private_metadata, download)
         SELECT id, currency, $2::uuid, line_key, product_id, name, sku, quantity, price,
-            discount, gross, tax, tax_percent, tax_category, details::jsonb, compare_at_price, metadata, private_metadata
+            discount, gross, tax, tax_percent, tax_category, details::jsonb, compare_at_price, metadata, private_metadata, download
         FROM totals, unnest($8::uuid[], $9::uuid[], $10::text[], $11::text[], $12::int[], $13::numeric[],
                 $14::numeric[], $15::numeric[], $16::numeric[], $17::numeric[], $18::text[], $19::text[],
-                $20::numeric[], $21::jsonb[], $22::jsonb[])
+                $20::numeric[], $21::jsonb[], $22::jsonb[], $23::boolean[])
             WITH ORDINALITY AS line (line_key, product_id, name, sku, quantity, price,
-                discount, gross, tax, tax_percent, tax_category, details, compare_at_price, metadata, private_metadata, nth)
+                discount, gross, tax, tax_percent, tax_category, details, compare_at_price, metadata, private_metadata, download, nth)
         ORDER BY nth";
     MOVE_SHIPPING_PARTS = "UPDATE order_refund_parts SET position = position + $2
         WHERE product_id IS NULL AND refund_id = ANY (ARRAY(SELECT id FROM order_refunds WHERE order_id = $1))";
@@ -112,7 +112,8 @@ pub(super) async fn add_lines(
         with_priced_lines(add, &Vec::from_iter(addition.lines.iter().map(|line| (&line.line, Some(&line.price)))))
             .column(items, |item| item.compare_at_price.map(Money::decimal))
             .column(&addition.lines, |line| line.metadata.non_empty())
-            .column(&addition.lines, |line| line.private_metadata.non_empty());
+            .column(&addition.lines, |line| line.private_metadata.non_empty())
+            .column(items, |item| item.download);
     let count = i32::try_from(items.len()).map_err(service::Error::internal)?;
     let [away, back] = [DETOUR, count - DETOUR].map(|by| Command::new(MOVE_SHIPPING_PARTS).with(order.id).with(by));
     tx.all(&[allocated, add, away, back]).await?;

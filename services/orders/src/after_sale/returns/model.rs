@@ -80,7 +80,8 @@ pub fn open(sale: &mut Sale, earlier: usize, items: &[ItemQuantity], reason: Ret
 
 /// Returns whether a withdrawal would cancel or bring back anything.
 pub fn can_withdraw(sale: &Sale) -> bool {
-    sale.order.cancellable || !sale.unshipped().is_empty() || !sale.returnable().is_empty()
+    sale.order.cancellable && sale.final_downloads().is_empty()
+        || !sale.withdrawable([sale.unshipped(), sale.returnable()].concat()).is_empty()
 }
 
 /// The effects of a step, besides the changes to the return and its sale.
@@ -158,18 +159,19 @@ pub fn quantities(of: &Return, count: impl Fn(&ReturnItem) -> u32) -> Vec<ItemQu
 
 /// Extends a withdrawal's return to the units that shipped since it was opened, and cancels the unshipped ones.
 fn withdraw(sale: &mut Sale, changed: &mut Return, options: RefundOptions) -> Result<Effects, Error> {
-    let (returnable, unshipped) = (sale.returnable(), sale.unshipped());
+    let (returnable, unshipped) = (sale.withdrawable(sale.returnable()), sale.withdrawable(sale.unshipped()));
     add_units(sale, changed, &returnable)?;
     if changed.items.is_empty() {
         changed.status = ReturnStatus::Closed;
     }
-    let cancels_order = saga::next(&sale.state, Input::Cancel).is_ok();
+    let has_no_parcel = saga::next(&sale.state, Input::Cancel).is_ok();
+    let cancels_order = has_no_parcel && sale.final_downloads().is_empty();
     let mut effects = Effects { cancels_order, ..Effects::default() };
     if cancels_order {
         sale.require_all_unspent()?;
     } else if !unshipped.is_empty() {
         let reason = Some(format!("Withdrawal {}", changed.number));
-        let options = RefundOptions { restock: true, reason, ..options };
+        let options = RefundOptions { restock: true, shipping: has_no_parcel, reason, ..options };
         effects.refunded = Some(sale.cancel_units(&unshipped, options)?);
     }
     Ok(effects)

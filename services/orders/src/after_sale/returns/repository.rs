@@ -39,6 +39,8 @@ database::statements! {
                      (SELECT max(created_at) FROM fulfillments WHERE order_id = o.id AND cancelled_at IS NULL),
                      o.shipped_at) AS since,
             EXISTS (SELECT FROM order_items i WHERE i.order_id = o.id
+                AND (i.download AND i.price_details ? 'needs_no_shipping' AND i.edit_id IS NULL
+                     AND o.download_consent_at IS NOT NULL AND o.balance_due IS NULL) IS NOT TRUE
                 AND i.price_details ->> 'tax_class' IS DISTINCT FROM $3 AND i.in_return + i.returned + i.credited <
                     CASE WHEN o.status IN ('SHIPPED', 'DELIVERED') THEN i.quantity - i.cancelled ELSE i.shipped END)
                 AS has_units

@@ -176,6 +176,7 @@ impl Sale {
         let parts = self.refunds.iter_mut().flat_map(|refund| &mut refund.parts);
         parts.filter(|part| part.product_id.is_none()).for_each(|shipping| shipping.position += lines.len());
         self.changes.has_new_units = true;
+        self.changes.has_new_lines = true;
         self.set_balance(self.order.amount_due().plus(event.added)?);
         Ok(())
     }

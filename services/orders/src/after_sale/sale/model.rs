@@ -67,6 +67,7 @@ pub struct Sale {
 #[derive(Debug, Clone, Default)]
 pub(super) struct Changes {
     pub has_new_units: bool,
+    pub has_new_lines: bool,
     pub has_new_balance: bool,
     /// Whether a refund has changed the amounts of the current order.
     pub has_new_amounts: bool,

@@ -1,6 +1,7 @@
 //! Model check and property test of parcels, edits, cancellations, returns and refunds.
 
 mod current;
+mod downloads;
 mod world;
 
 use std::collections::{HashSet, VecDeque};

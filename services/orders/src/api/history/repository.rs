@@ -56,9 +56,9 @@ database::statements! {
                    OR action = 'draft_order.save' AND reason IS NOT NULL
             UNION ALL SELECT recorded_at, 'email.' || state,
                 (SELECT min(actor) FROM acts WHERE action = 'order.resend_email' AND acted_at = recorded_at), template, NULL,
-                CASE WHEN state = 'pending' OR shipping_address IS NULL
+                CASE WHEN state = 'pending' OR shipping_address IS NULL AND (template <> 'order_downloads' OR EXISTS (SELECT FROM erased_rows WHERE id = $1))
                           OR template IN ('order_bank_transfer', 'order_payment_link', 'order_payment_processing') AND status <> 'INVENTORY_RESERVED'
-                          OR template IN ('order_confirmed', 'order_edited') AND status IN ('CANCELLING', 'CANCELLED')
+                          OR template IN ('order_confirmed', 'order_edited', 'order_downloads') AND status IN ('CANCELLING', 'CANCELLED')
                           OR data ->> 'fulfillment_id' IN (SELECT id::text FROM parcel WHERE cancelled_at IS NOT NULL)
                      THEN NULL ELSE emails.id END
                 FROM emails, o)

@@ -77,6 +77,7 @@ pub fn placed(checkout: CartCheckoutInitiated, number: Option<String>, at: DateT
         terms_version: checkout.terms_version,
         customer_note: checkout.customer_note,
         newsletter_consent_at: checkout.newsletter_consent_at,
+        download_consent_at: checkout.download_consent_at,
         vat_id_check: checkout.vat.buyer.map(Box::new),
         created_at: at,
         updated_at: at,

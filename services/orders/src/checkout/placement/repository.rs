@@ -19,35 +19,35 @@ database::statements! {
             INSERT INTO orders (id, user_id, cart_id, currency, subtotal, shipping_total, tax_total, included_tax, total,
                                 status, saga_correlation_id, payment_method, shipping_address, billing_address,
                                 terms_version, priced_subtotal, price_details, tax_country, tax_region, metadata,
-                                customer_note, newsletter_consent_at, network, gift_card_total, vat_id_check)
+                                customer_note, newsletter_consent_at, network, gift_card_total, vat_id_check, download_consent_at)
             SELECT id, user_id, cart_id, currency, total - shipping_total - tax_total, shipping_total, tax_total,
                    included_tax, total, 'PENDING', correlation_id, payment_method, address::jsonb, billing::jsonb,
                    terms_version, CASE WHEN is_priced THEN total - shipping_total - tax_total END, details::jsonb,
-                   country, region, metadata, note, consent_at, network, gift_cards, vat_id
+                   country, region, metadata, note, consent_at, network, gift_cards, vat_id, download_consent_at
              FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::text[], $5::numeric[], $6::uuid[], $7::text[], $8::text[],
                         $19::numeric[], $20::numeric[], $21::numeric[], $22::text[], $23::uuid[], $24::boolean[],
                         $25::text[], $26::text[], $27::text[], $34::jsonb[], $36::text[], $37::timestamptz[], $38::uuid[], $39::numeric[],
-                        $40::jsonb[])
+                        $40::jsonb[], $44::timestamptz[])
                 AS o (id, user_id, cart_id, currency, total, correlation_id, payment_method, address, shipping_total,
                       tax_total, included_tax, billing, terms_version, is_priced, details, country, region, metadata,
-                      note, consent_at, network, gift_cards, vat_id)
+                      note, consent_at, network, gift_cards, vat_id, download_consent_at)
             ON CONFLICT DO NOTHING RETURNING id, created_at),
         items AS (
             INSERT INTO order_items (order_id, product_id, name, quantity, price, currency, sku, discount, gross, tax,
-                                     tax_percent, tax_category, price_details, metadata, compare_at_price, line_key)
+                                     tax_percent, tax_category, price_details, metadata, compare_at_price, line_key, download)
             SELECT order_id, product_id, name, quantity, price, currency, sku, coalesce(discount, 0), gross, tax,
-                   tax_percent, tax_category, details::jsonb, metadata, compare_at_price, line_key
+                   tax_percent, tax_category, details::jsonb, metadata, compare_at_price, line_key, download
             FROM unnest($9::uuid[], $10::uuid[], $11::text[], $12::int[], $13::numeric[], $14::text[], $18::text[],
                         $28::numeric[], $29::numeric[], $30::numeric[], $31::numeric[], $32::text[], $33::text[],
-                        $35::jsonb[], $41::numeric[], $42::uuid[])
+                        $35::jsonb[], $41::numeric[], $42::uuid[], $43::boolean[])
                 WITH ORDINALITY AS i (order_id, product_id, name, quantity, price, currency, sku, discount, gross, tax,
-                                      tax_percent, tax_category, details, metadata, compare_at_price, line_key, nth)
+                                      tax_percent, tax_category, details, metadata, compare_at_price, line_key, download, nth)
             WHERE order_id IN (SELECT id FROM placed)
             ORDER BY nth), -- discounts refer to lines by position
         sagas AS (
             INSERT INTO saga_states (id, correlation_id, status, order_id, payload, expires_at)
             SELECT id, correlation_id, 'PENDING', order_id,
-                   payload::jsonb - '{metadata,private_metadata,customer_note,newsletter_consent_at,network}'::text[]
+                   payload::jsonb - '{metadata,private_metadata,customer_note,newsletter_consent_at,download_consent_at,network}'::text[]
                        #- '{vat,buyer}',
                    now() + $17::float8 * interval '1 second'
             FROM unnest($15::uuid[], $6::uuid[], $1::uuid[], $16::text[]) AS s (id, correlation_id, order_id, payload)
@@ -136,7 +136,9 @@ pub async fn insert(
         .column(checkouts.values(), |it| model::gift_card_total(it).map(Money::decimal))
         .column(checkouts.values(), |it| it.vat.buyer.as_ref().map(Json))
         .column(lines(), |(_, line)| line.compare_at_price.map(Money::decimal))
-        .column(lines(), |(_, line)| line.line_key);
+        .column(lines(), |(_, line)| line.line_key)
+        .column(lines(), |(_, line)| line.download)
+        .column(checkouts.values(), |it| it.download_consent_at);
     let rows = tx.all(&[insert, Command::new(NUMBERS).column(checkouts.keys(), |id| *id)]).await?;
     let mut numbers: HashMap<OrderId, String> =
         rows[1].iter().map(|row| (row.get("order_id"), row.get("number"))).collect();

@@ -1,0 +1,55 @@
+//! Access to downloads after refunds and edits.
+
+use chrono::Utc;
+use payments_client::RefundStatus::{Failed, Succeeded};
+
+use super::world::Action::{self, CancelOrder, Provider, ReadPayment, RefundAmount, RefundOnLine, Sync};
+use super::world::{Change, Edit, World};
+
+/// Sells two copies of a book at this price, and a mug.
+fn book_and_mug(cents: i64) -> World {
+    let mut world = World::new(&[(2, cents, "7"), (1, 1500, "19")], 0, 490, true);
+    let book = &mut world.sale.order.items[0];
+    (book.download, book.requires_shipping) = (true, false);
+    world
+}
+
+#[test]
+fn access_lasts_while_the_order_is_paid_and_the_line_has_a_unit_and_money_left() {
+    let refund = |line, units| Action::Change(Change::RefundAndRestock, line, units);
+    let of_amount = |percent| vec![RefundAmount(percent), Provider(0, Succeeded), ReadPayment, Sync];
+    let add = Action::Edit(Edit::Add, 1, 500);
+    for (cents, actions, expected) in [
+        (1000, vec![refund(0, 1)], 1),
+        (1000, vec![refund(0, 2)], 0),
+        (1000, vec![refund(1, 1)], 1),
+        (1000, vec![RefundOnLine(0, 1999)], 1),
+        (1000, vec![RefundOnLine(0, 2000)], 0),
+        (1000, of_amount(50), 1),
+        (1000, of_amount(100), 0),
+        (1000, [of_amount(100), vec![Provider(0, Failed), ReadPayment, Sync]].concat(), 1),
+        (1000, vec![CancelOrder], 0),
+        (1000, vec![add], 0),
+        (1000, vec![add, Action::EditArrives(0), Action::PayBalance, ReadPayment, Sync], 1),
+        (0, of_amount(50), 1),
+        (0, of_amount(100), 0),
+    ] {
+        let mut world = book_and_mug(cents);
+        for action in &actions {
+            world.apply(*action).unwrap();
+        }
+        assert_eq!(world.sale.downloadable().len(), expected, "{cents}: {actions:?}");
+    }
+}
+
+#[test]
+fn the_right_of_withdrawal_ends_only_with_consent_and_access_and_never_for_goods() {
+    let mut sale = book_and_mug(1000).sale;
+    sale.order.items[1].download = true;
+    let all = sale.unshipped();
+    assert_eq!(sale.withdrawable(all.clone()), all);
+    sale.order.download_consent_at = Some(Utc::now());
+    assert_eq!(sale.withdrawable(all.clone()), all[1..]);
+    sale.order.balance_due = Some(sale.order.total);
+    assert_eq!(sale.withdrawable(all.clone()), all);
+}
