@@ -2,6 +2,7 @@
 import { defineAsyncComponent, ref } from 'vue'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import { useFormat } from '@/ui/useFormat'
+import { withGoods } from './afterSale'
 import type { AfterSale } from './afterSale'
 import OrderSection from './OrderSection.vue'
 import UnitList from './UnitList.vue'
@@ -16,6 +17,8 @@ const { date, deadline } = useFormat()
 const catalogLanguage = useCatalogLanguage()
 const instructions = useReturnInstructions(() => props.order.returns.some(({ status }) => status === 'APPROVED'))
 const isRequesting = ref(false)
+
+const hasGoods = (entry: AfterSale['returns'][number]) => withGoods([entry], props.order.items).length > 0
 
 function stateOf({ id, status, refundId }: AfterSale['returns'][number]) {
   if (props.order.edits.some(({ returnId }) => returnId === id)) return 'EXCHANGED'
@@ -34,8 +37,8 @@ function stateOf({ id, status, refundId }: AfterSale['returns'][number]) {
       <UnitList :lines="order.items" :items="entry.items" />
       <p v-if="entry.comment" class="mt-2 whitespace-pre-line">{{ $t('orders.returns.yourComment', { text: entry.comment }) }}</p>
       <p v-if="entry.staffMessage" class="mt-2 whitespace-pre-line">{{ $t('orders.returns.ourMessage', { text: entry.staffMessage }) }}</p>
-      <p v-if="entry.status === 'REQUESTED'" class="mt-2">{{ $t('orders.returns.wait') }}</p>
-      <template v-else-if="entry.status === 'APPROVED'">
+      <p v-if="entry.status === 'REQUESTED' && hasGoods(entry)" class="mt-2">{{ $t('orders.returns.wait') }}</p>
+      <template v-else-if="entry.status === 'APPROVED' && hasGoods(entry)">
         <p class="mt-2">{{ $t('orders.returns.send') }}</p>
         <p v-if="instructions" :lang="catalogLanguage" class="mt-2 whitespace-pre-line">{{ instructions }}</p>
       </template>

@@ -10,9 +10,10 @@ import TextField from '@/ui/TextField.vue'
 import { returnRequest } from './afterSale'
 import type { AfterSale } from './afterSale'
 import { RequestReturnMutation } from './documents'
+import { isFinal } from './downloads'
 import { lineName } from './lineName'
 
-const props = defineProps<{ order: Pick<AfterSale, 'id' | 'items'>; token?: string }>()
+const props = defineProps<{ order: Pick<AfterSale, 'id' | 'items' | 'downloadConsentAt' | 'balanceDue'>; token?: string }>()
 const emit = defineEmits<{ tried: [] }>()
 const open = defineModel<boolean>('open', { required: true })
 const { t } = useI18n()
@@ -25,7 +26,7 @@ const MAX_COMMENT_LENGTH = 1_000
 
 // Fixed while the dialog is open, so that a retry after a lost response repeats the same request.
 const all = props.order.items
-const items = all.filter(({ returnableQuantity }) => returnableQuantity > 0)
+const items = all.filter((item) => item.returnableQuantity > 0 && !isFinal(props.order, item))
 const quantities = reactive<Record<string, string>>(Object.fromEntries(items.map(({ id }) => [id, items.length === 1 ? '1' : '0'])))
 const reason = ref<string>(REASONS[0])
 const comment = ref('')

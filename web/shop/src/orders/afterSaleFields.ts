@@ -9,7 +9,6 @@ export const OrderUnitFields = graphql(`
     giftCard
     requiresShipping
     download
-    requiresShipping
   }
 `)
 
