@@ -223,6 +223,7 @@ pub struct CheckoutCart {
     pub newsletter_consent: bool,
     /// Whether the shopper asks for the downloads at once, and accepts that this ends the right of withdrawal for them.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[garde(skip)]
     pub download_consent: bool,
     /// The shipping method; by default the zone's default method. The request fails with 409
     /// `shipping_method_unavailable` if the method does not apply to this cart and address. Ignored if nothing is shipped.
