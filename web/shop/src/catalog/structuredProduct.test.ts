@@ -20,6 +20,7 @@ const variant: Variant = {
   unitPrice: null,
   stockQuantity: 0,
   stockPolicy: 'TRACKED',
+  quantityRule: null,
   inStock: false,
   imageUrl: '/pictures/w-1.svg',
   category: { id: 'c1', name: 'Wine' },
