@@ -46,10 +46,8 @@ pub(crate) fn product<'a, T>(
         let filled = std::iter::once(&first_row).chain(variant_rows).find(|row| row.peek(column).is_some());
         filled.copied().or(Some(first_row).filter(|row| row.field(Column::Name) != Field::Empty))
     };
-    let columns = || first_row.sheet.layout.fields.iter();
-    let shared_fields: Vec<_> = (columns().filter(|column| column.is_shared))
-        .filter_map(|column| Some(fields::read(source(Column::Custom(column.position))?, column)))
-        .collect();
+    let columns = &first_row.sheet.layout.fields;
+    let sources: Vec<_> = columns.iter().map(|column| source(Column::Custom(column.position))).collect();
     let mut variants = Vec::with_capacity(variant_rows.len().min(limits::VARIANTS));
     for &row in variant_rows {
         if variants.len() == limits::VARIANTS {
@@ -60,12 +58,15 @@ pub(crate) fn product<'a, T>(
         match row.check_width().and_then(|()| variant(row, &shared)) {
             Ok(variant) => {
                 let assumed = Assumed { regular_price: price::has_only_sale_prices(row.sheet), ..variant.assumed };
-                let own_fields = columns().filter(|column| !column.is_shared).map(|column| fields::read(row, column));
+                let fields = columns.iter().zip(&sources).filter_map(|(column, source)| {
+                    let inherits = column.is_shared && row.peek(Column::Custom(column.position)).is_none();
+                    Some(fields::read(if inherits { (*source)? } else { row }, column))
+                });
                 variants.push(Variant {
                     line: row.line(),
                     assumed,
                     cost: price::cost(row, variant.currency.unwrap_or(row.sheet.options.currency)),
-                    fields: own_fields.chain(shared_fields.iter().cloned()).collect(),
+                    fields: fields.collect(),
                     metadata: metadata::read(row, Column::Metadata),
                     private_metadata: metadata::read(row, Column::PrivateMetadata),
                     ..variant

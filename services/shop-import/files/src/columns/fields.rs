@@ -17,7 +17,7 @@ pub(crate) struct FieldColumn {
     pub position: usize,
     /// The shop's definition, or else a new one.
     pub field: FieldDefinition,
-    /// Whether one row has the value for all variants.
+    /// Whether an empty cell stands for the product's first value.
     pub is_shared: bool,
 }
 
@@ -37,7 +37,7 @@ pub(super) fn column(
     let is_named =
         |field: &&FieldDefinition| field.key == heading || field.label.to_lowercase() == heading.to_lowercase();
     if let Some(field) = known.iter().find(is_named) {
-        return Some(FieldColumn { position, field: field.clone(), is_shared: false });
+        return Some(FieldColumn { position, field: field.clone(), is_shared: true });
     }
     let prefixes = ["product.metafields.", "variant.metafields.", "field.", "hidden_field."];
     let (prefix, (label, path)) = prefixes.into_iter().find_map(|prefix| {
@@ -55,6 +55,9 @@ pub(super) fn column(
         let label = Some(label.trim()).filter(|label| !label.is_empty()).unwrap_or(key);
         let mut new = FieldDefinition { visible, ..FieldDefinition::new(FieldOwner::Product, key, kind, label) };
         new.limits.choices.extend(values.iter().filter(|_| kind == FieldType::Choice).map(|&value| value.to_owned()));
+        if new.check().is_err() {
+            new.limits.choices.clear();
+        }
         (!values.is_empty() && new.check().is_ok()).then_some(new)
     })?;
     Some(FieldColumn { position, field, is_shared: prefix.starts_with("product.") })

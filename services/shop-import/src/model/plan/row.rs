@@ -3,6 +3,7 @@
 use catalogue_files::{self as file, Field};
 use catalogue_values::limits;
 use events::{Metadata, MetadataError, Money, ProductId, ProductInput};
+use products::model::entry::check_surcharges;
 use products::model::fields::inherited;
 use products::model::variants::MAX_NAME_CHARS;
 use products_client::{Product, StockPolicy};
@@ -83,6 +84,7 @@ pub fn plan(context: &Context<'_>, row: &file::Variant, old: Option<&Product>) -
             .map_or(Ok(()), |rule| rule.check())
             .map_err(|rule| format!("Order quantity: {rule}."))?;
     }
+    check_surcharges(&variant).map_err(|_| "The inputs of a gift card cannot have a surcharge.")?;
     let public = fields::apply(&variant.metadata, row, settings, &mut notices).map_err(invalid)?;
     let changes_metadata = old.map_or(!public.is_empty(), |old| public != old.metadata) || private != old_private;
     variant.metadata = public;

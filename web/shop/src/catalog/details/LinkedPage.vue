@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
+import { RouterLink } from 'vue-router'
 import RichText from '@/ui/RichText.vue'
 import { LinkedPageQuery } from './documents'
 
-/** A content page, such as a size chart, that opens in place. A page that is missing or has no text is left out. */
+/** A content page, such as a size chart, that opens in place. One that has only sections is a link. */
 const props = defineProps<{ slug: string; label: string }>()
 const { data } = useQuery({ query: LinkedPageQuery, variables: computed(() => ({ slug: props.slug })) })
 </script>
@@ -17,4 +18,5 @@ const { data } = useQuery({ query: LinkedPageQuery, variables: computed(() => ({
     </summary>
     <RichText :html="data.page.html" class="pb-4" />
   </details>
+  <RouterLink v-else-if="data?.page" :to="`/pages/${slug}`" class="block font-semibold text-highlighted underline underline-offset-4">{{ label }}</RouterLink>
 </template>

@@ -34,7 +34,7 @@ function saved(key: string) {
   return new Set(values).size === 1 ? values?.[0] : undefined
 }
 const edits = reactive(new Map<string, string>())
-const changes = computed(() => [...edits].filter(([key, value]) => value !== (saved(key) ?? '')))
+const changes = computed(() => [...edits].filter(([key, value]) => value !== saved(key)))
 
 async function save() {
   const sent = changes.value
