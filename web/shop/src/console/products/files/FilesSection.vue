@@ -81,6 +81,7 @@ async function remove(id: string) {
           </template>
         </li>
       </ul>
+      <p class="text-muted">{{ $t('consoleProducts.files.kept') }}</p>
       <p v-if="requiresShipping" class="font-medium text-toned">{{ $t('consoleProducts.files.shipped') }}</p>
     </template>
     <div v-if="progress" class="space-y-1">
