@@ -58,15 +58,18 @@ pub(crate) fn product<'a, T>(
         match row.check_width().and_then(|()| variant(row, &shared)) {
             Ok(variant) => {
                 let assumed = Assumed { regular_price: price::has_only_sale_prices(row.sheet), ..variant.assumed };
-                let fields = columns.iter().zip(&sources).filter_map(|(column, source)| {
+                let (mut fields, mut private_fields) = (Vec::new(), Vec::new());
+                for (column, source) in columns.iter().zip(&sources) {
                     let inherits = column.is_shared && row.peek(Column::Custom(column.position)).is_none();
-                    Some(fields::read(if inherits { (*source)? } else { row }, column))
-                });
+                    let list = if column.is_private { &mut private_fields } else { &mut fields };
+                    list.extend(if inherits { *source } else { Some(row) }.map(|row| fields::read(row, column)));
+                }
                 variants.push(Variant {
                     line: row.line(),
                     assumed,
                     cost: price::cost(row, variant.currency.unwrap_or(row.sheet.options.currency)),
-                    fields: fields.collect(),
+                    fields,
+                    private_fields,
                     metadata: metadata::read(row, Column::Metadata),
                     private_metadata: metadata::read(row, Column::PrivateMetadata),
                     ..variant

@@ -72,7 +72,13 @@ fn catalogue(sheet: sheet::Sheet) -> Result<Catalogue, ReadError> {
         rows: sheet.row_count,
         unused_columns,
         headings: sheet.layout.headings,
-        fields: sheet.layout.fields.into_iter().map(|column| column.field).collect(),
+        fields: sheet
+            .layout
+            .fields
+            .into_iter()
+            .filter(|column| !column.is_private)
+            .map(|column| column.field)
+            .collect(),
         products,
         categories: Vec::new(),
         issues: sheet.report.take(),

@@ -256,6 +256,8 @@ pub struct Variant {
     pub cost: Field<Money>,
     /// Changes from the columns of custom fields. `metadata` overrides them.
     pub fields: Vec<MetadataChange>,
+    /// Like `fields`, for the private metadata.
+    pub private_fields: Vec<MetadataChange>,
     /// Changes to the public metadata, sorted by key.
     pub metadata: Vec<MetadataChange>,
     /// Changes to the private metadata, sorted by key.

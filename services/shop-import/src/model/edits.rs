@@ -148,9 +148,13 @@ fn take_out(part: Part, product: &mut file::Product, row: &mut file::Variant, ol
         Part::Barcode => ("barcode", clear(&mut row.barcode)),
         Part::NetContent => ("net content", clear(&mut row.net_content)),
         Part::Supplier => ("supplier", clear(&mut row.supplier_id)),
-        Part::Metadata => {
-            ("metadata", clear(&mut row.metadata) | clear(&mut row.private_metadata) | clear(&mut row.fields))
-        }
+        Part::Metadata => (
+            "metadata",
+            clear(&mut row.metadata)
+                | clear(&mut row.private_metadata)
+                | clear(&mut row.fields)
+                | clear(&mut row.private_fields),
+        ),
         Part::Cost => ("cost", clear(&mut row.cost)),
         Part::Unlisted => ("listing", clear(&mut product.unlisted)),
         Part::Quantity => ("order quantity", clear(&mut product.quantity)),

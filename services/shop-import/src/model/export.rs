@@ -69,6 +69,7 @@ fn variant(shop: &ShopProduct, variant: &Product) -> file::Variant {
         supplier_id: variant.supplier_id.map(|id| id.to_string()).into(),
         cost: shop.costs.get(&variant.id).copied().filter(|cost| cost.currency() == variant.price.currency()).into(),
         fields: Vec::new(),
+        private_fields: Vec::new(),
         metadata: entries(&variant.metadata),
         private_metadata: shop.private_metadata.get(&variant.id).map(entries).unwrap_or_default(),
         source_id: None,

@@ -1,7 +1,7 @@
 //! Custom fields in an import: their definitions, and a row's values.
 
-use catalogue_files::{self as file, Catalogue, Issue, IssueCode, Severity};
-use events::{Metadata, MetadataError};
+use catalogue_files::{Catalogue, Issue, IssueCode, Severity};
+use events::{Metadata, MetadataChange, MetadataError};
 use shop_settings::{FieldDefinition, FieldOwner, Shop};
 
 /// Returns the file's fields that the shop lacks, up to `limit` in the shop. Adds a notice about each.
@@ -21,25 +21,24 @@ pub fn missing(catalogue: &mut Catalogue, shop: &Shop, limit: usize) -> Vec<Fiel
     new
 }
 
-/// Returns a variant's public metadata after a row. A field's value that is too large is left out, with a notice.
+/// Returns the list `name` after a row's JSON cell and columns. A column's value that is too large is left out, with a notice.
 pub fn apply(
     before: &Metadata,
-    row: &file::Variant,
+    name: &str,
+    [cell, columns]: [&[MetadataChange]; 2],
     shop: &Shop,
     notices: &mut Vec<String>,
 ) -> Result<Metadata, MetadataError> {
-    let mut after = before.apply("metadata", &row.metadata)?;
-    for change in &row.fields {
-        if after.get(&change.key) != change.value.as_deref() && row.metadata.iter().all(|other| other.key != change.key)
-        {
-            match after.apply("metadata", std::slice::from_ref(change)) {
+    let mut after = before.apply(name, cell)?;
+    for change in columns {
+        if after.get(&change.key) != change.value.as_deref() && cell.iter().all(|other| other.key != change.key) {
+            match after.apply(name, std::slice::from_ref(change)) {
                 Ok(changed) => after = changed,
                 Err(error) => notices.push(format!("The field {} is left out: {error}.", change.key)),
             }
         }
     }
-    let checked =
-        [&row.fields, &row.metadata].map(|changes| shop.check_fields(FieldOwner::Product, "", before, changes));
+    let checked = [columns, cell].map(|changes| shop.check_fields(FieldOwner::Product, "", before, changes));
     match checked.into_iter().find_map(Result::err) {
         Some(error) => Err(MetadataError { field: "The field".to_owned(), ..error }),
         None => Ok(after),

@@ -10,7 +10,7 @@ use tables::Record;
 
 use crate::values::is_any;
 
-/// Shopify's namespaces that describe a product. The others hold the data of apps.
+/// Shopify's namespaces that describe a product. The others can hold confidential data of apps.
 const VISIBLE: [&str; 5] = ["custom.", "my_fields.", "descriptors.", "facts.", "shopify."];
 
 pub(crate) struct FieldColumn {
@@ -19,6 +19,8 @@ pub(crate) struct FieldColumn {
     pub field: FieldDefinition,
     /// Whether an empty cell stands for the product's first value.
     pub is_shared: bool,
+    /// Whether the values become private metadata, without a definition.
+    pub is_private: bool,
 }
 
 /// The heading in an export.
@@ -37,7 +39,7 @@ pub(super) fn column(
     let is_named =
         |field: &&FieldDefinition| field.key == heading || field.label.to_lowercase() == heading.to_lowercase();
     if let Some(field) = known.iter().find(is_named) {
-        return Some(FieldColumn { position, field: field.clone(), is_shared: true });
+        return Some(FieldColumn { position, field: field.clone(), is_shared: true, is_private: false });
     }
     let prefixes = ["product.metafields.", "variant.metafields.", "field.", "hidden_field."];
     let (prefix, (label, path)) = prefixes.into_iter().find_map(|prefix| {
@@ -60,7 +62,8 @@ pub(super) fn column(
         }
         (!values.is_empty() && new.check().is_ok()).then_some(new)
     })?;
-    Some(FieldColumn { position, field, is_shared: prefix.starts_with("product.") })
+    let is_private = !visible && prefix.ends_with("metafields.") && !known.contains(&field);
+    Some(FieldColumn { position, field, is_private, is_shared: prefix.starts_with("product.") })
 }
 
 /// Digits stay text, because they can be a year or a code.

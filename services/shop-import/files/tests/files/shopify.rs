@@ -96,8 +96,9 @@ fn metafields_define_fields_and_apply_to_every_variant() {
     );
     let fields: Vec<_> =
         catalogue.fields.iter().map(|one| format!("{} {:?} {}", one.label, one.kind, one.visible)).collect();
-    assert_eq!(fields, ["Size (cm) Text true", "app.synced Boolean false"]);
+    assert_eq!(fields, ["Size (cm) Text true"]);
     let values = [events::MetadataChange::set("custom.size", "21"), events::MetadataChange::set("app.synced", "true")];
-    assert_eq!(variants(&catalogue)[1].fields, values);
+    assert_eq!(variants(&catalogue)[1].fields, values[..1]);
+    assert_eq!(variants(&catalogue)[1].private_fields, values[1..]);
     assert_eq!((catalogue.products[0].unlisted, variants(&catalogue)[1].draft), (Some(true), Some(false)));
 }

@@ -8,7 +8,6 @@ use products::model::fields::inherited;
 use products::model::variants::MAX_NAME_CHARS;
 use products_client::{Product, StockPolicy};
 use sha2::{Digest, Sha256};
-use shop_settings::FieldOwner;
 
 use super::product::Context;
 use crate::model::changes::Changes;
@@ -71,11 +70,15 @@ pub fn plan(context: &Context<'_>, row: &file::Variant, old: Option<&Product>) -
 
     let invalid = |error: MetadataError| format!("{} {}.", error.field, error.message);
     let old_private = context.shop.and_then(|shop| shop.private_metadata.get(&variant.id)).cloned().unwrap_or_default();
-    let private = old_private.apply("private_metadata", &row.private_metadata).map_err(invalid)?;
     let settings = &context.rules.settings;
-    settings
-        .check_fields(FieldOwner::Product, "private_metadata", &old_private, &row.private_metadata)
-        .map_err(invalid)?;
+    let private = fields::apply(
+        &old_private,
+        "private_metadata",
+        [&row.private_metadata, &row.private_fields],
+        settings,
+        &mut notices,
+    )
+    .map_err(invalid)?;
     if old.is_none_or(|old| old.rules != variant.rules) {
         ProductInput::check_all(&variant.rules.inputs, variant.price.currency()).map_err(invalid)?;
         variant
@@ -85,7 +88,8 @@ pub fn plan(context: &Context<'_>, row: &file::Variant, old: Option<&Product>) -
             .map_err(|rule| format!("Order quantity: {rule}."))?;
     }
     check_surcharges(&variant).map_err(|_| "The inputs of a gift card cannot have a surcharge.")?;
-    let public = fields::apply(&variant.metadata, row, settings, &mut notices).map_err(invalid)?;
+    let public = fields::apply(&variant.metadata, "metadata", [&row.metadata, &row.fields], settings, &mut notices)
+        .map_err(invalid)?;
     let changes_metadata = old.map_or(!public.is_empty(), |old| public != old.metadata) || private != old_private;
     variant.metadata = public;
     let mut changes = Changes::default();
