@@ -147,12 +147,13 @@ impl Section {
         self.limit.and_then(|limit| limit.try_into().ok()).unwrap_or(chosen.len().max(default))
     }
 
-    /// Returns the chosen products that are published; or else the first of the list, in stock if any is.
+    /// Returns the chosen products that are published and listed; or else the first of the list, in stock if any is.
     async fn candidates(&self, scope: &Scope) -> Result<Vec<products_client::Product>, Error> {
         let (products, caller, ids) = (&scope.clients.products, scope.visitor(), parsed(&self.product_ids));
         let mut found = Vec::new();
         if !ids.is_empty() {
             found = products.products_by_ids(&caller, &ids).await?;
+            found.retain(|product| !product.unlisted);
             found.sort_by_key(|product| ids.iter().position(|id| *id == product.id));
         }
         for in_stock in [Some(true), None] {

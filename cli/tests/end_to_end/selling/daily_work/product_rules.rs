@@ -89,6 +89,9 @@ async fn related_products_keep_their_order_and_unlisted_ones_sell_only_by_link(d
 
     desk.admin.mutate("UpdateProductGroup", "", json!({"id": samovar, "unlisted": true})).await;
     assert_eq!(get(&guest, &related).await["related"], json!([{"name": "Assam"}]));
+    desk.admin.mutate("UpdateShop", "", json!({"home": {"featuredProductIds": [samovar, kettle]}})).await;
+    let sections = get(&guest, "sections { products { name } }").await.to_string();
+    assert!(sections.contains("Kettle") && !sections.contains("Samovar"), "{sections}");
     let count = |filter: &str| format!(r#"products(filter: {{q: "samovar" {filter}}}) {{ totalCount }}"#);
     assert_eq!(get(&guest, &count("")).await["totalCount"], 0);
     assert_eq!(desk.get(&count("includeUnlisted: true")).await["totalCount"], 1);
