@@ -14,6 +14,7 @@ use super::checkout::Request;
 use super::editing::additions::{self, Addition};
 use super::editing::new_carts::NewCartRequest;
 use super::editing::{changed, lock_for_change, store, vat_ids};
+use super::model::metadata::without_older_answers;
 use super::model::{StoredCart, cart_not_found, item_not_found, product_not_found};
 use super::repository::{carts, checkouts};
 use crate::SERVICE;
@@ -167,9 +168,9 @@ impl CartApi for Carts {
         let user = caller.user()?.user_id;
         let operation = Operation::new(CartClient::ADOPT, caller, Some(cart_id.uuid()), &cart_id)?;
         let merge = |prices: Option<ListPrices>| {
-            let caller = caller.clone();
+            let (caller, shop) = (caller.clone(), self.config.shop.get());
             idempotency::write(&self.database, operation.clone(), move |tx| {
-                Box::pin(async move { adopt(tx, &caller, user, cart_id, prices.as_ref()).await })
+                Box::pin(async move { adopt(tx, &shop, &caller, user, cart_id, prices.as_ref()).await })
             })
         };
         self.with_prices(|| self.prices_to_adopt(caller, user, cart_id), merge).await
@@ -275,6 +276,7 @@ async fn update_item(
 
 async fn adopt(
     tx: &Transaction,
+    shop: &shop_settings::Shop,
     caller: &Caller,
     user: UserId,
     cart_id: CartId,
@@ -297,6 +299,7 @@ async fn adopt(
     // Between finding and locking it, the latest cart may have been checked out.
     let own = others.into_iter().find(|own| own.cart.user_id == Some(user) && own.cart.status == CartStatus::Active);
     let units = given.cart.item_count + own.as_ref().map_or(0, |own| own.cart.item_count);
+    let own = own.map(|own| without_older_answers(own, &given.cart, shop));
     let Some(mut merged) = own.map(|own| own.merged_at(&given, prices)).transpose()? else {
         if !is_in_use {
             given.cart.user_id = Some(user);

@@ -4,6 +4,7 @@ use cart_client::metadata::{CartMetadataApi, CreateCart, UpdateCartMetadata};
 use cart_client::{AddItem, Cart, CartApi, CartStatus};
 use events::{CartCheckoutInitiated, CartId, Metadata, MetadataChange, ProductId, ReopenRequested};
 use service::Role;
+use shop_settings::{FieldDefinition, FieldOwner};
 
 use crate::support::{Shop, checkout, refusal, set, with_key};
 
@@ -133,6 +134,21 @@ async fn merging_carts_loses_no_metadata() {
     assert_eq!(lines(&merged), [(2, Some("Ada")), (1, Some("Eve"))]);
     let hidden = shop.carts.private_metadata(&admin, &[own]).await.expect("read").remove(0).private_metadata;
     assert_eq!([0, 1].map(|at| hidden.line(merged.items[at].line_key())?.get("risk")), [None, Some("low")]);
+}
+
+#[tokio::test]
+async fn the_newer_answer_to_a_checkout_field_wins_a_merge() {
+    let config = cart::CartConfig::default();
+    let field = FieldDefinition::new(FieldOwner::Order, "slot", events::FieldType::Text, "Slot");
+    let fields = vec![FieldDefinition { ask_at_checkout: true, ..field }];
+    config.shop.set(shop_settings::Shop { fields, ..Default::default() });
+    let shop = Shop::open_with(config).await;
+    let (ada, anonymous, ring) = (shop.shopper(), shop.anonymous(), shop.product("90.00").await);
+    let (own, given) = (shop.cart_with(&ada, ring, 1).await.id, shop.cart_with(&anonymous, ring, 1).await.id);
+    shop.carts.update_metadata(&ada, own, public("slot", "early")).await.expect("set");
+    shop.carts.update_metadata(&anonymous, given, public("slot", "late")).await.expect("set");
+    shop.carts.adopt(&ada, given).await.expect("merged");
+    assert_eq!(shop.get(&ada, own).await.metadata.get("slot"), Some("late"));
 }
 
 #[tokio::test]

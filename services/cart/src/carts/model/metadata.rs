@@ -76,6 +76,14 @@ pub fn merge(merged: &mut StoredCart, other: &StoredCart) -> Result<(), Error> {
     Ok(())
 }
 
+/// Drops the answers to checkout's questions that a newer cart also has, so that they do not block a merge.
+pub fn without_older_answers(mut older: StoredCart, newer: &Cart, shop: &Shop) -> StoredCart {
+    let is_asked = |key: &str| shop.field(FieldOwner::Order, key).is_some_and(|field| field.ask_at_checkout);
+    let entries = older.cart.metadata.items().iter().map(|item| (item.key.as_str(), item.value.as_str()));
+    older.cart.metadata = entries.filter(|(key, _)| !is_asked(key) || newer.metadata.get(key).is_none()).collect();
+    older
+}
+
 /// Adds entries to the private list of a line. Errors: 409 if an entry would be lost.
 pub fn merge_private(merged: &mut StoredCart, id: CartItemId, entries: &Metadata) -> Result<(), Error> {
     let key = merged.item(id)?.line_key();
