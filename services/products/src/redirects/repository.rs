@@ -44,7 +44,7 @@ database::statements! {
         WHEN 'category' THEN (SELECT '/collections/' || slug FROM categories WHERE slug = value AND deleted_at IS NULL)
         WHEN 'tag' THEN (SELECT tag FROM (
                 SELECT tags FROM products WHERE fold_labels(tags) && fold_labels(ARRAY[value, replace(value, '-', ' ')])
-                  AND tags <> '{}' AND num_nulls(deleted_at) = 1 AND NOT is_draft OFFSET 0) tagged, unnest(tags) AS tag
+                  AND tags <> '{}' AND num_nulls(deleted_at) = 1 AND NOT is_draft AND NOT is_unlisted OFFSET 0) tagged, unnest(tags) AS tag
             WHERE slug_of(tag) = slug_of(value) LIMIT 1)
         ELSE value END
         FROM unnest($1::text[], $2::text[]) WITH ORDINALITY AS wanted (kind, value, nth) ORDER BY nth";
