@@ -248,9 +248,10 @@ impl Begun<'_> {
                 _ => {}
             }
         }
-        // After a rejection, the cart must show the prices of the shipping country.
+        // After a rejection, the cart must show the current surcharges, and the prices of the shipping country.
         let mut moved = stored.clone();
         (moved.cart.market, moved.cart.has_list_prices) = (current.cart.market, current.cart.has_list_prices);
+        moved.follow_inputs(&request.prices.as_ref().map(|prices| prices.rates.clone()).unwrap_or_default())?;
         Ok((self.snapshot(stored, request)?, Some(moved)))
     }
 

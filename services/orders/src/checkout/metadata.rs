@@ -7,7 +7,7 @@ pub(crate) mod repository;
 
 use database::Transaction;
 use database::audit::Action;
-use events::{CartCheckoutInitiated, Metadata, OrderId, UpdateMetadata};
+use events::{CartCheckoutInitiated, Metadata, OrderId, ProductInput, UpdateMetadata};
 use orders_client::metadata::{OrderMetadataApi, PrivateOrderMetadata, UpdateOrderMetadata};
 use orders_client::{Order, OrdersClient};
 use service::idempotency::{self, Operation};
@@ -58,6 +58,14 @@ async fn update(
         Some(item_id) => {
             let unknown = || Error::invalid("item_id", "invalid", "must be a line item of this order");
             let item = order.items.iter().find(|item| item.id == Some(item_id)).ok_or_else(unknown)?;
+            let recorded = item.inputs.iter().cloned().map(|it| ProductInput {
+                key: it.key,
+                label: it.label,
+                kind: it.kind,
+                ..ProductInput::default()
+            });
+            let values: Metadata = input.metadata.iter().filter_map(|it| Some((&it.key, it.value.as_ref()?))).collect();
+            ProductInput::accept(&Vec::from_iter(recorded), "metadata", &values)?;
             let private = lists.line(item.line_key()).cloned().unwrap_or_default();
             (Some(item.line_key()), (item.metadata.clone(), private), Metadata::MAX_LINE_BYTES)
         }

@@ -151,9 +151,15 @@ pub fn normalize_gift_card(product: &mut Product) {
     }
 }
 
-/// Errors: 422 for a gift card with a surcharge, which would raise its value and escape tax.
+/// Errors: 422 for a gift card with a surcharge, which would raise its value and escape tax, and for a surcharge in
+/// another currency than the price.
 pub fn check_surcharges(product: &Product) -> Result<(), Error> {
     let mut surcharges = product.rules.inputs.iter().filter_map(|input| input.surcharge);
+    if let Some(other) = surcharges.clone().find(|amount| amount.currency() != product.price.currency()) {
+        let message =
+            format!("{} cannot have a price in {} and a surcharge of {other}", product.name, product.price.currency());
+        return Err(Error::invalid("inputs", "invalid", message));
+    }
     if product.tax_class.as_deref() == Some(GIFT_CARD_TAX_CLASS) && surcharges.any(|amount| !amount.is_zero()) {
         let message =
             format!("{} is a gift card and worth its price, so its inputs cannot have a surcharge", product.name);

@@ -110,9 +110,9 @@ impl Book {
 pub struct Selection {
     /// The currency in which the shopper pays.
     pub currency: Currency,
-    pub(super) country: Option<String>,
+    pub country: Option<String>,
     pub(super) group: Option<CustomerGroupId>,
-    pub(super) now: DateTime<Utc>,
+    pub now: DateTime<Utc>,
     pub(super) book: Arc<Book>,
 }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use cart_client::{Cart, CartItem};
-use events::{Market, Money, ProductId};
+use events::{ExchangeRates, Market, Money, ProductId};
 use service::Error;
 
 use super::StoredCart;
@@ -125,15 +125,21 @@ impl StoredCart {
         self.cart.items.iter().find(lacks_price).map_or(Ok(()), |item| Err(prices.missing(item)))
     }
 
-    /// Returns the cart at the `prices` of its shipping country, if they differ from its own.
+    /// Returns the cart at the current surcharges and the `prices` of its shipping country, if they differ from its own.
     ///
     /// Errors: 503 caused by [`StalePrices`].
     pub fn repriced_for_checkout(&self, prices: Option<&ListPrices>) -> Result<Option<StoredCart>, Error> {
         self.check_fetched(prices, |prices| prices.found.currency == self.cart.total.currency())?;
-        let Some(prices) = prices else { return Ok(None) };
+        if prices.is_none() && !self.has_inputs() {
+            return Ok(None);
+        }
         let mut current = self.clone();
-        current.cart.market.country_code.clone_from(&prices.market.country_code);
-        current.follow(prices)?;
+        if let Some(prices) = prices {
+            current.cart.market.country_code.clone_from(&prices.market.country_code);
+            current.follow(prices)?;
+        } else {
+            current.follow_inputs(&ExchangeRates::default())?;
+        }
         Ok((current.cart.items != self.cart.items).then_some(current))
     }
 

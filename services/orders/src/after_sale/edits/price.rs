@@ -234,6 +234,12 @@ fn fill_inputs(added: &mut AddedLine, offer: &VariantOffer, old: Option<&OrderIt
     }
     added.metadata = ProductInput::accept(&offer.inputs, field, &added.metadata)?;
     added.line.inputs = LineInput::filled(offer.inputs.clone(), &added.metadata);
+    for input in &mut added.line.inputs {
+        // The value may be older than its input.
+        if old.and_then(|old| old.metadata.get(&input.key)).is_some_and(|value| input.kind.is_filled(value)) {
+            input.surcharge = None;
+        }
+    }
     for bought in old.iter().flat_map(|old| &old.inputs) {
         let is_filled = added.metadata.get(&bought.key).is_some_and(|value| bought.kind.is_filled(value));
         match added.line.inputs.iter_mut().find(|input| input.key == bought.key) {
