@@ -1,8 +1,10 @@
 //! Model checking of small shops, limited to fit in the test suite. `prost-sim explore` explores all states.
 
 use std::collections::HashMap;
+use std::hash::BuildHasherDefault;
 use std::rc::Rc;
 
+use ahash::AHasher;
 use proof::action::{Action, Fault, Waiting};
 use proof::model::{SmallShop, small_shops};
 use proof::oracle::violation_at_the_end;
@@ -95,7 +97,7 @@ fn is_automatic(action: &Action, before: &World, after: &World) -> bool {
 /// Returns the number of states, and one from which automatic actions reach no valid final state.
 fn dead_end_of(shop: &SmallShop) -> (usize, Option<World>) {
     let mut worlds: Vec<Rc<World>> = shop.init_states().into_iter().map(Rc::new).collect();
-    let mut numbers: HashMap<Rc<World>, usize> = worlds.iter().cloned().zip(0..).collect();
+    let mut numbers: HashMap<_, usize, BuildHasherDefault<AHasher>> = worlds.iter().cloned().zip(0..).collect();
     let mut came_from: Vec<Vec<usize>> = vec![Vec::new(); worlds.len()];
     let mut from = 0;
     while let Some(world) = worlds.get(from).cloned() {
