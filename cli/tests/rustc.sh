@@ -6,5 +6,9 @@ case " $* " in
     case "$*" in *debug-assertions=*) ;; *) set -- "$@" -C debug-assertions=off ;; esac
     set -- "$@" -C opt-level=0
     ;;
+*' --crate-name prost '*' --crate-type bin '*' overflow-checks=on '*)
+    # The `test` profile's binary. Tests start it thousands of times, and at a fixed address it needs no relocation.
+    [ "$(uname -sm)" != 'Linux x86_64' ] || set -- "$@" -C relocation-model=static
+    ;;
 esac
 exec "$@"

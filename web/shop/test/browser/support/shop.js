@@ -6,14 +6,17 @@
 import { execFile } from 'node:child_process'
 import { randomInt, randomUUID } from 'node:crypto'
 import { readFile, writeFile } from 'node:fs/promises'
+import { createRequire } from 'node:module'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { env } from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import { chromium } from 'playwright-core'
 import { trackRequests } from './settled.js'
+
+// An import would first scan the megabytes of Playwright's CommonJS bundle for exports, in every test process.
+const { chromium } = createRequire(import.meta.url)('playwright-core')
 
 const binary = env.PROST ?? fileURLToPath(new URL('../../../../../target/debug/prost', import.meta.url))
 const run = promisify(execFile)
