@@ -12,10 +12,11 @@ test_usage() {
 Runs the basic tests: unit and contract tests, the services on PostgreSQL, a checkout over RabbitMQ, a crash,
 authorisation and a purchase in the browser. Installs what they need, and starts and stops their servers.
 
-Usage: ./prost test [--extended | --quick]
+Usage: ./prost test [--extended | --all | --quick]
 
 Options:
   --extended  Run all other tests and checks instead
+  --all       Run both tiers, in less time than one after the other
   --quick     Run only the unit tests, which need no server
 
 Environment:
@@ -78,7 +79,7 @@ browser_tests() { PROST=$binary SHOPS_DIR=$scratch npm_run web/shop test:browser
 # The servers that the tests started and left for each other, and the shops of tests that were cut off.
 clean_up() {
     local folder job
-    # The test build, if a failure or Ctrl-C came before its end.
+    # Background jobs, if a failure or Ctrl-C came before their end.
     for job in $(jobs -rp); do kill "$job" 2>/dev/null || true; done
     [ -x "$binary" ] || return 0
     "$binary" servers remove "$TESTKIT_DIR" >&2 || say "the servers in $TESTKIT_DIR could not be removed"
@@ -137,27 +138,60 @@ extended_tools() {
 # Runs the step that follows $2, if the command $2 provides the tool $1.
 step_with() { if $2; then step "${@:3}"; else missing "$1"; fi; }
 
-finish_web_checks() { wait "$1" && wait "$2"; }
-
 extended_checks() {
-    # These use the time that the downloads leave idle.
-    npm_run web/shop types >&2 &
-    local types=$!
-    { npm_run web/shop lint && npm_run examples test; } >&2 &
-    local lint=$!
+    # This uses the time that the downloads leave idle.
+    npm_run examples test >&2 &
+    local examples=$!
     step "installing tools" extended_tools
     step_with cargo-deny 'need_crate cargo-deny 0.19' "licences and sources of dependencies" dependency_checks
     step_with actionlint 'need_conda actionlint actionlint >=1.7.7' "GitHub workflows" actionlint "$root"/.github/workflows/*.yml
     step_with "Helm or promtool" need_chart_tools "Helm chart and alerts" "$chart_python" "$root/deploy/helm/tests/check.py"
     step_with "mdBook or lychee" need_book_tools "the manual and its links" "$root/docs/check.sh"
-    step "web and examples: types and lint" finish_web_checks "$types" "$lint"
+    step "examples: types and lint" wait "$examples"
+}
+
+# These have no deadline, so at the lowest priority they can use the time in which tests wait.
+web_checks() (
+    need_node && cd "$root/web/shop" || return
+    local script status=0
+    for script in types lint; do nice -n 19 "${npm[@]}" run --silent "$script" || status=1; done
+    return "$status"
+)
+
+# Waits for the job $1, and prints its log $2.
+finish_job() {
+    local status=0
+    wait "$1" || status=$?
+    cat "$2"
+    return "$status"
+}
+
+# Runs the Rust tests of the filter $1 and the browser tests of the option $2, with the web checks beside them.
+long_tests() {
+    local timed='package(cli) & test(/^security::limits::a_(flood_of_logins|login_takes)/)' log=$target/web-checks.log
+    step "Rust tests that compare response times" rust_tests -E "$timed"
+    web_checks >"$log" 2>&1 &
+    local checks=$!
+    step "Rust tests" rust_tests -E "($1) - ($timed)" "${skipped[@]}"
+    step "documentation tests" doc_tests
+    step "browser tests" browser_tests "$2"
+    step "web types and lint" finish_job "$checks" "$log"
 }
 
 extended_tier() {
     prepare_tests extended_checks || return 0
-    step "Rust tests" rust_tests -E "$(extended_filter)" "${skipped[@]}"
-    step "documentation tests" doc_tests
-    step "browser tests" browser_tests --extended
+    long_tests "$(extended_filter)" --extended
+}
+
+all_checks() {
+    basic_checks
+    extended_checks
+}
+
+# The basic tests take the threads that the end-to-end tests leave free.
+both_tiers() {
+    prepare_tests all_checks || return 0
+    long_tests 'all()' --all
 }
 
 unit_tests() { step "unit tests" rust_tests --lib --bins -- --skip the_committed_database_reference; }
@@ -173,6 +207,7 @@ run_test() {
     case $* in
     '') tier=basic_tier ;;
     --extended) tier=extended_tier ;;
+    --all) tier=both_tiers ;;
     --quick) tier=unit_tests ;;
     -h | --help) test_usage && return ;;
     *) usage_error "unexpected argument $*" test_usage ;;
