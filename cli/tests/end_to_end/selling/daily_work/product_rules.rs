@@ -73,9 +73,9 @@ async fn quantity_rules_hold_from_cart_to_checkout(desk: &Desk) {
     set_rule(json!({"max": 2})).await;
     guest.mutate("UpdateCartItem", "", json!({"itemId": line["id"], "quantity": 3})).await;
     let checkout = json!({"cartId": cart, "paymentMethod": "pm_card_visa", "shippingAddress": address_of("Dan")});
-    assert_refused(&guest, "Checkout", checkout.clone(), "QUANTITY_NOT_ALLOWED").await;
+    assert_refused(&guest, "Checkout", checkout, "QUANTITY_NOT_ALLOWED").await;
     set_rule(Value::Null).await;
-    guest.mutate("Checkout", "", checkout).await;
+    guest.checkout(&cart, "pm_card_visa").await;
 }
 
 async fn related_products_keep_their_order_and_unlisted_ones_sell_only_by_link(desk: &Desk) {
