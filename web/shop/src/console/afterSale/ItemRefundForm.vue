@@ -11,7 +11,7 @@ import type { Destination } from './payout'
 import { chosenItems, linesOf } from './quantities'
 import type { Typed } from './quantities'
 import QuantityPicker from './QuantityPicker.vue'
-import { cancellableScope, hasShippingCost } from './refundKinds'
+import { cancellableScope, hasShippingCost, takesAllGoods } from './refundKinds'
 import RefundSummary from './RefundSummary.vue'
 import UncollectedNotice from './UncollectedNotice.vue'
 import { useFinish } from './useFinish'
@@ -42,7 +42,7 @@ function suggested(suggestion: () => boolean) {
 }
 // Units that never left are still on the shelf.
 const restock = suggested(() => scope.value !== null || items.every((item) => item.shippedQuantity === 0))
-const refundShipping = suggested(() => hasShipping && scope.value === 'order')
+const refundShipping = suggested(() => hasShipping && (scope.value === 'order' || takesAllGoods(props.order, chosen.value ?? [])))
 
 /** Cancelling a whole order always refunds its shipping, and to its payments. */
 const isCancelling = computed(() => (scope.value === 'order' ? refundShipping.value === hasShipping && !destination.value : scope.value !== null))

@@ -29,3 +29,10 @@ export function cancellableScope(items: readonly ConsoleItem[], chosen: readonly
   if (chosen.length === 0 || items.some((item) => countOf(item) > (item.refundFailedQuantity > 0 ? 0 : item.unshippedQuantity))) return null
   return items.every((item) => item.shippedQuantity === 0 && countOf(item) === item.unshippedQuantity) ? 'order' : 'unshipped'
 }
+
+/** Whether these are all the goods of an order that has sent no parcel, so that nothing will ever ship. */
+export function takesAllGoods({ items }: Pick<ConsoleOrder, 'items'>, chosen: readonly { itemId: string; quantity: number }[]) {
+  const goods = items.filter(({ requiresShipping }) => requiresShipping)
+  const taken = (id: string) => chosen.find(({ itemId }) => itemId === id)?.quantity ?? 0
+  return goods.some(({ id }) => taken(id) > 0) && goods.every((item) => item.shippedQuantity === 0 && taken(item.id) >= item.unshippedQuantity)
+}

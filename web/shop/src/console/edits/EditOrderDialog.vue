@@ -12,6 +12,7 @@ import { usePreview } from '../afterSale/usePreview'
 import type { DraftProduct } from '../drafts/draftForm'
 import ProductSummary from '../drafts/ProductSummary.vue'
 import { useProductSearch } from '../drafts/useDrafts'
+import { hasShippingCost, takesAllGoods } from '../afterSale/refundKinds'
 import { hasBalance, isPaidDirectly, lacksEmail } from '../orders/outcomes'
 import type { ConsoleOrder } from '../orders/useOrders'
 import ActionDialog from '../parts/dialogs/ActionDialog.vue'
@@ -52,6 +53,7 @@ const { preview, errors, fault, loading, reload } = usePreview(
   () => edit.value,
   async (input) => (await read(OrderEditPreviewQuery, { input })).orderEditPreview,
 )
+const keepsShipping = computed(() => preview.value && edit.value?.add.length === 0 && takesAllGoods(props.order, edit.value.remove) && hasShippingCost(props.order))
 const refunds = computed(() => preview.value !== null && !isZero(preview.value.refund.amount))
 
 function change(changed: Row[]) {
@@ -129,6 +131,7 @@ async function confirm() {
       <p v-else>{{ $t(loading ? 'consoleAfterSale.preview.loading' : `consoleEdits.${mode}.empty`) }}</p>
     </div>
     <p v-if="lacksShipping && edit?.add.length" role="alert" class="text-sm text-warning">{{ $t('consoleEdits.noShipping') }}</p>
+    <p v-if="keepsShipping" role="alert" class="text-sm text-warning">{{ $t('consoleEdits.keepsShipping') }}</p>
     <DestinationSelect v-if="refunds" v-model="destination" :order="order" />
     <UCheckbox v-if="!lacksEmail(order)" v-model="notifyCustomer" :label="$t('consoleEdits.notify')" :description="$t('consoleEdits.notifyText')" />
   </ActionDialog>
