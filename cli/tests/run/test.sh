@@ -12,11 +12,10 @@ test_usage() {
 Runs the basic tests: unit and contract tests, the services on PostgreSQL, a checkout over RabbitMQ, a crash,
 authorisation and a purchase in the browser. Installs what they need, and starts and stops their servers.
 
-Usage: ./prost test [--extended | --all | --quick]
+Usage: ./prost test [--extended | --quick]
 
 Options:
   --extended  Run all other tests and checks instead
-  --all       Run both tiers, in less time than one after the other
   --quick     Run only the unit tests, which need no server
 
 Environment:
@@ -166,32 +165,16 @@ finish_job() {
     return "$status"
 }
 
-# Runs the Rust tests of the filter $1 and the browser tests of the option $2, with the web checks beside them.
-long_tests() {
+extended_tier() {
+    prepare_tests extended_checks || return 0
     local timed='package(cli) & test(/^security::limits::a_(flood_of_logins|login_takes)/)' log=$target/web-checks.log
     step "Rust tests that compare response times" rust_tests -E "$timed"
     web_checks >"$log" 2>&1 &
     local checks=$!
-    step "Rust tests" rust_tests -E "($1) - ($timed)" "${skipped[@]}"
+    step "Rust tests" rust_tests -E "($(extended_filter)) - ($timed)" "${skipped[@]}"
     step "documentation tests" doc_tests
-    step "browser tests" browser_tests "$2"
+    step "browser tests" browser_tests --extended
     step "web types and lint" finish_job "$checks" "$log"
-}
-
-extended_tier() {
-    prepare_tests extended_checks || return 0
-    long_tests "$(extended_filter)" --extended
-}
-
-all_checks() {
-    basic_checks
-    extended_checks
-}
-
-# The basic tests take the threads that the end-to-end tests leave free.
-both_tiers() {
-    prepare_tests all_checks || return 0
-    long_tests 'all()' --all
 }
 
 unit_tests() { step "unit tests" rust_tests --lib --bins -- --skip the_committed_database_reference; }
@@ -207,7 +190,6 @@ run_test() {
     case $* in
     '') tier=basic_tier ;;
     --extended) tier=extended_tier ;;
-    --all) tier=both_tiers ;;
     --quick) tier=unit_tests ;;
     -h | --help) test_usage && return ;;
     *) usage_error "unexpected argument $*" test_usage ;;

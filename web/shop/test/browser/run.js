@@ -1,5 +1,4 @@
-// Runs the browser tests: the basic tier (`basic/`), every other file with `--extended`, both with `--all`, or the files
-// named as arguments.
+// Runs the browser tests: the basic tier (`basic/`), every other file with `--extended`, or the files named as arguments.
 //
 // An intermittent failure is a defect. But CI machines are often shared, so with CI=true a file with a failure runs once
 // more at the end, with its own shop, as the Rust tests do. If it passes then, its failures are reported as FLAKY.
@@ -28,9 +27,8 @@ function filesOf(tier) {
 function selectedFiles(args) {
   if (args.length === 0) return filesOf('basic')
   if (args.join() === '--extended') return filesOf('extended')
-  if (args.join() === '--all') return [...filesOf('extended'), ...filesOf('basic')]
   if (args.every((name) => name.endsWith('.test.js'))) return args
-  console.error('Usage: npm run test:browser [-- --extended | --all | FILE.test.js…]')
+  console.error('Usage: npm run test:browser [-- --extended | FILE.test.js…]')
   process.exit(2)
 }
 
