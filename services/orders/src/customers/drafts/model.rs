@@ -62,7 +62,7 @@ pub fn as_saved(draft: &DraftOrder, user_id: Option<UserId>) -> Result<PriceDraf
     Ok(PriceDraft { user_id, email: draft.content.email.clone(), terms, saved: Some(saved) })
 }
 
-/// Gives the `current` price of a draft's [`agreed_terms`] the saved discounts, struck-out prices and pricing context.
+/// Gives the `current` price of a draft's [`agreed_terms`] the saved discounts, struck-out prices, surcharges and pricing context.
 ///
 /// Errors: 409 if its shipping price or a tax rate has changed, or staff saw another total.
 pub fn at_saved_price(
@@ -85,6 +85,7 @@ pub fn at_saved_price(
     (checkout.correlation_id, checkout.pricing) = (agreed.correlation_id, agreed.pricing.clone());
     for (line, agreed) in checkout.lines.iter_mut().zip(&agreed.lines) {
         line.compare_at_price = agreed.compare_at_price;
+        line.inputs.clone_from(&agreed.inputs);
     }
     let breakdown = PriceBreakdown { shipping_method: current.breakdown.shipping_method, ..saved.breakdown.clone() };
     pricing::attach(&mut checkout, breakdown).map_err(Error::internal)?;

@@ -62,7 +62,9 @@ async fn values_are_checked_whenever_they_or_the_inputs_change(desk: &Desk) {
         )
         .await;
     let order = json!({"id": desk.admin.complete(&draft, "paid").await});
-    assert_eq!(desk.read(&order, "total { amount }").await["total"]["amount"], "20.00");
+    let order = desk.read(&order, "total { amount } items { details { surcharge { amount } } }").await;
+    assert_eq!(order["total"]["amount"], "20.00");
+    assert_eq!(order["items"][0]["details"], json!([{"surcharge": {"amount": "3.00"}}]));
 }
 
 async fn the_reservation_refuses_a_higher_surcharge_and_takes_a_lower_one(desk: &Desk) {
