@@ -5,6 +5,7 @@ use std::collections::{BTreeSet, HashMap};
 
 use catalogue_values::limits;
 use catalogue_values::number::{self, DecimalSeparator};
+use events::FieldType;
 use tables::{Cell, CellKind, IsHeading, NoticeKind, Record, Table};
 
 use crate::columns::{Column, Layout, Vocabulary};
@@ -164,8 +165,10 @@ fn remove_other_rows(records: &mut Vec<Record<'_>>, heading_row: Record<'_>, rep
 }
 
 fn date_order(layout: &Layout, records: &[Record<'_>]) -> Option<DateOrder> {
-    let positions = layout.positions.iter().filter(|(column, _)| column.holds_times());
-    let texts = positions.flat_map(|(_, &position)| records.iter().map(move |record| record.text(position)));
+    let times = layout.positions.iter().filter(|(column, _)| column.holds_times()).map(|(_, &position)| position);
+    let fields =
+        layout.fields.iter().filter(|column| column.field.kind == FieldType::Date).map(|column| column.position);
+    let texts = times.chain(fields).flat_map(|position| records.iter().map(move |record| record.text(position)));
     let mut shown = texts.filter_map(DateOrder::shown_by);
     let first = shown.next()?;
     shown.all(|order| order == first).then_some(first)

@@ -60,6 +60,14 @@ impl Written {
         dates.dedup();
         (1970..=9999).contains(&dates.first()?.year()).then_some(Written { dates, time, offset })
     }
+
+    /// The day, unless it depends on an unknown order.
+    pub fn day(&self, order: Option<DateOrder>) -> Option<NaiveDate> {
+        match (self.dates.as_slice(), order) {
+            ([day], _) | ([day, _], Some(DateOrder::DayFirst)) | ([_, day], Some(DateOrder::MonthFirst)) => Some(*day),
+            _ => None,
+        }
+    }
 }
 
 /// The readings of a date that nothing follows.
@@ -75,11 +83,10 @@ pub(crate) fn written(row: Row<'_>, column: Column) -> Result<Option<Written>, R
 
 /// Without an offset, a time is in the shop's time zone. An end without a time includes its day.
 pub(crate) fn read(row: Row<'_>, column: Column) -> Result<Option<DateTime<Utc>>, Rejection> {
-    let Some(Written { dates, time, offset }) = written(row, column)? else { return Ok(None) };
-    let day = match (dates.as_slice(), row.sheet.date_order) {
-        ([day], _) | ([day, _], Some(DateOrder::DayFirst)) | ([_, day], Some(DateOrder::MonthFirst)) => *day,
-        _ => return Err(invalid(row, column, "can be day first or month first. Write it as YYYY-MM-DD.")),
-    };
+    let Some(parsed) = written(row, column)? else { return Ok(None) };
+    let ambiguous = || invalid(row, column, "can be day first or month first. Write it as YYYY-MM-DD.");
+    let day = parsed.day(row.sheet.date_order).ok_or_else(ambiguous)?;
+    let Written { time, offset, .. } = parsed;
     let last_second = NaiveTime::from_hms_opt(23, 59, 59).filter(|_| column == Column::End);
     let local = day.and_time(time.or(last_second).unwrap_or(NaiveTime::MIN));
     if let Some(offset) = offset {

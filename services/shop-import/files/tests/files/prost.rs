@@ -106,3 +106,13 @@ fn images_are_split_and_checked() {
     assert_eq!(issues(&catalogue, Refused), [(4, IssueCode::InvalidValue)]);
     assert_eq!(catalogue.products[0].images, None);
 }
+
+#[test]
+fn a_date_field_is_read_as_spreadsheets_save_it_unless_it_is_ambiguous() {
+    for (rows, day) in
+        [("A,01.02.2026", "2026-02-01"), ("A,1/2/2026\nB,12/24/2026", "2026-01-02"), ("A,1/2/2026", "1/2/2026")]
+    {
+        let catalogue = read(format!("sku,Day (field.date.day)\n{rows}\n"));
+        assert_eq!(variants(&catalogue)[0].fields[0].value.as_deref(), Some(day));
+    }
+}
