@@ -155,7 +155,7 @@ impl Cached {
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize)]
 pub enum ListKey {
     /// One page of the products that pass a filter.
-    Filter(ProductFilter, PageQuery, ViewKey),
+    Filter(Box<ProductFilter>, PageQuery, ViewKey),
     /// One page for each of several categories.
     Categories(Vec<CategoryId>, PageQuery, ViewKey),
     /// Search suggestions.
@@ -233,7 +233,7 @@ impl fmt::Display for RangeKey {
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize)]
 pub enum FacetsKey {
     /// Facets of the products that match a filter.
-    Filter(ProductFilter, ViewKey),
+    Filter(Box<ProductFilter>, ViewKey),
     /// Facets of each of several categories.
     Categories(Vec<CategoryId>, ViewKey),
 }

@@ -69,7 +69,8 @@ impl GroupsApi for Products {
             attributes::facets(&self.database.read().await?, &search, &keys).await
         };
         let tags = crate::cached::filter_tags(&filter);
-        let found = self.cached.attributes.get_or_load(FacetsKey::Filter(filter, view.key()), &tags, count).await?;
+        let found =
+            self.cached.attributes.get_or_load(FacetsKey::Filter(Box::new(filter), view.key()), &tags, count).await?;
         let mut found = AttributeFacets::clone(&found);
         self.translate_attributes(view.language, &mut found).await?;
         Ok(found)

@@ -57,7 +57,7 @@ impl ProductsApi for Products {
             let db = self.database.read().await?;
             Ok(vec![search.page(page, list::list(&db, &search).await?)?])
         };
-        let key = ListKey::Filter(filter.clone(), page.clone(), view.key());
+        let key = ListKey::Filter(Box::new(filter.clone()), page.clone(), view.key());
         let mut pages = self.cached.list(key, list, |ids| self.find_many(ids)).await?;
         self.show(&view, pages.iter_mut().flat_map(|page| &mut page.items).collect()).await?;
         pages.pop().ok_or_else(|| Error::internal("the product list query returned no page"))
@@ -74,7 +74,7 @@ impl ProductsApi for Products {
             let search = resolved(&db, Search { prices, language: view.language, ..search }).await?;
             facets::facets(&db, &[search]).await
         };
-        let key = FacetsKey::Filter(filter, view.key());
+        let key = FacetsKey::Filter(Box::new(filter), view.key());
         let tags = key.tags();
         let found = self.cached.facets.get_or_load(key, tags, count).await?;
         found.first().cloned().ok_or_else(|| Error::internal("the facet query returned no row"))
