@@ -150,7 +150,7 @@ fn vary(body: &mut Value) -> bool {
             true
         }
         Value::Bool(flag)
-            if ["tax_included", "reset_stock", "refund_shipping", "restock", "draft", "notify_customer"]
+            if ["tax_included", "reset_stock", "refund_shipping", "restock", "draft", "notify_customer", "consent"]
                 .contains(&name.as_str()) =>
         {
             *flag = !*flag;

@@ -5,21 +5,22 @@ use std::collections::HashMap;
 use chrono::{Days, Utc};
 use serde_json::{Value, json};
 
-use super::cases::Afterwards;
+use super::cases::{Afterwards, Book};
 use super::order::Order;
-use super::store::Store;
+use super::store::{FILE, Store};
 use super::{amounts, get, list, minor, sum, tax, text, until};
 
 fn same<T: PartialEq + std::fmt::Debug>(source: &str, stated: T, current: T) -> Result<(), String> {
     if stated == current { Ok(()) } else { Err(format!("{source}: {stated:?}, but the current order has {current:?}")) }
 }
 
-/// Compares the API, the invoices less credit notes, the customer's total and the webhooks.
+/// Compares the API, the invoices less credit notes, the customer's total, the webhooks and the downloads.
 pub async fn of_order(order: &Order<'_>) {
     let current = &order.settled().await["current"];
     let (total, kept) = (minor(&current["total"]), minor(&current["paid"]) - minor(&current["refunded"]));
     assert_eq!(total, kept + minor(&current["due"]), "{current}");
     assert_eq!(total, ["subtotal", "shippingTotal", "taxTotal"].iter().map(|part| minor(&current[part])).sum::<i64>());
+    of_downloads(order, current).await;
 
     let fields = "balanceDue { amount } customerRecord { id } invoices { kind total { amount } tax { amount } }
         current { taxLines { amount { amount } } }";
@@ -46,6 +47,18 @@ pub async fn of_order(order: &Order<'_>) {
         same("the webhook", figures(&newest["current"]), figures(current))
     })
     .await;
+}
+
+/// The file is offered exactly while the order has the download and nothing is due.
+async fn of_downloads(order: &Order<'_>, current: &Value) {
+    let is_due = minor(&current["due"]) > 0;
+    let has_access = order.case.book != Book::Paper && !list(&current["items"]).is_empty() && !is_due;
+    let read = order.read("downloads { url }").await;
+    assert_eq!(list(&read["downloads"]).len(), usize::from(has_access), "{read} for {current}");
+    for download in list(&read["downloads"]) {
+        let response = order.store.shop.client().download(text(&download["url"])).await;
+        assert_eq!(response.text().await.expect("a file"), FILE);
+    }
 }
 
 /// Sends the confirmation again, and compares its total and its sizes.

@@ -37,6 +37,8 @@ macro_rules! dimensions {
 
 dimensions! {
     placed: Placed { ByGuest, ByAccount, AsDraft }
+    print: Print { Metadata, Input, InputWithSurcharge }
+    book: Book { Paper, Download, DownloadBilledToFrance }
     price: Price { Regular, Sale, Group, Tier }
     discount: Discount { None, PercentCode, FixedCode, ByCategoryRule, ThreeForTwo, FreeShipping, Several }
     currency: Currency { Own, AtRateOne, Converted, WithoutDecimals }

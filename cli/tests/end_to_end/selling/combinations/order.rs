@@ -94,7 +94,8 @@ impl Order<'_> {
                 assert_eq!(substance(&self.settled().await), substance(&order), "a swap");
             }
             Afterwards::UnevenEdit => {
-                let add = [&shelf.extra_large, &shelf.book].map(|id| json!({"productId": id, "quantity": 1}));
+                let add = [&shelf.extra_large, shelf.edition(self.case.book)]
+                    .map(|id| json!({"productId": id, "quantity": 1}));
                 let difference = self.edit(json!({"add": add, "remove": shirt})).await;
                 assert!(difference > 0);
                 assert_eq!(

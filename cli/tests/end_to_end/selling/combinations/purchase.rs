@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::cases::{Case, Currency, Discount, Payment, Placed, Price, Rules, Shipping, Tax};
+use super::cases::{Book, Case, Currency, Discount, Payment, Placed, Price, Print, Rules, Shipping, Tax};
 use super::order::Order;
 use super::store::{Shelf, Store};
 use super::{SOON, amounts, get, list, minor, tax, text, until, with};
@@ -20,10 +20,17 @@ pub struct Purchase<'a> {
     shopper: Client,
 }
 
-/// Returns one shirt with two different prints, and a book.
-fn lines(shelf: &Shelf) -> Vec<Value> {
-    let shirt = |quantity: u32, print: &str| json!({"productId": shelf.medium, "quantity": quantity, "metadata": [{"key": "print", "value": print}]});
-    vec![shirt(2, "Anna"), json!({"productId": shelf.book, "quantity": 1}), shirt(1, "Ben")]
+/// Returns one shirt with two different prints, and a book. Only the first print can be an input.
+fn lines(case: Case, shelf: &Shelf) -> Vec<Value> {
+    let shirt = |quantity: u32, print: Print, name: &str| {
+        let metadata = json!([{"key": print.key(), "value": name}]);
+        json!({"productId": shelf.medium, "quantity": quantity, "metadata": metadata})
+    };
+    vec![
+        shirt(2, case.print, "Anna"),
+        json!({"productId": shelf.edition(case.book), "quantity": 1}),
+        shirt(1, Print::Metadata, "Ben"),
+    ]
 }
 
 impl<'a> Purchase<'a> {
@@ -52,12 +59,12 @@ impl<'a> Purchase<'a> {
         let (shelf, twin) = (&shelves[0], &shelves[shelves.len() - 1]);
 
         let currency = if case.currency == Currency::AtRateOne { Currency::Own } else { case.currency };
-        let (cart, reversed) = self.cart(currency, lines(twin).into_iter().rev().collect(), &twin.codes).await;
+        let (cart, reversed) = self.cart(currency, lines(case, twin).into_iter().rev().collect(), &twin.codes).await;
         self.shopper.mutate("ClearCart", "", json!({"cartId": cart})).await;
         for code in &twin.codes {
             self.shopper.mutate("RemoveDiscountCode", "", json!({"cartId": cart, "code": code})).await;
         }
-        let (cart, price) = self.cart(case.currency, lines(shelf), &shelf.codes).await;
+        let (cart, price) = self.cart(case.currency, lines(case, shelf), &shelf.codes).await;
         assert_eq!(price, reversed, "the order of lines and discounts, or a currency at rate 1, changed the price");
         let draft = self.draft(shelf).await;
         assert_eq!(draft["prices"], price, "the draft does not cost what the cart costs");
@@ -73,9 +80,15 @@ impl<'a> Purchase<'a> {
         (self.case.tax == Tax::ReverseCharge).then_some("FR40303265045")
     }
 
+    /// Returns the value whose address is the billing address.
+    fn billed_to(&self) -> Tax {
+        if self.case.book == Book::DownloadBilledToFrance { Tax::ReverseCharge } else { self.case.tax }
+    }
+
     fn delivery(&self) -> Value {
         let method = self.store.methods.get(&(self.case.tax, self.case.shipping));
-        json!({"shippingAddress": self.case.tax.address(), "shippingMethodId": method})
+        let billing = (self.billed_to() != self.case.tax).then(|| self.billed_to().address());
+        json!({"shippingAddress": self.case.tax.address(), "billingAddress": billing, "shippingMethodId": method})
     }
 
     /// Fills the shopper's cart, and returns its id and price.
@@ -93,7 +106,8 @@ impl<'a> Purchase<'a> {
         if let Some(vat_id) = self.vat_id() {
             shopper.mutate("SetCartVatId", "", json!({"cartId": id, "vatId": vat_id})).await;
         }
-        let place = format!("countryCode: {}, postalCode: {}", address["countryCode"], address["postalCode"]);
+        let place = |it: Value| format!("countryCode: {}, postalCode: {}", it["countryCode"], it["postalCode"]);
+        let place = format!("{}, billingAddress: {{{}}}", place(address), place(self.billed_to().address()));
         let charges = format!("charges({place}, shippingMethodId: {})", self.delivery()["shippingMethodId"]);
         let price =
             get(shopper, &format!("cart(id: {id}) {{ {charges} {{ {} }} }}", amounts(TOTALS))).await["charges"].take();
@@ -101,7 +115,7 @@ impl<'a> Purchase<'a> {
     }
 
     async fn draft(&self, shelf: &Shelf) -> Value {
-        let input = json!({"email": self.email, "items": lines(shelf), "discountCodes": shelf.codes,
+        let input = json!({"email": self.email, "items": lines(self.case, shelf), "discountCodes": shelf.codes,
             "vatId": self.vat_id(), "currencyCode": self.case.currency.code()});
         let fields = format!("draftOrder {{ id prices {{ {} }} }}", amounts(TOTALS));
         self.store.admin.mutate("CreateDraftOrder", &fields, with(input, self.delivery())).await["draftOrder"].take()
@@ -151,10 +165,12 @@ impl<'a> Purchase<'a> {
     /// Without this, the relations would also hold if every way ignored a feature.
     async fn assert_features_apply(&self, id: &Value, price: &Value) {
         let (case, admin) = (self.case, &self.store.admin);
-        let fields =
-            "reverseCharge taxLines { name } discounts { target } giftCardTotal { amount currencyCode } items { id }";
+        let fields = "reverseCharge taxLines { name } discounts { target } giftCardTotal { amount currencyCode }
+            items { taxPercent unitPrice { amount } }";
         let order = get(admin, &format!("order(id: {id}) {{ {fields} }}")).await;
-        assert_eq!(list(&order["items"]).len(), 3);
+        let [printed, book, plain] = list(&order["items"]) else { panic!("not three items: {order}") };
+        let surcharge = minor(&printed["unitPrice"]) - minor(&plain["unitPrice"]);
+        assert_eq!(surcharge.signum(), i64::from(case.print == Print::InputWithSurcharge), "{order}");
         assert_eq!(order["giftCardTotal"]["currencyCode"], case.currency.code());
         assert_eq!(minor(&order["giftCardTotal"]) > 0, case.payment == Payment::PartlyGiftCard);
         let applied = list(&order["discounts"]).len();
@@ -168,8 +184,13 @@ impl<'a> Purchase<'a> {
         let mode = if case.shipping == Shipping::Pickup { Tax::Included } else { case.tax };
         assert_eq!(order["reverseCharge"], mode == Tax::ReverseCharge);
         assert_eq!(minor(&price["taxTotal"]) > 0, mode == Tax::Added, "{price}");
-        assert_eq!(tax(price) > 0, matches!(mode, Tax::Included | Tax::Added), "{price}");
+        let taxes_download =
+            case.book != Book::Paper && case.tax != Tax::ReverseCharge && self.billed_to() != Tax::Export;
+        assert_eq!(tax(price) > 0, taxes_download || matches!(mode, Tax::Included | Tax::Added), "{price}");
         let by_app = case.rules == Rules::TaxAndChecksByApp;
+        if taxes_download && !by_app {
+            assert_eq!(book["taxPercent"], self.billed_to().percent(), "the billing address decides");
+        }
         assert_eq!(order["taxLines"].to_string().contains("City"), by_app && tax(price) > 0, "{order}");
         let is_this =
             |it: &Value| it["customer"]["email"] == self.email && minor(&it["total"]) == minor(&price["total"]);

@@ -12,11 +12,14 @@ use service::Role;
 use testkit::{MailServer, ReceivedEmail};
 use tokio::net::TcpListener;
 
-use super::cases::{Currency, Discount, Price, Shipping, Tax};
+use super::cases::{Book, Currency, Discount, Price, Print, Shipping, Tax};
 use super::{get, list, text, with};
 use crate::support::app::App;
 use crate::support::drafts::eur;
 use crate::support::{Client, Shop};
+
+/// The content of every download.
+pub const FILE: &str = "Chapter one";
 
 /// The products that one kind of price and of discount applies to.
 pub struct Shelf {
@@ -26,7 +29,18 @@ pub struct Shelf {
     pub extra_large: Value,
     /// It has a reduced tax rate.
     pub book: Value,
+    /// It has the standard rate, which differs in each country.
+    pub download: Value,
     pub codes: Vec<Value>,
+}
+
+impl Shelf {
+    pub fn edition(&self, book: Book) -> &Value {
+        match book {
+            Book::Paper => &self.book,
+            Book::Download | Book::DownloadBilledToFrance => &self.download,
+        }
+    }
 }
 
 /// Everything that the shop has sent, oldest first.
@@ -63,7 +77,22 @@ impl Currency {
     }
 }
 
+impl Print {
+    pub fn key(self) -> &'static str {
+        match self {
+            Print::Metadata => "print",
+            Print::Input => "name",
+            Print::InputWithSurcharge => "embroidery",
+        }
+    }
+}
+
 impl Tax {
+    /// Returns the standard rate of the address's country.
+    pub fn percent(self) -> String {
+        (19 + self as u8).to_string()
+    }
+
     pub fn address(self) -> Value {
         let (country, postal_code, city) = match self {
             Tax::Included => ("DE", "10115", "Berlin"),
@@ -174,10 +203,9 @@ impl Store {
     }
 
     async fn add_zones(&mut self) {
-        for (tax, percent) in Tax::ALL.iter().zip(19..) {
+        for tax in Tax::ALL {
             let country = json!({"countryCode": tax.address()["countryCode"]});
-            let zone =
-                json!({"shipping": eur("4.90"), "taxPercent": percent.to_string(), "taxIncluded": *tax != Tax::Added});
+            let zone = json!({"shipping": eur("4.90"), "taxPercent": tax.percent(), "taxIncluded": *tax != Tax::Added});
             self.admin.mutate("SetDestination", "", with(zone, country.clone())).await;
             self.admin
                 .mutate("SetTaxRate", "", with(json!({"taxClass": "books", "percent": "7"}), country.clone()))
@@ -217,8 +245,13 @@ impl Store {
                 large: product("Shirt", "19.99", size("L", &medium["groupId"])).await["id"].take(),
                 extra_large: product("Shirt", "24.49", size("XL", &medium["groupId"])).await["id"].take(),
                 book: product("Book", "12.35", json!({"taxClass": "books"})).await["id"].take(),
+                download: product("Audiobook", "12.35", json!({"requiresShipping": false})).await["id"].take(),
                 codes: codes.clone(),
             };
+            let inputs = json!([{"key": Print::Input.key(), "label": "Name", "type": "TEXT", "maxLength": 20},
+                {"key": Print::InputWithSurcharge.key(), "label": "Embroidery", "type": "TEXT", "surcharge": eur("3.33")}]);
+            self.admin.mutate("SetProductInputs", "", json!({"groupId": medium["groupId"], "inputs": inputs})).await;
+            self.admin.attach_file(text(&shelf.download), "book.txt", FILE.as_bytes()).await;
             self.shelves.entry((*price, discount)).or_default().push(shelf);
         }
     }
