@@ -1,9 +1,10 @@
-import { beforeAll, expect, it } from 'vitest'
-import { addBundle } from '@/app/i18n'
-import { checkoutTexts } from '@/checkout/texts'
+import { beforeAll, expect, it, vi } from 'vitest'
+import { computed } from 'vue'
 import { fieldProblem, fieldText } from './fieldValue'
 
-beforeAll(() => addBundle(checkoutTexts))
+// A value that is rendered before its texts have loaded must follow them.
+const early = computed(() => fieldText('BOOLEAN', 'true'))
+beforeAll(() => vi.waitUntil(() => early.value === 'Yes', 10_000))
 
 it.each([
   [{ type: 'TEXT', maxLength: 2 }, '😀😀', 'abc', 'Enter at most 2 characters.'],

@@ -1,3 +1,4 @@
+import { ref } from 'vue'
 import { addBundle, i18n } from '@/app/i18n'
 import { checkoutTexts } from '@/checkout/texts'
 import { numberFormat, regionOf } from '@/ui/numberFormat'
@@ -15,10 +16,11 @@ export interface Field {
   choiceLabels?: readonly string[]
 }
 
-// The product page does not load these texts with its route.
-if (!i18n.global.te('checkout.customFields.true')) void addBundle(checkoutTexts)
+// The product page does not load these texts with its route, and adding texts alone renders nothing again.
+const hasTexts = ref(i18n.global.te('checkout.customFields.true'))
+if (!hasTexts.value) void addBundle(checkoutTexts).then(() => (hasTexts.value = true))
 
-const text = (name: string, limit?: string | number) => i18n.global.t(`checkout.customFields.${name}`, { limit })
+const text = (name: string, limit?: string | number) => (hasTexts.value ? i18n.global.t(`checkout.customFields.${name}`, { limit }) : '…')
 
 const FORMATS: Record<string, (value: string) => boolean> = {
   NUMBER: (value) => /^-?\d+(\.\d+)?$/.test(value),
