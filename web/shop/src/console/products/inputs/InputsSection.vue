@@ -29,7 +29,7 @@ const giftInputs = computed(() =>
 </script>
 
 <template>
-  <section class="border-t border-default pt-5 text-sm">
+  <section class="border-t border-default pt-5">
     <SectionHead :title="$t('consoleProducts.inputs.title')">
       <UButton v-if="group && can('CATALOGUE_WRITE')" color="neutral" variant="outline" size="sm" @click="edited = group.inputs.length > 0 ? group.inputs : [{}]">
         {{ $t(`consoleProducts.inputs.${group.inputs.length > 0 ? 'edit' : 'add'}`) }}
@@ -37,8 +37,8 @@ const giftInputs = computed(() =>
     </SectionHead>
     <FaultNotice v-if="error" :fault="error" @retry="executeQuery()" />
     <template v-if="group">
-      <p v-if="group.inputs.length === 0" class="text-muted">{{ $t('consoleProducts.inputs.none') }}</p>
-      <p v-for="input in group.inputs" :key="input.key" class="flex flex-wrap gap-x-3 py-0.5 wrap-anywhere text-muted">
+      <p v-if="group.inputs.length === 0" class="text-sm text-muted">{{ $t('consoleProducts.inputs.none') }}</p>
+      <p v-for="input in group.inputs" :key="input.key" class="flex flex-wrap gap-x-3 py-0.5 text-sm wrap-anywhere text-muted">
         <span class="font-medium text-highlighted">{{ input.label }}</span>
         <span>{{ $t(`consoleProducts.inputs.types.${input.type}`) }}</span>
         <span v-if="input.required">{{ $t('consoleProducts.inputs.required') }}</span>
