@@ -49,7 +49,7 @@ function keepOpen(event: KeyboardEvent) {
     <div v-else-if="row.item" class="flex flex-1 basis-64 items-center gap-3">
       <ProductImage :src="row.item.product?.imageUrl" class="size-11 shrink-0 rounded" />
       <div class="min-w-0 wrap-anywhere">
-        <p :lang="catalogLanguage" class="font-medium" :class="isRemoved ? 'text-muted line-through' : 'text-highlighted'">{{ row.name }}</p>
+        <p :lang="catalogLanguage" class="font-medium" :class="isRemoved ? 'text-muted line-through' : 'text-highlighted'">{{ row.metadata.length > 0 ? row.item.name : row.name }}</p>
         <p class="text-toned">
           {{ $t(`consoleAfterSale.units.${returned ? 'returned' : 'unshipped'}`, { n: row.before }) }} · <MoneyText :value="row.item.unitPrice" />
         </p>
