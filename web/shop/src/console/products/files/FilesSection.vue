@@ -86,7 +86,7 @@ async function remove(id: string) {
     </template>
     <div v-if="progress" class="space-y-1">
       <p class="wrap-anywhere">{{ progress.name }} · {{ fileSize(progress.sent, region) }} / {{ fileSize(progress.size, region) }}</p>
-      <progress :value="progress.sent" :max="progress.size" :aria-label="progress.name" class="block w-full accent-primary" />
+      <UProgress :model-value="progress.sent" :max="progress.size" :aria-label="progress.name" />
     </div>
     <p v-for="{ name, reason } in failures" :key="name" role="alert" class="wrap-anywhere text-error">{{ $t(`consoleProducts.files.failures.${reason}`, { name }) }}</p>
     <p v-if="downloadFailure" role="alert" class="text-error">{{ $t('consoleProducts.files.downloadFailed') }}</p>
