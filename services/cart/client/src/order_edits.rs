@@ -34,6 +34,11 @@ pub struct EditTerms {
     #[garde(length(max = 100), dive)]
     #[schema(max_items = 100)]
     pub variants: Vec<EditedVariant>,
+    /// The inputs that are filled in after the edit. Their surcharges count towards the minimums of discounts.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[garde(length(max = 5000), dive)]
+    #[schema(max_items = 5000)]
+    pub inputs: Vec<FilledInput>,
     /// The order before and after the edit, which a shop with a tax app requires. A variant gets the app's rate for its
     /// last line, and the zone's rate as an estimate if it has no line.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -79,6 +84,23 @@ pub struct EditedVariant {
     #[schema(maximum = 1_000_000)]
     pub ordered: u32,
     /// Units after the edit.
+    #[garde(range(max = 1_000_000))]
+    #[schema(maximum = 1_000_000)]
+    pub quantity: u32,
+}
+
+/// The units of one line that have an input filled in.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct FilledInput {
+    /// Id of the variant.
+    #[garde(skip)]
+    pub product_id: ProductId,
+    /// The input's key.
+    #[garde(length(chars, max = 100))]
+    #[schema(max_length = 100)]
+    pub key: String,
+    /// Number of units.
     #[garde(range(max = 1_000_000))]
     #[schema(maximum = 1_000_000)]
     pub quantity: u32,

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use cart_client::order_edits::{EditTerms, EditedVariant, OrderTax};
+use cart_client::order_edits::{EditTerms, EditedVariant, FilledInput, OrderTax};
 use cart_client::taxes::Place;
-use events::CartCheckoutInitiated;
+use events::{CartCheckoutInitiated, FieldType};
 use orders_client::Order;
 use orders_client::edits::AddedItem;
 use service::Error;
@@ -21,8 +21,9 @@ pub fn of(
     credit: &[RefundPart],
 ) -> Result<EditTerms, Error> {
     let order = &sale.order;
-    let mut variants = BTreeMap::new();
-    let mut count = |product_id, ordered: u32, quantity: u32| {
+    let (mut variants, mut inputs) = (BTreeMap::new(), Vec::new());
+    let mut count = |product_id, ordered: u32, quantity: u32, keys: Vec<String>| {
+        inputs.extend(keys.into_iter().map(|key| FilledInput { product_id, key, quantity }));
         let variant = variants.entry(product_id).or_insert(EditedVariant { product_id, ordered: 0, quantity: 0 });
         variant.ordered += ordered;
         variant.quantity += quantity;
@@ -30,10 +31,13 @@ pub fn of(
     for (at, (item, balance)) in order.items.iter().zip(sale.balances()).enumerate() {
         let removed = credit.iter().find(|part| part.position == at).map_or(0, |part| part.share.quantity);
         let ordered = if item.edit_id.is_none() { item.quantity } else { 0 };
-        count(item.product_id, ordered, item.quantity - balance.refunded.quantity - removed);
+        let keys = item.inputs.iter().map(|input| input.key.clone()).collect();
+        count(item.product_id, ordered, item.quantity - balance.refunded.quantity - removed, keys);
     }
     for item in add {
-        count(item.product_id, 0, item.quantity);
+        let values = item.metadata.iter().flatten();
+        let filled = values.filter(|it| it.value.as_deref().is_some_and(|value| FieldType::Boolean.is_filled(value)));
+        count(item.product_id, 0, item.quantity, filled.map(|it| it.key.clone()).collect());
     }
     // An order of a shop that had no zones stays without tax.
     let is_taxed = has_rates(order) || order.items.iter().any(|item| item.tax.is_some_and(|tax| !tax.is_zero()));
@@ -43,6 +47,7 @@ pub fn of(
         placed_at: Some(order.created_at),
         tax: is_taxed.then(|| tax(order, details)).transpose()?,
         variants: variants.into_values().collect(),
+        inputs,
         versions: None,
     })
 }

@@ -10,6 +10,7 @@ pub async fn cases(desk: &Desk) {
     values_are_checked_whenever_they_or_the_inputs_change(desk).await;
     the_reservation_refuses_a_higher_surcharge_and_takes_a_lower_one(desk).await;
     a_swap_pays_only_for_further_inputs(desk).await;
+    surcharges_count_towards_the_minimum_of_a_discount(desk).await;
     a_value_from_before_its_input_is_corrected_for_free(desk).await;
     a_surcharge_is_converted_and_added_to_the_tier_price(desk).await;
 }
@@ -98,6 +99,15 @@ async fn a_swap_pays_only_for_further_inputs(desk: &Desk) {
     assert_eq!(desk.edit(&order, &[], &[engraved(&small, "Cleo", false)]).await, "7.50");
     let blank = json!({"orderId": order["id"], "add": [units(&small, 1)]});
     assert!(desk.admin.try_mutate("EditOrder", "", blank).await.is_err());
+}
+
+async fn surcharges_count_towards_the_minimum_of_a_discount(desk: &Desk) {
+    let [mug] = desk.variants(["10.00"]).await;
+    set_inputs(desk, &mug, "3", 9).await;
+    desk.discount(&[&mug], json!({"percent": "50", "minSubtotal": eur("41")})).await;
+    let order = buy(&desk.shopper, &two_mugs(desk, &mug).await, "DE", None).await.expect("a confirmed order");
+    assert_eq!(shown(&order["total"]), "28.00 EUR");
+    assert_eq!(desk.edit(&order, &[], &[engraved(&mug, "Cleo", false)]).await, "6.50");
 }
 
 async fn a_value_from_before_its_input_is_corrected_for_free(desk: &Desk) {

@@ -5,7 +5,9 @@ use std::collections::HashMap;
 use apps::Capability;
 use apps::protocol::Source;
 use cart_client::MAX_QUANTITY;
-use cart_client::order_edits::{EditPrices, EditTerms, EditedVariant, OrderTax, VariantOffer, VariantPrice};
+use cart_client::order_edits::{
+    EditPrices, EditTerms, EditedVariant, FilledInput, OrderTax, VariantOffer, VariantPrice,
+};
 use cart_client::taxes::Place;
 use chrono::{DateTime, Utc};
 use events::{
@@ -180,11 +182,24 @@ impl EditPricer<'_> {
                 self.products.get(&product_id).zip(self.prices.at(product_id, quantity))
             {
                 cart.details.insert(product_id, details.clone());
+                let price = self.with_surcharges(product, price, quantity)?;
                 let quantity = quantity.cast_signed().min(MAX_QUANTITY);
                 cart.add_line(&CatalogueProduct { price, ..product.clone() }, quantity, Metadata::default())?;
             }
         }
         Pricer::new(&cart, self.sources, discounts).goods()
+    }
+
+    /// Adds the average surcharge of a variant's units to its price, rounded up.
+    fn with_surcharges(&self, product: &CatalogueProduct, price: Money, quantity: u32) -> Result<Money, Error> {
+        let of_line = |filled: &FilledInput| {
+            let input = product.rules.inputs.iter().find(|input| input.key == filled.key)?;
+            let surcharge = self.prices.rates.convert(input.surcharge?, price.currency())?;
+            Some(surcharge.minor().unsigned_abs() * u64::from(filled.quantity))
+        };
+        let all: u64 = self.terms.inputs.iter().filter(|it| it.product_id == product.id).filter_map(of_line).sum();
+        let average = all.div_ceil(quantity.into()).cast_signed();
+        Money::from_minor(price.minor() + average, price.currency()).map_err(Error::internal)
     }
 
     /// Taxes one unit at a catalogue price, as the order's checkout would today.
