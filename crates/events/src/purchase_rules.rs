@@ -62,10 +62,10 @@ pub struct QuantityRule {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ProductInput {
     /// The metadata key: 1 to 100 characters.
-    #[schema(examples("engraving"))]
+    #[schema(examples("engraving"), min_length = 1, max_length = 100)]
     pub key: String,
     /// The name that shoppers see: 1 to 100 characters.
-    #[schema(examples("Engraving"))]
+    #[schema(examples("Engraving"), min_length = 1, max_length = 100)]
     pub label: String,
     /// Any type except `rich_text` and `page`.
     #[serde(rename = "type")]
@@ -81,6 +81,7 @@ pub struct ProductInput {
     pub surcharge: Option<Money>,
     /// The translated choices. Only in responses, and absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(read_only, max_items = 100)]
     pub choice_labels: Vec<ChoiceLabel>,
 }
 
@@ -88,10 +89,10 @@ pub struct ProductInput {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ChoiceLabel {
     /// The choice as it is stored.
-    #[schema(examples("Blue"))]
+    #[schema(examples("Blue"), max_length = 2000)]
     pub value: String,
     /// The choice in the shopper's language.
-    #[schema(examples("Blau"))]
+    #[schema(examples("Blau"), max_length = 2000)]
     pub label: String,
 }
 

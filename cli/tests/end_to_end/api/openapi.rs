@@ -15,7 +15,7 @@ const UNBOUNDED: &[&[&str]] = &[
     &["cursor", "token", "refresh_token", "password", "current_password", "expected_address_stamp", "number"],
     &["about", "file", "previous_name", "queue", "slug", "status"],
     // These have a syntax of their own.
-    &["If-Match", "Prefer", "stripe-signature", "brands", "options", "tags"],
+    &["If-Match", "Prefer", "stripe-signature", "brands", "options", "fields", "tags"],
     &["extensions", "operationName", "query", "variables"],
 ];
 

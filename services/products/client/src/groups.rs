@@ -292,6 +292,7 @@ pub struct UpdateGroup {
     /// The complete new list of up to 20 inputs that shoppers fill in.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
+    #[schema(max_items = 20)]
     pub inputs: Option<Vec<ProductInput>>,
 }
 
