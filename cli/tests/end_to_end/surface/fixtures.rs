@@ -159,6 +159,7 @@ impl<'a> Fixtures<'a> {
             "booked" => self.booked().await,
             "stalled" => self.stalled().await,
             "transfer" => self.transfer().await,
+            "reserved" => self.reserved().await,
             "owing" => self.owing().await,
             "fulfillment" => self.fulfillment().await,
             "imported_order" => self.imported_order().await,
@@ -515,6 +516,14 @@ impl<'a> Fixtures<'a> {
              WHERE order_id = '{order}'"
         );
         self.world.database.batch_execute(&sql).await.expect("make a transfer");
+        order
+    }
+
+    /// An order that appears to await its payment. A real one would keep the shop busy.
+    async fn reserved(&mut self) -> String {
+        let order = self.transfer().await;
+        let sql = format!("UPDATE orders.orders SET status = 'INVENTORY_RESERVED' WHERE id = '{order}'");
+        self.world.database.batch_execute(&sql).await.expect("reopen an order");
         order
     }
 

@@ -629,7 +629,7 @@ fn orders() -> Vec<Rule> {
             .at("/orders/$order/download-check")
             .body(json!({"file_id": "$uuid", "token": "$link"})),
         post("orders", "/orders/{id}/download-consent", HELD)
-            .at("/orders/$transfer/download-consent")
+            .at("/orders/$reserved/download-consent")
             .body(json!({"consent": true}))
             .responds(204),
         post("orders", "/orders/{id}/view", PUBLIC).at("/orders/$order/view").body(json!({"token": "$link"})),

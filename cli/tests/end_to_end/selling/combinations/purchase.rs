@@ -180,9 +180,10 @@ impl<'a> Purchase<'a> {
             Discount::Several => assert_eq!(applied, 4),
             _ => assert_eq!(applied, 1),
         }
-        // A pickup is taxed at the shop.
+        // A pickup is taxed at the shop, but a download by its billing address.
         let mode = if case.shipping == Shipping::Pickup { Tax::Included } else { case.tax };
-        assert_eq!(order["reverseCharge"], mode == Tax::ReverseCharge);
+        let book_mode = if case.book == Book::Paper { mode } else { case.tax };
+        assert_eq!(order["reverseCharge"], book_mode == Tax::ReverseCharge);
         assert_eq!(minor(&price["taxTotal"]) > 0, mode == Tax::Added, "{price}");
         let taxes_download =
             case.book != Book::Paper && case.tax != Tax::ReverseCharge && self.billed_to() != Tax::Export;
