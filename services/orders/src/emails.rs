@@ -1,6 +1,5 @@
 //! The recipients, data and attachments of order emails, which are read at send time.
 
-mod carriers;
 mod dispatch;
 mod images;
 mod legal;
@@ -13,6 +12,7 @@ use chrono::{NaiveDate, Utc};
 use database::{Batcher, Lookup};
 use events::{FieldType, GIFT_RECIPIENT_EMAIL, Money, OrderId, UserId, payment_method};
 use mail::{Attachment, Dispatch, Due, Mailer, Recipient, Recipients};
+use orders_client::carriers;
 use orders_client::{Order, PaymentMethodKind};
 use payments_client::PaymentsApi;
 use payments_client::accounts::account_of;

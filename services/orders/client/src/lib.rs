@@ -2,6 +2,7 @@
 
 pub mod batch;
 pub mod books;
+pub mod carriers;
 pub mod changes;
 pub mod current;
 pub mod customers;
@@ -21,7 +22,9 @@ pub mod notes;
 mod number;
 mod payment;
 pub mod refunds;
+pub mod reminders;
 pub mod returns;
+pub mod reviews;
 pub mod summaries;
 pub mod tax_report;
 pub mod test_orders;
