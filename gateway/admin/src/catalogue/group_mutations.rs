@@ -143,6 +143,10 @@ pub struct UpdateProductsInput {
     add_category_id: Option<ID>,
     /// A category to remove.
     remove_category_id: Option<ID>,
+    /// Tags to add. A product has at most 250.
+    add_tags: Option<Vec<String>>,
+    /// Tags to remove, ignoring case.
+    remove_tags: Option<Vec<String>>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -156,6 +160,8 @@ impl UpdateProductsInput {
             price_change_percent: self.price_change_percent.map(|percent| percent.0),
             add_category_id: self.add_category_id.map(|id| id_of(&id, "add_category_id")).transpose()?,
             remove_category_id: self.remove_category_id.map(|id| id_of(&id, "remove_category_id")).transpose()?,
+            add_tags: self.add_tags,
+            remove_tags: self.remove_tags,
         })
     }
 }

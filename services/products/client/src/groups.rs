@@ -9,6 +9,7 @@ use service::ids::UpTo100;
 use service::{Caller, Error};
 use utoipa::ToSchema;
 
+use crate::reviews::Rating;
 use crate::rules::{
     MAX_CATEGORIES, MAX_DESCRIPTION_CHARS, MAX_HTML_CHARS, MAX_IMAGES, MAX_TAGS, is_color, is_label, is_line,
     is_picture_url, is_price, is_slug, named,
@@ -131,6 +132,9 @@ pub struct ProductGroup {
     pub variant_count: i32,
     /// Number of variants that are drafts.
     pub draft_count: i32,
+    /// The summary of its published reviews; absent while reviews are off.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub rating: Option<Rating>,
     /// The lowest price.
     pub min_price: Money,
     /// The highest price.
@@ -346,6 +350,16 @@ pub struct BulkUpdate {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub remove_category_id: Option<CategoryId>,
+    /// Tags to add.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(max = MAX_TAGS), inner(custom(is_label))))]
+    #[schema(max_items = 250, min_length = 1, max_length = 255)]
+    pub add_tags: Option<Vec<String>>,
+    /// Tags to remove, ignoring case.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(max = MAX_TAGS), inner(custom(is_label))))]
+    #[schema(max_items = 250, min_length = 1, max_length = 255)]
+    pub remove_tags: Option<Vec<String>>,
 }
 
 /// Request to duplicate a group.

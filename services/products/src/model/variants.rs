@@ -1,9 +1,11 @@
 //! Product groups: variant names, option rules, and edits that apply to all variants.
 
+use std::collections::HashSet;
+
 use events::{Money, ProductGroupId, ProductInput};
 use products_client::{
-    BulkUpdate, MAX_CATEGORIES, MAX_HTML_CHARS, MAX_PRICE_MINOR, OptionChange, Product, ProductOption, UpdateGroup,
-    product_changed,
+    BulkUpdate, MAX_CATEGORIES, MAX_HTML_CHARS, MAX_PRICE_MINOR, MAX_TAGS, OptionChange, Product, ProductOption,
+    UpdateGroup, product_changed,
 };
 use rust_decimal::{Decimal, RoundingStrategy};
 use serde::Serialize;
@@ -263,7 +265,7 @@ impl Repricing {
 
 /// A variant after a bulk edit.
 ///
-/// Errors: 422 if its price or its number of categories would exceed the limit.
+/// Errors: 422 if its price or its number of categories or tags would exceed the limit.
 pub fn changed_in_bulk(variant: &Product, change: &BulkUpdate, repricing: Repricing) -> Result<Product, Error> {
     let mut changed = variant.clone();
     replace(&mut changed.draft, change.draft);
@@ -273,6 +275,14 @@ pub fn changed_in_bulk(variant: &Product, change: &BulkUpdate, repricing: Repric
     if changed.category_ids.len() > MAX_CATEGORIES {
         let message = format!("{} would be in more than {MAX_CATEGORIES} categories", variant.name);
         return Err(Error::invalid("add_category_id", "too_many", message));
+    }
+    let removed: HashSet<String> = change.remove_tags.iter().flatten().map(|tag| tag.to_lowercase()).collect();
+    changed.tags.retain(|tag| !removed.contains(&tag.to_lowercase()));
+    let mut known: HashSet<String> = changed.tags.iter().map(|tag| tag.to_lowercase()).collect();
+    changed.tags.extend(change.add_tags.iter().flatten().filter(|tag| known.insert(tag.to_lowercase())).cloned());
+    if changed.tags.len() > MAX_TAGS {
+        let message = format!("{} would have more than {MAX_TAGS} tags", variant.name);
+        return Err(Error::invalid("add_tags", "too_many", message));
     }
     Ok(changed)
 }

@@ -134,6 +134,24 @@ async fn each_attribute_facet_ignores_its_own_filter() {
 }
 
 #[tokio::test]
+async fn tags_are_added_and_removed_in_bulk_ignoring_case() {
+    let shop = Shop::without_consumers().await;
+    let cap = caps_and_a_mug(&shop).await.remove(0);
+    let tags = |text: &str| Some(text.split_whitespace().map(str::to_owned).collect());
+    for (add, remove, count) in [("Gift Outlet", "", 3), ("gift", "", 0), ("", "OUTLET", 3)] {
+        let change = BulkUpdate {
+            group_ids: vec![cap.group_id],
+            add_tags: tags(add),
+            remove_tags: tags(remove),
+            ..Default::default()
+        };
+        assert_eq!(shop.products.update_in_bulk(&shop.admin, change).await.unwrap().count, count);
+    }
+    let tagged = shop.products.product(&shop.admin, cap.id).await.unwrap();
+    assert_eq!(tagged.tags, [cap.tags, vec!["Gift".to_owned()]].concat());
+}
+
+#[tokio::test]
 async fn shoppers_see_no_trace_of_a_draft() {
     let shop = Shop::without_consumers().await;
     let all = caps_and_a_mug(&shop).await;
