@@ -2,14 +2,18 @@
 //!
 //! A parser reopens every unclosed formatting tag in each later paragraph, and searches the open elements for most tags.
 //! Counting tags cannot predict either, so [`check`] runs the same parser without building a tree, and stops it at a limit.
+//!
+//! [`link_videos`] is the other step that every sanitiser runs first.
 
 mod attributes;
 mod meter;
+mod videos;
 
 use html5ever::tendril::TendrilSink;
 use html5ever::{ParseOpts, QualName, local_name, ns, parse_fragment};
 
 use self::meter::Meter;
+pub use self::videos::{link_videos, source_of, video_link};
 
 const MAX_DEPTH: usize = 500;
 const MAX_ATTRIBUTES: usize = 1_000;

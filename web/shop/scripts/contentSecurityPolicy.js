@@ -9,7 +9,7 @@ export const contentSecurityPolicy = [
   "img-src 'self' https: data: blob:",
   "font-src 'self'",
   "connect-src 'self'",
-  "frame-src 'self'",
+  "frame-src 'self' https://www.youtube-nocookie.com https://player.vimeo.com",
   "manifest-src 'self'",
   "base-uri 'none'",
   "form-action 'self'",

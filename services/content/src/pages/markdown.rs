@@ -13,8 +13,8 @@ const MAX_DEPTH: usize = 50;
 /// Maximum size of rendered HTML. The queries that read stored HTML have the same limit.
 const MAX_HTML_BYTES: usize = 1_000_000;
 
-/// The HTML elements that a page may contain. Without images, a page loads nothing from other hosts.
-const ELEMENTS: &str = "a b blockquote br code dd del dl dt em h2 h3 h4 h5 h6 hr i li ol p pre strong sub sup table tbody td th thead tr u ul";
+/// The HTML elements that a page may contain.
+const ELEMENTS: &str = "a b blockquote br code dd del dl dt em h2 h3 h4 h5 h6 hr i img li ol p pre s strong sub sup table tbody td th thead tr u ul";
 
 /// A page's content, ready to be shown.
 #[derive(Debug)]
@@ -25,20 +25,28 @@ pub struct Rendered {
     pub text: String,
 }
 
-/// Renders CommonMark with tables. Line breaks are kept, so that an address stays on its lines.
+/// Renders CommonMark with tables. Line breaks are kept, so that an address stays on its lines. Images that the
+/// storefront cannot load are removed.
 ///
 /// Errors: 422 if the source is too complex or contains NUL.
 pub fn render(source: &str) -> Result<Rendered, Error> {
-    let html = safe_html(source, &sanitiser())?;
+    let mut html = safe_html(source)?;
+    if !image_urls(&html).all(is_loadable) {
+        let mut pieces = html.split("<img");
+        let mut marked = pieces.next().unwrap_or_default().to_owned();
+        // The sanitiser removes `wbr`, which has no end tag either.
+        pieces
+            .zip(image_urls(&html))
+            .for_each(|(rest, url)| marked.extend([if is_loadable(url) { "<img" } else { "<wbr" }, rest]));
+        html = sanitiser().clean(&marked).to_string();
+    }
     Ok(Rendered { text: plain_text(&html), html })
 }
 
-/// Like [`render`], but keeps images. Errors: also 422 for an image that the storefront cannot load.
+/// Like [`render`], but returns 422 for an image that the storefront cannot load.
 pub fn render_with_images(source: &str) -> Result<String, Error> {
-    let mut sanitiser = sanitiser();
-    sanitiser.add_tags(["img"]).set_tag_attribute_value("img", "loading", "lazy");
-    let html = safe_html(source, &sanitiser)?;
-    if image_urls(&html).any(|url| url.is_empty() || rules::image_url(url, &()).is_err()) {
+    let html = safe_html(source)?;
+    if !image_urls(&html).all(is_loadable) {
         return Err(Error::invalid("markdown", "invalid", "each image must be uploaded, or start with https://"));
     }
     Ok(html)
@@ -52,13 +60,18 @@ pub fn image_urls(html: &str) -> impl Iterator<Item = &str> {
     })
 }
 
+fn is_loadable(url: &str) -> bool {
+    !url.is_empty() && rules::image_url(url, &()).is_ok()
+}
+
 fn sanitiser() -> Builder<'static> {
     let mut builder = Builder::default();
     builder.tags(ELEMENTS.split(' ').collect()).url_schemes(HashSet::from(["http", "https", "mailto", "tel"]));
+    builder.add_clean_content_tags(["iframe"]).set_tag_attribute_value("img", "loading", "lazy");
     builder
 }
 
-fn safe_html(source: &str, sanitiser: &Builder<'_>) -> Result<String, Error> {
+fn safe_html(source: &str) -> Result<String, Error> {
     if source.contains('\0') {
         return Err(Error::invalid("markdown", "invalid", "must not contain NUL characters"));
     }
@@ -69,9 +82,10 @@ fn safe_html(source: &str, sanitiser: &Builder<'_>) -> Result<String, Error> {
     check_depth(&events)?;
     let mut unsafe_html = String::new();
     html::push_html(&mut unsafe_html, events.into_iter());
+    let unsafe_html = html_limits::link_videos(&unsafe_html);
     let max_bytes = MAX_HTML_BYTES.min(20 * source.len() + 1_000);
     check_html(&unsafe_html, max_bytes)?;
-    let html = sanitiser.clean(&unsafe_html).to_string();
+    let html = sanitiser().clean(&unsafe_html).to_string();
     // Without the removed elements, the rest can parse differently.
     check_html(&html, max_bytes)?;
     Ok(html)
@@ -152,14 +166,23 @@ mod tests {
     }
 
     #[test]
-    fn rendered_markdown_runs_no_scripts_and_loads_no_resources() {
-        let source = "<script>alert(1)</script>\n\n[a](javascript:alert(1)) ![b](/pictures/b.png) \
+    fn rendered_markdown_runs_no_scripts() {
+        let source = "<script>alert(1)</script>\n\n[a](javascript:alert(1)) ![b](http://example.com/b.png) \
                       <b onclick=\"alert(1)\" style=\"color: red\">c</b> [d](/pages/terms)";
         let html = render(source).unwrap().html;
         for forbidden in ["script", "alert", "<img", "style"] {
             assert!(!html.contains(forbidden), "{html}");
         }
         assert!(html.contains("<b>c</b>") && html.contains("href=\"/pages/terms\""), "{html}");
+    }
+
+    #[test]
+    fn a_page_keeps_images_and_links_to_videos() {
+        let html = render("![a](a.png) ![b](/pictures/b.png)\n\n<iframe src='//player.vimeo.com/video/7'></iframe>")
+            .unwrap()
+            .html;
+        assert_eq!(image_urls(&html).collect::<Vec<_>>(), ["/pictures/b.png"]);
+        assert!(html.contains("<a href=\"https://vimeo.com/7\" title=\"Video\"") && !html.contains("iframe"), "{html}");
     }
 
     #[test]

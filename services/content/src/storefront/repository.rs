@@ -25,6 +25,9 @@ database::statements! {
         VALUES (jsonb_build_object('section_images', ARRAY(SELECT DISTINCT unnest(draft_images || published_images) FROM layouts)))
         ON CONFLICT (latest) DO UPDATE SET settings = stored.settings || excluded.settings
         RETURNING jsonb_array_length(settings -> 'section_images')";
+    KEEP_PAGE_UPLOADS = "INSERT INTO shop_settings AS stored (settings) VALUES (jsonb_build_object('page_images', $1::text[]))
+        ON CONFLICT (latest) DO UPDATE SET settings = stored.settings || jsonb_build_object('page_images',
+            ARRAY(SELECT jsonb_array_elements_text(stored.settings -> 'page_images') UNION SELECT unnest($1::text[])))";
 }
 
 /// Reads a menu, which is empty until it is first saved.
@@ -68,6 +71,15 @@ pub async fn save_draft(
 /// Publishes the stored draft.
 pub async fn publish(tx: &Transaction, page: Option<&str>) -> Result<(), Error> {
     tx.execute(PUBLISH_SECTIONS, &[&page]).await?;
+    Ok(())
+}
+
+/// Lists the uploads among a page's images in the settings. They are kept for ever, like the page's versions.
+pub async fn keep_page_uploads(tx: &Transaction, images: Vec<&str>) -> Result<(), Error> {
+    let uploads: Vec<&str> = images.into_iter().filter_map(model::upload_path).collect();
+    if !uploads.is_empty() {
+        tx.execute(KEEP_PAGE_UPLOADS, &[&uploads]).await?;
+    }
     Ok(())
 }
 

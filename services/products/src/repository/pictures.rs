@@ -46,6 +46,13 @@ database::statements! {
                       UNION ALL
                       SELECT image_url FROM categories WHERE deleted_at IS NULL
                       UNION ALL
+                      SELECT (regexp_matches(html, $2::text || '[0-9a-f]+[.][a-z]+', 'g'))[1] FROM (
+                          SELECT description_html FROM product_groups WHERE deleted_at IS NULL
+                          UNION ALL SELECT description_html FROM categories WHERE deleted_at IS NULL
+                          UNION ALL SELECT concat(metadata, private_metadata) FROM products
+                          UNION ALL SELECT texts::text FROM translations) texts (html)
+                      WHERE strpos(html, $2::text) > 0
+                      UNION ALL
                       SELECT image FROM product_groups g CROSS JOIN LATERAL unnest(g.images) AS image
                       WHERE EXISTS (SELECT FROM products WHERE group_id = g.id AND options <> '[]')) shown
                   WHERE image LIKE $2::text || '%'

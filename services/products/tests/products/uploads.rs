@@ -121,12 +121,13 @@ async fn unused_images_are_deleted_after_the_grace_period() {
     let shop = Shop::with(config).await;
     products::seed(&shop.products).await.unwrap();
     let mut pictures = Vec::new();
-    for content in ["main", "further", "of a deleted product", "unused", "new", "logo"] {
+    for content in ["main", "further", "of a deleted product", "unused", "new", "logo", "in a description"] {
         pictures.push(upload(&shop, content).await);
     }
     let new = CreateProduct {
         image_url: Some(pictures[0].url.clone()),
         images: vec![pictures[1].url.clone()],
+        description_html: Some(format!("<p>Tea<img src='{}'></p>", pictures[6].url)),
         ..new_product("A", 1)
     };
     let product = shop.products.create_product(&shop.admin, new).await.unwrap();
@@ -153,7 +154,7 @@ async fn unused_images_are_deleted_after_the_grace_period() {
     })
     .await;
     let is_left: Vec<bool> = pictures.iter().map(|picture| left.iter().any(|name| name == file(picture))).collect();
-    assert_eq!(is_left, [true, true, true, false, true, true]);
+    assert_eq!(is_left, [true, true, true, false, true, true, true]);
     let demo = "SELECT count(*) AS n FROM catalog.pictures WHERE uploaded_by IS NULL";
     assert!(shop.owner.query_one(demo, &[]).await.unwrap().get::<_, i64>("n") > 500);
 }

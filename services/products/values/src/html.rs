@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 use std::sync::LazyLock;
 
 use ammonia::Builder;
-pub use html_limits::{TooComplex, check};
+pub use html_limits::{TooComplex, check, source_of, video_link};
 
 /// Allowed elements that start a new line.
 const BLOCKS: [&str; 25] = [
@@ -71,24 +71,24 @@ static SANITIZER: LazyLock<Builder<'static>> = LazyLock::new(|| {
         .url_schemes(HashSet::from(["https", "http", "mailto", "tel"]))
         .link_rel(Some("noopener noreferrer nofollow"))
         .attribute_filter(|_, attribute, value| {
-            (attribute != "src" || value.starts_with("https://")).then_some(Cow::Borrowed(value))
+            (attribute != "src" || is_image_url(value)).then_some(Cow::Borrowed(value))
         });
     builder
 });
 
-/// Removes everything but formatting, lists, tables, headings, links and https images. `h1` becomes `h2`, because the
-/// product's name is the page's heading. Sanitising the result again does not change it.
+/// Removes everything but formatting, lists, tables, headings, links, videos and images. `h1` becomes `h2`, because
+/// the product's name is the page's heading. Sanitising the result again does not change it.
 pub fn sanitize(html: &str) -> Result<String, TooComplex> {
-    let mut current = Cow::Borrowed(html);
+    let mut current = html_limits::link_videos(html);
     for _ in 0..PASSES {
         check(&current)?;
         let clean = rewrite(&SANITIZER.clean(&current).to_string());
         if clean == current {
             break;
         }
-        current = Cow::Owned(clean);
+        current = clean;
     }
-    Ok(current.into_owned())
+    Ok(current)
 }
 
 /// The text of an HTML fragment, with entities decoded and blocks on lines of their own.
@@ -102,15 +102,13 @@ pub fn lost_media(html: &str) -> impl Iterator<Item = &str> {
     let tags = html.split('<').skip(1).filter(|tag| !tag.starts_with('/'));
     tags.filter_map(|tag| Some(tag.split_once('>')?.0)).filter(|tag| {
         let name = tag_name(tag).to_ascii_lowercase();
-        EMBEDDED.contains(&name.as_str())
-            || (name == "img" && !source_of(tag).is_some_and(|url| url.starts_with("https://")))
+        let is_video = name == "iframe" && source_of(tag).and_then(video_link).is_some();
+        (EMBEDDED.contains(&name.as_str()) && !is_video) || (name == "img" && !source_of(tag).is_some_and(is_image_url))
     })
 }
 
-/// The `src` attribute of a start tag.
-pub fn source_of(tag: &str) -> Option<&str> {
-    let is_source = |word: &&str| word.get(..4).is_some_and(|name| name.eq_ignore_ascii_case("src="));
-    tag.split_whitespace().find(is_source).map(|word| word[4..].trim_matches(['"', '\'']))
+fn is_image_url(url: &str) -> bool {
+    url.starts_with("https://") || url.starts_with("/pictures/")
 }
 
 /// Makes the changes that ammonia has no settings for.

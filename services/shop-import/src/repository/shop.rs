@@ -27,7 +27,7 @@ database::statements! {
             SELECT url FROM products p, unnest(array_prepend(p.image_url::text, p.images::text[])) AS url
             WHERE p.deleted_at IS NULL AND url LIKE 'http%'
             UNION ALL
-            SELECT found[1] FROM product_groups g, regexp_matches(g.description_html, '<img [^>]*src=\"([^\"]+)', 'g') AS found
+            SELECT found[1] FROM product_groups g, regexp_matches(g.description_html, '<img [^>]*src=\"(http[^\"]+)', 'g') AS found
             WHERE g.deleted_at IS NULL AND g.description_html LIKE '%<img %'
             LIMIT 100000) uses";
     TOP_CATEGORY_NAMES = "SELECT name FROM categories WHERE parent_id IS NULL AND deleted_at IS NULL";

@@ -98,9 +98,12 @@ async fn links_follow_their_targets_and_only_published_sections_are_public() {
         admin.mutate("SaveSections", "", json!({"page": page, "sections": sections, "publish": true})).await;
     }
     assert_eq!(get(&public, r#"sections(page: "about") { kind }"#).await, json!([]));
+    let team = json!({"slug": "team", "title": "Team", "kind": "OTHER", "markdown": format!("![Us]({upload})"), "published": false});
+    admin.mutate("SavePage", "", team).await;
     let kept =
         desk.shop.database.owner().await.query_one("SELECT settings FROM cart.shop_settings", &[]).await.unwrap();
     assert_eq!(kept.get::<_, Value>(0)["section_images"], json!([upload]));
+    assert_eq!(kept.get::<_, Value>(0)["page_images"], json!([upload]));
     let html = eventually(SOON, || async {
         let html = browser.open("/", &[]).await.text().await.unwrap();
         let expected =

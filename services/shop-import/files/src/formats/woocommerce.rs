@@ -101,6 +101,10 @@ fn descriptions(row: Row<'_>) -> Descriptions {
         }
         None => text,
     };
+    // WordPress embeds a video whose URL is alone on its line.
+    let video = |line: &str| html::video_link(line.trim()).filter(|_| !line.trim().contains([' ', '<']));
+    let text =
+        text.split('\n').map(|line| video(line).unwrap_or_else(|| line.to_owned())).collect::<Vec<_>>().join("\n");
     if html::has_markup(&text) {
         description::from_markup(row, &html::mark_line_breaks(&text))
     } else {

@@ -57,7 +57,7 @@ pub(crate) fn from_markup(row: Row<'_>, markup: &str) -> Descriptions {
             count => format!(" and {count} more"),
         };
         let message = format!(
-            "A description cannot have videos, frames, scripts or images without an https address, so it loses \
+            "A description can embed only YouTube and Vimeo videos and images with an https address, so it loses \
              {first}{others}."
         );
         row.notice(IssueCode::ValueIgnored, message);

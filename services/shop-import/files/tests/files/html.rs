@@ -21,6 +21,23 @@ fn sanitising_keeps_formatting_and_removes_the_rest() {
     }
 }
 
+#[test]
+fn only_the_frames_of_known_video_providers_become_links() {
+    for (source, page) in [
+        ("//www.youtube.com/embed/a-1?rel=0&amp;start=30", Some("www.youtube.com/watch?v=a-1&amp;t=30")),
+        ("https://www.youtube-nocookie.com/embed/a_1", Some("www.youtube.com/watch?v=a_1")),
+        ("http://player.vimeo.com/video/7?h=ab", Some("vimeo.com/7/ab")),
+        ("https://www.youtube.com/embed/videoseries?list=a", None),
+        ("https://youtube.com.example.com/embed/a", None),
+        ("https://youtube.com/embed/a\"b", None),
+    ] {
+        let link =
+            |page| format!("<a href=\"https://{page}\" title=\"Video\" rel=\"noopener noreferrer nofollow\">Video</a>");
+        let clean = sanitize(&format!("<IFRAME width=5\nsrc='{source}'>x</IFRAME>")).unwrap();
+        assert_eq!(clean, page.map(link).unwrap_or_default());
+    }
+}
+
 /// Repeats a text, with a new number for its `#`.
 fn numbered(text: &str, count: usize) -> String {
     (0..count).map(|number| text.replace('#', &number.to_string())).collect()

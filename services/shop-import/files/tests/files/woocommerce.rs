@@ -169,6 +169,8 @@ fn unrecognised_stock_and_sale_date_columns_are_reported() {
 #[test]
 fn shortcodes_and_embedded_media_are_removed_with_a_notice() {
     for (description, expected, lost) in [
+        ("https://youtu.be/a1", "Video", None),
+        ("<iframe src='//player.vimeo.com/video/7'></iframe>", "Video", None),
         ("Tea [video mp4='a.mp4'][/video]", "Tea", Some("[video mp4='a.mp4']")),
         ("[vc_row][box]Tea[/box][gallery]", "Tea", Some("[vc_row]")),
         ("Tea<iframe width=1 src='https://example.com/v'></iframe>", "Tea", Some("https://example.com/v")),
