@@ -6,7 +6,10 @@ use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::ToSchema;
 
 use crate::storefront::{PasswordPageChanges, ThemeChanges};
-use crate::{FieldDefinition, FieldKey, InvoiceTiming, rules};
+use crate::{
+    EmailText, FieldDefinition, FieldKey, FilterChanges, InvoiceTiming, ReminderChanges, ReviewChanges,
+    TrackingChanges, rules,
+};
 
 /// Changes to the shop settings. An absent field keeps its value, and an empty text clears it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
@@ -111,6 +114,10 @@ pub struct ShopChanges {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub home_vat: Option<bool>,
+    /// Product reviews.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(dive)]
+    pub reviews: Option<ReviewChanges>,
     /// The storefront's appearance.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]
@@ -119,6 +126,23 @@ pub struct ShopChanges {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]
     pub password_page: Option<PasswordPageChanges>,
+    /// The analytics and advertising providers.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(dive)]
+    pub tracking: Option<TrackingChanges>,
+    /// The filters and tags that the storefront shows.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(dive)]
+    pub filters: Option<FilterChanges>,
+    /// Reminder emails.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(dive)]
+    pub reminders: Option<ReminderChanges>,
+    /// Wordings of emails to add, or to replace by template and language.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[garde(length(max = 50), dive)]
+    #[schema(max_items = 50)]
+    pub email_texts: Vec<EmailText>,
     /// Custom fields to add, or to replace by owner and key.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = 150))]

@@ -5,10 +5,16 @@
 mod changes;
 mod client;
 mod current;
+mod custom_css;
+mod email_texts;
 mod fields;
+mod filters;
+mod reminders;
+mod reviews;
 pub mod rules;
 mod shop;
 mod storefront;
+mod tracking;
 mod vat_id;
 
 pub use changes::{
@@ -16,7 +22,12 @@ pub use changes::{
 };
 pub use client::{SettingsApi, SettingsClient};
 pub use current::CurrentShop;
+pub use email_texts::EmailText;
 pub use fields::{FieldDefinition, FieldKey, FieldOwner, OrderField};
+pub use filters::{FilterChanges, FilterSettings};
+pub use reminders::{ReminderChanges, ReminderSettings};
+pub use reviews::{ReviewChanges, ReviewInvitees, ReviewSettings};
 pub use shop::{BankTransfer, CashOnDelivery, Home, InvoiceSettings, InvoiceTiming, ReturnSettings, Seller, Shop};
 pub use storefront::{CornerStyle, FontPair, PasswordPage, PasswordPageChanges, Theme, ThemeChanges};
+pub use tracking::{TrackingChanges, TrackingSettings};
 pub use vat_id::VatId;

@@ -3,7 +3,7 @@
 use chrono_tz::Tz;
 use events::Language;
 
-fn require(condition: bool, message: &'static str) -> garde::Result {
+pub(crate) fn require(condition: bool, message: &'static str) -> garde::Result {
     if condition { Ok(()) } else { Err(garde::Error::new(message)) }
 }
 

@@ -7,7 +7,9 @@ use events::{AppliedRate, CategoryId, Currency, Language, Money, ProductId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::{FieldDefinition, PasswordPage, Theme};
+use crate::{
+    EmailText, FieldDefinition, FilterSettings, PasswordPage, ReminderSettings, ReviewSettings, Theme, TrackingSettings,
+};
 
 /// The settings of a shop. A setting that the merchant has not set has its default.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -74,18 +76,36 @@ pub struct Shop {
     /// Whether consumers in other EU states pay the seller's VAT rates, which is allowed up to 10,000 EUR a year.
     #[serde(skip_serializing_if = "is_default")]
     pub home_vat: bool,
+    /// Product reviews.
+    #[serde(skip_serializing_if = "is_default")]
+    pub reviews: ReviewSettings,
     /// The storefront's appearance.
     #[serde(skip_serializing_if = "is_default")]
     pub theme: Theme,
     /// The page that hides the storefront from the public.
     #[serde(skip_serializing_if = "is_default")]
     pub password_page: PasswordPage,
+    /// The analytics and advertising providers.
+    #[serde(skip_serializing_if = "is_default")]
+    pub tracking: TrackingSettings,
+    /// The filters and tags that the storefront shows.
+    #[serde(skip_serializing_if = "is_default")]
+    pub filters: FilterSettings,
+    /// Reminder emails.
+    #[serde(skip_serializing_if = "is_default")]
+    pub reminders: ReminderSettings,
+    /// The merchant's wording of customer emails.
+    #[serde(skip_serializing_if = "is_default")]
+    pub email_texts: Vec<EmailText>,
     /// The custom fields, in the order of their definition.
     #[serde(skip_serializing_if = "is_default")]
     pub fields: Vec<FieldDefinition>,
     /// URLs of the uploads that sections show. They change without a new revision.
     #[serde(skip_serializing_if = "is_default")]
     pub section_images: Vec<String>,
+    /// URLs of the uploads that any version of a page shows. They change without a new revision.
+    #[serde(skip_serializing_if = "is_default")]
+    pub page_images: Vec<String>,
     /// Translations of these settings' texts and of the names of discounts and taxes, by language tag and original.
     #[serde(skip_serializing_if = "is_default")]
     pub translations: BTreeMap<String, BTreeMap<String, String>>,
@@ -124,10 +144,16 @@ impl Default for Shop {
             invoices: InvoiceSettings::default(),
             reverse_charge: false,
             home_vat: false,
+            reviews: ReviewSettings::default(),
             theme: Theme::default(),
             password_page: PasswordPage::default(),
+            tracking: TrackingSettings::default(),
+            filters: FilterSettings::default(),
+            reminders: ReminderSettings::default(),
+            email_texts: Vec::new(),
             fields: Vec::new(),
             section_images: Vec::new(),
+            page_images: Vec::new(),
             translations: BTreeMap::new(),
         }
     }
@@ -189,6 +215,19 @@ impl Shop {
         self.backorder_days.unwrap_or(14)
     }
 
+    /// Returns the merchant's wording of an email.
+    pub fn email_text(&self, template: &str, language: Language) -> Option<&EmailText> {
+        self.email_texts.iter().find(|text| text.template == template && text.language == language.as_str())
+    }
+
+    /// Replaces the wording of an email. Blank texts remove it.
+    pub fn set_email_text(&mut self, text: EmailText) {
+        self.email_texts.retain(|old| (&old.template, &old.language) != (&text.template, &text.language));
+        if !(text.subject.trim().is_empty() && text.opening.trim().is_empty()) {
+            self.email_texts.push(text);
+        }
+    }
+
     /// Returns whether new orders get an invoice.
     pub fn issues_invoices(&self) -> bool {
         self.invoices.timing != InvoiceTiming::Never && self.seller.missing_for_invoices().is_empty()
@@ -196,7 +235,12 @@ impl Shop {
 
     /// Returns the URLs of the shop's own images.
     pub fn image_urls(&self) -> impl Iterator<Item = &str> {
-        self.logo_url.iter().chain(&self.home.image_url).chain(&self.section_images).map(String::as_str)
+        self.logo_url
+            .iter()
+            .chain(&self.home.image_url)
+            .chain(&self.section_images)
+            .chain(&self.page_images)
+            .map(String::as_str)
     }
 
     /// Returns the addresses that staff emails go to: `notification_emails`, or else the seller's.

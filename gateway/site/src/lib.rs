@@ -19,6 +19,7 @@ mod sitemap;
 mod templates;
 #[cfg(test)]
 mod tests;
+mod tracking;
 mod visits;
 
 use std::sync::Arc;
@@ -54,11 +55,11 @@ use crate::sitemap::SitemapCache;
 static SHOP: WebBundle = WebBundle { folder: "shop", policy: POLICY, not_built: NOT_BUILT };
 
 /// Content security policy: nothing inline, and only images from other origins, because a product image can have any
-/// `https` URL. `'self'` covers WebSockets to the same host.
+/// `https` URL. `'self'` covers WebSockets to the same host. The frames are videos, which load on a click.
 const POLICY: HeaderValue = HeaderValue::from_static(
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' https: data: blob:; font-src 'self'; \
-     connect-src 'self'; frame-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'self'; \
-     frame-ancestors 'none'",
+     connect-src 'self'; frame-src 'self' https://www.youtube-nocookie.com https://player.vimeo.com; \
+     manifest-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'",
 );
 
 const NOT_BUILT: &str = "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><title>The shop's pages are not built</title>\n\
@@ -196,7 +197,10 @@ async fn page_or_file(State(site): State<Arc<Site>>, mut request: Parts) -> Resu
     Ok(match shell {
         None => SHOP.page(site.web, &headers),
         Some(_) if path == "preview" => framed(page),
-        Some(_) => respond(page, &headers),
+        Some(_) => {
+            let policy = String::from_utf8_lossy(SHOP.policy.as_bytes());
+            respond(page, &tracking::widen(&policy, &site.gate.shop.get().tracking, path), &headers)
+        }
     })
 }
 
@@ -213,10 +217,10 @@ fn accepts_any(headers: &HeaderMap) -> bool {
     headers.get(ACCEPT).is_none_or(|accept| accept.to_str().is_ok_and(is_any))
 }
 
-fn respond(page: Rendered, headers: &HeaderMap) -> Response {
+fn respond(page: Rendered, policy: &str, headers: &HeaderMap) -> Response {
     let common = [(VARY, "accept, accept-encoding"), (CACHE_CONTROL, "no-cache"), (ETAG, page.etag.as_str())];
     if page.status == StatusCode::OK && is_known(headers, &page.etag) {
         return (StatusCode::NOT_MODIFIED, common).into_response();
     }
-    (page.status, common, [(CONTENT_SECURITY_POLICY, POLICY)], Html(page.html)).into_response()
+    (page.status, common, [(CONTENT_SECURITY_POLICY, policy)], Html(page.html)).into_response()
 }

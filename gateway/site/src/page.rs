@@ -211,6 +211,10 @@ fn root_tag(describer: &Describer<'_>, editions: &[Edition]) -> String {
         ("corners", name_of(shop.theme.corners)),
         ("languages", offered.join(" ")),
         ("translated", translated.join(" ")),
+        ("tag-analytics", shop.tracking.google_analytics_id.clone().unwrap_or_default()),
+        ("tag-ads", shop.tracking.google_ads_id.clone().unwrap_or_default()),
+        ("tag-meta", shop.tracking.meta_pixel_id.clone().unwrap_or_default()),
+        ("tag-plausible", shop.tracking.plausible_domain.clone().unwrap_or_default()),
         ("country", edition.market.country_code.clone().unwrap_or_default()),
         ("currency", edition.market.currency.map(|currency| currency.code().to_owned()).unwrap_or_default()),
     ];

@@ -69,7 +69,12 @@ pub fn moved(target: &str, uri: &Uri) -> Response {
     let separator = if url.contains('?') { '&' } else { '?' };
     let local = split_locale(uri.path()).map_or_else(|| uri.path().to_owned(), |(_, local)| local);
     let is_home = ["/", "/index.php"].contains(&local.as_str());
-    let query = Vec::from_iter(pairs(uri).filter(|pair| !(is_home && names_a_page(pair)))).join("&");
+    // The app applies the code of a discount link.
+    let code = local.strip_prefix("/discount/").map(|code| code.trim_end_matches('/'));
+    let discount = code.map(|code| format!("discount={}", code.replace('&', "%26").replace('+', "%2B")));
+    let is_used = |pair: &str| (is_home && names_a_page(pair)) || (code.is_some() && pair.starts_with("redirect="));
+    let kept = pairs(uri).filter(|pair| !pair.is_empty() && !is_used(pair));
+    let query = Vec::from_iter(kept.chain(discount.as_deref())).join("&");
     let location = if query.is_empty() { target.to_owned() } else { format!("{url}{separator}{query}{fragment}") };
     (StatusCode::MOVED_PERMANENTLY, [(LOCATION, location.as_str()), (CACHE_CONTROL, "no-cache")]).into_response()
 }
@@ -105,4 +110,19 @@ fn could_be_page(path: &str) -> bool {
     !path.contains("/.")
         && !path.starts_with("/console/")
         && extension.is_none_or(|name| !FILES.split(' ').any(|file| file == name))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_discount_link_passes_on_its_code_and_campaign() {
+        for (link, target, location) in [
+            ("/discount/WELCOME10", "/", "/?discount=WELCOME10"),
+            ("/de/discount/A+B/?redirect=/cart&utm_source=x", "/de/cart", "/de/cart?utm_source=x&discount=A%2BB"),
+        ] {
+            assert_eq!(moved(target, &Uri::from_static(link)).headers()[LOCATION], location);
+        }
+    }
 }

@@ -119,7 +119,7 @@ const FAILURE_SOURCES: [&str; 8] = [
 const SAGA_NAMES: [&str; 3] = ["CANCELLATION", "FAILURE", "STUCK"];
 
 /// The gateway's other capitalised literals: parts of permissions, the setup checklist's warnings, and a payment's failure code.
-const NOT_GRAPHQL_ERRORS: [&str; 38] = [
+const NOT_GRAPHQL_ERRORS: [&str; 39] = [
     "ADMIN",
     "_READ",
     "_WRITE",
@@ -138,6 +138,7 @@ const NOT_GRAPHQL_ERRORS: [&str; 38] = [
     "DEMO_NOTIFICATIONS",
     "DEMO_PRODUCTS",
     "DEMO_REDIRECTS",
+    "DEMO_TRACKING",
     "DEMO_SECTIONS",
     "DEMO_STAFF",
     "DEMO_UNCHECKED",

@@ -184,6 +184,9 @@ impl Grants {
         });
         let announcement = shop.theme.announcement.iter().chain(&shop.theme.announcement_url);
         let announcement = announcement.filter(|_| is_foreign(self.last_editor("announcement")));
+        let ids = &shop.tracking;
+        let tags = [&ids.google_analytics_id, &ids.google_ads_id, &ids.meta_pixel_id, &ids.plausible_domain];
+        let tags = tags.into_iter().flatten().filter(|_| is_foreign(self.last_editor("tracking")));
         // A changed slug adds a redirect within the shop, without an audit entry.
         let redirects = self.redirects.iter().filter(|redirect| {
             let creator = self.last_actor(redirect.id.0, &["redirect.create"]);
@@ -205,6 +208,7 @@ impl Grants {
             ("DEMO_ANNOUNCEMENT", "parts of the announcement", announcement.cloned().collect()),
             ("DEMO_REDIRECTS", "redirects", redirects.map(|it| format!("{} → {}", it.from, it.to)).collect()),
             ("DEMO_GIFT_CARDS", "gift cards", gift_cards),
+            ("DEMO_TRACKING", "analytics and advertising IDs", tags.cloned().collect()),
             ("DEMO_PRICE_LISTS", "price lists", price_lists),
         ]
         .into_iter()

@@ -8,8 +8,8 @@ use gateway_shop::settings::types::InvoiceTiming;
 use gateway_shop::storefront::theme::{CornerStyle, FontPair};
 use service::Error;
 use shop_settings::{
-    BankTransferChanges, CashOnDeliveryChanges, HomeChanges, InvoiceChanges, PasswordPageChanges, ReturnChanges,
-    SellerChanges, ShopChanges, ThemeChanges,
+    BankTransferChanges, CashOnDeliveryChanges, FilterChanges, HomeChanges, InvoiceChanges, PasswordPageChanges,
+    ReturnChanges, SellerChanges, ShopChanges, ThemeChanges, TrackingChanges,
 };
 
 /// Input for `updateShop`. An omitted field keeps its value. Null or "" clears an optional text.
@@ -40,6 +40,10 @@ pub struct UpdateShopInput {
     theme: Option<ThemeInput>,
     /// The page that hides the storefront from the public.
     password_page: Option<PasswordPageInput>,
+    /// The analytics and advertising providers.
+    tracking: Option<TrackingSettingsInput>,
+    /// The filters and tags that the storefront shows.
+    filters: Option<FilterSettingsInput>,
     /// The settings for payment by bank transfer.
     bank_transfer: Option<BankTransferInput>,
     /// The settings for cash on delivery.
@@ -99,6 +103,30 @@ struct SellerInput {
     vat_id: MaybeUndefined<String>,
     /// Entry in a company register.
     registration: MaybeUndefined<String>,
+}
+
+/// Changes to the analytics and advertising providers. Null or "" turns one off.
+#[derive(InputObject)]
+struct TrackingSettingsInput {
+    /// The measurement ID of Google Analytics 4, e.g. `G-AB12CD34EF`.
+    google_analytics_id: MaybeUndefined<String>,
+    /// The conversion ID of Google Ads, with the label of the purchase conversion, e.g. `AW-123456789/AbC-d3`.
+    google_ads_id: MaybeUndefined<String>,
+    /// The ID of the Meta pixel, e.g. `1234567890123456`.
+    meta_pixel_id: MaybeUndefined<String>,
+    /// The site's domain in Plausible, e.g. `shop.example.com`.
+    plausible_domain: MaybeUndefined<String>,
+}
+
+/// Changes to the filters and tags that the storefront shows.
+#[derive(InputObject)]
+struct FilterSettingsInput {
+    /// Whether filters and product pages show only the tags in `tags`, instead of all.
+    limit_tags: Option<bool>,
+    /// Up to 100 tags that shoppers see.
+    tags: Option<Vec<String>>,
+    /// Up to 100 filters that are not offered: `brand`, or `option.` and the name of an option.
+    hidden: Option<Vec<String>>,
 }
 
 /// Changes to the home page.
@@ -224,6 +252,13 @@ impl UpdateShopInput {
                 announcement: text(theme.announcement),
                 announcement_url: text(theme.announcement_url),
             }),
+            tracking: self.tracking.map(|ids| TrackingChanges {
+                google_analytics_id: text(ids.google_analytics_id),
+                google_ads_id: text(ids.google_ads_id),
+                meta_pixel_id: text(ids.meta_pixel_id),
+                plausible_domain: text(ids.plausible_domain),
+            }),
+            filters: self.filters.map(|f| FilterChanges { limit_tags: f.limit_tags, tags: f.tags, hidden: f.hidden }),
             password_page: self.password_page.map(|page| PasswordPageChanges {
                 enabled: page.enabled,
                 message: text(page.message),

@@ -89,6 +89,19 @@ impl ShopType {
         PasswordPage(&self.0.password_page)
     }
 
+    /// The analytics and advertising providers.
+    async fn tracking(&self) -> TrackingSettings {
+        let shop_settings::TrackingSettings { google_analytics_id, google_ads_id, meta_pixel_id, plausible_domain } =
+            self.0.tracking.clone();
+        TrackingSettings { google_analytics_id, google_ads_id, meta_pixel_id, plausible_domain }
+    }
+
+    /// The filters and tags that the storefront shows.
+    async fn filters(&self) -> FilterSettings {
+        let shop_settings::FilterSettings { limit_tags, tags, hidden } = self.0.filters.clone();
+        FilterSettings { limit_tags, tags, hidden }
+    }
+
     /// The content of the home page's default sections, which apply until `saveSections` publishes others.
     async fn home(&self) -> HomeType<'_> {
         HomeType(&self.0.home)
@@ -402,4 +415,28 @@ impl InvoiceSettingsType<'_> {
     async fn missing_seller_fields(&self) -> Vec<&str> {
         self.0.seller.missing_for_invoices()
     }
+}
+
+/// The analytics and advertising providers. Google and Meta need the visitor's consent.
+#[derive(SimpleObject)]
+pub struct TrackingSettings {
+    /// The measurement ID of Google Analytics 4, e.g. `G-AB12CD34EF`.
+    google_analytics_id: Option<String>,
+    /// The conversion ID of Google Ads, with the label of the purchase conversion, e.g. `AW-123456789/AbC-d3`.
+    google_ads_id: Option<String>,
+    /// The ID of the Meta pixel, e.g. `1234567890123456`.
+    meta_pixel_id: Option<String>,
+    /// The site's domain in Plausible, e.g. `shop.example.com`.
+    plausible_domain: Option<String>,
+}
+
+/// The filters and tags that the storefront shows.
+#[derive(SimpleObject)]
+pub struct FilterSettings {
+    /// Whether filters and product pages show only the tags in `tags`, instead of all.
+    limit_tags: bool,
+    /// Up to 100 tags that shoppers see.
+    tags: Vec<String>,
+    /// Up to 100 filters that are not offered: `brand`, or `option.` and the name of an option.
+    hidden: Vec<String>,
 }

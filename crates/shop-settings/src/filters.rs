@@ -1,0 +1,40 @@
+//! Settings of the storefront's product filters.
+
+use garde::Validate;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::rules;
+
+/// The filters and tags that the storefront shows.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(default)]
+pub struct FilterSettings {
+    /// Whether filters and product pages show only the tags in `tags`, instead of all.
+    pub limit_tags: bool,
+    /// Up to 100 tags that shoppers see.
+    pub tags: Vec<String>,
+    /// Up to 100 filters that are not offered: `brand`, or `option.` and the name of an option.
+    pub hidden: Vec<String>,
+}
+
+/// Changes to the filters and tags that the storefront shows.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct FilterChanges {
+    /// Whether filters and product pages show only the tags in `tags`, instead of all.
+    #[garde(skip)]
+    pub limit_tags: Option<bool>,
+    /// Up to 100 tags that shoppers see.
+    #[garde(length(max = 100), inner(inner(length(chars, max = 255), custom(rules::filled), custom(rules::line))))]
+    #[schema(max_items = 100, max_length = 255)]
+    pub tags: Option<Vec<String>>,
+    /// Up to 100 filters that are not offered: `brand`, or `option.` and the name of an option.
+    #[garde(length(max = 100), inner(inner(length(chars, max = 255), custom(is_filter), custom(rules::line))))]
+    #[schema(max_items = 100, max_length = 255)]
+    pub hidden: Option<Vec<String>>,
+}
+
+fn is_filter(text: &str, (): &()) -> garde::Result {
+    rules::require(text == "brand" || text.starts_with("option."), "must be brand, or an option such as option.Size")
+}
