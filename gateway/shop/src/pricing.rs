@@ -2,6 +2,7 @@
 
 pub mod destinations;
 pub mod discount_mutations;
+pub(crate) mod estimate;
 pub mod prices;
 pub mod quote_address;
 pub mod quotes;

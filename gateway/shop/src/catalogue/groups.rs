@@ -213,15 +213,17 @@ impl GroupQueries {
         }
     }
 
-    /// The prices with added tax and the backorder dates of a product's variants, as in the product feed.
+    /// The prices with added tax and the backorder dates of a product's variants, as in the product feed, and their shipping.
     #[graphql(complexity = "child_complexity.saturating_mul(150).saturating_add(10)")]
     async fn product_offers(
         &self,
         ctx: &Context<'_>,
         #[graphql(desc = "The product group's id.")] group_id: ID,
-        #[graphql(desc = "The country whose tax applies, e.g. AT; by default Prost-Country's, or else the seller's.")]
+        #[graphql(
+            desc = "The country for tax and shipping, e.g. AT; by default Prost-Country's, or else the seller's."
+        )]
         country_code: Option<String>,
     ) -> Option<Vec<ProductOffer>> {
-        found(ctx, offers::of_group(Scope::of(ctx), group_id.parse().ok()?, country_code).await)
+        found(ctx, offers::of_group(ctx, group_id.parse().ok()?, country_code).await)
     }
 }

@@ -1,6 +1,6 @@
 //! The advertised terms of variants. They depend on tax rates and settings, so the cached `Product` cannot have them.
 
-use async_graphql::{ID, SimpleObject};
+use async_graphql::{Context, ID, SimpleObject};
 use events::ProductGroupId;
 use gateway_core::offers::{added_taxes, backorder_date, taxed, with_tax};
 use gateway_core::scalars::{Date, Money};
@@ -8,6 +8,8 @@ use service::Error;
 
 use crate::catalogue::types::Product;
 use crate::pricing::destinations::region;
+use crate::pricing::estimate::Estimates;
+use crate::pricing::shipping::ShippingMethod;
 use crate::scope::Scope;
 
 /// The terms that the product feed states for a variant, and that its page should show.
@@ -20,10 +22,18 @@ pub struct ProductOffer {
     price_with_added_tax: Option<Money>,
     /// The estimated shipping date, `Shop.backorderDays` from today; null unless the variant is on backorder.
     backorder_date: Option<Date>,
+    /// The cheapest method that delivers one unit, with its price for that unit in the variant's currency. Apps' rates are
+    /// not considered. Null if there is none, or if the variant is not shipped.
+    shipping: Option<ShippingMethod>,
 }
 
 /// Returns the offers of a product's variants, taxed in this country or else in the caller's.
-pub async fn of_group(scope: &Scope, id: ProductGroupId, country: Option<String>) -> Result<Vec<ProductOffer>, Error> {
+pub async fn of_group(
+    ctx: &Context<'_>,
+    id: ProductGroupId,
+    country: Option<String>,
+) -> Result<Vec<ProductOffer>, Error> {
+    let scope = Scope::of(ctx);
     let mut taxpayer = scope.visitor();
     if let Some(code) = country {
         taxpayer.market.country_code = Some(region(Some(&code))?.checked()?.to_string());
@@ -32,12 +42,22 @@ pub async fn of_group(scope: &Scope, id: ProductGroupId, country: Option<String>
     let products = variants.iter().map(|variant| taxed(&variant.0)).collect();
     let rates = added_taxes(&scope.clients, &taxpayer, products).await?;
     let shop = scope.shop();
+    let estimates = if ctx.look_ahead().field("shipping").exists() {
+        Some(Estimates::load(scope, taxpayer.market.country_code.as_deref()).await?)
+    } else {
+        None
+    };
     let offer = |Product(variant): &Product| {
         let gross = rates.get(&taxed(variant)).map(|percent| with_tax(variant.price, *percent)).transpose()?;
         Ok(ProductOffer {
             product_id: variant.id.into(),
             price_with_added_tax: gross.map(Money),
             backorder_date: backorder_date(variant, &shop).map(Date),
+            shipping: estimates
+                .as_ref()
+                .filter(|_| variant.requires_shipping)
+                .and_then(|it| it.cheapest(variant.price, variant.weight_grams.unwrap_or(0)))
+                .map(Into::into),
         })
     };
     variants.iter().map(offer).collect()

@@ -220,6 +220,22 @@ async fn offers_include_added_tax_and_the_date_of_a_backorder(desk: &Desk) {
         if agree { Ok(()) } else { Err(format!("{found} {feed}")) }
     })
     .await;
+
+    let zone = json!({"countryCode": "AT", "shipping": eur("9.00"), "taxPercent": "20", "taxIncluded": false});
+    admin.mutate("SetDestination", "", zone).await;
+    let estimate =
+        format!(r#"productOffers(groupId: {group}, countryCode: "AT") {{ shipping {{ price {{ amount }} }} }}"#);
+    for (term, value, cheapest) in [
+        ("pickup", json!(true), "9.00"),
+        ("minWeightGrams", json!(500), "9.00"),
+        ("maxSubtotal", eur("49.94"), "9.00"),
+        ("minSubtotal", eur("49.95"), "4.00"),
+        ("freeFrom", eur("49.95"), "0.00"),
+    ] {
+        let method = json!({"countryCode": "AT", "name": term, "price": eur("4.00"), term: value});
+        admin.mutate("CreateShippingMethod", "", method).await;
+        desk.wait_for(&estimate, json!([{"shipping": {"price": {"amount": cheapest}}}])).await;
+    }
 }
 
 #[tokio::test]
