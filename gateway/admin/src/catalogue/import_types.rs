@@ -274,7 +274,7 @@ pub struct ProductImportLine {
     line: u32,
     /// The variant's SKU, if it is known.
     sku: Option<String>,
-    /// The name of a new or changed variant, or another record's email address, number, code or path.
+    /// The name of the product or variant, or another record's email address, number, code or path.
     name: Option<String>,
     /// The price of a new or changed variant, or an order's total.
     price: Option<Money>,

@@ -394,7 +394,7 @@ pub struct ImportLine {
     /// The variant's SKU.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sku: Option<String>,
-    /// The name of a new or changed variant, or another record's email address, number, code or path.
+    /// The name of the product or variant, or another record's email address, number, code or path.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// The price of a new or changed variant, or an order's total.

@@ -18,6 +18,9 @@ pub struct Issue {
     pub code: IssueCode,
     /// English sentence that names the value and the fix. It does not repeat the line.
     pub message: String,
+    /// The name of the row's product, if the file has it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub product: Option<String>,
 }
 
 /// The outcome for a row.
@@ -164,11 +167,17 @@ pub(crate) struct Report(RefCell<Vec<Issue>>);
 
 impl Report {
     pub fn notice(&self, line: u32, code: IssueCode, message: impl Into<String>) {
-        self.0.borrow_mut().push(Issue { line, severity: Severity::Notice, code, message: message.into() });
+        self.0.borrow_mut().push(Issue {
+            line,
+            severity: Severity::Notice,
+            code,
+            message: message.into(),
+            product: None,
+        });
     }
 
     pub fn reject(&self, line: u32, Rejection { severity, code, message }: Rejection) {
-        self.0.borrow_mut().push(Issue { line, severity, code, message });
+        self.0.borrow_mut().push(Issue { line, severity, code, message, product: None });
     }
 
     /// The lines of skipped and refused rows.

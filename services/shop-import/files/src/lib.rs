@@ -63,9 +63,11 @@ pub fn read(bytes: &[u8], options: &ReadOptions) -> Result<Catalogue, ReadError>
 fn catalogue(sheet: sheet::Sheet) -> Result<Catalogue, ReadError> {
     let mut products = formats::read(&sheet)?;
     let (unused_columns, encoding) = (sheet.unused_columns(), sheet.table.encoding.to_owned());
+    let names = sheet.product_names();
     drop(sheet.table);
     assemble::make_unique(&mut products, &sheet.report);
     assemble::use_plain_spaces(&mut products);
+    let named = |issue: Issue| Issue { product: names.get(&issue.line).cloned(), ..issue };
     Ok(Catalogue {
         format: sheet.layout.format,
         encoding,
@@ -81,6 +83,6 @@ fn catalogue(sheet: sheet::Sheet) -> Result<Catalogue, ReadError> {
             .collect(),
         products,
         categories: Vec::new(),
-        issues: sheet.report.take(),
+        issues: sheet.report.take().into_iter().map(named).collect(),
     })
 }

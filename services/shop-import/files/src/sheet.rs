@@ -120,6 +120,19 @@ impl Sheet {
         self.rows().any(|row| row.record.cell(position).is_some())
     }
 
+    /// The start of each line's product name. A row without a name has that of an earlier row with its handle.
+    pub fn product_names(&self) -> HashMap<u32, String> {
+        const SHOWN_CHARS: usize = 100;
+        let mut by_handle: HashMap<&str, &str> = HashMap::new();
+        let named = self.rows().filter_map(|row| {
+            let handle = row.peek(Column::Handle);
+            let name = row.peek(Column::Name).or_else(|| by_handle.get(handle?).copied())?;
+            by_handle.extend(handle.map(|handle| (handle, name)));
+            Some((row.line(), name.chars().filter(|it| !it.is_control()).take(SHOWN_CHARS).collect()))
+        });
+        named.collect()
+    }
+
     /// Counts a column as used before its values are read.
     pub fn mark_used(&self, position: usize) {
         self.used[position].set(true);

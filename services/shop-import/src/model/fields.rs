@@ -15,7 +15,13 @@ pub fn missing(catalogue: &mut Catalogue, shop: &Shop, limit: usize) -> Vec<Fiel
             (false, _) => "cannot be added, so it is imported as metadata",
         };
         let message = format!("The field \"{}\" ({}) {outcome}. Its values are public.", field.label, field.key);
-        catalogue.issues.push(Issue { line: 1, severity: Severity::Notice, code: IssueCode::CheckValues, message });
+        catalogue.issues.push(Issue {
+            line: 1,
+            severity: Severity::Notice,
+            code: IssueCode::CheckValues,
+            message,
+            product: None,
+        });
         new.extend(has_room.then(|| field.clone()));
     }
     new

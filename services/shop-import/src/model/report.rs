@@ -122,7 +122,10 @@ impl Report {
         if kind != LineKind::Notice {
             self.result(issue.line, &format!("{} {}", issue.line, issue.message), Some(issue.message.clone()));
         }
-        self.add(kind, ImportLine { line: issue.line, message: Some(issue.message), ..ImportLine::default() });
+        self.add(
+            kind,
+            ImportLine { line: issue.line, name: issue.product, message: Some(issue.message), ..ImportLine::default() },
+        );
     }
 
     /// Adds a row that is left out.
@@ -141,7 +144,10 @@ impl Report {
 
     /// Adds a notice about a row that is imported.
     pub fn notice(&mut self, line: u32, variant: &Product, notice: String) {
-        self.add(LineKind::Notice, message(line, &variant.sku, notice));
+        self.add(
+            LineKind::Notice,
+            ImportLine { name: Some(variant.name.clone()), ..message(line, &variant.sku, notice) },
+        );
     }
 
     /// Adds a new variant.

@@ -8,7 +8,11 @@ use tokio_postgres::types::Json;
 database::statements! {
     INSERT_LINES = "INSERT INTO import_lines (import_id, kind, line, details)
         SELECT $1::uuid, * FROM unnest($2::text[], $3::int[], $4::jsonb[])";
-    LIST_LINES = "SELECT line, number, details FROM import_lines
+    /// An entry without a name, such as a failed image, takes that of the variant on its line.
+    LIST_LINES = "SELECT line, number, jsonb_build_object('name', (
+            SELECT details -> 'name' FROM import_lines
+            WHERE import_id = $1 AND kind IN ('created', 'changed') AND line = entry.line LIMIT 1)) || details AS details
+        FROM import_lines AS entry
         WHERE import_id = $1 AND kind = $2 AND (line, number) > ($3, $4)
         ORDER BY line, number LIMIT $5";
     DELETE_LINES = "DELETE FROM import_lines WHERE import_id = $1";

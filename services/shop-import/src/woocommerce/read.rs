@@ -21,7 +21,7 @@ pub fn open(bytes: Vec<u8>, options: &ReadOptions, targets: Targets) -> Result<C
     let shortfall = file.end.total.filter(|&total| total as usize > file.records.len()).map(|total| {
         let (name, count) = (file.end.kind.name(), file.records.len());
         let message = format!("WooCommerce has {total} {name}, but sent {count}. Fetch them again to get the rest.");
-        Issue { line: 0, severity: Severity::Skipped, code: IssueCode::RowsIgnored, message }
+        Issue { line: 0, severity: Severity::Skipped, code: IssueCode::RowsIgnored, message, product: None }
     });
     let mut contents = match file.end.kind {
         WooCommerceKind::Products => {
@@ -64,7 +64,8 @@ fn currency(file: &File, options: &ReadOptions, notices: &mut Vec<String>) -> Cu
 }
 
 fn issues(line: u32, notices: Vec<String>) -> Vec<Issue> {
-    let notice = |message| Issue { line, severity: Severity::Notice, code: IssueCode::CheckValues, message };
+    let notice =
+        |message| Issue { line, severity: Severity::Notice, code: IssueCode::CheckValues, message, product: None };
     notices.into_iter().map(notice).collect()
 }
 
@@ -83,7 +84,7 @@ fn records(file: File, kind: Kind, notices: Vec<String>, convert: Convert) -> Co
         } else {
             (label(&value, kind), convert(&value, &mut notices))
         };
-        let left_out = |severity, code, message| (None, vec![Issue { line, severity, code, message }]);
+        let left_out = |severity, code, message| (None, vec![Issue { line, severity, code, message, product: None }]);
         let (record, issues) = match result {
             Ok(record) => (Some(record), issues(line, notices)),
             Err(LeftOut::Skipped(reason)) => left_out(Severity::Skipped, IssueCode::RowsIgnored, reason.to_owned()),

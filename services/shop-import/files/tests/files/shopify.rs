@@ -12,6 +12,7 @@ fn old_headings_are_read() {
     assert_eq!((catalogue.format, catalogue.rows), (Format::Shopify, 3));
     assert_eq!(summary(&catalogue), ["Cap [Size=S] Cap - S 10.00 x3", "Cap [Size=L] * 12.00 x0"]);
     assert_eq!(issues(&catalogue, Notice), [(3, IssueCode::NegativeStock), (3, IssueCode::SkuGenerated)]);
+    assert_eq!(catalogue.issues[0].product.as_deref(), Some("Cap"), "a row without a title is named by its handle");
     assert_eq!(catalogue.products[0].images, list(&["/images/a.svg", "/images/b.svg"]));
     assert_eq!(catalogue.products[0].description, text("Wool"));
 }
