@@ -135,9 +135,9 @@ async fn shipping_delivering_and_refunding_require_an_admin() {
     let bad = refund.replace(&payment.to_string(), "no id");
     assert_eq!(data(&bad).await["refundPayment"]["userErrors"], invalid(json!(["paymentId"])));
     let tracked = ship
-        .replace("idempotencyKey", "tracking: {carrier: \"DHL\", number: \"1\"}, idempotencyKey")
+        .replace("idempotencyKey", "tracking: {carrier: \"UPS\", number: \"1\"}, idempotencyKey")
         .replace("cancellable", "tracking { carrier number url }");
-    let tracking = json!({"carrier": "DHL", "number": "1", "url": null});
+    let tracking = json!({"carrier": "UPS", "number": "1", "url": "https://www.ups.com/track?tracknum=1"});
     assert_eq!(data(&tracked).await["shipOrder"]["order"]["tracking"], tracking);
     let bad = ship.replace(&order.to_string(), "no id");
     assert_eq!(data(&bad).await["shipOrder"]["userErrors"], invalid(json!(["id"])));

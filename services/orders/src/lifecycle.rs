@@ -12,7 +12,7 @@ pub const TABLES: &[Table] = &[
     table(
         "order_keys",
         Kept(&[ORDER_NUMBERS, ERASED_ORDERS]),
-        Personal("recipient", Erased, Exported("orders")),
+        Personal("recipient words", Erased, Exported("orders")),
         Unaffected,
     ),
     table("invoice_series", Kept(&[INVOICE_NUMBERS]), Impersonal, Unaffected),

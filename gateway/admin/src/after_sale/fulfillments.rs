@@ -142,8 +142,12 @@ impl FulfillmentMutations {
             scope.clients.orders.create_fulfillment(&caller, id_of(&input.order_id, "order_id")?, parcel).await
         };
         let (created, user_errors) = settle(create.await)?;
-        let (order, fulfillment) =
-            created.map(|it| (Order::new(it.order, scope.caller.clone()), Fulfillment::from(it.fulfillment))).unzip();
+        let (order, fulfillment) = created
+            .map(|it| {
+                let parcel = Fulfillment::new(it.fulfillment, it.order.shipping_address.as_ref());
+                (Order::new(it.order, scope.caller.clone()), parcel)
+            })
+            .unzip();
         Ok(CreateFulfillmentPayload { order, fulfillment, user_errors })
     }
 

@@ -6,7 +6,7 @@ use events::{CustomerId, Metadata, OrderId};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
 use gateway_core::scalars::{DateTime, Money};
-use gateway_shop::accounts::export::purchases;
+use gateway_shop::accounts::export::{purchases, reviews_by};
 use gateway_shop::checkout::address::Address;
 use gateway_shop::integrations::metadata::{MetadataItem, items};
 use gateway_shop::scope::Scope;
@@ -150,8 +150,9 @@ impl CustomerQueries {
         #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
         #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
         #[graphql(
-            desc = "Each word must start a word of the name or email address, ignoring case and accents. With an @ \
-                          after its first character, the text must start the email address. At most 254 characters."
+            desc = "Each word must start a word of the name, email address, phone number or a postal address, ignoring \
+                    case and accents. With an @ after its first character, the text must start the email address. \
+                    At most 254 characters."
         )]
         q: Option<String>,
         #[graphql(desc = "Only customers with this tag, ignoring case and accents.")] tag: Option<String>,
@@ -192,6 +193,7 @@ async fn copy_of_data(scope: &Scope, id: CustomerId) -> Result<String, Error> {
         return Err(Error::unavailable("the orders service listed another customer's order"));
     }
     let (mut accounts, mut carts, mut notes, mut tags) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+    let reviews = reviews_by(scope, &data.user_ids).await?;
     for user in data.user_ids {
         accounts.extend(clients.users.export(caller, user).await.found()?);
         carts.extend(clients.cart.active_cart_of_user(caller, user).await?);
@@ -206,7 +208,7 @@ async fn copy_of_data(scope: &Scope, id: CustomerId) -> Result<String, Error> {
     let copy = json!({
         "customer": data.customer, "accounts": accounts, "purchases": purchases, "order_notes": notes, "order_tags": tags,
         "withdrawals": data.withdrawals, "draft_orders": data.draft_orders, "carts": carts,
-        "form_submissions": data.form_submissions, "customer_group": group,
+        "form_submissions": data.form_submissions, "customer_group": group, "reviews": reviews,
     });
     serde_json::to_string_pretty(&copy).map_err(Error::internal)
 }

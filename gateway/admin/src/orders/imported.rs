@@ -63,7 +63,8 @@ impl ImportedOrderQueries {
         #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
         #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
         #[graphql(
-            desc = "An order number, an email address, or the starts of a name's words. At most 254 characters."
+            desc = "An order number, email address, phone number or SKU, or the starts of words in the addresses and \
+                    product names. At most 254 characters."
         )]
         q: Option<String>,
         #[graphql(desc = "Only the orders of this customer record.")] customer_id: Option<ID>,

@@ -194,13 +194,13 @@ impl OperationQueries {
     /// Searches orders (ORDERS_READ), accounts (CUSTOMERS_READ), and sagas, messages and audit entries (SYSTEM_READ).
     /// For any staff member or API key: the lists that the caller may not read are empty. Accepts the id of an order,
     /// saga, correlation, event, dead letter or account; an order number; an email address or username, or a prefix of
-    /// one; or the name of an order's recipient. If orders or users is unavailable, the other results are returned with
+    /// one; or any text that `orders(q:)` takes. If orders or users is unavailable, the other results are returned with
     /// an error.
     #[graphql(complexity = "50 + 20 * child_complexity")]
     async fn search(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "An id, order number, email address, username or recipient's name.")] text: String,
+        #[graphql(desc = "An id, order number, email address, username or other search text.")] text: String,
     ) -> Result<Findings> {
         let scope = Scope::of(ctx);
         scope.caller.authenticated().map_err(fault)?;

@@ -1,4 +1,4 @@
-//! Staff search across all services, by any id, an order number, an email address, a username or a recipient's name.
+//! Staff search across all services, by any id, an order number, an email address, a username or an order's words.
 
 use std::cmp::Reverse;
 
@@ -35,7 +35,7 @@ pub struct Findings {
     saga: Option<Saga>,
     /// The sagas of the orders that were found.
     sagas: Vec<Saga>,
-    /// Up to 100 orders, newest first: the saga's order, or those with this number or recipient, or of the matching
+    /// Up to 100 orders, newest first: the saga's order, or those that `orders(q:)` finds, or of the matching
     /// accounts.
     orders: Vec<Order>,
     /// Up to 100 accounts that match the id, email address or username, or the customer of the saga's order.
@@ -147,7 +147,7 @@ impl Search<'_, '_> {
         Ok(())
     }
 
-    /// Searches by order number, and if no order has it, by account and recipient: a username can look like a number.
+    /// Searches by order number, and if no order has it, by account and words: a username can look like a number.
     async fn by_text(&mut self, text: &str) -> Result<(), Error> {
         let mut orders = Vec::new();
         if let Ok(number) = text.parse() {
@@ -159,7 +159,7 @@ impl Search<'_, '_> {
         if orders.is_empty() {
             orders = self.by_account(text).await?;
             if !text.contains('@') {
-                let filter = OrderFilter { recipient: Some(text.to_owned()), ..OrderFilter::default() };
+                let filter = OrderFilter { q: Some(text.to_owned()), ..OrderFilter::default() };
                 orders.extend(self.orders(filter).await?);
             }
         }

@@ -60,8 +60,9 @@ pub struct FulfillmentItem {
     quantity: u32,
 }
 
-impl From<fulfillments::Fulfillment> for Fulfillment {
-    fn from(parcel: fulfillments::Fulfillment) -> Self {
+impl Fulfillment {
+    /// Describes a parcel to this address.
+    pub fn new(parcel: fulfillments::Fulfillment, to: Option<&events::Address>) -> Self {
         let item = |item: fulfillments::FulfillmentItem| FulfillmentItem {
             item_id: item.item_id.to_string().into(),
             name: item.name,
@@ -73,7 +74,7 @@ impl From<fulfillments::Fulfillment> for Fulfillment {
             number: parcel.number,
             items: parcel.items.into_iter().map(item).collect(),
             amount_to_collect: parcel.amount_to_collect.map(Money),
-            tracking: parcel.tracking.map(Tracking::from),
+            tracking: parcel.tracking.map(|tracking| Tracking::linked(tracking, to)),
             created_at: DateTime(parcel.created_at),
             cancelled_at: parcel.cancelled_at.map(DateTime),
         }

@@ -102,7 +102,7 @@ impl LinkedOrder {
 
     /// The order's parcels, oldest first, including cancelled ones.
     async fn fulfillments(&self) -> Vec<Fulfillment> {
-        self.0.fulfillments.iter().cloned().map(Fulfillment::from).collect()
+        self.0.fulfillments.iter().map(|it| Fulfillment::new(it.clone(), self.0.shipping_address.as_ref())).collect()
     }
 
     /// Machine-readable reason why the order failed, e.g. PAYMENT_DECLINED.
@@ -327,7 +327,7 @@ impl LinkedOrder {
     /// The newest parcel's tracking details; null if none were given, and once they are erased.
     #[graphql(deprecation = "Use `fulfillments.tracking`, which covers every parcel.")]
     async fn tracking(&self) -> Option<Tracking> {
-        self.0.tracking.clone().map(Tracking::from)
+        self.0.tracking.clone().map(|it| Tracking::linked(it, self.0.shipping_address.as_ref()))
     }
 
     /// The order's invoice and credit notes, oldest first.

@@ -149,7 +149,7 @@ impl Order {
             return Ok(Vec::new());
         }
         let parcels = Scope::of(ctx).loaders.fulfillments(&self.caller, self.order.id).await.map_err(fault)?;
-        Ok(parcels.into_iter().map(Fulfillment::from).collect())
+        Ok(parcels.into_iter().map(|it| Fulfillment::new(it, self.order.shipping_address.as_ref())).collect())
     }
 
     /// The staff notes on the order, oldest first (ORDERS_READ).
@@ -493,7 +493,7 @@ impl Order {
     /// The tracking details of the newest parcel, if any were given.
     #[graphql(deprecation = "Use `fulfillments.tracking`, which covers every parcel.")]
     async fn tracking(&self) -> Option<Tracking> {
-        self.order.tracking.clone().map(Tracking::from)
+        self.order.tracking.clone().map(|it| Tracking::linked(it, self.order.shipping_address.as_ref()))
     }
 
     /// When the order was delivered.
@@ -704,8 +704,21 @@ pub struct Tracking {
     carrier: String,
     /// The tracking number.
     number: String,
-    /// The https URL of the carrier's tracking page.
+    /// The https URL of the carrier's tracking page. If staff gave none, a parcel of a known carrier has its usual page.
     url: Option<String>,
+}
+
+impl Tracking {
+    /// Returns the details of a parcel to this address, with a known carrier's page unless they have a URL.
+    pub fn linked(tracking: events::Tracking, to: Option<&events::Address>) -> Tracking {
+        let events::Tracking { carrier, number, url } = tracking;
+        let country = to.map_or("", |address| address.country_code.as_str());
+        Tracking {
+            url: url.or_else(|| orders_client::carriers::tracking_url(&carrier, &number, country)),
+            carrier,
+            number,
+        }
+    }
 }
 
 impl From<events::Tracking> for Tracking {
@@ -739,8 +752,9 @@ impl OrderQueries {
         #[graphql(desc = "Only orders with this status.")] status: Option<OrderStatus>,
         #[graphql(
             desc = "Finds an order by its number, its id, its correlation id, or the id of an event that changed it. \
-                    Eight hexadecimal digits find every order whose id ends in them. With ORDERS_READ, it can be the \
-                    recipient's name: each word must start a word of that name, ignoring case and accents. With \
+                    Eight hexadecimal digits find every order whose id ends in them. With ORDERS_READ, it can be an \
+                    invoice, phone or tracking number, a SKU, or the starts of words in the order's addresses and \
+                    product names, ignoring case and accents. With \
                     CUSTOMERS_READ too, it can be an exact email address."
         )]
         q: Option<String>,
@@ -807,7 +821,7 @@ impl OrderQueries {
     }
 }
 
-/// Finds orders by an id, an order number, a customer's email address or the recipient's name.
+/// Finds orders by an id, an order number, a customer's email address or their words.
 async fn searched(
     scope: &Scope,
     filter: OrderFilter,
@@ -816,9 +830,17 @@ async fn searched(
 ) -> Result<Page<orders_client::Order>, Error> {
     let filter = match (text.parse(), text.parse()) {
         (Ok(about), _) => OrderFilter { about: Some(about), ..filter },
-        (_, Ok(number)) => OrderFilter { number: Some(number), ..filter },
+        (_, Ok(number)) => {
+            let numbered = OrderFilter { number: Some(number), ..filter.clone() };
+            let found = scope.clients.orders.orders(&scope.caller, numbered, page.clone()).await?;
+            if !found.items.is_empty() || !scope.caller.can(Permission::OrdersRead) {
+                return Ok(found);
+            }
+            // A phone number or a SKU can look like an order number.
+            OrderFilter { q: Some(text.to_owned()), ..filter }
+        }
         _ if text.contains('@') => return by_address::orders(scope, &filter, text, page).await,
-        _ => OrderFilter { recipient: Some(text.to_owned()), ..filter },
+        _ => OrderFilter { q: Some(text.to_owned()), ..filter },
     };
     scope.clients.orders.orders(&scope.caller, filter, page).await
 }

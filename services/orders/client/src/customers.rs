@@ -120,7 +120,7 @@ pub struct ImportedHistory {
 #[garde(allow_unvalidated)]
 pub struct CustomerFilter {
     /// Each word must start a word of the name or email address, ignoring case and accents. With an `@` after its first
-    /// character, the text must start the email address.
+    /// character, the text must start the email address. Phone numbers and postal addresses are searched too.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 254), custom(is_line)))]
     #[param(max_length = 254)]
@@ -198,7 +198,7 @@ pub struct CustomerData {
 /// A contact message or a newsletter sign-up.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct FormSubmission {
-    /// `contact` or `newsletter`.
+    /// `contact` or `newsletter`; for a reminder, `checkout_reminder` or `back_in_stock`.
     pub form: String,
     /// When it was sent.
     pub received_at: DateTime<Utc>,
@@ -206,7 +206,7 @@ pub struct FormSubmission {
     pub email: String,
     /// The sender's name; null for a sign-up.
     pub name: Option<String>,
-    /// The message; null for a sign-up.
+    /// The message, or the items of a reminder; null for a sign-up.
     pub message: Option<String>,
 }
 

@@ -208,7 +208,7 @@ pub struct ImportedOrder {
 #[into_params(parameter_in = Query)]
 #[garde(allow_unvalidated)]
 pub struct ImportedOrderFilter {
-    /// An order number or email address, or else the starts of words of the number or of a name on the order.
+    /// An order number, email address, phone number or SKU, or the starts of words in its number, addresses or products.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 254), custom(is_line)))]
     #[param(max_length = 254)]

@@ -5,6 +5,9 @@ use service::{Caller, Error};
 
 use crate::{Order, OrdersClient};
 
+/// The tag of the test orders that the console places as samples. They leave the lists when the demo is removed.
+pub const SAMPLE_TAG: &str = "demo-sample";
+
 /// Operations on test orders.
 #[service::api(client = OrdersClient)]
 pub trait TestOrdersApi: Send + Sync {

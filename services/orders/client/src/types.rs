@@ -139,6 +139,11 @@ pub struct OrderFilter {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(example = "Ines Probst", max_length = 254)]
     pub recipient: Option<String>,
+    /// Only orders that match this text (ORDERS_READ): an invoice, phone or tracking number, a SKU, or the starts of
+    /// words in its addresses and product names. At most 254 bytes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(example = "Probst 10115", max_length = 254)]
+    pub q: Option<String>,
     /// Only orders placed at or after this time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub from: Option<DateTime<Utc>>,
@@ -169,6 +174,7 @@ impl OrderFilter {
     /// Returns whether any filter is set that needs ORDERS_READ.
     pub fn is_for_staff(&self) -> bool {
         self.recipient.is_some()
+            || self.q.is_some()
             || self.view.is_some()
             || self.payment_status.is_some()
             || self.fulfillment_status.is_some()

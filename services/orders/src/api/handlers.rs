@@ -27,8 +27,8 @@ use crate::record::updates::record_audit_entry;
 use crate::record::{repository, timelines};
 use crate::{Orders, OrdersConfig, SERVICE};
 
-/// Maximum length of a name to search for.
-const MAX_RECIPIENT_BYTES: usize = 254;
+/// Maximum length of a text to search for.
+const MAX_SEARCH_BYTES: usize = 254;
 
 const RETRY_SAGA: Action = Action::named("saga.retry");
 const DELIVER_ORDER: Action = Action::named("order.deliver");
@@ -101,9 +101,11 @@ impl OrdersApi for Orders {
         if let Some(tag) = &filter.tag {
             is_tag(tag, &()).map_err(|error| Error::invalid("tag", "invalid", error.to_string()))?;
         }
-        if filter.recipient.as_ref().is_some_and(|name| name.len() > MAX_RECIPIENT_BYTES || name.contains('\0')) {
-            let rule = format!("recipient must be at most {MAX_RECIPIENT_BYTES} bytes and contain no NUL characters");
-            return Err(Error::invalid("recipient", "invalid", rule));
+        for (field, text) in [("recipient", &filter.recipient), ("q", &filter.q)] {
+            if text.as_ref().is_some_and(|text| text.len() > MAX_SEARCH_BYTES || text.contains('\0')) {
+                let rule = format!("{field} must be at most {MAX_SEARCH_BYTES} bytes and contain no NUL characters");
+                return Err(Error::invalid(field, "invalid", rule));
+            }
         }
         let user = owner.or(filter.user_id);
         if filter.user_id.is_some_and(|wanted| user != Some(wanted)) {
@@ -111,7 +113,7 @@ impl OrdersApi for Orders {
         }
         let db = self.database.read().await?;
         let filter = OrderFilter { user_id: user, ..filter };
-        let rows = repository::orders(&db, &filter, page.after()?, page.rows()?).await?;
+        let rows = repository::orders(&db, &self.config.shop.get(), &filter, page.after()?, page.rows()?).await?;
         Page::new(&page, rows.into_iter().map(|order| self.with_instructions(order)).collect(), |order: &Order| {
             order.id
         })

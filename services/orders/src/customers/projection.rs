@@ -52,7 +52,8 @@ database::statements! {
             (name, words, account_id) = (
                 SELECT coalesce(c.entered_name, (array_agg(name ORDER BY username IS NULL, user_id) FILTER (WHERE name IS NOT NULL))[1]),
                        array_to_tsvector(name_words(CASE WHEN c.email LIKE '%@%' THEN c.email ELSE '' END)
-                           || name_words(concat_ws(' ', c.entered_name, min(username), string_agg(DISTINCT name, ' ')))),
+                           || name_words(concat_ws(' ', c.entered_name, min(username), string_agg(DISTINCT name, ' '))))
+                           || contact_words(c.id, c.phone, c.addresses),
                        (array_agg(user_id) FILTER (WHERE username IS NOT NULL))[1]
                 FROM customer_users WHERE customer_id = c.id),
             (order_count, spent, recent_orders, consent_at) = (

@@ -8,10 +8,11 @@ use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 use super::summaries::repository::trimmed;
-use crate::record::repository::listing::{Listing, Words};
+use crate::record::repository::listing::{Listing, RECENT_ROWS, Words};
 use crate::record::repository::payment_status;
 
-const WORDS: Words = Words { table: "customers", key: "id", column: "words" };
+const WORDS: Words =
+    Words { table: "customers", key: "id", column: "words", queries: &["words_query"], recent_rows: RECENT_ROWS };
 
 database::statements! {
     CUSTOMERS = "SELECT id, CASE WHEN email LIKE '%@%' THEN email ELSE '' END AS email,

@@ -122,11 +122,12 @@ pub async fn by_id(db: &Connection, ids: &[OrderId]) -> Result<HashMap<OrderId, 
 /// Lists the orders that match `filter`, newest first, with their items.
 pub async fn orders(
     db: &Connection,
+    shop: &shop_settings::Shop,
     filter: &OrderFilter,
     after: Option<OrderId>,
     rows: i64,
 ) -> Result<Vec<Order>, Error> {
-    let about = search::candidates(db, filter, after, rows).await?;
+    let about = search::candidates(db, shop, filter, after, rows).await?;
     let status = filter.status.map(OrderStatus::as_str);
     let (first, last) = id_range(filter.from, filter.to);
     let parameters: [&(dyn ToSql + Sync); 11] = [

@@ -50,6 +50,7 @@ async fn numbers_are_unique_and_short_numbers_find_all_their_orders() {
     assert_eq!(found(&shop, "number=00100001").await, ["00100001"]);
     assert_eq!(found(&shop, "number=p100001").await, ["P-100001"]);
     assert_eq!(found(&shop, "recipient=probst").await, ["P-100001", "00100001", "420BB03E-2", "420BB03E"]);
+    assert_eq!(found(&shop, "q=wien+1010").await.len(), 4, "older orders are indexed");
     assert_eq!(found(&shop, "recipient=probst&number=P-100002").await, [""; 0]);
     assert_eq!(found(&shop, "about=01951e7a-0001-7000-8000-0000420bb03e&number=P-100002").await, [""; 0]);
 
@@ -94,6 +95,31 @@ async fn a_recipient_is_found_in_any_case_and_script_page_by_page() {
 }
 
 #[tokio::test]
+async fn an_order_is_found_by_phone_company_postal_code_product_or_sku() {
+    let shop = Shop::closed(OrdersConfig::default()).await;
+    for (sku, phone, company, postal_code) in
+        [("TEE-S", "+49 (0)171 1234567", "Müller & Söhne", "20095"), ("TEE-M", "0151/1234567", "Stahl AG", "80331")]
+    {
+        let mut it = Checkout::new();
+        it.0.lines[0].sku = Some(sku.to_owned());
+        it.0.lines[0].name = "Linen shirt".to_owned();
+        it.0.shipping_address.phone = Some(phone.to_owned());
+        it.0.shipping_address.company = Some(company.to_owned());
+        it.0.shipping_address.postal_code = postal_code.to_owned();
+        shop.place(&shop.cart_of(it)).await;
+    }
+    for text in ["01711234567", "0049+171+123+45+67", "muller", "20095", "tee-s", "shirt+sohne"] {
+        assert_eq!(found(&shop, &format!("q={text}")).await, ["P-100001"], "{text}");
+    }
+    assert_eq!(found(&shop, "q=%2B491511234567").await, ["P-100002"]);
+    assert_eq!(found(&shop, "q=linen").await.len(), 2);
+    for query in ["q=01611234567", "q=%27%5C", "q=linen&recipient=nobody", "recipient=linen"] {
+        assert_eq!(found(&shop, query).await, [""; 0], "{query}");
+    }
+    assert_eq!(shop.http(Some(&shop.shopper()), "GET", "/orders?q=linen", None).await.status, 403);
+}
+
+#[tokio::test]
 async fn search_follows_a_corrected_address_and_forgets_an_erased_one() {
     let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..OrdersConfig::default() }).await;
     shop.consume(&shop.orders);
@@ -105,9 +131,11 @@ async fn search_follows_a_corrected_address_and_forgets_an_erased_one() {
         .unwrap();
     assert_eq!(found(&shop, "recipient=probst").await, ["P-100001"]);
     assert_eq!(found(&shop, "recipient=lovelace").await, [""; 0]);
+    assert_eq!(found(&shop, "q=probst").await, ["P-100001"]);
 
     shop.orders.ship(&shop.admin, it.id(), ShipOrder::default()).await.unwrap();
     shop.orders.forget_addresses().await.unwrap();
     assert_eq!(shop.number("SELECT count(recipient) FROM orders.order_keys").await, 0);
+    assert_eq!(found(&shop, "q=probst").await, [""; 0]);
     assert_eq!(found(&shop, "number=P-100001").await, ["P-100001"]);
 }

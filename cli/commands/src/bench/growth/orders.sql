@@ -8,8 +8,8 @@ INSERT INTO orders.orders (id, user_id, cart_id, currency, subtotal, total, stat
             "country_code": "DE"}', at, at
     FROM grown.orders g;
 -- Triggers are off while loading.
-INSERT INTO orders.order_keys (order_id, recipient)
-    SELECT grown.id('005', g), 'load test' FROM grown.orders g;
+INSERT INTO orders.order_keys (order_id, recipient, words)
+    SELECT grown.id('005', g), 'load test', 'load test' FROM grown.orders g;
 INSERT INTO orders.sales (order_id, sold_at, test, payment_method, country_code, currency, goods, discounts, tax, total)
     SELECT grown.id('005', g), at, false, 'card', 'DE', 'EUR', 19.90, 0, 0, 19.90 FROM grown.orders g;
 INSERT INTO orders.order_items (order_id, product_id, name, quantity, price, currency, created_at)

@@ -14,7 +14,14 @@ use crate::customers::repository::{id_of_address, users};
 use crate::record::model::start_of;
 use crate::record::repository::listing::{Listing, Words};
 
-const WORDS: Words = Words { table: "imported_orders", key: "id", column: "words" };
+/// Only the index stores these words, so no rows are read first.
+const WORDS: Words = Words {
+    table: "imported_orders",
+    key: "id",
+    column: "(words || imported_words(record))",
+    queries: &["code_query", "words_query"],
+    recent_rows: 0,
+};
 
 database::statements! {
     IMPORTED_ORDERS = "SELECT id, source, record, (SELECT customer_id FROM customer_users WHERE user_id = o.user_id)

@@ -3,8 +3,8 @@
 use database::{Connection, Error, ToSql};
 use uuid::Uuid;
 
-/// How many of the newest rows a search reads before it uses the word index.
-const RECENT_ROWS: u32 = 3000;
+/// The usual [`Words::recent_rows`].
+pub const RECENT_ROWS: u32 = 3000;
 
 /// The column of words that a table is searched by.
 pub struct Words {
@@ -12,8 +12,12 @@ pub struct Words {
     pub table: &'static str,
     /// Its column with the id of the listed row.
     pub key: &'static str,
-    /// The `tsvector` column.
+    /// The `tsvector` column or expression.
     pub column: &'static str,
+    /// SQL functions that make a `tsquery` of the text. The first that finds a row counts.
+    pub queries: &'static [&'static str],
+    /// How many of the newest rows a search reads before it uses the index.
+    pub recent_rows: u32,
 }
 
 /// A query for the ids of a table's newest matching rows.
@@ -48,10 +52,7 @@ impl<'a> Listing<'a> {
         self.run(db, &format!("{} ORDER BY id DESC", self.select())).await
     }
 
-    /// Like [`Listing::ids`], for rows that have a word starting with each word of `text`.
-    ///
-    /// The planner cannot tell how common a prefix is. A common one fills the page from the newest rows, and any other
-    /// has few entries in the index. `OFFSET 0` fixes both plans.
+    /// Like [`Listing::ids`], for rows whose words match `text`.
     pub async fn search(
         mut self,
         db: &Connection,
@@ -59,8 +60,20 @@ impl<'a> Listing<'a> {
         text: &'a (impl ToSql + Sync),
     ) -> Result<Vec<Uuid>, Error> {
         self.values.push(text);
-        let Words { table, key, column } = words;
-        let (matches, select) = (format!("{column} @@ name_query(${})", self.values.len()), self.select());
+        for query in words.queries {
+            let ids = self.matching(db, words, query).await?;
+            if !ids.is_empty() {
+                return Ok(ids);
+            }
+        }
+        Ok(Vec::new())
+    }
+
+    /// The planner cannot tell how common a prefix is. A common one fills the page from the newest rows, and any other
+    /// has few entries in the index. `OFFSET 0` fixes both plans.
+    async fn matching(&self, db: &Connection, words: &Words, query: &str) -> Result<Vec<Uuid>, Error> {
+        let Words { table, key, column, recent_rows, .. } = words;
+        let (matches, select) = (format!("{column} @@ {query}(${})", self.values.len()), self.select());
         let earlier = format!("($1::uuid IS NULL OR {key} < $1)");
         let among = |candidates: String| {
             format!(
@@ -68,7 +81,7 @@ impl<'a> Listing<'a> {
                  LATERAL ({select} AND id = found OFFSET 0) AS wanted ORDER BY found DESC"
             )
         };
-        let recent = format!("SELECT {key}, {column} FROM {table} WHERE {earlier} ORDER BY 1 DESC LIMIT {RECENT_ROWS}");
+        let recent = format!("SELECT * FROM {table} WHERE {earlier} ORDER BY {key} DESC LIMIT {recent_rows}");
         let ids = self.run(db, &among(format!("({recent}) AS recent WHERE {matches}"))).await?;
         if i64::try_from(ids.len()) == Ok(self.rows) {
             return Ok(ids);

@@ -5,8 +5,10 @@ use events::{OrderId, OrderStatus};
 use orders_client::OrderFilter;
 use orders_client::fulfillments::FulfillmentStatus;
 use orders_client::summaries::{OrderPaymentStatus, OrderView};
+use orders_client::test_orders::SAMPLE_TAG;
+use shop_settings::Shop;
 
-use super::listing::{Listing, Words};
+use super::listing::{Listing, RECENT_ROWS, Words};
 use super::payment_status;
 
 database::statements! {
@@ -17,12 +19,20 @@ database::statements! {
     /// Every order answers to its short number too, because the previous release may have emailed it.
     NUMBERED = "SELECT order_id AS id FROM order_keys WHERE number = $1
         UNION SELECT order_id FROM order_keys WHERE right(order_id::text, 8) = lower($1)";
+    WITH_INVOICE = "SELECT order_id AS id FROM invoices WHERE number IN ($1, upper($1))";
     /// Apart from the listing, whose planner would scan all orders for those of a customer with few.
     OF_CUSTOMER = "SELECT id FROM customer_users u, LATERAL (SELECT id FROM orders WHERE user_id = u.user_id OFFSET 0) AS own
         WHERE customer_id = $1";
 }
 
-const RECIPIENTS: Words = Words { table: "order_keys", key: "order_id", column: "recipient" };
+const RECIPIENTS: Words = Words {
+    table: "order_keys",
+    key: "order_id",
+    column: "recipient",
+    queries: &["name_query"],
+    recent_rows: RECENT_ROWS,
+};
+const ALL_WORDS: Words = Words { column: "words", queries: &["code_query", "words_query"], ..RECIPIENTS };
 
 const FAILED: &str = "status IN ('FAILED', 'COMPENSATED')";
 const CANCELLED: &str = "status IN ('CANCELLING', 'CANCELLED')";
@@ -44,6 +54,7 @@ const HAS_UNITS: &str =
 /// Returns the ids to which `about`, `number` and the filters for staff limit a page; `None` if none of them is set.
 pub async fn candidates(
     db: &Connection,
+    shop: &Shop,
     filter: &OrderFilter,
     after: Option<OrderId>,
     rows: i64,
@@ -66,9 +77,21 @@ pub async fn candidates(
     if !filter.is_for_staff() {
         return Ok(found);
     }
+    let mut text = filter.q.as_deref().map(str::trim);
+    let mut invoiced = None;
+    if let Some(number) = text {
+        invoiced = ids(db.query(WITH_INVOICE, &[&number]).await?).pop();
+        text = text.filter(|_| invoiced.is_none());
+    }
+    let hidden = (shop.demo_removed && filter.tag.is_none()).then_some(SAMPLE_TAG);
     let (status, (first, last)) = (filter.status.map(OrderStatus::as_str), super::id_range(filter.from, filter.to));
     let mut listing = Listing::new("orders", &after, rows);
     listing.with("id = ANY (?)", &found);
+    listing.with("id = ?", &invoiced);
+    listing.with(
+        "(test AND (SELECT ?::text = ANY (keys) FROM order_tags WHERE order_id = orders.id)) IS NOT TRUE",
+        &hidden,
+    );
     listing.with("user_id = ?", &filter.user_id);
     listing.with("status = ?", &status);
     listing.with("created_at >= ?", &filter.from);
@@ -82,9 +105,13 @@ pub async fn candidates(
     let conditions =
         [balance, filter.view.map(in_view), filter.payment_status.map(paid), filter.fulfillment_status.map(fulfilled)];
     conditions.iter().flatten().for_each(|condition| listing.and(condition));
-    let listed = match &filter.recipient {
-        Some(name) => listing.search(db, &RECIPIENTS, name).await?,
-        None => listing.ids(db).await?,
+    let listed = match (&text, &filter.recipient) {
+        (Some(text), name) => {
+            listing.with("(SELECT recipient FROM order_keys WHERE order_id = orders.id) @@ name_query(?)", name);
+            listing.search(db, &ALL_WORDS, text).await?
+        }
+        (None, Some(name)) => listing.search(db, &RECIPIENTS, name).await?,
+        (None, None) => listing.ids(db).await?,
     };
     Ok(Some(listed.into_iter().map(OrderId).collect()))
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import { parseTracking } from '../orders/tracking'
 import TrackingInputs from '../orders/TrackingInputs.vue'
@@ -18,6 +18,10 @@ const texts = isTracking ? 'consoleOrders.acts.track' : 'consoleAfterSale.parcel
 const known = props.parcel.tracking
 const typed = ref({ carrier: known?.carrier ?? '', number: known?.number ?? '', url: known?.url ?? '' })
 const tracking = computed(() => parseTracking(typed.value))
+// The old link would lead to the old parcel.
+watch([() => typed.value.carrier, () => typed.value.number], () => {
+  if (typed.value.url === known?.url) typed.value.url = ''
+})
 
 const track = useAction(UpdateFulfillmentTrackingMutation)
 const cancel = useAction(CancelFulfillmentMutation)

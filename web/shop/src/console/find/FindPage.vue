@@ -12,7 +12,7 @@ import { useFilters } from '../parts/lists/useFilters'
 import { useFind } from './useFind'
 
 const { filters } = useFilters('q')
-const { found, imported, total, error, fetching, retry } = useFind(() => filters.value.q)
+const { found, imported, products, productsError, total, error, fetching, retry } = useFind(() => filters.value.q)
 </script>
 
 <template>
@@ -25,7 +25,7 @@ const { found, imported, total, error, fetching, retry } = useFind(() => filters
   <div v-else-if="fetching && !found" aria-hidden="true" class="space-y-3">
     <USkeleton v-for="index in 5" :key="index" class="h-8 w-full" />
   </div>
-  <p v-else-if="found && total === 0 && !imported.error.value && found.unreachable.length === 0" class="max-w-prose border-t border-default py-10 text-muted">
+  <p v-else-if="found && total === 0 && !imported.error.value && !productsError && found.unreachable.length === 0" class="max-w-prose border-t border-default py-10 text-muted">
     {{ $t('console.foundNothing') }}
   </p>
   <div v-else-if="found" class="space-y-10">
@@ -38,6 +38,18 @@ const { found, imported, total, error, fetching, retry } = useFind(() => filters
       <OrderTable :orders="found.orders" :fetching="false" />
     </section>
     <ImportedMatches :list="imported" />
+    <section v-if="products.length > 0 || productsError">
+      <SectionHead :title="$t('console.products')">
+        <RouterLink :to="{ name: 'console-products', query: { q: filters.q } }" class="text-sm text-primary hover:underline">{{ $t('consoleProducts.preview.more') }}</RouterLink>
+      </SectionHead>
+      <FaultNotice v-if="productsError" :fault="productsError" @retry="retry" />
+      <ul v-else class="divide-y divide-(--ui-border-muted) border-y border-default text-sm">
+        <li v-for="{ id, name, sku } in products" :key="id" class="flex flex-wrap gap-x-4 py-2.5">
+          <RouterLink :to="{ name: 'console-product', params: { id } }" class="font-medium text-highlighted hover:underline">{{ name }}</RouterLink>
+          <span class="text-muted">{{ sku }}</span>
+        </li>
+      </ul>
+    </section>
     <section v-if="found.users.length > 0">
       <SectionHead :title="$t('consoleCustomers.accounts')" :count="found.users.length" />
       <ul class="divide-y divide-(--ui-border-muted) border-y border-default text-sm">

@@ -44,3 +44,17 @@ export const FindQuery = graphql(
   `,
   [CustomerFields, OrderRowFields],
 )
+
+export const FoundProductsQuery = graphql(`
+  query FoundProducts($filter: ProductFilter) {
+    products(first: 5, filter: $filter) {
+      edges {
+        node {
+          id
+          name
+          sku
+        }
+      }
+    }
+  }
+`)

@@ -4,7 +4,8 @@ import type { MaybeRefOrGetter } from 'vue'
 import { useCustomers } from '../customers/useCustomers'
 import { useImportedOrders } from '../importedOrders/useImportedOrders'
 import { useLacks } from '../parts/access/useLacks'
-import { FindQuery } from './documents'
+import { filterOf } from '../products/productFilter'
+import { FindQuery, FoundProductsQuery } from './documents'
 
 /** Searches everything by text, id or email prefix. Sends no query for an empty text. */
 export function useFind(text: MaybeRefOrGetter<string>) {
@@ -12,6 +13,15 @@ export function useFind(text: MaybeRefOrGetter<string>) {
   // A query of its own, because its failure would void the other results.
   const byName = useCustomers(() => ({ first: 10, q: toValue(text) }), () => lacksCustomers.value || toValue(text) === '')
   const imported = useImportedOrders(() => (toValue(text) ? { first: 10, q: toValue(text) } : null))
+  const lacksCatalogue = useLacks('CATALOGUE_READ')
+  const skipsProducts = computed(() => lacksCatalogue.value || /^$|@|^[\da-f-]{36}$|.{100}/i.test(toValue(text)))
+  const catalogue = useQuery({
+    query: FoundProductsQuery,
+    variables: computed(() => ({ filter: filterOf({ q: toValue(text), category: '', stock: '', status: '' }, 0) })),
+    pause: skipsProducts,
+    requestPolicy: 'cache-and-network',
+  })
+  const products = computed(() => (skipsProducts.value ? [] : (catalogue.data.value?.products.edges.map(({ node }) => node) ?? [])))
   const { data, error, fetching, executeQuery } = useQuery({
     query: FindQuery,
     variables: computed(() => ({ text: toValue(text), id: toValue(text), withCustomers: !lacksCustomers.value })),
@@ -19,7 +29,7 @@ export function useFind(text: MaybeRefOrGetter<string>) {
     requestPolicy: 'cache-and-network',
   })
   const found = computed(() => {
-    if (!data.value?.search || byName.fetching.value || imported.fetching.value) return undefined
+    if (!data.value?.search || byName.fetching.value || imported.fetching.value || catalogue.fetching.value) return undefined
     const { search, customer } = data.value
     const customers = customer ? [customer] : byName.customers.value
     const users = search.users.filter(({ id, isGuest }) => !isGuest && !customers.some(({ accountId }) => accountId === id))
@@ -28,13 +38,15 @@ export function useFind(text: MaybeRefOrGetter<string>) {
   return {
     found,
     imported,
+    products,
+    productsError: catalogue.error,
     total: computed(() => {
       if (!found.value) return 0
       const { customers, orders, users, deadLetters, unsentEvents } = found.value
-      return customers.length + orders.length + imported.orders.value.length + users.length + deadLetters.items.length + unsentEvents.length
+      return products.value.length + customers.length + orders.length + imported.orders.value.length + users.length + deadLetters.items.length + unsentEvents.length
     }),
     error: computed(() => error.value ?? byName.error.value),
-    fetching: computed(() => fetching.value || byName.fetching.value || imported.fetching.value),
-    retry: () => Promise.all([executeQuery({ requestPolicy: 'network-only' }), byName.error.value && byName.retry()]),
+    fetching: computed(() => fetching.value || byName.fetching.value || imported.fetching.value || catalogue.fetching.value),
+    retry: () => Promise.all([executeQuery({ requestPolicy: 'network-only' }), byName.error.value && byName.retry(), catalogue.error.value && catalogue.executeQuery()]),
   }
 }

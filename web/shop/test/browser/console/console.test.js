@@ -438,7 +438,7 @@ describe('messages', () => {
 describe('customers', () => {
   test('the admin role is granted and removed, except from the last admin', () =>
     withConsole('/console/customers', async (page) => {
-      await page.getByRole('search', { name: 'Name or email' }).getByRole('searchbox').fill('demo@')
+      await page.getByRole('search', { name: 'Name, email, phone or address' }).getByRole('searchbox').fill('demo@')
       await page.getByRole('link', { name: 'demo@prost.example' }).click()
       for (const [act, role] of [
         ['Make admin', 'Admin'],

@@ -1,0 +1,2 @@
+-- The next change of a customer computes their words again.
+SELECT;

@@ -1,0 +1,1 @@
+DROP INDEX order_keys_words, imported_orders_all_words;
