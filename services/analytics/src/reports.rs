@@ -13,7 +13,7 @@ use crate::repository::Row;
 
 const DEFAULT_DAYS: u64 = 30;
 const DEFAULT_LIMIT: i64 = 20;
-const MAX_LIMIT: i64 = 100;
+const MAX_LIMIT: i64 = 1000;
 
 /// A validated date range and row limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -35,7 +35,7 @@ pub(crate) fn range(query: &ReportQuery, today: NaiveDate) -> Result<Range, Erro
     }
     let limit = query.limit.unwrap_or(DEFAULT_LIMIT);
     if !(1..=MAX_LIMIT).contains(&limit) {
-        return Err(Error::invalid("limit", "out_of_range", "limit must be between 1 and 100"));
+        return Err(Error::invalid("limit", "out_of_range", "limit must be between 1 and 1000"));
     }
     Ok(Range { from, to, limit })
 }

@@ -90,7 +90,12 @@ async fn a_live_shop_stays_without_demo_logins_until_an_own_admin_removes_the_de
     demo.mutate("CreateDiscount", "discount { id }", discount("FIRST3", "Early bird", "ORDER", "3")).await;
     let tasting = json!({"sku": "DEMOSAMPLETASTING", "name": "Tasting", "stockQuantity": 1,
         "price": {"amount": "25.00", "currencyCode": "EUR"}});
-    demo.mutate("CreateProduct", "product { id }", tasting).await;
+    let tasting = demo.mutate("CreateProduct", "product { id }", tasting).await;
+    let buyer = shop.client().as_guest("ben@example.com").await;
+    let cart = buyer.cart_with(tasting["product"]["id"].as_str().expect("an id"), 1).await;
+    let sample = buyer.checkout(&cart, "pm_card_visa").await;
+    buyer.order_in(&sample, &["CONFIRMED"], SOON).await;
+    demo.mutate("TagOrders", "__typename", json!({"orderIds": [sample], "add": ["demo-sample"]})).await;
     let hook = format!("{}/hook", shop.url("gateway"));
     demo.mutate("CreateWebhook", "__typename", json!({"url": hook, "events": ["product.deleted"], "enabled": false}))
         .await;
@@ -128,6 +133,10 @@ async fn a_live_shop_stays_without_demo_logins_until_an_own_admin_removes_the_de
     let left = "{ setup { hasDemoData } products { totalCount } }";
     let expected = json!({"setup": {"hasDemoData": false}, "products": {"totalCount": 0}});
     assert_eq!(own.graphql(left, json!({})).await, expected);
+    let orders = "{ all: orders(view: ALL) { edges { cursor } }
+        cancelled: orders(view: CANCELLED, tag: \"demo-sample\") { edges { node { id } } } }";
+    let expected = json!({"all": {"edges": []}, "cancelled": {"edges": [{"node": {"id": sample}}]}});
+    assert_eq!(own.graphql(orders, json!({})).await, expected, "the sample orders go with the demo");
     let status = |code: &str, status: &str| json!({"node": {"code": code, "status": status}});
     assert_eq!(
         own.graphql("{ discounts { edges { node { code status } } } }", json!({})).await["discounts"]["edges"],

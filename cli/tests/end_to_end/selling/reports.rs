@@ -21,6 +21,7 @@ const SOON: Duration = Duration::from_secs(60);
 
 /// The reports that the admin console shows.
 const SHOWN: &str = "{ reports { salesPerDay { gross { amount } refunded { amount } } topProducts { units }
+    topProductGroups { units }
     checkoutFunnel { checkouts paid confirmed shipped } sagaOutcomes { outcome sagas } } }";
 
 /// The same figures from the services' own tables.
@@ -83,6 +84,10 @@ async fn shown(shop: &Shop) -> Result<Vec<String>, String> {
     let number = |value: &Value| value.as_i64().unwrap_or(-1);
     let units: i64 =
         reports["topProducts"].as_array().into_iter().flatten().map(|product| number(&product["units"])).sum();
+    let groups = reports["topProductGroups"].as_array().into_iter().flatten();
+    if groups.map(|group| number(&group["units"])).sum::<i64>() != units {
+        return Err(format!("products and their variants differ: {reports}"));
+    }
     let outcomes = |outcome: &str| {
         let rows = reports["sagaOutcomes"].as_array().into_iter().flatten();
         rows.filter(|row| row["outcome"] == outcome).map(|row| number(&row["sagas"])).sum::<i64>().to_string()

@@ -1,5 +1,7 @@
 //! GraphQL types and queries for the sales reports that the analytics service builds from events.
 
+mod top_groups;
+
 use std::collections::BTreeMap;
 
 use analytics_client::{AnalyticsApi, AnalyticsClient, Report, ReportName, ReportQuery, Rows};
@@ -10,6 +12,7 @@ use gateway_core::scalars::{Date, DateTime, Money};
 use gateway_shop::catalogue::types::Product;
 use gateway_shop::scope::Scope;
 use service::Error;
+use top_groups::TopProductGroup;
 
 /// Report queries.
 #[derive(Default)]
@@ -43,7 +46,7 @@ impl Reports {
         }
     }
 
-    /// The best-selling products by units, excluding cancelled orders and refunded units.
+    /// The best-selling variants by units, excluding cancelled orders and refunded units.
     #[graphql(complexity = "20 + 10 * child_complexity")]
     async fn top_products(
         &self,
@@ -51,11 +54,20 @@ impl Reports {
         #[graphql(default = 10, desc = "Maximum number of products, 1 to 100.")] first: Option<i32>,
         #[graphql(default = 30, desc = "The period in days, including today; 1 to 366.")] days: Option<i32>,
     ) -> Result<Vec<TopProduct>> {
-        let first = first.unwrap_or(10);
-        match report(ctx, ReportName::TopProducts, days, Some(first.into())).await?.rows {
-            Rows::TopProducts(products) => Ok(products.into_iter().map(TopProduct).collect()),
-            other => Err(unexpected(&other)),
-        }
+        Ok(top_variants(ctx, days, limit(first)?).await?.into_iter().map(TopProduct).collect())
+    }
+
+    /// Like `topProducts`, with the variants of each product added up. It covers the 1,000 best-selling variants.
+    #[graphql(complexity = "200 + 10 * child_complexity")]
+    async fn top_product_groups(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(default = 10, desc = "Maximum number of products, 1 to 100.")] first: Option<i32>,
+        #[graphql(default = 30, desc = "The period in days, including today; 1 to 366.")] days: Option<i32>,
+    ) -> Result<Vec<TopProductGroup>> {
+        let first = limit(first)?;
+        let sales = top_variants(ctx, days, top_groups::VARIANTS).await?;
+        top_groups::of(Scope::of(ctx), sales, first.into()).await.map_err(fault)
     }
 
     /// The conversion funnel of the carts and checkouts that were started in the period.
@@ -102,6 +114,18 @@ impl Reports {
         let scope = Scope::of(ctx);
         let reports = scope.clients.analytics.reports(&scope.caller).await.map_err(fault)?;
         Ok(reports.items.into_iter().filter_map(|report| report.updated_at).max().map(DateTime))
+    }
+}
+
+fn limit(first: Option<i32>) -> Result<u16> {
+    let first = u16::try_from(first.unwrap_or(10)).ok().filter(|first| (1..=100).contains(first));
+    first.ok_or_else(|| fault(Error::invalid("limit", "out_of_range", "first must be between 1 and 100")))
+}
+
+async fn top_variants(ctx: &Context<'_>, days: Option<i32>, limit: u16) -> Result<Vec<analytics_client::ProductSales>> {
+    match report(ctx, ReportName::TopProducts, days, Some(limit.into())).await?.rows {
+        Rows::TopProducts(variants) => Ok(variants),
+        other => Err(unexpected(&other)),
     }
 }
 

@@ -2,11 +2,10 @@
 
 use async_graphql::{Context, Object, Result, SimpleObject};
 use gateway_core::errors::fault;
-use gateway_core::scalars::{Date, Money};
+use gateway_core::scalars::{Date, DateTime, Money};
 use gateway_shop::orders::order::or_zero;
 use gateway_shop::scope::Scope;
-use orders_client::books::BooksApi;
-use orders_client::tax_report::TaxPeriod;
+use orders_client::books::{BooksApi, SalesPeriod};
 use orders_client::{OrdersClient, books};
 
 /// Queries of the books.
@@ -23,10 +22,12 @@ impl BookQueries {
         ctx: &Context<'_>,
         #[graphql(desc = "The first day, in the shop's time zone.")] from: Date,
         #[graphql(desc = "The last day, inclusive. The period can have up to 366 days.")] to: Date,
+        #[graphql(desc = "Counts only sales and refunds before this time, to compare with a period in progress.")]
+        until: Option<DateTime>,
     ) -> Result<Vec<SalesSummary>> {
         let scope = Scope::of(ctx);
         OrdersClient::SALES_SUMMARY.authorise(&scope.caller).map_err(fault)?;
-        let period = TaxPeriod { from: from.0, to: to.0 };
+        let period = SalesPeriod { from: from.0, to: to.0, until: until.map(|time| time.0) };
         let summaries = scope.clients.orders.sales_summary(&scope.caller, period).await.map_err(fault)?;
         Ok(summaries.into_iter().map(Into::into).collect())
     }

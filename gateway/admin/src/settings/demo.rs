@@ -1,15 +1,17 @@
-//! The demo mutation that sends a poison message, to demonstrate dead letters.
+//! The demo mutation that sends a poison message, and the end of the sample orders.
 
 use std::sync::Arc;
 
 use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
-use events::OrderPlaced;
+use events::{OrderPlaced, OrderStatus};
 use futures_util::FutureExt;
 use gateway_core::errors::{UserError, fault, settle};
 use gateway_shop::scope::Scope;
 use gateway_shop::settings::demo::{SendPoison, offered};
 use messaging::Transport;
-use service::{Error, Permission};
+use orders_client::test_orders::SAMPLE_TAG;
+use orders_client::{CancelOrder, OrderFilter, OrdersApi};
+use service::{Error, PageQuery, Permission};
 
 /// Returns a [`SendPoison`] that publishes over `transport`.
 pub fn poison_over(transport: Transport) -> SendPoison {
@@ -17,6 +19,24 @@ pub fn poison_over(transport: Transport) -> SendPoison {
         let transport = transport.clone();
         async move { transport.send_poison::<OrderPlaced>().await.map_err(Error::unavailable) }.boxed()
     })
+}
+
+/// Cancels the sample orders that have no parcel, which takes them out of the revenue and the open work.
+pub(super) async fn cancel_sample_orders(scope: &Scope) -> Result<(), Error> {
+    let (orders, caller) = (&scope.clients.orders, scope.caller.with_idempotency_key(None));
+    let filter = OrderFilter {
+        tag: Some(SAMPLE_TAG.to_owned()),
+        test: Some(true),
+        status: Some(OrderStatus::Confirmed),
+        ..OrderFilter::default()
+    };
+    for order in orders.orders(&caller, filter, PageQuery::first(100)).await?.items {
+        match orders.cancel(&caller, order.id, CancelOrder::default()).await {
+            Err(error) if error.code != "order_not_cancellable" => return Err(error),
+            _ => {}
+        }
+    }
+    Ok(())
 }
 
 /// Input for `sendPoisonMessage`.

@@ -191,7 +191,8 @@ impl SetupMutations {
     /// Deletes the demo logins and the demo products and categories that nobody has edited, and ends demo mode for good
     /// (ADMIN role). Orders are kept. The demo admin gets the userError OWN_ADMIN_REQUIRED. After any other error,
     /// repeat the mutation to finish the removal. It also disables the demo's unedited sample discounts, such as
-    /// WELCOME10, and deletes its sample shipping methods.
+    /// WELCOME10, and deletes its sample shipping methods. Test orders with the tag `demo-sample` are cancelled unless they
+    /// have shipped, and leave the order lists.
     async fn remove_demo_data(
         &self,
         ctx: &Context<'_>,
@@ -204,6 +205,7 @@ impl SetupMutations {
                 (scope.caller_for(UsersClient::REMOVE_DEMO_LOGINS, key.as_deref())?, &scope.clients);
             // First, because it refuses a caller who would be locked out.
             clients.users.remove_demo_logins(&caller).await?;
+            super::demo::cancel_sample_orders(scope).await?;
             clients.cart.remove_demo_samples(&caller).await?;
             let removed = clients.products.remove_demo_data(&caller).await?;
             let changes = ShopChanges { demo_removed: Some(true), ..ShopChanges::default() };

@@ -97,9 +97,9 @@ pub struct ReportQuery {
     /// Last day in the shop's time zone, inclusive. Defaults to today.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub to: Option<NaiveDate>,
-    /// Maximum number of rows in `top_products`, 1 to 100. Defaults to 20.
+    /// Maximum number of rows in `top_products`, 1 to 1000. Defaults to 20.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(minimum = 1, maximum = 100)]
+    #[param(minimum = 1, maximum = 1000)]
     pub limit: Option<i64>,
 }
 

@@ -1,6 +1,6 @@
 //! The books: the sales summary, and CSV files of orders, refunds and invoices.
 
-use chrono::NaiveDate;
+use chrono::{DateTime, NaiveDate, Utc};
 use events::Money;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -9,6 +9,25 @@ use uuid::Uuid;
 
 use crate::OrdersClient;
 use crate::tax_report::TaxPeriod;
+
+/// The time that a sales summary covers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct SalesPeriod {
+    /// First day in the shop's time zone.
+    pub from: NaiveDate,
+    /// Last day in the shop's time zone, inclusive. The period can have up to 366 days.
+    pub to: NaiveDate,
+    /// Counts only sales and refunds before this time, to compare with a period that has not ended.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub until: Option<DateTime<Utc>>,
+}
+
+impl From<TaxPeriod> for SalesPeriod {
+    fn from(TaxPeriod { from, to }: TaxPeriod) -> Self {
+        SalesPeriod { from, to, until: None }
+    }
+}
 
 /// The sales of a period in one currency. Orders count when they were confirmed, and refunds when they succeeded.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -101,7 +120,7 @@ pub trait BooksApi: Send + Sync {
     /// Summarise the sales of a period, per currency ({access}).
     // Errors: 422 if the period is reversed or is longer than 366 days.
     #[get("/sales-summary", staff(OrdersRead))]
-    async fn sales_summary(&self, caller: &Caller, period: TaxPeriod) -> Result<Vec<SalesSummary>, Error>;
+    async fn sales_summary(&self, caller: &Caller, period: SalesPeriod) -> Result<Vec<SalesSummary>, Error>;
 
     /// Get a page of the CSV file of a period's orders ({access}).
     #[get("/books/orders", staff(OrdersRead))]

@@ -5,7 +5,7 @@ pub(crate) mod model;
 pub(crate) mod repository;
 
 use model::Period;
-use orders_client::books::{Book, BookPage, BookQuery, BooksApi, SalesSummary};
+use orders_client::books::{Book, BookPage, BookQuery, BooksApi, SalesPeriod, SalesSummary};
 use orders_client::tax_report::TaxPeriod;
 use service::{Caller, Error, async_methods};
 
@@ -27,8 +27,9 @@ impl Orders {
 
 #[async_methods]
 impl BooksApi for Orders {
-    async fn sales_summary(&self, _caller: &Caller, period: TaxPeriod) -> Result<Vec<SalesSummary>, Error> {
-        let period = Period::new(period, &self.config.shop)?;
+    async fn sales_summary(&self, _caller: &Caller, query: SalesPeriod) -> Result<Vec<SalesSummary>, Error> {
+        let mut period = Period::new(TaxPeriod { from: query.from, to: query.to }, &self.config.shop)?;
+        period.end = query.until.map_or(period.end, |until| until.clamp(period.start, period.end));
         let db = self.database.read().await?;
         let sums = repository::sums(&db, &period).await?;
         sums.iter().map(|sums| sums.summary().map_err(Error::internal)).collect()

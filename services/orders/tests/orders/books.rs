@@ -70,7 +70,10 @@ pub async fn file(shop: &Shop, book: Book, period: TaxPeriod, columns: &[&str]) 
 /// Returns the number of orders and the amounts from gross sales to the total, after comparing them with the tax report.
 pub async fn summary(shop: &Shop, period: TaxPeriod) -> (i64, [String; 7]) {
     let http = shop.client().await;
-    let it = http.sales_summary(&shop.admin, period).await.unwrap().remove(0);
+    let until = Some(chrono::Utc::now() - chrono::TimeDelta::hours(1));
+    let earlier = orders_client::books::SalesPeriod { until, ..period.into() };
+    assert!(http.sales_summary(&shop.admin, earlier).await.unwrap().is_empty(), "later sales do not count");
+    let it = http.sales_summary(&shop.admin, period.into()).await.unwrap().remove(0);
     let rows = http.tax_report(&shop.admin, period).await.unwrap().rows;
     assert_eq!(Money::sum(it.tax.currency(), rows.iter().map(|row| row.tax)).unwrap(), it.tax);
     assert_eq!(Money::sum(it.tax.currency(), rows.iter().map(|row| row.gross)).unwrap(), it.total);
@@ -147,7 +150,7 @@ async fn a_sale_counts_from_its_payment_until_its_refund() {
 #[tokio::test]
 async fn the_books_wait_for_the_settings() {
     let shop = Shop::closed(OrdersConfig::default()).await;
-    assert_eq!(shop.client().await.sales_summary(&shop.admin, around(0)).await.unwrap_err().status, 503);
+    assert_eq!(shop.client().await.sales_summary(&shop.admin, around(0).into()).await.unwrap_err().status, 503);
 }
 
 /// Returns the most rows that one step of an executed plan has read from a table.

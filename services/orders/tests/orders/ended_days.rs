@@ -200,7 +200,7 @@ impl World {
         let http = shop.client().await;
         let columns = ["order_number", "country", "region", "tax_percent", "net", "tax"];
         (
-            http.sales_summary(&shop.admin, day).await.unwrap(),
+            http.sales_summary(&shop.admin, day.into()).await.unwrap(),
             http.tax_report(&shop.admin, day).await.unwrap(),
             file(shop, Book::Orders, day, &columns).await,
             file(shop, Book::Refunds, day, &columns).await,

@@ -51,7 +51,7 @@ export async function ask<Data, Variables>(document: TypedDocumentNode<Data, Var
 }
 
 /** Returns a mutation's result. A rejection ends the experiment. */
-function given<T>(value: T | null | undefined, userErrors: readonly { code: string }[]): T {
+export function given<T>(value: T | null | undefined, userErrors: readonly { code: string }[]): T {
   if (value !== null && value !== undefined) return value
   const [refusal] = userErrors
   throw refusal ? new ExperimentFailure('refused', refusal.code) : new ExperimentFailure('nothing')
@@ -65,7 +65,7 @@ export async function newBuyer(): Promise<string> {
   return given(registerUser.token, registerUser.userErrors)
 }
 
-export async function adminOf(login: { email: string; password: string }): Promise<string> {
+export async function tokenOf(login: { email: string; password: string }): Promise<string> {
   const { loginUser } = await ask(AdminLoginMutation, { input: { email: login.email, password: login.password } })
   return given(loginUser.token, loginUser.userErrors)
 }
@@ -96,14 +96,14 @@ export async function changeStock(productId: string, change: { setTo: number } |
   return given(adjustStock.product, adjustStock.userErrors).stockQuantity
 }
 
-/** Creates a cart with one unit of a product. */
-export async function fillCart(productId: string, buyer: string): Promise<string> {
-  const { addToCart } = await ask(FillCartMutation, { input: { productId, quantity: 1 } }, buyer)
+/** Creates a cart with one product. */
+export async function fillCart(productId: string, buyer: string, quantity = 1): Promise<string> {
+  const { addToCart } = await ask(FillCartMutation, { input: { productId, quantity } }, buyer)
   return given(addToCart.cart, addToCart.userErrors).id
 }
 
-export async function placeOrder(cartId: string, paymentMethod: string, buyer: string): Promise<string> {
-  const input = { cartId, paymentMethod, shippingAddress: ADDRESS }
+export async function placeOrder(cartId: string, paymentMethod: string, buyer: string, shippingAddress = ADDRESS): Promise<string> {
+  const input = { cartId, paymentMethod, shippingAddress }
   const { checkout } = await ask(PlaceOrderMutation, { input }, buyer)
   return given(checkout.order, checkout.userErrors).id
 }

@@ -2,7 +2,7 @@ import type { RouteLocationRaw } from 'vue-router'
 import type { TimelineEntry } from '@/orders/progress'
 import type { Money } from '@/ui/useFormat'
 import {
-  adminOf,
+  tokenOf,
   anyProduct,
   changeStock,
   deadLettersOf,
@@ -62,7 +62,7 @@ async function lostResponse(log: Log) {
 }
 
 async function lastUnit(log: Log, login: Admin) {
-  const [product, admin] = await Promise.all([anyProduct(), adminOf(login)])
+  const [product, admin] = await Promise.all([anyProduct(), tokenOf(login)])
   await changeStock(product.id, { setTo: 1 }, 'Demonstration: the last one', admin)
   log(note('onlyOne', { name: product.name, stock: product.stockQuantity }))
   // Restores the stock even after a failure.
@@ -91,7 +91,7 @@ async function raceFor(product: Subject, log: Log) {
 }
 
 async function poison(log: Log, login: Admin) {
-  const admin = await adminOf(login)
+  const admin = await tokenOf(login)
   const { eventId, queues } = await sendPoison(admin)
   log(note('sent', { queues: queues.join(', ') }))
   const deadLetters = await deadLettersOf(eventId, queues.length, admin)

@@ -16,7 +16,7 @@ defineProps<{ options: readonly number[]; current: number; to: (option: number) 
           class="block rounded px-3 py-1"
           :class="option === current ? 'bg-default font-medium text-highlighted' : 'text-toned hover:text-highlighted'"
         >
-          {{ $t('consoleOverview.days', { n: option }) }}
+          {{ $t('consoleOverview.days', option) }}
         </RouterLink>
       </li>
     </ul>

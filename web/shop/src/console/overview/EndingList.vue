@@ -3,13 +3,11 @@ import { RouterLink } from 'vue-router'
 import { useFormat } from '@/ui/useFormat'
 import OrderStatusTag from '../orders/OrderStatusTag.vue'
 import { useFailures } from '../orders/useFailures'
-import { useTimes } from '../parts/time/useTimes'
 import type { Ending } from './figures'
 
-/** Order outcomes and their durations. */
+/** The results of the checkouts. */
 defineProps<{ endings: readonly Ending[] }>()
 const { nameOf } = useFailures()
-const { duration } = useTimes()
 const { percent } = useFormat()
 </script>
 
@@ -20,7 +18,6 @@ const { percent } = useFormat()
         <th scope="col" class="py-1.5 font-medium">{{ $t('consoleOverview.outcomes.how') }}</th>
         <th scope="col" class="py-1.5 pl-3 text-right font-medium">{{ $t('console.orders') }}</th>
         <th scope="col" class="py-1.5 pl-3 text-right font-medium">{{ $t('consoleOverview.outcomes.share') }}</th>
-        <th scope="col" class="py-1.5 pl-3 text-right font-medium">{{ $t('consoleOverview.outcomes.mean') }}</th>
       </tr>
     </thead>
     <tbody class="divide-y divide-(--ui-border-muted)">
@@ -33,7 +30,6 @@ const { percent } = useFormat()
         </td>
         <td class="figures py-2 pl-3 text-right text-highlighted">{{ ending.sagas }}</td>
         <td class="figures py-2 pl-3 text-right text-muted">{{ percent(ending.share) }}</td>
-        <td class="figures py-2 pl-3 text-right text-muted">{{ duration(ending.meanDurationMs) }}</td>
       </tr>
     </tbody>
   </table>

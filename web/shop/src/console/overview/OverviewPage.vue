@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent } from 'vue'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import { RouterLink } from 'vue-router'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import { useShop } from '@/shop/useShop'
@@ -24,6 +24,7 @@ import FunnelList from './FunnelList.vue'
 import LiveNote from './LiveNote.vue'
 import NetSales from './NetSales.vue'
 import ProblemSection from './ProblemSection.vue'
+import SampleOrders from './SampleOrders.vue'
 import TaskTiles from './TaskTiles.vue'
 import { useReports } from './useReports'
 import VisitorReport from './VisitorReport.vue'
@@ -31,7 +32,7 @@ import VisitorReport from './VisitorReport.vue'
 // The chart library is as large as the rest of the console, so the figures do not wait for it.
 const BarChart = defineAsyncComponent(() => import('./BarChart.vue'))
 
-const DAYS = [7, 30, 90]
+const DAYS = [1, 7, 30, 90]
 const LATEST = 6
 
 const { can } = useSession()
@@ -46,7 +47,6 @@ const reports = useReports(days)
 const { isKnown } = reports
 const latest = useOrders({ first: LATEST, view: 'ALL' })
 
-const period = computed(() => ({ from: reports.days.value[0]?.day ?? '', to: reports.days.value.at(-1)?.day ?? '' }))
 const labels = computed(() => reports.days.value.map(({ day }) => calendarDay(day)))
 const orders = computed(() => reports.days.value.map((day) => day.orders))
 const revenue = computed(() => reports.days.value.map((day) => day.revenueMinor))
@@ -61,6 +61,13 @@ const asMoney = computed(() => {
   const digits = reports.revenueDigits.value
   return (minor: number) => money({ amount: fromMinor(BigInt(minor), digits), currencyCode })
 })
+
+const samplesAdded = ref(0)
+function showSamples() {
+  samplesAdded.value += 1
+  void reports.retry()
+  void latest.retry()
+}
 </script>
 
 <template>
@@ -72,16 +79,17 @@ const asMoney = computed(() => {
   <ProblemSection v-if="can('SYSTEM_READ')" />
   <div class="space-y-10">
     <SetupCard v-if="!shop.live && can('SETTINGS_READ')" />
+    <SampleOrders v-if="shop.demo && can('ORDERS_WRITE')" :offered="isKnown && latest.orders.value.length < LATEST" @added="showSamples" />
 
     <section>
       <SectionHead :title="$t('consoleOverview.tasks.title')" />
-      <TaskTiles />
+      <TaskTiles :key="samplesAdded" />
     </section>
 
     <SectionHead :title="$t('consoleOverview.sales')">
       <DaysSwitch :options="DAYS" :current="days" :to="(option) => withChanges({ days: option === 30 ? '' : String(option) })" />
     </SectionHead>
-    <NetSales :from="period.from" :to="period.to" />
+    <NetSales :key="`${days} ${samplesAdded}`" :days="days" />
 
     <FaultNotice v-if="reports.error.value" :fault="reports.error.value" @retry="reports.retry" />
     <template v-else>
@@ -162,7 +170,7 @@ const asMoney = computed(() => {
                 {{ product.name }}
               </ConsoleLink>
               <span class="figures ml-auto shrink-0 text-muted">{{ $t('consoleOverview.units', product.units) }}</span>
-              <MoneyText :value="product.revenue" class="figures w-20 text-right" />
+              <MoneyText v-for="sum in product.revenue" :key="sum.currencyCode" :value="sum" class="figures min-w-20 shrink-0 text-right" />
             </li>
           </ol>
           <p v-else class="border-t border-default py-4 text-sm text-muted">{{ $t('consoleOverview.noSales') }}</p>

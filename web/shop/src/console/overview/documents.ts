@@ -12,7 +12,7 @@ export const ReportsQuery = graphql(`
           currencyCode
         }
       }
-      topProducts(first: 6, days: $days) {
+      topProductGroups(first: 6, days: $days) {
         productId
         name
         units
@@ -24,8 +24,6 @@ export const ReportsQuery = graphql(`
       checkoutFunnel(days: $days) {
         cartsFilled
         checkouts
-        stockReserved
-        paid
         confirmed
         shipped
         delivered
@@ -34,7 +32,25 @@ export const ReportsQuery = graphql(`
         outcome
         code
         sagas
-        meanDurationMs
+      }
+    }
+  }
+`)
+
+export const ComparedSalesQuery = graphql(`
+  query ComparedSales($from: Date!, $to: Date!, $earlierFrom: Date!, $earlierTo: Date!, $until: DateTime!) {
+    current: salesSummary(from: $from, to: $to) {
+      orders
+      netSales {
+        amount
+        currencyCode
+      }
+    }
+    earlier: salesSummary(from: $earlierFrom, to: $earlierTo, until: $until) {
+      orders
+      netSales {
+        amount
+        currencyCode
       }
     }
   }

@@ -63,24 +63,22 @@ it('the funnel shows each step’s conversion rate, unless it would exceed the w
   const steps = funnelSteps({
     cartsFilled: 10,
     checkouts: 20,
-    stockReserved: 16,
-    paid: 12,
     confirmed: 12,
     shipped: 0,
     delivered: 0,
   })
-  expect(steps.map(({ kept }) => kept)).toEqual([null, null, 0.8, 0.75, 1, 0, null])
+  expect(steps.map(({ kept }) => kept)).toEqual([null, null, 0.6, 0, null])
   expect(steps[1]?.share).toBe(1)
 })
 
-it('outcomes are summed over the days, with a weighted mean duration', () => {
+it('outcomes are summed over the days', () => {
   const found = endings([
-    { outcome: 'CONFIRMED', code: null, sagas: 3, meanDurationMs: 100 },
-    { outcome: 'CONFIRMED', code: null, sagas: 1, meanDurationMs: 500 },
-    { outcome: 'COMPENSATED', code: 'OUT_OF_STOCK', sagas: 4, meanDurationMs: 50 },
+    { outcome: 'CONFIRMED', code: null, sagas: 3 },
+    { outcome: 'CONFIRMED', code: null, sagas: 1 },
+    { outcome: 'COMPENSATED', code: 'OUT_OF_STOCK', sagas: 4 },
   ])
   expect(found).toEqual([
-    { outcome: 'CONFIRMED', code: null, sagas: 4, meanDurationMs: 200, share: 0.5 },
-    { outcome: 'COMPENSATED', code: 'OUT_OF_STOCK', sagas: 4, meanDurationMs: 50, share: 0.5 },
+    { outcome: 'CONFIRMED', code: null, sagas: 4, share: 0.5 },
+    { outcome: 'COMPENSATED', code: 'OUT_OF_STOCK', sagas: 4, share: 0.5 },
   ])
 })

@@ -63,7 +63,7 @@ export function otherRevenue(sales: Reports['salesPerDay']): Money[] {
   return [...amounts].map(([currencyCode, own]) => ({ currencyCode, amount: sumOf(own) }))
 }
 
-export const FUNNEL_STEPS = ['cartsFilled', 'checkouts', 'stockReserved', 'paid', 'confirmed', 'shipped', 'delivered'] as const
+export const FUNNEL_STEPS = ['cartsFilled', 'checkouts', 'confirmed', 'shipped', 'delivered'] as const
 
 export interface Step {
   step: (typeof FUNNEL_STEPS)[number]
@@ -89,19 +89,16 @@ export interface Ending {
   outcome: string
   code: string | null
   sagas: number
-  meanDurationMs: number
   share: number
 }
 
 /** Order outcomes over all days, most frequent first. */
 export function endings(outcomes: Reports['sagaOutcomes']): Ending[] {
   const sums = new Map<string, Ending>()
-  for (const { outcome, code, sagas, meanDurationMs } of outcomes) {
+  for (const { outcome, code, sagas } of outcomes) {
     const key = `${outcome} ${code ?? ''}`
-    const sum = sums.get(key) ?? { outcome, code, sagas: 0, meanDurationMs: 0, share: 0 }
-    const all = sum.sagas + sagas
-    sum.meanDurationMs = all > 0 ? (sum.meanDurationMs * sum.sagas + meanDurationMs * sagas) / all : 0
-    sum.sagas = all
+    const sum = sums.get(key) ?? { outcome, code, sagas: 0, share: 0 }
+    sum.sagas += sagas
     sums.set(key, sum)
   }
   const all = [...sums.values()]

@@ -12,6 +12,7 @@ export const OrderTasksQuery = graphql(`
       }
     }
     awaitingPaymentCount
+    openReturnCount
     openWithdrawalCount
   }
 `)

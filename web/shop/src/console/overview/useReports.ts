@@ -19,7 +19,7 @@ export function useReports(days: MaybeRefOrGetter<number>) {
     currency: computed(() => mainCurrency(reports.value?.salesPerDay ?? [])),
     revenueDigits: computed(() => digitsOfRevenue(reports.value?.salesPerDay ?? [])),
     otherRevenue: computed(() => otherRevenue(reports.value?.salesPerDay ?? [])),
-    topProducts: computed(() => reports.value?.topProducts ?? []),
+    topProducts: computed(() => reports.value?.topProductGroups ?? []),
     funnel: computed(() => (reports.value ? funnelSteps(reports.value.checkoutFunnel) : [])),
     endings: computed(() => endings(reports.value?.sagaOutcomes ?? [])),
     error,

@@ -25,7 +25,7 @@ export interface Task {
 
 const ordersIn = (query: Record<string, string>) => ({ name: 'console-orders', query })
 
-/** The staff's open work. Refunds and withdrawals are listed only if the shop can have any, or has some. */
+/** The staff's open work. Returns are listed if there are any. Refunds and withdrawals are listed only if the shop can have any, or has some. */
 export function useTasks() {
   const { shop } = useShop()
   const { can } = useSession()
@@ -65,6 +65,7 @@ export function useTasks() {
         to: ordersIn({ status: 'REFUND_DUE' }),
       },
       ...paymentTasks.value,
+      { name: 'returns', count: counts?.openReturnCount, hasFailed, to: { name: 'console-returns' } },
       { name: 'withdrawals', count: counts?.openWithdrawalCount, hasFailed, to: '/console/withdrawals' },
       {
         name: 'lowStock',
@@ -74,7 +75,7 @@ export function useTasks() {
         to: { name: 'console-products', query: LOW_STOCK },
       },
     ]
-    const isOffered: Record<string, boolean> = { refunds: shop.value.bankTransfer.enabled, withdrawals: shop.value.withdrawalForm }
+    const isOffered: Record<string, boolean> = { returns: false, refunds: shop.value.bankTransfer.enabled, withdrawals: shop.value.withdrawalForm }
     const isAllowed: Record<string, boolean> = { refunds: can('REFUNDS_READ'), lowStock: can('CATALOGUE_READ') }
     return tasks.filter(({ name, count }) => (isAllowed[name] ?? true) && ((isOffered[name] ?? true) || count))
   })

@@ -207,3 +207,13 @@ export const DisableDiscountMutation = graphql(`
     }
   }
 `)
+
+export const TagSampleMutation = graphql(`
+  mutation TagSample($input: TagOrdersInput!) {
+    tagOrders(input: $input) {
+      userErrors {
+        code
+      }
+    }
+  }
+`)

@@ -2,7 +2,7 @@ import { ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useCart } from '@/cart/useCart'
 import { CategoriesQuery } from '@/catalog/documents'
-import { ExperimentFailure, adminOf, ask } from '../actors'
+import { ExperimentFailure, tokenOf, ask } from '../actors'
 import type { Admin } from '../experiments'
 import { SampleProductQuery } from './documents'
 import { Refused, addSamples, removeSamples } from './samples'
@@ -19,7 +19,7 @@ export function useSamples(admin: () => Admin) {
   const fault = ref('')
 
   async function adminApi(): Promise<AdminApi> {
-    const token = await adminOf(admin())
+    const token = await tokenOf(admin())
     const send: AdminApi['query'] = (document, variables) => ask(document, variables, token)
     return { query: send, mutate: send }
   }

@@ -91,14 +91,12 @@ test('the figures match the orders', () =>
     assert.deepEqual(steps.map((step) => step.split('\n').slice(0, 2)), [
       ['Added to cart', '3'],
       ['Checkouts', '3'],
-      ['Reserved', '3'],
-      ['Paid', '2'],
-      ['Confirmed', '2'],
+      ['Ordered', '2'],
       ['Shipped', '1'],
       ['Delivered', '0'],
     ])
 
-    const endings = await section(page, 'Order outcomes').locator('tbody tr').evaluateAll((rows) =>
+    const endings = await section(page, 'Completed and failed checkouts').locator('tbody tr').evaluateAll((rows) =>
       rows.map(({ cells }) => [...cells].slice(0, 3).map((cell) => cell.innerText.replace('\n', ' '))),
     )
     assert.deepEqual(endings, [
