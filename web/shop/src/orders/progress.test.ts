@@ -127,6 +127,7 @@ it.each([
   ['cancelled', { status: 'CANCELLED', paymentMethodKind: 'HOSTED', payments: [{ captured: { amount: '0.00' } }, { captured: FIVE }] }],
   ['confirmedGiftCards', { status: 'DELIVERED', requiresShipping: false, items: [{ giftCard: true }] }],
   ['confirmedDue', { status: 'DELIVERED', requiresShipping: false }],
+  ['confirmedDue', { status: 'CONFIRMED', downloadConsentAt: '2026-03-31T10:00:00Z' }],
   ['giftCardUnavailable', { status: 'COMPENSATED', failureCode: 'GIFT_CARD_UNAVAILABLE' }],
 ])('the outcome is %s for %j', (outcome, order) => {
   expect(outcomeOf(order as Parameters<typeof outcomeOf>[0])).toBe(outcome)

@@ -194,7 +194,7 @@ export const outcomeText = (outcome: Outcome, order?: Bought | null) =>
 /** An order link's page knows only part of this. */
 type Concluded = Pick<OrderProgress, 'status' | 'failureCode'> &
   Partial<Pick<OrderProgress, 'awaitingPayment' | 'paymentMethod' | 'paymentMethodKind' | 'paymentProcessing' | 'balanceDue' | 'payments'>> &
-  { paymentMethodName?: string | null } &
+  { paymentMethodName?: string | null; downloadConsentAt?: string | null } &
   Shippable &
   Bought
 
@@ -203,7 +203,7 @@ const hasPage = (order: Concluded) => order.paymentMethodKind === 'HOSTED' || or
 function confirmationOf(order: Concluded): Outcome {
   if (hasBalanceDue(order)) return 'confirmedDue'
   if (order.items?.some(({ giftCard }) => giftCard)) return 'confirmedGiftCards'
-  if (isDigital(order)) return 'confirmedDue'
+  if (isDigital(order) || order.downloadConsentAt) return 'confirmedDue'
   return order.paymentMethod === 'none' ? 'confirmedFree' : 'confirmed'
 }
 
