@@ -227,6 +227,7 @@ export const consoleRoutes = [
   { name: 'console-books', path: '/console/books' },
   { name: 'console-tax-report', path: '/console/taxes?tab=report' },
   { name: 'console-settings', path: '/console/settings' },
+  { name: 'console-settings-topic', path: '/console/settings/payments' },
   { name: 'console-customers', path: '/console/customers' },
   { name: 'console-customer', ...someCustomer },
   { name: 'console-customer-new', ...asks({ path: '/console/customers' }, 'Add customer') },

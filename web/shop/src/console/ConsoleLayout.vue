@@ -7,6 +7,7 @@ import { useSession } from '@/account/useSession'
 import ConsoleNav from './ConsoleNav.vue'
 import ConsoleTools from './ConsoleTools.vue'
 import FindBox from './find/FindBox.vue'
+import SettingsTabs from './settings/SettingsTabs.vue'
 import PasswordReminder from './storefront/PasswordReminder.vue'
 import { useHealth } from './useHealth'
 
@@ -40,6 +41,7 @@ useHealth()
       <div class="mx-auto" :class="{ 'max-w-[78rem]': $route.name !== 'console-storefront' }">
         <TestBanner v-if="testMode" class="mb-5 rounded" />
         <PasswordReminder />
+        <SettingsTabs v-if="$route.path.startsWith('/console/settings')" />
         <RouterView />
       </div>
     </main>

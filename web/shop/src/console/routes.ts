@@ -233,6 +233,13 @@ export const consoleRoutes: RouteRecordRaw[] = [
         meta: { title: 'consoleSettings.title', permission: 'SETTINGS_READ', help: 'merchants/merchant-guide#change-the-shop-settings' },
       },
       {
+        path: 'settings/:topic',
+        name: 'console-settings-topic',
+        component: () => import('./settings/SettingsPage.vue'),
+        props: true,
+        meta: { title: 'consoleSettings.title', permission: 'SETTINGS_READ', help: 'merchants/merchant-guide#change-the-shop-settings' },
+      },
+      {
         path: 'storefront',
         name: 'console-storefront',
         component: () => import('./storefront/StorefrontPage.vue'),

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, shallowRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { onBeforeRouteLeave, useRoute } from 'vue-router'
+import { onBeforeRouteLeave, onBeforeRouteUpdate, useRoute } from 'vue-router'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
@@ -20,7 +20,7 @@ import type { Settings } from './settingsForm'
 import SettingsSection from './SettingsSection.vue'
 import { useSettingsEditor } from './useSettings'
 
-const props = defineProps<{ settings: Settings }>()
+const props = defineProps<{ settings: Settings; sections: string[] }>()
 const emit = defineEmits<{ stale: [] }>()
 const { t } = useI18n()
 const toast = useToast()
@@ -32,24 +32,38 @@ const { form, changeCount, errors, pending, fault, save, discard } = useSettings
 
 const warnings = shallowRef<readonly string[]>([])
 const state = computed(() => Object.fromEntries(Object.entries(form.value).map(([name, value]) => [name, String(value)])))
-const rules = () =>
-  problemsOf(form.value).map(({ name, problem }) => ({ name, message: t(`consoleSettings.problems.${problem}`) }))
+
+/** A change can make another topic's field invalid, as a new currency does with amounts. All sections are then shown. */
+const showsAll = shallowRef(false)
+const shows = (section: string) => showsAll.value || props.sections.includes(section)
+const reveal = (names: string[]) => (showsAll.value ||= names.some((name) => document.getElementsByName(name).length === 0))
+watch(errors, ({ atFields }) => reveal(atFields.map(({ field }) => field?.join('.') ?? '')))
+
+function rules() {
+  const problems = problemsOf(form.value)
+  reveal(problems.map(({ name }) => name))
+  return problems.map(({ name, problem }) => ({ name, message: t(`consoleSettings.problems.${problem}`) }))
+}
 
 async function submit() {
   if (changeCount.value === 0) return
   const result = await save()
   warnings.value = result ?? []
-  if (result) toast.add({ title: t('consoleSettings.saved'), icon: 'i-lucide-check' })
+  if (!result) return
+  emit('stale')
+  toast.add({ title: t('consoleSettings.saved'), icon: 'i-lucide-check' })
 }
 
 // The section that a link names does not exist until the settings have loaded.
 watch(() => route.hash, (hash) => requestAnimationFrame(() => document.getElementById(hash.slice(1))?.scrollIntoView()), { immediate: true })
-onBeforeRouteLeave(() => changeCount.value === 0 || window.confirm(t('consoleProducts.leave')))
+const mayLeave = () => changeCount.value === 0 || window.confirm(t('consoleProducts.leave'))
+onBeforeRouteLeave(mayLeave)
+onBeforeRouteUpdate(mayLeave)
 </script>
 
 <template>
   <FieldForm :state="state" domain="consoleSettings" :errors="errors.atFields" :rules="rules" class="space-y-0! **:scroll-mb-24" @submit="submit">
-    <SettingsSection id="general">
+    <SettingsSection v-if="shows('general')" id="general">
       <TextField v-model="form.name" name="name" :label="$t('consoleSettings.fields.name')" />
       <ImageField v-model="form.logoUrl" name="logoUrl" :label="$t('consoleSettings.fields.logoUrl')" :help="$t('consoleSettings.help.logoUrl')" />
       <AccentField v-model="form.accentColor" />
@@ -57,17 +71,17 @@ onBeforeRouteLeave(() => changeCount.value === 0 || window.confirm(t('consolePro
       <TextField v-model="form.backorderDays" name="backorderDays" :label="$t('consoleSettings.fields.backorderDays')" :help="$t('consoleSettings.help.backorderDays')" inputmode="numeric" class="max-w-32" />
     </SettingsSection>
 
-    <SettingsSection id="languages"><LanguageFields v-model="form.languages" /></SettingsSection>
-    <SettingsSection id="seller"><SellerFields v-model:form="form" /></SettingsSection>
+    <SettingsSection v-if="shows('languages')" id="languages"><LanguageFields v-model="form.languages" /></SettingsSection>
+    <SettingsSection v-if="shows('seller')" id="seller"><SellerFields v-model:form="form" /></SettingsSection>
 
-    <SettingsSection id="home">
+    <SettingsSection v-if="shows('home')" id="home">
       <UFormField name="home.text" :label="$t('consoleSettings.fields.text')" :help="$t('consoleSettings.help.text')">
         <UTextarea v-model="form['home.text']" :rows="3" class="w-full" />
       </UFormField>
       <UButton :to="{ name: 'console-storefront' }" color="neutral" variant="outline">{{ $t('consoleSettings.editHome') }}</UButton>
     </SettingsSection>
 
-    <SettingsSection id="password">
+    <SettingsSection v-if="shows('password')" id="password">
       <CheckField v-model="form['passwordPage.enabled']" name="passwordPage.enabled" :label="$t('consoleSettings.fields.passwordPage')" />
       <TextField v-model="form['passwordPage.password']" name="passwordPage.password" :label="$t('consoleSettings.fields.password')" :help="$t('consoleSettings.help.password')" autocapitalize="off" spellcheck="false" />
       <UFormField name="passwordPage.message" :label="$t('consoleSettings.fields.message')">
@@ -75,26 +89,26 @@ onBeforeRouteLeave(() => changeCount.value === 0 || window.confirm(t('consolePro
       </UFormField>
     </SettingsSection>
 
-    <SettingsSection id="payments"><PaymentFields v-model:form="form" /></SettingsSection>
+    <SettingsSection v-if="shows('payments')" id="payments"><PaymentFields v-model:form="form" /></SettingsSection>
 
-    <SettingsSection id="invoices"><InvoiceFields v-model:form="form" :saved="settings.invoices" /></SettingsSection>
+    <SettingsSection v-if="shows('invoices')" id="invoices"><InvoiceFields v-model:form="form" :saved="settings.invoices" /></SettingsSection>
 
-    <SettingsSection id="business">
+    <SettingsSection v-if="shows('business')" id="business">
       <CheckField v-model="form.reverseCharge" name="reverseCharge" :label="$t('consoleSettings.fields.reverseCharge')" :help="$t('consoleSettings.help.reverseCharge')" />
     </SettingsSection>
-    <SettingsSection id="returns">
+    <SettingsSection v-if="shows('returns')" id="returns">
       <TextField v-model="form['returns.days']" name="returns.days" :label="$t('consoleSettings.fields.returnDays')" :help="$t('consoleSettings.help.returnDays')" inputmode="numeric" class="max-w-32" />
       <UFormField name="returns.instructions" :label="$t('consoleSettings.fields.returnInstructions')" :help="$t('consoleSettings.help.returnInstructions')">
         <UTextarea v-model="form['returns.instructions']" :rows="4" class="w-full" />
       </UFormField>
     </SettingsSection>
 
-    <SettingsSection id="notifications">
+    <SettingsSection v-if="shows('notifications')" id="notifications">
       <TextField v-model="form.notificationEmails" name="notificationEmails" :label="$t('consoleSettings.fields.notificationEmails')" :help="$t('consoleSettings.help.notificationEmails')" inputmode="email" />
       <TextField v-model="form.lowStockThreshold" name="lowStockThreshold" :label="$t('consoleSettings.fields.lowStockThreshold')" :help="$t('consoleSettings.help.lowStockThreshold')" inputmode="numeric" class="max-w-32" />
     </SettingsSection>
 
-    <SettingsSection id="legal">
+    <SettingsSection v-if="shows('legal')" id="legal">
       <CheckField v-model="form.withdrawalForm" name="withdrawalForm" :label="$t('consoleSettings.fields.withdrawalForm')" :help="$t('consoleSettings.help.withdrawalForm')" />
     </SettingsSection>
 

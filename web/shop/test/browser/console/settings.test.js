@@ -29,7 +29,6 @@ test('settings are saved after a field error and a concurrent change', () =>
     const save = () => page.getByRole('button', { name: 'Save', exact: true }).click()
     await page.getByLabel('Store name').fill('Acme <b>Outfitters')
     await page.getByLabel('Accent colour').fill('#ffee00')
-    await page.getByRole('checkbox', { name: 'German' }).uncheck()
     await page.getByLabel('Legal name').fill('Acme LLC')
     await page.locator('#general input[type=file]').setInputFiles({ name: 'logo.png', mimeType: 'image/png', buffer: PIXEL })
     await page.getByRole('button', { name: 'Remove image' }).waitFor()
@@ -46,6 +45,11 @@ test('settings are saved after a field error and a concurrent change', () =>
     await save()
     await page.getByText('All changes saved').waitFor()
     await page.getByRole('banner').getByRole('img', { name: 'Acme <b>Outfitters' }).waitFor()
+
+    await page.getByRole('link', { name: 'Languages' }).click()
+    await page.getByRole('checkbox', { name: 'German' }).uncheck()
+    await save()
+    await page.getByText('All changes saved').waitFor()
   }))
 
 test('the storefront follows the settings, with a readable accent colour in both themes', async () => {

@@ -104,6 +104,7 @@ test('a shopper sees the changes, until the password page is turned on', async (
   assert.match(await publicHtml(await first.getAttribute('href')), /<title>Our best beans/)
 
   await follow('Settings')
+  await follow('Password page')
   await page.getByLabel('Admit only visitors').check()
   await field('Store password').fill('opening-soon')
   await save()

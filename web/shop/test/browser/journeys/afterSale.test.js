@@ -70,9 +70,12 @@ test('invoices start once the seller’s details are saved', async () => {
   await page.getByLabel('Postal code').fill('20457')
   await page.getByRole('combobox', { name: 'Country' }).selectOption('DE')
   await page.getByLabel('VAT or tax number').fill('DE123456789')
-  await page.getByLabel('Return instructions').fill(INSTRUCTIONS)
   await page.getByRole('button', { name: 'Save', exact: true }).click()
   await page.getByText('Invoices are on.').waitFor()
+  await page.getByRole('main').getByRole('link', { name: 'Returns' }).click()
+  await page.getByLabel('Return instructions').fill(INSTRUCTIONS)
+  await page.getByRole('button', { name: 'Save', exact: true }).click()
+  await page.getByText('All changes saved').waitFor()
 })
 
 test('of three units, two ship and one is cancelled', async () => {

@@ -116,6 +116,7 @@ test('the merchant adds francs, and is led to a zone for them', async () => {
 
 test('the merchant adds French and translates the product', async () => {
   await open('Settings')
+  await page.getByRole('link', { name: 'Languages', exact: true }).click()
   await page.getByRole('checkbox', { name: 'French' }).check()
   await saveButton(page).click()
   await page.getByText('Settings saved', { exact: true }).waitFor()
