@@ -15,10 +15,10 @@ use service::{Caller, Error, Permission, async_methods, validate};
 use uuid::Uuid;
 
 use self::markdown::Rendered;
-use crate::{Content, translations};
+use crate::{Content, storefront, translations};
 
-const SAVE_PAGE: Action = Action::named("page.save");
-const DELETE_PAGE: Action = Action::named("page.delete");
+pub(crate) const SAVE_PAGE: Action = Action::named("page.save");
+pub(crate) const DELETE_PAGE: Action = Action::named("page.delete");
 
 #[async_methods]
 impl PagesApi for Content {
@@ -103,6 +103,8 @@ async fn save(
         return Ok(unchanged);
     }
     let page = repository::save(tx, slug, input, rendered).await?;
+    let images = markdown::image_urls(&rendered.html).collect();
+    storefront::repository::keep_page_uploads(tx, images).await?;
     translations::publish_page(tx, slug).await?;
     audit::record(tx, operator, SAVE_PAGE, &[Subject::new(page.version)], audit::Outcome::Done).await?;
     Ok(page)
@@ -117,6 +119,6 @@ fn visible_to(caller: &Caller, page: Option<Page>) -> Result<Page, Error> {
     }
 }
 
-async fn render(source: String) -> Result<Rendered, Error> {
+pub(crate) async fn render(source: String) -> Result<Rendered, Error> {
     tokio::task::spawn_blocking(move || markdown::render(&source)).await.map_err(Error::internal)?
 }

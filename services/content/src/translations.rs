@@ -108,6 +108,8 @@ pub(super) async fn publish_page(tx: &Transaction, slug: &str) -> Result<(), Err
         let wanted = model::translated_page(original.clone(), &texts(tx, Some(language), model::page_id(slug)).await?);
         if (&wanted.title, &wanted.markdown) != (&shown.title, &shown.markdown) {
             repository::save_page(tx, language, &wanted).await?;
+            let images = pages::markdown::image_urls(&wanted.html).collect();
+            storefront::repository::keep_page_uploads(tx, images).await?;
         }
     }
     Ok(())
@@ -138,6 +140,9 @@ async fn save(
     for id in &ids {
         if let Some(slug) = model::page_slug(id) {
             publish_page(tx, slug).await?;
+        } else if let Some(post) = texts(tx, Some(language), id.clone()).await?.get("description") {
+            let images = pages::markdown::image_urls(post.markup.html.as_deref().unwrap_or_default()).collect();
+            storefront::repository::keep_page_uploads(tx, images).await?;
         }
     }
     if changes_rules {

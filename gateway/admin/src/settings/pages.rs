@@ -38,7 +38,8 @@ pub struct SavePageInput {
     title: String,
     /// The page's purpose.
     kind: PageKind,
-    /// The content as CommonMark with tables, 1 to 100,000 characters. Images, scripts and styles are removed.
+    /// The content as CommonMark with tables, 1 to 100,000 characters. Scripts, styles and images that are neither
+    /// uploaded nor https are removed. The frame of a video becomes a link with the title "Video".
     markdown: String,
     /// Whether shoppers can see the page.
     published: bool,

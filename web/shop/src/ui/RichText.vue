@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, useTemplateRef, watchPostEffect } from 'vue'
+import { useI18n } from 'vue-i18n'
 import { localLink } from '@/app/i18n/preferred'
 
 /**
@@ -8,9 +9,18 @@ import { localLink } from '@/app/i18n/preferred'
  */
 const props = defineProps<{ html: string }>()
 const linked = computed(() => props.html.replace(/(<a href=")([^"]*)/g, (_, start: string, url: string) => start + localLink(url)))
+const { t } = useI18n()
+const root = useTemplateRef('root')
+
+watchPostEffect(async () => {
+  const text = root.value
+  if (!props.html.includes('title="Video"') || !text || text.isContentEditable) return
+  const { offerVideos } = await import('./videos')
+  offerVideos(text, (provider) => t('ui.playVideo', { provider }))
+})
 </script>
 
 <template>
   <!-- eslint-disable-next-line vue/no-v-html -->
-  <div class="rich-text" v-html="linked" />
+  <div ref="root" class="rich-text" v-html="linked" />
 </template>

@@ -7,12 +7,12 @@ import { generalErrors } from '@/graphql/errors'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import FieldForm from '@/ui/FieldForm.vue'
-import RichText from '@/ui/RichText.vue'
 import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import { useSession } from '@/account/useSession'
 import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
 import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import MarkdownField from '../parts/editor/MarkdownField.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import { KINDS, usePageEditor } from './usePageEditor'
 
@@ -23,7 +23,7 @@ const { t } = useI18n()
 const router = useRouter()
 const toast = useToast()
 const editor = usePageEditor(props.slug)
-const { form, state, readFault, previewHtml, isDirty, isConflict, load, togglePreview } = editor
+const { form, state, readFault, isDirty, isConflict, load } = editor
 const { pending, userErrors, fault } = editor.saving
 const { pending: deletePending, userErrors: deleteErrors, fault: deleteFault } = editor.deletion
 const isDeleting = ref(false)
@@ -65,15 +65,7 @@ onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consolePages.leave'
           <SelectField v-model="form.status" :label="$t('consolePages.status')" :options="statuses" large />
         </div>
         <p v-if="form.kind === 'TERMS'" class="text-sm text-muted">{{ $t('consolePages.termsHelp') }}</p>
-        <UFormField name="markdown" :label="$t('consolePages.fields.markdown')" :help="$t('consolePages.markdownHelp')">
-          <template #hint>
-            <UButton variant="link" size="sm" class="px-0" @click="togglePreview">
-              {{ $t(previewHtml === undefined ? 'consolePages.preview' : 'consolePages.write') }}
-            </UButton>
-          </template>
-          <UTextarea v-show="previewHtml === undefined" v-model="form.markdown" :rows="18" class="w-full font-mono" />
-          <RichText v-if="previewHtml !== undefined" :html="previewHtml" class="min-h-40 rounded-md border border-accented px-4 py-3 text-toned" />
-        </UFormField>
+        <MarkdownField v-model="form.markdown" name="markdown" :label="$t('consolePages.fields.markdown')" />
         <ActionErrors domain="console" :errors="generalErrors(userErrors)" :fault="fault ?? readFault" />
         <div v-if="isConflict" class="flex flex-wrap gap-3">
           <UButton @click="finish(editor.overwrite, 'saved')">{{ $t('consolePages.keepMine') }}</UButton>

@@ -2,7 +2,7 @@ import { useClientHandle } from '@urql/vue'
 import type { CombinedError } from '@urql/core'
 import { computed, reactive, ref, shallowRef, toRef, watch } from 'vue'
 import { useAction } from '@/graphql/useAction'
-import { DeletePageMutation, PageFormQuery, PagePreviewQuery, SavePageMutation } from './documents'
+import { DeletePageMutation, PageFormQuery, SavePageMutation } from './documents'
 
 export const KINDS = ['LEGAL_NOTICE', 'TERMS', 'PRIVACY', 'RETURNS', 'OTHER'] as const
 const FRESH = { requestPolicy: 'network-only' } as const
@@ -27,7 +27,6 @@ export function usePageEditor(slug?: string) {
   const original = ref(JSON.stringify(form))
   const state = ref<'loading' | 'missing' | 'ready'>(slug ? 'loading' : 'ready')
   const readFault = shallowRef<CombinedError>()
-  const previewHtml = ref<string>()
   let version: string | undefined
 
   // A new page's slug follows its title until it is edited.
@@ -48,7 +47,6 @@ export function usePageEditor(slug?: string) {
     if (page === undefined) return
     state.value = page ? 'ready' : 'missing'
     saving.userErrors.value = []
-    previewHtml.value = undefined
     version = page?.version
     if (page) {
       const { title, kind, markdown, published } = page
@@ -77,20 +75,12 @@ export function usePageEditor(slug?: string) {
     return save()
   }
 
-  async function togglePreview() {
-    if (previewHtml.value !== undefined) return void (previewHtml.value = undefined)
-    const { data, error } = await client.query(PagePreviewQuery, { markdown: form.markdown }, FRESH).toPromise()
-    readFault.value = error
-    previewHtml.value = data?.pagePreview
-  }
-
   if (slug) void load()
 
   return {
     form,
     state,
     readFault,
-    previewHtml,
     saving,
     deletion,
     isDirty: computed(() => JSON.stringify(form) !== original.value),
@@ -98,7 +88,6 @@ export function usePageEditor(slug?: string) {
     load,
     save,
     overwrite,
-    togglePreview,
     remove: async () => markClean((await deletion.run({ slug: form.slug })) !== null),
   }
 }

@@ -7,7 +7,7 @@ import { useCategoryTree } from '../products/useProducts'
 import ImageField from '../settings/ImageField.vue'
 import ChosenList from './ChosenList.vue'
 import LinkFields from './LinkFields.vue'
-import MarkdownField from './MarkdownField.vue'
+import MarkdownField from '../parts/editor/MarkdownField.vue'
 import QuestionList from './QuestionList.vue'
 import { MAX_CHOSEN } from './sectionForm'
 import type { Kind, SectionForm } from './sectionForm'
@@ -35,7 +35,7 @@ const chosen = computed({
 
 <template>
   <TextField v-model="form.heading" :name="`${path}.heading`" :label="$t('consoleStorefront.fields.heading')" maxlength="120" />
-  <MarkdownField v-if="is('RICH_TEXT')" v-model="form.text" :name="`${path}.text`" />
+  <MarkdownField v-if="is('RICH_TEXT')" v-model="form.text" :label="$t('consoleStorefront.fields.text')" :name="`${path}.text`" />
   <UFormField v-else :name="`${path}.text`" :label="$t('consoleStorefront.fields.text')">
     <UTextarea v-model="form.text" :rows="2" :maxrows="10" autoresize maxlength="2000" class="w-full" />
   </UFormField>

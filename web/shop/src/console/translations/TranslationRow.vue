@@ -1,7 +1,10 @@
 <script setup lang="ts">
+import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import RichText from '@/ui/RichText.vue'
+import { PagePreviewQuery } from '../pages/documents'
+import MarkdownField from '../parts/editor/MarkdownField.vue'
 import OutcomeTag from '../parts/values/OutcomeTag.vue'
 import DescriptionField from '../products/DescriptionField.vue'
 import type { Description } from '../products/productForm'
@@ -25,6 +28,7 @@ const text = computed({ get: () => edit.value ?? stored.value, set: (text) => (e
 const description = computed({ get: (): Description => ({ format: 'html', text: text.value }), set: (value: Description) => (text.value = value.text) })
 /** The editor renders only HTML that the server has sanitised: the original, or the stored translation. */
 const preview = computed<Description>(() => ({ format: 'html', text: text.value === props.field.original ? text.value : stored.value }))
+const { data: original } = useQuery({ query: PagePreviewQuery, variables: computed(() => ({ markdown: props.field.original })), pause: props.field.format !== 'MARKDOWN' })
 </script>
 
 <template>
@@ -36,12 +40,14 @@ const preview = computed<Description>(() => ({ format: 'html', text: text.value 
       </p>
       <div :lang="from" class="min-h-8 rounded-md bg-muted px-2.5 py-1.5 wrap-anywhere">
         <RichText v-if="field.format === 'HTML'" :html="field.original" />
+        <RichText v-else-if="original" :html="original.pagePreview" />
         <p v-else class="whitespace-pre-wrap">{{ field.original }}</p>
       </div>
     </div>
     <div class="min-w-0">
       <DescriptionField v-if="field.format === 'HTML'" v-model="description" :saved="preview" always-formatted />
-      <UFormField v-else :label="label" :hint="field.format === 'MARKDOWN' ? 'Markdown' : undefined">
+      <MarkdownField v-else-if="field.format === 'MARKDOWN'" v-model="text" :label="label" />
+      <UFormField v-else :label="label">
         <UInput v-if="field.format === 'LINE'" v-model="text" :lang="to" :maxlength="field.maxLength" :readonly="readonly" class="w-full" />
         <UTextarea v-else v-model="text" :lang="to" :maxlength="field.maxLength" :readonly="readonly" :rows="3" autoresize class="w-full" />
       </UFormField>

@@ -31,8 +31,9 @@ test('an order keeps the terms that the shopper accepted', async () => {
   await visitConsole(shop, '/console/pages/new', async (page) => {
     await page.getByLabel('Title').fill('Terms of sale')
     await page.getByLabel('Type').selectOption('Terms')
-    await page.getByLabel('Content').fill('# First edition')
-    await page.getByRole('button', { name: 'Preview' }).click()
+    await page.getByRole('button', { name: 'Show source' }).click()
+    await page.getByRole('textbox', { name: 'Content' }).fill('# First edition')
+    await page.getByRole('button', { name: 'Show editor' }).click()
     await page.getByRole('heading', { level: 2, name: 'First edition' }).waitFor()
     await page.getByRole('button', { name: 'Save' }).click()
     await page.getByRole('link', { name: 'Terms of sale' }).click()
