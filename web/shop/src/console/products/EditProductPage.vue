@@ -6,7 +6,6 @@ import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useSession } from '@/account/useSession'
-import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
 import MetadataSection from '../metadata/MetadataSection.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import ListPriceNote from '../priceLists/ListPriceNote.vue'
@@ -70,22 +69,22 @@ const isDirty = ref(false)
   <p v-else-if="!product" class="border-t border-default py-10 text-muted">{{ $t('consoleProducts.unknown') }}</p>
   <div v-else :key="product.group.id" class="space-y-8">
     <ListPriceNote :key="`${product.id} ${product.version}`" :product-id="product.id" />
-    <ReadOnlyUnless permission="CATALOGUE_WRITE">
-      <EditProductForm :key="scope" :product="product" :scope="scope" @dirty="isDirty = $event" />
-    </ReadOnlyUnless>
+    <EditProductForm :key="scope" :product="product" :scope="scope" @dirty="isDirty = $event">
+      <VariantsSection
+        :product="product"
+        :has-unsaved-changes="isDirty"
+        class="border-t border-default pt-5"
+        @changed="retry"
+        @replace="router.replace({ name: 'console-product', params: { id: $event } })"
+      />
+      <FilesSection v-if="scope === 'simple'" :id="product.id" :requires-shipping="product.requiresShipping" class="border-t border-default pt-5" @changed="retry" />
+      <InputsSection :id="product.id" :currency="product.price.currencyCode" @saved="retry" />
+    </EditProductForm>
     <div v-if="scope === 'simple'" class="grid gap-x-12 gap-y-8 md:grid-cols-2">
       <StockPanel v-if="product.stockPolicy !== 'UNTRACKED'" :id="product.id" :quantity="product.stockQuantity" :backordered="product.backorderedQuantity" />
       <PriceHistory :product="product" />
     </div>
-    <FilesSection v-if="scope === 'simple'" :id="product.id" :requires-shipping="product.requiresShipping" class="border-t border-default pt-5" @changed="retry" />
-    <VariantsSection
-      :product="product"
-      :has-unsaved-changes="isDirty"
-      @changed="retry"
-      @replace="router.replace({ name: 'console-product', params: { id: $event } })"
-    />
     <CustomFieldsSection :group-id="product.group.id" @saved="retry" />
-    <InputsSection :id="product.id" :currency="product.price.currencyCode" @saved="retry" />
     <SafetySection :group="product.group" />
     <MetadataSection v-if="scope === 'simple'" :id="product.id" owner="product" class="border-t border-default pt-5" @saved="retry" />
     <DuplicateDialog v-if="isDuplicating" :group="product.group" @close="isDuplicating = false" />

@@ -2,7 +2,6 @@
 import { ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
 import MetadataSection from '../metadata/MetadataSection.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import EditProductForm from './EditProductForm.vue'
@@ -27,9 +26,7 @@ function close() {
   <UModal open :title="title" :description="description" :ui="{ content: 'max-w-5xl', wrapper: 'pr-8' }" @update:open="close">
     <template #body>
       <div v-if="product" class="grid gap-x-10 gap-y-8 lg:grid-cols-[minmax(0,1fr)_22rem]">
-        <ReadOnlyUnless permission="CATALOGUE_WRITE">
-          <EditProductForm :product="product" scope="variant" @dirty="isDirty = $event" @saved="isUploading || emit('done')" />
-        </ReadOnlyUnless>
+        <EditProductForm :product="product" scope="variant" @dirty="isDirty = $event" @saved="isUploading || emit('done')" />
         <div class="min-w-0 space-y-8">
           <StockPanel v-if="product.stockPolicy !== 'UNTRACKED'" :id="id" :quantity="product.stockQuantity" :backordered="product.backorderedQuantity" />
           <FilesSection :id="id" :requires-shipping="product.requiresShipping" @changed="retry" @uploading="isUploading = $event" />

@@ -5,8 +5,8 @@ import ImageUpload from './ImageUpload.vue'
 import { useUploads } from './useUploads'
 
 /** A variant's image: one from the product's gallery, a new upload, or none. */
-const props = defineProps<{ gallery: readonly string[] }>()
-const imageUrl = defineModel<string>({ required: true })
+const props = defineProps<{ gallery: readonly string[]; label?: string }>()
+const imageUrl = defineModel<string>()
 
 const name = useId()
 const own = ref([imageUrl.value])
@@ -14,12 +14,12 @@ const { add, uploading, failures } = useUploads((url) => {
   own.value.push(url)
   imageUrl.value = url
 })
-const choices = computed(() => [...new Set(['', ...own.value, ...props.gallery, imageUrl.value])])
+const choices = computed(() => [...new Set(['', ...own.value, ...props.gallery, imageUrl.value])].filter((url) => url !== undefined))
 </script>
 
 <template>
   <fieldset class="min-w-0">
-    <legend class="mb-1 text-sm font-medium text-default">{{ $t('consoleProducts.fields.imageUrl') }}</legend>
+    <legend class="mb-1 text-sm font-medium text-default">{{ label ?? $t('consoleProducts.fields.imageUrl') }}</legend>
     <div class="-m-1 grid max-h-40 grid-cols-[repeat(auto-fill,minmax(4rem,1fr))] gap-2 overflow-y-auto p-1">
       <ImageUpload @choose="add" />
       <USkeleton v-if="uploading > 0" class="aspect-square" />

@@ -65,6 +65,7 @@ const columns = computed(() => [
       class="w-full sm:w-64"
       :aria-label="$t('consoleProducts.variants.search')"
       :placeholder="$t('consoleProducts.variants.search')"
+      @keydown.enter.prevent
     />
     <SelectField
       v-for="option in options"

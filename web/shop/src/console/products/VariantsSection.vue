@@ -12,6 +12,7 @@ import OptionsDialog from './OptionsDialog.vue'
 import type { Product } from './productForm'
 import { useVariants } from './useProducts'
 import type { VariantRow } from './useProducts'
+import VariantImagesDialog from './VariantImagesDialog.vue'
 import { titleOf } from './variants'
 import VariantTable from './VariantTable.vue'
 
@@ -25,7 +26,7 @@ const group = computed(() => props.product.group)
 const hasOptions = computed(() => group.value.options.length > 0)
 const { variants, error, fetching, retry } = useVariants(() => group.value.id)
 
-const dialog = ref<'options' | 'add' | 'price' | null>(null)
+const dialog = ref<'options' | 'add' | 'price' | 'images' | null>(null)
 const editing = shallowRef<VariantRow | null>(null)
 const deleting = shallowRef<VariantRow | null>(null)
 
@@ -48,6 +49,7 @@ function finish() {
   <section v-if="hasOptions || can('CATALOGUE_WRITE')">
     <SectionHead :title="$t('consoleProducts.variants.title')" :count="hasOptions ? group.variantCount : undefined">
       <div v-if="hasOptions && can('CATALOGUE_WRITE')" class="flex flex-wrap gap-2">
+        <UButton color="neutral" variant="ghost" size="sm" :disabled="hasUnsavedChanges" @click="dialog = 'images'">{{ $t('consoleProducts.variants.assignImages') }}</UButton>
         <UButton color="neutral" variant="ghost" size="sm" @click="dialog = 'price'">{{ $t('consoleProducts.bulk.price.action') }}</UButton>
         <UButton color="neutral" variant="ghost" size="sm" :disabled="hasUnsavedChanges" @click="dialog = 'options'">
           {{ $t('consoleProducts.options.edit') }}
@@ -74,6 +76,7 @@ function finish() {
 
     <OptionsDialog v-if="dialog === 'options'" :group="group" :variants="variants" @done="finish" @outdated="emit('changed')" @close="close" />
     <AddVariantDialog v-if="dialog === 'add'" :product="product" @done="finish" @close="close" />
+    <VariantImagesDialog v-if="dialog === 'images'" :group="group" :variants="variants" @done="finish" />
     <PriceJobDialog :selection="dialog === 'price' ? { targets: [group] } : null" @done="finish" @close="close" />
     <EditVariantDialog v-if="editing" :id="editing.id" :title="titleOf(editing.options)" :description="group.name" @done="finish" @close="close" />
     <DeleteDialog
