@@ -1,6 +1,6 @@
 import type { Target } from './useSelection'
 
-export const BULK_ACTIONS = ['publish', 'unpublish', 'addCategory', 'removeCategory'] as const
+export const BULK_ACTIONS = ['publish', 'unpublish', 'addCategory', 'removeCategory', 'addTags', 'removeTags', 'delete'] as const
 export type BulkAction = (typeof BULK_ACTIONS)[number]
 
 /** The limits of one `updateProducts`. */
@@ -8,12 +8,14 @@ const MAX_GROUPS = 100
 const MAX_VARIANTS = 5_000
 
 /** The inputs of `updateProducts` that together cover all targets. Repeating one changes nothing more. */
-export function toBulkInputs(action: BulkAction, categoryId: string, targets: readonly Target[]) {
+export function toBulkInputs(action: Exclude<BulkAction, 'delete'>, { categoryId, tags }: { categoryId?: string; tags?: string[] }, targets: readonly Target[]) {
   const change = {
     publish: { draft: false },
     unpublish: { draft: true },
     addCategory: { addCategoryId: categoryId },
     removeCategory: { removeCategoryId: categoryId },
+    addTags: { addTags: tags },
+    removeTags: { removeTags: tags },
   }[action]
   const batches: { groupIds: string[]; variants: number }[] = []
   for (const { id, variantCount } of targets) {
