@@ -105,7 +105,7 @@ test('the figures match the orders', () =>
     ])
 
     const items = sold.flatMap((order) => order.items)
-    const best = section(page, 'Top products').getByRole('listitem').filter({ hasText: items[0].name })
+    const best = section(page, 'Top products').getByRole('listitem').filter({ hasText: items[0].name.split(' - ')[0] })
     await best.getByText(`${sumOf(items.map(({ quantity }) => quantity))} units`, { exact: true }).waitFor()
     const takings = sumOf(items.map(({ lineTotal }) => cents(lineTotal.amount)))
     await best.getByText(euros(takings), { exact: true }).waitFor()
