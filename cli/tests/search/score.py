@@ -9,13 +9,13 @@ import sys
 from fnmatch import fnmatch
 from urllib.request import Request, urlopen
 
-QUERY = "query($text: String) { products(first: 3, filter: {search: $text, grouped: true}) { nodes { group { slug } } } }"
+QUERY = "query($text: String) { products(first: 3, filter: {q: $text, grouped: true}) { edges { node { group { slug } } } } }"
 
 
 def search(shop, text):
     body = json.dumps({"query": QUERY, "variables": {"text": text}}).encode()
     with urlopen(Request(f"{shop}/graphql", body, {"content-type": "application/json"})) as response:
-        return [node["group"]["slug"] for node in json.load(response)["data"]["products"]["nodes"]]
+        return [edge["node"]["group"]["slug"] for edge in json.load(response)["data"]["products"]["edges"]]
 
 
 shop, path = sys.argv[1:]

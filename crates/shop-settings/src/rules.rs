@@ -17,6 +17,12 @@ pub fn line(text: &str, (): &()) -> garde::Result {
     require(!text.contains(char::is_control), "must be one line, without control characters")
 }
 
+/// Accepts a group of search synonyms.
+pub fn synonyms(text: &str, (): &()) -> garde::Result {
+    let count = text.split(',').filter(|entry| entry.contains(char::is_alphanumeric)).count();
+    require((2..=10).contains(&count), "must be 2 to 10 words or phrases, separated by commas")
+}
+
 /// Accepts text with line breaks.
 pub fn lines(text: &str, (): &()) -> garde::Result {
     let is_forbidden = |character: char| character.is_control() && !matches!(character, '\n' | '\r' | '\t');

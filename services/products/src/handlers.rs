@@ -1,7 +1,7 @@
 //! Implementation of [`ProductsApi`]. Each write validates the input and runs one transaction.
 
 use database::{Connection, outbox};
-use events::{CategoryId, Language, ProductId};
+use events::{CategoryId, ProductId};
 use futures_util::future::try_join_all;
 use products_client::{
     CatalogueVersion, Category, CategoryCover, CategoryFacets, CategoryList, CategoryProducts, CreateCategory,
@@ -22,7 +22,7 @@ use crate::model::entry::{self, StockChange};
 use crate::model::list::{Search, Unit, related, visibility};
 use crate::model::picture::{self, Upload, no_picture};
 use crate::model::variants::Visibility;
-use crate::model::words::{Matching, Words};
+use crate::model::words::Words;
 use crate::repository::{catalogue, categories, facets, list, pictures, stock};
 use crate::{Products, images};
 
@@ -60,6 +60,9 @@ impl ProductsApi for Products {
         let key = ListKey::Filter(Box::new(filter.clone()), page.clone(), view.key());
         let mut pages = self.cached.list(key, list, |ids| self.find_many(ids)).await?;
         self.show(&view, pages.iter_mut().flat_map(|page| &mut page.items).collect()).await?;
+        if page.cursor.is_none() && pages.iter().all(|page| page.items.is_empty()) {
+            self.count_missed_search(filter);
+        }
         pages.pop().ok_or_else(|| Error::internal("the product list query returned no page"))
     }
 
@@ -70,9 +73,8 @@ impl ProductsApi for Products {
         let search = Search::of_facets(&filter, view.prices.currency)?;
         let count = || async {
             let prices = self.price_index(&view.prices).await?;
-            let db = self.database.read().await?;
-            let search = resolved(&db, Search { prices, language: view.language, ..search }).await?;
-            facets::facets(&db, &[search]).await
+            let search = Search { prices, ..self.search_in(&view, search).await? };
+            facets::facets(&self.database.read().await?, &[search]).await
         };
         let key = FacetsKey::Filter(Box::new(filter), view.key());
         let tags = key.tags();
@@ -112,10 +114,10 @@ impl ProductsApi for Products {
         let view = self.view(caller).await?;
         let list = || async {
             let db = self.database.read().await?;
-            let matching = choose_matching(&db, &words, view.language, Visibility::Listed).await?;
+            let mut words = words.clone();
+            self.interpret(&db, &mut words, view.language, Visibility::Listed).await?;
             let found =
-                list::suggest(&db, &words, view.language, matching, Unit::of(query.grouped), page.limit()?.into())
-                    .await?;
+                list::suggest(&db, &words, view.language, Unit::of(query.grouped), page.limit()?.into()).await?;
             Ok(vec![Page::new(&page, found, |_| ())?.map(|row| row.product)])
         };
         let key = ListKey::Suggestions(query.clone(), view.key());
@@ -423,28 +425,12 @@ pub(crate) fn check_may_list(caller: &Caller, filter: &ProductFilter) -> Result<
     Ok(())
 }
 
-/// Completes a search: adds subcategories and rules, and accepts misspellings if its first page has almost no
-/// exact matches.
+/// Adds subcategories and rules to a search.
 pub(crate) async fn resolved(db: &Connection, mut search: Search) -> Result<Search, Error> {
     for set in &mut search.categories {
         *set = categories::expand(db, &set.ids).await?;
     }
-    if let Some(words) = search.fuzzy_candidate() {
-        search.matching = choose_matching(db, words, search.language, search.visibility).await?;
-    }
     Ok(search)
-}
-
-/// Chooses exact or fuzzy matching. Ignores the other filters, so that a filter never changes how the text is matched.
-async fn choose_matching(
-    db: &Connection,
-    words: &Words,
-    language: Option<Language>,
-    visibility: Visibility,
-) -> Result<Matching, Error> {
-    let is_enough = !words.can_be_similar()
-        || list::count_exact(db, words, language, visibility).await? >= Words::MIN_EXACT_MATCHES;
-    Ok(if is_enough { Matching::Exact } else { Matching::Similar })
 }
 
 pub(crate) fn check_count(count: usize, most: usize) -> Result<(), Error> {

@@ -33,11 +33,14 @@ mod price_index;
 mod price_lists;
 mod redirects;
 mod repository;
+mod reviews;
+mod search;
 mod seed;
 mod sync;
 mod translations;
 mod view;
 
+use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
@@ -58,10 +61,12 @@ use products_client::costs::CostsApi;
 use products_client::customer_groups::CustomerGroupsApi;
 use products_client::demo_data::DemoDataApi;
 use products_client::files::FilesApi;
+use products_client::missed_searches::MissedSearchesApi;
 use products_client::order_stock::OrderStockApi;
 use products_client::price_lists::PriceListsApi;
 use products_client::prices::PricesApi;
 use products_client::redirects::RedirectsApi;
+use products_client::reviews::ReviewsApi;
 use products_client::sync::ProductSyncApi;
 use products_client::translations::TranslationsApi;
 use products_client::{GroupsApi, Product, ProductsApi};
@@ -85,7 +90,9 @@ pub fn api(products: Arc<Products>) -> Api {
         .with::<dyn ProductsApi>(products.clone())
         .with::<dyn GroupsApi>(products.clone())
         .with::<dyn FilesApi>(products.clone())
+        .with::<dyn ReviewsApi>(products.clone())
         .with::<dyn CostsApi>(products.clone())
+        .with::<dyn MissedSearchesApi>(products.clone())
         .with::<dyn RedirectsApi>(products.clone())
         .with::<dyn PriceListsApi>(products.clone())
         .with::<dyn PricesApi>(products.clone())
@@ -152,6 +159,8 @@ pub struct Products {
     /// Computes sizes. Separate, so that shoppers do not wait for an import.
     served_images: ImageThread,
     image_store: ImageStore,
+    /// Counts of searches without results that are not yet stored.
+    missed: Mutex<BTreeMap<String, i32>>,
     presence: Mutex<Option<Presence>>,
 }
 
@@ -180,6 +189,7 @@ impl Products {
             incoming_images: ImageThread::default(),
             served_images: ImageThread::default(),
             presence: Mutex::default(),
+            missed: Mutex::default(),
             indexing: tokio::sync::Mutex::default(),
         })
     }
@@ -222,6 +232,8 @@ pub fn background(service: Arc<Products>, jobs: Jobs) -> BoxFuture<'static, ()> 
             jobs.every(prune_interval, "prune the price history").run(|| service.prune_price_history()),
             jobs.every(sweep_interval, "prune price indexes").run(|| service.prune_price_indexes()),
             jobs.every(prune_interval, "prune file uploads").interruptible().run(|| service.prune_file_uploads()),
+            jobs.every(sweep_interval, "store missed searches").run(|| service.store_missed_searches()),
+            jobs.every(prune_interval, "prune missed searches").run(|| service.prune_missed_searches()),
             // These stop at once, since the bucket may not respond.
             jobs.every(sweep_interval, "check the image bucket").interruptible().run(|| service.image_store.check()),
             jobs.every(prune_interval, "prune the image bucket").interruptible().run(|| service.image_store.prune()),

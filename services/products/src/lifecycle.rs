@@ -31,12 +31,21 @@ pub const TABLES: &[Table] = &[
         Personal("group_id", Erased, Exported("customer_group")),
         Unaffected,
     ),
+    table(
+        "reviews",
+        Kept(&[REVIEWS]),
+        Personal("text author_name reply rejection_reason", Erased, Exported("reviews")),
+        ExcludesTests,
+    ),
     table("price_book", Reverted, Impersonal, Unaffected),
     table("price_lists", Reverted, Impersonal, Unaffected),
     table("past_price_lists", Reverted, Impersonal, Unaffected),
     table("list_prices", Reverted, Impersonal, Unaffected),
     table("past_list_prices", Reverted, Impersonal, Unaffected),
     table("translations", Reverted, Impersonal, Unaffected),
+    table("search_documents", Reverted, Impersonal, Unaffected),
+    table("search_vocabulary", Reverted, Impersonal, Unaffected),
+    table("missed_searches", Reverted, Impersonal, Unaffected),
     table("price_indexes", Reverted, Impersonal, Unaffected),
     table("indexed_prices", Reverted, Impersonal, Unaffected),
     table("price_changes", Reverted, Impersonal, Unaffected),
@@ -52,6 +61,21 @@ const GROUP_MEMBERS: Keep = Keep {
             INSERT INTO former_members SELECT user_id, group_id FROM customer_group_members;
         END IF; END $$",
     merge: include_str!("lifecycle/members.sql"),
+};
+
+const REVIEWS: Keep = Keep {
+    subject: "erased and rejected reviews",
+    source: Source::SameShop,
+    save: "CREATE TEMP TABLE former_review_log AS SELECT DISTINCT ON (subject_id) * FROM operator_acts
+        WHERE action IN ('review.publish', 'review.reject', 'review.erase') ORDER BY subject_id, id DESC",
+    merge: "DELETE FROM former_review_log WHERE action = 'review.publish' OR id IN (SELECT id FROM operator_acts);
+        UPDATE operator_acts SET reason = NULL WHERE subject_id IN (SELECT subject_id FROM former_review_log WHERE action = 'review.erase');
+        INSERT INTO operator_acts SELECT (jsonb_populate_record(NULL::operator_acts, to_jsonb(act))).* FROM former_review_log act
+            WHERE action = 'review.erase' OR subject_id IN (SELECT id FROM reviews);
+        UPDATE reviews SET status = 'rejected', rejection_reason = reason FROM former_review_log
+            WHERE reviews.id = subject_id AND action = 'review.reject';
+        WITH erased AS (DELETE FROM reviews USING former_review_log WHERE reviews.id = subject_id AND action = 'review.erase' RETURNING 1)
+        SELECT format('Reviews that stay erased: %s', count(*)) FROM erased HAVING count(*) > 0",
 };
 
 /// The table of images and of files' parts. A backup fills its column `bytes` from the bucket's `object`.

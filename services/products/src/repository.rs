@@ -47,6 +47,8 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         presence::ALL,
         crate::price_index::repository::ALL,
         crate::redirects::repository::ALL,
+        crate::search::repository::ALL,
+        crate::reviews::repository::ALL,
         seed::ALL,
         stock::ALL,
         crate::translations::repository::ALL,

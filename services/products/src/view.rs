@@ -54,6 +54,9 @@ impl Products {
     pub(crate) async fn search_in(&self, view: &View, search: Search) -> Result<Search, Error> {
         let search = Search { language: view.language, ..search };
         let mut search = resolved(&self.database.read().await?, search).await?;
+        if let Some(words) = &mut search.words {
+            self.interpret(&self.database.read().await?, words, view.language, search.visibility).await?;
+        }
         if search.depends_on_prices() {
             search.prices = self.price_index(&view.prices).await?;
         }

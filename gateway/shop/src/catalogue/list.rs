@@ -26,8 +26,9 @@ pub struct ProductFilter {
     category_slug: Option<String>,
     /// Only products in any of these categories or their subcategories; 100 at most.
     category_ids: Option<Vec<ID>>,
-    /// Searches name, description, SKU, barcode, brand and tags. The last word may be a prefix. Supports "quoted
-    /// phrases", `or` and `-excluded` words. If there are very few results, similarly spelled words match too.
+    /// Searches name, category, options, description, SKU, barcode, brand and tags, with plurals, compounds and synonyms.
+    /// The last word may be a prefix. Supports "quoted phrases", `or` and `-excluded` words. Without results, typos are
+    /// corrected.
     q: Option<String>,
     /// Only products at this price or above.
     min_price: Option<Decimal>,

@@ -8,11 +8,13 @@ mod edits;
 pub mod files;
 mod groups;
 pub mod imports;
+pub mod missed_searches;
 pub mod order_stock;
 pub mod price_lists;
 pub mod prices;
 pub mod redirects;
 mod rest;
+pub mod reviews;
 mod rules;
 mod search;
 pub mod sync;
@@ -34,7 +36,8 @@ pub use groups::{
 };
 pub use rest::product_changed;
 pub use rules::{
-    MAX_CATEGORIES, MAX_DESCRIPTION_CHARS, MAX_HTML_CHARS, MAX_IMAGES, MAX_LABEL_CHARS, MAX_PRICE_MINOR, MAX_VARIANTS,
+    MAX_CATEGORIES, MAX_DESCRIPTION_CHARS, MAX_HTML_CHARS, MAX_IMAGES, MAX_LABEL_CHARS, MAX_PRICE_MINOR, MAX_TAGS,
+    MAX_VARIANTS,
 };
 pub use search::{
     AttributeFacets, CategoryCount, CategoryFacets, OptionFacet, ProductFacets, ProductFilter, ProductSort,

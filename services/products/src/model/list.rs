@@ -8,7 +8,7 @@ use uuid::Uuid;
 
 use super::entry::distinct;
 use super::variants::Visibility;
-use super::words::{Matching, Words};
+use super::words::Words;
 
 /// Maximum number of categories, brands, tags or option values in a filter.
 const MAX_CHOICES: usize = 100;
@@ -36,8 +36,6 @@ pub struct Search {
     pub max_stock: Option<i32>,
     /// The search text.
     pub words: Option<Words>,
-    /// How closely products match the words. Decided on the first page, kept by the cursors.
-    pub matching: Matching,
     /// Only at this price or above.
     pub min_price: Option<Money>,
     /// Only at this price or below.
@@ -106,9 +104,9 @@ pub struct Cursor {
     /// The next page starts after this position.
     #[serde(flatten)]
     place: Position,
-    /// The matching mode chosen for the first page.
-    #[serde(default, skip_serializing_if = "Matching::is_exact")]
-    matching: Matching,
+    /// The [`Words::typos`] of the first page.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    typos: Option<u32>,
 }
 
 /// A product's position in a sorted list: its sort key and id.
@@ -181,8 +179,7 @@ impl Search {
             options: by_name("options", &filter.options, |option| &option.name)?,
             fields: by_name("fields", &filter.fields, |field| &field.key)?,
             max_stock: filter.max_stock,
-            words,
-            matching: after.as_ref().map(|cursor| cursor.matching).unwrap_or_default(),
+            words: words.map(|words| Words { typos: after.as_ref().and_then(|cursor| cursor.typos), ..words }),
             min_price: price("min_price", filter.min_price.as_deref(), currency)?,
             max_price: price("max_price", filter.max_price.as_deref(), currency)?,
             currency,
@@ -200,11 +197,6 @@ impl Search {
         }
     }
 
-    /// Returns the search text if this is the first page and fuzzy matching could apply.
-    pub fn fuzzy_candidate(&self) -> Option<&Words> {
-        self.words.as_ref().filter(|words| self.after.is_none() && words.can_be_similar())
-    }
-
     /// Whether prices decide which variants are listed, or their order.
     pub fn depends_on_prices(&self) -> bool {
         matches!(self.order, ProductSort::PriceAsc | ProductSort::PriceDesc)
@@ -220,8 +212,8 @@ impl Search {
 
     /// Builds a page with cursors from the fetched rows.
     pub fn page(&self, query: &PageQuery, rows: Vec<Listed>) -> Result<Page<Product>, Error> {
-        Ok(Page::new(query, rows, |row| Cursor { place: Position::of(row, self.order), matching: self.matching })?
-            .map(|row| row.product))
+        let typos = self.words.as_ref().and_then(|words| words.typos);
+        Ok(Page::new(query, rows, |row| Cursor { place: Position::of(row, self.order), typos })?.map(|row| row.product))
     }
 }
 
@@ -339,7 +331,7 @@ mod tests {
     #[test]
     fn a_cursor_of_another_sort_order_is_rejected() {
         let place = Position::Newest(ProductId::new());
-        let cursor = service::pagination::encode(&Cursor { place, matching: Matching::Exact }).unwrap();
+        let cursor = service::pagination::encode(&Cursor { place, typos: None }).unwrap();
         let page = PageQuery { cursor: Some(cursor), ..PageQuery::default() };
         assert!(Search::parse(&ProductFilter::default(), &page, Currency::EUR).is_ok());
         let by_name = ProductFilter { sort: Some(ProductSort::Name), ..Default::default() };
@@ -350,8 +342,8 @@ mod tests {
     fn a_rank_round_trips_through_its_cursor() {
         for rank in [0.1_f32, -1.060_792_7, f32::MIN_POSITIVE] {
             let place = Position::Relevance(rank, ProductId::new());
-            for matching in [Matching::Exact, Matching::Similar] {
-                let cursor = Cursor { place: place.clone(), matching };
+            for typos in [None, Some(2)] {
+                let cursor = Cursor { place: place.clone(), typos };
                 let text = service::pagination::encode(&cursor).unwrap();
                 assert_eq!(service::pagination::decode::<Cursor>(&text).unwrap(), cursor);
             }
@@ -363,7 +355,7 @@ mod tests {
         let place = Position::Name("Tea".into(), ProductId::new());
         let text = service::pagination::encode(&place).unwrap();
         let cursor = service::pagination::decode::<Cursor>(&text).unwrap();
-        assert_eq!(cursor, Cursor { place: place.clone(), matching: Matching::Exact });
+        assert_eq!(cursor, Cursor { place: place.clone(), typos: None });
         let text = service::pagination::encode(&cursor).unwrap();
         assert_eq!(service::pagination::decode::<Position>(&text).unwrap(), place);
     }

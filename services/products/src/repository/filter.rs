@@ -7,73 +7,38 @@ use tokio_postgres::types::Json;
 use super::statement::Statement;
 use crate::model::list::{CategorySet, Membership, Search};
 use crate::model::variants::Visibility;
-use crate::model::words::{Matching, Syntax, Words};
 
-/// Ends `FROM (SELECT id, max(similarity) AS similarity FROM (…`.
-pub const ALIKE: &str = ") found GROUP BY id) alike JOIN products p ON p.id = alike.id";
+/// Joins a search document `d` with its variant. Without the fence, the planner overrates a prefix and reads all products.
+pub const VARIANT: &str = " CROSS JOIN LATERAL (SELECT * FROM products WHERE id = d.product_id OFFSET 0) p";
 
 /// The alias of the row with the `price`, `currency` and `compare_at_price` that the caller sees for `p`.
 pub fn priced(search: &Search) -> &'static str {
     if search.prices.is_some() { "shown" } else { "p" }
 }
 
-/// Whether [`matches`] provides `alike.similarity`, which rates misspellings and translations.
-pub fn has_similarity(search: &Search) -> bool {
-    search.words.is_some() && (search.matching == Matching::Similar || search.language.is_some())
-}
-
-/// `FROM … WHERE …`: the variants that pass the search, as `p`.
+/// `FROM … WHERE …`: the variants that pass the search, as `p`. With a text, their search documents are `d`.
 pub fn matches(sql: &mut Statement, search: &Search) {
     match &search.words {
-        Some(words) if has_similarity(search) => {
-            sql.add(" FROM (SELECT id, max(similarity) AS similarity FROM (");
-            exact_matches(sql, words, search.language, search.visibility);
-            if search.matching == Matching::Similar {
-                sql.bind(" UNION ALL SELECT id, similarity FROM similar_products(?)", words.compared.clone());
-            }
-            sql.add(ALIKE);
+        Some(words) => {
+            documents(sql, words.query.clone(), search.language);
+            sql.add(VARIANT);
         }
-        Some(_) | None => sql.add(" FROM products p"),
+        None => sql.add(" FROM products p"),
     }
     if let Some(index) = search.prices {
         sql.bind(" JOIN indexed_prices shown ON shown.id = p.id AND shown.index_id = ?", index.0);
     }
     sql.add(" WHERE p.deleted_at IS NULL");
-    if let Some(words) = search.words.as_ref().filter(|_| !has_similarity(search)) {
-        has_words(sql, words);
-    }
     filter(sql, search);
 }
 
-/// `SELECT id, similarity …`: the variants that have the words in their stored texts or in a translation. A variant can
-/// appear more than once.
-pub fn exact_matches(sql: &mut Statement, words: &Words, language: Option<Language>, visibility: Visibility) {
-    if let Some(language) = language {
-        let of_category = "category_id = t.object_id AND EXISTS (SELECT FROM categories WHERE id = t.object_id)";
-        for is_translated in ["group_id = t.object_id", of_category] {
-            translated_matches(sql, words, language, is_translated);
-            is_visible(sql, visibility);
-            sql.add(" UNION ALL ");
-        }
-    }
-    sql.add("SELECT p.id, 0::real AS similarity FROM products p WHERE p.deleted_at IS NULL");
-    has_words(sql, words);
-    is_visible(sql, visibility);
-}
-
-/// A translation `t` has one of the words. The others may be in the stored texts of its variants, such as the brand.
-/// Without the fence, the planner overrates a prefix and reads all products.
-fn translated_matches(sql: &mut Statement, words: &Words, language: Language, is_translated: &str) {
-    sql.add("SELECT p.id, 2::real * ts_rank(t.search, any_word) AS similarity FROM (SELECT ");
-    query(sql, words);
-    sql.bind(" || translation_query(?", language.to_string());
-    sql.bind(", ?) AS all_words) asked,", words.with_quoted_runs());
-    sql.add(&format!(
-        " LATERAL (SELECT replace(all_words::text, ' & ', ' | ')::tsquery AS any_word) widened,
-        translations t, LATERAL (SELECT * FROM products WHERE {is_translated} OFFSET 0) p
-        WHERE t.search @@ any_word AND (t.search || p.search) @@ all_words AND p.deleted_at IS NULL"
-    ));
-    sql.bind(" AND t.language = ?", language.to_string());
+/// `FROM …`: the search documents that match a query, as `d`. A variant has one per language.
+pub fn documents(sql: &mut Statement, query: String, language: Option<Language>) {
+    // A generic plan would parse the query again for every row.
+    sql.replan();
+    sql.bind(" FROM (SELECT * FROM search_documents WHERE words @@ ?::text::tsquery", query);
+    let language = language.map(|language| language.to_string()).unwrap_or_default();
+    sql.bind(" AND language = CASE WHEN ? = ANY(translated) THEN ? ELSE '' END) d", language);
 }
 
 /// `AND …`: no cheaper variant of the group of `p` passes the search.
@@ -98,68 +63,12 @@ pub fn is_first_of_group(sql: &mut Statement, search: &Search) {
     }
     sql.add(" WHERE p.deleted_at IS NULL");
     if let Some(words) = &search.words {
-        sql.add(" AND (true");
-        has_words(sql, words);
-        if search.matching == Matching::Similar {
-            sql.bind(" OR p.id = ANY (ARRAY(SELECT id FROM similar_products(?)))", words.compared.clone());
-        }
-        if search.language.is_some() {
-            sql.add(" OR p.id IN (SELECT id FROM (");
-            exact_matches(sql, words, search.language, search.visibility);
-            sql.add(") found)");
-        }
-        sql.add(")");
+        sql.add(" AND EXISTS (SELECT");
+        documents(sql, words.query.clone(), search.language);
+        sql.add(" WHERE d.product_id = p.id OFFSET 0)");
     }
     filter(sql, search);
     sql.add(") cheaper))");
-}
-
-/// `FROM …`: the same rows as [`matches`] with [`is_first_of_group`]. Faster when all matches must be read anyway, because
-/// it does not look up the siblings of each.
-pub fn firsts_of_groups(sql: &mut Statement, search: &Search) {
-    sql.add(" FROM (SELECT DISTINCT ON (p.group_id) p.id");
-    if has_similarity(search) {
-        sql.add(", alike.similarity");
-    }
-    matches(sql, search);
-    sql.add(&format!(" ORDER BY p.group_id, {}.price, p.id) alike,", priced(search)));
-    sql.add(" LATERAL (SELECT * FROM products WHERE id = alike.id OFFSET 0) p");
-}
-
-/// `AND …`: `p` has the words.
-fn has_words(sql: &mut Statement, words: &Words) {
-    sql.add(" AND (p.search @@ ");
-    query(sql, words);
-    if let Some(within) = &words.within {
-        sql.bind(" OR fold_text(p.name) LIKE fold_text(?)", within.clone());
-    }
-    sql.bind(" OR p.sku ILIKE ?)", words.prefix.clone());
-}
-
-/// A `tsquery`. The last word may be incomplete, and may look like a stop word so far (the `t` of `tea`), so it is
-/// also matched literally as a prefix.
-pub fn query(sql: &mut Statement, words: &Words) {
-    // A generic plan would parse the words again for every matching row.
-    sql.replan();
-    match words.syntax {
-        Syntax::Words => {
-            sql.bind("(plainto_tsquery('english', search_text(?))", words.typed.clone());
-            sql.bind(
-                " && coalesce(
-                    (nullif(plainto_tsquery('english', search_text(?))::text, '') || ':*')::tsquery
-                        || (nullif(plainto_tsquery('simple', search_text(?))::text, '') || ':*')::tsquery,
-                    (nullif(plainto_tsquery('simple', search_text(?))::text, '') || ':*')::tsquery",
-                words.typing.clone(),
-            );
-            sql.bind(", plainto_tsquery('english', search_text(?)))", words.typed.clone());
-            if !words.phrases.is_empty() {
-                let quoted: Vec<String> = words.phrases.iter().map(|phrase| format!("\"{phrase}\"")).collect();
-                sql.bind(" && websearch_to_tsquery('simple', search_text(?))", quoted.join(" "));
-            }
-            sql.add(")");
-        }
-        Syntax::Operators => sql.bind("websearch_to_tsquery('english', search_text(?))", words.with_quoted_runs()),
-    }
 }
 
 /// `AND …`: `p` is a draft, published or listed, as asked.

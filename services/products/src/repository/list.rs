@@ -9,17 +9,15 @@ use products_client::{ProductOption, ProductSort};
 use service::Error;
 use uuid::Uuid;
 
-use super::filter::{
-    ALIKE, exact_matches, firsts_of_groups, has_similarity, is_first_of_group, is_visible, matches, priced, query,
-};
+use super::filter::{VARIANT, documents, is_first_of_group, is_visible, matches, priced};
 use super::statement::Statement;
 use super::{product, product_columns};
 use crate::model::list::{CategorySet, Listed, Membership, Position, PriceIndex, Search, Unit};
 use crate::model::variants::Visibility;
-use crate::model::words::{Matching, Syntax, Words};
+use crate::model::words::{Rank, Words};
 
 /// Maximum number of matches from which suggestions are chosen.
-const CONSIDERED: i64 = 500;
+const CONSIDERED: i64 = 2000;
 /// Maximum number of variants that are read for a cover or a rough count.
 const SAMPLED: i64 = 1000;
 
@@ -83,23 +81,22 @@ fn list_statement(search: &Search) -> Statement {
         ProductSort::Name => columns(&mut sql, "p", search.language),
         ProductSort::Newest | ProductSort::Relevance => columns(&mut sql, "p", None),
     }
-    sql.add(", ");
-    match &search.words {
-        Some(words) if search.order == ProductSort::Relevance => {
+    match search.words.as_ref().filter(|_| search.order == ProductSort::Relevance) {
+        Some(words) => {
+            // A group is listed by its cheapest matching variant, at the rank of its best.
+            sql.add(", d.score FROM (SELECT * FROM (SELECT DISTINCT ON (key) id AS product_id, min(score) OVER (PARTITION BY key) AS score");
+            sql.add(&format!(" FROM (SELECT {} AS key, p.id, {}.price, ", key(search.unit), priced(search)));
             score(&mut sql, words);
-            if has_similarity(search) {
-                sql.add(" - alike.similarity");
-            }
-        }
-        Some(_) | None => sql.add("0::real"),
-    }
-    sql.add(" AS score");
-    match search.unit {
-        Unit::Variant => matches(&mut sql, search),
-        Unit::Group if search.order == ProductSort::Relevance => firsts_of_groups(&mut sql, search),
-        Unit::Group => {
             matches(&mut sql, search);
-            is_first_of_group(&mut sql, search);
+            sql.add(" OFFSET 0) ranked ORDER BY key, price, ranked.score, id) best ORDER BY score, product_id) d");
+            sql.add(VARIANT);
+        }
+        None => {
+            sql.add(", 0::real AS score");
+            matches(&mut sql, search);
+            if search.unit == Unit::Group {
+                is_first_of_group(&mut sql, search);
+            }
         }
     }
     sql.add(") p WHERE true");
@@ -121,19 +118,22 @@ fn list_statement(search: &Search) -> Statement {
 
 /// Appends the negated rank of `p`. It does not depend on other products, so cursor positions are stable.
 fn score(sql: &mut Statement, words: &Words) {
-    sql.add("-(ts_rank(p.search, ");
-    query(sql, words);
-    sql.bind(") + ts_rank(p.search, websearch_to_tsquery('english', search_text(?)))", words.with_quoted_runs());
-    if let Some(within) = &words.within {
-        sql.bind(" + CASE WHEN fold_text(p.name) LIKE fold_text(?) THEN 1::real ELSE 0::real END", within.clone());
+    // Among equals, the shortest name is the closest match.
+    sql.add("-(1.0::real / (1 + length(ts_filter(d.labels, '{a}')))");
+    sql.bind(" + 100 * (lower(p.sku) = lower(?))::int", words.text.clone());
+    for Rank { weights, query, points } in &words.ranks {
+        let labels = weights.map_or("d.labels".to_owned(), |weights| format!("ts_filter(d.labels, '{{{weights}}}')"));
+        sql.bind(&format!(" + {points} * ({labels} @@ ?::text::tsquery)::int"), query.clone());
     }
-    sql.bind(" + CASE WHEN fold_text(p.name) LIKE fold_text(?) THEN 0.5::real ELSE 0::real END", words.prefix.clone());
-    // A category match outweighs all the rest: "wine" lists wines before a wine decanter.
-    sql.bind(
-        " + CASE WHEN fold_text(p.category_name) = fold_text(?) THEN 5::real ELSE 0::real END",
-        words.text.clone(),
-    );
-    sql.add(")");
+    sql.add(")::real AS score");
+}
+
+/// The column that identifies a listed or counted row.
+pub(super) fn key(unit: Unit) -> &'static str {
+    match unit {
+        Unit::Variant => "p.id",
+        Unit::Group => "p.group_id",
+    }
 }
 
 fn after_position(sql: &mut Statement, after: Option<&Position>) {
@@ -179,30 +179,28 @@ pub async fn count_some(db: &Connection, search: &Search) -> Result<i32, Error> 
     Ok(sql.query(db).await?.first().map_or(0, |row| row.get(0)))
 }
 
-/// Counts exact matches of the text, ignoring other filters, up to [`Words::MIN_EXACT_MATCHES`].
-pub async fn count_exact(
+/// Whether any variant matches a query.
+pub async fn has_match(
     db: &Connection,
-    words: &Words,
+    query: String,
     language: Option<Language>,
     visibility: Visibility,
-) -> Result<i64, Error> {
-    let rows = count_statement(words, language, visibility).query(db).await?;
-    Ok(rows.first().map_or(0, |row| row.get("found")))
+) -> Result<bool, Error> {
+    let mut sql = with_matching(query, language, visibility);
+    sql.add("SELECT true FROM matching LIMIT 1");
+    Ok(!sql.query(db).await?.is_empty())
 }
 
-fn count_statement(words: &Words, language: Option<Language>, visibility: Visibility) -> Statement {
+/// Starts a statement with `WITH matching AS …`. The CTE is read lazily but planned for all rows: under a small LIMIT
+/// the planner would choose a sequential scan, which may read the whole table.
+fn with_matching(query: String, language: Option<Language>, visibility: Visibility) -> Statement {
     let mut sql = Statement::default();
-    with_matching(&mut sql, words, language, visibility);
-    sql.bind("SELECT count(*) AS found FROM (SELECT FROM matching LIMIT ?) few", Words::MIN_EXACT_MATCHES);
-    sql
-}
-
-/// Appends `WITH matching AS …`, the products that match the text. The CTE is read lazily but planned for all rows:
-/// under a small LIMIT the planner would choose a sequential scan, which may read the whole table.
-fn with_matching(sql: &mut Statement, words: &Words, language: Option<Language>, visibility: Visibility) {
-    sql.add("WITH matching AS MATERIALIZED (");
-    exact_matches(sql, words, language, visibility);
+    sql.add("WITH matching AS MATERIALIZED (SELECT d.product_id, d.labels");
+    documents(&mut sql, query, language);
+    sql.add(&format!("{VARIANT} WHERE true"));
+    is_visible(&mut sql, visibility);
     sql.add(") ");
+    sql
 }
 
 /// Returns the best suggestions among the first [`CONSIDERED`] matches, which bounds the cost.
@@ -210,49 +208,27 @@ pub async fn suggest(
     db: &Connection,
     words: &Words,
     language: Option<Language>,
-    matching: Matching,
     unit: Unit,
     rows: i64,
 ) -> Result<Vec<Listed>, Error> {
-    let rows = suggest_statement(words, language, matching, unit, rows).query(db).await?;
-    rows.iter().map(listed).collect()
+    suggest_statement(words, language, unit, rows).query(db).await?.iter().map(listed).collect()
 }
 
-fn suggest_statement(
-    words: &Words,
-    language: Option<Language>,
-    matching: Matching,
-    unit: Unit,
-    rows: i64,
-) -> Statement {
-    let mut sql = Statement::default();
-    let key = match unit {
-        Unit::Variant => "p.id",
-        Unit::Group => "p.group_id",
-    };
-    with_matching(&mut sql, words, language, Visibility::Listed);
-    sql.add(&format!("SELECT * FROM (SELECT DISTINCT ON ({key}) "));
+fn suggest_statement(words: &Words, language: Option<Language>, unit: Unit, rows: i64) -> Statement {
+    let (mut sql, key) = (with_matching(words.query.clone(), language, Visibility::Listed), key(unit));
+    sql.add("SELECT ");
     columns(&mut sql, "p", None);
-    sql.add(", ");
+    sql.add(&format!(", d.score FROM (SELECT * FROM (SELECT DISTINCT ON ({key}) d.product_id, "));
     score(&mut sql, words);
-    sql.add(" - alike.similarity");
-    sql.bind(
-        " AS score FROM (SELECT id, max(similarity) AS similarity FROM ((SELECT * FROM matching LIMIT ?)",
-        CONSIDERED,
-    );
-    if matching == Matching::Similar {
-        sql.bind(" UNION ALL SELECT id, similarity FROM similar_products(?)", words.compared.clone());
-    }
-    sql.add(ALIKE);
-    sql.add(" WHERE p.deleted_at IS NULL");
-    is_visible(&mut sql, Visibility::Listed);
-    sql.add(&format!(" ORDER BY {key}, score, p.price, p.id) p"));
-    sql.bind(" ORDER BY score, p.id LIMIT ?", rows);
+    sql.add(&format!(
+        " FROM (SELECT * FROM matching LIMIT {CONSIDERED}) d{VARIANT} ORDER BY {key}, score, p.price, p.id) best"
+    ));
+    sql.bind(&format!(" ORDER BY score, product_id LIMIT ?) d{VARIANT} ORDER BY score, p.id"), rows);
     sql
 }
 
-/// Returns example statements for tests: each filter alone and all together, in every sort order, syntax and matching
-/// mode, on a first and a later page, followed by suggestions.
+/// Returns example statements for tests: each filter alone and all together, in every sort order,
+/// on a first and a later page, followed by suggestions.
 pub fn examples() -> &'static [String] {
     static EXAMPLES: LazyLock<Vec<String>> = LazyLock::new(|| {
         let mut sql = Vec::new();
@@ -263,12 +239,9 @@ pub fn examples() -> &'static [String] {
                 }
             }
         }
-        for (words, matching) in readings() {
-            sql.push(count_statement(&words, None, Visibility::Listed).into_sql());
-            sql.extend(
-                [Unit::Variant, Unit::Group].map(|unit| suggest_statement(&words, None, matching, unit, 1).into_sql()),
-            );
-        }
+        sql.extend(
+            [Unit::Variant, Unit::Group].map(|unit| suggest_statement(&Words::default(), None, unit, 1).into_sql()),
+        );
         sql
     });
     &EXAMPLES
@@ -285,57 +258,39 @@ fn places() -> [(ProductSort, Position); 5] {
     ]
 }
 
-fn readings() -> Vec<(Words, Matching)> {
-    let part = Words {
-        text: String::new(),
-        typed: String::new(),
-        typing: String::new(),
-        syntax: Syntax::Words,
-        within: Some(String::new()),
-        prefix: String::new(),
-        compared: Vec::new(),
-        phrases: vec![String::new()],
-    };
-    let operators = Words { syntax: Syntax::Operators, within: None, ..part.clone() };
-    vec![(part.clone(), Matching::Exact), (part, Matching::Similar), (operators, Matching::Exact)]
-}
-
 /// Builds example searches with each filter alone, all together, and all with price lists and a language.
 pub(super) fn searches(order: ProductSort) -> Vec<Search> {
     let money = Money::zero(Currency::EUR);
     let mut searches = Vec::new();
-    for (words, matching) in readings() {
-        for filters in 0..10 {
-            let given = |filter: u8| filters == filter || filters >= 8;
-            let set = |ids, membership| CategorySet { ids, membership, rules: Vec::new() };
-            let membership = if filters == 8 { Membership::Any } else { Membership::Main };
-            let sets = [
-                given(1).then(|| set(vec![CategoryId::new(); usize::from(filters)], membership)),
-                given(7).then(|| set(Vec::new(), Membership::Any)),
-            ];
-            searches.push(Search {
-                categories: sets.into_iter().flatten().collect(),
-                pinned: Vec::new(),
-                visibility: Visibility::Listed,
-                unit: if given(6) { Unit::Group } else { Unit::Variant },
-                brands: given(7).then(Vec::new),
-                tags: given(7).then(Vec::new),
-                options: Vec::from_iter(given(7).then(|| vec![ProductOption::new("", "")])),
-                fields: Vec::from_iter(given(7).then(Vec::new)),
-                max_stock: given(5).then_some(0),
-                words: (given(2) || order == ProductSort::Relevance).then(|| words.clone()),
-                matching,
-                min_price: given(3).then_some(money),
-                max_price: given(4).then_some(money),
-                currency: Currency::EUR,
-                in_stock: given(5).then_some(true),
-                order,
-                after: None,
-                rows: 1,
-                prices: (filters == 9).then(|| PriceIndex(Uuid::nil())),
-                language: (filters == 9).then_some(Language::German),
-            });
-        }
+    for filters in 0..10 {
+        let given = |filter: u8| filters == filter || filters >= 8;
+        let set = |ids, membership| CategorySet { ids, membership, rules: Vec::new() };
+        let membership = if filters == 8 { Membership::Any } else { Membership::Main };
+        let sets = [
+            given(1).then(|| set(vec![CategoryId::new(); usize::from(filters)], membership)),
+            given(7).then(|| set(Vec::new(), Membership::Any)),
+        ];
+        searches.push(Search {
+            categories: sets.into_iter().flatten().collect(),
+            pinned: Vec::new(),
+            visibility: Visibility::Listed,
+            unit: if given(6) { Unit::Group } else { Unit::Variant },
+            brands: given(7).then(Vec::new),
+            tags: given(7).then(Vec::new),
+            options: Vec::from_iter(given(7).then(|| vec![ProductOption::new("", "")])),
+            fields: Vec::from_iter(given(7).then(Vec::new)),
+            max_stock: given(5).then_some(0),
+            words: (given(2) || order == ProductSort::Relevance).then(Words::default),
+            min_price: given(3).then_some(money),
+            max_price: given(4).then_some(money),
+            currency: Currency::EUR,
+            in_stock: given(5).then_some(true),
+            order,
+            after: None,
+            rows: 1,
+            prices: (filters == 9).then(|| PriceIndex(Uuid::nil())),
+            language: (filters == 9).then_some(Language::German),
+        });
     }
     searches
 }

@@ -5,7 +5,7 @@
 
 use super::filter::matches;
 use super::statement::Statement;
-use crate::model::list::{Search, Unit};
+use crate::model::list::Search;
 
 /// Maximum number of matching variants that are counted. Beyond that, only the newest count.
 pub const COUNTED: i32 = 10_000;
@@ -34,10 +34,7 @@ impl Samples {
     pub fn begin(self, columns: &str) -> Statement {
         let mut sql = Statement::default();
         for (number, search) in self.0.iter().enumerate() {
-            let key = match search.unit {
-                Unit::Variant => "p.id",
-                Unit::Group => "p.group_id",
-            };
+            let key = super::list::key(search.unit);
             sql.add(if number == 0 { "WITH RECURSIVE " } else { ", " });
             sql.add(&format!("sample_{number} AS MATERIALIZED (SELECT {key} AS key, {columns}"));
             matches(&mut sql, search);

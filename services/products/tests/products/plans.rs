@@ -19,7 +19,7 @@ const CATALOGUE: &str = "
         FROM generate_series(1, current_setting('test.products')::int) n,
             LATERAL (SELECT (ARRAY['Dark', 'Green', 'Golden', 'Quiet', 'Bold', 'Late'])[n % 6 + 1] AS adjective,
                 (ARRAY['Espresso', 'Riesling', 'Lemonade', 'Porter', 'Tea', 'Cider', 'Kombucha'])[n % 7 + 1] AS noun) w;
-    VACUUM ANALYZE catalog.products";
+    VACUUM ANALYZE catalog.products, catalog.search_documents";
 
 /// Enough runs for the server to settle on one plan for all parameters.
 const SETTLED: usize = 7;

@@ -2,10 +2,13 @@
 
 use database::migrate;
 use products::{Products, ProductsConfig};
+use products_client::missed_searches::MissedSearchesApi;
+use products_client::translations::TranslationsApi;
 use products_client::{
     CategoryCount, CreateCategory, CreateProduct, Precondition, Product, ProductFilter, ProductSort, ProductsApi,
     RelatedQuery, SuggestionQuery, UpdateProduct,
 };
+use serde_json::json;
 use service::PageQuery;
 use testkit::{TestDatabase, foundation_with};
 
@@ -163,6 +166,77 @@ async fn search_tolerates_small_typos() {
 }
 
 #[tokio::test]
+async fn plurals_joined_words_codes_and_swapped_letters_find_the_product_first() {
+    let shop = Shop::without_consumers().await;
+    let description = Some("Comes with a T-shirt, a helmet and a chain".to_owned());
+    shop.create(CreateProduct { name: "Bicycle".into(), description, ..new_product("BK-1", 1) }).await;
+    let cases = [
+        ("Wing Tee", "t-shirt, tshirts, t shirts, t-shirt -bicycle"),
+        ("Flak Helmet", "hemlet, hemlets, helmets flak, helmet for flak"),
+        ("Bull Horn Bars", "bullhorn, bull-horn bar"),
+        ("Kickstand", "kick stand, kick-stands, stand"),
+        ("Chain Tool IB-3", "ib3, ib 3, chian tool"),
+        ("Silver Track Chain", "chain"),
+        ("Chef's Knife 20cm", "knives, chefs knife, knife 20 cm"),
+    ];
+    with_names(&shop, &cases.map(|(name, _)| name)).await;
+    for (name, texts) in cases.into_iter().chain([("Bicycle", "bycicle, bikes, bk1")]) {
+        for text in texts.split(", ") {
+            assert_eq!(search(&shop, text_filter(text)).await.first().map(String::as_str), Some(name), "{text}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn translations_are_searched_like_stored_texts() {
+    let shop = Shop::without_consumers().await;
+    let options = vec![products_client::ProductOption::new("Colour", "Red")];
+    let pot = shop.create(CreateProduct { name: "Teapot".into(), options: Some(options), ..new_product("P", 1) }).await;
+    let changes = [(pot.group_id.to_string(), "Teekanne"), ("option:Red".to_owned(), "Rot")]
+        .map(|(id, text)| json!({"id": id, "key": "name", "text": text}));
+    let input = serde_json::from_value(json!({"language": "de", "changes": changes})).unwrap();
+    shop.products.save_translations(&shop.admin, input).await.unwrap();
+    let german = shop.anyone.in_market(events::Market::default(), Some(events::Language::German));
+    for text in ["Teekanne rot", "Kanne", "rote Kannen", "Tee-Kanne", "Teeknane", "rot", "teapot"] {
+        let found = shop.products.products(&german, &text_filter(text), &PageQuery::default()).await.unwrap();
+        assert_eq!(names(found.items), ["Teekanne - Rot"], "{text}");
+    }
+}
+
+#[tokio::test]
+async fn a_missed_search_is_listed_until_it_has_a_synonym() {
+    let shop = Shop::without_consumers().await;
+    with_names(&shop, &["Corner Sofa"]).await;
+    let config = ProductsConfig::default();
+    let database = shop.db.database(products::SERVICE, products::SCHEMA);
+    let service = Products::with_cache(database, config.clone(), trusted());
+    let count = async |filter: ProductFilter| {
+        service.products(&shop.anyone, &filter, &PageQuery::default()).await.unwrap().items.len()
+    };
+    let missed = async || service.missed_searches(&shop.admin).await.unwrap().items;
+    for text in ["sett", "sette", "Settee", "settee", "ada@example.com", "0171 2345678"] {
+        assert_eq!(count(text_filter(text)).await, 0, "{text}");
+    }
+    assert_eq!(count(ProductFilter { in_stock: Some(false), ..text_filter("sofa") }).await, 0);
+    let listed: Vec<_> = missed().await.into_iter().map(|search| (search.text, search.count)).collect();
+    assert_eq!(listed, [("settee".to_owned(), 2)]);
+
+    let search_synonyms = vec!["Sofas, Settee, love seat".to_owned()];
+    config.shop.set(shop_settings::Shop { revision: 9, search_synonyms, ..Default::default() });
+    for text in ["settee", "corner settees", "love seats"] {
+        assert_eq!(count(text_filter(text)).await, 1, "{text}");
+    }
+    assert!(missed().await.is_empty());
+
+    let flood = "INSERT INTO catalog.missed_searches SELECT n, n FROM generate_series(1, 2000) n";
+    shop.owner.batch_execute(flood).await.unwrap();
+    count(text_filter("xylophone")).await;
+    assert_eq!(missed().await.len(), 100);
+    let kept = "SELECT count(*) <= 1000 AND bool_or(text = 'xylophone') FROM catalog.missed_searches";
+    assert!(shop.owner.query_one(kept, &[]).await.unwrap().get::<_, bool>(0));
+}
+
+#[tokio::test]
 async fn a_correctly_spelt_query_returns_no_fuzzy_matches() {
     let shop = Shop::without_consumers().await;
     shelf(&shop).await;
@@ -227,12 +301,12 @@ async fn suggestions_match_the_typed_prefix() {
 
 #[tokio::test]
 async fn search_works_with_pg_trgm_in_another_schema_or_missing() {
-    for (prepare, is_lenient) in [("CREATE EXTENSION pg_trgm SCHEMA public", true), ("", false)] {
+    for (prepare, has_trigrams) in [("CREATE EXTENSION pg_trgm SCHEMA public", true), ("", false)] {
         let db = TestDatabase::empty().await;
         let owner = db.owner().await;
         owner.batch_execute(prepare).await.unwrap();
         let mut deploy = vec![products::migrations().unwrap(), foundation_with("orders", "orders", "")];
-        if !is_lenient {
+        if !has_trigrams {
             // Simulates a server without the extension by requesting one that does not exist.
             deploy[0] = without_trigrams();
         }
@@ -242,9 +316,9 @@ async fn search_works_with_pg_trgm_in_another_schema_or_missing() {
         let shop = Shop::without_consumers().await;
         let new = CreateProduct { name: "Espresso Roma".into(), ..new_product("A", 1) };
         service.create_product(&shop.admin, new).await.unwrap();
-        for (q, found) in [("espr", true), ("spress", true), ("expresso", is_lenient)] {
+        for q in ["espr", "spress", "expresso"] {
             let page = service.products(&shop.anyone, &text_filter(q), &PageQuery::default()).await.unwrap();
-            assert_eq!(page.items.len(), usize::from(found), "{q}, {prepare}");
+            assert_eq!(page.items.len(), 1, "{q}, {prepare}");
         }
     }
 }

@@ -1,0 +1,1 @@
+-- The previous migration drops the tables.

@@ -1,0 +1,27 @@
+import { graphql } from '@/graphql/tada'
+
+export const StoreSearchQuery = graphql(`
+  query StoreSearch {
+    shop {
+      revision
+      searchSynonyms
+    }
+    missedSearches {
+      text
+      count
+      lastSearchedAt
+    }
+  }
+`)
+
+export const SaveSynonymsMutation = graphql(`
+  mutation SaveSynonyms($input: UpdateShopInput!) {
+    updateShop(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
