@@ -48,7 +48,13 @@ impl Products {
         }
         if typos != 0 {
             for (_, term) in terms.correctable().filter(|(nth, _)| typos & (1 << nth) != 0) {
-                term.corrections = spelling::corrections(&term.text, &repository::similar(db, &term.text).await?);
+                let mut groups = spelling::corrections(&term.text, &repository::similar(db, &term.text).await?);
+                // The closest words may be those of drafts, deleted products or other languages.
+                let closest = groups.first().cloned().unwrap_or_default();
+                while !groups.is_empty() && !list::has_match(db, groups[0].join("|"), language, visibility).await? {
+                    groups.remove(0);
+                }
+                term.corrections = closest.into_iter().chain(groups.into_iter().next().unwrap_or_default()).collect();
             }
             expand(db, &mut terms, &languages, language).await?;
         }

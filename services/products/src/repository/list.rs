@@ -17,7 +17,7 @@ use crate::model::variants::Visibility;
 use crate::model::words::{Rank, Words};
 
 /// Maximum number of matches from which suggestions are chosen.
-const CONSIDERED: i64 = 2000;
+const CONSIDERED: i64 = 1000;
 /// Maximum number of variants that are read for a cover or a rough count.
 const SAMPLED: i64 = 1000;
 
@@ -220,9 +220,10 @@ fn suggest_statement(words: &Words, language: Option<Language>, unit: Unit, rows
     columns(&mut sql, "p", None);
     sql.add(&format!(", d.score FROM (SELECT * FROM (SELECT DISTINCT ON ({key}) d.product_id, "));
     score(&mut sql, words);
-    sql.add(&format!(
-        " FROM (SELECT * FROM matching LIMIT {CONSIDERED}) d{VARIANT} ORDER BY {key}, score, p.price, p.id) best"
-    ));
+    // Matches in descriptions must not crowd out those in names.
+    sql.bind(" FROM ((SELECT * FROM matching WHERE labels @@ ?::text::tsquery", words.query.clone());
+    sql.bind(" LIMIT ?) UNION ALL (SELECT * FROM matching LIMIT ?)) d", CONSIDERED);
+    sql.add(&format!("{VARIANT} ORDER BY {key}, score, p.price, p.id) best"));
     sql.bind(&format!(" ORDER BY score, product_id LIMIT ?) d{VARIANT} ORDER BY score, p.id"), rows);
     sql
 }

@@ -62,8 +62,8 @@ pub fn variants(word: &str, language: &str) -> Vec<String> {
     }
 }
 
-/// Returns the closest candidates: within one edit, or two from seven letters. Swapping two neighbours is one edit.
-pub fn corrections(typed: &str, candidates: &[String]) -> Vec<String> {
+/// Groups the near candidates, closest first: within one edit, or two from seven letters. A swap is one edit.
+pub fn corrections(typed: &str, candidates: &[String]) -> Vec<Vec<String>> {
     let length = typed.chars().count();
     let cost = |word: &String| {
         let edits = osa_distance(typed, word);
@@ -77,15 +77,11 @@ pub fn corrections(typed: &str, candidates: &[String]) -> Vec<String> {
         let is_near = |part: &String| osa_distance(typed, part) < 2;
         (length > 4 && is_near(&format!("{word}s")) || length > 5 && parts.iter().any(is_near)).then_some(8)
     };
-    let costs: Vec<_> =
-        candidates.iter().filter(|word| *word != typed).filter_map(|word| Some((cost(word)?, word))).collect();
-    let least = costs.iter().map(|(cost, _)| *cost).min();
-    costs
-        .iter()
-        .filter(|(cost, _)| Some(*cost) == least)
-        .take(MAX_CORRECTIONS)
-        .map(|(_, word)| (*word).clone())
-        .collect()
+    let mut by_cost = BTreeMap::<usize, Vec<String>>::new();
+    for (cost, word) in candidates.iter().filter(|word| *word != typed).filter_map(|word| Some((cost(word)?, word))) {
+        by_cost.entry(cost).or_default().push(word.clone());
+    }
+    by_cost.into_values().map(|words| words.into_iter().take(MAX_CORRECTIONS).collect()).collect()
 }
 
 #[cfg(test)]
@@ -98,7 +94,11 @@ mod tests {
         for (typed, meant) in
             [("bycicle", "bicycle"), ("hemlet", "helmet"), ("expres", "espresso"), ("mgu", "mug"), ("cat", "")]
         {
-            assert_eq!(corrections(typed, &words).concat(), meant, "{typed}");
+            assert_eq!(
+                corrections(typed, &words).first().map(|closest| closest.concat()).unwrap_or_default(),
+                meant,
+                "{typed}"
+            );
         }
     }
 }

@@ -105,6 +105,8 @@ impl Terms {
             } else {
                 let mut literal = term(&tokens);
                 literal.exact.extend(literals);
+                // Without a letter, 1.5 would become 15.
+                literal.exact.extend(tokens.contains(char::is_alphabetic).then(|| phrase(&literal.text, "")));
                 list.push(literal);
             }
         }

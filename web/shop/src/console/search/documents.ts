@@ -3,6 +3,7 @@ import { graphql } from '@/graphql/tada'
 export const StoreSearchQuery = graphql(`
   query StoreSearch {
     shop {
+      id
       revision
       searchSynonyms
     }
