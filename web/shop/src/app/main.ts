@@ -10,6 +10,7 @@ import { listPage, productPage } from '@/catalog/pages'
 import { createGraphql } from '@/graphql/client'
 import { liveKey } from '@/graphql/live'
 import { createSession, sessionKey } from '@/graphql/session'
+import { track } from '@/tracking/track'
 import App from './App.vue'
 import { followShop } from './followShop'
 import { i18n, restored } from './i18n'
@@ -22,6 +23,10 @@ forgetWithAccount(session)
 const { client, live } = createGraphql(session)
 const router = createShopRouter(session)
 followShop(router)
+track(({ connect, follow }) => {
+  connect(client)
+  return follow(router, session)
+})
 
 // Nuxt UI writes `i-lucide-search`, its bundle `lucide:search`.
 initIcons((name, icon) => addIcon(name.replace(':', '-'), icon))

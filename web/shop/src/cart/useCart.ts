@@ -7,6 +7,7 @@ import { useAction } from '@/graphql/useAction'
 import type { Attempt } from '@/graphql/useAction'
 import type { UserError } from '@/graphql/errors'
 import type { ResultOf } from '@/graphql/tada'
+import { track } from '@/tracking/track'
 import type { MetadataItem } from '@/ui/metadata'
 import { AddToCartMutation, CurrentCartQuery, MergeCartMutation } from './documents'
 import type { CartFields } from './documents'
@@ -167,7 +168,9 @@ export function useCart() {
       return null
     }
     const payload = await add.run(id ? { cartId: id, ...line } : line)
-    return payload?.cart?.id ?? null
+    const cartId = payload?.cart?.id ?? null
+    if (cartId) track((events) => events.added(cartId, line))
+    return cartId
   }
 
   /**

@@ -1,9 +1,10 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent } from 'vue'
+import { computed, defineAsyncComponent, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { usePageDescription } from '@/app/usePageDescription'
 import { usePageTitle } from '@/app/usePageTitle'
+import { track } from '@/tracking/track'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import LaterPart from '@/ui/LaterPart.vue'
 import PlainButton from '@/ui/PlainButton.vue'
@@ -19,6 +20,7 @@ import PriceNote from './PriceNote.vue'
 import ProductGrid from './ProductGrid.vue'
 import ProductTags from './ProductTags.vue'
 import SalePrice from './SalePrice.vue'
+import ShippingNote from './ShippingNote.vue'
 import StockNote from './StockNote.vue'
 import { structuredProduct } from './structuredProduct'
 import UnitPrice from './UnitPrice.vue'
@@ -51,6 +53,11 @@ const LONG_NAME = 32
 /** Plain text is written with blank lines between paragraphs. */
 const paragraphs = computed(() => details.value?.description?.split(/\n\s*\n/) ?? [])
 
+watch(
+  () => variant.value?.id,
+  () => track((events) => variant.value && events.viewed(variant.value)),
+  { immediate: true },
+)
 usePageTitle(() => {
   if (product.value?.seoTitle) return { whole: product.value.seoTitle }
   return product.value?.name ?? (isGone.value ? t('catalog.product.gone.title') : undefined)
@@ -106,6 +113,7 @@ useStructuredData(() => product.value && structuredProduct(product.value, detail
               {{ $t('catalog.stock.backorderDate', { date: formatDate(offer.backorderDate, { dateStyle: 'long', timeZone: 'UTC' }) }) }}
             </p>
           </div>
+          <ShippingNote v-if="variant.requiresShipping" :method="offer?.shipping" :in-stock="variant.inStock && !offer?.backorderDate" />
           <OptionPicker
             v-if="product.options.length > 0"
             :options="product.options"
@@ -132,7 +140,7 @@ useStructuredData(() => product.value && structuredProduct(product.value, detail
             <p class="mt-7 border-t border-default pt-4 text-sm text-muted [overflow-wrap:anywhere]">
               {{ $t('catalog.product.sku', { sku: variant.sku }) }}
             </p>
-            <ProductTags v-if="details.tags.length > 0" :tags="details.tags" :labels="details.tagLabels" class="mt-4" />
+            <ProductTags :tags="details.tags" :labels="details.tagLabels" class="mt-4" />
           </template>
         </div>
       </article>

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { setShop } from '@/shop/useShop'
 import { compareValues, facetsOf } from './facets'
 import { readListState, toVariables, writeListState } from './listState'
 
@@ -29,4 +30,12 @@ it('keeps a custom field apart from an option of the same name', () => {
 
 it('sorts sizes and numbers as people do', () => {
   expect(['XL', '10 cm', 'Small', '9 cm', 'M'].sort(compareValues)).toEqual(['Small', 'M', 'XL', '9 cm', '10 cm'])
+})
+
+it('offers only the filters and tags that the merchant chose, however rare', () => {
+  setShop({ filters: { limitTags: true, tags: ['T1', 'rare'], hidden: ['option.Size'] } })
+  const tags = Array.from({ length: 50 }, (_, index) => ({ value: `t${index}`, label: '', count: 2 }))
+  const offered = facetsOf(readListState({}), { ...counts, tags })
+  setShop({})
+  expect(offered.map(({ values }) => values.map(({ value }) => value))).toEqual([['t1', 'rare']])
 })

@@ -1,4 +1,5 @@
 import { shallowRef } from 'vue'
+import { useShop } from '@/shop/useShop'
 import type { ListState } from './listState'
 import type { Facets } from './useCatalog'
 
@@ -14,6 +15,21 @@ export interface Facet {
   toggle: (value: string) => Partial<ListState>
 }
 
+/** The API counts only this many of the most frequent tags. */
+const MAX_COUNTED = 50
+
+const { shop } = useShop()
+const isAmong = (names: readonly string[], name: string) => names.some((one) => one.toLowerCase() === name.toLowerCase())
+
+/** Whether the merchant lets shoppers see a tag. */
+export const isShownTag = (tag: string) => !shop.value.filters.limitTags || isAmong(shop.value.filters.tags, tag)
+
+function shownTags(counted: Facet['values'] = []): Facet['values'] {
+  const { limitTags, tags } = shop.value.filters
+  const rare = limitTags && counted.length >= MAX_COUNTED ? tags.filter((tag) => !isAmong(counted.map(({ value }) => value), tag)) : []
+  return [...counted.filter(({ value }) => isShownTag(value)), ...rare.map((value) => ({ value, count: 0 }))]
+}
+
 /** The facets that have something to choose or to clear. */
 export function facetsOf(state: ListState, counts?: Pick<Facets, 'options' | 'fields' | 'brands' | 'tags'>): Facet[] {
   const fields = counts?.fields.map((field) => ({ ...field, values: field.values.map((one) => ({ ...one, label: formatted(field.type, one.label) })) }))
@@ -21,8 +37,8 @@ export function facetsOf(state: ListState, counts?: Pick<Facets, 'options' | 'fi
     facet('brand', { message: 'catalog.list.brand' }, state.brands, counts?.brands, (brands) => ({ brands })),
     ...namedFacets(state, 'option', counts?.options),
     ...namedFacets(state, 'field', fields),
-    facet('tag', { message: 'catalog.list.tag' }, state.tags, counts?.tags, (tags) => ({ tags })),
-  ].filter(({ values }) => values.length > 0)
+    facet('tag', { message: 'catalog.list.tag' }, state.tags, shownTags(counts?.tags), (tags) => ({ tags })),
+  ].filter(({ key, values, chosen }) => (isAmong(shop.value.filters.hidden, key) ? chosen : values).length > 0)
 }
 
 const fieldText = shallowRef<(type: string, value: string) => string>()

@@ -13,6 +13,7 @@ const OffersQuery = graphql(`
     productOffers(groupId: $groupId, countryCode: $countryCode) {
       productId
       backorderDate
+      shipping { countryCode minDays maxDays price { amount currencyCode } freeFrom { amount currencyCode } }
       priceWithAddedTax {
         amount
         currencyCode
@@ -23,7 +24,7 @@ const OffersQuery = graphql(`
 
 export type Offer = NonNullable<ResultOf<typeof OffersQuery>['productOffers']>[number]
 
-/** The prices with tax and the backorder dates that the product feed states. Requested only if a variant may have either. */
+/** The prices with tax and the backorder dates that the product feed states, and shipping. Requested only if a variant may have one. */
 export function useOffers(product: Readonly<Ref<Product | undefined>>) {
   const terms = usePriceTerms(() => product.value?.variants[0]?.price.currencyCode ?? '')
   const mayAddTax = computed(() => terms.value?.tax === 'withoutTax' || terms.value?.tax === 'taxVaries')
@@ -31,7 +32,7 @@ export function useOffers(product: Readonly<Ref<Product | undefined>>) {
     query: OffersQuery,
     // A shop with one set of prices has no markets, but a link in its feed can still name a country.
     variables: computed(() => ({ groupId: product.value?.id ?? '', countryCode: market.value.countryCode ?? document.documentElement.dataset.country })),
-    pause: computed(() => !product.value?.variants.some((variant) => mayAddTax.value || stockLevel(variant) === 'backorder')),
+    pause: computed(() => !product.value?.variants.some((variant) => mayAddTax.value || (terms.value && variant.requiresShipping) || stockLevel(variant) === 'backorder')),
     requestPolicy: 'cache-and-network',
   })
   return computed(() => data.value?.productOffers ?? [])

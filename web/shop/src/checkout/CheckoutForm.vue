@@ -14,6 +14,8 @@ import BillingInputs from './address/BillingInputs.vue'
 import PaymentChoice from './payment/PaymentChoice.vue'
 import SavedAddressSelect from './address/SavedAddressSelect.vue'
 import ShippingChoice from './shipping/ShippingChoice.vue'
+import TypoHint from './TypoHint.vue'
+import { suggestEmail } from './typos'
 import type { Checkout } from './useCheckout'
 import VatIdField from './address/VatIdField.vue'
 
@@ -37,6 +39,7 @@ const countryHelp = computed(() => {
   if (reach.value.isPickupOnly?.(form.shipping.values.countryCode)) return t('checkout.delivery.pickupOnly')
   return newCurrency.value && t('checkout.delivery.currency', { currency: newCurrency.value })
 })
+const meantEmail = computed(() => (form.hasAccount ? undefined : suggestEmail(form.email)))
 const isVatIdUnchecked = ref(false)
 /** A change of a field's state clears its error. */
 const state = computed(() => ({ ...form.state, ...entered.value.fields, vatId: String(isVatIdUnchecked.value) }))
@@ -68,6 +71,9 @@ const preventSubmit = (event: KeyboardEvent) => void (event.target instanceof HT
         </div>
         <p v-if="form.hasAccount" class="wrap-anywhere">{{ user?.email }}</p>
         <TextField v-else v-model="form.email" name="email" :label="$t('checkout.contact.email')" type="email" autocomplete="shipping email" />
+        <TypoHint v-if="meantEmail" :typed="form.email">
+          <button type="button" class="py-1 text-left underline" @click="form.email = meantEmail">{{ $t('checkout.hints.email', { email: meantEmail }) }}</button>
+        </TypoHint>
         <UCheckbox v-model="entered.newsletter" :label="$t('checkout.contact.newsletter')" :description="$t('checkout.contact.newsletterHelp')" />
       </section>
 

@@ -1,11 +1,14 @@
 <script setup lang="ts">
 import { computed, onMounted, useId, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import { useSession } from '@/account/useSession'
 import CartEmpty from '@/cart/CartEmpty.vue'
 import CartReplaced from '@/cart/CartReplaced.vue'
 import CartUnmerged from '@/cart/CartUnmerged.vue'
 import { isOver, useCart } from '@/cart/useCart'
+import { isWide } from '@/catalog/screen'
+import { track } from '@/tracking/track'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import CheckoutForm from './CheckoutForm.vue'
@@ -16,6 +19,7 @@ import SummaryToggle from './SummaryToggle.vue'
 import UnpaidOrders from './payment/UnpaidOrders.vue'
 import { useCheckout } from './useCheckout'
 
+const { t } = useI18n()
 const router = useRouter()
 const { money } = useFormat()
 const { error, fetching, refresh, joinHidden, unmerged } = useCart()
@@ -28,6 +32,13 @@ const formId = useId()
 const summary = computed(
   () => cart.value && prices.value && { cart: cart.value, prices: prices.value, busy: charges.value === undefined, taxKind: taxKind.value },
 )
+
+const codeField = computed(() => {
+  const label = payment.options.value?.giftCards ? t('checkout.giftCards.label') : undefined
+  return { codes: codes.value, giftCards, label, disabled: isUnderWay.value }
+})
+
+watch(() => cart.value?.id, (id) => id && track((events) => events.reached('begin_checkout', id)), { immediate: true })
 
 // After a logout, the form must not show its data to the next visitor.
 watch(useSession().user, (now, before) => void (before && before.id !== now?.id && router.replace({ name: 'cart' })))
@@ -54,6 +65,7 @@ watch(useSession().user, (now, before) => void (before && before.id !== now?.id 
           <SummaryToggle v-if="summary" :total="charges && charges.total" class="mb-8 lg:hidden">
             <CheckoutSummary v-bind="summary" :split="split" class="pb-4" />
           </SummaryToggle>
+          <DiscountCodes v-if="summary && !isWide" :cart-id="summary.cart.id" v-bind="codeField" class="mb-8" />
           <CheckoutForm :id="formId" :checkout="checkout" />
         </div>
         <!-- The law requires the whole summary directly before the order button, on every screen size. -->
@@ -61,14 +73,7 @@ watch(useSession().user, (now, before) => void (before && before.id !== now?.id 
           <template v-if="summary">
             <h2 class="mb-4 text-xl font-semibold text-highlighted">{{ $t('checkout.summary') }}</h2>
             <CheckoutSummary v-bind="summary" :split="split">
-              <DiscountCodes
-                :cart-id="summary.cart.id"
-                :codes="codes"
-                :gift-cards="giftCards"
-                :label="payment.options.value?.giftCards ? $t('checkout.giftCards.label') : undefined"
-                :disabled="isUnderWay"
-                class="mt-5 border-t border-default pt-4"
-              />
+              <DiscountCodes v-if="isWide" :cart-id="summary.cart.id" v-bind="codeField" class="mt-5 border-t border-default pt-4" />
             </CheckoutSummary>
           </template>
           <p role="status" class="sr-only">{{ charges ? $t('checkout.charges.announcement', { total: money(charges.total) }) : '' }}</p>

@@ -3,6 +3,7 @@ import { CHOICE_KEY, urlLocale } from '@/app/i18n/preferred'
 import type { Cart } from '@/cart/useCart'
 import type { UserError } from '@/graphql/errors'
 import { usePageLinks } from '@/pages/usePageLinks'
+import { track } from '@/tracking/track'
 import { NOT_SERVED, ofAddress } from './address/address'
 import type { Prices } from './prices/breakdown'
 import { splitTotal } from './codes/giftCards'
@@ -49,6 +50,7 @@ export function useCheckout() {
     sending: ({ cartId }): void => {
       Object.assign(entered.value, { email: undefined, sentCartId: cartId })
       giftCards.markSent(cartId)
+      track((events) => events.reached('add_payment_info', cartId))
       // Payment pages and emails link to the order without a language.
       if (urlLocale) localStorage.setItem(CHOICE_KEY, urlLocale)
     },

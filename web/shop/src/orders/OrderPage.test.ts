@@ -13,7 +13,7 @@ const isInCart = ref<boolean | null>(false)
 vi.mock('vue-router', async (original) => ({ ...(await original<object>()), useRoute: () => ({ params: {} }) }))
 vi.mock('./useOrder', () => ({ useOrder: () => ({ order, isInCart, isChecking: ref(false), fetching: ref(true) }) }))
 
-const stubs = ['OrderNextStep', 'OrderStages', 'OrderItems', 'OrderPayments', 'OrderTimeline', 'OrderAgain', 'OrderAfterSale', 'USkeleton']
+const stubs = ['OrderContact', 'OrderNextStep', 'OrderStages', 'OrderItems', 'OrderPayments', 'OrderTimeline', 'OrderAgain', 'OrderAfterSale', 'USkeleton']
 
 function openPage() {
   const i18n = createI18n({ legacy: false, locale: 'en', missingWarn: false, fallbackWarn: false, messages: { en: {} } })

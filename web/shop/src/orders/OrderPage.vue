@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref } from 'vue'
+import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRoute } from 'vue-router'
 import { accountTexts } from '@/account/texts'
@@ -9,6 +9,7 @@ import { usePageTitle } from '@/app/usePageTitle'
 import ShippingMethodText from '@/checkout/shipping/ShippingMethodText.vue'
 import { useShop } from '@/shop/useShop'
 import OrderFields from '@/fields/OrderFields.vue'
+import { track } from '@/tracking/track'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import { hasAfterSale, separateParcels } from './afterSale'
@@ -18,6 +19,7 @@ import { hasDownloads, isFinal } from './downloads'
 import HostedPayment from './HostedPayment.vue'
 import OrderAgain from './OrderAgain.vue'
 import OrderAddresses from './OrderAddresses.vue'
+import OrderContact from './OrderContact.vue'
 import OrderItems from './OrderItems.vue'
 import OrderLegalLinks from './OrderLegalLinks.vue'
 import OrderNextStep from './OrderNextStep.vue'
@@ -62,6 +64,13 @@ const isCancellable = computed(() => {
 const isGuest = useSession().user.value?.isGuest
 const isCancelling = ref(false)
 const isCorrecting = ref(false)
+
+// A shopper is not here when a transfer or a delayed payment arrives, so those count at once.
+const boughtId = computed(() => {
+  const now = order.value
+  return now && (['CONFIRMED', 'SHIPPED', 'DELIVERED'].includes(now.status) || now.bankTransfer || now.paymentProcessing) && now.id
+})
+watch(boughtId, (id) => id && track((events) => events.purchased(id)), { immediate: true })
 
 usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`) : undefined))
 </script>
@@ -108,6 +117,7 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
           <KeepAccountOffer v-if="isGuest && !isHosted" />
         </div>
         <div class="space-y-8">
+          <OrderContact :order-id="order.id" />
           <section v-if="order.shippingMethod">
             <h2 class="text-sm text-muted">{{ $t(order.shippingMethod.pickup ? 'checkout.charges.pickup' : 'checkout.delivery.legend') }}</h2>
             <ShippingMethodText :method="order.shippingMethod" class="mt-1" />

@@ -31,6 +31,11 @@ export const ShopQuery = graphql(`
         announcement
         announcementUrl
       }
+      filters {
+        limitTags
+        tags
+        hidden
+      }
       bankTransfer {
         enabled
         days

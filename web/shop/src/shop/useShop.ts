@@ -22,6 +22,7 @@ const FALLBACK: Shop = {
   lowStockThreshold: 5,
   seller: {},
   theme: { fonts: 'MODERN', corners: 'SOFT', announcement: null, announcementUrl: null },
+  filters: { limitTags: false, tags: [], hidden: [] },
   bankTransfer: { enabled: false, days: 7 },
 }
 const RETRY_MS = 5_000

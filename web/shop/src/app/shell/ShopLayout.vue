@@ -1,10 +1,14 @@
 <script setup lang="ts">
-import { RouterView } from 'vue-router'
+import { useLocalStorage } from '@vueuse/core'
+import { computed, defineAsyncComponent } from 'vue'
+import { RouterView, useRoute } from 'vue-router'
 import { isWide } from '@/catalog/screen'
+import { checkoutTexts } from '@/checkout/texts'
 import TestBanner from '@/shop/TestBanner.vue'
 import { useShop } from '@/shop/useShop'
 import LaterPart from '@/ui/LaterPart.vue'
 import { usePageTurn } from '@/ui/turns'
+import { addBundle } from '../i18n'
 import AnnouncementBar from './AnnouncementBar.vue'
 import MainMenu from './MainMenu.vue'
 import ShopFooter from './ShopFooter.vue'
@@ -14,6 +18,11 @@ import { useMenus } from './useMenus'
 const { shop, testMode } = useShop()
 const { main, footer, isFooterAutomatic } = useMenus()
 const hasPage = usePageTurn()
+
+const LinkedCode = defineAsyncComponent(() => addBundle(checkoutTexts).then(() => import('@/checkout/codes/LinkedCode.vue')))
+const route = useRoute()
+const linkedCode = useLocalStorage<string | null>('prost.discount', null, { writeDefaults: false })
+const hadCode = computed<boolean>((had) => had || Boolean(linkedCode.value ?? route.query.discount))
 </script>
 
 <template>
@@ -30,6 +39,7 @@ const hasPage = usePageTurn()
     <MainMenu v-if="isWide" :items="main" />
     <!-- Fills the screen, so that the footer stays out of view while the page loads. -->
     <main id="content" class="min-h-[calc(100dvh-11rem)] flex-1" tabindex="-1">
+      <LinkedCode v-if="hadCode" v-model="linkedCode" />
       <RouterView v-if="hasPage" />
     </main>
     <LaterPart v-if="hasPage"><ShopFooter :menu="footer" :automatic="isFooterAutomatic" /></LaterPart>

@@ -6,6 +6,8 @@ import RegionSelect from './RegionSelect.vue'
 import { NOT_SERVED } from './address'
 import { localFields } from './countryRules'
 import type { Reach } from '../shipping/destinations'
+import TypoHint from '../TypoHint.vue'
+import { lacksHouseNumber } from '../typos'
 import type { AddressFormState } from './useAddressForm'
 
 /** The fields of an address in its country's order, for a form around them. */
@@ -52,6 +54,7 @@ const token = (name: string) => `${props.address.section} ${name}`
     :label="$t('checkout.fields.line1')"
     :autocomplete="token('address-line1')"
   />
+  <TypoHint v-if="lacksHouseNumber(form)" :typed="form.line1">{{ $t('checkout.hints.houseNumber') }}</TypoHint>
   <TextField
     v-model="form.line2"
     :name="address.nameOf('line2')"

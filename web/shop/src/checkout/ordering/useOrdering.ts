@@ -8,6 +8,7 @@ import type { UserError } from '@/graphql/errors'
 import type { VariablesOf } from '@/graphql/tada'
 import { useAction } from '@/graphql/useAction'
 import type { Attempt } from '@/graphql/useAction'
+import { track } from '@/tracking/track'
 import { CheckoutMutation } from '../documents'
 import { limitOf } from './limits'
 import { intendToPay } from '../payment/paymentIntent'
@@ -65,6 +66,7 @@ export function useOrdering(hooks: Hooks) {
     if (!order) return void (await Promise.all([refresh(), hooks.refused(userErrors.value)]))
     if (anonymousCartId.value === input.cartId) anonymousCartId.value = null
     else void refresh()
+    track((events) => events.placed(order.id))
     await hooks.placed(input)
     if (opensPage(input.paymentMethod)) intendToPay(order.id)
     await router.replace({ name: 'order', params: { id: order.id } })

@@ -9,6 +9,7 @@ import TextField from '@/ui/TextField.vue'
 import SaveBar from '../parts/forms/SaveBar.vue'
 import AccentField from './AccentField.vue'
 import CheckField from './CheckField.vue'
+import FilterFields from './FilterFields.vue'
 import ImageField from './ImageField.vue'
 import InvoiceFields from './InvoiceFields.vue'
 import LanguageFields from './LanguageFields.vue'
@@ -30,6 +31,7 @@ const { form, changeCount, errors, pending, fault, save, discard } = useSettings
   () => emit('stale'),
 )
 
+const TAG_IDS = ['googleAnalyticsId', 'googleAdsId', 'metaPixelId', 'plausibleDomain'] as const
 const warnings = shallowRef<readonly string[]>([])
 const state = computed(() => Object.fromEntries(Object.entries(form.value).map(([name, value]) => [name, String(value)])))
 
@@ -79,6 +81,11 @@ onBeforeRouteUpdate(mayLeave)
         <UTextarea v-model="form['home.text']" :rows="3" class="w-full" />
       </UFormField>
       <UButton :to="{ name: 'console-storefront' }" color="neutral" variant="outline">{{ $t('consoleSettings.editHome') }}</UButton>
+    </SettingsSection>
+
+    <SettingsSection v-if="shows('filters')" id="filters"><FilterFields v-model:form="form" /></SettingsSection>
+    <SettingsSection v-if="shows('tracking')" id="tracking">
+      <TextField v-for="id in TAG_IDS" :key="id" v-model="form[`tracking.${id}`]" :name="`tracking.${id}`" :label="$t(`consoleSettings.fields.${id}`)" :help="$t(`consoleSettings.help.${id}`)" spellcheck="false" />
     </SettingsSection>
 
     <SettingsSection v-if="shows('password')" id="password">

@@ -42,6 +42,8 @@ export const SettingsFields = graphql(`
       announcement
       announcementUrl
     }
+    tracking { googleAnalyticsId googleAdsId metaPixelId plausibleDomain }
+    filters { limitTags tags hidden }
     passwordPage {
       enabled
       password

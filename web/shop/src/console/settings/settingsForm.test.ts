@@ -16,6 +16,8 @@ const saved = formOf({
   seller: {},
   home: {},
   theme: { fonts: 'MODERN', corners: 'SOFT' },
+  tracking: {},
+  filters: { limitTags: false, tags: [], hidden: [] },
   passwordPage: { enabled: false },
   bankTransfer: { enabled: false, days: 7 },
   cashOnDelivery: { enabled: false, countryCodes: [] },

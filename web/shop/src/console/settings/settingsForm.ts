@@ -34,6 +34,13 @@ export function formOf({ seller, home, theme, passwordPage, bankTransfer, cashOn
     'theme.corners': theme.corners as string,
     'theme.announcement': theme.announcement ?? '',
     'theme.announcementUrl': theme.announcementUrl ?? '',
+    'tracking.googleAnalyticsId': shop.tracking.googleAnalyticsId ?? '',
+    'tracking.googleAdsId': shop.tracking.googleAdsId ?? '',
+    'tracking.metaPixelId': shop.tracking.metaPixelId ?? '',
+    'tracking.plausibleDomain': shop.tracking.plausibleDomain ?? '',
+    'filters.limitTags': shop.filters.limitTags,
+    'filters.tags': shop.filters.tags.join('\n'),
+    'filters.hidden': shop.filters.hidden.join('\n'),
     'passwordPage.enabled': passwordPage.enabled,
     'passwordPage.password': passwordPage.password ?? '',
     'passwordPage.message': passwordPage.message ?? '',
@@ -81,6 +88,7 @@ function valueOf(form: SettingsForm, field: Field) {
   const value = form[field]
   if (typeof value !== 'string') return value
   if (AMOUNTS.includes(field)) return readPositiveMoney(value, form.currency)
+  if (field.startsWith('filters.')) return value.split('\n').map((line) => line.trim()).filter(Boolean)
   if (NUMBERS.includes(field)) return Number(value)
   return LISTS.includes(field) ? value.split(/[\s,;]+/).filter(Boolean) : value.trim()
 }

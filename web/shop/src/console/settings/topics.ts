@@ -6,6 +6,8 @@ export const TOPICS: Record<string, string[]> = {
   invoices: ['invoices', 'business', 'seller'],
   returns: ['returns', 'legal'],
   notifications: ['notifications'],
+  filters: ['filters'],
+  tracking: ['tracking'],
   password: ['password'],
 }
 

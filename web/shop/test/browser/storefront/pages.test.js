@@ -83,7 +83,7 @@ async function assertStill(page, most = MOST_SHIFT) {
 }
 
 /** The queries that may follow the first render. The others come with the HTML. */
-const LATER_QUERIES = ['PageLinks', 'PriceTerms', 'VariantDetails']
+const LATER_QUERIES = ['Offers', 'PageLinks', 'PriceTerms', 'VariantDetails']
 
 for (const look of LOOKS) {
   const locale = look.device === 'phone' ? 'de-DE' : 'en-GB'

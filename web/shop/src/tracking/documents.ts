@@ -1,0 +1,26 @@
+import { graphql } from '@/graphql/tada'
+
+export const PrivacyPageQuery = graphql('query PrivacyPage { pages { slug kind } }')
+
+export const TrackedCartQuery = graphql(`
+  query TrackedCart($id: ID!) {
+    cart(id: $id) {
+      id
+      items { id name quantity unitPrice { amount currencyCode } product { id sku } }
+    }
+  }
+`)
+
+export const TrackedOrderQuery = graphql(`
+  query TrackedOrder($id: ID!) {
+    order(id: $id) {
+      id
+      number
+      subtotal { amount currencyCode }
+      shippingTotal { amount }
+      taxTotal { amount }
+      includedTax { amount }
+      items { id productId sku name quantity lineTotal { amount } discount { amount } }
+    }
+  }
+`)
