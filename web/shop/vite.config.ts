@@ -11,6 +11,7 @@ import { consoleVueUse } from './scripts/consoleVueUse.js'
 import { contentSecurityPolicy } from './scripts/contentSecurityPolicy.js'
 import { firstData } from './scripts/firstData.js'
 import { manual } from './scripts/manual.js'
+import { shakeVue } from './scripts/shakeVue.js'
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url))
 
@@ -73,6 +74,7 @@ export default defineConfig({
     }),
     consoleIcons(here('./src/console')),
     consoleVueUse(here('./src/console')),
+    shakeVue(),
     firstData(here('./src')),
     manual(here('../../docs'), here('./scripts/manual.css')),
     compress(GROUPS.map(({ name }) => name)),
