@@ -89,6 +89,7 @@ defineExpose({ element, isShown, showsSource })
       :key="start.key"
       :html="start.html"
       :contenteditable="!readonly"
+      verbatim
       role="textbox"
       tabindex="0"
       aria-multiline="true"

@@ -6,7 +6,7 @@ export function toMarkdown(html: string, previous: string) {
   const block = html
     .replace(/<(\/?)div>/g, '<$1p>')
     // A page's plain text has the line breaks of its source.
-    .replace(/(<br>|<\/(?:p|h\d|li|tr)>)\s*/g, '$1\n')
+    .replace(/(<br>|<\/(?:p|h\d|li|tr)>)\n*/g, '$1\n')
     .trim()
     // A blank line would end the block.
     .replace(/\n(?=[ \t]*\n)/g, '&#10;')

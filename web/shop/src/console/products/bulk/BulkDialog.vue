@@ -39,6 +39,7 @@ let isStopped = false
 
 /** A second attempt continues at the product that failed. Closing the dialog stops it. */
 async function deleteAll() {
+  isStopped = false
   for (const { id } of targets.value.slice(doneCount.value)) {
     const isGone = (await deletion.run({ id })) || userErrors.value[0]?.code === 'PRODUCT_GROUP_NOT_FOUND'
     if (!isGone) return
