@@ -3,6 +3,7 @@
 //! An enclosure keeps its own row until the enclosing email is recorded as sent, so it can always be sent alone.
 
 use serde_json::{Value, json};
+use shop_settings::Shop;
 
 use crate::mailer::look_up;
 use crate::templates::Templates;
@@ -46,10 +47,13 @@ impl Enclosures {
     pub async fn attach(
         &mut self,
         texts: &Templates,
+        shop: &Shop,
         language: Language,
         recipients: &dyn Recipients,
     ) -> Vec<Attachment> {
-        self.0.retain(|(email, _)| !texts.is_overridden(&email.template, language));
+        self.0.retain(|(email, _)| {
+            !texts.is_overridden(&email.template, language) && shop.email_text(&email.template, language).is_none()
+        });
         let mut files = Vec::new();
         for (email, data) in std::mem::take(&mut self.0) {
             match look_up("attachment", recipients.attachments(&email, &data)).await {

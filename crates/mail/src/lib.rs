@@ -22,6 +22,7 @@ mod operators;
 mod smtp;
 mod table;
 mod templates;
+mod wording;
 
 use events::UserId;
 use lettre::message::SinglePart;
@@ -38,12 +39,19 @@ pub use events::Language;
 pub use mailer::Mailer;
 pub use operators::{Email, EmailFilter, EmailStatus, list, retry};
 pub use table::{is_used, record, recording};
+pub use templates::Rendered as Preview;
 
 /// Name of the table that a service needs in its schema to send email.
 pub const TABLE: &str = "mails";
 
 /// Key in an email's data for the address of a recipient without an account.
 const TO: &str = "to";
+
+/// Key in a queued email's data that marks it as a reminder. Reminders are sent singly, over a connection of their own,
+/// and only while no other email is waiting.
+pub const REMINDER: &str = "reminder_id";
+/// Key in template data for the URL that unsubscribes on a POST. It becomes the headers of RFC 8058.
+pub const UNSUBSCRIBE_URL: &str = "unsubscribe_url";
 
 /// Returns every SQL statement by name, for the test that prepares a service's statements.
 pub fn statements() -> Vec<(&'static str, &'static str)> {
@@ -136,6 +144,11 @@ pub trait Recipients: Send + Sync {
             Some(address) => Ok(Some(Recipient { email: address.to_owned(), name: String::new() })),
             None => self.recipient(email.user_id).await,
         }
+    }
+
+    /// Returns whether the service currently queues emails with [`REMINDER`], which then get a poll of their own.
+    fn sends_reminders(&self) -> bool {
+        false
     }
 
     /// Decides whether a due email is sent now, and which other emails it encloses.

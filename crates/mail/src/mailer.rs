@@ -4,18 +4,20 @@ use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Duration;
 
 use database::Database;
+use include_dir::Dir;
 use lettre::message::header::{HeaderName, HeaderValue};
 use lettre::message::{Mailbox, MultiPart};
 use lettre::{Address, Message};
 use serde_json::Value;
-use shop_settings::CurrentShop;
+use shop_settings::{CurrentShop, EmailText, Shop};
 use tokio::time::{sleep, timeout};
 
 use crate::enclosures::Enclosures;
 use crate::fault::{Effect, Fault};
 use crate::smtp::{Session, in_time};
 use crate::table::{self, Claimed};
-use crate::{Dispatch, Due, Enabled, MailConfig, Recipient, Recipients};
+use crate::templates::Templates;
+use crate::{Dispatch, Due, Enabled, Language, MailConfig, Preview, Recipient, Recipients};
 
 /// Timeout for looking up an email's recipient and data, and for its attachments.
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(15);
@@ -23,6 +25,9 @@ const LOOKUP_TIMEOUT: Duration = Duration::from_secs(15);
 const CHECK_TIMEOUT: Duration = Duration::from_secs(60);
 /// How long after a start emails wait for the shop settings, before they are sent with the defaults.
 const SETTINGS_TIMEOUT: Duration = Duration::from_secs(120);
+
+/// The origin of the links in a preview while the shop has no mail server.
+const EXAMPLE_URL: &str = "https://shop.example";
 
 const NO_SERVER: &str = "no mail server is connected, or its saved settings cannot be read";
 
@@ -164,17 +169,41 @@ impl Mailer {
         Ok(())
     }
 
+    /// Renders an email with example data and this wording; `None` if its template file is empty. Without a server, it
+    /// first loads the templates in `built_in`, which blocks.
+    pub fn preview(&self, built_in: &[&Dir<'static>], text: &EmailText) -> Result<Option<Preview>, String> {
+        let mut shop = Shop::clone(&self.shop.get());
+        shop.set_email_text(text.clone());
+        let write = |texts: &Templates| -> Result<Option<Preview>, String> {
+            let data = texts.examples.get(&text.template).and_then(|all| all.first()).ok_or("unknown template")?;
+            let language = Language::spoken(&text.language).unwrap_or_default();
+            texts.write(&shop, &text.template, language, "Ada", data).map_err(|error| error.to_string())
+        };
+        match self.config() {
+            Some(config) => write(&config.texts),
+            None => write(&Templates::load(built_in, None, EXAMPLE_URL, EXAMPLE_URL)?),
+        }
+    }
+
     /// Sends a plain email at once, without the queue; returns the reason if the server does not accept it.
     pub async fn send_now(&self, to: &str, subject: &str, text: &str) -> Result<(), String> {
+        self.send_parts(to, subject, text, None).await
+    }
+
+    /// Like [`Self::send_now`], with an optional HTML part.
+    pub async fn send_parts(&self, to: &str, subject: &str, text: &str, html: Option<&str>) -> Result<(), String> {
         let config = self.config().ok_or(NO_SERVER)?;
         let to = to.parse::<Address>().map_err(|error| error.to_string())?;
         let message = Message::builder()
             .from(config.sender(&self.shop.get()))
             .to(Mailbox::new(None, to.clone()))
             .subject(subject)
-            .message_id(Some(format!("<{}@{}>", uuid::Uuid::now_v7(), config.from.email.domain())))
-            .singlepart(lettre::message::SinglePart::plain(text.to_owned()))
-            .map_err(|error| error.to_string())?;
+            .message_id(Some(format!("<{}@{}>", uuid::Uuid::now_v7(), config.from.email.domain())));
+        let message = match html {
+            Some(html) => message.multipart(MultiPart::alternative_plain_html(text.to_owned(), html.to_owned())),
+            None => message.singlepart(lettre::message::SinglePart::plain(text.to_owned())),
+        };
+        let message = message.map_err(|error| error.to_string())?;
         in_time(Box::pin(async {
             let mut session = Session::open(&config.server).await?;
             session.envelope(&config.from.email, &to).await?;
@@ -197,7 +226,7 @@ impl Mailer {
         let shop = self.shop.get();
         let language = shop.language(Some(email.language));
         let mut files = look_up("attachment", recipients.attachments(email, &data)).await?;
-        files.extend(enclosures.attach(&config.texts, language, recipients).await);
+        files.extend(enclosures.attach(&config.texts, &shop, language, recipients).await);
         enclosures.add_to(&mut data);
         if !files.is_empty() {
             data["attachments"] = files.iter().map(|file| file.name.as_str()).collect();
@@ -213,6 +242,12 @@ impl Mailer {
         let reply_to = data["reply_to"].as_str().or(shop.seller.email.as_deref());
         if let Some(address) = reply_to.and_then(|email| email.parse::<Address>().ok()) {
             builder = builder.reply_to(Mailbox::new(None, address));
+        }
+        if let Some(url) = data[crate::UNSUBSCRIBE_URL].as_str() {
+            let header = |name, value| HeaderValue::new(HeaderName::new_from_ascii_str(name), value);
+            builder = builder
+                .raw_header(header("List-Unsubscribe", format!("<{url}>")))
+                .raw_header(header("List-Unsubscribe-Post", "List-Unsubscribe=One-Click".to_owned()));
         }
         let mut body = MultiPart::alternative_plain_html(written.text, written.html);
         if !files.is_empty() {

@@ -16,15 +16,19 @@ use shop_settings::Shop;
 use crate::body::{self, Body};
 use crate::branding::{self, Address};
 use crate::locale::Locale;
+use crate::wording::Wording;
 
 /// Name of the HTML layout shared by all emails.
 const LAYOUT: &str = "letter.html";
 
 /// A rendered email.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Rendered {
+pub struct Rendered {
+    /// The subject.
     pub subject: String,
+    /// The plain-text part.
     pub text: String,
+    /// The HTML part.
     pub html: String,
 }
 
@@ -33,6 +37,8 @@ pub(crate) struct Templates {
     environment: Environment<'static>,
     names: BTreeSet<String>,
     overridden: BTreeSet<String>,
+    /// Example data by template.
+    pub examples: BTreeMap<String, Vec<serde_json::Value>>,
     pub shop_url: String,
     pub backend_url: String,
 }
@@ -69,6 +75,7 @@ impl Templates {
             environment: environment(shop_url, backend_url),
             names,
             overridden: BTreeSet::new(),
+            examples,
             shop_url: shop_url.to_owned(),
             backend_url: backend_url.to_owned(),
         };
@@ -85,7 +92,7 @@ impl Templates {
             texts.environment.add_template_owned(name, source).map_err(|error| describe(&error))?;
         }
         let shop = Shop::default();
-        for (template, data) in &examples {
+        for (template, data) in &texts.examples {
             for &language in &languages {
                 for data in data {
                     texts.write(&shop, template, language, "Ada", data).map_err(|error| describe(&error))?;
@@ -113,6 +120,8 @@ impl Templates {
         // Emails to staff exist only in the console's languages.
         let exists = |language: &Language| self.names.contains(&format!("{template}.{language}.txt"));
         let language = [language].iter().chain(&shop.languages).copied().find(exists).unwrap_or_default();
+        let (own, wording) = (shop.email_text(template, language), Wording::new(&shop.name, language, data));
+        let greeting = wording.greeting();
         let footer = branding::footer(shop, language);
         let test_notice = (data["test"] == true).then_some(language.text("This is a test order. No money has moved."));
         let shop = Value::from(Serde(&branding::variable(shop, &self.backend_url, language)));
@@ -120,7 +129,8 @@ impl Templates {
         // An own storefront has no pages for staff.
         let is_for_staff = template.starts_with("staff_") || data["to_staff"] == true;
         let shop_url = if is_for_staff { self.backend_url.as_str() } else { self.shop_url.as_str() };
-        let context = context! { recipient, language, shop_url, shop => shop.clone(), ..Value::from(Serde(data)) };
+        let context =
+            context! { recipient, greeting, language, shop_url, shop => shop.clone(), ..Value::from(Serde(data)) };
         let whole = self.environment.get_template(&name)?.render(context)?;
         if whole.trim().is_empty() {
             return Ok(None);
@@ -131,9 +141,10 @@ impl Templates {
             let message = format!("{name} must have a subject on its first line and a body below it");
             return Err(Error::new(ErrorKind::InvalidOperation, message));
         }
+        let (subject, text) = wording.apply(own, subject, text);
         let (subject, text) = match test_notice {
             Some(notice) => (format!("[Test] {subject}"), format!("{notice}\n\n{text}")),
-            None => (subject.to_owned(), text.to_owned()),
+            None => (subject, text),
         };
         let body = Body::parse(&text, &[data, &recipient.into()])
             .map_err(|_| Error::new(ErrorKind::InvalidOperation, format!("{name} contains a control character")))?;
@@ -309,6 +320,50 @@ mod tests {
                     }
                 }
             }
+        }
+    }
+
+    #[test]
+    fn own_wording_replaces_only_the_subject_and_greeting_of_every_customer_email() {
+        use shop_settings::EmailText;
+        let templates = Templates::load(&[&ORDERS, &USERS], None, "https://shop.test", "https://api.test").unwrap();
+        let for_customers = templates.examples.keys().map(String::as_str).filter(|name| !name.starts_with("staff_"));
+        assert_eq!(for_customers.collect::<BTreeSet<_>>(), EmailText::templates().collect::<BTreeSet<_>>());
+        for template in EmailText::templates() {
+            let (mut shop, data) = (Shop::default(), &templates.examples[template][0]);
+            assert!(
+                data["number"].is_string() || !EmailText::placeholders(template).contains(&"{order}"),
+                "{template}"
+            );
+            let write = |shop: &Shop, language| templates.write(shop, template, language, "", data).unwrap().unwrap();
+            let (english, german) = (write(&shop, Language::English), write(&shop, Language::German));
+            let (subject, opening) = ("From {shop}".to_owned(), "<b>Ahoy</b> {{ 7 * 7 }}".to_owned());
+            shop.set_email_text(EmailText {
+                template: template.to_owned(),
+                language: "en".to_owned(),
+                subject,
+                opening,
+            });
+            let own = write(&shop, Language::English);
+            assert!(own.subject.ends_with("From Prost") && own.html.contains("&lt;b&gt;Ahoy&lt;/b&gt; {{ 7 * 7 }}"));
+            for line in english.text.lines() {
+                assert_ne!(own.text.contains(line), line.starts_with("Hello"), "{template}: {line}");
+            }
+            assert_eq!(write(&shop, Language::German), german);
+        }
+    }
+
+    #[test]
+    fn the_greeting_has_the_name_of_the_buyer_but_no_message() {
+        for (name, language, greeting) in [
+            ("Dr. Zoë O'Neil", Language::English, "Hello Dr. Zoë O'Neil,"),
+            ("Ana", Language::spoken("es").unwrap(), "Hola, Ana:"),
+            ("Visit prize.example", Language::English, "Hello,"),
+            ("Call 555 0100", Language::spoken("es").unwrap(), "Hola:"),
+        ] {
+            let order =
+                serde_json::json!({"billing_address": {"full_name": name}, "shipping_address": {"full_name": "Bob"}});
+            assert_eq!(Wording::new("", language, &serde_json::json!({"order": order})).greeting(), greeting);
         }
     }
 

@@ -95,6 +95,11 @@ pub struct ShopChanges {
     #[garde(range(min = 1, max = 360))]
     #[schema(minimum = 1, maximum = 360)]
     pub backorder_days: Option<u32>,
+    /// Groups of words or phrases that find the same products, each separated by commas: `sofa, couch`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(length(max = 200), inner(inner(length(chars, max = 200), custom(rules::line), custom(rules::synonyms))))]
+    #[schema(max_items = 200, max_length = 200)]
+    pub search_synonyms: Option<Vec<String>>,
     /// Whether the storefront offers the withdrawal form.
     #[garde(skip)]
     pub withdrawal_form: Option<bool>,
@@ -337,6 +342,7 @@ mod tests {
             (json!({"time_zone": "Mars/Olympus"}), "time_zone"),
             (json!({"languages": []}), "languages"),
             (json!({"languages": ["xx"]}), "languages[0]"),
+            (json!({"search_synonyms": ["sofa, couch", "sofa,"]}), "search_synonyms[1]"),
             (json!({"notification_emails": [""]}), "notification_emails[0]"),
             (json!({"seller": {"country_code": "XX"}}), "seller.country_code"),
             (json!({"home": {"text": "\u{0}"}}), "home.text"),

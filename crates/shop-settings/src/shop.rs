@@ -64,6 +64,9 @@ pub struct Shop {
     /// Estimated number of days until a backorder ships; 14 if absent.
     #[serde(skip_serializing_if = "is_default")]
     pub backorder_days: Option<u32>,
+    /// Groups of words or phrases that find the same products, each separated by commas.
+    #[serde(skip_serializing_if = "is_default")]
+    pub search_synonyms: Vec<String>,
     /// Whether the storefront offers the withdrawal form.
     pub withdrawal_form: bool,
     /// Returns of shipped items.
@@ -139,6 +142,7 @@ impl Default for Shop {
             notification_emails: Vec::new(),
             low_stock_threshold: 5,
             backorder_days: None,
+            search_synonyms: Vec::new(),
             withdrawal_form: false,
             returns: ReturnSettings::default(),
             invoices: InvoiceSettings::default(),

@@ -82,7 +82,7 @@ async fn event_schemas_are_served() {
 /// none either. A fetch continues where it stopped, and nothing of its request is stored.
 #[tokio::test]
 async fn mutations_follow_the_input_and_payload_convention() {
-    const WITHOUT_KEY: [&str; 4] = ["fetchWooCommerce", "testConnection", "loginUser", "refreshSession"];
+    const WITHOUT_KEY: [&str; 5] = ["fetchWooCommerce", "testConnection", "renderEmail", "loginUser", "refreshSession"];
     let query =
         "{__schema{mutationType{fields(includeDeprecated:true){name type{kind ofType{name fields{name type{kind}}}}
         args{name type{kind name inputFields{...F} ofType{name inputFields{...F}}}}}}}}

@@ -164,15 +164,16 @@ impl Recipients for Users {
         let db = self.database.read().await?;
         let Some(account) = repository::credentials_of(&db, email.user_id).await? else { return Ok(None) };
         let to_staff = account.user.role == service::Role::Admin || !account.user.permissions.is_empty();
+        let name = account.user.email_verified.then_some(&account.user.username);
         if email.template == CHANGED {
-            return Ok(Some(json!({"to_staff": to_staff})));
+            return Ok(Some(json!({"to_staff": to_staff, "customer_name": name})));
         }
         // Drop the email if the address or password changed since the request: nobody asked for that link.
         if email.data["account"] != state_of(&self.keys, &account) {
             return Ok(None);
         }
         let link = Link::new(&self.keys, &account, (Utc::now() + LINK_LIFETIME).timestamp());
-        Ok(Some(json!({"token": link.text.reveal(), "to_staff": to_staff})))
+        Ok(Some(json!({"token": link.text.reveal(), "to_staff": to_staff, "customer_name": name})))
     }
 }
 

@@ -12,6 +12,7 @@ use std::time::Duration;
 
 use database::Database;
 use events::UserId;
+use include_dir::Dir;
 use mail::Mailer;
 use service::Error;
 use users_client::Secret;
@@ -26,12 +27,13 @@ pub const LINK_LIFETIME: Duration = Duration::from_secs(24 * 60 * 60);
 pub struct Setup {
     users: Arc<Users>,
     mailer: Arc<Mailer>,
+    templates: Vec<&'static Dir<'static>>,
 }
 
 impl Setup {
-    /// Creates the feature.
-    pub fn new(users: Arc<Users>, mailer: Arc<Mailer>) -> Arc<Setup> {
-        Arc::new(Setup { users, mailer })
+    /// Creates the feature. `templates` are the built-in email templates of all services.
+    pub fn new(users: Arc<Users>, mailer: Arc<Mailer>, templates: Vec<&'static Dir<'static>>) -> Arc<Setup> {
+        Arc::new(Setup { users, mailer, templates })
     }
 }
 

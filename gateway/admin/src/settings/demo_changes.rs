@@ -187,6 +187,12 @@ impl Grants {
         let ids = &shop.tracking;
         let tags = [&ids.google_analytics_id, &ids.google_ads_id, &ids.meta_pixel_id, &ids.plausible_domain];
         let tags = tags.into_iter().flatten().filter(|_| is_foreign(self.last_editor("tracking")));
+        let emails = shop.email_texts.iter().map(|text| ("email_texts", format!("{} {}", text.subject, text.opening)));
+        let css = shop.theme.custom_css.iter().map(|css| ("custom_css", css.chars().take(100).collect::<String>()));
+        let wording = emails.chain(css).filter(|(setting, _)| {
+            let mut editors = self.editors("shop.update", setting);
+            is_foreign(editors.next()) || editors.any(|editor| is_foreign(Some(editor)))
+        });
         // A changed slug adds a redirect within the shop, without an audit entry.
         let redirects = self.redirects.iter().filter(|redirect| {
             let creator = self.last_actor(redirect.id.0, &["redirect.create"]);
@@ -206,6 +212,7 @@ impl Grants {
             ("DEMO_MENUS", "menus", menus.cloned().collect()),
             ("DEMO_SECTIONS", "pages' sections", layouts.map(|(path, _)| path.clone()).collect()),
             ("DEMO_ANNOUNCEMENT", "parts of the announcement", announcement.cloned().collect()),
+            ("DEMO_WORDING", "email texts and style rules", wording.map(|(_, text)| text).collect()),
             ("DEMO_REDIRECTS", "redirects", redirects.map(|it| format!("{} → {}", it.from, it.to)).collect()),
             ("DEMO_GIFT_CARDS", "gift cards", gift_cards),
             ("DEMO_TRACKING", "analytics and advertising IDs", tags.cloned().collect()),

@@ -4,12 +4,14 @@ use std::str::FromStr;
 
 use async_graphql::{ID, InputObject, MaybeUndefined};
 use gateway_core::scalars::MoneyInput;
+use gateway_shop::settings::emails::EmailText;
+use gateway_shop::settings::reviews::ReviewInvitees;
 use gateway_shop::settings::types::InvoiceTiming;
 use gateway_shop::storefront::theme::{CornerStyle, FontPair};
 use service::Error;
 use shop_settings::{
     BankTransferChanges, CashOnDeliveryChanges, FilterChanges, HomeChanges, InvoiceChanges, PasswordPageChanges,
-    ReturnChanges, SellerChanges, ShopChanges, ThemeChanges, TrackingChanges,
+    ReturnChanges, ReviewChanges, SellerChanges, ShopChanges, ThemeChanges, TrackingChanges,
 };
 
 /// Input for `updateShop`. An omitted field keeps its value. Null or "" clears an optional text.
@@ -40,6 +42,8 @@ pub struct UpdateShopInput {
     theme: Option<ThemeInput>,
     /// The page that hides the storefront from the public.
     password_page: Option<PasswordPageInput>,
+    /// Up to 50 wordings of customer emails. Each replaces the one with its template and language; the others stay.
+    email_texts: Option<Vec<EmailText>>,
     /// The analytics and advertising providers.
     tracking: Option<TrackingSettingsInput>,
     /// The filters and tags that the storefront shows.
@@ -50,6 +54,8 @@ pub struct UpdateShopInput {
     cash_on_delivery: Option<CashOnDeliveryInput>,
     /// Whether shoppers who collect their order can pay then.
     pay_at_pickup: Option<bool>,
+    /// Reminder emails.
+    reminders: Option<ReminderSettingsInput>,
     /// Whether Stripe's page offers the methods enabled in Stripe's dashboard, instead of cards only.
     stripe_dashboard_methods: Option<bool>,
     /// Whether the storefront offers the withdrawal form.
@@ -58,6 +64,8 @@ pub struct UpdateShopInput {
     reverse_charge: Option<bool>,
     /// Whether consumers in other EU states pay the seller's VAT rates, which is allowed up to 10,000 EUR a year.
     home_vat: Option<bool>,
+    /// Product reviews.
+    reviews: Option<ReviewSettingsInput>,
     /// The settings for returns.
     returns: Option<ReturnSettingsInput>,
     /// The settings for invoices and credit notes.
@@ -70,6 +78,8 @@ pub struct UpdateShopInput {
     low_stock_threshold: Option<i32>,
     /// The estimated number of days until a backorder ships, 1 to 360.
     backorder_days: Option<i32>,
+    /// Replaces the search synonyms: up to 200 groups of 2 to 10 words or phrases, such as "sofa, couch".
+    search_synonyms: Option<Vec<String>>,
     /// Up to 10 addresses that get an email for each new order and withdrawal.
     notification_emails: Option<Vec<String>>,
     /// The `Shop.revision` that the changes are based on. If it is outdated, the userError is SETTINGS_CHANGED.
@@ -199,6 +209,8 @@ struct ThemeInput {
     announcement: MaybeUndefined<String>,
     /// The link of that bar: a path, or an http, https or mailto URL.
     announcement_url: MaybeUndefined<String>,
+    /// A style sheet for the storefront, up to 20,000 characters, without @import or URLs that have a host.
+    custom_css: MaybeUndefined<String>,
 }
 
 /// Changes to the password page.
@@ -212,6 +224,17 @@ struct PasswordPageInput {
     password: MaybeUndefined<String>,
 }
 
+/// Changes to the reminders.
+#[derive(Debug, InputObject)]
+pub struct ReminderSettingsInput {
+    /// Whether checkout offers one email about an unfinished order.
+    abandoned_checkout: Option<bool>,
+    /// Minutes from the consent, or the cart's last change, until that email: 1 to 10,080; 60 by default.
+    delay_minutes: Option<i32>,
+    /// Whether a sold-out variant offers one email when it is back in stock.
+    back_in_stock: Option<bool>,
+}
+
 impl UpdateShopInput {
     /// Converts the input. The cart service checks the values.
     pub fn changes(self) -> Result<ShopChanges, Error> {
@@ -222,6 +245,7 @@ impl UpdateShopInput {
             name: self.name,
             live: self.live,
             demo_removed: None,
+            email_texts: self.email_texts.into_iter().flatten().map(Into::into).collect(),
             define_fields: Vec::new(),
             remove_fields: Vec::new(),
             logo_url: text(self.logo_url),
@@ -235,15 +259,22 @@ impl UpdateShopInput {
             bank_transfer: self.bank_transfer.map(BankTransferInput::changes).transpose()?,
             cash_on_delivery: self.cash_on_delivery.map(CashOnDeliveryInput::changes).transpose()?,
             pay_at_pickup: self.pay_at_pickup,
+            reminders: self.reminders.map(|it| shop_settings::ReminderChanges {
+                abandoned_checkout: it.abandoned_checkout,
+                delay_minutes: it.delay_minutes,
+                back_in_stock: it.back_in_stock,
+            }),
             stripe_dashboard_methods: self.stripe_dashboard_methods,
             max_open_orders: count("max_open_orders", self.max_open_orders)?,
             minimum_order_value: minimum.into(),
             notification_emails: self.notification_emails,
             low_stock_threshold: count("low_stock_threshold", self.low_stock_threshold)?,
             backorder_days: count("backorder_days", self.backorder_days)?,
+            search_synonyms: self.search_synonyms,
             withdrawal_form: self.withdrawal_form,
             reverse_charge: self.reverse_charge,
             home_vat: self.home_vat,
+            reviews: self.reviews.map(ReviewSettingsInput::changes).transpose()?,
             returns: self.returns.map(ReturnSettingsInput::changes).transpose()?,
             invoices: self.invoices.map(InvoiceSettingsInput::changes),
             theme: self.theme.map(|theme| ThemeChanges {
@@ -251,6 +282,7 @@ impl UpdateShopInput {
                 corners: theme.corners.map(Into::into),
                 announcement: text(theme.announcement),
                 announcement_url: text(theme.announcement_url),
+                custom_css: text(theme.custom_css),
             }),
             tracking: self.tracking.map(|ids| TrackingChanges {
                 google_analytics_id: text(ids.google_analytics_id),
@@ -313,6 +345,24 @@ impl CashOnDeliveryInput {
             country_codes: self.country_codes,
             max_total: max_total.into(),
         })
+    }
+}
+
+/// Changes to the settings for product reviews.
+#[derive(Debug, InputObject)]
+struct ReviewSettingsInput {
+    /// Whether buyers can write reviews, and shoppers see them. Off by default.
+    enabled: Option<bool>,
+    /// The customers who get an email that asks for a review; NOBODY by default.
+    invite: Option<ReviewInvitees>,
+    /// Number of days from delivery to the invitation, 0 to 30; 3 by default.
+    invitation_days: Option<i32>,
+}
+
+impl ReviewSettingsInput {
+    fn changes(self) -> Result<ReviewChanges, Error> {
+        let invitation_days = count("reviews.invitation_days", self.invitation_days)?;
+        Ok(ReviewChanges { enabled: self.enabled, invite: self.invite.map(Into::into), invitation_days })
     }
 }
 

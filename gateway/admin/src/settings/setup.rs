@@ -7,13 +7,14 @@ use gateway_core::payload;
 use gateway_shop::accounts::mutations::logged_in;
 use gateway_shop::scope::Scope;
 use gateway_shop::session_payload;
+use gateway_shop::settings::emails::EmailText;
 use payments_client::PaymentsClient;
 use payments_client::hosted::HostedPaymentsApi;
 use payments_client::paypal::PayPalApi;
 use products_client::demo_data::DemoDataApi;
 use service::Error;
 use shop_settings::{SettingsApi, ShopChanges};
-use users_client::setup::{FirstAdmin, SetupApi};
+use users_client::setup::{FirstAdmin, PreviewEmail, SetupApi};
 use users_client::{Secret, UsersClient};
 
 use crate::settings::checklist::{Facts, Setup};
@@ -65,6 +66,35 @@ pub enum ExternalService {
     Stripe,
     /// The mail server. The test sends an email to the caller, at most 20 an hour. An API key cannot run it.
     Smtp,
+}
+
+/// Input for `renderEmail`.
+#[derive(InputObject)]
+pub struct RenderEmailInput {
+    /// The email and its wording, which is not saved.
+    wording: EmailText,
+    /// Whether to also send it to the caller's own address. A shop can send 20 test emails an hour.
+    #[graphql(default)]
+    send: bool,
+}
+
+/// A customer email with example data.
+#[derive(SimpleObject)]
+pub struct EmailPreview {
+    /// The subject line.
+    subject: String,
+    /// The plain-text part.
+    text: String,
+    /// The HTML part.
+    html: String,
+}
+
+payload! {
+    /// The result of `renderEmail`.
+    RenderEmailPayload {
+        /// The email; null if there are userErrors.
+        preview: EmailPreview
+    }
 }
 
 /// Input for `testConnection`.
@@ -171,6 +201,24 @@ impl SetupMutations {
             Ok::<_, Error>(ConnectionTest { failure })
         };
         TestConnectionPayload::new(test.await)
+    }
+
+    /// Previews a customer email with example data, and can send it as a test email (SETTINGS_WRITE).
+    async fn render_email(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The email to preview.")] input: RenderEmailInput,
+    ) -> Result<RenderEmailPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let request = PreviewEmail { wording: input.wording.into(), send: input.send };
+        let render = async {
+            scope.clients.users.preview_email(&scope.caller_for(UsersClient::PREVIEW_EMAIL, None)?, request).await
+        };
+        RenderEmailPayload::new(render.await.map(|it| EmailPreview {
+            subject: it.subject,
+            text: it.text,
+            html: it.html,
+        }))
     }
 
     /// Tests the connection to PayPal (SETTINGS_WRITE). Each call creates a PayPal order that nobody is asked to pay.

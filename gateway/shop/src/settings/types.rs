@@ -11,6 +11,9 @@ use shop_settings::{BankTransfer, CashOnDelivery, Home, ReturnSettings, Seller, 
 
 use crate::pricing::rates;
 use crate::scope::Scope;
+use crate::settings::emails::EmailText;
+use crate::settings::reviews::ReviewSettings;
+use crate::storefront::reminders::ReminderSettings;
 use crate::storefront::theme::{PasswordPage, Theme};
 
 /// The shop's settings.
@@ -131,6 +134,12 @@ impl ShopType {
         self.0.pay_at_pickup
     }
 
+    /// The reminders that shoppers can ask for.
+    async fn reminders(&self) -> ReminderSettings {
+        let shop_settings::ReminderSettings { abandoned_checkout, delay_minutes, back_in_stock } = self.0.reminders;
+        ReminderSettings { abandoned_checkout, delay_minutes: delay_minutes.into(), back_in_stock }
+    }
+
     /// Whether Stripe's page offers the methods enabled in Stripe's dashboard, instead of cards only.
     async fn stripe_dashboard_methods(&self) -> bool {
         self.0.stripe_dashboard_methods
@@ -149,6 +158,12 @@ impl ShopType {
     /// Whether consumers in other EU states pay the seller's VAT rates, which is allowed up to 10,000 EUR a year.
     async fn home_vat(&self) -> bool {
         self.0.home_vat
+    }
+
+    /// Product reviews.
+    async fn reviews(&self) -> ReviewSettings {
+        let shop_settings::ReviewSettings { enabled, invite, invitation_days } = self.0.reviews;
+        ReviewSettings { enabled, invite: invite.into(), invitation_days }
     }
 
     /// The settings for returns.
@@ -176,9 +191,20 @@ impl ShopType {
         self.0.low_stock_threshold
     }
 
+    /// Groups of words or phrases that find the same products, such as "sofa, couch".
+    async fn search_synonyms(&self) -> &[String] {
+        &self.0.search_synonyms
+    }
+
     /// The estimated number of days until a backorder ships; 14 by default.
     async fn backorder_days(&self) -> u32 {
         self.0.backorder_days()
+    }
+
+    /// The customer emails that the merchant has reworded (SETTINGS_READ).
+    async fn email_texts(&self, ctx: &Context<'_>) -> Option<Vec<EmailText>> {
+        or_null(ctx, Scope::of(ctx).caller.require(Permission::SettingsRead))?;
+        Some(self.0.email_texts.iter().cloned().map(EmailText::from).collect())
     }
 
     /// The addresses that get an email for each new order and withdrawal (SETTINGS_READ). If empty, the seller's is

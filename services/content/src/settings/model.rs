@@ -55,6 +55,11 @@ impl Stored {
             shop.change_fields(&take(&mut changes.remove_fields), take(&mut changes.define_fields))?;
             next.settings["fields"] = json!(shop.fields);
         }
+        if !changes.email_texts.is_empty() {
+            let mut shop = self.shop(defaults)?;
+            changes.email_texts.drain(..).for_each(|text| shop.set_email_text(text));
+            next.settings["email_texts"] = json!(shop.email_texts);
+        }
         merge(&mut next.settings, &serde_json::to_value(changes).map_err(Error::internal)?);
         if max_total == Some(None) {
             next.settings["cash_on_delivery"]["max_total"] = Value::Null;
@@ -114,6 +119,7 @@ pub fn describe(old: &Shop, new: &Shop) -> Result<String, Error> {
     // Named apart from the theme, because going live checks who wrote it.
     let announcement =
         old.theme.announcement != new.theme.announcement || old.theme.announcement_url != new.theme.announcement_url;
+    let css = old.theme.custom_css != new.theme.custom_css;
     let old = serde_json::to_value(old).map_err(Error::internal)?;
     let new = serde_json::to_value(new).map_err(Error::internal)?;
     // A setting with its default value can be absent.
@@ -132,6 +138,7 @@ pub fn describe(old: &Shop, new: &Shop) -> Result<String, Error> {
             }
         })
         .chain(announcement.then(|| "announcement".to_owned()))
+        .chain(css.then(|| "custom_css".to_owned()))
         .collect();
     Ok(if names.is_empty() { "no change".to_owned() } else { names.join(", ") })
 }

@@ -62,6 +62,28 @@ pub struct TestEmail {
     pub failure: Option<String>,
 }
 
+/// Request to render a customer email with example data.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PreviewEmail {
+    /// The email and its wording, which is not saved.
+    pub wording: shop_settings::EmailText,
+    /// Whether to also send it to the caller.
+    #[serde(default)]
+    pub send: bool,
+}
+
+/// A customer email with example data.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct EmailPreview {
+    /// The subject.
+    pub subject: String,
+    /// The plain-text part.
+    pub text: String,
+    /// The HTML part.
+    pub html: String,
+}
+
 /// Shop setup.
 #[service::api(client = UsersClient, tag = "setup")]
 pub trait SetupApi: Send + Sync {
@@ -84,4 +106,8 @@ pub trait SetupApi: Send + Sync {
     // Errors: 409 `no_mail`; 429 after 20 emails in an hour.
     #[post("/setup/test-email", staff(SettingsWrite), ignores_key, timeout = TEST_EMAIL_TIMEOUT, errors(404, 409, 429))]
     async fn send_test_email(&self, caller: &Caller) -> Result<TestEmail, Error>;
+
+    /// Renders a customer email with example data, and can send it to the caller as a test email ({access}).
+    #[post("/setup/email-previews", staff(SettingsWrite), ignores_key, timeout = TEST_EMAIL_TIMEOUT, errors(404, 409, 429))]
+    async fn preview_email(&self, caller: &Caller, input: PreviewEmail) -> Result<EmailPreview, Error>;
 }

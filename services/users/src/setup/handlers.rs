@@ -2,8 +2,8 @@
 
 use events::UserId;
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, Role, async_methods};
-use users_client::setup::{FirstAdmin, SetupApi, SetupStatus, TestEmail};
+use service::{Caller, Error, Role, async_methods, validate};
+use users_client::setup::{EmailPreview, FirstAdmin, PreviewEmail, SetupApi, SetupStatus, TestEmail};
 use users_client::{LoginAnswer, Register, UsersClient};
 
 use super::{Setup, repository};
@@ -107,6 +107,32 @@ impl SetupApi for Setup {
     }
 
     async fn send_test_email(&self, caller: &Caller) -> Result<TestEmail, Error> {
+        let recipient = self.test_recipient(caller).await?;
+        let failure =
+            self.mailer.send_now(&recipient, "Test email from your shop", "Your shop can send email.\n").await.err();
+        Ok(TestEmail { recipient, failure })
+    }
+
+    async fn preview_email(&self, caller: &Caller, input: PreviewEmail) -> Result<EmailPreview, Error> {
+        let PreviewEmail { wording, send } = input;
+        validate(&wording)?;
+        let (mailer, templates) = (self.mailer.clone(), self.templates.clone());
+        let rendered = tokio::task::spawn_blocking(move || mailer.preview(&templates, &wording)).await;
+        let is_off = || Error::invalid("template", "invalid", "an empty file in MAIL_TEMPLATES turns this email off");
+        let mail::Preview { subject, text, html } =
+            rendered.map_err(Error::internal)?.map_err(Error::internal)?.ok_or_else(is_off)?;
+        if send {
+            let (to, subject) = (self.test_recipient(caller).await?, format!("[Test] {subject}"));
+            let sent = self.mailer.send_parts(&to, &subject, &text, Some(&html)).await;
+            sent.map_err(|cause| Error::conflict("mail_connection_failed", cause))?;
+        }
+        Ok(EmailPreview { subject, text, html })
+    }
+}
+
+impl Setup {
+    /// Counts a test email against the limit, and returns the caller's address.
+    async fn test_recipient(&self, caller: &Caller) -> Result<String, Error> {
         if !self.mailer.is_enabled() {
             return Err(resets::email_disabled());
         }
@@ -119,9 +145,6 @@ impl SetupApi for Setup {
                 accounts::find(tx, id).await?.ok_or_else(not_found)
             })
         });
-        let recipient = counted.await?.email;
-        let failure =
-            self.mailer.send_now(&recipient, "Test email from your shop", "Your shop can send email.\n").await.err();
-        Ok(TestEmail { recipient, failure })
+        Ok(counted.await?.email)
     }
 }

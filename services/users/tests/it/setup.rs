@@ -33,7 +33,7 @@ fn demo_logins() -> [Login; 2] {
 }
 
 fn setup_of(world: &World) -> Arc<Setup> {
-    Setup::new(world.users.clone(), mail::Mailer::unconnected(false.into(), Default::default()))
+    Setup::new(world.users.clone(), mail::Mailer::unconnected(false.into(), Default::default()), Vec::new())
 }
 
 #[tokio::test]

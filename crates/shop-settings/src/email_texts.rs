@@ -1,0 +1,68 @@
+//! The merchant's own subjects and opening texts of customer emails.
+
+use garde::Validate;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::rules;
+
+/// The templates of customer emails that name an order.
+const ORDER_EMAILS: &str = "order_confirmed order_bank_transfer order_payment_link order_payment_processing \
+    order_downloads order_shipped parcel_shipped order_edited order_cancelled order_expired order_failed \
+    order_refunded invoice credit_note return_requested return_approved return_declined return_received \
+    return_refunded return_closed review_invitation";
+/// The templates of the other customer emails.
+const OTHER_EMAILS: &str = "withdrawal_received gift_card gift_card_gift newsletter_confirmation email_verification \
+    email_changed password_reset password_changed checkout_reminder stock_confirmation back_in_stock";
+
+/// The wording of one email in one language. Both texts are plain, with the placeholders `{name}`, `{shop}` and, in an
+/// email about an order, `{order}`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+pub struct EmailText {
+    /// The email's template, e.g. `order_confirmed`.
+    #[garde(length(chars, max = 60), custom(known_template))]
+    #[schema(max_length = 60)]
+    pub template: String,
+    /// Language tag, e.g. `en`.
+    #[garde(length(chars, max = 2), custom(rules::language))]
+    #[schema(max_length = 2)]
+    pub language: String,
+    /// Replaces the subject, unless it is blank.
+    #[garde(length(chars, max = 150), custom(rules::line), custom(placeholders_of(&self.template)))]
+    #[schema(max_length = 150)]
+    pub subject: String,
+    /// Replaces the greeting, unless it is blank.
+    #[garde(length(chars, max = 2000), custom(rules::lines), custom(placeholders_of(&self.template)))]
+    #[schema(max_length = 2000)]
+    pub opening: String,
+}
+
+impl EmailText {
+    /// Returns the templates of all customer emails.
+    pub fn templates() -> impl Iterator<Item = &'static str> {
+        ORDER_EMAILS.split_whitespace().chain(OTHER_EMAILS.split_whitespace())
+    }
+
+    /// Returns the placeholders that a template's texts may have.
+    pub fn placeholders(template: &str) -> &'static [&'static str] {
+        let has_order = ORDER_EMAILS.split_whitespace().any(|name| name == template);
+        if has_order { &["{name}", "{shop}", "{order}"] } else { &["{name}", "{shop}"] }
+    }
+}
+
+fn known_template(name: &str, (): &()) -> garde::Result {
+    rules::require(
+        EmailText::templates().any(|known| known == name),
+        "must name a customer email, such as order_confirmed",
+    )
+}
+
+fn placeholders_of(template: &str) -> impl FnOnce(&str, &()) -> garde::Result {
+    let known = EmailText::placeholders(template);
+    move |text: &str, (): &()| {
+        if text.match_indices('{').all(|(at, _)| known.iter().any(|name| text[at..].starts_with(name))) {
+            return Ok(());
+        }
+        Err(garde::Error::new(format!("has an unknown placeholder; this email has {}", known.join(", "))))
+    }
+}
