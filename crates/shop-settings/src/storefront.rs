@@ -48,6 +48,9 @@ pub struct Theme {
     pub announcement: Option<String>,
     /// Link of that bar.
     pub announcement_url: Option<String>,
+    /// The merchant's style sheet.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub custom_css: Option<String>,
 }
 
 /// Changes to the theme.
@@ -68,6 +71,11 @@ pub struct ThemeChanges {
     #[garde(inner(length(chars, max = 2048), custom(rules::link)))]
     #[schema(max_length = 2048)]
     pub announcement_url: Option<String>,
+    /// The merchant's style sheet. It must load nothing from other origins.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(chars, max = 20_000), custom(rules::lines), custom(crate::custom_css::same_origin)))]
+    #[schema(max_length = 20_000)]
+    pub custom_css: Option<String>,
 }
 
 /// The page that hides the storefront from the public.

@@ -192,9 +192,15 @@ pub fn fill(shell: &str, describer: &Describer<'_>, outcome: Outcome, first: &Fi
         "first": first,
         "results": (!first.results.is_empty()).then(|| script_text(&json!(first.results))),
     });
+    // The console shares the page of the unlisted routes, so there the app decides.
+    let css = format!(
+        "<link id=\"custom-css\" rel=\"stylesheet\" href=\"/custom.css\"{}>",
+        if noindex { " disabled" } else { "" }
+    );
+    let css = if shop.theme.custom_css.is_some() { css.as_str() } else { "" };
     // From the end to the start, so that no search passes over inserted text.
     let html = shell
-        .replacen(APP, &format!("{APP}{}", render("body.html", &data)?), 1)
+        .replacen(APP, &format!("{css}{APP}{}", render("body.html", &data)?), 1)
         .replacen(TITLE, &render("head.html", &data)?, 1)
         .replacen(LANGUAGE, &root_tag(describer, &editions), 1);
     let etag = format!("W/\"{}\"", hex::encode(&Sha256::digest(html.as_bytes())[..16]));

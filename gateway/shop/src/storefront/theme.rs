@@ -43,12 +43,14 @@ pub struct Theme {
     announcement: Option<String>,
     /// The link of the bar above the header.
     announcement_url: Option<String>,
+    /// The merchant's style sheet for the storefront.
+    custom_css: Option<String>,
 }
 
 impl From<shop_settings::Theme> for Theme {
     fn from(theme: shop_settings::Theme) -> Theme {
-        let shop_settings::Theme { fonts, corners, announcement, announcement_url } = theme;
-        Theme { fonts: fonts.into(), corners: corners.into(), announcement, announcement_url }
+        let shop_settings::Theme { fonts, corners, announcement, announcement_url, custom_css } = theme;
+        Theme { fonts: fonts.into(), corners: corners.into(), announcement, announcement_url, custom_css }
     }
 }
 

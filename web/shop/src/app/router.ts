@@ -91,6 +91,8 @@ export function createShopRouter(session: Session) {
   openOutdatedPages(router)
   router.afterEach((to, from, failure) => {
     if (failure) return
+    // A mistake in the merchant's CSS must not lock out staff.
+    document.getElementById('custom-css')?.toggleAttribute('disabled', /^\/(console|login)/i.test(to.path))
     if (from.matched.length === 0 || !isNewPage(to, from)) return
     endFirstPage()
     dropFirstData()

@@ -41,6 +41,7 @@ export const SettingsFields = graphql(`
       corners
       announcement
       announcementUrl
+      customCss
     }
     tracking { googleAnalyticsId googleAdsId metaPixelId plausibleDomain }
     filters { limitTags tags hidden }
@@ -72,6 +73,7 @@ export const SettingsFields = graphql(`
       active
       missingSellerFields
     }
+    reviews { enabled invite invitationDays }
     returns {
       days
       instructions

@@ -33,6 +33,7 @@ export function formOf({ seller, home, theme, passwordPage, bankTransfer, cashOn
     'theme.fonts': theme.fonts as string,
     'theme.corners': theme.corners as string,
     'theme.announcement': theme.announcement ?? '',
+    'theme.customCss': theme.customCss ?? '',
     'theme.announcementUrl': theme.announcementUrl ?? '',
     'tracking.googleAnalyticsId': shop.tracking.googleAnalyticsId ?? '',
     'tracking.googleAdsId': shop.tracking.googleAdsId ?? '',
@@ -58,6 +59,9 @@ export function formOf({ seller, home, theme, passwordPage, bankTransfer, cashOn
     'invoices.invoicePrefix': invoices.invoicePrefix,
     'invoices.creditNotePrefix': invoices.creditNotePrefix,
     'invoices.footer': invoices.footer ?? '',
+    'reviews.enabled': shop.reviews.enabled,
+    'reviews.invite': shop.reviews.invite,
+    'reviews.invitationDays': String(shop.reviews.invitationDays),
     'returns.days': String(returns.days),
     'returns.instructions': returns.instructions,
     notificationEmails: (shop.notificationEmails ?? []).join(', '),
@@ -72,7 +76,7 @@ export type SettingsForm = ReturnType<typeof formOf>
 type Field = keyof SettingsForm
 
 const AMOUNTS: readonly Field[] = ['cashOnDelivery.maxTotal', 'minimumOrderValue']
-const NUMBERS: readonly Field[] = ['bankTransfer.days', 'returns.days', 'maxOpenOrders', 'lowStockThreshold', 'backorderDays']
+const NUMBERS: readonly Field[] = ['bankTransfer.days', 'returns.days', 'reviews.invitationDays', 'maxOpenOrders', 'lowStockThreshold', 'backorderDays']
 const LISTS: readonly Field[] = ['languages', 'notificationEmails', 'cashOnDelivery.countryCodes']
 
 export const changedFields = (form: SettingsForm, saved: SettingsForm) =>

@@ -112,7 +112,7 @@ onBeforeRouteUpdate((to, from) => to.query.page === from.query.page || mayLeave(
           <ReadOnlyUnless permission="SETTINGS_WRITE"><ThemeFields :form="theme.form.value" /></ReadOnlyUnless>
         </FormSection>
       </div>
-      <LivePreview :slug="slug" :sections="items" :settings="theme.form.value" :open-id="openId" class="h-[calc(100dvh-7rem)] lg:sticky lg:top-18" :class="{ 'max-lg:hidden': !showsPreview }" />
+      <LivePreview :key="settings.theme.customCss ?? ''" :slug="slug" :sections="items" :settings="theme.form.value" :open-id="openId" class="h-[calc(100dvh-7rem)] lg:sticky lg:top-18" :class="{ 'max-lg:hidden': !showsPreview }" />
     </div>
   </FieldForm>
   <FaultNotice v-else-if="readFault" :fault="readFault" @retry="load" />
