@@ -8,5 +8,6 @@ pub mod demo_changes;
 pub mod fields;
 pub mod inputs;
 pub mod pages;
+pub mod posts;
 pub mod setup;
 pub mod shop;

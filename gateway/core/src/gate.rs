@@ -9,7 +9,7 @@ use shop_settings::{CurrentShop, SettingsApi, SettingsClient};
 use crate::session::Session;
 
 /// The root fields that the password hides. Logins and existing orders stay available.
-pub const HIDDEN_FIELDS: [&str; 19] = [
+pub const HIDDEN_FIELDS: [&str; 24] = [
     "products",
     "product",
     "productGroup",
@@ -23,12 +23,17 @@ pub const HIDDEN_FIELDS: [&str; 19] = [
     "sections",
     "page",
     "pages",
+    "post",
+    "posts",
     "createCart",
     "addToCart",
     "checkout",
     "checkGiftCard",
     "sendContactMessage",
     "subscribeToNewsletter",
+    "setCheckoutReminder",
+    "recoverCart",
+    "requestStockNotification",
 ];
 
 pub(crate) const COOKIE: &str = "prost_storefront";

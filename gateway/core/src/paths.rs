@@ -34,6 +34,16 @@ pub fn category_path(category: &Category) -> String {
     }
 }
 
+/// Returns the canonical path of a blog.
+pub fn blog_path(blog: &str) -> String {
+    format!("/blogs/{}", utf8_percent_encode(blog, SEGMENT))
+}
+
+/// Returns the canonical path of a blog post.
+pub fn post_path(blog: &str, slug: &str) -> String {
+    format!("{}/{}", blog_path(blog), utf8_percent_encode(slug, SEGMENT))
+}
+
 /// Returns the canonical path of a content page, whose slug needs no escaping.
 pub fn page_path(slug: &str) -> String {
     format!("/pages/{slug}")

@@ -75,6 +75,10 @@ pub enum Route {
     Product(String, Option<ProductId>),
     /// A content page, by its slug.
     Page(String),
+    /// A blog's list, or its post with this slug.
+    Blog(String, Option<String>),
+    /// A blog's Atom feed.
+    Feed(String),
     /// A product, category or page with a name that none can have.
     Missing,
     /// Search results, and every page that is personal or that only the app knows. Not to be indexed.
@@ -93,7 +97,8 @@ impl Route {
             Route::Collection(slug) => Some(("category", slug)),
             Route::Product(slug, _) => Some(("product", slug)),
             Route::Page(slug) => Some(("page", slug)),
-            Route::Moved(_) | Route::Missing | Route::Unlisted | Route::Unknown => None,
+            Route::Blog(blog, _) => Some(("blog", blog)),
+            Route::Feed(_) | Route::Moved(_) | Route::Missing | Route::Unlisted | Route::Unknown => None,
         }
     }
 
@@ -117,6 +122,13 @@ impl Route {
             ["collections", slug] => decoded(slug).map_or(Route::Missing, Route::Collection),
             ["collections", _, "products", slug] => Route::Moved(format!("/products/{slug}")),
             ["pages", slug] if cart_client::pages::is_slug(slug) => Route::Page((*slug).to_owned()),
+            ["blogs", blog] => match blog.strip_suffix(".atom") {
+                Some(blog) => decoded(blog).map_or(Route::Missing, Route::Feed),
+                None => decoded(blog).map_or(Route::Missing, |blog| Route::Blog(blog, None)),
+            },
+            ["blogs", blog, slug] => {
+                decoded(blog).zip(decoded(slug)).map_or(Route::Missing, |(blog, slug)| Route::Blog(blog, Some(slug)))
+            }
             ["products" | "collections" | "pages", ..] => Route::Missing,
             _ if APP_PATHS.lines().any(|pattern| matches(pattern, &segments)) => Route::Unlisted,
             _ => Route::Unknown,

@@ -4,7 +4,8 @@ use cart_client::pages::PagesApi;
 use events::{Language, Money, ProductId};
 use gateway_core::clients::Clients;
 use gateway_core::offers::backorder_date;
-use gateway_core::paths::{category_path, page_path, product_path, variant_path};
+use gateway_core::paths::{blog_path, category_path, page_path, post_path, product_path, variant_path};
+use products_client::reviews::Rating;
 use products_client::{Category, GroupsApi, Product, ProductFilter, ProductGroup, ProductsApi};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -13,6 +14,7 @@ use service::{Caller, Error, PageQuery};
 use shop_settings::Shop;
 
 use crate::address::Route;
+use crate::blog;
 use crate::catalogue::{Availability, add_tax, available_at, gtin, listed, properties, property_of, shortened};
 use crate::edition::Edition;
 
@@ -49,6 +51,8 @@ pub struct Content {
     pub price: Option<(String, &'static str)>,
     /// Links to categories, products, variants and pages.
     pub links: Vec<Link>,
+    /// The URL of the blog's Atom feed.
+    pub feed: Option<String>,
     /// Whether search engines should leave the page out.
     pub noindex: bool,
     /// The schema.org description.
@@ -119,7 +123,8 @@ impl Describer<'_> {
                 let content = self.plain("WebPage", &page_path(slug), &page.title, &page.text);
                 Ok(Content { html: Some(page.html), ..content })
             }
-            Route::Moved(_) | Route::Missing | Route::Unknown => Err(missing()),
+            Route::Blog(name, slug) => self.blog(clients, name, slug.as_ref()).await,
+            Route::Feed(_) | Route::Moved(_) | Route::Missing | Route::Unknown => Err(missing()),
             Route::Unlisted => Ok(Content::default()),
         }
     }
@@ -168,6 +173,24 @@ impl Describer<'_> {
         }
     }
 
+    async fn blog(&self, clients: &Clients, name: &str, slug: Option<&String>) -> Result<Content, Error> {
+        let mut posts = blog::posts(clients, self.edition, name, slug.cloned()).await?.into_iter();
+        let feed = Some(self.edition.url(&blog_path(name)) + ".atom");
+        let Some(post) = slug.and_then(|_| posts.next()) else {
+            let links =
+                posts.map(|it| Link { path: post_path(name, &it.slug), name: it.title, note: Some(it.summary) });
+            let plain = self.plain("Blog", &blog_path(name), &blog::title(name), "");
+            return Ok(Content { links: links.collect(), feed, ..plain });
+        };
+        let plain = self.plain("BlogPosting", &post_path(name, &post.slug), &post.title, &post.summary);
+        let image = post.image_url.as_deref().map(|url| self.edition.origin.url(url)).or(plain.image);
+        let json_ld = Some(with_context(json!({
+            "@type": "BlogPosting", "headline": post.title, "description": post.summary, "image": image,
+            "datePublished": post.published_at, "author": post.author.map(|name| json!({"@type": "Person", "name": name})),
+        })));
+        Ok(Content { html: Some(post.html), image, image_src: post.image_url, json_ld, feed, ..plain })
+    }
+
     async fn category(&self, clients: &Clients, category: Category) -> Result<Content, Error> {
         let links = self.catalogue_links(clients, Some(&category)).await?;
         let text = category.description.as_deref().unwrap_or_default();
@@ -206,6 +229,7 @@ impl Describer<'_> {
             path: Some(product_path(group)),
             text: shown.description.clone().unwrap_or_default(),
             html: None,
+            feed: None,
             seo_title: group.seo_title.clone(),
             seo_description: group.seo_description.clone(),
             image_alt: group.image_alts.iter().find(|alt| Some(&alt.url) == image).map(|alt| alt.alt.clone()),
@@ -246,6 +270,10 @@ impl Describer<'_> {
         product["name"] = json!(group.name);
         product["url"] = json!(self.edition.url(&product_path(group)));
         product["description"] = json!(shown.description.as_deref().and_then(description));
+        if let Some(Rating { average: Some(average), count }) = group.rating {
+            product["aggregateRating"] =
+                json!({"@type": "AggregateRating", "ratingValue": average, "ratingCount": count});
+        }
         if let Some(name) = &shown.brand {
             product["brand"] = json!({"@type": "Brand", "name": name});
         }

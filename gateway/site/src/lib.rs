@@ -5,6 +5,7 @@
 
 mod address;
 pub mod assets;
+mod blog;
 mod catalogue;
 mod content;
 mod edition;
@@ -28,7 +29,8 @@ pub use assets::{WebFile, WebFiles};
 use axum::Router;
 use axum::extract::{FromRequestParts, State};
 use axum::http::header::{
-    ACCEPT, AUTHORIZATION, CACHE_CONTROL, CONTENT_SECURITY_POLICY, ETAG, HeaderValue, VARY, X_FRAME_OPTIONS,
+    ACCEPT, AUTHORIZATION, CACHE_CONTROL, CONTENT_SECURITY_POLICY, CONTENT_TYPE, ETAG, HeaderValue, VARY,
+    X_FRAME_OPTIONS,
 };
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, Method, StatusCode};
@@ -134,6 +136,7 @@ pub fn router(site: Site) -> Router {
         .route("/graphiql", get(graphiql::page))
         .route("/graphiql/", get(graphiql::page))
         .route("/graphiql/{*file}", get(graphiql::asset))
+        .route("/custom.css", get(custom_css))
         .route("/robots.txt", get(sitemap::robots))
         .route("/favicon.ico", get(icon::icon))
         // Swagger UI's page links to these.
@@ -161,7 +164,9 @@ async fn page_or_file(State(site): State<Arc<Site>>, mut request: Parts) -> Resu
     {
         return Ok(file);
     }
-    let is_page = accepts_html(&headers) || (route != Route::Unlisted && accepts_any(&headers));
+    let is_page = matches!(route, Route::Feed(_))
+        || accepts_html(&headers)
+        || (route != Route::Unlisted && accepts_any(&headers));
     // A missing asset must be a 404: the browser would try to run the page as a script.
     if !is_page || path.starts_with("assets/") {
         return Err(path_not_found());
@@ -169,6 +174,11 @@ async fn page_or_file(State(site): State<Arc<Site>>, mut request: Parts) -> Resu
     let is_storefront = route != Route::Unlisted || ["products", "cart", "checkout"].contains(&path);
     if is_storefront && let Some(prompt) = password::prompt(&site, &uri, &headers).await? {
         return Ok(prompt);
+    }
+    if let Route::Feed(name) = &route
+        && let Some(feed) = blog::feed(&site, &edition, name).await?
+    {
+        return Ok(feed);
     }
     if let Route::Moved(target) = &route {
         let stored = redirects::overriding(&site, &edition, &uri, &local).await;
@@ -202,6 +212,12 @@ async fn page_or_file(State(site): State<Arc<Site>>, mut request: Parts) -> Resu
             respond(page, &tracking::widen(&policy, &site.gate.shop.get().tracking, path), &headers)
         }
     })
+}
+
+/// `GET /custom.css`. As a file of its own, it cannot end an element of the page.
+async fn custom_css(State(site): State<Arc<Site>>) -> Response {
+    let headers = [(CONTENT_TYPE, "text/css; charset=utf-8"), (CACHE_CONTROL, "no-cache")];
+    (headers, site.gate.shop.get().theme.custom_css.clone().unwrap_or_default()).into_response()
 }
 
 /// Responds with the one page that the console may show in a frame.

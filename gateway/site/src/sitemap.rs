@@ -1,5 +1,6 @@
 //! `/sitemap.xml` (<https://www.sitemaps.org/protocol.html>) and `/robots.txt`.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -8,13 +9,14 @@ use axum::http::HeaderMap;
 use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use axum::response::{IntoResponse, Response};
 use cart_client::pages::PagesApi;
+use cart_client::posts::{PostFilter, PostsApi};
 use gateway_core::clients::Clients;
-use gateway_core::paths::{category_path, page_path, product_path};
+use gateway_core::paths::{blog_path, category_path, page_path, post_path, product_path};
 use products_client::{ProductFilter, ProductsApi};
 use serde::Deserialize;
 use serde_json::json;
 use service::pagination::MAX_LIMIT;
-use service::{Error, PageQuery, Query};
+use service::{Error, Found, PageQuery, Query};
 use tokio::sync::Mutex;
 
 use crate::address::Origin;
@@ -63,6 +65,14 @@ async fn read_paths(clients: &Clients) -> Result<Vec<String>, Error> {
     let mut paths = vec!["/".to_owned(), "/products".to_owned()];
     let pages = clients.cart.list_pages(&caller).await?;
     paths.extend(pages.items.iter().map(|page| page_path(&page.slug)));
+    let (mut query, mut of_blogs) = (PageQuery::first(MAX_LIMIT), BTreeSet::new());
+    // The services of 0.3.0 respond with 404.
+    while let Some(page) = clients.cart.list_posts(&caller, &PostFilter::default(), &query).await.found()? {
+        of_blogs.extend(page.items.iter().flat_map(|post| [blog_path(&post.blog), post_path(&post.blog, &post.slug)]));
+        let Some(cursor) = page.next_cursor else { break };
+        query.cursor = Some(cursor);
+    }
+    paths.extend(of_blogs);
     let categories = clients.products.all_categories(&caller).await?;
     paths.extend(categories.iter().map(category_path));
     let filter = ProductFilter { grouped: Some(true), ..ProductFilter::default() };

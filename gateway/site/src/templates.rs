@@ -13,6 +13,7 @@ static TEMPLATES: LazyLock<Environment<'static>> = LazyLock::new(|| {
         ("body.html", include_str!("templates/body.html")),
         ("section.html", include_str!("templates/section.html")),
         ("password.html", include_str!("templates/password.html")),
+        ("atom.xml", include_str!("templates/atom.xml")),
         ("icon.xml", include_str!("templates/icon.xml")),
         ("sitemap.xml", include_str!("templates/sitemap.xml")),
         ("feed_start.xml", include_str!("templates/feed_start.xml")),

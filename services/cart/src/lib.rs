@@ -31,6 +31,7 @@ use cart_client::metadata::CartMetadataApi;
 use cart_client::order_checks::OrderChecksApi;
 use cart_client::order_edits::EditPricesApi;
 use cart_client::pages::PagesApi;
+use cart_client::posts::PostsApi;
 use cart_client::quotes::QuotesApi;
 use cart_client::shipping::ShippingApi;
 use cart_client::staff_orders::StaffOrdersApi;
@@ -79,6 +80,7 @@ pub fn api(carts: Arc<Carts>) -> Api {
         .with::<dyn CartCodesApi>(carts.clone())
         .with::<dyn DiscountImportsApi>(carts.pricing.discounts.clone())
         .with::<dyn PagesApi>(content.clone())
+        .with::<dyn PostsApi>(content.clone())
         .with::<dyn StorefrontApi>(content.clone())
         .with::<dyn QuotesApi>(carts.clone())
         .with::<dyn ShippingApi>(carts.pricing.clone())

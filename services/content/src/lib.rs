@@ -5,6 +5,7 @@
 
 pub mod lifecycle;
 mod pages;
+mod posts;
 mod settings;
 mod storefront;
 mod translations;
@@ -37,6 +38,7 @@ impl Content {
 pub fn statements() -> Vec<(&'static str, &'static str)> {
     [
         pages::repository::ALL,
+        posts::repository::ALL,
         settings::repository::ALL,
         storefront::repository::ALL,
         translations::repository::ALL,

@@ -7,6 +7,7 @@ pub const TABLES: &[Table] = &[
     table("shop_settings", Kept(&[LIVE_MODE]), Impersonal, StoresMode),
     table("pages", Reverted, Impersonal, Unaffected),
     table("page_versions", Reverted, Impersonal, Unaffected),
+    table("posts", Reverted, Impersonal, Unaffected),
     table("menus", Reverted, Impersonal, Unaffected),
     table("layouts", Reverted, Impersonal, Unaffected),
     table("translations", Reverted, Impersonal, Unaffected),

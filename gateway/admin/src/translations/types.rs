@@ -12,7 +12,7 @@ pub enum TranslatableKind {
     Category,
     /// An option's name or value, or a tag, in all products. Its id is option:TEXT.
     Option,
-    /// A content page. Its id is page:SLUG.
+    /// A content page or blog post. Its id is page:SLUG or post:ID.
     Page,
     /// A menu. Its id is menu:main or menu:footer.
     Menu,

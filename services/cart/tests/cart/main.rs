@@ -9,6 +9,7 @@ mod items;
 mod metadata;
 mod pages;
 mod payment;
+mod posts;
 mod product_details;
 mod pruning;
 mod rest;

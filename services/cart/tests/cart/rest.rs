@@ -94,6 +94,8 @@ async fn the_openapi_document_is_complete() {
         "/page-previews",
         "/pages",
         "/pages/{slug}",
+        "/posts",
+        "/posts/{id}",
         "/purchase-rules/refresh",
         "/redemptions",
         "/section-previews",

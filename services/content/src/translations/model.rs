@@ -32,6 +32,11 @@ pub fn page_slug(id: &str) -> Option<&str> {
     id.strip_prefix("page:")
 }
 
+/// Returns the id of a blog post.
+pub fn post_id(id: uuid::Uuid) -> String {
+    format!("post:{id}")
+}
+
 /// Returns the id of a menu.
 pub fn menu_id(handle: MenuHandle) -> String {
     format!("menu:{handle}")
@@ -56,6 +61,15 @@ pub fn page(slug: &str, title: &str, markdown: &str) -> Translation {
     page.field("name", Line, MAX_TITLE_CHARS, Some(title));
     page.field("description", Markdown, MAX_MARKDOWN_CHARS, Some(markdown));
     page
+}
+
+/// Describes a blog post.
+pub fn post(id: uuid::Uuid, title: &str, excerpt: Option<&str>, markdown: &str) -> Translation {
+    let mut post = Translation::new(TranslatableKind::Page, post_id(id), title);
+    post.field("name", Line, 255, Some(title));
+    post.field("excerpt", Text, 1000, excerpt);
+    post.field("description", Markdown, MAX_MARKDOWN_CHARS, Some(markdown));
+    post
 }
 
 /// Translates a page. An outdated legal text is left out, so that nobody accepts terms that no longer apply.

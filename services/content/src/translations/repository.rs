@@ -13,6 +13,7 @@ use super::model;
 
 database::statements! {
     PAGE_TEXTS = "SELECT v.slug, v.title, v.markdown FROM pages p JOIN page_versions v ON v.id = p.version";
+    POST_TEXTS = "SELECT id, title, excerpt, markdown FROM posts";
     /// With the draft, so that it can be translated before it is published.
     SECTION_TEXTS = "SELECT page, bounded_sections(draft) || coalesce(bounded_sections(published), '[]') AS sections FROM layouts";
     METHOD_TEXTS = "SELECT language, id, texts FROM translations WHERE language = ANY($1) AND id LIKE 'shipping:%'";
@@ -24,10 +25,16 @@ database::statements! {
     DELETE_TRANSLATIONS = "DELETE FROM translations WHERE language = ANY($1) AND id IN ($2, $3)";
 }
 
-/// Reads the texts of all pages.
+/// Reads the texts of all pages and posts.
 pub async fn pages(db: &Connection) -> Result<Vec<Translation>, Error> {
-    let rows = db.query(PAGE_TEXTS, &[]).await?;
-    Ok(rows.iter().map(|row| model::page(row.get("slug"), row.get("title"), row.get("markdown"))).collect())
+    let (rows, posts) = (db.query(PAGE_TEXTS, &[]).await?, db.query(POST_TEXTS, &[]).await?);
+    let posts =
+        posts.iter().map(|row| model::post(row.get("id"), row.get("title"), row.get("excerpt"), row.get("markdown")));
+    Ok(rows
+        .iter()
+        .map(|row| model::page(row.get("slug"), row.get("title"), row.get("markdown")))
+        .chain(posts)
+        .collect())
 }
 
 /// Reads the texts of all pages' sections.

@@ -33,7 +33,7 @@ it.each<[Partial<Section>[], string]>([
 
 it.each([
   ['/products?tag=new', true],
-  ['/blogs/news', false],
+  ['/old/news', false],
   ['https://shop.example/products', false],
 ])('a link to %s stays in the app: %s', (url, isInApp) => {
   const page = show([{ kind: 'HERO', link: { title: 'Go', url } }])

@@ -121,6 +121,44 @@ async fn links_follow_their_targets_and_only_published_sections_are_public() {
     }
     assert_refused(admin, "SaveSections", json!({"page": "none", "sections": []}), "PAGE_NOT_FOUND").await;
     admin.mutate("DeletePage", "", json!({"slug": "about"})).await;
+    Box::pin(serves_posts_and_custom_css(&desk, &browser)).await;
+    Box::pin(previews_and_validates_email_texts(&desk)).await;
+}
+
+async fn serves_posts_and_custom_css(desk: &Desk, browser: &Browser) {
+    let text = async |path: &str| browser.open(path, &[]).await.text().await.unwrap();
+    for (slug, at) in [("harvest", "2020-01-01T00:00:00Z"), ("embargo", "2999-01-01T00:00:00Z")] {
+        let post = json!({"blog": "news", "slug": slug, "title": "<i>", "markdown": "Tea", "published": true, "publishedAt": at});
+        desk.admin.mutate("SavePost", "", post).await;
+    }
+    let css = "a::after { content: '</style><i>' }";
+    desk.admin.mutate("UpdateShop", "", json!({"theme": {"customCss": css}})).await;
+    assert_eq!(text("/custom.css").await, css);
+    assert!(text("/console").await.contains(r#"href="/custom.css" disabled>"#));
+    for path in ["/blogs/news", "/blogs/news.atom", "/blogs/news/harvest", "/sitemap.xml"] {
+        let body = text(path).await;
+        assert!(body.contains("/blogs/news/harvest") && !body.contains("embargo") && !body.contains("<i>"), "{body}");
+    }
+    for path in ["/blogs/news/embargo", "/blogs/other", "/blogs/other.atom"] {
+        assert_eq!(browser.open(path, &[]).await.status(), 404, "{path}");
+    }
+}
+
+async fn previews_and_validates_email_texts(desk: &Desk) {
+    let wording = |template: &str| json!({"template": template, "language": "en", "subject": "{order} for {name}"});
+    let shown =
+        desk.admin.mutate("RenderEmail", "preview { subject }", json!({"wording": wording("order_confirmed")})).await;
+    assert_eq!(shown["preview"]["subject"], "P-100001 for Ada Lovelace");
+    for (template, reason) in [("password_reset", "unknown placeholder"), ("staff_new_order", "customer email")] {
+        assert_refused(&desk.admin, "UpdateShop", json!({"emailTexts": [wording(template)]}), reason).await;
+    }
+    for text in [wording("invoice"), wording("order_shipped"), json!({"template": "invoice", "language": "en"})] {
+        desk.admin.mutate("UpdateShop", "", json!({"emailTexts": [text]})).await;
+    }
+    assert_eq!(
+        desk.get("shop { emailTexts { template } }").await["emailTexts"],
+        json!([{"template": "order_shipped"}])
+    );
 }
 
 #[tokio::test]

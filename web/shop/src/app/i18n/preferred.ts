@@ -43,6 +43,6 @@ export const urlPrefix = urlLocale ? `/${urlLocale}` : ''
 export const languageHeader: Record<string, string> = urlLocale ? { 'Prost-Language': urlLocale } : {}
 
 /** Adds the language to a link that a merchant has entered, if it leads to content. */
-export const localLink = (url: string) => (/^\/((products|collections|pages)\b|$)/.test(url) ? urlPrefix + url : url)
+export const localLink = (url: string) => (/^\/((products|collections|pages|blogs)\b|$)/.test(url) ? urlPrefix + url : url)
 
 if (wantsTranslation) history.replaceState(history.state, '', urlPrefix + pathname + search + hash)

@@ -8,7 +8,7 @@ export const KINDS = ['LEGAL_NOTICE', 'TERMS', 'PRIVACY', 'RETURNS', 'OTHER'] as
 const FRESH = { requestPolicy: 'network-only' } as const
 
 /** Derives a slug from a title: "Über uns" becomes "uber-uns". */
-const slugOf = (title: string) =>
+export const slugOf = (title: string) =>
   title
     .toLowerCase()
     .replaceAll('ß', 'ss')

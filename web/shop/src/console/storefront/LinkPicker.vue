@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { blogTitle } from '@/blog/posts'
 import SearchPicker from '../parts/forms/SearchPicker.vue'
 import { useCategoryTree } from '../products/useProducts'
 import { completedUrl } from './links'
-import { useContentPages, useProductMatches } from './useTargets'
+import { useBlogs, useContentPages, useProductMatches } from './useTargets'
 
 /** A field for a URL. Any other text searches the shop's pages, categories and products. */
 defineProps<{ name: string; label: string }>()
@@ -17,6 +18,7 @@ const MAX_SHOWN = 100
 const isSearch = (text: string) => !/^(\/|https?:|mailto:)/i.test(text)
 const search = ref(url.value.trim())
 const pages = useContentPages()
+const blogs = useBlogs()
 const { categories } = useCategoryTree()
 const { products, fetching, error } = useProductMatches(() => (isSearch(search.value) ? search.value : ''))
 
@@ -29,6 +31,7 @@ const targets = computed(() => {
     target('page', '/products', t('consoleStorefront.link.products')),
     target('page', '/collections', t('consoleStorefront.link.categories')),
     ...(pages.value ?? []).map(({ slug, title, published }) => target(published ? 'page' : 'draft', `/pages/${slug}`, title)),
+    ...blogs.value.map((blog) => target('page', `/blogs/${blog}`, blogTitle(blog))),
     ...categories.value.map(({ slug, name, path }) => target('category', `/collections/${slug}`, name, path)),
   ]
   return [

@@ -1,5 +1,6 @@
 import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
+import { PostsQuery } from '@/blog/documents'
 import { PageTableQuery } from '../pages/documents'
 import { ProductMatchesQuery } from './documents'
 
@@ -7,6 +8,12 @@ import { ProductMatchesQuery } from './documents'
 export function useContentPages() {
   const { data } = useQuery({ query: PageTableQuery, variables: {}, requestPolicy: 'cache-and-network' })
   return computed(() => data.value?.pages)
+}
+
+/** The names of the blogs with recent posts. */
+export function useBlogs() {
+  const { data } = useQuery({ query: PostsQuery, variables: { first: 100 }, requestPolicy: 'cache-and-network' })
+  return computed(() => [...new Set(data.value?.posts.edges.map(({ node }) => node.blog))])
 }
 
 /** The products that match a search. Each `id` is that of a variant. */

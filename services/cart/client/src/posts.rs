@@ -1,0 +1,137 @@
+//! Blog posts: dated pages at `/blogs/BLOG/SLUG`. A blog exists while it has posts.
+
+use chrono::{DateTime, Datelike, Utc};
+use garde::Validate;
+use serde::{Deserialize, Serialize};
+use service::{Caller, Error, Page, PageQuery};
+use shop_settings::rules;
+use utoipa::{IntoParams, ToSchema};
+use uuid::Uuid;
+
+use crate::CartClient;
+
+/// A blog post.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Post {
+    /// Id.
+    pub id: Uuid,
+    /// The blog's name in the URL.
+    pub blog: String,
+    /// The post's name in the URL.
+    pub slug: String,
+    /// Title.
+    pub title: String,
+    /// The author's public name.
+    pub author: Option<String>,
+    /// The merchant's summary.
+    pub excerpt: Option<String>,
+    /// The excerpt, or else the start of the content, as plain text.
+    pub summary: String,
+    /// URL of the main image.
+    pub image_url: Option<String>,
+    /// The content as the merchant wrote it; empty without `with_content` or SETTINGS_READ.
+    pub markdown: String,
+    /// The content as sanitised HTML; empty without `with_content`.
+    pub html: String,
+    /// Whether shoppers can see the post from its date on.
+    pub published: bool,
+    /// The post's date.
+    pub published_at: DateTime<Utc>,
+    /// Number of saves so far.
+    pub revision: i32,
+    /// When it was last saved.
+    pub updated_at: DateTime<Utc>,
+}
+
+/// The sort key of a post: its date and id.
+pub type PostKey = (DateTime<Utc>, Uuid);
+
+/// Selects posts.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct PostFilter {
+    /// Only the posts of this blog.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub blog: Option<String>,
+    /// Only posts with this slug.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub slug: Option<String>,
+    /// Whether to return `html` and `markdown`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub with_content: Option<bool>,
+}
+
+/// Request to create or replace a post.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct SavePost {
+    /// The blog's name in the URL, e.g. `news`.
+    #[garde(length(chars, min = 1, max = 100), custom(handle))]
+    #[schema(min_length = 1, max_length = 100)]
+    pub blog: String,
+    /// The post's name in the URL.
+    #[garde(length(chars, min = 1, max = 255), custom(handle))]
+    #[schema(min_length = 1, max_length = 255)]
+    pub slug: String,
+    /// Title.
+    #[garde(length(chars, max = 255), custom(rules::filled), custom(rules::line))]
+    #[schema(max_length = 255)]
+    pub title: String,
+    /// The author's public name.
+    #[garde(inner(length(chars, max = 100), custom(rules::line)))]
+    #[schema(max_length = 100)]
+    pub author: Option<String>,
+    /// A summary, as plain text.
+    #[garde(inner(length(chars, max = 1000), custom(rules::lines)))]
+    #[schema(max_length = 1000)]
+    pub excerpt: Option<String>,
+    /// URL of the main image: `/pictures/…` or `https://…`.
+    #[garde(inner(length(chars, max = 2048), custom(rules::image_url)))]
+    #[schema(max_length = 2048)]
+    pub image_url: Option<String>,
+    /// The content, as CommonMark with tables.
+    #[garde(length(chars, max = 100_000), custom(rules::filled))]
+    #[schema(max_length = 100_000)]
+    pub markdown: String,
+    /// Whether shoppers can see the post from its date on.
+    #[garde(skip)]
+    pub published: bool,
+    /// The post's date. By default a published post keeps its date, and any other gets the present time.
+    #[garde(inner(custom(date)))]
+    pub published_at: Option<DateTime<Utc>>,
+    /// The revision that this one replaces. Omit it to create a post.
+    #[garde(skip)]
+    pub expected_revision: Option<i32>,
+}
+
+/// Reads and edits blog posts.
+#[service::api(client = CartClient, tag = "pages")]
+pub trait PostsApi: Send + Sync {
+    /// Lists the visible posts, newest first. With SETTINGS_READ, also drafts and future posts.
+    #[get("/posts", public)]
+    async fn list_posts(&self, caller: &Caller, filter: &PostFilter, page: &PageQuery) -> Result<Page<Post>, Error>;
+
+    /// Creates a post, or replaces the revision named by `expected_revision` ({access}).
+    #[post("/posts", staff(SettingsWrite), errors(409 = "`page_exists`, `page_changed`"))]
+    async fn save_post(&self, caller: &Caller, input: SavePost) -> Result<Post, Error>;
+
+    /// Deletes a post ({access}).
+    #[delete("/posts/{id}", staff(SettingsWrite))]
+    async fn delete_post(&self, caller: &Caller, id: Uuid) -> Result<(), Error>;
+}
+
+/// Returns whether a blog or post can have this name in its URL.
+pub fn is_handle(text: &str) -> bool {
+    text.chars().all(|c| (c.is_alphanumeric() && !c.is_uppercase()) || c == '-' || c == '_')
+}
+
+fn handle(text: &str, (): &()) -> garde::Result {
+    is_handle(text).then_some(()).ok_or_else(|| garde::Error::new("must be lowercase letters, digits or hyphens"))
+}
+
+fn date(at: &DateTime<Utc>, (): &()) -> garde::Result {
+    (1900..3000)
+        .contains(&at.year())
+        .then_some(())
+        .ok_or_else(|| garde::Error::new("must be in the years 1900 to 2999"))
+}

@@ -1,0 +1,2 @@
+DELETE FROM translations WHERE id LIKE 'post:%';
+DROP TABLE posts;
