@@ -2,20 +2,23 @@
 
 use shop_settings::TrackingSettings;
 
-const DIRECTIVES: [&str; 3] = ["script-src 'self'", "connect-src 'self'", "frame-src 'self'"];
+const DIRECTIVES: [&str; 4] = ["script-src 'self'", "connect-src 'self'", "frame-src 'self'", "form-action 'self'"];
 
-const GOOGLE_ANALYTICS: [&str; 3] = [
+const GOOGLE_ANALYTICS: [&str; 4] = [
     "www.googletagmanager.com",
     "www.googletagmanager.com *.google-analytics.com analytics.google.com *.analytics.google.com www.google.com",
     "",
+    "",
 ];
-const GOOGLE_ADS: [&str; 3] = [
+const GOOGLE_ADS: [&str; 4] = [
     "www.googletagmanager.com www.googleadservices.com googleads.g.doubleclick.net pagead2.googlesyndication.com",
     "www.googleadservices.com *.doubleclick.net pagead2.googlesyndication.com www.google.com google.com",
     "www.googletagmanager.com td.doubleclick.net",
+    "",
 ];
-const META: [&str; 3] = ["connect.facebook.net", "www.facebook.com", ""];
-const PLAUSIBLE: [&str; 3] = ["", "plausible.io", ""];
+/// The pixel posts long events through a form in a frame.
+const META: [&str; 4] = ["connect.facebook.net", "www.facebook.com", "www.facebook.com", "www.facebook.com"];
+const PLAUSIBLE: [&str; 4] = ["", "plausible.io", "", ""];
 
 /// Adds the hosts of the providers in use to the policy of a page, unless its path is the console's.
 pub fn widen(policy: &str, ids: &TrackingSettings, path: &str) -> String {

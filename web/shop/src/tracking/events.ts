@@ -38,17 +38,17 @@ export async function added(cartId: string, { productId, quantity }: { productId
 
 export const reached = async (step: 'begin_checkout' | 'add_payment_info', cartId: string) => reportLines(step, await cartLines(cartId))
 
-const keyOf = (orderId: string) => `prost.purchase.${orderId}`
+const PLACED_KEY = 'prost.purchase'
 
 /** Only the browser that placed an order reports it, so old orders and other devices count nothing. */
-export const placed = (orderId: string) => localStorage.setItem(keyOf(orderId), 'true')
+export const placed = (orderId: string) => localStorage.setItem(PLACED_KEY, orderId)
 
 /** Reports an order that has succeeded, once. */
 export async function purchased(orderId: string) {
-  const order = localStorage.getItem(keyOf(orderId)) && (await orderOf(orderId))
+  const order = localStorage.getItem(PLACED_KEY) === orderId && (await orderOf(orderId))
   // Another tab may have been faster.
-  if (!order || !localStorage.getItem(keyOf(orderId))) return
-  localStorage.removeItem(keyOf(orderId))
+  if (!order || !localStorage.getItem(PLACED_KEY)) return
+  localStorage.removeItem(PLACED_KEY)
   report({
     name: 'purchase',
     transaction_id: order.number,
