@@ -115,6 +115,8 @@ id!(/// Id of a file that the buyers of a product can download.
     ProductFileId, now_v7, "01994b71-2f5d-7a36-b8c1-5e9d04a7f312");
 id!(/// Id of the upload of such a file.
     FileUploadId, now_v7, "01994b71-2f5d-7c80-91ae-c36b7d25e048");
+id!(/// Id of a product review.
+    ReviewId, now_v7, "01994b7a-63c2-7d15-a4f0-8b2e61c9d753");
 id!(/// Id of an order's line item.
     OrderItemId, new_v4, "5b0e7c43-91da-5f26-8a47-d3c1906e2f58");
 

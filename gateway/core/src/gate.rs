@@ -9,13 +9,14 @@ use shop_settings::{CurrentShop, SettingsApi, SettingsClient};
 use crate::session::Session;
 
 /// The root fields that the password hides. Logins and existing orders stay available.
-pub const HIDDEN_FIELDS: [&str; 24] = [
+pub const HIDDEN_FIELDS: [&str; 25] = [
     "products",
     "product",
     "productGroup",
     "productOffers",
     "productsBySku",
     "suggestions",
+    "reviews",
     "categories",
     "category",
     "categoryBySlug",

@@ -26,12 +26,15 @@ use gateway_admin::catalogue::files::{FileMutations, FileQueries};
 use gateway_admin::catalogue::group_mutations::GroupMutations;
 use gateway_admin::catalogue::import_mutations::ImportMutations;
 use gateway_admin::catalogue::imports::ImportQueries;
+use gateway_admin::catalogue::missed_searches::MissedSearchQueries;
 use gateway_admin::catalogue::mutations::ProductMutations;
 use gateway_admin::catalogue::product_inputs::InputMutations;
 use gateway_admin::catalogue::redirects::{RedirectMutations, RedirectQueries};
+use gateway_admin::catalogue::reviews::ReviewMutations;
 use gateway_admin::catalogue::woocommerce::WooCommerceMutations;
 use gateway_admin::customers::mutations::CustomerMutations;
 use gateway_admin::customers::queries::CustomerQueries;
+use gateway_admin::customers::reminders::ReminderQueries;
 use gateway_admin::drafts::mutations::DraftMutations;
 use gateway_admin::drafts::queries::DraftQueries;
 use gateway_admin::gift_cards::mutations::GiftCardMutations;
@@ -62,6 +65,7 @@ use gateway_admin::settings::connections::{ConnectionMutations, ConnectionQuerie
 use gateway_admin::settings::demo::DemoMutations;
 use gateway_admin::settings::fields::{FieldMutations, FieldQueries};
 use gateway_admin::settings::pages::{PageMutations, PagePreviewQueries};
+use gateway_admin::settings::posts::PostMutations;
 use gateway_admin::settings::setup::{SetupMutations, SetupQueries};
 use gateway_admin::settings::shop::ShopMutations;
 use gateway_admin::storefront::editor::{EditorMutations, EditorQueries};
@@ -80,6 +84,7 @@ use gateway_shop::after_sale::return_mutations::ReturnRequestMutations;
 use gateway_shop::after_sale::withdrawals::WithdrawalFormMutations;
 use gateway_shop::catalogue::groups::GroupQueries;
 use gateway_shop::catalogue::queries::ProductQueries;
+use gateway_shop::catalogue::reviews::{ReviewFormMutations, ReviewQueries};
 use gateway_shop::checkout::address::CountryQueries;
 use gateway_shop::checkout::cart::{CartMutations, CartQueries};
 use gateway_shop::gift_cards::mutations::GiftCardCodeMutations;
@@ -96,9 +101,11 @@ use gateway_shop::pricing::shipping::ShippingQueries;
 use gateway_shop::pricing::vat_ids::VatIdMutations;
 use gateway_shop::settings::demo::DemoQueries;
 use gateway_shop::settings::pages::PageQueries;
+use gateway_shop::settings::posts::PostQueries;
 use gateway_shop::settings::shop::ShopQueries;
 use gateway_shop::storefront::forms::FormMutations;
 use gateway_shop::storefront::menus::MenuQueries;
+use gateway_shop::storefront::reminders::ReminderMutations;
 use gateway_shop::storefront::sections::SectionQueries;
 
 /// The root of all queries. A name in parentheses, such as "(ORDERS_READ)", is the permission that a field needs. An
@@ -126,13 +133,14 @@ struct CatalogueQueries(
     FileQueries,
     ImportQueries,
     PageQueries,
+    PostQueries,
     PagePreviewQueries,
     CountryQueries,
     ShopQueries,
 );
 
 #[derive(MergedObject, Default)]
-struct StorefrontQueries(MenuQueries, SectionQueries, EditorQueries, VisitorQueries);
+struct StorefrontQueries(ReviewQueries, MenuQueries, SectionQueries, EditorQueries, VisitorQueries);
 
 #[derive(MergedObject, Default)]
 struct DailyWorkQueries(
@@ -159,7 +167,15 @@ struct PricingQueries(
 struct SalesQueries(CartQueries, OrderQueries, OrderLinkQueries, HostedPaymentQueries, TransferQueries);
 
 #[derive(MergedObject, Default)]
-struct AfterSaleQueries(BookQueries, MarginQueries, InvoiceQueries, RefundQueries, ReturnQueries, WithdrawalQueries);
+struct AfterSaleQueries(
+    ReminderQueries,
+    BookQueries,
+    MarginQueries,
+    InvoiceQueries,
+    RefundQueries,
+    ReturnQueries,
+    WithdrawalQueries,
+);
 
 #[derive(MergedObject, Default)]
 struct AccessQueries(OwnImportedQueries, StaffQueries, ApiKeyQueries, AddressBookQueries);
@@ -168,7 +184,7 @@ struct AccessQueries(OwnImportedQueries, StaffQueries, ApiKeyQueries, AddressBoo
 struct MarketQueries(PriceListQueries, CustomerGroupQueries, TranslationQueries);
 
 #[derive(MergedObject, Default)]
-struct IntegrationQueries(FieldQueries, RedirectQueries, WebhookQueries, AppQueries, SyncQueries);
+struct IntegrationQueries(MissedSearchQueries, FieldQueries, RedirectQueries, WebhookQueries, AppQueries, SyncQueries);
 
 #[derive(MergedObject, Default)]
 struct AdminQueries(
@@ -208,11 +224,20 @@ struct CatalogueMutations(
     ImportMutations,
     WooCommerceMutations,
     PageMutations,
+    PostMutations,
     ShopMutations,
 );
 
 #[derive(MergedObject, Default)]
-struct StorefrontMutations(FieldMutations, EditorMutations, FormMutations, GiftCardCodeMutations);
+struct StorefrontMutations(
+    ReminderMutations,
+    ReviewFormMutations,
+    ReviewMutations,
+    FieldMutations,
+    EditorMutations,
+    FormMutations,
+    GiftCardCodeMutations,
+);
 
 #[derive(MergedObject, Default)]
 struct DailyWorkMutations(

@@ -8,5 +8,6 @@ pub mod list;
 pub mod offers;
 pub mod product_inputs;
 pub mod queries;
+pub mod reviews;
 pub mod stock;
 pub mod types;

@@ -255,7 +255,7 @@ async fn each_market_and_language_has_its_own_entry() {
 
 /// Lists all types that are reachable from the cached fields. Before adding one, make sure that its content cannot
 /// change without the catalogue's version changing, and that it is the same for all anonymous callers.
-const TYPES: [&str; 27] = [
+const TYPES: [&str; 28] = [
     "Category",
     "CategoryFacet",
     "CategoryRules",
@@ -276,6 +276,7 @@ const TYPES: [&str; 27] = [
     "ProductField",
     "ProductGroup",
     "ProductOption",
+    "ProductRating",
     "ShopperInput",
     "StockChange",
     "StockChangeConnection",

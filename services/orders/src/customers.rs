@@ -6,7 +6,9 @@ pub(crate) mod forms;
 mod handlers;
 pub mod imported;
 pub(crate) mod projection;
+pub mod reminders;
 pub(crate) mod repository;
+pub(crate) mod reviews;
 pub(crate) mod summaries;
 
 use std::sync::Arc;
@@ -15,6 +17,7 @@ use std::time::{Duration, Instant};
 use database::{BoxFuture, Connection, Database};
 use events::UserId;
 use payments_client::erasure::PaymentErasureApi;
+use products_client::reviews::ReviewsApi;
 use service::changes::ChangeQuery;
 use service::jobs::{HOUR, Jobs, Next};
 use service::{Caller, Error, Found};
@@ -42,6 +45,7 @@ pub struct Customers {
     pub(crate) links: Arc<Links>,
     feed: Arc<dyn UserChangesApi>,
     payments: Arc<dyn PaymentErasureApi>,
+    reviews: Arc<dyn ReviewsApi>,
     /// Keeps concurrent readers from applying the same batch.
     applying: Mutex<()>,
 }
@@ -52,8 +56,9 @@ impl Customers {
         links: Arc<Links>,
         feed: Arc<dyn UserChangesApi>,
         payments: Arc<dyn PaymentErasureApi>,
+        reviews: Arc<dyn ReviewsApi>,
     ) -> Arc<Customers> {
-        Arc::new(Customers { links, feed, payments, applying: Mutex::new(()) })
+        Arc::new(Customers { links, feed, payments, reviews, applying: Mutex::new(()) })
     }
 
     pub(crate) fn database(&self) -> &Database {
@@ -109,7 +114,7 @@ impl Customers {
     }
 
     async fn forward_erasures(&self) -> Result<Next, Error> {
-        erasure::payments::forward(self.database(), &*self.payments, &self.as_service()?).await
+        erasure::payments::forward(self.database(), &*self.payments, &*self.reviews, &self.as_service()?).await
     }
 
     /// Returns those of these users who are not closed.

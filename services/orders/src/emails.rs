@@ -11,7 +11,7 @@ use cart_client::pages::PagesApi;
 use chrono::{NaiveDate, Utc};
 use database::{Batcher, Lookup};
 use events::{FieldType, GIFT_RECIPIENT_EMAIL, Money, OrderId, UserId, payment_method};
-use mail::{Attachment, Dispatch, Due, Mailer, Recipient, Recipients};
+use mail::{Attachment, Dispatch, Due, Mailer, REMINDER, Recipient, Recipients, UNSUBSCRIBE_URL};
 use orders_client::carriers;
 use orders_client::{Order, PaymentMethodKind};
 use payments_client::PaymentsApi;
@@ -35,7 +35,10 @@ use crate::after_sale::{fulfillments, refunds, returns};
 use crate::checkout::emails::{
     CANCELLED, CONFIRMED, DOWNLOADS, EXPIRED, FAILED, GIFT, GIFT_CARD, INSTRUCTIONS, PAYMENT_LINK, PROCESSING, STAFF,
 };
+use crate::customers::reminders::Reminders;
+use crate::customers::reviews;
 use crate::record::occasions::ANNOUNCES;
+use crate::record::reminder_queue::REVIEW_INVITATION;
 use crate::{Orders, SERVICE};
 
 struct Sources {
@@ -46,6 +49,8 @@ struct Sources {
     downloads: Arc<Downloads>,
     images: Images,
     legal: LegalTexts,
+    reminders: Arc<Reminders>,
+    mailer: Arc<Mailer>,
     payments: Arc<dyn PaymentsApi>,
 }
 
@@ -74,6 +79,13 @@ impl Sources {
             json!({ "number": order.number_or_short(), "order_path": path, "was_paid": was_paid, "order": order });
         if [CANCELLED, EXPIRED, FAILED].contains(&email.template.as_str()) {
             self.add_repayment(order, &mut data).await?;
+        }
+        if email.template == REVIEW_INVITATION {
+            let products = Box::pin(reviews::invited(&self.reminders.customers, order)).await?;
+            if products.is_empty() {
+                return Ok(None);
+            }
+            data["products"] = json!(products);
         }
         if email.template == DOWNLOADS {
             let downloads = Box::pin(self.downloads.of(order)).await?;
@@ -136,8 +148,15 @@ impl Recipients for Sources {
     }
 
     async fn address(&self, email: &Due) -> Result<Option<String>, Error> {
+        if email.data[REMINDER].is_string() {
+            return self.reminders.address(email).await;
+        }
         let inputs = self.orders.gift_inputs(email).await?;
         Ok(inputs.get(GIFT_RECIPIENT_EMAIL).and_then(|address| email_address::parse(address).ok()))
+    }
+
+    fn sends_reminders(&self) -> bool {
+        self.reminders.is_on()
     }
 
     async fn dispatch(&self, email: &Due) -> Result<Dispatch, Error> {
@@ -156,11 +175,21 @@ impl Recipients for Sources {
         if email.template == GIFT_CARD || email.template == GIFT {
             return self.orders.gift_card_email(email).await;
         }
+        let mut reminder = None;
+        if email.data[REMINDER].is_string() {
+            reminder = Box::pin(self.reminders.email_data(email, &self.mailer.backend_url())).await?;
+            if reminder.is_none() || email.data["order_id"].is_null() {
+                return Ok(reminder);
+            }
+        }
         let id: OrderId = serde_json::from_value(email.data["order_id"].clone()).map_err(Error::internal)?;
         let Some(order) = self.orders.by_id.find(id).await? else { return Ok(None) };
         let Some(mut data) = self.order_data(email, &order).await? else { return Ok(None) };
         self.images.add(&order, &mut data).await;
         add_tracking_urls(&mut data);
+        if let Some(mut reminder) = reminder {
+            data[UNSUBSCRIBE_URL] = reminder[UNSUBSCRIBE_URL].take();
+        }
         data["fields"] = custom_fields(&self.orders.config.shop.get(), email, &order);
         Ok(Some(data))
     }
@@ -213,7 +242,7 @@ fn customers(links: Arc<Links>) -> Batcher<UserId, Option<Recipient>, Error> {
 
 /// Sends queued order emails until shutdown.
 pub async fn deliver_emails(
-    links: Arc<Links>,
+    reminders: Arc<Reminders>,
     payments: Arc<dyn PaymentsApi>,
     products: Arc<dyn ProductsApi>,
     files: Arc<dyn FilesApi>,
@@ -221,6 +250,7 @@ pub async fn deliver_emails(
     mailer: Arc<Mailer>,
     jobs: Jobs,
 ) {
+    let links = Arc::clone(&reminders.customers.links);
     let database = links.orders.database.clone();
     let sources = Sources {
         orders: Arc::clone(&links.orders),
@@ -231,6 +261,8 @@ pub async fn deliver_emails(
         legal: LegalTexts::new(Arc::clone(&links.orders), pages, Arc::clone(&mailer)),
         customers: customers(links),
         payments,
+        reminders,
+        mailer: Arc::clone(&mailer),
     };
     mail::deliver(SERVICE, database, Arc::new(sources), mailer, jobs).await;
 }

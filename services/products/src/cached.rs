@@ -10,6 +10,7 @@ use std::time::Duration;
 use cache::{Backend, Cache, Limits, Tag};
 use events::{CategoryId, Money, ProductGroupId, ProductId};
 use moka::future::Cache as Pictures;
+use products_client::reviews::Rating;
 use products_client::{
     AttributeFacets, Category, CategoryCover, Picture, Product, ProductFacets, ProductFilter, ProductGroup,
     RelatedQuery, SuggestionQuery,
@@ -73,6 +74,8 @@ pub struct Cached {
     pub attributes: Cache<FacetsKey, AttributeFacets>,
     /// Groups with the figures of their variants.
     pub groups: Cache<GroupsKey, Vec<ProductGroup>>,
+    /// Ratings of groups.
+    pub ratings: Cache<ProductGroupId, Ratings>,
     /// Group ids by slug.
     pub slugs: Cache<String, ProductGroupId>,
     /// The lowest and highest price of groups under price lists.
@@ -102,6 +105,7 @@ impl Cached {
             facets: Cache::new("facets", &backend, limits(LISTS)),
             attributes: Cache::new("attributes", &backend, limits(LISTS)),
             groups: Cache::new("groups", &backend, limits(LISTS)),
+            ratings: Cache::new("rating", &backend, limits(PRODUCTS)),
             slugs: Cache::new("slug", &backend, limits(PRODUCTS)),
             price_ranges: Cache::new("price_range", &backend, limits(PRODUCTS)),
             translations: TranslationCaches::new(&backend),
@@ -227,6 +231,15 @@ impl fmt::Display for RangeKey {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {:?} {}", self.0, self.1, self.2)
     }
+}
+
+/// A group's rating in each of the shop's modes.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct Ratings {
+    /// In test mode.
+    pub with_tests: Rating,
+    /// In live mode.
+    pub without_tests: Rating,
 }
 
 /// Cache key of facets.

@@ -33,6 +33,7 @@ impl GroupsApi for Products {
         let found = self.cached.groups.get_or_load(key, &tags, read).await?;
         let mut found = Vec::clone(&found);
         self.show_groups(caller, &mut found).await?;
+        self.add_ratings(&mut found).await?;
         Ok(found)
     }
 

@@ -30,17 +30,20 @@ const SUBJECTS: [(&str, &str); 16] = [
     ("Imports and exports", "productimport productexport imported movereport woocommerce"),
     ("Prices and discounts", "price discount customergroup markets currencies"),
     ("Gift cards", "giftcard"),
-    ("Products and categories", "product categor stock picture fileupload suggestions"),
+    (
+        "Products and categories",
+        "product categor stock picture fileupload reviews createreview publishreview rejectreview toreview suggestions missed",
+    ),
     ("Draft orders", "draft"),
     ("Payments, refunds and returns", "payment paid balance refund return withdrawal"),
     ("Orders and fulfilment", "order fulfillment tracking download"),
     ("Invoices and reports", "invoice report sales visitors"),
     ("Shipping and tax", "destination shipping tax countr"),
-    ("Content and translations", "page menu section layout terms redirect paths translation contact newsletter"),
+    ("Content and translations", "page post menu section layout terms redirect paths translation contact newsletter"),
     ("Staff and API keys", "staff invitation apikey totp recoverycode admin"),
     ("Webhooks and apps", "webhook app"),
     ("Running a shop", "deadletter outbox saga queues operator search backup recovery problems poison secrets"),
-    ("Settings and connections", "shop setup connect demo field"),
+    ("Settings and connections", "shop renderemail setup connect demo field"),
     ("Customers and accounts", "customer user account guest address email password profile session logout mydata me"),
 ];
 

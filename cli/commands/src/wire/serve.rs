@@ -28,7 +28,9 @@ use orders_client::imported::{ImportedApi, OrderImportApi};
 use orders_client::invoices::InvoicesApi;
 use orders_client::margins::MarginsApi;
 use orders_client::refunds::RefundsApi;
+use orders_client::reminders::RemindersApi;
 use orders_client::returns::ReturnsApi;
+use orders_client::reviews::OrderReviewsApi;
 use orders_client::summaries::OrderSummariesApi;
 use orders_client::tracking_files::TrackingFilesApi;
 use orders_client::withdrawals::WithdrawalsApi;
@@ -384,7 +386,8 @@ impl<'a> Process<'a> {
                 let users = users::Users::new(database.clone(), self.settings.keys()?, config);
                 users.log_out_demo_admins().await?;
                 let api_keys = users::api_keys::ApiKeys::new(database.clone(), self.settings.keys()?);
-                let setup = users::setup::Setup::new(users.clone(), self.mailer.clone());
+                let templates = self.settings.mail_console()?.templates;
+                let setup = users::setup::Setup::new(users.clone(), self.mailer.clone(), templates);
                 self.tasks.spawn("live mode", users::lifecycle::live::follow_mode(users.clone(), jobs.clone()));
                 self.users_database = Some(database.clone());
                 let source = MailSource::Database(database.clone());
@@ -461,7 +464,8 @@ impl<'a> Process<'a> {
                 self.tasks
                     .spawn("buyers", orders::report_buyers(orders.clone(), users.clone(), keys.clone(), jobs.clone()));
                 let links = links::Links::new(orders.clone(), users.clone(), keys.clone());
-                let customers = orders::customers::Customers::new(links.clone(), users, payments.clone());
+                let reviews = self.clients.of::<ProductsClient>(ServiceName::Products);
+                let customers = orders::customers::Customers::new(links.clone(), users, payments.clone(), reviews);
                 let stock = self.clients.of::<ProductsClient>(ServiceName::Products);
                 let margins = orders::accounting::margins::Margins { orders: orders.clone(), costs: stock.clone() };
                 let edits = edits::Edits::new(orders.clone(), cart.clone(), stock, payments.clone(), keys.clone());
@@ -474,8 +478,13 @@ impl<'a> Process<'a> {
                 let refunds = refunds::Refunds::new(orders.clone(), payments.clone(), keys.clone());
                 let files = self.clients.of::<ProductsClient>(ServiceName::Products);
                 let downloads = orders::after_sale::downloads::Downloads::new(links.clone(), files);
+                let variants = self.clients.of::<ProductsClient>(ServiceName::Products);
+                let reminders = orders::customers::reminders::Reminders::new(customers.clone(), variants);
+                self.tasks.spawn("reminders", orders::customers::reminders::queue_due(reminders.clone(), jobs.clone()));
                 let api = orders::api(orders.clone())
+                    .with::<dyn RemindersApi>(reminders.clone())
                     .with::<dyn CustomersApi>(customers.clone())
+                    .with::<dyn OrderReviewsApi>(customers.clone())
                     .with::<dyn ImportedApi>(customers.clone())
                     .with::<dyn OrderImportApi>(importer)
                     .with::<dyn OrderSummariesApi>(customers)
@@ -498,7 +507,7 @@ impl<'a> Process<'a> {
                 let products = self.clients.of::<ProductsClient>(ServiceName::Products);
                 let pages = self.clients.of::<CartClient>(ServiceName::Cart);
                 let delivery = orders::deliver_emails(
-                    links.clone(),
+                    reminders,
                     payments.clone(),
                     products.clone(),
                     products,

@@ -1,6 +1,7 @@
 //! The signed links in order emails.
 
 mod digital_goods;
+mod reviews;
 
 use std::time::Duration;
 
@@ -70,10 +71,12 @@ async fn the_link_in_an_email_shows_a_guest_that_order_and_no_other() {
     guest.graphql("mutation { deleteAccount(input: {}) { userErrors { code } } }", json!({})).await;
     assert_eq!(view(&order, &token).await, Value::Null);
 
+    let rated = Box::pin(reviews::a_buyer_reviews_a_shipped_product_once(&shop, &mut mail)).await;
     let mut buyer = digital_goods::Buyer::of(&shop, mail).await;
     Box::pin(buyer.sends_each_recipient_a_gift()).await;
     Box::pin(buyer.downloads_from_payment_to_refund()).await;
     Box::pin(buyer.loses_test_downloads_in_a_live_shop()).await;
+    reviews::test_reviews_leave_a_live_shop(&anonymous, &rated).await;
 }
 
 #[tokio::test]

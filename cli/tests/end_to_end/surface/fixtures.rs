@@ -49,6 +49,7 @@ impl<'a> Fixtures<'a> {
     pub fn markers(&self) -> Vec<String> {
         let public = [
             "product",
+            "bought",
             "product_sku",
             "group",
             "slug",
@@ -120,6 +121,8 @@ impl<'a> Fixtures<'a> {
                 unique
             }
             "redirect" => self.in_catalogue("/redirects", json!({"from": format!("/{unique}"), "to": "/"})).await,
+            "review" => self.in_catalogue("/reviews", json!({"product_id": self.product().await, "rating": 4})).await,
+            "reviewable" | "bought" => return Box::pin(self.reviewable()).await,
             "price_list" => self.price_list().await,
             "customer_group" => self.customer_group().await,
             "trade_customer" => self.trade_customer().await,
@@ -144,6 +147,7 @@ impl<'a> Fixtures<'a> {
             "gift_card" | "gift_card_code" => return self.gift_card().await,
             "credited" | "store_credit" => return self.store_credit().await,
             "link" => self.link().await,
+            "post" => return self.blog_post().await,
             "page" | "page_version" => return self.page().await,
             "discount" | "discount_code" => return self.discount().await,
             "zone" => self.zone_with_room().await,
@@ -571,6 +575,23 @@ impl<'a> Fixtures<'a> {
         self.made.insert("shipped".to_owned(), self.made["order"].clone());
     }
 
+    /// A shipped order and its product, with reviews turned on.
+    async fn reviewable(&mut self) {
+        let admin = self.world.person(Role::Admin).await;
+        let request = self.world.request("cart", Method::PATCH, "/shop").bearer_auth(&admin.token);
+        self.world.succeed(request.json(&json!({"reviews": {"enabled": true}}))).await;
+        self.shipped().await;
+        let order = self.made["shipped"].clone();
+        let uri = format!("/orders/{order}/reviewable-products");
+        let product = eventually(TIMEOUT, || async {
+            let request = self.world.request("orders", Method::POST, &uri).bearer_auth(&self.owner.token);
+            let listed = self.world.send(request.json(&json!({}))).await?.json;
+            listed[0]["product_id"].as_str().map(str::to_owned).ok_or(listed.to_string())
+        })
+        .await;
+        self.made.extend([("reviewable".to_owned(), order), ("bought".to_owned(), product)]);
+    }
+
     /// A shipped order, and its line item.
     async fn returnable(&mut self) {
         self.shipped().await;
@@ -616,6 +637,15 @@ impl<'a> Fixtures<'a> {
         self.world.database.execute(sql, &[&version, &slug]).await.expect("store a page");
         self.made.insert("page".to_owned(), slug);
         self.made.insert("page_version".to_owned(), version.to_string());
+    }
+
+    /// Stores a post whose slug is its id.
+    async fn blog_post(&mut self) {
+        let id = Uuid::now_v7();
+        let sql = "INSERT INTO cart.posts (id, blog, slug, title, summary, markdown, html, published, published_at)
+                   VALUES ($1, 'news', $2, 'Tea', 'Us', 'Us', '<p>Us</p>', true, now())";
+        self.world.database.execute(sql, &[&id, &id.to_string()]).await.expect("store a post");
+        self.made.insert("post".to_owned(), id.to_string());
     }
 
     /// Stores two zones in francs, and a free one for the rest of the world, so that all carts can still be shipped.

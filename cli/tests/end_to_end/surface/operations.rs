@@ -280,6 +280,7 @@ fn products() -> Vec<Rule> {
         get("products", "/demo-data", staff(SettingsRead)),
         delete("products", "/demo-data", ADMIN).responds(200),
         get("products", "/products/facets", PUBLIC).at("/products/facets?q=tea&in_stock=true"),
+        get("products", "/missed-searches", staff(CatalogueRead)),
         get("products", "/products/suggestions", PUBLIC).at("/products/suggestions?q=oolong"),
         get("products", "/products/related", PUBLIC).at("/products/related?ids=$product&limit=2"),
         get("products", "/products/stock", staff(CatalogueRead)).at("/products/stock?ids=$product&limit=5"),
@@ -346,6 +347,11 @@ get("products", "/redirects", staff(CatalogueRead)).at("/redirects?q=old&limit=5
         get("products", "/customer-groups/{id}/members", staff(CustomersRead)).at("/customer-groups/$customer_group/members?limit=5"),
         get("products", "/memberships/{id}", own_or(CustomersRead)).at("/memberships/$user"),
         put("products", "/memberships/{id}", staff(CustomersWrite)).at("/memberships/$user").body(json!({"group_id": "$customer_group"})),
+        get("products", "/reviews", PUBLIC).at("/reviews?group_id=$group&limit=5"),
+        post("products", "/reviews", ADMIN).body(json!({"product_id": "$product", "rating": 4})).responds(201),
+        patch("products", "/reviews/{id}", staff(CatalogueWrite)).at("/reviews/$review").body(json!({"status": "rejected", "reason": "Spam"})),
+        post("products", "/reviews/lookup", ADMIN).body(json!({"user_ids": ["$user"], "product_ids": ["$product"]})),
+        post("products", "/reviews/erasure", ADMIN).body(json!({"user_ids": ["$uuid"], "order_ids": ["$uuid"]})).responds(204),
         post("products", "/redirects/lookup", PUBLIC).body(json!({"paths": ["/old"]})),
         get("products", "/categories/by-slug", PUBLIC).at("/categories/by-slug?slug=$category_slug"),
         get("products", "/categories/largest", PUBLIC),
@@ -544,6 +550,13 @@ get("cart", "/sections", PUBLIC),
             .body(json!({"name": "Ada", "email": "$email", "message": "Hello"}))
             .responds(409),
         post("orders", "/newsletter/sign-ups", PUBLIC).body(json!({"email": "$email"})).responds(409),
+post("orders", "/reminders/checkouts", PUBLIC).body(json!({"cart_id": "$cart", "email": "$email"})).responds(409),
+post("orders", "/reminders/stock-requests", PUBLIC).body(json!({"product_id": "$product", "email": "$email"})).responds(409),
+post("orders", "/reminders/recoveries", ABSENT).body(json!({"token": "$unique"})),
+post("orders", "/reminders/stock-confirmations", ABSENT).body(json!({"token": "$unique"})),
+post("orders", "/reminders/unsubscriptions", ABSENT).body(json!({"token": "$unique"})),
+get("orders", "/abandoned-checkouts", staff(OrdersRead)).at("/abandoned-checkouts?limit=5"),
+get("orders", "/abandoned-checkouts/summary", staff(OrdersRead)),
         post("orders", "/newsletter/confirmations", ABSENT).body(json!({"token": "$unique"})),
     ]
 }
@@ -553,6 +566,12 @@ fn pages() -> Vec<Rule> {
                       "expected_version": "$page_version"});
     let withdrawal = json!({"name": "Ada", "order_number": "P-100001", "email": "$email"});
     vec![
+        get("cart", "/posts", PUBLIC),
+        post("cart", "/posts", staff(SettingsWrite)).body(json!({"blog": "news", "slug": "$post", "title": "Tea",
+            "markdown": "Tea.", "published": true, "expected_revision": 1})),
+        delete("cart", "/posts/{id}", staff(SettingsWrite)).at("/posts/$post"),
+        post("users", "/setup/email-previews", staff(SettingsWrite))
+            .body(json!({"wording": {"template": "invoice", "language": "en", "subject": "", "opening": ""}})),
         get("cart", "/pages", PUBLIC),
         get("cart", "/pages/{slug}", PUBLIC).at("/pages/$page"),
         put("cart", "/pages/{slug}", staff(SettingsWrite)).at("/pages/$page").body(page),
@@ -625,6 +644,13 @@ fn orders() -> Vec<Rule> {
             .body(json!({"tracking": {"carrier": "DHL", "number": "1"}})),
         post("orders", "/orders/{id}/deliver", staff(OrdersWrite)).at("/orders/$shipped/deliver"),
         post("orders", "/orders/{id}/downloads", held_or(OrdersRead)).at("/orders/$order/downloads").body(json!({})),
+        post("orders", "/orders/{id}/reviewable-products", HELD)
+            .at("/orders/$order/reviewable-products")
+            .body(json!({})),
+        post("orders", "/orders/{id}/reviews", HELD)
+            .at("/orders/$reviewable/reviews")
+            .body(json!({"product_id": "$bought", "rating": 4}))
+            .responds(201),
         post("orders", "/orders/{id}/download-check", ABSENT)
             .at("/orders/$order/download-check")
             .body(json!({"file_id": "$uuid", "token": "$link"})),

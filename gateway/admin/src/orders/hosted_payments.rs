@@ -18,7 +18,8 @@ use payments_client::accounts::account_of;
 use payments_client::hosted::{HostedPaymentsApi, MarkPaid};
 use payments_client::protection::ProtectionApi;
 use payments_client::{PaymentsApi, PaymentsClient};
-use service::Error;
+use products_client::reviews::{EraseReviews, ReviewsApi};
+use service::{Caller, Error, Found};
 
 /// How long `markOrderPaid` waits for the orders service to copy the new balance.
 const COPY_TIMEOUT: Duration = Duration::from_secs(3);
@@ -136,6 +137,7 @@ impl TransferMutations {
     /// Marks a trial order as a test, permanently (REFUNDS_WRITE). It leaves a live shop's books and reports, a credit note
     /// cancels its invoices, and its gift cards become test cards. The userError is REAL_PAYMENT if a provider or a real
     /// gift card paid it, PAYMENT_OPEN during an online payment, and GIFT_CARD_SPENT if its gift card paid another order.
+    /// The order's reviews are deleted.
     async fn mark_order_as_test(
         &self,
         ctx: &Context<'_>,
@@ -144,7 +146,15 @@ impl TransferMutations {
         let scope = Scope::of_mutation(ctx);
         let mark = async {
             let caller = scope.caller_for(OrdersClient::MARK_ORDER_AS_TEST, input.idempotency_key.as_deref())?;
-            scope.clients.orders.mark_order_as_test(&caller, id_of(&input.order_id, "order_id")?).await
+            let order = scope.clients.orders.mark_order_as_test(&caller, id_of(&input.order_id, "order_id")?).await?;
+            let reviews = EraseReviews { user_ids: Vec::new(), order_ids: vec![order.id] };
+            scope
+                .clients
+                .products
+                .erase_reviews(&Caller::of_service("gateway", &scope.keys)?, reviews)
+                .await
+                .found()?;
+            Ok::<_, Error>(order)
         };
         MarkOrderAsTestPayload::new(mark.await.map(|order| Order::new(order, scope.caller.clone())))
     }

@@ -1,7 +1,7 @@
 //! Personal data export: collects a user's own data from all services.
 
 use cart_client::CartApi;
-use events::{CustomerId, OrderId};
+use events::{CustomerId, OrderId, UserId};
 use orders_client::fulfillments::{Fulfillment, FulfillmentsApi};
 use orders_client::imported::{ImportedApi, ImportedOrder, ImportedOrderFilter};
 use orders_client::invoices::{Invoice, InvoicesApi};
@@ -11,8 +11,9 @@ use orders_client::withdrawals::{Withdrawal, WithdrawalsApi};
 use orders_client::{Order, OrderFilter, OrdersApi, Timeline, fulfillments, invoices, refunds, returns};
 use payments_client::gift_cards::{GiftCard, GiftCardsApi};
 use payments_client::{Payment, PaymentsApi};
+use products_client::reviews::{Review, ReviewLookup, ReviewsApi};
 use serde::Serialize;
-use service::{Error, Found, PageQuery, pagination};
+use service::{Caller, Error, Found, PageQuery, pagination};
 use users_client::UsersApi;
 
 use crate::scope::Scope;
@@ -27,6 +28,8 @@ struct OwnData {
     purchases: Purchases,
     withdrawals: Vec<Withdrawal>,
     cart: Option<cart_client::Cart>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    reviews: Vec<Review>,
 }
 
 /// Orders, with everything that belongs to them.
@@ -53,6 +56,7 @@ pub async fn own_data(scope: &Scope) -> Result<String, Error> {
     let own = scope.caller.user()?.user_id;
     let data = OwnData {
         purchases: purchases(scope, OrderFilter { user_id: Some(own), ..OrderFilter::default() }).await?,
+        reviews: reviews_by(scope, &[own]).await?,
         account: scope.clients.users.export(&scope.caller, own).await?,
         withdrawals: scope.clients.orders.own_withdrawals(&scope.caller).await?.items,
         cart: scope.clients.cart.active_cart_of_user(&scope.caller, own).await?,
@@ -75,6 +79,18 @@ pub async fn purchases(scope: &Scope, filter: OrderFilter) -> Result<Purchases, 
         invoices: invoices_of(scope, &orders).await?,
         orders,
     })
+}
+
+/// Collects the reviews by these users. The caller must be entitled to their data.
+pub async fn reviews_by(scope: &Scope, users: &[UserId]) -> Result<Vec<Review>, Error> {
+    let (caller, mut all) = (Caller::of_service("gateway", &scope.keys)?, Vec::new());
+    for some in users.chunks(products_client::MAX_IDS) {
+        let lookup = ReviewLookup { user_ids: some.to_vec(), product_ids: Vec::new() };
+        // A products service of the previous release lacks the route.
+        let found = scope.clients.products.look_up_reviews(&caller, lookup).await.found()?;
+        all.extend(found.into_iter().flat_map(|found| found.reviews));
+    }
+    Ok(all)
 }
 
 async fn timelines(scope: &Scope, orders: &[Order]) -> Result<Vec<Timeline>, Error> {

@@ -7,6 +7,7 @@ use gateway_core::errors::{UserError, add_field_error, at_field, fault, settle};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use operations::problems::CheckoutStep;
+use products_client::reviews::{EraseReviews, ReviewsApi};
 use service::{Caller, Error};
 use users_client::totp::TotpApi;
 use users_client::{
@@ -411,7 +412,8 @@ impl UserMutations {
         Ok(ResetPasswordPayload { user: Some(user), token: Some(token), user_errors })
     }
 
-    /// Permanently closes the caller's account. Personal data is masked and all sessions end; orders are kept.
+    /// Permanently closes the caller's account. Personal data is masked, reviews are deleted and all sessions end;
+    /// orders are kept.
     async fn delete_account(
         &self,
         ctx: &Context<'_>,
@@ -419,10 +421,14 @@ impl UserMutations {
     ) -> Result<DeleteAccountPayload> {
         let scope = Scope::of_mutation(ctx);
         let close = async {
-            scope.caller.user()?;
+            let reviews = EraseReviews { user_ids: vec![scope.caller.user()?.user_id], order_ids: Vec::new() };
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
             let password = input.password.map(Secret::new);
             scope.clients.users.close_account(&caller, CloseAccount { password }).await?;
+            let gateway = Caller::of_service("gateway", &scope.keys)?;
+            if let Err(error) = scope.clients.products.erase_reviews(&gateway, reviews).await {
+                tracing::warn!(?error, "cannot erase a closed account's reviews now; products will find it closed");
+            }
             scope.session.end();
             Ok(true)
         };

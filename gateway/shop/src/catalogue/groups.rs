@@ -111,6 +111,11 @@ impl ProductGroup {
         self.0.inputs.iter().cloned().map(ShopperInput::from).collect()
     }
 
+    /// The summary of the published reviews; null while reviews are off.
+    async fn rating(&self) -> Option<ProductRating> {
+        self.0.rating.map(|rating| ProductRating { average: rating.average, count: rating.count })
+    }
+
     /// Number of variants.
     async fn variant_count(&self) -> i32 {
         self.0.variant_count
@@ -153,6 +158,15 @@ impl ProductGroup {
         let scope = Scope::of_catalogue(ctx);
         scope.loaders.variants(&scope.caller, self.0.id).await.map_err(fault)
     }
+}
+
+/// The summary of a product's published reviews. A live shop leaves out those of test orders.
+#[derive(SimpleObject)]
+pub struct ProductRating {
+    /// The mean number of stars, from 1 to 5 with two decimal places; null without reviews.
+    average: Option<f64>,
+    /// Number of reviews.
+    count: i32,
 }
 
 /// The alt text of a product image.

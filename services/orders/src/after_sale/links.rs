@@ -1,6 +1,6 @@
 //! Order links: the signed links in order emails, which show one order without a login. Emails get forwarded, so a
-//! link changes nothing except to pay, with the download consent, and to request a return. It also reveals the order's
-//! gift cards and downloads.
+//! link changes nothing except to pay, with the download consent, to request a return and to review. It also reveals
+//! the order's gift cards and downloads.
 
 mod token;
 

@@ -22,6 +22,7 @@ use super::saga::{self, Command, Compensation, Input, State, Transition};
 use super::{emails, placement};
 use crate::OrdersConfig;
 use crate::record::invoice_queue::{self, Reason};
+use crate::record::reminder_queue;
 
 /// Result of a step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -49,6 +50,7 @@ struct Changes {
     completed: Vec<(OrderId, &'static str)>,
     confirmed: Vec<OrderId>,
     shipped_at_confirmation: Vec<OrderId>,
+    delivered: Vec<OrderId>,
     released: Vec<OrderId>,
     balances: Vec<(OrderId, Money)>,
     delayed: Vec<(OrderId, DateTime<Utc>)>,
@@ -166,6 +168,10 @@ impl Decided {
         commands.extend(invoice_queue::queue(config, &changes.confirmed, Reason::Confirmation));
         commands.extend(invoice_queue::queue(config, &changes.shipped_at_confirmation, Reason::Shipment));
         commands.extend(mail::recording(&changes.emails));
+        let reviews = config.shop.get().reviews;
+        if reviews.invites() && config.sends_email.get() && !changes.delivered.is_empty() {
+            reminder_queue::invite(tx, &changes.delivered, reviews.invitation_days.cast_signed()).await?;
+        }
         Box::pin(outbox::record_with(tx, commands, &changes.drafts)).await?;
         for (order_id, state) in &changes.reached {
             durations::record(*order_id, state);
@@ -220,6 +226,9 @@ impl Changes {
                     shop.language(checkout.language),
                 ));
             }
+        }
+        if commands.contains(&Command::Deliver) {
+            self.delivered.push(saga.order_id);
         }
         self.log_completion(saga, &to);
         if matches!(to, State::Stuck(..)) {

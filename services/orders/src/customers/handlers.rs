@@ -9,6 +9,7 @@ use database::audit::{self, Action, Operator, Outcome, Subject};
 use events::{CustomerId, Metadata, UpdateMetadata, UserId};
 use orders_client::customers::{Customer, CustomerData, CustomerFields, CustomerFilter, CustomersApi, GuestOrder};
 use orders_client::{Order, OrdersClient};
+use products_client::reviews::EraseReviews;
 use service::idempotency::{self, Operation};
 use service::{
     Caller, Error, Found, OnConstraint, Page, PageQuery, Permission, async_methods, email_address, validate,
@@ -134,6 +135,9 @@ impl CustomersApi for Customers {
             tracing::warn!(?error, "cannot erase the texts of a customer's payments now; will retry");
         }
         for user in users {
+            // A review can outlast its order.
+            let reviews = EraseReviews { user_ids: vec![user.id], order_ids: Vec::new() };
+            self.reviews.erase_reviews(&self.as_service()?, reviews).await.found()?;
             self.links.users.delete_profile(&caller.with_idempotency_key(None), user.id).await.found()?;
         }
         let actor = caller.actor()?;

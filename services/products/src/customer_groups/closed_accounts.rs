@@ -1,6 +1,6 @@
-//! Takes closed and erased accounts out of their customer groups.
+//! Takes closed and erased accounts out of their customer groups and reviews.
 //!
-//! It checks the members instead of following the users' change feed, because a shop has far fewer members than users.
+//! It checks members and authors instead of following the users' change feed, because they are few among the users.
 
 use std::time::Duration;
 
@@ -34,6 +34,8 @@ async fn check_page(database: &Database, users: &dyn UsersApi, keys: &TokenKeys,
     let open = users.users_by_ids(&Caller::of_service(crate::SERVICE, keys)?, &members).await?;
     members.retain(|member| open.iter().all(|user| user.id != *member));
     if !members.is_empty() {
+        let authors = members.clone();
+        database.write(move |tx| Box::pin(crate::reviews::forget_authors(tx, authors))).await?;
         database.write_statement(move |tx| Box::pin(repository::remove_members(tx, members))).await?;
     }
     Ok(next)

@@ -123,6 +123,7 @@ fn summary(row: &Row) -> Result<ProductGroup, Error> {
         option_labels: BTreeMap::new(),
         variant_count: row.get("variant_count"),
         draft_count: row.get("draft_count"),
+        rating: None,
         min_price: money("min_price")?,
         max_price: money("max_price")?,
         in_stock: row.get("in_stock"),

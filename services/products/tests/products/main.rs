@@ -21,6 +21,7 @@ mod plans;
 mod price_lists;
 mod redirects;
 mod reservations;
+mod reviews;
 mod schema;
 mod search;
 mod stock_policies;

@@ -30,6 +30,7 @@ const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("cart", Method::POST, "/section-previews"),
     ("cart", Method::POST, "/tax-comparisons"),
     ("users", Method::DELETE, "/setup/demo-logins"),
+    ("users", Method::POST, "/setup/email-previews"),
     ("users", Method::POST, "/setup/test-email"),
     ("products", Method::DELETE, "/demo-data"),
     ("products", Method::POST, "/products/costs"),
@@ -69,6 +70,10 @@ const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     // These only read an order's downloads.
     ("orders", Method::POST, "/orders/{id}/downloads"),
     ("orders", Method::POST, "/orders/{id}/download-check"),
+    // These read reviews, or delete those that are left.
+    ("orders", Method::POST, "/orders/{id}/reviewable-products"),
+    ("products", Method::POST, "/reviews/lookup"),
+    ("products", Method::POST, "/reviews/erasure"),
     // Each imported record has a key of its own.
     ("users", Method::POST, "/imported-people"),
     ("users", Method::POST, "/imported-passwords"),
@@ -101,6 +106,11 @@ const REFUSED: &[(Method, &str)] = &[
     (Method::POST, "/contact-messages"),
     (Method::POST, "/newsletter/sign-ups"),
     (Method::POST, "/newsletter/confirmations"),
+    (Method::POST, "/reminders/checkouts"),
+    (Method::POST, "/reminders/recoveries"),
+    (Method::POST, "/reminders/stock-requests"),
+    (Method::POST, "/reminders/stock-confirmations"),
+    (Method::POST, "/reminders/unsubscriptions"),
     (Method::POST, "/email/verify"),
     (Method::POST, "/email/verification"),
     (Method::POST, "/orders/{id}/emails"),

@@ -84,6 +84,7 @@ pub async fn run(shop: &Shop, admin: &Client, markers: &Markers) -> (Value, Valu
     let journey = Journey { admin, shopper, email, product };
     Box::pin(journey.keep_records(shop, &customer)).await;
     let order = Box::pin(journey.buy_and_ship()).await;
+    Box::pin(journey.review(&order)).await;
     Box::pin(journey.return_and_refund(&order)).await;
     Box::pin(journey.order_by_phone()).await;
     Box::pin(journey.use_gift_cards()).await;
@@ -154,6 +155,15 @@ impl Journey<'_> {
         admin.send("UpdateFulfillmentTracking", json!({"id": parcel, "tracking": {}})).await;
         admin.send("ShipOrder", json!({"id": order, "tracking": {}})).await;
         order
+    }
+
+    async fn review(&self, order: &Value) {
+        self.admin.client.mutate("UpdateShop", "", json!({"reviews": {"enabled": true}})).await;
+        let review = json!({"orderId": order, "productId": self.product, "rating": 2});
+        let id = self.shopper.get("CreateReview", "review { id }", review).await;
+        for step in ["ReplyToReview", "RejectReview"] {
+            self.admin.send(step, json!({"id": id})).await;
+        }
     }
 
     async fn return_and_refund(&self, order: &Value) {

@@ -1,7 +1,9 @@
 //! Passes the erased orders in `erasures_due` on to the payments service, which has copies of addresses and reasons.
+//! An erasure on request also deletes their reviews.
 
 use database::{Command, Database, OldRows, Transaction};
 use payments_client::erasure::{ErasePaymentTexts, ErasedOrder, MAX_ERASED_ORDERS, PaymentErasureApi};
+use products_client::reviews::{EraseReviews, ReviewsApi};
 use service::jobs::Next;
 use service::{Caller, Error, Found};
 
@@ -32,7 +34,12 @@ pub fn late_reasons(kept_days: i32) -> OldRows {
 }
 
 /// Passes one batch on. Concurrent calls may pass the same orders, which does no harm.
-pub async fn forward(database: &Database, payments: &dyn PaymentErasureApi, caller: &Caller) -> Result<Next, Error> {
+pub async fn forward(
+    database: &Database,
+    payments: &dyn PaymentErasureApi,
+    reviews: &dyn ReviewsApi,
+    caller: &Caller,
+) -> Result<Next, Error> {
     let rows = database.read().await?.query(DUE_ERASURES, &[&i64::from(MAX_ERASED_ORDERS)]).await?;
     let orders: Vec<ErasedOrder> =
         rows.iter().map(|row| ErasedOrder { id: row.get("order_id"), on_request: row.get("on_request") }).collect();
@@ -40,6 +47,10 @@ pub async fn forward(database: &Database, payments: &dyn PaymentErasureApi, call
     // A payments service of the previous release lacks the route.
     if orders.is_empty() || payments.erase_payment_texts(caller, input).await.found()?.is_none() {
         return Ok(Next::Interval);
+    }
+    let order_ids: Vec<_> = orders.iter().filter(|order| order.on_request).map(|order| order.id).collect();
+    if !order_ids.is_empty() {
+        reviews.erase_reviews(caller, EraseReviews { user_ids: Vec::new(), order_ids }).await.found()?;
     }
     database.write_statement(move |tx| Box::pin(complete(tx, orders))).await?;
     Ok(Next::Now)

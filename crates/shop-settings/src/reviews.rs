@@ -1,0 +1,57 @@
+//! Settings for product reviews.
+
+use garde::Validate;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// Settings for product reviews.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(default)]
+pub struct ReviewSettings {
+    /// Whether buyers can write reviews, and shoppers see them.
+    pub enabled: bool,
+    /// The customers who get an email that asks for a review.
+    pub invite: ReviewInvitees,
+    /// Number of days from delivery to that email.
+    pub invitation_days: u32,
+}
+
+impl Default for ReviewSettings {
+    fn default() -> ReviewSettings {
+        ReviewSettings { enabled: false, invite: ReviewInvitees::Nobody, invitation_days: 3 }
+    }
+}
+
+impl ReviewSettings {
+    /// Returns whether any customer is invited.
+    pub fn invites(&self) -> bool {
+        self.enabled && self.invite != ReviewInvitees::Nobody
+    }
+}
+
+/// The customers who are invited to write a review.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum ReviewInvitees {
+    /// No customer.
+    Nobody,
+    /// Customers who subscribe to the newsletter.
+    Subscribers,
+    /// All customers who have not unsubscribed.
+    All,
+}
+
+/// Changes to the settings for reviews.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+#[garde(allow_unvalidated)]
+pub struct ReviewChanges {
+    /// Whether buyers can write reviews, and shoppers see them.
+    pub enabled: Option<bool>,
+    /// The customers who get an email that asks for a review.
+    pub invite: Option<ReviewInvitees>,
+    /// Number of days from delivery to that email.
+    #[garde(range(min = 0, max = 30))]
+    #[schema(minimum = 0, maximum = 30)]
+    pub invitation_days: Option<u32>,
+}

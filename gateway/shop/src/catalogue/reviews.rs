@@ -1,0 +1,196 @@
+//! Product reviews, as shoppers read and write them.
+
+use async_graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
+use gateway_core::connections::{Connection, PageArguments, cost};
+use gateway_core::errors::{fault, found};
+use gateway_core::payload;
+use gateway_core::scalars::{DateTime, id_of};
+use orders_client::reviews::{CreateReview, ListReviewable, OrderReviewsApi};
+use products_client::reviews::{self, ReviewFilter, ReviewsApi};
+
+use crate::catalogue::groups::ProductGroup;
+use crate::scope::Scope;
+
+/// The moderation status of a review.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "reviews::ReviewStatus")]
+pub enum ReviewStatus {
+    /// It waits for staff.
+    Pending,
+    /// Shoppers see it.
+    Published,
+    /// Staff have rejected it.
+    Rejected,
+}
+
+/// A review of a product.
+#[derive(Debug, Clone)]
+pub struct Review(pub reviews::Review);
+
+/// A review of a product.
+#[Object]
+impl Review {
+    /// The review's id.
+    async fn id(&self) -> ID {
+        self.0.id.into()
+    }
+
+    /// The product; null if it is deleted or hidden.
+    async fn group(&self, ctx: &Context<'_>) -> Result<Option<ProductGroup>> {
+        let scope = Scope::of(ctx);
+        scope.loaders.group(&scope.caller, self.0.group_id).await.map_err(fault)
+    }
+
+    /// The id of the order that bought the product; null for the public.
+    async fn order_id(&self) -> Option<ID> {
+        self.0.order_id.map(ID::from)
+    }
+
+    /// Whether an order of this shop proves the purchase. Otherwise the review is imported.
+    async fn verified(&self) -> bool {
+        self.0.verified
+    }
+
+    /// 1 to 5 stars.
+    async fn rating(&self) -> i32 {
+        self.0.rating
+    }
+
+    /// Plain text with line breaks; may be empty.
+    async fn text(&self) -> &str {
+        &self.0.text
+    }
+
+    /// The name that the author chose to show; null for an anonymous review.
+    async fn author_name(&self) -> Option<&str> {
+        self.0.author_name.as_deref()
+    }
+
+    /// The moderation status.
+    async fn status(&self) -> ReviewStatus {
+        self.0.status.into()
+    }
+
+    /// The reason why staff rejected the review.
+    async fn rejection_reason(&self) -> Option<&str> {
+        self.0.rejection_reason.as_deref()
+    }
+
+    /// The shop's public reply, as plain text.
+    async fn reply(&self) -> Option<&str> {
+        self.0.reply.as_deref()
+    }
+
+    /// When the review was written.
+    async fn created_at(&self) -> DateTime {
+        DateTime(self.0.created_at)
+    }
+}
+
+/// A product that an order entitles its customer to review.
+#[derive(SimpleObject)]
+pub struct ReviewableProduct {
+    /// The id of the variant that was bought.
+    product_id: ID,
+    /// Its name in the order.
+    name: String,
+    /// The customer's review; null until it is written.
+    review: Option<Review>,
+}
+
+/// The input of `createReview`.
+#[derive(InputObject)]
+pub struct CreateReviewInput {
+    /// The order's id.
+    order_id: ID,
+    /// The id of the variant that was bought, or of its product group.
+    product_id: ID,
+    /// 1 to 5 stars.
+    rating: i32,
+    /// Plain text of up to 5,000 characters.
+    text: Option<String>,
+    /// The name to show, of up to 60 characters. Without one, the review is anonymous.
+    author_name: Option<String>,
+    /// The token of the order's link, instead of a login.
+    #[graphql(secret)]
+    token: Option<String>,
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+payload! {
+    /// The result of `createReview`.
+    CreateReviewPayload {
+        /// The pending review; null if there are userErrors.
+        review: Review
+    }
+}
+
+/// Queries about reviews.
+#[derive(Default)]
+pub struct ReviewQueries;
+
+#[Object]
+impl ReviewQueries {
+    /// Product reviews, newest first. Only callers with CATALOGUE_READ see pending and rejected ones.
+    #[graphql(complexity = "cost(first, child_complexity)")]
+    async fn reviews(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
+        #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
+        #[graphql(desc = "Only reviews of this product group.")] group_id: Option<ID>,
+        #[graphql(desc = "Only reviews with this status.")] status: Option<ReviewStatus>,
+    ) -> Result<Connection<Review>> {
+        let (scope, page) = (Scope::of(ctx), PageArguments::new(ctx, first, after).map_err(fault)?);
+        let Ok(group_id) = group_id.map(|id| id.parse()).transpose() else { return Ok(page.nothing()) };
+        let filter = ReviewFilter { group_id, status: status.map(Into::into) };
+        let reviews = scope.clients.products.reviews(&scope.caller, &filter, &page.query()).await;
+        Ok(page.connection(reviews.map_err(fault)?, Review))
+    }
+
+    /// An order's shipped products, unless the customer has reviewed them with another order. Empty while reviews are
+    /// off. Null unless the order is the caller's own, or the token opens it.
+    #[graphql(complexity = "child_complexity.saturating_mul(5).saturating_add(10)")]
+    async fn reviewable_products(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The order's id.")] order_id: ID,
+        #[graphql(desc = "The token of the order's link, instead of a login.", secret)] token: Option<String>,
+    ) -> Option<Vec<ReviewableProduct>> {
+        let (scope, id) = (Scope::of(ctx), order_id.parse().ok()?);
+        let products = scope.clients.orders.reviewable_products(&scope.caller, id, ListReviewable { token }).await;
+        let products = found(ctx, products)?.into_iter().map(|it| ReviewableProduct {
+            product_id: it.product_id.into(),
+            name: it.name,
+            review: it.review.map(Review),
+        });
+        Some(products.collect())
+    }
+}
+
+/// The mutation with which buyers write reviews.
+#[derive(Default)]
+pub struct ReviewFormMutations;
+
+#[Object]
+impl ReviewFormMutations {
+    /// Reviews a product of an order, as its customer or with its link's token. Staff then publish the review. The
+    /// userError is NOT_REVIEWABLE until the product has shipped, REVIEW_EXISTS for a customer's second review of it, and
+    /// REVIEWS_DISABLED while reviews are off.
+    async fn create_review(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The review.")] input: CreateReviewInput,
+    ) -> Result<CreateReviewPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let CreateReviewInput { order_id, product_id, rating, text, author_name, token, idempotency_key } = input;
+        let create = async {
+            let caller = scope.caller_with_key(idempotency_key.as_deref())?;
+            let (order_id, product_id) = (id_of(&order_id, "order_id")?, id_of(&product_id, "product_id")?);
+            let review = CreateReview { product_id, rating, text, author_name, token };
+            scope.clients.orders.create_review(&caller, order_id, review).await
+        };
+        CreateReviewPayload::new(create.await.map(Review))
+    }
+}
