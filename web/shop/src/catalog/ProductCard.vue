@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
+import { StarRating } from '@/reviews/parts'
 import ProductImage from '@/ui/ProductImage.vue'
 import { useFormat } from '@/ui/useFormat'
 import CardPrice from './CardPrice.vue'
@@ -41,6 +42,9 @@ const isSingle = computed(() => (props.product.group?.variantCount ?? 1) === 1)
     </h3>
     <p :lang="departmentLang(product.category?.name)" class="truncate text-sm text-muted">
       {{ departmentText(product.category?.name) }}
+    </p>
+    <p v-if="product.group?.rating?.average" class="pointer-events-none min-h-6">
+      <StarRating :value="product.group.rating.average" :count="product.group.rating.count" />
     </p>
     <p class="mt-1 flex flex-wrap items-baseline gap-x-3 text-toned">
       <CardPrice :product="product" />

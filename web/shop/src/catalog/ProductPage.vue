@@ -5,6 +5,7 @@ import { RouterLink } from 'vue-router'
 import { usePageDescription } from '@/app/usePageDescription'
 import { usePageTitle } from '@/app/usePageTitle'
 import { track } from '@/tracking/track'
+import { ProductReviews, StarRating } from '@/reviews/parts'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import LaterPart from '@/ui/LaterPart.vue'
 import PlainButton from '@/ui/PlainButton.vue'
@@ -89,6 +90,9 @@ useStructuredData(() => product.value && structuredProduct(product.value, detail
           >
             {{ product.name }}
           </h1>
+          <a v-if="product.rating?.average" href="#reviews" class="mt-2 block min-h-6 w-fit">
+            <StarRating :value="product.rating.average" :count="product.rating.count" />
+          </a>
           <!-- Announced when another variant is chosen. -->
           <div aria-live="polite" aria-atomic="true">
             <p v-if="variant.netPrice" class="mt-4 -mb-3 text-heading">{{ $t('catalog.price.net', { price: money(variant.netPrice) }) }}</p>
@@ -145,6 +149,7 @@ useStructuredData(() => product.value && structuredProduct(product.value, detail
         </div>
       </article>
 
+      <ProductReviews v-if="product.rating?.average" :key="product.slug" :group-id="product.id" :average="product.rating.average" :count="product.rating.count" />
       <LaterPart v-if="details && details.related.length > 0">
         <section class="mt-20 border-t border-default pt-12 md:mt-28 md:pt-16">
           <h2 class="mb-8 text-heading font-semibold text-highlighted">{{ $t('catalog.product.related') }}</h2>

@@ -41,6 +41,7 @@ export const ProductCardFields = graphql(`
       slug
       variantCount
       inStock
+      rating { average count }
       minPrice {
         amount
         currencyCode
@@ -168,6 +169,7 @@ export const ProductQuery = graphql(`
       descriptionHtml
       seoTitle
       seoDescription
+      rating { average count }
       images
       imageAlts {
         url

@@ -28,6 +28,7 @@ export function structuredProduct(product: Product, description: string | null |
     ...(description && { description }),
     ...(first.brand && { brand: { '@type': 'Brand', name: first.brand } }),
     ...(first.category && { category: first.category.name }),
+    ...(product.rating?.average && { aggregateRating: { '@type': 'AggregateRating', ratingValue: product.rating.average, ratingCount: product.rating.count } }),
     image: product.images.map(absolute),
   }
   if (product.options.length === 0) return { '@type': 'Product', ...shared, ...identifiers(first), offers: offer(first, url, offers) }

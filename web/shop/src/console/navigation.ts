@@ -29,6 +29,7 @@ const SECTIONS: (NavPage & { icon: string; pages?: NavPage[] })[] = [
       { name: 'console-price-lists', text: 'consolePriceLists.title' },
       { name: 'console-categories', text: 'console.categories' },
       { name: 'console-gift-cards', text: 'consoleGiftCards.title' },
+      { name: 'console-reviews', text: 'consoleReviews.title' },
     ],
   },
   {
@@ -45,7 +46,9 @@ const SECTIONS: (NavPage & { icon: string; pages?: NavPage[] })[] = [
     pages: [
       { name: 'console-menus', text: 'consoleStorefront.menus.title' },
       { name: 'console-pages', text: 'consolePages.title' },
+      { name: 'console-posts', text: 'consolePosts.title' },
       { name: 'console-redirects', text: 'consoleRedirects.title' },
+      { name: 'console-search', text: 'consoleSearch.title' },
       { name: 'console-translations', text: 'consoleTranslations.title' },
     ],
   },

@@ -264,6 +264,18 @@ export const consoleRoutes: RouteRecordRaw[] = [
         meta: { title: 'consoleFields.title', permission: 'SETTINGS_READ', help: 'merchants/fields' },
       },
       {
+        path: 'search',
+        name: 'console-search',
+        component: () => import('./search/SearchPage.vue'),
+        meta: { title: 'consoleSearch.title', permission: 'CATALOGUE_READ', help: 'merchants/catalogue#search-and-sorting' },
+      },
+      {
+        path: 'reviews',
+        name: 'console-reviews',
+        component: () => import('./reviews/ReviewsPage.vue'),
+        meta: { title: 'consoleReviews.title', permission: 'CATALOGUE_READ', help: 'merchants/reviews' },
+      },
+      {
         path: 'redirects',
         name: 'console-redirects',
         component: () => import('./redirects/RedirectsPage.vue'),
@@ -274,6 +286,31 @@ export const consoleRoutes: RouteRecordRaw[] = [
         name: 'console-pages',
         component: () => import('./pages/PagesPage.vue'),
         meta: { title: 'consolePages.title', permission: 'SETTINGS_READ', help: 'merchants/merchant-guide#publish-legal-pages' },
+      },
+      {
+        path: 'posts',
+        name: 'console-posts',
+        component: () => import('./posts/PostsPage.vue'),
+        meta: { title: 'consolePosts.title', permission: 'SETTINGS_READ', help: 'merchants/storefront#write-a-blog' },
+      },
+      {
+        path: 'posts/new',
+        name: 'console-post-new',
+        component: () => import('./posts/PostPage.vue'),
+        meta: { title: 'consolePosts.new', permission: 'SETTINGS_WRITE', help: 'merchants/storefront#write-a-blog' },
+      },
+      {
+        path: 'posts/:blog/:slug',
+        name: 'console-post',
+        component: () => import('./posts/PostPage.vue'),
+        props: true,
+        meta: { title: 'consolePosts.edit', permission: 'SETTINGS_READ', help: 'merchants/storefront#write-a-blog' },
+      },
+      {
+        path: 'settings/emails',
+        name: 'console-settings-emails',
+        component: () => import('./emails/EmailsPage.vue'),
+        meta: { title: 'consoleEmails.title', permission: 'SETTINGS_READ', help: 'merchants/storefront#reword-your-emails' },
       },
       {
         path: 'pages/new',

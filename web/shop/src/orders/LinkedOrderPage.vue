@@ -5,6 +5,8 @@ import { useRoute } from 'vue-router'
 import ShippingMethodText from '@/checkout/shipping/ShippingMethodText.vue'
 import { usePolling } from '@/graphql/usePolling'
 import OrderFields from '@/fields/OrderFields.vue'
+import { OrderReviews } from '@/reviews/parts'
+import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import { hasAfterSale, separateParcels } from './afterSale'
@@ -32,6 +34,7 @@ const FAST_POLL_MS = 2_000
 const route = useRoute()
 const { dateTime, deadline, money } = useFormat()
 const id = computed(() => String(route.params.id))
+const { shop } = useShop()
 const token = computed(() => new URLSearchParams(route.hash.slice(1)).get('token') ?? '')
 const query = useQuery({
   query: LinkedOrderQuery,
@@ -93,6 +96,7 @@ function pay(url: string) {
     <BankTransfer v-if="order?.bankTransfer" :transfer="order.bankTransfer" class="mt-10" />
     <div v-if="order" class="mt-10 grid gap-x-16 gap-y-12 lg:grid-cols-[1fr_20rem]">
       <div class="min-w-0 space-y-8">
+        <OrderReviews v-if="shop.reviews.enabled" :order="order" :token="token" />
         <OrderItems :order="order" />
         <OrderAfterSale v-if="hasAfterSale(order)" :order="order" :token="token" @changed="executeQuery()" />
       </div>

@@ -10,6 +10,7 @@ import ShippingMethodText from '@/checkout/shipping/ShippingMethodText.vue'
 import { useShop } from '@/shop/useShop'
 import OrderFields from '@/fields/OrderFields.vue'
 import { track } from '@/tracking/track'
+import { OrderReviews } from '@/reviews/parts'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import { hasAfterSale, separateParcels } from './afterSale'
@@ -113,6 +114,7 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
       <div class="mt-14 grid gap-x-16 gap-y-12 lg:grid-cols-[1fr_20rem]">
         <div class="min-w-0 space-y-8">
           <OrderItems :order="order" />
+          <OrderReviews v-if="shop.reviews.enabled" :order="order" />
           <OrderAfterSale v-if="hasAfterSale(order)" :order="order" @changed="read" />
           <KeepAccountOffer v-if="isGuest && !isHosted" />
         </div>

@@ -17,6 +17,7 @@ const FALLBACK: Shop = {
   locale: null,
   timeZone: 'UTC',
   withdrawalForm: false,
+  reviews: { enabled: false },
   reverseCharge: false,
   maxOpenOrders: 5,
   lowStockThreshold: 5,

@@ -19,11 +19,15 @@ import metadata from '../metadata/i18n/en.json'
 import move from '../move/i18n/en.json'
 import orders from '../orders/i18n/en.json'
 import overview from '../overview/i18n/en.json'
+import posts from '../posts/i18n/en.json'
+import emails from '../emails/i18n/en.json'
 import pages from '../pages/i18n/en.json'
 import priceLists from '../priceLists/i18n/en.json'
 import products from '../products/i18n/en.json'
 import redirects from '../redirects/i18n/en.json'
 import returns from '../returns/i18n/en.json'
+import search from '../search/i18n/en.json'
+import reviews from '../reviews/i18n/en.json'
 import security from '../security/i18n/en.json'
 import settings from '../settings/i18n/en.json'
 import setup from '../setup/i18n/en.json'
@@ -36,4 +40,6 @@ import webhooks from '../webhooks/i18n/en.json'
 import withdrawals from '../withdrawals/i18n/en.json'
 import shell from './en.json'
 
-export default { ...shell, ...settings, ...setup, ...connections, ...status, ...overview, ...orders, ...afterSale, ...returns, ...edits, ...fields, ...giftCards, ...priceLists, ...products, ...imports, ...importedOrders, ...move, ...invoices, ...messages, ...customerGroups, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...pages, ...storefront, ...redirects, ...withdrawals, ...staff, ...security, ...apiKeys, ...translations, ...webhooks, ...apps, ...metadata }
+export default { ...shell, ...settings, ...setup, ...connections, ...status, ...overview, ...orders, ...afterSale, ...returns, ...reviews, ...edits, ...fields, ...giftCards, ...priceLists, ...products, ...imports, ...importedOrders, ...move, ...invoices, ...messages, ...customerGroups, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...pages,
+  ...emails,
+  ...posts, ...storefront, ...redirects, ...search, ...withdrawals, ...staff, ...security, ...apiKeys, ...translations, ...webhooks, ...apps, ...metadata }

@@ -26,6 +26,12 @@ export const LowStockQuery = graphql(`
   }
 `)
 
+export const ReviewTasksQuery = graphql(`
+  query ReviewTasks {
+    reviews(first: 100, status: PENDING) { edges { cursor } pageInfo { hasNextPage } }
+  }
+`)
+
 export const PaymentTasksQuery = graphql(`
   query PaymentTasks {
     paymentsToReview {

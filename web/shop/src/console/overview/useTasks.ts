@@ -6,7 +6,7 @@ import { useLacks } from '../parts/access/useLacks'
 import { MAX_REFUNDS_DUE, useRefundsDue } from '../orders/useRefundsDue'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { filterOf } from '../products/productFilter'
-import { LowStockQuery, OrderTasksQuery, PaymentTasksQuery } from './taskDocuments'
+import { LowStockQuery, OrderTasksQuery, PaymentTasksQuery, ReviewTasksQuery } from './taskDocuments'
 
 const EVERY_MS = 15_000
 /** The server returns only this many, oldest first. */
@@ -25,7 +25,7 @@ export interface Task {
 
 const ordersIn = (query: Record<string, string>) => ({ name: 'console-orders', query })
 
-/** The staff's open work. Returns are listed if there are any. Refunds and withdrawals are listed only if the shop can have any, or has some. */
+/** The staff's open work. Returns and reviews are listed if there are any. Refunds and withdrawals are listed only if the shop can have any, or has some. */
 export function useTasks() {
   const { shop } = useShop()
   const { can } = useSession()
@@ -33,6 +33,8 @@ export function useTasks() {
   const refunds = useRefundsDue()
   const filter = computed(() => ({ filter: filterOf({ q: '', category: '', ...LOW_STOCK }, shop.value.lowStockThreshold) }))
   const stock = usePolledQuery({ query: LowStockQuery, variables: filter, pause: useLacks('CATALOGUE_READ') }, EVERY_MS)
+  const hidesReviews = computed(() => !shop.value.reviews.enabled || !can('CATALOGUE_READ'))
+  const productReviews = usePolledQuery({ query: ReviewTasksQuery, variables: {}, pause: hidesReviews }, EVERY_MS)
   const review = usePolledQuery({ query: PaymentTasksQuery, variables: {} }, EVERY_MS)
 
   /** Each task opens the order that has waited longest. */
@@ -48,6 +50,7 @@ export function useTasks() {
     const [counts, low] = [orders.data.value, stock.data.value?.products]
     const hasFailed = orders.error.value !== undefined
     const refundCount = refunds.payments.value?.length
+    const pending = productReviews.data.value?.reviews
     const tasks = [
       {
         name: 'ship',
@@ -66,6 +69,7 @@ export function useTasks() {
       },
       ...paymentTasks.value,
       { name: 'returns', count: counts?.openReturnCount, hasFailed, to: { name: 'console-returns' } },
+      { name: 'reviews', count: pending?.edges.length, hasMore: pending?.pageInfo.hasNextPage, hasFailed: false, to: '/console/reviews' },
       { name: 'withdrawals', count: counts?.openWithdrawalCount, hasFailed, to: '/console/withdrawals' },
       {
         name: 'lowStock',
@@ -75,7 +79,7 @@ export function useTasks() {
         to: { name: 'console-products', query: LOW_STOCK },
       },
     ]
-    const isOffered: Record<string, boolean> = { returns: false, refunds: shop.value.bankTransfer.enabled, withdrawals: shop.value.withdrawalForm }
+    const isOffered: Record<string, boolean> = { returns: false, reviews: false, refunds: shop.value.bankTransfer.enabled, withdrawals: shop.value.withdrawalForm }
     const isAllowed: Record<string, boolean> = { refunds: can('REFUNDS_READ'), lowStock: can('CATALOGUE_READ') }
     return tasks.filter(({ name, count }) => (isAllowed[name] ?? true) && ((isOffered[name] ?? true) || count))
   })

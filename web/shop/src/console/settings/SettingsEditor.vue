@@ -5,6 +5,7 @@ import { onBeforeRouteLeave, onBeforeRouteUpdate, useRoute } from 'vue-router'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
+import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import SaveBar from '../parts/forms/SaveBar.vue'
 import AccentField from './AccentField.vue'
@@ -108,6 +109,14 @@ onBeforeRouteUpdate(mayLeave)
       <UFormField name="returns.instructions" :label="$t('consoleSettings.fields.returnInstructions')" :help="$t('consoleSettings.help.returnInstructions')">
         <UTextarea v-model="form['returns.instructions']" :rows="4" class="w-full" />
       </UFormField>
+    </SettingsSection>
+
+    <SettingsSection v-if="shows('reviews')" id="reviews">
+      <CheckField v-model="form['reviews.enabled']" name="reviews.enabled" :label="$t('consoleReviews.settings.enabled')" />
+      <UFormField name="reviews.invite" :help="$t('consoleReviews.settings.inviteHelp')">
+        <SelectField v-model="form['reviews.invite']" :label="$t('consoleReviews.settings.invite')" :options="['NOBODY', 'SUBSCRIBERS', 'ALL'].map((value) => ({ value, text: $t(`consoleReviews.settings.${value}`) }))" large />
+      </UFormField>
+      <TextField v-model="form['reviews.invitationDays']" name="reviews.invitationDays" :label="$t('consoleReviews.settings.days')" :help="$t('consoleReviews.settings.daysHelp')" inputmode="numeric" class="max-w-32" />
     </SettingsSection>
 
     <SettingsSection v-if="shows('notifications')" id="notifications">

@@ -22,6 +22,7 @@ const saved = formOf({
   bankTransfer: { enabled: false, days: 7 },
   cashOnDelivery: { enabled: false, countryCodes: [] },
   invoices: { timing: 'CONFIRMATION', invoicePrefix: 'INV', creditNotePrefix: 'CN' },
+  reviews: { enabled: false, invite: 'NOBODY', invitationDays: 3 },
   returns: { days: 30, instructions: '' },
 } as unknown as Settings)
 

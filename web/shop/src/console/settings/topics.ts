@@ -5,6 +5,7 @@ export const TOPICS: Record<string, string[]> = {
   payments: ['payments'],
   invoices: ['invoices', 'business', 'seller'],
   returns: ['returns', 'legal'],
+  reviews: ['reviews'],
   notifications: ['notifications'],
   filters: ['filters'],
   tracking: ['tracking'],
@@ -13,6 +14,7 @@ export const TOPICS: Record<string, string[]> = {
 
 /** Topics with a route of their own. */
 export const OTHER_PAGES: { name: string; title: string }[] = [
+  { name: 'console-settings-emails', title: 'consoleEmails.title' },
 ]
 
 export const topicOf = (section: string) => Object.keys(TOPICS).find((topic) => TOPICS[topic]?.includes(section))

@@ -1,0 +1,50 @@
+import { graphql } from '@/graphql/tada'
+import { ReviewFields } from '@/reviews/documents'
+
+export const ReviewsQuery = graphql(
+  `
+    query Reviews($status: ReviewStatus, $after: String) {
+      reviews(first: 25, status: $status, after: $after) {
+        edges { node { ...ReviewFields orderId group { id name slug } } }
+        pageInfo { hasNextPage endCursor }
+      }
+    }
+  `,
+  [ReviewFields],
+)
+
+export const PublishReviewMutation = graphql(`
+  mutation PublishReview($input: PublishReviewInput!) {
+    publishReview(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const RejectReviewMutation = graphql(`
+  mutation RejectReview($input: RejectReviewInput!) {
+    rejectReview(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const ReplyToReviewMutation = graphql(`
+  mutation ReplyToReview($input: ReplyToReviewInput!) {
+    replyToReview(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
