@@ -4,7 +4,7 @@ use events::Language;
 use serde_json::Value;
 use shop_settings::EmailText;
 
-/// The places of the recipient's name in template data. An account's name is not used, because anybody can register
+/// The places of the recipient's name in template data. `Recipient::name` is not used, because anybody can register
 /// with a stranger's address.
 const NAMES: [&str; 4] =
     ["/customer_name", "/gift/recipient", "/order/billing_address/full_name", "/order/shipping_address/full_name"];
