@@ -1,6 +1,6 @@
 import 'vanilla-cookieconsent/dist/cookieconsent.css'
 import './consent.css'
-import { getUserPreferences, run, setLanguage, showPreferences } from 'vanilla-cookieconsent'
+import { getCookie, run, setLanguage, showPreferences } from 'vanilla-cookieconsent'
 import { watch } from 'vue'
 import { addBundle, i18n, LOCALES } from '@/app/i18n'
 import { byLocale } from '@/app/i18n/locales'
@@ -37,7 +37,7 @@ async function texts() {
 /** Shows the banner unless the visitor has chosen, and passes on each choice. Returns the function that opens the settings. */
 export async function askConsent(choose: (purposes: readonly string[]) => void) {
   await addBundle(byLocale(import.meta.glob('./i18n/*.json')))
-  const apply = () => choose(getUserPreferences().acceptedCategories)
+  const apply = () => choose(getCookie('categories') ?? [])
   await run({
     // Another set of providers needs a new consent.
     revision: asking.reduce((sum, { bit }) => sum + bit, 0),
@@ -52,6 +52,6 @@ export async function askConsent(choose: (purposes: readonly string[]) => void) 
   })
   watch(locale, (chosen) => setLanguage(chosen))
   // A withdrawal holds for every tab.
-  addEventListener('storage', ({ key, newValue }) => key === CHOICE_KEY && choose(JSON.parse(newValue ?? '{}').categories ?? []))
+  addEventListener('storage', ({ key }) => key === CHOICE_KEY && apply())
   return showPreferences
 }
