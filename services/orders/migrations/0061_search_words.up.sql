@@ -18,12 +18,12 @@ END $$;
 
 CREATE FUNCTION item_words(name text, sku text) RETURNS text[] IMMUTABLE PARALLEL SAFE LANGUAGE plpgsql SET search_path FROM CURRENT AS $$
 BEGIN
-    RETURN name_words(concat_ws(' ', sku, name)) || code_word(sku);
+    RETURN name_words(concat_ws(' ', sku, name)) || ARRAY[code_word(sku), '=' || left(fold_text(sku), 100)];
 END $$;
 
 CREATE FUNCTION code_query(text text) RETURNS tsquery IMMUTABLE PARALLEL SAFE LANGUAGE sql
-    RETURN CASE WHEN text ~ '^\w+([-_./]\w+)+$' AND text ~ '[A-Za-z]' THEN quote_literal(code_word(text))::tsquery END;
-COMMENT ON FUNCTION code_query IS 'Matches a whole code such as TEE-S, whose parts start many words; null for other text';
+    RETURN CASE WHEN text ~ '^\w[\w ]*[-_./][-\w./ ]+$' THEN quote_literal('=' || left(fold_text(text), 100))::tsquery END;
+COMMENT ON FUNCTION code_query IS 'Matches a whole SKU such as TEE-S, whose parts start many words; null for other text';
 
 CREATE FUNCTION words_query(text text) RETURNS tsquery IMMUTABLE PARALLEL SAFE LANGUAGE plpgsql SET search_path FROM CURRENT AS $$
 DECLARE
