@@ -20,11 +20,12 @@ macro_rules! columns {
 }
 
 database::statements! {
-    /// `$3` is whether the shop is live, and `$4` whether the caller sees all products.
+    /// `$3` is whether the shop is live, and `$4` whether the caller sees all products. With `status = wanted`, the
+    /// planner would search all reviews by id for the few pending ones.
     LIST_REVIEWS = concat!("SELECT r.* FROM unnest($1::text[]) wanted, LATERAL (SELECT ", columns!(), " FROM reviews
-            WHERE status = wanted AND id < $2 AND NOT (test AND $3) AND (
+            WHERE status >= wanted AND (status, id) < (wanted, $2) AND NOT (test AND $3) AND (
                 SELECT bool_or($4 OR NOT (is_draft OR is_unlisted)) FROM products WHERE group_id = reviews.group_id AND deleted_at IS NULL)
-            ORDER BY id DESC LIMIT $5) r
+            ORDER BY status DESC, id DESC LIMIT $5) r
         ORDER BY id DESC LIMIT $5");
     REVIEWS_OF_GROUP = concat!("SELECT ", columns!(), " FROM reviews
         WHERE group_id = $6 AND status = ANY($1) AND id < $2 AND NOT (test AND $3)
