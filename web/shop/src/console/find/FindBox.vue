@@ -36,7 +36,8 @@ function find() {
       class="w-full"
       autocomplete="off"
       aria-keyshortcuts="/"
-      :aria-label="$t('console.findHint')"
+      :aria-label="$t('console.findShort')"
+      :title="$t('console.findHint')"
       :placeholder="$t('console.findShort')"
     />
   </form>
