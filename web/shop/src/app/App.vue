@@ -3,6 +3,7 @@ import { computed, defineAsyncComponent, provide, ref, watch } from 'vue'
 import { ConfigProvider } from 'reka-ui'
 import { RouterView } from 'vue-router'
 import { useI18n } from 'vue-i18n'
+import { localeContextInjectionKey } from '@nuxt/ui/composables/useLocale'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import en from '@nuxt/ui/runtime/locale/en.js'
 import { useTheme } from './theme/useTheme'
@@ -19,8 +20,7 @@ const uiLocale = computed(() => {
   const messages = { ...en.messages, modal: closable, slideover: closable, toast: closable, inputNumber, table: { noData: t('ui.noData') } }
   return { ...en, code: locale.value, messages }
 })
-// Importing this key from Nuxt UI would add its utilities to the first visit.
-provide(Symbol.for('nuxt-ui.locale-context'), uiLocale)
+provide(localeContextInjectionKey, uiLocale)
 
 const { toasts } = useToast()
 const hasOverlays = ref(false)
