@@ -9,7 +9,7 @@ import { context } from 'esbuild'
 const { SHOP = 'http://127.0.0.1:8080', PORT = '3000' } = env
 const shop = new URL(SHOP)
 const OWN_ORIGINS = [`http://127.0.0.1:${PORT}`, `http://localhost:${PORT}`]
-const SHOP_PATHS = /^\/(graphql|images|pictures|downloads|test-payments)([/?]|$)/
+const SHOP_PATHS = /^\/(graphql|images|pictures|downloads|test-payments|unsubscribe)([/?]|$)/
 
 const file = (name: string) => fileURLToPath(new URL(name, import.meta.url))
 const bundler = await context({ entryPoints: [file('main.ts')], bundle: true, format: 'esm', sourcemap: 'inline', write: false })

@@ -9,7 +9,9 @@ mod health;
 mod invoices;
 mod payment_webhooks;
 mod pictures;
+mod plain_page;
 mod test_payments;
+mod unsubscribe;
 mod uploads;
 
 use std::sync::Arc;
@@ -34,6 +36,7 @@ pub fn router() -> Router<Arc<Gateway>> {
         .route("/imports/{id}/chunks/{number}", put(uploads::upload_chunk))
         .route("/tax-rate-imports", post(uploads::import_file))
         .route("/test-payments/{token}", get(test_payments::show).post(test_payments::submit))
+        .route("/unsubscribe/{token}", get(unsubscribe::open).post(unsubscribe::open))
         .route("/webhooks/apps/{id}", post(payment_webhooks::app))
         .route("/webhooks/paypal", post(payment_webhooks::paypal))
         .route("/webhooks/stripe", post(payment_webhooks::stripe))

@@ -196,6 +196,7 @@ mod tests {
             "crates/mail/src",
             "gateway/site/src",
             "gateway/src/routes/test_payments.rs",
+            "gateway/src/routes/unsubscribe.rs",
             "services/orders/invoice/src",
             "services/orders/src/accounting/invoices",
             "services/payments/src/page.rs",

@@ -18,7 +18,7 @@ use uuid::Uuid;
 use crate::fault::{Effect, Fault};
 use crate::mailer::{Addressed, Found};
 use crate::smtp::Session;
-use crate::table::{self, Claimed};
+use crate::table::{self, Claimed, Class};
 use crate::{MailConfig, Mailer, Recipients};
 
 /// Emails sent over one connection. Servers limit this number.
@@ -59,7 +59,7 @@ pub fn deliver(
         // Starts at zero, so that the alert sees the first rejection as an increase.
         delivery.count_rejections(0);
         let upkeep = jobs.every(UPKEEP, "prune and count emails").run(|| delivery.keep_up());
-        tokio::join!(delivery.send_until_shutdown(&jobs), upkeep);
+        tokio::join!(delivery.send_until_shutdown(&jobs), Box::pin(delivery.send_reminders(&jobs)), upkeep);
     })
 }
 
@@ -119,7 +119,25 @@ impl Delivery {
                     }
                     _ => {}
                 }
-                self.send_batch(used.insert(config), &mut pause).await
+                let class = if self.recipients.sends_reminders() { Class::Urgent } else { Class::All };
+                self.send_batch(used.insert(config), class, &mut pause).await
+            };
+            job.attempt(round).await;
+        }
+    }
+
+    async fn send_reminders(&self, jobs: &Jobs) {
+        let (mut pause, mut job) = (SHORTEST_PAUSE, jobs.every(POLL_INTERVAL, "send reminders"));
+        while job.is_due().await {
+            let round = async {
+                let config = self.mailer.config().filter(|_| self.recipients.sends_reminders());
+                let Some(config) = config else { return Ok(Next::Interval) };
+                if table::has_urgent(&self.database.read().await?).await? {
+                    return Ok(Next::Interval);
+                }
+                // A server's rate limit is left to the other emails.
+                let next = self.send_batch(&config, Class::Reminders, &mut pause).await;
+                next.map(|next| if config.server.rate.is_some() { Next::Interval } else { next })
             };
             job.attempt(round).await;
         }
@@ -127,10 +145,17 @@ impl Delivery {
 
     /// Sends a batch of due emails, and returns whether to continue at once. `pause` is the current retry delay, applied
     /// if the server is unavailable.
-    async fn send_batch(&self, config: &MailConfig, pause: &mut Duration) -> Result<Next, database::Error> {
+    async fn send_batch(
+        &self,
+        config: &MailConfig,
+        class: Class,
+        pause: &mut Duration,
+    ) -> Result<Next, database::Error> {
         let per_second = config.server.rate.map_or(usize::MAX, |rate| rate.get() as usize);
-        let (lease, limit) = (Uuid::new_v4(), per_second.min(MAX_SESSIONS * EMAILS_PER_SESSION));
-        let mut batch = table::claim(&self.database.write_autocommit().await?, limit as i64, lease, LEASE).await?;
+        let most = if class == Class::Reminders { 1 } else { MAX_SESSIONS * EMAILS_PER_SESSION };
+        let (lease, limit) = (Uuid::new_v4(), per_second.min(most));
+        let mut batch =
+            table::claim(&self.database.write_autocommit().await?, class, limit as i64, lease, LEASE).await?;
         if batch.is_empty() {
             return Ok(Next::Interval);
         }
@@ -151,7 +176,7 @@ impl Delivery {
             tracing::warn!(service = self.service, reason, "mail server unavailable; emails postponed");
             let db = self.database.write_autocommit().await?;
             // The other due emails would fail in the same way.
-            table::claim(&db, POSTPONED_AT_ONCE, lease, LEASE).await?;
+            table::claim(&db, class, POSTPONED_AT_ONCE, lease, LEASE).await?;
             table::postponed(&db, lease, &reason, *pause).await?;
             *pause = (*pause * 2).min(LONGEST_PAUSE);
             return Ok(Next::Interval);

@@ -18,8 +18,11 @@ database::statements! {
     CLAIM = "UPDATE mails SET lease = $2, next_attempt_at = now() + $3::float8 * interval '1 second'
         WHERE id = ANY (ARRAY(
             SELECT id FROM mails WHERE sent_at IS NULL AND failed_at IS NULL AND next_attempt_at <= now()
+                AND ((data ? 'reminder_id') = $4::bool) IS NOT FALSE
             ORDER BY next_attempt_at, recorded_at LIMIT $1 FOR UPDATE SKIP LOCKED))
         RETURNING id, user_id, template, language, data, recorded_at";
+    HAS_URGENT = "SELECT (SELECT id FROM mails WHERE sent_at IS NULL AND failed_at IS NULL
+        AND next_attempt_at <= now() - interval '2 s' AND NOT data ? 'reminder_id' ORDER BY next_attempt_at LIMIT 1) IS NOT NULL";
     RENEW = "UPDATE mails SET next_attempt_at = now() + $3::float8 * interval '1 second'
         WHERE id = ANY ($1) AND lease = $2";
     SENT = "UPDATE mails SET sent_at = now(), attempts = attempts + 1, last_error = NULL, lease = NULL,
@@ -105,9 +108,23 @@ pub(crate) struct Claimed {
     pub recorded_at: DateTime<Utc>,
 }
 
+/// The emails that a sender takes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Class {
+    All,
+    Urgent,
+    Reminders,
+}
+
+/// Returns whether an email other than a reminder has been due for longer than a poll takes.
+pub(crate) async fn has_urgent(db: &Connection) -> Result<bool, Error> {
+    Ok(db.query_one(HAS_URGENT, &[]).await?.get(0))
+}
+
 /// Leases up to `limit` due emails under the id `lease`.
 pub(crate) async fn claim(
     tx: &Transaction,
+    class: Class,
     limit: i64,
     lease: Uuid,
     duration: Duration,
@@ -122,7 +139,8 @@ pub(crate) async fn claim(
         },
         recorded_at: row.get("recorded_at"),
     };
-    let rows = tx.query(CLAIM, &[&limit, &lease, &duration.as_secs_f64()]).await?;
+    let reminders = (class != Class::All).then_some(class == Class::Reminders);
+    let rows = tx.query(CLAIM, &[&limit, &lease, &duration.as_secs_f64(), &reminders]).await?;
     Ok(rows.iter().map(claimed).collect())
 }
 

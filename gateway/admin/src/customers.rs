@@ -2,3 +2,4 @@
 
 pub mod mutations;
 pub mod queries;
+pub mod reminders;

@@ -4,5 +4,6 @@ pub mod default_sections;
 pub mod forms;
 pub mod links;
 pub mod menus;
+pub mod reminders;
 pub mod sections;
 pub mod theme;

@@ -6,32 +6,16 @@ use std::sync::Arc;
 use axum::Form;
 use axum::extract::State;
 use axum::extract::rejection::FormRejection;
-use axum::http::header::CONTENT_SECURITY_POLICY;
 use axum::http::{StatusCode, Uri};
-use axum::response::{Html, IntoResponse, Redirect, Response};
+use axum::response::{IntoResponse, Redirect, Response};
 use events::Language;
 use payments_client::hosted::{HostedPaymentsApi, TestPage, TestPageStatus, back_path, return_path, test_page_path};
 use serde::Deserialize;
 use service::{Caller, Error, Path};
 use shop_settings::Shop;
 
+use super::plain_page::{self, escape};
 use crate::Gateway;
-
-/// The only inline content is this module's stylesheet. A `form-action` would block the storefront's redirects.
-const POLICY: &str =
-    "default-src 'none'; style-src 'unsafe-inline'; img-src 'self' https:; base-uri 'none'; frame-ancestors 'none'";
-
-const STYLE: &str = "\
-    :root{color-scheme:light dark;font:1rem/1.5 system-ui,sans-serif}\
-    main{max-width:26rem;margin:2rem auto;padding:0 1rem;overflow-wrap:anywhere}\
-    h1{font-size:1.5rem;margin-bottom:0}\
-    .test,[role=alert]{padding:.75rem 1rem;border-radius:.5rem;background:#fef3c7;color:#713f12}\
-    [role=alert]{background:#fee2e2;color:#7f1d1d}\
-    .amount{font-size:2rem;font-weight:700;margin:.5rem 0 1.5rem}\
-    button{display:block;width:100%;min-height:3rem;margin:.75rem 0;border:1px solid #6b7280;border-radius:.5rem;\
-    font:inherit;font-weight:600;background:Canvas;color:CanvasText;cursor:pointer}\
-    button[value=pay]{background:#1d4ed8;border-color:#1d4ed8;color:#fff}\
-    a{display:inline-block;padding:.75rem 0}";
 
 /// The page's form.
 #[derive(Deserialize)]
@@ -141,27 +125,7 @@ fn failure(gateway: &Gateway, error: &Error) -> Response {
 }
 
 fn document(status: StatusCode, shop: &Shop, language: Language, content: &str) -> Response {
-    let (tag, title, name) = (language.as_str(), language.text("Test payment"), escape(&shop.name));
-    let html = format!(
-        r#"<!doctype html>
-<html lang="{tag}">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="robots" content="noindex">
-<title>{title} · {name}</title>
-<style>{STYLE}</style>
-</head>
-<body><main><h1>{title}</h1><p>{name}</p>{content}</main></body>
-</html>
-"#
-    );
-    (status, [(CONTENT_SECURITY_POLICY, POLICY)], Html(html)).into_response()
-}
-
-/// Escapes text for an element's content, or for an attribute in double quotes.
-fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+    plain_page::page(status, shop, language, language.text("Test payment"), content)
 }
 
 #[cfg(test)]

@@ -96,6 +96,9 @@ impl Customers {
             if batch.users.is_empty() {
                 return Ok(has_more);
             }
+            if self.links.orders.config.shop.get().reminders.abandoned_checkout {
+                reminders::repository::note_buyers(&self.database().write_autocommit().await?, &batch.users).await?;
+            }
             let (is_full, users) = (batch.is_full(), self.users(&batch.users).await?);
             self.database().write_batch(move |tx| Box::pin(projection::apply(tx, batch, users))).await?;
             Ok(has_more || is_full)

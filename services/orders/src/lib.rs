@@ -112,6 +112,8 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         after_sale::returns::repository::ALL,
         after_sale::withdrawals::repository::ALL,
         customers::forms::repository::ALL,
+        customers::reminders::repository::ALL,
+        record::reminder_queue::ALL,
         accounting::books::repository::ALL,
         accounting::margins::repository::ALL,
         accounting::distance_sales::repository::ALL,

@@ -5,7 +5,9 @@ pub mod restore;
 
 use database::lifecycle::*;
 
-use self::restore::{CUSTOMERS, ERASED_IMPORTS, ERASED_INVOICES, ERASED_ORDERS, INVOICE_NUMBERS, ORDER_NUMBERS};
+use self::restore::{
+    CUSTOMERS, ERASED_IMPORTS, ERASED_INVOICES, ERASED_ORDERS, INVOICE_NUMBERS, ORDER_NUMBERS, REMINDERS,
+};
 
 /// The service's tables, excluding those that every schema has.
 pub const TABLES: &[Table] = &[
@@ -68,6 +70,13 @@ pub const TABLES: &[Table] = &[
         Personal("buyer_name document", Retained, Exported("invoices")),
         ExcludesTests,
     ),
+    table(
+        "reminders",
+        Kept(&[REMINDERS]),
+        Personal("email mailbox network items", Erased, Exported("form_submissions")),
+        Unaffected,
+    ),
+    table("suppressions", Kept(&[REMINDERS]), Personal("mailbox", Retained, Omitted), Unaffected),
     table("invoice_logos", Reverted, Impersonal, Unaffected),
     table("invoices_due", Reverted, Impersonal, Unaffected),
     table("change_feed", Reverted, Impersonal, Unaffected),
@@ -101,7 +110,7 @@ pub const TABLES: &[Table] = &[
     table("past_mails", Reverted, Impersonal, Unaffected),
     table(
         mail::TABLE,
-        Kept(&[CUSTOMERS]),
+        Kept(&[CUSTOMERS, REMINDERS]),
         Personal("data last_error", Expires, Exported("form_submissions")),
         Unaffected,
     ),

@@ -5,6 +5,7 @@ pub mod invoice_queue;
 pub mod model;
 pub mod occasions;
 pub mod prices;
+pub mod reminder_queue;
 pub mod repository;
 pub mod timelines;
 pub mod units;

@@ -203,6 +203,7 @@ export const consoleRoutes = [
   { name: 'console-settings-emails', path: '/console/settings/emails' },
   { name: 'console-pages', path: '/console/pages' },
   { name: 'console-page-new', path: '/console/pages/new' },
+  { name: 'console-abandoned-checkouts', path: '/console/abandoned-checkouts' },
   { name: 'console-withdrawals', path: '/console/withdrawals' },
   { name: 'console-invoices', path: '/console/invoices' },
   { name: 'console-price-lists', path: '/console/price-lists' },

@@ -13,6 +13,7 @@ export const routes = [
   { name: 'home', path: '/' },
   { name: 'sections', path: '/preview', prepare: showSections },
   { name: 'newsletter', path: '/newsletter#expired', prepare: confirmExpiredLink },
+  { name: 'reminder', path: '/reminders/stock#token=expired' },
   { name: 'categories', path: '/collections' },
   { name: 'category', path: '/collections/wine' },
   { name: 'products-search', path: '/products?q=riesling' },

@@ -8,6 +8,7 @@ mod fields;
 mod imported;
 mod orders;
 mod product_rules;
+mod reminders;
 mod storefront;
 mod translations;
 

@@ -593,6 +593,7 @@ fn pages() -> Vec<Rule> {
         get("orders", "/invoices/{id}/pdf", held_or(OrdersRead)).at("/invoices/$invoice/pdf"),
         get("orders", "/invoices/{id}/xml", held_or(OrdersRead)).at("/invoices/$invoice/xml"),
         post("orders", "/orders/{id}/invoice", staff(OrdersWrite)).at("/orders/$invoiced/invoice").responds(204),
+        get("orders", "/reminders/own", SIGNED_IN),
         get("orders", "/withdrawals/own", SIGNED_IN),
         post("orders", "/withdrawals/{id}/complete", staff(OrdersWrite))
             .at("/withdrawals/$withdrawal/complete")

@@ -46,6 +46,10 @@ impl Recipients for Accounts {
         Ok(self.0.get(&user).map(|email| Recipient { email: (*email).to_owned(), name: "Ada".to_owned() }))
     }
 
+    fn sends_reminders(&self) -> bool {
+        true
+    }
+
     /// Encloses one greeting for each guest in `encloses`.
     async fn dispatch(&self, email: &Due) -> Result<Dispatch, Error> {
         let guests = email.data["encloses"].as_array().into_iter().flatten();

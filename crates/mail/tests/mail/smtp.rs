@@ -59,6 +59,27 @@ impl Service {
 }
 
 #[tokio::test]
+async fn a_stalled_reminder_delays_no_other_email_and_has_one_click_headers() {
+    let (listener, url) = listen().await;
+    let service = Service::new(&[ADA]).await;
+    let link = format!("https://shop.test/unsubscribe/{}?language=en", "a".repeat(65));
+    let data = json!({ "guests": [], mail::REMINDER: "1", mail::UNSUBSCRIBE_URL: link });
+    let reminder = Mail::new("greeting", Uuid::now_v7(), service.user(ADA), Language::English, data);
+    mail::record(&service.db().await, &[reminder]).await.unwrap();
+    service.deliver(&url);
+    let (mut stalled, mut content) = (accept_until(&listener, "DATA").await, String::new());
+    reply(&mut stalled, "354 go on").await;
+    while !content.ends_with("\r\n\r\n") {
+        assert_ne!(stalled.read_line(&mut content).await.unwrap(), 0);
+    }
+    assert!(content.contains(&format!(" <{link}>\r\nList-Unsubscribe-Post: List-Unsubscribe=One-Click")), "{content}");
+
+    service.write_to(service.user(ADA), Uuid::now_v7(), Language::English).await;
+    reply(&mut accept_until(&listener, ".").await, "250 queued").await;
+    service.wait_for("the other is sent", |email| email.status == EmailStatus::Sent).await;
+}
+
+#[tokio::test]
 async fn an_email_waits_and_is_a_problem_while_the_server_rejects_the_shop() {
     let (listener, url) = listen().await;
     let service = Service::new(&[ADA]).await;

@@ -2,10 +2,12 @@
 
 use cart_client::CartApi;
 use events::{CustomerId, OrderId, UserId};
+use orders_client::customers::FormSubmission;
 use orders_client::fulfillments::{Fulfillment, FulfillmentsApi};
 use orders_client::imported::{ImportedApi, ImportedOrder, ImportedOrderFilter};
 use orders_client::invoices::{Invoice, InvoicesApi};
 use orders_client::refunds::{OrderRefund, RefundsApi};
+use orders_client::reminders::RemindersApi;
 use orders_client::returns::{Return, ReturnsApi};
 use orders_client::withdrawals::{Withdrawal, WithdrawalsApi};
 use orders_client::{Order, OrderFilter, OrdersApi, Timeline, fulfillments, invoices, refunds, returns};
@@ -30,6 +32,8 @@ struct OwnData {
     cart: Option<cart_client::Cart>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     reviews: Vec<Review>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    reminders: Vec<FormSubmission>,
 }
 
 /// Orders, with everything that belongs to them.
@@ -59,6 +63,7 @@ pub async fn own_data(scope: &Scope) -> Result<String, Error> {
         reviews: reviews_by(scope, &[own]).await?,
         account: scope.clients.users.export(&scope.caller, own).await?,
         withdrawals: scope.clients.orders.own_withdrawals(&scope.caller).await?.items,
+        reminders: scope.clients.orders.own_reminders(&scope.caller).await.found()?.unwrap_or_default(),
         cart: scope.clients.cart.active_cart_of_user(&scope.caller, own).await?,
     };
     serde_json::to_string_pretty(&data).map_err(Error::internal)

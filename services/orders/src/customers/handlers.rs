@@ -159,7 +159,9 @@ impl CustomersApi for Customers {
         let db = self.database().read().await?;
         let withdrawals = withdrawals::repository::of_customer(&db, &customer.email, &user_ids).await?;
         let draft_orders = drafts::repository::of_customer(&db, &customer.email, &user_ids).await?;
-        let form_submissions = forms::repository::of_sender(&db, &customer.email).await?;
+        let mut form_submissions = forms::repository::of_sender(&db, &customer.email).await?;
+        form_submissions.extend(super::reminders::repository::of_shopper(&db, Some(&customer.email), &user_ids).await?);
+        form_submissions.sort_by_key(|submission| submission.received_at);
         let customer = Customer { private_metadata: Metadata::default(), ..customer };
         Ok(CustomerData { customer, user_ids, withdrawals, draft_orders, form_submissions })
     }

@@ -28,6 +28,11 @@ database::statements! {
     /// The record of a user, if it is only theirs.
     OWN_RECORD = "SELECT id FROM customers WHERE id = (SELECT customer_id FROM customer_users WHERE user_id = $1)
         AND NOT created_by_staff AND (SELECT count(*) FROM customer_users WHERE customer_id = customers.id) = 1";
+    /// The hashes stay for a week, so that closing an account does not reset the limits on a stranger's address.
+    FORGET_REMINDERS = "WITH erased AS (
+            UPDATE reminders SET user_id = NULL, email = NULL, items = '{}', stopped = 'not_sent', expires_at = now() + interval '7 days'
+            WHERE user_id = ANY ($1) RETURNING id)
+        INSERT INTO erased_rows TABLE erased ON CONFLICT DO NOTHING";
     UNLINK = "DELETE FROM customer_users WHERE user_id = ANY ($1)";
     BUYERS = "SELECT id FROM unnest($1::uuid[]) AS users (id)
         WHERE (SELECT count(*) FROM orders WHERE user_id = users.id) > 0";
@@ -161,6 +166,10 @@ pub async fn apply(tx: &Transaction, batch: Batch, mut users: Vec<User>) -> Resu
         }
     }
     tx.execute(UNLINK, &[&closed]).await?;
+    let gone: Vec<UserId> = ids.iter().copied().filter(|id| !open.contains_key(id)).collect();
+    if !gone.is_empty() {
+        tx.execute(FORGET_REMINDERS, &[&gone]).await?;
+    }
     users.retain(|user| buyers.contains(&user.id) || !(user.is_guest || is_staff(user)));
     changed.extend(link(tx, &users).await?);
     tx.execute(DELETE_UNUSED, &[&changed]).await?;

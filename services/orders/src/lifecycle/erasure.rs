@@ -107,6 +107,8 @@ database::statements! {
             DELETE FROM draft_orders
             WHERE lower(email) = ANY ($2::uuid[]::text[] || lower($1::text))
                OR order_id = ANY (ARRAY(SELECT id FROM orders WHERE user_id = ANY ($2))) RETURNING id),
+        reminded AS (
+            DELETE FROM reminders WHERE mailbox = mailbox_of($1) AND lower(email) = lower($1) OR user_id = ANY ($2) RETURNING id),
         forms AS (DELETE FROM form_submissions WHERE lower(email) = lower($1) RETURNING id),
         receipts AS (DELETE FROM mails WHERE lower(coalesce(data -> 'withdrawal', data -> 'form') ->> 'email') = lower($1) RETURNING id),
         statements AS (
@@ -114,7 +116,7 @@ database::statements! {
             WHERE lower(email) = lower($1) OR sender_id = ANY ($2) OR customer_id = ANY ($2) AND return_id IS NOT NULL
             RETURNING id, done_at),
         recorded AS (
-            INSERT INTO erased_rows TABLE drafts UNION TABLE forms UNION TABLE receipts UNION SELECT id FROM statements ON CONFLICT DO NOTHING)
+            INSERT INTO erased_rows TABLE drafts UNION TABLE reminded UNION TABLE forms UNION TABLE receipts UNION SELECT id FROM statements ON CONFLICT DO NOTHING)
         SELECT done_at IS NULL AS is_open FROM statements";
 }
 

@@ -72,6 +72,29 @@ pub(super) const CUSTOMERS: Keep = Keep {
     merge: include_str!("restore/customers.sql"),
 };
 
+/// A shopper may have bought, unsubscribed or been reminded since the backup. So an unsent reminder stays only if it is
+/// a stock request that the replaced shop had waiting, too.
+pub(super) const REMINDERS: Keep = Keep {
+    subject: "reminders",
+    source: Source::AnyShop,
+    save: "CREATE TEMP TABLE former_suppressions (mailbox uuid, unsubscribed_at timestamptz);
+        CREATE TEMP TABLE former_requests (id uuid);
+        DO $$ BEGIN IF to_regclass('reminders') IS NOT NULL THEN
+            INSERT INTO former_suppressions SELECT mailbox, unsubscribed_at FROM suppressions;
+            INSERT INTO former_requests SELECT id FROM reminders WHERE kind = 'back_in_stock' AND mail_id IS NULL AND stopped IS NULL;
+        END IF; END $$",
+    merge: "INSERT INTO suppressions TABLE former_suppressions
+            ON CONFLICT (mailbox) DO UPDATE SET unsubscribed_at = excluded.unsubscribed_at;
+        DELETE FROM mails WHERE sent_at IS NULL AND data ? 'reminder_id';
+        DELETE FROM reminders WHERE id IN (TABLE erased_rows);
+        UPDATE reminders SET mail_id = NULL WHERE id IN (TABLE former_requests);
+        WITH dropped AS (
+            DELETE FROM reminders WHERE id NOT IN (TABLE former_requests) AND NOT EXISTS (SELECT FROM mails WHERE id = mail_id)
+            RETURNING mail_id, stopped)
+        SELECT format('Reminders that are cancelled, because they may be out of date: %s', count(*))
+            FROM dropped WHERE mail_id IS NULL AND stopped IS NULL HAVING count(*) > 0",
+};
+
 pub(super) const ERASED_IMPORTS: Keep = Keep {
     subject: "imported customers and orders",
     source: Source::SameShop,

@@ -123,8 +123,11 @@ pub async fn deliver(links: Arc<Links>, payments: Arc<FakePayments>, settings: C
     let mailer = mail::Mailer::new(config.unwrap().unwrap(), settings);
     let url = listen(Router::new().route("/pages", get(async || Json(PageList { items: Vec::new() })))).await;
     let (products, pages) = (Arc::new(ProductsClient::http(&url).unwrap()), Arc::new(CartClient::http(&url).unwrap()));
+    let users = Arc::new(users_client::UsersClient::http(&url).unwrap());
+    let erasures = Arc::new(payments_client::PaymentsClient::http(&url).unwrap());
+    let customers = orders::customers::Customers::new(links, users, erasures, products.clone());
     tokio::spawn(orders::deliver_emails(
-        links,
+        orders::customers::reminders::Reminders::new(customers, products.clone()),
         payments,
         products.clone(),
         products,

@@ -29,6 +29,8 @@ const FIXED_PATHS: &[&str] = &[
     "/preview",
     "/products",
     "/register",
+    "/reminders/cart",
+    "/reminders/stock",
     "/reset-password",
     "/robots.txt",
     "/setup",

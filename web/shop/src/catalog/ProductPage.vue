@@ -12,6 +12,9 @@ import PlainButton from '@/ui/PlainButton.vue'
 import RichText from '@/ui/RichText.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useStructuredData } from '@/ui/useStructuredData'
+import { addBundle } from '@/app/i18n'
+import { checkoutTexts } from '@/checkout/texts'
+import { useShop } from '@/shop/useShop'
 import BuyBox from './BuyBox.vue'
 import CategoryPath from './CategoryPath.vue'
 import { pathTo } from './categoryTree'
@@ -33,6 +36,8 @@ import { useProduct } from './useProduct'
 const props = defineProps<{ slug: string }>()
 
 const FieldList = defineAsyncComponent(() => import('./details/FieldList.vue'))
+const { shop } = useShop()
+const StockRequest = defineAsyncComponent(() => addBundle(checkoutTexts).then(() => import('@/reminders/StockRequest.vue')))
 const PriceTiers = defineAsyncComponent(() => import('@/markets/PriceTiers.vue'))
 
 const { t } = useI18n()
@@ -128,6 +133,7 @@ useStructuredData(() => product.value && structuredProduct(product.value, detail
             @choose="choose"
           />
           <BuyBox :variant="variant" :inputs="product.inputs" :options="product.options" class="mt-7" />
+          <StockRequest v-if="shop.reminders.backInStock && !variant.inStock && !variant.draft" :key="variant.id" :product-id="variant.id" />
           <PriceTiers v-if="details?.id === variant.id && details.priceTiers.length > 0" :variant="variant" :tiers="details.priceTiers" />
           <div :lang="catalogLanguage" class="mt-4 max-w-prose space-y-4 text-toned [overflow-wrap:anywhere]">
             <RichText v-if="product.descriptionHtml" :html="product.descriptionHtml" />

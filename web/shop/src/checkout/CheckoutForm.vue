@@ -5,6 +5,7 @@ import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
 import DemoAddress from '@/demo/DemoAddress.vue'
 import FieldControl from '@/fields/FieldControl.vue'
+import CheckoutConsent from '@/reminders/CheckoutConsent.vue'
 import { useShop } from '@/shop/useShop'
 import FieldForm from '@/ui/FieldForm.vue'
 import TextField from '@/ui/TextField.vue'
@@ -74,6 +75,12 @@ const preventSubmit = (event: KeyboardEvent) => void (event.target instanceof HT
         <TypoHint v-if="meantEmail" :typed="form.email">
           <button type="button" class="py-1 text-left underline" @click="form.email = meantEmail">{{ $t('checkout.hints.email', { email: meantEmail }) }}</button>
         </TypoHint>
+        <CheckoutConsent
+          v-if="shop.reminders.abandonedCheckout && cart"
+          v-model="entered.reminder"
+          :cart-id="cart.id"
+          :email="form.hasAccount && user ? user.email : form.email"
+        />
         <UCheckbox v-model="entered.newsletter" :label="$t('checkout.contact.newsletter')" :description="$t('checkout.contact.newsletterHelp')" />
       </section>
 

@@ -11,5 +11,12 @@ export const checkoutRoutes: RouteRecordRaw[] = [
     component: () => import('./CheckoutPage.vue'),
     meta: { title: 'checkout.title', requires: 'session' },
   },
+  {
+    path: 'reminders/:kind(cart|stock)',
+    name: 'reminder',
+    beforeEnter: () => addBundle(checkoutTexts),
+    component: () => import('@/reminders/LinkPage.vue'),
+    meta: { title: 'checkout.reminders.title', requires: 'session' },
+  },
   { path: 'checkout/:step(address|payment|review)', redirect: '/checkout' },
 ]

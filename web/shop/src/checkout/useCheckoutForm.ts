@@ -43,7 +43,7 @@ export function useCheckoutForm(entered: Ref<Entered>, cart: Ref<Cart | null>) {
     () => cart.value?.id,
     (id) => {
       const { sentCartId } = entered.value
-      if (id && sentCartId && id !== sentCartId) Object.assign(entered.value, { note: '', fields: undefined, newsletter: false, downloadConsent: false, sentCartId: undefined })
+      if (id && sentCartId && id !== sentCartId) Object.assign(entered.value, { note: '', fields: undefined, newsletter: false, reminder: undefined, downloadConsent: false, sentCartId: undefined })
     },
     { immediate: true },
   )

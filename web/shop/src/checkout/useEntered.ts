@@ -6,6 +6,7 @@ export interface Entered {
   /** Kept only until the guest has it, so that it never undoes a later correction. */
   email?: string
   newsletter?: boolean
+  reminder?: boolean
   downloadConsent?: boolean
   address: AddressForm | null
   saveAddress?: boolean

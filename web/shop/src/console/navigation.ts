@@ -15,6 +15,7 @@ const SECTIONS: (NavPage & { icon: string; pages?: NavPage[] })[] = [
     icon: 'i-lucide-receipt-text',
     pages: [
       { name: 'console-drafts', text: 'consoleDrafts.title' },
+      { name: 'console-abandoned-checkouts', text: 'consoleReminders.title' },
       { name: 'console-returns', text: 'consoleReturns.title' },
       { name: 'console-withdrawals', text: 'consoleWithdrawals.title' },
       { name: 'console-imported-orders', text: 'consoleImportedOrders.title' },

@@ -332,6 +332,12 @@ export const consoleRoutes: RouteRecordRaw[] = [
         meta: { title: 'consoleReturns.title', permission: 'ORDERS_READ', help: 'merchants/merchant-guide#handle-returns' },
       },
       {
+        path: 'abandoned-checkouts',
+        name: 'console-abandoned-checkouts',
+        component: () => import('./reminders/AbandonedCheckoutsPage.vue'),
+        meta: { title: 'consoleReminders.title', permission: 'ORDERS_READ', help: 'merchants/reminders' },
+      },
+      {
         path: 'withdrawals',
         name: 'console-withdrawals',
         component: () => import('./withdrawals/WithdrawalsPage.vue'),

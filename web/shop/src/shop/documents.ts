@@ -18,6 +18,10 @@ export const ShopQuery = graphql(`
       reverseCharge
       maxOpenOrders
       lowStockThreshold
+      reminders {
+        abandonedCheckout
+        backInStock
+      }
       seller {
         formatted
         countryCode

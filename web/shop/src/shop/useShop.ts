@@ -21,6 +21,7 @@ const FALLBACK: Shop = {
   reverseCharge: false,
   maxOpenOrders: 5,
   lowStockThreshold: 5,
+  reminders: { abandonedCheckout: false, backInStock: false },
   seller: {},
   theme: { fonts: 'MODERN', corners: 'SOFT', announcement: null, announcementUrl: null },
   filters: { limitTags: false, tags: [], hidden: [] },

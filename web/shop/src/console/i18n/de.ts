@@ -25,6 +25,7 @@ import pages from '../pages/i18n/de.json'
 import priceLists from '../priceLists/i18n/de.json'
 import products from '../products/i18n/de.json'
 import redirects from '../redirects/i18n/de.json'
+import reminders from '../reminders/i18n/de.json'
 import returns from '../returns/i18n/de.json'
 import search from '../search/i18n/de.json'
 import reviews from '../reviews/i18n/de.json'
@@ -40,6 +41,6 @@ import webhooks from '../webhooks/i18n/de.json'
 import withdrawals from '../withdrawals/i18n/de.json'
 import shell from './de.json'
 
-export default { ...shell, ...settings, ...setup, ...connections, ...status, ...overview, ...orders, ...afterSale, ...returns, ...reviews, ...edits, ...fields, ...giftCards, ...priceLists, ...products, ...imports, ...importedOrders, ...move, ...invoices, ...messages, ...customerGroups, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...pages,
+export default { ...shell, ...settings, ...setup, ...connections, ...status, ...overview, ...orders, ...afterSale, ...reminders, ...returns, ...reviews, ...edits, ...fields, ...giftCards, ...priceLists, ...products, ...imports, ...importedOrders, ...move, ...invoices, ...messages, ...customerGroups, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...pages,
   ...emails,
   ...posts, ...storefront, ...redirects, ...search, ...withdrawals, ...staff, ...security, ...apiKeys, ...translations, ...webhooks, ...apps, ...metadata }

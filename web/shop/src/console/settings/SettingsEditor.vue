@@ -3,6 +3,7 @@ import { computed, shallowRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { onBeforeRouteLeave, onBeforeRouteUpdate, useRoute } from 'vue-router'
 import { useToast } from '@nuxt/ui/composables/useToast'
+import { useSendsEmail } from '@/account/useSendsEmail'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
 import SelectField from '@/ui/SelectField.vue'
@@ -25,6 +26,7 @@ import { useSettingsEditor } from './useSettings'
 const props = defineProps<{ settings: Settings; sections: string[] }>()
 const emit = defineEmits<{ stale: [] }>()
 const { t } = useI18n()
+const sendsEmail = useSendsEmail(() => !props.sections.includes('reminders'))
 const toast = useToast()
 const route = useRoute()
 const { form, changeCount, errors, pending, fault, save, discard } = useSettingsEditor(
@@ -117,6 +119,13 @@ onBeforeRouteUpdate(mayLeave)
         <SelectField v-model="form['reviews.invite']" :label="$t('consoleReviews.settings.invite')" :options="['NOBODY', 'SUBSCRIBERS', 'ALL'].map((value) => ({ value, text: $t(`consoleReviews.settings.${value}`) }))" large />
       </UFormField>
       <TextField v-model="form['reviews.invitationDays']" name="reviews.invitationDays" :label="$t('consoleReviews.settings.days')" :help="$t('consoleReviews.settings.daysHelp')" inputmode="numeric" class="max-w-32" />
+    </SettingsSection>
+
+    <SettingsSection v-if="shows('reminders')" id="reminders">
+      <CheckField v-model="form['reminders.abandonedCheckout']" name="reminders.abandonedCheckout" :label="$t('consoleReminders.checkout')" :help="$t('consoleReminders.checkoutHelp')" />
+      <TextField v-model="form['reminders.delayMinutes']" name="reminders.delayMinutes" :label="$t('consoleReminders.delay')" :help="$t('consoleReminders.delayHelp')" inputmode="numeric" class="max-w-32" />
+      <CheckField v-model="form['reminders.backInStock']" name="reminders.backInStock" :label="$t('consoleReminders.stock')" :help="$t('consoleReminders.stockHelp')" />
+      <p v-if="!sendsEmail" class="text-sm text-warning">{{ $t('consoleReminders.noEmail') }}</p>
     </SettingsSection>
 
     <SettingsSection v-if="shows('notifications')" id="notifications">

@@ -18,6 +18,11 @@ export const SettingsFields = graphql(`
       amount
     }
     lowStockThreshold
+    reminders {
+      abandonedCheckout
+      delayMinutes
+      backInStock
+    }
     backorderDays
     notificationEmails
     seller {

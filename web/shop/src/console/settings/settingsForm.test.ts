@@ -11,6 +11,7 @@ const saved = formOf({
   withdrawalForm: false,
   maxOpenOrders: 5,
   lowStockThreshold: 5,
+  reminders: { abandonedCheckout: false, delayMinutes: 60, backInStock: false },
   backorderDays: 14,
   minimumOrderValue: null,
   seller: {},

@@ -62,6 +62,9 @@ export function formOf({ seller, home, theme, passwordPage, bankTransfer, cashOn
     'reviews.enabled': shop.reviews.enabled,
     'reviews.invite': shop.reviews.invite,
     'reviews.invitationDays': String(shop.reviews.invitationDays),
+    'reminders.abandonedCheckout': shop.reminders.abandonedCheckout,
+    'reminders.delayMinutes': String(shop.reminders.delayMinutes),
+    'reminders.backInStock': shop.reminders.backInStock,
     'returns.days': String(returns.days),
     'returns.instructions': returns.instructions,
     notificationEmails: (shop.notificationEmails ?? []).join(', '),
@@ -76,7 +79,7 @@ export type SettingsForm = ReturnType<typeof formOf>
 type Field = keyof SettingsForm
 
 const AMOUNTS: readonly Field[] = ['cashOnDelivery.maxTotal', 'minimumOrderValue']
-const NUMBERS: readonly Field[] = ['bankTransfer.days', 'returns.days', 'reviews.invitationDays', 'maxOpenOrders', 'lowStockThreshold', 'backorderDays']
+const NUMBERS: readonly Field[] = ['bankTransfer.days', 'returns.days', 'reviews.invitationDays', 'reminders.delayMinutes', 'maxOpenOrders', 'lowStockThreshold', 'backorderDays']
 const LISTS: readonly Field[] = ['languages', 'notificationEmails', 'cashOnDelivery.countryCodes']
 
 export const changedFields = (form: SettingsForm, saved: SettingsForm) =>

@@ -6,6 +6,7 @@ export const TOPICS: Record<string, string[]> = {
   invoices: ['invoices', 'business', 'seller'],
   returns: ['returns', 'legal'],
   reviews: ['reviews'],
+  reminders: ['reminders'],
   notifications: ['notifications'],
   filters: ['filters'],
   tracking: ['tracking'],

@@ -1,0 +1,39 @@
+//! Settings of the reminder emails.
+
+use garde::Validate;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// The reminders that shoppers can ask for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(default)]
+pub struct ReminderSettings {
+    /// Whether checkout offers one email about an unfinished order.
+    pub abandoned_checkout: bool,
+    /// Minutes from the consent, or the cart's last change, until that email.
+    pub delay_minutes: u16,
+    /// Whether a sold-out variant offers one email when it is back in stock.
+    pub back_in_stock: bool,
+}
+
+impl Default for ReminderSettings {
+    fn default() -> Self {
+        ReminderSettings { abandoned_checkout: false, delay_minutes: 60, back_in_stock: false }
+    }
+}
+
+/// Changes to the reminders.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct ReminderChanges {
+    /// Whether checkout offers one email about an unfinished order.
+    #[garde(skip)]
+    pub abandoned_checkout: Option<bool>,
+    /// Minutes from the consent, or the cart's last change, until that email.
+    #[garde(range(min = 1, max = 10_080))]
+    #[schema(minimum = 1, maximum = 10_080)]
+    pub delay_minutes: Option<i32>,
+    /// Whether a sold-out variant offers one email when it is back in stock.
+    #[garde(skip)]
+    pub back_in_stock: Option<bool>,
+}

@@ -1,0 +1,37 @@
+<script setup lang="ts">
+import { useEventListener } from '@vueuse/core'
+import { watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useSendsEmail } from '@/account/useSendsEmail'
+import { useAction } from '@/graphql/useAction'
+import ActionErrors from '@/ui/ActionErrors.vue'
+import { SetCheckoutReminderMutation } from './documents'
+
+const props = defineProps<{ cartId: string; email: string }>()
+const isAgreed = defineModel<boolean>()
+const { locale } = useI18n()
+const sendsEmail = useSendsEmail()
+const { run, userErrors, fault } = useAction(SetCheckoutReminderMutation)
+
+const wanted = () => ({ cartId: props.cartId, email: isAgreed.value && /.@.+\.../.test(props.email) ? props.email.trim() : null })
+let sent = JSON.stringify({ ...wanted(), email: null })
+
+/** A change during a request is sent after it. */
+async function save() {
+  const input = wanted()
+  if (JSON.stringify(input) === sent || !(await run({ ...input, language: locale.value }))) return
+  sent = JSON.stringify(input)
+  await save()
+}
+
+watch([isAgreed, () => props.cartId], save, { immediate: true })
+// A half-typed address may be a stranger's, so the address is sent only once its field is left.
+useEventListener(['focusout', 'click'], save)
+</script>
+
+<template>
+  <div v-if="sendsEmail" class="space-y-2">
+    <UCheckbox v-model="isAgreed" :label="$t('checkout.reminders.consent')" />
+    <ActionErrors :errors="userErrors" :fault="fault" domain="checkout.reminders" />
+  </div>
+</template>
