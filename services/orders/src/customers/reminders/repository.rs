@@ -23,8 +23,7 @@ macro_rules! later_orders {
                 SELECT id FROM orders WHERE user_id = ANY (ARRAY[r.user_id, r.buyer_id] || ARRAY(
                     SELECT user_id FROM customer_users WHERE customer_id =
                         (SELECT id FROM customers WHERE lower(email COLLATE \"C\") = lower(r.email COLLATE \"C\"))))))
-            AND o.created_at - r.created_at >= '0' AND (o.status NOT IN ('FAILED', 'COMPENSATED', 'CANCELLING', 'CANCELLED')
-                OR (SELECT payment_method <> '' FROM sales WHERE order_id = o.id))"
+            AND o.created_at - r.created_at >= '0' AND o.status NOT IN ('FAILED', 'COMPENSATED', 'CANCELLING', 'CANCELLED')"
     };
 }
 
