@@ -126,7 +126,7 @@ async fn links_follow_their_targets_and_only_published_sections_are_public() {
 }
 
 async fn serves_posts_and_custom_css(desk: &Desk, browser: &Browser) {
-    let text = async |path: &str| browser.open(path, &[]).await.text().await.unwrap();
+    let text = async |path: &str| browser.open(path, &[]).await.text().await.expect("a body");
     for (slug, at) in [("harvest", "2020-01-01T00:00:00Z"), ("embargo", "2999-01-01T00:00:00Z")] {
         let post = json!({"blog": "news", "slug": slug, "title": "<i>", "markdown": "Tea", "published": true, "publishedAt": at});
         desk.admin.mutate("SavePost", "", post).await;
