@@ -59,6 +59,7 @@ impl Products {
             expand(db, &mut terms, &languages, language).await?;
         }
         (words.typos, words.query, words.ranks) = (Some(typos), terms.query(), terms.ranks());
+        words.is_broad = list::is_broad(db, terms.query(), language).await?;
         Ok(())
     }
 }

@@ -14,6 +14,8 @@ pub struct Words {
     pub typos: Option<u32>,
     /// The query that a product must match.
     pub query: String,
+    /// Whether so many variants match that reading all products is faster than looking each up.
+    pub is_broad: bool,
     /// The parts of a product's rank.
     pub ranks: Vec<Rank>,
 }

@@ -21,7 +21,7 @@ pub fn matches(sql: &mut Statement, search: &Search) {
     match &search.words {
         Some(words) => {
             documents(sql, words.query.clone(), search.language);
-            sql.add(VARIANT);
+            sql.add(if words.is_broad { " JOIN products p ON p.id = d.product_id" } else { VARIANT });
         }
         None => sql.add(" FROM products p"),
     }

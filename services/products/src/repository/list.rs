@@ -18,6 +18,8 @@ use crate::model::words::{Rank, Words};
 
 /// Maximum number of matches from which suggestions are chosen.
 const CONSIDERED: i64 = 1000;
+/// The number of matches above which the planner may choose how to join them.
+const BROAD: i64 = 5000;
 /// Maximum number of variants that are read for a cover or a rough count.
 const SAMPLED: i64 = 1000;
 
@@ -82,15 +84,7 @@ fn list_statement(search: &Search) -> Statement {
         ProductSort::Newest | ProductSort::Relevance => columns(&mut sql, "p", None),
     }
     match search.words.as_ref().filter(|_| search.order == ProductSort::Relevance) {
-        Some(words) => {
-            // A group is listed by its cheapest matching variant, at the rank of its best.
-            sql.add(", d.score FROM (SELECT * FROM (SELECT DISTINCT ON (key) id AS product_id, min(score) OVER (PARTITION BY key) AS score");
-            sql.add(&format!(" FROM (SELECT {} AS key, p.id, {}.price, ", key(search.unit), priced(search)));
-            score(&mut sql, words);
-            matches(&mut sql, search);
-            sql.add(" OFFSET 0) ranked ORDER BY key, price, ranked.score, id) best ORDER BY score, product_id) d");
-            sql.add(VARIANT);
-        }
+        Some(words) => ranked(&mut sql, search, words),
         None => {
             sql.add(", 0::real AS score");
             matches(&mut sql, search);
@@ -116,16 +110,37 @@ fn list_statement(search: &Search) -> Statement {
     sql
 }
 
+/// Appends `, score FROM …` for one page by relevance. A group is listed by its cheapest matching variant, at the rank
+/// of its best.
+fn ranked(sql: &mut Statement, search: &Search, words: &Words) {
+    sql.add(
+        ", d.score FROM (SELECT id AS product_id, score FROM (
+        SELECT id, row_number() OVER siblings AS nth, min(score) OVER siblings AS score",
+    );
+    sql.add(&format!(" FROM (SELECT {} AS key, p.id, {}.price, ", key(search.unit), priced(search)));
+    score(sql, words);
+    matches(sql, search);
+    sql.add(
+        " OFFSET 0) ranked WINDOW siblings AS (PARTITION BY key ORDER BY price, score, id
+        ROWS BETWEEN UNBOUNDED PRECEDING AND UNBOUNDED FOLLOWING) OFFSET 0) p WHERE nth = 1",
+    );
+    after_position(sql, search.after.as_ref());
+    sql.bind(&format!(" ORDER BY score, id LIMIT ?) d{VARIANT}"), search.rows);
+}
+
 /// Appends the negated rank of `p`. It does not depend on other products, so cursor positions are stable.
 fn score(sql: &mut Statement, words: &Words) {
     // Among equals, the shortest name is the closest match.
     sql.add("-(1.0::real / (1 + length(ts_filter(d.labels, '{a}')))");
     sql.bind(" + 100 * (lower(p.sku) = lower(?))::int", words.text.clone());
+    // One test spares the others for a match in the description alone.
+    let any = words.ranks.iter().filter(|rank| rank.weights.is_none()).map(|rank| rank.query.as_str());
+    sql.bind(" + CASE WHEN d.labels @@ ?::text::tsquery THEN 0", any.collect::<Vec<_>>().join("|"));
     for Rank { weights, query, points } in &words.ranks {
         let labels = weights.map_or("d.labels".to_owned(), |weights| format!("ts_filter(d.labels, '{{{weights}}}')"));
         sql.bind(&format!(" + {points} * ({labels} @@ ?::text::tsquery)::int"), query.clone());
     }
-    sql.add(")::real AS score");
+    sql.add(" ELSE 0 END)::real AS score");
 }
 
 /// The column that identifies a listed or counted row.
@@ -179,6 +194,15 @@ pub async fn count_some(db: &Connection, search: &Search) -> Result<i32, Error> 
     Ok(sql.query(db).await?.first().map_or(0, |row| row.get(0)))
 }
 
+/// Whether more than [`BROAD`] variants match a query. The planner's estimate is far too high for a rare word.
+pub async fn is_broad(db: &Connection, query: String, language: Option<Language>) -> Result<bool, Error> {
+    let mut sql = Statement::default();
+    sql.add("WITH matching AS MATERIALIZED (SELECT");
+    documents(&mut sql, query, language);
+    sql.bind(") SELECT true FROM matching OFFSET ? LIMIT 1", BROAD);
+    Ok(!sql.query(db).await?.is_empty())
+}
+
 /// Whether any variant matches a query.
 pub async fn has_match(
     db: &Connection,
@@ -221,7 +245,10 @@ fn suggest_statement(words: &Words, language: Option<Language>, unit: Unit, rows
     sql.add(&format!(", d.score FROM (SELECT * FROM (SELECT DISTINCT ON ({key}) d.product_id, "));
     score(&mut sql, words);
     // Matches in descriptions must not crowd out those in names.
-    sql.bind(" FROM ((SELECT * FROM matching WHERE labels @@ ?::text::tsquery", words.query.clone());
+    sql.bind(
+        " FROM ((SELECT * FROM (SELECT * FROM matching LIMIT 10000) few WHERE labels @@ ?::text::tsquery",
+        words.query.clone(),
+    );
     sql.bind(" LIMIT ?) UNION ALL (SELECT * FROM matching LIMIT ?)) d", CONSIDERED);
     sql.add(&format!("{VARIANT} ORDER BY {key}, score, p.price, p.id) best"));
     sql.bind(&format!(" ORDER BY score, product_id LIMIT ?) d{VARIANT} ORDER BY score, p.id"), rows);

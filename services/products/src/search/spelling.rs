@@ -68,6 +68,10 @@ pub fn corrections(typed: &str, candidates: &[String]) -> Vec<Vec<String>> {
     let cost = |word: &String| {
         let edits = osa_distance(typed, word);
         let has_same_letters = word.chars().all(|c| typed.contains(c)) && typed.chars().all(|c| word.contains(c));
+        // A short word with another first letter is rarely a typo: "couch" is not "touch".
+        if length < 6 && !has_same_letters && word.len() == typed.len() && word.chars().next() != typed.chars().next() {
+            return None;
+        }
         if edits <= if length > 6 { 2 } else { usize::from(length > 3) + usize::from(has_same_letters) } {
             return Some(3 * edits + usize::from(!has_same_letters));
         }
@@ -90,10 +94,15 @@ mod tests {
 
     #[test]
     fn only_the_closest_words_correct_a_typo() {
-        let words = ["bicycle", "cap", "espresso", "hamlet", "helmet", "mug"].map(str::to_owned);
-        for (typed, meant) in
-            [("bycicle", "bicycle"), ("hemlet", "helmet"), ("expres", "espresso"), ("mgu", "mug"), ("cat", "")]
-        {
+        let words = ["bicycle", "cap", "espresso", "hamlet", "helmet", "mug", "touch"].map(str::to_owned);
+        for (typed, meant) in [
+            ("bycicle", "bicycle"),
+            ("hemlet", "helmet"),
+            ("expres", "espresso"),
+            ("mgu", "mug"),
+            ("cat", ""),
+            ("couch", ""),
+        ] {
             assert_eq!(
                 corrections(typed, &words).first().map(|closest| closest.concat()).unwrap_or_default(),
                 meant,

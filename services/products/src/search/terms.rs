@@ -209,16 +209,17 @@ impl Terms {
             add(Some("a,b,c"), term.exact_query(), 3);
             add(Some("a"), term.query(), 1);
         }
-        if !terms.is_empty() {
+        if let (Some(first), Some(last)) = (terms.first(), terms.last()) {
             // The head noun says what a product is: a "chain tool" is no chain.
             let any = join(terms.iter().map(|term| term.exact_query()), "|");
-            let head = match self.language.as_str() {
-                "es" | "fr" | "it" => format!("{EDGE} <-> ({any})"),
-                _ => format!("({any}) <-> {EDGE}"),
+            let [head, same_head] = match self.language.as_str() {
+                "es" | "fr" | "it" => [any, first.exact_query()].map(|noun| format!("{EDGE} <-> ({noun})")),
+                _ => [any, last.exact_query()].map(|noun| format!("({noun}) <-> {EDGE}")),
             };
             let in_order = join(terms.iter().map(|term| term.exact_query()), "<->");
             add(Some("b"), head.clone(), 4);
             add(Some("a"), head, 1);
+            add(Some("a,b"), same_head, 5);
             add(Some("a"), format!("{EDGE} <-> {in_order} <-> {EDGE}"), 6);
             add(None, in_order, 2);
         }
