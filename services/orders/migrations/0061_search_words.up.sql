@@ -73,6 +73,13 @@ BEGIN
     RETURN NULL;
 END $$;
 
+-- Its variable had the name of the new column.
+CREATE OR REPLACE FUNCTION update_recipient() RETURNS trigger LANGUAGE plpgsql SET search_path FROM CURRENT AS $$
+BEGIN
+    UPDATE order_keys SET recipient = array_to_tsvector(name_words(NEW.shipping_address ->> 'full_name')) WHERE order_id = NEW.id;
+    RETURN NULL;
+END $$;
+
 CREATE FUNCTION update_order_words() RETURNS trigger LANGUAGE plpgsql SET search_path FROM CURRENT SET enable_seqscan = off AS $$
 BEGIN
     IF TG_TABLE_NAME = 'orders' THEN
