@@ -36,6 +36,8 @@ const product: Product = {
   swatches: [],
   images: ['/pictures/w-1.svg'],
   options: [],
+  inputs: [],
+  rating: null,
   variants: [variant],
 }
 
@@ -78,7 +80,7 @@ it('describes each published variant with its own offer', () => {
 })
 
 it('states the price with added tax and the date of a backorder, as the feed does', () => {
-  const offers = [{ productId: 'v1', backorderDate: '2031-06-15', priceWithAddedTax: { amount: '15.48', currencyCode: 'EUR' } }]
+  const offers = [{ productId: 'v1', backorderDate: '2031-06-15', shipping: null, priceWithAddedTax: { amount: '15.48', currencyCode: 'EUR' } }]
   expect(structuredProduct(product, null, ORIGIN, offers)).toMatchObject({ offers: { price: '15.48', availabilityStarts: '2031-06-15T12:00Z' } })
 })
 

@@ -55,7 +55,7 @@ export function useCheckout() {
       if (urlLocale) localStorage.setItem(CHOICE_KEY, urlLocale)
     },
     placed: async ({ shippingAddress }): Promise<void> => {
-      if (entered.value.saveAddress && addresses.canSave.value) await addresses.save(shippingAddress)
+      if (shippingAddress && entered.value.saveAddress && addresses.canSave.value) await addresses.save(shippingAddress)
       entered.value.saveAddress = false
     },
     refused: async (errors): Promise<void> => {

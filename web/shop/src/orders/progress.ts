@@ -188,7 +188,7 @@ export function afterSaleState({ status, current, items = [], edits = [] }: Boug
 export const isDigital = ({ requiresShipping }: Pick<Bought, 'requiresShipping'>) => requiresShipping === false
 
 /** The key of the text below the order page's heading. */
-export const outcomeText = (outcome: Outcome, order?: Bought | null) =>
+export const outcomeText = (outcome: Outcome | 'checking' | 'redirecting', order?: Bought | null) =>
   `orders.outcome.${outcome}.${order && isDigital(order) && ['awaitingTransfer', 'processing'].includes(outcome) ? 'digital' : 'text'}`
 
 /** An order link's page knows only part of this. */
