@@ -34,25 +34,28 @@ const gtag: Command = function () {
   dataLayer.push(arguments)
 }
 
-const adConsent = (state: string) => ({ ad_storage: state, ad_user_data: state, ad_personalization: state })
+function consentMode(accepted: readonly string[]) {
+  const [analytics_storage, ads] = ['analytics', 'marketing'].map((purpose) => (accepted.includes(purpose) ? 'granted' : 'denied'))
+  return { analytics_storage, ad_storage: ads, ad_user_data: ads, ad_personalization: ads }
+}
 
 /** Uses Consent Mode v2. Google's script counts page views itself, from the browser's history. */
-function google(id: string, granted: object): Send {
+function google(id: string, accepted: readonly string[]): Send {
   if (dataLayer.length === 0) {
     Object.assign(window, { dataLayer })
-    gtag('consent', 'default', { analytics_storage: 'denied', ...adConsent('denied') })
+    gtag('consent', 'default', consentMode([]))
     gtag('js', new Date())
     loadScript(`https://www.googletagmanager.com/gtag/js?id=${id}`)
   }
-  gtag('consent', 'update', granted)
+  gtag('consent', 'update', consentMode(accepted))
   // A payment page must not get the credit for the sale.
   gtag('config', id, location.pathname.includes('/orders/') ? { ignore_referrer: true } : {})
   return ({ name, ...details }) => name === 'page_view' || gtag('event', name, { ...details, send_to: id })
 }
 
-function googleAds(conversion: string): Send {
+function googleAds(conversion: string, accepted: readonly string[]): Send {
   const [id = '', label] = conversion.split('/')
-  const send = google(id, adConsent('granted'))
+  const send = google(id, accepted)
   return (event) => {
     const { name, value, currency, transaction_id } = event
     if (name === 'purchase' && label) gtag('event', 'conversion', { send_to: conversion, value, currency, transaction_id })
@@ -84,8 +87,8 @@ function plausible(domain: string): Send {
   }
 }
 
-const ALL: { name: string; id?: string; purpose?: Purpose; start: (id: string) => Send }[] = [
-  { name: 'Google Analytics', id: tagAnalytics, purpose: 'analytics', start: (id) => google(id, { analytics_storage: 'granted' }) },
+const ALL: { name: string; id?: string; purpose?: Purpose; start: typeof google }[] = [
+  { name: 'Google Analytics', id: tagAnalytics, purpose: 'analytics', start: google },
   { name: 'Google Ads', id: tagAds, purpose: 'marketing', start: googleAds },
   { name: 'Meta', id: tagMeta, purpose: 'marketing', start: meta },
   { name: 'Plausible', id: tagPlausible, start: plausible },

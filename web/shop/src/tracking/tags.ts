@@ -34,7 +34,7 @@ function unloadIfBarred(event?: Event) {
 function startAllowed() {
   for (const provider of mayRun() ? providers : []) {
     if (running.has(provider) || (provider.purpose && !accepted.includes(provider.purpose))) continue
-    const send = provider.start(provider.id)
+    const send = provider.start(provider.id, accepted)
     running.set(provider, send)
     events.forEach(send)
   }
