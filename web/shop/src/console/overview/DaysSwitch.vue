@@ -8,7 +8,7 @@ defineProps<{ options: readonly number[]; current: number; to: (option: number) 
 
 <template>
   <nav :aria-label="$t('consoleOverview.span')">
-    <ul class="flex gap-1 rounded-md bg-elevated p-1 text-sm">
+    <ul class="flex flex-wrap gap-1 rounded-md bg-elevated p-1 text-sm">
       <li v-for="option in options" :key="option">
         <RouterLink
           :to="to(option)"

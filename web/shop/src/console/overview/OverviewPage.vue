@@ -96,7 +96,7 @@ function showSamples() {
       <div v-if="!isKnown" class="grid gap-x-10 gap-y-8 lg:grid-cols-2" aria-hidden="true">
         <USkeleton v-for="index in 2" :key="index" class="h-60 w-full" />
       </div>
-      <section v-else class="grid gap-x-10 gap-y-8 lg:grid-cols-2">
+      <section v-else class="grid grid-cols-1 gap-x-10 gap-y-8 lg:grid-cols-2">
         <div>
           <RouterLink
             :to="{ name: 'console-orders', query: { from: reports.days.value[0]?.day } }"
