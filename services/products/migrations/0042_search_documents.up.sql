@@ -79,6 +79,9 @@ BEGIN
         || label_vector(concat_ws(' ', p.options, p.brand), 'C')
         || label_vector(concat_ws(' ', array_to_string(p.tags, ' '), p.barcode, p.sku), 'D');
     PERFORM add_to_vocabulary(own);
+    IF strpos(p.sku, ' ') = 0 THEN
+        own := own || to_tsvector('simple', replace(search_tokens(p.sku), ' ', ''));
+    END IF;
     INSERT INTO search_documents
     SELECT variant, language, array_agg(language) OVER (), labels, ts_delete(labels, '0x0') || setweight(search, 'A')
     FROM (SELECT '' AS language, own AS labels, p.search

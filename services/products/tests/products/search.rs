@@ -169,7 +169,7 @@ async fn search_tolerates_small_typos() {
 async fn plurals_joined_words_codes_and_swapped_letters_find_the_product_first() {
     let shop = Shop::without_consumers().await;
     let description = Some("Comes with a T-shirt, a helmet and a chain".to_owned());
-    shop.create(CreateProduct { name: "Bicycle".into(), description, ..new_product("BK-1", 1) }).await;
+    shop.create(CreateProduct { name: "Bicycle".into(), description, ..new_product("BK-1-07", 1) }).await;
     let cases = [
         ("Wing Tee", "t-shirt, tshirts, t shirts, t-shirt -bicycle"),
         ("Flak Helmet", "hemlet, hemlets, helmets flak, helmet for flak"),
@@ -180,7 +180,7 @@ async fn plurals_joined_words_codes_and_swapped_letters_find_the_product_first()
         ("Chef's Knife 20cm", "knives, chefs knife, knife 20 cm"),
     ];
     with_names(&shop, &cases.map(|(name, _)| name)).await;
-    for (name, texts) in cases.into_iter().chain([("Bicycle", "bycicle, bikes, bk1")]) {
+    for (name, texts) in cases.into_iter().chain([("Bicycle", "bycicle, bikes, bk107")]) {
         for text in texts.split(", ") {
             assert_eq!(search(&shop, text_filter(text)).await.first().map(String::as_str), Some(name), "{text}");
         }
