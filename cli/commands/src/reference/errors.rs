@@ -119,7 +119,7 @@ const FAILURE_SOURCES: [&str; 8] = [
 const SAGA_NAMES: [&str; 3] = ["CANCELLATION", "FAILURE", "STUCK"];
 
 /// The gateway's other capitalised literals: parts of permissions, the setup checklist's warnings, and a payment's failure code.
-const NOT_GRAPHQL_ERRORS: [&str; 39] = [
+const NOT_GRAPHQL_ERRORS: [&str; 40] = [
     "ADMIN",
     "_READ",
     "_WRITE",
@@ -143,6 +143,7 @@ const NOT_GRAPHQL_ERRORS: [&str; 39] = [
     "DEMO_STAFF",
     "DEMO_UNCHECKED",
     "DEMO_WEBHOOKS",
+    "DEMO_WORDING",
     "EMAIL",
     "INCOMPLETE",
     "LEGAL_PAGES",

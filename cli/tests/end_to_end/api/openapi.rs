@@ -13,7 +13,7 @@ use crate::support::{Shop, Transport};
 const UNBOUNDED: &[&[&str]] = &[
     // Only compared with something that the shop has or issued.
     &["cursor", "token", "refresh_token", "password", "current_password", "expected_address_stamp", "number"],
-    &["about", "file", "previous_name", "queue", "slug", "status"],
+    &["about", "blog", "file", "previous_name", "queue", "slug", "status"],
     // These have a syntax of their own.
     &["If-Match", "Prefer", "stripe-signature", "brands", "options", "fields", "tags"],
     &["extensions", "operationName", "query", "variables"],

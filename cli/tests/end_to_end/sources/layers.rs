@@ -25,7 +25,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("storage html-limits", "");
     allow("catalogue-values content", "html-limits");
     allow("users products commands", "storage");
-    allow("orders-client", "cart-client");
+    allow("orders-client", "cart-client products-client");
     allow("catalogue-files", "shop-settings users-client orders-client cart-client");
     allow("translation", "events database service");
     allow("products products-client content cart-client gateway-admin", "translation");
