@@ -83,7 +83,6 @@ const ALLOWED: &[(&str, &str)] = &[
 ];
 /// List queries. They are not part of a batch, and a full scan is fine while their table is small.
 const LISTS: &[&str] = &[
-    "catalog ATTRIBUTES",
     "catalog FACETS",
     "catalog LIST",
     "orders ORDERS",
