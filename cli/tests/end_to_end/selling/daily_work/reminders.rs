@@ -91,7 +91,7 @@ async fn a_reminder_is_sent_once_and_not_after_a_purchase_unsubscribe_erasure_or
     }
     desk.abandon("gone@example.com").await;
 
-    desk.admin.mutate("AdjustStock", "", json!({"productId": sold_out, "change": 1})).await;
+    desk.admin.mutate("AdjustStock", "", json!({"productId": sold_out, "change": 1, "reason": "Delivery"})).await;
     let hours_pass = "UPDATE cart.carts SET updated_at = now() - interval '2 hours';
         UPDATE orders.reminders SET ready_at = ready_at - interval '2 hours'";
     owner.batch_execute(hours_pass).await.unwrap();
