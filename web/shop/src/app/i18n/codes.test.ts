@@ -11,7 +11,7 @@ const SOURCES: Record<string, string[]> = {
   'crates/shop-settings/src': ['cart', 'checkout', 'console', 'sections'],
   'services/cart/src': ['cart', 'checkout', 'console', 'sections'],
   'services/content/src': ['cart', 'checkout', 'console', 'sections'],
-  'services/orders/src': ['checkout', 'console', 'orders', 'pages', 'sections'],
+  'services/orders/src': ['checkout', 'checkout.reminders', 'console', 'orders', 'pages', 'sections'],
   'services/payments/src': ['checkout', 'console', 'orders'],
   'services/products/client/src': ['console', 'consoleImports'],
   'services/products/src': ['console', 'consoleImports'],
@@ -20,8 +20,9 @@ const SOURCES: Record<string, string[]> = {
   'services/webhooks/src': ['console'],
 }
 
-/** Codes that no page can receive: only REST callers get them, or the app does not use the operation. */
+/** Codes that no page shows: only REST callers get them, or the app does not use the operation. */
 const UNMET = [
+  'DOWNLOAD_NOT_FOUND',
   'INCOMPLETE_BODY',
   'INVALID_CURSOR',
   'INVALID_HEADER',
@@ -36,6 +37,8 @@ const UNMET = [
   'SECRETS_KEY_NOT_FOUND',
   'TIMED_OUT',
   'UNSUPPORTED_MEDIA_TYPE',
+  'UPLOAD_DIFFERS',
+  'UPLOAD_NOT_FOUND',
   'WEBHOOKS_NOT_CONFIGURED',
 ]
 
@@ -57,9 +60,9 @@ function codesIn(folder: string): string[] {
 }
 
 function errorsOf(domain: string, locale: string): object {
-  const folder = domain === 'consoleImports' ? 'console/imports' : domain
+  const folder = domain === 'consoleImports' ? 'console/imports' : domain.split('.')[0]
   const path = join(import.meta.dirname, `../../${folder}/i18n/${locale}.json`)
-  return JSON.parse(readFileSync(path, 'utf8'))[domain].errors
+  return domain.split('.').reduce((texts, key) => texts[key], JSON.parse(readFileSync(path, 'utf8'))).errors
 }
 
 describe.each(Object.entries(SOURCES))('error codes of %s', (folder, domains) => {
