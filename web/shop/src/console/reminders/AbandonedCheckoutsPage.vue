@@ -46,7 +46,7 @@ const pageAt = (after: string) => withChanges({ after })
   <FaultNotice v-if="error && rows.length === 0" :fault="error" @retry="refresh" />
   <DataTable v-else :rows="rows" :columns="columns" :label="$t('consoleReminders.title')" :row-key="keyOf" :fetching="fetching" :empty="{ title: $t('consoleReminders.empty') }">
     <template #email="{ row }">{{ row.email }}</template>
-    <template #items="{ row }">{{ row.items.join(', ') }}</template>
+    <template #items="{ row }"><span class="block min-w-48 whitespace-normal">{{ row.items.join(', ') }}</span></template>
     <template #total="{ row }"><MoneyText :value="row.total" /></template>
     <template #created="{ row }">{{ dateTime(row.createdAt) }}</template>
     <template #status="{ row }">
