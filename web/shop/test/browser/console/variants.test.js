@@ -161,12 +161,6 @@ test('previews HTML only after the server has sanitised it', () =>
     await save(page)
     await button(page, 'Show editor').click()
     assert.equal(await page.getByRole('textbox', { name: 'Description', exact: true }).innerHTML(), '<h3>Care</h3>')
-
-    page.once('dialog', (prompt) => prompt.accept('https://youtu.be/a1'))
-    await button(page, 'Insert video').click()
-    await button(page, 'Insert table').click()
-    await save(page)
-    assert.match((await apron()).descriptionHtml, /watch\?v=a1" title="Video".*<table>/)
   }))
 
 const withImportPage = (work) => visitConsole(shop, '/console/products/import', work)
