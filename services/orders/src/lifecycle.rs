@@ -7,6 +7,7 @@ use database::lifecycle::*;
 
 use self::restore::{
     CUSTOMERS, ERASED_IMPORTS, ERASED_INVOICES, ERASED_ORDERS, INVOICE_NUMBERS, ORDER_NUMBERS, REMINDERS,
+    STOCK_REQUESTS,
 };
 
 /// The service's tables, excluding those that every schema has.
@@ -72,7 +73,7 @@ pub const TABLES: &[Table] = &[
     ),
     table(
         "reminders",
-        Kept(&[REMINDERS]),
+        Kept(&[STOCK_REQUESTS, REMINDERS]),
         Personal("email mailbox network items", Erased, Exported("form_submissions")),
         Unaffected,
     ),

@@ -72,24 +72,34 @@ pub(super) const CUSTOMERS: Keep = Keep {
     merge: include_str!("restore/customers.sql"),
 };
 
-/// A shopper may have bought, unsubscribed or been reminded since the backup. So an unsent reminder stays only if it is
-/// a stock request that the replaced shop had waiting, too.
+/// A stock request may have been answered or erased since the backup. It stays if the replaced shop had it waiting, too.
+pub(super) const STOCK_REQUESTS: Keep = Keep {
+    subject: "stock requests",
+    source: Source::SameShop,
+    save: "CREATE TEMP TABLE former_requests (id uuid);
+        DO $$ BEGIN IF to_regclass('reminders') IS NOT NULL THEN
+            INSERT INTO former_requests SELECT id FROM reminders WHERE kind = 'back_in_stock' AND mail_id IS NULL AND stopped IS NULL;
+        END IF; END $$",
+    merge: "UPDATE reminders SET mail_id = NULL WHERE id IN (TABLE former_requests);
+        DELETE FROM reminders WHERE kind = 'back_in_stock' AND mail_id IS NULL AND id NOT IN (TABLE former_requests)",
+};
+
+/// A shopper may have bought or been reminded since the backup, so unsent reminders are cancelled. Stock requests go on
+/// waiting.
 pub(super) const REMINDERS: Keep = Keep {
     subject: "reminders",
     source: Source::AnyShop,
     save: "CREATE TEMP TABLE former_suppressions (mailbox uuid, unsubscribed_at timestamptz);
-        CREATE TEMP TABLE former_requests (id uuid);
-        DO $$ BEGIN IF to_regclass('reminders') IS NOT NULL THEN
+        DO $$ BEGIN IF to_regclass('suppressions') IS NOT NULL THEN
             INSERT INTO former_suppressions SELECT mailbox, unsubscribed_at FROM suppressions;
-            INSERT INTO former_requests SELECT id FROM reminders WHERE kind = 'back_in_stock' AND mail_id IS NULL AND stopped IS NULL;
         END IF; END $$",
     merge: "INSERT INTO suppressions TABLE former_suppressions
             ON CONFLICT (mailbox) DO UPDATE SET unsubscribed_at = excluded.unsubscribed_at;
         DELETE FROM mails WHERE sent_at IS NULL AND data ? 'reminder_id';
         DELETE FROM reminders WHERE id IN (TABLE erased_rows);
-        UPDATE reminders SET mail_id = NULL WHERE id IN (TABLE former_requests);
         WITH dropped AS (
-            DELETE FROM reminders WHERE id NOT IN (TABLE former_requests) AND NOT EXISTS (SELECT FROM mails WHERE id = mail_id)
+            DELETE FROM reminders
+            WHERE (kind <> 'back_in_stock' OR mail_id IS NOT NULL) AND NOT EXISTS (SELECT FROM mails WHERE id = mail_id)
             RETURNING mail_id, stopped)
         SELECT format('Reminders that are cancelled, because they may be out of date: %s', count(*))
             FROM dropped WHERE mail_id IS NULL AND stopped IS NULL HAVING count(*) > 0",

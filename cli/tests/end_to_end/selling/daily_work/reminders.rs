@@ -122,10 +122,16 @@ async fn a_reminder_is_sent_once_and_not_after_a_purchase_unsubscribe_erasure_or
     let statuses = ["SCHEDULED", "LIMITED", "UNSUBSCRIBED", "UNSUBSCRIBED", "RECOVERED"];
     assert_eq!(desk.list("abandonedCheckouts", "status").await, statuses);
 
-    let table = orders::lifecycle::TABLES.iter().find(|table| table.name == "suppressions").unwrap();
-    let Restore::Kept([rule]) = table.restore else { panic!("no restore rule") };
+    let table = orders::lifecycle::TABLES.iter().find(|table| table.name == "reminders").unwrap();
+    let Restore::Kept([requests, rule]) = table.restore else { panic!("no restore rule") };
     let backup = "DELETE FROM suppressions; UPDATE reminders SET stopped = NULL, mail_id = NULL";
-    owner.batch_execute(&format!("SET search_path = orders; {}; {backup}; {}", rule.save, rule.merge)).await.unwrap();
+    owner
+        .batch_execute(&format!("SET search_path = orders; {}; {}; {backup}", requests.save, rule.save))
+        .await
+        .unwrap();
+    owner.batch_execute(rule.merge).await.unwrap();
+    assert!(count(&owner, "SELECT count(*) FROM reminders").await > 1, "a new installation keeps all stock requests");
+    owner.batch_execute(requests.merge).await.unwrap();
     assert_eq!(count(&owner, "SELECT count(*) FROM suppressions").await, 1);
     let kept: String = owner.query_one("SELECT email FROM reminders", &[]).await.unwrap().get(0);
     assert_eq!(kept, "unconfirmed@example.com", "only the request that still waited");
