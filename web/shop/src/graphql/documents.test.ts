@@ -6,7 +6,7 @@ import { generate, readSchema } from '../../scripts/generate.js'
 
 const schema = readSchema()
 
-const modules = import.meta.glob<Record<string, DocumentNode>>('../**/documents.ts', { eager: true })
+const modules = import.meta.glob<Record<string, DocumentNode>>('../**/*{d,D}ocuments.ts', { eager: true })
 const operations = Object.entries(modules)
   .flatMap(([file, documents]) => Object.entries(documents).map(([name, document]) => ({ file, name, document })))
   .filter(({ document }) => document.definitions.some((definition) => definition.kind === Kind.OPERATION_DEFINITION))

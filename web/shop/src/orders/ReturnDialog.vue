@@ -9,7 +9,7 @@ import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import { returnRequest } from './afterSale'
 import type { AfterSale } from './afterSale'
-import { RequestReturnMutation } from './documents'
+import { RequestReturnMutation } from './returnDocuments'
 import { isFinal } from './downloads'
 import { lineName } from './lineName'
 

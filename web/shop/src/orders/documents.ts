@@ -482,26 +482,3 @@ export const SetDownloadConsentMutation = graphql(`
     }
   }
 `)
-
-export const RequestReturnMutation = graphql(`
-  mutation RequestReturn($input: RequestReturnInput!) {
-    requestReturn(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
-    }
-  }
-`)
-
-export const ReturnInstructionsQuery = graphql(`
-  query ReturnInstructions {
-    shop {
-      id
-      returns {
-        instructions
-      }
-    }
-  }
-`)

@@ -1,6 +1,6 @@
 import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
-import { ReturnInstructionsQuery } from './documents'
+import { ReturnInstructionsQuery } from './returnDocuments'
 
 /** The shop's instructions for sending items back, read only once they are needed. */
 export function useReturnInstructions(isNeeded: () => boolean) {

@@ -14,13 +14,15 @@ const form = reactive({ rating: 0, text: '', authorName: '' })
 async function submit() {
   if (await run({ ...props.purchase, ...form })) emit('sent')
 }
+
+const glyph = (stars: number) => (stars <= form.rating ? '★' : '☆')
 </script>
 
 <template>
   <form class="space-y-4" @submit.prevent="submit">
     <div role="radiogroup" :aria-label="name" class="flex">
       <label v-for="stars in 5" :key="stars" class="relative grid size-11 place-items-center text-3xl" :class="stars <= form.rating ? 'text-warning' : 'text-muted'">
-        <span aria-hidden="true">{{ stars <= form.rating ? '★' : '☆' }}</span>
+        <span aria-hidden="true">{{ glyph(stars) }}</span>
         <input v-model="form.rating" type="radio" name="rating" required :value="stars" :aria-label="$t('reviews.stars', stars)" class="absolute size-full cursor-pointer appearance-none rounded-md" />
       </label>
     </div>

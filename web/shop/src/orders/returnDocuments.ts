@@ -1,0 +1,24 @@
+import { graphql } from '@/graphql/tada'
+
+export const RequestReturnMutation = graphql(`
+  mutation RequestReturn($input: RequestReturnInput!) {
+    requestReturn(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const ReturnInstructionsQuery = graphql(`
+  query ReturnInstructions {
+    shop {
+      id
+      returns {
+        instructions
+      }
+    }
+  }
+`)
