@@ -47,7 +47,7 @@ fn common_word(word: String, value: Value) -> (String, Value) {
     (word, value)
 }
 
-/// Builds an example value from the examples of the schema's parts. A string without an example becomes null.
+/// Builds an example value from the examples of the schema's parts. A string field without an example becomes null.
 pub fn example(schema: &Value, schemas: &Map<String, Value>) -> Value {
     let first = |word: &str| schema[word].as_array().and_then(|values| values.first());
     if let Some(given) = first("examples").or_else(|| first("enum")) {
@@ -63,8 +63,15 @@ pub fn example(schema: &Value, schemas: &Map<String, Value>) -> Value {
     match kind.unwrap_or_default() {
         "object" => {
             let fields = schema["properties"].as_object().into_iter().flatten();
-            fields.map(|(name, field)| (name.clone(), example(field, schemas))).collect()
+            let is_required = |name: &str| schema["required"].as_array().is_some_and(|all| all.contains(&json!(name)));
+            let of_field = |name: &str, field: &Value| match example(field, schemas) {
+                // An optional flag is left out if it is false.
+                Value::Bool(false) if !is_required(name) => json!(true),
+                value => value,
+            };
+            fields.map(|(name, field)| (name.clone(), of_field(name, field))).collect()
         }
+        "array" if schema["items"] == json!({"type": "string"}) => json!(["text"]),
         "array" => json!([example(&schema["items"], schemas)]),
         "integer" => json!(1),
         "boolean" => json!(false),
