@@ -263,7 +263,7 @@ async fn pages_of_a_misspelt_search_stay_exact_under_writes() {
             let next = shop.products.products(&shop.anyone, &filter, &page).await.unwrap();
             found.extend(names(next.items));
             // New products now match the misspelt word exactly; later pages must still use fuzzy matching.
-            for n in 0..3 {
+            for n in (0..3).filter(|_| found.len() <= at_once.len()) {
                 let sku = format!("{}-{n}", found.len() + usize::from(sort.is_some()) * 10);
                 let new = CreateProduct { name: format!("Zz Expresso {sku}"), ..new_product(&sku, 1) };
                 shop.products.create_product(&shop.admin, new).await.unwrap();
