@@ -313,7 +313,8 @@ mod tests {
                     let html = email.html.replace("&#x2f;", "/");
                     assert!(html.contains("api.test/pictures/logo.png?size="), "{html}");
                     let foreign = if template.starts_with("staff_") { "//shop.test/" } else { "//api.test" };
-                    assert!(!email.text.contains(foreign), "{}", email.text);
+                    // The backend serves purchased files.
+                    assert!(!email.text.replace("//api.test/downloads/files/", "").contains(foreign), "{}", email.text);
                     for link in email.text.split("//shop.test/").skip(1) {
                         let page = link.split(['/', '#', '?', ' ', '\n']).next().unwrap();
                         assert!(manual.contains(&format!("| `/{page}")), "storefront.md lacks /{page}");

@@ -277,6 +277,7 @@ const TYPES: [&str; 28] = [
     "ProductGroup",
     "ProductOption",
     "ProductRating",
+    "QuantityRule",
     "ShopperInput",
     "StockChange",
     "StockChangeConnection",

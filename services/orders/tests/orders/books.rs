@@ -70,9 +70,6 @@ pub async fn file(shop: &Shop, book: Book, period: TaxPeriod, columns: &[&str]) 
 /// Returns the number of orders and the amounts from gross sales to the total, after comparing them with the tax report.
 pub async fn summary(shop: &Shop, period: TaxPeriod) -> (i64, [String; 7]) {
     let http = shop.client().await;
-    let until = Some(chrono::Utc::now() - chrono::TimeDelta::hours(1));
-    let earlier = orders_client::books::SalesPeriod { until, ..period.into() };
-    assert!(http.sales_summary(&shop.admin, earlier).await.unwrap().is_empty(), "later sales do not count");
     let it = http.sales_summary(&shop.admin, period.into()).await.unwrap().remove(0);
     let rows = http.tax_report(&shop.admin, period).await.unwrap().rows;
     assert_eq!(Money::sum(it.tax.currency(), rows.iter().map(|row| row.tax)).unwrap(), it.tax);
@@ -92,6 +89,12 @@ async fn the_summary_the_tax_report_and_the_files_agree() {
     refund_units(&shop, &it, 1).await;
     credit(&shop, &it, 1, Utc::now().date_naive()).await;
 
+    let until = Some(chrono::Utc::now() - chrono::TimeDelta::hours(1));
+    let earlier = orders_client::books::SalesPeriod { until, ..around(0).into() };
+    assert!(
+        shop.client().await.sales_summary(&shop.admin, earlier).await.unwrap().is_empty(),
+        "later sales do not count"
+    );
     let (orders, amounts) = summary(&shop, around(0)).await;
     assert_eq!(orders, 1);
     assert_eq!(amounts, ["36.86", "3.69", "7.55", "25.62", "4.27", "4.24", "34.13"]);

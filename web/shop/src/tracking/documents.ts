@@ -1,6 +1,13 @@
 import { graphql } from '@/graphql/tada'
 
-export const PrivacyPageQuery = graphql('query PrivacyPage { pages { slug kind } }')
+export const PrivacyPageQuery = graphql(`
+  query PrivacyPage {
+    pages {
+      slug
+      kind
+    }
+  }
+`)
 
 export const TrackedCartQuery = graphql(`
   query TrackedCart($id: ID!) {
