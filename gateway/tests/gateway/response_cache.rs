@@ -255,7 +255,7 @@ async fn each_market_and_language_has_its_own_entry() {
 
 /// Lists all types that are reachable from the cached fields. Before adding one, make sure that its content cannot
 /// change without the catalogue's version changing, and that it is the same for all anonymous callers.
-const TYPES: [&str; 28] = [
+const TYPES: [&str; 29] = [
     "Category",
     "CategoryFacet",
     "CategoryRules",

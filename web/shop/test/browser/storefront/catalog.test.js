@@ -68,6 +68,8 @@ test('a product page has a gallery to swipe and zoom, has structured data, and a
   await page.getByRole('link', { name: /Kabinett/ }).first().click()
   const picture = page.getByRole('img', { name: /image 1 of 3/ })
   await picture.waitFor()
+  // Unlike a click, a wheel event is not repeated if the page is still changing.
+  await settled(page)
   await picture.hover()
   await page.mouse.wheel(500, 0)
   await page.getByRole('img', { name: /image 2 of 3/ }).click()
