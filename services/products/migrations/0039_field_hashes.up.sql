@@ -14,4 +14,4 @@ BEGIN
     RETURN NULL;
 END $$;
 CREATE TRIGGER products_hash_fields AFTER INSERT OR UPDATE OF metadata ON products FOR EACH ROW
-    WHEN (NEW.field_hashes IS DISTINCT FROM hash_fields(NEW.metadata)) EXECUTE FUNCTION store_field_hashes();
+    WHEN (hash_fields(NEW.metadata) IS DISTINCT FROM NEW.field_hashes) EXECUTE FUNCTION store_field_hashes();
