@@ -14,7 +14,7 @@ pub struct Words {
     pub typos: Option<u32>,
     /// The query that a product must match.
     pub query: String,
-    /// Whether so many variants match that reading all products is faster than looking each up.
+    /// Whether enough variants match to make a table scan faster than index lookups.
     pub is_broad: bool,
     /// The parts of a product's rank.
     pub ranks: Vec<Rank>,
