@@ -4,7 +4,7 @@ import { useSession } from '@/account/useSession'
 import type { ImportRow } from '../imports/documents'
 import ImportUpload from '../imports/ImportUpload.vue'
 import DetailList from '../parts/layout/DetailList.vue'
-import WooCommerceForm from './WooCommerceForm.vue'
+import FetchForm from './FetchForm.vue'
 
 /** Says what to take from the old shop and where to find it, and takes it. */
 defineProps<{ source: 'Shopify' | 'WooCommerce'; jobs: readonly ImportRow[] }>()
@@ -35,7 +35,7 @@ defineExpose({ isBusy: computed(() => Boolean(upload.value?.isBusy || form.value
     </template>
     <template v-else>
       <p class="text-muted">{{ $t('consoleMove.woo.text') }}</p>
-      <WooCommerceForm ref="form" :jobs="jobs" @fetched="emit('added', $event)" />
+      <FetchForm ref="form" :jobs="jobs" @fetched="emit('added', $event)" />
       <h3 class="mb-1 pt-2 font-semibold text-highlighted">{{ $t('consoleMove.woo.passwords') }}</h3>
       <p class="text-muted">{{ $t('consoleMove.woo.passwordsText') }}</p>
     </template>

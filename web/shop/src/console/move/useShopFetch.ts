@@ -9,7 +9,7 @@ type Kind = (typeof KINDS)[number]
 type Access = Record<'url' | 'consumerKey' | 'consumerSecret', string>
 
 /** Fetches a WooCommerce shop step by step, and requests the previews. Leaving the page stops it. */
-export function useWooCommerce(openJobs: () => readonly ImportRow[], onFetched: (id: string) => void) {
+export function useShopFetch(openJobs: () => readonly ImportRow[], onFetched: (id: string) => void) {
   const step = useMutation(FetchWooCommerceMutation)
   const actions = useImportActions()
   const progress = shallowRef<{ kind: Kind; fetched: number; total?: number | null; retryReason?: string | null }>()

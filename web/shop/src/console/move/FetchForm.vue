@@ -6,13 +6,13 @@ import FieldForm from '@/ui/FieldForm.vue'
 import TextField from '@/ui/TextField.vue'
 import { useFormat } from '@/ui/useFormat'
 import type { ImportRow } from '../imports/documents'
-import { useWooCommerce } from './useWooCommerce'
+import { useShopFetch } from './useShopFetch'
 
 const props = defineProps<{ jobs: readonly ImportRow[] }>()
 const emit = defineEmits<{ fetched: [id: string] }>()
 const { t } = useI18n()
 const { number } = useFormat()
-const { connect, isBusy, progress, errors, fault } = useWooCommerce(() => props.jobs, (id) => emit('fetched', id))
+const { connect, isBusy, progress, errors, fault } = useShopFetch(() => props.jobs, (id) => emit('fetched', id))
 defineExpose({ isBusy })
 
 const EXAMPLES = { url: 'shop.example.com', consumerKey: 'ck_…', consumerSecret: 'cs_…' }
