@@ -328,7 +328,7 @@ pub struct CartCheckoutInitiated {
 }
 
 impl CartCheckoutInitiated {
-    /// Returns the lines with their catalogue prices, which reverse charge may have reduced by the included tax.
+    /// Returns the lines with their catalogue prices, before any included tax was removed or replaced.
     pub fn catalogue_lines(&self) -> Vec<OrderLine> {
         let listed = |line: &OrderLine| {
             let gross = self.vat.gross_price(line);

@@ -50,5 +50,5 @@ pub use pricing_context::{PercentDiscount, PricingContext};
 pub use products::*;
 pub use purchase_rules::*;
 pub use trace::{NoTraceParent, TraceParent};
-pub use vat::{GrossPrice, OrderVat, ReverseCharge, SellerRate, VatIdCheck};
+pub use vat::{GrossPrice, OrderVat, ReverseCharge, SellerRate, VatIdCheck, with_local_tax};
 pub use versions::ProductCreatedV1;

@@ -30,6 +30,9 @@ pub struct PricingContext {
     /// True if the order has the seller's home VAT rates in another EU state. Absent if false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub home_vat: bool,
+    /// True if the seller's VAT in the catalogue prices was replaced with the buyer's. Absent if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub same_net_prices: bool,
 }
 
 /// The terms of a percentage discount that an order got. Without any ids, all products are eligible.
@@ -101,6 +104,7 @@ impl CartCheckoutInitiated {
             customer_group_id: recorded.and_then(|context| context.customer_group_id),
             group_of: (!knows_group).then_some(self.user_id),
             home_vat: self.breakdown.iter().flat_map(|it| &it.tax_lines).any(|line| line.rate.home_vat),
+            same_net_prices: recorded.is_some_and(|context| context.same_net_prices),
             discounts: recorded.map_or_else(|| self.derived_discounts(), |context| context.discounts.clone()),
         }
     }

@@ -46,6 +46,10 @@ pub struct ProductCreated {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(examples("reduced-rate"))]
     pub tax_class: Option<String>,
+    /// Shipping class of the product. Absent if it has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(examples("bulky"))]
+    pub shipping_class: Option<String>,
     /// Shipping weight of one unit in grams. Absent if unknown.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub weight_grams: Option<u32>,
@@ -92,6 +96,10 @@ pub struct ProductUpdated {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(examples("reduced-rate"))]
     pub tax_class: Option<String>,
+    /// Shipping class of the product. Absent if it has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(examples("bulky"))]
+    pub shipping_class: Option<String>,
     /// Shipping weight of one unit in grams. Absent if unknown.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub weight_grams: Option<u32>,

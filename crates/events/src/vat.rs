@@ -86,8 +86,19 @@ mod decimal_text {
     }
 }
 
-/// A catalogue price from which reverse charge removed the included tax.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// Replaces the tax that a unit price includes with `local` taxes. The net amount and each tax are rounded for the whole
+/// `quantity`, and the result is the nearest unit price.
+pub fn with_local_tax(price: Money, quantity: u32, included: Percent, local: &[Percent]) -> Money {
+    let rounded = |amount: i128, divisor: i128| (2 * amount + divisor) / (2 * divisor);
+    let (units, parts) = (i128::from(quantity.max(1)), |percent: &Percent| i128::from(percent.millionths()));
+    let (line, whole) = (i128::from(price.minor()) * units, parts(&Percent::HUNDRED) + parts(&included));
+    let total = local.iter().chain([&Percent::HUNDRED]).map(|percent| rounded(line * parts(percent), whole)).sum();
+    let minor = i64::try_from(rounded(total, units)).ok();
+    minor.and_then(|minor| Money::from_minor(minor, price.currency()).ok()).unwrap_or(price)
+}
+
+/// A catalogue price whose included tax was removed by reverse charge, or replaced with that of the place of supply.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct GrossPrice {
     /// Id of the product.
     pub product_id: ProductId,
@@ -98,6 +109,12 @@ pub struct GrossPrice {
     pub unit_price: Money,
     /// The included tax rate.
     pub percent: Percent,
+    /// The taxes at the place of supply that replace `percent`. Absent unless the shop keeps its net prices abroad.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub local_percents: Vec<Percent>,
+    /// True if reverse charge removes `local_percents` again. Absent if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub charged_net: bool,
 }
 
 impl GrossPrice {
@@ -116,7 +133,7 @@ pub struct OrderVat {
     /// The exchange rate; absent in the seller's currency, or if the shop has set none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub exchange_rate: Option<SellerRate>,
-    /// The catalogue prices of the lines that are charged net.
+    /// The catalogue prices of the lines that are charged net, or with another tax than they include.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub gross_prices: Vec<GrossPrice>,
     /// The place to which VAT is owed, such as France for Monaco; absent if that is the address or pickup place.
@@ -125,7 +142,7 @@ pub struct OrderVat {
 }
 
 impl OrderVat {
-    /// Returns the catalogue price of a line that is charged net.
+    /// Returns the catalogue price of a line that is charged with less or other tax.
     pub fn gross_price(&self, line: &OrderLine) -> Option<&GrossPrice> {
         self.gross_prices.iter().find(|gross| gross.line_key() == line.line_key())
     }

@@ -69,6 +69,10 @@ pub struct ProductCreatedV1 {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(examples("reduced-rate"))]
     pub tax_class: Option<String>,
+    /// Shipping class of the product. Absent if it has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(examples("bulky"))]
+    pub shipping_class: Option<String>,
     /// Shipping weight of one unit in grams. Absent if unknown.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub weight_grams: Option<u32>,
@@ -94,6 +98,7 @@ impl From<ProductCreatedV1> for ProductCreated {
             group_id: old.group_id,
             other_category_ids: old.other_category_ids,
             tax_class: old.tax_class,
+            shipping_class: old.shipping_class,
             weight_grams: old.weight_grams,
             needs_no_shipping: old.needs_no_shipping,
             rules: old.rules,
@@ -115,6 +120,7 @@ impl From<ProductCreated> for ProductCreatedV1 {
             group_id: newest.group_id,
             other_category_ids: newest.other_category_ids,
             tax_class: newest.tax_class,
+            shipping_class: newest.shipping_class,
             weight_grams: newest.weight_grams,
             needs_no_shipping: newest.needs_no_shipping,
             rules: newest.rules,
@@ -140,6 +146,7 @@ mod tests {
             group_id: Some(ProductGroupId(uuid::Uuid::now_v7())),
             other_category_ids: vec![CategoryId::new()],
             tax_class: Some("reduced-rate".to_owned()),
+            shipping_class: Some("bulky".to_owned()),
             weight_grams: Some(100),
             needs_no_shipping: true,
             rules: Default::default(),

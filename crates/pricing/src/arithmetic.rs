@@ -3,7 +3,7 @@
 /// 100 %, in parts per million.
 pub const HUNDRED_PERCENT: i64 = 1_000_000;
 
-/// Computes `amount * parts / whole`, rounded half up. `parts` is at most `whole`.
+/// Computes `amount * parts / whole`, rounded half up. `parts` is at most twice `whole`.
 pub fn share(amount: i64, parts: i64, whole: i64) -> i64 {
     let (amount, parts, whole) = (i128::from(amount), i128::from(parts), i128::from(whole));
     narrow((2 * amount * parts + whole) / (2 * whole))
@@ -28,5 +28,5 @@ pub fn allocate(amount: i64, weights: &[i64]) -> Vec<i64> {
 }
 
 fn narrow(share: i128) -> i64 {
-    i64::try_from(share).expect("a share is at most the amount that it is taken from")
+    i64::try_from(share).expect("a share is at most twice an amount of money")
 }

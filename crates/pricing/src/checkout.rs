@@ -6,8 +6,8 @@ use events::{
 };
 
 use crate::arithmetic::share;
+use crate::gross_prices::{consumer_lines, restate};
 use crate::reductions::{Discounting, Reductions};
-use crate::reverse_charge::remove_tax;
 use crate::variants::variants;
 use crate::{BuyXGetY, Discount, Line, Selection, tax};
 
@@ -34,7 +34,7 @@ pub fn breakdown_of(checkout: &CartCheckoutInitiated) -> Result<PriceBreakdown, 
 
 /// Returns the discounts that a checkout got, without their conditions. They take the same amounts off the same lines.
 pub fn agreed_discounts(checkout: &CartCheckoutInitiated) -> Vec<Discount> {
-    let listed = checkout.catalogue_lines();
+    let listed = consumer_lines(checkout);
     let product_at = |at: &u32| Some(checkout.lines.get(usize::try_from(*at).ok()?)?.product_id);
     let agreed = |(applied, priority): (&AppliedDiscount, i32)| Discount {
         id: applied.id,
@@ -54,6 +54,7 @@ pub fn agreed_discounts(checkout: &CartCheckoutInitiated) -> Vec<Discount> {
         min_quantity: None,
         exclude_sale_items: false,
         buy_x_get_y: BuyXGetY::agreed(&applied.discounted_units),
+        country_codes: Vec::new(),
     };
     checkout.breakdown.iter().flat_map(|breakdown| &breakdown.discounts).zip(0..).map(agreed).collect()
 }
@@ -110,7 +111,7 @@ pub fn with_lower_prices(
         (line.unit_price, line.inputs) = lower;
         if let Some(gross) = gross {
             gross.unit_price = line.unit_price;
-            remove_tax(line, gross.percent);
+            restate(line, gross, agreed.units_of(line.product_id));
         }
     }
     if lowered.lines == agreed.lines {

@@ -44,6 +44,7 @@ pub fn percent_discounts(context: &PricingContext) -> Vec<Discount> {
             min_subtotal: None,
             min_quantity: None,
             buy_x_get_y: None,
+            country_codes: Vec::new(),
             exclude_sale_items: terms.exclude_sale_items,
         }
     };

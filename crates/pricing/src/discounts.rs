@@ -39,6 +39,8 @@ pub struct Discount {
     pub min_quantity: Option<u32>,
     /// Limits a product discount to the units that others qualify for.
     pub buy_x_get_y: Option<BuyXGetY>,
+    /// The shipping countries to which it is limited; empty for all. The caller checks them.
+    pub country_codes: Vec<String>,
 }
 
 /// A set of products. A line is in it if any of its ids is.
@@ -65,6 +67,8 @@ impl Selection {
 pub enum Skipped {
     /// Its amount or minimum is in another currency than the cart, and there is no exchange rate.
     OtherCurrency,
+    /// It is limited to other shipping countries, or the country is not known yet.
+    OtherCountry,
     /// The cart has none of its products.
     NoEligibleProducts,
     /// It excludes sale items, and the other items do not meet its conditions.
@@ -80,6 +84,11 @@ pub enum Skipped {
 }
 
 impl Discount {
+    /// Returns whether the discount is valid for shipping to a country, which may not be known yet.
+    pub fn is_valid_in(&self, country_code: Option<&str>) -> bool {
+        self.country_codes.is_empty() || self.country_codes.iter().any(|code| Some(code.as_str()) == country_code)
+    }
+
     /// Returns whether the discount leaves out some products.
     pub fn selects_products(&self) -> bool {
         self.exclude_sale_items

@@ -8,6 +8,7 @@ mod buy_x_get_y;
 mod checkout;
 mod context;
 mod discounts;
+pub mod gross_prices;
 mod reductions;
 pub mod refunds;
 pub mod reverse_charge;

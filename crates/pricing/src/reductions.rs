@@ -5,6 +5,7 @@ use events::{AppliedDiscount, Currency, DiscountId, DiscountTarget, DiscountValu
 use crate::arithmetic::{HUNDRED_PERCENT, allocate, share};
 use crate::buy_x_get_y::{Matched, Units};
 use crate::discounts::Candidate;
+use crate::tax::gross_shipping;
 use crate::variants::Variant;
 use crate::{Line, ShippingMethod, Skipped, goods};
 
@@ -17,6 +18,8 @@ pub(crate) struct Reductions {
     pub left: Vec<i64>,
     /// Shipping after discounts.
     pub shipping: i64,
+    /// Whether the tax in shipping is rounded by itself, so that its net price is kept.
+    pub rounds_shipping_tax: bool,
     pub applied: Vec<AppliedDiscount>,
 }
 
@@ -26,7 +29,8 @@ impl Reductions {
         // Once the sum is known to be in range, no later sum can overflow.
         Money::sum(currency, amounts.iter().copied())?;
         let original: Vec<i64> = amounts.into_iter().map(Money::minor).collect();
-        Ok(Reductions { currency, left: original.clone(), original, shipping: 0, applied: Vec::new() })
+        let left = original.clone();
+        Ok(Reductions { currency, left, original, shipping: 0, rounds_shipping_tax: false, applied: Vec::new() })
     }
 }
 
@@ -66,6 +70,10 @@ impl<'a> Discounting<'a> {
             let before = self.left.clone();
             if target == DiscountTarget::Shipping {
                 self.result.shipping = method.map_or(0, |method| method.cost(goods(self.lines, before.iter().sum())));
+                if method.is_some_and(|method| method.excludes_tax) {
+                    self.result.shipping = gross_shipping(self.result.shipping, self.variants);
+                    self.result.rounds_shipping_tax = true;
+                }
             }
             for candidate in candidates.iter().filter(|candidate| candidate.discount.target == target) {
                 let checked = candidate.check(self.result.currency, self.variants, &before);

@@ -14,14 +14,6 @@ pub fn net_price(gross: Money, percent: Percent) -> Money {
     Money::from_minor(net, gross.currency()).expect("at most the gross price")
 }
 
-/// Takes the included tax off a line's unit price and surcharges.
-pub fn remove_tax(line: &mut OrderLine, percent: Percent) {
-    let surcharges = line.inputs.iter_mut().filter_map(|input| input.surcharge.as_mut());
-    for amount in surcharges.chain([&mut line.unit_price]) {
-        *amount = net_price(*amount, percent);
-    }
-}
-
 /// Both kinds of supply.
 pub const ALL: &[ReverseCharge] = &[ReverseCharge::Goods, ReverseCharge::Services];
 

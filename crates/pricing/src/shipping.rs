@@ -11,6 +11,8 @@ pub struct ShippingMethod {
     pub details: Option<ChosenShipping>,
     /// The price.
     pub price: Money,
+    /// Whether tax is added to the price although the lines' prices include it. That tax is rounded by itself.
+    pub excludes_tax: bool,
     /// Subtotal after discounts from which shipping is free.
     pub free_from: Option<Money>,
     /// Minimum weight of the shipped lines.
@@ -54,6 +56,7 @@ impl ShippingMethod {
         ShippingMethod {
             details: None,
             price,
+            excludes_tax: false,
             free_from,
             min_weight_grams: None,
             max_weight_grams: None,

@@ -11,6 +11,7 @@ use events::{
 use crate::Line;
 use crate::arithmetic::{HUNDRED_PERCENT, allocate, share};
 use crate::reductions::Reductions;
+use crate::variants::Variant;
 
 /// Identifies a tax group, and sorts groups by falling rate.
 pub(crate) type Key<'a> =
@@ -46,6 +47,29 @@ pub fn tax_on(base: i64, rate: Option<&AppliedRate>, tax_included: bool) -> i64 
         _ if tax_included => share(base, whole, HUNDRED_PERCENT + whole),
         [] => share(base, whole, HUNDRED_PERCENT),
         taxes => taxes.iter().map(|tax| share(base, tax.percent.millionths().into(), HUNDRED_PERCENT)).sum(),
+    }
+}
+
+/// Returns the gross shipping cost that leaves `net` once it is split among the shipped variants' rates. It ignores
+/// discounts, so that shipping does not depend on how they are spread.
+pub(crate) fn gross_shipping(net: i64, variants: &[Variant<'_>]) -> i64 {
+    const SCALE: i64 = HUNDRED_PERCENT * HUNDRED_PERCENT * HUNDRED_PERCENT;
+    let shipped = || variants.iter().filter(|variant| variant.line.requires_shipping);
+    let net_amount = |variant: &Variant<'_>| {
+        let gross = variant.line.unit_price.minor() * i64::from(variant.quantity);
+        gross - tax_on(gross, variant.line.rate.as_ref(), true)
+    };
+    let mut weights = Vec::from_iter(shipped().map(net_amount));
+    if weights.iter().all(|weight| *weight == 0) {
+        weights = shipped().map(|variant| i64::from(variant.quantity)).collect();
+    }
+    let net_part = |(variant, weight): (&Variant<'_>, i64)| {
+        let rate = variant.line.shipping_rate.as_ref().or(variant.line.rate.as_ref());
+        weight * (SCALE / (HUNDRED_PERCENT + rate.map_or(0, |rate| i64::from(rate.percent.millionths()))))
+    };
+    match shipped().zip(allocate(HUNDRED_PERCENT, &weights)).map(net_part).sum::<i64>() {
+        0 => net,
+        net_share => share(net, SCALE, net_share),
     }
 }
 
@@ -95,10 +119,15 @@ pub fn finish_with(
     let (mut line_taxes, mut tax_lines, mut shipping_parts) = (vec![0; lines.len()], Vec::new(), Vec::new());
     let mut all_tax = 0;
     for Group { rate, lines: members, shipping } in groups(lines, &amounts, tax_included).into_values() {
-        let parts: Vec<i64> = members.iter().map(|at| amounts.left[*at]).chain([shipping]).collect();
-        let base: i64 = parts.iter().sum();
-        let tax = tax_of(base, rate);
-        let taxes = allocate(tax, &parts);
+        let apart = if amounts.rounds_shipping_tax { shipping } else { 0 };
+        let parts: Vec<i64> = members.iter().map(|at| amounts.left[*at]).chain([shipping - apart]).collect();
+        let base = parts.iter().sum::<i64>() + apart;
+        let mut tax = tax_of(base - apart, rate);
+        let mut taxes = allocate(tax, &parts);
+        if apart > 0 {
+            taxes[members.len()] = tax_of(apart, rate);
+            tax += taxes[members.len()];
+        }
         members.iter().zip(&taxes).for_each(|(at, tax)| line_taxes[*at] = *tax);
         if shipping > 0 {
             let tax = taxes[members.len()];

@@ -47,6 +47,7 @@ fn discount(target: DiscountTarget, value: DiscountValue) -> Discount {
         min_quantity: None,
         exclude_sale_items: false,
         buy_x_get_y: None,
+        country_codes: Vec::new(),
     }
 }
 

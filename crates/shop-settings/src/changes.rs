@@ -119,6 +119,10 @@ pub struct ShopChanges {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub home_vat: Option<bool>,
+    /// Whether prices that include tax lose the seller's rate and get the buyer's, so that net prices are the same everywhere.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub same_net_prices: Option<bool>,
     /// Product reviews.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]

@@ -79,6 +79,9 @@ pub struct Shop {
     /// Whether consumers in other EU states pay the seller's VAT rates, which is allowed up to 10,000 EUR a year.
     #[serde(skip_serializing_if = "is_default")]
     pub home_vat: bool,
+    /// Whether prices that include tax lose the seller's rate and get the buyer's, so that net prices are the same everywhere.
+    #[serde(skip_serializing_if = "is_default")]
+    pub same_net_prices: bool,
     /// Product reviews.
     #[serde(skip_serializing_if = "is_default")]
     pub reviews: ReviewSettings,
@@ -148,6 +151,7 @@ impl Default for Shop {
             invoices: InvoiceSettings::default(),
             reverse_charge: false,
             home_vat: false,
+            same_net_prices: false,
             reviews: ReviewSettings::default(),
             theme: Theme::default(),
             password_page: PasswordPage::default(),

@@ -3,9 +3,9 @@
 
 use std::collections::{HashMap, HashSet};
 
-use cart_client::markets::{MarketsApi, TaxedProduct};
+use cart_client::markets::{IncludedTax, MarketsApi, TaxedProduct};
 use chrono::{Days, NaiveDate, Utc};
-use events::{Money, Percent};
+use events::{Money, Percent, with_local_tax};
 use products_client::{Product, StockPolicy};
 use service::{Caller, Error, Found};
 use shop_settings::Shop;
@@ -17,26 +17,25 @@ pub fn taxed(variant: &Product) -> TaxedProduct {
     TaxedProduct { currency: variant.price.currency(), tax_class: variant.tax_class.clone() }
 }
 
-/// Fetches the tax rates to add to advertised prices in the caller's country. Omits products to which none is added.
-pub async fn added_taxes(
+/// Fetches the tax in and on the prices of products in the caller's country.
+pub async fn taxes(
     clients: &Clients,
     caller: &Caller,
     products: Vec<TaxedProduct>,
-) -> Result<HashMap<TaxedProduct, Percent>, Error> {
+) -> Result<HashMap<TaxedProduct, IncludedTax>, Error> {
     let mut rates = HashMap::new();
     for product in HashSet::<TaxedProduct>::from_iter(products) {
         // A cart service of an earlier release may lack the operation.
         let tax = clients.cart.included_tax(caller, &product).await.found()?;
-        rates.extend(tax.and_then(|tax| tax.added_percent).map(|percent| (product, percent)));
+        rates.extend(tax.map(|tax| (product, tax)));
     }
     Ok(rates)
 }
 
-/// Adds tax to a price, rounding half up as checkout does.
-pub fn with_tax(price: Money, percent: Percent) -> Result<Money, Error> {
-    let whole = i64::from(Percent::HUNDRED.millionths());
-    let tax = (price.minor() * i64::from(percent.millionths()) + whole / 2) / whole;
-    Money::from_minor(price.minor() + tax, price.currency()).map_err(Error::internal)
+/// Returns the price of one unit with the tax that checkout adds or replaces; `None` if it does neither.
+pub fn advertised(price: Money, tax: &IncludedTax) -> Option<Money> {
+    let (included, local) = tax.percent.zip(tax.local_percent).or(Some(Percent::ZERO).zip(tax.added_percent))?;
+    Some(with_local_tax(price, 1, included, &[local]))
 }
 
 /// Returns the day on which an order placed now is expected to ship; `None` unless the variant is on backorder.

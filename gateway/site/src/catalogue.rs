@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use events::CorrelationId;
 use gateway_core::clients::Clients;
-use gateway_core::offers::{added_taxes, backorder_date, taxed, with_tax};
+use gateway_core::offers::{advertised, backorder_date, taxed, taxes};
 use products_client::{GroupsApi, Product, ProductFilter, ProductGroup, ProductsApi, StockPolicy};
 use service::{Caller, Error, Page, PageQuery};
 use shop_settings::Shop;
@@ -42,14 +42,15 @@ pub async fn listed(
     Ok(Page { items, next_cursor: page.next_cursor, cursors: Vec::new() })
 }
 
-/// Gives variants their advertised prices, which include the tax that checkout adds.
+/// Gives variants their advertised prices, which include the tax that checkout adds or replaces.
 pub async fn add_tax(clients: &Clients, caller: &Caller, variants: Vec<&mut Product>) -> Result<(), Error> {
     let products = variants.iter().map(|variant| taxed(variant)).collect();
-    let rates = added_taxes(clients, caller, products).await?;
+    let rates = taxes(clients, caller, products).await?;
     for variant in variants {
-        let Some(&percent) = rates.get(&taxed(variant)) else { continue };
-        variant.price = with_tax(variant.price, percent)?;
-        variant.compare_at_price = variant.compare_at_price.map(|price| with_tax(price, percent)).transpose()?;
+        let Some(tax) = rates.get(&taxed(variant)) else { continue };
+        for price in variant.compare_at_price.iter_mut().chain([&mut variant.price]) {
+            *price = advertised(*price, tax).unwrap_or(*price);
+        }
     }
     Ok(())
 }

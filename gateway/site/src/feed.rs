@@ -167,6 +167,7 @@ fn attributes(Listed { variant, group }: &Listed, shop: &Shop, edition: &Edition
         ("unit_pricing_base_measure", unit_price.map(|(_, base)| format!("1 {}", unit(base)))),
         ("item_group_id", (!group.options.is_empty()).then(|| group.id.to_string())),
         ("shipping_weight", variant.weight_grams.filter(|grams| *grams > 0).map(|grams| format!("{grams} g"))),
+        ("shipping_label", variant.shipping_class.clone()),
     ];
     let mut all: Vec<_> = single.into_iter().filter_map(|(name, value)| Some((name, value?))).collect();
     all.extend(properties(variant).map(|(name, value)| (name, shortened(value, MAX_OPTION_CHARS))));

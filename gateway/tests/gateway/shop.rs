@@ -226,7 +226,7 @@ impl Shop {
 }
 
 fn destination(country_code: Region, rate: Rate) -> Destination {
-    Destination { country_code, rate, taxed_by_rates: false, zone_id: None, zone_name: None, updated_at: time() }
+    Destination { country_code, rate, taxed_by_rates: false, has_surcharges: false, zone_id: None, zone_name: None, updated_at: time() }
 }
 
 fn order(buyer: &User, products: &[Product]) -> Order {
@@ -331,7 +331,7 @@ fn quote_with_two_taxes() -> Quote {
         charges,
         total,
     };
-    Quote { charges, total, breakdown: Some(breakdown), item_ids: Vec::new() }
+    Quote { charges, total, breakdown: Some(breakdown), item_ids: Vec::new(), discount_codes: Vec::new() }
 }
 
 pub fn outside<T>() -> Result<T, Error> {
@@ -400,6 +400,7 @@ impl CartApi for Shop {
         self.called(caller, "quotes")?;
         let charges = Charges { shipping_total: euros("4.90"), ..Charges::none(Currency::EUR) };
         let quote = (to.country_code != Region::Country(*b"AQ")).then(|| Quote {
+            discount_codes: Vec::new(),
             charges,
             total: euros("154.90"),
             breakdown: None,
@@ -421,6 +422,8 @@ impl ZonesApi for Shop {
             tax_percent,
             tax_included: true,
             shipping_tax: None,
+            shipping_excludes_tax: None,
+            shipping_tax_class: None,
             tax_category: None,
             exemption_reason: None,
         };

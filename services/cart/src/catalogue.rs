@@ -188,6 +188,7 @@ fn copy_of(product: Product) -> (CatalogueProduct, ProductDetails) {
         group_id: Some(product.group_id),
         category_ids: product.category_ids,
         tax_class: product.tax_class,
+        shipping_class: product.shipping_class,
         weight_grams: product.weight_grams.map(i32::unsigned_abs),
         needs_no_shipping: !product.requires_shipping,
         on_sale: false,

@@ -71,7 +71,7 @@ macro_rules! product_columns {
         "p.id, p.name, p.description, p.sku, p.price, p.currency, p.stock_quantity, p.category_id, p.image_url, \
          p.images, p.supplier_id, p.version, p.created_at, p.updated_at, p.group_id, p.options, p.is_draft, \
          p.compare_at_price, p.stock_policy, p.weight_grams, p.barcode, p.net_content, p.brand, p.tags, \
-         p.other_category_ids, p.is_unlisted, p.tax_class, p.requires_shipping, p.metadata, p.rules, \
+         p.other_category_ids, p.is_unlisted, p.tax_class, p.shipping_class, p.requires_shipping, p.metadata, p.rules, \
          CASE WHEN p.compare_at_price > p.price THEN lowest_prior_price(p.id, p.price, p.currency) END \
              AS lowest_prior_price"
     };
@@ -113,6 +113,7 @@ pub(crate) fn product(row: &Row) -> Result<Product, Error> {
         backordered_quantity: (-available).max(0),
         weight_grams: row.get("weight_grams"),
         tax_class: row.get("tax_class"),
+        shipping_class: row.get("shipping_class"),
         requires_shipping: row.get("requires_shipping"),
         barcode: row.get("barcode"),
         net_content: row.get::<_, Option<Json<NetContent>>>("net_content").map(|content| content.0),

@@ -16,7 +16,7 @@ use std::time::Duration;
 use futures_util::{FutureExt, StreamExt, stream};
 use serde_json::{Value, json};
 
-use self::cases::{Case, Rules};
+use self::cases::{Case, Fixed, Rules};
 use self::order::Order;
 use self::purchase::Purchase;
 use self::store::Store;
@@ -48,9 +48,11 @@ async fn every_combination_is_priced_one_way() {
         if *rules == Rules::TaxAndChecksByApp {
             store.app.connect(&store.admin, &["TAX", "CHECKOUT_RULES"]).await;
         }
-        orders.extend(
-            run("sold", cases.iter().filter(|case| case.rules == *rules).map(|case| (*case, sell(*case)))).await,
-        );
+        for fixed in Fixed::ALL {
+            store.fix(*fixed).await;
+            let current = cases.iter().filter(|case| (case.rules, case.fixed) == (*rules, *fixed));
+            orders.extend(run("sold", current.map(|case| (*case, sell(*case)))).await);
+        }
     }
     agreement::of_books(store, &orders).await;
 

@@ -25,6 +25,8 @@ pub struct DetailsInput {
     /// Tax class of up to 100 characters, such as reduced-rate. Null or blank is the standard class. A new variant
     /// inherits it by default.
     tax_class: MaybeUndefined<String>,
+    /// Shipping class of up to 100 characters, such as bulky. Null or blank is none. A new variant inherits it by default.
+    shipping_class: MaybeUndefined<String>,
     /// False for a product that is not shipped, such as a download. True for a new product by default; a new variant
     /// inherits it.
     requires_shipping: Option<bool>,
@@ -56,6 +58,7 @@ impl DetailsInput {
             stock_policy: self.stock_policy.map(Into::into),
             weight_grams: self.weight_grams.into(),
             tax_class: self.tax_class.clone().into(),
+            shipping_class: self.shipping_class.clone().into(),
             requires_shipping: self.requires_shipping,
             barcode: self.barcode.clone().into(),
             net_content: converted(&self.net_content, NetContent::content)?,

@@ -109,6 +109,7 @@ impl CreateProductInput {
             weight_grams: details.weight_grams.flatten(),
             // Null becomes blank, which overrides the class that a new variant inherits.
             tax_class: details.tax_class.map(Option::unwrap_or_default),
+            shipping_class: details.shipping_class.map(Option::unwrap_or_default),
             requires_shipping: details.requires_shipping,
             barcode: details.barcode.flatten(),
             net_content: details.net_content.flatten(),

@@ -65,6 +65,10 @@ pub struct RateInput {
     tax_included: bool,
     /// How shipping is taxed. If omitted, an existing zone keeps its value, and a new one gets PROPORTIONAL.
     shipping_tax: Option<ShippingTax>,
+    /// Whether tax is added to shipping prices although `taxIncluded` is true. If omitted, a zone keeps its value.
+    shipping_excludes_tax: Option<bool>,
+    /// The tax class whose rate all shipping has, unless it is UNTAXED. A blank removes it. If omitted, a zone keeps it.
+    shipping_tax_class: Option<String>,
     /// Why `taxPercent` is 0: ZERO, EXEMPT or EXPORT. If omitted, a zone that stays at 0 keeps its category and reason.
     tax_category: Option<TaxCategory>,
     /// The legal reason that invoices state, up to 200 characters. Required for EXEMPT, and optional for EXPORT.
@@ -80,6 +84,8 @@ impl RateInput {
             tax_percent: self.tax_percent.0.parse().map_err(invalid)?,
             tax_included: self.tax_included,
             shipping_tax: self.shipping_tax.map(Into::into),
+            shipping_excludes_tax: self.shipping_excludes_tax,
+            shipping_tax_class: self.shipping_tax_class,
             tax_category: self.tax_category.map(Into::into),
             exemption_reason: self.exemption_reason,
         })

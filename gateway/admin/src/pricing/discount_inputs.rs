@@ -41,6 +41,8 @@ pub struct CreateDiscountInput {
     category_ids: Option<Vec<ID>>,
     /// Whether items with a struck-out price neither get the discount nor count towards its conditions.
     exclude_sale_items: Option<bool>,
+    /// The shipping countries to which the discount is limited, as ISO 3166-1 alpha-2 codes. Empty for all.
+    country_codes: Option<Vec<String>>,
     /// The minimum sum of the eligible line items. In other currencies it is converted at their exchange rate.
     min_subtotal: Option<MoneyInput>,
     /// The minimum number of eligible units.
@@ -77,6 +79,7 @@ impl CreateDiscountInput {
             product_group_ids: ids(&self.product_group_ids.unwrap_or_default(), "product_group_ids")?,
             category_ids: ids(&self.category_ids.unwrap_or_default(), "category_ids")?,
             exclude_sale_items: self.exclude_sale_items.unwrap_or(default.exclude_sale_items),
+            country_codes: self.country_codes.unwrap_or_default(),
             min_subtotal: self.min_subtotal.map(|amount| amount.money("min_subtotal")).transpose()?,
             min_quantity: self.min_quantity,
             buy_x_get_y: self.buy_x_get_y.as_ref().map(BuyXGetY::terms).transpose()?,
@@ -121,6 +124,8 @@ pub struct UpdateDiscountInput {
     category_ids: MaybeUndefined<Vec<ID>>,
     /// Whether items with a struck-out price neither get the discount nor count towards its conditions.
     exclude_sale_items: Option<bool>,
+    /// The shipping countries to which the discount is limited, as ISO 3166-1 alpha-2 codes. Empty for all.
+    country_codes: MaybeUndefined<Vec<String>>,
     /// The minimum sum of the eligible line items. In other currencies it is converted at their exchange rate.
     min_subtotal: MaybeUndefined<MoneyInput>,
     /// The minimum number of eligible units.
@@ -158,6 +163,7 @@ impl UpdateDiscountInput {
             product_group_ids: changed_ids(&self.product_group_ids, "product_group_ids")?,
             category_ids: changed_ids(&self.category_ids, "category_ids")?,
             exclude_sale_items: self.exclude_sale_items,
+            country_codes: converted(&self.country_codes, |codes| Ok(codes.clone()))?.map(Option::unwrap_or_default),
             min_subtotal: converted(&self.min_subtotal, |amount| amount.money("min_subtotal"))?,
             min_quantity: self.min_quantity.into(),
             buy_x_get_y: converted(&self.buy_x_get_y, BuyXGetY::terms)?,

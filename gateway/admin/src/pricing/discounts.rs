@@ -61,6 +61,8 @@ pub struct Discount {
     category_ids: Vec<ID>,
     /// Whether items with a struck-out price neither get the discount nor count towards its conditions.
     exclude_sale_items: bool,
+    /// The shipping countries to which the discount is limited; empty for all.
+    country_codes: Vec<String>,
     /// The minimum sum of the eligible line items.
     min_subtotal: Option<Money>,
     /// The minimum number of eligible units.
@@ -111,6 +113,7 @@ impl From<discounts::Discount> for Discount {
             product_group_ids: ids(&terms.product_group_ids),
             category_ids: ids(&terms.category_ids),
             exclude_sale_items: terms.exclude_sale_items,
+            country_codes: terms.country_codes,
             min_subtotal: terms.min_subtotal.map(Money),
             min_quantity: terms.min_quantity,
             buy_x_get_y: terms.buy_x_get_y.map(|offer| BuyXGetY {

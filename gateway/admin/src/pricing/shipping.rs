@@ -2,7 +2,7 @@
 
 use async_graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result, SimpleObject};
 use cart_client::CartClient;
-use cart_client::shipping::{CreateShippingMethod, ShippingApi, UpdateShippingMethod};
+use cart_client::shipping::{ClassPrice, CreateShippingMethod, ShippingApi, Surcharges, UpdateShippingMethod};
 use cart_client::taxes::Place;
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
@@ -26,6 +26,8 @@ pub struct CreateShippingMethodInput {
     description: Option<String>,
     /// The price. Its currency selects the zone.
     price: MoneyInput,
+    /// Prices per item and per shipping class, which are added to `price`.
+    surcharges: Option<ShippingSurchargesInput>,
     /// The subtotal after discounts from which the method is free.
     free_from: Option<MoneyInput>,
     /// The minimum weight of the shipped items, in grams. A product without a weight counts as 0.
@@ -59,6 +61,8 @@ pub struct UpdateShippingMethodInput {
     description: MaybeUndefined<String>,
     /// The price, in the zone's currency.
     price: Option<MoneyInput>,
+    /// Prices per item and per shipping class, which are added to `price`.
+    surcharges: MaybeUndefined<ShippingSurchargesInput>,
     /// The subtotal after discounts from which the method is free.
     free_from: MaybeUndefined<MoneyInput>,
     /// The minimum weight of the shipped items, in grams. A product without a weight counts as 0.
@@ -75,6 +79,30 @@ pub struct UpdateShippingMethodInput {
     max_days: MaybeUndefined<i32>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
+}
+
+/// The amounts that a cart's contents add to the price of a shipping method. Free shipping waives them too.
+#[derive(Debug, InputObject)]
+pub struct ShippingSurchargesInput {
+    /// The price of each shipped unit.
+    item_price: Option<MoneyInput>,
+    /// The prices of up to 100 shipping classes. Each class in the cart is charged once.
+    #[graphql(default)]
+    classes: Vec<ShippingClassPriceInput>,
+    /// Whether only the most expensive class in the cart is charged.
+    #[graphql(default)]
+    highest_class_only: bool,
+}
+
+/// The price of shipping products of one class.
+#[derive(Debug, InputObject)]
+pub struct ShippingClassPriceInput {
+    /// The shipping class, up to 100 characters in any letter case. Omit it for products that have none.
+    shipping_class: Option<String>,
+    /// The price per order.
+    price: MoneyInput,
+    /// The price of each unit of this class.
+    item_price: Option<MoneyInput>,
 }
 
 /// The parts of a pickup address that decide its tax.
@@ -144,6 +172,7 @@ impl ShippingMutations {
                 pickup_place: place(input.pickup_place.as_ref())?,
                 description: input.description,
                 price: input.price.money("price")?,
+                surcharges: surcharges(input.surcharges.as_ref())?,
                 free_from: money(input.free_from.as_ref(), "free_from")?,
                 min_weight_grams: input.min_weight_grams,
                 max_weight_grams: input.max_weight_grams,
@@ -173,6 +202,7 @@ impl ShippingMutations {
                 pickup_place: input.pickup_place.as_opt_ref().map(place).transpose()?,
                 description: input.description.into(),
                 price: money(input.price.as_ref(), "price")?,
+                surcharges: input.surcharges.as_opt_ref().map(surcharges).transpose()?,
                 free_from: changed_money(&input.free_from, "free_from")?,
                 min_weight_grams: input.min_weight_grams.into(),
                 max_weight_grams: input.max_weight_grams.into(),
@@ -210,6 +240,19 @@ fn place(input: Option<&PickupPlaceInput>) -> Result<Option<Place>, service::Err
         region_code: input.region_code.clone(),
         postal_code: input.postal_code.clone(),
         city: input.city.clone(),
+    }))
+}
+
+fn surcharges(input: Option<&ShippingSurchargesInput>) -> Result<Option<Surcharges>, service::Error> {
+    let Some(input) = input else { return Ok(None) };
+    let class = |it: &ShippingClassPriceInput| {
+        let (price, item_price) = (it.price.money("surcharges")?, money(it.item_price.as_ref(), "surcharges")?);
+        Ok(ClassPrice { shipping_class: it.shipping_class.clone(), price, item_price })
+    };
+    Ok(Some(Surcharges {
+        item_price: money(input.item_price.as_ref(), "surcharges")?,
+        classes: input.classes.iter().map(class).collect::<Result<_, service::Error>>()?,
+        highest_class_only: input.highest_class_only,
     }))
 }
 

@@ -64,6 +64,8 @@ pub struct UpdateShopInput {
     reverse_charge: Option<bool>,
     /// Whether consumers in other EU states pay the seller's VAT rates, which is allowed up to 10,000 EUR a year.
     home_vat: Option<bool>,
+    /// Whether prices that include tax lose the seller's rate and get the buyer's, so that net prices are the same everywhere.
+    same_net_prices: Option<bool>,
     /// Product reviews.
     reviews: Option<ReviewSettingsInput>,
     /// The settings for returns.
@@ -274,6 +276,7 @@ impl UpdateShopInput {
             withdrawal_form: self.withdrawal_form,
             reverse_charge: self.reverse_charge,
             home_vat: self.home_vat,
+            same_net_prices: self.same_net_prices,
             reviews: self.reviews.map(ReviewSettingsInput::changes).transpose()?,
             returns: self.returns.map(ReturnSettingsInput::changes).transpose()?,
             invoices: self.invoices.map(InvoiceSettingsInput::changes),

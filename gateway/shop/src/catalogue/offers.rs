@@ -2,7 +2,7 @@
 
 use async_graphql::{Context, ID, SimpleObject};
 use events::ProductGroupId;
-use gateway_core::offers::{added_taxes, backorder_date, taxed, with_tax};
+use gateway_core::offers::{advertised, backorder_date, taxed, taxes};
 use gateway_core::scalars::{Date, Money};
 use service::Error;
 
@@ -17,8 +17,8 @@ use crate::scope::Scope;
 pub struct ProductOffer {
     /// The variant's id.
     product_id: ID,
-    /// The unit price with the tax that checkout adds. Null if none is added, and in the US and Canada, where prices are
-    /// advertised without tax.
+    /// The unit price with the tax that checkout adds, or charges instead of the seller's. Null if it does neither. In the
+    /// US and Canada, prices are advertised without that tax.
     price_with_added_tax: Option<Money>,
     /// The estimated shipping date, `Shop.backorderDays` from today; null unless the variant is on backorder.
     backorder_date: Option<Date>,
@@ -40,7 +40,7 @@ pub async fn of_group(
     }
     let variants = scope.loaders.variants(&scope.caller, id).await?;
     let products = variants.iter().map(|variant| taxed(&variant.0)).collect();
-    let rates = added_taxes(&scope.clients, &taxpayer, products).await?;
+    let rates = taxes(&scope.clients, &taxpayer, products).await?;
     let shop = scope.shop();
     let estimates = if ctx.look_ahead().field("shipping").exists() {
         Some(Estimates::load(scope, taxpayer.market.country_code.as_deref()).await?)
@@ -48,17 +48,17 @@ pub async fn of_group(
         None
     };
     let offer = |Product(variant): &Product| {
-        let gross = rates.get(&taxed(variant)).map(|percent| with_tax(variant.price, *percent)).transpose()?;
-        Ok(ProductOffer {
+        let tax = rates.get(&taxed(variant)).copied().unwrap_or_default();
+        ProductOffer {
             product_id: variant.id.into(),
-            price_with_added_tax: gross.map(Money),
+            price_with_added_tax: advertised(variant.price, &tax).map(Money),
             backorder_date: backorder_date(variant, &shop).map(Date),
             shipping: estimates
                 .as_ref()
                 .filter(|_| variant.requires_shipping)
-                .and_then(|it| it.cheapest(variant.price, variant.weight_grams.unwrap_or(0)))
+                .and_then(|it| it.cheapest(variant, &tax))
                 .map(Into::into),
-        })
+        }
     };
-    variants.iter().map(offer).collect()
+    Ok(variants.iter().map(offer).collect())
 }

@@ -224,6 +224,11 @@ impl Product {
         self.0.tax_class.as_deref()
     }
 
+    /// Shipping class, for which shipping methods can have a price; null if the variant has none.
+    async fn shipping_class(&self) -> Option<&str> {
+        self.0.shipping_class.as_deref()
+    }
+
     /// Whether each unit is a gift card worth its price. Such a product has the tax class prost-gift-card.
     async fn gift_card(&self) -> bool {
         self.0.tax_class.as_deref() == Some(events::GIFT_CARD_TAX_CLASS)

@@ -40,6 +40,11 @@ impl Destination {
         Money(self.0.rate.shipping)
     }
 
+    /// Whether the default method adds prices per item or shipping class to `shipping`.
+    async fn has_surcharges(&self) -> bool {
+        self.0.has_surcharges
+    }
+
     /// The minimum subtotal for free shipping; null if there is no such threshold.
     async fn free_from(&self) -> Option<Money> {
         self.0.rate.free_from.map(Money)
@@ -63,6 +68,16 @@ impl Destination {
     /// How shipping is taxed.
     async fn shipping_tax(&self) -> ShippingTax {
         self.0.rate.shipping_tax.unwrap_or_default().into()
+    }
+
+    /// Whether tax is added to shipping prices although `taxIncluded` is true.
+    async fn shipping_excludes_tax(&self) -> bool {
+        self.0.rate.shipping_excludes_tax == Some(true)
+    }
+
+    /// The tax class whose rate all shipping has, unless it is UNTAXED; null if the goods decide the rate.
+    async fn shipping_tax_class(&self) -> Option<&str> {
+        self.0.rate.shipping_tax_class.as_deref()
     }
 
     /// Why `taxPercent` is 0; null if it is above 0, or no reason is recorded.

@@ -1,8 +1,11 @@
 //! The shipping cost and delivery time of a product, before there is a cart to quote.
 
 use cart_client::Region;
-use cart_client::shipping::{ShippingApi, ShippingMethod};
-use events::{Currency, ExchangeRates, Money};
+use cart_client::markets::IncludedTax;
+use cart_client::shipping::{ShippingApi, ShippingMethod, Surcharges};
+use events::{Currency, ExchangeRates, Money, Percent, with_local_tax};
+use gateway_core::offers::advertised;
+use products_client::Product;
 use service::Error;
 
 use crate::pricing::destinations::region;
@@ -29,8 +32,8 @@ impl Estimates {
         Ok(Estimates { methods, country, shop_currency: shop.currency, rates: rates::of_market(scope).await? })
     }
 
-    /// Returns the cheapest delivery of goods with this price and weight. It chooses the zone as checkout does.
-    pub fn cheapest(&self, goods: Money, grams: i32) -> Option<ShippingMethod> {
+    /// Returns the cheapest delivery of one unit. It chooses the zone as checkout does.
+    pub fn cheapest(&self, variant: &Product, tax: &IncludedTax) -> Option<ShippingMethod> {
         let alias = match self.country {
             Region::GB => Region::UK,
             Region::MC => Region::FR,
@@ -39,18 +42,23 @@ impl Estimates {
         let zone_of = |method: &ShippingMethod| (method.country_code, method.terms.price.currency());
         let zone = [self.country, alias, Region::Elsewhere]
             .into_iter()
-            .flat_map(|place| [(place, goods.currency()), (place, self.shop_currency)])
+            .flat_map(|place| [(place, variant.price.currency()), (place, self.shop_currency)])
             .find(|zone| self.methods.iter().any(|method| zone_of(method) == *zone))?;
         let deliveries = self.methods.iter().filter(|method| zone_of(method) == zone && !method.terms.pickup);
-        deliveries.filter_map(|method| self.priced(method, goods, grams)).min_by_key(|it| it.terms.price.minor())
+        deliveries.filter_map(|method| self.priced(method, variant, tax)).min_by_key(|it| it.terms.price.minor())
     }
 
-    fn priced(&self, method: &ShippingMethod, goods: Money, grams: i32) -> Option<ShippingMethod> {
-        let (mut terms, currency) = (method.terms.clone(), goods.currency());
+    fn priced(&self, method: &ShippingMethod, variant: &Product, tax: &IncludedTax) -> Option<ShippingMethod> {
+        // Limits apply before any added tax.
+        let goods = tax.local_percent.and(advertised(variant.price, tax)).unwrap_or(variant.price);
+        let (mut terms, currency, grams) = (method.terms.clone(), goods.currency(), variant.weight_grams.unwrap_or(0));
+        let prices = terms.surcharges.iter_mut().flat_map(Surcharges::amounts_mut).chain([&mut terms.price]);
         let limits = [&mut terms.free_from, &mut terms.min_subtotal, &mut terms.max_subtotal];
-        for amount in limits.into_iter().flatten().chain([&mut terms.price]).filter(|it| it.currency() != currency) {
+        for amount in limits.into_iter().flatten().chain(prices).filter(|it| it.currency() != currency) {
             *amount = self.rates.convert(*amount, currency)?;
         }
+        let price = terms.price_for(&[(variant.shipping_class.as_deref(), 1)]).ok()?;
+        (terms.price, terms.surcharges) = (with_local_tax(price, 1, Percent::ZERO, tax.shipping_percent.as_slice()), None);
         if terms.free_from.is_some_and(|from| goods.minor() >= from.minor()) {
             terms.price = Money::zero(currency);
         }

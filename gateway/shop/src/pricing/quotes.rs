@@ -75,6 +75,11 @@ impl Charges {
         self.quote.breakdown.iter().flat_map(|it| &it.discounts).cloned().map(AppliedDiscount::from).collect()
     }
 
+    /// The effect of the cart's discount codes at this address, in the order in which they were entered.
+    async fn discount_codes(&self) -> Vec<CartDiscountCode> {
+        self.quote.discount_codes.iter().cloned().map(CartDiscountCode::from).collect()
+    }
+
     /// One line per tax and rate; empty if the shop has no shipping zones.
     async fn tax_lines(&self) -> Vec<TaxLine> {
         let taxes = self.quote.breakdown.iter().flat_map(|it| events::TaxLine::per_tax(&it.tax_lines));
@@ -98,7 +103,7 @@ impl Charges {
 pub struct ChargedLine {
     /// The id of the line item.
     item_id: ID,
-    /// The line before discounts. With reverse charge, it is net.
+    /// The line before discounts. With reverse charge it is net, and with `Shop.sameNetPrices` it has the buyer's tax.
     items_total: Money,
     /// The line's share of all product and order discounts.
     discount: Money,
@@ -138,6 +143,8 @@ pub struct CartDiscountCode {
     min_subtotal: Option<Money>,
     /// The minimum quantity, if the cart misses it.
     min_quantity: Option<u32>,
+    /// The shipping countries that the code is limited to, if that is why it does not apply; otherwise empty.
+    country_codes: Vec<String>,
     /// The caller's unpaid order that has the code's last use. Cancelling that order frees the code.
     unpaid_order_id: Option<ID>,
 }
@@ -152,6 +159,7 @@ impl From<CodeStatus> for CartDiscountCode {
             problem: status.problem,
             min_subtotal: status.min_subtotal.map(Money),
             min_quantity: status.min_quantity,
+            country_codes: status.country_codes,
             unpaid_order_id: status.unpaid_order_id.map(|id| id.to_string().into()),
         }
     }

@@ -27,6 +27,8 @@ pub struct ShippingMethod {
     description: Option<String>,
     /// The price, in the zone's currency.
     price: Money,
+    /// Prices per item and per shipping class, which are added to `price`; null if there are none.
+    surcharges: Option<ShippingSurcharges>,
     /// The subtotal after discounts from which the method is free.
     free_from: Option<Money>,
     /// The minimum weight of the shipped items, in grams.
@@ -41,6 +43,28 @@ pub struct ShippingMethod {
     min_days: Option<i32>,
     /// The longest estimated delivery time, in business days.
     max_days: Option<i32>,
+}
+
+/// The amounts that a cart's contents add to the price of a shipping method. Free shipping waives them too.
+#[derive(Debug, SimpleObject)]
+pub struct ShippingSurcharges {
+    /// The price of each shipped unit.
+    item_price: Option<Money>,
+    /// The prices of shipping classes. Each class in the cart is charged once.
+    classes: Vec<ShippingClassPrice>,
+    /// Whether only the most expensive class in the cart is charged.
+    highest_class_only: bool,
+}
+
+/// The price of shipping products of one class.
+#[derive(Debug, SimpleObject)]
+pub struct ShippingClassPrice {
+    /// The shipping class; null for products that have none.
+    shipping_class: Option<String>,
+    /// The price per order.
+    price: Money,
+    /// The price of each unit of this class.
+    item_price: Option<Money>,
 }
 
 /// The parts of a pickup address that decide its tax.
@@ -58,6 +82,11 @@ pub struct PickupPlace {
 
 impl From<shipping::ShippingMethod> for ShippingMethod {
     fn from(shipping::ShippingMethod { id, country_code, is_default, terms }: shipping::ShippingMethod) -> Self {
+        let class = |it: shipping::ClassPrice| ShippingClassPrice {
+            shipping_class: it.shipping_class,
+            price: Money(it.price),
+            item_price: it.item_price.map(Money),
+        };
         ShippingMethod {
             id: id.to_string().into(),
             country_code: (country_code != Region::Elsewhere).then(|| country_code.to_string()),
@@ -72,6 +101,11 @@ impl From<shipping::ShippingMethod> for ShippingMethod {
             }),
             description: terms.description,
             price: Money(terms.price),
+            surcharges: terms.surcharges.map(|it| ShippingSurcharges {
+                item_price: it.item_price.map(Money),
+                classes: it.classes.into_iter().map(class).collect(),
+                highest_class_only: it.highest_class_only,
+            }),
             free_from: terms.free_from.map(Money),
             min_weight_grams: terms.min_weight_grams,
             max_weight_grams: terms.max_weight_grams,

@@ -160,6 +160,11 @@ impl ShopType {
         self.0.home_vat
     }
 
+    /// Whether prices that include tax lose the seller's rate and get the buyer's, so that net prices are the same everywhere.
+    async fn same_net_prices(&self) -> bool {
+        self.0.same_net_prices
+    }
+
     /// Product reviews.
     async fn reviews(&self) -> ReviewSettings {
         let shop_settings::ReviewSettings { enabled, invite, invitation_days } = self.0.reviews;

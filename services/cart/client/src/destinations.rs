@@ -13,6 +13,7 @@ use service::Error;
 use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
+use crate::quotes::CodeStatus;
 use crate::taxes::Place;
 
 /// A country, or the rest of the world. Serialised as an ISO 3166-1 alpha-2 code or `*`.
@@ -110,6 +111,17 @@ pub struct Rate {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub shipping_tax: Option<ShippingTax>,
+    /// Whether tax is added to shipping prices although `tax_included` is true. Absent in a request, it keeps its value.
+    /// Absent in a response, it is false.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub shipping_excludes_tax: Option<bool>,
+    /// The tax class whose rate all shipping has, unless it is `untaxed`. Absent in a request, it keeps its value, and a
+    /// blank removes it. Absent in a response, the goods decide the rate.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(chars, max = events::MAX_TAX_CLASS_CHARS)))]
+    #[schema(max_length = 100)]
+    pub shipping_tax_class: Option<String>,
     /// Why `tax_percent` is 0: `zero`, `exempt` or `export`. Absent in a request, it and `exemption_reason` keep their
     /// values while the rate stays 0. Absent in a response, no reason is recorded.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -169,6 +181,9 @@ pub struct Destination {
     /// True if `tax_percent` is 0, and a tax app or a rate above 0 applies somewhere in the zone. Absent if false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub taxed_by_rates: bool,
+    /// True if the default method has prices per item or shipping class, beside `rate.shipping`. Absent if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_surcharges: bool,
     /// Id of the zone of many countries that this country belongs to, and of its default method; absent if there is none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub zone_id: Option<Uuid>,
@@ -379,6 +394,9 @@ pub struct Quote {
     /// Ids of the cart's lines, in the order of the breakdown's lines.
     #[serde(default)]
     pub item_ids: Vec<CartItemId>,
+    /// The effect of the cart's discount codes at this address. Absent if it has none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub discount_codes: Vec<CodeStatus>,
 }
 
 /// The quote for one cart in a batch request.

@@ -71,6 +71,11 @@ pub struct DiscountTerms {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]
     pub buy_x_get_y: Option<BuyXGetY>,
+    /// The shipping countries to which the discount is limited, as two-letter codes. Empty or absent for all.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[garde(length(max = 300))]
+    #[schema(max_items = 300)]
+    pub country_codes: Vec<String>,
     /// Maximum number of orders. Failed and cancelled orders do not count.
     #[garde(range(min = 1, max = 1_000_000_000))]
     #[schema(minimum = 1, maximum = 1_000_000_000)]
@@ -145,6 +150,7 @@ impl DiscountTerms {
             min_subtotal: None,
             min_quantity: None,
             buy_x_get_y: None,
+            country_codes: Vec::new(),
             usage_limit: None,
             per_customer_limit: None,
             combinable: true,
@@ -224,6 +230,10 @@ pub struct UpdateDiscount {
     #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<BuyXGetY>)]
     pub buy_x_get_y: Option<Option<BuyXGetY>>,
+    /// The shipping countries to which the discount is limited, as two-letter codes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(max_items = 300)]
+    pub country_codes: Option<Vec<String>>,
     /// Maximum number of orders, including past ones. At least the current `usage_count`.
     #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<i32>, minimum = 1, maximum = 1_000_000_000)]

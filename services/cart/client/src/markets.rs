@@ -49,13 +49,19 @@ pub struct TaxedProduct {
 }
 
 /// The tax in a catalogue price, or on top of it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct IncludedTax {
     /// The rate: 0 where tax is added at checkout, and null if no shipping zone serves the country.
     pub percent: Option<Percent>,
     /// The rate to add to an advertised price. Absent if checkout adds no tax, and in the US and Canada.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub added_percent: Option<Percent>,
+    /// The rate that replaces `percent` in an advertised price. Absent unless the shop keeps its net prices abroad.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub local_percent: Option<Percent>,
+    /// The rate to add to the prices of shipping methods. Absent unless they exclude tax although prices include it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shipping_percent: Option<Percent>,
 }
 
 /// Lists markets, and moves carts between them.

@@ -52,6 +52,9 @@ pub struct CodeStatus {
     pub min_subtotal: Option<Money>,
     /// The minimum quantity that the cart misses.
     pub min_quantity: Option<u32>,
+    /// The shipping countries that the code is limited to; absent unless that is why it does not apply.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub country_codes: Vec<String>,
     /// The caller's unpaid order that has the code's last use; absent if there is none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub unpaid_order_id: Option<OrderId>,
@@ -71,6 +74,7 @@ impl CodeStatus {
             min_subtotal: minimum(MINIMUM_SUBTOTAL)
                 .and_then(|(amount, currency)| Money::parse(amount, currency.parse().ok()?).ok()),
             min_quantity: minimum(MINIMUM_QUANTITY).and_then(|(quantity, _)| quantity.parse().ok()),
+            country_codes: Vec::new(),
             unpaid_order_id: unpaid_order(error),
         })
     }

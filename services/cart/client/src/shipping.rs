@@ -1,6 +1,6 @@
 //! Shipping methods. Each belongs to a shipping zone, whose own shipping rate is its default method.
 
-use events::{Money, ShippingMethodId};
+use events::{Money, MoneyError, ShippingMethodId, tax_class_key};
 use serde::{Deserialize, Deserializer, Serialize};
 use service::{Caller, Error};
 use utoipa::ToSchema;
@@ -18,6 +18,42 @@ pub const MAX_DESCRIPTION_CHARS: usize = 500;
 pub const MAX_WEIGHT_GRAMS: i32 = 1_000_000_000;
 /// Maximum delivery estimate, in business days.
 pub const MAX_DAYS: i32 = 365;
+/// Maximum number of shipping classes with a price in one method.
+pub const MAX_CLASS_PRICES: usize = 100;
+
+/// The amounts that a cart's contents add to a shipping method's price, in its currency.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(default, deny_unknown_fields)]
+pub struct Surcharges {
+    /// The price of each shipped unit.
+    pub item_price: Option<Money>,
+    /// The prices of shipping classes. Each class in the cart is charged once.
+    #[schema(max_items = 100)]
+    pub classes: Vec<ClassPrice>,
+    /// True if only the most expensive class in the cart is charged.
+    pub highest_class_only: bool,
+}
+
+/// The price of shipping products of one class.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ClassPrice {
+    /// The class, in any letter case; null for products that have none.
+    #[schema(max_length = 100)]
+    pub shipping_class: Option<String>,
+    /// The price per order.
+    pub price: Money,
+    /// The price of each unit of this class.
+    pub item_price: Option<Money>,
+}
+
+impl Surcharges {
+    /// Returns all amounts.
+    pub fn amounts_mut(&mut self) -> impl Iterator<Item = &mut Money> {
+        let classes = self.classes.iter_mut().flat_map(|class| class.item_price.iter_mut().chain([&mut class.price]));
+        self.item_price.iter_mut().chain(classes)
+    }
+}
 
 /// The name, price and limits of a shipping method. All limits are inclusive.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -33,6 +69,9 @@ pub struct ShippingTerms {
     pub description: Option<String>,
     /// The price, in the zone's currency.
     pub price: Money,
+    /// Prices per item and per shipping class, which `free_from` waives too. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub surcharges: Option<Surcharges>,
     /// Subtotal after discounts from which the method is free.
     pub free_from: Option<Money>,
     /// Minimum weight of the shipped lines, in grams.
@@ -47,6 +86,27 @@ pub struct ShippingTerms {
     pub min_days: Option<i32>,
     /// Longest estimated delivery time, in business days.
     pub max_days: Option<i32>,
+}
+
+impl ShippingTerms {
+    /// Returns the price with its surcharges for the shipped lines, each given as its shipping class and quantity.
+    pub fn price_for(&self, lines: &[(Option<&str>, u32)]) -> Result<Money, MoneyError> {
+        let Some(surcharges) = &self.surcharges else { return Ok(self.price) };
+        let with_units = |price: Money, each: Option<Money>, units| each.map_or(Ok(price), |it| it.times(units)?.plus(price));
+        let mut classes = Vec::new();
+        for class in &surcharges.classes {
+            let key = class.shipping_class.as_deref().map(tax_class_key);
+            let units: u32 = lines.iter().filter(|(own, _)| own.map(tax_class_key) == key).map(|(_, units)| units).sum();
+            if units > 0 {
+                classes.push(with_units(class.price, class.item_price, units)?);
+            }
+        }
+        if surcharges.highest_class_only {
+            classes = Vec::from_iter(classes.into_iter().max_by_key(|price| price.minor()));
+        }
+        let base = with_units(self.price, surcharges.item_price, lines.iter().map(|(_, units)| units).sum())?;
+        classes.into_iter().try_fold(base, Money::plus)
+    }
 }
 
 /// A shipping method.
@@ -93,6 +153,9 @@ pub struct CreateShippingMethod {
     pub description: Option<String>,
     /// The price.
     pub price: Money,
+    /// Prices per item and per shipping class, which `free_from` waives too.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub surcharges: Option<Surcharges>,
     /// Subtotal after discounts from which the method is free.
     pub free_from: Option<Money>,
     /// Minimum weight of the shipped lines, in grams.
@@ -135,6 +198,10 @@ pub struct UpdateShippingMethod {
     /// The price, in the zone's currency.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub price: Option<Money>,
+    /// Prices per item and per shipping class, which `free_from` waives too.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[schema(value_type = Option<Surcharges>)]
+    pub surcharges: Option<Option<Surcharges>>,
     /// Subtotal after discounts from which the method is free.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
     #[schema(value_type = Option<Money>)]

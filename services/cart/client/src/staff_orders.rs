@@ -110,7 +110,7 @@ pub struct PricedOrder {
     pub snapshot: CartCheckoutInitiated,
     /// Discount, shipping and tax.
     pub breakdown: PriceBreakdown,
-    /// The shipping methods for the address.
+    /// The shipping methods for the address. One whose price depends on the items or their tax has this order's.
     pub shipping_methods: Vec<ShippingMethod>,
     /// The product group of each line; null for a custom line.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

@@ -5,6 +5,7 @@ mod model;
 mod order_checks;
 mod order_edits;
 pub(super) mod staff_orders;
+mod trials;
 
 use std::borrow::Cow;
 use std::future::{Future, ready};
@@ -61,8 +62,8 @@ impl Carts {
         cart_ids: &[CartId],
     ) -> Result<Vec<(CartId, Result<Quote, Error>)>, Error> {
         let place = to.place()?;
-        self.price_each(caller, cart_ids, Some(to), |pricer, _| {
-            match model::quote(pricer, &place, to.shipping_method_id) {
+        self.price_each(caller, cart_ids, Some(to), |pricer, offers| {
+            match model::quote(pricer, offers, &place, to.shipping_method_id) {
                 Err(error) if error.status != StatusCode::CONFLICT || is_from_app(&error) => Err(error),
                 quote => Ok((pricer.cart().cart.id, quote)),
             }

@@ -34,6 +34,9 @@ pub struct ProductDetails {
     pub category_ids: Vec<CategoryId>,
     /// The tax class as entered; `None` is the standard class.
     pub tax_class: Option<String>,
+    /// The shipping class as entered.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub shipping_class: Option<String>,
     /// Shipping weight of one unit.
     pub weight_grams: Option<u32>,
     /// Whether the product is not shipped.

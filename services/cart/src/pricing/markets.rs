@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use cart_client::markets::{CountryMarket, IncludedTax, TaxedProduct};
 use cart_client::taxes::Place;
-use cart_client::{Destination, Region};
+use cart_client::{Destination, Region, ShippingTax};
 use chrono::{DateTime, Utc};
 use events::{Currency, ExchangeRates, GIFT_CARD_TAX_CLASS, Percent, tax_class_key};
 use products_client::prices::PriceMarkets;
@@ -134,19 +134,28 @@ pub fn included_tax(tariff: Tariff<'_>, country: Option<&str>, product: &TaxedPr
 }
 
 fn tax_in(tariff: Tariff<'_>, country: Region, product: &TaxedProduct) -> IncludedTax {
-    let included = |percent| IncludedTax { percent, added_percent: None };
+    let included = |percent| IncludedTax { percent, ..IncludedTax::default() };
     let class = product.tax_class.as_deref();
     if tariff.zones.is_empty() || class.is_some_and(|class| tax_class_key(class) == GIFT_CARD_TAX_CLASS) {
         return included(Some(Percent::ZERO));
     }
     let place = Place { country_code: country, region_code: None, postal_code: None, city: None };
     let Some(zone) = tariff.zone(country) else { return included(None) };
-    let percent = Taxation::shipped(tariff, zone, &place, None).rates(class).0.percent;
-    if zone.destination.rate.tax_included {
-        return included(Some(percent));
+    let (taxation, rate) = (Taxation::shipped(tariff, zone, &place, None), &zone.destination.rate);
+    let (goods, shipping) = taxation.rates(class);
+    let advertised = if matches!(country.to_string().as_str(), "US" | "CA") { Percent::ZERO } else { goods.percent };
+    if !rate.tax_included {
+        let added_percent = Some(advertised).filter(|percent| *percent != Percent::ZERO);
+        return IncludedTax { added_percent, ..included(Some(Percent::ZERO)) };
     }
-    let is_advertised = percent != Percent::ZERO && !matches!(country.to_string().as_str(), "US" | "CA");
-    IncludedTax { percent: Some(Percent::ZERO), added_percent: is_advertised.then_some(percent) }
+    let home = Taxation::replaced(tariff).map(|it| it.included_percent(class, None)).filter(|it| *it != goods.percent);
+    let adds_to_shipping = rate.shipping_excludes_tax == Some(true) && rate.shipping_tax != Some(ShippingTax::Untaxed);
+    let shipping = taxation.fixed_shipping_rate(zone).or(shipping).map_or(goods.percent, |it| it.percent);
+    IncludedTax {
+        local_percent: home.map(|_| advertised),
+        shipping_percent: adds_to_shipping.then_some(shipping),
+        ..included(home.or(Some(goods.percent)))
+    }
 }
 
 fn region(country: Option<&str>) -> Region {

@@ -8,7 +8,7 @@ use cart_client::taxes::Place;
 use events::{AppliedRate, Percent, ReverseCharge, TaxCategory, TaxRegion, VatIdCheck};
 use shop_settings::{Shop, VatId};
 
-use super::shipping::tariff::{Tariff, seller_place};
+use super::shipping::tariff::{Tariff, seller_address, seller_place};
 use super::shipping::zones::Zone;
 use super::taxes::{Extent, LineRates, TaxTable, region_of};
 
@@ -152,6 +152,22 @@ impl<'a> Taxation<'a> {
         Taxation { reverse_charge: business.and(Some(ReverseCharge::Services)), ..self }
     }
 
+    /// Returns the tax that catalogue prices include, if the shop replaces it with the buyer's.
+    pub fn replaced(tariff: Tariff<'a>) -> Option<Taxation<'a>> {
+        at_home(tariff, &seller_address(tariff.shop.same_net_prices.then_some(tariff.shop)?)?)
+    }
+
+    /// Returns the rate that the prices of a tax class include, with the tax app's in place of the table's.
+    pub fn included_percent(&self, class: Option<&str>, of_app: Option<LineRates>) -> Percent {
+        if self.zone.destination.rate.tax_included { self.rates_with(class, of_app).0.percent } else { Percent::ZERO }
+    }
+
+    /// Returns the rate of shipping, if its `zone` gives it a tax class.
+    pub fn fixed_shipping_rate(&self, zone: &Zone) -> Option<AppliedRate> {
+        let (goods, shipping) = self.rates(Some(zone.destination.rate.shipping_tax_class.as_deref()?));
+        Some(shipping.unwrap_or(goods))
+    }
+
     /// Returns the seller's place, if its rates apply instead of the buyer's.
     pub fn home(self) -> Option<Place> {
         (self.rule == Rule::Home).then_some(self.place)
@@ -214,9 +230,12 @@ impl<'a> Taxation<'a> {
 
 /// Returns the tax at the seller's address; `None` if no zone gives a rate for it.
 fn home(tariff: Tariff<'_>) -> Option<Taxation<'_>> {
-    let place = seller_place(tariff.shop)?;
+    at_home(tariff, &seller_place(tariff.shop)?)
+}
+
+fn at_home<'a>(tariff: Tariff<'a>, place: &Place) -> Option<Taxation<'a>> {
     let zone = Zone::serving_in(tariff.zones, place.country_code, &[tariff.shop.currency, tariff.currency])?;
-    (zone.destination.rate.tax_category != Some(TaxCategory::Export)).then(|| Taxation::at(tariff, zone, &place))
+    (zone.destination.rate.tax_category != Some(TaxCategory::Export)).then(|| Taxation::at(tariff, zone, place))
 }
 
 /// Returns a verified VAT ID, if both it and the place belong to member states other than the seller's.

@@ -355,6 +355,20 @@ async fn the_shop_decides_the_place_of_supply_and_the_exemptions() {
 }
 
 #[tokio::test]
+async fn the_app_gives_the_home_rate_that_comes_off_prices_abroad() {
+    let it = Fixture::open(&[Tax]).await;
+    it.add_zone().await;
+    let seller = from_value(json!({"country_code": "DE", "postal_code": "10115"})).unwrap();
+    it.settings.set(shop_settings::Shop { seller, same_net_prices: true, ..Default::default() });
+    let items = async |to: SendTo| it.quote(&to).await.unwrap().breakdown.unwrap().items_total;
+    assert_eq!(items(london(None)).await, eur("22"));
+    let asked = Vec::from_iter(it.requests().iter().map(|it| it["data"]["shippingAddress"]["countryCode"].clone()));
+    assert!(asked.len() == 2 && asked.contains(&json!("DE")), "{asked:?}");
+    // Heligoland is an export only by Prost's own rules, so the app's 10 % come off and not the zone's 20 %.
+    assert_eq!(items(SendTo { postal_code: Some("27498".to_owned()), ..country("DE") }).await, eur("20"));
+}
+
+#[tokio::test]
 async fn a_live_shop_takes_only_an_enabled_live_payment_app() {
     let mut it = Fixture::open(&[Payment]).await;
     // Its method must not be taken for a card number.

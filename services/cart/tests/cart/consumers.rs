@@ -66,6 +66,7 @@ fn repriced(product_id: ProductId, price: &str) -> ProductUpdated {
         group_id: None,
         other_category_ids: Vec::new(),
         tax_class: None,
+        shipping_class: None,
         weight_grams: None,
         needs_no_shipping: false,
         stock_change: None,

@@ -19,6 +19,8 @@ fn rate(shipping: &str, tax_percent: &str, tax_included: bool) -> Rate {
         tax_percent,
         tax_included,
         shipping_tax: None,
+        shipping_excludes_tax: None,
+        shipping_tax_class: None,
         tax_category: None,
         exemption_reason: None,
     }

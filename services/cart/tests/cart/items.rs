@@ -137,6 +137,7 @@ async fn only_newer_versions_of_a_product_are_written_and_a_deleted_one_cannot_b
         group_id: None,
         other_category_ids: Vec::new(),
         tax_class: None,
+        shipping_class: None,
         weight_grams: None,
         needs_no_shipping: false,
         stock_change: None,

@@ -7,6 +7,7 @@ mod destinations;
 mod discounts;
 mod items;
 mod metadata;
+mod net_prices;
 mod pages;
 mod payment;
 mod posts;

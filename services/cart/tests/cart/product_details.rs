@@ -33,6 +33,7 @@ async fn details_come_from_events_and_are_backfilled_after_an_older_release() {
         group_id: Some(group_id),
         category_ids: vec![main, other],
         tax_class: Some("reduced-rate".to_owned()),
+        shipping_class: Some("bulky".to_owned()),
         weight_grams: Some(250),
         needs_no_shipping: true,
         on_sale: false,
@@ -43,6 +44,7 @@ async fn details_come_from_events_and_are_backfilled_after_an_older_release() {
         category_id: Some(main),
         other_category_ids: vec![other],
         tax_class: expected.tax_class.clone(),
+        shipping_class: expected.shipping_class.clone(),
         weight_grams: Some(250),
         needs_no_shipping: true,
         ..created(edited, "5.00")
@@ -63,6 +65,7 @@ async fn details_come_from_events_and_are_backfilled_after_an_older_release() {
             group_id,
             category_ids: vec![main, other],
             tax_class: expected.tax_class.clone(),
+            shipping_class: expected.shipping_class.clone(),
             weight_grams: Some(500),
             requires_shipping: false,
             ..Product::new(id, "Tea", "T", eur("5.00"))

@@ -21,6 +21,8 @@ fn rate() -> Rate {
         tax_percent: "19".parse().expect("a percentage"),
         tax_included: true,
         shipping_tax: None,
+        shipping_excludes_tax: None,
+        shipping_tax_class: None,
         tax_category: None,
         exemption_reason: None,
     }

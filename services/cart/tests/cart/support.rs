@@ -208,6 +208,7 @@ pub fn created(product_id: ProductId, price: &str) -> ProductCreated {
         group_id: Some(events::ProductGroupId(product_id.0)),
         other_category_ids: Vec::new(),
         tax_class: None,
+        shipping_class: None,
         weight_grams: None,
         needs_no_shipping: false,
         rules: Default::default(),

@@ -82,6 +82,9 @@ impl Stored {
             let message = "home VAT rates need a seller's address in the EU's VAT area";
             return Err(Error::invalid("home_vat", "invalid", message));
         }
+        if shop.same_net_prices && shop.seller.country_code.is_none() {
+            return Err(Error::invalid("same_net_prices", "invalid", "the same net prices need the seller's country"));
+        }
         let Shop { bank_transfer: transfer, password_page, .. } = shop;
         if password_page.password.map_or(password_page.enabled, |password| password.chars().count() < 6) {
             return Err(Error::invalid("password_page.password", "too_short", "must have at least 6 characters"));

@@ -56,6 +56,7 @@ pub fn discounted_at(shop: &Shop, percent_off: &str, shipping: &str, [goods, boo
         min_quantity: None,
         exclude_sale_items: false,
         buy_x_get_y: None,
+        country_codes: Vec::new(),
     };
     let express = ChosenShipping {
         id: ShippingMethodId::new(),

@@ -93,6 +93,11 @@ pub struct CreateProduct {
     #[garde(inner(custom(is_tax_class)))]
     #[schema(max_length = 100)]
     pub tax_class: Option<String>,
+    /// Shipping class, for which shipping methods can have a price. Blank is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(custom(is_tax_class)))]
+    #[schema(max_length = 100)]
+    pub shipping_class: Option<String>,
     /// False for a product that is not shipped, such as a download. True by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
@@ -164,6 +169,7 @@ impl CreateProduct {
             stock_policy: None,
             weight_grams: None,
             tax_class: None,
+            shipping_class: None,
             requires_shipping: None,
             barcode: None,
             net_content: None,
@@ -264,6 +270,11 @@ pub struct UpdateProduct {
     #[garde(inner(inner(custom(is_tax_class))))]
     #[schema(value_type = Option<String>, max_length = 100)]
     pub tax_class: Option<Option<String>>,
+    /// Shipping class, for which shipping methods can have a price. Null or blank is none.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[garde(inner(inner(custom(is_tax_class))))]
+    #[schema(value_type = Option<String>, max_length = 100)]
+    pub shipping_class: Option<Option<String>>,
     /// False for a product that is not shipped, such as a download.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]

@@ -55,7 +55,7 @@ pub(crate) fn is_color(color: &str, (): &()) -> garde::Result {
     }
 }
 
-/// A tax class is trimmed before it is stored.
+/// A tax or shipping class is trimmed before it is stored.
 pub(crate) fn is_tax_class(class: &str, (): &()) -> garde::Result {
     let class = class.trim();
     if class.chars().count() > MAX_TAX_CLASS_CHARS || class.contains(char::is_control) {

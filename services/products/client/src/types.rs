@@ -80,6 +80,9 @@ pub struct Product {
     /// Tax class, which selects the tax rate; null is the standard class.
     #[serde(default)]
     pub tax_class: Option<String>,
+    /// Shipping class, for which shipping methods can have a price; absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shipping_class: Option<String>,
     /// False for a product that is not shipped, such as a download.
     #[serde(default = "shipped")]
     pub requires_shipping: bool,
@@ -167,6 +170,7 @@ impl Product {
             backordered_quantity: 0,
             weight_grams: None,
             tax_class: None,
+            shipping_class: None,
             requires_shipping: true,
             barcode: None,
             net_content: None,

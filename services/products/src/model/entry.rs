@@ -134,6 +134,7 @@ pub fn changed(product: &Product, title: &str, change: UpdateProduct) -> Result<
     replace(&mut changed.weight_grams, change.weight_grams);
     let trimmed = |class: String| Some(class.trim().to_owned()).filter(|class| !class.is_empty());
     replace(&mut changed.tax_class, change.tax_class.map(|class| class.and_then(trimmed)));
+    replace(&mut changed.shipping_class, change.shipping_class.map(|class| class.and_then(trimmed)));
     replace(&mut changed.requires_shipping, change.requires_shipping);
     normalize_gift_card(&mut changed);
     replace(&mut changed.barcode, change.barcode);
@@ -181,6 +182,7 @@ pub fn created(id: ProductId, new: CreateProduct, sibling: Option<&Product>) -> 
         base.brand.clone_from(&sibling.brand);
         base.tags.clone_from(&sibling.tags);
         base.tax_class.clone_from(&sibling.tax_class);
+        base.shipping_class.clone_from(&sibling.shipping_class);
         base.requires_shipping = sibling.requires_shipping;
         base.rules = PurchaseRules { download: false, ..sibling.rules.clone() };
         base.image_url.clone_from(&sibling.image_url);
@@ -200,6 +202,7 @@ pub fn created(id: ProductId, new: CreateProduct, sibling: Option<&Product>) -> 
         stock_policy: new.stock_policy,
         weight_grams: new.weight_grams.map(Some),
         tax_class: new.tax_class.map(Some),
+        shipping_class: new.shipping_class.map(Some),
         requires_shipping: new.requires_shipping,
         barcode: new.barcode.map(Some),
         net_content: new.net_content.map(Some),
@@ -283,6 +286,7 @@ pub fn created_event(product: &Product, version: EventVersion, correlation_id: C
         group_id: Some(product.group_id),
         other_category_ids: other_categories(product),
         tax_class: product.tax_class.clone(),
+        shipping_class: product.shipping_class.clone(),
         weight_grams: product.weight_grams.map(i32::unsigned_abs),
         needs_no_shipping: !product.requires_shipping,
         rules: product.rules.clone(),
@@ -307,6 +311,7 @@ pub fn updated_event(product: &Product) -> ProductUpdated {
         group_id: Some(product.group_id),
         other_category_ids: other_categories(product),
         tax_class: product.tax_class.clone(),
+        shipping_class: product.shipping_class.clone(),
         weight_grams: product.weight_grams.map(i32::unsigned_abs),
         needs_no_shipping: !product.requires_shipping,
         rules: product.rules.clone(),

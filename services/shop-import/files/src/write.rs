@@ -11,7 +11,7 @@ use crate::values::selling::UNLISTED_DRAFT;
 use crate::values::{images, list, metadata, presentation, text};
 use crate::{CategoryPath, Field, Product, Variant};
 
-const COLUMNS: usize = 46;
+const COLUMNS: usize = 47;
 
 /// The first ten are the columns of files from before variants, in their order.
 const HEADINGS: [&str; COLUMNS] = [
@@ -61,6 +61,7 @@ const HEADINGS: [&str; COLUMNS] = [
     "quantity_step",
     "related",
     "inputs",
+    "shipping_class",
 ];
 
 /// Writes the start of a file: the byte order mark and the headings.
@@ -165,6 +166,7 @@ fn row(product: &Product, variant: &Variant, separator: DecimalSeparator) -> [St
         field(&product.quantity[2]),
         cell(product.related.as_ref().map(|slugs| slugs.join(", "))),
         cell(product.inputs.as_ref().filter(|inputs| !inputs.is_empty()).map(|inputs| serde_json::json!(inputs))),
+        field(&variant.shipping_class),
     ]
 }
 

@@ -38,6 +38,7 @@ impl Changes {
         self.compare("images", &from.images, &to.images, |all| list(all, |url| file_name(url)));
         self.compare("weight_grams", &from.weight_grams, &to.weight_grams, |one| list(one, i32::to_string));
         self.compare("tax_class", &from.tax_class, &to.tax_class, |one| list(one, String::clone));
+        self.compare("shipping_class", &from.shipping_class, &to.shipping_class, |one| list(one, String::clone));
         self.compare("requires_shipping", &from.requires_shipping, &to.requires_shipping, bool::to_string);
         self.compare("barcode", &from.barcode, &to.barcode, |one| list(one, String::clone));
         self.compare("net_content", &from.net_content, &to.net_content, |one| list(one, content));

@@ -11,6 +11,7 @@ import { useCartPrices } from '@/checkout/prices/useCartPrices'
 import { useDestinations } from '@/checkout/shipping/useDestinations'
 import { useEntered } from '@/checkout/useEntered'
 import { useGiftCards } from '@/checkout/codes/useGiftCards'
+import { useShop } from '@/shop/useShop'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
@@ -36,15 +37,15 @@ const codes = computed(() => priced.value?.discountCodes ?? [])
 const hasShippingCode = computed(() =>
   codes.value.some(({ applied, code }) => applied && !priced.value?.discounts.some((discount) => discount.code === code)),
 )
+const { shop } = useShop()
+const country = computed(() => cart.value?.countryCode ?? entered.value.address?.countryCode)
 // Free shipping depends on the subtotal after discounts.
-const outlook = computed(() =>
-  prices.value?.total && destinations.value
-    ? outlookOf(destinations.value, prices.value.total, cart.value?.countryCode ?? entered.value.address?.countryCode)
-    : null,
-)
+const outlook = computed(() => (prices.value?.total && destinations.value ? outlookOf(destinations.value, prices.value.total, country.value) : null))
 const shippingText = computed(() => {
   const shipping = priced.value?.requiresShipping && outlook.value?.shipping
   if (!shipping) return ''
+  // Abroad, the subtotal has another tax.
+  if (shop.value.sameNetPrices && country.value !== shop.value.seller.countryCode) return t('checkout.outlook.extra')
   if (typeof shipping === 'string') return t(`checkout.outlook.${shipping}`)
   return hasShippingCode.value ? t('checkout.outlook.extra') : t('checkout.outlook.missing', { amount: money(shipping.missing) })
 })

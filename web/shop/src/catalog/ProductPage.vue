@@ -111,7 +111,7 @@ useStructuredData(() => product.value && structuredProduct(product.value, detail
             <p v-if="variant.giftCard" class="mt-1 text-sm text-muted">{{ $t('catalog.price.giftCard') }}</p>
             <PriceNote v-else :tax-only="!variant.requiresShipping" :currency-code="variant.price.currencyCode" class="mt-1" />
             <p v-if="offer?.priceWithAddedTax" class="mt-1 text-lg font-semibold text-highlighted">
-              {{ $t('catalog.price.gross', { price: money(offer.priceWithAddedTax) }) }}
+              {{ $t(shop.sameNetPrices ? 'catalog.price.local' : 'catalog.price.gross', { price: money(offer.priceWithAddedTax) }) }}
             </p>
             <p v-if="variant.lowestPriorPrice" class="mt-1 text-sm text-muted">
               {{ $t('catalog.price.lowestPrior', { price: money(variant.lowestPriorPrice) }) }}

@@ -4,6 +4,7 @@ import type { Money } from '@/ui/useFormat'
 interface Zone {
   shipping: Money
   chargesTax: boolean
+  hasSurcharges?: boolean
   taxIncluded: boolean
 }
 
@@ -15,6 +16,6 @@ export function priceTermsOf(zones: readonly Zone[], currencyCode: string) {
   const [tax = 'noTax', other] = new Set(taxed.map(({ taxIncluded }) => (taxIncluded ? 'withTax' : 'withoutTax')))
   return {
     tax: other ? 'taxVaries' : tax,
-    shipping: usable.every(({ shipping }) => isZero(shipping.amount)) ? 'withShipping' : 'withoutShipping',
+    shipping: usable.every(({ shipping, hasSurcharges }) => isZero(shipping.amount) && !hasSurcharges) ? 'withShipping' : 'withoutShipping',
   }
 }

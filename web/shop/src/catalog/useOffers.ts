@@ -4,6 +4,7 @@ import type { Ref } from 'vue'
 import { graphql } from '@/graphql/tada'
 import type { ResultOf } from '@/graphql/tada'
 import { market } from '@/shop/market'
+import { useShop } from '@/shop/useShop'
 import { stockLevel } from './stockLevel'
 import { usePriceTerms } from './usePriceTerms'
 import type { Product } from './useProduct'
@@ -27,7 +28,8 @@ export type Offer = NonNullable<ResultOf<typeof OffersQuery>['productOffers']>[n
 /** The prices with tax and the backorder dates that the product feed states, and shipping. Requested only if a variant may have one. */
 export function useOffers(product: Readonly<Ref<Product | undefined>>) {
   const terms = usePriceTerms(() => product.value?.variants[0]?.price.currencyCode ?? '')
-  const mayAddTax = computed(() => terms.value?.tax === 'withoutTax' || terms.value?.tax === 'taxVaries')
+  const { shop } = useShop()
+  const mayAddTax = computed(() => shop.value.sameNetPrices || terms.value?.tax === 'withoutTax' || terms.value?.tax === 'taxVaries')
   const { data } = useQuery({
     query: OffersQuery,
     // A shop with one set of prices has no markets, but a link in its feed can still name a country.

@@ -15,6 +15,7 @@ const PriceTermsQuery = graphql(`
         currencyCode
       }
       chargesTax
+      hasSurcharges
       taxIncluded
     }
   }

@@ -106,6 +106,7 @@ export const CartCodeFields = graphql(`
       currencyCode
     }
     minQuantity
+    countryCodes
     unpaidOrderId
   }
 `)
@@ -136,6 +137,7 @@ export const DestinationFields = graphql(`
     }
     taxPercent
     chargesTax
+    hasSurcharges
     taxIncluded
   }
 `)
@@ -230,6 +232,9 @@ export const ChargesQuery = graphql(
           }
           discounts {
             ...AppliedDiscountFields
+          }
+          discountCodes {
+            ...CartCodeFields
           }
           taxLines {
             ...TaxLineFields

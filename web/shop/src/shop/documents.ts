@@ -16,6 +16,7 @@ export const ShopQuery = graphql(`
       withdrawalForm
       reviews { enabled }
       reverseCharge
+      sameNetPrices
       maxOpenOrders
       lowStockThreshold
       reminders {

@@ -9,7 +9,7 @@ type Loaded = ResultOf<typeof ShopQuery>['shop']
 export type Shop = Omit<Loaded, 'seller'> & { seller: Partial<Loaded['seller']> }
 
 export const SHOP_QUERY =
-  'query Shop{shop{name live demo logoUrl accentColor currency languages locale timeZone withdrawalForm reviews{enabled}reverseCharge maxOpenOrders lowStockThreshold reminders{abandonedCheckout backInStock}seller{formatted countryCode email phone vatId registration}theme{fonts corners announcement announcementUrl}filters{limitTags tags hidden}bankTransfer{enabled days}}}'
+  'query Shop{shop{name live demo logoUrl accentColor currency languages locale timeZone withdrawalForm reviews{enabled}reverseCharge sameNetPrices maxOpenOrders lowStockThreshold reminders{abandonedCheckout backInStock}seller{formatted countryCode email phone vatId registration}theme{fonts corners announcement announcementUrl}filters{limitTags tags hidden}bankTransfer{enabled days}}}'
 export const SELLING_QUERY = 'query Selling{paymentOptions{testMode}markets{countryCode currencyCode currencyCodes}}'
 
 /** Returns the data that came with the page or else from a request, or `undefined` if the request fails. */

@@ -19,6 +19,7 @@ const FALLBACK: Shop = {
   withdrawalForm: false,
   reviews: { enabled: false },
   reverseCharge: false,
+  sameNetPrices: false,
   maxOpenOrders: 5,
   lowStockThreshold: 5,
   reminders: { abandonedCheckout: false, backInStock: false },

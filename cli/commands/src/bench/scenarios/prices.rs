@@ -97,6 +97,7 @@ fn discount(number: u32) -> Result<Discount, Failure> {
         min_quantity: None,
         exclude_sale_items: false,
         buy_x_get_y: None,
+        country_codes: Vec::new(),
     })
 }
 

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::cases::{Book, Case, Currency, Discount, Payment, Placed, Price, Print, Rules, Shipping, Tax};
+use super::cases::{Book, Case, Currency, Discount, Fixed, Payment, Placed, Price, Print, Rules, Shipping, Tax};
 use super::order::Order;
 use super::store::{Shelf, Store};
 use super::{SOON, amounts, get, list, minor, tax, text, until, with};
@@ -188,6 +188,13 @@ impl<'a> Purchase<'a> {
         let taxes_download =
             case.book != Book::Paper && case.tax != Tax::ReverseCharge && self.billed_to() != Tax::Export;
         assert_eq!(tax(price) > 0, taxes_download || matches!(mode, Tax::Included | Tax::Added), "{price}");
+        if (case.currency, case.price, mode) == (Currency::Own, Price::Regular, Tax::Export) {
+            assert_eq!(minor(&plain["unitPrice"]) < 1999, case.fixed == Fixed::NetPricesAndShipping, "{order}");
+        }
+        if (case.currency, case.shipping, mode) == (Currency::Own, Shipping::ByItemAndClass, Tax::Added) {
+            let listed = if case.book == Book::Paper { 720 } else { 365 };
+            assert_eq!(minor(&price["shippingTotal"]), if case.discount == Discount::FreeShipping { 0 } else { listed });
+        }
         let by_app = case.rules == Rules::TaxAndChecksByApp;
         if taxes_download && !by_app {
             assert_eq!(book["taxPercent"], self.billed_to().percent(), "the billing address decides");

@@ -12,7 +12,7 @@ use service::Role;
 use testkit::{MailServer, ReceivedEmail};
 use tokio::net::TcpListener;
 
-use super::cases::{Book, Currency, Discount, Price, Print, Shipping, Tax};
+use super::cases::{Book, Currency, Discount, Fixed, Price, Print, Shipping, Tax};
 use super::{get, list, text, with};
 use crate::support::app::App;
 use crate::support::drafts::eur;
@@ -108,7 +108,9 @@ impl Discount {
     /// Returns the inputs of the discounts. Their codes end in `suffix`.
     fn inputs(self, suffix: &str) -> Vec<Value> {
         let code = |name: &str| format!("{name}-{suffix}");
-        let percent = json!({"target": "ORDER", "percent": "15", "code": code("PERCENT"), "perCustomerLimit": 1});
+        let countries = Vec::from_iter(Tax::ALL.iter().map(|tax| tax.address()["countryCode"].take()));
+        let percent = json!({"target": "ORDER", "percent": "15", "code": code("PERCENT"), "perCustomerLimit": 1,
+            "countryCodes": countries});
         let fixed =
             json!({"target": "ORDER", "amount": eur("10.00"), "minSubtotal": eur("20.00"), "code": code("TEN")});
         let automatic = json!({"target": "PRODUCT", "percent": "12.5"});
@@ -202,11 +204,21 @@ impl Store {
         }
     }
 
+    /// Saves the zones, and chooses which prices are the same in all of them.
+    pub async fn fix(&self, fixed: Fixed) {
+        let is_net = fixed == Fixed::NetPricesAndShipping;
+        self.admin.mutate("UpdateShop", "", json!({"sameNetPrices": is_net})).await;
+        for tax in Tax::ALL {
+            let zone = json!({"countryCode": tax.address()["countryCode"], "shipping": eur("4.90"),
+                "taxPercent": tax.percent(), "taxIncluded": *tax != Tax::Added, "shippingExcludesTax": is_net});
+            self.admin.mutate("SetDestination", "", zone).await;
+        }
+    }
+
     async fn add_zones(&mut self) {
+        self.fix(Fixed::GrossPrices).await;
         for tax in Tax::ALL {
             let country = json!({"countryCode": tax.address()["countryCode"]});
-            let zone = json!({"shipping": eur("4.90"), "taxPercent": tax.percent(), "taxIncluded": *tax != Tax::Added});
-            self.admin.mutate("SetDestination", "", with(zone, country.clone())).await;
             self.admin
                 .mutate("SetTaxRate", "", with(json!({"taxClass": "books", "percent": "7"}), country.clone()))
                 .await;
@@ -215,6 +227,8 @@ impl Store {
                     Shipping::Flat | Shipping::ByApp => continue,
                     // Some carts reach this, and the cheaper ones do not.
                     Shipping::FreeOver => json!({"name": "Express", "price": eur("9.95"), "freeFrom": eur("55.00")}),
+                    Shipping::ByItemAndClass => json!({"name": "Freight", "price": eur("2.00"), "surcharges": {
+                        "itemPrice": eur("0.55"), "classes": [{"shippingClass": "heavy", "price": eur("3.00")}]}}),
                     Shipping::Pickup => json!({"name": "Shop", "price": eur("1.00"), "pickup": true}),
                 };
                 let id = create(&self.admin, "shippingMethod", with(method, country.clone())).await;
@@ -244,7 +258,7 @@ impl Store {
                 medium: medium["id"].clone(),
                 large: product("Shirt", "19.99", size("L", &medium["groupId"])).await["id"].take(),
                 extra_large: product("Shirt", "24.49", size("XL", &medium["groupId"])).await["id"].take(),
-                book: product("Book", "12.35", json!({"taxClass": "books"})).await["id"].take(),
+                book: product("Book", "12.35", json!({"taxClass": "books", "shippingClass": "Heavy"})).await["id"].take(),
                 download: product("Audiobook", "12.35", json!({"requiresShipping": false})).await["id"].take(),
                 codes: codes.clone(),
             };

@@ -7,8 +7,8 @@ use service::Error;
 use super::{MAX_CODES, Pricer, Sources, StoredCart};
 use crate::pricing::discounts::{Customer, Ledger, code_key, skipped_error};
 
-/// Adds a code to a cart, as its discount spells it. A code that saves nothing yet is accepted, because shipping is
-/// not known before checkout.
+/// Adds a code to a cart, as its discount spells it. A code that saves nothing yet is accepted, because shipping and
+/// its country are not known before checkout.
 pub fn apply(
     stored: &mut StoredCart,
     code: &str,
@@ -33,7 +33,7 @@ pub fn apply(
     let offered = offers.discounts.last().ok_or_else(|| Error::internal("a usable code was not offered"))?;
     let priced = Pricer::new(stored, sources, &offers.discounts).goods()?;
     match priced.skipped.iter().find(|(id, _)| *id == offered.id) {
-        None | Some((_, Skipped::NothingToSave)) => {
+        None | Some((_, Skipped::NothingToSave | Skipped::OtherCountry)) => {
             stored.codes.push(offered.code.as_deref().unwrap_or(code).to_owned())
         }
         Some((_, skipped)) => return Err(skipped_error(code, *skipped)),

@@ -114,7 +114,7 @@ impl<'a> Pricer<'a> {
             Place::of(&input.shipping_address).ok_or_else(|| Error::internal("a valid address has no country"))?;
         let apps = self.app_terms(&place, input.shipping_method_id)?;
         let mut checkout = self.cart.snapshot(user, input, self.tariff(&apps), &offered)?;
-        let mut context = PricingContext::default();
+        let mut context = PricingContext { same_net_prices: shop.same_net_prices, ..PricingContext::default() };
         if let Some(prices) = prices {
             prices.record_in(&mut checkout, shop.currency);
             prices.record_compare_at_prices(&mut checkout);

@@ -5,7 +5,7 @@ use events::{
     AppliedRate, CartCheckoutInitiated, GrossPrice, Money, OrderLine, PriceBreakdown, ProductId, STANDARD_TAX_CLASS,
     tax_class_key,
 };
-use pricing::{Basket, Discount, Line, Priced, reverse_charge};
+use pricing::{Basket, Discount, Line, Priced, Skipped, gross_prices, reverse_charge};
 use service::Error;
 
 use super::{StoredCart, too_expensive};
@@ -59,57 +59,69 @@ impl StoredCart {
         let route = delivery.map(|to| self.route(to)).transpose()?.flatten();
         let (route, apps) = (route.as_ref(), delivery.map_or(AppTerms::NONE, |to| to.tariff.apps));
         let method = route.and_then(|route| route.method.as_deref());
+        let country = delivery.map(|to| to.place.country_code.to_string()).or_else(|| self.cart.market.country_code.clone());
+        let (discounts, elsewhere): (Vec<&Discount>, Vec<&Discount>) =
+            discounts.iter().copied().partition(|discount| discount.is_valid_in(country.as_deref()));
         // Stale details were written by a process that knows no tax classes, so only these rules can miss them.
         let needs_details = || {
             discounts.iter().any(|discount| discount.selects_products())
                 || method.is_some_and(|it| it.terms.min_weight_grams.or(it.terms.max_weight_grams).is_some())
+                || method.is_some_and(|it| it.terms.surcharges.is_some())
                 || route.and(delivery).is_some_and(|to| !to.tariff.taxes.is_empty())
         };
         if self.lacks_details() && needs_details() {
             return Err(Error::unavailable(StaleDetails));
         }
-        let line = |item: &CartItem| Line {
-            priced_by_staff: self.priced_by_staff.contains(&item.id),
-            ..self.line(item.product_id, item.line_key, item.unit_price, item.quantity.unsigned_abs(), route)
-        };
-        let mut lines: Vec<Line> = self.cart.items.iter().map(line).collect();
+        let mut lines: Vec<Line> = self.cart.items.iter().map(|item| self.item_line(item, route).0).collect();
         if lines.is_empty() && route.is_some() {
             // Shipping takes its tax rate from the lines, so an empty cart gets a free one of the standard class.
             lines.push(self.line(ProductId::new(), None, Money::zero(currency), 1, route));
         }
         let rate = route.map(|route| &route.zone.destination.rate);
-        let mut shipping =
-            route.and_then(|route| Some(for_pricing(method?, route.pickup_place.as_ref(), apps.option_id(method?.id))));
-        if let Some(price) = self.shipping_price {
-            shipping = Some(pricing::ShippingMethod {
-                details: shipping.and_then(|method| method.details),
-                price,
-                free_from: None,
-                min_weight_grams: None,
-                max_weight_grams: None,
-                min_subtotal: None,
-                max_subtotal: None,
-            });
-        }
+        let shipping = self.shipping(route)?;
+        let has_class = rate.is_some_and(|rate| rate.shipping_tax_class.is_some()) && apps.rates.is_empty();
         let basket = Basket {
             currency,
             lines: &lines,
-            discounts,
+            discounts: &discounts,
             shipping: shipping.as_ref(),
             tax_included: rate.is_some_and(|rate| rate.tax_included),
             shipping_tax: match rate.and_then(|rate| rate.shipping_tax).filter(|_| apps.rates.is_empty()) {
-                None | Some(ShippingTax::Proportional) => pricing::ShippingTax::Proportional,
-                Some(ShippingTax::HighestRate) => pricing::ShippingTax::HighestRate,
                 Some(ShippingTax::Untaxed) => pricing::ShippingTax::Untaxed,
+                None | Some(ShippingTax::Proportional) if !has_class => pricing::ShippingTax::Proportional,
+                // With a tax class, all lines have the same shipping rate.
+                None | Some(ShippingTax::Proportional | ShippingTax::HighestRate) => pricing::ShippingTax::HighestRate,
             },
         };
         let mut priced = pricing::price(&basket).map_err(too_expensive)?;
         if let Some(kinds) = route.map(Route::reverse_charged).filter(|kinds| !kinds.is_empty()) {
-            let lines: Vec<OrderLine> = self.cart.items.iter().map(order_line).collect();
+            let priced_line = |(item, line): (&CartItem, &Line)| OrderLine { unit_price: line.unit_price, ..order_line(item) };
+            let lines: Vec<OrderLine> = self.cart.items.iter().zip(&lines).map(priced_line).collect();
             priced.breakdown = reverse_charge::apply(&lines, priced.breakdown, &kinds).map_err(too_expensive)?;
         }
         priced.breakdown.lines.truncate(self.cart.items.len());
+        priced.skipped.extend(elsewhere.iter().map(|discount| (discount.id, Skipped::OtherCountry)));
         Ok(priced)
+    }
+
+    /// Returns the route's method at its price for this cart. Tax is never added to the price of staff or of an app.
+    fn shipping(&self, route: Option<&Route<'_>>) -> Result<Option<pricing::ShippingMethod>, Error> {
+        let by_staff = self.shipping_price.map(|price| pricing::ShippingMethod::flat(price, None));
+        let Some((route, method)) = route.and_then(|route| Some((route, route.method.as_deref()?))) else {
+            return Ok(by_staff);
+        };
+        let (rate, option_id) = (&route.zone.destination.rate, route.apps.option_id(method.id));
+        let excludes_tax = rate.tax_included && rate.shipping_excludes_tax == Some(true) && option_id.is_none();
+        let own = for_pricing(method, route.pickup_place.as_ref(), option_id);
+        if let Some(by_staff) = by_staff {
+            return Ok(Some(pricing::ShippingMethod { details: own.details, ..by_staff }));
+        }
+        let units = |item: &CartItem| {
+            let details = self.details.get(&item.product_id).filter(|details| details.is_shipped())?;
+            Some((details.shipping_class.as_deref(), item.quantity.unsigned_abs()))
+        };
+        let price = method.terms.price_for(&Vec::from_iter(self.cart.items.iter().filter_map(units)));
+        Ok(Some(pricing::ShippingMethod { price: price.map_err(too_expensive)?, excludes_tax, ..own }))
     }
 
     /// Finds the method, the zone and the tax. `None` if the cart needs no zone: the shop has none, and so ships everywhere
@@ -158,7 +170,10 @@ impl StoredCart {
             None => Taxation::unshipped(tariff, zone, place, buyer),
         });
         let owed_to = if has_two_places { &goods } else { &services }.owed_to.clone();
-        Ok(Some(Route { zone, method, pickup_place, goods, services, owed_to, services_owed_to, apps: tariff.apps }))
+        // The tax app is asked about the catalogue prices, and they stay until it has replied.
+        let (apps, replaced) = (tariff.apps, Taxation::replaced(tariff));
+        let replaced = replaced.filter(|_| !(tariff.has_tax_app && apps.home_rates.is_empty()));
+        Ok(Some(Route { zone, method, pickup_place, goods, services, replaced, owed_to, services_owed_to, apps }))
     }
 
     /// Like [`StoredCart::price`], but also refuses a shipping method whose limits the cart violates.
@@ -167,24 +182,32 @@ impl StoredCart {
         if priced.unavailable.is_some() { Err(shipping_method_unavailable()) } else { Ok(priced.breakdown) }
     }
 
-    /// Gives a checkout the buyer's VAT ID, the place to which VAT is owed, and net unit prices where reverse charge
-    /// removes included tax.
+    /// Gives a checkout the buyer's VAT ID, the place to which VAT is owed, and other unit prices where included tax
+    /// is removed or replaced.
     pub(super) fn state_vat(&self, checkout: &mut CartCheckoutInitiated, route: Option<&Route<'_>>) {
         checkout.vat.buyer.clone_from(&self.cart.vat_id_check);
         let Some(route) = route else { return };
         checkout.vat.owed_to.clone_from(&route.owed_to);
-        if !route.zone.destination.rate.tax_included || route.reverse_charged().is_empty() {
+        if route.replaced.is_none() && route.reverse_charged().is_empty() {
             return;
         }
-        for line in &mut checkout.lines {
-            let OrderLine { product_id, line_key, unit_price, quantity, .. } = *line;
-            let taxed = self.line(product_id, line_key, unit_price, quantity, Some(route));
-            let taxation = if taxed.requires_shipping { &route.goods } else { &route.services };
-            if let Some(rate) = taxation.reverse_charge.and(taxed.rate) {
-                checkout.vat.gross_prices.push(GrossPrice { product_id, line_key, unit_price, percent: rate.percent });
-                reverse_charge::remove_tax(line, rate.percent);
+        for (line, item) in checkout.lines.iter_mut().zip(&self.cart.items) {
+            if let (_, Some(gross)) = self.item_line(item, Some(route)) {
+                gross_prices::restate(line, &gross, self.cart.units_of(item.product_id));
+                checkout.vat.gross_prices.push(gross);
             }
         }
+    }
+
+    /// Returns an item at the price for a consumer, and its catalogue price if the buyer pays another.
+    fn item_line(&self, item: &CartItem, route: Option<&Route<'_>>) -> (Line, Option<GrossPrice>) {
+        let mut line = self.line(item.product_id, item.line_key, item.unit_price, item.quantity.unsigned_abs(), route);
+        line.priced_by_staff = self.priced_by_staff.contains(&item.id);
+        let gross = route.and_then(|route| route.gross_price(&line, item.line_key));
+        if let Some(gross) = &gross {
+            line.unit_price = gross_prices::for_consumer(gross, line.unit_price, self.cart.units_of(item.product_id));
+        }
+        (line, gross)
     }
 
     fn line(
@@ -202,6 +225,8 @@ impl StoredCart {
         let of_app = route.and_then(|route| route.apps.rates_of(line_key.unwrap_or(product_id)));
         let (rate, shipping_rate) =
             taxation.filter(|_| !details.is_gift_card()).map(|it| it.rates_with(tax_class.as_deref(), of_app)).unzip();
+        let fixed = route.filter(|it| requires_shipping && it.apps.rates.is_empty());
+        let shipping_rate = fixed.and_then(|it| it.goods.fixed_shipping_rate(it.zone)).or(shipping_rate.flatten());
         let owed_to = route.filter(|_| !requires_shipping).and_then(|it| it.services_owed_to.clone()).map(Box::new);
         Line {
             product_id,
@@ -215,7 +240,7 @@ impl StoredCart {
             requires_shipping,
             tax_class,
             rate: rate.map(|rate| AppliedRate { owed_to, ..rate }),
-            shipping_rate: shipping_rate.flatten(),
+            shipping_rate,
         }
     }
 }

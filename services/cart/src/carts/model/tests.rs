@@ -52,6 +52,8 @@ fn zone(country_code: Region, tax_percent: Percent, tax_included: bool) -> Zone 
         tax_percent,
         tax_included,
         shipping_tax: None,
+        shipping_excludes_tax: None,
+        shipping_tax_class: None,
         tax_category: None,
         exemption_reason: None,
     };
@@ -64,7 +66,7 @@ fn zone(country_code: Region, tax_percent: Percent, tax_included: bool) -> Zone 
         destination: Destination {
             country_code,
             rate,
-            taxed_by_rates: false,
+            taxed_by_rates: false, has_surcharges: false,
             zone_id: None,
             zone_name: None,
             updated_at: chrono::Utc::now(),

@@ -6,7 +6,7 @@ use cart_client::quotes::{CartPrice, CartShippingOptions, CodeStatus, ShippingLi
 use cart_client::shipping::ShippingMethod;
 use cart_client::taxes::Place;
 use events::{DiscountTarget, ShippingMethodId};
-use pricing::{Discount, Skipped, Unavailable};
+use pricing::{Discount, Priced, Skipped, Unavailable};
 use service::Error;
 
 use crate::carts::model::{Pricer, Sources};
@@ -14,30 +14,49 @@ use crate::pricing::apps::Pending;
 use crate::pricing::discounts::{Offers, code_key, skipped_error};
 
 /// Quotes a cart for an address. Errors: as [`Pricer::quote`].
-pub fn quote(pricer: &Pricer<'_>, place: &Place, method_id: Option<ShippingMethodId>) -> Result<Quote, Error> {
+pub fn quote(
+    pricer: &Pricer<'_>,
+    offers: &Offers<'_>,
+    place: &Place,
+    method_id: Option<ShippingMethodId>,
+) -> Result<Quote, Error> {
     let breakdown = pricer.quote(place, method_id)?;
     let item_ids = pricer.cart().cart.items.iter().map(|item| item.id).collect();
-    Ok(Quote { charges: breakdown.charges, total: breakdown.total, breakdown: Some(breakdown), item_ids })
+    let discount_codes = match pricer.cart().codes.is_empty() {
+        true => Vec::new(),
+        false => code_statuses(pricer, offers, &pricer.price(&pricer.app_terms(place, method_id)?, place, method_id)?),
+    };
+    Ok(Quote { charges: breakdown.charges, total: breakdown.total, breakdown: Some(breakdown), item_ids, discount_codes })
 }
 
 /// Prices a cart's goods, and explains each of its codes.
 pub fn cart_price(pricer: &Pricer<'_>, offers: &Offers<'_>) -> Result<CartPrice, Error> {
     let (stored, priced) = (pricer.cart(), pricer.goods()?);
-    let requires_shipping = stored.requires_shipping();
-    let skipped = |code: &str| {
-        let has_code = |discount: &Discount| discount.code.as_deref().map(code_key) == Some(code_key(code));
+    Ok(CartPrice {
+        cart_id: stored.cart.id,
+        discount_codes: code_statuses(pricer, offers, &priced),
+        discount_total: priced.breakdown.discount_total,
+        subtotal: priced.breakdown.subtotal,
+        discounts: priced.breakdown.discounts,
+        requires_shipping: stored.requires_shipping(),
+        below_minimum: pricer.below_minimum()?,
+    })
+}
+
+fn code_statuses(pricer: &Pricer<'_>, offers: &Offers<'_>, priced: &Priced) -> Vec<CodeStatus> {
+    let (stored, requires_shipping) = (pricer.cart(), pricer.cart().requires_shipping());
+    let skipped = |discount: Option<&Discount>| {
         // A code without an offer is refused, or the cart's order did not use it.
-        let Some(discount) = offers.discounts.iter().find(|discount| has_code(discount)) else {
-            return Some(Skipped::NothingToSave);
-        };
+        let Some(discount) = discount else { return Some(Skipped::NothingToSave) };
         let (_, reason) = priced.skipped.iter().find(|(id, _)| *id == discount.id)?;
-        // Without an address, shipping has no price yet.
+        // Shipping may have no price yet, or cost more with another method.
         let saves_later = discount.target == DiscountTarget::Shipping && requires_shipping;
         Some(*reason).filter(|reason| !(saves_later && *reason == Skipped::NothingToSave))
     };
     let status = |code: &String| {
+        let discount = offers.discounts.iter().copied().find(|it| it.code.as_deref().map(code_key) == Some(code_key(code)));
         let refusal = offers.refused.iter().find(|(refused, _)| refused == code).map(|(_, error)| error.clone());
-        let (blocks_checkout, skipped) = (refusal.is_some(), skipped(code));
+        let (blocks_checkout, skipped) = (refusal.is_some(), skipped(discount));
         let unpaid_order_id = refusal.as_ref().and_then(unpaid_order);
         let problem = refusal.or_else(|| skipped.map(|reason| skipped_error(code, reason)));
         let (min_subtotal, min_quantity) = match skipped {
@@ -45,6 +64,7 @@ pub fn cart_price(pricer: &Pricer<'_>, offers: &Offers<'_>) -> Result<CartPrice,
             Some(Skipped::BelowQuantity(minimum)) => (None, Some(minimum)),
             _ => (None, None),
         };
+        let limited = discount.filter(|_| skipped == Some(Skipped::OtherCountry));
         let (problem_code, problem) = problem.map(|error| (error.code.to_string(), error.message.to_string())).unzip();
         CodeStatus {
             code: code.clone(),
@@ -53,19 +73,11 @@ pub fn cart_price(pricer: &Pricer<'_>, offers: &Offers<'_>) -> Result<CartPrice,
             problem,
             min_subtotal,
             min_quantity,
+            country_codes: limited.map(|it| it.country_codes.clone()).unwrap_or_default(),
             unpaid_order_id,
         }
     };
-    let discount_codes = stored.codes.iter().map(status).collect();
-    Ok(CartPrice {
-        cart_id: stored.cart.id,
-        discount_total: priced.breakdown.discount_total,
-        subtotal: priced.breakdown.subtotal,
-        discounts: priced.breakdown.discounts,
-        discount_codes,
-        requires_shipping,
-        below_minimum: pricer.below_minimum()?,
-    })
+    stored.codes.iter().map(status).collect()
 }
 
 /// Prices a cart with each method on offer, or `only` with one.
@@ -76,14 +88,16 @@ pub fn shipping_options(
 ) -> Result<CartShippingOptions, Error> {
     let apps = pricer.app_shipping(place)?;
     let (stored, tariff) = (pricer.cart(), pricer.tariff(&apps));
-    let Sources { rules, language, .. } = pricer.sources();
+    let Sources { shop, rules, language, .. } = pricer.sources();
     let own = tariff.zone(place.country_code);
     let option = |method: &ShippingMethod| -> Result<ShippingOption, Error> {
         let mut priced = pricer.price(&apps, place, Some(method.id))?;
-        // The price depends on the tax only if reverse charge removes included tax.
-        let is_net = own.is_some_and(|zone| zone.destination.rate.tax_included)
-            && priced.breakdown.tax_lines.iter().any(|line| line.rate.reverse_charge.is_some());
-        if is_net && priced.unavailable.is_none() && rules.has_app(Capability::Tax) {
+        // The price depends on the tax only if included tax is removed, replaced or added.
+        let is_reversed = priced.breakdown.tax_lines.iter().any(|line| line.rate.reverse_charge.is_some());
+        let needs_tax = own.map(|zone| &zone.destination.rate).is_some_and(|rate| {
+            rate.tax_included && (is_reversed || shop.same_net_prices || rate.shipping_excludes_tax == Some(true))
+        });
+        if needs_tax && priced.unavailable.is_none() && rules.has_app(Capability::Tax) {
             match pricer.quote(place, Some(method.id)) {
                 // The options stay readable, and the quote reports the failure.
                 Err(error) if error.code == "tax_unavailable" => {}

@@ -2,7 +2,6 @@
 
 mod model;
 
-use std::collections::HashMap;
 use std::future::ready;
 
 use cart_client::order_edits::{EditPrices, EditPricesApi, EditTerms, EditedVariant};
@@ -29,6 +28,7 @@ impl EditPricesApi for Carts {
             .as_ref()
             .is_some_and(|tax| tax.vat_id.is_some() || [None, home].contains(&tax.place.vat_area().state_for_goods()));
         shop.home_vat = terms.context.home_vat || (is_open && shop.home_vat);
+        shop.same_net_prices = terms.context.same_net_prices;
         let lists = &self.pricing.price_lists;
         let ids = Vec::from_iter(terms.variants.iter().map(|variant| variant.product_id));
         let products = self.catalogue.on_sale(caller, &ids).await?;
@@ -48,7 +48,7 @@ impl EditPricesApi for Carts {
             regular,
             at_checkout,
             stored_discounts,
-            app_rates: HashMap::new(),
+            app_rates: Default::default(),
             now: Utc::now(),
         };
         pricer.app_rates = self.pricing.apps.resolve(None, |replies| ready(pricer.rates_of_app(&replies))).await?;

@@ -8,7 +8,7 @@ use events::{AppliedRate, GIFT_CARD_TAX_CLASS, Percent, TaxComponent};
 use service::Error;
 
 use super::{Pending, Replies, purchase};
-use crate::pricing::shipping::tariff::Tariff;
+use crate::pricing::shipping::tariff::{Tariff, seller_address};
 use crate::pricing::shipping::zones::Zone;
 use crate::pricing::taxation::Taxation;
 use crate::pricing::taxes::{LineRates, components, region_of};
@@ -68,6 +68,19 @@ impl TaxApp<'_> {
             Ok(())
         }))?;
         Ok(rates)
+    }
+
+    /// Like [`TaxApp::rates`], at the seller's address. Empty unless those rates come off the prices.
+    pub fn home_rates(
+        self,
+        purchase: &Purchase,
+        shipping: &ShippingSummary,
+        to: &Place,
+    ) -> Result<Vec<Option<LineRates>>, Error> {
+        match Taxation::replaced(self.tariff).and_then(|_| seller_address(self.tariff.shop)) {
+            Some(home) => self.rates(purchase, shipping, to, Some(&home), Some(&home)),
+            None => Ok(Vec::new()),
+        }
     }
 
     fn request(

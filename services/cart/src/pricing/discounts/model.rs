@@ -175,6 +175,7 @@ impl Rule {
             selection: selection(&terms.product_ids, &terms.product_group_ids, &terms.category_ids),
             exclude_sale_items: terms.exclude_sale_items,
             buy_x_get_y,
+            country_codes: terms.country_codes.clone(),
             min_subtotal: terms.min_subtotal,
             min_quantity: terms.min_quantity.map(i32::unsigned_abs),
         };
@@ -252,6 +253,9 @@ pub fn skipped_error(code: &str, skipped: Skipped) -> Error {
     match skipped {
         Skipped::OtherCurrency => {
             Error::conflict("discount_currency", format!("the code {code} is not valid in the cart's currency"))
+        }
+        Skipped::OtherCountry => {
+            Error::conflict("discount_country", format!("the code {code} is valid only for certain shipping countries"))
         }
         Skipped::NoEligibleProducts => Error::conflict(
             "discount_no_eligible_products",

@@ -6,6 +6,8 @@ use events::{CategoryId, DiscountTarget, Percent};
 use products_client::Category;
 use service::{Error, validate};
 
+use crate::pricing::markets::checked_country;
+
 /// The characters of generated codes. Of those that look alike, such as 0 and O or 5 and S, it has at most one.
 const ALPHABET: &[u8] = b"34679ACDEFHJKMNPQRTWXY";
 /// Random characters per generated code, which gives 53 bits.
@@ -16,6 +18,12 @@ pub fn checked(mut terms: DiscountTerms) -> Result<DiscountTerms, Error> {
     terms.name = terms.name.map(|name| name.trim().to_owned()).filter(|name| !name.is_empty());
     terms.code = terms.code.map(|code| code.trim().to_owned());
     validate(&terms)?;
+    for code in &mut terms.country_codes {
+        let message = format!("`{code}` is not a country; use its ISO 3166-1 code, such as DE");
+        *code = checked_country(code).map_err(|_| Error::invalid("country_codes", "invalid", message))?;
+    }
+    terms.country_codes.sort_unstable();
+    terms.country_codes.dedup();
     let invalid = |field: &str, message: &'static str| Err(Error::invalid(field, "invalid", message));
     for (field, text) in [("name", &terms.name), ("code", &terms.code)] {
         if text.as_ref().is_some_and(|text| text.contains(char::is_control)) {
@@ -64,6 +72,7 @@ pub fn updated(old: DiscountTerms, new: UpdateDiscount) -> Result<DiscountTerms,
         min_subtotal: new.min_subtotal.unwrap_or(old.min_subtotal),
         min_quantity: new.min_quantity.unwrap_or(old.min_quantity),
         buy_x_get_y: new.buy_x_get_y.unwrap_or(old.buy_x_get_y),
+        country_codes: new.country_codes.unwrap_or(old.country_codes),
         usage_limit: new.usage_limit.unwrap_or(old.usage_limit),
         per_customer_limit: new.per_customer_limit.unwrap_or(old.per_customer_limit),
         combinable: new.combinable.unwrap_or(old.combinable),

@@ -139,7 +139,7 @@ fn taxes_at(
         .or_else(|| Tariff { currency: tariff.shop.currency, ..tariff }.zone(place.country_code))?;
     let taxation = Taxation::shipped(tariff, zone, place, None);
     let (goods, shipping) = taxation.rates(class);
-    let shipping = shipping.unwrap_or_else(|| goods.clone());
+    let shipping = taxation.fixed_shipping_rate(zone).or(shipping).unwrap_or_else(|| goods.clone());
     Some((
         [goods, shipping].map(|rate| AppliedRate { name: None, components: Vec::new(), ..rate }),
         zone.destination.rate.tax_included,

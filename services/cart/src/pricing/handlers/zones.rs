@@ -13,7 +13,7 @@ use crate::pricing::Pricing;
 use crate::pricing::shipping::methods;
 use crate::pricing::shipping::zone_plan::{self, Plan};
 use crate::pricing::shipping::zones::{
-    Zone, destination_not_found, repository as destinations, with_checked_exemption,
+    Zone, destination_not_found, repository as destinations, with_checked_texts,
 };
 
 const SET_DESTINATION: Action = Action::named("destination.set");
@@ -31,7 +31,7 @@ impl ZonesApi for Pricing {
     async fn set_destination(&self, caller: &Caller, region: Region, rate: Rate) -> Result<Destination, Error> {
         validate(&rate)?;
         let operation = Operation::new(CartClient::SET_DESTINATION, caller, None, &(region, &rate))?;
-        let (region, rate) = (region.checked()?, with_checked_exemption(rate)?);
+        let (region, rate) = (region.checked()?, with_checked_texts(rate)?);
         let operator = Operator { actor: caller.actor()?, reason: Some(describe_rate(region, &rate)) };
         let rules = self.current_rules().await?;
         idempotency::write(&self.database, operation, move |tx| {
@@ -137,5 +137,8 @@ fn describe_rate(region: Region, rate: &Rate) -> String {
     let tax = if rate.tax_included { "included" } else { "added" };
     let shipping_tax = rate.shipping_tax.map(|rule| format!(", shipping tax {}", rule.as_str())).unwrap_or_default();
     let category = rate.tax_category.map(|category| format!(", VAT category {}", category.code())).unwrap_or_default();
-    format!("{region}: {}{free}, {} % tax {tax}{shipping_tax}{category}", rate.shipping, rate.tax_percent)
+    let net = if rate.shipping_excludes_tax == Some(true) { " net" } else { "" };
+    let class = rate.shipping_tax_class.iter().find(|class| !class.is_empty());
+    let class = class.map(|class| format!(", shipping tax class {class}")).unwrap_or_default();
+    format!("{region}: {}{net}{free}, {} % tax {tax}{shipping_tax}{class}{category}", rate.shipping, rate.tax_percent)
 }

@@ -49,7 +49,7 @@ impl ListPrices {
         checkout.vat.exchange_rate = rate.map(|rate| SellerRate { currency: shop_currency, rate: rate.0 });
     }
 
-    /// Gives a checkout's lines their struck-out prices, without tax where reverse charge has removed it.
+    /// Gives a checkout's lines their struck-out prices, with the same tax as their unit prices.
     pub fn record_compare_at_prices(&self, checkout: &mut CartCheckoutInitiated) {
         for line in &mut checkout.lines {
             let gross = checkout.vat.gross_price(line);
@@ -57,7 +57,7 @@ impl ListPrices {
             line.compare_at_price = self
                 .line(line.product_id)
                 .and_then(|listed| listed.compare_at_price)
-                .map(|price| gross.map_or(price, |gross| pricing::reverse_charge::net_price(price, gross.percent)))
+                .map(|price| gross.map_or(price, |gross| pricing::gross_prices::charged(gross, price, 1)))
                 .and_then(|price| LineInput::added_to(&line.inputs, price).ok())
                 .filter(|price| price.currency() == paid.currency() && price.decimal() > paid.decimal());
         }

@@ -4,11 +4,11 @@ pub mod repository;
 
 use cart_client::Region;
 use cart_client::shipping::{
-    CreateShippingMethod, MAX_DAYS, MAX_DESCRIPTION_CHARS, MAX_METHODS, MAX_NAME_CHARS, MAX_WEIGHT_GRAMS,
-    ShippingMethod, ShippingTerms, UpdateShippingMethod,
+    CreateShippingMethod, MAX_CLASS_PRICES, MAX_DAYS, MAX_DESCRIPTION_CHARS, MAX_METHODS, MAX_NAME_CHARS,
+    MAX_WEIGHT_GRAMS, ShippingMethod, ShippingTerms, Surcharges, UpdateShippingMethod,
 };
 use cart_client::taxes::Place;
-use events::{Currency, Money, ShippingMethodId};
+use events::{Currency, MAX_TAX_CLASS_CHARS, Money, ShippingMethodId, tax_class_key};
 use service::Error;
 
 use super::zones::{Zone, destination_not_found};
@@ -22,6 +22,7 @@ pub fn new_method(input: CreateShippingMethod) -> Result<ShippingMethod, Error> 
         pickup_place: input.pickup_place.map(checked_place).transpose()?,
         description: tidy(input.description),
         price: input.price,
+        surcharges: checked_surcharges(input.surcharges, input.price.currency())?,
         free_from: input.free_from,
         min_weight_grams: input.min_weight_grams,
         max_weight_grams: input.max_weight_grams,
@@ -47,6 +48,7 @@ pub fn changed(method: ShippingMethod, changes: UpdateShippingMethod) -> Result<
         pickup_place: pickup_place.map(checked_place).transpose()?,
         description: tidy(changes.description.unwrap_or(old.description)),
         price: changes.price.unwrap_or(old.price),
+        surcharges: checked_surcharges(changes.surcharges.unwrap_or(old.surcharges), old.price.currency())?,
         free_from: changes.free_from.unwrap_or(old.free_from),
         min_weight_grams: changes.min_weight_grams.unwrap_or(old.min_weight_grams),
         max_weight_grams: changes.max_weight_grams.unwrap_or(old.max_weight_grams),
@@ -94,6 +96,33 @@ pub fn check_deletable(method: &ShippingMethod) -> Result<(), Error> {
 
 fn tidy(text: Option<String>) -> Option<String> {
     text.map(|text| text.trim().to_owned()).filter(|text| !text.is_empty())
+}
+
+/// Checks surcharges, and trims their classes. `None` if they have no amount.
+fn checked_surcharges(surcharges: Option<Surcharges>, currency: Currency) -> Result<Option<Surcharges>, Error> {
+    let Some(mut surcharges) = surcharges.filter(|it| it.item_price.is_some() || !it.classes.is_empty()) else {
+        return Ok(None);
+    };
+    let invalid = |code, message: String| Err(Error::invalid("surcharges", code, message));
+    if surcharges.classes.len() > MAX_CLASS_PRICES {
+        return invalid("too_many", format!("can have at most {MAX_CLASS_PRICES} shipping classes"));
+    }
+    if surcharges.amounts_mut().any(|amount| amount.is_negative() || amount.currency() != currency) {
+        return invalid("invalid", format!("each price must be 0 or more, in {currency}"));
+    }
+    let mut seen = Vec::new();
+    for class in &mut surcharges.classes {
+        class.shipping_class = tidy(class.shipping_class.take());
+        let name = class.shipping_class.as_deref();
+        if name.is_some_and(|name| name.chars().count() > MAX_TAX_CLASS_CHARS || name.contains(char::is_control)) {
+            return invalid("invalid", format!("a shipping class is one line of at most {MAX_TAX_CLASS_CHARS} characters"));
+        }
+        if seen.contains(&name.map(tax_class_key)) {
+            return invalid("duplicate", format!("list {} only once", name.unwrap_or("products without a class")));
+        }
+        seen.push(name.map(tax_class_key));
+    }
+    Ok(Some(surcharges))
 }
 
 /// Checks a pickup place, and gives its country and region their standard codes.

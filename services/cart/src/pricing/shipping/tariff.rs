@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use cart_client::shipping::ShippingMethod;
+use cart_client::shipping::{ShippingMethod, Surcharges};
 use cart_client::taxes::Place;
 use cart_client::{Destination, Region};
 use events::{Currency, ExchangeRates, Money, ProductId, ShippingMethodId};
@@ -37,6 +37,8 @@ pub struct AppTerms {
     pub methods: Vec<AppMethod>,
     /// The tax rates, by line key.
     pub rates: Vec<(ProductId, LineRates)>,
+    /// Those at the seller's address, if the shop keeps its net prices abroad.
+    pub home_rates: Vec<(ProductId, LineRates)>,
 }
 
 /// An app's shipping rate.
@@ -48,7 +50,7 @@ pub struct AppMethod {
 
 impl AppTerms {
     /// The terms of a shop without apps.
-    pub const NONE: &'static AppTerms = &AppTerms { methods: Vec::new(), rates: Vec::new() };
+    pub const NONE: &'static AppTerms = &AppTerms { methods: Vec::new(), rates: Vec::new(), home_rates: Vec::new() };
 
     /// Returns the app's own id for a method.
     pub fn option_id(&self, id: ShippingMethodId) -> Option<String> {
@@ -126,8 +128,9 @@ impl<'a> Tariff<'a> {
         let mut converted = method.clone();
         let terms = &mut converted.terms;
         terms.price = self.convert(terms.price)?;
-        for limit in [&mut terms.free_from, &mut terms.min_subtotal].into_iter().flatten() {
-            *limit = self.convert(*limit)?;
+        let surcharges = terms.surcharges.iter_mut().flat_map(Surcharges::amounts_mut);
+        for amount in [&mut terms.free_from, &mut terms.min_subtotal].into_iter().flatten().chain(surcharges) {
+            *amount = self.convert(*amount)?;
         }
         terms.max_subtotal = terms.max_subtotal.and_then(|max| {
             // "Up to 49.99" and "from 50.00" must leave no gap in another currency either.
@@ -145,11 +148,16 @@ impl<'a> Tariff<'a> {
 pub fn seller_place(shop: &Shop) -> Option<Place> {
     let seller = &shop.seller;
     let is_detailed = seller.postal_code.is_some() || seller.region_code.is_some() || seller.city.is_some();
-    let place = Place {
+    seller_address(shop).filter(|_| is_detailed || seller.vat_area().state_for_goods().is_some())
+}
+
+/// Like [`seller_place`], even if it has only a country.
+pub fn seller_address(shop: &Shop) -> Option<Place> {
+    let seller = &shop.seller;
+    Some(Place {
         country_code: seller.country_code.as_deref()?.parse().ok()?,
         region_code: seller.region_code.clone(),
         postal_code: seller.postal_code.clone(),
         city: seller.city.clone(),
-    };
-    (is_detailed || seller.vat_area().state_for_goods().is_some()).then_some(place)
+    })
 }

@@ -10,7 +10,7 @@ use service::{Error, validate};
 use uuid::Uuid;
 
 use super::methods::check_count;
-use super::zones::{Zone, destination_not_found, with_checked_exemption};
+use super::zones::{Zone, destination_not_found, with_checked_texts};
 
 /// The changes that save a zone.
 pub struct Plan {
@@ -35,7 +35,7 @@ pub fn rates(input: &SetZone) -> Result<Vec<(Region, Rate)>, Error> {
     if input.name.as_ref().is_some_and(|name| name.contains(char::is_control)) {
         return Err(Error::invalid("name", "invalid", "must not contain control characters"));
     }
-    let shared = with_checked_exemption(input.rate.clone())?;
+    let shared = with_checked_texts(input.rate.clone())?;
     let listed = countries(input.country_codes.iter().copied(), "country_codes")?;
     let mut rates: Vec<(Region, Rate)> = listed.into_iter().map(|region| (region, shared.clone())).collect();
     let taxed = countries(input.tax_percents.iter().map(|tax| tax.country_code), "tax_percents")?;
@@ -132,6 +132,8 @@ fn keep_apart(zones: &[Zone], input: &SetZone, rates: &mut Vec<(Region, Rate)>) 
             let own = &zone.destination.rate;
             keep_omitted(&mut rate, own);
             rate.shipping_tax.take_if(|rule| *rule == ShippingTax::default());
+            rate.shipping_excludes_tax.take_if(|excludes| !*excludes);
+            rate.shipping_tax_class.take_if(|class| class.is_empty());
             rate.shipping.currency() == own.shipping.currency() && rate != *own
         })
     };
@@ -148,6 +150,8 @@ fn keep_apart(zones: &[Zone], input: &SetZone, rates: &mut Vec<(Region, Rate)>) 
 /// Keeps the settings that a request omits, also for a country that changes its zone.
 fn keep_omitted(rate: &mut Rate, old: &Rate) {
     rate.shipping_tax = rate.shipping_tax.or(old.shipping_tax);
+    rate.shipping_excludes_tax = rate.shipping_excludes_tax.or(old.shipping_excludes_tax);
+    rate.shipping_tax_class = rate.shipping_tax_class.take().or_else(|| old.shipping_tax_class.clone());
     if rate.tax_percent == Percent::ZERO && rate.tax_category.is_none() {
         (rate.tax_category, rate.exemption_reason) = (old.tax_category, old.exemption_reason.clone());
     }

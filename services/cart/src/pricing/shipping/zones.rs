@@ -10,6 +10,7 @@ use cart_client::{Destination, Rate, Region};
 use chrono::DateTime;
 use events::{
     AppliedRate, ChosenShipping, Currency, Money, Percent, ShippingMethodId, TaxCategory, TaxRate, TaxRegion,
+    tax_class_key,
 };
 use service::Error;
 use uuid::Uuid;
@@ -41,6 +42,8 @@ impl Zone {
             tax_percent: Percent::ZERO,
             tax_included: false,
             shipping_tax: None,
+            shipping_excludes_tax: None,
+            shipping_tax_class: None,
             tax_category: None,
             exemption_reason: None,
         };
@@ -50,7 +53,7 @@ impl Zone {
             destination: Destination {
                 country_code,
                 rate,
-                taxed_by_rates: false,
+                taxed_by_rates: false, has_surcharges: false,
                 zone_id: None,
                 zone_name: None,
                 updated_at,
@@ -101,8 +104,14 @@ impl Zone {
     }
 }
 
-/// Checks the reason for a zone's rate of 0 %, and trims its text.
-pub fn with_checked_exemption(rate: Rate) -> Result<Rate, Error> {
+/// Checks the reason for a zone's rate of 0 % and the tax class of its shipping, and tidies their texts.
+pub fn with_checked_texts(mut rate: Rate) -> Result<Rate, Error> {
+    if let Some(class) = &mut rate.shipping_tax_class {
+        *class = if class.trim().is_empty() { String::new() } else { tax_class_key(class) };
+        if class.contains(char::is_control) {
+            return Err(Error::invalid("shipping_tax_class", "invalid", "must not contain control characters"));
+        }
+    }
     let checked = category(rate.tax_percent, rate.tax_category, rate.exemption_reason.as_deref());
     let (_, exemption_reason) = checked.map_err(|error| {
         let field = if error.field == "category" { "tax_category" } else { "exemption_reason" };
@@ -120,6 +129,7 @@ pub fn plain_method(id: ShippingMethodId, country_code: Region, price: Money) ->
         pickup_place: None,
         description: None,
         price,
+        surcharges: None,
         free_from: None,
         min_weight_grams: None,
         max_weight_grams: None,
@@ -131,7 +141,7 @@ pub fn plain_method(id: ShippingMethodId, country_code: Region, price: Money) ->
     ShippingMethod { id, country_code, is_default: false, terms }
 }
 
-/// Converts a method to the input of the pricing function.
+/// Converts a method to the input of the pricing function, with only its base price.
 pub fn for_pricing(
     method: &ShippingMethod,
     pickup_place: Option<&Place>,
@@ -153,6 +163,7 @@ pub fn for_pricing(
             max_days: days(max_days),
         }),
         price: method.terms.price,
+        excludes_tax: false,
         free_from: method.terms.free_from,
         min_weight_grams: method.terms.min_weight_grams.map(i32::unsigned_abs),
         max_weight_grams: method.terms.max_weight_grams.map(i32::unsigned_abs),

@@ -281,8 +281,10 @@ pub fn random(seed: u64) -> (Invoice, PriceBreakdown) {
         min_quantity: None,
         exclude_sale_items: false,
         buy_x_get_y: None,
+        country_codes: Vec::new(),
     };
     let method = pricing::ShippingMethod {
+        excludes_tax: false,
         details: None,
         price: money(random.random_range(0..1_000)),
         free_from: None,

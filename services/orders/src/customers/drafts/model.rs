@@ -43,7 +43,7 @@ pub fn agreed_terms(draft: &DraftOrder) -> Result<OrderTerms, Error> {
     let amount = Some(draft.priced.consumer_amounts()?.discount).filter(|amount| !amount.is_zero());
     let discount = amount.is_some().then(|| ManualDiscount { amount, ..ManualDiscount::default() });
     let mut terms = OrderTerms { discount, discount_codes: Vec::new(), ..draft.content.terms.clone() };
-    for (item, line) in terms.items.iter_mut().zip(draft.priced.snapshot.catalogue_lines()) {
+    for (item, line) in terms.items.iter_mut().zip(pricing::gross_prices::consumer_lines(&draft.priced.snapshot)) {
         item.unit_price = Some(line.unit_price);
     }
     Ok(terms)
@@ -52,7 +52,7 @@ pub fn agreed_terms(draft: &DraftOrder) -> Result<OrderTerms, Error> {
 /// Returns the request for the price of a draft's [`agreed_terms`], in which apps see its customer and its own discounts.
 pub fn as_saved(draft: &DraftOrder, user_id: Option<UserId>) -> Result<PriceDraft, Error> {
     let PricedOrder { breakdown, snapshot, .. } = &draft.priced;
-    // Apps see a consumer's amounts, which the breakdown lacks once included tax is removed.
+    // Apps see a consumer's amounts, which the breakdown lacks once included tax is removed or replaced.
     let lines = breakdown.lines.iter().filter(|_| snapshot.vat.gross_prices.is_empty());
     let saved = SavedDiscounts {
         codes: breakdown.discounts.iter().filter_map(|discount| discount.code.clone()).collect(),

@@ -91,6 +91,10 @@ const TRANSLATIONS: &[(Column, &[&str])] = &[
             "Classe de taxa",
         ],
     ),
+    (
+        Column::ShippingClass,
+        &["Versandklasse", "Classe d’expédition", "Classe di spedizione", "Clase de envío", "Verzendklasse", "Classe de entrega"],
+    ),
     (Column::InStock, &["Vorrätig?", "En stock ?", "¿En inventario?", "¿Existencias?", "Op voorraad?", "Em estoque?"]),
     (Column::Stock, &["Bestand", "Lager", "Magazzino", "Quantità in magazzino", "Inventario", "Voorraad", "Estoque"]),
     (
@@ -121,6 +125,9 @@ const TRANSLATIONS: &[(Column, &[&str])] = &[
     (Column::Tags, &["Schlagwörter", "Étiquettes", "Tag", "Etichette", "Etiquetas"]),
     (Column::Brand, &["Marken", "Marques", "Marchi", "Merken", "Marcas"]),
     (Column::Images, &["Bilder", "Immagine", "Immagini", "Imágenes", "Afbeeldingen", "Imagens"]),
+    (Column::Upsells, &["Zusatzverkäufe", "Produits suggérés", "Ventas dirigidas"]),
+    (Column::CrossSells, &["Cross-Sells (Querverkäufe)", "Ventes croisées", "Ventas cruzadas"]),
+    (Column::OptionVisible(1), &["Attribut 1 Sichtbar", "Attribut 1 visible", "Atributo visible 1"]),
     (Column::Parent, &["Übergeordnetes Produkt", "Genitore", "Superior", "Hoofd", "Ascendente"]),
     (
         Column::OptionName(1),

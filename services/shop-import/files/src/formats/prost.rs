@@ -155,6 +155,7 @@ fn variant(row: Row<'_>, option_names: Option<&OptionNames>) -> Result<Variant, 
         id: row.get(Column::Id).map(str::to_owned),
         version,
         tax_class: tax.class(),
+        shipping_class: text::shipping_class(row),
         marked_taxable: tax.is_marked_taxable(),
         requires_shipping: values::requires_shipping(row),
         ..Variant::default()

@@ -80,6 +80,7 @@ prop_compose! {
             stock_policy: Some(policy),
             draft: Some(draft),
             weight_grams: grams,
+            shipping_class: tax_class.clone(),
             tax_class,
             requires_shipping: Some(is_shipped),
             barcode,

@@ -64,3 +64,14 @@ fn unknown_words_and_long_classes_are_reported() {
     let expected = [(2, IssueCode::Truncated), (3, IssueCode::ValueIgnored), (4, IssueCode::ValueIgnored)];
     assert_eq!(issues(&catalogue, Notice), expected);
 }
+
+#[test]
+fn a_woocommerce_variation_without_a_shipping_class_has_its_parents() {
+    let rows = "simple,A,Cup,1,,\nvariable,B,Table,,Bulky,\nvariation,B1,Oak,1,,B\nvariation,B2,Glass,1,Fragile,B\n\
+                variation,C1,Orphan,1,,C\n";
+    for heading in ["Shipping class", "Versandklasse"] {
+        let catalogue = read(format!("Type,SKU,Name,Regular price,{heading},Parent\n{rows}"));
+        let classes = Vec::from_iter(variants(&catalogue).into_iter().map(|variant| variant.shipping_class.clone()));
+        assert_eq!(classes, [Field::Empty, text("Bulky"), text("Fragile"), Field::Absent]);
+    }
+}

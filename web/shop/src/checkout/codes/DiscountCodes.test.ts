@@ -14,7 +14,7 @@ import type { CartCode } from './useDiscountCodes'
 import { useGiftCards } from './useGiftCards'
 import { codeChanges } from '../prices/useQuote'
 
-const APPLIED: CartCode = { code: 'TEN', applied: true, blocksCheckout: false, problemCode: null, problem: null, unpaidOrderId: null, minSubtotal: null, minQuantity: null }
+const APPLIED: CartCode = { code: 'TEN', applied: true, blocksCheckout: false, problemCode: null, problem: null, unpaidOrderId: null, minSubtotal: null, minQuantity: null, countryCodes: [] }
 
 const stubs = { Button: { template: '<button><slot /></button>' }, UnpaidOrderLink: true }
 

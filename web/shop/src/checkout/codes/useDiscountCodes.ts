@@ -4,12 +4,13 @@ import type { ResultOf } from '@/graphql/tada'
 import { useAction } from '@/graphql/useAction'
 import { useErrorText } from '@/ui/useErrorText'
 import { useFormat } from '@/ui/useFormat'
+import { countryOptions } from '../address/countries'
 import { ApplyDiscountCodeMutation, RemoveDiscountCodeMutation } from '../documents'
 import type { CartCodeFields } from '../documents'
 import { codeChanges } from '../prices/useQuote'
 
 export type CartCode = ResultOf<typeof CartCodeFields>
-type Problem = Pick<CartCode, 'problemCode' | 'problem' | 'minSubtotal' | 'minQuantity' | 'unpaidOrderId'>
+type Problem = Pick<CartCode, 'problemCode' | 'problem' | 'minSubtotal' | 'minQuantity' | 'unpaidOrderId'> & Partial<Pick<CartCode, 'countryCodes'>>
 
 export const isDiscountError = ({ code }: UserError) => code.startsWith('DISCOUNT_')
 
@@ -35,7 +36,7 @@ export function problemOf({ code, message }: UserError, refusal?: Omit<Problem, 
 
 /** Adds and removes a cart's discount codes, and explains why one does not apply. */
 export function useDiscountCodes(cartId: () => string) {
-  const { t } = useI18n()
+  const { t, locale } = useI18n()
   const { money } = useFormat()
   const errorText = useErrorText('checkout')
   const applying = useAction(ApplyDiscountCodeMutation)
@@ -48,10 +49,12 @@ export function useDiscountCodes(cartId: () => string) {
     return payload !== null
   }
 
-  function problemText({ problemCode, problem, minSubtotal, minQuantity, unpaidOrderId }: Problem) {
+  function problemText({ problemCode, problem, minSubtotal, minQuantity, countryCodes, unpaidOrderId }: Problem) {
     if (unpaidOrderId) return t('checkout.codes.held')
     if (problemCode === 'DISCOUNT_MINIMUM_SUBTOTAL' && minSubtotal) return t('checkout.codes.minSubtotal', { amount: money(minSubtotal) })
     if (problemCode === 'DISCOUNT_MINIMUM_QUANTITY' && minQuantity) return t('checkout.codes.minQuantity', { n: minQuantity })
+    const countries = countryOptions(countryCodes ?? [], locale.value).map(({ text }) => text)
+    if (countries.length > 0) return t('checkout.codes.countries', { countries: countries.join(', ') })
     return errorText({ code: problemCode ?? 'DISCOUNT_NOTHING_TO_SAVE', field: null, message: problem ?? '' })
   }
 

@@ -22,7 +22,8 @@ export interface Delivery {
 
 /** Quotes a cart for a delivery. `charges` is undefined while it loads, and null if that delivery is not possible. */
 export function useCharges(cart: Ref<Cart | null>, delivery: Readonly<Ref<Delivery>>) {
-  const variables = computed(() => ({ cartId: cart.value?.id ?? '', ...delivery.value, withNetItems: useShop().shop.value.reverseCharge }))
+  const { shop } = useShop()
+  const variables = computed(() => ({ cartId: cart.value?.id ?? '', ...delivery.value, withNetItems: shop.value.reverseCharge || shop.value.sameNetPrices }))
   const { current, latest, error, refresh } = useQuote(ChargesQuery, cart, variables, () => delivery.value.address.countryCode !== '')
 
   // Typing in the address rarely changes the total, so the quote stays while the next one loads. If it is ordered
@@ -36,14 +37,14 @@ export function useCharges(cart: Ref<Cart | null>, delivery: Readonly<Ref<Delive
   const prices = computed<Prices | undefined>(() => {
     if (!cart.value) return undefined
     const quoted = latest.value?.cart
-    const net = quoted?.charges && isReverseCharge(quoted.charges) ? quoted.charges : undefined
+    const net = quoted?.charges && (shop.value.sameNetPrices || isReverseCharge(quoted.charges)) ? quoted.charges : undefined
     return { ...quoted?.charges, itemsTotal: net?.itemsTotal ?? cart.value.total, netLines: net?.lines, requiresShipping: quoted?.requiresShipping ?? !shipsNothing(cart.value) }
   })
   return {
     charges: computed(() => (current.value ?? kept.value)?.cart?.charges),
     /** For the breakdown. The amounts are outdated while `charges` is undefined. */
     prices,
-    codes: computed(() => latest.value?.cart?.discountCodes ?? []),
+    codes: computed(() => latest.value?.cart?.charges?.discountCodes ?? latest.value?.cart?.discountCodes ?? []),
     belowMinimum: computed(() => latest.value?.cart?.belowMinimum),
     /** Undefined while it loads. */
     currentOptions: computed(() => current.value?.cart?.shippingOptions),

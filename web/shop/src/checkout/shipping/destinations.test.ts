@@ -10,6 +10,7 @@ const to = (countryCode: string | null, changes: Partial<Destination> = {}): Des
   freeFrom: null,
   taxPercent: '19',
   chargesTax: true,
+  hasSurcharges: false,
   taxIncluded: true,
   ...changes,
 })
@@ -65,6 +66,7 @@ describe('a cart’s shipping note', () => {
     ['is free without zones', [], undefined, 'free'],
     ['is free if every zone is free', [free, freeFrom('20.00')], undefined, 'free'],
     ['is extra if any zone charges', [free, to('AT')], undefined, 'extra'],
+    ['is extra if only items have a price', [{ ...free, hasSurcharges: true }], undefined, 'extra'],
     ['names the amount missing for free shipping if all zones agree', [freeFrom('50.00'), to('DE', { freeFrom: euros('50.00') })], undefined, missing('29.50')],
     ['names no amount if the zones differ', [freeFrom('50.00'), to('DE', { freeFrom: euros('90.00') })], undefined, 'extra'],
     ['follows the entered country', [free, freeFrom('50.00')], 'AT', missing('29.50')],

@@ -79,8 +79,8 @@ export function outlookOf(destinations: readonly Destination[], subtotal: Money,
 }
 
 /** The amount missing for free shipping; null if shipping is never free. */
-function missingOf({ shipping, freeFrom }: Destination, subtotal: Money): string | null {
+function missingOf({ shipping, freeFrom, hasSurcharges }: Destination, subtotal: Money): string | null {
   // Shipping that costs nothing has a threshold of zero.
-  const from = isZero(shipping.amount) ? shipping : freeFrom
+  const from = isZero(shipping.amount) && !hasSurcharges ? shipping : freeFrom
   return from && remaining(from.amount, subtotal.amount)
 }

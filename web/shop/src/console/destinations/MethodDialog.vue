@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, reactive, useTemplateRef, watch } from 'vue'
+import { computed, reactive, ref, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
@@ -11,6 +11,8 @@ import { splitErrors, useProblemTexts } from '../parts/forms/problems'
 import { CreateShippingMethodMutation, UpdateShippingMethodMutation } from './documents'
 import { methodFormOf, methodInputOf, methodProblemsOf } from './methodForm'
 import type { Method } from './methodForm'
+import SurchargeFields from './SurchargeFields.vue'
+import { amountsOf, surchargeFormOf, surchargeProblemsOf, surchargesOf } from './surchargeForm'
 import { useDestinationNames } from './useDestinationNames'
 import type { Zone } from './zones'
 
@@ -30,6 +32,7 @@ const update = useAction(UpdateShippingMethodMutation)
 const { pending, userErrors, fault } = props.method ? update : creation
 
 const form = reactive(methodFormOf(props.method, locale.value))
+const surcharges = ref(surchargeFormOf(props.method?.surcharges, locale.value))
 const currency = computed(() => props.zone.shipping.currencyCode)
 const isDefault = computed(() => props.method?.isDefault ?? false)
 const kinds = computed(() => ['delivery', 'pickup'].map((value) => ({ value, label: t(`consoleDestinations.method.${value}`) })))
@@ -40,6 +43,7 @@ const inForm = (field: readonly string[] | null) =>
 const errors = computed(() => splitErrors(userErrors.value.map((error) => ({ ...error, field: inForm(error.field) })), Object.keys(form)))
 
 const limits = useTemplateRef('limits')
+const surchargeDetails = useTemplateRef('surchargeDetails')
 const hadLimits = LIMITS.some((name) => form[name] !== '')
 
 // Pickup is usually free.
@@ -53,11 +57,13 @@ watch(
 function rules() {
   const problems = methodProblemsOf(form, currency.value, isDefault.value)
   if (limits.value && problems.some(({ name }) => LIMITS.some((limit) => limit === name))) limits.value.open = true
-  return translate(problems)
+  const ofSurcharges = surchargeProblemsOf(surcharges.value, currency.value)
+  if (surchargeDetails.value && ofSurcharges.length > 0) surchargeDetails.value.open = true
+  return translate([...problems, ...ofSurcharges])
 }
 
 async function submit() {
-  const { name, price, ...rest } = methodInputOf(form, currency.value)
+  const { name, price, ...rest } = { ...methodInputOf(form, currency.value), surcharges: surchargesOf(surcharges.value, currency.value) }
   if (!price) return
   const payload = props.method
     ? await update.run({ id: props.method.id, name, price, ...rest })
@@ -77,7 +83,7 @@ async function submit() {
     @update:open="emit('close')"
   >
     <template #body>
-      <FieldForm :state="form" domain="console" :errors="errors.atFields" :rules="rules" @submit="submit">
+      <FieldForm :state="{ ...form, ...amountsOf(surcharges) }" domain="console" :errors="errors.atFields" :rules="rules" @submit="submit">
         <URadioGroup v-if="!isDefault" v-model="form.kind" :legend="$t('consoleDestinations.method.kind')" :items="kinds" orientation="horizontal" />
         <TextField v-model="form.name" name="name" :label="$t('consoleDestinations.method.name')" :optional="isDefault" autocomplete="off" />
         <div class="grid items-start gap-3 sm:grid-cols-2">
@@ -100,6 +106,10 @@ async function submit() {
             <TextField v-for="name in PLACE" :key="name" v-model="form[name]" :name="name" :label="$t(`consoleDestinations.method.${name}`)" autocomplete="off" />
           </div>
         </template>
+        <details ref="surchargeDetails" :open="Boolean(method?.surcharges)">
+          <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">{{ $t('consoleDestinations.surcharges.title') }}</summary>
+          <SurchargeFields v-model="surcharges" :currency="currency" />
+        </details>
         <details ref="limits" :open="hadLimits">
           <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">{{ $t('consoleDestinations.method.limits') }}</summary>
           <p class="mt-2 text-sm text-muted">{{ $t('consoleDestinations.method.limitsHelp') }}</p>

@@ -16,8 +16,10 @@ function range<Value>(min: Value | null, max: Value | null, format: (value: Valu
   return (from && t('consoleDestinations.terms.from', { from })) || (to && t('consoleDestinations.terms.upTo', { to }))
 }
 
+const each = (price: Method['price']) => t('consoleDestinations.surcharges.each', { amount: money(price) })
+
 const terms = computed(() => {
-  const { pickup, price, freeFrom, minDays, maxDays, minWeightGrams, maxWeightGrams, minSubtotal, maxSubtotal } = props.method
+  const { pickup, price, surcharges, freeFrom, minDays, maxDays, minWeightGrams, maxWeightGrams, minSubtotal, maxSubtotal } = props.method
   const ranges = {
     days: range(minDays, maxDays, number),
     weight: range(minWeightGrams, maxWeightGrams, (grams) => number(grams / 1000)),
@@ -25,7 +27,11 @@ const terms = computed(() => {
   }
   return [
     pickup && t('consoleDestinations.method.pickup'),
-    freeFrom && !isZero(price.amount) && t('consoleDestinations.terms.freeFrom', { amount: money(freeFrom) }),
+    surcharges?.itemPrice && `+ ${each(surcharges.itemPrice)}`,
+    ...(surcharges?.classes ?? []).map(
+      (one) => `${one.shippingClass ?? t('consoleDestinations.surcharges.noClass')}: + ${money(one.price)}${one.itemPrice ? ` + ${each(one.itemPrice)}` : ''}`,
+    ),
+    freeFrom && (surcharges || !isZero(price.amount)) && t('consoleDestinations.terms.freeFrom', { amount: money(freeFrom) }),
     ...Object.entries(ranges).map(([name, text]) => text && t(`consoleDestinations.terms.${name}`, { range: text })),
   ].filter(Boolean)
 })

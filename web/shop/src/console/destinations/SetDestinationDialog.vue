@@ -7,7 +7,7 @@ import { isZero } from '@/ui/money'
 import SelectField from '@/ui/SelectField.vue'
 import { useFormat } from '@/ui/useFormat'
 import ActionDialog from '../parts/dialogs/ActionDialog.vue'
-import { useCurrencies } from '../products/useProducts'
+import { useCurrencies, useTaxClasses } from '../products/useProducts'
 import { useVatScheme } from '../taxes/useVatScheme'
 import type { VatScheme } from '../taxes/useVatScheme'
 import VatSchemeChoice from '../taxes/VatSchemeChoice.vue'
@@ -56,6 +56,11 @@ const day = computed(() => formatDate(`${VAT_RATES_DAY}T00:00:00Z`, { dateStyle:
 const rateHelp = computed(() => t(`consoleDestinations.${!props.zone && form.value.countryCode in EU_VAT_RATES ? 'suggestedRate' : 'taxPercentHelp'}`, { day: day.value }))
 
 const shippingTaxes = computed(() => SHIPPING_TAXES.map((value) => ({ value, text: t(`consoleDestinations.shippingTaxes.${value}`) })))
+
+const taxClasses = useTaxClasses()
+const shippingClasses = computed(() =>
+  [...new Set(['', ...taxClasses.value, form.value.shippingTaxClass])].map((value) => ({ value, text: value || t('consoleDestinations.classOfItems') })),
+)
 
 const isUntaxed = computed(() => isZero(read(form.value).taxPercent ?? '1'))
 const taxCategories = computed(() => [
@@ -163,12 +168,19 @@ async function confirm() {
       :label="$t('consoleDestinations.taxIncluded')"
       :description="$t('consoleDestinations.taxIncludedText')"
     />
+    <UCheckbox
+      v-if="form.taxIncluded"
+      v-model="form.shippingExcludesTax"
+      :label="$t('consoleDestinations.shippingExcludesTax')"
+      :description="$t('consoleDestinations.shippingExcludesTaxText')"
+    />
     <SelectField
       :model-value="form.shippingTax"
       :label="$t('consoleDestinations.shippingTax')"
       :options="shippingTaxes"
       @update:model-value="form.shippingTax = $event as Zone['shippingTax']"
     />
+    <SelectField v-if="form.shippingTax !== 'UNTAXED'" v-model="form.shippingTaxClass" :label="$t('consoleDestinations.shippingTaxClass')" :options="shippingClasses" />
     <UCheckbox
       v-if="hasSuggestedRates"
       v-model="areRatesConfirmed"

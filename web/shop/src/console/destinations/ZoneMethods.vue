@@ -60,7 +60,7 @@ async function remove() {
         </p>
         <MethodTerms :method="method" />
       </div>
-      <span class="font-medium whitespace-nowrap text-highlighted">{{ isZero(method.price.amount) ? $t('consoleDestinations.method.free') : money(method.price) }}</span>
+      <span class="font-medium whitespace-nowrap text-highlighted">{{ isZero(method.price.amount) && !method.surcharges ? $t('consoleDestinations.method.free') : money(method.price) }}</span>
       <div v-if="can('SETTINGS_WRITE')" class="-my-1 flex w-14 shrink-0">
         <UButton
           icon="i-lucide-pencil"

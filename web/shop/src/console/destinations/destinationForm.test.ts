@@ -14,6 +14,8 @@ const form: DestinationForm = {
   taxPercent: '19',
   taxIncluded: true,
   shippingTax: 'PROPORTIONAL',
+  shippingExcludesTax: false,
+  shippingTaxClass: '',
   taxCategory: '',
   exemptionReason: '',
 }
@@ -22,7 +24,7 @@ describe('a shipping zone', () => {
   it('is sent with the decimal places of its currency', () => {
     const euros = (amount: string) => ({ amount, currencyCode: 'EUR' })
     const sent = { countryCode: 'DE', shipping: euros('4.90'), freeFrom: euros('50.00'), taxPercent: '19.0000', taxIncluded: true }
-    expect(toInput(form)).toEqual({ ...sent, shippingTax: 'PROPORTIONAL' })
+    expect(toInput(form)).toEqual({ ...sent, shippingTax: 'PROPORTIONAL', shippingExcludesTax: false, shippingTaxClass: '' })
     expect(toInput({ ...form, currencyCode: 'JPY', shipping: '900' })?.shipping).toEqual({ amount: '900', currencyCode: 'JPY' })
   })
 
@@ -32,8 +34,8 @@ describe('a shipping zone', () => {
 
   it('round-trips through the form', () => {
     const shipping = { amount: '4.90', currencyCode: 'EUR' }
-    const destination = { countryCode: null, shipping, freeFrom: null, taxPercent: '8.25', taxIncluded: false, shippingTax: 'UNTAXED' as const }
-    const zone = { ...destination, chargesTax: true, taxCategory: null, exemptionReason: null, zoneId: null, zoneName: null, countries: [] }
+    const destination = { countryCode: null, shipping, freeFrom: null, taxPercent: '8.25', taxIncluded: false, shippingTax: 'UNTAXED' as const, shippingExcludesTax: true, shippingTaxClass: 'standard' }
+    const zone = { ...destination, chargesTax: true, hasSurcharges: false, taxCategory: null, exemptionReason: null, zoneId: null, zoneName: null, countries: [] }
     expect(toInput(formOf(zone, asTyped))).toEqual({ ...destination, taxPercent: '8.2500' })
   })
 

@@ -22,6 +22,9 @@ export interface DestinationForm {
   taxPercent: string
   taxIncluded: boolean
   shippingTax: Zone['shippingTax']
+  shippingExcludesTax: boolean
+  /** Empty if the goods decide the rate. */
+  shippingTaxClass: string
   /** Why the rate is 0; empty until the merchant chooses. */
   taxCategory: NonNullable<Zone['taxCategory']> | ''
   exemptionReason: string
@@ -50,6 +53,8 @@ export function formOf(destination: Zone | null, typed: (amount: string) => stri
     taxPercent: typed(destination?.taxPercent ?? '0'),
     taxIncluded: destination?.taxIncluded ?? true,
     shippingTax: destination?.shippingTax ?? 'PROPORTIONAL',
+    shippingExcludesTax: destination?.shippingExcludesTax ?? false,
+    shippingTaxClass: destination?.shippingTaxClass ?? '',
     taxCategory: untaxed?.taxCategory ?? '',
     exemptionReason: untaxed?.exemptionReason ?? '',
   }
@@ -71,8 +76,9 @@ export function read(form: DestinationForm) {
 export function toInput(form: DestinationForm): Input | null {
   const { shipping, freeFrom, taxPercent } = read(form)
   if (!form.currencyCode || !shipping || freeFrom === null || !taxPercent) return null
-  const { taxIncluded, shippingTax } = form
-  const zone = { countryCode: form.countryCode || null, shipping, freeFrom: freeFrom ?? null, taxPercent, taxIncluded, shippingTax }
+  const { taxIncluded, shippingTax, shippingExcludesTax, shippingTaxClass } = form
+  const taxes = { taxPercent, taxIncluded, shippingTax, shippingExcludesTax, shippingTaxClass }
+  const zone = { countryCode: form.countryCode || null, shipping, freeFrom: freeFrom ?? null, ...taxes }
   if (!form.taxCategory || !isZero(taxPercent)) return zone
   const exemptionReason = (form.taxCategory !== 'ZERO' && form.exemptionReason.trim()) || null
   return form.taxCategory === 'EXEMPT' && !exemptionReason ? null : { ...zone, taxCategory: form.taxCategory, exemptionReason }

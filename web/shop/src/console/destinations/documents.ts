@@ -9,6 +9,8 @@ export const DestinationTableQuery = graphql(
         zoneId
         zoneName
         shippingTax
+        shippingExcludesTax
+        shippingTaxClass
         taxCategory
         exemptionReason
       }
@@ -32,6 +34,11 @@ export const DestinationTableQuery = graphql(
         price {
           amount
           currencyCode
+        }
+        surcharges {
+          itemPrice { amount currencyCode }
+          classes { shippingClass price { amount currencyCode } itemPrice { amount currencyCode } }
+          highestClassOnly
         }
         freeFrom {
           amount

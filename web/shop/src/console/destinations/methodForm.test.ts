@@ -6,6 +6,7 @@ import texts from './i18n/en.json'
 import { methodFormOf, methodInputOf, methodProblemsOf } from './methodForm'
 import type { Method, MethodForm } from './methodForm'
 import MethodTerms from './MethodTerms.vue'
+import { surchargeFormOf, surchargeProblemsOf, surchargesOf } from './surchargeForm'
 
 const euros = (amount: string) => ({ amount, currencyCode: 'EUR' })
 const terms = {
@@ -22,13 +23,22 @@ const terms = {
   minSubtotal: euros('20.00'),
   maxSubtotal: null,
 }
-const method: Method = { id: 'express', countryCode: 'DE', isDefault: false, ...terms }
+const method: Method = { id: 'express', countryCode: 'DE', isDefault: false, surcharges: null, ...terms }
 const form = methodFormOf(method, 'de')
 
 describe('a shipping method', () => {
   it('is saved as it was loaded', () => {
     expect(methodProblemsOf(form, 'EUR', false)).toEqual([])
     expect(methodInputOf(form, 'EUR')).toEqual(terms)
+  })
+
+  it('keeps its surcharges, drops an empty row and refuses a wrong amount', () => {
+    const surcharges = { itemPrice: euros('2.00'), classes: [{ shippingClass: null, price: euros('10.00'), itemPrice: null }], highestClassOnly: true }
+    const typed = surchargeFormOf(surcharges, 'de')
+    typed.classes.push({ shippingClass: '', price: '', itemPrice: '' })
+    expect([surchargesOf(typed, 'EUR'), surchargeProblemsOf(typed, 'EUR')]).toEqual([surcharges, []])
+    typed.classes.push({ shippingClass: 'Bulky', price: 'ten', itemPrice: '' })
+    expect(surchargeProblemsOf(typed, 'EUR').map(({ name }) => name)).toEqual(['price2'])
   })
 
   it('keeps its pickup place while it is a pickup', () => {

@@ -11,6 +11,7 @@ import { useProblemTexts } from '../parts/forms/problems'
 import MissingRateNotice from '../priceLists/MissingRateNotice.vue'
 import FormSection from '../products/FormSection.vue'
 import { stateOf } from '../products/useProductRules'
+import CountriesField from '../settings/CountriesField.vue'
 import { METHODS, problemsOf, randomCode, selectedCount } from './discountForm'
 import type { Discount } from './discountForm'
 import DiscountSummary from './DiscountSummary.vue'
@@ -106,6 +107,7 @@ onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consoleProducts.lea
               autocomplete="off"
             />
           </div>
+          <CountriesField v-model="form.countryCodes" name="countryCodes" />
         </FormSection>
         <FormSection :title="$t('consoleDiscounts.sections.combinations')">
           <UCheckbox v-model="form.combinable" :label="$t('consoleDiscounts.fields.combinable')" :description="$t('consoleDiscounts.help.combinable')" />

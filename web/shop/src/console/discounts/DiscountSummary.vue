@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { countryOptions } from '@/checkout/address/countries'
 import { useShop } from '@/shop/useShop'
 import { useFormat } from '@/ui/useFormat'
 import { selectedCount, termsOf } from './discountForm'
@@ -9,7 +10,7 @@ import { useDiscountTexts } from './useDiscountTexts'
 
 /** Says in plain words what the form's discount will do. */
 const props = defineProps<{ form: DiscountForm }>()
-const { t } = useI18n()
+const { t, locale } = useI18n()
 const { shop } = useShop()
 const { money, number } = useFormat()
 const { offerOf, periodOf } = useDiscountTexts()
@@ -20,11 +21,13 @@ const counted = (key: string, count: number | null) => count && t(`consoleDiscou
 const lines = computed(() => {
   const { code, productIds, productGroupIds, categoryIds, minSubtotal, minQuantity, usageLimit, perCustomerLimit } = terms.value
   const { buyXGetY, combinable, startsOn, endsOn } = terms.value
+  const countries = countryOptions(terms.value.countryCodes, locale.value).map(({ text }) => text).join(', ')
   return [
     code ? t('consoleDiscounts.summary.code', { code }) : t(`consoleDiscounts.help.${props.form.method}`),
     counted('products', productIds.length + productGroupIds.length),
     counted('categories', categoryIds.length),
     props.form.excludeSaleItems && t('consoleDiscounts.summary.excludeSaleItems'),
+    countries && t('consoleDiscounts.summary.countries', { countries }),
     buyXGetY && selectedCount(buyXGetY) > 0 && t('consoleDiscounts.summary.buys'),
     buyXGetY && counted('maxPerOrder', buyXGetY.maxPerOrder),
     minSubtotal && t('consoleDiscounts.summary.minSubtotal', { amount: money(minSubtotal) }),

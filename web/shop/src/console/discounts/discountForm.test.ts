@@ -21,6 +21,11 @@ describe('the discount form', () => {
     expect(changesOf({ ...offer, target: 'PRODUCT' }, offer)).toEqual({ buyXGetY: null })
   })
 
+  it('is limited to countries, and opened again', () => {
+    const limited = { ...form, countryCodes: 'DE,AT' }
+    expect([changesOf(limited, form), changesOf(form, limited)]).toEqual([{ countryCodes: ['AT', 'DE'] }, { countryCodes: [] }])
+  })
+
   it('updates only what changed, and clears with null', () => {
     const saved = { ...form, usageLimit: '10' }
     expect(changesOf({ ...form, percent: '10.0', name: 'Spring' }, saved)).toEqual({ name: 'Spring', usageLimit: null })

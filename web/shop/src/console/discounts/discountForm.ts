@@ -52,6 +52,8 @@ export interface DiscountForm extends Selection {
   perCustomerLimit: string
   combinable: boolean
   excludeSaleItems: boolean
+  /** Joined by commas. */
+  countryCodes: string
   priority: string
 }
 
@@ -92,6 +94,7 @@ export function formOf(discount: Discount | undefined, shopCurrency: string, loc
     perCustomerLimit: String(discount?.perCustomerLimit ?? ''),
     combinable: discount?.combinable ?? true,
     excludeSaleItems: discount?.excludeSaleItems ?? false,
+    countryCodes: discount?.countryCodes.join() ?? '',
     priority: String(discount?.priority ?? 0),
   }
 }
@@ -127,6 +130,7 @@ export function termsOf(form: DiscountForm) {
     perCustomerLimit: readInteger(form.perCustomerLimit, 1, MAX_COUNT),
     combinable: form.combinable,
     excludeSaleItems: form.excludeSaleItems,
+    countryCodes: form.countryCodes.split(',').filter(Boolean).sort(),
     priority: readInteger(form.priority, -MAX_PRIORITY, MAX_PRIORITY) ?? 0,
   }
 }

@@ -34,6 +34,7 @@ export const DiscountFields = graphql(`
     perCustomerLimit
     combinable
     excludeSaleItems
+    countryCodes
     priority
     status
     generatedCodeCount

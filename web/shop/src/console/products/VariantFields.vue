@@ -99,6 +99,9 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
       <UFormField name="weightGrams" :label="$t('consoleProducts.fields.weightGrams')">
         <UInput v-model="form.weightGrams" inputmode="numeric" class="w-full" autocomplete="off" />
       </UFormField>
+      <UFormField v-if="form.requiresShipping" name="shippingClass" :label="$t('consoleProducts.fields.shippingClass')" :help="$t('consoleProducts.help.shippingClass')">
+        <UInput v-model="form.shippingClass" class="w-full" autocomplete="off" spellcheck="false" />
+      </UFormField>
       <UFormField v-if="!isGiftCard" name="requiresShipping" class="sm:col-span-2">
         <UCheckbox
           v-model="form.requiresShipping"

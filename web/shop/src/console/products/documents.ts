@@ -65,6 +65,7 @@ export const ProductFormFields = graphql(
       weightGrams
       requiresShipping
       taxClass
+      shippingClass
       unlisted
       quantityRule {
         min

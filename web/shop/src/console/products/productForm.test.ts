@@ -51,6 +51,7 @@ describe('validation', () => {
     ['slug', { slug: '' }],
     ['weightGrams', { weightGrams: '1.5' }],
     ['taxClass', { taxClass: 'x'.repeat(101) }],
+    ['shippingClass', { shippingClass: 'x'.repeat(101) }],
     ['netContent', { netContent: { amount: '0', unit: 'L' } }],
     ['options', { options: [{ name: 'Size', value: ' ' }] }],
     ['images', { images: Array.from({ length: 251 }, (_, index) => `/images/${index}`) }],

@@ -55,6 +55,7 @@ export interface ProductForm {
   requiresShipping: boolean
   /** Empty for the standard class. */
   taxClass: string
+  shippingClass: string
   netContent: { amount: string; unit: (typeof CONTENT_UNITS)[number] }
 }
 
@@ -105,6 +106,7 @@ export function emptyForm(currencyCode: string): ProductForm {
     weightGrams: '',
     requiresShipping: true,
     taxClass: '',
+    shippingClass: '',
     netContent: { amount: '', unit: 'G' },
   }
 }
@@ -149,6 +151,7 @@ export function formOf(product: Product, scope: Scope): ProductForm {
     weightGrams: String(product.weightGrams ?? ''),
     requiresShipping: product.requiresShipping,
     taxClass: product.taxClass ?? '',
+    shippingClass: product.shippingClass ?? '',
     netContent: { amount: product.netContent?.amount ?? '', unit: product.netContent?.unit ?? 'G' },
   }
   if (scope === 'simple') return { ...variant, ...shared, name: product.name, images: [...product.images] }
@@ -216,6 +219,7 @@ export function problemsOf(form: ProductForm, original?: ProductForm): Problem[]
     skuProblem('sku', form.sku),
     tooLong('barcode', form.barcode),
     tooLong('taxClass', form.taxClass, MAX_TAX_CLASS_LENGTH),
+    tooLong('shippingClass', form.shippingClass, MAX_TAX_CLASS_LENGTH),
     !/^\d{0,9}$/.test(form.weightGrams.trim()) && { name: 'weightGrams', problem: 'wholeNumber' },
     amount !== '' && (toMinor(amount, 3) ?? 0n) <= 0n && { name: 'netContent', problem: 'positiveNumber' },
     tooLong('brand', form.brand),
@@ -273,6 +277,7 @@ function inputsOf(form: ProductForm) {
     weightGrams: { weightGrams: form.weightGrams.trim() ? Number(form.weightGrams) : null },
     requiresShipping: { requiresShipping: form.requiresShipping },
     taxClass: { taxClass: form.taxClass.trim() || null },
+    shippingClass: { shippingClass: form.shippingClass.trim() || null },
     netContent: { netContent: amount.trim() ? { amount: decimalOf(amount), unit } : null },
   } satisfies Record<Field, Partial<UpdateInput> | Partial<GroupInput>>
 }
@@ -303,6 +308,7 @@ const VARIANT_FIELDS: Field[] = [
   'taxClass',
   'stockPolicy',
   'weightGrams',
+  'shippingClass',
   'requiresShipping',
   'netContent',
 ]

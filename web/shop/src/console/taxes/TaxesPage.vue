@@ -5,6 +5,7 @@ import { useSession } from '@/account/useSession'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import { useFilters } from '../parts/lists/useFilters'
+import NetPricesSetting from './NetPricesSetting.vue'
 import TaxRateList from './TaxRateList.vue'
 import TaxReport from './TaxReport.vue'
 import VatSchemeSetting from './VatSchemeSetting.vue'
@@ -25,6 +26,7 @@ const tabs = computed(() => [
   <TaxReport v-if="tab === 'report'" />
   <template v-else>
     <VatSchemeSetting />
+    <NetPricesSetting />
     <TaxRateList />
   </template>
 </template>

@@ -86,6 +86,7 @@ export const VatSchemeQuery = graphql(`
   query VatScheme {
     shop {
       homeVat
+      sameNetPrices
       seller {
         countryCode
       }

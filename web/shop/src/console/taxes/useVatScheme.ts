@@ -29,5 +29,7 @@ export function useVatScheme() {
     isInUnion: computed(() => current.value === 'home' || country.value in EU_VAT_RATES || country.value === 'MC'),
     action,
     save,
+    sameNetPrices: computed(() => data.value?.shop.sameNetPrices ?? false),
+    refresh,
   }
 }

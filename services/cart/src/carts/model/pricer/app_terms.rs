@@ -11,7 +11,7 @@ use service::Error;
 use super::Pricer;
 use crate::carts::model::StaleDetails;
 use crate::pricing::apps::tax::{TaxApp, tax_unavailable};
-use crate::pricing::apps::{Inquiry, app_methods, purchase};
+use crate::pricing::apps::{Inquiry, Pending, app_methods, purchase};
 use crate::pricing::shipping::tariff::AppTerms;
 
 impl<'a> Pricer<'a> {
@@ -27,7 +27,7 @@ impl<'a> Pricer<'a> {
         };
         let goods = PriceBreakdown { tax_included: zone.destination.rate.tax_included, ..self.goods()?.breakdown };
         let methods = app_methods(rules, self.inquiry()?.replies, self.purchase(&goods)?, country)?;
-        Ok(AppTerms { methods, rates: Vec::new() })
+        Ok(AppTerms { methods, ..AppTerms::default() })
     }
 
     /// Like [`Pricer::app_shipping`], but asks no app if the method is a stored one.
@@ -54,9 +54,13 @@ impl<'a> Pricer<'a> {
         let shipping = ShippingSummary::of(price.shipping_method.as_ref(), price.charges.shipping_total);
         let pickup = consumer.route(delivery)?.and_then(|route| route.pickup_place);
         let tax = TaxApp { app, replies: self.inquiry()?.replies, tariff: delivery.tariff };
-        let rates = tax.rates(&self.purchase(&price)?, &shipping, place, pickup.as_ref(), delivery.billing)?;
-        let rates = items.iter().zip(rates).filter_map(|(item, rates)| Some((item.line_key(), rates?))).collect();
-        Ok(AppTerms { rates, ..terms })
+        let purchase = self.purchase(&price)?;
+        let local = tax.rates(&purchase, &shipping, place, pickup.as_ref(), delivery.billing);
+        let found = Pending::join([local, tax.home_rates(&purchase, &shipping, place)])?;
+        let keyed = |at: usize| {
+            items.iter().zip(&found[at]).filter_map(|(item, rates)| Some((item.line_key(), rates.clone()?))).collect()
+        };
+        Ok(AppTerms { rates: keyed(0), home_rates: keyed(1), ..terms })
     }
 
     fn inquiry(&self) -> Result<Inquiry<'a>, Error> {

@@ -43,27 +43,32 @@ pub struct EditPricer<'a> {
     /// Today's terms of the order's discounts.
     pub stored_discounts: Vec<Rule>,
     /// The result of [`EditPricer::rates_of_app`].
-    pub app_rates: HashMap<ProductId, LineRates>,
+    pub app_rates: [HashMap<ProductId, LineRates>; 2],
     pub now: DateTime<Utc>,
 }
 
 impl EditPricer<'_> {
-    /// Returns the tax app's rate for each variant's last line. Errors: 409 `tax_unavailable`; [`Pending`].
-    pub fn rates_of_app(&self, replies: &Replies) -> Result<HashMap<ProductId, LineRates>, Error> {
+    /// Returns the tax app's rates for each variant's last line: the order's, and those at the seller's address.
+    ///
+    /// Errors: 409 `tax_unavailable`; [`Pending`].
+    pub fn rates_of_app(&self, replies: &Replies) -> Result<[HashMap<ProductId, LineRates>; 2], Error> {
         let Sources { shop, rules, .. } = self.sources;
         let Some((app, tax)) = rules.apps_with(Capability::Tax).next().zip(self.terms.tax.as_ref()) else {
-            return Ok(HashMap::new());
+            return Ok(Default::default());
         };
         let versions = self.terms.versions.as_ref().ok_or_else(tax_unavailable)?;
         let app = TaxApp { app, replies, tariff: rules.tariff(shop, &self.prices.rates, self.prices.found.currency) };
         let details = self.products.iter().map(|(id, (_, details))| (*id, details.clone())).collect();
         let place = self.place(tax);
-        let rates = Pending::join(versions.iter().map(|order| {
+        let found = Pending::join(versions.iter().map(|order| {
             let purchase = purchase::of_order(Source::Edit, order, &details, shop)?;
-            app.rates(&purchase, &order.shipping, &place, tax.pickup.then_some(&place), tax.billing.as_ref())
+            let own = app.rates(&purchase, &order.shipping, &place, tax.pickup.then_some(&place), tax.billing.as_ref());
+            Pending::join([own, app.home_rates(&purchase, &order.shipping, &place)])
         }))?;
-        let lines = versions.iter().flat_map(|order| &order.lines).zip(rates.into_iter().flatten());
-        Ok(lines.filter_map(|(line, rates)| line.product_id.zip(rates)).collect())
+        Ok([0_usize, 1].map(|at| {
+            let lines = versions.iter().zip(&found).flat_map(|(order, rates)| order.lines.iter().zip(&rates[at]));
+            lines.filter_map(|(line, rates)| line.product_id.zip(rates.clone())).collect()
+        }))
     }
 
     /// Prices all variants. Without a zone it leaves out the tax, because a swap can keep the order's.
@@ -177,6 +182,7 @@ impl EditPricer<'_> {
     /// Prices those of the variants that are for sale in the order's currency, without tax.
     fn goods(&self, variants: &[EditedVariant], discounts: &[&Discount]) -> Result<Priced, Error> {
         let mut cart = StoredCart::new(CartId::new(), None, self.prices.found.currency);
+        cart.cart.market.country_code.clone_from(&self.terms.context.market.country_code);
         for &EditedVariant { product_id, quantity, .. } in variants.iter().filter(|units| units.quantity > 0) {
             if let Some(((product, details), price)) =
                 self.products.get(&product_id).zip(self.prices.at(product_id, quantity))
@@ -238,8 +244,9 @@ impl EditPricer<'_> {
         // An app's rate is not stored. Without a stand-in the zone's default would apply, which may be a pickup.
         let shipped = tax.shipping_method_id.filter(|_| !tax.pickup);
         let stand_in = |id| AppMethod { method: plain_method(id, place.country_code, price), option_id: String::new() };
-        let rates = Vec::from_iter(self.app_rates.get(&id).map(|rates| (id, rates.clone())));
-        let apps = AppTerms { methods: Vec::from_iter(shipped.map(stand_in)), rates };
+        let [rates, home_rates] =
+            self.app_rates.each_ref().map(|all| Vec::from_iter(all.get(&id).map(|rates| (id, rates.clone()))));
+        let apps = AppTerms { methods: Vec::from_iter(shipped.map(stand_in)), rates, home_rates };
         let mut priced = match pricer.price(&apps, &place, tax.shipping_method_id) {
             Err(error) if error.code == "shipping_method_unavailable" => pricer.price(&apps, &place, None)?,
             priced => priced?,

@@ -101,10 +101,18 @@ pub fn price(
     }
     let is_completion = sources.inquiry.is_some_and(|inquiry| inquiry.saved.is_some());
     let apps = if is_completion { AppTerms::default() } else { pricer.app_shipping(&place)? };
+    let tariff = pricer.tariff(&apps);
+    let is_net = tariff.zone(place.country_code).is_some_and(|it| it.destination.rate.shipping_excludes_tax.is_some());
+    let mut shipping_methods = Vec::from_iter(tariff.methods(place.country_code).into_iter().map(Cow::into_owned));
+    for method in shipping_methods.iter_mut().filter(|method| is_net || method.terms.surcharges.is_some()) {
+        let by_method = Pricer::new(&StoredCart { shipping_price: None, ..cart.clone() }, sources, &discounts);
+        method.terms.price = by_method.price(&apps, &place, Some(method.id))?.breakdown.charges.shipping_total;
+        method.terms.surcharges = None;
+    }
     Ok(PricedOrder {
         rates: sources.prices.map(|prices| prices.rates.clone()).unwrap_or_default(),
         group_ids: snapshot.lines.iter().map(|line| cart.details.get(&line.product_id)?.group_id).collect(),
-        shipping_methods: pricer.tariff(&apps).methods(place.country_code).into_iter().map(Cow::into_owned).collect(),
+        shipping_methods,
         breakdown: pricing::breakdown_of(&snapshot).map_err(Error::internal)?,
         consumer_amounts,
         snapshot,
@@ -201,6 +209,7 @@ fn manual(entered: ManualDiscount, cart: &StoredCart, subtotal: Money) -> Result
         min_subtotal: None,
         min_quantity: None,
         buy_x_get_y: None,
+        country_codes: Vec::new(),
         exclude_sale_items: false,
     })
 }

@@ -9,12 +9,13 @@ use uuid::Uuid;
 
 database::statements! {
     SAVE = "INSERT INTO shipping_methods (id, destination_id, name, pickup, description, price, free_from,
-             min_weight_grams, max_weight_grams, min_subtotal, max_subtotal, min_days, max_days, currency, pickup_place)
-         VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)
+             min_weight_grams, max_weight_grams, min_subtotal, max_subtotal, min_days, max_days, currency, pickup_place,
+             surcharges)
+         VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16)
          ON CONFLICT (id) DO UPDATE
         SET name = $3, pickup = $4, description = $5, price = $6, free_from = $7, min_weight_grams = $8,
              max_weight_grams = $9, min_subtotal = $10, max_subtotal = $11, min_days = $12, max_days = $13,
-             pickup_place = $15";
+             pickup_place = $15, surcharges = $16";
     SAVE_RATE = "UPDATE destinations SET shipping = $2, free_from = $3, updated_at = now() WHERE id = $1 OR zone_id = $1";
     DELETE = "DELETE FROM shipping_methods WHERE id = $1";
 }
@@ -41,7 +42,8 @@ pub async fn save(tx: &Transaction, zone_id: Uuid, method: &ShippingMethod) -> R
         .with(terms.min_days)
         .with(terms.max_days)
         .with(terms.price.currency().code())
-        .with(terms.pickup_place.as_ref().map(Json));
+        .with(terms.pickup_place.as_ref().map(Json))
+        .with(terms.surcharges.as_ref().map(Json));
     tx.run(&command).await?;
     Ok(())
 }

@@ -1,6 +1,6 @@
 //! SQL for shipping zones.
 
-use cart_client::shipping::{ShippingMethod, ShippingTerms};
+use cart_client::shipping::{ShippingMethod, ShippingTerms, Surcharges};
 use cart_client::{Destination, Percent, Rate, Region, ShippingTax};
 use database::{Connection, Row, Transaction};
 use events::{Currency, Money, ShippingMethodId, TaxCategory};
@@ -20,15 +20,17 @@ database::statements! {
              coalesce(m.price, shipping) AS price,
              CASE WHEN listed.method_id = owner_id THEN d.free_from ELSE m.free_from END AS method_free_from,
              m.min_weight_grams, m.max_weight_grams, m.min_subtotal, m.max_subtotal, m.min_days, m.max_days,
-             CASE WHEN m.pickup THEN m.pickup_place END AS pickup_place, exact_tax_percent
+             CASE WHEN m.pickup THEN m.pickup_place END AS pickup_place, exact_tax_percent,
+             shipping_excludes_tax, shipping_tax_class, m.surcharges
          FROM (SELECT id AS owner_id, id AS method_id FROM destinations
                UNION SELECT destination_id, id FROM shipping_methods) AS listed
          JOIN destinations d ON coalesce(d.zone_id, d.id) = owner_id
          LEFT JOIN shipping_methods m ON m.id = listed.method_id
          ORDER BY country_code = '*', country_code COLLATE \"C\", d.currency, listed.method_id <> owner_id, listed.method_id";
     PUT = "INSERT INTO destinations (id, country_code, currency, shipping, free_from, tax_percent, tax_included, shipping_tax,
-                                     tax_category, exemption_reason, exact_tax_percent)
-         VALUES ($1, $2, $3, $4, $5, $6, $7, coalesce($8::text, 'proportional'), $9::text, $10::text, $6)
+                                     tax_category, exemption_reason, exact_tax_percent, shipping_excludes_tax, shipping_tax_class)
+         VALUES ($1, $2, $3, $4, $5, $6, $7, coalesce($8::text, 'proportional'), $9::text, $10::text, $6,
+                 coalesce($11::bool, false), nullif($12::text, ''))
          ON CONFLICT (country_code, currency) DO UPDATE
          SET shipping = excluded.shipping, free_from = excluded.free_from, tax_percent = excluded.tax_percent,
              tax_included = excluded.tax_included, shipping_tax = coalesce($8::text, destinations.shipping_tax),
@@ -36,6 +38,8 @@ database::statements! {
                                  THEN destinations.tax_category ELSE $9::text END,
              exemption_reason = CASE WHEN $9::text IS NULL AND excluded.tax_percent + destinations.tax_percent = 0
                                      THEN destinations.exemption_reason ELSE $10::text END,
+             shipping_excludes_tax = coalesce($11::bool, destinations.shipping_excludes_tax),
+             shipping_tax_class = nullif(coalesce($12::text, destinations.shipping_tax_class), ''),
              exact_tax_percent = excluded.exact_tax_percent, updated_at = now()
          RETURNING id";
     RENAME_UK = "UPDATE destinations SET country_code = 'GB' WHERE country_code = 'UK' AND currency = $1
@@ -52,6 +56,7 @@ database::statements! {
         SET country_code = heir.country_code, shipping = heir.shipping, free_from = heir.free_from,
             tax_percent = heir.tax_percent, exact_tax_percent = heir.exact_tax_percent, tax_included = heir.tax_included,
             shipping_tax = heir.shipping_tax, tax_category = heir.tax_category, exemption_reason = heir.exemption_reason,
+            shipping_excludes_tax = heir.shipping_excludes_tax, shipping_tax_class = heir.shipping_tax_class,
             updated_at = heir.updated_at, left_zone_id = heir.left_zone_id
         FROM heir WHERE d.id = heir.zone_id RETURNING d.id";
     JOIN_ZONE = "UPDATE destinations SET zone_id = $2, zone_name = $3 WHERE id = ANY ($1)";
@@ -96,7 +101,7 @@ pub async fn methods(db: &Connection) -> Result<Vec<ShippingMethod>, Error> {
 /// Creates or updates a shipping zone and returns its row id. A zone for `GB` replaces one stored as `UK`, and
 /// keeps its methods.
 pub async fn put(tx: &Transaction, region: Region, rate: &Rate) -> Result<Uuid, Error> {
-    let Rate { shipping, free_from, tax_percent, tax_included, shipping_tax, tax_category, exemption_reason } = rate;
+    let Rate { shipping, free_from, tax_percent, tax_included, shipping_tax, tax_category, exemption_reason, .. } = rate;
     let (country, currency) = (region.to_string(), shipping.currency().code());
     revision::revise(tx).await?;
     if region == Region::GB {
@@ -105,7 +110,7 @@ pub async fn put(tx: &Transaction, region: Region, rate: &Rate) -> Result<Uuid, 
     }
     let (shipping, free_from) = (shipping.decimal(), free_from.map(Money::decimal));
     let shipping_tax = shipping_tax.map(ShippingTax::as_str);
-    let params: [&(dyn database::ToSql + Sync); 10] = [
+    let params: [&(dyn database::ToSql + Sync); 12] = [
         &Uuid::now_v7(),
         &country,
         &currency,
@@ -116,6 +121,8 @@ pub async fn put(tx: &Transaction, region: Region, rate: &Rate) -> Result<Uuid, 
         &shipping_tax,
         &tax_category.map(TaxCategory::code),
         exemption_reason,
+        &rate.shipping_excludes_tax,
+        &rate.shipping_tax_class,
     ];
     Ok(tx.query_one(PUT, &params).await?.get("id"))
 }
@@ -173,10 +180,13 @@ fn destination(row: &Row) -> Result<Destination, Error> {
             shipping_tax: [ShippingTax::HighestRate, ShippingTax::Untaxed]
                 .into_iter()
                 .find(|rule| rule.as_str() == shipping_tax),
+            shipping_excludes_tax: row.get::<_, bool>("shipping_excludes_tax").then_some(true),
+            shipping_tax_class: row.get("shipping_tax_class"),
             tax_category: reason("tax_category").as_deref().and_then(TaxCategory::from_code),
             exemption_reason: reason("exemption_reason"),
         },
         taxed_by_rates: false,
+        has_surcharges: row.get::<_, Option<Json<Surcharges>>>("surcharges").is_some(),
         zone_id: row.get("zone_id"),
         zone_name: row.get("zone_name"),
         updated_at: row.get("updated_at"),
@@ -194,6 +204,7 @@ fn method(row: &Row, zone: &Zone) -> Result<ShippingMethod, Error> {
         pickup_place: row.get::<_, Option<Json<_>>>("pickup_place").map(|Json(place)| place),
         description: row.get("description"),
         price: money(row.get("price"))?,
+        surcharges: row.get::<_, Option<Json<_>>>("surcharges").map(|Json(surcharges)| surcharges),
         free_from: optional("method_free_from")?,
         min_weight_grams: row.get("min_weight_grams"),
         max_weight_grams: row.get("max_weight_grams"),

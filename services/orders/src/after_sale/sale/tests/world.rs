@@ -116,6 +116,7 @@ impl World {
             min_quantity: None,
             exclude_sale_items: false,
             buy_x_get_y: None,
+            country_codes: Vec::new(),
         };
         let basket = pricing::Basket {
             currency: Currency::EUR,
