@@ -269,11 +269,11 @@ impl fmt::Display for FacetsKey {
 
 /// Cache key of a page of categories.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct CategoryPage(pub PageQuery);
+pub struct CategoryPage(pub PageQuery, pub Visibility);
 
 impl fmt::Display for CategoryPage {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&serde_json::to_string(&self.0).map_err(|_| fmt::Error)?)
+        f.write_str(&serde_json::to_string(&(&self.0, self.1)).map_err(|_| fmt::Error)?)
     }
 }
 

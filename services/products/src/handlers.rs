@@ -210,12 +210,13 @@ impl ProductsApi for Products {
     }
 
     async fn categories(&self, caller: &Caller, page: &PageQuery) -> Result<Page<Category>, Error> {
+        let (visibility, tags) = category_view(caller);
         let read = || async {
             let db = self.database.read().await?;
-            categories::list(&db, page).await
+            categories::list(&db, page, visibility).await
         };
         let pages = &self.cached.category_pages;
-        let page = pages.get_or_load(CategoryPage(page.clone()), &[CATEGORIES], read).await?;
+        let page = pages.get_or_load(CategoryPage(page.clone(), visibility), tags, read).await?;
         let mut page = Page::clone(&page);
         self.translate_categories(caller.language, &mut page.items).await?;
         Ok(page)
@@ -230,9 +231,11 @@ impl ProductsApi for Products {
         if slug.contains('\0') {
             return Err(no_category());
         }
-        let find =
-            || async { categories::find_by_slug(&self.database.read().await?, slug).await?.ok_or_else(no_category) };
-        let id = self.cached.category_slugs.get_or_load(slug.to_owned(), &[CATEGORIES], find).await?;
+        let (visibility, tags) = category_view(caller);
+        let find = || async {
+            categories::find_by_slug(&self.database.read().await?, slug, visibility).await?.ok_or_else(no_category)
+        };
+        let id = self.cached.category_slugs.get_or_load(format!("{visibility:?} {slug}"), tags, find).await?;
         self.category(caller, *id).await
     }
 
@@ -423,6 +426,11 @@ pub(crate) fn check_may_list(caller: &Caller, filter: &ProductFilter) -> Result<
         caller.require(Permission::CatalogueRead)?;
     }
     Ok(())
+}
+
+/// Shoppers do not see a category whose products are all drafts or unlisted. Also returns the cache tags of that view.
+fn category_view(caller: &Caller) -> (Visibility, &'static [cache::Tag]) {
+    if caller.is_staff() { (Visibility::All, &[CATEGORIES]) } else { (Visibility::Listed, &[CATALOGUE, CATEGORIES]) }
 }
 
 /// Adds subcategories and rules to a search.

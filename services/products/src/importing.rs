@@ -1,7 +1,7 @@
 //! The interface for `shop-import`, which writes the catalogue in its jobs' transactions. Besides this module, it uses
 //! only the rules in [`crate::model`].
 //!
-//! A transaction locks categories, groups, variants, redirects and uploads in this order. Before it writes, it calls
+//! A transaction locks categories, groups, variants, price lists, redirects and uploads in this order. Before it writes, it calls
 //! [`Products::invalidate`].
 
 use database::{Database, Transaction};
@@ -13,8 +13,9 @@ use uuid::Uuid;
 
 use crate::cached::{CATALOGUE, CATEGORIES, STOCK, product_tag};
 use crate::editor::Editor;
-pub use crate::editor::writing_actor;
+pub use crate::editor::{use_categories, writing_actor};
 use crate::model::picture::{Content, Upload};
+pub use crate::price_lists::imported as price_lists;
 pub use crate::redirects::broken_urls;
 pub use crate::redirects::model::{NewRedirect, lookup_key};
 pub use crate::redirects::repository::lock as lock_redirects;
@@ -28,6 +29,7 @@ pub use crate::repository::groups::{
 pub use crate::repository::metadata::variants_with_private_metadata;
 use crate::repository::pictures;
 pub use crate::repository::pictures::touch as touch_images;
+pub use crate::reviews::repository::name as review_status;
 pub use crate::sync::repository::list_variants_again;
 use crate::{Products, ProductsConfig};
 
@@ -84,6 +86,21 @@ impl Products {
     /// Writes locked variants as an edit by the service, with its events and cache invalidation.
     pub async fn edit_variants(&self, tx: &Transaction, variants: &[Product]) -> Result<(), Error> {
         Editor::of_service(self.cached.backend.clone()).write(tx, variants).await
+    }
+
+    /// Deletes variants of a locked group, with their events and cache invalidation.
+    pub async fn delete_variants(&self, tx: &Transaction, group: events::ProductGroupId, ids: &[ProductId]) -> Result<(), Error> {
+        Editor::of_service(self.cached.backend.clone()).delete_variants(tx, group, ids).await.map(drop)
+    }
+
+    /// Changes a category. Errors: 409 if a sibling has the name, 422 if the tree does not allow the move.
+    pub async fn edit_category(
+        &self,
+        tx: &Transaction,
+        id: events::CategoryId,
+        change: products_client::UpdateCategory,
+    ) -> Result<(), Error> {
+        crate::categories::edits::update(tx, self.cached.backend.clone(), id, change).await.map(drop)
     }
 
     /// Normalises a downloaded file, and saves it in the bucket if there is one. Errors: why the file is unusable.

@@ -4,6 +4,7 @@ mod book;
 mod file;
 mod handlers;
 mod history;
+pub mod imported;
 mod reads;
 mod regular;
 mod repository;

@@ -1,5 +1,7 @@
 //! One pass over a file of products. A batch, its events, its report entries and the job's position commit together.
 
+mod source;
+
 use std::sync::{Arc, Mutex, PoisonError};
 
 use catalogue_files::{self as file, Catalogue};
@@ -13,11 +15,12 @@ use shop_settings::Shop;
 use super::Imports;
 use super::batch::{Context, Progress, Stop, is_transient};
 use super::model::fields;
+use super::model::links;
 use super::model::plan::{self, Carried, Plan, Rules};
 use super::model::report::Report;
 use super::repository::leases::Job;
 use super::repository::snapshot::{self, Pass};
-use super::repository::{downloads, history, writes};
+use super::repository::{downloads, history, sources, writes};
 
 /// Variants per transaction. An order for one of them waits until the batch commits. A product is never split.
 const BATCH_VARIANTS: usize = 500;
@@ -36,12 +39,29 @@ pub async fn run(imports: &Imports, job: &Job, mut catalogue: Catalogue) -> Resu
     let limit = imports.owners.get().map_or(0, |_| Metadata::MAX_ENTRIES);
     let new_fields = fields::missing(&mut catalogue, &shop, limit);
     let shop = Shop { fields: shop.fields.iter().chain(&new_fields).cloned().collect(), ..Shop::clone(&shop) };
-    let run = Arc::new(Run {
-        context: Context::new(imports, job),
-        rules: Rules::new(&catalogue, &job.import, shop),
-        carried: Mutex::default(),
-    });
-    let mut progress = run.context.begin(job, Report::of_file(&catalogue), catalogue.issues).await?;
+    let db = imports.database.read().await?;
+    let (lists, count) = super::repository::sales::lists(&db).await?;
+    super::model::sales::limit(&mut catalogue, &lists, count);
+    if catalogue.format == file::Format::Shopify {
+        let holders = history::handle_holders(&db, &links::possible_slugs(&catalogue.products)).await?;
+        links::keep_handles_apart(&mut catalogue, &holders);
+        // Shopify lists the newest product first.
+        catalogue.products.reverse();
+    }
+    drop(db);
+    let (context, mut report) = (Context::new(imports, job), Report::of_file(&catalogue));
+    report.summary.images += source::preview_categories(&context, &mut catalogue).await?;
+    let mut progress = context.begin(job, report, std::mem::take(&mut catalogue.issues)).await?;
+    let in_source = catalogue.categories.clone();
+    if context.pass == Pass::Import {
+        // A new category may take the name that another gives up. The second call reports the refusals.
+        source::follow_categories(&context, &in_source).await?;
+    }
+    source::translate_categories(&context, &mut catalogue).await?;
+    let mut rules = Rules::new(&catalogue, &job.import, shop);
+    source::find_referenced(&context, &mut catalogue.products, &mut rules).await?;
+    let run = Arc::new(Run { context, rules, carried: Mutex::default() });
+    let (count, substitutes) = (catalogue.products.len(), Vec::from_iter(links::substitutes(&catalogue)));
     if run.context.pass == Pass::Import && !new_fields.is_empty() {
         imports.define_fields(new_fields).await?;
     }
@@ -52,9 +72,16 @@ pub async fn run(imports: &Imports, job: &Job, mut catalogue: Catalogue) -> Resu
             result => result?,
         };
     }
+    let progress = run.withdraw(progress, count).await?;
     if run.context.pass == Pass::Import {
         for categories in catalogue.categories.chunks(BATCH_CATEGORIES) {
             run.add_categories(categories.to_vec()).await?;
+        }
+        let mut report = Report::after(progress.summary);
+        source::follow_categories(&run.context, &in_source).await?.into_iter().for_each(|issue| report.issue(issue));
+        run.context.store(progress.position, report).await?;
+        if !substitutes.is_empty() {
+            source::add_substitutes(&run.context, substitutes).await?;
         }
     }
     Ok(())
@@ -125,7 +152,12 @@ impl Run {
                 let (ids, new_categories) = tree.resolve_each(&categories);
                 context.products.invalidate(tx, &[Change::Categories]).await;
                 writes::write(tx, &Plan { new_categories, ..Plan::default() }, &context.author).await?;
-                Ok::<_, Stop>(history::write_categories(tx, &ids).await?)
+                sources::record_sources(tx, &ids).await?;
+                history::write_categories(tx, &ids).await?;
+                if context.options.download_images {
+                    source::queue_images(tx, &context, &ids).await?;
+                }
+                Ok::<_, Stop>(())
             })
         });
         work.await
@@ -141,7 +173,12 @@ pub async fn apply(
     correlation_id: CorrelationId,
 ) -> Result<(), Error> {
     context.products.invalidate(tx, &changes(plan)).await;
+    // A changed variant may take a deleted one's options, and a product must not be without variants in between.
+    let keeps_variant = |(group, _): &(_, ProductId)| plan.changed_variants.iter().any(|variant| variant.group_id == *group);
+    let (early, late): (Vec<_>, Vec<_>) = plan.deleted_variants.iter().copied().partition(keeps_variant);
+    source::delete_variants(tx, context, &early).await?;
     let updated = writes::write(tx, plan, &context.author).await?;
+    source::delete_variants(tx, context, &late).await?;
     if let Some(wanted) = &plan.images {
         downloads::queue(tx, context.lease.import_id, &wanted.downloads).await?;
     }
@@ -155,7 +192,7 @@ fn changes(plan: &Plan) -> Vec<Change> {
     let variants = plan.new_variants.iter().chain(&plan.changed_variants).map(|variant| variant.id);
     let stock = plan.stock_changes.iter().map(|change| change.product_id);
     let mut changes: Vec<Change> = variants.chain(stock).map(Change::Variant).collect();
-    if !changes.is_empty() || !plan.changed_groups.is_empty() {
+    if !changes.is_empty() || !plan.changed_groups.is_empty() || !plan.sales.list_changes.is_empty() {
         changes.push(Change::Lists);
     }
     changes.extend((!plan.new_categories.is_empty()).then_some(Change::Categories));

@@ -1,6 +1,6 @@
 //! The image download worker: leases a few URLs, stores their images, and updates the products that use them.
 
-mod fetch;
+pub(crate) mod fetch;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::Arc;
@@ -18,6 +18,7 @@ use service::jobs::Next;
 use tokio_util::sync::CancellationToken;
 
 use super::Imports;
+use super::model::baseline::description_fingerprint;
 use super::model::images::{MAX_ATTEMPTS, Stored, retry_delay};
 use super::model::report::Report;
 use super::repository::downloads::{self, Batch, Leased};
@@ -63,7 +64,7 @@ impl Imports {
         Ok(wanted.into_iter().zip(results).filter_map(|(url, result)| Some((url.clone(), result.err()?))).collect())
     }
 
-    async fn download(&self, hosts: Hosts, url: &str) -> Result<Result<(), Failure>, Error> {
+    pub(crate) async fn download(&self, hosts: Hosts, url: &str) -> Result<Result<(), Failure>, Error> {
         let bytes = match fetch::get(self.client(hosts), url).await {
             Ok(bytes) => bytes,
             Err(failure) => return Ok(Err(failure)),
@@ -123,8 +124,12 @@ async fn finish(
                 report.summary.images_downloaded += 1;
                 group_ids.push(download.group_id);
             }
-            Err(reason) => report.image_failed(download, reason),
+            Err(reason) => report.image_failed(download.line, &download.url, reason),
         }
+    }
+    // A category's image is queued with the category's id.
+    if super::repository::sources::replace_images(tx, &Vec::from_iter(group_ids.iter().map(|id| id.0)), &stored).await? {
+        products.invalidate(tx, &[importing::Change::Categories]).await;
     }
     let groups = importing::lock_groups(tx, &group_ids).await?;
     replace_urls(tx, &products, groups, &stored).await?;
@@ -139,10 +144,24 @@ async fn replace_urls(tx: &Transaction, products: &Products, groups: Vec<Group>,
     }
     let variants = importing::lock_variants(tx, &Vec::from_iter(groups.iter().map(|group| group.id))).await?;
     let changed = variants.iter().filter_map(|old| Some(stored.in_variant(old)).filter(|new| new != old));
-    let groups = groups.into_iter().map(|group| stored.in_group(group));
+    let (mut descriptions, mut described) = (Vec::new(), Vec::new());
+    let replace = |old: Group| {
+        let new = stored.in_group(old.clone());
+        if new.description_html != old.description_html {
+            described.push(old.id);
+            let own = variants.iter().filter(|variant| variant.group_id == old.id);
+            descriptions.extend(own.map(|one| (one.id, [&old, &new].map(|group| description_fingerprint(group, one)))));
+        }
+        new
+    };
+    let groups: Vec<Group> = groups.into_iter().map(replace).collect();
     // Every group is written: its new version keeps an editor who loaded it earlier from restoring the URLs.
-    importing::update_groups(tx, &Vec::from_iter(groups)).await?;
+    importing::update_groups(tx, &groups).await?;
     products.edit_variants(tx, &Vec::from_iter(changed)).await?;
+    if !described.is_empty() {
+        importing::list_variants_again(tx, &described).await?;
+        super::repository::history::follow_descriptions(tx, &descriptions).await?;
+    }
     importing::touch_images(tx, &uploads(stored.0.values().map(String::as_str))?).await?;
     Ok(())
 }

@@ -24,9 +24,9 @@ use crate::Products;
 use crate::cached::CATALOGUE;
 use crate::repository::categories;
 
-const CREATE: Action = Action::named("price_list.create");
-const UPDATE: Action = Action::named("price_list.update");
-const DELETE: Action = Action::named("price_list.delete");
+pub(super) const CREATE: Action = Action::named("price_list.create");
+pub(super) const UPDATE: Action = Action::named("price_list.update");
+pub(super) const DELETE: Action = Action::named("price_list.delete");
 
 /// Rows in one part of an export.
 const EXPORT_ROWS: u16 = 2000;

@@ -11,6 +11,7 @@ const PRODUCT: &str = "product produkt produit producto prodotto produto tuote t
 const CATEGORY: &str = "product-category produkt-kategorie produktkategorie categorie-produit categoria-producto \
     categoria-prodotto product-categorie categoria-produto kategoria-produktu produkt-kategori";
 const TAG: &str = "product-tag produkt-schlagwort etiquette-produit etiqueta-producto tag-prodotto produto-tag";
+const BRAND: &str = "brand product-brand product_brand marke marque marca merk";
 const SHOP: &str = "shop store boutique tienda negozio winkel loja sklep butik";
 const CART: &str = "cart basket warenkorb panier carrito carrello winkelwagen winkelmand carrinho koszyk \
     checkout checkouts kasse commander commande finalizar-compra pagamento afrekenen";
@@ -30,6 +31,8 @@ pub enum Lookup {
     Product(String),
     /// The product with a WooCommerce id.
     ProductId(String),
+    /// The variant with a Shopify id.
+    VariantId(String),
     /// The category with a slug.
     Category(String),
     /// The products with the tag that has a slug.
@@ -45,13 +48,15 @@ impl Lookup {
     }
 }
 
-/// The stored redirects that can apply to a URL: with its whole query, with one parameter, and with none.
+/// The variant that a URL names, and the stored redirects that can apply: with its whole query, with one parameter, and with none.
 pub fn stored(address: &str) -> Vec<Lookup> {
     let Some((url, path)) = model::parse(address).zip(lookup_key(address)) else { return Vec::new() };
     let pairs = model::parameters(&url);
     let whole = (pairs.len() > 1).then(|| pairs.join("&"));
     let queries = whole.iter().chain(pairs.iter().take(MAX_PARAMETERS));
-    queries.map(|query| format!("{path}?{query}")).chain([path.clone()]).map(Lookup::Redirect).collect()
+    let variant = pairs.iter().find_map(|pair| pair.strip_prefix("variant=")).filter(|_| path.starts_with("/products/"));
+    let redirects = queries.map(|query| format!("{path}?{query}")).chain([path.clone()]).map(Lookup::Redirect);
+    variant.map(|id| Lookup::VariantId(id.to_owned())).into_iter().chain(redirects).collect()
 }
 
 /// The stored redirects of a URL, with and without its language, and then the patterns that it fits.
@@ -85,16 +90,22 @@ pub fn all(address: &str) -> Vec<Lookup> {
 fn of_path(segments: &[&str]) -> Vec<Lookup> {
     let is = |words: &str, segment: &str| words.split(' ').any(|word| word == segment);
     match *segments {
+        // `tea™` and `tea` can be two products.
+        ["products", handle] if !slug::is_valid(handle) => {
+            [vec![Lookup::Imported(format!("/products/{handle}"))], product(handle)].concat()
+        }
         ["products", handle] => product(handle),
         ["search"] | ["collections", "all" | "vendors" | "types"] => page("/products"),
         ["collections", "all", tag] => vec![Lookup::Tag(tag.to_owned())],
+        ["blogs", blog, "tagged", ..] => page(&format!("/blogs/{blog}")),
         ["collections", "frontpage"] => page("/"),
         ["collections", handle] | ["collections", handle, _] => category(&[], handle),
         [base] if is(SHOP, base) => page("/products"),
         [base, ref parents @ .., last] if is(SHOP, base) => [product(last), category(parents, last)].concat(),
         [base, .., last] if is(PRODUCT, base) => product(last),
         [base, ref parents @ .., last] if is(CATEGORY, base) => category(parents, last),
-        [base, tag] if is(TAG, base) => vec![Lookup::Tag(tag.to_owned())],
+        [base, slug] if is(TAG, base) => tag(slug),
+        [base, .., last] if is(BRAND, base) => brand(last),
         [base, "order-received" | "orders" | "view-order", ..] if is(CART, base) || is(ACCOUNT, base) => {
             page("/orders")
         }
@@ -110,7 +121,7 @@ fn of_path(segments: &[&str]) -> Vec<Lookup> {
         [base, ..] if is(ACCOUNT, base) => page("/account"),
         // A custom base, or a site in a folder.
         [base, .., last] if !is("blogs pages policies products", base) => {
-            vec![Lookup::Imported(format!("/product-category/{last}"))]
+            ["product-category", "product-tag", "brand"].map(|usual| Lookup::Imported(format!("/{usual}/{last}"))).to_vec()
         }
         _ => Vec::new(),
     }
@@ -122,11 +133,12 @@ fn of_query(url: &Url) -> Vec<Lookup> {
         let found = url.query_pairs().find(|(name, value)| name == wanted && !value.contains(char::is_control));
         found.map(|(_, value)| value.to_lowercase())
     };
-    (value("p").map(|id| vec![Lookup::ProductId(id)]))
+    (value("p").map(|id| vec![Lookup::ProductId(id.clone()), Lookup::Imported(format!("/?p={id}"))]))
         .or_else(|| value("post_type").and(value("s")).map(|text| page(&list_of("q", &text))))
         .or_else(|| value("product").map(|slug| product(&slug)))
         .or_else(|| value("product_cat").map(|slug| category(&[], &slug)))
-        .or_else(|| value("product_tag").map(|slug| vec![Lookup::Tag(slug)]))
+        .or_else(|| value("product_tag").map(|slug| tag(&slug)))
+        .or_else(|| value("product_brand").map(|slug| brand(&slug)))
         .or_else(|| value("post_type").filter(|kind| kind == "product").map(|_| page("/products")))
         .unwrap_or_default()
 }
@@ -135,6 +147,14 @@ fn product(written: &str) -> Vec<Lookup> {
     let slug = valid_slug(written);
     let renamed = Lookup::Redirect(format!("/products/{slug}"));
     vec![Lookup::Imported(format!("/product/{slug}")), Lookup::Product(slug), renamed]
+}
+
+fn tag(slug: &str) -> Vec<Lookup> {
+    vec![Lookup::Imported(format!("/product-tag/{slug}")), Lookup::Tag(slug.to_owned())]
+}
+
+fn brand(slug: &str) -> Vec<Lookup> {
+    vec![Lookup::Imported(format!("/brand/{slug}"))]
 }
 
 /// For duplicate names, WordPress appends the parent's slug and Prost prepends it. German shops write `ae` for `ä`.

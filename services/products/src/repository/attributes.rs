@@ -29,8 +29,9 @@ const OPTIONS: Values = Values {
 };
 const FIELDS: Values = Values {
     columns: "key, metadata",
-    rows: "SELECT f.* FROM jsonb_to_recordset(metadata) AS f (key text, value text)
-        WHERE f.key IN (TABLE filterable) AND length(f.value) BETWEEN 1 AND 255",
+    rows: "SELECT f.key, item FROM jsonb_to_recordset(metadata) AS f (key text, value text),
+            unnest(string_to_array(f.value, '; ')) AS item
+        WHERE f.key IN (TABLE filterable) AND length(item) BETWEEN 1 AND 255",
 };
 
 /// Counts each facet with all filters but its own. `keys` are those of the filterable fields.

@@ -9,6 +9,7 @@ use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 use crate::model::list::{CategorySet, Membership};
+use crate::model::variants::Visibility;
 
 macro_rules! columns {
     () => {
@@ -27,6 +28,7 @@ database::statements! {
     /// A page of categories, sorted by name.
     LIST = concat!("SELECT ", columns!(), r#" FROM categories
          WHERE deleted_at IS NULL AND (fold_text(name) COLLATE "C", id) > (fold_text($1), $2)
+           AND ($4 OR is_category_shown(id))
          ORDER BY fold_text(name) COLLATE "C", id LIMIT $3"#);
     /// Categories with their subcategories and rules, and whether any product has one of them as a further category.
     EXPAND = "SELECT family, (SELECT count(*) > 0 FROM (
@@ -55,7 +57,7 @@ database::statements! {
     /// Share-locks categories that are being assigned to a product.
     HOLD = "SELECT id FROM categories WHERE id = ANY($1) AND num_nulls(deleted_at) = 1 ORDER BY id FOR SHARE";
     /// The category with a slug.
-    CATEGORY_BY_SLUG = "SELECT id FROM categories WHERE slug = $1 AND deleted_at IS NULL";
+    CATEGORY_BY_SLUG = "SELECT id FROM categories WHERE slug = $1 AND deleted_at IS NULL AND ($2 OR is_category_shown(id))";
     /// The subcategories of a category, or the top level, by name.
     CHILDREN = r#"SELECT id FROM categories WHERE (parent_id = $1 OR $1 IS NULL AND parent_id IS NULL) AND deleted_at IS NULL
         ORDER BY fold_text(name) COLLATE "C", id"#;
@@ -85,14 +87,14 @@ database::statements! {
     DELETE = "UPDATE categories SET deleted_at = now(), updated_at = now() WHERE id = $1";
 }
 
-/// Reads a page of the categories that are not deleted.
-pub async fn list(db: &Connection, query: &PageQuery) -> Result<Page<Category>, Error> {
+/// Reads a page of the categories that are not deleted. Only [`Visibility::All`] includes those without a listed product.
+pub async fn list(db: &Connection, query: &PageQuery, visibility: Visibility) -> Result<Page<Category>, Error> {
     let (name, id) = match query.after()? {
         None => (String::new(), CategoryId(Uuid::nil())),
         Some(Cursor::Name(name)) => (name, CategoryId(Uuid::max())),
         Some(Cursor::NameAndId(name, id)) => (name, id),
     };
-    let rows = db.query(LIST, &[&name, &id, &query.rows()?]).await?;
+    let rows = db.query(LIST, &[&name, &id, &query.rows()?, &(visibility == Visibility::All)]).await?;
     Page::new(query, rows.iter().map(category).collect(), |one| Cursor::NameAndId(one.name.clone(), one.id))
 }
 
@@ -112,8 +114,8 @@ pub async fn expand(db: &Connection, ids: &[CategoryId]) -> Result<CategorySet, 
 }
 
 /// The id of the category with this slug.
-pub async fn find_by_slug(db: &Connection, slug: &str) -> Result<Option<CategoryId>, Error> {
-    Ok(db.query_opt(CATEGORY_BY_SLUG, &[&slug]).await?.map(|row| row.get(0)))
+pub async fn find_by_slug(db: &Connection, slug: &str, visibility: Visibility) -> Result<Option<CategoryId>, Error> {
+    Ok(db.query_opt(CATEGORY_BY_SLUG, &[&slug, &(visibility == Visibility::All)]).await?.map(|row| row.get(0)))
 }
 
 /// The subcategories of a category, or the top level, by name.

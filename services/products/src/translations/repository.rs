@@ -41,9 +41,10 @@ database::statements! {
               FROM (SELECT DISTINCT options FROM products WHERE options <> '[]' AND num_nulls(deleted_at) = 1) used,
                   jsonb_array_elements(options) AS element (option), jsonb_each_text(option)
               UNION SELECT unnest(tags) FROM products WHERE tags <> '{}' AND num_nulls(deleted_at) = 1
-              UNION SELECT f.value FROM products, jsonb_to_recordset(metadata) AS f (key text, value text)
+              UNION SELECT item FROM products, jsonb_to_recordset(metadata) AS f (key text, value text),
+                  unnest(f.value || string_to_array(f.value, '; ')) AS item
               WHERE $3::text[] <> '{}' AND field_hashes IS NOT NULL
-                  AND f.key = ANY($3) AND length(f.value) <= 255 AND num_nulls(deleted_at) = 1) labels
+                  AND f.key = ANY($3) AND length(item) BETWEEN 1 AND 255 AND num_nulls(deleted_at) = 1) labels
         WHERE value COLLATE \"C\" > $1 AND value !~ '^[0-9]+$' AND ($2::text[] IS NULL OR value = ANY($2))
         ORDER BY 1 LIMIT 5000";
 }

@@ -80,3 +80,19 @@ async fn values_are_filtered_counted_and_translated() {
     assert_eq!(Vec::from_iter(texts.into_values()), ["<p>Froid</p>", "Laine"]);
     assert_eq!(shop.products.attribute_facets(&french, &filter).await.unwrap().option_labels["Wool"], "Laine");
 }
+
+#[tokio::test]
+async fn each_item_of_a_list_is_a_value_of_the_filter() {
+    let shop = Shop::without_consumers().await;
+    define(&shop);
+    for (product, material) in caps_and_a_mug(&shop).await.iter().zip(["Wool; Silk", "Wool"]) {
+        let metadata = set(&[("material", material)]);
+        shop.update(product.id, UpdateProduct { metadata, ..Default::default() }).await.unwrap();
+    }
+    for (value, count) in [("Wool", 2), ("Silk", 1), ("Wool; Silk", 1)] {
+        let chosen = events::MetadataItem { key: "material".into(), value: value.into() };
+        assert_eq!(shop.listed(&ProductFilter { fields: Some(vec![chosen]), ..Default::default() }).await.len(), count);
+    }
+    let facets = shop.products.attribute_facets(&shop.anyone, &ProductFilter::default()).await.unwrap().fields;
+    assert_eq!(Vec::from_iter(facets[0].values.iter().map(|one| one.value.as_str())), ["Wool", "Silk"]);
+}

@@ -1,13 +1,18 @@
 //! Imports and the export: matching, stock, preconditions and the life of a job.
 
 mod blanks;
+mod content;
 mod downloads;
 mod fields;
 mod kinds;
 mod old_urls;
+mod records;
 mod repeated;
+mod sales;
+mod shopify;
 mod sources;
 mod woocommerce;
+mod woocommerce_products;
 
 use std::sync::Arc;
 
@@ -226,6 +231,17 @@ async fn existing_products_are_matched_by_sku() {
     importer.import(file).await.has([1, 1, 0, 0]).says("3: The SKU \"PAN-2\" is already used");
     importer.import(file).await.has([0, 0, 2, 0]);
     assert_eq!((importer.variant("PAN-2").await, importer.variant("MUG-1").await.stock_quantity), (pan, 9));
+}
+
+#[tokio::test]
+async fn a_shipping_class_changes_only_if_the_file_says_so() {
+    let importer = Importer::new().await;
+    importer.import("sku,name,price,shipping_class\nA,Table,5, Bulky \n").await.has([1, 0, 0, 0]);
+    importer.import("sku,price\nA,6\n").await.has([0, 1, 0, 0]);
+    let event = importer.shop.published::<ProductUpdated>().await.remove(0);
+    assert_eq!(event.shipping_class.as_deref(), Some("Bulky"));
+    importer.import("sku,price,shipping_class\nA,6,\n").await.has([0, 1, 0, 0]);
+    assert_eq!(importer.variant("A").await.shipping_class, None);
 }
 
 #[tokio::test]

@@ -54,7 +54,15 @@ const EMBEDDED: [&str; 8] = ["iframe", "video", "audio", "embed", "object", "svg
 /// Removing an element can leave markup that parses differently, so cleaning is repeated until nothing changes.
 const PASSES: usize = 8;
 
-static SANITIZER: LazyLock<Builder<'static>> = LazyLock::new(|| {
+const IMAGE_TYPES: [&str; 6] = ["jpg", "jpeg", "png", "gif", "webp", "avif"];
+/// Parts of the URLs at which WordPress and Shopify serve a shop's uploads.
+const UPLOAD_FOLDERS: [&str; 3] = ["/wp-content/uploads/", "//cdn.shopify.com/", "/cdn/shop/"];
+
+static SANITIZER: LazyLock<Builder<'static>> = LazyLock::new(|| sanitizer(is_image_url));
+static HTTP_SANITIZER: LazyLock<Builder<'static>> =
+    LazyLock::new(|| sanitizer(|url| is_image_url(url) || url.starts_with("http://")));
+
+fn sanitizer(is_image: fn(&str) -> bool) -> Builder<'static> {
     let attributes = [
         ("a", &["href", "title"][..]),
         ("img", &["src", "alt", "width", "height"]),
@@ -70,19 +78,29 @@ static SANITIZER: LazyLock<Builder<'static>> = LazyLock::new(|| {
         .tag_attributes(HashMap::from(attributes.map(|(tag, names)| (tag, names.iter().copied().collect()))))
         .url_schemes(HashSet::from(["https", "http", "mailto", "tel"]))
         .link_rel(Some("noopener noreferrer nofollow"))
-        .attribute_filter(|_, attribute, value| {
-            (attribute != "src" || is_image_url(value)).then_some(Cow::Borrowed(value))
+        .attribute_filter(move |_, attribute, value| match attribute {
+            "src" if value.starts_with("//") => Some(format!("https:{value}").into()),
+            _ => (attribute != "src" || is_image(value)).then_some(Cow::Borrowed(value)),
         });
     builder
-});
+}
 
 /// Removes everything but formatting, lists, tables, headings, links, videos and images. `h1` becomes `h2`, because
 /// the product's name is the page's heading. Sanitising the result again does not change it.
 pub fn sanitize(html: &str) -> Result<String, TooComplex> {
+    sanitize_with(&SANITIZER, html)
+}
+
+/// Like [`sanitize`], but keeps images at http URLs. A page cannot show them, so [`replace_images`] must follow.
+pub fn sanitize_for_download(html: &str) -> Result<String, TooComplex> {
+    sanitize_with(&HTTP_SANITIZER, html)
+}
+
+fn sanitize_with(sanitizer: &Builder<'_>, html: &str) -> Result<String, TooComplex> {
     let mut current = html_limits::link_videos(html);
     for _ in 0..PASSES {
         check(&current)?;
-        let clean = rewrite(&SANITIZER.clean(&current).to_string());
+        let clean = rewrite(&sanitizer.clean(&current).to_string());
         if clean == current {
             break;
         }
@@ -108,7 +126,64 @@ pub fn lost_media(html: &str) -> impl Iterator<Item = &str> {
 }
 
 fn is_image_url(url: &str) -> bool {
-    url.starts_with("https://") || url.starts_with("/pictures/")
+    ["https://", "//", "/pictures/"].iter().any(|start| url.starts_with(start))
+}
+
+/// The URL of an image in sanitised HTML.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum ImageUrl {
+    /// The source of an `img` element.
+    Shown(String),
+    /// The target of a link to an image file: one around an image, or one to a shop's uploads.
+    Linked(String),
+}
+
+/// Replaces the URLs of the images in sanitised HTML for which `replace` returns another.
+pub fn replace_images(clean: &str, mut replace: impl FnMut(ImageUrl) -> Option<String>) -> String {
+    let (mut html, mut tokens) = (String::with_capacity(clean.len()), tokens(clean).peekable());
+    while let Some(token) = tokens.next() {
+        let wraps_image = matches!(tokens.peek(), Some(Token::Tag { name: "img", .. }));
+        let (Token::Tag { source, .. } | Token::Text(source)) = token;
+        let replaced = target(&token).and_then(|(before, url, after)| {
+            let url = if before == " src=\"" {
+                ImageUrl::Shown(url)
+            } else {
+                (is_image_file(&url) && (wraps_image || is_upload(&url))).then_some(ImageUrl::Linked(url))?
+            };
+            let new = replace(url)?.replace('&', "&amp;").replace('"', "&quot;").replace('\u{a0}', "&nbsp;");
+            Some(format!("{}{before}{new}\"{after}", source.split_once(before)?.0))
+        });
+        html.push_str(replaced.as_deref().unwrap_or(source));
+    }
+    html
+}
+
+/// The targets of the links in sanitised HTML to uploads of WordPress or Shopify that are not images.
+pub fn linked_documents(clean: &str) -> impl Iterator<Item = String> {
+    let links = tokens(clean).filter(|token| matches!(token, Token::Tag { name: "a", .. }));
+    links.filter_map(|link| Some(target(&link)?.1)).filter(|url| is_upload(url) && !is_image_file(url))
+}
+
+/// The start of the attribute with an image's or link's URL, the URL, and the rest of the tag.
+fn target<'a>(token: &Token<'a>) -> Option<(&'static str, String, &'a str)> {
+    let (before, source) = match *token {
+        Token::Tag { name: "img", source } => (" src=\"", source),
+        Token::Tag { name: "a", source } => (" href=\"", source),
+        _ => return None,
+    };
+    let (url, after) = source.split_once(before)?.1.split_once('"')?;
+    let scheme = if url.starts_with("//") { "https:" } else { "" };
+    let url = url.replace("&quot;", "\"").replace("&nbsp;", "\u{a0}");
+    Some((before, format!("{scheme}{}", unescape(&url)), after))
+}
+
+fn is_upload(url: &str) -> bool {
+    UPLOAD_FOLDERS.iter().any(|folder| url.contains(folder))
+}
+
+fn is_image_file(url: &str) -> bool {
+    let extension = url.split(['?', '#']).next().and_then(|path| path.rsplit('.').next()).unwrap_or_default();
+    IMAGE_TYPES.iter().any(|known| known.eq_ignore_ascii_case(extension))
 }
 
 /// Makes the changes that ammonia has no settings for.
@@ -231,6 +306,7 @@ fn unescape(text: &str) -> Cow<'_, str> {
     text.replace("&lt;", "<").replace("&gt;", ">").replace("&nbsp;", " ").replace("&amp;", "&").into()
 }
 
+#[derive(Clone, Copy)]
 enum Token<'a> {
     Tag { name: &'a str, source: &'a str },
     Text(&'a str),

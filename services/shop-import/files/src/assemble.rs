@@ -5,7 +5,7 @@ mod unique;
 
 use catalogue_values::limits;
 
-pub use self::unique::generated_sku;
+pub use self::unique::{distinct_slug, generated_sku};
 pub(crate) use self::unique::make_unique;
 use crate::columns::Column;
 use crate::issue::Rejection;
@@ -67,6 +67,7 @@ pub(crate) fn product<'a, T>(
                 variants.push(Variant {
                     line: row.line(),
                     assumed,
+                    sale: price::sale(row, variant.currency.unwrap_or(row.sheet.options.currency), variant.price),
                     cost: price::cost(row, variant.currency.unwrap_or(row.sheet.options.currency)),
                     fields,
                     private_fields,
@@ -77,6 +78,9 @@ pub(crate) fn product<'a, T>(
             }
             Err(rejection) => row.reject(rejection),
         }
+    }
+    if first_row.sheet.layout.format == crate::Format::WooCommerce {
+        crate::formats::woocommerce::attributes::expand(first_row, &mut variants);
     }
     let block = |column, max_chars| source(column).map_or(Field::Absent, |row| text::block(row, column, max_chars));
     let seo = |column, max| source(column).map_or(Field::Absent, |row| presentation::seo_text(row, column, max));

@@ -50,6 +50,12 @@ pub(crate) enum Column {
     Parent,
     OptionName(u16),
     OptionValue(u16),
+    OptionVisible(u16),
+    DownloadName(u16),
+    Upsells,
+    CrossSells,
+    /// The metafield whose handles are the values of a Shopify option.
+    OptionLink(u16),
     OptionNames,
     OptionValues,
     VariantName,
@@ -70,6 +76,7 @@ pub(crate) enum Column {
     Weight(WeightUnit),
     ProductWeight,
     TaxClass,
+    ShippingClass,
     /// Whether the variant is taxed at all.
     Taxable,
     RequiresShipping,
@@ -149,6 +156,23 @@ pub(crate) enum Column {
     ItemName,
     ItemQuantity,
     ItemDiscount,
+    NoteAttributes,
+
+    // Translations.
+    FieldName,
+    Locale,
+    Market,
+    Original,
+    Translation,
+
+    // Reviews and gift cards.
+    Rating,
+    Author,
+    Reply,
+    LastCharacters,
+    RecipientEmail,
+    Enabled,
+    Expired,
 
     // Discounts.
     Value,
@@ -216,6 +240,8 @@ impl Column {
             Tag(number) | CategoryName(number) | Image(number) | OptionName(number) | OptionValue(number) => {
                 Some(number)
             }
+            Column::OptionLink(number) => Some(number),
+            Column::OptionVisible(number) | Column::DownloadName(number) => Some(number),
             Column::AddressLine(_, number) | Column::StockAt(number) => Some(number),
             _ => None,
         }
@@ -257,6 +283,7 @@ impl Column {
                     | Column::OnHandNew
                     | Column::StockAt(_)
                     | Column::ItemQuantity
+                    | Column::Rating
                     | Column::TimesUsed
                     | Column::UsageLimit
             )
@@ -270,7 +297,7 @@ impl Column {
     }
 
     pub fn holds_times(self) -> bool {
-        matches!(self, Column::CreatedAt | Column::CancelledAt | Column::Start | Column::End)
+        matches!(self, Column::SaleStart | Column::SaleEnd) || matches!(self, Column::CreatedAt | Column::CancelledAt | Column::Start | Column::End)
     }
 }
 

@@ -17,16 +17,20 @@ mod sheet;
 mod values;
 mod write;
 
-pub use assemble::generated_sku;
+pub use assemble::{distinct_slug, generated_sku};
 pub use columns::standard_headings;
 pub use error::{ErrorCode, ReadError};
 pub use issue::{Issue, IssueCode, Severity};
 pub use model::{
+    Sale,
     Assumed, Catalogue, Category, CategoryPath, Field, Format, NetContent, OptionValue, Product, Source, StockPolicy,
     Unit, UnknownUnit, Variant,
 };
+pub use model::{Origin, SourceRow};
 pub use options::ReadOptions;
-pub use records::{Entry, Kind, Record, RecordFile, Redirect, StockLevel};
+pub use records::sale::{PastSale, PastSaleLine};
+pub use records::{Entry, Kind, Record, RecordFile, Redirect, Review, StockLevel};
+pub use records::translations::{TranslatedObject, TranslatedText};
 pub use values::text::is_number_like;
 pub use write::{write_headings, write_product};
 
@@ -62,13 +66,18 @@ pub fn read(bytes: &[u8], options: &ReadOptions) -> Result<Catalogue, ReadError>
 
 fn catalogue(sheet: sheet::Sheet) -> Result<Catalogue, ReadError> {
     let mut products = formats::read(&sheet)?;
+    let is_woocommerce = sheet.layout.format == Format::WooCommerce;
+    let described = is_woocommerce.then(|| formats::woocommerce::origin::describe(&sheet, &mut products));
+    let (mut attributes, origin) = described.unwrap_or_default();
+    attributes.retain(|field| sheet.layout.fields.iter().all(|column| column.field.key != field.key));
+    let (names, linked_options) = (sheet.product_names(), values::labels::linked_options(&sheet));
     let (unused_columns, encoding) = (sheet.unused_columns(), sheet.table.encoding.to_owned());
-    let names = sheet.product_names();
     drop(sheet.table);
     assemble::make_unique(&mut products, &sheet.report);
+    values::labels::apply(&mut products, &linked_options);
     assemble::use_plain_spaces(&mut products);
     let named = |issue: Issue| Issue { product: names.get(&issue.line).cloned(), ..issue };
-    Ok(Catalogue {
+    let mut catalogue = Catalogue {
         format: sheet.layout.format,
         encoding,
         rows: sheet.row_count,
@@ -80,9 +89,13 @@ fn catalogue(sheet: sheet::Sheet) -> Result<Catalogue, ReadError> {
             .into_iter()
             .filter(|column| !column.is_private)
             .map(|column| column.field)
+            .chain(attributes)
             .collect(),
         products,
         categories: Vec::new(),
+        origin: Box::new(origin),
         issues: sheet.report.take().into_iter().map(named).collect(),
-    })
+    };
+    formats::woocommerce::origin::mark_refused(&mut catalogue);
+    Ok(catalogue)
 }

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::str::FromStr;
 
+use chrono::{DateTime, Utc};
 use events::{Currency, MetadataChange, Money, ProductInput};
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
@@ -34,8 +35,39 @@ pub struct Catalogue {
     /// WooCommerce's API only: all categories, including empty ones.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub categories: Vec<Category>,
+    /// WooCommerce only.
+    #[serde(skip)]
+    pub origin: Box<Origin>,
     /// Notices, skipped rows and refused rows, ordered by line.
     pub issues: Vec<Issue>,
+}
+
+/// The state of the exporting shop, beyond the products that can be imported.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct Origin {
+    /// From the API only: identifies the shop.
+    pub site: Option<String>,
+    /// From the API only: whether every product and variation of the shop has a row.
+    pub is_whole: bool,
+    /// From the API only: the slugs of tags and brands, by the field of the API and the name.
+    pub slugs: BTreeMap<(&'static str, String), String>,
+    /// All rows, by id.
+    pub rows: BTreeMap<String, SourceRow>,
+    /// The public products that are not imported, without variants.
+    pub left_out: Vec<Product>,
+}
+
+/// The row of a product or variation.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SourceRow {
+    /// Line on which the row starts.
+    pub line: u32,
+    /// Empty if it has none.
+    pub name: String,
+    /// As written.
+    pub sku: Option<String>,
+    /// Whether it has a mistake, so that it does not show whether the product is for sale.
+    pub is_refused: bool,
 }
 
 /// The shop software whose columns a file has.
@@ -134,10 +166,16 @@ pub type CategoryPath = Vec<String>;
 pub struct Category {
     /// Its place in the tree, as in [`Product::categories`].
     pub path: CategoryPath,
+    /// Identifies it among the categories of all shops.
+    pub source: String,
+    /// Its image's URL.
+    pub image: Option<String>,
     /// The last segment of its URL.
     pub slug: String,
     /// Plain text.
     pub description: Option<String>,
+    /// Sanitised HTML, if the description has images or links. Its images can have http URLs.
+    pub description_html: Option<String>,
 }
 
 /// A product with its variants. A row that only updates a SKU is a product with one variant and no name.
@@ -149,7 +187,7 @@ pub struct Product {
     pub handle: Option<String>,
     /// WooCommerce only: the product's identity in the exporting shop.
     pub source: Option<Source>,
-    /// WooCommerce's API only: the product's URL in the exporting shop.
+    /// The product's URL in the exporting shop: from WooCommerce's API, or the path of a Shopify handle that is no slug.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub permalink: Option<String>,
     /// Never empty. A new product needs one.
@@ -185,12 +223,22 @@ pub struct Product {
     pub unlisted: Option<bool>,
     /// The minimum, maximum and step of the quantity in an order.
     pub quantity: [Field<u32>; 3],
-    /// Slugs of the hand-picked related products.
+    /// Whether the product is stated not to be sold individually, which lifts a maximum of 1.
+    #[serde(default)]
+    pub allows_several: bool,
+    /// The hand-picked related products: their slugs, or [references](Product::reference_to).
     pub related: Option<Vec<String>>,
     /// Shoppers' inputs, not yet validated.
     pub inputs: Option<Vec<ProductInput>>,
     /// At least one.
     pub variants: Vec<Variant>,
+}
+
+impl Product {
+    /// The entry of [`Product::related`] for the product on a line of the same file. No slug has this form.
+    pub fn reference_to(line: u32) -> String {
+        format!("#{line}")
+    }
 }
 
 /// A product's identity in the shop that exported it. Two shops can use the same id, so the SKU is part of it.
@@ -217,6 +265,9 @@ pub struct Variant {
     pub price: Option<Money>,
     /// The struck-out price. Higher than `price` if the file has both.
     pub compare_at_price: Field<Money>,
+    /// A running or future sale that has dates. `price` is then the regular price.
+    #[serde(default)]
+    pub sale: Field<Sale>,
     /// The currency that the file names. If `None`, the amounts are in the default currency, and an existing variant
     /// keeps its own currency. Prost's format can name a currency without a price, which keeps the amount.
     pub currency: Option<Currency>,
@@ -238,6 +289,9 @@ pub struct Variant {
     /// Tax class of up to [`events::MAX_TAX_CLASS_CHARS`] characters. `Empty` is the standard class.
     #[serde(default)]
     pub tax_class: Field<String>,
+    /// Shipping class of up to [`events::MAX_TAX_CLASS_CHARS`] characters.
+    #[serde(default)]
+    pub shipping_class: Field<String>,
     /// Whether the file says that the variant is taxed. If it names no class, `zero-rate` becomes the standard class,
     /// and any other class stays.
     #[serde(default)]
@@ -262,13 +316,26 @@ pub struct Variant {
     pub metadata: Vec<MetadataChange>,
     /// Changes to the private metadata, sorted by key.
     pub private_metadata: Vec<MetadataChange>,
-    /// WooCommerce only: the id of the variant's row.
+    /// WooCommerce only: a sentence about the download files that the variant needs.
+    pub missing_files: Option<String>,
+    /// WooCommerce only: the id of the variant's row, followed by `/` and a value for each "any" attribute.
     pub source_id: Option<String>,
     /// Prost's format only: the variant's id in the exporting shop, as written. It is a precondition: the id must
     /// belong to the variant that has this SKU.
     pub id: Option<String>,
     /// Prost's format only: the exported version. It is a precondition for every change except `stock_counted`.
     pub version: Option<i64>,
+}
+
+/// A sale price with a start, an end or both.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Sale {
+    /// Lower than the regular price, if the file has that.
+    pub price: Money,
+    /// The first moment of the sale.
+    pub starts_at: Option<DateTime<Utc>>,
+    /// The first moment after the sale.
+    pub ends_at: Option<DateTime<Utc>>,
 }
 
 /// Values of a [`Variant`] that its row does not state. A new variant gets them, and an existing one keeps its own.

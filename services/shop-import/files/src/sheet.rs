@@ -1,9 +1,9 @@
 //! The rows of a table, with cells addressed by their meaning.
 
-use std::cell::Cell as Flag;
+use std::cell::{Cell as Flag, OnceCell};
 use std::collections::{BTreeSet, HashMap};
 
-use catalogue_values::limits;
+use catalogue_values::{limits, slug};
 use catalogue_values::number::{self, DecimalSeparator};
 use events::FieldType;
 use tables::{Cell, CellKind, IsHeading, NoticeKind, Record, Table};
@@ -35,6 +35,8 @@ pub(crate) struct Sheet {
     decimal_separators: HashMap<Column, DecimalSeparator>,
     /// By position: whether a value of the column has been read.
     used: Vec<Flag<bool>>,
+    /// The handles that give each slug.
+    handles: OnceCell<HashMap<String, BTreeSet<String>>>,
 }
 
 impl Sheet {
@@ -81,6 +83,7 @@ impl Sheet {
             max_width: records.iter().map(|record| record.width()).min().unwrap_or(0).max(heading_row.width()),
             pads_rows: records.iter().any(|record| record.width() >= width && record.cell(width - 1).is_none()),
             decimal_separators: decimal_separators(&layout, &records),
+            handles: OnceCell::new(),
             used: vec![Flag::new(false); width],
             records: records.into_iter().map(Record::index).collect(),
             layout,
@@ -131,6 +134,23 @@ impl Sheet {
             Some((row.line(), name.chars().filter(|it| !it.is_control()).take(SHOWN_CHARS).collect()))
         });
         named.collect()
+    }
+
+    /// The slug of a Shopify handle. Of `tea™` and `tea`, the one that is a slug as written keeps it.
+    pub fn slug_of(&self, handle: &str) -> String {
+        let spelt = |handle: &str| crate::values::text::composed(handle).to_lowercase();
+        let usual = |handle: &str| if slug::is_valid(handle) { handle.to_owned() } else { slug::from_name(handle) };
+        let handles = self.handles.get_or_init(|| {
+            let mut handles: HashMap<_, BTreeSet<_>> = HashMap::new();
+            for handle in self.rows().filter_map(|row| row.peek(Column::Handle)).map(spelt) {
+                handles.entry(usual(&handle)).or_default().insert(handle);
+            }
+            handles
+        });
+        let handle = spelt(handle);
+        let slug = usual(&handle);
+        let is_shared = slug != handle && handles.get(&slug).is_some_and(|all| all.len() > 1);
+        if is_shared { crate::distinct_slug(&handle) } else { slug }
     }
 
     /// Counts a column as used before its values are read.

@@ -6,6 +6,7 @@ pub(crate) mod date;
 pub(crate) mod description;
 pub(crate) mod fields;
 pub(crate) mod images;
+pub(crate) mod labels;
 pub(crate) mod list;
 pub(crate) mod metadata;
 pub(crate) mod number;

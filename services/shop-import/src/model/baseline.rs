@@ -44,6 +44,7 @@ pub enum Part {
     Quantity,
     Inputs,
     Related,
+    ShippingClass,
 }
 
 /// A variant's row in its last product file, and the values that imports gave it.
@@ -58,6 +59,22 @@ pub struct Baseline {
     pub option_values: Vec<String>,
     pub stock: Option<u32>,
     pub values: Values,
+    /// The site from whose API it was last fetched.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub site: Option<String>,
+    /// Whether an import has unpublished it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_withdrawn: bool,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub missing_files: Option<String>,
+}
+
+impl Baseline {
+    /// Whether the variant was fetched from a site. Earlier releases recorded only the permalink.
+    pub fn is_from(&self, site: &str) -> bool {
+        let address = || Some(self.permalink.as_ref()?.split_once("://")?.1.trim_start_matches("www."));
+        self.site.as_ref().map_or_else(|| address().is_some_and(|it| it.starts_with(&format!("{site}/"))), |own| own == site)
+    }
 }
 
 /// The fields of a variant and its product. A missing one counts as edited.
@@ -74,9 +91,19 @@ pub fn product_key(product: &file::Product) -> Option<String> {
     id.or_else(|| product.handle.clone()).or_else(|| Some(format!("sku:{}", product.variants.first()?.sku)))
 }
 
+/// Stands for the value of a [`Part`].
+pub fn fingerprint(value: &serde_json::Value) -> String {
+    hex::encode(&Sha256::digest(value.to_string())[..4])
+}
+
 /// A row's option values.
 pub fn option_values(row: &file::Variant) -> Vec<String> {
     row.options.iter().flatten().map(|option| option.value.clone()).collect()
+}
+
+/// The fingerprint of [`Part::Description`].
+pub fn description_fingerprint(group: &Group, variant: &Product) -> String {
+    Values::of(group, &Safety::default(), variant, None, None).fingerprints.remove(&Part::Description).unwrap_or_default()
 }
 
 impl Values {
@@ -127,6 +154,7 @@ impl Values {
         // These are stored only if they are set, because earlier releases can neither write nor read them.
         let optional = [
             (Part::Cost, json!(cost)),
+            (Part::ShippingClass, json!(variant.shipping_class)),
             (Part::Unlisted, json!(variant.unlisted.then_some(true))),
             (Part::Quantity, json!(variant.rules.quantity)),
             (Part::Inputs, json!(variant.rules.inputs)),
@@ -136,7 +164,7 @@ impl Values {
         let fingerprints = fields
             .into_iter()
             .chain(set)
-            .map(|(part, value)| (part, hex::encode(&Sha256::digest(value.to_string())[..4])));
+            .map(|(part, value)| (part, fingerprint(&value)));
         Values { fingerprints: fingerprints.collect(), images: Some(variant.images.clone()) }
     }
 

@@ -37,6 +37,7 @@ pub fn product(shop: &ShopProduct, categories: &Tree) -> Option<file::Product> {
         keeps_more_categories: false,
         unlisted: Some(first.unlisted),
         quantity: quantity(first.rules.quantity).map(file::Field::from),
+        allows_several: false,
         related: Some(shop.related.clone()),
         inputs: Some(first.rules.inputs.clone()),
         variants: shop.variants.iter().map(|one| variant(shop, one)).collect(),
@@ -46,6 +47,7 @@ pub fn product(shop: &ShopProduct, categories: &Tree) -> Option<file::Product> {
 fn variant(shop: &ShopProduct, variant: &Product) -> file::Variant {
     let options = variant.options.iter().cloned();
     file::Variant {
+        sale: file::Field::Absent,
         line: 0,
         options: Some(options.map(|option| file::OptionValue { name: option.name, value: option.value }).collect()),
         sku: variant.sku.clone(),
@@ -61,6 +63,7 @@ fn variant(shop: &ShopProduct, variant: &Product) -> file::Variant {
         assumed: file::Assumed::default(),
         weight_grams: variant.weight_grams.map(i32::unsigned_abs).into(),
         tax_class: variant.tax_class.clone().into(),
+        shipping_class: variant.shipping_class.clone().into(),
         marked_taxable: false,
         requires_shipping: Some(variant.requires_shipping),
         barcode: variant.barcode.clone().into(),
@@ -72,6 +75,7 @@ fn variant(shop: &ShopProduct, variant: &Product) -> file::Variant {
         private_fields: Vec::new(),
         metadata: entries(&variant.metadata),
         private_metadata: shop.private_metadata.get(&variant.id).map(entries).unwrap_or_default(),
+        missing_files: None,
         source_id: None,
         id: Some(variant.id.to_string()),
         version: Some(variant.version),

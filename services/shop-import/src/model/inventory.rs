@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 
 use catalogue_files::{self as file, StockLevel};
+use catalogue_values::slug;
 use products_client::{Product, StockPolicy};
 use serde_json::json;
 use service::imports::{Effect, Outcome};
@@ -31,12 +32,21 @@ pub fn as_product(level: &StockLevel) -> file::Product {
 fn pick<T: Copy>(level: &StockLevel, variants: &[(T, &str, Vec<String>)]) -> Option<T> {
     let by_values =
         variants.iter().rfind(|(.., values)| level.handle.is_some() && level.options.as_ref() == Some(values));
+    // A linked option has labels in the shop, and can have handles in the file.
+    let handles = |values: &[String]| Vec::from_iter(values.iter().map(|value| slug::from_name(value)));
+    let by_handles = || {
+        let wanted = handles(level.options.as_ref().filter(|_| level.handle.is_some())?);
+        let is_repeat = |(wanted, own): (&String, &String)| wanted == own || wanted.strip_suffix("-1") == Some(own);
+        let is_match = |own: Vec<String>| own.len() == wanted.len() && wanted.iter().zip(&own).all(is_repeat);
+        let mut found = variants.iter().filter(|(.., values)| is_match(handles(values)));
+        found.next().filter(|_| level.sku.is_none() && found.next().is_none())
+    };
     let by_sku = || variants.iter().rfind(|(_, sku, _)| level.sku.as_deref() == Some(*sku));
     let only = || {
         let has_no_choice = |values: &[String]| level.options.is_none() || values.is_empty();
         variants.first().filter(|(.., values)| variants.len() == 1 && level.sku.is_none() && has_no_choice(values))
     };
-    by_values.or_else(by_sku).or_else(only).map(|(found, ..)| *found)
+    by_values.or_else(by_sku).or_else(by_handles).or_else(only).map(|(found, ..)| *found)
 }
 
 /// The stock that waits for each row of a product.

@@ -12,10 +12,13 @@ use shop_settings::Shop;
 use super::baseline::Baseline;
 use super::categories::Node;
 use super::images::Wanted;
-use super::matching::Claims;
+use super::edits::Fate;
+use super::matching::{self, Claims, Target};
 use super::report::Report;
+use super::sales::Sales;
 use super::snapshot::{LastImport, Safety, Snapshot};
 use super::stock::StockMode;
+use super::withdrawal::Offer;
 use super::{links, related};
 
 mod history;
@@ -38,12 +41,17 @@ pub struct Rules {
     pub old_hosts: BTreeSet<String>,
     /// All handles of the file.
     pub handles: HashSet<String>,
+    /// The slugs of the product types in a Shopify file, which were the URLs of its collections.
+    pub type_slugs: HashSet<String>,
     /// All sources of the file.
     pub sources: HashSet<file::Source>,
     /// All SKUs that were generated for the file.
     pub generated_skus: HashSet<String>,
-    /// The ids for new products, by handle.
+    /// The ids for new products, by handle and by reference.
     pub reserved_ids: HashMap<String, ProductGroupId>,
+    /// The shop's products for the references in the file; `None` for one that stays deleted.
+    pub referenced: HashMap<String, Option<ProductGroupId>>,
+    pub offer: Offer,
     /// The settings, with the fields that the file defines.
     pub settings: Shop,
 }
@@ -61,7 +69,10 @@ impl Rules {
             downloads_images: options.download_images,
             old_hosts: links::old_hosts(&catalogue.products, &handles),
             handles,
+            type_slugs: links::type_slugs(catalogue),
             reserved_ids: related::reserve_ids(&catalogue.products, id.0),
+            referenced: HashMap::new(),
+            offer: Offer::of(catalogue),
             settings,
             sources: catalogue.products.iter().filter_map(|product| product.source.clone()).collect(),
             generated_skus: rows.filter(|row| row.sku_generated).map(|row| row.sku.clone()).collect(),
@@ -73,6 +84,8 @@ impl Rules {
 #[derive(Debug, Default)]
 pub struct Carried {
     claims: Claims,
+    /// The variants that rows have updated or replaced. In a preview, their baselines do not show it.
+    pub followed: HashSet<ProductId>,
     /// Paths in lower case. A preview creates no categories, so each batch finds the same ones missing.
     reported_categories: HashSet<Vec<String>>,
 }
@@ -89,6 +102,9 @@ impl Carried {
 pub struct Plan {
     /// Parents first.
     pub new_categories: Vec<Node>,
+    /// The texts from which new categories get their slugs, where those are not their names.
+    pub slug_stems: HashMap<events::CategoryId, String>,
+    pub sales: Sales,
     pub new_groups: Vec<Group>,
     pub changed_groups: Vec<Group>,
     /// New or changed safety fields of groups.
@@ -99,6 +115,8 @@ pub struct Plan {
     pub costs: Vec<(ProductId, Option<Money>)>,
     pub new_variants: Vec<Product>,
     pub changed_variants: Vec<Product>,
+    /// Withdrawn variants that do not fit their product's new options.
+    pub deleted_variants: Vec<(ProductGroupId, ProductId)>,
     /// Changed variants whose options change.
     pub changed_options: Vec<ProductId>,
     /// Changes to the stock of existing variants.
@@ -134,6 +152,7 @@ pub fn plan(
     report: &mut Report,
 ) -> Plan {
     let mut plan = Plan { images: rules.downloads_images.then(|| Wanted::new(products)), ..Plan::default() };
+    plan.sales = std::mem::take(&mut snapshot.sales);
     if !rules.keeps_edits {
         snapshot.categories.as_imported.clear();
     }
@@ -142,7 +161,14 @@ pub fn plan(
         links::make_relative(&mut product, &rules.old_hosts);
         match history::plan(&mut product, &snapshot, rules, &mut carried.claims, &mut plan, report) {
             Err(reason) => product.variants.iter().for_each(|row| report.refused(row, reason.clone())),
-            Ok(PlannedProduct { group, safety, new_categories, rows, siblings }) => {
+            Ok(PlannedProduct { group, safety, new_categories, rows, siblings, replaced }) => {
+                carried.followed.extend(rows.iter().flatten().filter(|row| row.update.is_some()).map(|row| row.variant.id));
+                for old in replaced {
+                    let notice = "WooCommerce no longer sells it, and the product has other options now, so it is deleted.";
+                    report.withdrawn(product.line, &old, super::withdrawal::status("deleted"), notice);
+                    carried.followed.insert(old.id);
+                    plan.deleted_variants.push((old.group_id, old.id));
+                }
                 plan.safety.extend(group.as_ref().map(|group| group.id).zip(safety));
                 for node in new_categories {
                     snapshot.categories.insert(node.clone());
@@ -150,6 +176,7 @@ pub fn plan(
                     if carried.reported_categories.insert(path.iter().map(|name| name.to_lowercase()).collect()) {
                         report.category(path.join(" > "));
                     }
+                    plan.slug_stems.extend(links::slug_stem(&path, &rules.type_slugs).map(|stem| (node.id, stem)));
                     plan.new_categories.push(node);
                 }
                 match group {
@@ -163,19 +190,42 @@ pub fn plan(
                 plan.changed_variants.extend(siblings);
                 for (row, planned) in product.variants.iter().zip(rows) {
                     match planned {
-                        Ok(planned) => plan.add_row(row, planned, report),
+                        Ok(planned) => plan.add_row(row, planned, rules, report),
                         Err(reason) => report.refused(row, reason),
                     }
                 }
             }
         }
     }
+    if let Some(wanted) = &mut plan.images {
+        let unchanged = snapshot.products.values().map(|shop| &shop.group);
+        wanted.add_descriptions(unchanged.chain(&plan.changed_groups).chain(&plan.new_groups));
+    }
     report.summary.images += plan.images.as_ref().map_or(0, |wanted| wanted.downloads.len() as u32);
     plan
 }
 
+/// Finds the shop's products for those of the file that others name as related.
+pub fn find_referenced(products: &[file::Product], snapshot: &Snapshot, rules: &mut Rules) {
+    for product in products {
+        let (mut product, reference) = (product.clone(), file::Product::reference_to(product.line));
+        let fate = history::fate(&product, snapshot, rules);
+        matching::drop_taken_handle(&mut product, snapshot);
+        let found = match (fate, matching::target(&product, fate.existing(), snapshot, rules, &mut Claims::default())) {
+            (Fate::Deleted, _) | (_, Err(_)) => None,
+            (_, Ok(Target::Product(shop) | Target::Variant(shop, _))) => Some(shop.group.id),
+            (_, Ok(Target::New)) => continue,
+        };
+        rules.referenced.insert(reference, found);
+    }
+}
+
 impl Plan {
-    fn add_row(&mut self, row: &file::Variant, planned: PlannedRow, report: &mut Report) {
+    fn add_row(&mut self, row: &file::Variant, mut planned: PlannedRow, rules: &Rules, report: &mut Report) {
+        let sale = self.sales.plan(row, &planned.variant, &rules.settings, &mut planned.notices);
+        if let Some(update) = &mut planned.update {
+            update.changes.0.extend(sale);
+        }
         let PlannedRow { variant, update, last_import, private_metadata, cost, notices } = planned;
         self.costs.extend((!cost.is_absent()).then_some((variant.id, cost.apply(None))));
         self.metadata.extend(private_metadata.map(|private| (variant.id, variant.metadata.clone(), private)));

@@ -10,12 +10,15 @@ use products_client::Product;
 use super::baseline::Baseline;
 use super::categories::Tree;
 use super::images::Stored;
+use super::sales::Sales;
 
 /// The input of the planner, besides the file.
 #[derive(Debug, Default)]
 pub struct Snapshot {
     /// Categories that the batch names or that its products are in, with their ancestors.
     pub categories: Tree,
+    /// The memberships of `products` in Shopify's collections, which no product file has.
+    pub memberships: HashSet<(ProductGroupId, events::CategoryId)>,
     /// Products that the batch may change.
     pub products: HashMap<ProductGroupId, ShopProduct>,
     /// Products by the batch's handles.
@@ -40,6 +43,7 @@ pub struct Snapshot {
     pub missing_uploads: HashSet<String>,
     /// The batch's image URLs that have been downloaded.
     pub stored_images: Stored,
+    pub sales: Sales,
     /// The baselines of the variants in `products` and `former_variants`.
     pub baselines: HashMap<ProductId, Baseline>,
     /// The variants that were imported under each product key of the batch, deleted ones first.

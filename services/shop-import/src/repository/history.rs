@@ -3,7 +3,6 @@
 use catalogue_files::{self as file, StockLevel};
 use database::{Command, Connection, Transaction};
 use events::{CategoryId, ProductId};
-use products::importing::lookup_key;
 use serde_json::json;
 use service::Error;
 use tokio_postgres::types::Json;
@@ -11,7 +10,9 @@ use tokio_postgres::types::Json;
 use super::shop;
 use crate::model::baseline::{self, Baseline};
 use crate::model::categories::Tree;
+use crate::model::images::Stored;
 use crate::model::inventory;
+use crate::model::links::{Holder, Holders};
 use crate::model::plan::Plan;
 use crate::model::snapshot::{FormerVariant, Snapshot};
 
@@ -20,6 +21,14 @@ database::statements! {
             LATERAL (SELECT group_id, deleted_at FROM products WHERE id = b.product_id OFFSET 0) p
         WHERE b.product_key = ANY($1) ORDER BY p.deleted_at NULLS LAST, b.product_id";
     BASELINES = "SELECT product_id, baseline FROM import_baselines WHERE product_id = ANY($1)";
+    HANDLE_HOLDERS = "SELECT product_key, baseline ->> 'permalink' AS permalink, baseline ->> 'name' AS name,
+            baseline ->> 'sku' AS sku
+        FROM import_baselines WHERE product_key = ANY($1)";
+    /// Unless the description had been edited.
+    FOLLOW_DESCRIPTIONS = "UPDATE import_baselines b
+        SET baseline = jsonb_set(baseline, '{values,fingerprints,description}', to_jsonb(wanted.after))
+        FROM unnest($1::uuid[], $2::text[], $3::text[]) AS wanted (id, before, after)
+        WHERE b.product_id = wanted.id AND baseline #>> '{values,fingerprints,description}' = wanted.before";
     STORE_BASELINES = "INSERT INTO import_baselines (product_id, product_key, baseline)
         SELECT id, baseline ->> 'key', baseline FROM unnest($1::uuid[], $2::jsonb[]) AS wanted (id, baseline)
         ON CONFLICT (product_id) DO UPDATE SET product_key = excluded.product_key, baseline = excluded.baseline";
@@ -37,8 +46,8 @@ database::statements! {
     /// Of two products with the same name, the first keeps the path while it is published, unless `$3` has the path.
     STORE_PRODUCT_URLS = "INSERT INTO old_urls AS stored (path, group_id)
         SELECT DISTINCT ON (path) * FROM unnest($1::text[], $2::uuid[]) AS wanted (path, id) ORDER BY path, id
-        ON CONFLICT (path) DO UPDATE SET group_id = excluded.group_id
-        WHERE stored.group_id <> excluded.group_id
+        ON CONFLICT (path) DO UPDATE SET group_id = excluded.group_id, category_id = NULL, target = NULL
+        WHERE stored.group_id IS DISTINCT FROM excluded.group_id
           AND (stored.path = ANY($3) OR published_product_path(stored.group_id) IS NULL)";
     /// Only a category's first import sets its description, so that a removed one stays removed.
     STORE_CATEGORY_URLS = "WITH added AS (
@@ -46,7 +55,8 @@ database::statements! {
             SELECT DISTINCT ON (path) * FROM unnest($1::text[], $2::uuid[]) AS wanted (path, id) WHERE path IS NOT NULL
             ON CONFLICT (path) DO UPDATE SET category_id = excluded.category_id WHERE stored.category_id <> excluded.category_id
             RETURNING category_id)
-        UPDATE categories SET description = left(($3::text[])[array_position($2, id)], 2000), updated_at = now()
+        UPDATE categories SET description = left(($3::text[])[array_position($2, id)], 2000), updated_at = now(),
+            description_html = ($4::text[])[array_position($2, id)]
         WHERE id = ANY (ARRAY(SELECT category_id FROM added)) AND num_nonnulls(description, description_html) = 0";
 }
 
@@ -70,7 +80,30 @@ pub async fn load_keys(db: &Connection, products: &[file::Product], snapshot: &m
     Ok(())
 }
 
-fn variant_ids(snapshot: &Snapshot) -> Vec<ProductId> {
+/// The variants that were imported under these slugs.
+pub async fn handle_holders(db: &Connection, slugs: &[String]) -> Result<Holders, Error> {
+    let mut holders = Holders::new();
+    for slugs in slugs.chunks(5_000) {
+        for row in db.query(HANDLE_HOLDERS, &[&slugs]).await? {
+            let holder = Holder { permalink: row.get("permalink"), name: row.get("name"), sku: row.get("sku") };
+            holders.entry(row.get("product_key")).or_default().push(holder);
+        }
+    }
+    Ok(holders)
+}
+
+/// Replaces the fingerprints of descriptions whose images were downloaded, which is not an edit.
+pub async fn follow_descriptions(tx: &Transaction, changes: &[(ProductId, [String; 2])]) -> Result<(), Error> {
+    let command = Command::new(FOLLOW_DESCRIPTIONS)
+        .column(changes, |(id, _)| *id)
+        .column(changes, |(_, [before, _])| before.as_str())
+        .column(changes, |(_, [_, after])| after.as_str());
+    tx.run(&command).await?;
+    Ok(())
+}
+
+/// The variants of the snapshot's products.
+pub fn variant_ids(snapshot: &Snapshot) -> Vec<ProductId> {
     snapshot.products.values().flat_map(|shop| &shop.variants).map(|variant| variant.id).collect()
 }
 
@@ -133,9 +166,10 @@ pub async fn write(tx: &Transaction, plan: &Plan) -> Result<(), Error> {
 /// Stores the old URLs and descriptions of WooCommerce's categories.
 pub async fn write_categories(tx: &Transaction, all: &[(CategoryId, &file::Category)]) -> Result<(), Error> {
     let command = Command::new(STORE_CATEGORY_URLS)
-        .column(all, |(_, category)| lookup_key(&format!("/product-category/{}", category.slug)))
+        .column(all, |(_, category)| crate::model::source_categories::old_url(category))
         .column(all, |(id, _)| *id)
-        .column(all, |(_, category)| category.description.as_deref());
+        .column(all, |(_, category)| category.description.as_deref())
+        .column(all, |(_, category)| category.description_html.as_deref().map(|html| Stored::default().in_html(html)));
     tx.run(&command).await?;
     Ok(())
 }

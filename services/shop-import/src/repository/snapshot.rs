@@ -60,12 +60,16 @@ pub async fn load(tx: &Transaction, products: &[file::Product], pass: Pass) -> R
     history::load_keys(tx, products, &mut snapshot).await?;
     load_products(tx, products, pass, &mut snapshot).await?;
     history::load_baselines(tx, &mut snapshot).await?;
+    let group_ids = Vec::from_iter(snapshot.products.keys().copied());
+    snapshot.memberships = crate::content::repository::memberships(tx, &group_ids).await?;
     load_derived_slugs(tx, products, &mut snapshot).await?;
     load_missing_uploads(tx, products, &mut snapshot).await?;
     // After the products are locked: a download that has already changed one of them is then visible.
     let imported = snapshot.baselines.values().flat_map(|baseline| &baseline.values.images).flatten();
-    let addresses: BTreeSet<&String> = images::addresses(products).chain(imported).collect();
+    let embedded = images::in_descriptions(products);
+    let addresses: BTreeSet<&String> = images::addresses(products).chain(&embedded).chain(imported).collect();
     snapshot.stored_images = downloads::stored(tx, addresses.into_iter()).await?;
+    snapshot.sales = super::sales::load(tx, products, &history::variant_ids(&snapshot), pass).await?;
     Ok(snapshot)
 }
 
@@ -142,6 +146,24 @@ async fn load_products(
         // A price list may name one variant each of many large products, so their siblings are not read.
         if is_single_row(product) { single.extend(owners) } else { whole.extend(owners.map(|owner| owner.group_id)) }
     }
+    load_groups(tx, whole, &single, pass, snapshot).await
+}
+
+/// Reads whole products with their baselines.
+pub async fn load_by_ids(tx: &Transaction, ids: BTreeSet<ProductGroupId>, pass: Pass) -> Result<Snapshot, Error> {
+    let mut snapshot = Snapshot::default();
+    load_groups(tx, ids, &[], pass, &mut snapshot).await?;
+    history::load_baselines(tx, &mut snapshot).await?;
+    Ok(snapshot)
+}
+
+async fn load_groups(
+    tx: &Transaction,
+    whole: BTreeSet<ProductGroupId>,
+    single: &[SkuOwner],
+    pass: Pass,
+    snapshot: &mut Snapshot,
+) -> Result<(), Error> {
     let group_ids: BTreeSet<_> = single.iter().map(|owner| owner.group_id).chain(whole.iter().copied()).collect();
     if group_ids.is_empty() {
         return Ok(());

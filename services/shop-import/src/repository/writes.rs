@@ -12,7 +12,9 @@ use crate::model::plan::{Plan, StockChange};
 
 database::statements! {
     INSERT_CATEGORIES = "WITH created AS (
-            INSERT INTO categories (id, parent_id, name) SELECT * FROM unnest($1::uuid[], $2::uuid[], $3::text[])
+            INSERT INTO categories (id, parent_id, name, slug)
+            SELECT id, parent_id, name, CASE WHEN stem IS NOT NULL THEN free_category_slug(id, stem, NULL) END
+            FROM unnest($1::uuid[], $2::uuid[], $3::text[], $4::text[]) AS wanted (id, parent_id, name, stem)
             RETURNING id, parent_id, name)
         INSERT INTO imported_categories (category_id, parent_id, name) SELECT * FROM created";
     SET_IMPORTED_STOCK = "UPDATE products p SET stock_quantity = wanted.stock, updated_at = now(),
@@ -80,9 +82,12 @@ pub async fn write(tx: &Transaction, plan: &Plan, author: &Author) -> Result<Vec
     }
     record_stock(tx, plan, author).await?;
     store_last_imports(tx, plan).await?;
+    super::sales::write(tx, &plan.sales, &author.actor).await?;
     super::history::write(tx, plan).await?;
+    let texts = plan.new_groups.iter().chain(&plan.changed_groups).flat_map(|group| &group.description_html);
+    let embedded: Vec<String> = texts.flat_map(|html| crate::model::images::embedded(html)).collect();
     let images = plan.new_variants.iter().chain(&plan.changed_variants).flat_map(|variant| &variant.images);
-    let uploads: BTreeSet<&str> = images.filter_map(|image| image.strip_prefix(UPLOADS)).collect();
+    let uploads: BTreeSet<&str> = images.chain(&embedded).filter_map(|image| image.strip_prefix(UPLOADS)).collect();
     importing::touch_images(tx, &uploads.into_iter().map(str::to_owned).collect::<Vec<_>>()).await?;
     Ok(updated)
 }
@@ -93,7 +98,8 @@ async fn write_categories_and_groups(tx: &Transaction, plan: &Plan) -> Result<()
         let command = Command::new(INSERT_CATEGORIES)
             .column(new_categories, |node| node.id)
             .column(new_categories, |node| node.parent_id)
-            .column(new_categories, |node| node.name.as_str());
+            .column(new_categories, |node| node.name.as_str())
+            .column(new_categories, |node| plan.slug_stems.get(&node.id).map(String::as_str));
         tx.run(&command).await?;
     }
     if !changed_groups.is_empty() {

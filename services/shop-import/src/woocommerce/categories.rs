@@ -10,6 +10,8 @@ use serde_json::Value;
 use super::file::File;
 use super::json;
 
+const HTML_CHARS: usize = 20_000;
+
 /// Categories by WooCommerce's id.
 pub type Categories = BTreeMap<u64, Category>;
 
@@ -25,7 +27,15 @@ pub fn read(file: &File, notices: &mut Vec<String>) -> Categories {
             notices.push(format!("The description of the category {slug} is left out, because it {limit}."));
             String::new()
         });
-        Some(Category { path, slug, description: Some(description).filter(|text| !text.is_empty()) })
+        let clean = html::sanitize_for_download(&html::mark_line_breaks(&json::raw(&record["description"]))).ok();
+        let description_html = clean.filter(|html| html.contains("<img ") || html.contains("<a ")).filter(|html| {
+            let fits = html.chars().count() <= HTML_CHARS;
+            notices.extend((!fits).then(|| format!("The description of the category {slug} is long, and becomes plain text.")));
+            fits
+        });
+        let source = format!("{} {}", file.site(), json::raw(&record["id"]));
+        let image = url::Url::parse(&json::raw(&record["image"]["src"])).ok().map(String::from);
+        Some(Category { path, slug, source, image, description_html, description: Some(description).filter(|text| !text.is_empty()) })
     };
     records.iter().filter_map(|(&id, record)| Some((id, category(record)?))).collect()
 }

@@ -193,3 +193,28 @@ async fn an_alt_text_follows_its_downloaded_image() {
     importer.import_with(&file, downloading()).await.has([0, 0, 1, 0]);
     importer.import(&importer.export().await).await.has([0, 0, 1, 0]);
 }
+
+#[tokio::test]
+async fn images_in_descriptions_move_and_are_not_an_edit() {
+    let (importer, host) = (importer_for_loopback().await, Host::start().await);
+    let file = |text: &str| {
+        let body = format!("<p>{text}</p><a href='@back.jpg'><img src='@front.jpg?a=1&b=2' srcset='@same.jpg 2x'></a>");
+        let body = body.replace('@', &format!("http://127.0.0.1:{}/", host.port));
+        format!("Handle,Title,Body (HTML),Variant SKU,Variant Price\ntee,Tee,{body},T,5\n")
+    };
+    let html = async || {
+        importer.shop.products.group_by_slug(&importer.shop.anyone, "tee").await.unwrap().description_html.unwrap()
+    };
+    let summary = importer.import_with(&file("Soft"), downloading()).await.summary;
+    assert_eq!((summary.images, summary.images_downloaded), (2, 2));
+    let moved = html().await;
+    assert!(moved.matches("=\"/pictures/").count() == 2 && !moved.contains("127.0.0.1"), "{moved}");
+
+    let keeping = || ImportOptions { keep_edits: true, ..downloading() };
+    for options in [downloading(), keeping()] {
+        let again = importer.import_with(&file("Soft"), options).await;
+        assert!(again.has([0, 0, 1, 0]).summary.images == 0 && !again.messages.contains("Kept"), "{again:?}");
+    }
+    importer.import_with(&file("Warm"), keeping()).await.has([0, 1, 0, 0]);
+    assert_eq!((html().await, host.count("front.jpg")), (moved.replace("Soft", "Warm"), 1));
+}

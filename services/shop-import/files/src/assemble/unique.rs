@@ -44,6 +44,12 @@ pub(crate) fn make_unique(products: &mut [Product], report: &Report) {
     }
 }
 
+/// The slug for a handle whose usual slug belongs to another product. It depends only on the handle.
+pub fn distinct_slug(handle: &str) -> String {
+    let stem = slug::from_name(handle);
+    format!("{}-{}", cut(&stem, STEM_CHARS).unwrap_or(&stem), hex::encode(&Sha256::digest(handle)[..2]))
+}
+
 /// An id that several products have identifies none of them.
 fn remove_repeated_sources(products: &mut [Product], report: &Report) {
     let mut seen = HashSet::new();

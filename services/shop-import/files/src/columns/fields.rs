@@ -42,10 +42,14 @@ pub(super) fn column(
         return Some(FieldColumn { position, field: field.clone(), is_shared: true, is_private: false });
     }
     let prefixes = ["product.metafields.", "variant.metafields.", "field.", "hidden_field."];
+    let lower = heading.to_ascii_lowercase();
+    // A heading whose case has been changed names the key in lower case.
+    let keyed = if prefixes.iter().any(|prefix| heading.contains(prefix)) { heading } else { &lower };
     let (prefix, (label, path)) = prefixes.into_iter().find_map(|prefix| {
-        let bare = heading.strip_prefix(prefix).map(|path| ("", path));
-        Some((prefix, bare.or_else(|| heading.strip_suffix(')')?.split_once(&format!("({prefix}")))?))
+        let bare = keyed.strip_prefix(prefix).map(|path| ("", path));
+        Some((prefix, bare.or_else(|| keyed.strip_suffix(')')?.split_once(&format!("({prefix}")))?))
     })?;
+    let label = &heading[..label.len()];
     let values: BTreeSet<&str> = rows.iter().filter_map(|row| Some(row.cell(position)?.text)).collect();
     let (kind, key, visible) = if prefix.ends_with("metafields.") {
         (guess_type(&values), path, VISIBLE.iter().any(|namespace| path.starts_with(namespace)))

@@ -1,13 +1,15 @@
 //! Shopify: rows with the same handle are one product. The first has the product's cells, and each can add a variant,
 //! an image or both.
 
+use catalogue_values::slug;
+
 use super::group::{self, Group, Membership, OptionNames};
 use crate::columns::Column;
-use crate::issue::Rejection;
+use crate::issue::{Rejection, quoted};
 use crate::sheet::{Row, Sheet};
 use crate::values::tax::Tax;
 use crate::values::{self, description, images, list, presentation, price, quantity, text};
-use crate::{CategoryPath, Field, OptionValue, Product, Variant, assemble};
+use crate::{CategoryPath, Field, IssueCode, OptionValue, Product, Variant, assemble};
 
 /// Product-level values that apply to its variants.
 struct Shared {
@@ -27,7 +29,32 @@ pub(super) fn read(sheet: &Sheet) -> Vec<Product> {
         remove_default_option(&mut product);
         Some(product)
     };
+    report_markets(sheet);
     group::groups(sheet, membership).into_iter().filter_map(read).collect()
+}
+
+/// The columns of a market name neither its currency nor its countries, which a price list needs.
+fn report_markets(sheet: &Sheet) {
+    for (position, heading) in sheet.layout.headings.iter().enumerate() {
+        let Some((kind, market)) = heading.split_once('/').map(|(kind, market)| (kind.trim(), market.trim())) else {
+            continue;
+        };
+        let cells = || sheet.rows().filter_map(|row| row.texts().find(|(at, _)| *at == position));
+        let (column, market) = (quoted(heading), quoted(market));
+        let (count, problem) = if values::is_any(kind, &["price", "compare at price", "compare-at price"]) {
+            let fix = "Create a price list for the market, and import a file with the columns SKU and Price into it";
+            (cells().count(), format!("names no currency, so these prices for {market} are not imported. {fix}"))
+        } else if values::is_any(kind, &["included"]) {
+            let excluded = cells().filter(|(_, text)| values::parse_flag(text) == Some(false));
+            (excluded.count(), format!("excludes products from {market}. Prost sells them wherever you ship"))
+        } else {
+            continue;
+        };
+        if count > 0 {
+            let message = format!("Column {column} {problem}. Rows affected: {count}.");
+            sheet.report.notice(sheet.heading_line(), IssueCode::CheckPrices, message);
+        }
+    }
 }
 
 /// A row whose cells have shifted counts too, so that it is refused.
@@ -41,8 +68,12 @@ fn product(group: &Group<'_>) -> Result<(Product, Shared), Rejection> {
     let (text_row, first) = (group.source(Column::Description), group.first());
     let (description, description_html) = description::from_html(text_row, text_row.field(Column::Description));
     let images = first.peek(Column::Name).and_then(|_| gallery(group));
+    // Shopify allows characters such as `_` and `™`. The old URL leads to the product.
+    let changed = first.get(Column::Handle).map(|handle| text::composed(handle).to_lowercase());
+    let changed = changed.filter(|handle| !slug::is_valid(handle));
     let product = Product {
         handle: text::handle(first),
+        permalink: changed.map(|handle| format!("/products/{handle}")),
         name: text::short(group.source(Column::Name), Column::Name),
         description,
         description_html,

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use catalogue_values::{limits, slug};
+use catalogue_values::limits;
 use tables::Record;
 
 use super::{Fault, StockLevel, at, repeated};
@@ -47,8 +47,7 @@ fn options(row: Row<'_>) -> impl Iterator<Item = &str> {
 
 /// Shopify does not require SKUs to be unique, so the handle and the options come first.
 pub(super) fn key(row: Row<'_>) -> String {
-    let to_slug = |handle: &str| if slug::is_valid(handle) { handle.to_owned() } else { slug::from_name(handle) };
-    let handle = row.get(Column::Handle).map(to_slug);
+    let handle = row.get(Column::Handle).map(|handle| row.sheet.slug_of(handle));
     let mut parts: Vec<&str> = handle.as_deref().into_iter().collect();
     if handle.is_some() && row.get(Column::OptionValue(1)).is_some() {
         parts.extend(options(row));

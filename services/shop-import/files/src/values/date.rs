@@ -1,17 +1,29 @@
 //! Sale dates.
 
-use chrono::{Datelike, Days, NaiveDate};
+use chrono::{DateTime, Datelike, Days, NaiveDate, NaiveTime, TimeDelta, Timelike, Utc};
 
-use super::invalid;
+use super::{invalid, time};
 use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::Row;
 
-/// Whether today is within the row's sale dates, both included. A missing date is open-ended.
-pub(crate) fn is_sale_running(row: Row<'_>) -> Result<bool, Rejection> {
+/// The start of a sale and the first moment after it. A missing date is open-ended.
+pub(crate) type Period = [Option<DateTime<Utc>>; 2];
+
+/// The dates of the row's sale, both included; `None` if it is over.
+pub(crate) fn sale_period(row: Row<'_>) -> Result<Option<Period>, Rejection> {
     let today = row.sheet.options.today;
-    let has_started = holds(row, Column::SaleStart, |start| start <= today)?;
-    Ok(holds(row, Column::SaleEnd, |end| today <= end)? && has_started)
+    let read = |column, has_passed: fn(NaiveDate, NaiveDate) -> bool| match time::read(row, column) {
+        // A past date need not be exact.
+        Err(_) if holds(row, column, |date| has_passed(date, today))? => Ok(None),
+        read => read,
+    };
+    let start = read(Column::SaleStart, |date, today| date <= today)?;
+    let end = read(Column::SaleEnd, |date, today| date < today)?;
+    let end = end.map(|end| end + TimeDelta::seconds(i64::from(end.second() == 59)));
+    let earliest = start.unwrap_or_default().max(today.and_time(NaiveTime::MIN).and_utc());
+    let is_over = end.map_or(row.peek(Column::SaleEnd).is_some(), |end| end <= earliest);
+    Ok((!is_over).then_some([start, end]))
 }
 
 pub(crate) fn is_date(text: &str) -> bool {

@@ -49,7 +49,12 @@ pub(crate) fn from_markup(row: Row<'_>, markup: &str) -> Descriptions {
     if end < markup.len() {
         row.notice(IssueCode::Truncated, format!("The description is cut after {TAGS} HTML tags."));
     }
-    let mut lost = html::lost_media(&markup[..end]);
+    let accepts_http = row.sheet.options.accepts_http_images;
+    let is_http_image = |tag: &str| {
+        tag.get(..3).is_some_and(|name| name.eq_ignore_ascii_case("img"))
+            && html::source_of(tag).is_some_and(|url| url.starts_with("http://"))
+    };
+    let mut lost = html::lost_media(&markup[..end]).filter(|tag| !(accepts_http && is_http_image(tag)));
     if let Some(first) = lost.next() {
         let first = quoted(html::source_of(first).unwrap_or(first));
         let others = match lost.count() {
@@ -63,13 +68,18 @@ pub(crate) fn from_markup(row: Row<'_>, markup: &str) -> Descriptions {
         row.notice(IssueCode::ValueIgnored, message);
     }
     // Cells that pass alone can exceed a limit once they are joined or cleaned.
-    let clean = match html::sanitize(&composed(&markup[..end])) {
+    let sanitize = if accepts_http { html::sanitize_for_download } else { html::sanitize };
+    let clean = match sanitize(&composed(&markup[..end])) {
         Ok(clean) => clean,
         Err(limit) => {
             row.notice(IssueCode::ValueIgnored, format!("The description is left out, because it {limit}."));
             return (Field::Absent, Field::Absent);
         }
     };
+    for url in html::linked_documents(&clean).take(limits::IMAGES) {
+        let message = format!("The description links to {}. Only images move, so put this file elsewhere.", quoted(&url));
+        row.notice(IssueCode::CheckValues, message);
+    }
     let text = plain(row, &html::text_of_sanitized(&clean));
     if cut(&clean, limits::DESCRIPTION_HTML_CHARS).is_some() {
         let limit = limits::DESCRIPTION_HTML_CHARS;

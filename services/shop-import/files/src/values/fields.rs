@@ -4,7 +4,8 @@ use catalogue_values::number::DecimalSeparator;
 use events::{FieldType, MetadataChange};
 
 use super::time::Written;
-use super::{parse_flag, text};
+use super::{labels, parse_flag, text};
+use crate::Format;
 use crate::columns::Column;
 use crate::columns::fields::FieldColumn;
 use crate::sheet::Row;
@@ -22,6 +23,9 @@ pub(crate) fn read(row: Row<'_>, FieldColumn { position, field, .. }: &FieldColu
             .and_then(|date| date.day(row.sheet.date_order))
             .map_or_else(|| cell.to_owned(), |day| day.to_string()),
         FieldType::Number if has_comma => cell.replace(',', "."),
+        FieldType::Text if row.sheet.layout.format == Format::Shopify && field.key.starts_with("shopify.") => {
+            labels::of_list(cell, &field.key)
+        }
         _ => cell.strip_prefix('\'').filter(|code| text::is_number_like(code)).unwrap_or(cell).to_owned(),
     });
     MetadataChange { key: field.key.clone(), value }

@@ -66,7 +66,7 @@ pub(super) fn check(row: Row<'_>, address: &str) -> Result<String, &'static str>
         let (start, rest) = address.split_at_checked(scheme.len())?;
         start.eq_ignore_ascii_case(scheme).then_some((scheme, rest))
     };
-    let address = match after("https://").or_else(|| after("http://")) {
+    let address = match after("https://").or_else(|| after("http://")).or_else(|| Some(("https://", after("//")?.1))) {
         Some(("http://", _)) if !row.sheet.options.accepts_http_images => {
             return Err("it uses http. Use an https address, or choose to download the images");
         }

@@ -9,7 +9,7 @@ use super::{date, describe, ignore, invalid, number};
 use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::{Row, Sheet};
-use crate::{Field, Format, IssueCode};
+use crate::{Field, Format, IssueCode, Sale};
 
 /// A row's `price` and `compare_at_price`.
 pub(crate) type Prices = (Option<Money>, Field<Money>);
@@ -19,7 +19,7 @@ pub(crate) fn has_only_sale_prices(sheet: &Sheet) -> bool {
     sheet.has(Column::SalePrice) && !sheet.has(Column::Price) && !sheet.has(Column::RegionPrice)
 }
 
-/// The price that is charged today and the struck-out one. Skips the row if its price cell is empty.
+/// The price apart from a [`sale`] with dates, and the struck-out one. Skips the row if its price cell is empty.
 pub(crate) fn read(row: Row<'_>, currency: Currency) -> Result<Prices, Rejection> {
     let regular = match amount(row, Column::Price, currency)? {
         None => amount(row, Column::RegionPrice, currency)?,
@@ -31,10 +31,14 @@ pub(crate) fn read(row: Row<'_>, currency: Currency) -> Result<Prices, Rejection
     if let Some(sale) = amount(row, Column::SalePrice, currency)? {
         if regular.is_some_and(|regular| sale.minor() > regular.minor()) {
             ignore(row, Column::SalePrice, "is higher than the regular price.");
-        } else if !date::is_sale_running(row)? {
-            ignore(row, Column::SalePrice, "is for a sale that has ended or not yet started.");
-        } else if regular != Some(sale) {
-            return Ok((Some(sale), regular.map_or(Field::Absent, Field::Value)));
+        } else {
+            match date::sale_period(row)? {
+                None => ignore(row, Column::SalePrice, "is for a sale that has ended."),
+                Some([None, None]) if regular != Some(sale) => {
+                    return Ok((Some(sale), regular.map_or(Field::Absent, Field::Value)));
+                }
+                Some(_) => {}
+            }
         }
     }
     let compare_at = match amount(row, Column::CompareAtPrice, currency)? {
@@ -51,6 +55,18 @@ pub(crate) fn read(row: Row<'_>, currency: Currency) -> Result<Prices, Rejection
         None => Field::Absent,
     };
     Ok((regular, compare_at))
+}
+
+/// The sale with dates, in a row that [`read`] has accepted with this price.
+pub(crate) fn sale(row: Row<'_>, currency: Currency, regular: Option<Money>) -> Field<Sale> {
+    let read = || {
+        let [starts_at, ends_at] = date::sale_period(row).ok()?.filter(|period| *period != [None, None])?;
+        let value = decimal(row, Column::SalePrice, currency).ok()??;
+        let rounded = value.round_dp_with_strategy(currency.digits(), RoundingStrategy::MidpointAwayFromZero);
+        let price = Money::from_decimal(rounded, currency).ok()?;
+        regular.is_none_or(|regular| price.minor() < regular.minor()).then_some(Sale { price, starts_at, ends_at })
+    };
+    if row.sheet.has(Column::SalePrice) { row.peek(Column::SalePrice).and_then(|_| read()).into() } else { Field::Absent }
 }
 
 /// The cost per unit. An invalid one is only a notice.

@@ -49,6 +49,14 @@ pub(crate) fn short_field(row: Row<'_>, column: Column) -> Field<String> {
     if row.sheet.has(column) { short(row, column).into() } else { Field::Absent }
 }
 
+/// The shipping class of a row.
+pub(crate) fn shipping_class(row: Row<'_>) -> Field<String> {
+    match row.field(Column::ShippingClass) {
+        Field::Value(class) => line(row, class, events::MAX_TAX_CLASS_CHARS).into(),
+        other => other.map(str::to_owned),
+    }
+}
+
 /// A cell of plain text that can have several lines, cut to a length with a notice.
 pub(crate) fn block(row: Row<'_>, column: Column, max_chars: usize) -> Field<String> {
     row.field(column).map(|text| {
@@ -61,7 +69,13 @@ pub(crate) fn block(row: Row<'_>, column: Column, max_chars: usize) -> Field<Str
 
 /// The note of a customer or order. The service that stores it limits its length.
 pub(crate) fn note(row: Row<'_>) -> Option<String> {
-    row.get(Column::Note).map(|note| composed(note).replace('\u{a0}', " "))
+    paragraphs(row, &[Column::Note, Column::NoteAttributes])
+}
+
+/// Cells of plain text, with an empty line between them.
+pub(crate) fn paragraphs(row: Row<'_>, columns: &[Column]) -> Option<String> {
+    let texts: Vec<&str> = columns.iter().filter_map(|&column| row.get(column)).collect();
+    (!texts.is_empty()).then(|| composed(&texts.join("\n\n")).replace('\u{a0}', " ").replace("\r\n", "\n"))
 }
 
 pub(crate) fn handle(row: Row<'_>) -> Option<String> {
@@ -69,19 +83,26 @@ pub(crate) fn handle(row: Row<'_>) -> Option<String> {
     if slug::is_valid(&written) {
         return Some(written.into_owned());
     }
-    let slug = slug::from_name(&written);
+    let is_shopify = row.sheet.layout.format == Format::Shopify;
+    let slug = if is_shopify { row.sheet.slug_of(&written) } else { slug::from_name(&written) };
     row.notice(IssueCode::SlugChanged, format!("The slug {} is imported as {}.", quoted(&written), quoted(&slug)));
     Some(slug)
 }
 
 /// The SKU as written, or an empty string.
 pub(crate) fn sku(row: Row<'_>) -> Result<String, Rejection> {
-    let sku = code(row, Column::Sku);
-    if !is_valid_code(sku) {
+    let mut sku = code(row, Column::Sku).to_owned();
+    // In Prost's format, a line break shows a missing quote.
+    if row.sheet.layout.format != Format::Prost && sku.contains(['\n', '\r', '\t']) {
+        let parts = sku.split(['\n', '\r', '\t']).map(str::trim).filter(|part| !part.is_empty());
+        sku = parts.collect::<Vec<_>>().join(" ");
+        row.notice(IssueCode::CheckValues, format!("The SKU has a line break or tab, and becomes {}.", quoted(&sku)));
+    }
+    if !is_valid_code(&sku) {
         let problem = format!("is not a valid SKU. Use up to {} characters on one line.", limits::TEXT_CHARS);
         return Err(invalid(row, Column::Sku, &problem));
     }
-    Ok(sku.to_owned())
+    Ok(sku)
 }
 
 pub(crate) fn barcode(row: Row<'_>, column: Column) -> Field<String> {
@@ -89,6 +110,7 @@ pub(crate) fn barcode(row: Row<'_>, column: Column) -> Field<String> {
         return Field::Absent;
     }
     let barcode = code(row, column);
+    let barcode = if row.sheet.layout.format == Format::Shopify { best_barcode(row, barcode) } else { barcode };
     if is_rounded(barcode) {
         ignore(row, column, LOST_DIGITS);
     } else if !is_valid_code(barcode) {
@@ -97,6 +119,24 @@ pub(crate) fn barcode(row: Row<'_>, column: Column) -> Field<String> {
         return Some(barcode.to_owned()).filter(|barcode| !barcode.is_empty()).into();
     }
     Field::Absent
+}
+
+/// Picks from a list such as `ean:4006381333931; upc:036000291452`.
+fn best_barcode<'a>(row: Row<'_>, list: &'a str) -> &'a str {
+    const TYPES: [&str; 5] = ["ean", "gtin", "upc", "isbn", "asin"];
+    let ranked = |entry: &'a str| {
+        let (kind, code) = entry.split_once(':').unwrap_or_default();
+        let rank = TYPES.iter().position(|known| known.eq_ignore_ascii_case(kind.trim()));
+        rank.map_or((TYPES.len(), entry), |rank| (rank, code.trim()))
+    };
+    let entries = list.split([';', '\n']).map(|entry| entry.trim().trim_start_matches('\''));
+    let codes: Vec<_> = entries.map(ranked).filter(|(_, code)| !code.is_empty()).collect();
+    let best = codes.iter().min_by_key(|(rank, _)| *rank).map_or("", |(_, code)| *code);
+    if codes.len() > 1 {
+        let message = format!("A variant has one barcode, so of {} only {} is imported.", quoted(list), quoted(best));
+        row.notice(IssueCode::ValueIgnored, message);
+    }
+    best
 }
 
 /// Whether a spreadsheet has written a code in scientific notation.

@@ -87,7 +87,7 @@ pub(crate) fn read(row: Row<'_>, column: Column) -> Result<Option<DateTime<Utc>>
     let ambiguous = || invalid(row, column, "can be day first or month first. Write it as YYYY-MM-DD.");
     let day = parsed.day(row.sheet.date_order).ok_or_else(ambiguous)?;
     let Written { time, offset, .. } = parsed;
-    let last_second = NaiveTime::from_hms_opt(23, 59, 59).filter(|_| column == Column::End);
+    let last_second = NaiveTime::from_hms_opt(23, 59, 59).filter(|_| matches!(column, Column::End | Column::SaleEnd));
     let local = day.and_time(time.or(last_second).unwrap_or(NaiveTime::MIN));
     if let Some(offset) = offset {
         return Ok(Some((local - offset).and_utc()));

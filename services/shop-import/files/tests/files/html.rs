@@ -14,7 +14,8 @@ fn sanitising_keeps_formatting_and_removes_the_rest() {
         ("<a href='javascript:f()'>A</a>", "<a rel=\"noopener noreferrer nofollow\">A</a>"),
         ("<a href=/sale target=_top>A</a>", "<a href=\"/sale\" rel=\"noopener noreferrer nofollow\">A</a>"),
         ("<img src=https://example.com/a.jpg alt=A>", "<img src=\"https://example.com/a.jpg\" alt=\"A\">"),
-        ("<img src=http://example.com/a><img src=//example.com/a><img src='data:image/png,x'>", ""),
+        ("<img src=http://example.com/a><img src='data:image/png,x'>", ""),
+        ("<img src=//example.com/a>", "<img src=\"https://example.com/a\">"),
         ("<table><td colspan=2>A</table>", "<table><tbody><tr><td colspan=\"2\">A</td></tr></tbody></table>"),
     ] {
         assert_eq!(sanitize(html).unwrap(), clean);

@@ -96,7 +96,7 @@ fn images_are_split_and_checked() {
         assert_eq!(product.images, list(&["https://127.0.0.1:19300/a.jpg", "https://127.0.0.1:19300/b.jpg"]));
     }
     let catalogue = read("sku,images\nA,\"https://example.com/w_1,h_1/a.jpg //example.com/b /\\example.com/c\"");
-    assert_eq!(catalogue.products[0].images, list(&["https://example.com/w_1,h_1/a.jpg"]));
+    assert_eq!(catalogue.products[0].images, list(&["https://example.com/w_1,h_1/a.jpg", "https://example.com/b"]));
 
     let catalogue = read(fixture("preview-passes.csv"));
     assert_eq!(

@@ -103,3 +103,51 @@ fn metafields_define_fields_and_apply_to_every_variant() {
     assert_eq!(variants(&catalogue)[1].private_fields, values[1..]);
     assert_eq!((catalogue.products[0].unlisted, variants(&catalogue)[1].draft), (Some(true), Some(false)));
 }
+
+#[test]
+fn linked_values_get_labels_and_keep_their_generated_skus() {
+    let file = |link: &str, values: &str| {
+        let rows = values.split(' ').map(|value| format!("a,Ring,Style,{value},{link},1\n"));
+        read("Handle,Title,Option1 Name,Option1 Value,Option1 Linked To,Variant Price\n".to_owned() + &rows.collect::<String>())
+    };
+    for (field, values, labels) in [
+        ("color-pattern", "orange-1 rose-gold blue-2 red red-1 Navy", "Orange|Rose gold|Blue|Red|Red 1|Navy"),
+        ("size", "s xl 2xl 2l 36 6-12-months one-size", "S|XL|2XL|2l|36|6-12 months|One size"),
+        ("shoe-size", "10 10-5", "10|10.5"),
+        ("model", "pixel-8 type-1 type-2", "Pixel 8|Type 1|Type 2"),
+    ] {
+        let (linked, plain) = (file(&format!("product.metafields.shopify.{field}"), values), file("", values));
+        let of = |catalogue| Vec::from_iter(variants(catalogue).iter().map(|v| v.options.as_ref().unwrap()[0].value.clone()));
+        assert_eq!((of(&linked).join("|"), of(&plain).join(" ")), (labels.to_owned(), values.to_owned()));
+        assert!(variants(&linked).iter().zip(variants(&plain)).all(|(one, other)| one.sku == other.sku));
+        assert_eq!(linked.unused_columns, [""; 0]);
+    }
+}
+
+#[test]
+fn barcodes_skus_and_images_are_cleaned() {
+    let catalogue = read(
+        "Handle,Title,Body (HTML),Variant SKU,Variant Barcodes,Image Src,Variant Price\n\
+         a,A,<img src=//example.com/a.png>,\"A-1\n B\",upc:036000291452; EAN:4006381333931,//example.com/b.png,1\n\
+         b,B,<a href=https://cdn.shopify.com/m.pdf>Manual</a>,B,'isbn:9780306406157,,1\nc,C,,C,lot:7,,1\n",
+    );
+    let (first, all) = (&catalogue.products[0], variants(&catalogue));
+    assert_eq!(all[0].sku, "A-1 B");
+    assert_eq!([0, 1, 2].map(|nth| all[nth].barcode.clone()), ["4006381333931", "9780306406157", "lot:7"].map(text));
+    assert_eq!(first.description_html, text("<img src=\"https://example.com/a.png\">"));
+    assert_eq!(first.images, list(&["https://example.com/b.png"]));
+    assert!(catalogue.issues.iter().any(|issue| issue.line == 4 && issue.message.contains("m.pdf")));
+}
+
+#[test]
+fn columns_of_markets_are_explained_and_metafields_are_read_in_any_case() {
+    let catalogue = read(
+        "Handle,Title,Variant SKU,Variant Price,Variant Inventory Qty,Included / Canada,Price / Canada,\
+         Compare At Price / Canada,Included / EU,COLOR (PRODUCT.METAFIELDS.SHOPIFY.COLOR-PATTERN)\n\
+         a,A,A,1,1,false,2.00,,true,rose-gold; orange-1\n",
+    );
+    let messages = Vec::from_iter(catalogue.issues.iter().map(|issue| issue.message.as_str()));
+    assert!(matches!(messages[..], [a, b] if a.contains("excludes") && b.contains("no currency")), "{messages:?}");
+    let colours = events::MetadataChange::set("shopify.color-pattern", "Rose gold; Orange");
+    assert_eq!(variants(&catalogue)[0].fields, [colours]);
+}

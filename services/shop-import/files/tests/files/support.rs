@@ -50,6 +50,7 @@ pub fn summary(catalogue: &Catalogue) -> Vec<String> {
             Some(if variant.sku_generated { "*".to_owned() } else { variant.sku.clone() }),
             variant.price.map(|price| price.amount()),
             variant.compare_at_price.value().map(|price| format!("(was {})", price.amount())),
+            variant.sale.value().map(|sale| format!("(sale {})", sale.price.amount())),
             variant.stock.map(|stock| format!("x{stock}")),
             (variant.draft == Some(true)).then(|| "draft".to_owned()),
         ];

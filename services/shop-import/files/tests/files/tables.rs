@@ -111,7 +111,7 @@ fn every_standard_heading_can_be_mapped_to() {
 #[test]
 fn a_workbook_keeps_its_numbers_dates_and_row_numbers() {
     let catalogue = read(fixture("workbook.xlsx"));
-    assert_eq!(summary(&catalogue), ["Käse 00123 19.99 x1200", "Jug 4711 999.00 (was 1299.00) x3 draft"]);
+    assert_eq!(summary(&catalogue), ["Käse 00123 19.99 x1200", "Jug 4711 1299.00 (sale 999.00) x3 draft"]);
     let cheese = variants(&catalogue)[0];
     assert_eq!((cheese.weight_grams.value(), &cheese.barcode), (Some(&1125), &text("4006381333931")));
     assert_eq!(issues(&catalogue, Refused), [(6, IssueCode::InvalidValue)]);

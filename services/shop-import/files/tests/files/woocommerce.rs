@@ -60,14 +60,14 @@ fn variations_find_their_parent_anywhere() {
     );
     let expected = [
         "Cap [Size=1,5, Colour=Red] A 1.00",
-        "Cap [Size=Any, Colour=Blue] B 2.00 draft",
-        "Cap [Size=Any, Colour=Blue (2)] C 3.00",
+        "Cap [Size=1,5, Colour=Blue] C-1-5 3.00",
+        "Cap [Size=2, Colour=Blue] C-2 3.00",
         "O 4.00",
         "Mug M 5.00 draft",
     ];
     assert_eq!(summary(&catalogue), expected);
     let skipped = [(6, IssueCode::NoPrice), (7, IssueCode::UnsupportedType), (8, IssueCode::UnsupportedType)];
-    assert_eq!(issues(&catalogue, Skipped), skipped);
+    assert_eq!(issues(&catalogue, Skipped), [&[(4, IssueCode::DuplicateVariant)], &skipped[..]].concat());
     assert_eq!(issues(&catalogue, Refused), [(10, IssueCode::MissingParent)]);
 }
 
@@ -78,7 +78,10 @@ fn a_sale_includes_both_of_its_days() {
          simple,A,10,8,2026-12-25 0:00:00,2026-12-25 23:59:59\nsimple,B,10,8,2026-12-26,\nsimple,C,10,8,,24.12.2026\n\
          simple,D,10,8,01/02/2026,\nsimple,E,10,12,,\nsimple,F,10,8,,soon\n",
     );
-    assert_eq!(summary(&catalogue), ["A 8.00 (was 10.00)", "B 10.00", "C 10.00", "D 8.00 (was 10.00)", "E 10.00"]);
+    assert_eq!(summary(&catalogue), ["A 10.00 (sale 8.00)", "B 10.00 (sale 8.00)", "C 10.00", "D 8.00 (was 10.00)", "E 10.00"]);
+    let sale = variants(&catalogue)[0].sale.value().unwrap();
+    let dates = [sale.starts_at, sale.ends_at].map(|at| at.unwrap().to_string());
+    assert_eq!(dates, ["2026-12-25 00:00:00 UTC", "2026-12-26 00:00:00 UTC"]);
     assert_eq!(issues(&catalogue, Refused), [(7, IssueCode::InvalidValue)]);
 }
 
@@ -131,13 +134,55 @@ fn parents_that_share_a_sku_are_told_apart_by_name() {
 }
 
 #[test]
-fn a_choice_that_no_variation_has_is_reported() {
+fn an_any_attribute_becomes_a_variant_per_value_without_more_stock() {
+    let headings = "ID,Type,SKU,Name,Regular price,Stock,Parent,Attribute 1 name,Attribute 1 value(s),Attribute 2 name,Attribute 2 value(s)";
+    let catalogue = read(format!(
+        "{headings}\n1,variable,P,Sock,,,,Colour,\"Grey, Black\",Length,\"Short, Long, Knee\"\n\
+         2,variation,B,,9,7,P,Colour,Black,Length,\n3,variation,BK,,12,1,P,Colour,Black,Length,Knee\n\
+         4,variable,C,Candle,,5,,Scent,\"Pine, Rose\",,\n5,variation,,,15,,C,Scent,,,\n"
+    ));
+    let expected = [
+        "Sock [Colour=Black, Length=Short] B-short 9.00 x4",
+        "Sock [Colour=Black, Length=Long] B-long 9.00 x3",
+        "Sock [Colour=Black, Length=Knee] BK 12.00 x1",
+        "Candle [Scent=Pine] * 15.00 x3",
+        "Candle [Scent=Rose] * 15.00 x2",
+    ];
+    assert_eq!(summary(&catalogue), expected);
+    assert_eq!(variants(&catalogue)[1].source_id.as_deref(), Some("2/Long"));
+
+    let values = (0..50).map(|n| n.to_string()).collect::<Vec<_>>().join(", ");
+    let huge = read(format!("{headings}\n1,variable,P,Rug,,,,A,\"{values}\",B,\"{values}\"\n2,variation,R,,9,7,P,A,,B,\n"));
+    assert_eq!(summary(&huge), ["Rug R 9.00 x7"]);
+    assert!(huge.issues[0].message.contains("more than 2048"));
+}
+
+#[test]
+fn a_parents_stock_goes_to_the_variations_that_are_for_sale() {
     let catalogue = read(
-        "Type,SKU,Name,Regular price,Stock,Parent,Attribute 1 name,Attribute 1 value(s),Attribute 2 name,Attribute 2 value(s)\n\
-         variable,P,Candle,,,,Size,\"S, L\",Scent,\"Pine, Rose\"\nvariation,S,,5,,P,Size,S,Scent,\n",
+        "Type,SKU,Name,Published,Regular price,Stock,Parent,Attribute 1 name,Attribute 1 value(s)\n\
+         variable,P,Apron,1,,12,,Size,\nvariation,S,,0,1,parent,P,Size,S\nvariation,M,,1,1,parent,P,Size,M\n\
+         variation,L,,1,1,parent,P,Size,L\nvariation,XL,,1,,parent,P,Size,XL\n",
     );
-    assert_eq!(issues(&catalogue, Notice), [(2, IssueCode::OptionsChanged)]);
-    assert!(catalogue.issues[0].message.contains("\"Scent\", so shoppers cannot choose from \"Pine, Rose\""));
+    assert_eq!(Vec::from_iter(variants(&catalogue).iter().map(|variant| variant.stock)), [Some(0), Some(6), Some(6)]);
+}
+
+#[test]
+fn other_attributes_become_fields_and_linked_products_related_ones() {
+    let catalogue = read(
+        "ID,Type,SKU,Name,Regular price,Stock,Upsells,Cross-sells,Attribute 1 name,Attribute 1 value(s),Attribute 1 visible\n\
+         1,simple,A,Tea,5,,\"B, A\",\"id:3, D\",Ingredients,\"Green tea, Yuzu\",1\n\
+         2,simple,B,Pot,5,,gone,,Margin,High,0\n\
+         3,simple,C,Cup,5,,,,Care,Wash by hand and dry with a soft cloth,1\n4,external,D,Flag,5,,,,,,\n",
+    );
+    let fields: Vec<_> = catalogue.fields.iter().map(|field| (field.key.as_str(), field.filterable)).collect();
+    assert_eq!(fields, [("attribute.care", false), ("attribute.ingredients", true)]);
+    let [tea, pot, _] = variants(&catalogue)[..] else { panic!("three variants") };
+    assert_eq!(tea.fields[0].value.as_deref(), Some("Green tea; Yuzu"));
+    assert_eq!((pot.fields.len(), pot.private_fields.len()), (0, 1));
+    let related: Vec<_> = catalogue.products.iter().map(|product| product.related.clone()).collect();
+    assert_eq!(related, [list(&["#3", "#4"]), None, list(&[])]);
+    assert_eq!(issues(&catalogue, Notice), [(2, IssueCode::ValueIgnored), (3, IssueCode::ValueIgnored)]);
 }
 
 #[test]
@@ -196,7 +241,7 @@ fn ids_dates_and_names_are_read_as_spreadsheets_write_them() {
          1.0;variable;;Wool\u{a0}cap;;;;;;\n2.0;variation;A;;9;5;46381;id:1;Size;S\n3.0;variation;B;;9;5;46380;id:1;Size;M\n\
          4.0;variation;C;;9;5;25-Dec-26;id:1;Size;L\n5.0;variation;D;;9;5;December 24, 2026;id:1;Size;XL\n",
     );
-    let expected = ["[Size=S] A 5.00 (was 9.00)", "[Size=M] B 9.00", "[Size=L] C 5.00 (was 9.00)", "[Size=XL] D 9.00"];
+    let expected = ["[Size=S] A 9.00 (sale 5.00)", "[Size=M] B 9.00", "[Size=L] C 9.00 (sale 5.00)", "[Size=XL] D 9.00"];
     assert_eq!(summary(&catalogue), expected.map(|variant| format!("Wool cap {variant}")));
 }
 

@@ -30,7 +30,7 @@ fn every_layout_gives_the_available_units_of_all_locations() {
 
 #[test]
 fn a_variant_with_an_unclear_location_gets_no_partial_sum() {
-    let file = "Handle,Option1 Value,SKU,Location,Available\ncap,S,X,A,1\nCap.,S,X,B,many\ncap,L,X,A,1\ncap,L,X,A,2\n\
+    let file = "Handle,Option1 Value,SKU,Location,Available\ncap,S,X,A,1\nCap,S,X,B,many\ncap,L,X,A,1\ncap,L,X,A,2\n\
                 mug,Default Title,4.01E+12,A,-2\n";
     assert!(open(file).issues[0].message.contains("fewer locations"));
     assert_eq!(issues(file, Refused), [(3, IssueCode::InvalidValue), (5, IssueCode::DuplicateRecord)]);

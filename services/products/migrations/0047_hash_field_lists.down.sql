@@ -1,0 +1,1 @@
+-- The additional hashes do no harm.
