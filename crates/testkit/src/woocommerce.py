@@ -7,7 +7,7 @@ import hmac
 import json
 import sys
 import threading
-from base64 import b64encode
+from base64 import b64decode, b64encode
 from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import parse_qsl, quote, urlsplit
@@ -56,10 +56,39 @@ lists = json.loads("""{
     "customers": [{"id": 2, "email": "ada@example.com", "first_name": "Ada", "last_name": "Example"}],
     "coupons": [{"id": 21, "code": "welcome10", "discount_type": "percent", "amount": "10.00"}]
 }""")
+
+
+def settings(**values):
+    return [{"id": f"woocommerce_{name}", "value": value} for name, value in values.items()]
+
+
+def option(**values):
+    return {"enabled": True, "settings": {name: {"id": name, "value": value} for name, value in values.items()}}
+
+
+# A shop in Berlin whose prices include tax. As in WooCommerce, shipping costs are net.
+lists["settings/general"] += settings(default_country="DE:DE-BE", store_address="Example Street 2", store_city="Berlin",
+    store_postcode="10115", allowed_countries="specific", specific_allowed_countries=["DE", "AT", "CH"])
+lists["settings/tax"] += settings(tax_based_on="shipping", shipping_tax_class="inherit")
+lists |= {
+    "settings/email": settings(email_from_address="shop@example.com"),
+    "taxes": [{"id": 1, "country": "DE", "rate": "19.0000", "name": "VAT"}],
+    "taxes/classes": [{"slug": "standard"}, {"slug": "reduced-rate"}, {"slug": "zero-rate"}],
+    "products/shipping_classes": [{"id": 7, "slug": "bulky"}],
+    "payment_gateways": [],
+    "shipping/zones": [{"id": 0, "name": "Locations not covered by your other zones"}, {"id": 1, "name": "Germany"}],
+    "shipping/zones/0/locations": [],
+    "shipping/zones/0/methods": [],
+    "shipping/zones/1/locations": [{"code": "DE", "type": "country"}],
+    "shipping/zones/1/methods": [{"id": 1, "title": "Flat rate", "method_id": "flat_rate"} | option(cost="4,20")],
+}
+DEFAULTS["taxes"] = {"state": "", "postcodes": [], "cities": [], "priority": 1, "shipping": True, "class": "standard"}
 lists["orders"] = [
     {"id": 1001, "number": "1001", "customer_id": 2, "billing": ADDRESS | {"email": "ada@example.com"}},
     {"id": 1002, "number": "1002", "refunds": [{"id": 1003, "reason": "", "total": "-12.00"}]},
 ]
+PNG = b64decode("iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAIAAACQd1PeAAAADElEQVR4nGMQaBAAAAFEAKEnyXlTAAAAAElFTkSuQmCC")
+lists |= {"wp/v2/pages": [], "wp/v2/posts": [], "wp/v2/navigation": []}
 ROOTS = {"pretty": "/wp-json/", "index": "/index.php/wp-json/", "plain": "/index.php?rest_route=/"}
 config = {"folder": "", "permalinks": "pretty", "authentication": "oauth", "faults": []}
 requests = []
@@ -80,6 +109,8 @@ class Handler(BaseHTTPRequestHandler):
         requests.append(f"{url.path} {query.get('page')}x{query.get('per_page')}")
         if "consumer_secret" in query or SECRET in self.path:
             requests.append("secret in URL")
+        if url.path.startswith("/wp-content/uploads/"):
+            return self.wfile.write(b"HTTP/1.0 200 OK\r\nContent-Type: image/png\r\n\r\n" + PNG)
         if "redirect" in config:
             return self.respond(301, "", {"Location": config["redirect"] + self.path})
         if not url.path.startswith(config["folder"] + "/"):
@@ -98,8 +129,11 @@ class Handler(BaseHTTPRequestHandler):
         fault = config["faults"].pop(0) if config["faults"] else None
         if isinstance(fault, int):
             return self.web_page(fault)
+        route = route.removeprefix(root).lstrip("/") if "wp/v2/" in route else route
         if route not in lists:
             return self.error(404, "rest_no_route")
+        if route.startswith("wp/v2/"):
+            return self.error(401, "rest_cannot_access") if lists[route] is None else self.send_list(route, query, fault)
         if not self.is_authenticated(url.path, query):
             return self.error(401, "woocommerce_rest_cannot_view")
         return self.send_list(route, query, fault)
@@ -116,15 +150,20 @@ class Handler(BaseHTTPRequestHandler):
         return (query.get("oauth_consumer_key"), signature) == (KEY, expected)
 
     def send_list(self, route, query, fault):
-        if route.startswith("settings/"):
+        if route.startswith(("settings/", "shipping/", "data/", "payment_gateways", "taxes/classes")):
             return self.respond(200, json.dumps(lists[route]))
         page, size = int(query.get("page", 1)), int(query.get("per_page", 10))
         if page < 1 or not 1 <= size <= 100:
             return self.error(400, "rest_invalid_param")
         found = sorted(lists[route], key=lambda record: int(record["id"]), reverse=query.get("order") != "asc")
+        if route == "coupons" and query.get("status") != "any":
+            found = [record for record in found if record.get("status", "publish") == "publish"]
         defaults = CREATED | DEFAULTS.get(route.split("/")[-1], {})
         records = [defaults | record for record in found[(page - 1) * size : page * size] if fault != "empty"]
         if route == "products":
+            for record in records:
+                variations = lists.get(f"products/{record['id']}/variations", [])
+                record.setdefault("variations", [variation["id"] for variation in variations])
             records = [{"permalink": f"{origin}/product/{record.get('slug')}/"} | record for record in records]
         warning = "\ufeff<b>Warning</b>: Undefined array key [0]<br>\n" if fault == "warning" else ""
         headers = {"X-WP-Total": len(found), "X-WP-TotalPages": -(-len(found) // size)}

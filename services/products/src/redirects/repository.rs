@@ -35,12 +35,17 @@ database::statements! {
                       WHERE slug = substring(chain.path FROM '^/products/(.+)') AND deleted_at IS NULL) OFFSET 0))
             SELECT target FROM chain ORDER BY step DESC LIMIT 1)
         WHEN 'imported' THEN (SELECT coalesce(published_product_path(u.group_id),
-                (SELECT '/collections/' || slug FROM categories WHERE id = u.category_id AND num_nulls(deleted_at) = 1))
+                (SELECT published_product_path(id) FROM product_groups
+                 WHERE slug = substring(u.path FROM '^/product/(.+)') AND deleted_at IS NULL AND u.group_id IS NULL),
+                (SELECT '/collections/' || slug FROM categories WHERE id = u.category_id AND num_nulls(deleted_at) = 1),
+                u.target)
             FROM old_urls u WHERE u.path = value)
         WHEN 'product' THEN (SELECT published_product_path(id) FROM product_groups WHERE slug = value AND deleted_at IS NULL)
         WHEN 'product_id' THEN (SELECT min(published_product_path(group_id)) FROM (
             SELECT DISTINCT (SELECT group_id FROM products WHERE id = product_id)
             FROM imported_variants WHERE source_product_id = value) imported)
+        WHEN 'variant_id' THEN (SELECT published_product_path(group_id) || '?variant=' || id FROM products
+            WHERE id = (SELECT product_id FROM old_variant_ids WHERE id = value) AND num_nulls(deleted_at) = 1 AND NOT is_draft)
         WHEN 'category' THEN (SELECT '/collections/' || slug FROM categories WHERE slug = value AND deleted_at IS NULL)
         WHEN 'tag' THEN (SELECT tag FROM (
                 SELECT tags FROM products WHERE fold_labels(tags) && fold_labels(ARRAY[value, replace(value, '-', ' ')])
@@ -57,7 +62,7 @@ database::statements! {
         WHERE published_product_path((SELECT id FROM product_groups
             WHERE slug = substring(target FROM '^/products/(.+)') AND deleted_at IS NULL)) IS NULL
         UNION SELECT path FROM old_urls
-        WHERE NOT EXISTS (SELECT FROM products
+        WHERE target IS NULL AND NOT EXISTS (SELECT FROM products
             WHERE group_id = old_urls.group_id AND num_nulls(deleted_at) = 1 AND NOT is_draft OFFSET 0)
         ORDER BY 1 LIMIT 10000";
 }
@@ -107,6 +112,7 @@ pub async fn resolve(db: &Connection, lists: &[Vec<Lookup>]) -> Result<Vec<Optio
             Lookup::Imported(path) => ("imported", path),
             Lookup::Product(slug) => ("product", slug),
             Lookup::ProductId(id) => ("product_id", id),
+            Lookup::VariantId(id) => ("variant_id", id),
             Lookup::Category(slug) => ("category", slug),
             Lookup::Tag(slug) => ("tag", slug),
             Lookup::Page(path) => ("page", path),

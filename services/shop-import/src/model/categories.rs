@@ -68,6 +68,12 @@ impl Tree {
         (ids, missing)
     }
 
+    /// The category at a path.
+    pub fn find(&self, path: &CategoryPath) -> Option<CategoryId> {
+        let (ids, missing) = self.resolve(std::slice::from_ref(path));
+        ids.first().copied().filter(|_| missing.is_empty())
+    }
+
     /// The id of each category that has not been deleted, and the categories to create.
     pub fn resolve_each(mut self, categories: &[Category]) -> (Vec<(CategoryId, &Category)>, Vec<Node>) {
         let (mut found, mut created) = (Vec::new(), Vec::new());

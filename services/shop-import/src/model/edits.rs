@@ -34,10 +34,11 @@ pub fn former<'a>(product: &file::Product, snapshot: &'a Snapshot) -> Vec<(&'a F
 }
 
 /// Finds a product whatever its slug, name and SKUs now are.
-pub fn find_product<'a>(product: &file::Product, snapshot: &'a Snapshot) -> Fate<&'a ShopProduct> {
+pub fn find_product<'a>(product: &file::Product, site: Option<&str>, snapshot: &'a Snapshot) -> Fate<&'a ShopProduct> {
     // Two shops can use the same id.
     let is_same = |last: &Baseline| {
         product.source.is_none()
+            || site.is_some_and(|site| last.is_from(site))
             || last.name == product.name
             || (last.permalink.is_some() && last.permalink == product.permalink)
             || product.variants.iter().any(|row| row.sku == last.sku)
@@ -144,6 +145,7 @@ fn take_out(part: Part, product: &mut file::Product, row: &mut file::Variant, ol
         Part::StockPolicy => ("stock policy", clear(&mut row.stock_policy) | clear(&mut row.in_stock)),
         Part::Weight => ("weight", clear(&mut row.weight_grams)),
         Part::TaxClass => ("tax class", clear(&mut row.tax_class) | clear(&mut row.marked_taxable)),
+        Part::ShippingClass => ("shipping class", clear(&mut row.shipping_class)),
         Part::RequiresShipping => ("requires shipping", clear(&mut row.requires_shipping)),
         Part::Barcode => ("barcode", clear(&mut row.barcode)),
         Part::NetContent => ("net content", clear(&mut row.net_content)),
@@ -157,7 +159,7 @@ fn take_out(part: Part, product: &mut file::Product, row: &mut file::Variant, ol
         ),
         Part::Cost => ("cost", clear(&mut row.cost)),
         Part::Unlisted => ("listing", clear(&mut product.unlisted)),
-        Part::Quantity => ("order quantity", clear(&mut product.quantity)),
+        Part::Quantity => ("order quantity", clear(&mut product.quantity) | clear(&mut product.allows_several)),
         Part::Inputs => ("inputs", clear(&mut product.inputs)),
         Part::Related => ("related products", clear(&mut product.related)),
     };

@@ -207,7 +207,11 @@ pub fn variants<'a>(
     };
     let by_source: HashMap<&String, &Product> =
         existing.iter().filter_map(|one| Some((source_id(one)?, one))).collect();
-    let find_by_source = |variant: &file::Variant| by_source.get(variant.source_id.as_ref()?).copied();
+    let find_by_source = |variant: &file::Variant| {
+        let id = variant.source_id.as_ref()?;
+        // A variation that has become a variant per value keeps its variant for the first.
+        by_source.get(id).or_else(|| by_source.get(&super::withdrawal::row_id(id).to_owned())).copied()
+    };
     let by_sku: HashMap<&str, &Product> = existing.iter().map(|one| (one.sku.as_str(), one)).collect();
     let values = |one: &'a Product| one.options.iter().map(|option| option.value.as_str()).collect();
     let by_values: HashMap<Vec<&str>, &Product> = existing.iter().map(|one| (values(one), one)).collect();

@@ -20,7 +20,10 @@ pub fn shared_fields(variant: &mut Product, product: &file::Product, category_id
     if let Some(inputs) = &product.inputs {
         variant.rules.inputs.clone_from(inputs);
     }
-    let old = export::quantity(variant.rules.quantity);
+    let mut old = export::quantity(variant.rules.quantity);
+    if product.allows_several && old[1] == Some(1) {
+        old = [None; 3];
+    }
     let [min, max, step] = [0, 1, 2].map(|index| product.quantity[index].apply(old[index]));
     variant.rules.quantity =
         min.or(max).or(step).map(|_| QuantityRule { min: min.or(step).unwrap_or(1), max, step: step.unwrap_or(1) });
@@ -135,6 +138,7 @@ pub fn own_fields(
         variant.tax_class.take_if(|class| tax_class_key(class) == ZERO_TAX_CLASS);
     }
     apply(&row.tax_class, &mut variant.tax_class);
+    apply(&row.shipping_class, &mut variant.shipping_class);
     variant.requires_shipping = row.requires_shipping.unwrap_or(variant.requires_shipping);
     normalize_gift_card(variant);
     apply(&row.barcode, &mut variant.barcode);

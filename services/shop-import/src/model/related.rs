@@ -9,14 +9,15 @@ use uuid::Uuid;
 
 const MAX_RELATED: usize = 24;
 
-/// Returns the ids for a file's new products, if any product has related ones: it can name one of a later batch.
+/// Returns the ids for a file's new products by handle and by reference, if any has related ones: it can name one of a later batch.
 /// The ids count up from the job's, so they are the same when the job resumes.
 pub fn reserve_ids(products: &[file::Product], job: Uuid) -> HashMap<String, ProductGroupId> {
     if products.iter().flat_map(|product| &product.related).all(Vec::is_empty) {
         return HashMap::new();
     }
     let ids = (job.as_u128() + 1..).map(|id| ProductGroupId(Uuid::from_u128(id)));
-    products.iter().filter_map(|product| product.handle.clone()).zip(ids).collect()
+    let keys = |product: &file::Product| product.handle.clone().into_iter().chain([file::Product::reference_to(product.line)]);
+    products.iter().zip(ids).flat_map(|(product, id)| keys(product).map(move |key| (key, id))).collect()
 }
 
 /// Returns the ids of the slugs, and a notice about those that are left out.

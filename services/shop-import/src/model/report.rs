@@ -3,11 +3,10 @@
 use catalogue_files::{self as file, Catalogue, Issue, RecordFile, Severity};
 use events::Money;
 use products_client::Product;
-use products_client::imports::{FieldChange, ImportKind, ImportLine, ImportSummary, LineKind, SamplePrice};
+use products_client::imports::{FieldChange, RecordKind, ImportLine, ImportSummary, LineKind, SamplePrice};
 use service::imports::{Effect, Outcome};
 use sha2::{Digest, Sha256};
 
-use super::images::Download;
 use super::records::{self, Row};
 
 const SAMPLE_PRICES: usize = 5;
@@ -26,7 +25,7 @@ pub struct RecordResult {
 }
 
 /// Identifies a record across files by its label, which may be an email address and is therefore not stored.
-pub fn key(kind: ImportKind, label: &str) -> i64 {
+pub fn key(kind: RecordKind, label: &str) -> i64 {
     let hash = Sha256::digest(format!("{} {label}", kind.as_str()));
     i64::from_be_bytes(std::array::from_fn(|index| hash[index]))
 }
@@ -60,8 +59,10 @@ impl Report {
 
     /// The report of a file of other records before any is processed.
     pub fn of_records(file: &RecordFile) -> Report {
+        let (kind, record_kind) = records::kind(file.kind).fields();
         Report::after(ImportSummary {
-            kind: records::kind(file.kind),
+            kind,
+            record_kind,
             format: file.format.name().to_owned(),
             encoding: file.encoding.clone(),
             headings: file.headings.clone(),
@@ -110,6 +111,28 @@ impl Report {
                 None => self.summary.totals.push(total),
             }
         }
+    }
+
+    /// Adds a setting, with its values in the shop and in the source.
+    pub fn setting(&mut self, label: &str, outcome: Outcome, change: Option<FieldChange>) {
+        (self.summary.total, self.summary.processed) = (self.summary.total + 1, self.summary.processed + 1);
+        let message = Some(outcome.messages.join(" ")).filter(|message| !message.is_empty());
+        let is_left_out = matches!(outcome.effect, Effect::Skipped | Effect::Refused);
+        self.result(0, label, message.as_ref().filter(|_| is_left_out).map(|reason| format!("{label}: {reason}")));
+        let kind = match outcome.effect {
+            Effect::Created => LineKind::Created,
+            Effect::Changed => LineKind::Changed,
+            Effect::Skipped => LineKind::Skipped,
+            Effect::Refused => LineKind::Refused,
+            Effect::Unchanged => return self.summary.unchanged += 1,
+        };
+        let changes = Vec::from_iter(change.filter(|_| !is_left_out));
+        self.add(kind, ImportLine { name: Some(label.to_owned()), changes, message, ..ImportLine::default() });
+    }
+
+    /// Adds a notice about the whole import.
+    pub fn general_notice(&mut self, notice: String) {
+        self.add(LineKind::Notice, ImportLine { message: Some(notice), ..ImportLine::default() });
     }
 
     /// Adds an issue that the reader found.
@@ -166,6 +189,12 @@ impl Report {
         }
     }
 
+    /// Adds a variant that the file has no row for, and that is taken off sale.
+    pub fn withdrawn(&mut self, line: u32, variant: &Product, change: FieldChange, notice: &str) {
+        self.add(LineKind::Changed, entry(line, variant, vec![change]));
+        self.notice(line, variant, notice.to_owned());
+    }
+
     /// Adds a new category.
     pub fn category(&mut self, path: String) {
         self.summary.created_categories += 1;
@@ -175,11 +204,11 @@ impl Report {
     }
 
     /// Adds an image that could not be downloaded.
-    pub fn image_failed(&mut self, download: &Download, reason: &str) {
-        let message = format!("The image {} was not downloaded: {reason}.", download.url);
+    pub fn image_failed(&mut self, line: u32, url: &str, reason: &str) {
+        let message = format!("The image {url} was not downloaded: {reason}.");
         self.add(
             LineKind::ImageFailed,
-            ImportLine { line: download.line, message: Some(message), ..Default::default() },
+            ImportLine { line, message: Some(message), ..Default::default() },
         );
     }
 
@@ -194,7 +223,7 @@ impl Report {
     }
 
     fn result(&mut self, line: u32, label: &str, reason: Option<String>) {
-        let key = key(self.summary.kind, label);
+        let key = key(self.summary.records(), label);
         self.results.push(RecordResult { key, line, reason, source_total: None, shop_total: None });
     }
 

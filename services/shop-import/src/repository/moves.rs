@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use database::{Command, Connection, Row, Transaction};
 use events::{Money, MoneyError};
-use products_client::imports::{ImportId, ImportKind, MoveReportKind, MoveReportLine, MoveReportTotal};
+use products_client::imports::{ImportId, RecordKind, MoveReportKind, MoveReportLine, MoveReportTotal};
 use service::Error;
 use uuid::Uuid;
 
@@ -82,7 +82,7 @@ pub async fn prune_one(tx: &Transaction, age: Duration) -> Result<bool, Error> {
 }
 
 /// The report of one kind; `None` if it has no files.
-pub async fn report(db: &Connection, kind: ImportKind) -> Result<Option<MoveReportKind>, Error> {
+pub async fn report(db: &Connection, kind: RecordKind) -> Result<Option<MoveReportKind>, Error> {
     let files = db.query(MOVED_FILES, &[&kind.as_str()]).await?;
     let Some(latest) = files.first() else { return Ok(None) };
     let ids: Vec<Uuid> = files.iter().map(|file| file.get("import_id")).collect();
@@ -96,7 +96,8 @@ pub async fn report(db: &Connection, kind: ImportKind) -> Result<Option<MoveRepo
     };
     let totals = sums.iter().filter_map(|row| row.get::<_, Option<&str>>("currency").map(|code| total(row, code)));
     let mut report = MoveReportKind {
-        kind,
+        kind: kind.fields().0,
+        record_kind: kind.fields().1,
         format: latest.get("format"),
         file_names: files.iter().map(|file| file.get("file_name")).collect(),
         imported_at: latest.get("imported_at"),
@@ -106,7 +107,12 @@ pub async fn report(db: &Connection, kind: ImportKind) -> Result<Option<MoveRepo
         totals: totals.collect::<Result<_, _>>().map_err(Error::internal)?,
         left_out: left_out.iter().map(line).collect(),
     };
-    if kind == ImportKind::Inventory {
+    if kind == RecordKind::Products {
+        let line = |message| MoveReportLine { file_name: latest.get("file_name"), line: 0, message };
+        report.left_out.splice(..0, super::sources::unfinished(db).await?.into_iter().map(line));
+        report.left_out.truncate(100);
+    }
+    if kind == RecordKind::Inventory {
         let waiting = db.query(MOVED_WAITING_STOCK, &[]).await?;
         report.shop_count = report.shop_count.saturating_sub(waiting.first().map_or(0, |row| number(row, "total")));
         report.left_out.extend(waiting.iter().take(100 - left_out.len()).map(|row| MoveReportLine {

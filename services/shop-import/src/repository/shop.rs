@@ -29,6 +29,7 @@ database::statements! {
             UNION ALL
             SELECT found[1] FROM product_groups g, regexp_matches(g.description_html, '<img [^>]*src=\"(http[^\"]+)', 'g') AS found
             WHERE g.deleted_at IS NULL AND g.description_html LIKE '%<img %'
+            UNION ALL SELECT image_url FROM categories WHERE deleted_at IS NULL AND image_url LIKE 'http%'
             LIMIT 100000) uses";
     TOP_CATEGORY_NAMES = "SELECT name FROM categories WHERE parent_id IS NULL AND deleted_at IS NULL";
 }

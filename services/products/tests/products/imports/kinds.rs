@@ -4,7 +4,7 @@ use std::sync::{Arc, Mutex};
 
 use cart_client::CartClient;
 use events::UserId;
-use orders_client::imported::{ImportCustomers, ImportOrders, OrderImportApi};
+use orders_client::imported::{ImportCustomers, ImportOrders, ImportedAccounts, OrderImportApi};
 use products_client::imports::{ImportKind, ImportOptions, ImportStatus, ImportsApi, LineKind, MoveReportKind};
 use service::imports::{Effect, MAX_BYTES, Outcome, Outcomes};
 use service::jobs::Jobs;
@@ -30,6 +30,10 @@ impl OrderImportApi for Orders {
         Err(Error::not_found("not_found", "no endpoint matches this path"))
     }
 
+    async fn imported_emails(&self, _: &Caller, input: ImportedAccounts) -> Result<Vec<String>, Error> {
+        Ok(input.ids.iter().map(|id| if *id < 10 { format!("user{id}@example.com") } else { String::new() }).collect())
+    }
+
     async fn import_orders(&self, _: &Caller, input: ImportOrders) -> Result<Outcomes, Error> {
         let has = |number: &str| input.records.iter().any(|order| order.number == number);
         assert!(serde_json::to_vec(&input).expect("JSON").len() < MAX_BYTES + 1000);
@@ -51,10 +55,17 @@ impl OrderImportApi for Orders {
 
 /// An importer without a worker, whose cart service has no pages.
 pub(super) async fn connected() -> (Importer, Arc<Orders>) {
-    let (importer, orders) = (Importer::without_worker(Shop::without_consumers().await), Arc::<Orders>::default());
+    let importer = Importer::without_worker(Shop::without_consumers().await);
+    let orders = connect(&importer).await;
+    (importer, orders)
+}
+
+pub(super) async fn connect(importer: &Importer) -> Arc<Orders> {
+    let orders = Arc::<Orders>::default();
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port");
     importer.imports.connect(Owners {
         users: Api::default().client(),
+        payments: Api::default().client(),
         settings: Api::default().client(),
         orders: Api::default().with::<dyn OrderImportApi>(orders.clone()).client(),
         cart: CartClient::http(&format!("http://{}", listener.local_addr().expect("an address"))).expect("a URL"),
@@ -62,7 +73,7 @@ pub(super) async fn connected() -> (Importer, Arc<Orders>) {
     });
     let cart = axum::Router::new().fallback(|| async { r#"{"items": []}"# });
     tokio::spawn(async move { axum::serve(listener, cart).await });
-    (importer, orders)
+    orders
 }
 
 /// Orders of 10 euros with a long note each.

@@ -11,31 +11,31 @@ use testkit::WooCommerce;
 use super::Importer;
 use crate::support::{SOON, Shop};
 
-struct Move {
-    importer: Importer,
-    source: WooCommerce,
+pub(super) struct Move {
+    pub importer: Importer,
+    pub source: WooCommerce,
 }
 
 impl Move {
-    async fn new(hosts: Hosts) -> Move {
+    pub async fn new(hosts: Hosts) -> Move {
         let importer = Importer::without_worker(Shop::without_consumers().await).with_hosts(hosts);
         importer.start_worker();
         Move { importer, source: WooCommerce::start().await }
     }
 
     /// Returns the requests since the last call.
-    async fn configure(&self, changes: Value) -> Vec<String> {
+    pub async fn configure(&self, changes: Value) -> Vec<String> {
         let client = service::client::plain_client(&self.source.url.parse().expect("a URL"), SOON).expect("a client");
         client.post(&self.source.url).json(&changes).send().await.expect("configure").json().await.expect("a list")
     }
 
-    fn request(&self, kind: WooCommerceKind) -> FetchWooCommerce {
+    pub fn request(&self, kind: WooCommerceKind) -> FetchWooCommerce {
         let (consumer_key, consumer_secret) = (WooCommerce::KEY.to_owned(), WooCommerce::SECRET.to_owned());
         FetchWooCommerce { kind, url: self.source.url.clone(), consumer_key, consumer_secret }
     }
 
     /// Fetches until the end or a failed request.
-    async fn fetch(&self, request: FetchWooCommerce) -> Result<WooCommerceFetch, Error> {
+    pub async fn fetch(&self, request: FetchWooCommerce) -> Result<WooCommerceFetch, Error> {
         loop {
             let step = self.importer.imports.fetch_woocommerce(&self.importer.shop.admin, request.clone()).await?;
             if step.complete || step.retry_reason.is_some() {
@@ -89,7 +89,7 @@ async fn a_fetch_retries_gives_up_and_resumes_without_keeping_the_key() {
     let step = shop.fetch(shop.request(Orders)).await.unwrap();
     assert_eq!((step.complete, step.fetched, shop.importer.count("imports").await), (true, 251, 1));
     assert_eq!(
-        shop.configure(json!({})).await,
+        shop.configure(json!({})).await[..6],
         [4, 5, 3, 2, 1, 6].map(|page| format!("/wp-json/wc/v3/orders {page}x50"))
     );
 
@@ -107,7 +107,7 @@ async fn an_empty_page_and_an_invalid_record_are_reported() {
     let product =
         |id: u32| json!({"id": id, "name": "Cup", "sku": id, "regular_price": if id == 7 { "ask" } else { "5" }});
     let products: Vec<Value> = (1..=101).map(product).collect();
-    let faults = json!([null, null, null, null, null, null, "empty"]);
+    let faults = json!([null, null, null, null, null, null, null, "empty"]);
     let categories = json!([{"id": 5, "name": "Cups", "slug": "cups", "description": "<div>".repeat(501)}]);
     shop.configure(json!({"lists": {"products": products, "products/categories": categories}, "faults": faults})).await;
     let id = shop.fetch(shop.request(Products)).await.unwrap().import.id;

@@ -1,7 +1,9 @@
 //! WooCommerce: a simple row is a product with one variant, and a variable row is a product whose variants are the
 //! variation rows that name it as their parent.
 
+pub(crate) mod attributes;
 mod family;
+pub(crate) mod origin;
 mod shortcodes;
 mod stock;
 
@@ -23,6 +25,7 @@ struct Parent {
     draft: Option<bool>,
     weight_grams: Field<u32>,
     tax: Tax,
+    shipping_class: Field<String>,
     stock: stock::ParentStock,
     attribute_names: Vec<String>,
     /// Whether there are several variations and none has an attribute value.
@@ -31,25 +34,12 @@ struct Parent {
 
 pub(super) fn read(sheet: &Sheet) -> Vec<Product> {
     let families = family::families(sheet);
-    report_descriptive_attributes(&families);
     let read = |family| match family {
         Family::Simple(row) => assemble::product(row, &[row], || Ok((product(row, &[]), ())), |row, ()| simple(row)),
         Family::Variable(row, variations) => variable(row, &variations),
         Family::Orphan(row) => assemble::product(row, &[row], || Ok((Product::default(), ())), |row, ()| orphan(row)),
     };
     families.into_iter().filter_map(read).collect()
-}
-
-fn report_descriptive_attributes(families: &[Family<'_>]) {
-    let first = families.iter().find_map(|family| match family {
-        Family::Simple(row) if super::group::has_option_value(*row) => Some(row),
-        _ => None,
-    });
-    if let Some(row) = first {
-        let message = "Attributes of simple products are not imported, here and in later rows. Only those of \
-                       variations become options.";
-        row.notice(IssueCode::ValueIgnored, message);
-    }
 }
 
 /// Some programs write 13 as `13.0`.
@@ -67,8 +57,6 @@ fn product<'a>(row: Row<'a>, variations: &[Row<'a>]) -> Product {
     let sku = std::iter::once(&row).chain(variations).find_map(|row| row.peek(Column::Sku));
     let (description, description_html) = descriptions(row);
     let addresses = images::split(row.get(Column::Images).unwrap_or_default()).map(|address| (row, address));
-    let brands = row.get(Column::Brand).map(|brands| list::items(brands).collect::<Vec<_>>().join(", "));
-    let brand = brands.and_then(|brands| text::line(row, &brands, limits::TEXT_CHARS));
     let category_column = [Column::Categories, Column::Category].into_iter().find(|&column| row.sheet.has(column));
     Product {
         handle: text::handle(row),
@@ -76,12 +64,18 @@ fn product<'a>(row: Row<'a>, variations: &[Row<'a>]) -> Product {
         name: text::short(row, Column::Name),
         description,
         description_html,
-        brand: if row.sheet.has(Column::Brand) { brand.into() } else { Field::Absent },
+        brand: brand(row),
         tags: list::tags_column(row),
         categories: category_column.map(|column| list::categories(row, list::paths(row, column))),
         images: row.sheet.has(Column::Images).then(|| images::gallery(row, addresses)).flatten(),
         ..Product::default()
     }
+}
+
+fn brand(row: Row<'_>) -> Field<String> {
+    let brands = row.get(Column::Brand).map(|brands| list::items(brands).collect::<Vec<_>>().join(", "));
+    let brand = brands.and_then(|brands| text::line(row, &brands, limits::TEXT_CHARS));
+    if row.sheet.has(Column::Brand) { brand.into() } else { Field::Absent }
 }
 
 /// The short description, then the long one, as WooCommerce's product page shows them.
@@ -149,47 +143,20 @@ fn variable<'a>(row: Row<'a>, variations: &[Row<'a>]) -> Option<Product> {
             draft: is_draft(row),
             weight_grams: quantity::weight(row),
             tax: Tax::read(row),
+            shipping_class: text::shipping_class(row),
             stock: stock::ParentStock::read(row)?,
             attribute_names: attributes(row, |_| None).into_iter().map(|attribute| attribute.name).collect(),
             uses_names: variations.len() > 1 && !variations.iter().any(|&row| super::group::has_option_value(row)),
         };
         Ok((product(row, variations), parent))
     };
-    let mut sharing = Vec::new();
-    let mut product = assemble::product(row, variations, read_parent, |row, parent| {
-        let variant = variation(row, parent)?;
-        if parent.stock.is_shared_by(row) {
-            sharing.push(row.line());
-        }
-        Ok(variant)
-    })?;
-    stock::divide(row, &mut product.variants, &sharing);
-    report_unused_attributes(row, &product);
+    let mut product = assemble::product(row, variations, read_parent, variation)?;
+    stock::divide(row, variations, &mut product.variants);
     if let Some(described) = variations.iter().find(|row| row.peek(Column::Description).is_some()) {
         let message = "Descriptions of this product's variations are not imported. They share the product's.";
         described.notice(IssueCode::ValueIgnored, message);
     }
     Some(product)
-}
-
-/// In WooCommerce, the shopper chooses any value of an attribute that the variations leave empty.
-fn report_unused_attributes(parent: Row<'_>, product: &Product) {
-    let options = product.variants.first().and_then(|variant| variant.options.as_deref()).unwrap_or_default();
-    let names: Vec<String> = options.iter().map(|option| option.name.to_lowercase()).collect();
-    for &number in &parent.sheet.numbers {
-        let name = parent.peek(Column::OptionName(number));
-        let Some((name, values)) = name.zip(parent.peek(Column::OptionValue(number))) else { continue };
-        let key = text::composed(&html::decode_entities(name)).to_lowercase();
-        // Surplus options are merged into one, such as "Size / Fit".
-        if !names.iter().any(|option| *option == key || option.split(" / ").any(|part| part == key)) {
-            let (name, values) = (quoted(name), quoted(values));
-            let message = format!(
-                "No variation has a value for {name}, so shoppers cannot choose from {values}. To offer them, add a \
-                 variation for each."
-            );
-            parent.notice(IssueCode::OptionsChanged, message);
-        }
-    }
 }
 
 fn variation(row: Row<'_>, parent: &Parent) -> Result<Variant, Rejection> {
@@ -237,9 +204,6 @@ fn variant(row: Row<'_>, parent: Option<&Parent>) -> Result<Variant, Rejection> 
     let (price, compare_at_price) = price::read(row, row.sheet.options.currency)?;
     let stock = stock::read(row, parent.map(|parent| &parent.stock))?;
     let tax = Tax::read_with_parent(row, parent.map(|parent| &parent.tax));
-    if has_type(row, "downloadable") == Some(true) {
-        row.notice(IssueCode::ValueIgnored, "Files are not imported. Attach them in the product editor.");
-    }
     Ok(Variant {
         sku: text::sku(row)?,
         price,
@@ -251,12 +215,29 @@ fn variant(row: Row<'_>, parent: Option<&Parent>) -> Result<Variant, Rejection> 
         draft: is_draft(row),
         weight_grams: quantity::weight(row),
         tax_class: tax.class(),
+        shipping_class: match (text::shipping_class(row), parent) {
+            (Field::Empty, Some(parent)) => parent.shipping_class.clone(),
+            // An empty cell of a variation stands for its parent's class.
+            (Field::Empty, None) if has_type(row, "variation") == Some(true) => Field::Absent,
+            (own, _) => own,
+        },
         marked_taxable: tax.is_marked_taxable(),
         requires_shipping: values::requires_shipping(row)
             .or_else(|| has_type(row, "virtual").map(|is_virtual| !is_virtual)),
         barcode: text::barcode(row, Column::Barcode),
         net_content: quantity::net_content(row),
         source_id: source_id(row),
+        missing_files: missing_files(row),
         ..Variant::default()
     })
+}
+
+/// WooCommerce gives a product's files only to its buyers.
+fn missing_files(row: Row<'_>) -> Option<String> {
+    has_type(row, "downloadable").filter(|is_downloadable| *is_downloadable)?;
+    let names: Vec<&str> = row.sheet.numbers.iter().filter_map(|&number| row.get(Column::DownloadName(number))).collect();
+    let names = if names.is_empty() { String::new() } else { format!(" ({})", quoted(&names.join(", "))) };
+    let message = format!("Its download files{names} are protected and cannot be read. Attach them in the product editor.");
+    row.notice(IssueCode::ValueIgnored, &message);
+    Some(message)
 }

@@ -18,7 +18,9 @@ pub(crate) fn read<'a>(product: &mut Product, source: impl Fn(Column) -> Option<
     });
     product.quantity = [Column::MinQuantity, Column::MaxQuantity, Column::QuantityStep]
         .map(|column| source(column).map_or(Field::Absent, |row| units(row, column)));
-    if cell(Column::SoldIndividually).and_then(parse_flag) == Some(true) {
+    let is_sold_individually = cell(Column::SoldIndividually).and_then(parse_flag);
+    product.allows_several = is_sold_individually == Some(false);
+    if is_sold_individually == Some(true) {
         product.quantity = [Field::Empty, Field::Value(1), Field::Empty];
     }
     product.related = source(Column::Related).map(|row| {

@@ -29,7 +29,7 @@ pub fn plan(
     report: &mut Report,
 ) -> Result<PlannedProduct, String> {
     let (key, old_paths) = (baseline::product_key(source), links::old_paths(source, rules.format));
-    let fate = if rules.keeps_edits { edits::find_product(source, snapshot) } else { Fate::NotImported };
+    let fate = fate(source, snapshot, rules);
     if matches!(fate, Fate::Deleted) {
         source.variants.drain(..).for_each(|row| report.skipped(&row, DELETED.to_owned()));
         return Ok(PlannedProduct::default());
@@ -69,6 +69,16 @@ pub fn plan(
     Ok(planned)
 }
 
+/// Finds the product that an earlier import made. Unless edits are kept, only its id on the same site shows that.
+pub fn fate<'a>(source: &file::Product, snapshot: &'a Snapshot, rules: &Rules) -> Fate<&'a ShopProduct> {
+    let site = rules.offer.site.as_deref();
+    match edits::find_product(source, site, snapshot) {
+        fate if rules.keeps_edits => fate,
+        Fate::Exists(shop) if site.is_some() => Fate::Exists(shop),
+        _ => Fate::NotImported,
+    }
+}
+
 /// Returns the variant of each row that stays in `source`.
 fn match_rows<'a>(
     source: &mut file::Product,
@@ -106,6 +116,17 @@ fn add_baselines(
 ) {
     let Some(group) = planned.group.as_ref().or(shop.map(|shop| &shop.group)) else { return };
     let safety: Safety = planned.safety.as_ref().or(shop.map(|shop| &shop.safety)).cloned().unwrap_or_default();
+    // A withdrawn variant shares its product's fields, whose changes must not count as edits when it returns.
+    if let Some(shop) = shop.filter(|_| source.source.is_some()) {
+        let accepted: HashSet<_> = planned.rows.iter().flatten().map(|row| row.variant.id).collect();
+        for old in shop.variants.iter().filter(|old| !accepted.contains(&old.id)) {
+            let Some(last) = snapshot.baselines.get(&old.id) else { continue };
+            let new = planned.siblings.iter().find(|new| new.id == old.id).unwrap_or(old);
+            let now = Values::of(group, &safety, new, shop.private_metadata.get(&old.id), shop.costs.get(&old.id).copied());
+            let values = last.values.clone().with_changes(&Values::current(shop, old), now);
+            plan.baselines.extend((values != last.values).then(|| (old.id, Baseline { values, ..last.clone() })));
+        }
+    }
     for (row, planned) in source.variants.iter().zip(&planned.rows) {
         let Ok(planned) = planned else { continue };
         let id = planned.variant.id;
@@ -119,6 +140,7 @@ fn add_baselines(
             values = Values::imported(shop, old, snapshot).with_changes(&Values::current(shop, old), values);
         }
         let stock = row.stock.or_else(|| last?.stock);
+        let was_on_sale = shop.is_some_and(|shop| shop.variants.iter().any(|old| old.id == id && !old.draft));
         let now = match last.filter(|_| key.is_none() || source.name.is_none()) {
             // A list of prices or quantities does not identify the product.
             Some(last) => Baseline { stock, values, ..last.clone() },
@@ -131,6 +153,11 @@ fn add_baselines(
                 option_values: baseline::option_values(row),
                 stock,
                 values,
+                site: rules.offer.site.clone().or_else(|| last?.site.clone()),
+                is_withdrawn: source.source.is_some()
+                    && planned.variant.draft
+                    && (was_on_sale || last.is_some_and(|last| last.is_withdrawn)),
+                missing_files: row.missing_files.clone(),
             },
         };
         plan.baselines.extend((last != Some(&now)).then_some((id, now)));

@@ -29,6 +29,8 @@ pub struct PlannedProduct {
     pub rows: Vec<Result<PlannedRow, String>>,
     /// Variants without an accepted row whose shared fields change.
     pub siblings: Vec<Product>,
+    /// Variants to delete, because the source has withdrawn them and their options conflict with those of the rows.
+    pub replaced: Vec<Product>,
 }
 
 /// A product after the import: the context in which its rows are planned.
@@ -69,7 +71,14 @@ fn whole(context: Context<'_>) -> Result<PlannedProduct, String> {
     if accepted.is_empty() {
         return Ok(PlannedProduct { rows, ..PlannedProduct::default() });
     }
-    let others: Vec<&Product> = existing.iter().filter(|other| !accepted.contains(&other.id)).collect();
+    let is_replaced = |other: &&Product| {
+        let names = |variant: &Product| Vec::from_iter(variant.options.iter().map(|option| option.name.clone()));
+        let conflicts = |new: &Product| new.options == other.options || names(new) != names(other);
+        context.snapshot.baselines.get(&other.id).is_some_and(|last| context.rules.offer.withdraws(last).is_some())
+            && rows.iter().flatten().any(|row| conflicts(&row.variant))
+    };
+    let (replaced, others): (Vec<&Product>, Vec<&Product>) =
+        existing.iter().filter(|other| !accepted.contains(&other.id)).partition(is_replaced);
     check_variants(rows.iter().flatten().map(|row| &row.variant).chain(others.iter().copied()))?;
     let mut siblings = Vec::new();
     for other in others {
@@ -103,6 +112,7 @@ fn whole(context: Context<'_>) -> Result<PlannedProduct, String> {
     let is_written = changes_safety
         || shop.is_none_or(is_changed)
         || !siblings.is_empty()
+        || !replaced.is_empty()
         || updates.any(|update| update.changes_variant);
     let Context { mut group, safety, new_categories, .. } = context;
     group.images.truncate(limits::IMAGES);
@@ -112,6 +122,7 @@ fn whole(context: Context<'_>) -> Result<PlannedProduct, String> {
         new_categories,
         rows,
         siblings,
+        replaced: replaced.into_iter().cloned().collect(),
     })
 }
 
@@ -177,13 +188,8 @@ impl<'a> Context<'a> {
     ) -> Result<Context<'a>, String> {
         let name = product.name.as_deref().or(shop.map(ShopProduct::title));
         let name = name.ok_or("This SKU is not in the shop, and a new product needs a name.")?.to_owned();
-        let new_id = || {
-            product
-                .handle
-                .as_ref()
-                .and_then(|handle| rules.reserved_ids.get(handle))
-                .map_or_else(ProductGroupId::new, |id| *id)
-        };
+        let reserved = rules.reserved_ids.get(&file::Product::reference_to(product.line));
+        let new_id = || reserved.map_or_else(ProductGroupId::new, |id| *id);
         let id = shop.map_or_else(new_id, |shop| shop.group.id);
         let slug = product.handle.clone().or_else(|| shop.map(|shop| shop.group.slug.clone()));
         let mut description_html = shop.and_then(|shop| shop.group.description_html.clone());
@@ -195,7 +201,8 @@ impl<'a> Context<'a> {
         let mut lost_related = None;
         if let Some(slugs) = product.related.as_ref().filter(|slugs| shop.is_none_or(|shop| shop.related != **slugs)) {
             (presentation.related_ids, lost_related) = related::resolve(slugs, |slug| {
-                snapshot.related.get(slug).or(rules.reserved_ids.get(slug)).copied().filter(|other| *other != id)
+                let existing = snapshot.related.get(slug).or_else(|| rules.referenced.get(slug)?.as_ref());
+                existing.or(rules.reserved_ids.get(slug)).copied().filter(|other| *other != id)
             });
         }
         let group = Group {
@@ -227,7 +234,11 @@ impl<'a> Context<'a> {
 
     /// The variant with the product's fields, name and images. `old` is its state in the shop.
     pub fn with_shared_fields(&self, mut variant: Product, old: Option<&Product>, image: &Field<String>) -> Product {
-        merge::shared_fields(&mut variant, self.product, self.category_ids.as_deref());
+        // Only Prost's own export names the collections.
+        let is_member = |id: &&CategoryId| self.snapshot.memberships.contains(&(self.group.id, **id));
+        let collections = variant.category_ids.iter().filter(is_member).filter(|_| self.rules.format != file::Format::Prost);
+        let ids = self.category_ids.as_ref().map(|ids| Vec::from_iter(ids.iter().chain(collections).copied()));
+        merge::shared_fields(&mut variant, self.product, ids.as_deref());
         let (old, Group { name, images, .. }) = (self.shop.zip(old), &self.group);
         // A name or gallery that was edited for one variant stays until the file changes its parts.
         if old.is_none_or(|(shop, old)| shop.title() != name || old.options != variant.options) {

@@ -38,11 +38,15 @@ fn type_word(cell: &str) -> Option<&str> {
 }
 
 /// The ways in which a `Parent` cell can refer to a row.
-fn references(row: Row<'_>) -> impl Iterator<Item = String> {
+pub(super) fn references(row: Row<'_>) -> impl Iterator<Item = String> {
     row.peek(Column::Sku)
         .map(str::to_owned)
         .into_iter()
         .chain(row.peek(Column::Id).map(|id| format!("id:{}", super::whole(id))))
+}
+
+pub(super) fn is_variation(row: Row<'_>) -> bool {
+    row_type(row, &HashSet::new()) == RowType::Variation
 }
 
 /// A row without a type gets one from its links.

@@ -1,5 +1,7 @@
 //! Stock: counted per row, counted on the parent for several variations, or only marked as in stock.
 
+use std::collections::BTreeMap;
+
 use crate::columns::Column;
 use crate::formats::{assumed_untracked, stock_policy};
 use crate::issue::Rejection;
@@ -28,10 +30,6 @@ pub(super) struct ParentStock(Option<Stock>);
 impl ParentStock {
     pub fn read(row: Row<'_>) -> Result<Self, Rejection> {
         counted(row).map(ParentStock)
-    }
-
-    pub fn is_shared_by(&self, variation: Row<'_>) -> bool {
-        self.0.is_some() && !has_own_count(variation)
     }
 }
 
@@ -66,16 +64,29 @@ pub(super) fn read(row: Row<'_>, parent: Option<&ParentStock>) -> Result<Stock, 
     })
 }
 
-/// Divides the parent's stock evenly among the variants on the `sharing` lines, which ascend. Prost counts stock per
-/// variant, and giving each the whole would oversell.
-pub(super) fn divide(parent: Row<'_>, variants: &mut [Variant], sharing: &[u32]) {
-    let shares: Vec<&mut Variant> =
-        variants.iter_mut().filter(|variant| sharing.binary_search(&variant.line).is_ok()).collect();
-    let count = shares.len() as u32;
-    let Some(total) = shares.first().and_then(|variant| variant.stock).filter(|_| count > 1) else { return };
-    for (index, variant) in (0..).zip(shares) {
-        variant.stock = Some(total / count + u32::from(index < total % count));
+/// Divides a stock that several variants share evenly among those that are for sale: the parent's, or that of a
+/// variation with an "any" attribute. Prost counts stock per variant, and giving each the whole would oversell.
+pub(super) fn divide(parent: Row<'_>, variations: &[Row<'_>], variants: &mut [Variant]) {
+    let mut pools: BTreeMap<u32, Vec<(bool, &mut Variant)>> = BTreeMap::new();
+    for variant in variants {
+        let Ok(index) = variations.binary_search_by_key(&variant.line, |row| row.line()) else { continue };
+        let row = variations[index];
+        if has_own_count(row) || has_own_count(parent) {
+            let line = if has_own_count(row) { row.line() } else { parent.line() };
+            pools.entry(line).or_default().push((super::is_draft(row) == Some(true), variant));
+        }
     }
-    let message = format!("{count} variations share a stock of {total}. It is divided evenly among them: check it.");
-    parent.notice(IssueCode::SharedStock, message);
+    for (line, mut shares) in pools {
+        let Some(total) = shares.first().and_then(|(_, variant)| variant.stock) else { continue };
+        shares.sort_by_key(|(is_disabled, _)| *is_disabled);
+        let for_sale = shares.iter().filter(|(is_disabled, _)| !is_disabled).count();
+        let count = if for_sale == 0 { shares.len() } else { for_sale } as u32;
+        for (index, (_, variant)) in (0..).zip(shares) {
+            variant.stock = Some(if index < count { total / count + u32::from(index < total % count) } else { 0 });
+        }
+        if count > 1 {
+            let message = format!("{count} variants share a stock of {total}. It is divided evenly among them: check it.");
+            parent.sheet.report.notice(line, IssueCode::SharedStock, message);
+        }
+    }
 }
