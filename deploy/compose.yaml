@@ -275,6 +275,7 @@ services:
       PRODUCTS_AMQP_URL: *products-broker
       CART_URL: *cart-url
       ORDERS_URL: *orders-url
+      PAYMENTS_URL: *payments-url
       USERS_URL: *users-url
       REDIS_URL: redis://:${REDIS_PASSWORD:?is missing in deploy/.env, see deploy/.env.example}@redis:6379/
     # Downloads the images of imports, and reads WooCommerce shops.

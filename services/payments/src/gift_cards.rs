@@ -7,6 +7,7 @@
 mod codes;
 pub(crate) mod cover;
 mod handlers;
+pub(crate) mod imports;
 mod model;
 mod provider;
 mod repository;

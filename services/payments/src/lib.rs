@@ -46,11 +46,12 @@ pub use consumers::consumers;
 use database::migrate::{MigrateError, Migrations};
 use database::{BoxFuture, Database, Lookup};
 use events::OrderId;
+pub use gift_cards::imports::GiftCardImports;
 use include_dir::{Dir, include_dir};
 use payments_client::accounts::AccountsApi;
 use payments_client::connections::ProviderConnectionsApi;
 use payments_client::erasure::PaymentErasureApi;
-use payments_client::gift_cards::GiftCardsApi;
+use payments_client::gift_cards::{GiftCardImportsApi, GiftCardsApi};
 use payments_client::hosted::HostedPaymentsApi;
 use payments_client::paypal::PayPalApi;
 use payments_client::protection::ProtectionApi;
@@ -85,6 +86,7 @@ pub fn api(payments: Arc<Payments>) -> Api {
         .with::<dyn AccountsApi>(payments.clone())
         .with::<dyn PaymentErasureApi>(payments.clone())
         .with::<dyn GiftCardsApi>(payments.clone())
+        .with::<dyn GiftCardImportsApi>(GiftCardImports::new(payments.database.clone()))
         .with::<dyn PayPalApi>(payments.clone())
         .with::<dyn ProtectionApi>(payments.clone())
         .with::<dyn ProviderConnectionsApi>(payments.clone())
@@ -111,6 +113,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         problems::ALL,
         gift_cards::ALL,
         gift_cards::cover::ALL,
+        gift_cards::imports::repository::ALL,
         paypal::ALL,
         notices::ALL,
         protection::ALL,

@@ -5,16 +5,17 @@
 
 use std::sync::Arc;
 
-use catalogue_files::{Format, Kind, RecordFile};
+use catalogue_files::{Format, Issue, IssueCode, Severity, Kind, RecordFile};
 use service::Error;
-use service::imports::{Batch, Outcome, Source};
+use service::imports::{Batch, Effect, Outcome, Source};
 
 use super::batch::{Context, Progress, Stop, is_transient};
-use super::model::records::{Batches, Row, records_of};
+use super::model::records::{self, Batches, Row, records_of};
 use super::model::report::Report;
+use super::repository::fetched;
 use super::repository::leases::Job;
 use super::repository::snapshot::Pass;
-use super::{Imports, inventory, redirects};
+use super::{Imports, inventory, redirects, reviews};
 
 /// Number of server errors in one batch at which the job fails. This many indicate a failing service, not bad records.
 const MAX_SERVER_ERRORS: usize = 50;
@@ -24,15 +25,20 @@ struct Run<'a> {
     context: Arc<Context>,
     kind: Kind,
     batch: Batch,
+    site: Option<String>,
 }
 
 /// Previews or imports the records, from the job's position to the end.
 pub async fn run(imports: &Imports, job: &Job, mut file: Box<RecordFile>) -> Result<(), Stop> {
     let context = Context::new(imports, job);
+    if file.kind == Kind::Reviews && !imports.shop.get().reviews.enabled {
+        let message = "Shoppers see no reviews until you turn them on under Settings > Reviews.".to_owned();
+        file.issues.push(Issue { line: 0, severity: Severity::Notice, code: IssueCode::CheckValues, message, product: None });
+    }
     let mut progress = context.begin(job, Report::of_records(&file), std::mem::take(&mut file.issues)).await?;
     let source = if file.format == Format::WooCommerce { Source::WooCommerce } else { Source::Shopify };
     let batch = Batch { import_id: job.import.id.0, source, dry_run: context.pass == Pass::Preview };
-    let run = Run { imports, context, kind: file.kind, batch };
+    let run = Run { imports, context, kind: file.kind, site: file.site.clone(), batch };
     let mut batches = Batches::new(file);
     loop {
         let position = progress.position;
@@ -55,12 +61,16 @@ impl Run<'_> {
         let (context, kind, position) = (Arc::clone(&self.context), self.kind, progress.position + rows.len());
         let mut report = Report::after(progress.summary.clone());
         let sent = match kind {
-            Kind::Inventory | Kind::Redirects => Vec::new(),
+            Kind::Inventory | Kind::Redirects | Kind::Reviews => Vec::new(),
+            Kind::Translations => return Err(Error::internal("translations have a pass of their own").into()),
             Kind::Customers => self.imports.send_customers(self.batch, &rows).await?,
             Kind::Passwords => self.imports.send_passwords(self.batch, &rows).await?,
             Kind::Orders => self.imports.send_orders(self.batch, &rows).await?,
             Kind::Discounts => self.imports.send_discounts(self.batch, &rows).await?,
+            Kind::GiftCards => self.imports.send_gift_cards(self.batch, &rows).await?,
         };
+        let incoming = if kind == Kind::Reviews { self.imports.with_authors(self.batch, &rows).await? } else { Vec::new() };
+        let site = self.site.clone();
         let stock: Vec<_> = records_of!(rows, Stock).collect();
         let urls: Vec<_> = records_of!(rows, Redirect).collect();
         let work = self.context.database.write_batch(move |tx| {
@@ -69,12 +79,21 @@ impl Run<'_> {
                 let outcomes = match kind {
                     Kind::Inventory => inventory::apply(tx, &stock, &context).await?,
                     Kind::Redirects => redirects::apply(tx, &urls, &context).await?,
-                    Kind::Customers | Kind::Passwords | Kind::Orders | Kind::Discounts => sent,
+                    Kind::Reviews => reviews::apply(tx, &incoming, &context).await?,
+                    Kind::Translations | Kind::GiftCards | Kind::Customers | Kind::Passwords | Kind::Orders | Kind::Discounts => sent,
                 };
+                if context.pass == Pass::Import && matches!(kind, Kind::Discounts | Kind::Reviews) {
+                    let stored = records::readable(&rows).zip(&outcomes).filter(|(_, it)| !matches!(it.effect, Effect::Skipped | Effect::Refused));
+                    let labels: Vec<String> = stored.map(|((row, _), _)| row.label.to_lowercase()).collect();
+                    fetched::save(tx, records::kind(kind), site.as_deref(), &labels).await?;
+                }
                 let mut outcomes = outcomes.into_iter();
                 for row in rows.iter() {
                     let outcome = row.record.as_ref().err().cloned().or_else(|| outcomes.next());
                     report.record(row, outcome.ok_or_else(|| Error::internal("a record has no outcome"))?);
+                }
+                if kind == Kind::Orders && context.pass == Pass::Import {
+                    crate::proof::repository::store(tx, &rows).await?;
                 }
                 context.save(tx, position, report).await
             })

@@ -57,15 +57,25 @@ async fn lock_people(tx: &Transaction, emails: &[&str]) -> Result<HashMap<Vec<u8
 async fn apply_people(tx: &Transaction, input: ImportPeople) -> Result<PeopleImported, Error> {
     let emails: Vec<Option<String>> = input.people.iter().map(|one| email_address::parse(&one.email).ok()).collect();
     let valid: Vec<&str> = emails.iter().flatten().map(String::as_str).collect();
-    let known = lock_people(tx, &valid).await?;
+    let mut known = lock_people(tx, &valid).await?;
     let (mut people, mut books) = (Vec::new(), Vec::new());
     for (record, email) in input.people.into_iter().zip(&emails) {
+        let mut notes = Vec::new();
+        if let Some((old, new)) = record.previous_email.as_deref().zip(email.as_deref())
+            && let Some(person) = repository::lock(tx, &[old]).await?.into_values().next()
+            && let taken = crate::repository::known_emails(tx, &[&new.to_ascii_lowercase()]).await?
+            && let Some(person) = model::readdressed(person, (old, new), &known[&model::key(new)], &taken, &mut notes)
+        {
+            if !input.dry_run {
+                repository::readdress(tx, &person, new).await?;
+            }
+            known.insert(model::key(new), person);
+        }
         let Some(person) = email.as_deref().and_then(|email| known.get(&model::key(email))) else {
             let notes = vec![INVALID_EMAIL.to_owned()];
             people.push(PersonOutcome { user_id: None, email: record.email, is_erased: false, notes });
             continue;
         };
-        let mut notes = Vec::new();
         if let Some(addresses) = record.addresses.filter(|_| !person.is_erased) {
             books.push((person.id, model::address_book(person.id, addresses, &mut notes)));
         }

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use database::Database;
 use orders_client::imported::OrderImportApi;
+use payments_client::gift_cards::GiftCardImportsApi;
 use products_client::ProductsClient;
 use products_client::imports::ImportsApi;
 use service::jobs::Jobs;
@@ -54,6 +55,8 @@ async fn owners(settings: &Settings, keys: TokenKeys) -> Result<Owners, Error> {
             .with::<dyn OrderImportApi>(orders::customers::imported::Importer::new(database, Arc::new(users.clone())))
     };
     let orders = client(settings, ServiceName::Orders, orders).await?.into();
+    let payments = |database| Api::default().with::<dyn GiftCardImportsApi>(payments::GiftCardImports::new(database));
+    let payments = client(settings, ServiceName::Payments, payments).await?.into();
     // Required by the constructor, but never called here.
     let products = Arc::new(Api::default().client::<ProductsClient>());
     let tunables = &settings.tunables;
@@ -63,7 +66,7 @@ async fn owners(settings: &Settings, keys: TokenKeys) -> Result<Owners, Error> {
             .with::<dyn SettingsApi>(shop)
     };
     let cart = client(settings, ServiceName::Cart, cart).await?;
-    Ok(Owners { users, orders, cart: cart.clone().into(), settings: cart.into(), keys })
+    Ok(Owners { users, orders, payments, cart: cart.clone().into(), settings: cart.into(), keys })
 }
 
 /// Builds a service on its database. One that has a URL, or no login, is called over HTTP instead.

@@ -7,7 +7,7 @@ use testkit::MailServer;
 use crate::faults::chaos::mixed::checkout_input;
 use crate::support::drafts::eur;
 use crate::support::hosted::Pages;
-use crate::support::{Client, Shop, Transport};
+use crate::support::{Client, Shop, Transport, imported, oracle};
 
 /// Returns the text of the next email that contains `wanted`.
 async fn email_with(mail: &mut MailServer, wanted: &str) -> String {
@@ -78,4 +78,27 @@ async fn returning_to_the_cart_frees_the_card_and_the_last_unit(shop: &Shop, gue
         let returned = guest.mutate("ReturnToCart", "order { status }", json!({"orderId": id})).await;
         assert_eq!(returned["order"]["status"], expected);
     }
+}
+
+#[tokio::test]
+async fn the_codes_of_imported_cards_are_emailed_on_request_and_once() {
+    let mut mail = MailServer::start().await;
+    let settings = [("SMTP_URL", mail.url()), ("MAIL_FROM", "orders@shop.test"), ("SHOP_URL", "https://shop.test")];
+    let shop = Shop::in_processes_with(Transport::Postgres, &settings).await;
+    let (admin, owner) = (shop.client().signed_in(Role::Admin), shop.database.owner().await);
+    imported::import_one(&shop, "customers", json!({"email": "ines@reader.test"})).await;
+    let user: uuid::Uuid = owner.query_one("SELECT id FROM users.users WHERE is_imported", &[]).await.unwrap().get(0);
+    for (id, user) in [("1", Some(user)), ("2", None)] {
+        let card = json!({"source_id": id, "last_characters": "a1b2", "balance": imported::euros("25.00"),
+            "disabled": false, "expired": false, "user_id": user});
+        imported::import_one(&shop, "gift-cards", card).await;
+    }
+    for (with_email, mails) in [(1, 0), (0, 1), (0, 1)] {
+        let found = admin.graphql("{ unsentGiftCards { withEmail withoutEmail } }", json!({})).await;
+        assert_eq!(found["unsentGiftCards"], json!({"withEmail": with_email, "withoutEmail": 1}));
+        assert_eq!(oracle::count(&owner, "SELECT count(*) FROM orders.mails").await, mails);
+        admin.graphql("mutation { sendImportedGiftCards { userErrors { code } } }", json!({})).await;
+    }
+    let text = email_with(&mut mail, "Code: ").await;
+    assert!(text.contains("Balance: €25.00") && text.contains("A1B2"), "{text}");
 }

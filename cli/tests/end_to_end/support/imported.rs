@@ -32,9 +32,14 @@ pub fn batch(import: &str, source: &str, records: &Value) -> Value {
     json!({"batch": {"import_id": import, "source": source, "dry_run": false}, "records": records})
 }
 
-/// Sends a batch of `customers`, `orders` or `passwords`, and returns the effect of each record.
+/// Sends a batch of `customers`, `orders`, `passwords` or `gift-cards`, and returns the effect of each record.
 pub async fn send(shop: &Shop, kind: &str, batch: &Value) -> Vec<String> {
-    let url = format!("{}/imported-{kind}", shop.url(if kind == "passwords" { "users" } else { "orders" }));
+    let owner = match kind {
+        "passwords" => "users",
+        "gift-cards" => "payments",
+        _ => "orders",
+    };
+    let url = format!("{}/imported-{kind}", shop.url(owner));
     let admin = Claims::new(UserId::new(), "admin@example.com".to_owned(), "admin".to_owned(), Role::Admin);
     let token = TokenKeys::new(JWT_SECRET, None).expect("a valid secret").sign(&admin).expect("a token");
     let request = super::client::http().post(&url).bearer_auth(token.reveal()).json(batch);

@@ -80,6 +80,11 @@ payload! {
     }
 }
 
+payload! {
+    /// The result of `sendImportedGiftCards`.
+    SendImportedGiftCardsPayload
+}
+
 /// Gift card mutations.
 #[derive(Default)]
 pub struct GiftCardMutations;
@@ -146,5 +151,11 @@ impl GiftCardMutations {
             scope.clients.payments.gift_card(&scope.caller, id).await
         };
         SendGiftCardPayload::new(send.await.map(Into::into))
+    }
+
+    /// Emails the new code of each usable imported gift card that was not sent yet (REFUNDS_WRITE). No card is sent twice.
+    async fn send_imported_gift_cards(&self, ctx: &Context<'_>) -> Result<SendImportedGiftCardsPayload> {
+        let scope = Scope::of_mutation(ctx);
+        SendImportedGiftCardsPayload::new(scope.clients.orders.send_imported_gift_cards(&scope.caller).await)
     }
 }

@@ -15,7 +15,7 @@ pub struct GiftCardTotals {
     opening: Money,
     /// The value of the cards that customers bought.
     sold: Money,
-    /// The value of the cards that staff created.
+    /// The value of the cards that staff created or imported.
     given: Money,
     /// The value of the cards that paid refunds.
     store_credit: Money,
@@ -23,7 +23,7 @@ pub struct GiftCardTotals {
     spent: Money,
     /// The amount that went back to the cards that had paid.
     refunded: Money,
-    /// The amount taken off cards whose purchase was refunded.
+    /// The amount taken off cards whose purchase was refunded, or that were spent in the previous shop.
     withdrawn: Money,
     /// The sum of all balances at the end, including disabled cards.
     outstanding: Money,
@@ -42,6 +42,15 @@ impl From<gift_cards::GiftCardTotals> for GiftCardTotals {
             outstanding: Money(totals.outstanding),
         }
     }
+}
+
+/// The numbers of usable imported gift cards whose new codes have not been emailed.
+#[derive(SimpleObject)]
+pub struct UnsentGiftCards {
+    /// The number of cards that `sendImportedGiftCards` would send.
+    with_email: i32,
+    /// The number of cards that have no email address.
+    without_email: i32,
 }
 
 /// Gift card queries.
@@ -70,6 +79,14 @@ impl GiftCardQueries {
         let page = PageArguments::new(ctx, first, after).map_err(fault)?;
         let cards = scope.clients.payments.gift_cards(&scope.caller, GiftCardFilter { search }, page.query()).await;
         Ok(page.connection(cards.map_err(fault)?, GiftCard::from))
+    }
+
+    /// The usable imported gift cards whose new codes have not been emailed (REFUNDS_READ).
+    #[graphql(complexity = "100 + child_complexity")]
+    async fn unsent_gift_cards(&self, ctx: &Context<'_>) -> Result<UnsentGiftCards> {
+        let scope = Scope::of(ctx);
+        let unsent = scope.clients.payments.unsent_gift_cards(&scope.caller).await.map_err(fault)?;
+        Ok(UnsentGiftCards { with_email: unsent.with_email, without_email: unsent.without_email })
     }
 
     /// The movements and the outstanding balance of all gift cards, for each currency (ORDERS_READ or REFUNDS_READ).

@@ -21,6 +21,8 @@ pub struct GiftCard {
     test: bool,
     /// How it was issued.
     source: GiftCardSource,
+    /// For an imported card, the last four characters of its code in the previous shop.
+    replaces: Option<String>,
     /// The id of the order that bought it or got it as store credit.
     order_id: Option<ID>,
     /// The note for staff; null without REFUNDS_READ.
@@ -41,6 +43,7 @@ impl From<gift_cards::GiftCard> for GiftCard {
             disabled: card.disabled,
             test: card.test,
             source: card.source.into(),
+            replaces: card.replaces,
             order_id: card.order_id.map(Into::into),
             note: card.note,
             created_at: DateTime(card.created_at),
@@ -53,7 +56,7 @@ impl From<gift_cards::GiftCard> for GiftCard {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[graphql(remote = "gift_cards::GiftCardSource")]
 enum GiftCardSource {
-    /// Staff created it.
+    /// Staff created or imported it.
     Staff,
     /// A customer bought it.
     Sold,
@@ -95,7 +98,7 @@ enum GiftCardTransactionKind {
     Spent,
     /// An order that it paid for was refunded, was cancelled or failed.
     Refunded,
-    /// Its purchase was refunded.
+    /// Its purchase was refunded, or an imported card was spent in the previous shop.
     Withdrawn,
 }
 

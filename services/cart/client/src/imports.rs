@@ -27,12 +27,19 @@ pub struct ImportedDiscount {
     /// A sentence for each condition that `terms` cannot express. With any, the discount is imported disabled.
     #[schema(max_items = 20, max_length = 500)]
     pub unsupported: Vec<String>,
+    /// Whether the other shop no longer has it. Only its code is read, and the discount is disabled.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub withdrawn: bool,
+    /// For each use, the customer's id in the other shop or their email address. The importer sends [`CodeUse`]s instead.
+    #[serde(skip)]
+    pub used_by: Vec<String>,
 }
 
 impl ImportedDiscount {
     /// Creates an enabled, unused discount.
     pub fn new(terms: DiscountTerms) -> ImportedDiscount {
-        ImportedDiscount { terms, starts_at: None, ends_at: None, used: 0, disabled: false, unsupported: Vec::new() }
+        let (unsupported, used_by, disabled, withdrawn) = Default::default();
+        ImportedDiscount { terms, starts_at: None, ends_at: None, used: 0, disabled, unsupported, withdrawn, used_by }
     }
 }
 
@@ -54,7 +61,7 @@ pub struct CodeUse {
     /// The code, in any letter case.
     #[schema(max_length = 255)]
     pub code: String,
-    /// The order's number in the other shop.
+    /// The order's number in the other shop, or `use 1`, `use 2` for the discount's own list. The longer list counts.
     #[schema(max_length = 255)]
     pub order: String,
     /// The customer's email address. Only a keyed hash is stored.

@@ -17,6 +17,10 @@ pub trait OrderGiftCardsApi: Send + Sync {
     #[post("/gift-card-emails/{id}", staff(RefundsWrite), errors(409 = "`no_mail` or `gift_card_disabled`"))]
     async fn send_gift_card(&self, caller: &Caller, id: GiftCardId, input: SendGiftCard) -> Result<(), Error>;
 
+    /// Email the new code of each usable imported gift card that has a customer and was not sent yet ({access}).
+    #[post("/gift-card-emails", staff(RefundsWrite), ignores_key, errors(409 = "`no_mail`"))]
+    async fn send_imported_gift_cards(&self, caller: &Caller) -> Result<(), Error>;
+
     /// Get the code of a gift card that an order bought or got as store credit. For its customer, or with its link's token.
     #[post("/orders/{id}/gift-card-code", public, ignores_key, errors(409 = "`gift_card_disabled`"))]
     async fn reveal_gift_card(

@@ -190,6 +190,17 @@ pub struct ImportOrders {
     pub records: Vec<OrderRecord>,
 }
 
+/// `POST /imported-customers/emails`
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ImportedAccounts {
+    /// The software that the customers come from.
+    pub source: Source,
+    /// Their ids there.
+    #[schema(max_items = 500)]
+    pub ids: Vec<u32>,
+}
+
 /// A stored order of the previous shop.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct ImportedOrder {
@@ -266,6 +277,10 @@ pub trait OrderImportApi: Send + Sync {
     /// Import a batch of orders as read-only history (ADMIN role). The products service calls this.
     #[post("/imported-orders", admin, ignores_key)]
     async fn import_orders(&self, caller: &Caller, input: ImportOrders) -> Result<Outcomes, Error>;
+
+    /// Get the current email address of each imported customer, in order; empty if it is unknown (ADMIN role).
+    #[post("/imported-customers/emails", admin, ignores_key, idempotent)]
+    async fn imported_emails(&self, caller: &Caller, input: ImportedAccounts) -> Result<Vec<String>, Error>;
 }
 
 /// Reads the orders of the previous shop.

@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
+use database::Transaction;
 use database::audit::{self, Action, Operator, Subject};
 use events::{GIFT_TEXTS, GiftCardId, GiftCardUse, Metadata, Money, OrderId, OrderStatus, UserId, payment_method};
 use mail::{Due, MUST_MENTION, Mail};
 use orders_client::gift_cards::{OrderGiftCardsApi, RevealGiftCard, RevealedGiftCard, SendGiftCard};
 use orders_client::{Order, OrdersClient, PaymentMethodKind};
 use payments_client::gift_cards::{
-    GiftCard, GiftCardCode, GiftCardSource, GiftCardWithCode, GiftCardsApi, ResolveGiftCards,
+    GiftCard, GiftCardCode, GiftCardSource, GiftCardWithCode, GiftCardsApi, ResolveGiftCards, SentGiftCards, UnsentGiftCard,
 };
 use serde_json::{Value, json};
 use service::idempotency::{self, Operation};
@@ -36,6 +37,10 @@ impl Ledger {
         Ledger { cards, keys }
     }
 
+    async fn mark_sent(&self, ids: Vec<GiftCardId>) -> Result<(), Error> {
+        self.cards.mark_gift_cards_sent(&Caller::of_service(SERVICE, &self.keys)?, SentGiftCards { ids }).await
+    }
+
     async fn of_order(&self, id: OrderId) -> Result<Vec<GiftCard>, Error> {
         self.cards.gift_cards_of_orders(&Caller::of_service(SERVICE, &self.keys)?, &[id]).await
     }
@@ -49,6 +54,10 @@ pub(crate) fn has_issued_gift_cards(order: &Order) -> bool {
 impl Orders {
     fn ledger(&self) -> Result<&Ledger, Error> {
         self.gift_cards.as_ref().ok_or_else(|| Error::internal("the orders service has no gift card client"))
+    }
+
+    fn check_mail(&self) -> Result<(), Error> {
+        if self.config.sends_email.get() { Ok(()) } else { Err(Error::conflict("no_mail", "this shop does not send email")) }
     }
 
     /// Exchanges codes for the cards of a user's order, by default the caller's. Without codes it makes no call.
@@ -142,7 +151,7 @@ impl Orders {
         let inputs = self.gift_inputs(email).await?;
         let [to, from, text] = GIFT_TEXTS.map(|key| inputs.get(key).unwrap_or_default().trim());
         Ok(Some(json!({ "code": code, MUST_MENTION: code, "balance": card.balance, "store_credit": is_credit,
-            "test": card.test, "gift": { "recipient": to, "sender": from, "lines": Vec::from_iter(text.lines()) } })))
+            "replaces": card.replaces, "test": card.test, "gift": { "recipient": to, "sender": from, "lines": Vec::from_iter(text.lines()) } })))
     }
 
     /// Returns the buyer's inputs for a gift's email; none for any other email. They are read from the order, so that
@@ -179,6 +188,13 @@ impl Orders {
     }
 }
 
+async fn queue(tx: &Transaction, emails: Vec<Mail>, cards: Vec<GiftCardId>, operator: Operator) -> Result<(), Error> {
+    mail::record(tx, &emails).await?;
+    let cards: Vec<Subject> = cards.iter().map(|id| Subject::new(id.uuid())).collect();
+    audit::record(tx, &operator, SEND, &cards, audit::Outcome::Done).await?;
+    Ok(())
+}
+
 #[async_methods]
 impl OrderGiftCardsApi for Links {
     async fn send_gift_card(&self, caller: &Caller, id: GiftCardId, input: SendGiftCard) -> Result<(), Error> {
@@ -187,21 +203,33 @@ impl OrderGiftCardsApi for Links {
         if let Some(response) = self.orders.stored_responses.to(&operation).await? {
             return response;
         }
-        self.orders.gift_card_code(id).await?;
-        if !self.orders.config.sends_email.get() {
-            return Err(Error::conflict("no_mail", "this shop does not send email"));
-        }
+        let card = self.orders.gift_card_code(id).await?.gift_card;
+        self.orders.check_mail()?;
         let language = self.orders.config.shop.get().language(input.language);
         let email = Mail::to_address(GIFT_CARD, Uuid::now_v7(), &to, language, json!({ "gift_card_id": id }));
         let operator = Operator { actor: caller.actor()?, reason: None };
-        idempotency::write(&self.orders.database, operation, move |tx| {
-            Box::pin(async move {
-                mail::record(tx, &[email]).await?;
-                audit::record(tx, &operator, SEND, &[Subject::new(id.uuid())], audit::Outcome::Done).await?;
-                Ok(())
-            })
-        })
-        .await
+        let database = &self.orders.database;
+        idempotency::write(database, operation, move |tx| Box::pin(queue(tx, vec![email], vec![id], operator))).await?;
+        if card.replaces.is_some() { self.orders.ledger()?.mark_sent(vec![id]).await } else { Ok(()) }
+    }
+
+    async fn send_imported_gift_cards(&self, caller: &Caller) -> Result<(), Error> {
+        self.orders.check_mail()?;
+        let (ledger, language) = (self.orders.ledger()?, self.orders.config.shop.get().language(None));
+        // The card is the occasion, so a request that is interrupted or repeated sends no second email.
+        let email = |card: &UnsentGiftCard| {
+            Mail::new(GIFT_CARD, card.id.uuid(), card.user_id, language, json!({ "gift_card_id": card.id }))
+        };
+        loop {
+            let cards = ledger.cards.unsent_gift_cards(&Caller::of_service(SERVICE, &ledger.keys)?).await?.next;
+            if cards.is_empty() {
+                return Ok(());
+            }
+            let (emails, ids): (Vec<_>, Vec<_>) = cards.iter().map(|card| (email(card), card.id)).unzip();
+            let (queued, operator) = (ids.clone(), Operator { actor: caller.actor()?, reason: None });
+            self.orders.database.write(move |tx| Box::pin(queue(tx, emails, queued, operator))).await?;
+            ledger.mark_sent(ids).await?;
+        }
     }
 
     async fn reveal_gift_card(

@@ -16,7 +16,7 @@ use std::collections::HashSet;
 use std::sync::Arc;
 
 use database::{Database, Transaction};
-use orders_client::imported::{CustomerRecord, ImportCustomers, ImportOrders, OrderImportApi, OrderRecord};
+use orders_client::imported::{CustomerRecord, ImportCustomers, ImportOrders, ImportedAccounts, OrderImportApi, OrderRecord};
 use service::imports::{Batch, Effect, Outcome, Outcomes, check_size};
 use service::{Caller, Error, async_methods};
 use users_client::imports::{ImportPeople, ImportedPerson, UserImportsApi};
@@ -45,6 +45,7 @@ impl Importer {
         }
         let person = |buyer: &mut &mut Buyer| ImportedPerson {
             email: buyer.email.take().unwrap_or_default(),
+            previous_email: buyer.previous_email.take(),
             addresses: buyer.addresses.take(),
         };
         let input = ImportPeople { dry_run: batch.dry_run, people: buyers.iter_mut().map(person).collect() };
@@ -63,17 +64,25 @@ impl OrderImportApi for Importer {
         let ImportCustomers { batch, records } = input;
         check_size(&records)?;
         let mut entries = Vec::from_iter(records.into_iter().map(|record| Entry::of_customer(record, batch.source)));
-        let accounts = writes::accounts(&self.database.read().await?, &model::buyers(&entries)).await?;
+        let db = self.database.read().await?;
+        let accounts = writes::accounts(&db, &model::accounts(&entries)).await?;
         for entry in model::pending_mut(&mut entries) {
-            if entry.buyer.account_in(&accounts).is_some_and(|account| account.is_erased) {
-                entry.leave_out(Outcome::skipped(ERASED));
+            match entry.buyer.account_in(&accounts) {
+                Some(account) if account.is_erased => entry.leave_out(Outcome::skipped(ERASED)),
+                Some(account) => entry.follow(account, batch.source),
+                None => {}
+            }
+            if entry.buyer.previous_email.is_some() && writes::is_others_address(&db, &entry.buyer).await? {
+                entry.buyer.previous_email = None;
             }
         }
+        drop(db);
         let buyers = model::pending_mut(&mut entries).map(|entry| &mut entry.buyer).collect();
         self.find_users(caller, batch, buyers).await?;
         for Entry { buyer, outcome, .. } in model::pending_mut(&mut entries) {
             outcome.messages.append(&mut buyer.notices);
-            if buyer.account_in(&accounts).is_some_and(|account| Some(account.user_id) != buyer.user_id) {
+            let earlier = buyer.account_in(&accounts).map(|account| account.user_id);
+            if earlier.is_some_and(|id| Some(id) != buyer.user_id && !is_without_user(id)) {
                 outcome
                     .messages
                     .push("This customer was imported earlier with another email address; merge the two.".into());
@@ -99,7 +108,8 @@ impl OrderImportApi for Importer {
         if batch.dry_run || model::pending(&entries).is_empty() {
             return Ok(model::outcomes(entries));
         }
-        let accounts = writes::accounts(&db, &model::buyers(&entries)).await?;
+        let accounts = writes::accounts(&db, &model::accounts(&entries)).await?;
+        writes::find_by_phone(&db, model::pending_mut(&mut entries).map(|entry| &mut entry.buyer).collect()).await?;
         drop(db);
         let mut buyers: Vec<_> = model::pending_mut(&mut entries).map(|entry| &mut entry.buyer).collect();
         for buyer in &mut buyers {
@@ -110,6 +120,13 @@ impl OrderImportApi for Importer {
         self.find_users(caller, batch, buyers).await?;
         self.database.write_batch(move |tx| Box::pin(store_orders(tx, batch, entries))).await
     }
+
+    async fn imported_emails(&self, _: &Caller, input: ImportedAccounts) -> Result<Vec<String>, Error> {
+        check_size(&input.ids)?;
+        let keys = Vec::from_iter(input.ids.iter().map(|id| model::key_in(input.source, &id.to_string())));
+        let accounts = writes::accounts(&self.database.read().await?, &keys).await?;
+        Ok(keys.iter().map(|key| accounts.get(key).and_then(|it| it.email.clone()).unwrap_or_default()).collect())
+    }
 }
 
 async fn store_customers(
@@ -118,6 +135,9 @@ async fn store_customers(
     mut entries: Vec<Entry<CustomerRecord>>,
 ) -> Result<Outcomes, Error> {
     projection::lock(tx).await?;
+    if !batch.dry_run {
+        writes::add_addresses(tx, model::buyers(&entries)).await?;
+    }
     let stored = writes::stored_customers(tx, batch, &model::buyers(&entries)).await?;
     let (mut users, mut edits) = (HashSet::new(), Vec::new());
     for (entry, stored) in model::pending_mut(&mut entries).zip(stored) {

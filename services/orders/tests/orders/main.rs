@@ -17,6 +17,7 @@ mod emails;
 mod ended_days;
 mod fulfillments;
 mod http;
+mod imported;
 mod invoices;
 mod metadata;
 mod model_check;

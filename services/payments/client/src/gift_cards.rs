@@ -3,8 +3,9 @@
 use std::fmt;
 
 use chrono::{DateTime, NaiveDate, Utc};
-use events::{GiftCardId, GiftCardUse, Money, OrderId};
+use events::{GiftCardId, GiftCardUse, Money, OrderId, UserId};
 use serde::{Deserialize, Serialize};
+use service::imports::{Batch, Outcomes};
 use service::{Caller, Error, Page, PageQuery};
 use utoipa::{IntoParams, ToSchema};
 
@@ -76,6 +77,82 @@ pub trait GiftCardsApi: Send + Sync {
     /// Get a gift card's code, for an email or for its buyer ({access}). Earlier codes stay valid.
     #[post("/gift-cards/{id}/code", admin, ignores_key, errors(409 = "`gift_card_disabled`"))]
     async fn gift_card_code(&self, caller: &Caller, #[param(Uuid)] id: GiftCardId) -> Result<GiftCardWithCode, Error>;
+
+    /// Get the usable imported cards whose new codes have not been emailed ({access}).
+    #[get("/imported-gift-cards/unsent", staff(RefundsRead))]
+    async fn unsent_gift_cards(&self, caller: &Caller) -> Result<UnsentGiftCards, Error>;
+
+    /// Record that the codes of imported cards are being emailed ({access}). The orders service calls this.
+    #[post("/imported-gift-cards/sent", admin, ignores_key)]
+    async fn mark_gift_cards_sent(&self, caller: &Caller, input: SentGiftCards) -> Result<(), Error>;
+}
+
+/// Applies batches of an import (ADR 64). Repeating one changes nothing, and none sends email.
+#[service::api(client = PaymentsClient)]
+pub trait GiftCardImportsApi: Send + Sync {
+    /// Issue a real card for each usable card of another shop, or follow its spending there ({access}).
+    #[post("/imported-gift-cards", admin, ignores_key)]
+    async fn import_gift_cards(&self, caller: &Caller, input: ImportGiftCards) -> Result<Outcomes, Error>;
+}
+
+/// Body of `POST /imported-gift-cards`.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ImportGiftCards {
+    /// The import.
+    pub batch: Batch,
+    /// The cards.
+    #[schema(max_items = 500)]
+    pub records: Vec<ImportedGiftCard>,
+}
+
+/// A gift card of another shop.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ImportedGiftCard {
+    /// Its id there.
+    #[schema(max_length = 100)]
+    pub source_id: String,
+    /// The last four characters of its code there.
+    #[schema(max_length = 4)]
+    pub last_characters: String,
+    /// The amount that is left.
+    pub balance: Money,
+    /// Whether it is disabled.
+    pub disabled: bool,
+    /// Whether it has expired.
+    pub expired: bool,
+    /// The customer who gets the new code.
+    pub user_id: Option<UserId>,
+}
+
+/// The usable imported cards whose codes have not been emailed.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct UnsentGiftCards {
+    /// Number of those that have a customer.
+    pub with_email: i32,
+    /// Number of the others.
+    pub without_email: i32,
+    /// Up to 500 of those that have a customer.
+    pub next: Vec<UnsentGiftCard>,
+}
+
+/// An imported card whose code can be emailed.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct UnsentGiftCard {
+    /// Gift card id.
+    pub id: GiftCardId,
+    /// Its customer.
+    pub user_id: UserId,
+}
+
+/// Body of `POST /imported-gift-cards/sent`.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SentGiftCards {
+    /// The cards.
+    #[schema(max_items = 500)]
+    pub ids: Vec<GiftCardId>,
 }
 
 /// A gift card's code. Case, spaces and dashes do not matter.
@@ -106,6 +183,9 @@ pub struct GiftCard {
     pub test: bool,
     /// How it was issued.
     pub source: GiftCardSource,
+    /// For an imported card, the last four characters of its code in the previous shop.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub replaces: Option<String>,
     /// The order that bought it or got it as store credit.
     pub order_id: Option<OrderId>,
     /// Note for staff; null without REFUNDS_READ.
@@ -120,7 +200,7 @@ pub struct GiftCard {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum GiftCardSource {
-    /// Staff created it.
+    /// Staff created or imported it.
     Staff,
     /// A customer bought it.
     Sold,
@@ -151,7 +231,7 @@ pub enum GiftCardTransactionKind {
     Spent,
     /// An order that it paid for was refunded, was cancelled or failed. Or a withdrawal was reversed.
     Refunded,
-    /// Its purchase was refunded.
+    /// Its purchase was refunded, or an imported card was spent in the previous shop.
     Withdrawn,
 }
 
@@ -234,7 +314,7 @@ pub struct ResolveGiftCards {
     pub gift_card_codes: Vec<GiftCardCode>,
     /// The customer of an order that staff enter (ORDERS_WRITE); by default the caller.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub user_id: Option<events::UserId>,
+    pub user_id: Option<UserId>,
 }
 
 /// Query of `GET /gift-cards/report`.
@@ -254,7 +334,7 @@ pub struct GiftCardTotals {
     pub opening: Money,
     /// Cards that customers bought.
     pub sold: Money,
-    /// Cards that staff created.
+    /// Cards that staff created or imported.
     pub given: Money,
     /// Cards that paid refunds.
     pub store_credit: Money,
@@ -262,7 +342,7 @@ pub struct GiftCardTotals {
     pub spent: Money,
     /// Returned to the cards that had paid, or after a failed refund or a won dispute.
     pub refunded: Money,
-    /// Taken off cards whose purchase was refunded.
+    /// Taken off cards whose purchase was refunded, or that were spent in the previous shop.
     pub withdrawn: Money,
     /// Sum of all balances at the end, including disabled cards.
     pub outstanding: Money,

@@ -9,19 +9,20 @@ use events::{GiftCardId, GiftCardUse, OrderId};
 use payments_client::gift_cards::{
     CheckGiftCard, CreateGiftCard, GiftCard, GiftCardBalance, GiftCardCode, GiftCardFilter, GiftCardPeriod,
     GiftCardSource, GiftCardStatus, GiftCardTotals, GiftCardWithCode, GiftCardsApi, MAX_CODES, ResolveGiftCards,
-    UpdateGiftCard,
+    SentGiftCards, UnsentGiftCards, UpdateGiftCard,
 };
 use payments_client::{MAX_ORDERS, PaymentsClient};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, Permission, async_methods};
 use uuid::Uuid;
 
+use super::imports;
 use super::model::{self, Card, NewCard, check_text};
 use super::repository::{self, Counted};
 use crate::Payments;
 use crate::lifecycle::live;
 
-const CREATE: Action = Action::named("gift_card.create");
+pub(super) const CREATE: Action = Action::named("gift_card.create");
 const UPDATE: Action = Action::named("gift_card.update");
 const REVEAL: Action = Action::named("gift_card.reveal");
 
@@ -169,6 +170,15 @@ impl GiftCardsApi for Payments {
         let operator = is_staff.then_some(Operator { actor: caller.actor()?, reason: None });
         Ok(GiftCardWithCode { code: self.hand_out_code(id, operator).await?, gift_card })
     }
+
+    async fn unsent_gift_cards(&self, _caller: &Caller) -> Result<UnsentGiftCards, Error> {
+        imports::repository::unsent(&self.database.read().await?).await
+    }
+
+    async fn mark_gift_cards_sent(&self, _caller: &Caller, input: SentGiftCards) -> Result<(), Error> {
+        service::imports::check_size(&input.ids)?;
+        self.database.write(move |tx| Box::pin(imports::repository::mark_sent(tx, input.ids))).await
+    }
 }
 
 impl Payments {
@@ -238,7 +248,7 @@ async fn with_transactions(db: &Connection, id: GiftCardId) -> Result<GiftCard, 
     .await
 }
 
-async fn record(tx: &Transaction, operator: &Operator, action: Action, id: GiftCardId) -> Result<(), Error> {
+pub(super) async fn record(tx: &Transaction, operator: &Operator, action: Action, id: GiftCardId) -> Result<(), Error> {
     audit::record(tx, operator, action, &[Subject::new(id.uuid())], audit::Outcome::Done).await?;
     Ok(())
 }

@@ -26,7 +26,7 @@ macro_rules! cards_where {
     ($rest:literal) => {
         concat!(
             "SELECT id, seed, last_characters, source, currency, amount, balance, test, disabled OR revoked AS disabled,
-                revoked, order_id, product_id, note, created_at FROM gift_cards WHERE ",
+                revoked, replaces, order_id, product_id, note, created_at FROM gift_cards WHERE ",
             $rest
         )
     };
@@ -37,7 +37,7 @@ database::statements! {
     CARD_WITH_CODE = cards_where!("id = (SELECT gift_card_id FROM gift_card_codes WHERE hash = $1)");
     CARDS_OF_ORDERS = cards_where!("order_id = ANY($1) AND ($2::uuid IS NULL OR user_id = $2) ORDER BY order_id, id");
     LIST_CARDS = cards_where!("id < $1
-        AND ($2::text IS NULL OR last_characters = $3 OR strpos(lower(note), lower($2)) > 0) ORDER BY id DESC LIMIT $4");
+        AND ($2::text IS NULL OR last_characters = $3 OR replaces = upper($2) OR strpos(lower(note), lower($2)) > 0) ORDER BY id DESC LIMIT $4");
     ANY_CARD = "SELECT EXISTS (SELECT FROM gift_cards WHERE NOT test OR $1) AS issued";
     LOCK_CARDS = cards_where!("id = ANY($1) ORDER BY id FOR NO KEY UPDATE");
     LOCK_CARDS_OF_ORDER = cards_where!("order_id = $1 ORDER BY id FOR NO KEY UPDATE");
@@ -356,6 +356,7 @@ fn shown(row: &Row) -> Result<GiftCard, StoreError> {
         disabled: row.get("disabled"),
         test: row.get("test"),
         source: named(row.get("source"))?,
+        replaces: row.get("replaces"),
         order_id: row.get("order_id"),
         note: row.get("note"),
         created_at: row.get("created_at"),

@@ -17,6 +17,8 @@ SELECT format('Repeat the refund of order %s %s. The card ending in %s already g
     WHERE (kind = 'refunded' AND cause IS NULL OR kind = 'issued' AND source = 'store_credit') AND e.order_id IN (SELECT order_id FROM payments)
     ORDER BY e.created_at;
 
+UPDATE gift_cards SET code_sent = true FROM former_gift_cards WHERE id = (fields ->> 'id')::uuid AND fields ->> 'code_sent' = 'true';
+
 UPDATE gift_cards SET note = NULL FROM former_gift_cards
     WHERE id = (fields ->> 'id')::uuid AND note IS NOT NULL AND fields ->> 'note' IS NULL;
 

@@ -300,3 +300,63 @@ async fn a_card_cannot_pay_while_its_purchase_is_being_cancelled() {
     shop.owner.batch_execute(expire).await.unwrap();
     assert_eq!(spend().await, "PaymentProcessed", "the cancellation never came");
 }
+
+#[tokio::test]
+async fn an_imported_card_is_real_is_issued_once_and_only_ever_loses_value() {
+    use payments_client::gift_cards::{GiftCardImportsApi, ImportGiftCards, ImportedGiftCard, SentGiftCards};
+    use service::imports::Effect::{Changed, Created, Skipped, Unchanged};
+    use service::imports::{Batch, Source};
+
+    let config = fast_polling();
+    let settings = config.shop.clone();
+    let shop = Shop::open_with(config, |provider| provider).await;
+    let imports: payments_client::PaymentsClient = payments::api(shop.service.clone()).client();
+    let card = |id: &str, balance: &str| ImportedGiftCard {
+        source_id: id.to_owned(),
+        last_characters: format!("abc{id}"),
+        balance: euro(balance),
+        disabled: id == "3",
+        expired: id == "4",
+        user_id: (id == "1").then(UserId::new),
+    };
+    // A preview, the import and its repetition agree.
+    let import = async |records: Vec<ImportedGiftCard>| {
+        let (import_id, mut runs) = (uuid::Uuid::now_v7(), Vec::new());
+        for dry_run in [true, false, false] {
+            let input = ImportGiftCards { batch: Batch { import_id, source: Source::Shopify, dry_run }, records: records.clone() };
+            runs.push(imports.import_gift_cards(&admin(), input).await.unwrap().items);
+        }
+        assert!(runs.iter().all(|run| *run == runs[0]), "{runs:?}");
+        runs.remove(0)
+    };
+    let all = vec![card("1", "50"), card("2", "5"), card("3", "5"), card("4", "5"), card("5", "0")];
+    for effect in [Created, Unchanged] {
+        let effects: Vec<_> = import(all.clone()).await.iter().map(|it| it.effect).collect();
+        assert_eq!(effects, [effect, effect, Skipped, Skipped, Skipped]);
+    }
+    let unsent = shop.service.unsent_gift_cards(&admin()).await.unwrap();
+    assert_eq!((unsent.with_email, unsent.without_email), (1, 1));
+    let id = unsent.next[0].id;
+    shop.service.mark_gift_cards_sent(&admin(), SentGiftCards { ids: vec![id] }).await.unwrap();
+
+    settings.set(shop_settings::Shop { live: true, ..Default::default() });
+    let (code, order) = (shop.service.gift_card_code(&admin(), id).await.unwrap().code, Order::new("gift_card", "10"));
+    assert_eq!(pay(&shop, &order, &resolve(&shop, &order, &[&code]).await, &[]).await, "PaymentProcessed");
+    for (balance, effect, left, notices) in [("35", Changed, "25.00", 0), ("50", Unchanged, "25.00", 1), ("5", Changed, "0.00", 1)] {
+        let outcome = import(vec![card("1", balance)]).await.remove(0);
+        assert_eq!((outcome.effect, check(&shop, &code.0).await.as_str(), outcome.messages.len()), (effect, left, notices));
+    }
+    let disabled = vec![ImportedGiftCard { disabled: true, ..card("1", "5") }];
+    import(disabled.clone()).await;
+    assert_eq!(check(&shop, &code.0).await, "gift_card_disabled");
+    shop.service.update_gift_card(&admin(), id, UpdateGiftCard { disabled: Some(false), note: None }).await.unwrap();
+    assert_eq!(import(disabled).await[0].effect, Unchanged);
+
+    let today = Utc::now().date_naive();
+    let period = GiftCardPeriod { from: today - TimeDelta::days(1), to: today + TimeDelta::days(1) };
+    let totals = shop.service.gift_card_report(&admin(), period).await.unwrap().remove(0);
+    assert_eq!([totals.sold, totals.given, totals.outstanding], ["0", "55", "5"].map(euro));
+    assert_eq!(shop.service.unsent_gift_cards(&admin()).await.unwrap().next, []);
+    let found = shop.service.gift_cards(&admin(), GiftCardFilter { search: Some("abc1".to_owned()) }, PageQuery::default()).await;
+    assert_eq!(found.unwrap().items[0].replaces.as_deref(), Some("ABC1"));
+}

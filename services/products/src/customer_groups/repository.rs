@@ -33,6 +33,7 @@ database::statements! {
         ON CONFLICT (user_id) DO UPDATE SET group_id = excluded.group_id";
     /// Includes the authors of reviews.
     NEXT_MEMBERS = "SELECT user_id FROM ((SELECT user_id FROM customer_group_members WHERE user_id > $1 ORDER BY user_id LIMIT $2)
+        UNION (SELECT DISTINCT user_id FROM imported_reviews WHERE user_id > $1 ORDER BY user_id LIMIT $2)
         UNION (SELECT DISTINCT user_id FROM reviews WHERE user_id > $1 ORDER BY user_id LIMIT $2)) known ORDER BY user_id LIMIT $2";
     REMOVE_MEMBERS = "DELETE FROM customer_group_members WHERE user_id = ANY($1)";
     LEAVE_GROUP = "DELETE FROM customer_group_members WHERE user_id = $1";

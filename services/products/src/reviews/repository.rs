@@ -31,7 +31,8 @@ database::statements! {
         WHERE group_id = $6 AND status = ANY($1) AND id < $2 AND NOT (test AND $3)
           AND (SELECT bool_or($4 OR NOT is_draft) FROM products WHERE group_id = $6 AND deleted_at IS NULL)
         ORDER BY id DESC LIMIT $5");
-    REVIEWS_OF_USERS = concat!("SELECT ", columns!(), " FROM reviews WHERE user_id = ANY($1) ORDER BY created_at");
+    REVIEWS_OF_USERS = concat!("SELECT ", columns!(), " FROM reviews
+        WHERE user_id = ANY($1) OR id = ANY(ARRAY(SELECT review_id FROM imported_reviews WHERE user_id = ANY($1))) ORDER BY created_at");
     RATINGS = "SELECT wanted, figures.* FROM unnest($1::uuid[]) wanted, LATERAL (
         SELECT round(avg(rating), 2)::float8 AS average, count(*)::int AS count,
             round(avg(rating) FILTER (WHERE NOT test), 2)::float8 AS live_average, count(*) FILTER (WHERE NOT test)::int AS live_count
@@ -49,12 +50,15 @@ database::statements! {
     UPDATE_REVIEW = "UPDATE reviews SET status = $2, rejection_reason = $3, reply = $4 WHERE id = $1";
     /// Guests expire after months, so a closure soon after the review was requested.
     ANONYMISE_REVIEWS = "UPDATE reviews SET user_id = NULL, author_name = NULL WHERE user_id = ANY($1) AND by_guest AND created_at < now() - interval '30 days'";
-    DELETE_REVIEWS = "WITH deleted AS (DELETE FROM reviews WHERE user_id = ANY($1) OR order_id = ANY($2) RETURNING id),
+    DELETE_REVIEWS = "WITH imported AS (
+            UPDATE imported_reviews SET user_id = NULL, reply_hash = NULL WHERE user_id = ANY($1) RETURNING review_id),
+        deleted AS (DELETE FROM reviews WHERE user_id = ANY($1) OR order_id = ANY($2) OR id = ANY(ARRAY(TABLE imported)) RETURNING id),
         logged AS (UPDATE operator_acts SET reason = NULL WHERE subject_id = ANY(ARRAY(TABLE deleted)))
         SELECT id FROM deleted";
 }
 
-fn name(status: ReviewStatus) -> &'static str {
+/// The stored form of a status.
+pub fn name(status: ReviewStatus) -> &'static str {
     match status {
         ReviewStatus::Pending => "pending",
         ReviewStatus::Published => "published",

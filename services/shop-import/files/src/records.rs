@@ -5,22 +5,26 @@ mod address;
 mod checks;
 mod customers;
 mod discounts;
+mod gift_cards;
 pub(crate) mod inventory;
 mod model;
 mod orders;
 pub(crate) mod passwords;
 mod redirects;
+mod reviews;
+pub(crate) mod sale;
+pub(crate) mod translations;
 
 use std::collections::HashMap;
 use std::sync::{Mutex, PoisonError};
 
 use catalogue_values::limits;
 
-pub use self::model::{Entry, Kind, Record, RecordFile, Redirect, StockLevel};
+pub use self::model::{Entry, Kind, Record, RecordFile, Redirect, Review, StockLevel};
 use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::{Row, Sheet};
-use crate::values::text;
+use crate::values::{text, time};
 use crate::{IssueCode, ReadError};
 
 /// The rows of an entry, by their positions in the sheet.
@@ -40,7 +44,8 @@ fn at(row: Row<'_>) -> impl Fn(Rejection) -> Fault + use<> {
 }
 
 pub(crate) fn open(kind: Kind, sheet: Sheet) -> Result<RecordFile, ReadError> {
-    let groups = groups(kind, &sheet);
+    let namesakes = namesakes(kind, &sheet);
+    let groups = groups(kind, &sheet, &namesakes);
     checks::check(kind, &sheet, groups.len())?;
     for (_, &position) in sheet.layout.positions.iter().filter(|(column, _)| **column != Column::Unread) {
         sheet.mark_used(position);
@@ -48,6 +53,7 @@ pub(crate) fn open(kind: Kind, sheet: Sheet) -> Result<RecordFile, ReadError> {
     Ok(RecordFile {
         kind,
         format: sheet.layout.format,
+        site: None,
         encoding: sheet.table.encoding.to_owned(),
         rows: sheet.row_count,
         headings: sheet.layout.headings.clone(),
@@ -55,7 +61,7 @@ pub(crate) fn open(kind: Kind, sheet: Sheet) -> Result<RecordFile, ReadError> {
         issues: sheet.report.take(),
         count: groups.len(),
         read_entry: {
-            let reader = Mutex::new(Reader { kind, notation: discounts::Notation::of(&sheet), sheet });
+            let reader = Mutex::new(Reader { kind, notation: discounts::Notation::of(&sheet), namesakes, sheet });
             Box::new(move |index| reader.lock().unwrap_or_else(PoisonError::into_inner).entry(&groups[index]))
         },
     })
@@ -70,17 +76,46 @@ fn key(kind: Kind, row: Row<'_>) -> String {
         Kind::Passwords => passwords::email(row).unwrap_or_default().to_lowercase(),
         Kind::Orders => text::digits(row, Column::Name).to_owned(),
         Kind::Discounts => text::digits(row, discounts::name_column(row)).to_uppercase(),
+        Kind::Reviews => reviews::key(row),
+        Kind::Translations => translations::key(row),
+        Kind::GiftCards => customers::id(row).unwrap_or_default().to_owned(),
     }
 }
 
-fn groups(kind: Kind, sheet: &Sheet) -> Vec<Group> {
+/// By line: a number from 2 for a record that has the key of an older one.
+type Namesakes = HashMap<u32, usize>;
+
+/// Reviews and automatic discounts have no unique key. The numbers do not depend on the order of the rows.
+fn namesakes(kind: Kind, sheet: &Sheet) -> Namesakes {
+    let since = match kind {
+        Kind::Reviews => Column::CreatedAt,
+        Kind::Discounts if !sheet.has(Column::DiscountCode) => Column::Start,
+        _ => return Namesakes::new(),
+    };
+    let mut by_key = HashMap::<_, Vec<_>>::new();
+    sheet.rows().for_each(|row| by_key.entry(key(kind, row).to_lowercase()).or_default().push(row));
+    let mut numbers = Namesakes::new();
+    for mut rows in by_key.into_iter().filter(|(key, _)| !key.is_empty()).map(|(_, rows)| rows) {
+        rows.sort_by_cached_key(|&row| (time::read(row, since).ok(), Vec::from_iter(row.texts())));
+        for (repeats, number) in rows.chunk_by(|one, other| one.texts().eq(other.texts())).zip(1..).skip(1) {
+            numbers.extend(repeats.iter().map(|row| (row.line(), number)));
+        }
+    }
+    numbers
+}
+
+fn numbered(name: String, row: Row<'_>, namesakes: &Namesakes) -> String {
+    namesakes.get(&row.line()).map(|number| format!("{name} ({number})")).unwrap_or(name)
+}
+
+fn groups(kind: Kind, sheet: &Sheet, namesakes: &Namesakes) -> Vec<Group> {
     let mut groups = Vec::new();
     let mut by_key = HashMap::new();
     for (index, row) in sheet.rows().enumerate() {
-        let key = key(kind, row);
+        let key = numbered(key(kind, row), row, namesakes);
         let position = if key.is_empty() { groups.len() } else { *by_key.entry(key).or_insert(groups.len()) };
         match groups.get_mut(position) {
-            Some(Group::Rows(rows)) if matches!(kind, Kind::Inventory | Kind::Orders) => rows.push(index),
+            Some(Group::Rows(rows)) if matches!(kind, Kind::Inventory | Kind::Orders | Kind::Translations) => rows.push(index),
             Some(Group::Rows(rows)) => {
                 let first = rows[0];
                 groups.push(Group::Repeat { index, first });
@@ -94,21 +129,26 @@ fn groups(kind: Kind, sheet: &Sheet) -> Vec<Group> {
 struct Reader {
     kind: Kind,
     notation: discounts::Notation,
+    namesakes: Namesakes,
     sheet: Sheet,
 }
 
 impl Reader {
     fn entry(&self, group: &Group) -> Entry {
         let sheet = &self.sheet;
+        let mut sale = None;
         let (row, label, total, result) = match group {
             Group::Rows(indexes) => {
                 let rows: Vec<Row<'_>> = indexes.iter().map(|&index| sheet.row(index)).collect();
                 let result = self.record(&rows);
                 let total = match &result {
-                    Ok(Record::Order(order)) => Some(order.total),
+                    Ok(Record::Order(order)) => {
+                        sale = sale::of_rows(order, &rows);
+                        Some(order.total)
+                    }
                     _ => orders::total(&rows),
                 };
-                (rows[0], key(self.kind, rows[0]), total, result)
+                (rows[0], numbered(key(self.kind, rows[0]), rows[0], &self.namesakes), total, result)
             }
             Group::Repeat { index, first } => {
                 let row = sheet.row(*index);
@@ -121,7 +161,7 @@ impl Reader {
             sheet.report.reject(*line, rejection.clone());
         }
         let label = text::cut(&label, 2 * limits::TEXT_CHARS).unwrap_or(&label).to_owned();
-        Entry { line: row.line(), label, record: result.ok(), issues: sheet.report.take(), total }
+        Entry { line: row.line(), label, record: result.ok(), issues: sheet.report.take(), total, sale }
     }
 
     fn record(&self, rows: &[Row<'_>]) -> Result<Record, Fault> {
@@ -131,11 +171,17 @@ impl Reader {
         let row = rows[0];
         Ok(match self.kind {
             Kind::Inventory => Record::Stock(inventory::read(rows)?),
+            Kind::Translations => Record::Translations(Box::new(translations::read(rows)?)),
             Kind::Redirects => Record::Redirect(redirects::read(row).map_err(at(row))?),
             Kind::Customers => Record::Customer(Box::new(customers::read(row).map_err(at(row))?)),
             Kind::Passwords => Record::Password(passwords::read(row).map_err(at(row))?),
             Kind::Orders => Record::Order(Box::new(orders::read(rows)?)),
-            Kind::Discounts => Record::Discount(Box::new(discounts::read(row, self.notation).map_err(at(row))?)),
+            Kind::Discounts => {
+                let number = self.namesakes.get(&row.line()).copied();
+                Record::Discount(Box::new(discounts::read(row, self.notation, number).map_err(at(row))?))
+            }
+            Kind::Reviews => Record::Review(Box::new(reviews::read(row).map_err(at(row))?)),
+            Kind::GiftCards => gift_cards::read(row).map_err(at(row))?,
         })
     }
 }

@@ -11,20 +11,26 @@ use serde_json::Value;
 
 use super::categories::Categories;
 use super::json::{self, LeftOut, flag, list};
+use super::taxes::Prices;
 use crate::model::categories::Tree;
 
 /// The shop's products and variants by their ids in WooCommerce, and its categories.
 #[derive(Debug, Default)]
 pub struct Targets {
     pub(super) products: HashMap<String, ProductGroupId>,
-    pub(super) variants: HashMap<String, ProductId>,
+    pub(super) variants: HashMap<String, Vec<ProductId>>,
     pub(super) categories: Tree,
+    /// The site and label of each record that was fetched earlier.
+    pub(super) fetched: Vec<(String, String)>,
 }
 
 pub struct Reader {
     pub currency: Currency,
     pub categories: Categories,
     pub targets: Targets,
+    pub prices: Prices,
+    /// The countries in which a coupon gives free shipping; `None` for all.
+    pub countries: Option<Vec<String>>,
 }
 
 impl Reader {
@@ -48,17 +54,18 @@ impl Reader {
         let invalid_percent = |_| format!("{amount} is not a valid percentage.");
         let minimum = json::money(json::number(coupon, "minimum_amount")?, self.currency)?;
         let mut terms = DiscountTerms {
-            code: Some(json::text(&coupon["code"]).ok_or_else(|| json::missing("code"))?),
+            code: Some(json::text(&coupon["code"]).ok_or(LeftOut::Skipped("The coupon has no code."))?),
             percent: percent
                 .map(|percent| percent.normalize().to_string().parse())
                 .transpose()
                 .map_err(invalid_percent)?,
-            amount: percent.is_none().then(|| json::money(amount, self.currency)).transpose()?,
+            amount: percent.is_none().then(|| json::money(self.prices.gross(amount, ""), self.currency)).transpose()?,
             min_subtotal: Some(minimum).filter(|minimum| !minimum.is_zero()),
             usage_limit: count("usage_limit")?,
             per_customer_limit: count("usage_limit_per_user")?,
             combinable: !flag(&coupon["individual_use"]),
             exclude_sale_items: flag(&coupon["exclude_sale_items"]),
+            country_codes: self.countries.clone().filter(|_| target == DiscountTarget::Shipping).unwrap_or_default(),
             ..DiscountTerms::new(target)
         };
         let (found, named) = (
@@ -95,12 +102,20 @@ impl Reader {
                 kind == "percent" && count("limit_usage_to_x_items")?.is_some(),
                 "It applies to a limited number of items.",
             ),
+            (
+                target == DiscountTarget::Shipping && self.countries.as_ref().is_some_and(Vec::is_empty),
+                "No shipping zone has free shipping for coupons.",
+            ),
             (has("email_restrictions"), "It is for certain email addresses."),
         ];
+        let status = json::raw(&coupon["status"]);
+        let is_limited = terms.per_customer_limit.is_some();
         Ok(Record::Discount(Box::new(ImportedDiscount {
+            starts_at: if status == "future" { json::time(coupon, "date_created_gmt")? } else { None },
+            used_by: list(&coupon["used_by"]).filter(|_| is_limited).filter_map(json::text).collect(),
             ends_at: json::time(coupon, "date_expires_gmt")?,
             used: count("usage_count")?.map_or(0, i32::unsigned_abs),
-            disabled: json::text(&coupon["status"]).is_some_and(|status| status != "publish"),
+            disabled: !["", "publish", "future"].contains(&status.as_str()),
             unsupported: conditions
                 .into_iter()
                 .filter(|(applies, _)| *applies)
@@ -115,7 +130,7 @@ impl Reader {
         for id in list(&coupon["product_ids"]).map(json::raw) {
             match self.targets.products.get(&id) {
                 Some(&product) => terms.product_group_ids.push(product),
-                None => terms.product_ids.extend(self.targets.variants.get(&id)),
+                None => terms.product_ids.extend(self.targets.variants.get(&id).into_iter().flatten()),
             }
         }
         terms.category_ids = list(&coupon["product_categories"]).filter_map(|id| self.category(id)).collect();

@@ -8,6 +8,9 @@ use serde_json::Value;
 use super::json::{self, LeftOut, text};
 
 pub fn read(customer: &Value) -> Result<Record, LeftOut> {
+    if is_anonymised(&customer["email"]) {
+        return Err(LeftOut::Skipped("The customer was anonymised."));
+    }
     let (billing, shipping) = (&customer["billing"], &customer["shipping"]);
     let mut addresses: Vec<Address> = [shipping, billing].into_iter().filter_map(address).collect();
     let without_phone = |address: &Address| Address { phone: None, ..address.clone() };
@@ -24,6 +27,11 @@ pub fn read(customer: &Value) -> Result<Record, LeftOut> {
         created_at: json::time(customer, "date_created_gmt").ok().flatten().filter(|time| time.timestamp() > 0),
         ..CustomerRecord::default()
     })))
+}
+
+/// Whether an email address is the one that WordPress leaves when it erases personal data.
+pub fn is_anonymised(email: &Value) -> bool {
+    json::raw(email).eq_ignore_ascii_case("deleted@site.invalid")
 }
 
 fn full_name(person: &Value) -> Option<String> {

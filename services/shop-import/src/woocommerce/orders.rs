@@ -8,9 +8,11 @@ use rust_decimal::Decimal;
 use serde_json::Value;
 use tables::quoted;
 
-use super::customers::address;
+use super::customers::{address, is_anonymised};
 use super::json::{self, LeftOut, list, missing, text};
 
+/// Leaves room within the limit of an item's name.
+const MAX_NAME_BYTES: usize = 900;
 const STATUSES: [&str; 7] = ["pending", "on-hold", "processing", "completed", "cancelled", "refunded", "failed"];
 /// `completed`, and the statuses that shipment tracking plugins add.
 const SHIPPED: [&str; 3] = ["completed", "shipped", "delivered"];
@@ -31,13 +33,15 @@ pub fn read(order: &Value, notices: &mut Vec<String>) -> Result<Record, LeftOut>
     let refunds: Decimal = list(&order["refunds"]).map(|refund| json::number(refund, "total")).sum::<Result<_, _>>()?;
     let refunded =
         if status == "refunded" && refunds.is_zero() { total } else { json::money(refunds.abs(), amounts.currency)? };
-    let mut items = Vec::new();
+    let (mut items, mut notes) = (Vec::new(), Vec::from_iter(text(&order["customer_note"])));
     for line in list(&order["line_items"]) {
-        items.push(item(line, &amounts)?);
+        let mut item = item(line, &amounts)?;
+        add_metadata(line, &mut item.name, &mut notes);
+        items.push(item);
     }
     for fee in list(&order["fee_lines"]) {
         items.push(ImportedItem {
-            name: name(fee),
+            name: plain(&fee["name"]),
             sku: None,
             quantity: 1,
             total: amounts.read(fee, "total", "total_tax")?,
@@ -46,13 +50,18 @@ pub fn read(order: &Value, notices: &mut Vec<String>) -> Result<Record, LeftOut>
     let is_shipped = SHIPPED.contains(&status.as_str())
         || (has(order, "date_completed_gmt") && !["pending", "on-hold", "processing"].contains(&status.as_str()));
     let methods: Vec<String> = list(&order["shipping_lines"]).filter_map(|line| text(&line["method_title"])).collect();
+    // An order without an email address is anonymised to a name such as "[deleted]", in the site's language.
+    let surname = json::raw(&order["billing"]["last_name"]);
+    let is_anonymous = is_anonymised(&order["billing"]["email"])
+        || (!has(&order["billing"], "email") && surname.starts_with('[') && surname.ends_with(']'));
+    let buyer = if is_anonymous { &Value::Null } else { order };
     Ok(Record::Order(Box::new(OrderRecord {
         key: json::id(&order["id"]).ok_or_else(|| missing("id"))?.to_string(),
         number: number(order),
         placed_at: json::time(order, "date_created_gmt")?.ok_or_else(|| missing("date_created_gmt"))?,
-        customer_source_id: json::id(&order["customer_id"]).map(|id| id.to_string()),
-        email: text(&order["billing"]["email"]),
-        phone: text(&order["billing"]["phone"]),
+        customer_source_id: json::id(&buyer["customer_id"]).map(|id| id.to_string()),
+        email: text(&buyer["billing"]["email"]),
+        phone: text(&buyer["billing"]["phone"]),
         payment: payment(order, &status, total, refunded),
         fulfillment: if is_shipped { ImportedFulfillment::Fulfilled } else { ImportedFulfillment::Unfulfilled },
         is_cancelled: status == "cancelled" || status == "failed",
@@ -66,9 +75,9 @@ pub fn read(order: &Value, notices: &mut Vec<String>) -> Result<Record, LeftOut>
         discount_codes: list(&order["coupon_lines"]).filter_map(|line| text(&line["code"])).collect(),
         shipping_method: (!methods.is_empty()).then(|| methods.join(", ")),
         payment_method: text(&order["payment_method_title"]),
-        shipping_address: address(&order["shipping"]),
-        billing_address: address(&order["billing"]),
-        note: text(&order["customer_note"]),
+        shipping_address: address(&buyer["shipping"]),
+        billing_address: address(&buyer["billing"]),
+        note: (!notes.is_empty() && !is_anonymous).then(|| notes.join("\n")),
     })))
 }
 
@@ -117,15 +126,35 @@ fn item(line: &Value, amounts: &Amounts) -> Result<ImportedItem, String> {
     let written = json::number(line, "quantity")?.normalize().to_string();
     // Plugins sell fractions, such as 1.5 metres.
     let (quantity, name) = match written.parse() {
-        Ok(quantity) => (quantity, name(line)),
-        Err(_) => (1, format!("{written} × {}", name(line))),
+        Ok(quantity) => (quantity, plain(&line["name"])),
+        Err(_) => (1, format!("{written} × {}", plain(&line["name"]))),
     };
     Ok(ImportedItem { name, sku: text(&line["sku"]), quantity, total: amounts.read(line, net, tax)? })
 }
 
-/// Translation plugins leave tags in the names of variations.
-fn name(line: &Value) -> String {
-    let name = json::raw(&line["name"]);
+/// Adds the chosen attributes that a line's name lacks. Other entries, such as an engraving, can be personal, and so go
+/// to the note, which an erasure removes.
+fn add_metadata(line: &Value, name: &mut String, notes: &mut Vec<String>) {
+    let product = name.clone();
+    let shown = format!(", {},", product.split_once(" - ").map_or(String::new(), |(_, values)| values.replace(" - ", ", ")));
+    for entry in list(&line["meta_data"]) {
+        let displayed = |field: &str| plain(entry.get(format!("display_{field}")).unwrap_or(&entry[field]));
+        let (key, label, value) = (json::raw(&entry["key"]), displayed("key"), displayed("value"));
+        let is_slug = !key.contains(|c: char| c.is_uppercase() || c.is_whitespace());
+        if value.is_empty() || key.starts_with('_') || (is_slug && shown.contains(&format!(", {value},"))) {
+            continue;
+        }
+        if is_slug && json::id(&line["variation_id"]).is_some() && name.len() + label.len() + value.len() < MAX_NAME_BYTES {
+            *name += &format!(", {label}: {value}");
+        } else {
+            notes.push(format!("{product}, {label}: {value}"));
+        }
+    }
+}
+
+/// A text without tags. Translation plugins leave some in the names of variations.
+pub fn plain(value: &Value) -> String {
+    let name = json::raw(value);
     if name.contains("</")
         && let Ok(text) = html::to_text(&name)
     {

@@ -18,6 +18,10 @@ pub struct ImportedPerson {
     /// Email address in the other shop, which identifies the customer.
     #[schema(max_length = 254)]
     pub email: String,
+    /// The address with which this customer was last imported, if the other shop has changed it since.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 254)]
+    pub previous_email: Option<String>,
     /// Entries for the address book, the default first. Absent if unknown. Invalid ones are left out with a note.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 20)]

@@ -47,6 +47,29 @@ pub(super) fn key(email: &str) -> Vec<u8> {
     Sha256::digest(format!("imported customer {}", email.to_ascii_lowercase())).to_vec()
 }
 
+/// Follows a change of address in the other shop, unless the address was edited here. `None` if that would join two
+/// accounts. `holder` is the person of the new address, and `taken` has that address if an account has it.
+pub(super) fn readdressed(
+    mut person: Person,
+    (old, new): (&str, &str),
+    holder: &Person,
+    taken: &[String],
+    notes: &mut Vec<String>,
+) -> Option<Person> {
+    if person.is_erased || holder.is_erased || holder.hash.is_some() {
+        return None;
+    }
+    if person.email.eq_ignore_ascii_case(old) {
+        if person.hash.is_some() && !taken.is_empty() {
+            return None;
+        }
+        new.clone_into(&mut person.email);
+    } else if !person.email.eq_ignore_ascii_case(new) {
+        notes.push("The email address was edited in Prost, and stays.".to_owned());
+    }
+    Some(person)
+}
+
 /// Builds an address book of the addresses that a checkout accepts, and adds a note for each other one.
 pub(super) fn address_book(user: UserId, addresses: Vec<Address>, notes: &mut Vec<String>) -> Vec<SavedAddress> {
     let mut book: Vec<SavedAddress> = Vec::new();

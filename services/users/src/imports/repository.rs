@@ -28,6 +28,11 @@ database::statements! {
             INSERT INTO users (id, email, username, password_hash, is_guest, is_imported)
             SELECT id, email, 'guest-' || id, '', true, true FROM people)
         INSERT INTO imported_users (email_hash, user_id) SELECT email_hash, id FROM people";
+    /// A guest from an order with the new address keeps that address, and so belongs to the same customer.
+    RELEASE_IMPORTED_KEY = "DELETE FROM imported_users WHERE email_hash = $2 AND user_id <> $1";
+    READDRESS_IMPORTED = "WITH rekeyed AS (UPDATE imported_users SET email_hash = $2 WHERE user_id = $1)
+        UPDATE users SET email = $3, email_verified = false, updated_at = now(), tokens_revoked_at = clock_timestamp()
+        WHERE id = $1 AND deleted_at IS NULL AND email <> $3";
     /// Leaves an address book that its owner has changed.
     IMPORT_ADDRESSES = "UPDATE users SET addresses = $2, addresses_imported = true
         WHERE id = $1 AND deleted_at IS NULL AND (addresses IS NULL OR addresses_imported) AND coalesce(addresses, '[]') <> $2";
@@ -72,6 +77,13 @@ pub(super) async fn insert_new(tx: &Transaction, people: &HashMap<Vec<u8>, Perso
         .column(&new, |person| person.email.as_str())
         .column(&new, |person| key(&person.email));
     tx.run(&insert).await?;
+    Ok(())
+}
+
+/// Stores a person's current address, and the one that identifies them in the other shop.
+pub(super) async fn readdress(tx: &Transaction, person: &Person, imported: &str) -> Result<(), Error> {
+    tx.execute(RELEASE_IMPORTED_KEY, &[&person.id, &key(imported)]).await?;
+    tx.execute(READDRESS_IMPORTED, &[&person.id, &key(imported), &person.email]).await?;
     Ok(())
 }
 

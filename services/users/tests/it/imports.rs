@@ -38,7 +38,7 @@ fn imports(world: &World) -> Arc<UserImports> {
 
 pub async fn import_person(world: &World, name: &str, streets: &[&str]) -> PersonOutcome {
     let addresses = Some(streets.iter().copied().map(address).collect());
-    let people = vec![ImportedPerson { email: format!("{name}@example.com"), addresses }; 2];
+    let people = vec![ImportedPerson { email: format!("{name}@example.com"), previous_email: None, addresses }; 2];
     let imported = imports(world).import_people(&anonymous(), ImportPeople { dry_run: false, people }).await;
     imported.unwrap().people.remove(1)
 }
@@ -134,4 +134,30 @@ async fn registering_an_imported_address_gives_nothing_until_it_is_proven() {
     assert_eq!(streets(&world, &ada).await, ["Old Road 1"]);
     world.users.delete_profile(&ada, registered.user.id).await.unwrap();
     assert!(import_person(&world, "ada", &[]).await.is_erased);
+}
+
+#[tokio::test]
+async fn a_changed_address_moves_the_account_unless_it_was_edited_or_belongs_to_another() {
+    let world = World::new().await;
+    let change = async |old: &str, new: &str, dry_run| {
+        let (email, previous_email) = (format!("{new}@example.com"), Some(format!("{old}@example.com")));
+        let input = ImportPeople { dry_run, people: vec![ImportedPerson { email, previous_email, addresses: None }] };
+        imports(&world).import_people(&anonymous(), input).await.unwrap().people.remove(0)
+    };
+    import_passwords(&world, batch(), &["ada", "bob"]).await;
+    let id = import_person(&world, "ada", &[]).await.user_id;
+    // An order has brought the new address first.
+    import_person(&world, "new", &[]).await;
+    for dry_run in [true, false, false] {
+        assert_eq!(change("ada", "new", dry_run).await.user_id, id);
+        assert_eq!(world.login("new", OLD).await.is_err(), dry_run);
+    }
+    assert_eq!(import_passwords(&world, batch(), &["new"]).await, [Unchanged]);
+    assert_ne!(change("new", "bob", false).await.user_id, id);
+
+    let edit = "UPDATE users.users SET email = 'own@example.com' WHERE email = 'new@example.com' AND NOT is_guest";
+    world.db.owner().await.batch_execute(edit).await.unwrap();
+    let kept = change("new", "newer", false).await;
+    assert_eq!((kept.user_id, kept.email.as_str(), kept.notes.len()), (id, "own@example.com", 1));
+    assert_eq!(import_person(&world, "newer", &[]).await.user_id, id);
 }

@@ -123,6 +123,7 @@ async fn importing_again_updates_history_and_keeps_edits_and_erasures() {
     for email in ["a@example.com", "b@example.com"] {
         import(&desk, "customers", "shopify", &at(email)).await;
         assert_eq!(desk.list(subscribers, "email").await, [email]);
+        assert_eq!(desk.list("customers", "email").await.len(), 2);
     }
     let id = desk.list(subscribers, "id").await.remove(0);
     desk.admin.mutate("UpdateCustomer", "", json!({"id": id, "newsletterConsent": false})).await;

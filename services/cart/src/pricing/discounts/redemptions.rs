@@ -39,7 +39,8 @@ database::statements! {
         WHERE c.code = ANY($1)";
     COUNTERS = "SELECT id, used + imported_uses AS used FROM discounts WHERE id = ANY($1)";
     COUNT_BY_CUSTOMER = concat!("SELECT position, limited.id, counted.*, (
-            SELECT count(*) FROM imported_code_uses WHERE email_hash = ", email_hash!(), "
+            SELECT greatest(count(*) FILTER (WHERE order_number LIKE 'use %'), count(*) FILTER (WHERE order_number NOT LIKE 'use %'))
+            FROM imported_code_uses WHERE email_hash = ", email_hash!(), "
                 AND code = (SELECT key FROM imported_discounts WHERE discount_id = limited.id)) AS imported
         FROM unnest($1::uuid[]) AS limited (id),
              unnest($2::uuid[], $3::text[]) WITH ORDINALITY AS customer (user_id, email, position),

@@ -106,5 +106,40 @@ async fn a_discount_follows_its_source_until_it_is_edited() {
     records[0].disabled = true;
     assert_eq!(import(&shop, batch(), &records).await, [Changed]);
     let discount = find(&shop, "new").await;
-    assert_eq!((discount.terms.percent, discount.status), ("20".parse().ok(), DiscountStatus::Disabled));
+    assert_eq!((discount.terms.percent, discount.status), ("20".parse().ok(), DiscountStatus::Expired));
+}
+
+#[tokio::test]
+async fn a_withdrawn_discount_is_disabled_until_it_returns_or_the_merchant_enables_it() {
+    let (shop, codes) = (open_in_berlin().await, ["PLAIN", "EDITED"]);
+    let offered = codes.map(|code| ImportedDiscount::new(ten_percent(code)));
+    let withdrawn = offered.clone().map(|one| ImportedDiscount { withdrawn: true, ..one });
+    assert_eq!(import(&shop, batch(), &withdrawn).await, [Skipped; 2]);
+    import(&shop, batch(), &offered).await;
+    let (admin, id) = (shop.someone(Role::Admin), find(&shop, "edited").await.id);
+    let edit = UpdateDiscount { usage_limit: Some(Some(5)), ..Default::default() };
+    shop.discounts.update_discount(&admin, id, edit).await.expect("saved");
+    for (records, disabled) in [(&withdrawn, 2), (&offered, 0), (&withdrawn, 2)] {
+        assert_eq!(import(&shop, batch(), records).await, [Changed; 2]);
+        assert_eq!(shop.number("SELECT count(*) FROM discounts WHERE disabled").await, disabled);
+    }
+    let enable = UpdateDiscount { disabled: Some(false), ..Default::default() };
+    shop.discounts.update_discount(&admin, id, enable).await.expect("saved");
+    assert_eq!(import(&shop, batch(), &withdrawn).await, [Unchanged; 2]);
+    assert_eq!(find(&shop, "edited").await.status, DiscountStatus::Active);
+}
+
+#[tokio::test]
+async fn a_use_that_an_order_and_the_coupon_both_list_counts_once() {
+    let shop = open_in_berlin().await;
+    let terms = DiscountTerms { per_customer_limit: Some(2), ..ten_percent("TWICE") };
+    import(&shop, batch(), &[ImportedDiscount::new(terms)]).await;
+    let (product, ada) = (shop.product("10.00").await, shop.shopper());
+    let cart = shop.cart_with(&ada, product, 1).await;
+    for (order, is_accepted) in [("#1001", true), ("use 1", true), ("use 2", false)] {
+        let used = CodeUse { code: "twice".to_owned(), order: order.to_owned(), email: "ada@example.com".to_owned() };
+        shop.discounts.import_code_uses(&shop.someone(Role::Admin), ImportCodeUses { records: vec![used] }).await.expect("recorded");
+        assert_eq!(shop.carts.apply_code(&ada, cart.id, entered("twice")).await.is_ok(), is_accepted, "{order}");
+        shop.carts.remove_code(&ada, cart.id, entered("twice")).await.expect("removed");
+    }
 }

@@ -22,6 +22,10 @@ pub struct Buyer {
     /// Absent until the user of `email` is known, and for an anonymous sale.
     pub user_id: Option<UserId>,
     pub email: Option<String>,
+    /// The address of the last import, if the previous shop has changed it since.
+    pub previous_email: Option<String>,
+    /// The phone number, if it can identify the buyer.
+    pub phone: Option<String>,
     /// The source, and the customer's id there.
     pub account: Option<String>,
     pub name: Option<String>,
@@ -38,6 +42,10 @@ pub struct Buyer {
 pub struct Account {
     pub user_id: UserId,
     pub is_erased: bool,
+    /// The current email address.
+    pub email: Option<String>,
+    /// The record of the last import.
+    pub record: Option<CustomerRecord>,
 }
 
 impl Buyer {
@@ -50,20 +58,30 @@ impl Buyer {
     /// no customer id.
     fn identified_by(mut self, phone: Option<&str>, address: Option<&Address>) -> Buyer {
         let phone = phone.or_else(|| address?.phone.as_deref());
-        let digits = phone.unwrap_or_default().replace(|c: char| !c.is_ascii_digit(), "");
+        self.phone = phone.filter(|phone| digits(phone).len() >= MIN_PHONE_DIGITS).map(str::to_owned);
         let details = match &self.account {
             _ if self.email.is_some() => return self,
-            _ if digits.len() >= MIN_PHONE_DIGITS => digits,
+            _ if self.phone.is_some() => digits(phone.unwrap_or_default()),
             Some(account) => account.clone(),
             None if self.name.is_none() => return self,
             None => {
                 [self.name.as_deref().unwrap_or_default(), address.map_or("", |it| &it.line1)].join("\n").to_lowercase()
             }
         };
-        let hash = Sha256::digest(details)[..16].try_into().expect("16 bytes");
-        self.user_id = Some(UserId(uuid::Builder::from_custom_bytes(hash).into_uuid()));
+        self.user_id = Some(derived_id(&details));
         self
     }
+}
+
+/// Returns the form in which phone numbers are compared.
+pub fn digits(phone: &str) -> String {
+    phone.replace(|c: char| !c.is_ascii_digit(), "")
+}
+
+/// Returns the id of a buyer without an email address.
+pub fn derived_id(details: &str) -> UserId {
+    let hash = Sha256::digest(details)[..16].try_into().expect("16 bytes");
+    UserId(uuid::Builder::from_custom_bytes(hash).into_uuid())
 }
 
 /// Returns whether this is the derived id of a buyer without an email address, whom the users service does not know.
@@ -116,6 +134,21 @@ impl Entry<CustomerRecord> {
             checked = Err("The customer has no valid email address, phone number, id or name.".to_owned());
         }
         Entry::new(record, buyer, checked)
+    }
+
+    /// Stays with the buyer of an earlier import, whose email address or phone number the source has changed.
+    pub fn follow(&mut self, account: &Account, source: Source) {
+        // Every WooCommerce shop counts its customers from 1, so an id alone must not hand over an account.
+        let (new, has_date) = (&self.record, self.record.created_at.is_some());
+        let is_same = |old: &&CustomerRecord| {
+            source == Source::Shopify || (old.created_at == new.created_at && (has_date || old.name == new.name))
+        };
+        let Some(old) = account.record.as_ref().filter(is_same) else { return };
+        match (&old.email, &new.email) {
+            (Some(old), Some(new)) if !old.eq_ignore_ascii_case(new) => self.buyer.previous_email = Some(old.clone()),
+            (_, None) => self.buyer.user_id = Some(account.user_id),
+            _ => {}
+        }
     }
 
     /// Returns whether the stored record is of another customer, who only shares the phone number.
@@ -210,6 +243,11 @@ pub fn pending_mut<R>(entries: &mut [Entry<R>]) -> impl Iterator<Item = &mut Ent
 /// Returns the buyers of the pending entries.
 pub fn buyers<R>(entries: &[Entry<R>]) -> Vec<&Buyer> {
     pending(entries).into_iter().map(|entry| &entry.buyer).collect()
+}
+
+/// Returns the accounts that the pending entries name.
+pub fn accounts<R>(entries: &[Entry<R>]) -> Vec<String> {
+    buyers(entries).into_iter().filter_map(|buyer| buyer.account.clone()).collect()
 }
 
 /// Returns the response to a batch.

@@ -8,13 +8,32 @@ use orders_client::imported::{CustomerRecord, OrderRecord};
 use service::imports::{Batch, Effect};
 use tokio_postgres::types::Json;
 
-use super::model::{Account, Buyer, Entry, StoredOrder, is_sold, key_in};
-use crate::customers::projection::id_at;
+use super::model::{Account, Buyer, Entry, StoredOrder, derived_id, digits, is_sold, key_in};
+use crate::customers::projection::{self, id_at};
 
 database::statements! {
     /// An id that two buyers have identifies nobody: they may come from different shops.
-    OLD_ACCOUNTS = "SELECT account, (array_agg(user_id))[1] AS user_id, bool_or(is_erased) AS is_erased
-        FROM imported_buyers WHERE account = ANY ($1) GROUP BY account HAVING count(*) = 1";
+    OLD_ACCOUNTS = "SELECT account, (array_agg(user_id))[1] AS user_id, bool_or(is_erased) AS is_erased,
+            (array_agg(record))[1] AS record, min((SELECT email FROM customers
+                WHERE id = (SELECT customer_id FROM customer_users WHERE user_id = b.user_id))) AS email
+        FROM imported_buyers b WHERE account = ANY ($1) GROUP BY account HAVING count(*) = 1";
+    /// A number that two customers have identifies nobody.
+    OWNERS_OF_PHONES = "SELECT (SELECT (array_agg(user_id))[1] FROM imported_buyers
+            WHERE regexp_replace(record ->> 'phone', '[^0-9]', '', 'g') = digits HAVING count(*) = 1)
+        FROM unnest($1::text[]) WITH ORDINALITY AS wanted (digits, nth) ORDER BY nth";
+    IS_OTHERS_ADDRESS = "SELECT FROM customer_users u
+        WHERE customer_id = (SELECT id FROM customers WHERE lower(email COLLATE \"C\") = lower($1::text COLLATE \"C\"))
+          AND (SELECT account FROM imported_buyers WHERE user_id = u.user_id) <> $2";
+    /// Finds the records without an address of customers who now have one: by their account, or their orders' phone.
+    RELEASE_UNADDRESSED = "WITH found AS MATERIALIZED (
+            SELECT old.user_id, new.email, (SELECT id FROM customers WHERE email NOT LIKE '%@%'
+                AND id = (SELECT customer_id FROM customer_users WHERE user_id = old.user_id))
+            FROM unnest($1::text[], $2::text[], $3::uuid[]) AS new (email, account, of_phone), LATERAL (
+                SELECT user_id FROM imported_buyers WHERE account = new.account
+                UNION SELECT user_id FROM imported_buyers WHERE user_id = new.of_phone AND record IS NULL) AS old),
+        released AS (UPDATE imported_buyers SET account = NULL, record = NULL, consent_at = NULL
+            WHERE user_id = ANY (ARRAY(SELECT user_id FROM found WHERE id IS NOT NULL)))
+        SELECT DISTINCT ON (id) id, email FROM found WHERE id IS NOT NULL";
     STORED_CUSTOMERS = "SELECT is_erased IS TRUE AS is_erased, record, created_by, changed_by,
             coalesce((SELECT jsonb_build_object('name', entered_name, 'phone', phone, 'note', note, 'tags', tags, 'addresses', addresses)
                 FROM customers WHERE id = coalesce((SELECT customer_id FROM customer_users WHERE user_id = new.user_id),
@@ -29,14 +48,15 @@ database::statements! {
         ON CONFLICT (user_id) DO UPDATE SET is_erased = true WHERE excluded.is_erased AND NOT old.is_erased";
     /// A buyer who has a record stays with it. The id is the placeholder for a missing address.
     LINK_BUYERS = "WITH buyers AS MATERIALIZED (
-            SELECT user_id, name, id, since, coalesce(
+            SELECT user_id, name, id, since, CASE WHEN email IS NULL THEN phone END AS phone, coalesce(
                 (SELECT email FROM customers WHERE id = (SELECT customer_id FROM customer_users WHERE user_id = new.user_id)),
                 email, user_id::text) COLLATE \"C\" AS email
-            FROM unnest($1::uuid[], $2::text[], $3::text[], $4::uuid[], $5::timestamptz[]) AS new (user_id, email, name, id, since)
+            FROM unnest($1::uuid[], $2::text[], $3::text[], $4::uuid[], $5::timestamptz[], $6::text[])
+                AS new (user_id, email, name, id, since, phone)
             WHERE NOT (SELECT is_erased FROM imported_buyers WHERE user_id = new.user_id)),
         firsts AS (SELECT *, first_value(id) OVER (PARTITION BY lower(email) ORDER BY since, id) AS first FROM buyers),
         added AS (
-            INSERT INTO customers AS old (id, email, created_at) SELECT id, email, since FROM firsts WHERE id = first
+            INSERT INTO customers AS old (id, email, created_at, phone) SELECT id, email, since, left(phone, 40) FROM firsts WHERE id = first
             ON CONFLICT (lower(email COLLATE \"C\")) DO UPDATE SET created_at = excluded.created_at WHERE excluded.created_at < old.created_at)
         INSERT INTO customer_users AS old (user_id, customer_id, name)
         SELECT user_id, coalesce((SELECT id FROM customers WHERE lower(email COLLATE \"C\") = lower(firsts.email)), first), name FROM firsts
@@ -96,14 +116,43 @@ pub struct StoredCustomer {
     pub effect: Effect,
 }
 
-/// Finds the imported accounts that these buyers name.
-pub async fn accounts(db: &Connection, buyers: &[&Buyer]) -> Result<HashMap<String, Account>, Error> {
-    let keys: Vec<&str> = buyers.iter().filter_map(|buyer| buyer.account.as_deref()).collect();
-    let rows = db.query_by_keys(OLD_ACCOUNTS, &keys).await?;
-    Ok(rows
-        .iter()
-        .map(|row| (row.get("account"), Account { user_id: row.get("user_id"), is_erased: row.get("is_erased") }))
-        .collect())
+/// Finds imported accounts.
+pub async fn accounts(db: &Connection, keys: &[String]) -> Result<HashMap<String, Account>, Error> {
+    let account = |row: &Row| {
+        let record = row.try_get::<_, Option<Json<_>>>("record")?.map(|Json(record)| record);
+        let (user_id, is_erased, email) = (row.get("user_id"), row.get("is_erased"), row.get("email"));
+        Ok((row.get("account"), Account { user_id, is_erased, email, record }))
+    };
+    db.query_by_keys(OLD_ACCOUNTS, keys).await?.iter().map(account).collect()
+}
+
+/// Gives the buyers who have only a phone number the id of the imported customer with that number.
+pub async fn find_by_phone(db: &Connection, mut buyers: Vec<&mut Buyer>) -> Result<(), Error> {
+    buyers.retain(|buyer| buyer.email.is_none() && buyer.phone.is_some());
+    let phones: Vec<_> = buyers.iter().map(|buyer| buyer.phone.as_deref().map(digits)).collect();
+    for (row, buyer) in db.query_by_keys(OWNERS_OF_PHONES, &phones).await?.iter().zip(buyers) {
+        buyer.user_id = row.get::<_, Option<_>>(0).or(buyer.user_id);
+    }
+    Ok(())
+}
+
+/// Returns whether another imported customer has the buyer's address.
+pub async fn is_others_address(db: &Connection, buyer: &Buyer) -> Result<bool, Error> {
+    Ok(!db.query(IS_OTHERS_ADDRESS, &[&buyer.email, &buyer.account]).await?.is_empty())
+}
+
+/// Gives these buyers' addresses to the records that they had without one.
+pub async fn add_addresses(tx: &Transaction, mut buyers: Vec<&Buyer>) -> Result<(), Error> {
+    buyers.retain(|buyer| buyer.email.is_some() && !buyer.is_erased);
+    let release = Command::new(RELEASE_UNADDRESSED)
+        .column(&buyers, |buyer| &buyer.email)
+        .column(&buyers, |buyer| &buyer.account)
+        .column(&buyers, |buyer| buyer.phone.as_deref().map(|phone| derived_id(&digits(phone))));
+    for row in tx.run(&release).await? {
+        let id = projection::change_email(tx, row.get("id"), row.get("email")).await?;
+        projection::refresh(tx, &[id]).await?;
+    }
+    Ok(())
 }
 
 /// Returns the data about each buyer, in order.
@@ -161,7 +210,8 @@ pub async fn link(tx: &Transaction, buyers: &[&Buyer]) -> Result<(), Error> {
         .column(&buyers, |buyer| &buyer.email)
         .column(&buyers, |buyer| &buyer.name)
         .column(&buyers, |buyer| id_at(buyer.since))
-        .column(&buyers, |buyer| buyer.since);
+        .column(&buyers, |buyer| buyer.since)
+        .column(&buyers, |buyer| &buyer.phone);
     tx.all(&[add, link]).await.map(drop)
 }
 

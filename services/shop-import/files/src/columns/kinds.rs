@@ -81,7 +81,10 @@ const ORDERS: &[(&str, Column)] = &[
     ("Lineitem price", Price),
     ("Lineitem sku", Sku),
     ("Lineitem discount", ItemDiscount),
+    ("Lineitem requires shipping", RequiresShipping),
+    ("Lineitem taxable", Taxable),
     ("Notes", Note),
+    ("Note Attributes", NoteAttributes),
     ("Cancelled at", CancelledAt),
     ("Canceled at", CancelledAt),
     ("Payment Method", PaymentMethod),
@@ -117,6 +120,48 @@ const DISCOUNTS: &[(&str, Column)] = &[
     ("End Date", End),
 ];
 
+/// Judge.me's, and those of Shopify's Product Reviews.
+const REVIEWS: &[(&str, Column)] = &[
+    ("product_handle", Handle),
+    ("rating", Rating),
+    ("title", Name),
+    ("body", Description),
+    ("review_date", CreatedAt),
+    ("created_at", CreatedAt),
+    ("curated", Status),
+    ("state", Status),
+    ("reviewer_name", Author),
+    ("author", Author),
+    ("reviewer_email", Email),
+    ("email", Email),
+    ("reply", Reply),
+];
+
+const TRANSLATIONS: &[(&str, Column)] = &[
+    ("Type", RowType),
+    ("Identification", Id),
+    ("Field", FieldName),
+    ("Locale", Locale),
+    ("Market", Market),
+    ("Status", Status),
+    ("Default content", Original),
+    ("Translated content", Translation),
+];
+
+const GIFT_CARDS: &[(&str, Column)] = &[
+    ("Id", Id),
+    ("Last Characters", LastCharacters),
+    ("Email", Email),
+    ("Recipient Email", RecipientEmail),
+    ("Current Balance", Value),
+    ("Balance", Value),
+    ("Currency", Currency),
+    ("Expires On", End),
+    ("Expired?", Expired),
+    ("Enabled?", Enabled),
+    ("Disabled At", CancelledAt),
+];
+
 /// Each follows a prefix such as "Billing".
 const ADDRESS: [(&str, Part); 11] = [
     ("Name", Part::Recipient),
@@ -140,6 +185,9 @@ pub(super) fn headings(kind: Kind) -> Vec<(String, Column)> {
         Kind::Passwords => (PASSWORDS, &[]),
         Kind::Orders => (ORDERS, &[("Billing ", Side::Billing), ("Shipping ", Side::Shipping)]),
         Kind::Discounts => (DISCOUNTS, &[]),
+        Kind::Translations => (TRANSLATIONS, &[]),
+        Kind::Reviews => (REVIEWS, &[]),
+        Kind::GiftCards => (GIFT_CARDS, &[]),
     };
     let mut all: Vec<_> = own.iter().map(|&(heading, column)| (heading.to_owned(), column)).collect();
     for &(prefix, side) in prefixes {
@@ -185,7 +233,13 @@ pub(super) fn detect(keys: &[&Key], first_row: Record<'_>, vocabulary: &Vocabula
                 (of_products.iter().all(identifies) && has_products && (has_states || (is_export && is_oldest)))
                     || (is_export && has_customs && !of_products.contains(&Price))
             }
+            Kind::Translations => count(&[Id, FieldName, Locale, Original, Translation]) >= 3,
+            Kind::Reviews => {
+                let is_judge_me = is_written("curated") && is_written("reviewername");
+                (is_judge_me || count(&[Rating, Description, Author, CreatedAt]) >= 3) && !of_products.contains(&Price)
+            }
             _ if has_products => false,
+            Kind::GiftCards => count(&[LastCharacters]) > 0 || count(&[Value, End, Expired, CancelledAt]) >= 3,
             Kind::Redirects => count(&[OldUrl, NewUrl]) == 2 || is_written("redirectfrom") || is_written("redirectto"),
             Kind::Customers => count(&[Email, FirstName, LastName, Consent]) >= 2,
             Kind::Discounts => count(&[Value, ValueType, DiscountClass, TimesUsed]) >= 2,
@@ -203,6 +257,9 @@ pub(super) fn missing_column(kind: Kind, positions: &HashMap<Column, usize>) -> 
         Kind::Passwords => &[&[Email], &[PasswordHash]],
         Kind::Orders => &[&[Name], &[CreatedAt], &[FinancialStatus], &[Total], &[ItemQuantity], &[ItemName], &[Price]],
         Kind::Discounts => &[&[Name, DiscountCode], &[Value], &[ValueType, RowType]],
+        Kind::Translations => &[&[RowType], &[Id], &[FieldName], &[Locale], &[Original], &[Translation]],
+        Kind::Reviews => &[&[Handle], &[Rating], &[Description], &[CreatedAt]],
+        Kind::GiftCards => &[&[Id], &[LastCharacters], &[Value], &[Enabled, CancelledAt]],
     };
     let missing = required.iter().find(|columns| !columns.iter().any(|column| positions.contains_key(column)))?;
     Some(format!(

@@ -16,6 +16,10 @@ use crate::{ErrorCode, Format, Kind, ReadError, ReadOptions};
 /// The rank of a mapped heading, which beats all others.
 const MAPPED: usize = 0;
 
+/// Headings of orders, shipments, sales reports and reviews. Such a file can have SKUs and prices too.
+const OF_OTHER_FILES: &str = "orderid ordernumber ordername orderdate purchasedate trackingnumber shipmenttrackingnumber \
+    customeremail billingemail grosssales netsales totalsales itemssold reviewdate reviewcontent reviewscore reviewername";
+
 pub(crate) struct Layout {
     /// `None` for products.
     pub kind: Option<Kind>,
@@ -106,8 +110,12 @@ impl Layout {
         if kind == Some(Kind::Inventory) {
             inventory::add_locations(&mut positions, (0..width).filter(is_unknown), rows);
         }
+        let foreign = unknown_headings.iter().find(|it| OF_OTHER_FILES.split(' ').any(|key| key == Key::new(it).pattern));
         let problem = match kind {
             Some(kind) => kinds::missing_column(kind, &positions),
+            None if foreign.is_some() => foreign.map(|heading| {
+                format!("The column {} suggests a kind of file that Prost cannot import. If the file does hold products, ignore that column in the mapping.", quoted(heading))
+            }),
             None if is_sufficient(format, &positions, unknown_headings.len(), type_position) => None,
             None => Some(unknown_format_message(&unknown_headings)),
         };
@@ -249,7 +257,11 @@ fn is_sufficient(
     let has = |column| positions.contains_key(&column);
     let is_identified = has(Column::Sku) || (has(Column::Name) && has(Column::Price));
     match format {
-        Format::Shopify | Format::Medusa => true,
+        // Exports of pages, collections and apps have handles and titles too.
+        Format::Shopify | Format::Medusa => {
+            [Column::Price, Column::RegionPrice, Column::OptionValue(1), Column::Stock].into_iter().any(has)
+                || unknown * if has(Column::Sku) { 1 } else { 2 } <= positions.len()
+        }
         Format::Vendure => is_identified,
         Format::WooCommerce => {
             let may_hide_price = unknown > 0 && (!has(Column::Name) || unknown > positions.len());

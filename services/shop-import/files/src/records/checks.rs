@@ -18,10 +18,10 @@ pub(super) fn check(kind: Kind, sheet: &Sheet, count: usize) -> Result<(), ReadE
     for (column, consequence) in assumptions(kind).iter().filter(|(column, _)| !sheet.has(*column)) {
         notice(&format!("The file has no column \"{}\", so {consequence}.", kind.heading(*column)));
     }
-    if count == PAGE && kind != Kind::Passwords {
+    if count == PAGE && !matches!(kind, Kind::Passwords | Kind::Translations) {
         notice("The file has 50 records, as one page in Shopify has. Check that you exported all pages.");
     }
-    if sheet.rows().any(customers::has_damaged_id) {
+    if kind == Kind::Customers && sheet.rows().any(customers::has_damaged_id) {
         notice("Customer ids that have lost digits in a spreadsheet are left out.");
     }
     let Some(last) = sheet.rows().next_back() else { return Ok(()) };
@@ -34,7 +34,7 @@ pub(super) fn check(kind: Kind, sheet: &Sheet, count: usize) -> Result<(), ReadE
         notice("The last variant has fewer locations than the first. Check that the file is complete.");
     }
     let times = [Column::CreatedAt, Column::Start, Column::End].into_iter().filter_map(|column| last.peek(column));
-    if times.filter_map(Written::parse).any(|time| time.offset.is_none()) {
+    if times.filter_map(Written::parse).any(|time| time.offset.is_none()) && kind != Kind::GiftCards {
         notice(&format!("Times without an offset are read in the time zone {}.", sheet.options.time_zone));
     }
     let end = sheet.layout.headings.len() - 1;
@@ -58,6 +58,8 @@ fn assumptions(kind: Kind) -> &'static [(Column, &'static str)] {
             (Column::CancelledAt, "no order counts as cancelled"),
             (Column::Refunded, "only full refunds have an amount"),
         ],
+        Kind::Reviews => &[(Column::Status, "every review waits for your approval")],
+        Kind::GiftCards => &[(Column::Currency, "the balances are in the chosen currency"), (Column::End, "no card expires")],
         Kind::Customers => &[(Column::Consent, "no newsletter consent is imported")],
         Kind::Discounts => &[
             (Column::Minimum, "no discount has a minimum"),
@@ -67,7 +69,7 @@ fn assumptions(kind: Kind) -> &'static [(Column, &'static str)] {
             (Column::TimesUsed, "every discount counts as unused"),
             (Column::End, "no discount ends"),
         ],
-        Kind::Inventory | Kind::Redirects | Kind::Passwords => &[],
+        Kind::Inventory | Kind::Redirects | Kind::Passwords | Kind::Translations => &[],
     }
 }
 

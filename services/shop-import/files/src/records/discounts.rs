@@ -74,7 +74,8 @@ pub(super) fn name_column(row: Row<'_>) -> Column {
     }
 }
 
-pub(super) fn read(row: Row<'_>, notation: Notation) -> Result<ImportedDiscount, Rejection> {
+/// `number` tells apart discounts with one name.
+pub(super) fn read(row: Row<'_>, notation: Notation, number: Option<usize>) -> Result<ImportedDiscount, Rejection> {
     let mut discount = offer(row)?;
     discount.used = count(row, Column::TimesUsed)?.unwrap_or(0).unsigned_abs();
     discount.terms.usage_limit = count(row, Column::UsageLimit)?;
@@ -88,7 +89,7 @@ pub(super) fn read(row: Row<'_>, notation: Notation) -> Result<ImportedDiscount,
     if audiences.any(|audience| !is_any(audience, &["all", "all customers", "everyone"])) {
         discount.unsupported.push("It is limited to some customers or markets, which the file does not name.".into());
     }
-    set_name(row, &mut discount)?;
+    set_name(row, number, &mut discount)?;
     set_minimum(row, notation, &mut discount)?;
     Ok(discount)
 }
@@ -166,7 +167,7 @@ fn is_combinable(row: Row<'_>, target: DiscountTarget) -> Result<bool, Rejection
 }
 
 /// One column has the codes and the titles of automatic discounts. Only a code can have usage limits.
-fn set_name(row: Row<'_>, discount: &mut ImportedDiscount) -> Result<(), Rejection> {
+fn set_name(row: Row<'_>, number: Option<usize>, discount: &mut ImportedDiscount) -> Result<(), Rejection> {
     let column = name_column(row);
     let name = text::line(row, text::digits(row, column), NAME_CHARS).ok_or_else(|| missing(row, column))?;
     if text::is_rounded(&name) {
@@ -174,7 +175,10 @@ fn set_name(row: Row<'_>, discount: &mut ImportedDiscount) -> Result<(), Rejecti
     }
     let terms = &mut discount.terms;
     let is_title = name.contains(char::is_whitespace) || name.chars().count() > MAX_CODE_CHARS;
-    if is_title && column == Column::Name && terms.usage_limit.or(terms.per_customer_limit).is_none() {
+    if let Some(number) = number {
+        terms.name = Some(format!("{} ({number})", text::cut(&name, NAME_CHARS - 10).unwrap_or(&name)));
+        discount.unsupported.push("An older discount has its name. If it needs a code, add that first.".into());
+    } else if is_title && column == Column::Name && terms.usage_limit.or(terms.per_customer_limit).is_none() {
         terms.name = Some(name);
         discount
             .unsupported

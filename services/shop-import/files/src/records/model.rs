@@ -3,8 +3,11 @@
 use std::fmt;
 
 use cart_client::imports::ImportedDiscount;
+use chrono::{DateTime, Utc};
 use events::Money;
 use orders_client::imported::{CustomerRecord, OrderRecord};
+use payments_client::gift_cards::ImportedGiftCard;
+use products_client::reviews::ReviewStatus;
 use users_client::imports::ImportedPassword;
 
 use crate::{Format, Issue};
@@ -24,12 +27,17 @@ pub enum Kind {
     Orders,
     /// Discounts.
     Discounts,
+    /// Product reviews.
+    Reviews,
+    /// The balances of gift cards.
+    GiftCards,
+    /// Shopify's translations.
+    Translations,
 }
 
 impl Kind {
     /// Every kind. A file has the first one that fits its headings.
-    pub const ALL: [Kind; 6] =
-        [Kind::Passwords, Kind::Orders, Kind::Inventory, Kind::Redirects, Kind::Customers, Kind::Discounts];
+    pub const ALL: [Kind; 9] = [Kind::Passwords, Kind::Translations, Kind::Orders, Kind::Reviews, Kind::GiftCards, Kind::Inventory, Kind::Redirects, Kind::Customers, Kind::Discounts];
 
     /// The name in lower case.
     pub fn as_str(self) -> &'static str {
@@ -40,6 +48,9 @@ impl Kind {
             Kind::Passwords => "passwords",
             Kind::Orders => "orders",
             Kind::Discounts => "discounts",
+            Kind::Reviews => "reviews",
+            Kind::Translations => "translations",
+            Kind::GiftCards => "gift cards",
         }
     }
 
@@ -54,6 +65,8 @@ pub struct RecordFile {
     pub kind: Kind,
     /// The shop software that exported it.
     pub format: Format,
+    /// The site that it was fetched from. A later fetch from there withdraws the records that are gone.
+    pub site: Option<String>,
     /// Name of the text encoding.
     pub encoding: String,
     /// Number of non-empty rows below the headings.
@@ -106,6 +119,8 @@ pub struct Entry {
     pub issues: Vec<Issue>,
     /// An order's total, even if the order is refused for another cell.
     pub total: Option<Money>,
+    /// An order that can be priced again.
+    pub sale: Option<crate::PastSale>,
 }
 
 /// A record of any [`Kind`].
@@ -123,6 +138,37 @@ pub enum Record {
     Order(Box<OrderRecord>),
     /// A discount.
     Discount(Box<ImportedDiscount>),
+    /// An object's translations.
+    Translations(Box<crate::TranslatedObject>),
+    /// A review.
+    Review(Box<Review>),
+    /// A gift card, with the email address of its holder.
+    GiftCard(ImportedGiftCard, Option<String>),
+    /// The source no longer has the record of the entry's label.
+    Withdrawn,
+}
+
+/// A review with a rating.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Review {
+    /// The product's URL or path in the source.
+    pub product_url: String,
+    /// The product's id in WooCommerce.
+    pub product_id: Option<String>,
+    /// 1 to 5 stars.
+    pub rating: i32,
+    /// Plain text; may be empty.
+    pub text: String,
+    /// The name to show.
+    pub author_name: Option<String>,
+    /// The author's email address.
+    pub email: Option<String>,
+    /// Its status in the source.
+    pub status: ReviewStatus,
+    /// The shop's reply, as plain text.
+    pub reply: Option<String>,
+    /// When it was written.
+    pub created_at: DateTime<Utc>,
 }
 
 /// A variant's stock. It has a handle, a SKU or both.

@@ -101,7 +101,7 @@ fn without_repeats<'a>(head: Row<'a>, rows: &[Row<'a>]) -> Result<Vec<Row<'a>>, 
     Ok(kept)
 }
 
-fn currency(row: Row<'_>) -> Result<Currency, Rejection> {
+pub(super) fn currency(row: Row<'_>) -> Result<Currency, Rejection> {
     if !row.sheet.has(Column::Currency) {
         return Ok(row.sheet.options.currency);
     }
@@ -110,7 +110,7 @@ fn currency(row: Row<'_>) -> Result<Currency, Rejection> {
 }
 
 /// An empty cell is zero.
-fn amount(row: Row<'_>, column: Column, currency: Currency) -> Result<Money, Rejection> {
+pub(super) fn amount(row: Row<'_>, column: Column, currency: Currency) -> Result<Money, Rejection> {
     let money = price::money(row, column, currency)?.unwrap_or(Money::zero(currency));
     if money.is_negative() { Err(invalid(row, column, "is negative. It must be 0 or more.")) } else { Ok(money) }
 }

@@ -2,8 +2,10 @@
 
 mod customers;
 mod discounts;
+mod gift_cards;
 mod inventory;
 mod orders;
+mod reviews;
 
 use std::io::{Cursor, Write};
 
@@ -54,8 +56,9 @@ fn zip(files: &[(&str, &str)]) -> Vec<u8> {
 
 #[test]
 fn each_kind_is_recognised_and_a_file_joined_to_itself_doubles_nothing() {
-    let names = ["wp_users", "orders", "inventory", "redirects", "customers", "discounts"];
-    for ((text, kind), count) in names.map(export).into_iter().zip(Kind::ALL).zip([2, 3, 2, 2, 3, 4]) {
+    let names = ["wp_users", "orders", "reviews", "gift_cards", "inventory", "redirects", "customers", "discounts"];
+    let kinds = Kind::ALL.into_iter().filter(|kind| *kind != Kind::Translations);
+    for ((text, kind), count) in names.map(export).into_iter().zip(kinds).zip([2, 3, 3, 4, 2, 2, 3, 4]) {
         let (file, once) = (open(&text), records(&text));
         assert_eq!((file.kind, once.len(), file.issues), (kind, count, vec![]));
         assert_eq!((records(text.repeat(2)), issues(text.repeat(2), Refused)), (once, vec![]));
@@ -72,6 +75,20 @@ fn product_files_with_headings_of_other_kinds_are_products() {
     ] {
         assert_eq!(read(file).products.len(), 1, "{file}");
     }
+}
+
+#[test]
+fn an_unknown_kind_of_file_is_not_read_as_products() {
+    for file in [
+        "product_handle,question,answer\ncap,Wool?,Yes\n",
+        "ID,Handle,Command,Title,Author,Body HTML,Template Suffix\n1,about,MERGE,About,Ada,Hello,\n",
+        "Product title,Variant SKU,Net quantity,Gross sales\nCap,A,3,30\n",
+        "Order number,SKU,Name,Price,Quantity\n7,A,Cap,10,1\n",
+    ] {
+        assert_eq!(catalogue_files::open(file.into(), &options()).unwrap_err().code, ErrorCode::UnknownFormat, "{file}");
+    }
+    assert_eq!(read("Handle,Title,Tags,Checked by\ncap,Cap,wool,Ada\n").format, catalogue_files::Format::Shopify);
+    assert_eq!(read("SKU,Title,Author,Body,Rating,Price\nB,Tea,Ada,Text,5,10\n").products.len(), 1);
 }
 
 #[test]

@@ -66,7 +66,7 @@ const columns = computed(() => [
       <dt>{{ $t('consoleGiftCards.initial') }}</dt>
       <dd><MoneyText :value="card.amount" /></dd>
       <dt>{{ $t('consoleGiftCards.source') }}</dt>
-      <dd>{{ $t(`consoleGiftCards.sources.${card.source}`) }}</dd>
+      <dd>{{ $t(`consoleGiftCards.sources.${card.replaces ? 'imported' : card.source}`, { last: card.replaces }) }}</dd>
       <template v-if="card.note">
         <dt>{{ $t('consoleGiftCards.note.label') }}</dt>
         <dd class="wrap-anywhere">{{ card.note }}</dd>
@@ -83,7 +83,7 @@ const columns = computed(() => [
         :empty="{ title: $t('console.none') }"
       >
         <template #kind="{ row }">
-          <span class="mr-3">{{ $t(`consoleGiftCards.kinds.${row.kind}`) }}</span>
+          <span class="mr-3">{{ $t(`consoleGiftCards.kinds.${card.replaces && row.kind === 'WITHDRAWN' ? 'spentBefore' : row.kind}`) }}</span>
           <ConsoleLink v-if="row.orderId" :to="{ name: 'console-order', params: { id: row.orderId } }" class="inline-block text-primary underline">
             {{ $t('consoleGiftCards.viewOrder') }}
           </ConsoleLink>

@@ -10,6 +10,7 @@ import { usePolledQuery } from '../parts/data/usePolledQuery'
 import CreateGiftCardDialog from './CreateGiftCardDialog.vue'
 import { GiftCardsQuery } from './documents'
 import GiftCardTable from './GiftCardTable.vue'
+import UnsentGiftCards from './UnsentGiftCards.vue'
 
 const EVERY_MS = 30_000
 const MAX_SEARCH_LENGTH = 100
@@ -31,6 +32,7 @@ const search = (text: string) => retype({ q: text.replace(/^(?:[a-z\d]{4}-){3,}(
   <PageHead :title="$t('consoleGiftCards.title')" :text="$t('consoleGiftCards.lead')">
     <UButton v-if="can('REFUNDS_WRITE')" icon="i-lucide-plus" @click="isCreating = true">{{ $t('consoleGiftCards.create.action') }}</UButton>
   </PageHead>
+  <UnsentGiftCards />
   <SearchBox :model-value="filters.q" :label="$t('consoleGiftCards.search')" class="mb-5 max-w-lg" @update:model-value="search" />
   <FaultNotice v-if="error" :fault="error" @retry="refresh" />
   <template v-else>

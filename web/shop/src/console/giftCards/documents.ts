@@ -7,6 +7,7 @@ export const GiftCardFields = graphql(`
     disabled
     test
     source
+    replaces
     orderId
     note
     createdAt
@@ -110,6 +111,27 @@ export const UpdateGiftCardMutation = graphql(`
 export const SendGiftCardMutation = graphql(`
   mutation SendGiftCard($input: SendGiftCardInput!) {
     sendGiftCard(input: $input) {
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const UnsentGiftCardsQuery = graphql(`
+  query ConsoleUnsentGiftCards {
+    unsentGiftCards {
+      withEmail
+      withoutEmail
+    }
+  }
+`)
+
+export const SendImportedGiftCardsMutation = graphql(`
+  mutation SendImportedGiftCards {
+    sendImportedGiftCards {
       userErrors {
         code
         field

@@ -29,13 +29,15 @@ pub(super) struct Incoming {
     uses: i32,
     /// Whether it is disabled in the other shop, and not only because of `unsupported`.
     is_deactivated: bool,
+    /// Whether only the key is known.
+    is_withdrawn: bool,
     unsupported: Vec<String>,
 }
 
 impl Incoming {
     /// Validates a record, and widens its period to whole days in the shop's time zone.
     pub(super) fn checked(record: ImportedDiscount, zone: &impl TimeZone) -> Result<Incoming, Outcome> {
-        let ImportedDiscount { mut terms, starts_at, ends_at, used, disabled, unsupported } = record;
+        let ImportedDiscount { mut terms, starts_at, ends_at, used, disabled, unsupported, withdrawn, .. } = record;
         if terms.percent == Some(Percent::ZERO) || terms.amount.is_some_and(|amount| amount.minor() == 0) {
             return Err(Outcome::skipped("The discount takes nothing off."));
         }
@@ -59,7 +61,8 @@ impl Incoming {
             (None, None) => return Err(Outcome::refused("The discount has neither a code nor a name.")),
         };
         let version = Version { terms, disabled: disabled || !unsupported.is_empty() };
-        Ok(Incoming { key, version, uses: used.min(MAX_USES).cast_signed(), is_deactivated: disabled, unsupported })
+        let uses = used.min(MAX_USES).cast_signed();
+        Ok(Incoming { key, version, uses, is_deactivated: disabled || withdrawn, is_withdrawn: withdrawn, unsupported })
     }
 }
 
@@ -115,6 +118,7 @@ impl Plan {
                 }
                 Ok(record) => match shop.known.remove(&record.key) {
                     Some(known) => plan.update(record, known, import),
+                    None if record.is_withdrawn => Outcome::skipped("Neither shop has the discount."),
                     None => plan.create(record, &mut shop),
                 },
             };
@@ -145,10 +149,11 @@ impl Plan {
         Outcome { messages: reasons(record), ..Outcome::new(Effect::Created) }
     }
 
-    /// Takes the source's terms unless the discount was edited here. Further uses and a deactivation always carry
-    /// over, and so does the last day unless that was edited.
+    /// Takes the source's terms unless the discount was edited here. Further uses always carry over, and so do the
+    /// status and the last day unless they were edited.
     fn update(&mut self, record: &Incoming, known: Known, import: Uuid) -> Outcome {
-        let mut source = record.version.clone();
+        let mut source =
+            if record.is_withdrawn { Version { disabled: true, ..known.imported.clone() } } else { record.version.clone() };
         // A constraint forbids a limit below the uses in this shop. The discount is used up either way.
         source.terms.usage_limit = source.terms.usage_limit.map(|limit| limit.max(known.own_uses));
         let (mut result, mut imported) = (known.current.clone(), known.imported.clone());
@@ -163,12 +168,12 @@ impl Plan {
             if source.terms != imported.terms {
                 messages.push("The discount was changed in both shops, and keeps its terms in this one.".to_owned());
             }
-            if record.is_deactivated && !known.is_deactivated && !result.disabled {
-                (result.disabled, imported.disabled) = (true, true);
+            if record.is_deactivated != known.is_deactivated && result.disabled == imported.disabled {
+                (result.disabled, imported.disabled) = (source.disabled, source.disabled);
             }
         }
         let uses = record.uses.max(known.imported_uses);
-        let is_deactivated = record.is_deactivated;
+        let (is_deactivated, is_enabled) = (record.is_deactivated, !result.disabled);
         let is_changed =
             result != known.current || (uses, is_deactivated) != (known.imported_uses, known.is_deactivated);
         if is_changed {
@@ -188,6 +193,11 @@ impl Plan {
         } else {
             Effect::Unchanged
         };
+        if is_deactivated && is_enabled {
+            messages.push("The other shop no longer offers the discount. It was enabled in this shop, and stays so.".to_owned());
+        } else if is_deactivated && effect == Effect::Changed {
+            messages.push("The other shop no longer offers the discount, so it is disabled.".to_owned());
+        }
         Outcome { messages, ..Outcome::new(effect) }
     }
 }

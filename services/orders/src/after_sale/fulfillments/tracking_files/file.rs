@@ -15,8 +15,9 @@ const EXACT_DIGITS: usize = 15;
 const HEADINGS: [&str; 4] = [
     "ordernumber orderno ordername order orderreference bestellnummer bestellnr bestellung auftragsnummer reference \
      reference1 customerreference referenz sendungsreferenz kundenreferenz orderid",
-    "trackingnumber trackingno trackingcode trackingid tracking sendungsnummer sendungsnr trackingnummer paketnummer parcelnumber",
-    "carrier carriername trackingcompany shippingcarrier versanddienstleister versanddienst paketdienst",
+    "trackingnumber trackingno trackingcode trackingid tracking sendungsnummer sendungsnr trackingnummer paketnummer parcelnumber \
+     shipmenttrackingnumber",
+    "carrier carriername trackingcompany shippingcarrier versanddienstleister versanddienst paketdienst shipmentcarrier",
     "trackingurl trackinglink sendungslink",
 ];
 
@@ -104,6 +105,7 @@ mod tests {
             "Order number,Tracking number\nP-100001,00340434161094042557\n",
             "Name;Sendungsnummer;Referenz\r\nInes;\"=\"\"00340434161094042557\"\"\";P-100001",
             "Order ID,Order #,Tracking #\n7,P-100001,'00340434161094042557\n",
+            "Order - Number,Carrier - Name,Shipment - Tracking Number\nP-100001,USPS,00340434161094042557\n",
             "P-100001,00340434161094042557\n",
         ] {
             let [row] = &read(file.as_bytes(), "DHL").unwrap()[..] else { panic!("{file}") };

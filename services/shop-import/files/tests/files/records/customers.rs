@@ -32,3 +32,11 @@ fn rounded_numbers_and_unclear_consent_are_not_imported() {
     assert_eq!((issues(file, Notice).len(), open(file).issues.len()), (2, 1));
     assert_eq!(issues(file, Refused), [(4, IssueCode::InvalidValue), (5, IssueCode::InvalidValue)]);
 }
+
+#[test]
+fn a_phone_number_alone_identifies_a_customer() {
+    let file = "First Name,Last Name,Email,Phone\nCy,,,+16175550101\nDi,,,+16175550102\nEd,,,\n";
+    let phones: Vec<_> = customers(file).into_iter().filter_map(|one| one.phone).collect();
+    assert_eq!(phones, ["+16175550101", "+16175550102"]);
+    assert_eq!(issues(file, Skipped), [(4, IssueCode::MissingValue)]);
+}

@@ -43,3 +43,11 @@ fn a_discount_with_an_unknown_condition_is_never_active() {
     let file = export("discounts").replace("Amount Off,product", "Buy X Get Y,product");
     assert_eq!(issues(file, Skipped), [(5, IssueCode::UnsupportedType)]);
 }
+
+#[test]
+fn discounts_with_one_name_all_arrive_and_the_oldest_keeps_it() {
+    let file = "Name,Value,Value Type,Discount Class,Start\nPartner offer,-5,percentage,order,2024-03-01\n\
+                Partner offer,-10,percentage,order,2024-01-01\nPartner offer,-5,percentage,order,2024-03-01\n";
+    let names: Vec<_> = discounts(file).into_iter().filter_map(|one| one.terms.name).collect();
+    assert_eq!(names, ["Partner offer (2)", "Partner offer"]);
+}

@@ -84,3 +84,10 @@ fn filled_down_cells_item_discounts_and_duties_count_once() {
     let order = &orders(file)[0];
     assert_eq!((order.items.len(), order.discount.minor(), issues(file, Notice)), (3, 300, vec![]));
 }
+
+#[test]
+fn note_attributes_follow_the_note() {
+    let all = records(export("orders").replace("Ring twice,,", "Ring twice,\"Gift: yes\nDelivery: Monday\","));
+    let Record::Order(order) = &all[1] else { panic!("no order") };
+    assert_eq!(order.note.as_deref(), Some("Ring twice\n\nGift: yes\nDelivery: Monday"));
+}

@@ -1,0 +1,1 @@
+DROP INDEX imported_buyers_phone;

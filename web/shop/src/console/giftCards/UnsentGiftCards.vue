@@ -1,0 +1,41 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useMutation } from '@urql/vue'
+import { useSession } from '@/account/useSession'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
+import { SendImportedGiftCardsMutation, UnsentGiftCardsQuery } from './documents'
+
+/** Offers to email the new codes of imported cards. Renders nothing once all are sent. */
+const EVERY_MS = 30_000
+
+const { can } = useSession()
+const { data, refresh } = usePolledQuery({ query: UnsentGiftCardsQuery }, EVERY_MS)
+const { executeMutation, fetching, error, data: result } = useMutation(SendImportedGiftCardsMutation)
+const unsent = computed(() => data.value?.unsentGiftCards ?? { withEmail: 0, withoutEmail: 0 })
+const isAsking = ref(false)
+
+async function send() {
+  const { data: sent } = await executeMutation({})
+  isAsking.value = sent?.sendImportedGiftCards.userErrors.length !== 0
+  await refresh()
+}
+</script>
+
+<template>
+  <div v-if="unsent.withEmail + unsent.withoutEmail" class="mb-5 space-y-2 border-l-2 border-warning pl-3 text-sm">
+    <p v-if="unsent.withEmail">{{ $t('consoleGiftCards.unsent.withEmail', unsent.withEmail) }}</p>
+    <p v-if="unsent.withoutEmail">{{ $t('consoleGiftCards.unsent.withoutEmail', unsent.withoutEmail) }}</p>
+    <UButton v-if="unsent.withEmail && can('REFUNDS_WRITE')" color="neutral" variant="outline" @click="isAsking = true">{{ $t('consoleGiftCards.unsent.action') }}</UButton>
+  </div>
+  <ActionDialog
+    v-model:open="isAsking"
+    :title="$t('consoleGiftCards.unsent.action')"
+    :text="$t('consoleGiftCards.unsent.text')"
+    :confirm="$t('consoleGiftCards.unsent.confirm', unsent.withEmail)"
+    :pending="fetching"
+    :errors="result?.sendImportedGiftCards.userErrors ?? []"
+    :fault="error"
+    @confirm="send"
+  />
+</template>
