@@ -27,6 +27,7 @@ mod private;
 mod proxy;
 mod raw;
 mod shared;
+mod shopify;
 mod stripe;
 mod template;
 mod test_database;
@@ -51,6 +52,7 @@ pub use raw::{
     lose_messages, may_consume, may_publish, park_in_rabbit, publish_to_postgres, publish_to_rabbit, unbind_in_rabbit,
 };
 pub use shared::{redis_url, shared_folder, stop_shared_servers};
+pub use shopify::Shopify;
 pub use stripe::StripePeer;
 pub use test_database::{TestDatabase, connect, foundation_with, prepare_all};
 pub use tokens::{HmacAlgorithm, signed_token, token_with_header};

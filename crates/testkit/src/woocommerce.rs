@@ -9,6 +9,7 @@ use tokio::process::{Child, Command};
 ///
 /// A `POST` to its URL returns the requests since the last one, and takes a JSON object with any of these:
 /// - `lists` replaces the records of routes such as `orders`. Missing fields get default values.
+///   WordPress's routes, such as `wp/v2/pages`, need no key, and `null` closes one.
 /// - `faults` lists what happens to the next requests: `null` for nothing, a status for an HTML page, `"empty"` for a
 ///   page without its records, or `"warning"` for PHP's output before the JSON.
 /// - `authentication` is `oauth`, as over http or if the `Authorization` header is dropped, or `basic`.

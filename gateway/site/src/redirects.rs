@@ -54,6 +54,16 @@ pub async fn overriding(site: &Site, edition: &Edition, uri: &Uri, local: &Uri) 
     if local.path() == "/" && pairs(uri).any(|pair| names_a_page(pair) && !pair.starts_with("s=")) {
         return find(site, edition, uri).await;
     }
+    if local.path().starts_with("/products/") && pairs(uri).any(names_an_old_variant) {
+        let stored = ResolveRedirects { stored_only: true, ..lookup(local) };
+        let target = within(OVERRIDE_TIMEOUT, resolve(site, stored)).await.flatten();
+        // Another redirect of this path applies only while it has no page.
+        if let Some(target) =
+            target.filter(|target| target.contains("?variant=") && !target.split('?').any(names_an_old_variant))
+        {
+            return Some(moved(&edition.path(&target), uri));
+        }
+    }
     edition.prefix?;
     let stored = ResolveRedirects { stored_only: true, ..lookup(uri) };
     let read = async { within(OVERRIDE_TIMEOUT, resolve(site, stored)).await.flatten() };
@@ -74,6 +84,7 @@ pub fn moved(target: &str, uri: &Uri) -> Response {
     let discount = code.map(|code| format!("discount={}", code.replace('&', "%26").replace('+', "%2B")));
     let is_used = |pair: &str| (is_home && names_a_page(pair)) || (code.is_some() && pair.starts_with("redirect="));
     let kept = pairs(uri).filter(|pair| !pair.is_empty() && !is_used(pair));
+    let kept = kept.filter(|pair| !(pair.starts_with("variant=") && url.contains("?variant=")));
     let query = Vec::from_iter(kept.chain(discount.as_deref())).join("&");
     let location = if query.is_empty() { target.to_owned() } else { format!("{url}{separator}{query}{fragment}") };
     (StatusCode::MOVED_PERMANENTLY, [(LOCATION, location.as_str()), (CACHE_CONTROL, "no-cache")]).into_response()
@@ -100,6 +111,11 @@ fn names_a_page(pair: &str) -> bool {
     pair.split_once('=').is_some_and(|(name, _)| WORDPRESS_PARAMETERS.contains(&name))
 }
 
+/// Shopify's ids are numbers.
+fn names_an_old_variant(pair: &str) -> bool {
+    pair.strip_prefix("variant=").is_some_and(|id| id.parse::<u64>().is_ok())
+}
+
 fn path_of(target: &str) -> &str {
     target.split(['?', '#']).next().unwrap_or(target)
 }
@@ -115,6 +131,12 @@ fn could_be_page(path: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_variant_in_the_target_replaces_the_old_one() {
+        let response = moved("/products/cap?variant=a-b", &Uri::from_static("/products/cap?variant=41&utm_source=x"));
+        assert_eq!(response.headers()[LOCATION], "/products/cap?variant=a-b&utm_source=x");
+    }
 
     #[test]
     fn a_discount_link_passes_on_its_code_and_campaign() {

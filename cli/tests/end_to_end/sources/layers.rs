@@ -23,12 +23,12 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("addresses events asyncapi cache servers product-images service-macros tables", "");
     allow("catalogue-files cart orders products gateway-admin fuzz-checks", "tables");
     allow("storage html-limits", "");
-    allow("catalogue-values content", "html-limits");
+    allow("catalogue-values content shop-import", "html-limits");
     allow("users products commands", "storage");
     allow("orders-client", "cart-client products-client");
     allow("catalogue-files", "shop-settings users-client orders-client cart-client");
     allow("translation", "events database service");
-    allow("products products-client content cart-client gateway-admin", "translation");
+    allow("products products-client content cart-client gateway-admin shop-import", "translation");
     allow("pricing traces demo-catalogue catalogue-files invoice", "events");
     allow("database", "events traces");
     allow("messaging service", "events traces database");

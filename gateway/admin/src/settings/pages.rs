@@ -80,7 +80,7 @@ pub struct PageMutations;
 
 #[Object]
 impl PageMutations {
-    /// Creates a content page, or saves a new version of one (SETTINGS_WRITE). A shop has at most 50 pages.
+    /// Creates a content page, or saves a new version of one (SETTINGS_WRITE). A shop has at most 250 pages.
     async fn save_page(
         &self,
         ctx: &Context<'_>,

@@ -10,7 +10,7 @@ use uuid::Uuid;
 use crate::CartClient;
 
 /// Maximum number of pages.
-pub const MAX_PAGES: usize = 50;
+pub const MAX_PAGES: usize = 250;
 /// Maximum length of a slug, in characters.
 pub const MAX_SLUG_CHARS: usize = 60;
 /// Maximum length of a title, in characters.
@@ -60,18 +60,37 @@ pub struct PageList {
 
 /// The names that Shopify, WordPress and their German plugins give to legal pages.
 const OLD_SLUGS: [(PageKind, &[&str]); 4] = [
-    (PageKind::LegalNotice, &["legal-notice", "contact-information", "imprint", "impressum"]),
-    (PageKind::Terms, &["terms-of-service", "terms-of-sale", "terms-and-conditions", "agb"]),
-    (PageKind::Privacy, &["privacy-policy", "datenschutz", "datenschutzerklaerung"]),
-    (PageKind::Returns, &["refund-policy", "refund-returns", "rueckerstattung-rueckgaben", "widerrufsbelehrung"]),
+    (PageKind::LegalNotice, &["legal-notice", "contact-information", "imprint", "impressum", "mentions-legales"]),
+    (PageKind::Terms, &["terms-of-service", "terms-of-sale", "terms-and-conditions", "terms", "agb", "cgv"]),
+    (PageKind::Privacy, &["privacy-policy", "privacy", "datenschutz", "datenschutzerklaerung"]),
+    (
+        PageKind::Returns,
+        &[
+            "refund-policy",
+            "refund-returns",
+            "rueckerstattung-rueckgaben",
+            "widerrufsbelehrung",
+            "widerrufsrecht",
+            "widerruf",
+            "return-policy",
+            "returns",
+        ],
+    ),
 ];
+
+impl PageKind {
+    /// Returns the purpose of the page that has this slug in another shop, if it is a legal text.
+    pub fn of_old_slug(slug: &str) -> Option<PageKind> {
+        OLD_SLUGS.iter().find(|(_, slugs)| slugs.contains(&slug)).map(|(kind, _)| *kind)
+    }
+}
 
 impl PageList {
     /// Finds the published page for `/SLUG/`, `/pages/SLUG` or `/policies/SLUG`: by its slug, or else by its purpose.
     pub fn at_old_path(&self, path: &str) -> Option<&PageSummary> {
         let path = path.trim_matches('/').to_lowercase().replace('_', "-");
         let slug = path.strip_prefix("pages/").or(path.strip_prefix("policies/")).unwrap_or(&path);
-        let kind = OLD_SLUGS.iter().find(|(_, slugs)| slugs.contains(&slug)).map(|(kind, _)| *kind);
+        let kind = PageKind::of_old_slug(slug);
         let published = || self.items.iter().filter(|page| page.published);
         (published().find(|page| page.slug == slug))
             .or_else(|| published().find(|page| Some(page.kind) == kind))

@@ -30,7 +30,7 @@ pub fn check_save(pages: &[PageSummary], slug: &str, input: &SavePage) -> Result
         return Err(Error::conflict("page_kind_taken", "the shop already has a page of this kind"));
     }
     if current.is_none() && pages.len() >= MAX_PAGES {
-        return Err(Error::conflict("too_many_pages", "a shop has at most 50 pages"));
+        return Err(Error::conflict("too_many_pages", "a shop has at most 250 pages"));
     }
     Ok(())
 }

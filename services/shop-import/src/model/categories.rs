@@ -20,6 +20,8 @@ pub struct Tree {
     children: HashMap<(Option<CategoryId>, String), CategoryId>,
     /// Categories by the parent and name with which they were imported; `None` for a deleted one.
     pub as_imported: HashMap<(Option<CategoryId>, String), Option<CategoryId>>,
+    /// Those that are collections in Shopify, and have their names from there.
+    pub collections: Vec<CategoryId>,
 }
 
 impl Tree {

@@ -154,7 +154,8 @@ pub fn plan(
     let mut plan = Plan { images: rules.downloads_images.then(|| Wanted::new(products)), ..Plan::default() };
     plan.sales = std::mem::take(&mut snapshot.sales);
     if !rules.keeps_edits {
-        snapshot.categories.as_imported.clear();
+        let tree = &mut snapshot.categories;
+        tree.as_imported.retain(|_, id| id.is_some_and(|id| tree.collections.contains(&id)));
     }
     for product in products {
         let mut product = snapshot.stored_images.in_file(product);

@@ -33,7 +33,8 @@ database::statements! {
         SELECT id, baseline ->> 'key', baseline FROM unnest($1::uuid[], $2::jsonb[]) AS wanted (id, baseline)
         ON CONFLICT (product_id) DO UPDATE SET product_key = excluded.product_key, baseline = excluded.baseline";
     CATEGORIES_AS_IMPORTED = "SELECT i.parent_id AS imported_parent_id, i.name AS imported_name, c.id, c.parent_id, c.name,
-            c.deleted_at IS NULL AS is_living
+            c.deleted_at IS NULL AS is_living,
+            EXISTS (SELECT FROM old_urls WHERE category_id = c.id AND starts_with(path, '/collections/') OFFSET 0) AS is_collection
         FROM imported_categories i, LATERAL (SELECT * FROM categories WHERE id = i.category_id OFFSET 0) c
         WHERE i.name = ANY($1) ORDER BY is_living, c.id";
     WAITING_STOCK = "SELECT handle, sku, option_values, quantity FROM waiting_stock WHERE handle = ANY($1)
@@ -132,6 +133,7 @@ pub async fn load_categories(db: &Connection, names: &[&String], tree: &mut Tree
         let key = (row.get("imported_parent_id"), row.get("imported_name"));
         tree.as_imported.insert(key, living.as_ref().map(|node| node.id));
         if let Some(node) = living {
+            tree.collections.extend(row.get::<_, bool>("is_collection").then_some(node.id));
             tree.insert(node);
         }
     }

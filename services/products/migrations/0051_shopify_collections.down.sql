@@ -1,0 +1,2 @@
+DROP TABLE old_variant_ids;
+DROP TABLE imported_members;
