@@ -38,6 +38,7 @@ use cart_client::staff_orders::StaffOrdersApi;
 use cart_client::storefront::StorefrontApi;
 use cart_client::taxes::TaxesApi;
 use cart_client::translations::ContentTranslationsApi;
+use cart_client::trials::TrialsApi;
 use cart_client::vat_ids::VatIdsApi;
 use cart_client::zones::ZonesApi;
 use content::{Content, PricingTexts};
@@ -87,6 +88,7 @@ pub fn api(carts: Arc<Carts>) -> Api {
         .with::<dyn EditPricesApi>(carts.clone())
         .with::<dyn OrderChecksApi>(carts.clone())
         .with::<dyn StaffOrdersApi>(carts.clone())
+        .with::<dyn TrialsApi>(carts.clone())
         .with::<dyn MarketsApi>(carts.clone())
         .with::<dyn ContentTranslationsApi>(content)
         .with::<dyn VatIdsApi>(carts.clone())

@@ -17,6 +17,7 @@ pub mod staff_orders;
 pub mod storefront;
 pub mod taxes;
 pub mod translations;
+pub mod trials;
 mod types;
 pub mod vat_ids;
 pub mod zones;

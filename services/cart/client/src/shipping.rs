@@ -92,11 +92,13 @@ impl ShippingTerms {
     /// Returns the price with its surcharges for the shipped lines, each given as its shipping class and quantity.
     pub fn price_for(&self, lines: &[(Option<&str>, u32)]) -> Result<Money, MoneyError> {
         let Some(surcharges) = &self.surcharges else { return Ok(self.price) };
-        let with_units = |price: Money, each: Option<Money>, units| each.map_or(Ok(price), |it| it.times(units)?.plus(price));
+        let with_units =
+            |price: Money, each: Option<Money>, units| each.map_or(Ok(price), |it| it.times(units)?.plus(price));
         let mut classes = Vec::new();
         for class in &surcharges.classes {
             let key = class.shipping_class.as_deref().map(tax_class_key);
-            let units: u32 = lines.iter().filter(|(own, _)| own.map(tax_class_key) == key).map(|(_, units)| units).sum();
+            let units: u32 =
+                lines.iter().filter(|(own, _)| own.map(tax_class_key) == key).map(|(_, units)| units).sum();
             if units > 0 {
                 classes.push(with_units(class.price, class.item_price, units)?);
             }

@@ -51,7 +51,8 @@ impl Route<'_> {
         let is_net = if line.requires_shipping { &self.goods } else { &self.services }.reverse_charge.is_some();
         let of_app = self.apps.home_rates.iter().find(|(key, _)| *key == line_key.unwrap_or(line.product_id));
         let home = self.replaced.as_ref().filter(|_| !line.priced_by_staff);
-        let home = home.map(|it| it.included_percent(line.tax_class.as_deref(), of_app.map(|(_, rates)| rates.clone())));
+        let home =
+            home.map(|it| it.included_percent(line.tax_class.as_deref(), of_app.map(|(_, rates)| rates.clone())));
         let percent = home.unwrap_or(rate.percent);
         let local_percents: Vec<Percent> = match rate.components.as_slice() {
             _ if percent == rate.percent => Vec::new(),
@@ -60,7 +61,14 @@ impl Route<'_> {
         };
         let (product_id, unit_price, is_replaced) = (line.product_id, line.unit_price, !local_percents.is_empty());
         let charged_net = is_net && is_replaced;
-        (is_net || is_replaced).then_some(GrossPrice { product_id, line_key, unit_price, percent, local_percents, charged_net })
+        (is_net || is_replaced).then_some(GrossPrice {
+            product_id,
+            line_key,
+            unit_price,
+            percent,
+            local_percents,
+            charged_net,
+        })
     }
 
     /// Returns the kinds of supply for which the buyer accounts for the VAT.

@@ -64,8 +64,14 @@ impl Fixture {
     async fn open() -> Fixture {
         let vies = listen(Router::new().route("/", post(async || Json(json!({"valid": true}))))).await;
         let config = CartConfig { vies_url: Some(format!("http://{vies}")), ..CartConfig::default() };
-        let seller = read(json!({"country_code": "DE", "postal_code": "10115", "city": "Berlin", "vat_id": "DE123456789"}));
-        config.shop.set(shop_settings::Shop { seller, same_net_prices: true, reverse_charge: true, ..Default::default() });
+        let seller =
+            read(json!({"country_code": "DE", "postal_code": "10115", "city": "Berlin", "vat_id": "DE123456789"}));
+        config.shop.set(shop_settings::Shop {
+            seller,
+            same_net_prices: true,
+            reverse_charge: true,
+            ..Default::default()
+        });
         let shop = Shop::open_with(config).await;
         let it = Fixture { admin: shop.someone(Role::Admin), shop };
         for (country, shipping) in [("DE", "4.12"), ("CH", "12"), ("*", "25")] {
@@ -73,7 +79,9 @@ impl Fixture {
         }
         let union = json!({"country_codes": ["AT", "FR", "NL"], "rate": rate("9.90")});
         it.shop.pricing.set_zone(&it.admin, read(union)).await.expect("saved");
-        it.set_surcharges("DE", json!({"classes": [{"shipping_class": "Bulky", "price": eur("10")}]})).await.expect("saved");
+        it.set_surcharges("DE", json!({"classes": [{"shipping_class": "Bulky", "price": eur("10")}]}))
+            .await
+            .expect("saved");
         it.set_surcharges("CH", json!({"item_price": eur("2")})).await.expect("saved");
         for rate in [
             json!({"country_code": "DE", "percent": "19"}),
@@ -137,7 +145,8 @@ async fn carts_cost_what_they_cost_in_woocommerce() {
     let it = Fixture::open().await;
     let free = json!({"target": "shipping", "percent": "100", "code": "freeship", "country_codes": ["de"]});
     it.shop.discounts.create_discount(&it.admin, read(free)).await.unwrap();
-    let (book, table) = (it.product("19.95", Some("reduced-rate"), None).await, it.product("1299", None, Some("bulky")).await);
+    let (book, table) =
+        (it.product("19.95", Some("reduced-rate"), None).await, it.product("1299", None, Some("bulky")).await);
     let (shirt, cap, glasses) = (it.shop.product("18").await, it.shop.product("16").await, it.shop.product("90").await);
     for (lines, country, expected) in [
         (&[(book, 1)][..], "DE", ["19.95", "4.41", "24.36", "1.60"]),
@@ -169,7 +178,8 @@ async fn carts_cost_what_they_cost_in_woocommerce() {
 #[tokio::test]
 async fn a_code_for_other_countries_names_them() {
     let it = Fixture::open().await;
-    let terms = |codes: Value| read(json!({"target": "order", "percent": "50", "code": "HALF", "country_codes": codes}));
+    let terms =
+        |codes: Value| read(json!({"target": "order", "percent": "50", "code": "HALF", "country_codes": codes}));
     assert_eq!(refusal(it.shop.discounts.create_discount(&it.admin, terms(json!(["XX"]))).await), "validation_failed");
     it.shop.discounts.create_discount(&it.admin, terms(json!(["uk", "de", "DE"]))).await.unwrap();
     let cart = it.cart(&[(it.shop.product("16").await, 1)]).await;
@@ -232,7 +242,10 @@ async fn a_zone_keeps_how_it_taxes_shipping_until_that_is_changed() {
     assert_eq!(it.shipping(&[(shirt, 1)], "AT").await, "10.90");
     let zones = it.shop.pricing.destinations(&it.admin).await.unwrap();
     let shared = zones.iter().filter(|zone| zone.zone_id.is_some());
-    assert_eq!(Vec::from_iter(shared.map(|it| (it.rate.shipping_excludes_tax, it.has_surcharges))), [(Some(true), true); 2]);
+    assert_eq!(
+        Vec::from_iter(shared.map(|it| (it.rate.shipping_excludes_tax, it.has_surcharges))),
+        [(Some(true), true); 2]
+    );
 }
 
 #[tokio::test]
@@ -250,7 +263,10 @@ async fn an_order_abroad_is_checked_and_lowered_by_its_catalogue_prices() {
         let input = CheckoutCart { vat_id: vat_id.map(str::to_owned), ..to(country) };
         let order = it.shop.carts.checkout(&cart.0, cart.1, input).await.unwrap();
         assert_eq!([order.lines[0].unit_price, order.total], [unit_price, total].map(eur));
-        assert_eq!((order.catalogue_lines()[0].unit_price, it.quote(&cart, country).await.total), (eur("90"), order.total));
+        assert_eq!(
+            (order.catalogue_lines()[0].unit_price, it.quote(&cart, country).await.total),
+            (eur("90"), order.total)
+        );
         assert!(order.pricing_context().same_net_prices);
         let lower = ProductPrice { product_id, unit_price: eur("59.50"), surcharges: Vec::new() };
         assert_eq!(pricing::with_lower_prices(&order, &[lower]).unwrap().total, eur(lowered));
@@ -260,7 +276,8 @@ async fn an_order_abroad_is_checked_and_lowered_by_its_catalogue_prices() {
 #[tokio::test]
 async fn gift_cards_pickups_and_prices_by_staff_stay_as_they_are() {
     let it = Fixture::open().await;
-    let (glasses, card) = (it.shop.product("90").await, it.product("50", Some(events::GIFT_CARD_TAX_CLASS), None).await);
+    let (glasses, card) =
+        (it.shop.product("90").await, it.product("50", Some(events::GIFT_CARD_TAX_CLASS), None).await);
     let cart = it.cart(&[(glasses, 1), (card, 1)]).await;
     assert_eq!(figures(&it.quote(&cart, "CH").await)[..2], ["125.63", "14.00"]);
     let pickup = json!({"country_code": "DE", "name": "Shop", "pickup": true, "price": eur("0")});
@@ -285,7 +302,8 @@ async fn an_advertised_price_has_the_tax_of_its_country() {
         ("AT", json!({"percent": "19", "local_percent": "20", "shipping_percent": "20"})),
         ("CH", json!({"percent": "19", "local_percent": "0", "shipping_percent": "0"})),
     ] {
-        let visitor = it.shop.anonymous().in_market(Market { country_code: Some(country.to_owned()), currency: None }, None);
+        let visitor =
+            it.shop.anonymous().in_market(Market { country_code: Some(country.to_owned()), currency: None }, None);
         let product = TaxedProduct { currency: Currency::EUR, tax_class: None };
         assert_eq!(it.shop.carts.included_tax(&visitor, &product).await.unwrap(), read(expected));
     }

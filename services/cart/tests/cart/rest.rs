@@ -96,6 +96,7 @@ async fn the_openapi_document_is_complete() {
         "/pages/{slug}",
         "/posts",
         "/posts/{id}",
+        "/price-trials",
         "/purchase-rules/refresh",
         "/redemptions",
         "/section-previews",

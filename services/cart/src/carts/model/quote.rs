@@ -59,7 +59,8 @@ impl StoredCart {
         let route = delivery.map(|to| self.route(to)).transpose()?.flatten();
         let (route, apps) = (route.as_ref(), delivery.map_or(AppTerms::NONE, |to| to.tariff.apps));
         let method = route.and_then(|route| route.method.as_deref());
-        let country = delivery.map(|to| to.place.country_code.to_string()).or_else(|| self.cart.market.country_code.clone());
+        let country =
+            delivery.map(|to| to.place.country_code.to_string()).or_else(|| self.cart.market.country_code.clone());
         let (discounts, elsewhere): (Vec<&Discount>, Vec<&Discount>) =
             discounts.iter().copied().partition(|discount| discount.is_valid_in(country.as_deref()));
         // Stale details were written by a process that knows no tax classes, so only these rules can miss them.
@@ -95,7 +96,8 @@ impl StoredCart {
         };
         let mut priced = pricing::price(&basket).map_err(too_expensive)?;
         if let Some(kinds) = route.map(Route::reverse_charged).filter(|kinds| !kinds.is_empty()) {
-            let priced_line = |(item, line): (&CartItem, &Line)| OrderLine { unit_price: line.unit_price, ..order_line(item) };
+            let priced_line =
+                |(item, line): (&CartItem, &Line)| OrderLine { unit_price: line.unit_price, ..order_line(item) };
             let lines: Vec<OrderLine> = self.cart.items.iter().zip(&lines).map(priced_line).collect();
             priced.breakdown = reverse_charge::apply(&lines, priced.breakdown, &kinds).map_err(too_expensive)?;
         }

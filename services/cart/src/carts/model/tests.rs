@@ -66,7 +66,8 @@ fn zone(country_code: Region, tax_percent: Percent, tax_included: bool) -> Zone 
         destination: Destination {
             country_code,
             rate,
-            taxed_by_rates: false, has_surcharges: false,
+            taxed_by_rates: false,
+            has_surcharges: false,
             zone_id: None,
             zone_name: None,
             updated_at: chrono::Utc::now(),

@@ -26,7 +26,13 @@ pub fn quote(
         true => Vec::new(),
         false => code_statuses(pricer, offers, &pricer.price(&pricer.app_terms(place, method_id)?, place, method_id)?),
     };
-    Ok(Quote { charges: breakdown.charges, total: breakdown.total, breakdown: Some(breakdown), item_ids, discount_codes })
+    Ok(Quote {
+        charges: breakdown.charges,
+        total: breakdown.total,
+        breakdown: Some(breakdown),
+        item_ids,
+        discount_codes,
+    })
 }
 
 /// Prices a cart's goods, and explains each of its codes.
@@ -54,7 +60,8 @@ fn code_statuses(pricer: &Pricer<'_>, offers: &Offers<'_>, priced: &Priced) -> V
         Some(*reason).filter(|reason| !(saves_later && *reason == Skipped::NothingToSave))
     };
     let status = |code: &String| {
-        let discount = offers.discounts.iter().copied().find(|it| it.code.as_deref().map(code_key) == Some(code_key(code)));
+        let discount =
+            offers.discounts.iter().copied().find(|it| it.code.as_deref().map(code_key) == Some(code_key(code)));
         let refusal = offers.refused.iter().find(|(refused, _)| refused == code).map(|(_, error)| error.clone());
         let (blocks_checkout, skipped) = (refusal.is_some(), skipped(discount));
         let unpaid_order_id = refusal.as_ref().and_then(unpaid_order);

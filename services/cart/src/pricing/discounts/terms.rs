@@ -6,8 +6,6 @@ use events::{CategoryId, DiscountTarget, Percent};
 use products_client::Category;
 use service::{Error, validate};
 
-use crate::pricing::markets::checked_country;
-
 /// The characters of generated codes. Of those that look alike, such as 0 and O or 5 and S, it has at most one.
 const ALPHABET: &[u8] = b"34679ACDEFHJKMNPQRTWXY";
 /// Random characters per generated code, which gives 53 bits.
@@ -20,7 +18,8 @@ pub fn checked(mut terms: DiscountTerms) -> Result<DiscountTerms, Error> {
     validate(&terms)?;
     for code in &mut terms.country_codes {
         let message = format!("`{code}` is not a country; use its ISO 3166-1 code, such as DE");
-        *code = checked_country(code).map_err(|_| Error::invalid("country_codes", "invalid", message))?;
+        let country = addresses::country(code).ok_or_else(|| Error::invalid("country_codes", "invalid", message))?;
+        country.code.clone_into(code);
     }
     terms.country_codes.sort_unstable();
     terms.country_codes.dedup();

@@ -12,9 +12,7 @@ use uuid::Uuid;
 use crate::pricing::Pricing;
 use crate::pricing::shipping::methods;
 use crate::pricing::shipping::zone_plan::{self, Plan};
-use crate::pricing::shipping::zones::{
-    Zone, destination_not_found, repository as destinations, with_checked_texts,
-};
+use crate::pricing::shipping::zones::{Zone, destination_not_found, repository as destinations, with_checked_texts};
 
 const SET_DESTINATION: Action = Action::named("destination.set");
 const REMOVE_DESTINATION: Action = Action::named("destination.remove");

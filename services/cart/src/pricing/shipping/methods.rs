@@ -115,7 +115,10 @@ fn checked_surcharges(surcharges: Option<Surcharges>, currency: Currency) -> Res
         class.shipping_class = tidy(class.shipping_class.take());
         let name = class.shipping_class.as_deref();
         if name.is_some_and(|name| name.chars().count() > MAX_TAX_CLASS_CHARS || name.contains(char::is_control)) {
-            return invalid("invalid", format!("a shipping class is one line of at most {MAX_TAX_CLASS_CHARS} characters"));
+            return invalid(
+                "invalid",
+                format!("a shipping class is one line of at most {MAX_TAX_CLASS_CHARS} characters"),
+            );
         }
         if seen.contains(&name.map(tax_class_key)) {
             return invalid("duplicate", format!("list {} only once", name.unwrap_or("products without a class")));

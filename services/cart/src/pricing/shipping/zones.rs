@@ -53,7 +53,8 @@ impl Zone {
             destination: Destination {
                 country_code,
                 rate,
-                taxed_by_rates: false, has_surcharges: false,
+                taxed_by_rates: false,
+                has_surcharges: false,
                 zone_id: None,
                 zone_name: None,
                 updated_at,

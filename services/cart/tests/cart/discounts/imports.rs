@@ -138,7 +138,10 @@ async fn a_use_that_an_order_and_the_coupon_both_list_counts_once() {
     let cart = shop.cart_with(&ada, product, 1).await;
     for (order, is_accepted) in [("#1001", true), ("use 1", true), ("use 2", false)] {
         let used = CodeUse { code: "twice".to_owned(), order: order.to_owned(), email: "ada@example.com".to_owned() };
-        shop.discounts.import_code_uses(&shop.someone(Role::Admin), ImportCodeUses { records: vec![used] }).await.expect("recorded");
+        shop.discounts
+            .import_code_uses(&shop.someone(Role::Admin), ImportCodeUses { records: vec![used] })
+            .await
+            .expect("recorded");
         assert_eq!(shop.carts.apply_code(&ada, cart.id, entered("twice")).await.is_ok(), is_accepted, "{order}");
         shop.carts.remove_code(&ada, cart.id, entered("twice")).await.expect("removed");
     }

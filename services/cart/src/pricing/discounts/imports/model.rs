@@ -152,8 +152,11 @@ impl Plan {
     /// Takes the source's terms unless the discount was edited here. Further uses always carry over, and so do the
     /// status and the last day unless they were edited.
     fn update(&mut self, record: &Incoming, known: Known, import: Uuid) -> Outcome {
-        let mut source =
-            if record.is_withdrawn { Version { disabled: true, ..known.imported.clone() } } else { record.version.clone() };
+        let mut source = if record.is_withdrawn {
+            Version { disabled: true, ..known.imported.clone() }
+        } else {
+            record.version.clone()
+        };
         // A constraint forbids a limit below the uses in this shop. The discount is used up either way.
         source.terms.usage_limit = source.terms.usage_limit.map(|limit| limit.max(known.own_uses));
         let (mut result, mut imported) = (known.current.clone(), known.imported.clone());
@@ -194,7 +197,9 @@ impl Plan {
             Effect::Unchanged
         };
         if is_deactivated && is_enabled {
-            messages.push("The other shop no longer offers the discount. It was enabled in this shop, and stays so.".to_owned());
+            messages.push(
+                "The other shop no longer offers the discount. It was enabled in this shop, and stays so.".to_owned(),
+            );
         } else if is_deactivated && effect == Effect::Changed {
             messages.push("The other shop no longer offers the discount, so it is disabled.".to_owned());
         }

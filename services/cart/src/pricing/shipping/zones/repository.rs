@@ -101,7 +101,8 @@ pub async fn methods(db: &Connection) -> Result<Vec<ShippingMethod>, Error> {
 /// Creates or updates a shipping zone and returns its row id. A zone for `GB` replaces one stored as `UK`, and
 /// keeps its methods.
 pub async fn put(tx: &Transaction, region: Region, rate: &Rate) -> Result<Uuid, Error> {
-    let Rate { shipping, free_from, tax_percent, tax_included, shipping_tax, tax_category, exemption_reason, .. } = rate;
+    let Rate { shipping, free_from, tax_percent, tax_included, shipping_tax, tax_category, exemption_reason, .. } =
+        rate;
     let (country, currency) = (region.to_string(), shipping.currency().code());
     revision::revise(tx).await?;
     if region == Region::GB {
