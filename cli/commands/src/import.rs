@@ -1,4 +1,4 @@
-//! `prost import`: previews files or the records of a WooCommerce shop, asks, and imports them.
+//! `prost import`: previews files or the records of another shop, asks, and imports them.
 
 mod job;
 mod report;
@@ -9,8 +9,9 @@ use std::path::PathBuf;
 
 use events::Currency;
 use products_client::imports::{DecimalSeparator, HeadingMapping, ImportOptions, ImportSummary, ImportsApi, LineKind};
-use products_client::woocommerce::FetchWooCommerce;
+use products_client::woocommerce::FetchShop;
 use servers::Progress;
+use service::imports::Source as Software;
 use shop_import::Imports;
 use tokio::sync::oneshot;
 use tokio_util::sync::CancellationToken;
@@ -29,9 +30,15 @@ use job::{Job, Upload};
 pub struct Options {
     /// Exports as CSV, xlsx or zip (200 MB each at most), or the URL of a WooCommerce shop, whose API key is asked for
     /// or read from WOOCOMMERCE_KEY and WOOCOMMERCE_SECRET
-    #[arg(required_unless_present = "report")]
+    #[arg(required_unless_present_any = ["report", "shopify", "propose_zones"])]
     file: Vec<PathBuf>,
-    /// Compare all imported records with their sources, and list what is missing
+    /// Fetch the collections, pages and articles of the Shopify store at this URL, after the files
+    #[arg(long, value_name = "URL")]
+    shopify: Option<String>,
+    /// Propose shipping zones and tax rates from the imported orders, for a shop from Shopify
+    #[arg(long)]
+    propose_zones: bool,
+    /// Compare all imported records with their sources, list what is missing, and price the latest orders again
     #[arg(long)]
     report: bool,
     /// Keep the products' values that were edited in Prost since their last import. Always on with a URL
@@ -95,10 +102,11 @@ fn mapping(text: &str) -> Result<HeadingMapping, &'static str> {
     Ok(HeadingMapping { from: from.trim().to_owned(), to: to.trim().to_owned() })
 }
 
-/// A file or a shop to import.
+/// A file, a shop or a proposal to import.
 enum Source {
     File(Upload),
-    WooCommerce(FetchWooCommerce),
+    Shop(FetchShop),
+    Proposal,
 }
 
 /// Runs the command.
@@ -106,13 +114,17 @@ pub async fn run(folder: DataFolder, mut options: Options) -> Result<()> {
     let mut sources = Vec::new();
     for path in &options.file {
         if let Some(url) = path.to_str().filter(|text| text.starts_with("https://") || text.starts_with("http://")) {
-            sources.extend(woocommerce::requests(url)?.map(Source::WooCommerce));
+            sources.extend(woocommerce::requests(Software::WooCommerce, url)?.into_iter().map(Source::Shop));
             options.keep_edits = true;
             options.report |= !options.dry_run;
         } else {
             sources.push(Source::File(Upload::open(path).await?));
         }
     }
+    if let Some(url) = &options.shopify {
+        sources.extend(woocommerce::requests(Software::Shopify, url)?.into_iter().map(Source::Shop));
+    }
+    sources.extend(options.propose_zones.then_some(Source::Proposal));
     let refused = session::run(&folder, Needs::Databases, async |settings, progress| {
         if options.report {
             settings.keys()?;
@@ -147,8 +159,9 @@ async fn import_all(
     for source in sources {
         let (created, upload) = match source {
             Source::File(upload) => (importer.create_import(&caller, upload.details.clone()).await?, Some(upload)),
+            Source::Proposal => (importer.propose_zones(&caller).await?, None),
             // An interrupted fetch is not discarded, so that the next run resumes it.
-            Source::WooCommerce(request) => {
+            Source::Shop(request) => {
                 let fetch = woocommerce::fetch(importer, &caller, request, progress);
                 (stop.run_until_cancelled(fetch).await.ok_or_else(interrupted)??, None)
             }
@@ -164,6 +177,7 @@ async fn import_all(
     }
     if options.report {
         terminal::print(&report::text(&importer.move_report(&caller).await?))?;
+        terminal::print(&report::proof(&importer.move_proof(&caller).await?))?;
     }
     Ok(refused)
 }

@@ -30,6 +30,7 @@ fn warnings_name_the_unfinished_steps() {
         active_variants: Some(200),
         demo_variants: Some(200),
         remote_images: Some(0),
+        has_move_differences: false,
         has_zones: Some(false),
         lacks_tax_reason: false,
         provider: Some(ProviderStatus::default()),

@@ -162,6 +162,8 @@ const OF_REAL_SERVICES: &[&str] = &[
     "previewProductImport",
     "startProductImport",
     "cancelProductImport",
+    "proposeZones",
+    "sendImportedGiftCards",
 ];
 
 /// Each mutation, its input, and the service calls that must carry its key.

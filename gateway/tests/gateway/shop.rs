@@ -226,7 +226,15 @@ impl Shop {
 }
 
 fn destination(country_code: Region, rate: Rate) -> Destination {
-    Destination { country_code, rate, taxed_by_rates: false, has_surcharges: false, zone_id: None, zone_name: None, updated_at: time() }
+    Destination {
+        country_code,
+        rate,
+        taxed_by_rates: false,
+        has_surcharges: false,
+        zone_id: None,
+        zone_name: None,
+        updated_at: time(),
+    }
 }
 
 fn order(buyer: &User, products: &[Product]) -> Order {

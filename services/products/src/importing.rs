@@ -89,7 +89,12 @@ impl Products {
     }
 
     /// Deletes variants of a locked group, with their events and cache invalidation.
-    pub async fn delete_variants(&self, tx: &Transaction, group: events::ProductGroupId, ids: &[ProductId]) -> Result<(), Error> {
+    pub async fn delete_variants(
+        &self,
+        tx: &Transaction,
+        group: events::ProductGroupId,
+        ids: &[ProductId],
+    ) -> Result<(), Error> {
         Editor::of_service(self.cached.backend.clone()).delete_variants(tx, group, ids).await.map(drop)
     }
 

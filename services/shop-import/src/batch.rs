@@ -83,7 +83,7 @@ impl Context {
             return Ok(Progress { position: job.position, summary });
         }
         let (context, id) = (Arc::clone(self), job.import.id);
-        let (kind, format) = (report.summary.kind, report.summary.format.clone());
+        let (kind, format) = (report.summary.records(), report.summary.format.clone());
         let clear = self.database.write(move |tx| {
             Box::pin(async move {
                 context.hold(tx).await?;

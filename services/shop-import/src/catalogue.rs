@@ -174,7 +174,8 @@ pub async fn apply(
 ) -> Result<(), Error> {
     context.products.invalidate(tx, &changes(plan)).await;
     // A changed variant may take a deleted one's options, and a product must not be without variants in between.
-    let keeps_variant = |(group, _): &(_, ProductId)| plan.changed_variants.iter().any(|variant| variant.group_id == *group);
+    let keeps_variant =
+        |(group, _): &(_, ProductId)| plan.changed_variants.iter().any(|variant| variant.group_id == *group);
     let (early, late): (Vec<_>, Vec<_>) = plan.deleted_variants.iter().copied().partition(keeps_variant);
     source::delete_variants(tx, context, &early).await?;
     let updated = writes::write(tx, plan, &context.author).await?;

@@ -29,10 +29,10 @@ use service::{Caller, Error};
 use self::model::{Content, Listing};
 use crate::batch::{Context, Stop, is_transient};
 use crate::downloads::fetch::Failure;
+use crate::model::failure;
 use crate::model::images::Stored;
 use crate::model::records::Row;
 use crate::model::report::{self, Report};
-use crate::model::failure;
 use crate::remembered::{self, Decision, Fingerprint, Last};
 use crate::repository::leases::Job;
 use crate::repository::snapshot::Pass;
@@ -108,8 +108,20 @@ impl<'a> Run<'a> {
         self.apply_all(job, summary, listing, Vec::new()).await
     }
 
-    async fn apply_all(mut self, job: &Job, summary: ImportSummary, listing: Listing, mut issues: Vec<Issue>) -> Result<(), Stop> {
-        let notice = |message| Issue { line: 0, severity: Severity::Notice, code: IssueCode::CheckValues, message, product: None };
+    async fn apply_all(
+        mut self,
+        job: &Job,
+        summary: ImportSummary,
+        listing: Listing,
+        mut issues: Vec<Issue>,
+    ) -> Result<(), Stop> {
+        let notice = |message| Issue {
+            line: 0,
+            severity: Severity::Notice,
+            code: IssueCode::CheckValues,
+            message,
+            product: None,
+        };
         issues.extend(listing.notices.into_iter().map(notice));
         let (kind, count) = (summary.records(), listing.items.len());
         let report = Report::after(ImportSummary { total: count as u32, ..summary });
@@ -125,7 +137,10 @@ impl<'a> Run<'a> {
             };
             let notices = self.notices.drain(..).map(|notice| (item.line, notice)).collect();
             let (key, record) = (report::key(kind, &item.label), Err(outcome.clone()));
-            self.report.record(&Row { line: item.line, key, label: item.label, total: None, sale: None, notices, record }, outcome);
+            self.report.record(
+                &Row { line: item.line, key, label: item.label, total: None, sale: None, notices, record },
+                outcome,
+            );
             if position % BATCH_ITEMS == 0 || position == count {
                 self.report = Report::after(self.context.store(position, self.report).await?.summary);
             }
@@ -155,7 +170,12 @@ impl<'a> Run<'a> {
         Ok(remembered::decide(Fingerprint::of(in_source)?, self.remembered.get(key), in_shop))
     }
 
-    async fn remember(&mut self, key: String, in_source: &impl Serialize, in_shop: &impl Serialize) -> Result<(), Error> {
+    async fn remember(
+        &mut self,
+        key: String,
+        in_source: &impl Serialize,
+        in_shop: &impl Serialize,
+    ) -> Result<(), Error> {
         let last = Last { in_source: Fingerprint::of(in_source)?, in_shop: Fingerprint::of(in_shop)? };
         if self.writes() {
             remembered::store(&self.imports.database, vec![(format!("{KEYS}{key}"), last)]).await?;
@@ -170,7 +190,8 @@ impl<'a> Run<'a> {
         paths.retain(|path| importing::lookup_key(path).as_deref() != Some(to) && seen.insert(path.clone()));
         let rows = Vec::from_iter(paths.iter().map(|from| Redirect { from: from.clone(), to: to.to_owned() }));
         let context = Arc::clone(&self.context);
-        let work = self.imports.database.write(move |tx| Box::pin(async move { redirects::apply(tx, &rows, &context).await }));
+        let work =
+            self.imports.database.write(move |tx| Box::pin(async move { redirects::apply(tx, &rows, &context).await }));
         for (path, outcome) in paths.iter().zip(work.await?) {
             self.notices.extend(outcome.messages.iter().map(|reason| format!("{path} does not lead here. {reason}")));
         }
@@ -228,6 +249,7 @@ fn unreachable(error: Error) -> Stop {
 
 fn refusal(error: &Error) -> Outcome {
     tracing::warn!(?error, "cannot import content");
-    let cause = error.fields.first().map_or_else(|| error.message.to_string(), |one| format!("{} {}", one.field, one.message));
+    let cause =
+        error.fields.first().map_or_else(|| error.message.to_string(), |one| format!("{} {}", one.field, one.message));
     Outcome::refused(format!("It cannot be saved: {cause}."))
 }

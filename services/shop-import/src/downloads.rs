@@ -128,7 +128,8 @@ async fn finish(
         }
     }
     // A category's image is queued with the category's id.
-    if super::repository::sources::replace_images(tx, &Vec::from_iter(group_ids.iter().map(|id| id.0)), &stored).await? {
+    if super::repository::sources::replace_images(tx, &Vec::from_iter(group_ids.iter().map(|id| id.0)), &stored).await?
+    {
         products.invalidate(tx, &[importing::Change::Categories]).await;
     }
     let groups = importing::lock_groups(tx, &group_ids).await?;

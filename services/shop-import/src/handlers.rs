@@ -1,7 +1,10 @@
 //! Handlers of imports and the export, used by HTTP and in-process clients alike.
 
+use std::collections::HashSet;
+
 use axum::body::Bytes;
 use cart_client::pages::PagesApi;
+use cart_client::posts::{PostFilter, PostsApi};
 use catalogue_files::{write_headings, write_product};
 use database::Transaction;
 use events::ProductGroupId;
@@ -9,21 +12,24 @@ use products::importing::{self, writing_actor};
 use products_client::ProductsClient;
 use products_client::imports::{
     CreateImport, DecimalSeparator, ExportPart, ExportQuery, Import, ImportId, ImportLine, ImportOptions, ImportStatus,
-    ImportsApi, LineKind, MoveReport, RemoteImages,
+    ImportsApi, LineKind, MoveProof, MoveReport, RecordKind, RemoteImages,
 };
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, async_methods, pagination, validate};
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
-use super::Imports;
 use super::model::categories::Tree;
 use super::model::export;
 use super::model::job::{self, Access, Command, no_import};
 use super::repository::{downloads, files, jobs, lines, moves, shop};
+use super::settings::proposal;
+use super::{Imports, proof};
 
 /// A part of the export ends with the product that reaches this many variants.
 const EXPORT_VARIANTS: i64 = 500;
+/// The move report knows the posts on this many pages of their list.
+const MAX_POST_PAGES: usize = 100;
 
 #[async_methods]
 impl ImportsApi for Imports {
@@ -47,7 +53,7 @@ impl ImportsApi for Imports {
                 let import = lock_for(tx, &caller, id, Command::Upload).await?;
                 // Only a fetched file has a kind before its preview.
                 if import.kind.is_some() {
-                    return Err(Error::conflict("import_status_conflict", "the import is fetched from WooCommerce"));
+                    return Err(Error::conflict("import_status_conflict", "the import is fetched from another shop"));
                 }
                 job::check_chunk(import.size_bytes, number, bytes.len())?;
                 files::store(tx, id, number, &bytes).await
@@ -123,7 +129,7 @@ impl ImportsApi for Imports {
     ) -> Result<Page<ImportLine>, Error> {
         let db = self.database.read().await?;
         let import = jobs::find(&db, id).await?.ok_or_else(no_import)?;
-        job::authorise(caller, import.kind.unwrap_or_default(), Access::Read)?;
+        job::authorise(caller, import.records().unwrap_or_default(), Access::Read)?;
         lines::list(&db, id, kind, page).await
     }
 
@@ -160,15 +166,52 @@ impl ImportsApi for Imports {
     }
 
     async fn move_report(&self, caller: &Caller) -> Result<MoveReport, Error> {
-        let pages = self.owners()?.cart.list_pages(&Caller::anonymous(caller.correlation_id)).await?;
+        let (cart, visitor) = (&self.owners()?.cart, Caller::anonymous(caller.correlation_id));
+        let (pages, mut posts, mut query) =
+            (cart.list_pages(&visitor).await?, HashSet::new(), PageQuery::first(pagination::MAX_LIMIT));
+        for _ in 0..MAX_POST_PAGES {
+            let page = cart.list_posts(&visitor, &PostFilter::default(), &query).await?;
+            posts.extend(
+                page.items
+                    .iter()
+                    .flat_map(|post| [format!("/blogs/{}", post.blog), format!("/blogs/{}/{}", post.blog, post.slug)]),
+            );
+            query.cursor = page.next_cursor;
+            if query.cursor.is_none() {
+                break;
+            }
+        }
         let db = self.database.read().await?;
         let mut kinds = Vec::new();
         for kind in job::allowed_kinds(caller, Access::Read) {
             kinds.extend(moves::report(&db, kind).await?);
         }
         let (broken_url_count, broken_urls) =
-            importing::broken_urls(&db, |path| pages.at_old_path(path).is_some()).await?;
+            importing::broken_urls(&db, |path| posts.contains(path) || pages.at_old_path(path).is_some()).await?;
         Ok(MoveReport { kinds, remote_images: shop::remote_images(&db).await?, broken_url_count, broken_urls })
+    }
+
+    async fn move_proof(&self, caller: &Caller) -> Result<MoveProof, Error> {
+        self.prove(caller).await
+    }
+
+    async fn propose_zones(&self, caller: &Caller) -> Result<Import, Error> {
+        let (actor, kinds) = (writing_actor(caller)?, job::allowed_kinds(caller, Access::Write));
+        let sales = proof::repository::latest(&self.database.read().await?, proof::repository::KEPT).await?;
+        let home = self.shop.get().seller.country_code.clone().unwrap_or_default();
+        let proposed = tokio::task::spawn_blocking(move || serde_json::to_vec(&proposal::propose(&sales, &home)));
+        let file = proposed.await.map_err(Error::internal)?.map_err(Error::internal)?;
+        let operation = Operation::new(ProductsClient::PROPOSE_ZONES, caller, None, &())?;
+        let queue = idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let id = jobs::insert(tx, "Proposed from your orders", 0, &actor).await?.id;
+                jobs::set_kind(tx, id, RecordKind::Settings).await?;
+                files::append(tx, id, &file).await?;
+                jobs::queue_preview(tx, id, &ImportOptions { keep_edits: true, ..ImportOptions::default() }, &kinds)
+                    .await
+            })
+        });
+        queue.await.inspect(|_| self.queued.notify_one())
     }
 }
 
@@ -177,7 +220,7 @@ async fn lock_for(tx: &Transaction, caller: &Caller, id: ImportId, command: Comm
     let import = jobs::lock(tx, id).await?.ok_or_else(no_import)?;
     // The uploader of a forbidden file can still delete it.
     if (import.status, command) != (ImportStatus::Failed, Command::Cancel) {
-        job::authorise(caller, import.kind.unwrap_or_default(), Access::Write)?;
+        job::authorise(caller, import.records().unwrap_or_default(), Access::Write)?;
     }
     job::check(import.status, command)?;
     Ok(import)

@@ -8,16 +8,22 @@
 
 mod batch;
 mod catalogue;
+mod content;
 mod downloads;
 mod handlers;
 mod inventory;
 pub mod lifecycle;
 mod model;
 mod owners;
+mod proof;
 mod reader;
 mod records;
 mod redirects;
+mod remembered;
 mod repository;
+mod reviews;
+mod settings;
+mod shopify;
 mod woocommerce;
 mod worker;
 

@@ -9,7 +9,9 @@ use cart_client::imports::{CodeUse, DiscountImportsApi, ImportCodeUses, ImportDi
 use catalogue_files::Record;
 use events::{DiscountTarget, Percent, UserId};
 use orders_client::OrdersClient;
-use orders_client::imported::{ImportCustomers, ImportOrders, ImportedAccounts, ImportedFulfillment, ImportedPayment, OrderImportApi};
+use orders_client::imported::{
+    ImportCustomers, ImportOrders, ImportedAccounts, ImportedFulfillment, ImportedPayment, OrderImportApi,
+};
 use payments_client::PaymentsClient;
 use payments_client::gift_cards::{GiftCardImportsApi, ImportGiftCards, ImportedGiftCard};
 use service::imports::{Batch, Effect, MAX_RECORDS, Outcome};
@@ -72,7 +74,8 @@ impl Imports {
         for (discount, outcome) in records.iter().zip(&mut outcomes) {
             let users = discount.used_by.iter().map(|user| emails.get(user).unwrap_or(user));
             if users.clone().any(String::is_empty) {
-                let message = "Some uses are by customers who are not in this shop. If you import them, fetch the coupons again.";
+                let message =
+                    "Some uses are by customers who are not in this shop. If you import them, fetch the coupons again.";
                 outcome.messages.push(message.to_owned());
             }
             // Numbered per customer, so that a use that is removed from the list shifts no other.
@@ -97,11 +100,20 @@ impl Imports {
             cards.push(card.clone());
         }
         let holders = self.people(batch, emails).await?;
-        let records = cards.into_iter().zip(&holders).map(|(card, holder)| ImportedGiftCard { user_id: holder.user_id, ..card });
-        let ((owners, caller), input) = (self.call(PaymentsClient::SERVICE)?, ImportGiftCards { batch, records: records.collect() });
-        let mut outcomes = owners.payments.import_gift_cards(&caller, input).await.map_err(stop(PaymentsClient::SERVICE))?.items;
-        for (outcome, _) in outcomes.iter_mut().zip(holders).filter(|(it, holder)| it.effect == Effect::Created && holder.user_id.is_none()) {
-            outcome.messages.push("The card has no usable email address. Send its code from the card's page.".to_owned());
+        let records =
+            cards.into_iter().zip(&holders).map(|(card, holder)| ImportedGiftCard { user_id: holder.user_id, ..card });
+        let ((owners, caller), input) =
+            (self.call(PaymentsClient::SERVICE)?, ImportGiftCards { batch, records: records.collect() });
+        let mut outcomes =
+            owners.payments.import_gift_cards(&caller, input).await.map_err(stop(PaymentsClient::SERVICE))?.items;
+        for (outcome, _) in outcomes
+            .iter_mut()
+            .zip(holders)
+            .filter(|(it, holder)| it.effect == Effect::Created && holder.user_id.is_none())
+        {
+            outcome
+                .messages
+                .push("The card has no usable email address. Send its code from the card's page.".to_owned());
         }
         Ok(outcomes)
     }
@@ -119,7 +131,8 @@ impl Imports {
     async fn people(&self, batch: Batch, emails: Vec<Option<String>>) -> Result<Vec<Person>, Stop> {
         let (owners, caller) = self.call(UsersClient::SERVICE)?;
         let valid = |email: Option<String>| service::email_address::parse(&email?).ok();
-        let person = |email| ImportedPerson { email: valid(email).unwrap_or_default(), previous_email: None, addresses: None };
+        let person =
+            |email| ImportedPerson { email: valid(email).unwrap_or_default(), previous_email: None, addresses: None };
         let input = ImportPeople { dry_run: batch.dry_run, people: emails.into_iter().map(person).collect() };
         let found = owners.users.import_people(&caller, input).await.map_err(stop(UsersClient::SERVICE))?.people;
         let people = found.into_iter().map(|it| {

@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use catalogue_files::{Format, Issue, IssueCode, Severity, Kind, RecordFile};
+use catalogue_files::{Format, Issue, IssueCode, Kind, RecordFile, Severity};
 use service::Error;
 use service::imports::{Batch, Effect, Outcome, Source};
 
@@ -33,7 +33,13 @@ pub async fn run(imports: &Imports, job: &Job, mut file: Box<RecordFile>) -> Res
     let context = Context::new(imports, job);
     if file.kind == Kind::Reviews && !imports.shop.get().reviews.enabled {
         let message = "Shoppers see no reviews until you turn them on under Settings > Reviews.".to_owned();
-        file.issues.push(Issue { line: 0, severity: Severity::Notice, code: IssueCode::CheckValues, message, product: None });
+        file.issues.push(Issue {
+            line: 0,
+            severity: Severity::Notice,
+            code: IssueCode::CheckValues,
+            message,
+            product: None,
+        });
     }
     let mut progress = context.begin(job, Report::of_records(&file), std::mem::take(&mut file.issues)).await?;
     let source = if file.format == Format::WooCommerce { Source::WooCommerce } else { Source::Shopify };
@@ -69,7 +75,8 @@ impl Run<'_> {
             Kind::Discounts => self.imports.send_discounts(self.batch, &rows).await?,
             Kind::GiftCards => self.imports.send_gift_cards(self.batch, &rows).await?,
         };
-        let incoming = if kind == Kind::Reviews { self.imports.with_authors(self.batch, &rows).await? } else { Vec::new() };
+        let incoming =
+            if kind == Kind::Reviews { self.imports.with_authors(self.batch, &rows).await? } else { Vec::new() };
         let site = self.site.clone();
         let stock: Vec<_> = records_of!(rows, Stock).collect();
         let urls: Vec<_> = records_of!(rows, Redirect).collect();
@@ -80,10 +87,17 @@ impl Run<'_> {
                     Kind::Inventory => inventory::apply(tx, &stock, &context).await?,
                     Kind::Redirects => redirects::apply(tx, &urls, &context).await?,
                     Kind::Reviews => reviews::apply(tx, &incoming, &context).await?,
-                    Kind::Translations | Kind::GiftCards | Kind::Customers | Kind::Passwords | Kind::Orders | Kind::Discounts => sent,
+                    Kind::Translations
+                    | Kind::GiftCards
+                    | Kind::Customers
+                    | Kind::Passwords
+                    | Kind::Orders
+                    | Kind::Discounts => sent,
                 };
                 if context.pass == Pass::Import && matches!(kind, Kind::Discounts | Kind::Reviews) {
-                    let stored = records::readable(&rows).zip(&outcomes).filter(|(_, it)| !matches!(it.effect, Effect::Skipped | Effect::Refused));
+                    let stored = records::readable(&rows)
+                        .zip(&outcomes)
+                        .filter(|(_, it)| !matches!(it.effect, Effect::Skipped | Effect::Refused));
                     let labels: Vec<String> = stored.map(|((row, _), _)| row.label.to_lowercase()).collect();
                     fetched::save(tx, records::kind(kind), site.as_deref(), &labels).await?;
                 }

@@ -71,7 +71,8 @@ impl Crawl {
 
     /// Requests the next page. Returns it with the number of its records.
     pub async fn next(&mut self, client: &GuardedClient, site: &str) -> Result<(Response, usize), Failure> {
-        let (route, page) = self.pending.last().cloned().ok_or_else(|| Failure::Permanent(Error::internal("the fetch has ended")))?;
+        let (route, page) =
+            self.pending.last().cloned().ok_or_else(|| Failure::Permanent(Error::internal("the fetch has ended")))?;
         let path = match &route {
             Route::Collections => format!("/collections.json?limit=250&page={page}"),
             Route::Members(handle) => format!("/collections/{handle}/products.json?limit=250&page={page}"),
@@ -82,10 +83,15 @@ impl Crawl {
             Route::Feed(blog) => format!("/blogs/{blog}.atom?page={page}"),
         };
         tokio::time::sleep(PAUSE * (1 + self.throttled.min(3))).await;
-        let (origin, body) = in_time(self.get(client, format!("{}{path}", self.origin.as_deref().unwrap_or(site)))).await?;
+        let (origin, body) =
+            in_time(self.get(client, format!("{}{path}", self.origin.as_deref().unwrap_or(site)))).await?;
         let mut records = match body.as_deref().map(|body| parse(&route, body)) {
-            None | Some(None) if self.origin.is_none() => return Err(Failure::Permanent(not_found("it has no /collections.json"))),
-            Some(None) if path.contains(".json") => return Err(Failure::Temporary(Setback::new("the response is not JSON"))),
+            None | Some(None) if self.origin.is_none() => {
+                return Err(Failure::Permanent(not_found("it has no /collections.json")));
+            }
+            Some(None) if path.contains(".json") => {
+                return Err(Failure::Temporary(Setback::new("the response is not JSON")));
+            }
             records => records.flatten(),
         };
         let first = records.as_ref().and_then(|records| records.first().cloned());
@@ -116,7 +122,9 @@ impl Crawl {
         // A myshopify.com address leads to the shop's own domain.
         let approve = |from: &Url, to: Url| match to.path() {
             path if path.trim_end_matches('/').ends_with("/password") => Err(Failure::Permanent(password_page())),
-            _ if to.scheme() == "http" && from.scheme() == "https" => Err(Failure::Permanent(not_found("it leads to http"))),
+            _ if to.scheme() == "http" && from.scheme() == "https" => {
+                Err(Failure::Permanent(not_found("it leads to http")))
+            }
             _ => Ok(to),
         };
         let response = client.follow(url, |request, _| request, approve).await?;
@@ -124,7 +132,9 @@ impl Crawl {
         let (status, origin) = (response.status(), response.url().origin().ascii_serialization());
         match status {
             StatusCode::UNAUTHORIZED => Err(Failure::Permanent(password_page())),
-            StatusCode::PAYMENT_REQUIRED | StatusCode::LOCKED => Err(Failure::Permanent(not_found("Shopify has closed the shop"))),
+            StatusCode::PAYMENT_REQUIRED | StatusCode::LOCKED => {
+                Err(Failure::Permanent(not_found("Shopify has closed the shop")))
+            }
             StatusCode::BAD_REQUEST | StatusCode::NOT_FOUND | StatusCode::GONE => Ok((origin, None)),
             _ if status.is_success() => {
                 let body = read_body(response, MAX_PAGE_BYTES).await?;
@@ -132,8 +142,14 @@ impl Crawl {
             }
             _ => {
                 self.throttled += u32::from(status.is_client_error());
-                let retry_after_s = response.headers().get(RETRY_AFTER).and_then(|value| value.to_str().ok()?.split('.').next()?.parse().ok());
-                Err(Failure::Temporary(Setback { retry_after_s, ..Setback::new(format!("the server responded with {status}")) }))
+                let retry_after_s = response
+                    .headers()
+                    .get(RETRY_AFTER)
+                    .and_then(|value| value.to_str().ok()?.split('.').next()?.parse().ok());
+                Err(Failure::Temporary(Setback {
+                    retry_after_s,
+                    ..Setback::new(format!("the server responded with {status}"))
+                }))
             }
         }
     }
@@ -160,8 +176,11 @@ fn parse(route: &Route, body: &str) -> Option<Vec<Value>> {
         Route::Pages => ("pages", &["id", "handle", "title", "body_html"]),
         Route::Sitemap | Route::Articles(_) | Route::Feed(_) => return parse_xml(body),
     };
-    let pick = |record: &Value, fields: &[&str]| Value::from_iter(fields.iter().map(|&field| (field, record[field].clone())));
-    let mut records = Vec::from_iter(serde_json::from_str::<Value>(body).ok()?[name].as_array()?.iter().map(|record| pick(record, fields)));
+    let pick =
+        |record: &Value, fields: &[&str]| Value::from_iter(fields.iter().map(|&field| (field, record[field].clone())));
+    let mut records = Vec::from_iter(
+        serde_json::from_str::<Value>(body).ok()?[name].as_array()?.iter().map(|record| pick(record, fields)),
+    );
     for variant in records.iter_mut().filter_map(|record| record.get_mut("variants")?.as_array_mut()).flatten() {
         *variant = pick(variant, &["id", "sku", "option1", "option2", "option3"]);
     }
@@ -174,11 +193,16 @@ fn parse_xml(body: &str) -> Option<Vec<Value>> {
     let is = |node: &Node<'_, '_>, names: &[&str]| names.contains(&node.tag_name().name());
     let root = Some(document.root_element()).filter(|root| is(root, &["sitemapindex", "urlset", "feed"]))?;
     let entry = |entry: Node<'_, '_>| {
-        let text = |name: &str, nth| entry.descendants().filter(|node| is(node, &[name])).nth(nth).and_then(|node| node.text());
+        let text = |name: &str, nth| {
+            entry.descendants().filter(|node| is(node, &[name])).nth(nth).and_then(|node| node.text())
+        };
         let link = text("loc", 0).or_else(|| entry.children().find_map(|node| node.attribute("href")));
         let url = Url::parse(link?.trim()).ok()?;
-        let mut record = Value::from_iter(["id", "published", "title", "name", "summary", "content"].map(|name| (name, json!(text(name, 0)))));
-        (record["path"], record["image"]) = (json!(url[url::Position::BeforePath..url::Position::AfterQuery]), json!(text("loc", 1)));
+        let mut record = Value::from_iter(
+            ["id", "published", "title", "name", "summary", "content"].map(|name| (name, json!(text(name, 0)))),
+        );
+        (record["path"], record["image"]) =
+            (json!(url[url::Position::BeforePath..url::Position::AfterQuery]), json!(text("loc", 1)));
         Some(record)
     };
     Some(root.children().filter(|node| is(node, &["sitemap", "url", "entry"])).filter_map(entry).collect())

@@ -5,20 +5,28 @@
 
 mod categories;
 mod connection;
+mod content;
 mod coupons;
 mod customers;
 mod file;
 mod handlers;
-mod json;
+pub mod json;
 mod lists;
 mod orders;
 mod products;
 mod progress;
 mod read;
 pub mod repository;
+mod reviews;
+mod sales;
+mod settings;
+mod taxes;
 #[cfg(test)]
 mod tests;
+mod zones;
 
+pub use connection::{Failure, Setback, in_time};
 pub use coupons::Targets;
 pub use file::is_fetched;
-pub use read::open;
+pub use read::{open, open_content};
+pub use settings::read as read_settings;

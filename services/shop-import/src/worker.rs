@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use catalogue_files::{Contents, ReadOptions};
 use database::BoxFuture;
-use products_client::imports::{ImportFailure, ImportKind};
+use products_client::imports::{ImportFailure, RecordKind};
 use service::Error;
 use service::jobs::{HOUR, Jobs, Next};
 use tokio_util::sync::CancellationToken;
@@ -15,7 +15,7 @@ use super::model::{export, failure, job};
 use super::reader::Reader;
 use super::repository::leases::{self, Job, LEASE, Lease};
 use super::repository::{files, jobs, moves, shop};
-use super::{Imports, catalogue, records, woocommerce};
+use super::{Imports, catalogue, content, records, woocommerce};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const KEEP_JOBS: Duration = Duration::from_secs(7 * 24 * 60 * 60);
@@ -78,8 +78,17 @@ impl Imports {
     }
 
     async fn read_and_run(&self, job: &Job, reader: &Reader) -> Result<(), Stop> {
+        if job.import.records() == Some(RecordKind::Settings) {
+            return Box::pin(crate::settings::run(self, job)).await;
+        }
+        if job.import.records() == Some(RecordKind::Content) {
+            return Box::pin(content::Run::new(self, job).await?.fetched(job)).await;
+        }
         match self.read(job, reader).await? {
             Contents::Products(file) => Box::pin(catalogue::run(self, job, file)).await,
+            Contents::Records(file) if file.kind == catalogue_files::Kind::Translations => {
+                Box::pin(content::Run::new(self, job).await?.translated(job, file)).await
+            }
             Contents::Records(file) => Box::pin(records::run(self, job, file)).await,
         }
     }
@@ -98,14 +107,14 @@ impl Imports {
             time_zone: self.shop.get().time_zone,
             ..ReadOptions::new(chosen.currency.unwrap_or(self.shop.get().currency), job.today)
         };
-        let targets = woocommerce::repository::targets(&db, job.import.kind).await?;
+        let targets = woocommerce::repository::targets(&db, job.import.records()).await?;
         drop(db);
         let has_hashes = job::has_hashes(&bytes);
         let parsed = reader.read(bytes, options, targets).await?;
         if parsed.is_err() && has_hashes {
             // Failing the job deletes a file of this kind.
             let id = job.import.id;
-            self.database.write_statement(move |tx| Box::pin(jobs::set_kind(tx, id, ImportKind::Passwords))).await?;
+            self.database.write_statement(move |tx| Box::pin(jobs::set_kind(tx, id, RecordKind::Passwords))).await?;
         }
         parsed.map_err(|error| Stop::Rejected(failure::unreadable(error)))
     }
@@ -129,6 +138,6 @@ impl Imports {
     async fn prune(&self) -> Result<(), Error> {
         while self.database.write_statement(|tx| Box::pin(jobs::prune_one(tx, KEEP_JOBS))).await? {}
         while self.database.write_statement(|tx| Box::pin(moves::prune_one(tx, KEEP_RESULTS))).await? {}
-        Ok(())
+        self.database.write_statement(|tx| Box::pin(crate::proof::repository::prune(tx, KEEP_RESULTS))).await
     }
 }

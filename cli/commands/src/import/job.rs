@@ -106,7 +106,7 @@ impl Job<'_> {
                 let (activity, done, total) = if is_downloading {
                     ("downloading images".to_owned(), summary.images_downloaded + summary.images_failed, summary.images)
                 } else {
-                    (format!("{activity} {}s", text::noun(summary.kind)), summary.processed, summary.total)
+                    (format!("{activity} {}s", text::noun(summary.records())), summary.processed, summary.total)
                 };
                 let tenths = Some((is_downloading, done * 10 / total.max(1)));
                 if std::mem::replace(&mut shown_tenths, tenths) != tenths {

@@ -1,20 +1,25 @@
 //! The text of previews and reports.
 
-use products_client::imports::{FieldChange, ImportFailure, ImportKind, ImportLine, ImportSummary, LineKind};
+use products_client::imports::{FieldChange, ImportFailure, ImportLine, ImportSummary, LineKind, RecordKind};
 
 use crate::error::Error;
 use crate::operator::counted;
 
 /// The name of one counted record.
-pub fn noun(kind: ImportKind) -> &'static str {
+pub fn noun(kind: RecordKind) -> &'static str {
     match kind {
-        ImportKind::Products => "variant",
-        ImportKind::Inventory => "stock level",
-        ImportKind::Redirects => "redirect",
-        ImportKind::Customers => "customer",
-        ImportKind::Passwords => "password",
-        ImportKind::Orders => "order",
-        ImportKind::Discounts => "discount",
+        RecordKind::Products => "variant",
+        RecordKind::Inventory => "stock level",
+        RecordKind::Redirects => "redirect",
+        RecordKind::Customers => "customer",
+        RecordKind::Passwords => "password",
+        RecordKind::Orders => "order",
+        RecordKind::Discounts => "discount",
+        RecordKind::Settings => "setting",
+        RecordKind::Content => "content item",
+        RecordKind::Reviews => "review",
+        RecordKind::GiftCards => "gift card",
+        RecordKind::Translations => "translation",
     }
 }
 
@@ -69,7 +74,11 @@ pub fn section(kind: LineKind, entries: &[ImportLine], summary: &ImportSummary) 
 }
 
 fn entry(entry: &ImportLine) -> String {
-    let change = |change: &FieldChange| format!("{} \"{}\" -> \"{}\"", change.field, change.from, change.to);
+    let change = |FieldChange { field, from, to }: &FieldChange| match field.as_str() {
+        "setting" if from.is_empty() => to.clone(),
+        "setting" => format!("\"{from}\" -> \"{to}\""),
+        _ => format!("{field} \"{from}\" -> \"{to}\""),
+    };
     let details = match entry.price {
         Some(price) if entry.changes.is_empty() => format!("{} {}", price.amount(), price.currency()),
         _ => entry.changes.iter().map(change).collect::<Vec<_>>().join(", "),
@@ -112,13 +121,13 @@ pub fn report_totals(summary: &ImportSummary) -> String {
 
 fn totals(summary: &ImportSummary, create: &str, change: &str) -> String {
     let ImportSummary { created_products, created, changed, unchanged, skipped, refused, notices, .. } = *summary;
-    let products = match summary.kind {
-        ImportKind::Products => format!("{} and ", counted(created_products as usize, "product")),
+    let products = match summary.records() {
+        RecordKind::Products => format!("{} and ", counted(created_products as usize, "product")),
         _ => String::new(),
     };
     format!(
         "{products}{} {create}, {changed} {change}, {unchanged} unchanged, {skipped} skipped, {refused} refused, {}.",
-        counted(created as usize, noun(summary.kind)),
+        counted(created as usize, noun(summary.records())),
         counted(notices as usize, "notice"),
     )
 }

@@ -1,27 +1,30 @@
-//! Fetches the records of a WooCommerce shop. Its API key is never an argument, which other users could read.
+//! Fetches the records of another shop. An API key is never an argument, which other users could read.
 
 use std::io::IsTerminal;
 use std::time::Duration;
 
 use console::Term;
 use products_client::imports::Import;
-use products_client::woocommerce::{FetchWooCommerce, WooCommerceApi, WooCommerceKind};
+use products_client::woocommerce::{FetchShop, WooCommerceApi};
 use servers::Progress;
+use service::imports::Source;
 use service::{Caller, Env};
 
 use crate::error::{Error, Result};
 use crate::terminal;
 
-/// One request per kind of records, with the key from the environment or the terminal.
-pub fn requests(url: &str) -> Result<[FetchWooCommerce; 4]> {
-    let (key, secret) =
-        (credential("WOOCOMMERCE_KEY", "Consumer key")?, credential("WOOCOMMERCE_SECRET", "Consumer secret")?);
-    Ok(WooCommerceKind::ALL.map(|kind| FetchWooCommerce {
-        kind,
+/// One request per kind of records, with WooCommerce's key from the environment or the terminal.
+pub fn requests(source: Source, url: &str) -> Result<Vec<FetchShop>> {
+    let secret = |variable, name| (source == Source::WooCommerce).then(|| credential(variable, name)).transpose();
+    let (key, secret) = (secret("WOOCOMMERCE_KEY", "Consumer key")?, secret("WOOCOMMERCE_SECRET", "Consumer secret")?);
+    let request = |&records| FetchShop {
+        source,
+        records,
         url: url.to_owned(),
         consumer_key: key.clone(),
         consumer_secret: secret.clone(),
-    }))
+    };
+    Ok(FetchShop::kinds(source).iter().map(request).collect())
 }
 
 fn credential(variable: &str, name: &str) -> Result<String> {
@@ -41,13 +44,13 @@ fn credential(variable: &str, name: &str) -> Result<String> {
 pub async fn fetch(
     api: &dyn WooCommerceApi,
     caller: &Caller,
-    request: FetchWooCommerce,
+    request: FetchShop,
     progress: &Progress,
 ) -> Result<Import> {
-    let name = request.kind.name();
+    let name = request.records.as_str();
     progress.step(format!("fetching {name}"));
     loop {
-        let step = api.fetch_woocommerce(caller, request.clone()).await?;
+        let step = api.fetch_shop(caller, request.clone()).await?;
         if step.complete {
             terminal::finish(progress);
             return Ok(step.import);

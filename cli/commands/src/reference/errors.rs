@@ -65,6 +65,8 @@ const API: &[(&str, u16, &str)] = &[
     ("refunds_changed", 409, "the amount refunded so far is not the expected one"),
     ("report_not_found", 404, "there is no report with this name"),
     ("return_step_not_allowed", 409, "the status of the return does not allow this step"),
+    ("shopify_not_found", 409, "no Shopify storefront was found at the URL; the message says why"),
+    ("shopify_unavailable", 409, "Shopify did not send a page in six attempts; try again to continue"),
     ("too_many_declined_payments", 429, "the network has reached `ORDERS_DECLINES_PER_NETWORK`"),
     ("too_many_gift_card_attempts", 429, "the network has sent too many wrong gift card codes"),
     ("too_many_gift_cards", 409, "the order would buy more than 20 gift cards"),
@@ -119,7 +121,7 @@ const FAILURE_SOURCES: [&str; 8] = [
 const SAGA_NAMES: [&str; 3] = ["CANCELLATION", "FAILURE", "STUCK"];
 
 /// The gateway's other capitalised literals: parts of permissions, the setup checklist's warnings, and a payment's failure code.
-const NOT_GRAPHQL_ERRORS: [&str; 40] = [
+const NOT_GRAPHQL_ERRORS: [&str; 41] = [
     "ADMIN",
     "_READ",
     "_WRITE",
@@ -147,6 +149,7 @@ const NOT_GRAPHQL_ERRORS: [&str; 40] = [
     "EMAIL",
     "INCOMPLETE",
     "LEGAL_PAGES",
+    "MOVE_DIFFERENCES",
     "NO_OWN_ADMIN",
     "NO_SHOP_URL",
     "NO_TAX_REASON",

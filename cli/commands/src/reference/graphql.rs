@@ -27,7 +27,10 @@ const ROOTS: [&str; 3] = ["Query", "Mutation", "Subscription"];
 /// An operation belongs to the first subject that has a part of its name, in lower case.
 const SUBJECTS: [(&str, &str); 16] = [
     ("Carts and checkout", "cart checkout applydiscount removediscount paymentoptions"),
-    ("Imports and exports", "productimport productexport imported movereport woocommerce"),
+    (
+        "Imports and exports",
+        "productimport productexport imported movereport moveproof woocommerce fetchshop proposezones",
+    ),
     ("Prices and discounts", "price discount customergroup markets currencies"),
     ("Gift cards", "giftcard"),
     (

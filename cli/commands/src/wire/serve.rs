@@ -355,8 +355,9 @@ impl<'a> Process<'a> {
 
     /// Starts the import worker as soon as the services that it calls have clients.
     fn start_imports(&mut self) -> Result<(), Error> {
-        let is_ready =
-            [ServiceName::Cart, ServiceName::Payments, ServiceName::Orders].iter().all(|service| self.clients.0.contains_key(service));
+        let is_ready = [ServiceName::Cart, ServiceName::Payments, ServiceName::Orders]
+            .iter()
+            .all(|service| self.clients.0.contains_key(service));
         if let Some((imports, jobs)) = self.imports.take_if(|_| is_ready) {
             imports.connect(Owners {
                 users: self.clients.get(ServiceName::Users).into(),

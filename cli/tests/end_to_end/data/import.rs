@@ -1,5 +1,6 @@
 //! `prost import` and `prost export` beside a running shop.
 
+mod settings;
 mod whole_shop;
 
 use std::process::Output;

@@ -26,7 +26,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("catalogue-values content shop-import", "html-limits");
     allow("users products commands", "storage");
     allow("orders-client", "cart-client products-client");
-    allow("catalogue-files", "shop-settings users-client orders-client cart-client");
+    allow("catalogue-files", "shop-settings users-client orders-client cart-client payments-client products-client");
     allow("translation", "events database service");
     allow("products products-client content cart-client gateway-admin shop-import", "translation");
     allow("pricing traces demo-catalogue catalogue-files invoice", "events");
@@ -52,7 +52,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("catalogue-values", "events tables");
     allow("products catalogue-files shop-import gateway-shop fuzz-checks", "catalogue-values");
     allow("content shop-import", "events database service shop-settings cart-client products-client");
-    allow("shop-import", "products users-client orders-client tables catalogue-files");
+    allow("shop-import", "products users-client orders-client payments-client tables catalogue-files");
     allow("products", "users-client demo-catalogue product-images cache");
     allow("cart", "products-client pricing content");
     allow("orders", "cart-client payments-client products-client users-client mail invoice pricing");

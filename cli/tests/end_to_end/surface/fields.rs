@@ -187,6 +187,7 @@ pub const STAFF_TYPES: &[&str] = &[
     "GiftCardEdge",
     "GiftCardTotals",
     "GiftCardTransaction",
+    "UnsentGiftCards",
     "HandledDeadLetters",
     "HeadingMapping",
     "InvoiceConnection",
@@ -288,6 +289,8 @@ pub const STAFF_TYPES: &[&str] = &[
     "WebhookDeliveryEdge",
     "WebhookEventType",
     "WooCommerceFetch",
+    "MoveProof",
+    "MoveDifference",
     "AbandonedCheckout",
     "AbandonedCheckoutConnection",
     "AbandonedCheckoutEdge",
@@ -533,6 +536,7 @@ fn imports() -> Vec<FieldRule> {
         field("Query.productImport", staff(CatalogueRead), json!({"id": "$previewed"})),
         field("Query.productImports", staff(CatalogueRead), json!({})),
         field("Query.moveReport", staff(CatalogueRead), json!({})),
+        field("Query.moveProof", staff(SettingsRead), json!({})),
         field(
             "Query.productImportLines",
             staff(CatalogueRead),
@@ -547,7 +551,13 @@ fn imports() -> Vec<FieldRule> {
         change("Mutation.previewProductImport", staff(CatalogueWrite), options),
         change("Mutation.startProductImport", staff(CatalogueWrite), json!({"id": "$previewed"})),
         change("Mutation.cancelProductImport", staff(CatalogueWrite), json!({"id": "$import"})),
+        change("Mutation.proposeZones", ADMIN, json!({})),
         // The URL is invalid, so that the shop requests nothing.
+        change(
+            "Mutation.fetchShop",
+            Access { admin: Nothing, ..ADMIN },
+            json!({"source": "WOO_COMMERCE", "records": "ORDERS", "url": "none", "consumerKey": "ck", "consumerSecret": "cs"}),
+        ),
         change(
             "Mutation.fetchWooCommerce",
             Access { admin: Nothing, ..ADMIN },
@@ -822,6 +832,8 @@ fn gift_cards() -> Vec<FieldRule> {
         change("Mutation.updateGiftCard", staff(RefundsWrite), json!({"id": "$gift_card", "note": "Lost"})),
         // This shop sends no email.
         change("Mutation.sendGiftCard", staff(RefundsWrite).absent(), json!({"id": "$gift_card", "email": "$email"})),
+        change("Mutation.sendImportedGiftCards", staff(RefundsWrite).absent(), json!({})),
+        field("Query.unsentGiftCards", staff(RefundsRead), json!({})),
         change("Mutation.checkGiftCard", PUBLIC, json!({"code": "$gift_card_code"})),
         change("Mutation.revealGiftCard", HELD, json!({"orderId": "$credited", "giftCardId": "$store_credit"})),
     ]

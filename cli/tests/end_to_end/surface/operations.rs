@@ -277,6 +277,8 @@ fn products() -> Vec<Rule> {
         post("products", "/products", staff(CatalogueWrite)).body(new).responds(201),
         get("products", "/remote-images", staff(SettingsRead)),
         get("products", "/move-report", staff(CatalogueRead)),
+        get("products", "/move-proof", staff(SettingsRead)),
+        post("products", "/proposed-zones", ADMIN),
         get("products", "/demo-data", staff(SettingsRead)),
         delete("products", "/demo-data", ADMIN).responds(200),
         get("products", "/products/facets", PUBLIC).at("/products/facets?q=tea&in_stock=true"),
@@ -406,6 +408,9 @@ fn imports() -> Vec<Rule> {
         post("products", "/imports/{id}/start", staff(CatalogueWrite)).at("/imports/$previewed/start").responds(202),
         post("products", "/imports/{id}/cancel", staff(CatalogueWrite)).at("/imports/$import/cancel"),
         // The URL is invalid, so that the shop requests nothing.
+        post("products", "/shop-fetches", ADMIN)
+            .body(json!({"source": "woocommerce", "records": "orders", "url": "none", "consumer_key": "ck", "consumer_secret": "cs"}))
+            .responds(422),
         post("products", "/woocommerce-fetches", ADMIN)
             .body(json!({"kind": "orders", "url": "none", "consumer_key": "ck", "consumer_secret": "cs"}))
             .responds(422),
@@ -478,6 +483,7 @@ fn taxes() -> Vec<Rule> {
         delete("cart", "/tax-rates/{id}", staff(SettingsWrite)).at("/tax-rates/$tax_rate"),
         post("cart", "/tax-rate-imports", staff(SettingsWrite)).upload("text/csv", b"IS,,,,11,VSK,1,0,1,books"),
         get("cart", "/tax-classes", staff(SettingsRead).or(CatalogueRead).or(OrdersWrite)),
+        post("cart", "/price-trials", staff(SettingsRead)).body(json!({"orders": []})),
         post("cart", "/tax-comparisons", SIGNED_IN).body(comparison),
     ]
 }
@@ -782,6 +788,12 @@ fn gift_cards() -> Vec<Rule> {
         post("payments", "/order-payments/{order_id}/block-gift-cards", ADMIN)
             .at("/order-payments/$order/block-gift-cards")
             .responds(204),
+        post("payments", "/imported-gift-cards", ADMIN).body(json!({
+            "batch": {"import_id": "$user", "source": "shopify", "dry_run": true},
+            "records": [{"source_id": "1", "last_characters": "AB12", "balance": imported::euros("5.00"), "disabled": false, "expired": false}],
+        })),
+        get("payments", "/imported-gift-cards/unsent", staff(RefundsRead)),
+        post("payments", "/imported-gift-cards/sent", ADMIN).body(json!({"ids": ["$gift_card"]})).responds(204),
         get("payments", "/gift-cards/status", PUBLIC),
         get("payments", "/gift-cards/report", staff(OrdersRead).or(RefundsRead))
             .at("/gift-cards/report?from=2026-01-01&to=2026-12-31"),
@@ -791,6 +803,7 @@ fn gift_cards() -> Vec<Rule> {
             .at("/orders/$credited/gift-card-code")
             .body(json!({"gift_card_id": "$store_credit"})),
         // This shop sends no email.
+        post("orders", "/gift-card-emails", staff(RefundsWrite)).responds(409),
         post("orders", "/gift-card-emails/{id}", staff(RefundsWrite))
             .at("/gift-card-emails/$gift_card")
             .body(json!({"email": "$email"}))
@@ -923,6 +936,7 @@ fn daily_work() -> Vec<Rule> {
             "shopify",
             &json!([imported::order(2, json!({"email": null}))]),
         )),
+        post("orders", "/imported-customers/emails", ADMIN).body(json!({"source": "woocommerce", "ids": [1]})),
         get("orders", "/imported-orders", staff(OrdersRead)),
         get("orders", "/imported-orders/{id}", staff(OrdersRead)).at("/imported-orders/$imported_order"),
         get("orders", "/imported-orders/own", SIGNED_IN),

@@ -73,6 +73,21 @@ pub struct CancelProductImportInput {
     idempotency_key: Option<String>,
 }
 
+/// The request to propose zones.
+#[derive(Debug, InputObject)]
+pub struct ProposeZonesInput {
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
+payload! {
+    /// The result of `proposeZones`.
+    ProposeZonesPayload {
+        /// The import that holds the proposal; null if there are userErrors.
+        product_import: ProductImport
+    }
+}
+
 payload! {
     /// The result of `createProductImport`.
     CreateProductImportPayload {
@@ -166,6 +181,21 @@ impl ImportMutations {
             scope.clients.products.start_import(&caller, id_of(&input.id, "id")?).await
         };
         StartProductImportPayload::new(start.await.map(ProductImport::from))
+    }
+
+    /// Proposes shipping zones and tax rates from the latest 1,000 imported orders (ADMIN). The result is an import whose
+    /// preview is queued: startProductImport confirms them.
+    async fn propose_zones(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The idempotency key.")] input: ProposeZonesInput,
+    ) -> Result<ProposeZonesPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let propose = async {
+            let caller = scope.caller_for(ProductsClient::PROPOSE_ZONES, input.idempotency_key.as_deref())?;
+            scope.clients.products.propose_zones(&caller).await
+        };
+        ProposeZonesPayload::new(propose.await.map(ProductImport::from))
     }
 
     /// Stops an import and deletes its file (CATALOGUE_WRITE). Records that were already imported stay. Error codes:

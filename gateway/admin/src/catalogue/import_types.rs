@@ -18,6 +18,8 @@ pub struct ProductImport {
     status: ProductImportStatus,
     /// The records in the file; null until it has been read.
     kind: Option<ImportKind>,
+    /// The kind of records, including those that `kind` gives as PRODUCTS.
+    record_kind: Option<ImportRecordKind>,
     /// The currency that was chosen for the last preview; null for the default.
     currency_code: Option<String>,
     /// The heading map of the last preview.
@@ -52,6 +54,7 @@ impl From<Import> for ProductImport {
             chunk_bytes: CHUNK_BYTES,
             status: import.status.into(),
             kind: import.kind.map(Into::into),
+            record_kind: import.kind.map(|kind| kind.with(import.record_kind).into()),
             currency_code: options.currency.map(String::from),
             heading_map: heading_map.collect(),
             encoding: options.encoding,
@@ -133,6 +136,8 @@ pub struct HeadingMapping {
 pub struct ProductImportSummary {
     /// The records that are counted.
     kind: ImportKind,
+    /// The kind of records, including those that `kind` gives as PRODUCTS.
+    record_kind: ImportRecordKind,
     /// The sum of the orders that are imported, per currency.
     totals: Vec<Money>,
     /// Shopify, WooCommerce, Vendure, Medusa or Prost.
@@ -189,6 +194,7 @@ impl From<ImportSummary> for ProductImportSummary {
         });
         ProductImportSummary {
             kind: summary.kind.into(),
+            record_kind: summary.kind.with(summary.record_kind).into(),
             totals: summary.totals.into_iter().map(Money).collect(),
             format: summary.format,
             encoding: summary.encoding,
@@ -312,4 +318,34 @@ pub struct ProductExport {
     pub variant_count: u32,
     /// The `after` of the next part; null in the last.
     pub next_cursor: Option<String>,
+}
+
+/// The records that an import brings.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "products_client::imports::RecordKind")]
+pub enum ImportRecordKind {
+    /// Products, counted by variant.
+    Products,
+    /// Stock quantities of variants.
+    Inventory,
+    /// Redirects of old URLs.
+    Redirects,
+    /// Customers.
+    Customers,
+    /// Customers' password hashes.
+    Passwords,
+    /// Past orders.
+    Orders,
+    /// Discount codes.
+    Discounts,
+    /// Shop details, shipping zones, tax rates and payment instructions.
+    Settings,
+    /// Pages, posts, menus and collections.
+    Content,
+    /// Product reviews.
+    Reviews,
+    /// Gift card balances.
+    GiftCards,
+    /// Translations.
+    Translations,
 }

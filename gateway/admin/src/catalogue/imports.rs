@@ -1,6 +1,7 @@
 //! Queries about product imports, and the export.
 
 mod move_report;
+mod proof;
 
 use async_graphql::{Context, ID, Object, Result};
 use gateway_core::errors::{fault, found};
@@ -10,6 +11,7 @@ use products_client::imports::{ExportQuery, ImportsApi};
 use service::PageQuery;
 
 use self::move_report::MoveReport;
+use self::proof::MoveProof;
 use crate::catalogue::import_types::{
     DecimalSeparator, ProductExport, ProductImport, ProductImportLineKind, ProductImportLineList,
 };
@@ -61,6 +63,13 @@ impl ImportQueries {
     async fn move_report(&self, ctx: &Context<'_>) -> Result<MoveReport> {
         let scope = Scope::of(ctx);
         Ok(scope.clients.products.move_report(&scope.caller).await.map_err(fault)?.into())
+    }
+
+    /// Prices the latest 200 imported orders again with the shop's zones and tax rates, and places nothing (SETTINGS_READ).
+    #[graphql(complexity = "5_000 + child_complexity")]
+    async fn move_proof(&self, ctx: &Context<'_>) -> Result<MoveProof> {
+        let scope = Scope::of(ctx);
+        Ok(scope.clients.products.move_proof(&scope.caller).await.map_err(fault)?.into())
     }
 
     /// A part of the catalogue as CSV, drafts included (CATALOGUE_READ). The parts joined together are the file.

@@ -1,12 +1,12 @@
-//! Fetching an import's records from WooCommerce.
+//! Fetching an import's records from another shop.
 
 use async_graphql::{Context, Enum, InputObject, Object, Result, SimpleObject};
 use gateway_core::payload;
 use gateway_shop::scope::Scope;
 use products_client::ProductsClient;
-use products_client::woocommerce::{FetchWooCommerce, WooCommerceApi};
+use products_client::woocommerce::{self as client, FetchShop, FetchWooCommerce, WooCommerceApi};
 
-use crate::catalogue::import_types::ProductImport;
+use crate::catalogue::import_types::{ImportRecordKind, ProductImport};
 
 /// The records that one import fetches from WooCommerce.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
@@ -37,7 +37,35 @@ pub struct FetchWooCommerceInput {
     consumer_secret: String,
 }
 
-/// The progress of fetching from WooCommerce.
+/// The software of a shop that moves to Prost.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[graphql(remote = "service::imports::Source")]
+pub enum ShopSoftware {
+    /// Shopify.
+    Shopify,
+    /// WooCommerce.
+    WooCommerce,
+}
+
+/// A shop, and the records to fetch from it.
+#[derive(InputObject)]
+pub struct FetchShopInput {
+    /// The shop's software.
+    source: ShopSoftware,
+    /// The records to fetch. WooCommerce has SETTINGS, PRODUCTS, CUSTOMERS, ORDERS, DISCOUNTS, REVIEWS and CONTENT, which
+    /// are best imported in this order. Shopify has CONTENT.
+    records: ImportRecordKind,
+    /// The URL of the site's home page, with `https://`; up to 200 characters.
+    url: String,
+    /// The consumer key of a WooCommerce API key with read access. It is not stored.
+    #[graphql(secret)]
+    consumer_key: Option<String>,
+    /// The consumer secret of that key. It is not stored.
+    #[graphql(secret)]
+    consumer_secret: Option<String>,
+}
+
+/// The progress of fetching from another shop.
 #[derive(SimpleObject)]
 pub struct WooCommerceFetch {
     /// The import that stores the records.
@@ -62,7 +90,15 @@ payload! {
     }
 }
 
-/// Mutations that fetch from WooCommerce.
+payload! {
+    /// The result of `fetchShop`.
+    FetchShopPayload {
+        /// The progress; null if there are userErrors.
+        fetch: WooCommerceFetch
+    }
+}
+
+/// Mutations that fetch from another shop.
 #[derive(Default)]
 pub struct WooCommerceMutations;
 
@@ -84,13 +120,38 @@ impl WooCommerceMutations {
             let request = FetchWooCommerce { kind: kind.into(), url, consumer_key, consumer_secret };
             scope.clients.products.fetch_woocommerce(&caller, request).await
         };
-        FetchWooCommercePayload::new(step.await.map(|step| WooCommerceFetch {
+        FetchWooCommercePayload::new(step.await.map(Into::into))
+    }
+
+    /// Fetches any kind of records from a WooCommerce shop, or the content of a Shopify storefront, for a few seconds
+    /// (ADMIN). Repeat it like fetchWooCommerce, whose error codes it has too. Further error codes: SHOPIFY_NOT_FOUND,
+    /// SHOPIFY_PASSWORD_PROTECTED, SHOPIFY_UNAVAILABLE.
+    async fn fetch_shop(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The shop and the kind of records.")] input: FetchShopInput,
+    ) -> Result<FetchShopPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let FetchShopInput { source, records, url, consumer_key, consumer_secret } = input;
+        let step = async {
+            let caller = scope.caller_for(ProductsClient::FETCH_SHOP, None)?;
+            let request =
+                FetchShop { source: source.into(), records: records.into(), url, consumer_key, consumer_secret };
+            scope.clients.products.fetch_shop(&caller, request).await
+        };
+        FetchShopPayload::new(step.await.map(Into::into))
+    }
+}
+
+impl From<client::WooCommerceFetch> for WooCommerceFetch {
+    fn from(step: client::WooCommerceFetch) -> Self {
+        WooCommerceFetch {
             product_import: step.import.into(),
             fetched: step.fetched,
             total: step.total,
             complete: step.complete,
             retry_after_seconds: step.retry_after_seconds,
             retry_reason: step.retry_reason,
-        }))
+        }
     }
 }

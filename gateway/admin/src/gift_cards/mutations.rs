@@ -80,6 +80,13 @@ payload! {
     }
 }
 
+/// The request to email the codes of imported gift cards.
+#[derive(InputObject)]
+pub struct SendImportedGiftCardsInput {
+    /// Idempotency key: repeating the mutation with the same key has no further effect.
+    idempotency_key: Option<String>,
+}
+
 payload! {
     /// The result of `sendImportedGiftCards`.
     SendImportedGiftCardsPayload
@@ -154,8 +161,16 @@ impl GiftCardMutations {
     }
 
     /// Emails the new code of each usable imported gift card that was not sent yet (REFUNDS_WRITE). No card is sent twice.
-    async fn send_imported_gift_cards(&self, ctx: &Context<'_>) -> Result<SendImportedGiftCardsPayload> {
-        let scope = Scope::of_mutation(ctx);
-        SendImportedGiftCardsPayload::new(scope.clients.orders.send_imported_gift_cards(&scope.caller).await)
+    async fn send_imported_gift_cards(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "An optional idempotency key.")] input: Option<SendImportedGiftCardsInput>,
+    ) -> Result<SendImportedGiftCardsPayload> {
+        let (scope, key) = (Scope::of_mutation(ctx), input.and_then(|input| input.idempotency_key));
+        let send = async {
+            let caller = scope.caller_for(OrdersClient::SEND_IMPORTED_GIFT_CARDS, key.as_deref())?;
+            scope.clients.orders.send_imported_gift_cards(&caller).await
+        };
+        SendImportedGiftCardsPayload::new(send.await)
     }
 }

@@ -50,7 +50,7 @@ pub struct SetupStep {
 #[derive(Debug, Clone, PartialEq, Eq, SimpleObject)]
 pub struct SetupWarning {
     /// The kind of an open step, or BACKUPS, STRIPE_TEST_KEY, PAYPAL_SANDBOX, APP_TEST_MODE, NO_SHOP_URL, NO_TAX_REASON,
-    /// DEMO_PRODUCTS, REMOTE_IMAGES, TEST_ORDERS, NO_OWN_ADMIN or INCOMPLETE.
+    /// DEMO_PRODUCTS, REMOTE_IMAGES, MOVE_DIFFERENCES, TEST_ORDERS, NO_OWN_ADMIN or INCOMPLETE.
     /// In a shop that was a demo also DEMO_STAFF, DEMO_API_KEYS, DEMO_WEBHOOKS, DEMO_APPS, DEMO_BANK_DETAILS,
     /// DEMO_NOTIFICATIONS,
     /// DEMO_MENUS, DEMO_SECTIONS, DEMO_ANNOUNCEMENT, DEMO_WORDING, DEMO_REDIRECTS, DEMO_GIFT_CARDS, DEMO_PRICE_LISTS, DEMO_TRACKING or
@@ -118,6 +118,8 @@ pub struct Facts {
     pub demo_variants: Option<i32>,
     /// Number of product images on other sites.
     pub remote_images: Option<i32>,
+    /// Whether imported orders would cost something else with the shop's settings.
+    pub has_move_differences: bool,
     /// Whether a shipping zone exists.
     pub has_zones: Option<bool>,
     /// Whether a shipping zone charges no tax and gives no reason.
@@ -137,11 +139,12 @@ impl Facts {
     pub async fn gather(scope: &Scope) -> Facts {
         let (clients, caller, all) =
             (&scope.clients, scope.caller.with_idempotency_key(None), ProductFilter::default());
-        let (accounts, facets, demo, images, zones, provider, pages) = tokio::join!(
+        let (accounts, facets, demo, images, proof, zones, provider, pages) = tokio::join!(
             clients.users.setup_status(&caller),
             clients.products.facets(&caller, &all),
             clients.products.demo_data(&caller),
             clients.products.remote_images(&caller),
+            clients.products.move_proof(&caller),
             clients.cart.destinations(&caller),
             clients.payments.provider_status(&caller),
             clients.cart.list_pages(&caller),
@@ -155,6 +158,7 @@ impl Facts {
             active_variants: known(facets).map(|facets| facets.total_count),
             demo_variants: known(demo).map(|demo| demo.variants),
             remote_images: known(images).map(|images| images.count),
+            has_move_differences: known(proof).is_some_and(|proof| proof.needs_attention()),
             has_zones: known(zones).map(|zones| !zones.is_empty()),
             provider: known(provider),
             has_legal_pages: known(pages).map(|pages| {
@@ -189,6 +193,7 @@ impl Facts {
             (self.lacks_tax_reason, NO_TAX_REASON),
             (has_demo_products, DEMO_PRODUCTS),
             (self.remote_images.is_some_and(|count| count > 0), REMOTE_IMAGES),
+            (self.has_move_differences, MOVE_DIFFERENCES),
             (self.has_open_test_orders == Some(true), TEST_ORDERS),
             (needs_own_admin, NO_OWN_ADMIN),
             (self.provider.is_none() || steps.iter().any(|step| step.done.is_none()), INCOMPLETE),
@@ -266,6 +271,8 @@ const TEST_ORDERS: Warning =
     ("TEST_ORDERS", "test orders still hold stock; list them with `orders(test: true)` and cancel them");
 const REMOTE_IMAGES: Warning =
     ("REMOTE_IMAGES", "some product images are loaded from other sites, and disappear if those sites close");
+const MOVE_DIFFERENCES: Warning =
+    ("MOVE_DIFFERENCES", "some of the old shop's orders would cost something else here; `moveProof` names the causes");
 const NO_OWN_ADMIN: Warning = (
     "NO_OWN_ADMIN",
     "a live shop refuses the demo admin, and there is no other admin; create one with `prost users setup-link`",

@@ -58,7 +58,8 @@ impl Estimates {
             *amount = self.rates.convert(*amount, currency)?;
         }
         let price = terms.price_for(&[(variant.shipping_class.as_deref(), 1)]).ok()?;
-        (terms.price, terms.surcharges) = (with_local_tax(price, 1, Percent::ZERO, tax.shipping_percent.as_slice()), None);
+        (terms.price, terms.surcharges) =
+            (with_local_tax(price, 1, Percent::ZERO, tax.shipping_percent.as_slice()), None);
         if terms.free_from.is_some_and(|from| goods.minor() >= from.minor()) {
             terms.price = Money::zero(currency);
         }

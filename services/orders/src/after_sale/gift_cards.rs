@@ -9,7 +9,8 @@ use mail::{Due, MUST_MENTION, Mail};
 use orders_client::gift_cards::{OrderGiftCardsApi, RevealGiftCard, RevealedGiftCard, SendGiftCard};
 use orders_client::{Order, OrdersClient, PaymentMethodKind};
 use payments_client::gift_cards::{
-    GiftCard, GiftCardCode, GiftCardSource, GiftCardWithCode, GiftCardsApi, ResolveGiftCards, SentGiftCards, UnsentGiftCard,
+    GiftCard, GiftCardCode, GiftCardSource, GiftCardWithCode, GiftCardsApi, ResolveGiftCards, SentGiftCards,
+    UnsentGiftCard,
 };
 use serde_json::{Value, json};
 use service::idempotency::{self, Operation};
@@ -57,7 +58,11 @@ impl Orders {
     }
 
     fn check_mail(&self) -> Result<(), Error> {
-        if self.config.sends_email.get() { Ok(()) } else { Err(Error::conflict("no_mail", "this shop does not send email")) }
+        if self.config.sends_email.get() {
+            Ok(())
+        } else {
+            Err(Error::conflict("no_mail", "this shop does not send email"))
+        }
     }
 
     /// Exchanges codes for the cards of a user's order, by default the caller's. Without codes it makes no call.

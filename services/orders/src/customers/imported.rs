@@ -16,7 +16,9 @@ use std::collections::HashSet;
 use std::sync::Arc;
 
 use database::{Database, Transaction};
-use orders_client::imported::{CustomerRecord, ImportCustomers, ImportOrders, ImportedAccounts, OrderImportApi, OrderRecord};
+use orders_client::imported::{
+    CustomerRecord, ImportCustomers, ImportOrders, ImportedAccounts, OrderImportApi, OrderRecord,
+};
 use service::imports::{Batch, Effect, Outcome, Outcomes, check_size};
 use service::{Caller, Error, async_methods};
 use users_client::imports::{ImportPeople, ImportedPerson, UserImportsApi};

@@ -8,7 +8,9 @@ use orders_client::imported::{ImportedAccounts, OrderImportApi};
 use serde_json::{Value, from_value, json};
 use service::imports::{Outcomes, Source};
 use service::{Caller, Error, async_methods};
-use users_client::imports::{ImportPasswords, ImportPeople, ImportedPerson, PeopleImported, PersonOutcome, UserImportsApi};
+use users_client::imports::{
+    ImportPasswords, ImportPeople, ImportedPerson, PeopleImported, PersonOutcome, UserImportsApi,
+};
 use uuid::Uuid;
 
 use crate::support::Shop;
@@ -34,7 +36,8 @@ impl UserImportsApi for Users {
 /// Imports a customer or an order, and returns each customer's address, phone number and number of orders.
 async fn import(shop: &Shop, source: &str, record: Value) -> Vec<String> {
     let (importer, is_order) = (Importer::new(shop.database.clone(), Arc::new(Users)), record["key"].is_string());
-    let input = json!({"batch": {"import_id": Uuid::now_v7(), "source": source, "dry_run": false}, "records": [record]});
+    let input =
+        json!({"batch": {"import_id": Uuid::now_v7(), "source": source, "dry_run": false}, "records": [record]});
     if is_order {
         importer.import_orders(&shop.admin, from_value(input).unwrap()).await.unwrap();
     } else {
@@ -73,9 +76,7 @@ async fn a_customer_stays_one_when_their_phone_number_changes_and_they_get_an_ad
 #[tokio::test]
 async fn a_new_address_is_followed_only_for_the_same_person() {
     let shop = Shop::open().await;
-    let customer = |id: &str, name: &str, year: u16| {
-        json!({"source_id": id, "email": format!("{name}@example.com"), "created_at": format!("{year}-05-01T12:00:00Z")})
-    };
+    let customer = |id: &str, name: &str, year: u16| json!({"source_id": id, "email": format!("{name}@example.com"), "created_at": format!("{year}-05-01T12:00:00Z")});
     for (record, count) in [
         (customer("6", "ada", 2020), 1),
         (customer("6", "ada.new", 2020), 1),
@@ -86,6 +87,7 @@ async fn a_new_address_is_followed_only_for_the_same_person() {
         assert_eq!(import(&shop, "woocommerce", record).await.len(), count);
     }
     let accounts = ImportedAccounts { source: Source::WooCommerce, ids: vec![7, 6, 8] };
-    let emails = Importer::new(shop.database.clone(), Arc::new(Users)).imported_emails(&shop.admin, accounts).await.unwrap();
+    let emails =
+        Importer::new(shop.database.clone(), Arc::new(Users)).imported_emails(&shop.admin, accounts).await.unwrap();
     assert_eq!(Vec::from_iter(emails.iter().map(|email| email.starts_with("ada"))), [false, true, false]);
 }

@@ -60,7 +60,13 @@ impl OtherCarts {
             let wanted = checkouts.values().filter(|it| uri.to_string().contains(&it.cart_id.to_string()));
             let quote = |it: &CartCheckoutInitiated| CartQuote {
                 cart_id: it.cart_id,
-                quote: Some(Quote { charges: it.due(), total: it.total, breakdown: None, item_ids: Vec::new(), discount_codes: Vec::new() }),
+                quote: Some(Quote {
+                    charges: it.due(),
+                    total: it.total,
+                    breakdown: None,
+                    item_ids: Vec::new(),
+                    discount_codes: Vec::new(),
+                }),
             };
             Json(QuoteList { items: wanted.map(quote).collect() })
         }

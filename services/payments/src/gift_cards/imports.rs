@@ -45,7 +45,8 @@ async fn apply(tx: &Transaction, input: ImportGiftCards, actor: String) -> Resul
     let keys = Vec::from_iter(records.iter().map(|new| Uuid::new_v5(&Uuid::NAMESPACE_OID, name(new).as_bytes())));
     let (known, mut seen, mut items) = (repository::lock(tx, &keys).await?, HashSet::new(), Vec::new());
     for (new, key) in records.iter().zip(keys) {
-        let is_valid = new.last_characters.len() == 4 && new.last_characters.bytes().all(|it| it.is_ascii_alphanumeric());
+        let is_valid =
+            new.last_characters.len() == 4 && new.last_characters.bytes().all(|it| it.is_ascii_alphanumeric());
         let outcome = match known.get(&key) {
             _ if !seen.insert(key) => Outcome::skipped("An earlier gift card has the same id."),
             _ if !is_valid || (!new.balance.is_zero() && check_amount(new.balance).is_err()) => {
@@ -74,7 +75,13 @@ async fn apply(tx: &Transaction, input: ImportGiftCards, actor: String) -> Resul
 }
 
 /// Takes off what was spent in the other shop since the first import, as far as this shop has not spent it.
-async fn follow(tx: &Transaction, batch: Batch, new: &ImportedGiftCard, card: &Card, known: &Known) -> Result<Outcome, Error> {
+async fn follow(
+    tx: &Transaction,
+    batch: Batch,
+    new: &ImportedGiftCard,
+    card: &Card,
+    known: &Known,
+) -> Result<Outcome, Error> {
     let money = |minor| Money::from_minor(minor, new.balance.currency()).map_err(Error::internal);
     let withdrawn = Money::from_decimal(known.withdrawn, new.balance.currency()).map_err(Error::internal)?;
     let due = card.shown.amount.minor() - withdrawn.minor() - new.balance.minor();
@@ -93,9 +100,13 @@ async fn follow(tx: &Transaction, batch: Batch, new: &ImportedGiftCard, card: &C
         _ => Effect::Unchanged,
     });
     if due > taken {
-        outcome.messages.push(format!("The two shops together accepted {} more than the card had.", money(due - taken)?));
+        outcome
+            .messages
+            .push(format!("The two shops together accepted {} more than the card had.", money(due - taken)?));
     } else if due < 0 {
-        outcome.messages.push(format!("The file has {} more than an earlier one. No import raises a balance.", money(-due)?));
+        outcome
+            .messages
+            .push(format!("The file has {} more than an earlier one. No import raises a balance.", money(-due)?));
     }
     if (new.disabled || new.expired) && outcome.effect == Effect::Changed && (disables || card.shown.disabled) {
         outcome.messages.push("The card is disabled, because the other shop no longer accepts it.".to_owned());

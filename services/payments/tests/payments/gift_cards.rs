@@ -323,7 +323,10 @@ async fn an_imported_card_is_real_is_issued_once_and_only_ever_loses_value() {
     let import = async |records: Vec<ImportedGiftCard>| {
         let (import_id, mut runs) = (uuid::Uuid::now_v7(), Vec::new());
         for dry_run in [true, false, false] {
-            let input = ImportGiftCards { batch: Batch { import_id, source: Source::Shopify, dry_run }, records: records.clone() };
+            let input = ImportGiftCards {
+                batch: Batch { import_id, source: Source::Shopify, dry_run },
+                records: records.clone(),
+            };
             runs.push(imports.import_gift_cards(&admin(), input).await.unwrap().items);
         }
         assert!(runs.iter().all(|run| *run == runs[0]), "{runs:?}");
@@ -342,9 +345,14 @@ async fn an_imported_card_is_real_is_issued_once_and_only_ever_loses_value() {
     settings.set(shop_settings::Shop { live: true, ..Default::default() });
     let (code, order) = (shop.service.gift_card_code(&admin(), id).await.unwrap().code, Order::new("gift_card", "10"));
     assert_eq!(pay(&shop, &order, &resolve(&shop, &order, &[&code]).await, &[]).await, "PaymentProcessed");
-    for (balance, effect, left, notices) in [("35", Changed, "25.00", 0), ("50", Unchanged, "25.00", 1), ("5", Changed, "0.00", 1)] {
+    for (balance, effect, left, notices) in
+        [("35", Changed, "25.00", 0), ("50", Unchanged, "25.00", 1), ("5", Changed, "0.00", 1)]
+    {
         let outcome = import(vec![card("1", balance)]).await.remove(0);
-        assert_eq!((outcome.effect, check(&shop, &code.0).await.as_str(), outcome.messages.len()), (effect, left, notices));
+        assert_eq!(
+            (outcome.effect, check(&shop, &code.0).await.as_str(), outcome.messages.len()),
+            (effect, left, notices)
+        );
     }
     let disabled = vec![ImportedGiftCard { disabled: true, ..card("1", "5") }];
     import(disabled.clone()).await;
@@ -357,6 +365,9 @@ async fn an_imported_card_is_real_is_issued_once_and_only_ever_loses_value() {
     let totals = shop.service.gift_card_report(&admin(), period).await.unwrap().remove(0);
     assert_eq!([totals.sold, totals.given, totals.outstanding], ["0", "55", "5"].map(euro));
     assert_eq!(shop.service.unsent_gift_cards(&admin()).await.unwrap().next, []);
-    let found = shop.service.gift_cards(&admin(), GiftCardFilter { search: Some("abc1".to_owned()) }, PageQuery::default()).await;
+    let found = shop
+        .service
+        .gift_cards(&admin(), GiftCardFilter { search: Some("abc1".to_owned()) }, PageQuery::default())
+        .await;
     assert_eq!(found.unwrap().items[0].replaces.as_deref(), Some("ABC1"));
 }

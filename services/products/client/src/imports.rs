@@ -3,7 +3,9 @@
 //! An import is a stored job: create it, upload the file in chunks, request a preview, then start it. Previews and
 //! imports run in the background; poll [`ImportsApi::import`] for their progress.
 
+mod kinds;
 mod move_report;
+mod proof;
 
 use std::fmt;
 use std::str::FromStr;
@@ -17,7 +19,9 @@ use service::{Caller, Error, Page, PageQuery};
 use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
+pub use self::kinds::{ImportKind, RecordKind};
 pub use self::move_report::{BrokenUrl, MoveReport, MoveReportKind, MoveReportLine, MoveReportTotal};
+pub use self::proof::{DifferenceCause, MoveDifference, MoveProof};
 use crate::ProductsClient;
 
 /// Size of every chunk of a file except the last. It fits the default body limit of Prost and of common proxies.
@@ -92,48 +96,15 @@ pub trait ImportsApi: Send + Sync {
     /// Compares the records of the last 90 days' imports with those that arrived in the shop ({access}).
     #[get("/move-report", staff(CatalogueRead))]
     async fn move_report(&self, caller: &Caller) -> Result<MoveReport, Error>;
-}
 
-/// The records that an import brings.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum ImportKind {
-    /// Products, counted by variant.
-    #[default]
-    Products,
-    /// Stock quantities of variants.
-    Inventory,
-    /// Redirects of old URLs.
-    Redirects,
-    /// Customers.
-    Customers,
-    /// Customers' password hashes.
-    Passwords,
-    /// Past orders.
-    Orders,
-    /// Discount codes.
-    Discounts,
-}
+    /// Prices the latest 200 imported orders again with the shop's zones and tax rates ({access}). Places nothing.
+    #[get("/move-proof", staff(SettingsRead))]
+    async fn move_proof(&self, caller: &Caller) -> Result<MoveProof, Error>;
 
-impl ImportKind {
-    /// Every kind.
-    pub const ALL: [ImportKind; 7] = {
-        use ImportKind::{Customers, Discounts, Inventory, Orders, Passwords, Products, Redirects};
-        [Products, Inventory, Redirects, Customers, Passwords, Orders, Discounts]
-    };
-
-    /// Returns the name in JSON and in the database.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            ImportKind::Products => "products",
-            ImportKind::Inventory => "inventory",
-            ImportKind::Redirects => "redirects",
-            ImportKind::Customers => "customers",
-            ImportKind::Passwords => "passwords",
-            ImportKind::Orders => "orders",
-            ImportKind::Discounts => "discounts",
-        }
-    }
+    /// Proposes shipping zones and tax rates from the latest 1,000 imported orders ({access}). The result is an import
+    /// whose preview is queued: start it to confirm them.
+    #[post("/proposed-zones", admin, status = 202)]
+    async fn propose_zones(&self, caller: &Caller) -> Result<Import, Error>;
 }
 
 /// The images of products and their descriptions that the shop does not store.
@@ -247,6 +218,9 @@ pub struct Import {
     /// The records in its file. Absent until the file has been read.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub kind: Option<ImportKind>,
+    /// The kind of records, if `kind` cannot name it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub record_kind: Option<RecordKind>,
     /// The options of the last preview.
     pub options: ImportOptions,
     /// The preview's counts and, once the import has started, the report's. Null until the file has been read.
@@ -257,6 +231,13 @@ pub struct Import {
     pub standard_headings: Vec<String>,
     /// When it was created.
     pub created_at: DateTime<Utc>,
+}
+
+impl Import {
+    /// Returns the kind of its records, once the file has been read.
+    pub fn records(&self) -> Option<RecordKind> {
+        self.kind.map(|kind| kind.with(self.record_kind))
+    }
 }
 
 /// The state of an import.
@@ -287,6 +268,9 @@ pub enum ImportStatus {
 pub struct ImportSummary {
     /// The records that are counted.
     pub kind: ImportKind,
+    /// The kind of records, if `kind` cannot name it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub record_kind: Option<RecordKind>,
     /// The sum of the orders that are imported, per currency.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub totals: Vec<Money>,
@@ -332,6 +316,13 @@ pub struct ImportSummary {
     pub category_paths: Vec<String>,
     /// The first prices, to check the currency and the decimal separator.
     pub sample_prices: Vec<SamplePrice>,
+}
+
+impl ImportSummary {
+    /// Returns the kind of records that are counted.
+    pub fn records(&self) -> RecordKind {
+        self.kind.with(self.record_kind)
+    }
 }
 
 /// A price as it is imported.

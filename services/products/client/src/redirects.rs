@@ -11,7 +11,8 @@ use crate::ProductsClient;
 use crate::rules::is_line;
 
 /// The query parameters with which WordPress names a page at the path `/`.
-pub const WORDPRESS_PARAMETERS: [&str; 8] = ["p", "page_id", "post_type", "product", "product_brand", "product_cat", "product_tag", "s"];
+pub const WORDPRESS_PARAMETERS: [&str; 8] =
+    ["p", "page_id", "post_type", "product", "product_brand", "product_cat", "product_tag", "s"];
 
 /// The languages that are recognised at the start of an old path.
 const LANGUAGES: &str = "ar bg ca cs da de el en es et fi fr he hi hr hu id is it ja ko lt lv ms nb nl no pl pt ro ru sk \

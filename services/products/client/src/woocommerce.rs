@@ -1,20 +1,21 @@
-//! Fetching an import's records from a WooCommerce shop, which replaces the upload of a file.
+//! Fetching an import's records from a WooCommerce shop or a Shopify storefront, which replaces the upload of a file.
 
 use std::fmt;
 use std::time::Duration;
 
 use garde::Validate;
 use serde::{Deserialize, Serialize};
+use service::imports::Source;
 use service::{Caller, Error};
 use utoipa::ToSchema;
 
 use crate::ProductsClient;
-use crate::imports::Import;
+use crate::imports::{Import, RecordKind};
 
 /// Longer than a step that ends with a slow page.
 const STEP_TIMEOUT: Duration = Duration::from_secs(28);
 
-/// Fetching from WooCommerce's REST API.
+/// Fetching from another shop.
 #[service::api(client = ProductsClient, tag = "imports")]
 pub trait WooCommerceApi: Send + Sync {
     /// Fetches records from a WooCommerce shop for a few seconds ({access}).
@@ -25,6 +26,14 @@ pub trait WooCommerceApi: Send + Sync {
         errors(409 = "`woocommerce_not_found`, `woocommerce_key_refused`, `woocommerce_unavailable` or `import_status_conflict`",
             413 = "`file_too_large`"))]
     async fn fetch_woocommerce(&self, caller: &Caller, request: FetchWooCommerce) -> Result<WooCommerceFetch, Error>;
+
+    /// Fetches any kind of records from a WooCommerce shop, or the content of a Shopify storefront, for a few seconds
+    /// ({access}). Repeat it like `POST /woocommerce-fetches`.
+    #[post("/shop-fetches", admin, ignores_key, timeout = STEP_TIMEOUT,
+        errors(409 = "`woocommerce_not_found`, `woocommerce_key_refused`, `woocommerce_unavailable`, `shopify_not_found`, \
+                `shopify_password_protected`, `shopify_unavailable` or `import_status_conflict`",
+            413 = "`file_too_large`"))]
+    async fn fetch_shop(&self, caller: &Caller, request: FetchShop) -> Result<WooCommerceFetch, Error>;
 }
 
 /// The records that one import fetches.
@@ -41,18 +50,60 @@ pub enum WooCommerceKind {
     Discounts,
 }
 
-impl WooCommerceKind {
-    /// Every kind, in the best order to import them.
-    pub const ALL: [WooCommerceKind; 4] = [Self::Products, Self::Customers, Self::Orders, Self::Discounts];
+impl From<FetchWooCommerce> for FetchShop {
+    fn from(FetchWooCommerce { kind, url, consumer_key, consumer_secret }: FetchWooCommerce) -> FetchShop {
+        let records = match kind {
+            WooCommerceKind::Products => RecordKind::Products,
+            WooCommerceKind::Customers => RecordKind::Customers,
+            WooCommerceKind::Orders => RecordKind::Orders,
+            WooCommerceKind::Discounts => RecordKind::Discounts,
+        };
+        let (consumer_key, consumer_secret) = (Some(consumer_key), Some(consumer_secret));
+        FetchShop { source: Source::WooCommerce, records, url, consumer_key, consumer_secret }
+    }
+}
 
-    /// Returns WooCommerce's name for the records.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Products => "products",
-            Self::Customers => "customers",
-            Self::Orders => "orders",
-            Self::Discounts => "coupons",
+/// A shop, and the records to fetch from it.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct FetchShop {
+    /// The shop's software.
+    #[garde(skip)]
+    pub source: Source,
+    /// The records to fetch. WooCommerce has settings, products, customers, orders, discounts, reviews and content.
+    /// Shopify has content.
+    #[garde(skip)]
+    pub records: RecordKind,
+    /// The URL of the site's home page, with `https://`.
+    #[garde(length(chars, min = 1, max = 200))]
+    #[schema(min_length = 1, max_length = 200)]
+    pub url: String,
+    /// The consumer key of a WooCommerce API key with read access.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(chars, min = 1, max = 200)))]
+    #[schema(min_length = 1, max_length = 200, format = Password)]
+    pub consumer_key: Option<String>,
+    /// The consumer secret of that key.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(chars, min = 1, max = 200)))]
+    #[schema(min_length = 1, max_length = 200, format = Password)]
+    pub consumer_secret: Option<String>,
+}
+
+impl FetchShop {
+    /// Returns the kinds that a source has, in the order in which to import them.
+    pub fn kinds(source: Source) -> &'static [RecordKind] {
+        use RecordKind::{Content, Customers, Discounts, Orders, Products, Reviews, Settings};
+        match source {
+            Source::WooCommerce => &[Settings, Products, Customers, Orders, Discounts, Reviews, Content],
+            Source::Shopify => &[Content],
         }
+    }
+}
+
+impl fmt::Debug for FetchShop {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("FetchShop").field("records", &self.records).finish_non_exhaustive()
     }
 }
 

@@ -54,7 +54,8 @@ pub fn stored(address: &str) -> Vec<Lookup> {
     let pairs = model::parameters(&url);
     let whole = (pairs.len() > 1).then(|| pairs.join("&"));
     let queries = whole.iter().chain(pairs.iter().take(MAX_PARAMETERS));
-    let variant = pairs.iter().find_map(|pair| pair.strip_prefix("variant=")).filter(|_| path.starts_with("/products/"));
+    let variant =
+        pairs.iter().find_map(|pair| pair.strip_prefix("variant=")).filter(|_| path.starts_with("/products/"));
     let redirects = queries.map(|query| format!("{path}?{query}")).chain([path.clone()]).map(Lookup::Redirect);
     variant.map(|id| Lookup::VariantId(id.to_owned())).into_iter().chain(redirects).collect()
 }
@@ -120,9 +121,9 @@ fn of_path(segments: &[&str]) -> Vec<Lookup> {
         }
         [base, ..] if is(ACCOUNT, base) => page("/account"),
         // A custom base, or a site in a folder.
-        [base, .., last] if !is("blogs pages policies products", base) => {
-            ["product-category", "product-tag", "brand"].map(|usual| Lookup::Imported(format!("/{usual}/{last}"))).to_vec()
-        }
+        [base, .., last] if !is("blogs pages policies products", base) => ["product-category", "product-tag", "brand"]
+            .map(|usual| Lookup::Imported(format!("/{usual}/{last}")))
+            .to_vec(),
         _ => Vec::new(),
     }
 }

@@ -5,8 +5,8 @@ mod unique;
 
 use catalogue_values::limits;
 
-pub use self::unique::{distinct_slug, generated_sku};
 pub(crate) use self::unique::make_unique;
+pub use self::unique::{distinct_slug, generated_sku};
 use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::Row;

@@ -297,7 +297,8 @@ impl Column {
     }
 
     pub fn holds_times(self) -> bool {
-        matches!(self, Column::SaleStart | Column::SaleEnd) || matches!(self, Column::CreatedAt | Column::CancelledAt | Column::Start | Column::End)
+        matches!(self, Column::SaleStart | Column::SaleEnd)
+            || matches!(self, Column::CreatedAt | Column::CancelledAt | Column::Start | Column::End)
     }
 }
 

@@ -22,15 +22,14 @@ pub use columns::standard_headings;
 pub use error::{ErrorCode, ReadError};
 pub use issue::{Issue, IssueCode, Severity};
 pub use model::{
-    Sale,
-    Assumed, Catalogue, Category, CategoryPath, Field, Format, NetContent, OptionValue, Product, Source, StockPolicy,
-    Unit, UnknownUnit, Variant,
+    Assumed, Catalogue, Category, CategoryPath, Field, Format, NetContent, OptionValue, Product, Sale, Source,
+    StockPolicy, Unit, UnknownUnit, Variant,
 };
 pub use model::{Origin, SourceRow};
 pub use options::ReadOptions;
 pub use records::sale::{PastSale, PastSaleLine};
-pub use records::{Entry, Kind, Record, RecordFile, Redirect, Review, StockLevel};
 pub use records::translations::{TranslatedObject, TranslatedText};
+pub use records::{Entry, Kind, Record, RecordFile, Redirect, Review, StockLevel};
 pub use values::text::is_number_like;
 pub use write::{write_headings, write_product};
 

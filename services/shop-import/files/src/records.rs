@@ -115,7 +115,9 @@ fn groups(kind: Kind, sheet: &Sheet, namesakes: &Namesakes) -> Vec<Group> {
         let key = numbered(key(kind, row), row, namesakes);
         let position = if key.is_empty() { groups.len() } else { *by_key.entry(key).or_insert(groups.len()) };
         match groups.get_mut(position) {
-            Some(Group::Rows(rows)) if matches!(kind, Kind::Inventory | Kind::Orders | Kind::Translations) => rows.push(index),
+            Some(Group::Rows(rows)) if matches!(kind, Kind::Inventory | Kind::Orders | Kind::Translations) => {
+                rows.push(index)
+            }
             Some(Group::Rows(rows)) => {
                 let first = rows[0];
                 groups.push(Group::Repeat { index, first });

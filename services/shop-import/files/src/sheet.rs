@@ -3,8 +3,8 @@
 use std::cell::{Cell as Flag, OnceCell};
 use std::collections::{BTreeSet, HashMap};
 
-use catalogue_values::{limits, slug};
 use catalogue_values::number::{self, DecimalSeparator};
+use catalogue_values::{limits, slug};
 use events::FieldType;
 use tables::{Cell, CellKind, IsHeading, NoticeKind, Record, Table};
 

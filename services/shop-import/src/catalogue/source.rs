@@ -70,10 +70,18 @@ pub async fn follow_categories(context: &Arc<Context>, categories: &[file::Categ
 }
 
 /// Queues the images of categories that are not stored yet.
-pub async fn queue_images(tx: &Transaction, context: &Context, all: &[(CategoryId, &file::Category)]) -> Result<(), Error> {
+pub async fn queue_images(
+    tx: &Transaction,
+    context: &Context,
+    all: &[(CategoryId, &file::Category)],
+) -> Result<(), Error> {
     let mut wanted = Vec::new();
     for (id, category) in all {
-        wanted.extend(images::of_category(category).into_iter().map(|url| Download { group_id: ProductGroupId(id.0), line: 0, url }));
+        wanted.extend(images::of_category(category).into_iter().map(|url| Download {
+            group_id: ProductGroupId(id.0),
+            line: 0,
+            url,
+        }));
     }
     let urls: Vec<&String> = wanted.iter().map(|download| &download.url).collect();
     let stored = downloads::stored(tx, urls.into_iter()).await?;
@@ -83,7 +91,11 @@ pub async fn queue_images(tx: &Transaction, context: &Context, all: &[(CategoryI
 }
 
 /// Deletes variants of locked products, in such a way that they can return.
-pub async fn delete_variants(tx: &Transaction, context: &Context, all: &[(ProductGroupId, ProductId)]) -> Result<(), Error> {
+pub async fn delete_variants(
+    tx: &Transaction,
+    context: &Context,
+    all: &[(ProductGroupId, ProductId)],
+) -> Result<(), Error> {
     for (group, id) in all {
         context.products.delete_variants(tx, *group, &[*id]).await?;
         sources::forget(tx, &[*id]).await?;
@@ -96,14 +108,20 @@ fn notice(message: String) -> Issue {
 }
 
 /// Finds the products that others refer to, and drops the references to those that cannot be imported.
-pub async fn find_referenced(context: &Context, products: &mut [file::Product], rules: &mut Rules) -> Result<(), Error> {
+pub async fn find_referenced(
+    context: &Context,
+    products: &mut [file::Product],
+    rules: &mut Rules,
+) -> Result<(), Error> {
     let named: HashSet<&String> = products.iter().flat_map(|product| &product.related).flatten().collect();
     let referenced: Vec<_> =
         products.iter().filter(|product| named.contains(&file::Product::reference_to(product.line))).cloned().collect();
     let mut referenced = referenced.into_iter();
     while let Some(batch) = next_batch(&mut referenced) {
         let shared = Arc::clone(&batch);
-        let load = context.database.write_batch(move |tx| Box::pin(async move { snapshot::load(tx, &shared, Pass::Preview).await }));
+        let load = context
+            .database
+            .write_batch(move |tx| Box::pin(async move { snapshot::load(tx, &shared, Pass::Preview).await }));
         let snapshot = load.await?;
         plan::find_referenced(&batch, &snapshot, rules);
     }
@@ -147,7 +165,8 @@ impl Run {
         // An import that resumes no longer finds those that it has unpublished.
         let done = if self.context.pass == Pass::Preview { progress.position.saturating_sub(products) } else { 0 };
         for batch in Vec::from_iter(found.into_iter().skip(done)).chunks(BATCH_VARIANTS) {
-            let (run, position, mut report) = (Arc::clone(self), progress.position + batch.len(), Report::after(progress.summary));
+            let (run, position, mut report) =
+                (Arc::clone(self), progress.position + batch.len(), Report::after(progress.summary));
             let (ids, groups): (HashSet<ProductId>, _) = batch.iter().copied().unzip();
             let work = self.context.database.write_batch(move |tx| {
                 Box::pin(async move {

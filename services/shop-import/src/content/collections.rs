@@ -13,9 +13,9 @@ use serde_json::{Value, json};
 use service::imports::{Effect, Outcome};
 use service::{Error, validate};
 
+use super::Run;
 use super::model::{Collection, Variant, cut};
 use super::repository::{self, ShopVariant};
-use super::Run;
 use crate::model::baseline;
 use crate::remembered::Decision;
 
@@ -54,7 +54,10 @@ impl Run<'_> {
         let found = repository::variants(&db, members.as_deref().unwrap_or_default()).await?;
         let last = repository::members(&db, old.as_ref().map_or_else(CategoryId::new, |old| old.id)).await?;
         drop(db);
-        self.name_missing("These products are not in the shop", members.iter().flatten().filter(|one| !found.contains_key(*one)));
+        self.name_missing(
+            "These products are not in the shop",
+            members.iter().flatten().filter(|one| !found.contains_key(*one)),
+        );
         let order = members.map(|all| distinct(all.iter().filter_map(|one| Some(found.get(one)?[0].group_id))));
         if order.as_ref().is_none_or(|order| order.len() > MAX_ORDERED) {
             self.notices.push(match order {
@@ -77,7 +80,12 @@ impl Run<'_> {
         let (is_new, name) = (old.is_none(), wanted.name.clone());
         let category = match old {
             Some(old) => old,
-            None if self.writes() => imports.products.create_category(&self.caller, CreateCategory { name, slug, ..Default::default() }).await?,
+            None if self.writes() => {
+                imports
+                    .products
+                    .create_category(&self.caller, CreateCategory { name, slug, ..Default::default() })
+                    .await?
+            }
             None => Category { slug: slug.unwrap_or_default(), ..Category::new(wanted.id, name) },
         };
         let id = category.id;
@@ -87,22 +95,32 @@ impl Run<'_> {
         let mut is_changed = self.update_category(&handle, category, wanted, default_name).await?;
         if let Some(order) = order {
             let listed: HashSet<_> = order.into_iter().collect();
-            let changes = Vec::from_iter(listed.symmetric_difference(&last).map(|group| (*group, listed.contains(group))));
+            let changes =
+                Vec::from_iter(listed.symmetric_difference(&last).map(|group| (*group, listed.contains(group))));
             is_changed |= !changes.is_empty();
             let written = if self.writes() { changes.as_slice() } else { &[] };
             for changes in written.chunks(MEMBERS_PER_TRANSACTION) {
                 let (products, changes) = (Arc::clone(&imports.products), changes.iter().copied().collect());
-                let full = imports.database.write(move |tx| Box::pin(change_members(tx, products, id, changes))).await?;
+                let full =
+                    imports.database.write(move |tx| Box::pin(change_members(tx, products, id, changes))).await?;
                 self.name_missing("These variants have too many categories to join", full.iter());
             }
         }
-        Ok(Outcome::new(if is_new { Effect::Created } else if is_changed { Effect::Changed } else { Effect::Unchanged }))
+        Ok(Outcome::new(if is_new {
+            Effect::Created
+        } else if is_changed {
+            Effect::Changed
+        } else {
+            Effect::Unchanged
+        }))
     }
 
     /// Categories beside each other need different names.
     fn free_name(&mut self, title: &str, handle: &str, own: Option<&Category>) -> String {
         let name = cut(if title.trim().is_empty() { handle } else { title }, limits::CATEGORY_NAME_CHARS);
-        let is_sibling = |other: &&Category| own.map_or(other.parent_id.is_none(), |own| own.id != other.id && own.parent_id == other.parent_id);
+        let is_sibling = |other: &&Category| {
+            own.map_or(other.parent_id.is_none(), |own| own.id != other.id && own.parent_id == other.parent_id)
+        };
         if self.categories.iter().filter(is_sibling).all(|other| other.name.to_lowercase() != name.to_lowercase()) {
             return name;
         }
@@ -111,7 +129,13 @@ impl Run<'_> {
     }
 
     /// Saves the parts that the merchant has left alone. Returns whether any has changed.
-    async fn update_category(&mut self, handle: &str, old: Category, new: Category, default_name: Option<String>) -> Result<bool, Error> {
+    async fn update_category(
+        &mut self,
+        handle: &str,
+        old: Category,
+        new: Category,
+        default_name: Option<String>,
+    ) -> Result<bool, Error> {
         let (in_source, in_shop, mut decisions) = (parts(&new), parts(&old), [Decision::Unchanged; 4]);
         let keys = PARTS.map(|part| format!("collection {handle} {part}"));
         for index in 0..PARTS.len() - usize::from(new.sort.is_none()) {
@@ -122,7 +146,8 @@ impl Run<'_> {
                 self.notices.push(format!("The {} that was set in Prost is kept.", PARTS[index]));
             }
         }
-        let saves: [bool; 4] = std::array::from_fn(|index| decisions[index].saves() && in_source[index] != in_shop[index]);
+        let saves: [bool; 4] =
+            std::array::from_fn(|index| decisions[index].saves() && in_source[index] != in_shop[index]);
         let change = UpdateCategory {
             name: saves[0].then_some(new.name),
             description: (saves[1] && new.description_html.is_none()).then_some(None),
@@ -148,7 +173,8 @@ impl Run<'_> {
 
     pub(super) async fn save_variant_ids(&mut self, products: Vec<(String, Vec<Variant>)>) -> Result<Outcome, Error> {
         let db = self.imports.database.read().await?;
-        let found = repository::variants(&db, &Vec::from_iter(products.iter().map(|(handle, _)| handle.clone()))).await?;
+        let found =
+            repository::variants(&db, &Vec::from_iter(products.iter().map(|(handle, _)| handle.clone()))).await?;
         let (mut ids, mut missing) = (HashMap::new(), Vec::new());
         for (handle, variants) in &products {
             for variant in variants {
@@ -164,7 +190,13 @@ impl Run<'_> {
             return Ok(Outcome::skipped("The shop has none of these products. Import them, and then fetch again."));
         }
         self.name_missing("Links cannot select these variants, which are not in the shop", missing.iter());
-        let effect = if known == ids { Effect::Unchanged } else if known.is_empty() { Effect::Created } else { Effect::Changed };
+        let effect = if known == ids {
+            Effect::Unchanged
+        } else if known.is_empty() {
+            Effect::Created
+        } else {
+            Effect::Changed
+        };
         if self.writes() && effect != Effect::Unchanged {
             self.imports.database.write(move |tx| Box::pin(repository::store_variant_ids(tx, ids))).await?;
         }
@@ -191,7 +223,12 @@ fn same_variant<'a>(wanted: &Variant, count: usize, shop: &'a [ShopVariant]) -> 
 }
 
 /// Adds the products that map to `true` to a category, and removes the others. Returns the SKUs that have no room.
-async fn change_members(tx: &Transaction, products: Arc<Products>, id: CategoryId, changes: HashMap<ProductGroupId, bool>) -> Result<Vec<String>, Error> {
+async fn change_members(
+    tx: &Transaction,
+    products: Arc<Products>,
+    id: CategoryId,
+    changes: HashMap<ProductGroupId, bool>,
+) -> Result<Vec<String>, Error> {
     let mut group_ids = Vec::from_iter(changes.keys().copied());
     importing::use_categories(tx, "category_id", &[id]).await?;
     let groups = importing::lock_groups(tx, &group_ids).await?;

@@ -75,8 +75,20 @@ impl Run<'_> {
         let filter = PostFilter { blog: Some(blog), slug: Some(slug), with_content: Some(true) };
         Ok(self.cart.list_posts(&self.caller, &filter, &PageQuery::first(1)).await?.items.pop().map(|post| {
             let (published_at, expected_revision) = (Some(post.published_at), Some(post.revision));
-            let cart_client::posts::Post { blog, slug, title, author, excerpt, image_url, markdown, published, .. } = post;
-            Saved::Post(SavePost { blog, slug, title, author, excerpt, image_url, markdown, published, published_at, expected_revision })
+            let cart_client::posts::Post { blog, slug, title, author, excerpt, image_url, markdown, published, .. } =
+                post;
+            Saved::Post(SavePost {
+                blog,
+                slug,
+                title,
+                author,
+                excerpt,
+                image_url,
+                markdown,
+                published,
+                published_at,
+                expected_revision,
+            })
         }))
     }
 
@@ -101,12 +113,27 @@ impl Run<'_> {
         let Document { id, path, excerpt, published_at, .. } = document;
         let (html, image_url) = self.localise(&document.html, document.image).await?;
         let (markdown, post) = (markdown::of(&html)?, post_at(&path));
-        let title = if document.title.trim().is_empty() { path.rsplit('/').next().unwrap_or_default() } else { &document.title };
+        let title = if document.title.trim().is_empty() {
+            path.rsplit('/').next().unwrap_or_default()
+        } else {
+            &document.title
+        };
         let (whole, title) = (cut(title, usize::MAX), cut(title, if post.is_some() { 255 } else { MAX_TITLE_CHARS }));
         self.notices.extend((title != whole).then(|| "The title is cut to the longest that Prost allows.".to_owned()));
         let wanted = if let Some((blog, slug)) = post {
             let (author, published, expected_revision) = (document.author.map(|name| cut(&name, 100)), true, None);
-            Saved::Post(SavePost { blog, slug, title, author, excerpt, image_url, markdown, published, published_at, expected_revision })
+            Saved::Post(SavePost {
+                blog,
+                slug,
+                title,
+                author,
+                excerpt,
+                image_url,
+                markdown,
+                published,
+                published_at,
+                expected_revision,
+            })
         } else {
             let (slug, mut kind) = (&path[PAGES.len()..], document.kind);
             if self.pages.len() >= MAX_PAGES && !self.pages.contains_key(slug) {
@@ -162,9 +189,11 @@ impl Run<'_> {
     }
 
     pub(super) async fn save_menu(&mut self, handle: MenuHandle, mut items: Vec<MenuItem>) -> Result<Outcome, Error> {
-        let mut links = Vec::from_iter(items.iter_mut().flat_map(|item| std::iter::once(&mut item.link).chain(&mut item.items)));
+        let mut links =
+            Vec::from_iter(items.iter_mut().flat_map(|item| std::iter::once(&mut item.link).chain(&mut item.items)));
         links.retain(|link| link.url.starts_with('/'));
-        let lookup = ResolveRedirects { paths: links.iter().map(|link| link.url.clone()).collect(), stored_only: false };
+        let lookup =
+            ResolveRedirects { paths: links.iter().map(|link| link.url.clone()).collect(), stored_only: false };
         let targets = self.imports.products.resolve_redirects(&self.caller, lookup).await?.targets;
         for (link, target) in links.into_iter().zip(targets) {
             link.url = target.unwrap_or(link.url.clone());

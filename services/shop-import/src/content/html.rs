@@ -66,10 +66,15 @@ impl Site {
             images.extend(url.starts_with("http").then_some(url));
             None
         });
-        let is_kept = |tag: &&str| html::source_of(tag).and_then(|url| self.image(url)).is_some() && tag.to_lowercase().starts_with("img");
+        let is_kept = |tag: &&str| {
+            html::source_of(tag).and_then(|url| self.image(url)).is_some() && tag.to_lowercase().starts_with("img")
+        };
         let lost = html::lost_media(source).filter(|tag| !is_kept(tag)).filter_map(|tag| tag.split_whitespace().next());
-        let lost = BTreeSet::from_iter(lost).into_iter().map(|name| format!("An embedded <{name}> cannot move, and is left out."));
-        let files = files.iter().map(|url| format!("The linked file {url} does not move, and may end with the old shop."));
+        let lost = BTreeSet::from_iter(lost)
+            .into_iter()
+            .map(|name| format!("An embedded <{name}> cannot move, and is left out."));
+        let files =
+            files.iter().map(|url| format!("The linked file {url} does not move, and may end with the old shop."));
         Ok(Cleaned { notices: lost.chain(files).collect(), images, html })
     }
 }

@@ -94,9 +94,12 @@ fn table(node: Node<'_, '_>) -> Option<String> {
 fn write_inline(node: Node<'_, '_>, out: &mut String) {
     let (name, inner) = (node.tag_name().name(), children(node, write_inline));
     let (text, url) = (one_line(&inner), node.attribute("href").or(node.attribute("src")).unwrap_or_default());
-    let url = [' ', '(', ')', '<', '>', '|', '\\'].iter().fold(url.to_owned(), |url, &c| url.replace(c, &format!("%{:X}", c as u8)));
+    let url = [' ', '(', ')', '<', '>', '|', '\\']
+        .iter()
+        .fold(url.to_owned(), |url, &c| url.replace(c, &format!("%{:X}", c as u8)));
     // Asterisks count only beside letters and digits.
-    let is_plain = text.starts_with(char::is_alphanumeric) && text.ends_with(char::is_alphanumeric) && !out.ends_with('*');
+    let is_plain =
+        text.starts_with(char::is_alphanumeric) && text.ends_with(char::is_alphanumeric) && !out.ends_with('*');
     let marked = match name {
         "" => return write_text(node.text().unwrap_or_default(), out),
         "br" => return out.push('\n'),
@@ -129,7 +132,10 @@ fn write_text(text: &str, out: &mut String) {
             '&' => text[index + 1..].starts_with(|next: char| next.is_ascii_alphabetic() || next == '#'),
             '#' => out.ends_with(' ') || starts_line(out),
             '>' | '-' | '+' | '=' | '~' => starts_line(out),
-            '.' | ')' => out.ends_with(|c: char| c.is_ascii_digit()) && starts_line(out.trim_end_matches(|c: char| c.is_ascii_digit())),
+            '.' | ')' => {
+                out.ends_with(|c: char| c.is_ascii_digit())
+                    && starts_line(out.trim_end_matches(|c: char| c.is_ascii_digit()))
+            }
             _ => false,
         };
         if !c.is_ascii_whitespace() {

@@ -39,9 +39,15 @@ pub enum Content {
     LeftOut(Outcome),
     Document(Box<Document>),
     /// An imported document that the source no longer has at this path.
-    Removed { path: String, successor: Option<String> },
+    Removed {
+        path: String,
+        successor: Option<String>,
+    },
     /// A page such as the cart, for which Prost has its own.
-    Replaced { old_paths: Vec<String>, target: &'static str },
+    Replaced {
+        old_paths: Vec<String>,
+        target: &'static str,
+    },
     Menu(MenuHandle, Vec<MenuItem>),
     Collection(Collection),
     /// Products' handles, each with its variants.
@@ -141,7 +147,9 @@ pub fn page_slug(handle: &str) -> String {
 
 /// The name of a blog or post in its URL.
 pub fn post_slug(handle: &str) -> String {
-    Some(decoded(handle)).filter(|slug| is_handle(slug) && !slug.is_empty()).unwrap_or_else(|| slug::from_name(&decoded(handle)))
+    Some(decoded(handle))
+        .filter(|slug| is_handle(slug) && !slug.is_empty())
+        .unwrap_or_else(|| slug::from_name(&decoded(handle)))
 }
 
 /// The start of a text, on one line.

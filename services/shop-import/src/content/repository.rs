@@ -82,7 +82,10 @@ pub async fn members(db: &Connection, id: CategoryId) -> Result<HashSet<ProductG
 }
 
 /// The memberships of these products in collections.
-pub async fn memberships(db: &Connection, ids: &[ProductGroupId]) -> Result<HashSet<(ProductGroupId, CategoryId)>, Error> {
+pub async fn memberships(
+    db: &Connection,
+    ids: &[ProductGroupId],
+) -> Result<HashSet<(ProductGroupId, CategoryId)>, Error> {
     Ok(db.query(COLLECTIONS_OF_GROUPS, &[&ids]).await?.iter().map(|row| (row.get(0), row.get(1))).collect())
 }
 
@@ -93,7 +96,12 @@ pub async fn store_collection(tx: &Transaction, path: String, id: CategoryId) ->
 
 /// Records members that were added and removed. `changes` has the fingerprints of variants' categories before and
 /// after, so that the next product file does not take the change for an edit.
-pub async fn store_members(tx: &Transaction, id: CategoryId, [added, removed]: [Vec<ProductGroupId>; 2], changes: Vec<(ProductId, [String; 2])>) -> Result<(), Error> {
+pub async fn store_members(
+    tx: &Transaction,
+    id: CategoryId,
+    [added, removed]: [Vec<ProductGroupId>; 2],
+    changes: Vec<(ProductId, [String; 2])>,
+) -> Result<(), Error> {
     tx.execute(STORE_MEMBERS, &[&id, &added, &removed]).await?;
     let [before, after] = [0, 1].map(|side| Vec::from_iter(changes.iter().map(|(_, prints)| &prints[side])));
     let ids = Vec::from_iter(changes.iter().map(|(id, _)| id));

@@ -36,7 +36,11 @@ const WORDINGS: [(&str, &[(Kind, &str)]); 6] = [
 /// The file does not say which policy a text is, so its most frequent words decide: slug, title and words.
 const POLICIES: [(&str, &str, &str); 10] = [
     ("refund-policy", "Refund policy", "refund,return,rembours,reembolso,rimbors"),
-    ("privacy-policy", "Privacy policy", "privacy,personal information,personal data,cookie,confidentialité,privacidad"),
+    (
+        "privacy-policy",
+        "Privacy policy",
+        "privacy,personal information,personal data,cookie,confidentialité,privacidad",
+    ),
     ("terms-of-service", "Terms of service", "terms,conditions,condiciones,condizioni,voorwaarden"),
     ("shipping-policy", "Shipping policy", "shipping,deliver,livraison,envío,spedizion,verzend"),
     ("legal-notice", "Legal notice", "legal notice,imprint,trade name,vat number,mentions légales,aviso legal"),
@@ -65,7 +69,8 @@ impl Run<'_> {
     /// Previews or imports a file of translations.
     pub async fn translated(mut self, job: &Job, mut file: Box<RecordFile>) -> Result<(), Stop> {
         let (summary, mut issues) = (Report::of_records(&file).summary, std::mem::take(&mut file.issues));
-        let entries = tokio::task::spawn_blocking(move || Vec::from_iter(file.entries())).await.map_err(Error::internal)?;
+        let entries =
+            tokio::task::spawn_blocking(move || Vec::from_iter(file.entries())).await.map_err(Error::internal)?;
         let (mut listing, mut objects) = (Listing::default(), Vec::new());
         for entry in entries {
             issues.extend(entry.issues);
@@ -77,12 +82,14 @@ impl Run<'_> {
         for language in locales.iter().filter_map(|locale| Language::spoken(locale)) {
             self.load_targets(language, &objects).await.map_err(unreachable)?;
         }
-        let hosts = BTreeSet::from_iter(self.remembered.keys().filter_map(|key| key.strip_prefix("id ")?.split(' ').next()));
+        let hosts =
+            BTreeSet::from_iter(self.remembered.keys().filter_map(|key| key.strip_prefix("id ")?.split(' ').next()));
         self.site = Site(hosts.into_iter().filter_map(|host| format!("https://{host}").parse().ok()).collect());
         let mut unused = BTreeMap::<String, usize>::new();
         for (line, TranslatedObject { kind, id, handle, mut texts }) in objects {
             let original = texts.first().map(|text| text.original.clone()).unwrap_or_default();
-            let handle = if kind == "SHOP_POLICY" { self.add_policy(&mut listing, line, &id, original) } else { handle };
+            let handle =
+                if kind == "SHOP_POLICY" { self.add_policy(&mut listing, line, &id, original) } else { handle };
             let label = format!("{} {}", kind.to_lowercase(), handle.as_ref().unwrap_or(&id));
             let subject = match (kind.as_str(), handle) {
                 ("PRODUCT", Some(handle)) => Some(Subject::Product(handle)),
@@ -93,15 +100,22 @@ impl Run<'_> {
             };
             texts.retain(|text| !text.translation.is_empty() && locales.contains(&text.locale));
             let count = texts.len();
-            texts.retain(|text| text.market.is_none() && subject.as_ref().is_some_and(|subject| self.has_target(subject, text)));
+            texts.retain(|text| {
+                text.market.is_none() && subject.as_ref().is_some_and(|subject| self.has_target(subject, text))
+            });
             *unused.entry(kind).or_default() += count - texts.len();
             if let Some(subject) = subject.filter(|_| !texts.is_empty()) {
                 listing.add(line, label, Content::Texts(subject, texts));
             }
         }
-        let unused = Vec::from_iter(unused.iter().filter(|(_, count)| **count > 0).map(|(kind, count)| format!("{count} {kind}")));
+        let unused = Vec::from_iter(
+            unused.iter().filter(|(_, count)| **count > 0).map(|(kind, count)| format!("{count} {kind}")),
+        );
         if !unused.is_empty() {
-            listing.notices.push(format!("Translations for one market, or of a text that Prost lacks, are left out: {}.", unused.join(", ")));
+            listing.notices.push(format!(
+                "Translations for one market, or of a text that Prost lacks, are left out: {}.",
+                unused.join(", ")
+            ));
         }
         self.apply_all(job, summary, listing, issues).await
     }
@@ -113,8 +127,12 @@ impl Run<'_> {
         for locale in BTreeSet::from_iter(texts.map(|text| &text.locale)) {
             let problem = match Language::spoken(locale) {
                 None => "are left out, because Prost does not have this language",
-                Some(language) if language == shop.language(None) => "are left out, because it is the shop's first language",
-                language if kept.iter().any(|other| Language::spoken(other) == language) => "are left out, because Prost has one translation per language",
+                Some(language) if language == shop.language(None) => {
+                    "are left out, because it is the shop's first language"
+                }
+                language if kept.iter().any(|other| Language::spoken(other) == language) => {
+                    "are left out, because Prost has one translation per language"
+                }
                 Some(language) => {
                     kept.push(locale.clone());
                     if shop.languages.contains(&language) {
@@ -139,7 +157,8 @@ impl Run<'_> {
         let (slug, kind) = if is_second { (page_slug(&format!("{slug}-{id}")), None) } else { (slug.to_owned(), kind) };
         let (path, title) = (format!("{PAGES}{slug}"), title.to_owned());
         let is_imported = self.remembered.contains_key(&self.key(&path));
-        let is_other = |(other, taken): &(&String, &PageKind)| if **other == slug { !is_imported } else { Some(**taken) == kind };
+        let is_other =
+            |(other, taken): &(&String, &PageKind)| if **other == slug { !is_imported } else { Some(**taken) == kind };
         if let Some((other, _)) = self.pages.iter().find(is_other) {
             listing.skip(line, path, &format!("The shop has this text already, at {PAGES}{other}."));
             return None;
@@ -150,11 +169,20 @@ impl Run<'_> {
         Some(slug)
     }
 
-    async fn list(&self, language: Language, kind: Kind, q: Option<String>, mut keep: impl FnMut(Translation)) -> Result<(), Error> {
-        let (filter, mut query) = (TranslationFilter { language: language.to_string(), kind, status: None, q }, PageQuery::first(100));
+    async fn list(
+        &self,
+        language: Language,
+        kind: Kind,
+        q: Option<String>,
+        mut keep: impl FnMut(Translation),
+    ) -> Result<(), Error> {
+        let (filter, mut query) =
+            (TranslationFilter { language: language.to_string(), kind, status: None, q }, PageQuery::first(100));
         loop {
             let page = match kind {
-                Product | Category | Kind::Option => self.imports.products.list_translations(&self.caller, &filter, &query).await?,
+                Product | Category | Kind::Option => {
+                    self.imports.products.list_translations(&self.caller, &filter, &query).await?
+                }
                 _ => self.cart.list_content_translations(&self.caller, &filter, &query).await?,
             };
             page.items.into_iter().for_each(&mut keep);
@@ -165,11 +193,16 @@ impl Run<'_> {
 
     async fn load_targets(&mut self, language: Language, objects: &[(u32, TranslatedObject)]) -> Result<(), Error> {
         let used = WORDINGS.iter().filter(|(name, _)| objects.iter().any(|(_, object)| object.kind == *name));
-        let (used, mut targets) = (Vec::from_iter(used.flat_map(|(_, places)| *places)), std::mem::take(&mut self.targets));
+        let (used, mut targets) =
+            (Vec::from_iter(used.flat_map(|(_, places)| *places)), std::mem::take(&mut self.targets));
         for kind in [Kind::Option, Menu, ShippingMethod, Product] {
             let keep = |object: Translation| {
                 for field in object.fields.into_iter().filter(|field| kind != Product || field.key.contains('.')) {
-                    targets.wordings.entry((language, field.original.clone())).or_default().push((kind, object.id.clone(), field));
+                    targets.wordings.entry((language, field.original.clone())).or_default().push((
+                        kind,
+                        object.id.clone(),
+                        field,
+                    ));
                 }
             };
             if used.iter().any(|(other, _)| *other == kind) {
@@ -182,8 +215,10 @@ impl Run<'_> {
     }
 
     fn wordings(&self, name: &str, text: &TranslatedText) -> Vec<Place> {
-        let places = Vec::from_iter(WORDINGS.iter().filter(|(other, _)| *other == name).flat_map(|(_, places)| *places));
-        let found = Language::spoken(&text.locale).and_then(|language| self.targets.wordings.get(&(language, text.original.clone())));
+        let places =
+            Vec::from_iter(WORDINGS.iter().filter(|(other, _)| *other == name).flat_map(|(_, places)| *places));
+        let found = Language::spoken(&text.locale)
+            .and_then(|language| self.targets.wordings.get(&(language, text.original.clone())));
         let mut found = found.cloned().unwrap_or_default();
         found.retain(|(kind, _, field)| places.iter().any(|(other, key)| other == kind && field.key.starts_with(key)));
         found
@@ -197,12 +232,19 @@ impl Run<'_> {
     }
 
     /// The kind, id and path of the object with a handle. A page or post that was made in Prost has another text.
-    async fn locate(&self, subject: &Subject, texts: &[TranslatedText]) -> Result<Option<(Kind, String, String)>, Error> {
+    async fn locate(
+        &self,
+        subject: &Subject,
+        texts: &[TranslatedText],
+    ) -> Result<Option<(Kind, String, String)>, Error> {
         let is_imported = |path: &str| self.remembered.keys().any(|key| key.starts_with("id ") && key.ends_with(path));
         Ok(match subject {
             Subject::Product(handle) => {
-                let found = repository::variants(&self.imports.database.read().await?, std::slice::from_ref(handle)).await?;
-                found.get(handle).map(|variants| (Product, variants[0].group_id.to_string(), format!("/products/{handle}")))
+                let found =
+                    repository::variants(&self.imports.database.read().await?, std::slice::from_ref(handle)).await?;
+                found
+                    .get(handle)
+                    .map(|variants| (Product, variants[0].group_id.to_string(), format!("/products/{handle}")))
             }
             Subject::Collection(handle) => {
                 let path = format!("/collections/{handle}");
@@ -221,7 +263,9 @@ impl Run<'_> {
                 if posts.len() > 1 {
                     posts.retain(|post| texts.iter().any(|text| text.original == post.title));
                 }
-                let found = posts.first().map(|post| (Page, format!("post:{}", post.id), format!("{BLOGS}{}/{}", post.blog, post.slug)));
+                let found = posts
+                    .first()
+                    .map(|post| (Page, format!("post:{}", post.id), format!("{BLOGS}{}/{}", post.blog, post.slug)));
                 found.filter(|(.., path)| is_imported(path))
             }
             Subject::Wording(_) => None,
@@ -234,7 +278,11 @@ impl Run<'_> {
             let Some(language) = Language::spoken(&text.locale) else { continue };
             let places = match (&subject, &target) {
                 (Subject::Wording(name), _) => self.wordings(name, text),
-                (_, None) => return Ok(Outcome::skipped("The shop does not have it from Shopify. Import the products and the content first.")),
+                (_, None) => {
+                    return Ok(Outcome::skipped(
+                        "The shop does not have it from Shopify. Import the products and the content first.",
+                    ));
+                }
                 (_, Some((.., path))) if text.field == "handle" => {
                     let folder = path.rsplit_once('/').unwrap_or_default().0;
                     self.redirect(vec![format!("/{}{folder}/{}", text.locale, text.translation)], path).await?;
@@ -249,14 +297,15 @@ impl Run<'_> {
                     let Some(object) = object else { return Ok(Outcome::new(Effect::Created)) };
                     let key = field_key(&subject, text).unwrap_or_default();
                     // A field that is empty in both languages is not listed.
-                    let field = object.fields.into_iter().find(|field| field.key == key).unwrap_or_else(|| TranslationField {
-                        key: key.to_owned(),
-                        format: TextFormat::Text,
-                        max_length: usize::MAX,
-                        original: String::new(),
-                        text: None,
-                        status: translation::TranslationStatus::Missing,
-                    });
+                    let field =
+                        object.fields.into_iter().find(|field| field.key == key).unwrap_or_else(|| TranslationField {
+                            key: key.to_owned(),
+                            format: TextFormat::Text,
+                            max_length: usize::MAX,
+                            original: String::new(),
+                            text: None,
+                            status: translation::TranslationStatus::Missing,
+                        });
                     vec![(*kind, id.clone(), field)]
                 }
             };
@@ -266,10 +315,19 @@ impl Run<'_> {
         }
         let has = |wanted: Decision| decisions.contains(&wanted);
         self.notices.extend(has(Decision::Kept).then(|| "A translation that was set in Prost is kept.".to_owned()));
-        Ok([Decision::Change, Decision::Create].into_iter().find(|one| has(*one)).unwrap_or(Decision::Unchanged).outcome())
+        Ok([Decision::Change, Decision::Create]
+            .into_iter()
+            .find(|one| has(*one))
+            .unwrap_or(Decision::Unchanged)
+            .outcome())
     }
 
-    async fn save_text(&mut self, language: Language, source: &TranslatedText, (kind, id, field): Place) -> Result<Decision, Error> {
+    async fn save_text(
+        &mut self,
+        language: Language,
+        source: &TranslatedText,
+        (kind, id, field): Place,
+    ) -> Result<Decision, Error> {
         let mut text = source.translation.replace("\r\n", "\n");
         if matches!(field.format, TextFormat::Html | TextFormat::Markdown) || html::has_markup(&text) {
             text = self.localise(&text, None).await?.0;
@@ -284,7 +342,10 @@ impl Run<'_> {
         if !self.targets.saved.insert(key.clone()) {
             return Ok(Decision::Unchanged);
         } else if text.chars().count() > field.max_length {
-            self.notices.push(format!("The {} in \"{language}\" has over {} characters, and is left out.", source.field, field.max_length));
+            self.notices.push(format!(
+                "The {} in \"{language}\" has over {} characters, and is left out.",
+                source.field, field.max_length
+            ));
             return Ok(Decision::Unchanged);
         }
         let mut in_shop = field.text;
@@ -294,7 +355,9 @@ impl Run<'_> {
             let changes = vec![TextChange { id, key: field.key.clone(), text, fingerprint }];
             let input = SaveTranslations { language: language.to_string(), changes };
             let saved = match kind {
-                Product | Category | Kind::Option => self.imports.products.save_translations(&self.caller, input).await?,
+                Product | Category | Kind::Option => {
+                    self.imports.products.save_translations(&self.caller, input).await?
+                }
                 _ => self.cart.save_content_translations(&self.caller, input).await?,
             };
             in_shop = saved.first.fields.into_iter().find(|saved| saved.key == field.key).and_then(|saved| saved.text);

@@ -73,7 +73,9 @@ impl Baseline {
     /// Whether the variant was fetched from a site. Earlier releases recorded only the permalink.
     pub fn is_from(&self, site: &str) -> bool {
         let address = || Some(self.permalink.as_ref()?.split_once("://")?.1.trim_start_matches("www."));
-        self.site.as_ref().map_or_else(|| address().is_some_and(|it| it.starts_with(&format!("{site}/"))), |own| own == site)
+        self.site
+            .as_ref()
+            .map_or_else(|| address().is_some_and(|it| it.starts_with(&format!("{site}/"))), |own| own == site)
     }
 }
 
@@ -103,7 +105,10 @@ pub fn option_values(row: &file::Variant) -> Vec<String> {
 
 /// The fingerprint of [`Part::Description`].
 pub fn description_fingerprint(group: &Group, variant: &Product) -> String {
-    Values::of(group, &Safety::default(), variant, None, None).fingerprints.remove(&Part::Description).unwrap_or_default()
+    Values::of(group, &Safety::default(), variant, None, None)
+        .fingerprints
+        .remove(&Part::Description)
+        .unwrap_or_default()
 }
 
 impl Values {
@@ -161,10 +166,7 @@ impl Values {
             (Part::Related, json!(shown.related_ids)),
         ];
         let set = optional.into_iter().filter(|(_, value)| !value.is_null() && *value != json!([]));
-        let fingerprints = fields
-            .into_iter()
-            .chain(set)
-            .map(|(part, value)| (part, fingerprint(&value)));
+        let fingerprints = fields.into_iter().chain(set).map(|(part, value)| (part, fingerprint(&value)));
         Values { fingerprints: fingerprints.collect(), images: Some(variant.images.clone()) }
     }
 

@@ -1,7 +1,7 @@
 //! The reasons why an import fails as a whole.
 
 use catalogue_files::ReadError;
-use products_client::imports::{ImportFailure, ImportKind};
+use products_client::imports::{ImportFailure, RecordKind};
 
 use super::job::{self, Access};
 
@@ -19,10 +19,10 @@ pub fn aborted() -> ImportFailure {
 }
 
 /// The failure of a preview whose caller may not import the file's kind.
-pub fn forbidden(kind: ImportKind) -> ImportFailure {
+pub fn forbidden(kind: RecordKind) -> ImportFailure {
     let needed = job::permission(kind, Access::Write)
         .map_or_else(|| "the admin role".to_owned(), |permission| format!("the permission {permission}"));
-    failure("FORBIDDEN", format!("The file has {}. Importing them needs {needed}.", kind.as_str()))
+    failure("FORBIDDEN", format!("The file has {}. Importing them needs {needed}.", kind.as_str().replace('_', " ")))
 }
 
 /// The failure of an import whose records cannot be sent to the service that owns them.

@@ -161,7 +161,8 @@ impl Wanted {
 
     fn add_url(&mut self, group_id: ProductGroupId, line: u32, shown: &str) {
         if shown.starts_with("https://") && self.seen.insert((group_id, shown.to_owned())) {
-            let url = if self.http_only.contains(shown) { shown.replacen("https", "http", 1) } else { shown.to_owned() };
+            let url =
+                if self.http_only.contains(shown) { shown.replacen("https", "http", 1) } else { shown.to_owned() };
             self.downloads.push(Download { group_id, line, url });
         }
     }

@@ -2,7 +2,7 @@
 
 use axum::http::StatusCode;
 use catalogue_values::limits::FILE_BYTES;
-use products_client::imports::{CHUNK_BYTES, Import, ImportKind, ImportStatus};
+use products_client::imports::{CHUNK_BYTES, Import, ImportStatus, RecordKind};
 use service::{Caller, Error, Permission};
 
 /// A request that concerns an existing import.
@@ -40,15 +40,18 @@ pub enum Access {
 }
 
 /// The permission for a kind of records; `None` if only admins have access.
-pub fn permission(kind: ImportKind, access: Access) -> Option<Permission> {
+pub fn permission(kind: RecordKind, access: Access) -> Option<Permission> {
     let (read, write) = match kind {
-        ImportKind::Products | ImportKind::Inventory | ImportKind::Redirects => {
+        RecordKind::Products | RecordKind::Inventory | RecordKind::Redirects | RecordKind::Reviews => {
             (Permission::CatalogueRead, Permission::CatalogueWrite)
         }
-        ImportKind::Customers => (Permission::CustomersRead, Permission::CustomersWrite),
-        ImportKind::Orders => (Permission::OrdersRead, Permission::OrdersWrite),
-        ImportKind::Discounts => (Permission::DiscountsRead, Permission::DiscountsWrite),
-        ImportKind::Passwords => return None,
+        RecordKind::Customers => (Permission::CustomersRead, Permission::CustomersWrite),
+        RecordKind::Orders => (Permission::OrdersRead, Permission::OrdersWrite),
+        RecordKind::Discounts => (Permission::DiscountsRead, Permission::DiscountsWrite),
+        RecordKind::Settings | RecordKind::Content | RecordKind::Translations => {
+            (Permission::SettingsRead, Permission::SettingsWrite)
+        }
+        RecordKind::Passwords | RecordKind::GiftCards => return None,
     };
     Some(match access {
         Access::Read => read,
@@ -57,19 +60,19 @@ pub fn permission(kind: ImportKind, access: Access) -> Option<Permission> {
 }
 
 /// Errors: 403 unless the caller has this access to a kind of records.
-pub fn authorise(caller: &Caller, kind: ImportKind, access: Access) -> Result<(), Error> {
+pub fn authorise(caller: &Caller, kind: RecordKind, access: Access) -> Result<(), Error> {
     permission(kind, access).map_or_else(|| caller.admin(), |permission| caller.require(permission)).map(drop)
 }
 
 /// The kinds to which the caller has this access.
-pub fn allowed_kinds(caller: &Caller, access: Access) -> Vec<ImportKind> {
-    ImportKind::ALL.into_iter().filter(|kind| authorise(caller, *kind, access).is_ok()).collect()
+pub fn allowed_kinds(caller: &Caller, access: Access) -> Vec<RecordKind> {
+    RecordKind::ALL.into_iter().filter(|kind| authorise(caller, *kind, access).is_ok()).collect()
 }
 
 /// Removes the sums of orders from an import, unless the caller may read its records.
 pub fn shown_to(caller: &Caller, mut import: Import) -> Import {
     if let Some(summary) = &mut import.summary
-        && authorise(caller, summary.kind, Access::Read).is_err()
+        && authorise(caller, summary.records(), Access::Read).is_err()
     {
         summary.totals.clear();
     }

@@ -35,8 +35,11 @@ pub fn substitutes(file::Catalogue { format, products, origin, .. }: &file::Cata
     let filled: HashSet<&[String]> = on_sale().flat_map(enclosing).collect();
     let (mut urls, all) = (BTreeMap::new(), || Substitute::Page("/products".to_owned()));
     for product in &origin.left_out {
-        let target = enclosing(product).find(|path| filled.contains(path)).map_or_else(all, |path| Substitute::Category(path.to_vec()));
-        let by_id = product.source.as_ref().and_then(|source| source.id.parse::<u64>().ok()).map(|id| format!("/?p={id}"));
+        let target = enclosing(product)
+            .find(|path| filled.contains(path))
+            .map_or_else(all, |path| Substitute::Category(path.to_vec()));
+        let by_id =
+            product.source.as_ref().and_then(|source| source.id.parse::<u64>().ok()).map(|id| format!("/?p={id}"));
         urls.extend(old_paths(product, *format).into_iter().chain(by_id).map(|path| (path, target.clone())));
     }
     let mut seen = HashSet::new();
@@ -44,11 +47,19 @@ pub fn substitutes(file::Catalogue { format, products, origin, .. }: &file::Cata
         let tags = product.tags.iter().flatten().map(|tag| (("tags", "product-tag", "tag"), tag.as_str(), tag));
         // Several brands of one product are joined.
         let brands = product.brand.value().into_iter().flat_map(|brand| {
-            std::iter::once(brand.as_str()).chain(brand.split(", ")).map(move |name| (("brands", "brand", "brand"), name, brand))
+            std::iter::once(brand.as_str())
+                .chain(brand.split(", "))
+                .map(move |name| (("brands", "brand", "brand"), name, brand))
         });
-        for ((field, base, parameter), name, value) in tags.chain(brands).filter(|(kind, name, _)| seen.insert((kind.0, *name))) {
+        for ((field, base, parameter), name, value) in
+            tags.chain(brands).filter(|(kind, name, _)| seen.insert((kind.0, *name)))
+        {
             let value: String = url::form_urlencoded::byte_serialize(value.as_bytes()).collect();
-            let target = if product.variants.is_empty() { all() } else { Substitute::Page(format!("/products?{parameter}={value}")) };
+            let target = if product.variants.is_empty() {
+                all()
+            } else {
+                Substitute::Page(format!("/products?{parameter}={value}"))
+            };
             let stated = origin.slugs.get(&(field, name.to_owned())).map(|slug| vec![slug.clone()]);
             let slugs = stated.unwrap_or_else(|| vec![wordpress_slug(name), catalogue_values::slug::from_name(name)]);
             for path in slugs.iter().filter_map(|slug| lookup_key(&format!("/{base}/{slug}"))) {

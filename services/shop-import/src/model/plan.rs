@@ -11,8 +11,8 @@ use shop_settings::Shop;
 
 use super::baseline::Baseline;
 use super::categories::Node;
-use super::images::Wanted;
 use super::edits::Fate;
+use super::images::Wanted;
 use super::matching::{self, Claims, Target};
 use super::report::Report;
 use super::sales::Sales;
@@ -163,9 +163,12 @@ pub fn plan(
         match history::plan(&mut product, &snapshot, rules, &mut carried.claims, &mut plan, report) {
             Err(reason) => product.variants.iter().for_each(|row| report.refused(row, reason.clone())),
             Ok(PlannedProduct { group, safety, new_categories, rows, siblings, replaced }) => {
-                carried.followed.extend(rows.iter().flatten().filter(|row| row.update.is_some()).map(|row| row.variant.id));
+                carried
+                    .followed
+                    .extend(rows.iter().flatten().filter(|row| row.update.is_some()).map(|row| row.variant.id));
                 for old in replaced {
-                    let notice = "WooCommerce no longer sells it, and the product has other options now, so it is deleted.";
+                    let notice =
+                        "WooCommerce no longer sells it, and the product has other options now, so it is deleted.";
                     report.withdrawn(product.line, &old, super::withdrawal::status("deleted"), notice);
                     carried.followed.insert(old.id);
                     plan.deleted_variants.push((old.group_id, old.id));

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use catalogue_files::{Entry, Kind, Record, RecordFile, Severity};
 use events::Money;
-use products_client::imports::ImportKind;
+use products_client::imports::RecordKind;
 use service::Error;
 use service::imports::{MAX_BYTES, MAX_RECORDS, Outcome};
 
@@ -21,6 +21,8 @@ pub struct Row {
     pub key: i64,
     /// An order's total.
     pub total: Option<Money>,
+    /// An order that can be priced again.
+    pub sale: Option<catalogue_files::PastSale>,
     /// Notices, each with its line.
     pub notices: Vec<(u32, String)>,
     /// The record, or why it is left out.
@@ -37,6 +39,11 @@ macro_rules! records_of {
     };
 }
 pub(crate) use records_of;
+
+/// The rows that have a record, each with it.
+pub fn readable(rows: &[Row]) -> impl Iterator<Item = (&Row, &Record)> {
+    rows.iter().filter_map(|row| Some((row, row.record.as_ref().ok()?)))
+}
 
 /// A cursor in a file.
 pub struct Batches {
@@ -71,7 +78,7 @@ impl Batches {
 
     fn advance(&mut self, entry: Entry) -> Row {
         self.position += 1;
-        let Entry { mut line, label, record, issues, total } = entry;
+        let Entry { mut line, label, record, issues, total, sale } = entry;
         let (mut notices, mut rejection) = (Vec::new(), Outcome::refused("The row cannot be read."));
         for issue in issues {
             match issue.severity {
@@ -88,14 +95,19 @@ impl Batches {
         };
         let key = report::key(kind(self.file.kind), &name);
         let earlier = self.occurrences.entry(key).and_modify(|count| *count += 1).or_default();
-        Row { line, label, key: key.wrapping_add(*earlier), total, notices, record: record.ok_or(rejection) }
+        Row { line, label, key: key.wrapping_add(*earlier), total, sale, notices, record: record.ok_or(rejection) }
     }
 }
 
 /// The size of a record in a request to its owner.
 fn sent_bytes(record: &Record) -> serde_json::Result<usize> {
     let json = match record {
-        Record::Stock(_) | Record::Redirect(_) => return Ok(0),
+        Record::Stock(_)
+        | Record::Redirect(_)
+        | Record::Translations(_)
+        | Record::Review(_)
+        | Record::GiftCard(..)
+        | Record::Withdrawn => return Ok(0),
         Record::Customer(customer) => serde_json::to_vec(customer)?,
         Record::Password(password) => serde_json::to_vec(password)?,
         Record::Order(order) => serde_json::to_vec(order)?,
@@ -105,20 +117,23 @@ fn sent_bytes(record: &Record) -> serde_json::Result<usize> {
 }
 
 /// The kind of import for a kind of file.
-pub fn kind(kind: Kind) -> ImportKind {
+pub fn kind(kind: Kind) -> RecordKind {
     match kind {
-        Kind::Inventory => ImportKind::Inventory,
-        Kind::Redirects => ImportKind::Redirects,
-        Kind::Customers => ImportKind::Customers,
-        Kind::Passwords => ImportKind::Passwords,
-        Kind::Orders => ImportKind::Orders,
-        Kind::Discounts => ImportKind::Discounts,
+        Kind::Inventory => RecordKind::Inventory,
+        Kind::Redirects => RecordKind::Redirects,
+        Kind::Customers => RecordKind::Customers,
+        Kind::Passwords => RecordKind::Passwords,
+        Kind::Orders => RecordKind::Orders,
+        Kind::Discounts => RecordKind::Discounts,
+        Kind::Translations => RecordKind::Translations,
+        Kind::Reviews => RecordKind::Reviews,
+        Kind::GiftCards => RecordKind::GiftCards,
     }
 }
 
 /// The headings that a file's headings can be mapped to.
-pub fn standard_headings(wanted: ImportKind) -> Vec<String> {
-    [Kind::Inventory, Kind::Redirects, Kind::Customers, Kind::Passwords, Kind::Orders, Kind::Discounts]
+pub fn standard_headings(wanted: RecordKind) -> Vec<String> {
+    Kind::ALL
         .into_iter()
         .find(|file| kind(*file) == wanted)
         .map_or_else(catalogue_files::standard_headings, Kind::standard_headings)

@@ -16,7 +16,8 @@ pub fn reserve_ids(products: &[file::Product], job: Uuid) -> HashMap<String, Pro
         return HashMap::new();
     }
     let ids = (job.as_u128() + 1..).map(|id| ProductGroupId(Uuid::from_u128(id)));
-    let keys = |product: &file::Product| product.handle.clone().into_iter().chain([file::Product::reference_to(product.line)]);
+    let keys =
+        |product: &file::Product| product.handle.clone().into_iter().chain([file::Product::reference_to(product.line)]);
     products.iter().zip(ids).flat_map(|(product, id)| keys(product).map(move |key| (key, id))).collect()
 }
 

@@ -3,7 +3,7 @@
 use catalogue_files::{self as file, Catalogue, Issue, RecordFile, Severity};
 use events::Money;
 use products_client::Product;
-use products_client::imports::{FieldChange, RecordKind, ImportLine, ImportSummary, LineKind, SamplePrice};
+use products_client::imports::{FieldChange, ImportLine, ImportSummary, LineKind, RecordKind, SamplePrice};
 use service::imports::{Effect, Outcome};
 use sha2::{Digest, Sha256};
 
@@ -206,10 +206,7 @@ impl Report {
     /// Adds an image that could not be downloaded.
     pub fn image_failed(&mut self, line: u32, url: &str, reason: &str) {
         let message = format!("The image {url} was not downloaded: {reason}.");
-        self.add(
-            LineKind::ImageFailed,
-            ImportLine { line, message: Some(message), ..Default::default() },
-        );
+        self.add(LineKind::ImageFailed, ImportLine { line, message: Some(message), ..Default::default() });
     }
 
     fn accepted(&mut self, row: &file::Variant, variant: &Product) {

@@ -54,7 +54,12 @@ pub struct Stored {
 }
 
 /// Returns a review's outcome, and the change that leads to it.
-pub fn plan(new: &Incoming, product: Option<ProductGroupId>, known: Option<Known>, import: Uuid) -> (Outcome, Option<Stored>) {
+pub fn plan(
+    new: &Incoming,
+    product: Option<ProductGroupId>,
+    known: Option<Known>,
+    import: Uuid,
+) -> (Outcome, Option<Stored>) {
     let mut messages = Vec::new();
     let (known, current) = match (&known, new.review.as_deref().zip(product)) {
         (Some(known @ Known { current: Some(current), .. }), _) if !new.author.is_erased => (known, current),
@@ -65,7 +70,9 @@ pub fn plan(new: &Incoming, product: Option<ProductGroupId>, known: Option<Known
             let stored = Stored { id, imported: moderation(&content), content };
             return (Outcome { messages, ..Outcome::new(Effect::Created) }, Some(stored));
         }
-        (None, None) => return (Outcome::skipped("The review's product is not in the shop. Import the products first."), None),
+        (None, None) => {
+            return (Outcome::skipped("The review's product is not in the shop. Import the products first."), None);
+        }
         _ => return (Outcome::skipped("The review or its author was erased in Prost."), None),
     };
     let rejected = review_status(ReviewStatus::Rejected).to_owned();
@@ -79,10 +86,14 @@ pub fn plan(new: &Incoming, product: Option<ProductGroupId>, known: Option<Known
     let (status, reply) = moderation(current);
     if status != known.imported.0 {
         if imported.0 != known.imported.0 && imported.0 != status {
-            messages.push(format!("The review is now {} in the other shop. It keeps the status that you gave it.", imported.0));
+            messages.push(format!(
+                "The review is now {} in the other shop. It keeps the status that you gave it.",
+                imported.0
+            ));
         }
         content.status = status;
-    } else if imported.0 == rejected && known.created_by != import && (status != rejected || known.changed_by == import) {
+    } else if imported.0 == rejected && known.created_by != import && (status != rejected || known.changed_by == import)
+    {
         messages.push("The other shop no longer shows the review, so it is rejected.".to_owned());
     }
     if reply != known.imported.1 {

@@ -101,9 +101,7 @@ impl Sales {
             }
         }
         let is_kept = |period: &Period| now.as_ref().is_some_and(|now| now.0 == *period);
-        let has_price = |period: &Period| {
-            matches!(self.lists.get(period), Some(Some((list, _))) if self.prices.contains_key(&(id, *list)))
-        };
+        let has_price = |period: &Period| matches!(self.lists.get(period), Some(Some((list, _))) if self.prices.contains_key(&(id, *list)));
         let removed = last.as_ref().filter(|(period, _)| !is_kept(period) && has_price(period));
         let is_deleted = |period: &Period| {
             matches!(self.lists.get(period), Some(None)) || (imported_in(period).is_some() && !has_price(period))
@@ -123,12 +121,15 @@ impl Sales {
             change.prices.push(PriceChange { product_id: id, amount: amount.map(Number) });
             let name = &change.terms.name;
             notices.extend(amount.map(|amount| {
-                format!("The sale price {amount} goes into the price list \"{name}\". The variant has its regular price.")
+                format!(
+                    "The sale price {amount} goes into the price list \"{name}\". The variant has its regular price."
+                )
             }));
         }
         let text = |sale: Option<&(Period, Decimal)>| {
             let digits = currency.digits() as usize;
-            sale.map(|(period, amount)| format!("{amount:.digits$} {currency} {}", period.days(shop))).unwrap_or_default()
+            sale.map(|(period, amount)| format!("{amount:.digits$} {currency} {}", period.days(shop)))
+                .unwrap_or_default()
         };
         let change = FieldChange { field: "sale".to_owned(), from: text(last.as_ref()), to: text(added) };
         let is_changed = removed.or(added).is_some();

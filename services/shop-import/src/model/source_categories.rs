@@ -76,8 +76,13 @@ pub fn follow(categories: &[Category], Known { tree, imported, images }: &Known)
             followed.paths.insert(category.path.clone(), path);
             continue;
         };
-        let (last, parent) = (&found.last, if above.is_empty() { Some(None) } else { ids.get(above).map(|id| Some(*id)) });
-        let source = Fields { name: name.clone(), parent_id: parent.unwrap_or(last.parent_id), image_url: category.image.clone() };
+        let (last, parent) =
+            (&found.last, if above.is_empty() { Some(None) } else { ids.get(above).map(|id| Some(*id)) });
+        let source = Fields {
+            name: name.clone(),
+            parent_id: parent.unwrap_or(last.parent_id),
+            image_url: category.image.clone(),
+        };
         let shown = |fields: &Fields| fields.image_url.as_deref().map(|url| images.shown(url));
         let is_placed_as_imported = current.parent_id == last.parent_id;
         let update = UpdateCategory {
@@ -88,9 +93,13 @@ pub fn follow(categories: &[Category], Known { tree, imported, images }: &Known)
         };
         let old = &current.name;
         if update.name.is_some() || (is_placed_as_imported && parent != Some(last.parent_id)) {
-            followed.notices.push(format!("The category \"{old}\" becomes \"{}\", as in WooCommerce.", category.path.join(" > ")));
+            followed
+                .notices
+                .push(format!("The category \"{old}\" becomes \"{}\", as in WooCommerce.", category.path.join(" > ")));
         } else if *name != last.name && name != old {
-            followed.notices.push(format!("The category \"{old}\" keeps its name in Prost. WooCommerce now calls it \"{name}\"."));
+            followed
+                .notices
+                .push(format!("The category \"{old}\" keeps its name in Prost. WooCommerce now calls it \"{name}\"."));
         }
         followed.changes.extend((source != *last).then(|| Change { category: found.clone(), source, update }));
         followed.paths.insert(category.path.clone(), tree.path(found.id));

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use database::{Connection, Row, Transaction};
-use products_client::imports::{Import, ImportId, ImportKind, ImportOptions, ImportStatus};
+use products_client::imports::{Import, ImportId, ImportOptions, ImportStatus, RecordKind};
 use service::guarded_client::Hosts;
 use service::{Error, Page, PageQuery};
 use tokio_postgres::types::Json;
@@ -30,7 +30,7 @@ database::statements! {
     SET_KIND = "UPDATE imports SET kind = $2 WHERE id = $1";
     QUEUE_PREVIEW = concat!("UPDATE imports
         SET status = 'previewing', options = $2, summary = NULL, failure = NULL, position = 0, attempts = 0,
-            allowed_kinds = $3, lease_id = NULL, previewed_at = now(), updated_at = now()
+            allowed_kinds = $3, more_allowed_kinds = $4, lease_id = NULL, previewed_at = now(), updated_at = now()
         WHERE id = $1 RETURNING ", import_columns!());
     QUEUE_IMPORT = concat!("UPDATE imports
         SET status = 'importing', actor = $2, allows_private_hosts = $3, summary = NULL, position = 0, attempts = 0,
@@ -46,7 +46,7 @@ database::statements! {
         SELECT id FROM imports
         WHERE status NOT IN ('previewing', 'importing', 'downloading')
           AND updated_at < now() - CASE
-              WHEN kind IN ('customers', 'passwords', 'orders') AND status NOT IN ('completed', 'cancelled')
+              WHEN kind IN ('customers', 'passwords', 'orders', 'reviews', 'gift_cards') AND status NOT IN ('completed', 'cancelled')
                 OR failure ->> 'code' = 'UNSUPPORTED_FILE'
               THEN interval '1 day' ELSE $1::float8 * interval '1 second' END
         LIMIT 1 FOR UPDATE SKIP LOCKED)";
@@ -75,7 +75,7 @@ pub async fn list(db: &Connection, query: &PageQuery) -> Result<Page<Import>, Er
 }
 
 /// Records the kind of a job's file.
-pub async fn set_kind(tx: &Transaction, id: ImportId, kind: ImportKind) -> Result<(), Error> {
+pub async fn set_kind(tx: &Transaction, id: ImportId, kind: RecordKind) -> Result<(), Error> {
     tx.execute(SET_KIND, &[&id.0, &kind.as_str()]).await?;
     Ok(())
 }
@@ -85,10 +85,11 @@ pub async fn queue_preview(
     tx: &Transaction,
     id: ImportId,
     options: &ImportOptions,
-    allowed_kinds: &[ImportKind],
+    allowed_kinds: &[RecordKind],
 ) -> Result<Import, Error> {
-    let kinds: Vec<&str> = allowed_kinds.iter().map(|kind| kind.as_str()).collect();
-    import(&tx.query_one(QUEUE_PREVIEW, &[&id.0, &Json(options), &kinds]).await?)
+    let (basic, more): (Vec<RecordKind>, _) = allowed_kinds.iter().partition(|kind| kind.fields().1.is_none());
+    let [basic, more] = [basic, more].map(|kinds| Vec::from_iter(kinds.into_iter().map(RecordKind::as_str)));
+    import(&tx.query_one(QUEUE_PREVIEW, &[&id.0, &Json(options), &basic, &more]).await?)
 }
 
 /// Queues the import. `actor` appears in the inventory history.
@@ -110,13 +111,14 @@ pub async fn prune_one(tx: &Transaction, age: Duration) -> Result<bool, Error> {
 pub(super) fn import(row: &Row) -> Result<Import, Error> {
     let Json::<ImportStatus>(status) = row.try_get("status")?;
     let Json(options) = row.try_get("options")?;
-    let kind = row.try_get::<_, Option<Json<ImportKind>>>("kind")?.map(|json| json.0);
+    let kind = row.try_get::<_, Option<Json<RecordKind>>>("kind")?.map(|json| json.0);
     Ok(Import {
         id: ImportId(row.get("id")),
         file_name: row.get("file_name"),
         size_bytes: row.get::<_, i32>("size_bytes").cast_unsigned(),
         status,
-        kind,
+        kind: kind.map(|kind| kind.fields().0),
+        record_kind: kind.and_then(|kind| kind.fields().1),
         options,
         summary: row.try_get::<_, Option<Json<_>>>("summary")?.map(|json| json.0),
         failure: row.try_get::<_, Option<Json<_>>>("failure")?.map(|json| json.0),

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use chrono::NaiveDate;
 use database::Transaction;
-use products_client::imports::{Import, ImportFailure, ImportId, ImportKind, ImportSummary};
+use products_client::imports::{Import, ImportFailure, ImportId, ImportSummary, RecordKind};
 use service::Error;
 use tokio_postgres::types::Json;
 use uuid::Uuid;
@@ -21,7 +21,7 @@ database::statements! {
         WHERE id = (SELECT id FROM imports WHERE status IN ('previewing', 'importing')
                     ORDER BY lease_id IS NULL, updated_at LIMIT 1)
           AND status IN ('previewing', 'importing') AND (lease_id IS NULL OR leased_until < now())
-        RETURNING actor, position, attempts, to_jsonb(allowed_kinds) AS allowed_kinds,
+        RETURNING actor, position, attempts, to_jsonb(allowed_kinds || more_allowed_kinds) AS allowed_kinds,
             (previewed_at AT TIME ZONE 'UTC')::date AS today, ", import_columns!());
     RENEW_LEASE = "UPDATE imports SET leased_until = clock_timestamp() + $3::float8 * interval '1 second'
         WHERE id = $1 AND lease_id = $2";
@@ -57,7 +57,7 @@ pub struct Job {
     pub import: Import,
     pub actor: String,
     /// The kinds that the caller of the preview may import.
-    pub allowed_kinds: Vec<ImportKind>,
+    pub allowed_kinds: Vec<RecordKind>,
     /// Records of the file that are already imported.
     pub position: usize,
     /// Leases taken since the last progress, including this one.

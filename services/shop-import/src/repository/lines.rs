@@ -11,7 +11,7 @@ database::statements! {
     /// An entry without a name, such as a failed image, takes that of the variant on its line.
     LIST_LINES = "SELECT line, number, jsonb_build_object('name', (
             SELECT details -> 'name' FROM import_lines
-            WHERE import_id = $1 AND kind IN ('created', 'changed') AND line = entry.line LIMIT 1)) || details AS details
+            WHERE import_id = $1 AND kind IN ('created', 'changed') AND line = entry.line AND line > 0 LIMIT 1)) || details AS details
         FROM import_lines AS entry
         WHERE import_id = $1 AND kind = $2 AND (line, number) > ($3, $4)
         ORDER BY line, number LIMIT $5";

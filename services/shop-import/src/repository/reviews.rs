@@ -31,19 +31,30 @@ database::statements! {
 }
 
 /// For each review, its product and its earlier import.
-pub async fn find(tx: &Transaction, reviews: &[Incoming]) -> Result<Vec<(Option<ProductGroupId>, Option<Known>)>, Error> {
+pub async fn find(
+    tx: &Transaction,
+    reviews: &[Incoming],
+) -> Result<Vec<(Option<ProductGroupId>, Option<Known>)>, Error> {
     let find = Command::new(FIND_REVIEWS)
         .column(reviews, |new| new.key)
         .column(reviews, |new| lookup_key(&new.review.as_ref()?.product_url))
         .column(reviews, |new| new.review.as_ref()?.product_id.as_deref());
     let content = |row: &Row| {
         let (group_id, rating) = (row.get::<_, Option<_>>("group_id")?, row.get("rating"));
-        let (text, author_name, status, reply) = (row.get("text"), row.get("author_name"), row.get("status"), row.get("reply"));
+        let (text, author_name, status, reply) =
+            (row.get("text"), row.get("author_name"), row.get("status"), row.get("reply"));
         Some(Content { group_id, rating, text, author_name, status, reply })
     };
     let known = |row: &Row| {
-        let (id, imported) = (row.get::<_, Option<_>>("review_id")?, (row.get("imported_status"), row.get("reply_hash")));
-        Some(Known { id, current: content(row), imported, created_by: row.get("created_by"), changed_by: row.get("changed_by") })
+        let (id, imported) =
+            (row.get::<_, Option<_>>("review_id")?, (row.get("imported_status"), row.get("reply_hash")));
+        Some(Known {
+            id,
+            current: content(row),
+            imported,
+            created_by: row.get("created_by"),
+            changed_by: row.get("changed_by"),
+        })
     };
     Ok(tx.run(&find).await?.iter().map(|row| (row.get("product_group"), known(row))).collect())
 }
@@ -52,9 +63,16 @@ pub async fn find(tx: &Transaction, reviews: &[Incoming]) -> Result<Vec<(Option<
 pub async fn save(tx: &Transaction, reviews: &[(&Incoming, Stored)], import: Uuid) -> Result<(), Error> {
     let mut commands = Vec::new();
     for (new, Stored { id, content, imported: (status, reply_hash) }) in reviews {
-        let remember = Command::new(SAVE_REVIEW).with(new.key).with(id).with(new.author.user_id).with(status).with(reply_hash);
-        let save = remember.with(import).with(content.group_id).with(content.rating).with(&content.text).with(&content.author_name);
-        commands.push(save.with(&content.status).with(&content.reply).with(new.review.as_ref().map(|it| it.created_at)));
+        let remember =
+            Command::new(SAVE_REVIEW).with(new.key).with(id).with(new.author.user_id).with(status).with(reply_hash);
+        let save = remember
+            .with(import)
+            .with(content.group_id)
+            .with(content.rating)
+            .with(&content.text)
+            .with(&content.author_name);
+        commands
+            .push(save.with(&content.status).with(&content.reply).with(new.review.as_ref().map(|it| it.created_at)));
     }
     Ok(tx.all(&commands).await.map(drop)?)
 }

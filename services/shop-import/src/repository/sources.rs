@@ -86,7 +86,8 @@ pub async fn record_sources(tx: &Transaction, all: &[(CategoryId, &Category)]) -
 /// Records a category's fields in the source. Returns `false` if the category has been edited since it was read.
 pub async fn record_followed(tx: &Transaction, Change { category, source, .. }: &Change) -> Result<bool, Error> {
     let Fields { name, parent_id, image_url } = source;
-    Ok(tx.execute(RECORD_FOLLOWED_CATEGORY, &[&category.id, name, parent_id, image_url, &category.updated_at]).await? > 0)
+    Ok(tx.execute(RECORD_FOLLOWED_CATEGORY, &[&category.id, name, parent_id, image_url, &category.updated_at]).await?
+        > 0)
 }
 
 /// Replaces the URLs that these categories still show. Returns whether there were any.
@@ -126,7 +127,10 @@ pub async fn forget(tx: &Transaction, ids: &[ProductId]) -> Result<(), Error> {
 }
 
 /// Stores old URLs, each with a category or a path.
-pub async fn store_substitutes(tx: &Transaction, urls: &[(&str, Option<CategoryId>, Option<&str>)]) -> Result<(), Error> {
+pub async fn store_substitutes(
+    tx: &Transaction,
+    urls: &[(&str, Option<CategoryId>, Option<&str>)],
+) -> Result<(), Error> {
     let command = Command::new(STORE_SUBSTITUTES).column(urls, |url| url.0).column(urls, |url| url.1);
     tx.run(&command.column(urls, |url| url.2)).await?;
     Ok(())

@@ -7,7 +7,9 @@ use serde_json::Value;
 
 use super::{Response, Route};
 use crate::content::html::Site;
-use crate::content::model::{BLOGS, Collection, Content, Document, Listing, PAGES, Variant, excerpt, page_slug, post_slug};
+use crate::content::model::{
+    BLOGS, Collection, Content, Document, Listing, PAGES, Variant, excerpt, page_slug, post_slug,
+};
 use crate::woocommerce::json;
 
 /// Products whose variant ids are one entry of the report.
@@ -15,11 +17,13 @@ const PRODUCTS_PER_ITEM: usize = 500;
 
 pub fn read(responses: &[Response]) -> Listing {
     let origins = responses.iter().take(1).flat_map(|response| response.origins.iter().rev());
-    let mut listing = Listing { site: Site(origins.filter_map(|url| url.parse().ok()).collect()), ..Listing::default() };
+    let mut listing =
+        Listing { site: Site(origins.filter_map(|url| url.parse().ok()).collect()), ..Listing::default() };
     let (collections, has_collections) = list(responses, "handle", |route| *route == Route::Collections);
     for record in collections {
         let [handle, title, html] = ["handle", "title", "description"].map(|field| json::raw(&record[field]));
-        let (members, is_whole) = list(responses, "handle", |route| matches!(route, Route::Members(own) if *own == handle));
+        let (members, is_whole) =
+            list(responses, "handle", |route| matches!(route, Route::Members(own) if *own == handle));
         let members = is_whole.then(|| members.iter().map(|product| json::raw(&product["handle"])).collect());
         let (label, image) = (format!("/collections/{handle}"), json::text(&record["image"]["src"]));
         if handle == "all" {
@@ -35,8 +39,13 @@ pub fn read(responses: &[Response]) -> Listing {
             let options = options.into_iter().filter(|value| !value.is_empty()).collect();
             Variant { id: json::raw(&variant["id"]), sku: json::raw(&variant["sku"]), options }
         };
-        let product = |product: &&Value| (json::raw(&product["handle"]), json::list(&product["variants"]).map(variant).collect());
-        listing.add(0, format!("Links to variants, part {part}"), Content::Variants(products.iter().map(product).collect()));
+        let product =
+            |product: &&Value| (json::raw(&product["handle"]), json::list(&product["variants"]).map(variant).collect());
+        listing.add(
+            0,
+            format!("Links to variants, part {part}"),
+            Content::Variants(products.iter().map(product).collect()),
+        );
     }
     let (mut pages, has_pages) = list(responses, "handle", |route| *route == Route::Pages);
     pages.sort_by_key(|page| json::id(&page["id"]));
@@ -47,11 +56,20 @@ pub fn read(responses: &[Response]) -> Listing {
         listing.add_document(0, Document { id, path, old_paths, title, html, kind, ..Document::default() });
     }
     let has_articles = add_articles(&mut listing, responses);
-    for (is_whole, name, start) in [(has_collections, "collections", None), (has_products, "products", None), (has_pages, "pages", Some(PAGES)), (has_articles, "blogs", Some(BLOGS))] {
+    for (is_whole, name, start) in [
+        (has_collections, "collections", None),
+        (has_products, "products", None),
+        (has_pages, "pages", Some(PAGES)),
+        (has_articles, "blogs", Some(BLOGS)),
+    ] {
         listing.complete.extend(start.filter(|_| is_whole));
-        listing.notices.extend((!is_whole).then(|| format!("Shopify did not list all its {name}, so some may be missing.")));
+        listing
+            .notices
+            .extend((!is_whole).then(|| format!("Shopify did not list all its {name}, so some may be missing.")));
     }
-    listing.notices.push("Shopify does not publish menus, or the rules of automatic collections. Set them in Prost.".to_owned());
+    listing
+        .notices
+        .push("Shopify does not publish menus, or the rules of automatic collections. Set them in Prost.".to_owned());
     listing
 }
 
@@ -72,13 +90,19 @@ fn add_articles(listing: &mut Listing, responses: &[Response]) -> bool {
         Some((format!("{BLOGS}{}/{}", post_slug(blog), post_slug(slug)), old))
     };
     let (named, is_whole) = list(responses, "path", |route| matches!(route, Route::Articles(_)));
-    let mut unread = BTreeMap::from_iter(named.into_iter().filter_map(|record| Some((paths(record)?.0, json::text(&record["image"])))));
+    let mut unread = BTreeMap::from_iter(
+        named.into_iter().filter_map(|record| Some((paths(record)?.0, json::text(&record["image"])))),
+    );
     for record in list(responses, "path", |route| matches!(route, Route::Feed(_))).0 {
         let Some((path, old)) = paths(record) else { continue };
         let [id, title, html, summary] = ["id", "title", "content", "summary"].map(|field| json::raw(&record[field]));
-        let (image, author, excerpt) = (unread.remove(&path).flatten(), json::text(&record["name"]), excerpt(&summary, &html));
+        let (image, author, excerpt) =
+            (unread.remove(&path).flatten(), json::text(&record["name"]), excerpt(&summary, &html));
         let published_at = json::time(record, "published").ok().flatten();
-        listing.add_document(0, Document { id, path, old_paths: vec![old], title, html, kind: None, author, excerpt, image, published_at });
+        listing.add_document(
+            0,
+            Document { id, path, old_paths: vec![old], title, html, kind: None, author, excerpt, image, published_at },
+        );
     }
     for path in unread.into_keys() {
         listing.skip(0, &path, "The blog's feed does not have this article. Copy it from Shopify.");

@@ -30,12 +30,21 @@ pub fn read(file: &File, notices: &mut Vec<String>) -> Categories {
         let clean = html::sanitize_for_download(&html::mark_line_breaks(&json::raw(&record["description"]))).ok();
         let description_html = clean.filter(|html| html.contains("<img ") || html.contains("<a ")).filter(|html| {
             let fits = html.chars().count() <= HTML_CHARS;
-            notices.extend((!fits).then(|| format!("The description of the category {slug} is long, and becomes plain text.")));
+            notices.extend(
+                (!fits).then(|| format!("The description of the category {slug} is long, and becomes plain text.")),
+            );
             fits
         });
         let source = format!("{} {}", file.site(), json::raw(&record["id"]));
         let image = url::Url::parse(&json::raw(&record["image"]["src"])).ok().map(String::from);
-        Some(Category { path, slug, source, image, description_html, description: Some(description).filter(|text| !text.is_empty()) })
+        Some(Category {
+            path,
+            slug,
+            source,
+            image,
+            description_html,
+            description: Some(description).filter(|text| !text.is_empty()),
+        })
     };
     records.iter().filter_map(|(&id, record)| Some((id, category(record)?))).collect()
 }

@@ -7,7 +7,7 @@ use base64::prelude::BASE64_STANDARD;
 use chrono::Utc;
 use hmac::{Hmac, KeyInit, Mac};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
-use products_client::woocommerce::FetchWooCommerce;
+use products_client::woocommerce::FetchShop;
 use reqwest::header::{ACCEPT, LINK};
 use reqwest::{RequestBuilder, Response, StatusCode, Url};
 use serde::{Deserialize, Serialize};
@@ -65,6 +65,8 @@ pub struct Page {
     pub records: Vec<Value>,
     pub total: Option<u32>,
     pub pages: Option<u32>,
+    /// Whether the server has closed or lost the list.
+    pub is_missing: bool,
 }
 
 /// A failure that may pass.
@@ -126,12 +128,18 @@ pub struct Connection<'a> {
 
 impl<'a> Connection<'a> {
     /// Errors: 422 for a URL that is invalid or not allowed.
-    pub fn new(client: &'a GuardedClient, hosts: Hosts, request: &'a FetchWooCommerce) -> Result<Self, Error> {
+    pub fn new(client: &'a GuardedClient, hosts: Hosts, request: &'a FetchShop) -> Result<Self, Error> {
+        let required = |field: &str, value: &'a Option<String>| {
+            value
+                .as_deref()
+                .map(str::trim)
+                .ok_or_else(|| Error::invalid(field, "required", "is needed for WooCommerce"))
+        };
         Ok(Connection {
             site: site(&request.url, client, hosts)?,
             client,
-            key: request.consumer_key.trim(),
-            secret: request.consumer_secret.trim(),
+            key: required("consumer_key", &request.consumer_key)?,
+            secret: required("consumer_secret", &request.consumer_secret)?,
         })
     }
 
@@ -207,19 +215,19 @@ impl<'a> Connection<'a> {
     }
 
     pub async fn page(&self, root: &Url, access: Access, request: PageRequest) -> Result<Page, Failure> {
+        let missing = Page { is_missing: true, ..Page::default() };
         let reason = match in_time(self.get(root.clone(), access, request)).await? {
             Reply::Page(page) => return Ok(page),
+            Reply::Error(..) | Reply::Other(_) if request.list.is_public() => return Ok(missing),
             Reply::Error(StatusCode::UNAUTHORIZED, _) => return Err(Failure::Permanent(key_refused())),
-            // The preview says which settings are missing.
-            Reply::Error(..) | Reply::Other(StatusCode::NOT_FOUND) if request.list.is_settings() => {
-                return Ok(Page::default());
-            }
+            // The preview says what is missing.
+            Reply::Error(..) | Reply::Other(StatusCode::NOT_FOUND) if request.list.is_optional() => return Ok(missing),
             Reply::Error(StatusCode::FORBIDDEN, _) => return Err(Failure::Permanent(key_refused())),
             // The page's records, or the variations' product, have been deleted meanwhile.
             Reply::Error(_, Value::String(code))
                 if code.ends_with("invalid_page_number") || code.ends_with("invalid_id") =>
             {
-                return Ok(Page::default());
+                return Ok(missing);
             }
             Reply::Error(status, _) => format!("the server responded with {status}"),
             Reply::Other(status) => format!("the server responded with {status}, but not with JSON"),
@@ -229,24 +237,32 @@ impl<'a> Connection<'a> {
 
     async fn get(&self, mut url: Url, Access(permalinks, way): Access, request: PageRequest) -> Result<Reply, Failure> {
         let (number, size) = (request.number.to_string(), request.size.to_string());
-        let route = format!("/wc/v3/{}", request.list.route());
+        let (list, route) = (request.list, request.list.route());
         let mut query: Vec<(&str, &str)> = request.list.parameters();
         query.extend([("page", number.as_str()), ("per_page", size.as_str())]);
         match permalinks {
             Permalinks::Pretty => url.set_path(&format!("{}{route}", url.path().trim_end_matches('/'))),
             Permalinks::Plain => query.push(("rest_route", &route)),
         }
+        let way = Some(way).filter(|_| !list.is_public());
         match self.client.follow(url, |request, url| self.prepare(request, url, &query, way), approve_redirect).await? {
-            Some(response) => read(response).await,
+            Some(response) => read(response, list).await,
             None => Ok(Reply::Other(StatusCode::FOUND)),
         }
     }
 
-    fn prepare(&self, get: RequestBuilder, url: &Url, query: &[(&str, &str)], way: Authentication) -> RequestBuilder {
+    fn prepare(
+        &self,
+        get: RequestBuilder,
+        url: &Url,
+        query: &[(&str, &str)],
+        way: Option<Authentication>,
+    ) -> RequestBuilder {
         let request = get.header(ACCEPT, "application/json").query(query);
         match way {
-            Authentication::Basic => request.basic_auth(self.key, Some(self.secret)),
-            Authentication::Signed => {
+            None => request,
+            Some(Authentication::Basic) => request.basic_auth(self.key, Some(self.secret)),
+            Some(Authentication::Signed) => {
                 let (nonce, now) = (Uuid::new_v4().simple().to_string(), Utc::now().timestamp().to_string());
                 let oauth = [
                     ("oauth_consumer_key", self.key),
@@ -273,7 +289,7 @@ fn signature(url: &Url, mut parameters: Vec<(&str, &str)>, secret: &str) -> Stri
 }
 
 /// The home page of the site, also if the merchant pastes a URL of its dashboard or API.
-fn site(text: &str, client: &GuardedClient, hosts: Hosts) -> Result<Url, Error> {
+pub fn site(text: &str, client: &GuardedClient, hosts: Hosts) -> Result<Url, Error> {
     let url = Url::parse(text).ok().filter(|url| matches!(url.scheme(), "http" | "https"));
     let url = url.ok_or_else(|| invalid_url("write it like https://shop.example.com"))?;
     client.check(&url).map_err(|private| invalid_url(&private.reason))?;
@@ -342,7 +358,7 @@ fn is_same_site(from: &Url, to: &Url) -> bool {
         && [from.scheme(), "https"].contains(&to.scheme())
 }
 
-async fn read(response: Response) -> Result<Reply, Failure> {
+async fn read(response: Response, list: List) -> Result<Reply, Failure> {
     let number =
         |name: &str| response.headers().get(name)?.to_str().ok()?.parse::<u32>().ok().filter(|&n| n <= MAX_COUNT);
     let (status, total, pages) = (response.status(), number("x-wp-total"), number("x-wp-totalpages"));
@@ -364,7 +380,10 @@ async fn read(response: Response) -> Result<Reply, Failure> {
         {
             // A list after a key is the end of a truncated response.
             Some((start, Value::Array(records))) if status.is_success() && !body[..start].trim_end().ends_with(':') => {
-                Reply::Page(Page { records, total, pages })
+                Reply::Page(Page { records, total, pages, is_missing: false })
+            }
+            Some((_, record)) if status.is_success() && list.is_single() => {
+                Reply::Page(Page { records: vec![record], ..Page::default() })
             }
             Some((_, error)) if status.is_client_error() => Reply::Error(status, error["code"].clone()),
             _ => Reply::Other(status),
@@ -372,7 +391,7 @@ async fn read(response: Response) -> Result<Reply, Failure> {
     )
 }
 
-async fn in_time<T>(requests: impl Future<Output = Result<T, Failure>>) -> Result<T, Failure> {
+pub async fn in_time<T>(requests: impl Future<Output = Result<T, Failure>>) -> Result<T, Failure> {
     let late = |_| Failure::Temporary(Setback::overloaded(format!("it took more than {} s", TIMEOUT.as_secs())));
     tokio::time::timeout(TIMEOUT, requests).await.map_err(late)?
 }

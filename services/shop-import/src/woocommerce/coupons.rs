@@ -29,8 +29,8 @@ pub struct Reader {
     pub categories: Categories,
     pub targets: Targets,
     pub prices: Prices,
-    /// The countries in which a coupon gives free shipping; `None` for all.
-    pub countries: Option<Vec<String>>,
+    /// `None` if the zones could not be read.
+    pub free_shipping: Option<super::zones::FreeShipping>,
 }
 
 impl Reader {
@@ -52,7 +52,13 @@ impl Reader {
             _ => return Err(LeftOut::Skipped("The coupon's type belongs to a plugin.")),
         };
         let invalid_percent = |_| format!("{amount} is not a valid percentage.");
-        let minimum = json::money(json::number(coupon, "minimum_amount")?, self.currency)?;
+        let unknown = || "WooCommerce did not send the zones in which it gives free shipping. Fetch again.".to_owned();
+        let shipping = (target == DiscountTarget::Shipping)
+            .then(|| self.free_shipping.as_ref().ok_or_else(unknown))
+            .transpose()?;
+        let countries = shipping.and_then(|shipping| shipping.countries.clone());
+        let minimum = json::number(coupon, "minimum_amount")?.max(shipping.map_or(Decimal::ZERO, |it| it.minimum));
+        let minimum = json::money(minimum, self.currency)?;
         let mut terms = DiscountTerms {
             code: Some(json::text(&coupon["code"]).ok_or(LeftOut::Skipped("The coupon has no code."))?),
             percent: percent
@@ -65,7 +71,7 @@ impl Reader {
             per_customer_limit: count("usage_limit_per_user")?,
             combinable: !flag(&coupon["individual_use"]),
             exclude_sale_items: flag(&coupon["exclude_sale_items"]),
-            country_codes: self.countries.clone().filter(|_| target == DiscountTarget::Shipping).unwrap_or_default(),
+            country_codes: countries.clone().unwrap_or_default(),
             ..DiscountTerms::new(target)
         };
         let (found, named) = (
@@ -102,10 +108,7 @@ impl Reader {
                 kind == "percent" && count("limit_usage_to_x_items")?.is_some(),
                 "It applies to a limited number of items.",
             ),
-            (
-                target == DiscountTarget::Shipping && self.countries.as_ref().is_some_and(Vec::is_empty),
-                "No shipping zone has free shipping for coupons.",
-            ),
+            (countries.as_ref().is_some_and(Vec::is_empty), "No shipping zone has free shipping for coupons."),
             (has("email_restrictions"), "It is for certain email addresses."),
         ];
         let status = json::raw(&coupon["status"]);

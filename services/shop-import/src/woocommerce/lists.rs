@@ -11,7 +11,7 @@ pub const SEO_TITLE_KEYS: [&str; 2] = ["_yoast_wpseo_title", "rank_math_title"];
 pub const SEO_DESCRIPTION_KEYS: [&str; 2] = ["_yoast_wpseo_metadesc", "rank_math_description"];
 
 /// The settings that are kept, without `woocommerce_`.
-const SETTINGS: &str = "currency,weight_unit,calc_taxes,prices_include_tax,tax_display_shop,tax_based_on,shipping_tax_class,\
+const SETTINGS: &str = "currency,weight_unit,enable_reviews,calc_taxes,prices_include_tax,tax_display_shop,tax_based_on,shipping_tax_class,\
     store_address,store_address_2,store_city,store_postcode,default_country,allowed_countries,all_except_countries,\
     specific_allowed_countries,ship_to_countries,specific_ship_to_countries,email_from_address,shop_page_id,cart_page_id,\
     checkout_page_id,myaccount_page_id,terms_page_id";
@@ -71,7 +71,15 @@ impl List {
         let main = Records(kind);
         match kind {
             RecordKind::Settings => vec![
-                TaxRates, TaxClasses, Zones, ShippingClasses, PaymentGateways, Site, EmailSettings, TaxSettings,
+                TaxRates,
+                TaxClasses,
+                Zones,
+                ShippingClasses,
+                PaymentGateways,
+                Site,
+                EmailSettings,
+                ProductSettings,
+                TaxSettings,
                 GeneralSettings,
             ],
             RecordKind::Products => vec![main, Categories, TaxSettings, ProductSettings, GeneralSettings],
@@ -86,13 +94,18 @@ impl List {
     pub fn next(self, record: &Value) -> Vec<List> {
         let id = json::id(&record["id"]);
         match self {
-            List::Records(RecordKind::Products) if record["type"] == "variable" => Vec::from_iter(id.map(List::Variations)),
+            List::Records(RecordKind::Products) if record["type"] == "variable" => {
+                Vec::from_iter(id.map(List::Variations))
+            }
             List::Zones => vec![List::ZoneLocations(id.unwrap_or(0)), List::ZoneMethods(id.unwrap_or(0))],
             List::ZoneLocations(_) => Vec::from_iter(List::continent(record)),
             // Prices that include tax, or are displayed with it, depend on the rates at the shop's address.
             List::TaxSettings => {
-                let is = |id: &str, value: &str| record["id"] == format!("woocommerce_{id}") && record["value"] == value;
-                Vec::from_iter((is("tax_display_shop", "incl") || is("prices_include_tax", "yes")).then_some(List::TaxRates))
+                let is =
+                    |id: &str, value: &str| record["id"] == format!("woocommerce_{id}") && record["value"] == value;
+                Vec::from_iter(
+                    (is("tax_display_shop", "incl") || is("prices_include_tax", "yes")).then_some(List::TaxRates),
+                )
             }
             _ => Vec::new(),
         }
@@ -127,7 +140,9 @@ impl List {
 
     /// Whether an import goes on without the list. Not every key may read it, and plugins close routes.
     pub fn is_optional(self) -> bool {
-        self.is_public() || !matches!(self, List::Records(_) | List::Variations(_) | List::Categories)
+        self.is_public()
+            || self == List::Records(RecordKind::Reviews)
+            || !matches!(self, List::Records(_) | List::Variations(_) | List::Categories)
     }
 
     /// The path below the API's root.
@@ -186,7 +201,9 @@ impl List {
             | List::AdvancedSettings
             | List::EmailSettings => "id,value",
             List::Site => "name,description,home,timezone_string,page_on_front",
-            List::TaxRates => "id,country,state,postcode,city,postcodes,cities,rate,name,priority,compound,shipping,order,class",
+            List::TaxRates => {
+                "id,country,state,postcode,city,postcodes,cities,rate,name,priority,compound,shipping,order,class"
+            }
             List::TaxClasses | List::ShippingClasses | List::Zones => "id,name,slug,order",
             List::PaymentGateways | List::ZoneMethods(_) => "id,title,description,order,enabled,method_id,settings",
             List::ZoneLocations(_) | List::Continent(_) => "code,type,countries",
@@ -204,9 +221,7 @@ impl List {
                  tax_status,tax_class,shipping_class,manage_stock,stock_quantity,stock_status,backorders,weight,categories,tags,brands,\
                  images,image,attributes,variations,upsell_ids,cross_sell_ids,downloads,menu_order,meta_data"
             }
-            List::Records(RecordKind::Customers) => {
-                "id,email,first_name,last_name,date_created_gmt,billing,shipping"
-            }
+            List::Records(RecordKind::Customers) => "id,email,first_name,last_name,date_created_gmt,billing,shipping",
             List::Records(RecordKind::Orders) => {
                 "id,number,status,currency,date_created_gmt,date_paid_gmt,date_completed_gmt,prices_include_tax,\
                  discount_total,discount_tax,shipping_total,shipping_tax,total,total_tax,customer_id,customer_note,billing,\
@@ -224,7 +239,9 @@ impl List {
 
     /// Removes everything that is not imported, such as IP addresses, and empty values.
     pub fn trim(self, records: &mut Vec<Value>) {
-        records.retain(|record| !self.is_settings() || SETTINGS.split(',').any(|id| record["id"] == format!("woocommerce_{id}")));
+        records.retain(|record| {
+            !self.is_settings() || SETTINGS.split(',').any(|id| record["id"] == format!("woocommerce_{id}"))
+        });
         for record in records {
             let has_secrets = self == List::PaymentGateways && OFFLINE_PAYMENTS.iter().all(|&id| record["id"] != id);
             let settings = record["settings"].as_object().filter(|_| !has_secrets).map(|settings| {
@@ -239,7 +256,8 @@ impl List {
             // Keys with an underscore are hidden, and belong to WooCommerce or its plugins.
             let lines = record.get_mut("line_items").and_then(Value::as_array_mut).into_iter().flatten();
             for metadata in lines.filter_map(|line| line.get_mut("meta_data")) {
-                *metadata = json::list(metadata).filter(|entry| !json::raw(&entry["key"]).starts_with('_')).cloned().collect();
+                *metadata =
+                    json::list(metadata).filter(|entry| !json::raw(&entry["key"]).starts_with('_')).cloned().collect();
             }
             keep(record, self.fields());
             if let Some(record) = record.as_object_mut() {

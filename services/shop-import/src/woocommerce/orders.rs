@@ -136,7 +136,8 @@ fn item(line: &Value, amounts: &Amounts) -> Result<ImportedItem, String> {
 /// to the note, which an erasure removes.
 fn add_metadata(line: &Value, name: &mut String, notes: &mut Vec<String>) {
     let product = name.clone();
-    let shown = format!(", {},", product.split_once(" - ").map_or(String::new(), |(_, values)| values.replace(" - ", ", ")));
+    let shown =
+        format!(", {},", product.split_once(" - ").map_or(String::new(), |(_, values)| values.replace(" - ", ", ")));
     for entry in list(&line["meta_data"]) {
         let displayed = |field: &str| plain(entry.get(format!("display_{field}")).unwrap_or(&entry[field]));
         let (key, label, value) = (json::raw(&entry["key"]), displayed("key"), displayed("value"));
@@ -144,7 +145,10 @@ fn add_metadata(line: &Value, name: &mut String, notes: &mut Vec<String>) {
         if value.is_empty() || key.starts_with('_') || (is_slug && shown.contains(&format!(", {value},"))) {
             continue;
         }
-        if is_slug && json::id(&line["variation_id"]).is_some() && name.len() + label.len() + value.len() < MAX_NAME_BYTES {
+        if is_slug
+            && json::id(&line["variation_id"]).is_some()
+            && name.len() + label.len() + value.len() < MAX_NAME_BYTES
+        {
             *name += &format!(", {label}: {value}");
         } else {
             notes.push(format!("{product}, {label}: {value}"));

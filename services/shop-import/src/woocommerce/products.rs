@@ -30,10 +30,15 @@ struct Origin {
 /// Reads the products, and adds notices about all of them.
 pub fn read(file: File, options: &ReadOptions, notices: &mut Vec<String>) -> Result<Catalogue, ReadError> {
     let mut categories = categories::read(&file, notices);
-    let is_usable = |url: &str| url.starts_with("https://") || (url.starts_with("http://") && options.accepts_http_images);
+    let is_usable =
+        |url: &str| url.starts_with("https://") || (url.starts_with("http://") && options.accepts_http_images);
     for category in categories.values_mut() {
         if let Some(url) = category.image.take_if(|url| !is_usable(url.as_str()) || url.len() > limits::IMAGE_CHARS) {
-            notices.push(format!("The image {} of the category {} is left out: it has no https URL.", tables::quoted(&url), category.slug));
+            notices.push(format!(
+                "The image {} of the category {} is left out: it has no https URL.",
+                tables::quoted(&url),
+                category.slug
+            ));
         }
     }
     let (site, is_whole, term_slugs) = (file.site(), is_whole(&file, notices), term_slugs(&file));
@@ -45,7 +50,8 @@ pub fn read(file: File, options: &ReadOptions, notices: &mut Vec<String>) -> Res
         decimal_separator: Some(DecimalSeparator::Point),
         ..options.clone()
     };
-    let (mut products, mut issues, mut fields, mut shop) = (Vec::new(), Vec::new(), Vec::new(), Box::<catalogue_files::Origin>::default());
+    let (mut products, mut issues, mut fields, mut shop) =
+        (Vec::new(), Vec::new(), Vec::new(), Box::<catalogue_files::Origin>::default());
     if !origins.is_empty() {
         Catalogue { products, issues, fields, origin: shop, .. } = catalogue_files::read(csv.as_bytes(), &options)?;
     }
@@ -90,13 +96,20 @@ fn is_whole(file: &File, notices: &mut Vec<String>) -> bool {
     let mut is_whole = file.is_whole();
     for (&id, place) in &file.records {
         let product = file.record(place);
-        let is_read = |variation: &Value| file.variations.get(&id).zip(json::id(variation)).is_some_and(|(all, id)| all.contains_key(&id));
-        if product["type"] == "variable" && !(file.has(List::Variations(id)) && list(&product["variations"]).all(is_read)) {
-            notices.push(format!("WooCommerce did not send all variations of ID {id}. Fetch the products again to get the rest."));
+        let is_read = |variation: &Value| {
+            file.variations.get(&id).zip(json::id(variation)).is_some_and(|(all, id)| all.contains_key(&id))
+        };
+        if product["type"] == "variable"
+            && !(file.has(List::Variations(id)) && list(&product["variations"]).all(is_read))
+        {
+            notices.push(format!(
+                "WooCommerce did not send all variations of ID {id}. Fetch the products again to get the rest."
+            ));
             is_whole = false;
         }
     }
-    notices.extend((!is_whole).then(|| "The list of products may be incomplete, so nothing is unpublished.".to_owned()));
+    notices
+        .extend((!is_whole).then(|| "The list of products may be incomplete, so nothing is unpublished.".to_owned()));
     is_whole
 }
 
@@ -116,7 +129,8 @@ fn price(record: &Value, parent: Option<&Value>, field: &str, prices: &Prices, c
     let (written, product) = (raw(&record[field]), parent.unwrap_or(record));
     let class = raw(&if record["tax_class"] == "parent" { product } else { record }["tax_class"]);
     let is_taxed = prices.converts() && matches!(raw(&product["tax_status"]).as_str(), "taxable" | "");
-    let gross = written.parse().ok().filter(|_| is_taxed).and_then(|net| json::money(prices.gross(net, &class), currency).ok());
+    let gross =
+        written.parse().ok().filter(|_| is_taxed).and_then(|net| json::money(prices.gross(net, &class), currency).ok());
     gross.map_or(written, |gross| gross.amount())
 }
 
@@ -135,7 +149,10 @@ fn with_ids(message: &str, id: impl Fn(u32) -> u32) -> String {
 fn read_settings(file: &File, notices: &mut Vec<String>) -> String {
     let setting = |name: &str| file.settings.get(name).map(String::as_str);
     if Prices::of(file).converts() {
-        notices.push("WooCommerce stores prices without tax and displays them with it, so they are imported with tax.".to_owned());
+        notices.push(
+            "WooCommerce stores prices without tax and displays them with it, so they are imported with tax."
+                .to_owned(),
+        );
     }
     if let Some(unit @ ("kg" | "g" | "lbs" | "oz")) = setting("woocommerce_weight_unit") {
         return format!("Weight ({unit})");
@@ -168,8 +185,8 @@ fn export(file: File, categories: &Categories, weight_heading: &str, currency: C
         ]
         .concat();
         if origins.is_empty() {
-            let attributes =
-                (1..=ATTRIBUTES).flat_map(|n| ["name", "value(s)", "visible"].map(|part| format!("Attribute {n} {part}")));
+            let attributes = (1..=ATTRIBUTES)
+                .flat_map(|n| ["name", "value(s)", "visible"].map(|part| format!("Attribute {n} {part}")));
             writer.texts(cells.iter().map(|&(heading, _)| heading.to_owned()).chain(attributes)).end_row();
         }
         let (slug, permalink) = (categories::slug_of(record), json::text(&record["permalink"]));
@@ -267,7 +284,8 @@ fn attribute_cells(record: &Value, parent: Option<&Value>) -> Vec<String> {
     // Unlike the export, the API leaves out the attributes of which a variation matches any value.
     let is_open = |one: &&Value| flag(&one["variation"]) && attributes.iter().all(|own| own["name"] != one["name"]);
     let open = parent.into_iter().flat_map(|parent| list(&parent["attributes"])).filter(is_open);
-    let mut cells: Vec<String> = cells.chain(open.map(|one| [raw(&one["name"]), String::new(), String::new()])).flatten().collect();
+    let mut cells: Vec<String> =
+        cells.chain(open.map(|one| [raw(&one["name"]), String::new(), String::new()])).flatten().collect();
     cells.resize(3 * ATTRIBUTES, String::new());
     cells
 }

@@ -5,15 +5,14 @@
 //! list grows, a record may have moved the other way, so the previous page is read again, and so is the list's
 //! new end at last.
 
-use std::collections::BTreeSet;
 use std::ops::Range;
 
-use products_client::woocommerce::WooCommerceKind;
+use products_client::imports::RecordKind;
 use serde::{Deserialize, Serialize};
 
 use super::connection::{Access, Page, PageRequest, Setback};
-use super::json;
 use super::lists::List;
+use crate::shopify::Crawl;
 
 /// Records per page, from a server without trouble to one that keeps timing out.
 const PAGE_SIZES: [u32; 5] = [100, 50, 20, 5, 1];
@@ -36,6 +35,12 @@ pub struct Progress {
     /// Records of the main list that are fetched, and that WooCommerce has announced.
     pub fetched: u32,
     pub total: Option<u32>,
+    /// The lists that could not be read completely.
+    #[serde(default)]
+    pub missing: Vec<List>,
+    /// The state of a fetch from Shopify, which has no cursors.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub storefront: Option<Crawl>,
     /// The unfinished lists. The last is read first.
     cursors: Vec<Cursor>,
     failures: u32,
@@ -92,7 +97,7 @@ impl Cursor {
             }
             (Position::Forward { offset }, None) => {
                 *offset = start + request.size;
-                !self.list.is_settings() && page.records.len() == request.size as usize
+                self.list.has_pages() && page.records.len() == request.size as usize
             }
             (Position::Backward { unread, again, total, added }, _) => {
                 if Range::is_empty(again) {
@@ -113,14 +118,41 @@ impl Cursor {
     }
 }
 
+/// Whether a page has fewer records than its headers announce.
+fn is_short(request: PageRequest, page: &Page) -> bool {
+    let Some(total) = page.total else { return false };
+    let expected = total.saturating_sub((request.number - 1) * request.size).min(request.size) as usize;
+    let has_our_size = page.pages == Some(total.div_ceil(request.size));
+    page.records.len() < expected && (has_our_size || page.records.is_empty())
+}
+
 impl Progress {
-    pub fn new(kind: WooCommerceKind) -> Progress {
+    pub fn new(kind: RecordKind) -> Progress {
         let cursors = List::of(kind).into_iter().map(Cursor::new).collect();
-        Progress { access: None, root: None, fetched: 0, total: None, cursors, failures: 0, slowdown: 0 }
+        Progress {
+            access: None,
+            root: None,
+            fetched: 0,
+            total: None,
+            missing: Vec::new(),
+            storefront: None,
+            cursors,
+            failures: 0,
+            slowdown: 0,
+        }
+    }
+
+    pub fn of_storefront() -> Progress {
+        Progress { storefront: Some(Crawl::new()), cursors: Vec::new(), ..Progress::new(RecordKind::Content) }
     }
 
     pub fn is_complete(&self) -> bool {
-        self.cursors.is_empty()
+        self.cursors.is_empty() && self.storefront.as_ref().is_none_or(Crawl::is_complete)
+    }
+
+    /// Records a response of a storefront, which has this many records.
+    pub fn count(&mut self, records: usize) {
+        (self.failures, self.fetched) = (0, self.fetched.saturating_add(records as u32));
     }
 
     /// The pages to request next, all at once.
@@ -134,15 +166,16 @@ impl Progress {
     /// Records the response to one of [`Progress::requests`]. The records that stay in the page are to be stored.
     pub fn advance(&mut self, request: PageRequest, page: &mut Page) {
         (self.failures, self.slowdown) = (0, self.slowdown.saturating_sub(1));
+        self.missing.extend((page.is_missing || is_short(request, page)).then_some(request.list));
         self.cursors.retain_mut(|cursor| cursor.list != request.list || cursor.advance(request, page));
         if matches!(request.list, List::Records(_)) {
             self.total = page.total.or(self.total);
             self.fetched = self.fetched.saturating_add(page.records.len() as u32);
         }
-        if request.list == List::Records(WooCommerceKind::Products) {
-            let variable = page.records.iter().filter(|product| product["type"] == "variable");
-            let ids: BTreeSet<u64> = variable.filter_map(|product| json::id(&product["id"])).collect();
-            self.cursors.extend(ids.into_iter().map(|id| Cursor::new(List::Variations(id))));
+        for list in page.records.iter().flat_map(|record| request.list.next(record)) {
+            if self.cursors.iter().all(|cursor| cursor.list != list) {
+                self.cursors.push(Cursor::new(list));
+            }
         }
     }
 
@@ -159,6 +192,8 @@ impl Progress {
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
     use proptest::prelude::*;
     use proptest::test_runner::RngSeed;
     use serde_json::Value;
@@ -175,13 +210,13 @@ mod tests {
         ) {
             let mut shop: BTreeSet<u64> = (0..count).map(|id| id * 2).collect();
             let (mut unseen, mut changes) = (shop.clone(), changes.into_iter());
-            let mut progress = Progress::new(WooCommerceKind::Orders);
+            let mut progress = Progress::new(RecordKind::Orders);
             let mut may_restore = true;
             while let Some(&request) = progress.requests().first() {
                 let on_page = shop.iter().skip(((request.number - 1) * request.size) as usize).take(request.size as usize);
                 let total = shop.len() as u32;
                 let records = on_page.map(|&id| Value::from(id)).collect();
-                let mut page = Page { records, total: Some(total), pages: Some(total.div_ceil(request.size)) };
+                let mut page = Page { records, total: Some(total), pages: Some(total.div_ceil(request.size)), is_missing: false };
                 progress.advance(request, &mut page);
                 for id in page.records.iter().filter_map(Value::as_u64) {
                     unseen.remove(&id);

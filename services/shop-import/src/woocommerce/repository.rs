@@ -1,13 +1,12 @@
 //! The progress of fetches, and the products that coupons can name.
 
 use database::{Connection, Transaction};
-use products_client::imports::{ImportId, ImportKind};
-use products_client::woocommerce::WooCommerceKind;
+use products_client::imports::{ImportId, RecordKind};
 use service::Error;
 use tokio_postgres::types::Json;
 
-use super::Targets;
 use super::progress::Progress;
+use super::{Targets, lists};
 use crate::model::categories::Node;
 use crate::repository::history;
 
@@ -31,14 +30,14 @@ pub(super) struct Fetch {
     /// `None` until it is first stored, so that a wrong URL or key leaves no job behind.
     pub import_id: Option<ImportId>,
     pub url: String,
-    pub kind: WooCommerceKind,
+    pub kind: RecordKind,
     pub progress: Progress,
     version: i32,
 }
 
 /// The fetch that can be continued, or else a new one.
-pub(super) async fn resume(db: &Connection, url: String, kind: WooCommerceKind) -> Result<Fetch, Error> {
-    let Some(row) = db.query_opt(FIND_FETCH, &[&url, &kind.name()]).await? else {
+pub(super) async fn resume(db: &Connection, url: String, kind: RecordKind) -> Result<Fetch, Error> {
+    let Some(row) = db.query_opt(FIND_FETCH, &[&url, &lists::name(kind)]).await? else {
         return Ok(Fetch { import_id: None, url, kind, progress: Progress::new(kind), version: 0 });
     };
     let Json(progress) = row.try_get("progress")?;
@@ -48,19 +47,27 @@ pub(super) async fn resume(db: &Connection, url: String, kind: WooCommerceKind) 
 /// Stores the next version. Returns `None` if another request has done so first.
 pub(super) async fn save(tx: &Transaction, id: ImportId, fetch: Fetch) -> Result<Option<Fetch>, Error> {
     let version = fetch.version + 1;
-    let saved =
-        tx.execute(SAVE_FETCH, &[&id.0, &fetch.url, &fetch.kind.name(), &version, &Json(&fetch.progress)]).await?;
+    let saved = tx
+        .execute(SAVE_FETCH, &[&id.0, &fetch.url, &lists::name(fetch.kind), &version, &Json(&fetch.progress)])
+        .await?;
     Ok((saved > 0).then_some(Fetch { import_id: Some(id), version, ..fetch }))
 }
 
 /// The products and categories that an import of this kind can refer to.
-pub async fn targets(db: &Connection, kind: Option<ImportKind>) -> Result<Targets, Error> {
+pub async fn targets(db: &Connection, kind: Option<RecordKind>) -> Result<Targets, Error> {
     let mut targets = Targets::default();
-    if kind == Some(ImportKind::Discounts) {
+    if let Some(kind @ (RecordKind::Discounts | RecordKind::Reviews)) = kind {
+        targets.fetched = crate::repository::fetched::all(db, kind).await?;
+    }
+    if kind == Some(RecordKind::Discounts) {
         for row in db.query(COUPON_VARIANTS, &[]).await? {
             targets.products.insert(row.get("source_product_id"), row.get("group_id"));
             if let Some(id) = row.get::<_, Option<String>>("source_variant_id") {
-                targets.variants.insert(id, row.get("product_id"));
+                targets
+                    .variants
+                    .entry(crate::model::withdrawal::row_id(&id).to_owned())
+                    .or_default()
+                    .push(row.get("product_id"));
             }
         }
         for row in db.query(COUPON_CATEGORIES, &[]).await? {

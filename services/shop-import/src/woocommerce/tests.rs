@@ -3,7 +3,7 @@
 use catalogue_files::{Contents, Entry, ReadOptions, Record, Severity, StockPolicy};
 use events::{DiscountTarget, Money, ProductGroupId};
 use orders_client::imported::ImportedPayment;
-use products_client::woocommerce::WooCommerceKind::{self, Customers, Discounts, Orders, Products};
+use products_client::imports::RecordKind::{self, Customers, Discounts, Orders, Products};
 use serde_json::{Value, json};
 use uuid::Uuid;
 
@@ -12,7 +12,7 @@ use super::{Targets, file, open};
 
 const SHIRT: ProductGroupId = ProductGroupId(Uuid::from_u128(12));
 
-fn read(kind: WooCommerceKind, records: Vec<Value>, other_lines: &str) -> Contents {
+fn read(kind: RecordKind, records: Vec<Value>, other_lines: &str) -> Contents {
     let lines = file::lines(List::Records(kind), records);
     let text = format!("{}{lines}{other_lines}{}", file::FIRST_LINE, json!({"kind": kind}));
     let options = ReadOptions::new("EUR".parse().unwrap(), "2025-06-01".parse().unwrap());
@@ -21,7 +21,7 @@ fn read(kind: WooCommerceKind, records: Vec<Value>, other_lines: &str) -> Conten
 }
 
 /// Reads one record per change to a base.
-fn entries(kind: WooCommerceKind, base: &Value, changes: &[Value]) -> Vec<Entry> {
+fn entries(kind: RecordKind, base: &Value, changes: &[Value]) -> Vec<Entry> {
     let record = |(id, change): (u32, &Value)| {
         let mut record = base.clone();
         record.as_object_mut().unwrap().extend(change.as_object().unwrap().clone());
@@ -121,4 +121,41 @@ fn a_product_keeps_its_slug_currency_and_shared_stock() {
     assert_eq!(small.price, Money::parse("1.25", "USD".parse().unwrap()).ok());
     assert_eq!(small.options.as_ref().unwrap()[0].value, "0,5 l");
     assert!(small.weight_grams.is_absent());
+}
+
+#[test]
+fn an_order_keeps_the_choices_of_its_lines_and_an_anonymised_one_has_no_buyer() {
+    let entry = |key: &str, label: &str, value: &str| json!({"key": key, "display_key": label, "display_value": value});
+    let metadata = [
+        entry("pa_color", "Color", "Red"),
+        entry("pa_size", "Size", "Medium"),
+        entry("Print", "Print", "Ada"),
+        entry("_stock", "_stock", "2"),
+    ];
+    let base = json!({"status": "completed", "currency": "EUR", "date_created_gmt": "2024-05-01T10:00:00", "total": 20,
+        "line_items": [{"name": "Shirt - Red", "variation_id": 4, "quantity": 1, "total": 20, "meta_data": metadata}]});
+    let changes = [
+        json!({}),
+        json!({"billing": {"email": "deleted@site.invalid", "last_name": "[deleted]", "phone": "0000 000000"}}),
+        json!({"billing": {"last_name": "[gelöscht]"}}),
+    ];
+    for (index, entry) in entries(Orders, &base, &changes).into_iter().enumerate() {
+        let Some(Record::Order(order)) = entry.record else { panic!("no order") };
+        assert_eq!(order.items[0].name, "Shirt - Red, Size: Medium");
+        assert_eq!(order.note.as_deref(), (index == 0).then_some("Shirt - Red, Print: Ada"));
+        assert_eq!((order.email, order.phone, order.billing_address), (None, None, None));
+    }
+}
+
+#[test]
+fn only_a_complete_read_withdraws_a_coupon() {
+    let coupon = json!({"id": 1, "code": "kept", "discount_type": "percent", "amount": "10"});
+    for (total, count) in [(json!(1), 2), (json!(2), 1), (Value::Null, 1)] {
+        let end = json!({"kind": Discounts, "total": total, "root": "https://shop.example.com/wp-json/"});
+        let text = format!("{}{}{end}", file::FIRST_LINE, file::lines(List::Records(Discounts), vec![coupon.clone()]));
+        let options = ReadOptions::new("EUR".parse().unwrap(), "2025-06-01".parse().unwrap());
+        let fetched = ["kept", "gone"].map(|code| ("shop.example.com".to_owned(), code.to_owned())).to_vec();
+        let contents = open(text.into_bytes(), &options, Targets { fetched, ..Targets::default() });
+        assert!(matches!(contents, Ok(Contents::Records(file)) if file.count == count), "{total}");
+    }
 }

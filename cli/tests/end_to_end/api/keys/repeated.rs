@@ -25,9 +25,14 @@ const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("orders", Method::POST, "/tracking-file-previews"),
     ("orders", Method::POST, "/imported-customers"),
     ("orders", Method::POST, "/imported-orders"),
+    ("orders", Method::POST, "/imported-customers/emails"),
+    ("orders", Method::POST, "/gift-card-emails"),
+    ("payments", Method::POST, "/imported-gift-cards"),
+    ("payments", Method::POST, "/imported-gift-cards/sent"),
     ("cart", Method::DELETE, "/demo-samples"),
     ("cart", Method::POST, "/page-previews"),
     ("cart", Method::POST, "/section-previews"),
+    ("cart", Method::POST, "/price-trials"),
     ("cart", Method::POST, "/tax-comparisons"),
     ("users", Method::DELETE, "/setup/demo-logins"),
     ("users", Method::POST, "/setup/email-previews"),
@@ -58,6 +63,7 @@ const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("orders", Method::POST, "/orders/{id}/edit-preview"),
     // Each request continues the fetch.
     ("products", Method::POST, "/woocommerce-fetches"),
+    ("products", Method::POST, "/shop-fetches"),
     // A report states the present, so a repeat changes nothing.
     ("users", Method::POST, "/admin/problem-reports"),
     ("cart", Method::PUT, "/app-replicas/{id}"),

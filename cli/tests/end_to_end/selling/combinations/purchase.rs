@@ -193,7 +193,10 @@ impl<'a> Purchase<'a> {
         }
         if (case.currency, case.shipping, mode) == (Currency::Own, Shipping::ByItemAndClass, Tax::Added) {
             let listed = if case.book == Book::Paper { 720 } else { 365 };
-            assert_eq!(minor(&price["shippingTotal"]), if case.discount == Discount::FreeShipping { 0 } else { listed });
+            assert_eq!(
+                minor(&price["shippingTotal"]),
+                if case.discount == Discount::FreeShipping { 0 } else { listed }
+            );
         }
         let by_app = case.rules == Rules::TaxAndChecksByApp;
         if taxes_download && !by_app {

@@ -258,7 +258,8 @@ impl Store {
                 medium: medium["id"].clone(),
                 large: product("Shirt", "19.99", size("L", &medium["groupId"])).await["id"].take(),
                 extra_large: product("Shirt", "24.49", size("XL", &medium["groupId"])).await["id"].take(),
-                book: product("Book", "12.35", json!({"taxClass": "books", "shippingClass": "Heavy"})).await["id"].take(),
+                book: product("Book", "12.35", json!({"taxClass": "books", "shippingClass": "Heavy"})).await["id"]
+                    .take(),
                 download: product("Audiobook", "12.35", json!({"requiresShipping": false})).await["id"].take(),
                 codes: codes.clone(),
             };

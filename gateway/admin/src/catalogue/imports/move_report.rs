@@ -4,7 +4,7 @@ use async_graphql::SimpleObject;
 use gateway_core::scalars::{DateTime, Money};
 use products_client::imports as client;
 
-use crate::catalogue::import_types::ImportKind;
+use crate::catalogue::import_types::{ImportKind, ImportRecordKind};
 
 /// The result of moving a shop, from the imports of the last 90 days.
 #[derive(Debug, SimpleObject)]
@@ -24,6 +24,8 @@ pub struct MoveReport {
 pub struct MoveReportKind {
     /// The kind of records.
     kind: ImportKind,
+    /// The kind of records, including those that `kind` gives as PRODUCTS.
+    record_kind: ImportRecordKind,
     /// The format of the latest file, such as Shopify.
     format: String,
     /// The files that are counted, newest first.
@@ -90,6 +92,7 @@ impl From<client::MoveReportKind> for MoveReportKind {
         let line = |client::MoveReportLine { file_name, line, message }| MoveReportLine { file_name, line, message };
         MoveReportKind {
             kind: report.kind.into(),
+            record_kind: report.records().into(),
             format: report.format,
             file_names: report.file_names,
             imported_at: DateTime(report.imported_at),

@@ -5,7 +5,7 @@ use events::Money;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::ImportKind;
+use super::{ImportKind, RecordKind};
 
 /// The result of moving a shop, from the imports of the last 90 days.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -25,6 +25,9 @@ pub struct MoveReport {
 pub struct MoveReportKind {
     /// The kind of records.
     pub kind: ImportKind,
+    /// The kind of records, if `kind` cannot name it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub record_kind: Option<RecordKind>,
     /// The format of the latest file, such as Shopify.
     pub format: String,
     /// The files that are counted, newest first.
@@ -41,6 +44,13 @@ pub struct MoveReportKind {
     pub totals: Vec<MoveReportTotal>,
     /// The first 100 records that were skipped or refused.
     pub left_out: Vec<MoveReportLine>,
+}
+
+impl MoveReportKind {
+    /// Returns the kind of records.
+    pub fn records(&self) -> RecordKind {
+        self.kind.with(self.record_kind)
+    }
 }
 
 /// The sum of the imported orders in one currency.

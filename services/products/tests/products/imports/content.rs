@@ -7,7 +7,9 @@ use cart_client::pages::{Page, PageKind, PagesApi, SavePage};
 use cart_client::posts::{Post, PostFilter, PostsApi};
 use cart_client::storefront::{MenuHandle, StorefrontApi};
 use events::Language;
-use products_client::imports::{ImportId, ImportOptions, ImportStatus, ImportSummary, ImportsApi, LineKind, RecordKind};
+use products_client::imports::{
+    ImportId, ImportOptions, ImportStatus, ImportSummary, ImportsApi, LineKind, RecordKind,
+};
 use products_client::redirects::{RedirectsApi, ResolveRedirects};
 use products_client::translations::TranslationsApi;
 use products_client::woocommerce::{FetchShop, WooCommerceApi, WooCommerceFetch};
@@ -62,7 +64,8 @@ impl Move {
     async fn step(&self) -> Result<WooCommerceFetch, Error> {
         let key = |key: &str| (self.source == Source::WooCommerce).then(|| key.to_owned());
         let (consumer_key, consumer_secret, url) = (key(WooCommerce::KEY), key(WooCommerce::SECRET), self.url.clone());
-        let request = FetchShop { source: self.source, records: RecordKind::Content, url, consumer_key, consumer_secret };
+        let request =
+            FetchShop { source: self.source, records: RecordKind::Content, url, consumer_key, consumer_secret };
         self.importer.imports.fetch_shop(&self.admin, request).await
     }
 
@@ -143,10 +146,15 @@ async fn wordpress_content_arrives_with_its_urls_images_and_menu() {
     let mut secret = wordpress(url, 5, "secret", "");
     secret["content"]["protected"] = json!(true);
     let pages = json!([
-        wordpress(url, 1, "about", &about), wordpress(url, 2, "about/team", "<p>Three</p>"),
-        wordpress(url, 3, "rules", "<p>Rules</p>"), wordpress(url, 4, "basket", "<p>Empty</p>"), secret,
-        wordpress(url, 6, "empty", "<div></div>"), wordpress(url, 7, "impressum", "<p>Us</p>"),
-        wordpress(url, 8, "jobs/team", "<p>Join</p>"), wordpress(url, 9, "%c3%bcber_uns", "<p>Wir</p>"),
+        wordpress(url, 1, "about", &about),
+        wordpress(url, 2, "about/team", "<p>Three</p>"),
+        wordpress(url, 3, "rules", "<p>Rules</p>"),
+        wordpress(url, 4, "basket", "<p>Empty</p>"),
+        secret,
+        wordpress(url, 6, "empty", "<div></div>"),
+        wordpress(url, 7, "impressum", "<p>Us</p>"),
+        wordpress(url, 8, "jobs/team", "<p>Join</p>"),
+        wordpress(url, 9, "%c3%bcber_uns", "<p>Wir</p>"),
     ]);
     let mut post = wordpress(url, 20, "2024/harvest", "<p>It is here.</p>");
     post["excerpt"] = json!({"rendered": "<p>It is here.</p>"});
@@ -155,7 +163,8 @@ async fn wordpress_content_arrives_with_its_urls_images_and_menu() {
         "<li><button><span>Tea u0026amp; us</span></button><ul><li><a href='{url}/about/team/'>Team</a></li></ul></li>\
          <li><a href='{url}/shop/'>Shop</a></li>"
     );
-    let settings = json!([{"id": "woocommerce_terms_page_id", "value": "3"}, {"id": "woocommerce_cart_page_id", "value": "4"}]);
+    let settings =
+        json!([{"id": "woocommerce_terms_page_id", "value": "3"}, {"id": "woocommerce_cart_page_id", "value": "4"}]);
     let lists = json!({"wp/v2/pages": pages, "wp/v2/posts": [post], "wp/v2/navigation": [wordpress(url, 30, "main", &links)], "settings/advanced": settings});
     shop.configure(json!({"lists": lists})).await;
 
@@ -166,18 +175,32 @@ async fn wordpress_content_arrives_with_its_urls_images_and_menu() {
     let about = shop.page("about").await;
     assert_eq!(about.title, "Tea & more");
     assert!(about.markdown.starts_with("[Team](/about/team/) ![A](/pictures/"), "{}", about.markdown);
-    assert_eq!([shop.page("rules").await.kind, shop.page("impressum").await.kind], [PageKind::Terms, PageKind::LegalNotice]);
+    assert_eq!(
+        [shop.page("rules").await.kind, shop.page("impressum").await.kind],
+        [PageKind::Terms, PageKind::LegalNotice]
+    );
     for (old, new) in [
-        ("/about/team/", "/pages/team"), ("/jobs/team", "/pages/team-8"), ("/?page_id=2", "/pages/team"), ("/?p=2", "/pages/team"),
-        ("/%C3%BCber_uns/", "/pages/ueber-uns"), ("/?page_id=4", "/cart"), ("/2024/harvest/", "/blogs/news/harvest"),
+        ("/about/team/", "/pages/team"),
+        ("/jobs/team", "/pages/team-8"),
+        ("/?page_id=2", "/pages/team"),
+        ("/?p=2", "/pages/team"),
+        ("/%C3%BCber_uns/", "/pages/ueber-uns"),
+        ("/?page_id=4", "/cart"),
+        ("/2024/harvest/", "/blogs/news/harvest"),
     ] {
         assert_eq!(shop.target(old).await, new);
     }
     let post = shop.post("harvest").await;
-    assert_eq!((post.published_at.to_rfc3339().as_str(), post.author.as_deref(), post.excerpt), ("2024-03-04T09:00:00+00:00", Some("Ada"), None));
+    assert_eq!(
+        (post.published_at.to_rfc3339().as_str(), post.author.as_deref(), post.excerpt),
+        ("2024-03-04T09:00:00+00:00", Some("Ada"), None)
+    );
     assert!(post.image_url.unwrap().starts_with("/pictures/"));
     let menu = shop.cart.get_menu(&shop.admin, MenuHandle::Main).await.unwrap().items;
-    assert_eq!([&menu[0].link.title, &menu[0].items[0].url, &menu[1].link.url], ["Tea & us", "/pages/team", "/products"]);
+    assert_eq!(
+        [&menu[0].link.title, &menu[0].items[0].url, &menu[1].link.url],
+        ["Tea & us", "/pages/team", "/products"]
+    );
 
     let second = shop.run().await;
     second.has([0, 0, 9, 0]).says("gone.png was not downloaded");
@@ -188,9 +211,7 @@ async fn wordpress_content_arrives_with_its_urls_images_and_menu() {
 async fn a_later_run_follows_the_source_and_keeps_the_merchants_pages() {
     let source = WooCommerce::start().await;
     let (shop, url) = (Move::new(Source::WooCommerce, &source.url).await, &source.url);
-    let pages = |all: &[(u32, &str)], text: &str| {
-        json!({"lists": {"wp/v2/pages": Value::from_iter(all.iter().map(|(id, path)| wordpress(url, *id, path, text)))}})
-    };
+    let pages = |all: &[(u32, &str)], text: &str| json!({"lists": {"wp/v2/pages": Value::from_iter(all.iter().map(|(id, path)| wordpress(url, *id, path, text)))}});
     shop.write_page("own", PageKind::Terms).await;
     let all = [(1, "own"), (2, "agb"), (3, "edited"), (4, "gone"), (5, "old")];
     shop.configure(pages(&all, "One")).await;
@@ -202,7 +223,9 @@ async fn a_later_run_follows_the_source_and_keeps_the_merchants_pages() {
 
     shop.configure(pages(&[(2, "agb"), (3, "edited"), (5, "new")], "Two")).await;
     shop.run().await.has([1, 3, 0, 0]).says("/pages/gone: The old shop no longer shows it");
-    for (slug, text, published) in [("own", "Mine", true), ("agb", "Two", true), ("edited", "Mine", true), ("gone", "One", false)] {
+    for (slug, text, published) in
+        [("own", "Mine", true), ("agb", "Two", true), ("edited", "Mine", true), ("gone", "One", false)]
+    {
         let page = shop.page(slug).await;
         assert_eq!((page.markdown.as_str(), page.published), (text, published), "{slug}");
     }
@@ -217,24 +240,52 @@ async fn a_later_run_follows_the_source_and_keeps_the_merchants_pages() {
 #[tokio::test]
 async fn a_page_reads_as_its_html_did() {
     let cases = [
-        ("<h1>A #</h1><p>b<br>\n- c<br>1. d *e* &amp;copy; &lt;i&gt; a_b</p>", "<h2>A #</h2><p>b<br>- c<br>1. d *e* &amp;copy; &lt;i&gt; a_b</p>"),
-        ("<p><b>Note: </b>a<em>b</em><em>c</em> <u>d</u><strong> </strong>e</p>", "<p><b>Note:</b> a<em>b</em><em>c</em> <u>d</u> e</p>"),
-        ("<b><p>a</p><ol start='3'><li>b<ul><li>c</li></ul></li><li>d</li></ol></b>", "<p>a</p><ol start=\"3\"><li>b<ul><li>c</li></ul></li><li>d</li></ol>"),
-        ("<blockquote><p>a</p><p>b</p></blockquote><hr><pre>c\n\n *d*</pre>", "<blockquote><p>a</p><p>b</p></blockquote><hr><pre>c *d*</pre>"),
-        ("<table><tr><th>a|b</th></tr><tr><td><p>c</p><p>d</p></td></tr></table>", "<table><thead><tr><th>a|b</th></tr></thead><tbody><tr><td>c<br>d</td></tr></tbody></table>"),
-        ("<table><tr><td colspan='2'>a_b_\n\nc</td></tr></table>", "<table><tbody><tr><td colspan=\"2\">a_b_  c</td></tr></tbody></table>"),
-        ("<p>Go!<a href='/a (1)'><div>b</div></a></p><script>c</script>", "<p>Go!</p><p><a href=\"/a%20%281%29\">b</a></p>"),
-        ("<iframe src='//player.vimeo.com/video/7'></iframe>", "<p><a href=\"https://vimeo.com/7\" title=\"Video\">Video</a></p>"),
+        (
+            "<h1>A #</h1><p>b<br>\n- c<br>1. d *e* &amp;copy; &lt;i&gt; a_b</p>",
+            "<h2>A #</h2><p>b<br>- c<br>1. d *e* &amp;copy; &lt;i&gt; a_b</p>",
+        ),
+        (
+            "<p><b>Note: </b>a<em>b</em><em>c</em> <u>d</u><strong> </strong>e</p>",
+            "<p><b>Note:</b> a<em>b</em><em>c</em> <u>d</u> e</p>",
+        ),
+        (
+            "<b><p>a</p><ol start='3'><li>b<ul><li>c</li></ul></li><li>d</li></ol></b>",
+            "<p>a</p><ol start=\"3\"><li>b<ul><li>c</li></ul></li><li>d</li></ol>",
+        ),
+        (
+            "<blockquote><p>a</p><p>b</p></blockquote><hr><pre>c\n\n *d*</pre>",
+            "<blockquote><p>a</p><p>b</p></blockquote><hr><pre>c *d*</pre>",
+        ),
+        (
+            "<table><tr><th>a|b</th></tr><tr><td><p>c</p><p>d</p></td></tr></table>",
+            "<table><thead><tr><th>a|b</th></tr></thead><tbody><tr><td>c<br>d</td></tr></tbody></table>",
+        ),
+        (
+            "<table><tr><td colspan='2'>a_b_\n\nc</td></tr></table>",
+            "<table><tbody><tr><td colspan=\"2\">a_b_  c</td></tr></tbody></table>",
+        ),
+        (
+            "<p>Go!<a href='/a (1)'><div>b</div></a></p><script>c</script>",
+            "<p>Go!</p><p><a href=\"/a%20%281%29\">b</a></p>",
+        ),
+        (
+            "<iframe src='//player.vimeo.com/video/7'></iframe>",
+            "<p><a href=\"https://vimeo.com/7\" title=\"Video\">Video</a></p>",
+        ),
     ];
     let source = WooCommerce::start().await;
     let shop = Move::new(Source::WooCommerce, &source.url).await;
-    let htmls = cases.iter().map(|(html, _)| (*html).to_owned()).chain(["<div>".repeat(490) + "a", "<div>".repeat(600) + "a"]);
-    let pages = Value::from_iter((1..).zip(htmls).map(|(id, html)| wordpress(&source.url, id, &format!("p{id}"), &html)));
+    let htmls =
+        cases.iter().map(|(html, _)| (*html).to_owned()).chain(["<div>".repeat(490) + "a", "<div>".repeat(600) + "a"]);
+    let pages =
+        Value::from_iter((1..).zip(htmls).map(|(id, html)| wordpress(&source.url, id, &format!("p{id}"), &html)));
     shop.configure(json!({"lists": {"wp/v2/pages": pages}})).await;
     shop.run().await.has([9, 0, 0, 1]).says("500 deep");
     let mut found = Vec::new();
     for id in 1..=cases.len() {
-        found.push(shop.page(&format!("p{id}")).await.html.replace('\n', "").replace(" rel=\"noopener noreferrer\"", ""));
+        found.push(
+            shop.page(&format!("p{id}")).await.html.replace('\n', "").replace(" rel=\"noopener noreferrer\"", ""),
+        );
     }
     assert_eq!(found, cases.map(|(_, expected)| expected));
 }
@@ -249,20 +300,34 @@ async fn shopifys_collections_keep_their_members_order_and_variant_links() {
             {"handle": "all_hats", "title": "Hats", "members": ["cap"]}])
     };
     let products = json!([{"handle": "cap", "variants": [{"id": 41, "option1": "Small"}, {"id": 42, "option1": "medium"}, {"id": 44, "option1": "XL"}]}]);
-    shop.configure(json!({"collections": collections(json!(["cap", "lamp", "mug"]), "Summer sale"), "products": products})).await;
+    shop.configure(
+        json!({"collections": collections(json!(["cap", "lamp", "mug"]), "Summer sale"), "products": products}),
+    )
+    .await;
 
-    shop.run().await.has([4, 1, 0, 0]).says("not in the shop: lamp.").says("cap (XL)").says("Another category is named");
+    shop.run()
+        .await
+        .has([4, 1, 0, 0])
+        .says("not in the shop: lamp.")
+        .says("cap (XL)")
+        .says("Another category is named");
     let summer = shop.importer.shop.products.category_by_slug(&shop.admin, "summer").await.unwrap();
     assert_eq!((summer.name.as_str(), summer.description.as_deref()), ("Summer sale", Some("Warm")));
     assert!(summer.image_url.unwrap().starts_with("/pictures/"));
     assert_eq!(shop.members("summer").await, ["Cap", "Mug"]);
     let medium = shop.importer.variant("CAP-M").await.id;
-    assert_eq!(shop.target("/de/products/cap?utm_source=a&variant=42").await, format!("/products/cap?variant={medium}"));
+    assert_eq!(
+        shop.target("/de/products/cap?utm_source=a&variant=42").await,
+        format!("/products/cap?variant={medium}")
+    );
     assert_eq!(shop.target("/collections/all_hats").await, "/collections/all-hats");
     assert_eq!(shop.target("/blogs/news/tagged/tea").await, "/blogs/news");
     assert_eq!(shop.page("about").await.markdown, "See our [summer range](/collections/summer).");
     let post = shop.post("hello").await;
-    assert_eq!((post.published_at.to_rfc3339().as_str(), post.image_url.is_some()), ("2024-05-01T10:00:00+00:00", true));
+    assert_eq!(
+        (post.published_at.to_rfc3339().as_str(), post.image_url.is_some()),
+        ("2024-05-01T10:00:00+00:00", true)
+    );
 
     shop.importer.import(PRODUCTS).await.has([0, 0, 3, 0]);
     let keep_edits = ImportOptions { keep_edits: true, ..Default::default() };
@@ -273,7 +338,11 @@ async fn shopifys_collections_keep_their_members_order_and_variant_links() {
     let change = UpdateCategory { name: Some("Mine".to_owned()), ..Default::default() };
     shop.importer.shop.products.update_category(&shop.admin, summer.id, change).await.unwrap();
     shop.configure(json!({"collections": collections(json!(["mug"]), "Sun"), "pages": null, "articles": []})).await;
-    shop.run().await.has([0, 2, 2, 0]).says("The name that was set in Prost is kept").says("did not list all its pages");
+    shop.run()
+        .await
+        .has([0, 2, 2, 0])
+        .says("The name that was set in Prost is kept")
+        .says("did not list all its pages");
     assert_eq!(shop.members("summer").await, ["Mug"]);
     assert_eq!((shop.page("about").await.published, shop.post("hello").await.published), (true, false));
 }
@@ -288,7 +357,9 @@ async fn a_storefront_is_read_through_a_password_page_throttling_and_short_feeds
     assert_eq!(shop.step().await.unwrap_err().code, "shopify_not_found");
     assert_eq!(shop.importer.count("imports").await, 0);
 
-    let articles = Value::from_iter((1..=31).map(|id| json!({"id": id, "path": format!("tea/a{id}"), "title": "A & B", "content": "<p>Text</p>"})));
+    let articles = Value::from_iter(
+        (1..=31).map(|id| json!({"id": id, "path": format!("tea/a{id}"), "title": "A & B", "content": "<p>Text</p>"})),
+    );
     shop.configure(json!({"collections": [], "products": [], "pages": [], "articles": articles})).await;
     shop.run().await.has([31, 0, 0, 0]);
     shop.configure(json!({"feed_pages": false, "faults": [null, 429]})).await;
@@ -316,7 +387,10 @@ async fn translations_find_their_objects_and_keep_the_merchants() {
         SHOP_POLICY,'11,body,de,,,<p>Your privacy matters.</p>,<p>Daten.</p>\n\
         PRODUCT_OPTION_VALUE,'12,name,de,,,Small,Klein\nLINK,'13,title,de,,,Home,Start\nONLINE_STORE_THEME,'14,a.b,de,,,Cart,Korb\n";
     let first = shop.import(shop.importer.upload(file).await).await;
-    first.has([7, 0, 0, 0]).says("1 LINK, 1 ONLINE_STORE_THEME, 1 PRODUCT, 1 SHOP_POLICY.").says("product lamp: The shop does not have");
+    first
+        .has([7, 0, 0, 0])
+        .says("1 LINK, 1 ONLINE_STORE_THEME, 1 PRODUCT, 1 SHOP_POLICY.")
+        .says("product lamp: The shop does not have");
     first.says("\"xx\" are left out").says("once you add this language").says("already, at /pages/data");
     let german = Caller { language: Some(Language::German), ..shop.admin.clone() };
     let (products, cap) = (&shop.importer.shop.products, shop.importer.variant("CAP-S").await);
@@ -328,7 +402,12 @@ async fn translations_find_their_objects_and_keep_the_merchants() {
     assert_eq!((policy.kind, policy.markdown.as_str()), (PageKind::Returns, "Geld zurück."));
     assert_eq!(shop.target("/de/products/muetze").await, "/products/cap");
 
-    let respelled = file.replace(',', ";").replace("PRODUCT;", "Product;").replace(";de;", ";DE;").replace("Locale", "LOCALE").replace('\'', "");
+    let respelled = file
+        .replace(',', ";")
+        .replace("PRODUCT;", "Product;")
+        .replace(";de;", ";DE;")
+        .replace("Locale", "LOCALE")
+        .replace('\'', "");
     shop.import(shop.importer.upload(&respelled).await).await.has([0, 0, 7, 0]);
     let changes = vec![TextChange::new(&cap.group_id.to_string(), "name", "Kappe")];
     products.save_translations(&shop.admin, SaveTranslations { language: "de".to_owned(), changes }).await.unwrap();

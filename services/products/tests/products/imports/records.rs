@@ -83,7 +83,10 @@ async fn fetch(shop: &Move, kind: &str) -> ImportSummary {
     let request = json!({"source": "woocommerce", "records": kind, "url": shop.source.url,
         "consumer_key": testkit::WooCommerce::KEY, "consumer_secret": testkit::WooCommerce::SECRET});
     let id = loop {
-        let step = imports.fetch_shop(admin, serde_json::from_value(request.clone()).expect("a request")).await.expect("fetch");
+        let step = imports
+            .fetch_shop(admin, serde_json::from_value(request.clone()).expect("a request"))
+            .await
+            .expect("fetch");
         if step.complete {
             break step.import.id;
         }
@@ -113,8 +116,14 @@ async fn reviews_follow_their_file_but_undo_neither_moderation_nor_erasure() {
     importer.import(file).await.has([3, 0, 0, 0]).says("Settings > Reviews");
     importer.import(file).await.has([0, 0, 3, 0]);
     let all = reviews(&shop).await;
-    assert_eq!(Vec::from_iter(all.iter().map(|it| (it.rating, it.status))), [(5, Published), (2, Pending), (4, Published)]);
-    assert_eq!((all[0].verified, all[0].reply.as_deref(), all[0].created_at.timestamp()), (false, Some("Thanks"), 1_721_901_600));
+    assert_eq!(
+        Vec::from_iter(all.iter().map(|it| (it.rating, it.status))),
+        [(5, Published), (2, Pending), (4, Published)]
+    );
+    assert_eq!(
+        (all[0].verified, all[0].reply.as_deref(), all[0].created_at.timestamp()),
+        (false, Some("Thanks"), 1_721_901_600)
+    );
 
     let own = ModerateReview { status: Some(Published), reason: None, reply: Some("Sorry".to_owned()) };
     products.moderate_review(admin, all[1].id, own).await.unwrap();
@@ -141,7 +150,9 @@ async fn a_review_that_woocommerce_no_longer_lists_is_rejected() {
             "date_created_gmt": format!("2024-05-0{id}T10:00:00"), "review": "<p>Warm & soft.</p>\n"})
     };
     let all = [review(1, "approved", 5), review(2, "hold", 1), review(3, "approved", 0)];
-    for (listed, statuses) in [(&all[..], [Published, Pending]), (&all[1..], [Rejected, Pending]), (&all[..], [Published, Pending])] {
+    for (listed, statuses) in
+        [(&all[..], [Published, Pending]), (&all[1..], [Rejected, Pending]), (&all[..], [Published, Pending])]
+    {
         shop.configure(json!({"lists": {"products/reviews": listed}})).await;
         assert_eq!(fetch(&shop, "reviews").await.skipped, 1);
         assert_eq!(Vec::from_iter(reviews(&shop).await.iter().map(|it| it.status)), statuses);

@@ -61,7 +61,8 @@ async fn edited_and_deleted_lists_stay_so() {
     import(8).await;
     let lists = importer.lists().await;
     let id = |name: &str| lists.iter().find(|list| list.terms.name == name).unwrap().id;
-    let edit = async |list, fields| products.update_price_list(admin, list, serde_json::from_value(fields).unwrap()).await;
+    let edit =
+        async |list, fields| products.update_price_list(admin, list, serde_json::from_value(fields).unwrap()).await;
     let price = json!({"prices": [{"product_id": importer.variant("A").await.id, "amount": "9"}]});
     edit(id("Sale from 2020-01-01 until 2090-01-31"), price).await.unwrap();
     edit(id("Sale from 2020-01-01"), json!({"ends_at": "2080-01-01T00:00:00Z"})).await.unwrap();

@@ -70,7 +70,9 @@ async fn handles_with_one_slug_stay_two_products() {
         for (slug, name) in [("tea", "Plain"), (&found[0]["/products/".len()..], "Marked")] {
             assert_eq!(shop.products.group_by_slug(&shop.anyone, slug).await.unwrap().name, name);
         }
-        importer.import("Handle,Option1 Value,Location,Available\ntea™,Default Title,Shop,3\ntea,Default Title,Shop,7\n").await;
+        importer
+            .import("Handle,Option1 Value,Location,Available\ntea™,Default Title,Shop,3\ntea,Default Title,Shop,7\n")
+            .await;
         assert_eq!((importer.variant("M").await.stock_quantity, importer.variant("P").await.stock_quantity), (3, 7));
     }
 }

@@ -1,8 +1,8 @@
 //! WooCommerce's products and categories, on a first run and on later ones.
 
+use products_client::UpdateProduct;
 use products_client::imports::{ImportOptions, ImportStatus, ImportSummary, ImportsApi, LineKind};
 use products_client::woocommerce::WooCommerceKind;
-use products_client::UpdateProduct;
 use serde_json::{Value, json};
 use service::PageQuery;
 use service::guarded_client::Hosts;
@@ -32,8 +32,12 @@ async fn run_with(shop: &Move, lists: Value, options: ImportOptions) -> Outcome 
     let summary = import.summary.expect("a summary");
     let numbers = |all: &ImportSummary| [all.created, all.changed, all.unchanged, all.created_categories, all.images];
     assert_eq!(numbers(&summary), numbers(&preview));
-    let notices = importer.imports.import_lines(admin, id, LineKind::Notice, &PageQuery::default()).await.expect("lines");
-    Outcome { summary, messages: notices.items.into_iter().filter_map(|line| line.message).collect::<Vec<_>>().join("\n") }
+    let notices =
+        importer.imports.import_lines(admin, id, LineKind::Notice, &PageQuery::default()).await.expect("lines");
+    Outcome {
+        summary,
+        messages: notices.items.into_iter().filter_map(|line| line.message).collect::<Vec<_>>().join("\n"),
+    }
 }
 
 async fn texts(importer: &Importer, sql: &str) -> String {
@@ -42,7 +46,8 @@ async fn texts(importer: &Importer, sql: &str) -> String {
 }
 
 async fn on_sale(importer: &Importer) -> String {
-    let sql = "SELECT sku::text FROM catalog.products WHERE deleted_at IS NULL AND NOT is_draft ORDER BY sku COLLATE \"C\"";
+    let sql =
+        "SELECT sku::text FROM catalog.products WHERE deleted_at IS NULL AND NOT is_draft ORDER BY sku COLLATE \"C\"";
     texts(importer, sql).await
 }
 
@@ -122,7 +127,11 @@ async fn an_incomplete_read_another_site_and_a_short_file_unpublish_nothing() {
 
     shop.importer.import(&csv("11,simple,TEA,Tea,")).await.has([0, 1, 0, 0]);
     set_draft(&shop.importer, "TEA", false).await;
-    shop.importer.import_with(&csv("11,simple,TEA,Tea,"), keeping_edits()).await.has([0, 0, 0, 0]).says("published in Prost");
+    shop.importer
+        .import_with(&csv("11,simple,TEA,Tea,"), keeping_edits())
+        .await
+        .has([0, 0, 0, 0])
+        .says("published in Prost");
 }
 
 #[tokio::test]
@@ -176,13 +185,21 @@ async fn categories_follow_their_ids_unless_they_were_edited() {
         ]})
     };
     run(&shop, categories("Drinks", "Tea", 0)).await;
-    assert_eq!(texts(&shop.importer, "SELECT max(image_url) FROM catalog.categories").await, "https://example.com/a.png");
+    assert_eq!(
+        texts(&shop.importer, "SELECT max(image_url) FROM catalog.categories").await,
+        "https://example.com/a.png"
+    );
     // As an earlier release leaves them.
     shop.importer.shop.owner.batch_execute("UPDATE catalog.imported_categories SET source = NULL").await.unwrap();
     run(&shop, categories("Beverages", "Tea", 9)).await.has([0, 0, 3, 0]).says("becomes \"Food > Beverages\"");
     assert_eq!(texts(&shop.importer, tree).await, "Beverages > Tea, Food, Food > Beverages");
 
-    shop.importer.shop.owner.batch_execute("UPDATE catalog.categories SET name = 'Mine' WHERE name = 'Beverages'").await.unwrap();
+    shop.importer
+        .shop
+        .owner
+        .batch_execute("UPDATE catalog.categories SET name = 'Mine' WHERE name = 'Beverages'")
+        .await
+        .unwrap();
     run(&shop, categories("Liquids", "Teas", 9)).await.has([0, 0, 3, 0]).says("keeps its name in Prost");
     assert!(!run(&shop, json!({})).await.messages.contains("category"));
     assert_eq!(texts(&shop.importer, tree).await, "Food, Food > Mine, Mine > Teas");
@@ -194,7 +211,8 @@ async fn a_category_image_is_downloaded_with_the_others() {
     let image = json!({"src": format!("{}/wp-content/uploads/tea.png", shop.source.url)});
     let lists = json!({"products/categories": [{"id": 6, "name": "Tea", "slug": "tea", "image": image}]});
     for images in [1, 0] {
-        let summary = run_with(&shop, lists.clone(), ImportOptions { download_images: true, ..keeping_edits() }).await.summary;
+        let summary =
+            run_with(&shop, lists.clone(), ImportOptions { download_images: true, ..keeping_edits() }).await.summary;
         assert_eq!((summary.images, summary.images_downloaded), (images, images));
         assert!(texts(&shop.importer, "SELECT image_url FROM catalog.categories").await.starts_with("/pictures/"));
     }
@@ -206,7 +224,8 @@ async fn an_image_in_a_category_description_is_downloaded() {
     let description = format!("Green <img src='{}/wp-content/uploads/tea.png'>", shop.source.url);
     let lists = json!({"products/categories": [{"id": 6, "name": "Tea", "slug": "tea", "description": description}]});
     for images in [1, 0] {
-        let summary = run_with(&shop, lists.clone(), ImportOptions { download_images: true, ..keeping_edits() }).await.summary;
+        let summary =
+            run_with(&shop, lists.clone(), ImportOptions { download_images: true, ..keeping_edits() }).await.summary;
         assert_eq!((summary.images, summary.images_downloaded), (images, images));
         let html = texts(&shop.importer, "SELECT description_html FROM catalog.categories").await;
         assert!(html.starts_with("Green <img src=\"/pictures/"), "{html}");
@@ -220,7 +239,10 @@ async fn a_sale_has_the_times_of_the_source() {
         "date_on_sale_from_gmt": "2090-02-01T11:00:00", "date_on_sale_to": "2090-02-14T23:59:59",
         "date_on_sale_to_gmt": "2090-02-14T22:59:59"});
     run(&shop, json!({"products": [simple(1, "TEA", sale)]})).await.says("goes into the price list");
-    let dates = texts(&shop.importer, "SELECT concat(terms ->> 'starts_at', ' ', terms ->> 'ends_at') FROM catalog.price_lists");
+    let dates = texts(
+        &shop.importer,
+        "SELECT concat(terms ->> 'starts_at', ' ', terms ->> 'ends_at') FROM catalog.price_lists",
+    );
     assert_eq!(dates.await, "2090-02-01T11:00:00Z 2090-02-14T23:00:00Z");
 }
 
@@ -267,7 +289,10 @@ async fn links_limits_files_and_old_urls_arrive() {
     let report = importer.imports.move_report(&importer.shop.admin).await.unwrap();
     assert_eq!(Vec::from_iter(report.broken_urls.iter().map(|url| url.path.as_str())), ["/product/pot"]);
     let listed = format!("{:?}", report.kinds[0].left_out);
-    assert!(listed.contains("SONG (SONG): Its download files") && listed.contains("POT (POT): WooCommerce no longer"), "{listed}");
+    assert!(
+        listed.contains("SONG (SONG): Its download files") && listed.contains("POT (POT): WooCommerce no longer"),
+        "{listed}"
+    );
 }
 
 #[tokio::test]

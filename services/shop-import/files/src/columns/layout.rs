@@ -110,7 +110,8 @@ impl Layout {
         if kind == Some(Kind::Inventory) {
             inventory::add_locations(&mut positions, (0..width).filter(is_unknown), rows);
         }
-        let foreign = unknown_headings.iter().find(|it| OF_OTHER_FILES.split(' ').any(|key| key == Key::new(it).pattern));
+        let foreign =
+            unknown_headings.iter().find(|it| OF_OTHER_FILES.split(' ').any(|key| key == Key::new(it).pattern));
         let problem = match kind {
             Some(kind) => kinds::missing_column(kind, &positions),
             None if foreign.is_some() => foreign.map(|heading| {

@@ -93,7 +93,14 @@ const TRANSLATIONS: &[(Column, &[&str])] = &[
     ),
     (
         Column::ShippingClass,
-        &["Versandklasse", "Classe d’expédition", "Classe di spedizione", "Clase de envío", "Verzendklasse", "Classe de entrega"],
+        &[
+            "Versandklasse",
+            "Classe d’expédition",
+            "Classe di spedizione",
+            "Clase de envío",
+            "Verzendklasse",
+            "Classe de entrega",
+        ],
     ),
     (Column::InStock, &["Vorrätig?", "En stock ?", "¿En inventario?", "¿Existencias?", "Op voorraad?", "Em estoque?"]),
     (Column::Stock, &["Bestand", "Lager", "Magazzino", "Quantità in magazzino", "Inventario", "Voorraad", "Estoque"]),

@@ -235,9 +235,11 @@ fn variant(row: Row<'_>, parent: Option<&Parent>) -> Result<Variant, Rejection> 
 /// WooCommerce gives a product's files only to its buyers.
 fn missing_files(row: Row<'_>) -> Option<String> {
     has_type(row, "downloadable").filter(|is_downloadable| *is_downloadable)?;
-    let names: Vec<&str> = row.sheet.numbers.iter().filter_map(|&number| row.get(Column::DownloadName(number))).collect();
+    let names: Vec<&str> =
+        row.sheet.numbers.iter().filter_map(|&number| row.get(Column::DownloadName(number))).collect();
     let names = if names.is_empty() { String::new() } else { format!(" ({})", quoted(&names.join(", "))) };
-    let message = format!("Its download files{names} are protected and cannot be read. Attach them in the product editor.");
+    let message =
+        format!("Its download files{names} are protected and cannot be read. Attach them in the product editor.");
     row.notice(IssueCode::ValueIgnored, &message);
     Some(message)
 }

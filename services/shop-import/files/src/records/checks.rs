@@ -59,7 +59,9 @@ fn assumptions(kind: Kind) -> &'static [(Column, &'static str)] {
             (Column::Refunded, "only full refunds have an amount"),
         ],
         Kind::Reviews => &[(Column::Status, "every review waits for your approval")],
-        Kind::GiftCards => &[(Column::Currency, "the balances are in the chosen currency"), (Column::End, "no card expires")],
+        Kind::GiftCards => {
+            &[(Column::Currency, "the balances are in the chosen currency"), (Column::End, "no card expires")]
+        }
         Kind::Customers => &[(Column::Consent, "no newsletter consent is imported")],
         Kind::Discounts => &[
             (Column::Minimum, "no discount has a minimum"),

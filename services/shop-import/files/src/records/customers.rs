@@ -15,7 +15,9 @@ const CONSENT: [(&str, bool); 5] =
     [("yes", true), ("no", false), ("subscribed", true), ("not_subscribed", false), ("unsubscribed", false)];
 
 pub(super) fn key(row: Row<'_>) -> String {
-    let phone = || [Column::Phone, PHONE_OF_ADDRESS].map(|column| text::digits(row, column)).into_iter().find(|it| !it.is_empty());
+    let phone = || {
+        [Column::Phone, PHONE_OF_ADDRESS].map(|column| text::digits(row, column)).into_iter().find(|it| !it.is_empty())
+    };
     row.get(Column::Email).or_else(|| id(row)).or_else(phone).unwrap_or_default().to_lowercase()
 }
 
@@ -37,7 +39,8 @@ pub(super) fn read(row: Row<'_>) -> Result<CustomerRecord, Rejection> {
     let phone = text::intact(row, Column::Phone).or_else(|| address.as_ref()?.phone.clone());
     if email.or(id).is_none() && phone.is_none() {
         let damaged = [Column::Id, Column::Phone].into_iter().find(|&column| row.get(column).is_some());
-        let unknown = || Rejection::skipped(IssueCode::MissingValue, "The customer has no email address, id or phone number.");
+        let unknown =
+            || Rejection::skipped(IssueCode::MissingValue, "The customer has no email address, id or phone number.");
         return Err(damaged.map_or_else(unknown, |column| values::invalid(row, column, text::LOST_DIGITS)));
     }
     if row.get(Column::TaxExempt).is_some_and(|text| values::parse_flag(text) != Some(false)) {

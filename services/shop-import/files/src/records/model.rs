@@ -37,7 +37,17 @@ pub enum Kind {
 
 impl Kind {
     /// Every kind. A file has the first one that fits its headings.
-    pub const ALL: [Kind; 9] = [Kind::Passwords, Kind::Translations, Kind::Orders, Kind::Reviews, Kind::GiftCards, Kind::Inventory, Kind::Redirects, Kind::Customers, Kind::Discounts];
+    pub const ALL: [Kind; 9] = [
+        Kind::Passwords,
+        Kind::Translations,
+        Kind::Orders,
+        Kind::Reviews,
+        Kind::GiftCards,
+        Kind::Inventory,
+        Kind::Redirects,
+        Kind::Customers,
+        Kind::Discounts,
+    ];
 
     /// The name in lower case.
     pub fn as_str(self) -> &'static str {

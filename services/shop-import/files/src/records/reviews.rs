@@ -24,13 +24,17 @@ const STATUSES: &[(&str, ReviewStatus)] = &[
 /// The files have no ids. This key survives an edit of the text, and a spreadsheet that drops the time.
 pub(super) fn key(row: Row<'_>) -> String {
     let day = time::written(row, Column::CreatedAt).ok().flatten().and_then(|time| time.day(row.sheet.date_order));
-    let [handle, author] = [Column::Handle, Column::Author].map(|column| text::paragraphs(row, &[column]).unwrap_or_default());
+    let [handle, author] =
+        [Column::Handle, Column::Author].map(|column| text::paragraphs(row, &[column]).unwrap_or_default());
     day.map(|day| format!("{handle}, {day}, {author}")).unwrap_or_default()
 }
 
 pub(super) fn read(row: Row<'_>) -> Result<Review, Rejection> {
     let Some(handle) = text::paragraphs(row, &[Column::Handle]) else {
-        return Err(Rejection::skipped(IssueCode::MissingValue, "The review names no product. Reviews of the shop are not imported."));
+        return Err(Rejection::skipped(
+            IssueCode::MissingValue,
+            "The review names no product. Reviews of the shop are not imported.",
+        ));
     };
     let Some(stars) = number::read(row, Column::Rating, Some)?.map(|it| it.value).filter(|it| !it.is_zero()) else {
         return Err(Rejection::skipped(IssueCode::MissingValue, "The review has no rating."));

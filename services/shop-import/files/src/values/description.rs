@@ -77,7 +77,8 @@ pub(crate) fn from_markup(row: Row<'_>, markup: &str) -> Descriptions {
         }
     };
     for url in html::linked_documents(&clean).take(limits::IMAGES) {
-        let message = format!("The description links to {}. Only images move, so put this file elsewhere.", quoted(&url));
+        let message =
+            format!("The description links to {}. Only images move, so put this file elsewhere.", quoted(&url));
         row.notice(IssueCode::CheckValues, message);
     }
     let text = plain(row, &html::text_of_sanitized(&clean));

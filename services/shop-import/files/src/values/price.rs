@@ -66,7 +66,11 @@ pub(crate) fn sale(row: Row<'_>, currency: Currency, regular: Option<Money>) -> 
         let price = Money::from_decimal(rounded, currency).ok()?;
         regular.is_none_or(|regular| price.minor() < regular.minor()).then_some(Sale { price, starts_at, ends_at })
     };
-    if row.sheet.has(Column::SalePrice) { row.peek(Column::SalePrice).and_then(|_| read()).into() } else { Field::Absent }
+    if row.sheet.has(Column::SalePrice) {
+        row.peek(Column::SalePrice).and_then(|_| read()).into()
+    } else {
+        Field::Absent
+    }
 }
 
 /// The cost per unit. An invalid one is only a notice.

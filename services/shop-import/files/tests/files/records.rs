@@ -85,7 +85,11 @@ fn an_unknown_kind_of_file_is_not_read_as_products() {
         "Product title,Variant SKU,Net quantity,Gross sales\nCap,A,3,30\n",
         "Order number,SKU,Name,Price,Quantity\n7,A,Cap,10,1\n",
     ] {
-        assert_eq!(catalogue_files::open(file.into(), &options()).unwrap_err().code, ErrorCode::UnknownFormat, "{file}");
+        assert_eq!(
+            catalogue_files::open(file.into(), &options()).unwrap_err().code,
+            ErrorCode::UnknownFormat,
+            "{file}"
+        );
     }
     assert_eq!(read("Handle,Title,Tags,Checked by\ncap,Cap,wool,Ada\n").format, catalogue_files::Format::Shopify);
     assert_eq!(read("SKU,Title,Author,Body,Rating,Price\nB,Tea,Ada,Text,5,10\n").products.len(), 1);

@@ -108,7 +108,10 @@ fn metafields_define_fields_and_apply_to_every_variant() {
 fn linked_values_get_labels_and_keep_their_generated_skus() {
     let file = |link: &str, values: &str| {
         let rows = values.split(' ').map(|value| format!("a,Ring,Style,{value},{link},1\n"));
-        read("Handle,Title,Option1 Name,Option1 Value,Option1 Linked To,Variant Price\n".to_owned() + &rows.collect::<String>())
+        read(
+            "Handle,Title,Option1 Name,Option1 Value,Option1 Linked To,Variant Price\n".to_owned()
+                + &rows.collect::<String>(),
+        )
     };
     for (field, values, labels) in [
         ("color-pattern", "orange-1 rose-gold blue-2 red red-1 Navy", "Orange|Rose gold|Blue|Red|Red 1|Navy"),
@@ -117,7 +120,9 @@ fn linked_values_get_labels_and_keep_their_generated_skus() {
         ("model", "pixel-8 type-1 type-2", "Pixel 8|Type 1|Type 2"),
     ] {
         let (linked, plain) = (file(&format!("product.metafields.shopify.{field}"), values), file("", values));
-        let of = |catalogue| Vec::from_iter(variants(catalogue).iter().map(|v| v.options.as_ref().unwrap()[0].value.clone()));
+        let of = |catalogue| {
+            Vec::from_iter(variants(catalogue).iter().map(|v| v.options.as_ref().unwrap()[0].value.clone()))
+        };
         assert_eq!((of(&linked).join("|"), of(&plain).join(" ")), (labels.to_owned(), values.to_owned()));
         assert!(variants(&linked).iter().zip(variants(&plain)).all(|(one, other)| one.sku == other.sku));
         assert_eq!(linked.unused_columns, [""; 0]);

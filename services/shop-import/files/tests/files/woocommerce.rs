@@ -78,7 +78,10 @@ fn a_sale_includes_both_of_its_days() {
          simple,A,10,8,2026-12-25 0:00:00,2026-12-25 23:59:59\nsimple,B,10,8,2026-12-26,\nsimple,C,10,8,,24.12.2026\n\
          simple,D,10,8,01/02/2026,\nsimple,E,10,12,,\nsimple,F,10,8,,soon\n",
     );
-    assert_eq!(summary(&catalogue), ["A 10.00 (sale 8.00)", "B 10.00 (sale 8.00)", "C 10.00", "D 8.00 (was 10.00)", "E 10.00"]);
+    assert_eq!(
+        summary(&catalogue),
+        ["A 10.00 (sale 8.00)", "B 10.00 (sale 8.00)", "C 10.00", "D 8.00 (was 10.00)", "E 10.00"]
+    );
     let sale = variants(&catalogue)[0].sale.value().unwrap();
     let dates = [sale.starts_at, sale.ends_at].map(|at| at.unwrap().to_string());
     assert_eq!(dates, ["2026-12-25 00:00:00 UTC", "2026-12-26 00:00:00 UTC"]);
@@ -152,7 +155,8 @@ fn an_any_attribute_becomes_a_variant_per_value_without_more_stock() {
     assert_eq!(variants(&catalogue)[1].source_id.as_deref(), Some("2/Long"));
 
     let values = (0..50).map(|n| n.to_string()).collect::<Vec<_>>().join(", ");
-    let huge = read(format!("{headings}\n1,variable,P,Rug,,,,A,\"{values}\",B,\"{values}\"\n2,variation,R,,9,7,P,A,,B,\n"));
+    let huge =
+        read(format!("{headings}\n1,variable,P,Rug,,,,A,\"{values}\",B,\"{values}\"\n2,variation,R,,9,7,P,A,,B,\n"));
     assert_eq!(summary(&huge), ["Rug R 9.00 x7"]);
     assert!(huge.issues[0].message.contains("more than 2048"));
 }
@@ -241,7 +245,8 @@ fn ids_dates_and_names_are_read_as_spreadsheets_write_them() {
          1.0;variable;;Wool\u{a0}cap;;;;;;\n2.0;variation;A;;9;5;46381;id:1;Size;S\n3.0;variation;B;;9;5;46380;id:1;Size;M\n\
          4.0;variation;C;;9;5;25-Dec-26;id:1;Size;L\n5.0;variation;D;;9;5;December 24, 2026;id:1;Size;XL\n",
     );
-    let expected = ["[Size=S] A 9.00 (sale 5.00)", "[Size=M] B 9.00", "[Size=L] C 9.00 (sale 5.00)", "[Size=XL] D 9.00"];
+    let expected =
+        ["[Size=S] A 9.00 (sale 5.00)", "[Size=M] B 9.00", "[Size=L] C 9.00 (sale 5.00)", "[Size=XL] D 9.00"];
     assert_eq!(summary(&catalogue), expected.map(|variant| format!("Wool cap {variant}")));
 }
 

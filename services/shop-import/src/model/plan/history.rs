@@ -122,7 +122,8 @@ fn add_baselines(
         for old in shop.variants.iter().filter(|old| !accepted.contains(&old.id)) {
             let Some(last) = snapshot.baselines.get(&old.id) else { continue };
             let new = planned.siblings.iter().find(|new| new.id == old.id).unwrap_or(old);
-            let now = Values::of(group, &safety, new, shop.private_metadata.get(&old.id), shop.costs.get(&old.id).copied());
+            let now =
+                Values::of(group, &safety, new, shop.private_metadata.get(&old.id), shop.costs.get(&old.id).copied());
             let values = last.values.clone().with_changes(&Values::current(shop, old), now);
             plan.baselines.extend((values != last.values).then(|| (old.id, Baseline { values, ..last.clone() })));
         }

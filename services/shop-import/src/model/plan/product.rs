@@ -236,7 +236,8 @@ impl<'a> Context<'a> {
     pub fn with_shared_fields(&self, mut variant: Product, old: Option<&Product>, image: &Field<String>) -> Product {
         // Only Prost's own export names the collections.
         let is_member = |id: &&CategoryId| self.snapshot.memberships.contains(&(self.group.id, **id));
-        let collections = variant.category_ids.iter().filter(is_member).filter(|_| self.rules.format != file::Format::Prost);
+        let collections =
+            variant.category_ids.iter().filter(is_member).filter(|_| self.rules.format != file::Format::Prost);
         let ids = self.category_ids.as_ref().map(|ids| Vec::from_iter(ids.iter().chain(collections).copied()));
         merge::shared_fields(&mut variant, self.product, ids.as_deref());
         let (old, Group { name, images, .. }) = (self.shop.zip(old), &self.group);

@@ -53,7 +53,8 @@ fn choice(variant: &Variant) -> BTreeMap<String, String> {
 /// same values, the more specific one has them.
 pub(crate) fn expand(parent: Row<'_>, variants: &mut Vec<Variant>) {
     let names = option_names(variants);
-    let used: Vec<Attribute> = of_product(parent).into_iter().filter(|one| names.contains(&one.name.to_lowercase())).collect();
+    let used: Vec<Attribute> =
+        of_product(parent).into_iter().filter(|one| names.contains(&one.name.to_lowercase())).collect();
     let open = |variant: &Variant| -> Vec<&Attribute> {
         let chosen = choice(variant);
         used.iter().filter(|one| !chosen.contains_key(&one.name.to_lowercase())).collect()
@@ -75,11 +76,14 @@ pub(crate) fn expand(parent: Row<'_>, variants: &mut Vec<Variant>) {
         let (line, open) = (variation.line, open(&variation));
         let mut all = vec![Vec::<(&String, &String)>::new()];
         for Attribute { name, values, .. } in &open {
-            let longer = all.iter().flat_map(|start| values.iter().map(move |value| [&start[..], &[(name, value)]].concat()));
+            let longer =
+                all.iter().flat_map(|start| values.iter().map(move |value| [&start[..], &[(name, value)]].concat()));
             all = longer.collect();
         }
         let before = variants.len();
-        variants.extend(all.iter().map(|values| with_values(&variation, values, &used)).filter(|one| taken.insert(choice(one))));
+        variants.extend(
+            all.iter().map(|values| with_values(&variation, values, &used)).filter(|one| taken.insert(choice(one))),
+        );
         let (report, count) = (&parent.sheet.report, variants.len() - before);
         if count == 0 {
             let message = "Other variations have all the values that this one matches.";
@@ -115,7 +119,11 @@ fn shortened(text: &str, max_chars: usize) -> &str {
 
 /// Gives the products their other attributes as fields, or as private metadata if product pages did not show them.
 /// Returns the fields. Those with only short values are filters.
-pub(super) fn into_fields(sheet: &Sheet, rows: &HashMap<u32, Row<'_>>, products: &mut [Product]) -> Vec<FieldDefinition> {
+pub(super) fn into_fields(
+    sheet: &Sheet,
+    rows: &HashMap<u32, Row<'_>>,
+    products: &mut [Product],
+) -> Vec<FieldDefinition> {
     let mut fields: BTreeMap<String, (usize, FieldDefinition)> = BTreeMap::new();
     let known = sheet.options.fields.iter().map(|field| &field.key).filter(|key| key.starts_with(KEY_PREFIX));
     let known: BTreeSet<&String> = known.filter(|_| sheet.has_numbered(Column::OptionValue)).collect();
@@ -126,17 +134,22 @@ pub(super) fn into_fields(sheet: &Sheet, rows: &HashMap<u32, Row<'_>>, products:
         let is_option = |key: &str| names.iter().any(|name| name == key || name.split(" / ").any(|part| part == key));
         let mut public: BTreeMap<String, Option<String>> = known.iter().map(|&key| (key.clone(), None)).collect();
         let mut private = BTreeMap::new();
-        for Attribute { name, values, is_visible } in of_product(row).into_iter().filter(|one| !is_option(&one.name.to_lowercase())) {
+        for Attribute { name, values, is_visible } in
+            of_product(row).into_iter().filter(|one| !is_option(&one.name.to_lowercase()))
+        {
             let key = format!("{KEY_PREFIX}{}", shortened(&slug::from_name(&name), FIELD_CHARS));
             if is_visible {
-                let new = FieldDefinition::new(FieldOwner::Product, &key, FieldType::Text, shortened(&name, FIELD_CHARS));
-                let (uses, field) = fields.entry(key.clone()).or_insert((0, FieldDefinition { filterable: true, ..new }));
+                let new =
+                    FieldDefinition::new(FieldOwner::Product, &key, FieldType::Text, shortened(&name, FIELD_CHARS));
+                let (uses, field) =
+                    fields.entry(key.clone()).or_insert((0, FieldDefinition { filterable: true, ..new }));
                 *uses += 1;
                 field.filterable &= values.iter().all(|value| text::cut(value, FILTER_CHARS).is_none());
             }
             if is_visible { &mut public } else { &mut private }.insert(key, Some(values.join("; ")));
         }
-        let change = |(key, value): (&String, &Option<String>)| MetadataChange { key: key.clone(), value: value.clone() };
+        let change =
+            |(key, value): (&String, &Option<String>)| MetadataChange { key: key.clone(), value: value.clone() };
         for variant in &mut product.variants {
             // A column of the field overrides the attribute.
             public.retain(|key, _| variant.fields.iter().all(|own| own.key != *key));

@@ -14,7 +14,10 @@ use crate::{Catalogue, IssueCode, Product, Severity, Source, SourceRow};
 const MAX_RELATED: usize = 24;
 
 /// Adds the related products, the fields of attributes and the [`Origin`](crate::Origin), except for its refusals.
-pub(crate) fn describe(sheet: &Sheet, products: &mut [Product]) -> (Vec<shop_settings::FieldDefinition>, crate::Origin) {
+pub(crate) fn describe(
+    sheet: &Sheet,
+    products: &mut [Product],
+) -> (Vec<shop_settings::FieldDefinition>, crate::Origin) {
     let rows: HashMap<u32, Row<'_>> = sheet.rows().map(|row| (row.line(), row)).collect();
     if sheet.has(Column::Upsells) || sheet.has(Column::CrossSells) {
         relate(&rows, products);
@@ -34,7 +37,8 @@ pub(crate) fn describe(sheet: &Sheet, products: &mut [Product]) -> (Vec<shop_set
 
 /// Marks the rows that have a mistake.
 pub(crate) fn mark_refused(Catalogue { origin, issues, .. }: &mut Catalogue) {
-    let refused: HashSet<u32> = issues.iter().filter(|one| one.severity == Severity::Refused).map(|one| one.line).collect();
+    let refused: HashSet<u32> =
+        issues.iter().filter(|one| one.severity == Severity::Refused).map(|one| one.line).collect();
     origin.rows.values_mut().for_each(|row| row.is_refused = refused.contains(&row.line));
 }
 
@@ -62,17 +66,21 @@ fn relate(rows: &HashMap<u32, Row<'_>>, products: &mut [Product]) {
     }
     for product in products {
         let Some(&row) = rows.get(&product.line).filter(|row| !family::is_variation(**row)) else { continue };
-        let cells = [Column::Upsells, Column::CrossSells].into_iter().filter_map(|column| Some((column, row.get(column)?)));
+        let cells =
+            [Column::Upsells, Column::CrossSells].into_iter().filter_map(|column| Some((column, row.get(column)?)));
         let (mut lines, mut is_known) = (Vec::new(), true);
         for (column, reference) in cells.flat_map(|(column, cell)| list::items(cell).map(move |item| (column, item))) {
             match targets.get(&reference) {
                 Some(Some(line)) => lines.extend(Some(*line).filter(|line| *line != product.line)),
                 Some(None) => {
-                    let message = format!("The related product {} is left out, because it is not imported.", quoted(&reference));
+                    let message =
+                        format!("The related product {} is left out, because it is not imported.", quoted(&reference));
                     row.notice(IssueCode::ValueIgnored, message);
                 }
                 // Leaving it out would remove the link that a larger file has made.
-                None if std::mem::take(&mut is_known) => values::ignore(row, column, "names a product that is not in the file."),
+                None if std::mem::take(&mut is_known) => {
+                    values::ignore(row, column, "names a product that is not in the file.")
+                }
                 None => {}
             }
         }

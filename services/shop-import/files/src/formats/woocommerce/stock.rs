@@ -85,7 +85,8 @@ pub(super) fn divide(parent: Row<'_>, variations: &[Row<'_>], variants: &mut [Va
             variant.stock = Some(if index < count { total / count + u32::from(index < total % count) } else { 0 });
         }
         if count > 1 {
-            let message = format!("{count} variants share a stock of {total}. It is divided evenly among them: check it.");
+            let message =
+                format!("{count} variants share a stock of {total}. It is divided evenly among them: check it.");
             parent.sheet.report.notice(line, IssueCode::SharedStock, message);
         }
     }

@@ -1,0 +1,99 @@
+//! The settings that another shop has, in Prost's terms.
+
+use cart_client::shipping::ShippingTerms;
+use cart_client::taxes::SetTaxRate;
+use cart_client::{Rate, Region};
+use events::{Currency, Money, Percent, TaxCategory};
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+/// The settings that an import wants to save.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub struct Settings {
+    /// The shop software.
+    pub format: String,
+    /// The site that states them. `None` for a proposal, which removes no zone or rate.
+    pub site: Option<String>,
+    /// Parts of the shop's settings as JSON, each with its label.
+    pub values: Vec<(String, Value)>,
+    /// `None` unless all of it is known.
+    pub tariff: Option<Tariff>,
+    /// The names of zones that the source has, but none of whose methods can move.
+    pub unreadable_zones: Vec<String>,
+    /// The labels of settings that cannot move, each with the reason.
+    pub left_out: Vec<(String, String)>,
+    pub notices: Vec<String>,
+}
+
+impl Settings {
+    pub fn set(&mut self, label: &str, value: Value) {
+        self.values.push((label.to_owned(), value));
+    }
+
+    pub fn leave_out(&mut self, label: impl Into<String>, reason: impl Into<String>) {
+        self.left_out.push((label.into(), reason.into()));
+    }
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Tariff {
+    pub currency: Currency,
+    pub zones: Vec<Zone>,
+    pub rates: Vec<TaxRule>,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct TaxRule {
+    pub rate: SetTaxRate,
+    /// Whether it is also charged on other taxes.
+    pub is_compound: bool,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct Zone {
+    pub name: String,
+    /// Sorted. The rest of the world is a zone by itself.
+    pub countries: Vec<Region>,
+    pub rate: Rate,
+    /// Never empty. The default comes first.
+    pub methods: Vec<ShippingTerms>,
+}
+
+/// A method that has only a name and a price.
+pub fn plain_method(name: Option<&str>, price: Money) -> ShippingTerms {
+    ShippingTerms {
+        name: name.map(|name| name.chars().take(cart_client::shipping::MAX_NAME_CHARS).collect()),
+        pickup: false,
+        pickup_place: None,
+        description: None,
+        price,
+        free_from: None,
+        surcharges: None,
+        min_weight_grams: None,
+        max_weight_grams: None,
+        min_subtotal: None,
+        max_subtotal: None,
+        min_days: None,
+        max_days: None,
+    }
+}
+
+/// The terms of a zone whose tax comes from tax rates. Sales from the EU to countries outside it are exports.
+pub fn zone_rate<'a>(default: &ShippingTerms, home: &str, countries: impl Iterator<Item = &'a String>) -> Rate {
+    let is_in_eu = |code: &str| {
+        addresses::VatArea::of(code.get(..2).unwrap_or(code), None, None, None).state_for_goods().is_some()
+    };
+    let mut countries = countries.peekable();
+    let exports = is_in_eu(home) && countries.peek().is_some() && !countries.any(|code| is_in_eu(code));
+    Rate {
+        shipping: default.price,
+        free_from: default.free_from,
+        tax_percent: Percent::ZERO,
+        tax_included: false,
+        shipping_tax: None,
+        shipping_excludes_tax: None,
+        shipping_tax_class: None,
+        tax_category: exports.then_some(TaxCategory::Export),
+        exemption_reason: None,
+    }
+}

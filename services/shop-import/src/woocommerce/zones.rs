@@ -1,0 +1,174 @@
+//! Shipping zones. The first of WooCommerce's zones that covers an address applies, so each country goes to the first
+//! zone that covers all of it.
+
+mod formula;
+mod methods;
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use cart_client::{Rate, Region, ShippingTax};
+use events::{Currency, Money, Percent};
+use rust_decimal::Decimal;
+use serde_json::Value;
+
+use super::file::File;
+use super::json;
+use super::lists::List;
+use super::taxes::Prices;
+use crate::settings::model::{Settings, Zone, plain_method, zone_rate};
+
+/// One of WooCommerce's zones.
+struct Area {
+    name: String,
+    /// The countries in which it applies.
+    countries: BTreeSet<String>,
+    /// Whether it is for all countries that earlier zones leave.
+    is_rest: bool,
+    /// Whether it names states or postal codes.
+    has_parts: bool,
+    /// The enabled methods, in their order.
+    methods: Vec<Value>,
+}
+
+/// The terms on which coupons give free shipping.
+pub struct FreeShipping {
+    /// `None` for all countries.
+    pub countries: Option<Vec<String>>,
+    /// The lowest subtotal at which a zone accepts them.
+    pub minimum: Decimal,
+}
+
+/// Whether all lists that describe the zones were read.
+pub fn are_known(file: &File) -> bool {
+    let is_needed = |list: &List| {
+        matches!(
+            list,
+            List::Zones | List::ZoneLocations(_) | List::ZoneMethods(_) | List::Continent(_) | List::GeneralSettings
+        )
+    };
+    !file.end.missing.iter().any(is_needed)
+}
+
+/// `None` if the zones could not be read.
+pub fn free_shipping(file: &File) -> Option<FreeShipping> {
+    let minimum = |method: &Value| match json::raw(&method["settings"]["requires"]).as_str() {
+        _ if method["method_id"] != "free_shipping" => None,
+        "coupon" | "either" => Some(Decimal::ZERO),
+        "both" => Some(formula::parse(&json::raw(&method["settings"]["min_amount"]))?.0),
+        _ => None,
+    };
+    let lowest = |area: &Area| area.methods.iter().filter_map(minimum).min();
+    let (taking, others): (Vec<Area>, _) = areas(file).into_iter().partition(|area| lowest(area).is_some());
+    let is_limited = others.iter().any(|area| !area.countries.is_empty() && !area.methods.is_empty());
+    are_known(file).then(|| FreeShipping {
+        minimum: taking.iter().filter_map(lowest).min().unwrap_or_default(),
+        countries: is_limited.then(|| taking.into_iter().flat_map(|area| area.countries).collect()),
+    })
+}
+
+/// Reads the zones, and names what Prost cannot express.
+pub fn read(file: &File, currency: Currency, prices: &Prices, wanted: &mut Settings) -> Vec<Zone> {
+    let (mut zones, mut all) = (Vec::new(), areas(file));
+    // A shop that ships nothing still needs a zone for its tax.
+    let ships = all.iter().any(|area| !area.methods.is_empty());
+    if !ships {
+        all = vec![Area {
+            name: "All countries".to_owned(),
+            countries: served(file),
+            is_rest: true,
+            has_parts: false,
+            methods: Vec::new(),
+        }];
+    }
+    let (home, mut covered) = (file.setting("default_country").split(':').next().unwrap_or_default(), 0);
+    let at_home = all.iter().find(|area| area.countries.contains(home)).map(|area| area.name.clone());
+    let home_rates = at_home.map_or("no zone, so add one".to_owned(), |name| format!("the zone {name}"));
+    for area in all {
+        if area.has_parts {
+            let reason =
+                format!("Prost's zones consist of whole countries. Every address in {home} gets {home_rates}.");
+            wanted.leave_out(format!("The states and postal codes of the zone {}", area.name), reason);
+        }
+        if area.countries.is_empty() {
+            continue;
+        }
+        let (mut methods, is_taxed) = methods::read(file, &area.name, &area.methods, currency, wanted);
+        methods.extend((!ships).then(|| plain_method(None, Money::zero(currency))));
+        let Some(default) = methods.first() else {
+            wanted.unreadable_zones.extend((!area.methods.is_empty()).then_some(area.name));
+            continue;
+        };
+        let class = file.setting("shipping_tax_class");
+        let has_class = is_taxed && class != "inherit" && file.setting("calc_taxes") == "yes";
+        let rate = Rate {
+            shipping_tax: Some(if is_taxed { ShippingTax::HighestRate } else { ShippingTax::Untaxed }),
+            shipping_excludes_tax: Some(prices.include_tax),
+            shipping_tax_class: Some(if has_class { events::tax_class_key(class) } else { String::new() }),
+            tax_percent: Percent::ZERO,
+            tax_included: prices.include_tax,
+            ..zone_rate(default, file.setting("default_country"), area.countries.iter().filter(|_| !area.is_rest))
+        };
+        covered += area.countries.len();
+        let is_world = area.is_rest && covered == addresses::countries().len();
+        let countries = if is_world {
+            vec![Region::Elsewhere]
+        } else {
+            area.countries.iter().flat_map(|code| code.parse()).collect()
+        };
+        zones.push(Zone { name: area.name, countries, rate, methods });
+    }
+    zones
+}
+
+/// The countries that the shop sells and ships to.
+fn served(file: &File) -> BTreeSet<String> {
+    let lists = |setting: &str, code: &str| file.setting(setting).split(',').any(|listed| listed == code);
+    let is_served = |code: &&str| match (file.setting("ship_to_countries"), file.setting("allowed_countries")) {
+        ("specific", _) => lists("specific_ship_to_countries", code),
+        ("all", _) => true,
+        (_, "specific") => lists("specific_allowed_countries", code),
+        (_, "all_except") => !lists("all_except_countries", code),
+        _ => true,
+    };
+    addresses::countries().iter().map(|country| country.code).filter(is_served).map(str::to_owned).collect()
+}
+
+fn areas(file: &File) -> Vec<Area> {
+    let mut zones: Vec<Value> = file.list(List::Zones).collect();
+    // The zone without an id is for all other places.
+    zones.sort_by_key(|zone| (json::id(&zone["id"]).is_none(), json::id(&zone["order"])));
+    let (mut left, mut areas, mut states) = (served(file), Vec::new(), Vec::new());
+    for zone in zones {
+        let id = json::id(&zone["id"]).unwrap_or(0);
+        let mut methods: Vec<Value> =
+            file.list(List::ZoneMethods(id)).filter(|it| json::flag(&it["enabled"])).collect();
+        methods.sort_by_key(|method| json::id(&method["order"]));
+        let locations: Vec<Value> = file.list(List::ZoneLocations(id)).collect();
+        let codes = |kind: &str| {
+            Vec::from_iter(locations.iter().filter(|it| it["type"] == kind).map(|it| json::raw(&it["code"])))
+        };
+        let mut whole = codes("country");
+        for continent in locations.iter().filter_map(List::continent).flat_map(|list| file.list(list)) {
+            whole.extend(json::list(&continent["countries"]).map(|country| json::raw(&country["code"])));
+        }
+        // A zone with most of a country's states stands for that country.
+        let own_states = codes("state");
+        let share = |code: &str| own_states.iter().filter(|state| state.split(':').next() == Some(code)).count();
+        let has_most = |country: &&addresses::Country| 2 * share(country.code) > country.regions().count().max(1);
+        whole.extend(addresses::countries().iter().filter(has_most).map(|country| country.code.to_owned()));
+        let (is_rest, has_codes) = (locations.is_empty(), !codes("postcode").is_empty());
+        let applies = |code: &&String| !has_codes && if is_rest { !methods.is_empty() } else { whole.contains(code) };
+        let countries: BTreeSet<String> = left.iter().filter(applies).cloned().collect();
+        left.retain(|code| !countries.contains(code));
+        states.push((areas.len(), if has_codes || methods.is_empty() { Vec::new() } else { own_states.clone() }));
+        let name = json::text(&zone["name"]).filter(|_| id > 0).unwrap_or_else(|| "Other countries".to_owned());
+        areas.push(Area { name, countries, is_rest, has_parts: has_codes || !own_states.is_empty(), methods });
+    }
+    // A country that is served only in a few states goes to the largest of their zones.
+    states.sort_by_key(|(_, states)| Reverse(states.len()));
+    for (at, states) in states {
+        areas[at].countries.extend(states.iter().filter_map(|state| left.take(state.split(':').next()?)));
+    }
+    areas
+}
