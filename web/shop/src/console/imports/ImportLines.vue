@@ -44,7 +44,7 @@ const { data, error, fetching, executeQuery } = useQuery({
 const page = computed(() => data.value?.productImportLines)
 const rows = computed(() => page.value?.items.map((item, index) => ({ ...item, key: String(index) })) ?? [])
 const columns = computed(() => [
-  { id: 'line', header: t('consoleImports.lines.line'), numeric: true, class: 'w-0' },
+  ...(rows.value.some((row) => row.line > 0) ? [{ id: 'line', header: t('consoleImports.lines.line'), numeric: true, class: 'w-0' }] : []),
   ...(rows.value.some((row) => row.sku ?? row.name) ? [{ id: 'variant', header: t(`consoleImports.records.${props.summary.kind}.one`) }] : []),
   { id: 'details', header: t('consoleImports.lines.details'), class: 'w-full' },
 ])
@@ -73,8 +73,8 @@ const columns = computed(() => [
           <p v-if="row.message" lang="en" :class="{ 'text-error': kind === 'REFUSED' }">{{ row.message }}</p>
           <p v-else-if="row.price && row.changes.length === 0" class="figures">{{ money(row.price) }}</p>
           <p v-for="change in row.changes" :key="change.field">
-            <span class="text-muted">{{ $t(`consoleImports.fields.${change.field}`) }}:</span>
-            {{ change.from || '–' }} → {{ change.to || '–' }}
+            <span v-if="change.field !== 'setting'" class="text-muted">{{ $t(`consoleImports.fields.${change.field}`) }}:</span>
+            {{ kind === 'CREATED' ? change.to : `${change.from || '–'} → ${change.to || '–'}` }}
           </p>
         </div>
       </template>

@@ -14,6 +14,7 @@ const { currencies } = useCurrencies()
 const SWITCHES: Partial<Record<Kind, ('downloadImages' | 'keepEdits' | 'resetStock')[]>> = {
   PRODUCTS: ['downloadImages', 'keepEdits', 'resetStock'],
   INVENTORY: ['resetStock'],
+  CONTENT: ['downloadImages'],
 }
 
 const ENCODINGS = [
@@ -53,7 +54,7 @@ const separatorOptions = computed(() => [
 
 <template>
   <div class="max-w-2xl space-y-4">
-    <div class="grid gap-3 sm:grid-cols-3">
+    <div v-if="kind !== 'SETTINGS' && kind !== 'CONTENT'" class="grid gap-3 sm:grid-cols-3">
       <SelectField
         v-if="hasAmounts"
         :model-value="settings.currencyCode ?? ''"

@@ -5,7 +5,7 @@ export const ImportRowFields = graphql(`
   fragment ImportRowFields on ProductImport @_unmask {
     id
     fileName
-    kind
+    kind: recordKind
     status
     currencyCode
     encoding
@@ -21,7 +21,7 @@ export const ImportRowFields = graphql(`
       message
     }
     summary {
-      kind
+      kind: recordKind
       total
       processed
       created

@@ -2,6 +2,7 @@ import type { ImportRow, Kind, Settings } from './documents'
 
 /** The page that lists each kind of record. A move imports in this order, so that a discount finds its products. */
 export const KIND_PAGES: Record<Kind, string> = {
+  SETTINGS: 'console-destinations',
   PRODUCTS: 'console-products',
   INVENTORY: 'console-inventory',
   REDIRECTS: 'console-redirects',
@@ -9,6 +10,10 @@ export const KIND_PAGES: Record<Kind, string> = {
   PASSWORDS: 'console-customers',
   ORDERS: 'console-imported-orders',
   DISCOUNTS: 'console-discounts',
+  GIFT_CARDS: 'console-gift-cards',
+  REVIEWS: 'console-reviews',
+  CONTENT: 'console-pages',
+  TRANSLATIONS: 'console-translations',
 }
 
 export const RUNNING_MS = 700

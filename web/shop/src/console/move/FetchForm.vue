@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { reactive } from 'vue'
+import { computed, reactive } from 'vue'
 import { useI18n } from 'vue-i18n'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
@@ -8,7 +8,8 @@ import { useFormat } from '@/ui/useFormat'
 import type { ImportRow } from '../imports/documents'
 import { useShopFetch } from './useShopFetch'
 
-const props = defineProps<{ jobs: readonly ImportRow[] }>()
+/** Takes the old shop's address, and WooCommerce's API key. */
+const props = defineProps<{ source: 'Shopify' | 'WooCommerce'; jobs: readonly ImportRow[] }>()
 const emit = defineEmits<{ fetched: [id: string] }>()
 const { t } = useI18n()
 const { number } = useFormat()
@@ -19,11 +20,14 @@ const EXAMPLES = { url: 'shop.example.com', consumerKey: 'ck_…', consumerSecre
 /** Browsers would fill a password field with the admin's login, or offer to save the secret. */
 const MASKED = 'not-placeholder-shown:[-webkit-text-security:disc]'
 const form = reactive({ url: '', consumerKey: '', consumerSecret: '' })
-const rules = () => Object.entries(form).flatMap(([name, value]) => (value.trim() ? [] : { name, message: t('consoleMove.woo.required') }))
+const fields = computed<(keyof typeof form)[]>(() => (props.source === 'Shopify' ? ['url'] : ['url', 'consumerKey', 'consumerSecret']))
+const rules = () => fields.value.flatMap((name) => (form[name].trim() ? [] : { name, message: t('consoleMove.woo.required') }))
 
 function submit() {
-  const url = form.url.trim()
-  void connect({ url: url.includes('://') ? url : `https://${url}`, consumerKey: form.consumerKey.trim(), consumerSecret: form.consumerSecret.trim() })
+  const typed = form.url.trim()
+  const url = typed.includes('://') ? typed : `https://${typed}`
+  const key = { consumerKey: form.consumerKey.trim(), consumerSecret: form.consumerSecret.trim() }
+  void connect(props.source === 'Shopify' ? { source: 'SHOPIFY', url } : { source: 'WOO_COMMERCE', url, ...key })
 }
 </script>
 
@@ -31,12 +35,12 @@ function submit() {
   <FieldForm :state="form" domain="consoleImports" :rules="rules" @submit="submit">
     <div class="grid items-start gap-3 sm:grid-cols-3">
       <TextField
-        v-for="(example, name) in EXAMPLES"
+        v-for="name in fields"
         :key="name"
         v-model="form[name]"
         :name="name"
         :label="$t(`consoleMove.woo.${name}`)"
-        :placeholder="example"
+        :placeholder="EXAMPLES[name]"
         :ui="{ base: name === 'consumerSecret' ? MASKED : '' }"
         autocomplete="off"
         autocapitalize="off"

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, useTemplateRef, watch } from 'vue'
+import { useSession } from '@/account/useSession'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import ImportJob from '../imports/ImportJob.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
@@ -9,6 +10,7 @@ import { useFilters } from '../parts/lists/useFilters'
 import { useLeaveWarning } from '../parts/forms/useLeaveWarning'
 import { useMayOpen } from '../parts/access/useMayOpen'
 import MoveFiles from './MoveFiles.vue'
+import MoveProof from './MoveProof.vue'
 import MoveReport from './MoveReport.vue'
 import MoveReview from './MoveReview.vue'
 import MoveSource from './MoveSource.vue'
@@ -18,6 +20,7 @@ import { useMove } from './useMove'
 /** The guided move. An import's details open on this page, so that uploads and fetches continue meanwhile. */
 const { filters } = useFilters('from', 'import')
 const mayOpen = useMayOpen()
+const { can } = useSession()
 const { jobs, report, isListing, fetching, error, expectJob, retry } = useMove()
 
 const SETUP = { name: 'console-setup' }
@@ -41,6 +44,7 @@ watch([() => Boolean(shownReport.value), () => jobs.value.open.length > 0], () =
   <div v-else v-show="!filters.import" class="max-w-3xl space-y-10">
     <FaultNotice v-if="error" :fault="error" @retry="retry" />
     <MoveReview v-if="jobs.open.length > 0" :jobs="jobs.open" :is-adding="isAdding || isListing" />
+    <MoveProof v-if="shownReport && can('SETTINGS_READ')" :report="shownReport" @proposed="expectJob" />
     <MoveReport v-if="shownReport" :report="shownReport" :is-downloading="jobs.done.some(({ status }) => status === 'DOWNLOADING')">
       <UButton v-if="mayOpen(SETUP)" :to="SETUP">{{ $t('consoleMove.continue') }}</UButton>
     </MoveReport>

@@ -13,7 +13,7 @@ defineProps<{ report: Report; isDownloading: boolean }>()
 const { money, number } = useFormat()
 
 const WARNING = { icon: 'i-lucide-triangle-alert', tone: 'warning' } as const
-const leftOut = ({ sourceCount, shopCount }: Report['kinds'][number]) => sourceCount - shopCount
+const leftOut = ({ sourceCount, shopCount, leftOut }: Report['kinds'][number]) => Math.max(sourceCount - shopCount, leftOut.length)
 </script>
 
 <template>
@@ -56,7 +56,7 @@ const leftOut = ({ sourceCount, shopCount }: Report['kinds'][number]) => sourceC
       :count="leftOut(row)"
       :items="row.leftOut"
     >
-      <span class="text-muted">{{ item.line ? $t(`consoleMove.report.${item.fileName.includes('://') ? 'id' : 'line'}`, item) : item.fileName }}</span>
+      <span v-if="row.kind !== 'SETTINGS'" class="text-muted">{{ item.line ? $t(`consoleMove.report.${item.fileName.includes('://') ? 'id' : 'line'}`, item) : item.fileName }}</span>
       <span lang="en">{{ item.message }}</span>
     </ReportList>
     <ReportList v-slot="{ item }" :title="$t('consoleMove.report.brokenUrls')" :count="report.brokenUrlCount" :items="report.brokenUrls">

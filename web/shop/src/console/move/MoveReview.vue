@@ -18,9 +18,11 @@ const { preview, start, cancel, pending, errors, fault } = useImportActions()
 
 const waiting = computed(() => props.jobs.filter(({ status }) => status === 'READY' || status === 'PREVIEWING'))
 const products = computed(() => waiting.value.filter(({ kind }) => kind === 'PRODUCTS'))
+const withImages = computed(() => waiting.value.filter(({ kind }) => kind === 'PRODUCTS' || kind === 'CONTENT'))
 const priced = computed(() => waiting.value.filter(({ kind }) => kind === 'PRODUCTS' || kind === 'DISCOUNTS'))
 const isBusy = computed(() => props.isAdding || pending.value || waiting.value.some(({ status }) => status === 'PREVIEWING'))
-const currency = computed(() => otherCurrency(waiting.value, shop.value.currency))
+// WooCommerce's settings bring its currency.
+const currency = computed(() => (waiting.value.some(({ kind }) => kind === 'SETTINGS') ? undefined : otherCurrency(waiting.value, shop.value.currency)))
 
 async function change(jobs: readonly ImportRow[], changes: Partial<Settings>) {
   for (const job of jobs) if (!(await preview(withSettings(job, changes)))) return
@@ -40,12 +42,12 @@ async function startAll() {
     <p v-if="waiting.length > 1 && products.some((job) => job.summary?.created)" class="text-sm text-muted">{{ $t('consoleMove.productsFirst') }}</p>
     <CurrencyNotice v-if="currency" :currency="currency" :disabled="isBusy" @changed="change(priced, { currencyCode: currency })" />
     <UCheckbox
-      v-if="products.length > 0"
-      :model-value="products.every((job) => job.downloadImages)"
+      v-if="withImages.length > 0"
+      :model-value="withImages.every((job) => job.downloadImages)"
       :disabled="pending"
       :label="$t('consoleImports.settings.downloadImages')"
       :description="$t('consoleImports.settings.downloadImagesHelp')"
-      @update:model-value="change(products, { downloadImages: $event === true })"
+      @update:model-value="change(withImages, { downloadImages: $event === true })"
     />
     <ActionErrors :errors="errors" :fault="fault" domain="consoleImports" />
     <div v-if="waiting.length > 0" class="flex flex-wrap items-center gap-x-4 gap-y-2">

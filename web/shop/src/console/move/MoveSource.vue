@@ -11,7 +11,7 @@ defineProps<{ source: 'Shopify' | 'WooCommerce'; jobs: readonly ImportRow[] }>()
 const emit = defineEmits<{ added: [id: string] }>()
 const { isAdmin } = useSession()
 
-const SHOPIFY_FILES = ['PRODUCTS', 'INVENTORY', 'REDIRECTS', 'CUSTOMERS', 'ORDERS', 'DISCOUNTS']
+const SHOPIFY_FILES = ['PRODUCTS', 'INVENTORY', 'REDIRECTS', 'CUSTOMERS', 'ORDERS', 'DISCOUNTS', 'GIFT_CARDS', 'REVIEWS', 'TRANSLATIONS']
 const upload = useTemplateRef('upload')
 const form = useTemplateRef('form')
 defineExpose({ isBusy: computed(() => Boolean(upload.value?.isBusy || form.value?.isBusy)) })
@@ -35,10 +35,15 @@ defineExpose({ isBusy: computed(() => Boolean(upload.value?.isBusy || form.value
     </template>
     <template v-else>
       <p class="text-muted">{{ $t('consoleMove.woo.text') }}</p>
-      <FetchForm ref="form" :jobs="jobs" @fetched="emit('added', $event)" />
+      <FetchForm ref="form" :source="source" :jobs="jobs" @fetched="emit('added', $event)" />
       <h3 class="mb-1 pt-2 font-semibold text-highlighted">{{ $t('consoleMove.woo.passwords') }}</h3>
       <p class="text-muted">{{ $t('consoleMove.woo.passwordsText') }}</p>
     </template>
     <ImportUpload ref="upload" for-move @uploaded="emit('added', $event)" />
+    <template v-if="source === 'Shopify' && isAdmin">
+      <h3 class="mb-1 pt-2 font-semibold text-highlighted">{{ $t('consoleMove.shopify.address') }}</h3>
+      <p class="text-muted">{{ $t('consoleMove.shopify.addressText') }}</p>
+      <FetchForm ref="form" :source="source" :jobs="jobs" @fetched="emit('added', $event)" />
+    </template>
   </div>
 </template>

@@ -17,7 +17,8 @@ export const MoveReportQuery = graphql(`
   query MoveReport {
     moveReport {
       kinds {
-        kind
+        kind: recordKind
+        format
         importedAt
         isComplete
         sourceCount
@@ -48,9 +49,49 @@ export const MoveReportQuery = graphql(`
   }
 `)
 
-export const FetchWooCommerceMutation = graphql(`
-  mutation FetchWooCommerce($input: FetchWooCommerceInput!) {
-    fetchWooCommerce(input: $input) {
+export const MoveProofQuery = graphql(`
+  query MoveProof {
+    moveProof {
+      orderCount
+      sameCount
+      hasApps
+      differences {
+        cause
+        countryCode
+        setting
+        orderCount
+        orderNumber
+        was {
+          amount
+          currencyCode
+        }
+        wouldBe {
+          amount
+          currencyCode
+        }
+      }
+    }
+  }
+`)
+
+export const ProposeZonesMutation = graphql(`
+  mutation ProposeZones($input: ProposeZonesInput!) {
+    proposeZones(input: $input) {
+      productImport {
+        id
+      }
+      userErrors {
+        code
+        field
+        message
+      }
+    }
+  }
+`)
+
+export const FetchShopMutation = graphql(`
+  mutation FetchShop($input: FetchShopInput!) {
+    fetchShop(input: $input) {
       fetch {
         productImport {
           id

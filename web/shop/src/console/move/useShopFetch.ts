@@ -2,15 +2,18 @@ import { useMutation } from '@urql/vue'
 import { computed, onScopeDispose, ref, shallowRef } from 'vue'
 import type { ImportRow } from '../imports/documents'
 import { useImportActions } from '../imports/useImportJob'
-import { FetchWooCommerceMutation } from './documents'
+import { FetchShopMutation } from './documents'
 
-const KINDS = ['PRODUCTS', 'CUSTOMERS', 'ORDERS', 'DISCOUNTS'] as const
-type Kind = (typeof KINDS)[number]
-type Access = Record<'url' | 'consumerKey' | 'consumerSecret', string>
+const KINDS = {
+  WOO_COMMERCE: ['SETTINGS', 'PRODUCTS', 'CUSTOMERS', 'ORDERS', 'DISCOUNTS', 'REVIEWS', 'CONTENT'],
+  SHOPIFY: ['CONTENT'],
+} as const
+type Kind = (typeof KINDS)['WOO_COMMERCE'][number]
+type Access = { source: keyof typeof KINDS; url: string; consumerKey?: string; consumerSecret?: string }
 
-/** Fetches a WooCommerce shop step by step, and requests the previews. Leaving the page stops it. */
+/** Fetches another shop step by step, and requests the previews. Leaving the page stops it. */
 export function useShopFetch(openJobs: () => readonly ImportRow[], onFetched: (id: string) => void) {
-  const step = useMutation(FetchWooCommerceMutation)
+  const step = useMutation(FetchShopMutation)
   const actions = useImportActions()
   const progress = shallowRef<{ kind: Kind; fetched: number; total?: number | null; retryReason?: string | null }>()
   const isBusy = ref(false)
@@ -22,7 +25,7 @@ export function useShopFetch(openJobs: () => readonly ImportRow[], onFetched: (i
   async function fetchKind(kind: Kind, access: Access) {
     progress.value = { kind, fetched: 0 }
     while (!isLeft) {
-      const state = (await step.executeMutation({ input: { kind, ...access } })).data?.fetchWooCommerce.fetch
+      const state = (await step.executeMutation({ input: { records: kind, ...access } })).data?.fetchShop.fetch
       if (!state || state.complete) return state?.productImport
       progress.value = { kind, ...state }
       await new Promise((resolve) => setTimeout(resolve, state.retryAfterSeconds * 1000))
@@ -30,7 +33,7 @@ export function useShopFetch(openJobs: () => readonly ImportRow[], onFetched: (i
   }
 
   async function fetchAll(access: Access) {
-    for (const kind of KINDS.filter((kind) => !finished.has(`${kind} ${access.url}`))) {
+    for (const kind of KINDS[access.source].filter((kind) => !finished.has(`${kind} ${access.url}`))) {
       const job = await fetchKind(kind, access)
       if (!job) return
       const outdated = openJobs().find((old) => old.status === 'READY' && old.kind === kind && old.fileName === job.fileName)
@@ -52,7 +55,7 @@ export function useShopFetch(openJobs: () => readonly ImportRow[], onFetched: (i
     connect,
     isBusy,
     progress,
-    errors: computed(() => (isBusy.value ? [] : [...(step.data.value?.fetchWooCommerce.userErrors ?? []), ...actions.errors.value])),
+    errors: computed(() => (isBusy.value ? [] : [...(step.data.value?.fetchShop.userErrors ?? []), ...actions.errors.value])),
     fault: computed(() => (isBusy.value ? undefined : (step.error.value ?? actions.fault.value))),
   }
 }

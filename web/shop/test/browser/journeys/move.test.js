@@ -117,9 +117,11 @@ test('a shop moves from WooCommerce, and a customer logs in with her old passwor
   await press(merchant, 'Connect and preview')
   await drop(merchant, WORDPRESS)
   await importAll(merchant, 5)
+  await merchant.getByRole('heading', { name: '2 of 2 orders would cost the same' }).waitFor()
+  await assertAccessible(merchant)
   assert.deepEqual(complaints, [])
 
   const { page } = await visitor(shop)
   await logIn(page, 'ada@example.com', 'example-password', '/orders')
-  await buyAgain(page, '/product/honey-tea/', '€10.80')
+  await buyAgain(page, '/product/honey-tea/', '€15.80')
 })
