@@ -44,7 +44,7 @@ pub struct Last {
     pub in_shop: Fingerprint,
 }
 
-/// What an import does with a value.
+/// The action of an import on a value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Decision {
     /// Save it, and remember it.

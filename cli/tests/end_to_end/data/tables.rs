@@ -128,7 +128,7 @@ async fn foreign_keys_stay_in_their_schema_and_are_indexed(shop: &Shop) {
 
 async fn every_amount_is_numeric_and_has_a_currency(shop: &Shop) {
     // The test provider's refunds have the currency of their charge, and a gift card's entries that of their card.
-    // A parcel has the currency of its order.
+    // A parcel has the currency of its order, and an imported sale that of its variant.
     let sql =
         "SELECT c.table_schema || '.' || c.table_name AS place, c.column_name::text AS name, c.data_type::text AS kind,
                       c.numeric_scale AS scale,
@@ -140,7 +140,7 @@ async fn every_amount_is_numeric_and_has_a_currency(shop: &Shop) {
                WHERE c.table_schema IN ('users', 'catalog', 'cart', 'orders', 'payments')
                  AND c.data_type IN ('numeric', 'money', 'real', 'double precision')
                  AND c.table_name NOT IN ('test_provider_refunds', 'gift_card_entries', 'list_prices', 'past_list_prices',
-                                          'fulfillments')
+                                          'imported_sales', 'fulfillments')
                  AND c.column_name NOT LIKE '%percent'";
     let prices = shop.database.owner().await.query(sql, &[]).await.expect("list the prices");
     assert!(prices.len() > 6, "only {} prices", prices.len());

@@ -75,6 +75,8 @@ pub const PUBLIC_TYPES: &[&str] = &[
     "Section",
     "Seller",
     "ShippingMethod",
+    "ShippingSurcharges",
+    "ShippingClassPrice",
     "Shop",
     "SiteLink",
     "ShopperInput",

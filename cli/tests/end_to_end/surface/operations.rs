@@ -278,7 +278,7 @@ fn products() -> Vec<Rule> {
         get("products", "/remote-images", staff(SettingsRead)),
         get("products", "/move-report", staff(CatalogueRead)),
         get("products", "/move-proof", staff(SettingsRead)),
-        post("products", "/proposed-zones", ADMIN),
+        post("products", "/proposed-zones", ADMIN).responds(202),
         get("products", "/demo-data", staff(SettingsRead)),
         delete("products", "/demo-data", ADMIN).responds(200),
         get("products", "/products/facets", PUBLIC).at("/products/facets?q=tea&in_stock=true"),

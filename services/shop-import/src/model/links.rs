@@ -20,7 +20,7 @@ pub fn old_paths(product: &file::Product, format: Format) -> BTreeSet<String> {
     usual.iter().chain(&product.permalink).filter_map(|url| lookup_key(url)).filter(|path| path != "/").collect()
 }
 
-/// Where an old URL leads that has no page of its own in this shop.
+/// The target of an old URL that has no page of its own in this shop.
 #[derive(Debug, Clone)]
 pub enum Substitute {
     Category(file::CategoryPath),

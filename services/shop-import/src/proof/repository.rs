@@ -24,7 +24,9 @@ database::statements! {
     TRIM_SALES = "DELETE FROM moved_sales WHERE key IN (SELECT key FROM moved_sales ORDER BY placed_at DESC, key OFFSET $1)";
     PRUNE_SALES = "DELETE FROM moved_sales WHERE saved_at < now() - $1::float8 * interval '1 second'";
     LATEST_SALES = "SELECT sale FROM moved_sales ORDER BY placed_at DESC, key LIMIT $1";
-    SOLD_VARIANTS = "SELECT id, NULL, NULL FROM products WHERE sku = ANY($1) AND deleted_at IS NULL
+    SOLD_VARIANTS = "SELECT id, NULL, NULL FROM products
+        WHERE ltrim(lower(sku COLLATE \"C\"), '0') = ANY (ARRAY(SELECT ltrim(lower(sold COLLATE \"C\"), '0') FROM unnest($1::text[]) AS sold))
+          AND num_nulls(deleted_at) = 1
         UNION ALL
         SELECT product_id, source_product_id, source_variant_id FROM imported_variants WHERE source_product_id = ANY($2)";
 }

@@ -20,7 +20,7 @@ use crate::repository::snapshot::Pass;
 const HEADINGS: [&str; 10] =
     ["Country", "State", "Postcodes", "Cities", "Rate", "Name", "Priority", "Compound", "Shipping", "Class"];
 
-/// What a rate charges: its percentage, its name, and whether shipping is taxed.
+/// A rate's percentage, its name, and whether shipping is taxed.
 type Charge = (Percent, Option<String>, bool);
 
 /// A rate to save, with its label and outcome.

@@ -30,7 +30,7 @@ database::statements! {
     MARK_CARDS_SENT = "UPDATE gift_cards SET code_sent = true WHERE id = ANY($1) AND replaces IS NOT NULL";
 }
 
-/// What earlier imports did to a card.
+/// The effect of earlier imports on a card.
 pub(super) struct Known {
     pub withdrawn: Decimal,
     pub is_source_disabled: bool,

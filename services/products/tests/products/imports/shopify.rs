@@ -1,4 +1,4 @@
-//! What shoppers see after an import of Shopify's products.
+//! The storefront after an import of Shopify's products.
 
 use products_client::{GroupsApi, ProductFilter, ProductsApi};
 use service::PageQuery;

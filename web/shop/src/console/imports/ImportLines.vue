@@ -65,7 +65,7 @@ const columns = computed(() => [
     >
       <template #line="{ row }"><span class="text-muted">{{ row.line }}</span></template>
       <template #variant="{ row }">
-        <p class="font-medium text-highlighted">{{ row.name }}</p>
+        <p class="font-medium text-highlighted sm:min-w-64">{{ row.name }}</p>
         <p class="font-mono text-xs text-muted">{{ row.sku }}</p>
       </template>
       <template #details="{ row }">
