@@ -97,8 +97,12 @@ use_test_servers() {
 # After ./prost up the pages are built, but the packages for tests are missing.
 build_web_for_tests() (build_web --include=dev && need_node && cd "$root/web/shop" && install_web)
 
-# The second build embeds web parts that were finished after the first had begun.
-finish_test_build() { wait "$1" && (cargo_test --no-run --quiet); }
+# The second build embeds web parts that were finished after the first had begun. The first fails if it read them while
+# they were being replaced.
+finish_test_build() {
+    wait "$1" || true
+    (cargo_test --no-run --quiet)
+}
 
 # Builds the web parts, the binary and the tests, and installs the servers. The function $1 runs beside the compiler.
 prepare_tests() {
