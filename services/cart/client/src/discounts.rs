@@ -74,7 +74,7 @@ pub struct DiscountTerms {
     /// The shipping countries to which the discount is limited, as two-letter codes. Empty or absent for all.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = 300))]
-    #[schema(max_items = 300)]
+    #[schema(max_items = 300, max_length = 2)]
     pub country_codes: Vec<String>,
     /// Maximum number of orders. Failed and cancelled orders do not count.
     #[garde(range(min = 1, max = 1_000_000_000))]
@@ -232,7 +232,7 @@ pub struct UpdateDiscount {
     pub buy_x_get_y: Option<Option<BuyXGetY>>,
     /// The shipping countries to which the discount is limited, as two-letter codes.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(max_items = 300)]
+    #[schema(max_items = 300, max_length = 2)]
     pub country_codes: Option<Vec<String>>,
     /// Maximum number of orders, including past ones. At least the current `usage_count`.
     #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
