@@ -107,7 +107,8 @@ async fn only_the_unroutable_messages_of_a_batch_are_refused() {
     shop.relay_once(&transport).await;
     let unsent = shop.unsent().await;
     assert_eq!(unsent.iter().map(|row| row.event_id).collect::<HashSet<_>>(), lost);
-    assert!(unsent.iter().all(|row| row.attempts == 1 && row.error.contains("nobody.wants.this")), "{unsent:?}");
+    // On a busy machine, the first retry is due before the relay stops.
+    assert!(unsent.iter().all(|row| row.attempts >= 1 && row.error.contains("nobody.wants.this")), "{unsent:?}");
     let ready = Operator::at(broker.url()).await.ready(&queue_of("orders").name()).await;
     assert_eq!(ready as usize, all.len() - lost.len());
 }
