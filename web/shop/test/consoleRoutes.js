@@ -279,9 +279,12 @@ async function showDestinations(page) {
     taxPercent,
     taxIncluded,
     chargesTax: taxPercent !== '0',
+    hasSurcharges: false,
     zoneId: null,
     zoneName: null,
     shippingTax: 'PROPORTIONAL',
+    shippingExcludesTax: false,
+    shippingTaxClass: null,
     taxCategory: null,
     exemptionReason: null,
   })
@@ -290,7 +293,7 @@ async function showDestinations(page) {
     to('US', '30.00', null, '8.25', false),
     to(null, '45.00', null, '0', true),
   ]
-  const unset = ['name', 'description', 'pickupPlace', 'minDays', 'maxDays', 'minWeightGrams', 'maxWeightGrams', 'minSubtotal', 'maxSubtotal']
+  const unset = ['name', 'description', 'pickupPlace', 'surcharges', 'minDays', 'maxDays', 'minWeightGrams', 'maxWeightGrams', 'minSubtotal', 'maxSubtotal']
   const shippingMethods = destinations.map(({ countryCode, shipping, freeFrom }) => ({
     __typename: 'ShippingMethod',
     id: `default-${countryCode}`,

@@ -19,14 +19,14 @@ async function save(value: boolean | 'indeterminate') {
 </script>
 
 <template>
-  <div class="mb-5 max-w-2xl space-y-3">
+  <div class="mb-5 max-w-2xl space-y-1">
     <UCheckbox
       :model-value="sameNetPrices"
       :label="$t('consoleTaxes.netPrices.label')"
-      :description="$t(`consoleTaxes.netPrices.${country ? 'help' : 'needsCountry'}`)"
       :disabled="!country || !can('SETTINGS_WRITE')"
       @update:model-value="save"
     />
+    <p class="pl-6 text-sm text-muted">{{ $t(`consoleTaxes.netPrices.${country ? 'help' : 'needsCountry'}`) }}</p>
     <ActionErrors domain="console" :errors="action.userErrors.value" :fault="action.fault.value" />
   </div>
 </template>
