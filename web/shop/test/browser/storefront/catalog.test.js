@@ -68,11 +68,15 @@ test('a product page has a gallery to swipe and zoom, has structured data, and a
   await page.getByRole('link', { name: /Kabinett/ }).first().click()
   const picture = page.getByRole('img', { name: /image 1 of 3/ })
   await picture.waitFor()
-  // Unlike a click, a wheel event is not repeated if the page is still changing.
   await settled(page)
-  await picture.hover()
-  await page.mouse.wheel(500, 0)
-  await page.getByRole('img', { name: /image 2 of 3/ }).click()
+  // Unlike a click, Playwright does not repeat a wheel event that a busy browser drops.
+  const second = page.getByRole('img', { name: /image 2 of 3/ })
+  for (let swipes = 0; swipes < 3 && !(await second.isVisible()); swipes++) {
+    await picture.hover()
+    await page.mouse.wheel(500, 0)
+    await second.waitFor({ timeout: 10_000 }).catch(() => undefined)
+  }
+  await second.click()
   await page.getByRole('dialog').getByRole('button', { name: 'Next image' }).click()
   await page.keyboard.press('Escape')
   await page.getByRole('dialog').waitFor({ state: 'detached' })
