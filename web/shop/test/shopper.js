@@ -104,6 +104,20 @@ export async function enterAndQuote(page) {
   await Promise.all([page.waitForEvent('requestfinished', isQuote), enterDetails(page)])
 }
 
+/** Page content, which loads when the browser is idle or a part scrolls into view. */
+const CONTENT_QUERIES = ['Offers', 'PageLinks', 'PriceTerms', 'VariantDetails']
+
+/** Lists the page's GraphQL requests from now on. `Order` counts once, because its repeats depend on the time that the order takes. */
+export function recordOperations(page) {
+  const names = []
+  page.on('request', function record(request) {
+    if (request.isNavigationRequest()) return page.off('request', record)
+    const name = request.url().endsWith('/graphql') && request.postDataJSON().operationName
+    if (name && !CONTENT_QUERIES.includes(name) && !(name === 'Order' && names.includes(name))) names.push(name)
+  })
+  return names
+}
+
 /** Places an order, and waits for its outcome. */
 export async function buy(page, method, outcome = 'Order confirmed') {
   await beginCheckout(page)

@@ -24,7 +24,7 @@ const DrawerTotal = defineAsyncComponent(async () => {
 })
 
 const { user } = useSession()
-const { isOpen, isFresh } = useCartDrawer()
+const { isOpen, freshBasis } = useCartDrawer()
 const { cart, count, error, fetching, refresh, wasReplaced, unmerged } = useCart()
 const isSettling = ref(false)
 const isBelowMinimum = ref(false)
@@ -32,8 +32,8 @@ const isBelowMinimum = ref(false)
 watch(
   isOpen,
   (open) => {
-    if (open && !isFresh.value) void refresh()
-    isFresh.value = false
+    if (!open) freshBasis.value = null
+    else if (!freshBasis.value) void refresh()
   },
   { immediate: true },
 )

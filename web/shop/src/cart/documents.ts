@@ -62,6 +62,65 @@ export const CartFields = graphql(`
   }
 `)
 
+export const AppliedDiscountFields = graphql(`
+  fragment AppliedDiscountFields on AppliedDiscount @_unmask {
+    name
+    code
+    target
+    amount {
+      amount
+      currencyCode
+    }
+  }
+`)
+
+export const CartCodeFields = graphql(`
+  fragment CartCodeFields on CartDiscountCode @_unmask {
+    code
+    applied
+    blocksCheckout
+    problemCode
+    problem
+    minSubtotal {
+      amount
+      currencyCode
+    }
+    minQuantity
+    countryCodes
+    unpaidOrderId
+  }
+`)
+
+export const BelowMinimumFields = graphql(`
+  fragment BelowMinimumFields on BelowMinimum @_unmask {
+    minimum {
+      amount
+      currencyCode
+    }
+    missing {
+      amount
+      currencyCode
+    }
+  }
+`)
+
+/** Separate from `CartFields`, which every page loads. */
+const CartPriceFields = graphql(
+  `
+    fragment CartPriceFields on Cart @_unmask {
+      id
+      requiresShipping
+      belowMinimum { ...BelowMinimumFields }
+      subtotal { amount currencyCode }
+      discounts { ...AppliedDiscountFields }
+      discountCodes { ...CartCodeFields }
+    }
+  `,
+  [AppliedDiscountFields, BelowMinimumFields, CartCodeFields],
+)
+
+export const CartDiscountsQuery = graphql('query CartDiscounts($cartId: ID!) { cart(id: $cartId) { ...CartPriceFields } }', [CartPriceFields])
+
 /** A guest's cart is known by its id, an account has its latest active one. */
 export const CurrentCartQuery = graphql(
   `
@@ -80,12 +139,16 @@ export const CurrentCartQuery = graphql(
   [CartFields],
 )
 
+/** `priced` is a field of its own, so that a failure to price the cart does not hide the addition. */
 export const AddToCartMutation = graphql(
   `
     mutation AddToCart($input: AddToCartInput!) {
       addToCart(input: $input) {
         cart {
           ...CartFields
+        }
+        priced: cart {
+          ...CartPriceFields
         }
         userErrors {
           code
@@ -95,7 +158,7 @@ export const AddToCartMutation = graphql(
       }
     }
   `,
-  [CartFields],
+  [CartFields, CartPriceFields],
 )
 
 export const MergeCartMutation = graphql(

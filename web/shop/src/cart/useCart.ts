@@ -3,6 +3,7 @@ import type { CombinedError } from '@urql/core'
 import { computed, nextTick, ref, watch } from 'vue'
 import { useSession } from '@/account/useSession'
 import { isOrderUnconfirmed } from '@/checkout/ordering/useAttempt'
+import { basisOf, codeChanges } from '@/checkout/prices/useQuote'
 import { useAction } from '@/graphql/useAction'
 import type { Attempt } from '@/graphql/useAction'
 import type { UserError } from '@/graphql/errors'
@@ -153,6 +154,7 @@ export function useCart() {
   const pendingAttempt = ref<Attempt | null>(null)
   const add = useAction(AddToCartMutation, pendingAttempt)
   const addingProduct = ref<string | null>(null)
+  const { isOpen, freshBasis } = useCartDrawer()
 
   /** The cart of an addition whose response was lost. Retrying on the same cart cannot duplicate the line. */
   function targetBefore({ productId, quantity }: Wanted): Target | null {
@@ -167,10 +169,15 @@ export function useCart() {
       add.fault.value = fault
       return null
     }
+    const changes = codeChanges.value
     const payload = await add.run(id ? { cartId: id, ...line } : line)
-    const cartId = payload?.cart?.id ?? null
-    if (cartId) track((events) => events.added(cartId, line))
-    return cartId
+    const { cart: added, priced } = payload ?? {}
+    // An account may have another cart by now.
+    freshBasis.value = added && priced && isGuest.value ? basisOf(added, changes) : null
+    if (!added) return null
+    if (!priced) add.fault.value = undefined
+    track((events) => events.added(added.id, line))
+    return added.id
   }
 
   /**
@@ -202,9 +209,6 @@ export function useCart() {
     addingProduct.value = null
     if (added > 0) {
       if (!isGuest.value && into.id !== before.id) void refresh()
-      const { isOpen, isFresh } = useCartDrawer()
-      // An account may have another cart by now.
-      isFresh.value = isGuest.value
       isOpen.value = true
     }
     return lines.slice(added)

@@ -51,7 +51,7 @@ watch(useSession().user, (now, before) => void (before && before.id !== now?.id 
       <CartReplaced v-if="errors.some(isOver)" />
       <FaultNotice v-else-if="error && !cart" :fault="error" @retry="refresh" />
       <FaultNotice v-else-if="quoteFault && !isReachKnown && !isUnderWay" :fault="quoteFault" @retry="refreshQuote" />
-      <div v-else-if="((fetching && !cart) || !isReachKnown) && !isUnderWay" class="max-w-xl space-y-6" aria-hidden="true">
+      <div v-else-if="(cart?.itemCount ? !isReachKnown : fetching && !cart) && !isUnderWay" class="max-w-xl space-y-6" aria-hidden="true">
         <USkeleton v-for="index in 5" :key="index" class="h-12 w-full" />
       </div>
       <template v-else-if="!cart?.itemCount && !isUnderWay">

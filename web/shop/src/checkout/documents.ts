@@ -1,4 +1,4 @@
-import { CartFields } from '@/cart/documents'
+import { AppliedDiscountFields, BelowMinimumFields, CartCodeFields, CartFields } from '@/cart/documents'
 import { graphql } from '@/graphql/tada'
 
 export const AddressFields = graphql(`
@@ -17,26 +17,17 @@ export const AddressFields = graphql(`
 `)
 
 /** A country's address rules. */
-export const CountryQuery = graphql(`
-  query Country($code: String!) {
-    country(code: $code) {
-      code
-      postalCodePattern
-      postalCodeExample
-      fields {
-        name
-        label
-        required
-      }
-      regions {
-        code
-        name
-        nativeName
-        printed
-      }
-    }
+const CountryFields = graphql(`
+  fragment CountryFields on Country @_unmask {
+    code
+    postalCodePattern
+    postalCodeExample
+    fields { name label required }
+    regions { code name nativeName printed }
   }
 `)
+
+export const CountryQuery = graphql('query Country($code: String!) { country(code: $code) { ...CountryFields } }', [CountryFields])
 
 /** The last order's address, as the default for the next one. */
 export const LastAddressQuery = graphql(
@@ -60,18 +51,6 @@ export const LastAddressQuery = graphql(
   [AddressFields],
 )
 
-export const AppliedDiscountFields = graphql(`
-  fragment AppliedDiscountFields on AppliedDiscount @_unmask {
-    name
-    code
-    target
-    amount {
-      amount
-      currencyCode
-    }
-  }
-`)
-
 export const TaxLineFields = graphql(`
   fragment TaxLineFields on TaxLine @_unmask {
     name
@@ -91,36 +70,6 @@ export const ChosenShippingFields = graphql(`
     description
     minDays
     maxDays
-  }
-`)
-
-export const CartCodeFields = graphql(`
-  fragment CartCodeFields on CartDiscountCode @_unmask {
-    code
-    applied
-    blocksCheckout
-    problemCode
-    problem
-    minSubtotal {
-      amount
-      currencyCode
-    }
-    minQuantity
-    countryCodes
-    unpaidOrderId
-  }
-`)
-
-export const BelowMinimumFields = graphql(`
-  fragment BelowMinimumFields on BelowMinimum @_unmask {
-    minimum {
-      amount
-      currencyCode
-    }
-    missing {
-      amount
-      currencyCode
-    }
   }
 `)
 
@@ -152,19 +101,6 @@ export const DestinationsQuery = graphql(
   `,
   [DestinationFields],
 )
-
-/** The methods for a country without a zone, which can only be pickups. */
-export const PickupQuery = graphql(`
-  query PickupOptions($cartId: ID!) {
-    cart(id: $cartId) {
-      id
-      shippingOptions(countryCode: "*") {
-        id
-        available
-      }
-    }
-  }
-`)
 
 /** The quote for an address and a shipping method. It includes the cart, so that both are of the same moment. */
 export const ChargesQuery = graphql(
@@ -249,32 +185,6 @@ export const ChargesQuery = graphql(
   [CartFields, CartCodeFields, BelowMinimumFields, AppliedDiscountFields, TaxLineFields, ChosenShippingFields],
 )
 
-/** Separate from `CartFields`, which every page loads. */
-export const CartDiscountsQuery = graphql(
-  `
-    query CartDiscounts($cartId: ID!) {
-      cart(id: $cartId) {
-        id
-        requiresShipping
-        belowMinimum {
-          ...BelowMinimumFields
-        }
-        subtotal {
-          amount
-          currencyCode
-        }
-        discounts {
-          ...AppliedDiscountFields
-        }
-        discountCodes {
-          ...CartCodeFields
-        }
-      }
-    }
-  `,
-  [AppliedDiscountFields, BelowMinimumFields, CartCodeFields],
-)
-
 export const ApplyDiscountCodeMutation = graphql(`
   mutation ApplyDiscountCode($input: ApplyDiscountCodeInput!) {
     applyDiscountCode(input: $input) {
@@ -348,37 +258,48 @@ export const CheckoutMutation = graphql(`
   }
 `)
 
-export const PaymentOptionsQuery = graphql(`
-  query PaymentOptions($currencyCode: String) {
-    paymentOptions(currencyCode: $currencyCode) {
-      pages {
-        paymentMethod
-        name
-        test
-      }
-      otherMethods
-      bankTransfer
-      cashOnDelivery
-      payAtPickup
-      giftCards
-      testCards
-    }
-    shop {
-      id
-      cashOnDelivery {
-        countryCodes
-        maxTotalIn(currencyCode: $currencyCode) {
-          amount
-          currencyCode
-        }
-        maxTotal {
-          amount
-          currencyCode
-        }
-      }
-    }
+const PaymentFields = graphql(`
+  fragment PaymentFields on PaymentOptions @_unmask {
+    pages { paymentMethod name test }
+    otherMethods
+    bankTransfer
+    cashOnDelivery
+    payAtPickup
+    giftCards
+    testCards
   }
 `)
+
+export const PaymentOptionsQuery = graphql(
+  'query PaymentOptions($currencyCode: String) { paymentOptions(currencyCode: $currencyCode) { ...PaymentFields } }',
+  [PaymentFields],
+)
+
+/** All that the checkout needs besides its quote. `country` fills the cache for `CountryQuery`. */
+export const CheckoutOptionsQuery = graphql(
+  `
+    query CheckoutOptions($cartId: ID!, $currencyCode: String, $countryCode: String!) {
+      destinations(converted: true) { ...DestinationFields }
+      country(code: $countryCode) { ...CountryFields }
+      paymentOptions(currencyCode: $currencyCode) { ...PaymentFields }
+      checkoutFields { key type label required maxLength min max choices choiceLabels }
+      pages { slug title kind published version }
+      cart(id: $cartId) {
+        id
+        shippingOptions(countryCode: "*") { id available }
+      }
+      shop {
+        id
+        cashOnDelivery {
+          countryCodes
+          maxTotalIn(currencyCode: $currencyCode) { amount currencyCode }
+          maxTotal { amount currencyCode }
+        }
+      }
+    }
+  `,
+  [DestinationFields, CountryFields, PaymentFields],
+)
 
 export const ReturnToCartMutation = graphql(`
   mutation ReturnToCart($input: ReturnToCartInput!) {

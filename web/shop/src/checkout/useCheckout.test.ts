@@ -26,18 +26,15 @@ const routes = [
 const cartOf = (id: string | null = 'a-cart') => id && { id, items: [], itemCount: 1, total: TOTAL }
 const WITH_SHIPPING = { amount: '16.90', currencyCode: 'EUR' }
 const inGermany = { countryCode: 'DE', shipping: { amount: '4.90', currencyCode: 'EUR' }, freeFrom: null, taxPercent: '0' }
+const OPTIONS = { destinations: [inGermany], checkoutFields: [], pages: [], paymentOptions: { pages: [], testCards: true } }
 
 /** The mock shop's response to the queries of the checkout. */
 function respondTo(operationName: string, cart: object | string | null) {
   if (operationName === 'CurrentCart') return { me: { id: 'ada', cart } }
   if (operationName === 'Charges') return { cart: { ...(cart as object), discountCodes: [], shippingOptions: [], charges: { total: WITH_SHIPPING } } }
-  if (operationName === 'PickupOptions') return { cart: { ...(cart as object), shippingOptions: [] } }
-  if (operationName === 'Destinations') return { destinations: [inGermany] }
-  if (operationName === 'CheckoutFields') return { checkoutFields: [] }
+  if (operationName === 'CheckoutOptions') return OPTIONS
   if (operationName === 'Country') return { country: null }
   if (operationName === 'MyAddresses') return { myAddresses: [] }
-  if (operationName === 'PageLinks') return { pages: [] }
-  if (operationName === 'PaymentOptions') return { paymentOptions: { pages: [], testCards: true } }
 }
 
 /** Mounts the checkout of a customer with a filled cart. The mock shop can lose or delay responses. */
@@ -207,7 +204,7 @@ describe('an order', () => {
     const { used } = onTestPage(
       useCheckout,
       ({ operationName, variables }) => {
-        if (operationName === 'Destinations') return { destinations: [{ ...inGermany, countryCode }] }
+        if (operationName === 'CheckoutOptions') return { ...OPTIONS, destinations: [{ ...inGermany, countryCode }] }
         const result = respondTo(operationName, cartOf())
         if (result) return result
         inputs.push(variables.input)

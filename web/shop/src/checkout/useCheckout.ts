@@ -2,7 +2,6 @@ import { computed, watch } from 'vue'
 import { CHOICE_KEY, urlLocale } from '@/app/i18n/preferred'
 import type { Cart } from '@/cart/useCart'
 import type { UserError } from '@/graphql/errors'
-import { usePageLinks } from '@/pages/usePageLinks'
 import { track } from '@/tracking/track'
 import { NOT_SERVED, ofAddress } from './address/address'
 import type { Prices } from './prices/breakdown'
@@ -10,6 +9,7 @@ import { splitTotal } from './codes/giftCards'
 import type { Purchase } from './payment/paymentMethods'
 import { useCheckoutFields } from './useCheckoutFields'
 import { useCheckoutForm } from './useCheckoutForm'
+import { useCheckoutOptions } from './useCheckoutOptions'
 import { useDelivery } from './shipping/useDelivery'
 import { blockingCodes, isDiscountError } from './codes/useDiscountCodes'
 import { useEntered } from './useEntered'
@@ -29,6 +29,7 @@ function located(error: UserError): UserError {
 }
 
 const outdatesQuote = (error: UserError) => ['CART_CHANGED', 'BELOW_MINIMUM_ORDER', NOT_SERVED, 'SHIPPING_METHOD_UNAVAILABLE'].includes(error.code) || isDiscountError(error)
+const outdatesOptions = ({ code, field }: UserError) => ['TERMS_CHANGED', 'PAYMENT_METHOD_UNAVAILABLE'].includes(code) || field?.[0] === 'metadata'
 
 function purchaseOf(cart: Cart | null, prices: Prices | undefined, countryCode: string): Purchase | undefined {
   if (!cart || !prices) return undefined
@@ -40,7 +41,6 @@ function purchaseOf(cart: Cart | null, prices: Prices | undefined, countryCode: 
 /** The checkout page: its form, its quote, and the order that confirms both. */
 export function useCheckout() {
   const entered = useEntered()
-  const fields = useCheckoutFields(entered)
   const ordering = useOrdering({
     // If a gift card was spent elsewhere, the other payment would be higher than the button says.
     isCurrent: async (): Promise<boolean> => {
@@ -59,22 +59,22 @@ export function useCheckout() {
       entered.value.saveAddress = false
     },
     refused: async (errors): Promise<void> => {
-      if (errors.some(({ field }) => field?.[0] === 'metadata')) await fields.refresh()
       if (errors.some(outdatesQuote)) await delivery.refreshQuote()
-      if (errors.some(({ code }) => code === 'TERMS_CHANGED')) await refreshPages()
-      if (errors.some(({ code }) => code === 'PAYMENT_METHOD_UNAVAILABLE')) await payment.refresh()
+      else if (errors.some(outdatesOptions)) await options.refresh()
       if (errors.some(({ code }) => code.startsWith('GIFT_CARD_'))) await giftCards.refresh()
     },
   })
   const { cart, isUnconfirmed, isUnderWay, userErrors } = ordering
+  const options = useCheckoutOptions(cart)
+  const fields = useCheckoutFields(entered, options)
   const form = useCheckoutForm(entered, cart)
   const addresses = useKnownAddresses(form.shipping)
-  const delivery = useDelivery(cart, form, entered, isUnderWay)
-  const { pages, error: pagesFault, refresh: refreshPages } = usePageLinks()
+  const delivery = useDelivery(cart, options, form, entered, isUnderWay)
+  const pages = computed(() => options.loaded.value?.pages.filter(({ published }) => published))
   const giftCards = useGiftCards(cart)
   const purchase = computed(() => purchaseOf(cart.value, delivery.prices.value, form.shipping.values.countryCode))
   const splitFor = (method?: string) => purchase.value && splitTotal(purchase.value.total, giftCards.cards.value, method)
-  const payment = usePaymentMethods(purchase, computed(() => splitFor()?.left))
+  const payment = usePaymentMethods(options, purchase, computed(() => splitFor()?.left))
   const { methods } = payment
   const paymentMethod = computed({
     get: () => methods.value?.find((method) => method === entered.value.paymentMethod) ?? methods.value?.[0],
@@ -94,7 +94,7 @@ export function useCheckout() {
     if (isUnconfirmed.value) return ordering.resume()
     if (!cart.value || !paymentMethod.value) return
     // The shopper must see the total and the terms before confirming them.
-    if (!total.value) return void Promise.all([delivery.refreshQuote(), refreshPages()])
+    if (!total.value) return void delivery.refreshQuote()
     const input = {
       ...form.result(),
       cartId: cart.value.id,
@@ -111,7 +111,7 @@ export function useCheckout() {
   /** Withheld while the fields are locked, because those cannot take the focus. */
   const errors = computed(() => (isUnderWay.value ? [] : [...fields.userErrors, ...userErrors.value].map(located)))
   const blocking = computed(() => (isUnderWay.value ? [] : blockingCodes(delivery.codes.value, userErrors.value)))
-  const fault = computed(() => ordering.fault.value ?? fields.fault ?? delivery.quoteFault.value ?? (pages.value ? undefined : pagesFault.value))
+  const fault = computed(() => ordering.fault.value ?? fields.fault ?? delivery.quoteFault.value)
   const status = { isUnconfirmed, isUnderWay, errors, blocking, fault }
   return { ...delivery, ...status, cart, entered, form, fields, addresses, pages, methods, payment, paymentMethod, giftCards, split, total, placeOrder }
 }

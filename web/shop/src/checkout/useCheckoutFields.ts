@@ -1,22 +1,20 @@
-import { useQuery } from '@urql/vue'
 import { computed, reactive } from 'vue'
 import type { Ref } from 'vue'
-import { CheckoutFieldsQuery, SaveCheckoutFieldsMutation } from '@/fields/documents'
+import { SaveCheckoutFieldsMutation } from '@/fields/documents'
 import { fieldProblem } from '@/fields/fieldValue'
 import { useAction } from '@/graphql/useAction'
+import type { CheckoutOptions } from './useCheckoutOptions'
 import type { Entered } from './useEntered'
 
 /** The custom fields that checkout asks for. Their values reach the order as the cart's metadata. */
-export function useCheckoutFields(entered: Ref<Entered>) {
-  const { data, executeQuery } = useQuery({ query: CheckoutFieldsQuery, requestPolicy: 'network-only' })
+export function useCheckoutFields(entered: Ref<Entered>, { loaded, refresh }: CheckoutOptions) {
   const { run, userErrors, fault } = useAction(SaveCheckoutFieldsMutation)
   const rows = computed(() =>
-    (data.value?.checkoutFields ?? []).map((field) => {
+    (loaded.value?.checkoutFields ?? []).map((field) => {
       const name = `fields.${field.key}`
       return { field, name, value: entered.value.fields?.[name] ?? '' }
     }),
   )
-  const refresh = async () => void (await executeQuery())
 
   /** Returns whether the cart has the values. */
   async function save(cartId?: string) {
@@ -28,5 +26,5 @@ export function useCheckoutFields(entered: Ref<Entered>) {
 
   const set = (name: string, value: string) => (entered.value.fields = { ...entered.value.fields, [name]: value })
   const faults = () => rows.value.map(({ field, name, value }) => ({ name, message: fieldProblem(field, value) ?? '' })).filter(({ message }) => message)
-  return reactive({ rows, set, faults, save, refresh, userErrors, fault })
+  return reactive({ rows, set, faults, save, userErrors, fault })
 }

@@ -1,5 +1,5 @@
 import { cacheExchange } from '@urql/exchange-graphcache'
-import type { Resolver } from '@urql/exchange-graphcache'
+import type { Data, Resolver } from '@urql/exchange-graphcache'
 import { EMBEDDED_TYPES } from './generated/embedded'
 
 /** Resolves an entity from the cache by id, unless the server has returned null for it. */
@@ -16,8 +16,8 @@ function byId(type: string): Resolver {
  */
 export function createCache() {
   return cacheExchange({
-    // Objects without an id are embedded anyway. The list only silences a warning in development.
-    keys: import.meta.env.DEV ? Object.fromEntries(EMBEDDED_TYPES.map((name) => [name, () => null])) : {},
+    // Objects without an id are embedded anyway, and listed only to silence a warning. A shipping option depends on the address.
+    keys: Object.fromEntries(['ShippingOption', ...(import.meta.env.DEV ? EMBEDDED_TYPES : [])].map((name) => [name, () => null])),
     resolvers: {
       Query: {
         // An entity that is cached from a list shows at once, and its own query completes it.
@@ -28,6 +28,13 @@ export function createCache() {
     },
     updates: {
       Mutation: {
+        // A new guest has no cart: the order assigns it.
+        continueAsGuest: ({ continueAsGuest }, _, cache) => {
+          const { user } = continueAsGuest as { user: Data | null }
+          if (!user) return
+          cache.link('Query', 'me', user)
+          cache.link(user, 'cart', null)
+        },
         // A new order invalidates every order list.
         checkout: (_, __, cache) => cache.invalidate('Query', 'orders'),
         createProduct: (_, __, cache) => cache.invalidate('Query', 'products'),

@@ -1,5 +1,6 @@
 // The current order, as the storefront and the console both read it.
-import { AppliedDiscountFields, ChosenShippingFields, TaxLineFields } from '@/checkout/documents'
+import { AppliedDiscountFields } from '@/cart/documents'
+import { ChosenShippingFields, TaxLineFields } from '@/checkout/documents'
 import { graphql } from '@/graphql/tada'
 
 const CurrentItemFields = graphql(`

@@ -39,7 +39,7 @@ function mayHavePendingRefund({ payments, refunds }: Order) {
  * the current state. The last result stays if a request fails.
  */
 export function useOrder(id: MaybeRefOrGetter<string>) {
-  const { cart, refresh: refreshCart } = useCart()
+  const { cart, fetching: isCartLoading, refresh: refreshCart } = useCart()
   const live = inject(liveKey)
   const variables = computed(() => ({ id: toValue(id) }))
   const query = useQuery({
@@ -84,7 +84,9 @@ export function useOrder(id: MaybeRefOrGetter<string>) {
     async (status, before) => {
       if (!status || isMoving(status)) return
       isSettled.value = false
-      await Promise.all([refreshCart(), before && read()])
+      // A confirmed order can take the cart away, but cannot bring one back.
+      const mayChangeCart = cart.value || isCartLoading.value || isCompensated(status)
+      await Promise.all([mayChangeCart && refreshCart(), before && read()])
       isSettled.value = true
     },
     { immediate: true },

@@ -17,13 +17,9 @@ const PageLinksQuery = graphql(`
 
 /** The published pages; undefined until they are loaded. */
 export function usePageLinks() {
-  const { data, error, executeQuery } = useQuery({ query: PageLinksQuery, requestPolicy: 'cache-and-network' })
-  return {
-    // Admins also receive unpublished pages.
-    pages: computed(() => data.value?.pages.filter(({ published }) => published)),
-    error,
-    refresh: () => executeQuery({ requestPolicy: 'network-only' }),
-  }
+  const { data } = useQuery({ query: PageLinksQuery, requestPolicy: 'cache-and-network' })
+  // Admins also receive unpublished pages.
+  return { pages: computed(() => data.value?.pages.filter(({ published }) => published)) }
 }
 
 export type PageLink = NonNullable<ReturnType<typeof usePageLinks>['pages']['value']>[number]

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import type { RouteLocationRaw } from 'vue-router'
@@ -14,7 +14,8 @@ const router = useRouter()
 const toast = useToast()
 const { user, isStaff } = useSession()
 const { logOut } = useLogin()
-const sendsEmail = useSendsEmail(() => !user.value?.isGuest)
+const isOpen = ref(false)
+const sendsEmail = useSendsEmail(() => !isOpen.value || !user.value?.isGuest)
 
 async function leave() {
   if (await logOut()) await router.push({ name: 'home' })
@@ -38,7 +39,7 @@ const items = computed(() => [
 </script>
 
 <template>
-  <UDropdownMenu :items="items" :content="{ align: 'end' }" :modal="false">
+  <UDropdownMenu v-model:open="isOpen" :items="items" :content="{ align: 'end' }" :modal="false">
     <UButton color="neutral" variant="ghost" icon="i-lucide-user-round-check" :aria-label="$t('app.account')" />
   </UDropdownMenu>
 </template>

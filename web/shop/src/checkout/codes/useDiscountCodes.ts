@@ -1,4 +1,5 @@
 import { useI18n } from 'vue-i18n'
+import type { CartCodeFields } from '@/cart/documents'
 import type { UserError } from '@/graphql/errors'
 import type { ResultOf } from '@/graphql/tada'
 import { useAction } from '@/graphql/useAction'
@@ -6,7 +7,6 @@ import { useErrorText } from '@/ui/useErrorText'
 import { useFormat } from '@/ui/useFormat'
 import { countryOptions } from '../address/countries'
 import { ApplyDiscountCodeMutation, RemoveDiscountCodeMutation } from '../documents'
-import type { CartCodeFields } from '../documents'
 import { codeChanges } from '../prices/useQuote'
 
 export type CartCode = ResultOf<typeof CartCodeFields>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { ResultOf } from '@/graphql/tada'
 import { useFormat } from '@/ui/useFormat'
-import type { BelowMinimumFields } from '../documents'
+import type { BelowMinimumFields } from '@/cart/documents'
 
 /** The amount that a cart lacks for the minimum order value, if any. */
 defineProps<{ below?: ResultOf<typeof BelowMinimumFields> | null }>()

@@ -2,7 +2,8 @@ import type { ResultOf } from '@/graphql/tada'
 import { isZero, sumOf } from '@/ui/money'
 import type { Money } from '@/ui/useFormat'
 import type { TaxKind } from '../shipping/destinations'
-import type { AppliedDiscountFields, ChosenShippingFields, TaxLineFields } from '../documents'
+import type { AppliedDiscountFields } from '@/cart/documents'
+import type { ChosenShippingFields, TaxLineFields } from '../documents'
 
 export type AppliedDiscount = ResultOf<typeof AppliedDiscountFields>
 export type ChosenShipping = ResultOf<typeof ChosenShippingFields>

@@ -1,14 +1,15 @@
+import type { RequestPolicy } from '@urql/core'
 import { computed } from 'vue'
 import type { Ref } from 'vue'
+import { CartDiscountsQuery } from '@/cart/documents'
 import type { Cart } from '@/cart/useCart'
 import type { Prices } from './breakdown'
-import { CartDiscountsQuery } from '../documents'
 import { useQuote } from './useQuote'
 
 /** A cart's discounts and codes, before an address is known. */
-export function useCartPrices(cart: Ref<Cart | null>) {
+export function useCartPrices(cart: Ref<Cart | null>, requestPolicy?: RequestPolicy) {
   const variables = computed(() => ({ cartId: cart.value?.id ?? '' }))
-  const { current, latest, error, refresh } = useQuote(CartDiscountsQuery, cart, variables)
+  const { current, latest, error, refresh } = useQuote(CartDiscountsQuery, cart, variables, { requestPolicy })
   const priced = computed(() => {
     const found = latest.value?.cart
     return found && found.id === cart.value?.id ? found : undefined

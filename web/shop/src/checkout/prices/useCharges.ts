@@ -7,7 +7,7 @@ import { isReverseCharge } from './breakdown'
 import type { Prices } from './breakdown'
 import { ChargesQuery } from '../documents'
 import { shipsNothing } from '../shipping/destinations'
-import { codeChanges, contentOf, useQuote } from './useQuote'
+import { basisOf, useQuote } from './useQuote'
 
 type Quoted = NonNullable<ResultOf<typeof ChargesQuery>['cart']>
 export type Charges = NonNullable<Quoted['charges']>
@@ -24,13 +24,13 @@ export interface Delivery {
 export function useCharges(cart: Ref<Cart | null>, delivery: Readonly<Ref<Delivery>>) {
   const { shop } = useShop()
   const variables = computed(() => ({ cartId: cart.value?.id ?? '', ...delivery.value, withNetItems: shop.value.reverseCharge || shop.value.sameNetPrices }))
-  const { current, latest, error, refresh } = useQuote(ChargesQuery, cart, variables, () => delivery.value.address.countryCode !== '')
+  const { current, latest, error, refresh } = useQuote(ChargesQuery, cart, variables, { isReady: () => delivery.value.address.countryCode !== '' })
 
   // Typing in the address rarely changes the total, so the quote stays while the next one loads. If it is ordered
   // meanwhile and the total does differ, the server refuses.
   const kept = shallowRef(current.value)
   const basis = () =>
-    [cart.value && contentOf(cart.value), codeChanges.value, delivery.value.address.countryCode, delivery.value.billingAddress?.countryCode, delivery.value.shippingMethodId].join()
+    [cart.value && basisOf(cart.value), delivery.value.address.countryCode, delivery.value.billingAddress?.countryCode, delivery.value.shippingMethodId].join()
   watch([basis, () => error.value], () => (kept.value = undefined), { flush: 'sync' })
   watch(current, (quote) => void (quote && (kept.value = quote)), { flush: 'post' })
 

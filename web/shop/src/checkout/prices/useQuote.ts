@@ -1,4 +1,4 @@
-import type { AnyVariables, TypedDocumentNode } from '@urql/core'
+import type { AnyVariables, RequestPolicy, TypedDocumentNode } from '@urql/core'
 import { useQuery } from '@urql/vue'
 import { computed, ref, watch } from 'vue'
 import type { Ref } from 'vue'
@@ -11,6 +11,9 @@ export const codeChanges = ref(0)
 export const contentOf = ({ items, total }: Cart) =>
   JSON.stringify([total.amount, total.currencyCode, ...items.map(({ id, quantity }) => [id, quantity])])
 
+/** A fingerprint of all that this tab can change about a cart's prices. */
+export const basisOf = (cart: Cart, changes = codeChanges.value) => contentOf(cart) + changes
+
 /**
  * Runs a query for prices that depend on a cart, and repeats it when the cart's lines or codes change. A login starts a
  * new client, which repeats it too. `current` is undefined while the response may be outdated; `latest` keeps the last one.
@@ -19,7 +22,7 @@ export function useQuote<Data, Variables extends AnyVariables>(
   query: TypedDocumentNode<Data, Variables>,
   cart: Ref<Cart | null>,
   variables: Readonly<Ref<NoInfer<Variables>>>,
-  isReady: () => boolean = () => true,
+  { isReady = (): boolean => true, requestPolicy = 'cache-and-network' as RequestPolicy },
 ) {
   const pause = computed(() => !cart.value?.itemCount || !isReady())
   const { data, error, fetching, stale, operation, executeQuery } = useQuery<Data, AnyVariables>({
@@ -27,15 +30,14 @@ export function useQuote<Data, Variables extends AnyVariables>(
     // A new object with the same values would repeat the request.
     variables: computed<AnyVariables>((last) => (JSON.stringify(last) === JSON.stringify(variables.value) ? last : variables.value)),
     pause,
-    requestPolicy: 'cache-and-network',
+    requestPolicy,
   })
   async function refresh() {
     if (!pause.value) await executeQuery({ requestPolicy: 'network-only' })
   }
 
-  watch(codeChanges, refresh)
   watch(
-    () => cart.value && contentOf(cart.value),
+    () => cart.value && basisOf(cart.value),
     (now, before) => void (now && before && refresh()),
   )
 

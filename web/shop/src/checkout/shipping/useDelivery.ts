@@ -9,8 +9,8 @@ import { emptyAddress, toInput } from '../address/address'
 import { destinationOf, taxKindOf } from './destinations'
 import type { AddressFormState } from '../address/useAddressForm'
 import { useCharges } from '../prices/useCharges'
-import { useDestinations } from './useDestinations'
 import type { useCheckoutForm } from '../useCheckoutForm'
+import type { CheckoutOptions } from '../useCheckoutOptions'
 import type { Entered } from '../useEntered'
 import { useReach } from './useReach'
 import { useShippingChoice } from './useShippingChoice'
@@ -22,26 +22,25 @@ const TYPING_PAUSE_MS = 400
 const PLACE = ['regionCode', 'postalCode', 'city']
 
 /**
- * The valid parts of an address, exactly as the order will send them. Name and street wait until it is complete, because
- * each quote can call a carrier or a tax service.
+ * The parts of an address to quote, exactly as the order will send them. The place waits until all its parts are valid, and
+ * name and street until the address is complete, because each quote can call a carrier or a tax service.
  */
 function quotedParts(address: AddressFormState) {
   const invalid = address.faults().map(({ name }) => name.split('.').pop())
-  const isQuoted = (name: string) => invalid.length === 0 || (PLACE.includes(name) && !invalid.includes(name))
+  const isQuoted = (name: string) => invalid.length === 0 || (PLACE.includes(name) && !PLACE.some((part) => invalid.includes(part)))
   // A pasted control character would fail the quote. The order reports it at its field.
   return Object.fromEntries(Object.entries(toInput(address.result())).filter(([name, text]) => isQuoted(name) && text && !/\p{Cc}/u.test(text)))
 }
 
 /** The countries that the cart can ship to, and the shipping methods and charges for the address being entered. */
-export function useDelivery(cart: Ref<Cart | null>, form: ReturnType<typeof useCheckoutForm>, entered: Ref<Entered>, isUnderWay: Ref<boolean>) {
+export function useDelivery(cart: Ref<Cart | null>, options: CheckoutOptions, form: ReturnType<typeof useCheckoutForm>, entered: Ref<Entered>, isUnderWay: Ref<boolean>) {
   const address = form.shipping
-  const { destinations, error: destinationsError, refresh: refreshDestinations } = useDestinations()
+  const destinations = computed(() => options.loaded.value?.destinations)
   const currencyCode = computed(() => cart.value?.total.currencyCode ?? '')
   /** Served countries depend on the cart's currency, so they are not checked before the cart has loaded. */
   const usable = computed(() => (currencyCode.value && destinations.value) || [])
-  const { reach, isLoading } = useReach(cart, usable)
-  // A change of currency must not replace the form with its placeholder.
-  const isReachKnown = computed<boolean>((was) => (was && countryCode.value !== '') || (destinations.value !== undefined && !isLoading.value))
+  const reach = useReach(cart, usable, options)
+  const isReachKnown = computed(() => destinations.value !== undefined)
 
   const countryCode = computed(() => address.values.countryCode)
   watchEffect(() => {
@@ -63,7 +62,7 @@ export function useDelivery(cart: Ref<Cart | null>, form: ReturnType<typeof useC
   }))
   const { currentOptions, error: chargesError, refresh: refreshCharges, ...quote } = useCharges(cart, delivery)
   // A country without a quote means that the zones are outdated.
-  watch(quote.charges, (charges) => void (charges === null && refreshDestinations()))
+  watch(quote.charges, (charges) => void (charges === null && options.refresh()))
   // A tax service may need more of the address than has been entered.
   const awaitsAddress = computed(() => chargesError.value && hasCode(chargesError.value, 'TAX_UNAVAILABLE') && address.faults().length > 0)
   const chargesFault = computed(() => (awaitsAddress.value ? undefined : chargesError.value))
@@ -76,7 +75,7 @@ export function useDelivery(cart: Ref<Cart | null>, form: ReturnType<typeof useC
     isReachKnown,
     shipping: useShippingChoice(entered, countryCode, currentOptions, isUnderWay),
     taxKind: computed(() => taxKindOf(destinationOf(usable.value, currencyCode.value, countryCode.value))),
-    quoteFault: computed(() => (destinations.value ? chargesFault.value : destinationsError.value)),
-    refreshQuote: () => Promise.all([refreshDestinations(), refreshCharges()]).then(followCountry),
+    quoteFault: computed(() => (destinations.value ? chargesFault.value : options.error.value)),
+    refreshQuote: () => Promise.all([options.refresh(), refreshCharges()]).then(followCountry),
   }
 }

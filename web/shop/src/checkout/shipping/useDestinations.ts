@@ -5,10 +5,6 @@ import { DestinationsQuery } from '../documents'
 
 /** The shipping zones; undefined until they are loaded. */
 export function useDestinations() {
-  const { data, error, executeQuery } = useQuery({ query: DestinationsQuery, requestPolicy: 'cache-and-network' })
-  return {
-    destinations: computed<readonly Destination[] | undefined>((last) => data.value?.destinations ?? last),
-    error,
-    refresh: () => executeQuery({ requestPolicy: 'network-only' }),
-  }
+  const { data } = useQuery({ query: DestinationsQuery, requestPolicy: 'cache-and-network' })
+  return { destinations: computed<readonly Destination[] | undefined>((last) => data.value?.destinations ?? last) }
 }

@@ -32,8 +32,14 @@ it('preselects the first available method, and never swaps it', async () => {
   expect(await offer(option('standard'))).toEqual(stuck)
 })
 
+it('needs no second quote for a preselected default, and never swaps that either', async () => {
+  const offer = choosing()
+  expect(await offer(option('standard'), option('express'))).toEqual({ methodId: null, isUnavailable: false })
+  expect(await offer(option('standard', false), option('express'))).toEqual({ methodId: 'standard', isUnavailable: true })
+})
+
 it('forgets the choice if nothing is shipped', async () => {
   const offer = choosing()
-  await offer(option('standard'), option('express'))
+  await offer(option('standard', false), option('express'))
   expect(await offer()).toEqual({ methodId: null, isUnavailable: false })
 })

@@ -13,7 +13,7 @@ export function useShippingChoice(
   currentOptions: Readonly<Ref<readonly ShippingOption[] | undefined>>,
   isUnderWay: Ref<boolean>,
 ) {
-  /** Null means the zone's default, and is kept only while there is nothing to choose. */
+  /** Null means the zone's default, which the first quote already has. Its id would repeat that quote. */
   const methodId = computed({
     get: () => entered.value.shippingMethods?.[countryCode.value] ?? null,
     set: (id: string | null) => (entered.value.shippingMethods = { ...entered.value.shippingMethods, [countryCode.value]: id }),
@@ -24,11 +24,14 @@ export function useShippingChoice(
   )
   const options = computed(() => (known.value?.countryCode === countryCode.value ? known.value.options : []))
 
+  const preselected: Record<string, string> = {}
   watch(currentOptions, (offered) => {
     if (!offered || isUnderWay.value) return
     const first = offered.find(({ available }) => available)
     if (offered.length === 0 && methodId.value) methodId.value = null
-    else if (first && !methodId.value && (offered.length > 1 || !first.isDefault)) methodId.value = first.id
+    if (!first || methodId.value || (offered.length === 1 && first.isDefault)) return
+    const id = (preselected[countryCode.value] ??= first.id)
+    if (id !== first.id || !first.isDefault) methodId.value = id
   })
 
   const chosen = computed(() => options.value.find(({ id, isDefault }) => (methodId.value ? id === methodId.value : isDefault)))

@@ -1,4 +1,5 @@
-import { AddressFields, AppliedDiscountFields, ChosenShippingFields, TaxLineFields } from '@/checkout/documents'
+import { AppliedDiscountFields } from '@/cart/documents'
+import { AddressFields, ChosenShippingFields, TaxLineFields } from '@/checkout/documents'
 import { graphql } from '@/graphql/tada'
 
 export const DraftProductFields = graphql(`

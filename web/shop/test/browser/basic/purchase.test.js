@@ -1,9 +1,10 @@
 // The basic tier: the built app sells. A guest buys, and staff ship the order.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
-import { enterDetails } from '../../shopper.js'
+import { enterAndQuote, recordOperations } from '../../shopper.js'
 import { assertAccessible } from '../support/accessible.js'
 import { visitConsole } from '../support/operator.js'
+import { settled } from '../support/settled.js'
 import { openShop, visitor } from '../support/shop.js'
 
 let shop
@@ -17,13 +18,19 @@ test('a guest searches, buys, and sees that staff have shipped the order', async
   await page.keyboard.press('Enter')
   await page.getByRole('heading', { level: 1, name: 'kabinett' }).waitFor()
   await page.getByRole('main').getByRole('link', { name: /Kabinett/ }).first().click()
+  await page.getByRole('button', { name: 'Add to cart' }).first().waitFor()
+  await settled(page)
+  const operations = recordOperations(page)
   await page.getByRole('button', { name: 'Add to cart' }).first().click()
+  await page.getByRole('dialog', { name: 'Your cart' }).locator('dl[aria-busy=false]').waitFor()
   await page.getByRole('dialog', { name: 'Your cart' }).getByRole('link', { name: 'Check out' }).click()
   await page.getByLabel('Email').fill('ada@prost.example')
-  await enterDetails(page)
+  await enterAndQuote(page)
   await page.getByRole('button', { name: /^Pay now/ }).click()
   await page.getByRole('heading', { level: 1, name: 'Order confirmed' }).waitFor()
   await page.getByRole('button', { name: 'Cart, empty' }).waitFor()
+  await settled(page)
+  assert.deepEqual(operations, ['AddToCart', 'CheckoutOptions', 'Charges', 'Charges', 'ContinueAsGuest', 'Checkout', 'Order'])
 
   await visitConsole(shop, `/console${new URL(page.url()).pathname}`, async (staff) => {
     for (const part of ['main', 'dialog']) await staff.getByRole(part).getByRole('button', { name: 'Mark as shipped' }).click()

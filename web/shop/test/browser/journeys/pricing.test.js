@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { after, before, test } from 'node:test'
-import { ADDRESS } from '../../shopper.js'
+import { ADDRESS, recordOperations } from '../../shopper.js'
 import { assertAccessible } from '../support/accessible.js'
+import { settled } from '../support/settled.js'
 import { openShop, visitor } from '../support/shop.js'
 
 const PRODUCTS = [
@@ -54,7 +55,8 @@ async function checkOutAsGuest(page) {
   await page.getByLabel('Full name').fill(ADDRESS.fullName)
   await page.getByLabel('Street and house number').fill(ADDRESS.line1)
   await page.getByLabel('Postal code').fill(ADDRESS.postalCode)
-  await page.getByLabel('City').fill(ADDRESS.city)
+  const isQuote = (request) => request.postDataJSON()?.variables?.address?.city === ADDRESS.city
+  await Promise.all([page.waitForEvent('requestfinished', isQuote), page.getByLabel('City').fill(ADDRESS.city)])
 }
 
 test('the merchant adds a zone with pickup, a reduced rate and two products', async () => {
@@ -205,6 +207,9 @@ test('a code that makes the total 0.00 replaces the chosen card with no payment'
   const { page, complaints, leave } = await visitor(shop)
   await fillCart(page)
   await page.goto('/cart')
+  await page.getByRole('main').locator('dl[aria-busy=false]').waitFor()
+  await settled(page)
+  const operations = recordOperations(page)
   await checkOutAsGuest(page)
   await page.getByRole('radio', { name: 'Berlin store' }).click()
   await page.getByRole('radio', { name: 'Visa ending in 4242' }).click()
@@ -213,6 +218,8 @@ test('a code that makes the total 0.00 replaces the chosen card with no payment'
   await page.getByRole('button', { name: 'Apply' }).click()
   await page.getByRole('button', { name: 'Place order · €0.00' }).click()
   await heading(page, 'Order confirmed')
+  // One quote each for the country, the address, the shipping method and the code.
+  assert.deepEqual(operations, ['CheckoutOptions', 'Charges', 'Charges', 'Charges', 'ApplyDiscountCode', 'Charges', 'ContinueAsGuest', 'Checkout', 'Order'])
   assert.deepEqual(complaints, [])
   await leave()
 })
