@@ -15,6 +15,7 @@ mod order_socket;
 mod pgbench;
 mod profile;
 mod reference;
+mod replicas;
 mod report;
 mod resources;
 mod rules;
@@ -77,10 +78,14 @@ pub struct Options {
     /// Message transport between the services
     #[arg(long, value_enum, default_value_t = Transport::Postgres)]
     transport: Transport,
+    /// Run `purchase` or `checkout` with this many processes of the gateway and of each service, on RabbitMQ and Redis
+    #[arg(long, requires = "scenarios", conflicts_with_all = ["against", "transport"], value_parser = clap::value_parser!(u8).range(1..=2))]
+    replicas: Option<u8>,
     /// Use another prost binary, 0.2.0 or later, as the baseline of `purchase` and `checkout`, in alternating runs
     #[arg(long, value_name = "FILE", requires = "scenarios", conflicts_with = "codes")]
     against: Option<PathBuf>,
-    /// Also report the most expensive SQL statements (needs PostgreSQL's contrib modules)
+    /// Also report the most expensive SQL statements; `purchase` then runs without its baseline (needs PostgreSQL's
+    /// contrib modules)
     #[arg(long)]
     profile: bool,
     /// Print JSON
@@ -93,8 +98,11 @@ const NEW: &str = "-bench";
 const SECOND: &str = "-bench-second";
 
 /// Runs the command. Deletes the benchmark shops afterwards, even if interrupted.
-pub async fn run(folder: &DataFolder, options: Options) -> Result<()> {
+pub async fn run(folder: &DataFolder, mut options: Options) -> Result<()> {
     options.check()?;
+    if options.replicas.is_some() {
+        options.transport = Transport::Rabbitmq;
+    }
     let progress = terminal::progress();
     let stop = operator::stop_on_signal()?;
     let bench = Bench { folder, options: &options, progress: &progress };
@@ -129,6 +137,9 @@ impl Bench<'_> {
 
     async fn measure(&self) -> Result<Report> {
         let shop = &mut self.start(NEW, None, self.options.profile.into()).await?;
+        if let Some(count) = self.options.replicas {
+            Box::pin(shop.split(count, self.progress)).await?;
+        }
         let market = Fixture::open(shop, self.progress).await?;
         self.store_codes(shop).await?;
         let mut baseline = None;
@@ -250,8 +261,13 @@ impl Bench<'_> {
 
 impl Options {
     fn check(&self) -> Result<()> {
+        let only_buys =
+            self.scenarios.iter().all(|scenario| matches!(scenario, Scenario::Purchase | Scenario::Checkout));
+        if self.replicas.is_some() && !only_buys {
+            return Err(Error::failed("--replicas runs only purchase and checkout", "Name one of them, or both"));
+        }
         let Some(program) = &self.against else { return Ok(()) };
-        if !self.scenarios.iter().all(|scenario| matches!(scenario, Scenario::Purchase | Scenario::Checkout)) {
+        if !only_buys {
             return Err(Error::failed("--against compares only purchase and checkout", "Name one of them, or both"));
         }
         if !program.is_file() {

@@ -9,6 +9,7 @@ use super::profile::Statement;
 use super::statistics::{Measured, spread};
 use crate::data_folder::Transport;
 use crate::error::{Error, Result};
+use crate::service_name::ServiceName;
 use crate::terminal;
 
 /// Results of all runs.
@@ -96,6 +97,9 @@ impl Report {
                 text += &self.row(load);
             }
         }
+        for load in told {
+            text += &self.cpu_by_service(load);
+        }
         if !self.profile.is_empty() {
             text += "\n| ms per journey | calls per journey | mean ms | statement |\n|---|---|---|---|\n";
         }
@@ -106,6 +110,19 @@ impl Report {
             );
         }
         terminal::print(&text)
+    }
+
+    /// Returns a line with the CPU time of each service, if they ran as separate processes.
+    fn cpu_by_service(&self, load: Load) -> String {
+        let runs = || self.runs.iter().filter(|run| run.load == load).map(|run| run.measured.cpu_ms);
+        if runs().all(|cpu_ms| cpu_ms.services.iter().all(|ms| *ms == 0.0)) {
+            return String::new();
+        }
+        let mut text = format!("\n{load}, CPU ms each: ");
+        for (index, service) in ServiceName::ALL.into_iter().enumerate() {
+            text += &format!("{service} {:.2}, ", spread(runs().map(|cpu_ms| cpu_ms.services[index])).0);
+        }
+        text + &format!("Redis {:.2}\n", spread(runs().map(|cpu_ms| cpu_ms.cache)).0)
     }
 
     fn row(&self, load: Load) -> String {

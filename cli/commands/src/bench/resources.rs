@@ -4,6 +4,8 @@ use std::fs;
 
 use serde::Serialize;
 
+use crate::service_name::ServiceName;
+
 /// Clock ticks per second of /proc/PID/stat; 100 on every Linux that Rust runs on.
 const TICKS: f64 = 100.0;
 
@@ -12,6 +14,10 @@ const TICKS: f64 = 100.0;
 pub struct Parts {
     /// The shop's process: HTTP, GraphQL, business logic, relay and consumers.
     pub shop: f64,
+    /// With `--replicas`, the share of each service in `shop`, in the order of [`ServiceName::ALL`].
+    pub services: [f64; ServiceName::ALL.len()],
+    /// Redis, with `--replicas`.
+    pub cache: f64,
     /// SQL, WAL and, with the Postgres transport, the queues: PostgreSQL with all its backends.
     pub database: f64,
     /// RabbitMQ, if it carries the messages.
@@ -25,6 +31,8 @@ impl Parts {
     pub fn with(self, other: Parts, change: impl Fn(f64, f64) -> f64) -> Parts {
         Parts {
             shop: change(self.shop, other.shop),
+            services: std::array::from_fn(|index| change(self.services[index], other.services[index])),
+            cache: change(self.cache, other.cache),
             database: change(self.database, other.database),
             broker: change(self.broker, other.broker),
             generator: change(self.generator, other.generator),

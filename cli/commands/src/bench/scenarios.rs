@@ -20,15 +20,20 @@ pub use self::outcome::setup_failed;
 use self::priced::Baseline;
 use super::fixture::Fixture;
 use super::load::{Load, Scenario};
-use super::shop::Shop;
+use super::shop::{Profiling, Shop};
 use super::statistics::Measured;
 use crate::error::Result;
 
 /// Runs one load once.
 pub async fn run(shop: &Shop, market: &Arc<Fixture>, load: &Load, length: Duration) -> Result<Measured> {
     let outcome = match load.scenario {
-        Scenario::Purchase => Box::pin(purchase::beside_checkout(shop, market, load.size, length)).await?,
-        Scenario::PurchaseEmail => Box::pin(purchase::run(shop, market, load.size, length)).await?,
+        // A profile would count the baseline's checkouts as purchases.
+        Scenario::Purchase if shop.profiling == Profiling::Off => {
+            Box::pin(purchase::beside_checkout(shop, market, load.size, length)).await?
+        }
+        Scenario::Purchase | Scenario::PurchaseEmail => {
+            Box::pin(purchase::run(shop, market, load.size, length)).await?
+        }
         Scenario::Checkout | Scenario::Growth => journeys::checkout(shop, market, load.size, length).await?,
         Scenario::Latency => journeys::latency(shop, market, load.size, length).await?,
         Scenario::Catalog => requests::catalog(shop, None, load.size, length).await?,

@@ -5,15 +5,17 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use payments::{PayPalConfig, StripeConfig};
-use servers::{PostgresServer, Progress};
+use servers::{PostgresServer, Progress, Server};
 use service::Env;
 use tokio::process::Command;
 use tokio_postgres::Client;
 
 use super::mail_server::MailServer;
+use super::replicas::Replica;
 use super::resources::{self, Parts};
-use crate::data_folder::{DataFolder, Transport};
+use crate::data_folder::{Cache, DataFolder, Transport};
 use crate::error::{Error, Result};
+use crate::service_name::ServiceName;
 use crate::session;
 use crate::terminal;
 use crate::wire::{self, Settings};
@@ -25,7 +27,7 @@ const LOAD_STATISTICS: &str = "shared_preload_libraries = 'pg_stat_statements'";
 const RESTING: f64 = 0.2;
 
 /// Number of ports for the gateway and the services.
-const PORTS: u16 = 7;
+pub const PORTS: u16 = 7;
 
 /// PostgreSQL setting that records the time of each commit.
 const COMMIT_TIMES: &str = "track_commit_timestamp = on";
@@ -37,6 +39,10 @@ pub struct Shop {
     program: Option<PathBuf>,
     arguments: Vec<String>,
     pid: i32,
+    /// The processes that run it instead of `pid`, if any.
+    replicas: Vec<Replica>,
+    /// Whether its statements are counted.
+    pub profiling: Profiling,
     /// Base URL of the gateway.
     pub gateway: String,
     /// Base URL of products.
@@ -86,10 +92,12 @@ impl Shop {
         let settings = Settings::new(Env::map(session::private_environment(&folder, Some(&running))?))?;
         let mut shop = Shop {
             pid: running.pid,
+            replicas: Vec::new(),
+            profiling,
             program: program.map(Path::to_owned),
             arguments: arguments.map(str::to_owned).to_vec(),
-            gateway: format!("http://127.0.0.1:{port}"),
-            products_url: format!("http://127.0.0.1:{}", port + 1),
+            gateway: url(port),
+            products_url: url(port + 1),
             settings,
             mail_server: None,
             folder,
@@ -98,6 +106,28 @@ impl Shop {
             shop.restart_with(LOAD_STATISTICS).await?;
         }
         Ok(shop)
+    }
+
+    /// Replaces the shop's process with `count` replicas of each service, which use Redis.
+    pub async fn split(&mut self, count: u8, progress: &Progress) -> Result<()> {
+        let running = crate::data_folder::Shop { cache: Cache::Redis, ..running(&self.folder)? };
+        prost(None, &self.folder, &["down"], None).await?;
+        self.folder.postgres().start(progress).await?;
+        self.folder.rabbit().start(progress).await?;
+        self.folder.redis().start(progress).await?;
+        let variables = session::private_environment(&self.folder, Some(&running))?;
+        for number in 1..=count {
+            progress.step(format!("starting replica {number} of {count}"));
+            self.replicas.push(Replica::start(&self.folder, &variables).await?);
+        }
+        (self.gateway, self.products_url) = (self.gateway_of(0), url(self.replicas[0].port + 1));
+        self.settings = Settings::new(Env::map(variables))?;
+        Ok(())
+    }
+
+    /// Returns the gateway of a client. Clients are spread evenly over the replicas.
+    pub fn gateway_of(&self, client: usize) -> String {
+        self.replicas.iter().cycle().nth(client).map_or_else(|| self.gateway.clone(), |replica| url(replica.port))
     }
 
     /// Restarts the shop with commit timestamps enabled in PostgreSQL.
@@ -160,8 +190,14 @@ impl Shop {
     }
 
     fn parts(&self, of_process: fn(i32) -> f64, of_tree: fn(i32) -> f64) -> Parts {
+        let processes = || self.replicas.iter().flat_map(Replica::pids);
+        let of_service =
+            |service| processes().filter(|(name, _)| *name == service).map(|(_, pid)| of_process(pid)).sum();
+        let services: [f64; ServiceName::ALL.len()] = ServiceName::ALL.map(of_service);
         Parts {
-            shop: of_process(self.pid),
+            shop: if self.replicas.is_empty() { of_process(self.pid) } else { services.iter().sum() },
+            services,
+            cache: self.folder.redis().pid().map_or(0.0, of_tree),
             database: self.folder.postgres().pid().map_or(0.0, of_tree),
             broker: self.folder.rabbit().pid().map_or(0.0, of_tree),
             generator: of_process(std::process::id().cast_signed()),
@@ -172,6 +208,10 @@ impl Shop {
     pub fn postgres(&self) -> PostgresServer {
         self.folder.postgres()
     }
+}
+
+fn url(port: u16) -> String {
+    format!("http://127.0.0.1:{port}")
 }
 
 /// Returns the data folder of a benchmark shop.
@@ -187,16 +227,16 @@ fn running(folder: &DataFolder) -> Result<crate::data_folder::Shop> {
         .ok_or_else(|| Error::failed("the benchmark shop exited", format!("See {}", folder.log().display())))
 }
 
-/// Runs a command of `program`, by default this one, on the bench's folder.
-async fn prost(
+/// Prepares to run `program`, by default this one, with these additional variables.
+pub fn command(
     program: Option<&Path>,
-    folder: &DataFolder,
-    arguments: &[&str],
+    variables: &[(String, String)],
     mail_server: Option<&MailServer>,
-) -> Result<()> {
+) -> Result<Command> {
     let program =
         program.map_or_else(std::env::current_exe, std::path::absolute).map_err(Error::system("finding prost"))?;
     let mut command = Command::new(program);
+    command.envs(variables.iter().cloned());
     // Load must never reach a real payment provider, mail server, bucket or alert receiver.
     command.env("CONSOLE_CONNECTIONS", "off").env_remove("BACKUP_TO").env_remove("ALERT_URL").env_remove("IMAGES_TO");
     for variable in StripeConfig::VARIABLES.into_iter().chain(PayPalConfig::VARIABLES) {
@@ -209,9 +249,19 @@ async fn prost(
             .env("SHOP_URL", "https://prost.example"),
         None => command.env_remove("SMTP_URL"),
     };
-    let output = command
-        // The receiver of `checkout-webhook` listens on loopback.
-        .env("WEBHOOKS_ALLOW_PRIVATE", "true")
+    // The receiver of `checkout-webhook` listens on loopback.
+    command.env("WEBHOOKS_ALLOW_PRIVATE", "true");
+    Ok(command)
+}
+
+/// Runs a command of `program` on the bench's folder.
+async fn prost(
+    program: Option<&Path>,
+    folder: &DataFolder,
+    arguments: &[&str],
+    mail_server: Option<&MailServer>,
+) -> Result<()> {
+    let output = command(program, &[], mail_server)?
         .args(arguments)
         .arg("--data-dir")
         .arg(folder.path())

@@ -87,6 +87,18 @@ fn scenarios_run_without_errors() {
         // The exact number depends on the machine's speed.
         assert!(run["turns"].as_u64().is_some_and(|turns| turns > 0), "{run}\n{errors}");
     }
+    if testkit::is_exhaustive() {
+        assert_replicas_are_measured();
+    }
+}
+
+fn assert_replicas_are_measured() {
+    let arguments = Vec::from_iter("bench purchase --replicas 2 --clients 4 --seconds 2 --runs 1 --json".split(' '));
+    let output = Folder::new().run("", &arguments);
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    let report: Value = serde_json::from_slice(&output.stdout).expect("the report is JSON");
+    let memory = report["runs"][0]["memory_mb"]["services"].as_array().expect("a figure for each service");
+    assert!(memory.iter().all(|mb| mb.as_f64() > Some(0.0)), "{report}");
 }
 
 #[test]

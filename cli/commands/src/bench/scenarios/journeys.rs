@@ -74,7 +74,9 @@ impl OpenLoopClient for Prepared {
 pub async fn enter(shop: &Shop, market: &Fixture, count: u32) -> Result<Vec<Shopper>> {
     let mut shoppers = Vec::with_capacity(count as usize);
     for _ in 0..count {
-        shoppers.push(Shopper::enter(&shop.gateway, &market.next_buyer().token).await.map_err(setup_failed)?);
+        shoppers.push(
+            Shopper::enter(&shop.gateway_of(shoppers.len()), &market.next_buyer().token).await.map_err(setup_failed)?,
+        );
     }
     Ok(shoppers)
 }

@@ -48,15 +48,15 @@ async fn run_with(
     shop.rest().await;
     let invoices = invoiced::count(shop).await?;
 
-    let client = |book| Client {
+    let client = |(number, book)| Client {
         storefront: Arc::clone(&storefront),
-        gateway: shop.gateway.clone(),
+        gateway: shop.gateway_of(number),
         market: Arc::clone(market),
         book,
         choices: Choices { code: code.text.clone(), shipping_method: zone.method.clone() },
     };
     let started = Instant::now();
-    let mut outcome = loops::closed(shop, books.into_iter().map(client).collect(), length).await;
+    let mut outcome = loops::closed(shop, books.into_iter().enumerate().map(client).collect(), length).await;
     if let Some(server) = &shop.mail_server {
         let buying = started.elapsed();
         outcome.failures.extend(server.wait_for(outcome.turns).await.err());
