@@ -24,7 +24,8 @@ export function useCheckoutOptions(cart: Ref<Cart | null>) {
   watch(() => cart.value && basisOf(cart.value), () => isPickupBarred() && refresh())
   // A cart that ships nothing has no pickups.
   watch(() => shipsNothing(cart.value), (_, didShipNothing) => didShipNothing && refresh())
-  return { loaded, error, refresh }
+  // After a failed request, `loaded` may have the payment methods of another currency.
+  return { loaded, error, refresh, isOutdated: computed(() => !!error.value && !data.value) }
 }
 
 export type CheckoutOptions = ReturnType<typeof useCheckoutOptions>

@@ -75,7 +75,7 @@ export function useDelivery(cart: Ref<Cart | null>, options: CheckoutOptions, fo
     isReachKnown,
     shipping: useShippingChoice(entered, countryCode, currentOptions, isUnderWay),
     taxKind: computed(() => taxKindOf(destinationOf(usable.value, currencyCode.value, countryCode.value))),
-    quoteFault: computed(() => (destinations.value ? chargesFault.value : options.error.value)),
+    quoteFault: computed(() => (destinations.value && !options.isOutdated.value ? chargesFault.value : options.error.value)),
     refreshQuote: () => Promise.all([options.refresh(), refreshCharges()]).then(followCountry),
   }
 }
