@@ -12,3 +12,4 @@ mod problems;
 mod runbook;
 mod shared_server;
 mod spans;
+mod statements;

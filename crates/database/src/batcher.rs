@@ -1,16 +1,17 @@
 //! Batcher: serves concurrent callers with one transaction or one read.
 //!
 //! Callers that arrive while a batch is running form the next batch. Batches therefore grow with load, and a lone
-//! caller never waits for others.
+//! caller never waits for others. On a busy machine, [`Pace`] lets them grow further.
 
 use std::collections::VecDeque;
-use std::sync::{Arc, Mutex, PoisonError};
-use std::time::Duration;
+use std::sync::{Arc, Mutex};
+use std::time::{Duration, Instant};
 
 use tokio::sync::oneshot;
 use tracing::{Instrument, Span};
 
-use crate::{BoxFuture, Error};
+use crate::connection::lock;
+use crate::{BoxFuture, Error, Pace};
 
 /// Maximum number of callers in one batch.
 const BATCH: usize = 100;
@@ -59,6 +60,7 @@ struct Inner<I, A, E> {
     work: Box<Work<I, A, E>>,
     kind: Kind,
     waiting: Mutex<Waiting<I, A, E>>,
+    pace: Mutex<Pace>,
 }
 
 struct Waiting<I, A, E> {
@@ -107,7 +109,7 @@ where
         work: impl Fn(Vec<I>, Attempt) -> BoxFuture<'static, BatchResults<A, E>> + Send + Sync + 'static,
     ) -> Self {
         let waiting = Mutex::new(Waiting { callers: VecDeque::new(), is_at_work: false });
-        Batcher(Arc::new(Inner { work: Box::new(work), kind, waiting }))
+        Batcher(Arc::new(Inner { work: Box::new(work), kind, waiting, pace: Mutex::default() }))
     }
 
     /// Submits an item and returns its result. The work runs detached, so dropping the caller does not interrupt it. An
@@ -138,7 +140,7 @@ where
     E: Failure,
 {
     fn join(&self, caller: Caller<I, A, E>) -> Place {
-        let mut waiting = self.waiting.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut waiting = lock(&self.waiting);
         if waiting.callers.len() >= MAX_QUEUED {
             return Place::None;
         }
@@ -149,7 +151,7 @@ where
     /// Takes the next batch in arrival order; an empty one stops the worker. Dropped callers are discarded first, so
     /// that after an outage they do not delay those still waiting.
     fn next(&self) -> Vec<Caller<I, A, E>> {
-        let mut waiting = self.waiting.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut waiting = lock(&self.waiting);
         waiting.callers.retain(|caller| !caller.reply.is_closed());
         let count = waiting.callers.len().min(BATCH);
         waiting.is_at_work = count > 0;
@@ -162,6 +164,7 @@ where
             if callers.is_empty() {
                 return;
             }
+            let (count, started) = (callers.len(), Instant::now());
             // A separate task, so that a panic fails only this batch's callers and the next batch still runs.
             tokio::select! {
                 served = tokio::spawn(Arc::clone(&self).serve(callers)) => {
@@ -170,6 +173,10 @@ where
                     }
                 }
                 () = tokio::time::sleep(SLOW_READ), if self.kind == Kind::Read => {}
+            }
+            let pause = lock(&self.pace).after(count, BATCH, started.elapsed());
+            if !pause.is_zero() {
+                tokio::time::sleep(pause).await;
             }
         }
     }

@@ -12,6 +12,7 @@ use tokio_postgres::types::ToSql;
 use tokio_postgres::{Row, Statement};
 use tokio_postgres_rustls::MakeRustlsConnect;
 
+use crate::plans::Plans;
 use crate::transaction::{BEGIN_OF_A_READ, BEGIN_SNAPSHOT};
 use crate::{AsSql, BoxFuture, Command, Error, ReadOnly, ReadSql, is_primary_lost};
 
@@ -46,6 +47,7 @@ pub struct Connection {
     object: Option<Object>,
     /// TLS connector for cancel requests, which use a separate connection.
     tls: MakeRustlsConnect,
+    plans: Plans,
     in_flight: AtomicU32,
     phase: Mutex<Phase>,
     /// A statement has failed.
@@ -55,10 +57,11 @@ pub struct Connection {
 }
 
 impl Connection {
-    pub(crate) fn new(object: Object, tls: MakeRustlsConnect) -> Connection {
+    pub(crate) fn new(object: Object, tls: MakeRustlsConnect, plans: Plans) -> Connection {
         Connection {
             object: Some(object),
             tls,
+            plans,
             in_flight: AtomicU32::new(0),
             phase: Mutex::new(Phase::Outside),
             failed: AtomicBool::new(false),
@@ -112,20 +115,11 @@ impl Connection {
     /// Runs `reads` in one snapshot, so that a record and its child rows agree. `reads` must only read, be the only
     /// user of this connection, and wait for nothing else. Inside a transaction this has no effect: lock the record.
     pub async fn snapshot<T, E: From<Error>>(&self, reads: BoxFuture<'_, Result<T, E>>) -> Result<T, E> {
-        self.read_in(BEGIN_SNAPSHOT, reads).await
-    }
-
-    /// Like [`Connection::snapshot`], with the planner settings of [`Connection::all_by_keys`].
-    pub async fn snapshot_by_keys<T, E: From<Error>>(&self, reads: BoxFuture<'_, Result<T, E>>) -> Result<T, E> {
-        self.read_in(BEGIN_OF_A_READ, reads).await
-    }
-
-    async fn read_in<T, E: From<Error>>(&self, begin: &str, reads: BoxFuture<'_, Result<T, E>>) -> Result<T, E> {
         if self.phase() != Phase::Outside {
             return reads.await;
         }
         self.enter(Phase::Open);
-        self.run_unprepared(begin).await?;
+        self.run_unprepared(BEGIN_SNAPSHOT).await?;
         let result = reads.await;
         // After a timeout or a failed COMMIT, the phase keeps the connection out of the pool.
         if self.in_flight.load(Ordering::Relaxed) == 0 {
@@ -144,9 +138,14 @@ impl Connection {
     }
 
     /// Like [`Connection::all`], for frequent reads by an array of keys, which the server would otherwise replan on every
-    /// call. Unless a transaction is open, they get one with a batch's planner settings, in the same round trip.
+    /// call. They get a batch's planner settings. That costs more statements, unless the connection comes from
+    /// [`crate::Database::read_by_keys`].
     pub async fn all_by_keys(&self, commands: &[Command<'_, false>]) -> Result<Vec<Vec<Row>>, Error> {
-        self.all_in(BEGIN_OF_A_READ, commands).await
+        match (self.plans, commands) {
+            (Plans::ByKeys, [command]) => Ok(vec![self.run(command).await?]),
+            (Plans::ByKeys, _) => self.all(commands).await,
+            (Plans::Default | Plans::Any, _) => self.all_in(BEGIN_OF_A_READ, commands).await,
+        }
     }
 
     async fn all_in(&self, begin: &str, commands: &[Command<'_, false>]) -> Result<Vec<Vec<Row>>, Error> {

@@ -3,6 +3,7 @@
 //!
 //! Every statement runs in the schema named by the connection's `search_path` and never crosses schemas.
 
+mod activity;
 pub mod attempts;
 pub mod audit;
 mod batcher;
@@ -19,6 +20,8 @@ pub mod maintenance;
 pub mod migrate;
 mod old_rows;
 pub mod outbox;
+mod pace;
+mod plans;
 mod pool;
 mod pooler;
 mod sql;
@@ -27,6 +30,7 @@ mod tls;
 mod transaction;
 mod url;
 
+pub use activity::Activity;
 pub use batcher::{Attempt, BatchResults, Batcher, Failure};
 pub use command::Command;
 pub use connection::{Connection, RESPONSE_TIMEOUT};
@@ -35,6 +39,7 @@ pub use failover::FAILOVER_WAIT;
 pub use handover::HandoverReceiver;
 pub use lookup::Lookup;
 pub use old_rows::OldRows;
+pub use pace::Pace;
 pub use pool::{Database, Login, PoolLimits, SERVER_SLOTS, connect_timeout};
 pub use sql::{AsSql, ReadOnly, ReadSql, Sql, WriteSql, writes};
 pub use tls::{Driver, connect};

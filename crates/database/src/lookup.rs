@@ -23,10 +23,8 @@ where
     V: Clone + Send + 'static,
     E: Failure,
 {
-    /// Creates a lookup. `read` receives distinct keys and omits those that do not exist.
-    ///
-    /// The server replans a statement with an array parameter on every call. To avoid that, `read` should use
-    /// [`Connection::query_by_keys`], or a separate statement for a single key.
+    /// Creates a lookup. `read` receives distinct keys and omits those that do not exist. Its connection comes from
+    /// [`Database::read_by_keys`].
     pub fn new<F>(database: Database, read: F) -> Self
     where
         F: for<'a> Fn(&'a Connection, &'a [K]) -> BoxFuture<'a, Result<HashMap<K, V>, E>> + Send + Sync + 'static,
@@ -35,7 +33,7 @@ where
         Lookup(Batcher::of(Kind::Read, move |requests: Vec<Vec<K>>, _| {
             let (database, read) = (database.clone(), Arc::clone(&read));
             Box::pin(async move {
-                let found = read(&database.read().await?, &distinct(requests.concat())).await?;
+                let found = read(&database.read_by_keys().await?, &distinct(requests.concat())).await?;
                 let values = |keys: &[K]| keys.iter().filter_map(|key| found.get(key).cloned()).collect();
                 Ok(requests.iter().map(|keys| Some(Ok(values(keys)))).collect())
             })

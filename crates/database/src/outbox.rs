@@ -9,6 +9,7 @@
 use std::time::Duration;
 
 use chrono::{DateTime, Utc};
+use events::topology::{QUEUES, Queue};
 use events::{CorrelationId, Draft, EventId};
 use uuid::Uuid;
 
@@ -195,10 +196,22 @@ fn recording<'a>(tx: &Transaction, drafts: &'a [Draft], texts: &'a Texts) -> Com
 /// Arranges for the consumers or the relay to be notified after the commit.
 fn note(tx: &Transaction, drafts: &[Draft], texts: &Texts, recorded: &[Row]) {
     if tx.has_direct_enqueue() {
-        return tx.note_filled_queues(recorded.iter().map(|row| row.get("queue")));
+        let deferred: Vec<String> = QUEUES.iter().filter(|queue| defers_all(queue, drafts)).map(Queue::name).collect();
+        let signal = |queue: String| if deferred.contains(&queue) { deferred_signal(&queue) } else { queue };
+        return tx.note_filled_queues(recorded.iter().map(|row| signal(row.get("queue"))));
     }
     let drafts = drafts.iter().zip(&texts.envelopes).enumerate();
     tx.note_recorded(drafts.map(|(index, (draft, body))| Recorded::of(draft, body, texts.trace(index))));
+}
+
+fn defers_all(queue: &Queue, drafts: &[Draft]) -> bool {
+    let mut received = drafts.iter().filter(|it| queue.is_bound(it.exchange.name(), it.routing_key)).peekable();
+    received.peek().is_some() && received.all(|draft| queue.defers(draft.routing_key))
+}
+
+/// Returns the name under which a queue is woken if its new messages may all wait ([`Queue::defers`]).
+pub fn deferred_signal(queue: &str) -> String {
+    format!("deferred:{queue}")
 }
 
 /// Result of [`claim`].

@@ -22,9 +22,10 @@ use crate::connection::STATEMENT_TIMEOUT;
 use crate::failover::{FAILOVER_WAIT, Failover};
 use crate::handover::{self, Handover, HandoverReceiver};
 use crate::migrate::assume_role;
+use crate::plans::{Plans, SessionPlans};
 use crate::tls::{ADDRESS_LIMIT, Endpoint, drive};
 use crate::transaction::{Destination, Wake};
-use crate::{BoxFuture, Connection, Driver, Error, Transaction, is_primary_lost};
+use crate::{Activity, BoxFuture, Connection, Driver, Error, Transaction, is_primary_lost};
 
 /// Timeout for logging in once the server has been reached.
 const LOGIN_LIMIT: Duration = Duration::from_secs(3);
@@ -183,6 +184,8 @@ impl Connect for Connector {
 pub struct Database {
     pool: Pool,
     failover: Arc<Failover>,
+    plans: Arc<SessionPlans>,
+    activity: Activity,
     tls: MakeRustlsConnect,
     schema: Arc<str>,
     outbox_nudge: Arc<Notify>,
@@ -237,6 +240,8 @@ impl Database {
         let database = Database {
             pool,
             failover: Arc::new(Failover::new(limits.failover_wait)),
+            plans: Arc::default(),
+            activity: Activity::default(),
             tls,
             schema: login.schema.as_str().into(),
             outbox_nudge: Arc::default(),
@@ -247,10 +252,32 @@ impl Database {
         Ok(database)
     }
 
+    /// Records this handle's transactions in `activity`, which the other pools of its process share.
+    #[must_use]
+    pub fn with_activity(self, activity: Activity) -> Database {
+        Database { activity, ..self }
+    }
+
+    /// Returns the time of the last transaction.
+    pub fn activity(&self) -> &Activity {
+        &self.activity
+    }
+
     /// Takes a connection for reading. Dropping a read in progress cancels its statement in the server. During a
     /// failover, this and all writes wait for the new primary ([`PoolLimits::failover_wait`]).
     pub async fn read(&self) -> Result<Connection, Error> {
-        Ok(Connection::new(self.take().await?, self.tls.clone()))
+        Ok(self.connection(self.take().await?, Plans::Default))
+    }
+
+    /// Like [`Database::read`], for frequent statements that find all their rows by key. They get the planner settings
+    /// of a batch, which a busy pool's connections already have.
+    pub async fn read_by_keys(&self) -> Result<Connection, Error> {
+        Ok(self.connection(self.take().await?, Plans::ByKeys))
+    }
+
+    fn connection(&self, session: Object, plans: Plans) -> Connection {
+        self.plans.apply(&session, plans);
+        Connection::new(session, self.tls.clone(), plans)
     }
 
     /// Boxed, to keep the futures of all callers small.
@@ -260,11 +287,12 @@ impl Database {
 
     /// Like [`Database::read`], but does not wait for a failover. For health checks.
     pub async fn read_now(&self) -> Result<Connection, Error> {
-        Ok(Connection::new(self.failover.try_get(&self.pool).await?, self.tls.clone()))
+        Ok(self.connection(self.failover.try_get(&self.pool).await?, Plans::Any))
     }
 
-    async fn writer(&self, trace: Option<TraceParent>) -> Result<Transaction, Error> {
-        Ok(Transaction::new(self.read().await?, self.destination(), Arc::clone(&self.outbox_nudge), trace))
+    async fn writer(&self, plans: Plans, trace: Option<TraceParent>) -> Result<Transaction, Error> {
+        let connection = self.connection(self.take().await?, plans);
+        Ok(Transaction::new(connection, self.destination(), Arc::clone(&self.outbox_nudge), trace))
     }
 
     /// Runs `work` in one transaction on a detached task, so dropping the caller does not interrupt it. Commits on `Ok`
@@ -279,8 +307,7 @@ impl Database {
         self.transact(Begin::First, work).await
     }
 
-    /// Like [`Database::write`], for work on many items at once. Uses the planner settings of
-    /// [`Transaction::open_with`], which force index lookups by key.
+    /// Like [`Database::write`], for work on many items at once. Its planner settings force index lookups by key.
     pub async fn write_batch<T, E, F>(&self, work: F) -> Result<T, E>
     where
         F: for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<T, E>> + Send + 'static,
@@ -290,7 +317,7 @@ impl Database {
         self.transact(Begin::Batch, work).await
     }
 
-    /// Like [`Database::write`], but `work` pipelines BEGIN with its first statement ([`Transaction::open_with`]) and
+    /// Like [`Database::write_batch`], but `work` pipelines BEGIN with its first statement ([`Transaction::open_with`]) and
     /// may pipeline COMMIT with its last ([`Transaction::last`]).
     pub async fn write_opening<T, E, F>(&self, work: F) -> Result<T, E>
     where
@@ -318,7 +345,8 @@ impl Database {
     }
 
     async fn open(&self, begin: Begin, trace: Option<TraceParent>) -> Result<Transaction, Error> {
-        let tx = self.writer(trace).await?;
+        let plans = if matches!(begin, Begin::Batch | Begin::ByTheWork) { Plans::ByKeys } else { Plans::Default };
+        let tx = self.writer(plans, trace).await?;
         match begin {
             Begin::First => tx.begin().await?,
             Begin::Batch => tx.begin_batch().await?,
@@ -331,7 +359,7 @@ impl Database {
     /// Runs `work` on its own task. The inner result is that of the work. This is not generic, because each
     /// instantiation of a task is slow to compile.
     fn detach(&self, begin: Begin, work: Work) -> BoxFuture<'static, Result<Result<Erased, Erased>, Error>> {
-        let (database, trace) = (self.clone(), traces::current());
+        let (database, trace, is_poll) = (self.clone(), traces::current(), Activity::is_ignored());
         let transaction = async move {
             let tx = match database.open(begin, trace).await {
                 // Only BEGIN was sent.
@@ -341,6 +369,9 @@ impl Database {
             let result = work(&tx).await;
             if result.is_ok() {
                 tx.commit().await?;
+                if !is_poll {
+                    database.activity.note();
+                }
             } else if !matches!(begin, Begin::Never) {
                 if tx.has_committed() {
                     tracing::error!("a transaction returned an error after it had already committed");
@@ -373,7 +404,13 @@ impl Database {
     /// one in progress cancels it in the server. Callbacks of [`Transaction::after_commit`] never run, so do not use it
     /// to record events or to change cached data.
     pub async fn write_autocommit(&self) -> Result<Transaction, Error> {
-        self.writer(None).await
+        self.writer(Plans::Default, None).await
+    }
+
+    /// Like [`Database::write_autocommit`], but leaves the connection's planner settings as they are. For frequent
+    /// statements with only one possible plan, and for SQL functions that have their own settings.
+    pub async fn write_autocommit_as_is(&self) -> Result<Transaction, Error> {
+        self.writer(Plans::Any, None).await
     }
 
     /// Enables direct enqueue: recorded events bypass the outbox and are inserted into the queues of the Postgres

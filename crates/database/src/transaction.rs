@@ -19,19 +19,10 @@ use crate::outbox::Recorded;
 use crate::{AsSql, Command, Connection, Error};
 
 /// Opens a batch transaction. `DEFERRABLE` is the marker described in [`Transaction::open_with`].
-///
-/// The planner settings force one generic plan that finds rows by index, whatever the number of keys and however small
-/// the tables were at the last ANALYZE. By default the server replans for each number of keys, or keeps a sequential
-/// scan chosen while a table was small. With sequential scans disabled it scans a whole index instead, unless each
-/// index entry has a high cost.
-///
-/// The lock timeout is much longer than Prost holds any lock, but shorter than an operator's index build may. One
-/// blocked item stalls its whole batch, and is identified when the items are retried one by one.
-const BEGIN_OF_A_BATCH: &str = "BEGIN DEFERRABLE; SET LOCAL plan_cache_mode = force_generic_plan;
-    SET LOCAL enable_seqscan = off; SET LOCAL cpu_index_tuple_cost = 1; SET LOCAL lock_timeout = '5s'";
+const BEGIN_OF_A_BATCH: &str = "BEGIN DEFERRABLE";
 /// Opens a reading transaction whose statements share one snapshot.
 pub(crate) const BEGIN_SNAPSHOT: &str = "BEGIN ISOLATION LEVEL REPEATABLE READ";
-/// Like [`BEGIN_SNAPSHOT`], with a batch's planner settings.
+/// Like [`BEGIN_SNAPSHOT`], with a batch's planner settings, for a connection that lacks them.
 pub(crate) const BEGIN_OF_A_READ: &str = "BEGIN ISOLATION LEVEL REPEATABLE READ;
     SET LOCAL plan_cache_mode = force_generic_plan; SET LOCAL enable_seqscan = off; SET LOCAL cpu_index_tuple_cost = 1";
 

@@ -173,6 +173,12 @@ impl Queue {
         self.exchange.name() == exchange && self.routing_keys.iter().any(|pattern| matches(pattern, routing_key))
     }
 
+    /// Returns whether no caller waits for this queue's messages with this routing key. In a busy shop they wait
+    /// briefly, to share a transaction with later ones.
+    pub fn defers(&self, routing_key: &str) -> bool {
+        DEFERRED.contains(&(self.service, routing_key))
+    }
+
     /// Name of the queue, e.g. `orders.products.events.queue`.
     pub fn name(&self) -> String {
         format!("{}.{}.queue", self.service, self.exchange)
@@ -261,6 +267,14 @@ pub const QUEUES: &[Queue] = &[
     queue("analytics", Exchange::Cart, &["cart.*"]),
     queue("analytics", Exchange::Orders, &["order.*"]),
     queue("analytics", Exchange::Payments, &["payment.*"]),
+];
+
+/// Consumers and routing keys of the messages that only record what has already been decided.
+const DEFERRED: [(&str, &str); 4] = [
+    ("products", OrderConfirmed::ROUTING_KEY),
+    ("products", OrderDeleted::ROUTING_KEY),
+    ("cart", StockReserved::ROUTING_KEY),
+    ("cart", OrderConfirmed::ROUTING_KEY),
 ];
 
 /// Returns whether a binding pattern matches a routing key. `*` matches exactly one word.

@@ -35,6 +35,8 @@ const LEASE: Duration = Duration::from_secs(6 * 60);
 const RENEWAL_INTERVAL: Duration = Duration::from_secs(20);
 /// Interval between polls of the table.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
+/// The pause after a batch that was not full, because more emails are likely to follow.
+const BUSY_PAUSE: Duration = Duration::from_millis(100);
 /// Interval between updates of the backlog metrics and deletions of old emails.
 const UPKEEP: Duration = Duration::from_secs(15);
 /// Retention of sent and failed emails.
@@ -58,7 +60,7 @@ pub fn deliver(
         let delivery = Delivery { service, database, recipients, mailer, shutdown: jobs.shutdown().clone() };
         // Starts at zero, so that the alert sees the first rejection as an increase.
         delivery.count_rejections(0);
-        let upkeep = jobs.every(UPKEEP, "prune and count emails").run(|| delivery.keep_up());
+        let upkeep = jobs.every(UPKEEP, "prune and count emails").slower_when_idle().run(|| delivery.keep_up());
         tokio::join!(delivery.send_until_shutdown(&jobs), Box::pin(delivery.send_reminders(&jobs)), upkeep);
     })
 }
@@ -105,7 +107,7 @@ fn lanes(jobs: Vec<Job>) -> Vec<Vec<Job>> {
 impl Delivery {
     async fn send_until_shutdown(&self, jobs: &Jobs) {
         let (mut pause, mut used) = (SHORTEST_PAUSE, None::<Arc<MailConfig>>);
-        let mut job = jobs.every(POLL_INTERVAL, "send emails");
+        let mut job = jobs.every(POLL_INTERVAL, "send emails").slower_when_idle();
         while job.is_due().await {
             let round = async {
                 let Some(config) = self.mailer.config() else { return Ok(Next::Interval) };
@@ -127,7 +129,7 @@ impl Delivery {
     }
 
     async fn send_reminders(&self, jobs: &Jobs) {
-        let (mut pause, mut job) = (SHORTEST_PAUSE, jobs.every(POLL_INTERVAL, "send reminders"));
+        let (mut pause, mut job) = (SHORTEST_PAUSE, jobs.every(POLL_INTERVAL, "send reminders").slower_when_idle());
         while job.is_due().await {
             let round = async {
                 let config = self.mailer.config().filter(|_| self.recipients.sends_reminders());
@@ -159,6 +161,7 @@ impl Delivery {
         if batch.is_empty() {
             return Ok(Next::Interval);
         }
+        self.database.activity().note();
         batch.sort_by_key(|claimed| claimed.recorded_at);
         let ids: Vec<Uuid> = batch.iter().map(|claimed| claimed.email.id).collect();
         // The bound limits how many emails a crash can leave sent but not recorded.
@@ -184,7 +187,7 @@ impl Delivery {
         if sent < ids.len() {
             table::released(&self.database.write_autocommit().await?, &ids, lease).await?;
         }
-        Ok(if ids.len() == limit { Next::Now } else { Next::Interval })
+        Ok(if ids.len() == limit { Next::Now } else { Next::After(BUSY_PAUSE) })
     }
 
     /// Looks up and sends a batch. Returns the reason if the server was unavailable to a connection.

@@ -30,7 +30,7 @@ database::statements! {
         WHERE id = ANY ($1) AND lease = $2";
     /// The delay grows with the email's age.
     WAITING = "UPDATE mails SET lease = NULL, last_error = NULL,
-            next_attempt_at = now() + least(greatest((now() - recorded_at) / 20, '0.5 s'), '30 s')
+            next_attempt_at = now() + least(greatest((now() - recorded_at) / 20, '0.2 s'), '30 s')
         WHERE id = ANY ($1) AND lease = $2";
     VOID = "DELETE FROM mails WHERE id = $1 AND lease = $2";
     REFUSED = "UPDATE mails SET failed_at = now(), attempts = attempts + 1, last_error = $3, lease = NULL

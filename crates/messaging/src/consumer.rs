@@ -17,6 +17,9 @@ use crate::transport::{Receiver, Transport, TransportError};
 /// Maximum number of messages per transaction. Batches only form under load.
 pub(crate) const BATCH: u16 = 200;
 
+/// The shortest time between two batches of only deferred messages ([`Queue::defers`]).
+pub(crate) const DEFERRAL: Duration = Duration::from_millis(250);
+
 /// Bounds of the backoff between a failed session and the next.
 const SHORTEST_PAUSE: Duration = Duration::from_millis(100);
 const LONGEST_PAUSE: Duration = Duration::from_secs(2);
@@ -57,12 +60,6 @@ pub trait Handler: Send + Sync + 'static {
     /// many small ones.
     fn rest(&self, _handled: usize) -> Duration {
         Duration::ZERO
-    }
-
-    /// Returns whether messages with this routing key are latency-sensitive. Other messages may linger briefly to share
-    /// a transaction with the next message.
-    fn is_awaited(&self, _routing_key: &str) -> bool {
-        true
     }
 }
 

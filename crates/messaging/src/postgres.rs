@@ -1,15 +1,14 @@
 //! Postgres transport, the default: durable queues in PostgreSQL, with no separate broker.
 //!
 //! The queue logic is in the SQL functions of schema `messaging`; see the migrations. Wake-ups are only hints:
-//! consumers also poll once a second.
+//! consumers also poll once a second, and less often in an idle process.
 
 mod dead_letters;
 mod receiver;
 mod tap;
 mod wakes;
 
-use std::sync::{Arc, Mutex, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use database::migrate::{MigrateError, Migrations};
 use database::outbox::Recorded;
@@ -81,25 +80,19 @@ async fn declare_each_queue(owner: &tokio_postgres::Client) -> Result<(), tokio_
 pub(crate) struct PostgresTransport {
     database: Database,
     wakes: Wakes,
-    /// When this transport last checked for due retries.
-    swept: Arc<Mutex<Instant>>,
 }
 
 impl PostgresTransport {
     pub fn new(database: Database, wakes: Wakes) -> PostgresTransport {
-        PostgresTransport { database, wakes, swept: Arc::new(Mutex::new(Instant::now())) }
+        PostgresTransport { database, wakes }
     }
 
     /// Puts due retries back into their queues, once a second, however busy the queues are.
     pub async fn sweep(&self) -> Result<(), TransportError> {
-        {
-            let mut swept = self.swept.lock().unwrap_or_else(PoisonError::into_inner);
-            if swept.elapsed() < SWEEP {
-                return Ok(());
-            }
-            *swept = Instant::now();
+        if !self.wakes.is_sweep_due(SWEEP) {
+            return Ok(());
         }
-        let db = self.database.write_autocommit().await?;
+        let db = self.database.write_autocommit_as_is().await?;
         let due: Vec<String> = db.query_one(SWEEP_RETRIES, &[]).await?.get("queues");
         self.wake(&due);
         Ok(())

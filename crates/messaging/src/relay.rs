@@ -180,6 +180,7 @@ impl Relay {
     /// Records the publish results of pre-leased events.
     async fn note(&mut self, results: PublishResults) -> Result<Round, Error> {
         self.pending_deletes.add(&results.sent);
+        self.sweep_at = self.sweep_at.min(Instant::now() + SWEEP);
         self.put_back(&results, self.handover.lease()).await
     }
 
@@ -212,7 +213,8 @@ impl Relay {
             return Ok(Round::Away);
         }
         let round = self.round().await?;
-        self.sweep_at = Instant::now() + if round == Round::Full { Duration::ZERO } else { SWEEP };
+        let pause = if round == Round::Full { Duration::ZERO } else { self.database.activity().stretch(SWEEP) };
+        self.sweep_at = Instant::now() + pause;
         Ok(round)
     }
 
@@ -229,6 +231,7 @@ impl Relay {
         if due.claimed.is_empty() {
             return Ok(Round::Empty);
         }
+        self.database.activity().note();
         let full = due.claimed.len() == ROWS;
         let results = publish(self.service, self.transport.clone(), due.claimed).await;
         outbox::sent(&self.database.write_autocommit().await?, &results.sent, lease).await?;

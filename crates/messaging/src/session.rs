@@ -3,14 +3,14 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use database::attempts;
+use database::{Pace, attempts};
 use events::Envelope;
 use tokio_util::sync::CancellationToken;
 use tracing::field::display;
 use tracing::{Instrument, Span};
 
 use crate::batch::{Batch, Readable, Work};
-use crate::consumer::{BATCH, Consumer, HandlerError, read};
+use crate::consumer::{BATCH, Consumer, DEFERRAL, HandlerError, read};
 use crate::dead_letters::BodyFields;
 use crate::delivery::{Delivery, MAX_DELIVERIES, RETRY_DELAYS, Received, sanitise};
 use crate::dequeue::Dequeue;
@@ -26,9 +26,6 @@ const LOCKED_OUT_FOR: Duration = Duration::from_secs(60);
 const LOCKED_OUT_DELAY: Duration = RETRY_DELAYS[2];
 const SHORTLY_LOCKED_OUT_DELAY: Duration = RETRY_DELAYS[1];
 
-/// How long a low-priority message waits for others to join its batch.
-const LINGER: Duration = Duration::from_millis(25);
-
 /// Processes the messages of one receiver until shutdown or the first failure.
 pub(crate) struct Session<'a> {
     consumer: &'a Consumer,
@@ -38,8 +35,9 @@ pub(crate) struct Session<'a> {
     setback: Setback,
     /// Time of the last lock timeout.
     locked_out_at: Option<Instant>,
-    /// Arrival time of the last low-priority message.
-    unawaited_at: Option<Instant>,
+    /// The earliest time for the next batch of only deferred messages.
+    deferred_until: Instant,
+    pace: Pace,
 }
 
 /// Whether this session has set aside a message suspected of repeatedly crashing its consumer.
@@ -87,7 +85,8 @@ impl<'a> Session<'a> {
             suspect: Suspect::Wanted,
             setback: Setback::default(),
             locked_out_at: None,
-            unawaited_at: None,
+            deferred_until: Instant::now(),
+            pace: Pace::default(),
         }
     }
 
@@ -96,37 +95,45 @@ impl<'a> Session<'a> {
         loop {
             let batch = match self.receiver.receive(usize::from(BATCH), self.shutdown).await? {
                 Received::Hint => {
+                    let started = Instant::now();
                     let taken = self.take().await;
                     mode = if taken.is_some() { BatchMode::Batched } else { BatchMode::OneByOne };
-                    self.rest(taken.unwrap_or_default()).await;
+                    self.rest(taken.unwrap_or_default(), started).await;
                     continue;
                 }
                 Received::Leased(batch) if batch.is_empty() => return Ok(()),
                 Received::Leased(batch) => self.linger(batch).await?,
             };
-            let received = batch.len();
+            let (received, started) = (batch.len(), Instant::now());
             self.process(batch, mode).await?;
             mode = BatchMode::Batched;
-            self.rest(received).await;
+            self.rest(received, started).await;
         }
     }
 
-    /// Lets a batch of only low-priority messages wait briefly for more, if such messages are arriving often enough.
+    /// Lets a batch of only deferred messages wait for more, if it follows another such batch closely.
     async fn linger(&mut self, mut batch: Vec<Delivery>) -> Result<Vec<Delivery>, TransportError> {
-        let is_awaited = |delivery: &Delivery| self.consumer.handler.is_awaited(&delivery.routing_key);
-        if batch.len() >= usize::from(BATCH) || batch.iter().any(is_awaited) {
+        let (queue, max) = (self.consumer.queue, usize::from(BATCH));
+        if !batch.iter().all(|delivery| queue.defers(&delivery.routing_key)) {
             return Ok(batch);
         }
-        let last_at = self.unawaited_at.replace(Instant::now());
-        if last_at.is_some_and(|at| at.elapsed() < LINGER) {
-            batch.extend(self.receiver.receive_within(LINGER, usize::from(BATCH) - batch.len()).await?);
+        while let Some(left) = self.deferred_until.checked_duration_since(Instant::now()).filter(|_| batch.len() < max)
+        {
+            let more = self.receiver.receive_within(left, max - batch.len()).await?;
+            let waits_on = !more.is_empty() && more.iter().all(|delivery| queue.defers(&delivery.routing_key));
+            batch.extend(more);
+            if !waits_on {
+                break;
+            }
         }
+        self.deferred_until = Instant::now() + DEFERRAL;
         Ok(batch)
     }
 
-    /// Pauses after a partial batch of `handled` messages, if the handler asks for it.
-    async fn rest(&self, handled: usize) {
-        let rest = self.consumer.handler.rest(handled);
+    /// Pauses after a partial batch of `handled` messages, if the handler asks for it or the machine is busy.
+    async fn rest(&mut self, handled: usize, started: Instant) {
+        let pause = self.pace.after(handled, usize::from(BATCH), started.elapsed());
+        let rest = self.consumer.handler.rest(handled).max(pause);
         if (1..usize::from(BATCH)).contains(&handled) && !rest.is_zero() {
             self.shutdown.run_until_cancelled(tokio::time::sleep(rest)).await;
         }

@@ -13,7 +13,7 @@ const INTERVAL: Duration = Duration::from_secs(15);
 
 /// Samples this service's outbox and queues until shutdown.
 pub async fn sample(operations: Arc<Operations>, jobs: Jobs) {
-    jobs.every(INTERVAL, "measure queues").run(|| operations.sample_once()).await;
+    jobs.every(INTERVAL, "measure queues").slower_when_idle().run(|| operations.sample_once()).await;
 }
 
 impl Operations {

@@ -3,7 +3,7 @@
 //! A change clears its row's `change_position`. Readers give committed rows new positions, one reader at a time, so no
 //! row can appear behind a cursor.
 
-use database::{Database, ReadSql, Row, WriteSql};
+use database::{Activity, Database, ReadSql, Row, WriteSql};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 use uuid::Uuid;
@@ -67,7 +67,7 @@ impl Feed {
                 Ok(numbered)
             })
         });
-        let mut rows = read.await?;
+        let mut rows = Activity::ignoring(read).await?;
         let has_more = rows.len() > usize::from(limit);
         rows.truncate(limit.into());
         let last: i64 = rows.last().map_or(after, |row| row.get("change_position"));

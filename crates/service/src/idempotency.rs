@@ -23,7 +23,7 @@ use std::sync::Arc;
 
 use axum::http::{HeaderMap, HeaderName, Method, StatusCode};
 pub use batching::{Requests, batcher};
-use database::{BoxFuture, Command, Connection, Database, Transaction};
+use database::{BoxFuture, Command, Connection, Database, Transaction, WriteSql};
 pub use earlier::StoredResponses;
 use events::CorrelationId;
 use futures_util::future::join3;
@@ -59,8 +59,16 @@ database::statements! {
     /// Waits while a request with the same key is in flight. Columns are evaluated in order, so the timeout is set
     /// first.
     LOCK = "SELECT set_config('lock_timeout', '5s', true), pg_advisory_xact_lock($1)";
-    /// Takes the locks that are free, without waiting.
-    LOCK_FREE = "SELECT lock FROM unnest($1::bigint[]) AS wanted (lock) WHERE pg_try_advisory_xact_lock(lock)";
+    /// Takes the locks that are free, and looks up stored responses. It misses one that the previous lock holder commits
+    /// while it runs. `INSERT` then fails, and the request is replayed on its own.
+    CLAIM_FREE = "SELECT pg_try_advisory_xact_lock(lock) AS is_free, result, created_at > now() - interval '24 hours' AS is_kept
+        FROM unnest($1::uuid[], $2::text[], $3::bigint[]) WITH ORDINALITY AS wanted (event_id, service_name, lock, position)
+        LEFT JOIN LATERAL (
+            SELECT result, created_at FROM idempotency_records
+            WHERE event_id = wanted.event_id AND service_name = wanted.service_name LIMIT 1) AS found ON true
+        ORDER BY position";
+    INSERT = "INSERT INTO idempotency_records (event_id, service_name, action, result)
+        SELECT * FROM unnest($1::uuid[], $2::text[], $3::text[], $4::jsonb[])";
     /// A separate statement, so that its snapshot includes what the previous lock holder committed. `LIMIT` forces one
     /// lookup per key; a join might scan a whole day's records. `(SELECT $1)` hides the array length from the planner,
     /// which would otherwise replan for each length.
@@ -329,7 +337,7 @@ where
         }
         response => Ok(response?),
     };
-    keep(tx, operation.record(&response)?.as_slice()).await?;
+    keep(tx, STORE, operation.record(&response)?.as_slice()).await?;
     Ok(response)
 }
 
@@ -342,11 +350,11 @@ struct Record {
 }
 
 /// Stores the records, as the last statement of the transaction.
-async fn keep(tx: &Transaction, records: &[Record]) -> Result<(), Error> {
+async fn keep(tx: &Transaction, statement: &WriteSql, records: &[Record]) -> Result<(), Error> {
     if records.is_empty() {
         return Ok(());
     }
-    let store = Command::new(STORE)
+    let store = Command::new(statement)
         .column(records, |record| record.event_id)
         .column(records, |record| record.service)
         .column(records, |record| record.action.as_str())

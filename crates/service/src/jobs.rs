@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use database::{BoxFuture, Database, OldRows};
+use database::{Activity, BoxFuture, Database, OldRows};
 use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
@@ -26,12 +26,24 @@ pub struct Jobs {
     service: &'static str,
     shutdown: CancellationToken,
     failing: Arc<Mutex<BTreeSet<&'static str>>>,
+    activity: Option<Activity>,
 }
 
 impl Jobs {
     /// Creates a runner whose jobs end at `shutdown`.
     pub fn new(service: &'static str, shutdown: CancellationToken) -> Jobs {
-        Jobs { service, shutdown, failing: Arc::default() }
+        Jobs { service, shutdown, failing: Arc::default(), activity: None }
+    }
+
+    /// Lets [`Job::slower_when_idle`] follow this activity. Without one, every job keeps its interval.
+    #[must_use]
+    pub fn following(self, activity: Option<Activity>) -> Jobs {
+        Jobs { activity, ..self }
+    }
+
+    /// Returns the activity that the jobs follow.
+    pub fn activity(&self) -> Option<Activity> {
+        self.activity.clone()
     }
 
     /// Returns the token that ends the jobs.
@@ -49,6 +61,7 @@ impl Jobs {
             retry_delay: interval,
             pause: Duration::ZERO,
             wake: None,
+            activity: None,
             at_shutdown: AtShutdown::Finish,
             failures: 0,
             failing_since: None,
@@ -113,6 +126,7 @@ pub struct Job<'a> {
     /// The pause before the next run.
     pause: Duration,
     wake: Option<&'a Notify>,
+    activity: Option<Activity>,
     at_shutdown: AtShutdown,
     failures: u32,
     failing_since: Option<Instant>,
@@ -133,6 +147,12 @@ impl<'a> Job<'a> {
     /// Ends a pause when `wake` is notified.
     pub fn woken_by(self, wake: &'a Notify) -> Self {
         Job { wake: Some(wake), ..self }
+    }
+
+    /// Pauses longer while the process is idle ([`Activity::pause`]). For a job whose work follows from requests and
+    /// messages, and not for one that keeps a cache current. Its own transactions count as activity.
+    pub fn slower_when_idle(self) -> Self {
+        Job { activity: self.jobs.activity(), ..self }
     }
 
     /// Drops a run in progress at shutdown.
@@ -164,11 +184,22 @@ impl<'a> Job<'a> {
     /// Waits for the next run. Returns `false` at shutdown.
     pub async fn is_due(&mut self) -> bool {
         let (pause, wake) = (std::mem::replace(&mut self.pause, self.interval), self.wake);
+        let activity = self.activity.as_ref().filter(|_| self.failures == 0);
+        let sleep = async {
+            match activity {
+                Some(activity) => activity.pause(pause).await,
+                None => tokio::time::sleep(pause).await,
+            }
+        };
         let wait = async {
             match wake {
                 _ if pause.is_zero() => tokio::task::yield_now().await,
-                Some(wake) => tokio::time::timeout(pause, wake.notified()).await.unwrap_or_default(),
-                None => tokio::time::sleep(pause).await,
+                Some(wake) => tokio::select! {
+                    biased;
+                    () = wake.notified() => {}
+                    () = sleep => {}
+                },
+                None => sleep.await,
             }
         };
         self.jobs.shutdown.run_until_cancelled(wait).await;
@@ -186,6 +217,8 @@ impl<'a> Job<'a> {
 
     fn attempt_boxed<'b>(&'b mut self, work: Run<'b>) -> BoxFuture<'b, ()> {
         Box::pin(async move {
+            // A job that slows down must keep its pace while it has work. The others' routine cleanups are no activity.
+            let work: Run<'b> = if self.activity.is_some() { work } else { Box::pin(Activity::ignoring(work)) };
             let result = match self.at_shutdown {
                 AtShutdown::Interrupt => self.jobs.shutdown.run_until_cancelled(work).await,
                 AtShutdown::Finish | AtShutdown::RunAgain => Some(work.await),

@@ -14,7 +14,7 @@ use crate::facts::{self, CartFacts, OrderFacts, Tally};
 use crate::repository::{self, Known};
 
 /// Pause after a batch, per event in it, so that many small transactions do not take CPU from a busy shop's orders.
-const REST_PER_EVENT: Duration = Duration::from_millis(50);
+const REST_PER_EVENT: Duration = Duration::from_millis(150);
 const MIN_REST: Duration = Duration::from_millis(250);
 /// Reports and webhooks may lag by this much.
 const MAX_REST: Duration = Duration::from_secs(1);

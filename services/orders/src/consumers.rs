@@ -16,6 +16,7 @@ use service::async_methods;
 use crate::after_sale::sale;
 use crate::checkout::guards::buyers::Buyers;
 use crate::checkout::model::{Cause, Failure, PaymentUpdate, Step};
+use crate::checkout::placement::InFlight;
 use crate::checkout::runner::{self, Outcome};
 use crate::checkout::saga::Input;
 use crate::checkout::{self, metadata};
@@ -29,7 +30,11 @@ pub fn consumers(service: &Arc<Orders>) -> Vec<Consumer> {
         .map(|queue| Consumer {
             queue,
             database: service.database.clone(),
-            handler: Arc::new(SagaHandler { config: service.config.clone(), buyers: service.buyers.clone() }),
+            handler: Arc::new(SagaHandler {
+                config: service.config.clone(),
+                buyers: service.buyers.clone(),
+                placing: service.placing.clone(),
+            }),
         })
         .collect()
 }
@@ -37,6 +42,7 @@ pub fn consumers(service: &Arc<Orders>) -> Vec<Consumer> {
 struct SagaHandler {
     config: OrdersConfig,
     buyers: Buyers,
+    placing: InFlight,
 }
 
 /// A decoded batch of events.
@@ -54,6 +60,7 @@ impl Handler for SagaHandler {
         for envelope in envelopes {
             batch.read(envelope)?;
         }
+        self.placing.wait_for(&batch.checkouts).await;
         let decided = runner::decide(tx, &self.config, &batch.checkouts, &batch.steps).await?;
         for (step, outcome) in batch.steps.iter().zip(&decided.outcomes) {
             match outcome {

@@ -140,9 +140,15 @@ pub fn follow_changes(customers: Arc<Customers>, jobs: Jobs) -> BoxFuture<'stati
             Ok::<_, Error>(if has_more { Next::Now } else { Next::After(pause) })
         };
         tokio::join!(
-            jobs.every(MIN_PAUSE, "update customers").delayed().retry_after(MAX_PAUSE).interruptible().run(apply),
+            jobs.every(MIN_PAUSE, "update customers")
+                .slower_when_idle()
+                .delayed()
+                .retry_after(MAX_PAUSE)
+                .interruptible()
+                .run(apply),
             jobs.every(HOUR, "prune customer events").interruptible().run(|| feed::prune(customers.database())),
             jobs.every(ERASURE_INTERVAL, "erase the texts of payments")
+                .slower_when_idle()
                 .interruptible()
                 .run(|| customers.forward_erasures())
         );

@@ -181,7 +181,8 @@ fn plan(worker: &Worker, locked: &Locked, request: &ItemRefundRequested) -> Resu
 
 /// Reviews the accounts whose payments have changed, until shutdown. Several instances can run at once.
 pub(crate) async fn run(worker: &Arc<Worker>, jobs: &Jobs) {
-    let job = jobs.every(worker.config.sweep, "review accounts").delayed().woken_by(&worker.review_due);
+    let job =
+        jobs.every(worker.config.sweep, "review accounts").slower_when_idle().delayed().woken_by(&worker.review_due);
     job.interruptible().run(|| review_changed(worker)).await;
 }
 

@@ -22,7 +22,7 @@ pub(crate) async fn run(database: &Database, providers: &[&str], jobs: &Jobs) {
     // Export the counter from the start, or the first failure would not register as an increase.
     refunds_failed().increment(0);
     misconfigurations().increment(0);
-    jobs.every(INTERVAL, "count open payments").run(|| count(database)).await;
+    jobs.every(INTERVAL, "count open payments").slower_when_idle().run(|| count(database)).await;
 }
 
 /// Counter of refunds that were rejected or returned to the shop. Each needs manual attention.

@@ -91,7 +91,7 @@ async fn refusing(database: &Database) -> Result<Vec<String>, Error> {
 /// Records refused keys until shutdown, and tries them again until they work or are gone. A provider that has refused
 /// nothing gets no request.
 pub(crate) async fn watch_keys(worker: &Worker, jobs: &Jobs) {
-    let mut job = jobs.every(worker.config.sweep, "check refused keys").interruptible();
+    let mut job = jobs.every(worker.config.sweep, "check refused keys").slower_when_idle().interruptible();
     let (mut providers, mut seen, mut due) = (worker.providers(), Vec::new(), Instant::now());
     while job.is_due().await {
         if Instant::now() >= due || !Arc::ptr_eq(&providers, &worker.providers()) || seen != refused_here(&providers) {

@@ -113,6 +113,8 @@ database::statements! {
          UPDATE payments SET lease = $2, next_attempt_at = now() + $3::float8 * interval '1 second'
          FROM due WHERE payments.id = due.id
          RETURNING payments.provider, ", payment_columns!());
+    IS_DUE_SOON = "SELECT coalesce(min(next_attempt_at) < now() + interval '30 seconds', false) AS is_due_soon
+         FROM payments WHERE status IN ('pending', 'authorized')";
     SAVE_PAYMENTS = "UPDATE payments
          SET status = new.status, captured = new.captured, promised = new.promised, refunded = new.refunded,
              provider_ref = new.provider_ref, failure_code = new.failure_code, failure_reason = new.failure_reason,
@@ -332,6 +334,11 @@ pub(crate) async fn claim_payments(
 ) -> Result<Vec<(String, Payment)>, StoreError> {
     let rows = tx.query(CLAIM_PAYMENTS, &[&limit, &lease, &lease_time.as_secs_f64(), &providers]).await?;
     rows.iter().map(|row| Ok((row.get("provider"), payment(row)?))).collect()
+}
+
+/// Returns whether a payment is due sooner than an idle process might poll again.
+pub(crate) async fn is_due_soon(db: &Connection) -> Result<bool, StoreError> {
+    Ok(db.query_one(IS_DUE_SOON, &[]).await?.get("is_due_soon"))
 }
 
 /// Saves payments and releases their leases.

@@ -250,7 +250,8 @@ impl Worker {
 
     /// Polls for due work until shutdown, then waits for the calls in progress.
     pub async fn run(self: &Arc<Self>, jobs: &Jobs) {
-        let job = jobs.every(self.config.sweep, "send charges and refunds").delayed().woken_by(&self.due);
+        let job =
+            jobs.every(self.config.sweep, "send charges and refunds").slower_when_idle().delayed().woken_by(&self.due);
         job.interruptible().run(|| self.sweep()).await;
         self.slots.close();
         self.calls.close();
@@ -285,6 +286,10 @@ impl Worker {
         let known = self.providers();
         let names = known.names();
         let rows = i64::try_from(limit).unwrap_or(i64::MAX);
+        // A hosted page must be closed on time, shortly before its order expires.
+        if repository::is_due_soon(&db).await? {
+            self.database.activity().note();
+        }
         let payments = repository::claim_payments(&db, rows, lease, self.config.lease, &names).await?;
         let mut is_test = HashMap::new();
         for (_, payment) in payments.iter().filter(|(_, payment)| payment.in_account) {

@@ -13,7 +13,7 @@ use chrono::{DateTime, TimeDelta, Utc};
 use database::{Transaction, outbox};
 use events::topology::QUEUES;
 use events::{
-    DecodeError, Draft, Envelope, Event, OrderConfirmed, OrderDeleted, OrderId, OrderPlaced, ProductId, PurchaseRules,
+    DecodeError, Draft, Envelope, OrderConfirmed, OrderDeleted, OrderId, OrderPlaced, ProductId, PurchaseRules,
     ReleaseRequested, ReservationExtensionRequested, ReservationId, RestockRequested, Surcharge,
 };
 use messaging::{Consumer, Handler, HandlerError};
@@ -145,11 +145,6 @@ impl Handler for OrderEvents {
             Some(stock::DECIDED_ONCE) => HandlerError::Retry("another replica is processing the same order".to_owned()),
             _ => error.into(),
         })
-    }
-
-    /// Committing or deleting a reservation has no visible effect, so no caller waits for it.
-    fn is_awaited(&self, routing_key: &str) -> bool {
-        ![OrderConfirmed::ROUTING_KEY, OrderDeleted::ROUTING_KEY].contains(&routing_key)
     }
 }
 

@@ -10,7 +10,7 @@
 use std::time::{Duration, Instant};
 
 use cache::Backend;
-use database::{Connection, Database};
+use database::{Activity, Connection, Database};
 use service::Error;
 use tokio_util::sync::CancellationToken;
 
@@ -18,6 +18,8 @@ use crate::repository::presence;
 
 /// Interval between polls of the lock.
 const TICK: Duration = Duration::from_millis(200);
+/// The longest such interval in an idle process. Must be well below [`LEASE`].
+const IDLE_TICK: Duration = Duration::from_millis(700);
 /// How long the cache is trusted after a successful poll.
 const LEASE: Duration = Duration::from_secs(1);
 /// How long a process must be the only writer before it caches. By then, another process that lost its session has
@@ -41,7 +43,7 @@ impl Presence {
     }
 
     /// Trusts `backend` while this process is the only writer, until `shutdown`. Fails if the session is lost.
-    async fn watch(&self, backend: &Backend, shutdown: &CancellationToken) -> Result<(), Error> {
+    async fn watch(&self, backend: &Backend, activity: &Activity, shutdown: &CancellationToken) -> Result<(), Error> {
         let mut alone_since = None;
         while !shutdown.is_cancelled() {
             let asked = Instant::now();
@@ -49,6 +51,8 @@ impl Presence {
                 None if presence::claim(&self.0).await? => alone_since = Some(asked),
                 None => {}
                 Some(_) if presence::is_wanted(&self.0).await? => {
+                    // A command such as `prost import` is about to publish events, and wakes no consumer.
+                    activity.note();
                     backend.distrust();
                     presence::share(&self.0).await?;
                     alone_since = None;
@@ -57,7 +61,7 @@ impl Presence {
                 Some(_) => {}
             }
             // Stop only between queries: cancelling one would lose the session.
-            shutdown.run_until_cancelled(tokio::time::sleep(TICK)).await;
+            shutdown.run_until_cancelled(tokio::time::sleep(activity.stretch(TICK).min(IDLE_TICK))).await;
         }
         Ok(())
     }
@@ -88,6 +92,6 @@ async fn hold(
             None => return Ok(()),
         },
     };
-    presence.watch(backend, shutdown).await?;
+    presence.watch(backend, database.activity(), shutdown).await?;
     presence.leave().await
 }

@@ -28,7 +28,8 @@ pub fn work(imports: Arc<Imports>, jobs: Jobs) -> BoxFuture<'static, ()> {
     Box::pin(async move {
         let reader = Reader::start();
         let import_next = || async {
-            let leased = imports.database.write_statement(|tx| Box::pin(leases::take(tx))).await?;
+            let take = imports.database.write_statement(|tx| Box::pin(leases::take(tx)));
+            let leased = database::Activity::ignoring(take).await?;
             let Some(job) = leased else { return Ok(Next::Interval) };
             if let Err(error) = Box::pin(imports.attempt(&job, &reader, jobs.shutdown())).await {
                 tracing::warn!(?error, import_id = %job.import.id, "import interrupted; it resumes when its lease expires");
@@ -36,8 +37,10 @@ pub fn work(imports: Arc<Imports>, jobs: Jobs) -> BoxFuture<'static, ()> {
             Ok::<_, Error>(Next::Now)
         };
         tokio::join!(
-            jobs.every(POLL_INTERVAL, "run imports").woken_by(&imports.queued).run(import_next),
-            jobs.every(POLL_INTERVAL, "download images").run(|| imports.download_batch(jobs.shutdown())),
+            jobs.every(POLL_INTERVAL, "run imports").slower_when_idle().woken_by(&imports.queued).run(import_next),
+            jobs.every(POLL_INTERVAL, "download images")
+                .slower_when_idle()
+                .run(|| imports.download_batch(jobs.shutdown())),
             jobs.every(HOUR, "prune imports").run(|| imports.prune()),
         );
     })

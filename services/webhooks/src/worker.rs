@@ -30,8 +30,14 @@ pub fn work(webhooks: Arc<Webhooks>, jobs: Jobs) -> BoxFuture<'static, ()> {
         metrics::counter!("webhook_attempts_total", "outcome" => "failed").increment(0);
         tokio::join!(
             dispatch(&webhooks, &jobs),
-            jobs.every(CUSTOMER_INTERVAL, "read customer events").interruptible().run(|| customers::follow(&webhooks)),
-            jobs.every(SAMPLE_INTERVAL, "count pending webhooks").interruptible().run(|| sample(&webhooks.database)),
+            jobs.every(CUSTOMER_INTERVAL, "read customer events")
+                .slower_when_idle()
+                .interruptible()
+                .run(|| customers::follow(&webhooks)),
+            jobs.every(SAMPLE_INTERVAL, "count pending webhooks")
+                .slower_when_idle()
+                .interruptible()
+                .run(|| sample(&webhooks.database)),
             jobs.every(HOUR, "prune the webhook log").interruptible().run(|| prune(&webhooks.database)),
         );
     })
@@ -40,7 +46,8 @@ pub fn work(webhooks: Arc<Webhooks>, jobs: Jobs) -> BoxFuture<'static, ()> {
 async fn dispatch(webhooks: &Arc<Webhooks>, jobs: &Jobs) {
     let mut tasks: JoinSet<()> = JoinSet::new();
     let mut running: HashMap<Job, Id> = HashMap::new();
-    let mut poll = jobs.every(POLL_INTERVAL, "dispatch webhooks").woken_by(&webhooks.wake).interruptible();
+    let mut poll =
+        jobs.every(POLL_INTERVAL, "dispatch webhooks").slower_when_idle().woken_by(&webhooks.wake).interruptible();
     loop {
         let mut ended = tokio::select! {
             Some(ended) = tasks.join_next_with_id() => Some(ended),

@@ -22,7 +22,7 @@ pub async fn operators(settings: &Settings, only: Option<ServiceName>) -> Result
     let mut all = Vec::new();
     for service in Settings::with_database().filter(|service| only.is_none_or(|only| only == *service)) {
         let database = open(settings, service).await?;
-        let transport = transport(settings, service, Some(&database), &few(), &brokers, &wakes)?;
+        let transport = transport(settings, service, Some(&database), &few(), &brokers, &wakes, database.activity())?;
         all.push(Operations::new(service.as_str(), database, transport));
     }
     Ok(all)

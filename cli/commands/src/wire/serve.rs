@@ -8,7 +8,7 @@ use apps::api::{AppReplicaClient, AppsApi};
 use axum::Router;
 use cart_client::CartClient;
 use database::maintenance::{self, Retention};
-use database::{Database, PoolLimits};
+use database::{Activity, Database, PoolLimits};
 use gateway::WebFiles;
 use mail::Mailer;
 use messaging::{Brokers, Consumer, Relay, Transport, Wakes};
@@ -182,13 +182,14 @@ pub fn transport(
     limits: &PoolLimits,
     brokers: &Brokers,
     wakes: &Wakes,
+    activity: &Activity,
 ) -> Result<Transport, Error> {
     if let Messages::Rabbit(login) = settings.messages(service) {
         return Ok(brokers.transport(login));
     }
     let database = match tables.filter(|_| settings.shares_owner_database(service)) {
         Some(tables) => tables.clone(),
-        None => Database::connect(&settings.messages_login(service)?, limits)?,
+        None => Database::connect(&settings.messages_login(service)?, limits)?.with_activity(activity.clone()),
     };
     Ok(Transport::postgres(database, wakes.clone()))
 }
@@ -260,6 +261,7 @@ struct Process<'a> {
     tasks: Shutdown,
     /// The periodic jobs that belong to no single service.
     jobs: Jobs,
+    activity: Activity,
     wakes: Wakes,
     brokers: Brokers,
     /// Sends the emails of all services, while a mail server is connected.
@@ -279,9 +281,10 @@ impl<'a> Process<'a> {
         shutdown: CancellationToken,
     ) -> Result<Process<'a>, Error> {
         let tasks = Shutdown::new();
-        let jobs = Jobs::new("process", tasks.token());
+        let (alone, activity) = (services.len() == ServiceName::ALL.len(), Activity::default());
+        // A gateway of its own writes nothing, so it cannot tell that the shop is idle.
+        let jobs = Jobs::new("process", tasks.token()).following(alone.then(|| activity.clone()));
         tasks.spawn("metrics", telemetry::metrics_upkeep(jobs.clone()));
-        let alone = services.len() == ServiceName::ALL.len();
         let wakes = match services.first().map(|any| (any, settings.messages(*any))) {
             // Listen for wake-up notifications from other processes, unless all services run in this one.
             Some((any, Messages::Postgres)) if !alone => {
@@ -305,6 +308,7 @@ impl<'a> Process<'a> {
             sockets,
             tasks,
             jobs,
+            activity,
             wakes,
             brokers,
             mailer,
@@ -316,9 +320,9 @@ impl<'a> Process<'a> {
 
     /// Builds a service, starts its tasks, and returns its routes.
     async fn mount(&mut self, service: ServiceName) -> Result<Router, Error> {
-        let database = open_database(self.settings, service).await?;
+        let database = open_database(self.settings, service).await?.with_activity(self.activity.clone());
         let transport = self.transport(service, Some(&database))?;
-        let jobs = Jobs::new(service.as_str(), self.tasks.token());
+        let jobs = Jobs::new(service.as_str(), self.tasks.token()).following(Some(self.activity.clone()));
         if let Some(forwarder) = switch::prepare(self.settings, service, &database, &transport).await? {
             self.tasks.spawn("forwarding to RabbitMQ", switch::forward(service, forwarder, jobs.clone()));
         }
@@ -590,7 +594,7 @@ impl Process<'_> {
 
     fn transport(&self, service: ServiceName, tables: Option<&Database>) -> Result<Transport, Error> {
         let limits = PoolLimits { max: QUEUE_POOL, warm: 1, ..self.settings.pool_limits(service)? };
-        transport(self.settings, service, tables, &limits, &self.brokers, &self.wakes)
+        transport(self.settings, service, tables, &limits, &self.brokers, &self.wakes, &self.activity)
     }
 
     fn mount_gateway(&self, web: WebFiles) -> Result<Router, Error> {

@@ -13,6 +13,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
+use database::outbox::deferred_signal;
 use database::{Database, Row, Transaction};
 use events::EventId;
 use futures_util::FutureExt;
@@ -21,6 +22,7 @@ use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
 use super::{PostgresTransport, SWEEP, lease_signal};
+use crate::consumer::DEFERRAL;
 use crate::delivery::{Delivery, Dequeued, Received};
 use crate::low_water::{Found, LowWater, Scan};
 use crate::transport::TransportError;
@@ -56,6 +58,7 @@ pub(crate) struct PostgresReceiver {
     wake: Arc<Notify>,
     /// Signals messages that transactional dequeue cannot receive, so that they need not wait for the next lease poll.
     published: Arc<Notify>,
+    deferred: Arc<Deferred>,
     /// Lease id of this receiver. It cannot settle a message that is leased to another id.
     lease: Uuid,
     /// Whether transactional dequeue is enabled.
@@ -65,6 +68,12 @@ pub(crate) struct PostgresReceiver {
     /// Only used with transactional dequeue.
     leases: Arc<Mutex<Leases>>,
     scans: Arc<Mutex<Scans>>,
+}
+
+/// The signal of deferred messages, and the earliest time for their next batch.
+struct Deferred {
+    signal: Arc<Notify>,
+    due_at: Mutex<Instant>,
 }
 
 /// Low-water marks of the queue. Dequeuing and leasing have one each, because they select different messages.
@@ -122,6 +131,10 @@ impl PostgresReceiver {
         PostgresReceiver {
             wake: transport.wakes.of(&queue),
             published: transport.wakes.of(&lease_signal(&queue)),
+            deferred: Arc::new(Deferred {
+                signal: transport.wakes.of(&deferred_signal(&queue)),
+                due_at: Mutex::new(Instant::now()),
+            }),
             takes: transport.database.is_same_pool(database) && database.has_direct_enqueue(),
             transport,
             queue: queue.into(),
@@ -136,13 +149,12 @@ impl PostgresReceiver {
     /// cancelled statement could still take leases after all others were released.
     pub async fn receive(&self, max: usize, shutdown: &CancellationToken) -> Result<Received, TransportError> {
         while !shutdown.is_cancelled() {
-            if self.emptied.swap(false, Ordering::Relaxed) {
-                // Poll after the timeout even without a wake-up.
-                let hint = tokio::time::timeout(SWEEP, self.woken());
-                if shutdown.run_until_cancelled(hint).await.is_none() {
-                    break;
-                }
+            if self.emptied.swap(false, Ordering::Relaxed) && shutdown.run_until_cancelled(self.woken()).await.is_none()
+            {
+                break;
             }
+            // This poll finds the deferred messages too.
+            self.deferred.signal.notified().now_or_never();
             self.transport.sweep().await?;
             let published = self.published.notified().now_or_never().is_some();
             if self.takes && !published && !self.leases().is_due() {
@@ -161,13 +173,26 @@ impl PostgresReceiver {
         Ok(Received::Leased(Vec::new()))
     }
 
+    /// Waits for a wake-up, or until a poll is due without one.
     async fn woken(&self) {
         tokio::select! {
             biased;
             () = self.wake.notified() => {}
             // Keep the signal for the poll that follows.
             () = self.published.notified(), if self.takes => self.published.notify_one(),
+            () = self.deferred.signal.notified() => self.defer().await,
+            () = self.transport.database.activity().pause(SWEEP) => {}
         }
+    }
+
+    /// Waits until deferred messages are due, or another message arrives.
+    async fn defer(&self) {
+        let until = || self.deferred.due_at.lock().unwrap_or_else(PoisonError::into_inner);
+        let due_at = *until();
+        if due_at > Instant::now() {
+            tokio::time::timeout_at(due_at.into(), self.wake.notified()).await.unwrap_or_default();
+        }
+        *until() = Instant::now() + DEFERRAL;
     }
 
     fn leases(&self) -> MutexGuard<'_, Leases> {
@@ -181,7 +206,7 @@ impl PostgresReceiver {
     /// Leases up to `max` messages without waiting.
     pub async fn lease(&self, max: usize) -> Result<Vec<Delivery>, TransportError> {
         let limit = i32::try_from(max).unwrap_or(i32::MAX);
-        let db = self.transport.database.write_autocommit().await?;
+        let db = self.transport.database.write_autocommit_as_is().await?;
         let scan = self.scans().lease.begin(Instant::now());
         let from = scan.from.unwrap_or(BEGINNING);
         let rows = db
@@ -265,7 +290,7 @@ impl PostgresReceiver {
     }
 
     pub async fn settle(&self, deliveries: &[Delivery]) -> Result<(), TransportError> {
-        let db = self.transport.database.write_autocommit().await?;
+        let db = self.transport.database.write_autocommit_as_is().await?;
         db.execute(ACK, &[&&*self.queue, &Self::ids(deliveries), &self.lease]).await?;
         Ok(())
     }

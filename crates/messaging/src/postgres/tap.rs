@@ -2,6 +2,7 @@
 
 use std::time::{Duration, Instant};
 
+use database::Pace;
 use events::Envelope;
 use events::topology::{EVENTS, Exchange};
 use tokio::sync::mpsc;
@@ -112,8 +113,9 @@ impl Pipe {
         if self.tell.send(Tapped::Gap).await.is_err() {
             return Ok(());
         }
-        let mut low_water = LowWater::new(Instant::now());
+        let (mut low_water, mut pace) = (LowWater::new(Instant::now()), Pace::default());
         loop {
+            let started = Instant::now();
             let db = self.transport.database.write_autocommit().await?;
             let scan = low_water.begin(Instant::now());
             let rows = db.query(DRAIN, &[&self.queue, &i32::from(BATCH), &scan.from.unwrap_or(BEGINNING)]).await?;
@@ -125,8 +127,12 @@ impl Pipe {
                     return Ok(());
                 }
             }
+            let pause = pace.after(rows.len(), usize::from(BATCH), started.elapsed());
+            if !pause.is_zero() {
+                tokio::time::sleep(pause).await;
+            }
             if rows.len() < usize::from(BATCH) {
-                // Poll after the timeout even without a wake-up.
+                // Poll even without a wake-up, and also in an idle process: another one may write the watched order.
                 if tokio::time::timeout(SWEEP, wake.notified()).await.is_err() {
                     self.transport.sweep().await?;
                 }

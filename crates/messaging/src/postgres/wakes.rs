@@ -23,6 +23,8 @@ pub struct Wakes {
     queues: Arc<Mutex<HashMap<String, Arc<Notify>>>>,
     origin: Arc<str>,
     others: Option<Arc<Others>>,
+    /// When this process last checked for due retries, in the queues of all services.
+    swept: Arc<Mutex<Instant>>,
 }
 
 /// Queues to announce to other processes. Names that accumulate while one NOTIFY is in flight go into the next.
@@ -36,7 +38,8 @@ impl Wakes {
     /// Creates in-memory wake-ups without LISTEN/NOTIFY. This is enough when every service runs in this process.
     #[expect(clippy::new_without_default, reason = "each has an identity of its own")]
     pub fn new() -> Wakes {
-        Wakes { queues: Arc::default(), origin: Uuid::new_v4().simple().to_string().into(), others: None }
+        let (origin, swept) = (Uuid::new_v4().simple().to_string().into(), Arc::new(Mutex::new(Instant::now())));
+        Wakes { queues: Arc::default(), origin, others: None, swept }
     }
 
     /// Creates wake-ups that also use LISTEN/NOTIFY on a dedicated connection, until `shutdown`. Any service's login
@@ -53,7 +56,7 @@ impl Wakes {
                     () = shutdown.cancelled() => return,
                 };
                 if let Err(error) = listening.map_err(database::Error::from) {
-                    tracing::warn!(%error, "lost the LISTEN connection; consumers poll once a second until it is restored");
+                    tracing::warn!(%error, "lost the LISTEN connection; consumers poll until it is restored");
                 }
                 if started.elapsed() > LISTEN_PAUSE {
                     delay = Duration::from_millis(100);
@@ -118,6 +121,16 @@ impl Wakes {
                 self.wake(queue);
             }
         }
+    }
+
+    /// Returns true once per `interval`.
+    pub(super) fn is_sweep_due(&self, interval: Duration) -> bool {
+        let mut swept = self.swept.lock().unwrap_or_else(PoisonError::into_inner);
+        let is_due = swept.elapsed() >= interval;
+        if is_due {
+            *swept = Instant::now();
+        }
+        is_due
     }
 
     /// Returns the id of this process in notifications.

@@ -1,47 +1,52 @@
-//! Lingering: low-priority messages wait briefly to share a transaction with the next message.
+//! Deferred messages wait briefly to share a transaction with later ones.
 
 use std::sync::Arc;
 use std::time::Duration;
 
-use database::Transaction;
-use events::Envelope;
-use messaging::{Handler, HandlerError};
-use service_macros::async_methods;
+use events::topology::Exchange;
+use events::{CartId, CorrelationId, Draft, OrderId, ReservationId, StockReserved};
 
-use crate::harness::{Harness, Kind, drafts, ids, orders};
+use crate::harness::{Harness, Kind, ids, queue};
 use crate::probe::Probe;
 
-/// A handler that treats all messages as low-priority.
-struct LowPriority(Arc<Probe>);
+/// An event that cart defers.
+fn reserved() -> Draft {
+    let event = StockReserved {
+        order_id: OrderId::new(),
+        cart_id: CartId::new(),
+        reservation_id: ReservationId::new(),
+        lines: Vec::new(),
+        expires_at: chrono::Utc::now(),
+        lowered_prices: Vec::new(),
+    };
+    Draft::new(&event, 1, CorrelationId::new(), "products")
+}
 
-#[async_methods]
-impl Handler for LowPriority {
-    async fn handle(&self, tx: &Transaction, batch: &[Envelope]) -> Result<(), HandlerError> {
-        self.0.handle(tx, batch).await
+async fn deferred_messages_share_a_transaction(kind: Kind) {
+    let shop = Harness::new(kind).await;
+    let (relay, probe) = (shop.relay(), Probe::new());
+    let consumer = shop.consumer(queue("cart", Exchange::Products), Arc::<Probe>::clone(&probe));
+    let mut sent = vec![reserved()];
+    shop.record(&sent).await;
+    shop.until_applied("cart", &ids(&sent)).await;
+    // A consumer that did not wait would apply each before the next arrives.
+    while probe.largest_batch() < 3 && sent.len() < 200 {
+        sent.push(reserved());
+        shop.record(&sent[sent.len() - 1..]).await;
+        tokio::time::sleep(Duration::from_millis(30)).await;
     }
-
-    fn is_awaited(&self, _routing_key: &str) -> bool {
-        false
-    }
+    assert!(probe.largest_batch() >= 3, "no messages shared a batch");
+    shop.until_applied("cart", &ids(&sent)).await;
+    consumer.stop().await;
+    relay.stop().await;
 }
 
 #[tokio::test]
-async fn a_low_priority_message_shares_a_transaction_with_the_next() {
-    let shop = Harness::new(Kind::Rabbit).await;
-    let (relay, probe) = (shop.relay(), Probe::new());
-    let consumer = shop.consumer(orders(), Arc::new(LowPriority(Arc::clone(&probe))));
-    let all = drafts(500);
-    shop.record(&all[..1]).await;
-    shop.until_applied("orders", &ids(&all[..1])).await;
-    let mut sent = 1;
-    // 10 ms apart: on a busy machine some arrive after the linger time.
-    while probe.largest_batch() < 2 && sent < all.len() {
-        shop.record(&all[sent..=sent]).await;
-        sent += 1;
-        tokio::time::sleep(Duration::from_millis(10)).await;
-    }
-    assert!(probe.largest_batch() > 1, "no messages shared a batch");
-    shop.until_applied("orders", &ids(&all[..sent])).await;
-    consumer.stop().await;
-    relay.stop().await;
+async fn deferred_messages_share_a_transaction_on_rabbitmq() {
+    deferred_messages_share_a_transaction(Kind::Rabbit).await;
+}
+
+#[tokio::test]
+async fn deferred_messages_share_a_transaction_with_direct_enqueue() {
+    deferred_messages_share_a_transaction(Kind::Direct).await;
 }

@@ -38,8 +38,8 @@ pub struct Monitor {
 impl Monitor {
     /// Checks at once, and then repeatedly until `shutdown`.
     pub async fn run(self, shutdown: CancellationToken) {
-        let jobs = Jobs::new("gateway", shutdown);
-        jobs.every(self.interval, "check for problems").interruptible().run(|| self.check()).await;
+        let jobs = Jobs::new("gateway", shutdown).following(self.jobs.activity());
+        jobs.every(self.interval, "check for problems").slower_when_idle().interruptible().run(|| self.check()).await;
     }
 
     async fn check(&self) -> Result<(), Error> {
@@ -51,6 +51,10 @@ impl Monitor {
         let before = self.health.problems();
         let mut findings = join_all(calls).await.concat();
         findings.extend(self.jobs.problem().map(|detail| ShopProblem::new(Kind::JobsFailing, &detail)));
+        // An outage is listed after several checks, which must not be a minute apart.
+        if let Some(activity) = self.jobs.activity().filter(|_| findings.iter().any(|found| found.kind.is_urgent())) {
+            activity.note();
+        }
         let mut report = self.health.update(findings, Instant::now());
         log_changes(&before, &report);
 

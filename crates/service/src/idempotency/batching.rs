@@ -3,11 +3,13 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
-use database::{Attempt, BatchResults, Batcher, BoxFuture, Database, ToSql, Transaction};
+use database::{Attempt, BatchResults, Batcher, BoxFuture, Database, Transaction};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use tokio_postgres::types::Json;
+use uuid::Uuid;
 
-use super::{FIND, LOCK_FREE, Operation, RecordKey, find_each, keep, replay, write};
+use super::{CLAIM_FREE, INSERT, Operation, Stored, keep, replay, write};
 use crate::error::Error;
 
 /// Batcher of idempotent requests. Each request is an [`Operation`] and its input.
@@ -19,7 +21,8 @@ enum KeyState<T> {
     New,
     /// Has a stored response.
     Replayed(Result<T, Error>),
-    /// A duplicate is in flight. The request is retried on its own, where it can wait for the lock.
+    /// A duplicate is in flight, or an expired record is in the way. The request is retried on its own, where it can wait
+    /// for the lock and replace the record.
     InFlight,
 }
 
@@ -103,30 +106,26 @@ where
             }
         });
     }
-    keep(tx, &records).await?;
+    keep(tx, INSERT, &records).await?;
     Ok(responses)
 }
 
 /// Opens the transaction, takes the locks that are free and looks up stored responses, in one round trip.
 async fn standings<T: DeserializeOwned>(tx: &Transaction, operations: &[Operation]) -> Result<Vec<KeyState<T>>, Error> {
     let keyed = || operations.iter().filter_map(|operation| Some((operation.service, operation.keyed.as_ref()?)));
+    let (ids, services): (Vec<Uuid>, Vec<&str>) = keyed().map(|(service, keyed)| (keyed.event_id, service)).unzip();
     let locks: Vec<i64> = keyed().map(|(_, keyed)| keyed.lock).collect();
-    let keys: Vec<RecordKey> = keyed().map(|(service, keyed)| (keyed.event_id, service)).collect();
-    // Prepare first, so that they are sent in order: the lookup must see what previous lock holders wrote.
-    tx.prepare(LOCK_FREE).await?;
-    tx.prepare(FIND).await?;
-    let params: [&(dyn ToSql + Sync); 1] = [&locks];
-    let (free, responses) = tokio::join!(biased; tx.open_with(LOCK_FREE, &params), find_each(tx, &keys));
-    let mut free: HashSet<i64> = free?.iter().map(|row| row.get("lock")).collect();
-    let responses = responses?;
+    let mut rows = tx.open_with(CLAIM_FREE, &[&ids, &services, &locks]).await?.into_iter();
+    let mut claimed = HashSet::new();
     let standing = |operation: &Operation| {
-        let Some(keyed) = &operation.keyed else { return KeyState::New };
-        match responses.get(&(keyed.event_id, operation.service)) {
-            Some(stored) => KeyState::Replayed(replay(stored, keyed).flatten()),
+        let Some(keyed) = &operation.keyed else { return Ok(KeyState::New) };
+        let row = rows.next().expect("a row for each key");
+        Ok(match row.try_get::<_, Option<Json<Stored>>>("result").map_err(Error::internal)? {
+            Some(Json(stored)) if row.get("is_kept") => KeyState::Replayed(replay(&stored, keyed).flatten()),
             // A key that occurs twice in a batch gets the lock twice, but must run only once.
-            None if free.remove(&keyed.lock) => KeyState::New,
-            None => KeyState::InFlight,
-        }
+            None if row.get("is_free") && claimed.insert(keyed.lock) => KeyState::New,
+            Some(_) | None => KeyState::InFlight,
+        })
     };
-    Ok(operations.iter().map(standing).collect())
+    operations.iter().map(standing).collect()
 }

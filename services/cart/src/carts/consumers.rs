@@ -4,7 +4,6 @@
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use database::{Command, Transaction, outbox};
@@ -39,15 +38,6 @@ pub fn consumers(service: &Arc<Carts>) -> Vec<Consumer> {
             Some(Consumer { queue, database: service.database.clone(), handler: handler(queue.exchange)? })
         })
         .collect()
-}
-
-/// How long to pause after a batch, so that the next transaction handles more events. No caller waits for a reservation
-/// to be mirrored or a cart to be marked as ordered, and reopening a cart is delayed only if it follows another
-/// message. The pause grows with the batch, because a large batch predicts more events.
-fn rest_after(handled: usize) -> Duration {
-    const FOR_EACH: Duration = Duration::from_millis(25);
-    const AT_MOST: u32 = 4;
-    FOR_EACH * u32::try_from(handled).unwrap_or(AT_MOST).min(AT_MOST)
 }
 
 fn unknown(envelope: &Envelope) -> HandlerError {
@@ -109,10 +99,6 @@ impl Handler for ProductEventHandler {
         let (carts, changed) = (Arc::clone(&self.carts), Vec::from_iter(copies.keys().copied()));
         tx.after_commit(move || carts.catalogue.forget(changed));
         Ok(apply_product_updates(tx, copies).await?)
-    }
-
-    fn rest(&self, handled: usize) -> Duration {
-        rest_after(handled)
     }
 }
 
@@ -262,10 +248,6 @@ impl Handler for OrderEventHandler {
         let mut commands: Vec<Command<'_>> = redemptions::settle(tx, &confirmed, &released).await?;
         commands.extend(complete.into_iter().chain(reopen));
         Ok(outbox::record_with(tx, commands, &outcome.drafts).await?)
-    }
-
-    fn rest(&self, handled: usize) -> Duration {
-        rest_after(handled)
     }
 }
 

@@ -106,7 +106,7 @@ impl Carts {
         let Some(Inputs { rules, counts, .. }) = found.first().map(AsRef::as_ref) else { return Ok(Vec::new()) };
         let counts = counts.only(&Wanted::of(&rules.automatic, found.iter().flat_map(|inputs| &inputs.stored.codes)));
         let customer = caller.user().ok().map(|user| Customer::new(user.user_id, &user.email));
-        let db = self.database.read().await?;
+        let db = self.database.read_by_keys().await?;
         let ledger = Ledger::with_customers(&db, &rules.automatic, counts, customer.as_slice()).await?;
         drop(db);
         let shop = &*self.config.shop.get();

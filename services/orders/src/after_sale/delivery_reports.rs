@@ -23,7 +23,7 @@ pub fn send(
     jobs: Jobs,
 ) -> BoxFuture<'static, ()> {
     Box::pin(async move {
-        let job = jobs.every(orders.config.watch_interval, "report deliveries").delayed();
+        let job = jobs.every(orders.config.watch_interval, "report deliveries").slower_when_idle().delayed();
         job.interruptible().run(|| send_due(&orders.database, &*payments, &keys)).await;
     })
 }

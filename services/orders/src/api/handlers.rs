@@ -68,6 +68,7 @@ impl OrdersApi for Orders {
                 shipping_method_id: input.shipping_method_id,
                 language,
             };
+            let _placing = self.placing.add(input.cart_id);
             let snapshot = self.check_out(caller, input.cart_id, checkout).await?;
             // A cart that missed its order's final event keeps returning this checkout. Do not recreate a deleted
             // order.

@@ -13,7 +13,7 @@ pub mod search;
 use std::collections::HashMap;
 
 use chrono::{DateTime, TimeDelta, Utc};
-use database::{Command, Connection, Error, ReadSql, Row, ToSql};
+use database::{Connection, Error, ReadSql, Row, ToSql};
 use events::{
     Address, AppliedRate, Charges, Currency, Language, Money, OrderId, OrderLine, OrderStatus, Percent, PricedLine,
     TaxCategory, Tracking, UserId,
@@ -50,8 +50,28 @@ macro_rules! order_columns {
 macro_rules! item_columns {
     () => {
         "order_id, product_id, name, quantity, price, currency, sku, discount, gross, tax, tax_percent, tax_category, \
-         price_details, shipped, cancelled, in_return, returned, credited, refunded, refund_failed, restocked, download, \
-         metadata, edit_id, line_key, compare_at_price"
+         price_details AS item_details, shipped, cancelled, in_return, returned, credited, refunded, refund_failed, \
+         restocked, download, metadata AS item_metadata, edit_id, line_key, compare_at_price, id AS item_id"
+    };
+}
+
+/// Reads orders and their items in one snapshot. Each row has the columns of either an order or an item.
+macro_rules! orders_and_items {
+    ($ids:literal) => {
+        concat!(
+            "SELECT coalesce(o.currency, i.currency) AS currency, o.*, i.*
+            FROM (SELECT ",
+            order_columns!(),
+            " FROM orders WHERE id = ",
+            $ids,
+            ") AS o
+            FULL JOIN (SELECT ",
+            item_columns!(),
+            " FROM order_items WHERE order_id = ",
+            $ids,
+            ") AS i ON false
+            ORDER BY item_id NULLS FIRST"
+        )
     };
 }
 
@@ -78,8 +98,9 @@ macro_rules! payment_status {
 pub(crate) use payment_status;
 
 database::statements! {
-    ORDER = concat!("SELECT ", order_columns!(), " FROM orders WHERE id = $1");
-    BY_ID = concat!("SELECT ", order_columns!(), " FROM orders WHERE id = ANY ($1)");
+    /// Separate statement for a single order, so that one generic plan serves every order.
+    ORDER = orders_and_items!("$1");
+    BY_ID = orders_and_items!("ANY ($1)");
     ORDERS = concat!("SELECT ", order_columns!(), " FROM orders
         WHERE ($1::uuid IS NULL OR user_id = $1) AND ($2::text IS NULL OR status = $2) AND ($3::uuid IS NULL OR id < $3)
           AND ($5::uuid[] IS NULL OR id = ANY ($5))
@@ -92,9 +113,6 @@ database::statements! {
             SELECT ", order_columns!(), " FROM orders WHERE user_id = users.id AND ($2::uuid IS NULL OR id < $2)
             ORDER BY id DESC LIMIT $3) AS of_user
         ORDER BY id DESC");
-    /// Separate statement for a single order, so that one generic plan serves every order.
-    ITEMS_OF_ONE = concat!("SELECT ", item_columns!(), " FROM order_items
-        WHERE order_id = $1 ORDER BY id");
     ITEMS = concat!("SELECT ", item_columns!(), " FROM order_items
         WHERE order_id = ANY ($1) ORDER BY order_id, id");
 }
@@ -109,14 +127,15 @@ pub async fn order(db: &Connection, id: OrderId) -> Result<Order, service::Error
     by_id(db, &[id]).await?.remove(&id).ok_or_else(model::not_found)
 }
 
-/// Loads orders with their items in one round trip. Unknown ids are omitted.
+/// Loads orders with their items in one statement. Unknown ids are omitted.
 pub async fn by_id(db: &Connection, ids: &[OrderId]) -> Result<HashMap<OrderId, Order>, Error> {
     let rows = match ids {
         [] => return Ok(HashMap::new()),
-        [id] => db.all(&[ORDER, ITEMS_OF_ONE].map(|sql| Command::read(sql).with(id))).await?,
-        _ => db.all_by_keys(&[BY_ID, ITEMS].map(|sql| Command::read(sql).with(ids))).await?,
+        [id] => db.query(ORDER, &[id]).await?,
+        _ => db.query_by_keys(BY_ID, ids).await?,
     };
-    Ok(orders_from(&rows[0], &rows[1])?.into_iter().map(|order| (order.id, order)).collect())
+    let (orders, items) = rows.split_at(rows.partition_point(|row| row.get::<_, Option<OrderId>>("id").is_some()));
+    Ok(orders_from(orders, items)?.into_iter().map(|order| (order.id, order)).collect())
 }
 
 /// Lists the orders that match `filter`, newest first, with their items.
@@ -274,7 +293,7 @@ fn order_from(row: &Row, items: &[&Row]) -> Result<Order, Error> {
         order.cancellable &= units.shipped == 0;
         item.units = Some(units);
         item.edit_id = row.try_get("edit_id")?;
-        item.metadata = row.try_get("metadata")?;
+        item.metadata = row.try_get("item_metadata")?;
     }
     order.fulfillment_status = Some(FulfillmentStatus::of(status, &order.items));
     order.current = Some(Box::new(match row.try_get::<_, Option<Json<current::Ledger>>>("ledger")? {
@@ -286,7 +305,7 @@ fn order_from(row: &Row, items: &[&Row]) -> Result<Order, Error> {
 
 fn line_from(item: &Row) -> Result<OrderLine, Error> {
     let compare_at_price: Option<rust_decimal::Decimal> = item.try_get("compare_at_price")?;
-    let details: Option<Json<LineDetails>> = item.try_get("price_details")?;
+    let details: Option<Json<LineDetails>> = item.try_get("item_details")?;
     Ok(OrderLine {
         product_id: item.try_get("product_id")?,
         line_key: item.try_get("line_key")?,
@@ -313,7 +332,7 @@ fn stored_prices(row: &Row, items: &[&Row]) -> Result<Option<Prices>, Error> {
 }
 
 fn priced_line_from(item: &Row) -> Result<PricedLine, Error> {
-    let details = item.try_get::<_, Option<Json<LineDetails>>>("price_details")?.map(|Json(details)| details);
+    let details = item.try_get::<_, Option<Json<LineDetails>>>("item_details")?.map(|Json(details)| details);
     let LineDetails {
         tax_name,
         exact_percent,

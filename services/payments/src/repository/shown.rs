@@ -67,7 +67,7 @@ pub(crate) async fn payments_of_orders(
         return by_order(db, rows).await;
     }
     // These payments have child rows, so read them again together with those.
-    db.snapshot_by_keys(Box::pin(async { by_order(db, db.query(PAYMENTS_OF_ORDERS, &[&orders]).await?).await })).await
+    db.snapshot(Box::pin(async { by_order(db, db.query(PAYMENTS_OF_ORDERS, &[&orders]).await?).await })).await
 }
 
 /// Groups checkout payments by order, and adds each order's account and later payments.

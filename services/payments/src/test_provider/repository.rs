@@ -65,7 +65,7 @@ pub(super) async fn charge(database: &Database, charges: &[Charge]) -> Result<Ve
         .column(charges, |charge| charge.method.as_str())
         .column(charges, |charge| Method::of(&charge.method).first_status().as_str())
         .with(CALLS_UNTIL_HEALTHY);
-    let rows = database.write_autocommit().await?.run(&command).await?;
+    let rows = database.write_autocommit_as_is().await?.run(&command).await?;
     Ok(rows.iter().filter_map(entry).collect())
 }
 

@@ -63,9 +63,8 @@ impl CartMetadataApi for Carts {
                 if !is_by_staff {
                     let events = Vec::from_iter((stored.cart.total != total).then(|| changed(&stored, &caller)));
                     store(tx, &mut stored, &lines, &events).await?;
-                } else if lines.is_empty() {
-                    carts::save_metadata(tx, &stored).await?;
                 } else {
+                    carts::save_metadata(tx, &stored).await?;
                     carts::put_items(tx, &stored, &lines).await?;
                     if stored.cart.total != total {
                         carts::save_prices(tx, &stored).await?;

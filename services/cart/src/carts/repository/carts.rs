@@ -6,7 +6,7 @@ use std::time::Duration;
 use cart_client::{Cart, CartItem};
 use chrono::{DateTime, Utc};
 use database::outbox::Recorded;
-use database::{Attempt, Command, Connection, Row, Transaction};
+use database::{Attempt, Command, Connection, ReadSql, Row, Transaction};
 use events::{
     CartId, CartItemId, Currency, Draft, LineInput, Market, MetadataWithLines, Money, ProductId, TraceParent, UserId,
 };
@@ -90,8 +90,11 @@ database::statements! {
     /// Locks in id order to avoid deadlocks. `NO KEY` keeps foreign key checks from blocking. A second statement reads
     /// the lines: after waiting for a lock, this one would see the current cart but its old lines.
     LOCK = "SELECT id FROM carts WHERE id = ANY($1) ORDER BY id FOR NO KEY UPDATE";
-    /// Like `LOCK`, but skips carts that another transaction has locked.
-    LOCK_FREE = "SELECT id FROM carts WHERE id = ANY($1) ORDER BY id FOR NO KEY UPDATE SKIP LOCKED";
+    /// Like `LOCK` and `READ_WITH_REVISION`, but skips carts that another transaction has locked. It also skips those
+    /// that change while it runs, because it cannot see their locked version. Every change of lines updates the cart,
+    /// except for a change of their metadata by staff in 0.3.0.
+    LOCK_FREE = select_carts!(", (SELECT revision FROM destination_revisions) AS revision", "c.ctid = ANY(ARRAY(
+        SELECT ctid FROM carts WHERE id = ANY($1) ORDER BY id FOR NO KEY UPDATE SKIP LOCKED))");
     CREATE = "INSERT INTO carts (id, user_id, currency, metadata, market, has_list_prices)
          VALUES ($1, $2, $3, $4, $5, $6) RETURNING created_at";
     /// The hot path: inserts carts, lines, events and outbox rows in one statement, if the price is still current.
@@ -186,12 +189,15 @@ pub async fn of_item(db: &Connection, item_id: CartItemId) -> Result<Option<Cart
 
 /// Locks carts and reads them, with both statements pipelined. Opens the transaction if it is not open yet.
 pub async fn lock(tx: &Transaction, ids: &[CartId]) -> Result<Vec<StoredCart>, Error> {
+    carts_from_rows(&lock_and_read(tx, READ, ids).await?)
+}
+
+async fn lock_and_read(tx: &Transaction, read: &ReadSql, ids: &[CartId]) -> Result<Vec<Row>, Error> {
     // Prepare both first, or the read could overtake the lock.
     tx.prepare(LOCK).await?;
-    tx.prepare(READ).await?;
+    tx.prepare(read).await?;
     let params: [&(dyn database::ToSql + Sync); 1] = [&ids];
-    let (_, rows) = try_join!(tx.open_with(LOCK, &params), tx.query(READ, &params))?;
-    carts_from_rows(&rows)
+    Ok(try_join!(tx.open_with(LOCK, &params), tx.query(read, &params))?.1)
 }
 
 /// Locks and reads carts like [`lock`], and also returns the current revision of the pricing rules. A batch skips
@@ -201,17 +207,11 @@ pub async fn lock_with_revision(
     ids: &[CartId],
     attempt: Attempt,
 ) -> Result<(Vec<StoredCart>, Option<Uuid>), Error> {
-    let lock = match attempt {
-        Attempt::Together => LOCK_FREE,
-        Attempt::Alone => LOCK,
+    let rows = match attempt {
+        Attempt::Together => tx.open_with(LOCK_FREE, &[&ids]).await?,
+        Attempt::Alone => lock_and_read(tx, READ_WITH_REVISION, ids).await?,
     };
-    tx.prepare(lock).await?;
-    tx.prepare(READ_WITH_REVISION).await?;
-    let params: [&(dyn database::ToSql + Sync); 1] = [&ids];
-    let (locked, rows) = try_join!(tx.open_with(lock, &params), tx.query(READ_WITH_REVISION, &params))?;
-    let locked: Vec<CartId> = locked.iter().map(|row| row.get("id")).collect();
-    let carts = carts_from_rows(&rows)?.into_iter().filter(|stored| locked.contains(&stored.cart.id)).collect();
-    Ok((carts, rows.first().and_then(|row| row.get("revision"))))
+    Ok((carts_from_rows(&rows)?, rows.first().and_then(|row| row.get("revision"))))
 }
 
 /// Stores a new cart without lines.

@@ -25,12 +25,13 @@ pub(super) use email_hash;
 
 // `LIMIT` in a subquery forces one lookup per key, even if planned while the tables were small.
 database::statements! {
-    LOCK_LIMITED = "SELECT id FROM discounts
-        WHERE id = ANY($2::uuid[] || ARRAY(SELECT discount_id FROM discount_codes WHERE code = ANY($1)))
-          AND (usage_limit IS NOT NULL OR per_customer_limit IS NOT NULL)
-        ORDER BY id FOR NO KEY UPDATE";
-    LOCK_SINGLE_USE = "SELECT code FROM discount_codes WHERE code = ANY($1) AND single_use
-        ORDER BY code FOR NO KEY UPDATE";
+    /// Columns are evaluated in order, so the discounts are locked first.
+    LOCK_LIMITED = "SELECT ARRAY(
+            SELECT id FROM discounts
+            WHERE id = ANY($2::uuid[] || ARRAY(SELECT discount_id FROM discount_codes WHERE code = ANY($1)))
+              AND (usage_limit IS NOT NULL OR per_customer_limit IS NOT NULL)
+            ORDER BY id FOR NO KEY UPDATE),
+        ARRAY(SELECT code FROM discount_codes WHERE code = ANY($1) AND single_use ORDER BY code FOR NO KEY UPDATE)";
     /// Separate from the locks, so that its snapshot includes what the previous lock holder committed.
     FIND_CODES = "SELECT c.code, c.single_use, d.id, d.terms, d.disabled,
             d.used + d.imported_uses AS used,
@@ -138,11 +139,9 @@ pub async fn lock(tx: &Transaction, wanted: &Wanted) -> Result<Counts, Error> {
         return Ok(Counts::default());
     }
     let mut commands = vec![Command::new(LOCK_LIMITED).with(&wanted.keys).with(&wanted.automatic)];
-    commands.extend((!wanted.keys.is_empty()).then(|| Command::new(LOCK_SINGLE_USE).with(&wanted.keys)));
-    let locks = commands.len();
     commands.extend((!wanted.keys.is_empty()).then(|| Command::new(FIND_CODES).with(&wanted.keys)));
     commands.extend((!wanted.automatic.is_empty()).then(|| Command::new(COUNTERS).with(&wanted.automatic)));
-    counts(wanted, &tx.all(&commands).await?[locks..])
+    counts(wanted, &tx.all(&commands).await?[1..])
 }
 
 /// `results` has the rows of `FIND_CODES` if codes are wanted, and then any of `COUNTERS`.

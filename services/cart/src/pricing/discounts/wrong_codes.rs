@@ -60,7 +60,7 @@ pub async fn admit(
     let address = caller.address.map(|address| network_of(address).to_string()).unwrap_or_default();
     let limit = i64::from(config.wrong_codes);
     let checked = {
-        let db = database.read().await?;
+        let db = database.read_by_keys().await?;
         db.query_one(CHECK_CODE, &[&code_key(&entered), &address, &limit]).await?
     };
     check_blocked(blocked_for(&checked))?;

@@ -1,6 +1,7 @@
 //! The invoice worker: takes orders from `invoices_due`, and numbers and stores their documents in the same transaction.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use chrono::{DateTime, NaiveDate, Utc};
 use database::{BoxFuture, Transaction};
@@ -14,15 +15,21 @@ use crate::{Orders, OrdersConfig};
 
 /// Maximum number of orders in one transaction.
 const BATCH: i64 = 200;
+/// The pause after a batch, if confirmation emails wait for their invoices.
+const BUSY_PAUSE: Duration = Duration::from_millis(200);
 
 /// Issues invoices and credit notes until shutdown. Several instances can run at once.
 pub fn issue_invoices(orders: Arc<Orders>, mut logos: LogoCopier, jobs: Jobs) -> BoxFuture<'static, ()> {
     Box::pin(async move {
         // Polling lets orders accumulate, so that a busy shop pays for one commit per batch.
-        let mut job = jobs.every(orders.config.watch_interval, "issue invoices").delayed();
+        let mut job = jobs.every(orders.config.watch_interval, "issue invoices").slower_when_idle().delayed();
         while job.is_due().await {
             jobs.shutdown().run_until_cancelled(logos.refresh(&orders)).await;
-            let next = |taken| if i64::try_from(taken) == Ok(BATCH) { Next::Now } else { Next::Interval };
+            let next = |taken| match i64::try_from(taken) {
+                Ok(BATCH) => Next::Now,
+                Ok(1..) if orders.config.sends_email.get() => Next::After(BUSY_PAUSE.min(orders.config.watch_interval)),
+                _ => Next::Interval,
+            };
             job.attempt(async { orders.issue_due_invoices(Utc::now()).await.map(next) }).await;
         }
     })

@@ -14,7 +14,8 @@ use crate::SERVICE;
 /// Gives back the stock of interrupted edits until shutdown. Several instances can run at once.
 pub fn release_abandoned(edits: Arc<Edits>, jobs: Jobs) -> BoxFuture<'static, ()> {
     Box::pin(async move {
-        let job = jobs.every(edits.orders.config.watch_interval, "abandon interrupted edits").delayed();
+        let job =
+            jobs.every(edits.orders.config.watch_interval, "abandon interrupted edits").slower_when_idle().delayed();
         job.interruptible().run(|| edits.abandon_overdue()).await;
     })
 }

@@ -19,7 +19,7 @@ const REPEAT_FROM_ATTEMPT: i32 = 4;
 /// Keeps the refund ledger up to date until shutdown. Several instances can run at once.
 pub fn sync_with_payments(refunds: Arc<Refunds>, jobs: Jobs) -> BoxFuture<'static, ()> {
     Box::pin(async move {
-        let job = jobs.every(refunds.orders.config.watch_interval, "update refunds").delayed();
+        let job = jobs.every(refunds.orders.config.watch_interval, "update refunds").slower_when_idle().delayed();
         // Safe to cancel at any point: a write in progress completes independently, and a lease expires.
         job.interruptible().run(|| refunds.sync_due()).await;
     })

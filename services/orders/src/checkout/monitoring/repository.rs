@@ -20,8 +20,8 @@ database::statements! {
         WHERE order_id = ANY (ARRAY[$1, (SELECT o.id FROM orders o WHERE o.saga_correlation_id = $1)]) OR id = $1";
     COMPENSATIONS = "SELECT compensation_event, status, created_at, completed_at FROM compensation_log
         WHERE order_id = $1 ORDER BY id";
-    OPEN_BY_STATUS = "SELECT status, count(*) AS sagas FROM saga_states
-        WHERE status NOT IN ('CONFIRMED', 'SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED') GROUP BY status";
+    OPEN_BY_STATUS = "SELECT status, count(*) AS sagas, extract(epoch FROM min(expires_at) - now())::float8 AS due_in_s
+        FROM saga_states WHERE status NOT IN ('CONFIRMED', 'SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED') GROUP BY status";
 }
 
 /// Lists sagas, filtered by status and user.
@@ -64,8 +64,9 @@ pub async fn compensations(db: &Connection, id: OrderId) -> Result<Vec<Compensat
         .collect())
 }
 
-/// Counts open sagas by status.
-pub async fn open_by_status(db: &Connection) -> Result<Vec<(String, i64)>, Error> {
+/// Counts the unfinished sagas by status. Also returns the seconds until the next deadline, which is infinite without one.
+pub async fn open_by_status(db: &Connection) -> Result<(Vec<(String, i64)>, f64), Error> {
     let rows = db.query(OPEN_BY_STATUS, &[]).await?;
-    Ok(rows.iter().map(|row| (row.get("status"), row.get("sagas"))).collect())
+    let due_in_s = rows.iter().filter_map(|row| row.get("due_in_s")).fold(f64::INFINITY, f64::min);
+    Ok((rows.iter().map(|row| (row.get("status"), row.get("sagas"))).collect(), due_in_s))
 }

@@ -49,7 +49,7 @@ pub async fn keep(tx: &Transaction, checkout: &CartCheckoutInitiated) -> Result<
 
 /// Releases the uses of completions that stored no order, until shutdown.
 pub async fn release_abandoned(database: &Database, jobs: &Jobs) {
-    let job = jobs.every(POLL_EVERY, "release the discounts of drafts").delayed();
+    let job = jobs.every(POLL_EVERY, "release the discounts of drafts").slower_when_idle().delayed();
     job.run(|| release_overdue(database)).await;
 }
 

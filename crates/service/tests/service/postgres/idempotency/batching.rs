@@ -134,3 +134,48 @@ async fn an_effect_rolls_back_if_its_response_cannot_be_stored() {
     submit(&batcher(&shop), &keyed(&user(), "key"), "glass").await.expect_err("its response cannot be stored");
     assert_eq!(shop.count("things").await, 0);
 }
+
+#[tokio::test]
+async fn an_expired_key_is_used_anew() {
+    let shop = shop().await;
+    let (things, caller) = (batcher(&shop), keyed(&user(), "key"));
+    let first = submit(&things, &caller, "glass").await.unwrap();
+    let expire =
+        "UPDATE things.idempotency_records SET created_at = now() - interval '25 hours'; DELETE FROM things.things";
+    shop.test.owner().await.batch_execute(expire).await.unwrap();
+    let second = submit(&things, &caller, "glass").await.unwrap();
+    assert_ne!(second.id, first.id);
+    assert_eq!(submit(&things, &caller, "glass").await, Ok(second));
+}
+
+/// The original request can commit between a batch's snapshot and its lock. Here its record appears even later.
+#[tokio::test]
+async fn a_response_that_the_lookup_missed_is_replayed_and_its_effect_not_repeated() {
+    let shop = shop().await;
+    let (things, caller) = (batcher(&shop), keyed(&user(), "key"));
+    let first = submit(&things, &caller, "glass").await.unwrap();
+    let (owner, watcher) = (shop.test.owner().await, shop.test.owner().await);
+    let hide = "CREATE TABLE hidden AS TABLE things.idempotency_records; DELETE FROM things.idempotency_records; DELETE FROM things.things";
+    owner.batch_execute(hide).await.unwrap();
+    owner
+        .batch_execute(
+            "BEGIN; LOCK things.things; INSERT INTO things.idempotency_records OVERRIDING SYSTEM VALUE TABLE hidden",
+        )
+        .await
+        .unwrap();
+    let commit = async {
+        let is_waiting = "SELECT FROM pg_locks WHERE NOT granted AND relation = 'things.things'::regclass";
+        testkit::eventually(Duration::from_secs(30), || async {
+            watcher
+                .query_opt(is_waiting, &[])
+                .await
+                .unwrap()
+                .map(drop)
+                .ok_or("the batch has not reached its effect".to_owned())
+        })
+        .await;
+        owner.batch_execute("COMMIT").await.unwrap();
+    };
+    let (second, ()) = tokio::join!(submit(&things, &caller, "glass"), commit);
+    assert_eq!((second, shop.count("things").await), (Ok(first), 0));
+}
