@@ -336,14 +336,14 @@ mod tests {
         assert_eq!(refused(&name(201)).as_deref(), Some("TOKEN_LIMIT_EXCEEDED"));
     }
 
-    /// Collects the GraphQL documents (between backticks) from the web app's `documents.ts` files.
+    /// Collects the GraphQL documents from the web app's `documents.ts` files.
     fn texts_of_the_web_app(folder: &Path) -> Vec<String> {
         let paths = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
         let texts = paths.flat_map(|path| match path.is_dir() {
             true => texts_of_the_web_app(&path),
             false if path.ends_with("documents.ts") => {
                 let file = std::fs::read_to_string(path).unwrap();
-                file.split("graphql(").skip(1).map(|call| call.split('`').nth(1).unwrap().to_owned()).collect()
+                file.split("graphql(").skip(1).map(|call| call.split(['`', '\'']).nth(1).unwrap().to_owned()).collect()
             }
             false => Vec::new(),
         });
@@ -360,7 +360,8 @@ mod tests {
         for operation in operations {
             let mut document = operation.clone();
             let is_missing = |document: &str, name: &str| {
-                document.contains(&format!("...{name}\n")) && !document.contains(&format!("fragment {name} on"))
+                document.split_whitespace().any(|word| word.strip_prefix("...") == Some(name))
+                    && !document.contains(&format!("fragment {name} on"))
             };
             while let Some((_, text)) = fragments.iter().find(|(name, _)| is_missing(&document, name)) {
                 document.push_str(text);
