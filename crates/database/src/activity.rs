@@ -10,7 +10,7 @@ use crate::connection::lock;
 /// A poll pauses for the idle time divided by this, so timed work is late by at most a fifth of its delay.
 const IDLE_DIVISOR: u32 = 5;
 /// A poll pauses for at most this many intervals, and at most for [`LONGEST_PAUSE`].
-const MAX_INTERVALS: u32 = 15;
+const MAX_INTERVALS: u32 = 20;
 const LONGEST_PAUSE: Duration = Duration::from_secs(60);
 
 tokio::task_local! {
@@ -69,7 +69,7 @@ mod tests {
     fn pauses_grow_with_the_idle_time_up_to_a_limit() {
         let pause_s =
             |interval_s, idle_s| stretched(Duration::from_secs(interval_s), Duration::from_secs(idle_s)).as_secs();
-        assert_eq!([0, 5, 20, 3_600].map(|idle_s| pause_s(1, idle_s)), [1, 1, 4, 15]);
+        assert_eq!([0, 5, 20, 3_600].map(|idle_s| pause_s(1, idle_s)), [1, 1, 4, 20]);
         assert_eq!([15, 90].map(|interval_s| pause_s(interval_s, 3_600)), [60, 90]);
     }
 }

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 /// A pause lasts this many times as long as its batch was slowed down.
-const FACTOR: u32 = 2;
-const LONGEST_PAUSE: Duration = Duration::from_millis(25);
+const FACTOR: u32 = 4;
+const LONGEST_PAUSE: Duration = Duration::from_millis(60);
 
 /// Lets batches fill while the machine is busy.
 ///
@@ -36,6 +36,6 @@ mod tests {
         let mut pace = Pace::default();
         let mut pause_ms = |items, took_ms| pace.after(items, 100, Duration::from_millis(took_ms)).as_millis();
         assert_eq!([pause_ms(3, 2), pause_ms(0, 0), pause_ms(1, 50), pause_ms(50, 50)], [0; 4]);
-        assert_eq!([pause_ms(3, 2), pause_ms(3, 5), pause_ms(3, 500)], [0, 6, 25]);
+        assert_eq!([pause_ms(3, 2), pause_ms(3, 5), pause_ms(3, 500)], [0, 12, 60]);
     }
 }

@@ -29,7 +29,7 @@ pub struct OperationQueries;
 
 #[Object]
 impl OperationQueries {
-    /// The shop's problems as of the last check, which runs every 15 seconds by default; the most serious first
+    /// The shop's problems as of the last check, which runs every 15 to 60 seconds by default; the most serious first
     /// (SYSTEM_READ).
     async fn shop_problems(
         &self,

@@ -43,6 +43,7 @@ impl Subscriptions {
         let not_found = || Error::not_found("order_not_found", "order not found");
         let id: OrderId = id_of(&order_id, "order_id").map_err(|_| fault(not_found()))?;
         let changes = scope.live.watch(id);
+        scope.loaders.clear();
         let order = retry(|| scope.clients.orders.order(&scope.caller, id)).await.map_err(fault)?;
         let page_pause = ctx.look_ahead().field("paymentUrl").exists().then_some(MIN_PAGE_PAUSE);
         let subscriber = Subscriber { view: View::new(order), changes, id, scope, page_pause };
@@ -71,7 +72,6 @@ struct Subscriber {
 impl Subscriber {
     async fn next(&mut self) -> Result<Option<Order>, Error> {
         loop {
-            self.scope.loaders.clear();
             if let Some(order) = self.view.unshown.pop_front() {
                 if awaits_page(&order) {
                     self.poll_page().await;
@@ -85,6 +85,8 @@ impl Subscriber {
                 Some(pause) => tokio::time::timeout(pause, self.changes.next()).await.ok(),
                 None => Some(self.changes.next().await),
             };
+            // The updates of one change share what their resolvers load.
+            self.scope.loaders.clear();
             if let Some(change) = change {
                 self.apply(change.ok_or_else(|| Error::unavailable("live order updates have stopped"))?).await?;
             } else if self.poll_page().await {
