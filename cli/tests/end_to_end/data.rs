@@ -1,6 +1,6 @@
 //! A shop's data: schema, query plans, import, backup, retention and erasure.
 
-mod backup;
+pub mod backup;
 mod files;
 mod images;
 mod import;

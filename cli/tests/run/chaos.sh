@@ -102,14 +102,15 @@ cluster_usage() {
     cat <<'TEXT'
 Runs a shop on several real servers under checkout load, then checks the databases against the shop's invariants.
 
-Usage: ./prost chaos cluster [rabbitmq|failover|upgrade|split] [OPTIONS]
+Usage: ./prost chaos cluster [rabbitmq|failover|upgrade|split|backup] [OPTIONS]
 
   rabbitmq  Three RabbitMQ nodes; a queue leader and the connected node are killed in turn
   failover  The PostgreSQL primary is killed, and its synchronous standby is promoted
   upgrade   Two replicas of every service behind HAProxy are upgraded one by one from the last release
   split     Orders runs on a PostgreSQL cluster of its own
+  backup    A shop with continuous backup is killed repeatedly, lost and restored, on both transports
 
-Without a name, all four run.
+Without a name, all five run.
 
 Options:
   --release          Use the fully optimised build
@@ -142,12 +143,12 @@ build_last_release() {
 find_haproxy() { CHAOS_HAPROXY=$(PATH=$PATH:/usr/sbin command -v haproxy); }
 
 run_cluster() {
-    local scenarios=(rabbitmq failover upgrade split) ended=0 optimised=
+    local scenarios=(rabbitmq failover upgrade split backup) ended=0 optimised=
     local -x CHAOS_CLUSTER='' CHAOS_OLD_BINARY='' CHAOS_HAPROXY=''
     while [ $# -gt 0 ]; do
         case $1 in
         -h | --help) cluster_usage && return ;;
-        rabbitmq | failover | upgrade | split)
+        rabbitmq | failover | upgrade | split | backup)
             [ "${#scenarios[@]}" -gt 1 ] || usage_error "name only one test, or none for all" cluster_usage
             scenarios=("$1")
             ;;

@@ -12,6 +12,7 @@ mod later_gift_cards;
 mod later_payments;
 mod scheduled;
 mod secrets;
+pub mod storm;
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};

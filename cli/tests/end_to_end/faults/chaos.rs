@@ -9,7 +9,7 @@ mod cluster;
 mod duplicates;
 mod faults;
 mod infrastructure;
-mod load;
+pub mod load;
 pub mod mixed;
 mod report;
 mod soak;
@@ -20,6 +20,7 @@ use std::time::{Duration, Instant};
 use rand::rngs::SmallRng;
 use rand::{RngExt, SeedableRng};
 
+use crate::support::hosted::Pages;
 use crate::support::{Shop, Transport, oracle, promises};
 use faults::{Fault, FaultInjector};
 use infrastructure::Infrastructure;
@@ -73,11 +74,13 @@ async fn storm(transport: Transport) {
     let plan = Plan::from_environment();
     let mut random = SmallRng::seed_from_u64(plan.seed);
     let infrastructure = if plan.is_long { Some(Infrastructure::start().await) } else { None };
-    let settings = infrastructure.as_ref().map(Infrastructure::settings).unwrap_or_default();
+    let mut settings = infrastructure.as_ref().map(Infrastructure::settings).unwrap_or_default();
+    settings.extend(load::SETTINGS.map(|(name, value)| (name, value.to_owned())));
     let more = infrastructure.as_ref().map(Infrastructure::faults).unwrap_or_default();
     let disk = infrastructure.as_ref().and_then(|around| around.disk.as_deref());
     let (shop, proxies) = Shop::behind_proxies(transport, &settings, disk).await;
-    let mut load = Load::start(&shop, plan.orders, random.random()).await;
+    let mut load = Load::start(Pages::of(&shop), plan.orders, random.random()).await;
+    let app = load.app.clone();
     let mut injector = FaultInjector::new(shop, proxies, infrastructure);
     let faults = if plan.is_long {
         Fault::of_a_long_storm(transport, &more, plan.faults, &mut random)
@@ -102,6 +105,7 @@ async fn storm(transport: Transport) {
     let recovering = Instant::now();
     // Interrupted orders must finish in time, even while shoppers place new ones.
     let (promised, ()) = tokio::join!(load.finish(), oracle::interrupted_orders_end(&injector.shop, limit));
+    app.agrees_with(&injector.shop.database.owner().await, limit).await;
     oracle::holds_after_faults(&injector.shop, &injector.poison, limit).await;
     report.recovered(recovering.elapsed(), limit);
     promises::are_kept(&injector.shop, &promised).await;

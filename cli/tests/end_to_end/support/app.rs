@@ -4,15 +4,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
-use axum::extract::State;
+use axum::extract::{Path, State};
 use axum::http::StatusCode;
-use axum::routing::post;
+use axum::response::Redirect;
+use axum::routing::{get, post};
 use axum::{Form, Json, Router};
 use serde_json::{Value, json};
+use testkit::eventually;
 use tokio::net::TcpListener;
 
-use super::Client;
 use super::client::http;
+use super::{Client, oracle};
 
 /// Longer than the fault tests' timeout of a payment call.
 const LATE: Duration = Duration::from_secs(3);
@@ -41,7 +43,8 @@ impl App {
     pub async fn start() -> App {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
         let app = App { url: format!("http://{}", listener.local_addr().expect("an address")), books: Arc::default() };
-        let routes = Router::new().route("/", post(respond)).fallback(act).with_state(app.clone());
+        let routes = Router::new().route("/", post(respond)).route("/pay/{key}", get(async || "Pay").post(pay));
+        let routes = routes.fallback(act).with_state(app.clone());
         tokio::spawn(axum::serve(listener, routes).into_future());
         app
     }
@@ -61,6 +64,17 @@ impl App {
         let minor = |it: &Value| text(&it["amount"]["amount"]).replace('.', "").parse::<i64>().expect("a decimal");
         let net = |it: &Value| minor(it) - it["refunds"].as_array().expect("a list").iter().map(minor).sum::<i64>();
         self.books().payments.values().filter(|payment| payment["status"] == "paid").map(net).sum()
+    }
+
+    /// Waits until the provider holds exactly what the shop has recorded.
+    pub async fn agrees_with(&self, owner: &tokio_postgres::Client, limit: Duration) {
+        let recorded = "SELECT coalesce(sum(captured - refunded) * 100, 0)::bigint FROM payments.payments
+                        WHERE starts_with(provider, 'app_')";
+        eventually(limit, || async {
+            let (held, recorded) = (self.held(), oracle::count(owner, recorded).await);
+            if held == recorded { Ok(()) } else { Err(format!("the app holds {held}, the shop recorded {recorded}")) }
+        })
+        .await;
     }
 
     fn reply(&self, kind: &str, data: &Value) -> Value {
@@ -133,6 +147,13 @@ async fn respond(State(app): State<App>, Json(request): Json<Value>) -> Result<J
         return Err(StatusCode::BAD_GATEWAY);
     }
     Ok(Json(reply))
+}
+
+/// Takes the form of a payment page.
+async fn pay(app: State<App>, Path(key): Path<String>, Form(mut form): Form<BTreeMap<String, String>>) -> Redirect {
+    form.insert("id".to_owned(), key);
+    drop(act(app, Form(form)).await);
+    Redirect::to("/")
 }
 
 /// The shopper or the bank acts on a payment.

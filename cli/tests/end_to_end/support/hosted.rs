@@ -1,4 +1,4 @@
-//! A shopper on the test provider's hosted page. Every step is retried, so it also works while services are down.
+//! A shopper on the page of the test provider or an app. Every step is retried, so it also works while services are down.
 
 use std::time::Duration;
 
@@ -42,11 +42,12 @@ pub struct Visit {
 
 impl Pages {
     pub fn of(shop: &Shop) -> Pages {
-        Pages {
-            gateway: shop.url("gateway"),
-            database: shop.database.owner_url().to_owned(),
-            http: http_without_redirects(),
-        }
+        Pages::at(shop.url("gateway"), shop.database.owner_url().to_owned())
+    }
+
+    /// Takes the gateway's URL and the owner's login to the database.
+    pub fn at(gateway: String, database: String) -> Pages {
+        Pages { gateway, database, http: http_without_redirects() }
     }
 
     /// Waits for the order's payment page and opens it. Returns `None` if the order fails first.
@@ -61,14 +62,28 @@ impl Pages {
             }
         })
         .await?;
-        assert!(path.starts_with("/test-payments/"), "{path}");
-        let url = format!("{}{path}", self.gateway);
+        assert!(path.starts_with("/test-payments/") || path.starts_with("http://127.0.0.1:"), "{path}");
+        let url = if path.starts_with('/') { format!("{}{path}", self.gateway) } else { path };
         persist(|| async {
             let response = self.http.get(&url).send().await.and_then(reqwest::Response::error_for_status);
             response.map(drop).map_err(|error| error.to_string())
         })
         .await;
         Some(Visit { pages: self.clone(), shopper: shopper.clone(), order: order.to_owned(), url })
+    }
+
+    /// Lets an order's deadline pass.
+    pub async fn expire(&self, order: Uuid) {
+        persist(|| async {
+            let connected = tokio_postgres::connect(&self.database, NoTls).await;
+            let (owner, connection) = connected.map_err(|error| error.to_string())?;
+            tokio::spawn(connection);
+            for sql in EXPIRE {
+                owner.execute(sql, &[&order]).await.map_err(|error| format!("{error:?}"))?;
+            }
+            Ok(())
+        })
+        .await;
     }
 }
 
@@ -98,17 +113,7 @@ impl Visit {
 
     /// Leaves the page, and lets the deadline pass.
     pub async fn abandon(&self) {
-        let order: Uuid = self.order.parse().expect("an id");
-        persist(|| async {
-            let connected = tokio_postgres::connect(&self.pages.database, NoTls).await;
-            let (owner, connection) = connected.map_err(|error| error.to_string())?;
-            tokio::spawn(connection);
-            for sql in EXPIRE {
-                owner.execute(sql, &[&order]).await.map_err(|error| format!("{error:?}"))?;
-            }
-            Ok(())
-        })
-        .await;
+        self.pages.expire(self.order.parse().expect("an id")).await;
     }
 
     async fn send(&self, mutation: &str) -> Value {

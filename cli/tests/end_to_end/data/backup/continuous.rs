@@ -23,14 +23,20 @@ fn time(value: &Value) -> Option<DateTime<Utc>> {
 }
 
 /// Waits until the present moment is recoverable, and returns it.
-async fn recoverable(admin: &Client) -> DateTime<Utc> {
+pub async fn recoverable(admin: &Client) -> DateTime<Utc> {
     let now = Utc::now();
     status_when(admin, |it| time(&it["recoverableUntil"]) >= Some(now) && it["continuousFailure"].is_null()).await;
     now
 }
 
-fn postgres(folder: &TempFolder) -> PostgresServer {
+pub fn postgres(folder: &TempFolder) -> PostgresServer {
     PostgresServer::new(folder.file("data/postgres"), "prost")
+}
+
+pub fn kill_shop(folder: &TempFolder) {
+    let shop: Value = serde_json::from_slice(&fs::read(folder.file("data/shop.json")).expect("a shop")).expect("JSON");
+    let pid = shop["pid"].as_i64().and_then(|pid| pid.try_into().ok()).expect("a process id");
+    kill(Pid::from_raw(pid), Signal::SIGKILL).expect("kill the shop");
 }
 
 #[tokio::test]
@@ -83,8 +89,7 @@ async fn s3_and_an_age_tool_key_recover_a_killed_shop_after_an_outage_of_the_buc
         until
     });
     let (until, ()) = join(outage, shopping).await;
-    let shop: Value = serde_json::from_slice(&fs::read(folder.file("data/shop.json")).unwrap()).unwrap();
-    kill(Pid::from_raw(shop["pid"].as_i64().unwrap().try_into().unwrap()), Signal::SIGKILL).unwrap();
+    kill_shop(&folder);
     postgres(&folder).kill().unwrap();
     succeeded(&folder.prost(&["reset", "--yes"]));
 

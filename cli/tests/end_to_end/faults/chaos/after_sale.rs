@@ -64,13 +64,21 @@ async fn process_return(admin: &Client, id: &Value, random: &mut SmallRng) {
     mutate(admin, last_step, "", json!({"id": id}), random).await;
 }
 
-/// Repeats a mutation under one idempotency key until it has a payload, which may have user errors.
+/// Repeats a mutation under one idempotency key until it has a payload, which may have user errors. If an app was
+/// unavailable, it starts again with a new key.
 pub async fn mutate(client: &Client, name: &str, fields: &str, mut input: Value, random: &mut SmallRng) -> Value {
-    input["idempotencyKey"] = Uuid::new_v4().to_string().into();
     let mutation = format!("{}{}", name[..1].to_lowercase(), &name[1..]);
     let query =
         format!("mutation($input: {name}Input!) {{ {mutation}(input: $input) {{ {fields} userErrors {{ code }} }} }}");
-    send(client, &query, json!({"input": input}), random).await[mutation.as_str()].take()
+    loop {
+        input["idempotencyKey"] = Uuid::new_v4().to_string().into();
+        let payload = send(client, &query, json!({"input": input}), random).await[mutation.as_str()].take();
+        if !matches!(payload["userErrors"][0]["code"].as_str(), Some("TAX_UNAVAILABLE" | "CHECKOUT_RULES_UNAVAILABLE"))
+        {
+            return payload;
+        }
+        tokio::time::sleep(std::time::Duration::from_millis(300)).await;
+    }
 }
 
 async fn send(client: &Client, query: &str, variables: Value, random: &mut SmallRng) -> Value {

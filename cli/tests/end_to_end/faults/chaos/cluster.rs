@@ -23,6 +23,7 @@ async fn no_order_is_lost_or_doubled() {
         "failover" => Box::pin(failover::run()).await,
         "upgrade" => Box::pin(upgrade::run()).await,
         "split" => Box::pin(split::run()).await,
+        "backup" => Box::pin(crate::data::backup::storm::run()).await,
         other => panic!("CHAOS_CLUSTER names no scenario: {other}"),
     }
 }

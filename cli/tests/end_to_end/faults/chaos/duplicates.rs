@@ -5,8 +5,9 @@ use std::time::Duration;
 use rand::rngs::SmallRng;
 use rand::{RngExt, SeedableRng};
 
-use super::load::Load;
+use super::load::{self, Load};
 use super::{RECOVERY, faults, number};
+use crate::support::hosted::Pages;
 use crate::support::promises::Reported;
 use crate::support::{Shop, Transport, oracle, promises};
 
@@ -29,15 +30,16 @@ async fn duplicates(transport: Transport, default_orders: usize) {
     let orders = number("CHAOS_ORDERS", default_orders);
     let copies = number("CHAOS_COPIES", 30);
     let mut random = SmallRng::seed_from_u64(number("CHAOS_SEED", 1) as u64);
-    let shop = Shop::in_processes(transport).await;
-    let mut load = Load::start(&shop, orders, random.random()).await;
+    let shop = Shop::in_processes_with(transport, &load::SETTINGS).await;
+    let mut load = Load::start(Pages::of(&shop), orders, random.random()).await;
     load.allow(orders);
     for sent in 0..copies {
         load.wait_for(orders * (sent + 1) / copies, TIMEOUT).await;
         // An event of a current or recent order.
         faults::send_duplicates(&shop, 1, random.random_range(0..100)).await;
     }
-    let promised = load.finish().await;
+    let (app, promised) = (load.app.clone(), load.finish().await);
+    app.agrees_with(&shop.database.owner().await, RECOVERY).await;
     oracle::holds(&shop, 0, RECOVERY).await;
     promises::are_kept(&shop, &promised).await;
     assert!(promised.iter().any(|promise| promise.reported == Reported::Confirmed), "no shopper saw a confirmation");

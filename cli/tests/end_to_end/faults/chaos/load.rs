@@ -16,10 +16,11 @@ use uuid::Uuid;
 
 use super::after_sale;
 use super::mixed::Market;
+use crate::support::Client;
+use crate::support::app::App;
 use crate::support::drafts::{draft_input, eur};
 use crate::support::hosted::Pages;
 use crate::support::promises::{Promise, Reported};
-use crate::support::{Client, Shop};
 
 const PRODUCTS: usize = 6;
 /// Number of concurrent shoppers.
@@ -38,8 +39,13 @@ const BY_STAFF: f64 = 0.1;
 /// Every nth order has mixed payments and edits.
 const MIXED_EVERY: usize = 10;
 
+/// The settings that a shop needs for this load.
+pub const SETTINGS: [(&str, &str); 1] = [("WEBHOOKS_ALLOW_PRIVATE", "true")];
+
 /// A running load of orders.
 pub struct Load {
+    /// Takes some payments, and checks and taxes every order. It loses the first response to each payment request.
+    pub app: App,
     shoppers: JoinSet<Vec<Promise>>,
     progress: Arc<Progress>,
 }
@@ -49,6 +55,7 @@ pub struct Load {
 struct Goods {
     products: Vec<String>,
     code: String,
+    app_method: String,
     market: Market,
 }
 
@@ -64,8 +71,12 @@ struct Progress {
 
 impl Load {
     /// Prepares `orders` orders, which start as they are allowed. Stock is too low for all of them.
-    pub async fn start(shop: &Shop, orders: usize, seed: u64) -> Load {
-        let admin = shop.client().signed_in(Role::Admin);
+    pub async fn start(pages: Pages, orders: usize, seed: u64) -> Load {
+        let client = Client::new(pages.gateway.clone());
+        let (admin, app) = (client.signed_in(Role::Admin), App::start().await);
+        app.books().unreliable_for = Some(pages.gateway.clone());
+        let app_method = app.connect(&admin, &["PAYMENT", "CHECKOUT_RULES", "TAX"]).await;
+        let app_method = app_method.as_str().expect("a payment method").to_owned();
         admin.turn_invoices_on().await;
         let units = u32::try_from(orders * 3 / 2 / PRODUCTS / 2).expect("a number of units").max(1);
         let mut products = Vec::with_capacity(PRODUCTS);
@@ -80,17 +91,17 @@ impl Load {
         }
         // Every order may use the code, so no checkout is refused.
         let code = admin.create_code("10", orders).await.text;
-        let market = Market::open(admin, Pages::of(shop), products.clone(), (orders / MIXED_EVERY).clamp(3, 300)).await;
-        let goods = Goods { products, code, market };
+        let market = Market::open(admin, pages.clone(), products.clone(), (orders / MIXED_EVERY).clamp(3, 300)).await;
+        let goods = Goods { products, code, app_method, market };
         let progress = Arc::new(Progress::default());
         let mut shoppers = JoinSet::new();
         for number in 0..SHOPPERS {
-            let (goods, progress, client) = (goods.clone(), Arc::clone(&progress), shop.client());
+            let (goods, progress, client) = (goods.clone(), Arc::clone(&progress), client.clone());
             let random = SmallRng::seed_from_u64(seed.wrapping_add(number as u64));
-            let pages = Pages::of(shop);
+            let pages = pages.clone();
             shoppers.spawn(async move { run_shopper(client, &pages, goods, orders, random, &progress).await });
         }
-        Load { shoppers, progress }
+        Load { app, shoppers, progress }
     }
 
     /// Waits until `orders` orders have started, for at most `limit`.
@@ -213,6 +224,8 @@ async fn buy(shopper: &Client, pages: &Pages, goods: &Goods, random: &mut SmallR
         Box::pin(retry_until_response(apply, random, &mut disconnected)).await;
     }
     let method = *METHODS.choose(random).expect("there are methods");
+    let has_page = matches!(method, "hosted" | "app");
+    let method = if method == "app" { &goods.app_method } else { method };
     let key = Uuid::new_v4().to_string();
     let check_out = || async {
         let payload = shopper.try_checkout(&cart, method, Some(&key)).await?;
@@ -228,7 +241,7 @@ async fn buy(shopper: &Client, pages: &Pages, goods: &Goods, random: &mut SmallR
         );
     }
     let mut reported = Reported::Placed;
-    if method == "hosted" {
+    if has_page {
         reported = Box::pin(visit_page(shopper, pages, &order, random)).await;
     }
     if reported == Reported::Placed && random.random_bool(0.1) {
@@ -255,6 +268,8 @@ async fn visit_page(shopper: &Client, pages: &Pages, order: &str, random: &mut S
 }
 
 const METHODS: &[&str] = &[
+    "app",
+    "app",
     "hosted",
     "hosted",
     "hosted",
