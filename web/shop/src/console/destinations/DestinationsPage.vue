@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { WORLD } from '@/checkout/address/countries'
 import { taxKindOf } from '@/checkout/shipping/destinations'
 import FaultNotice from '@/ui/FaultNotice.vue'
+import { isZero } from '@/ui/money'
 import { useSession } from '@/account/useSession'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import PageHead from '../parts/layout/PageHead.vue'
@@ -40,7 +41,9 @@ function taxText({ countries }: Zone) {
   const kind = countries.map(taxKindOf).find(Boolean)
   const rates = countries.map(({ taxPercent }) => taxPercent).sort((one, other) => Number(one) - Number(other))
   const range = new Set([...rates.slice(0, 1), ...rates.slice(-1)].map((rate) => percent(rate)))
-  return kind ? t(`consoleDestinations.taxKind.${kind}`, { percent: [...range].join(' – ') }) : t('console.none')
+  // A zone of 0 % charges tax only through the shop's tax rates.
+  const source = rates.every(isZero) ? t('consoleDestinations.byRates') : [...range].join(' – ')
+  return kind ? t(`consoleDestinations.taxKind.${kind}`, { percent: source }) : t('console.none')
 }
 
 const countriesText = ({ countries }: Zone) =>
