@@ -117,7 +117,8 @@ impl<'a> Check<'a> {
                 .push(format!("{service} {method} {path} documents {}, not {security}", operation["security"]));
         }
         let is_for_staff = access.other == Outcome::Forbidden;
-        if is_for_staff && !operation["responses"]["403"].is_object() {
+        let may_forbid = self.refused.iter().any(|(case, _)| case.outcome == Outcome::Forbidden);
+        if (is_for_staff || may_forbid) && !operation["responses"]["403"].is_object() {
             self.failures.push(format!("{service} {method} {path}: 403 is not documented"));
         }
         let documented: Permissions = serde_json::from_value(operation["x-permissions"].clone()).unwrap_or_default();

@@ -5,8 +5,8 @@
 //! | Operation | Responses |
 //! |---|---|
 //! | Any | 400, 500, 503 |
-//! | Public or signed-in | 401 |
-//! | Staff or admin | 401, 403 |
+//! | Public | 401 |
+//! | Signed-in, staff or admin | 401, 403 |
 //! | Has a path parameter, unless it is a PUT to a name | 404 |
 //! | Has a query parameter | 422 |
 //! | Has a body | 413, and for JSON also 415 and 422 |
@@ -104,7 +104,8 @@ impl Access {
             Self::Public | Self::OwnCredentials => {
                 vec![(StatusCode::UNAUTHORIZED, "a bearer token is sent that is invalid or expired")]
             }
-            Self::SignedIn | Self::Staff(_) => vec![unauthenticated],
+            Self::SignedIn => vec![unauthenticated, (StatusCode::FORBIDDEN, "an API key may not do this")],
+            Self::Staff(_) => vec![unauthenticated],
             Self::Admin => vec![unauthenticated, (StatusCode::FORBIDDEN, "the caller is not an admin")],
         }
     }

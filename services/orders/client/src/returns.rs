@@ -291,7 +291,8 @@ pub struct OpenReturns {
 pub trait ReturnsApi: Send + Sync {
     /// Request a return: as the order's owner, with ORDERS_WRITE, or with the token of the link in the order's emails.
     #[post("/orders/{id}/returns", public, status = 201,
-        errors(409 = "`returns_disabled`, `return_period_over`, `too_many_returns`, or the units cannot be returned"))]
+        errors(403 = "Turning off `notify_customer` needs ORDERS_WRITE",
+            409 = "`returns_disabled`, `return_period_over`, `too_many_returns`, or the units cannot be returned"))]
     async fn request_return(&self, caller: &Caller, id: OrderId, input: RequestReturn) -> Result<Return, Error>;
 
     /// Approve a requested return ({access}). For a withdrawal, this also cancels and refunds the unshipped units.

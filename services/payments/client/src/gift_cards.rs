@@ -67,7 +67,8 @@ pub trait GiftCardsApi: Send + Sync {
     /// Exchange codes for the `gift_cards` of the caller's checkout. Each card appears once, with its balance.
     // An empty card is returned too, so that a checkout can be repeated. The cart refuses it in a new checkout.
     #[post("/gift-cards/resolve", signed_in, ignores_key, idempotent,
-        errors(404 = "`gift_card_not_found`", 409 = "`gift_card_disabled`", 429 = "`too_many_gift_card_attempts`"))]
+        errors(403 = "`user_id` needs ORDERS_WRITE", 404 = "`gift_card_not_found`", 409 = "`gift_card_disabled`",
+            429 = "`too_many_gift_card_attempts`"))]
     async fn resolve_gift_cards(&self, caller: &Caller, request: ResolveGiftCards) -> Result<Vec<GiftCardUse>, Error>;
 
     /// Block the gift cards that an order bought for a minute, while the order is being cancelled ({access}).

@@ -14,7 +14,7 @@ use crate::{MAX_IDS, ProductsClient};
 #[service::api(client = ProductsClient, tag = "reviews")]
 pub trait ReviewsApi: Send + Sync {
     /// Lists reviews, newest first. Without CATALOGUE_READ, it lists only the published reviews of visible products.
-    #[get("/reviews", public, id = "list_reviews")]
+    #[get("/reviews", public, id = "list_reviews", errors(403 = "Unpublished reviews need CATALOGUE_READ"))]
     async fn reviews(&self, caller: &Caller, filter: &ReviewFilter, page: &PageQuery) -> Result<Page<Review>, Error>;
 
     /// Stores a pending review ({access}). One without a purchase is labelled as imported.

@@ -93,7 +93,7 @@ fn security_and_error_responses_follow_from_access_and_inputs() {
         ("/maybe", "post", &none, "200 400 412 413 415 422 500 503"),
         ("/things", "get", &optional, "200 400 401 422 500 503"),
         ("/things/{id}", "get", &optional, "200 400 401 404 500 503"),
-        ("/mine", "get", &required, "200 400 401 500 503"),
+        ("/mine", "get", &required, "200 400 401 403 500 503"),
         ("/count", "get", &required, "200 400 401 403 500 503"),
         ("/images/{name}", "put", &required, "200 400 401 403 409 412 413 422 500 503"),
         ("/things", "post", &required, "201 400 401 403 409 412 413 415 422 500 503"),
