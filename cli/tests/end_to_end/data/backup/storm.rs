@@ -80,8 +80,9 @@ async fn storm(transport: &str) {
     app.agrees_with(&owner, SOON).await;
     folder.assert_consistent().await;
 
-    succeeded(&folder.prost(&["down"]));
-    succeeded(&folder.prost(&["restore", &backups, "--at", &middle.to_rfc3339(), "--yes"]));
+    // A restore over the shop would keep its later counters and gift cards, which the oracle cannot explain.
+    succeeded(&folder.prost(&["reset", "--yes"]));
+    succeeded(&folder.prost(&["restore", &backups, "--at", &middle.to_rfc3339()]));
     let database = up(&[]).await;
     let (owner, pages) = (connect(&database).await, Pages::at(String::new(), database));
     // The shoppers of the interrupted orders are gone.

@@ -18,7 +18,7 @@ use super::load::Load;
 use crate::support::shop::is_ready;
 
 /// The documented order: analytics first, the gateway last.
-const ORDER: [&str; 7] = ["analytics", "users", "products", "cart", "payments", "orders", "gateway"];
+const ORDER: [&str; 7] = ["analytics", "users", "products", "payments", "cart", "orders", "gateway"];
 
 /// Time between taking a replica out of the load balancer and sending it SIGTERM, like a `preStop` hook.
 const PRE_STOP: Duration = Duration::from_millis(300);
