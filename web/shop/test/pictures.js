@@ -1,4 +1,4 @@
-// Screenshots of the demo shop for the project's README and the manual.
+// Screenshots of a new demo shop for the project's README and the manual.
 //
 //   SHOP=http://127.0.0.1:8080 npm run pictures [name…]      → docs/pictures/*.webp
 import { Buffer } from 'node:buffer'
@@ -29,7 +29,7 @@ const PICTURES = {
   home: (page) => page.goto('/'),
   async order(page) {
     await page.goto('/login')
-    await buy(page)
+    await buy(page, undefined, undefined, 'ada@example.com')
   },
   async timeline(page) {
     await openConsole(page, 'console-order')

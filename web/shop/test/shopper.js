@@ -69,8 +69,8 @@ export async function fillCart(page, { product, quantity = 1, token = null } = {
 }
 
 /** Registers a customer, fills the cart, and opens the checkout. */
-export async function beginCheckout(page, options = {}) {
-  const token = await becomeCustomer(page)
+export async function beginCheckout(page, { email, ...options } = {}) {
+  const token = await becomeCustomer(page, email)
   await fillCart(page, { ...options, token })
   await page.goto('/checkout')
   await page.getByLabel('Full name').waitFor()
@@ -119,8 +119,8 @@ export function recordOperations(page) {
 }
 
 /** Places an order, and waits for its outcome. */
-export async function buy(page, method, outcome = 'Order confirmed') {
-  await beginCheckout(page)
+export async function buy(page, method, outcome = 'Order confirmed', email = undefined) {
+  await beginCheckout(page, { email })
   await enterDetails(page, method)
   await page.getByRole('button', { name: /^Pay now/ }).click()
   await page.getByRole('heading', { level: 1, name: outcome }).waitFor()
